@@ -32,7 +32,7 @@ Starts two directors with keepalived and IPVS, five real servers and a monitorin
   matrix [--write] runs all faults and quiet days; --write updates docs/faults.md
   operations [--write]
                    adds and removes a real server and a service; --write updates docs/operations.md
-  unlisted [--write] [WORD]
+  unlisted [--write] [FILE or WORD...]
                    plays faults that no rule was written for, and counts how many are named; --write updates docs/unlisted.md
   soak [MINUTES]   runs the cluster under load, with a failing health check; default: 30 minutes
   shell [HOST]     opens a shell in the lab or on a host: d1 d2 r1 r2 r3 r4 n1 x m

@@ -25,7 +25,7 @@ const config = onDirector('check_keepalived_config')
 
 /** The copy of keepalived.conf on the real servers does not contain the VIPs of firewall marks. */
 const marked = ['--vip', vips.mark, '--vip', vips.mark6]
-const realServer = (on: HostName): Watch => ({
+export const realServer = (on: HostName): Watch => ({
   on,
   check: 'check_lvs_realserver',
   argv: ['--config', '/run/lvs/d1.conf', ...(on === 'n1' ? [] : marked), ...patient],
