@@ -1,5 +1,5 @@
 import { execFile } from 'node:child_process'
-import { createHash } from 'node:crypto'
+import { createHash, randomUUID } from 'node:crypto'
 import { existsSync, readFileSync, renameSync } from 'node:fs'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
@@ -21,7 +21,7 @@ export async function compileShim(name: 'ptrace' | 'fork'): Promise<string> {
   const found = Object.entries(compilers).find(([compiler]) => findProgram(compiler) !== undefined)
   if (found === undefined) throw new Error('the lab needs a C compiler: apt-get install tcc')
   const [compiler, flags] = found
-  const output = `${library}.${process.pid}`
+  const output = `${library}.${randomUUID()}`
   await promisify(execFile)(compiler, [...flags, '-shared', '-o', output, source])
   renameSync(output, library)
   return library

@@ -30,12 +30,12 @@ export async function measure(
   { names, cause, fix, seconds = 8 }: Unlisted,
 ): Promise<Measured> {
   const all = [...Object.entries<Watch>(watches), ...chooseRootWatches(cause)]
+  const clients = all.filter(([, { check }]) => check === 'check_vip_service')
+  // A cluster in production has had clients before.
+  await findAlarms(cluster, clients)
   await perform(cluster, [...clearLogs, ...cause, copyToMonitor])
   await pause(seconds)
-  await findAlarms(
-    cluster,
-    all.filter(([, { check }]) => check === 'check_vip_service'),
-  )
+  await findAlarms(cluster, clients)
   const alarms = await findAlarms(cluster, all)
   const naming = alarms.filter(({ verdict }) => verdict.problems.some(({ text }) => names?.test(text)))
   const alarmed = all.filter(([name]) => alarms.some(({ by }) => by === name))
