@@ -112,7 +112,10 @@ export const sources = {
     what: 'ss -Hton state syn-recv, ip tcp_metrics show',
     everybody: true,
   },
-  'link speed': { what: '/sys/class/net/*/duplex and speed; tc -j qdisc show', everybody: true },
+  'link speed': {
+    what: '/sys/class/net/*/duplex, speed, mtu and statistics; tc qdisc show, tc class show',
+    everybody: true,
+  },
   'open files': {
     what: 'ss -Hlntp; the files in /proc/PID/fd',
     everybody: false,
@@ -151,7 +154,7 @@ export const sources = {
   },
   load: { what: '/proc/loadavg, /sys/devices/system/cpu/online', everybody: true },
   'packet filter': {
-    what: 'nft -j list ruleset; iptables-save and ip6tables-save where the kernel has their tables',
+    what: 'nft -j list ruleset; iptables-save and ip6tables-save where the kernel has their tables; tc filter show; ip xfrm policy if IPsec has dropped packets',
     everybody: false,
     why: 'whether the rules of this host let packets of the services pass',
     who: 'Only root. Without --firewall, the check skips it.',
@@ -159,6 +162,7 @@ export const sources = {
       'nagios ALL=(root) NOPASSWD: /usr/sbin/nft -j list ruleset',
       'nagios ALL=(root) NOPASSWD: /usr/sbin/iptables-save',
       'nagios ALL=(root) NOPASSWD: /usr/sbin/ip6tables-save',
+      'nagios ALL=(root) NOPASSWD: /usr/sbin/ip xfrm policy',
     ],
   },
 } as const satisfies Readonly<Record<string, Source>>

@@ -39,6 +39,10 @@ export interface HealthFact {
    * Absent: there was no second look.
    */
   readonly ignoredFor?: number
+  /** The second look was only at the table: the service has had its one connection. */
+  readonly isOnce?: true
+  /** The result contradicts the table, but a second look needs a deadline of so many seconds. */
+  readonly needs?: number
 }
 
 export interface ExpectedFacts {

@@ -54,8 +54,18 @@ export interface LocalFacts {
   readonly elsewhere?: readonly VipElsewhere[]
   /** Hosts whose adverts an instance has rejected. Only if the log does not show whether it still does. */
   readonly senders?: readonly SenderFacts[]
+  readonly twins?: readonly Twin[]
   /** When systemd last reloaded keepalived, in milliseconds since the epoch; null for never. */
   readonly reloaded?: Outcome<number | null>
+}
+
+/** Another host that answers ARP for an address of this one. */
+export interface Twin {
+  readonly address: string
+  readonly interface: string
+  readonly mac: string
+  /** The address is a VIP of this instance. */
+  readonly instance?: string
 }
 
 export interface SenderFacts {
@@ -135,6 +145,8 @@ export interface ExpectedInstance {
   readonly scripts?: readonly string[]
   /** Seconds between adverts. */
   readonly advertInterval?: number
+  /** The multicast address of its adverts; undefined with unicast. */
+  readonly group?: string
   /** virtual_router_id */
   readonly routerId?: number
   /** It starts as BACKUP: it becomes MASTER if it sees no adverts. */

@@ -48,7 +48,7 @@ function followClients(
   arrivals: ReadonlyMap<string, string | undefined>,
 ): DirectorJourney[] {
   const { family, address, servers } = service
-  // A firewall mark has no address. Port 0 is every port.
+  // A firewall mark may have no address. Port 0 is every port.
   if (address === undefined) return []
   const protocol = service.protocol.toLowerCase()
   const port = service.port === 0 ? undefined : service.port
@@ -61,7 +61,9 @@ function followClients(
   const method = servers[0]?.method ?? 'DR'
   const isTcp = protocol === 'tcp'
   const first: Packet = { ...request, states: ['new'], flags: isTcp ? ['syn'] : undefined }
-  const journeys: DirectorJourney[] = [{ kind: 'first', service, hooks: into, packet: first }]
+  const journeys: DirectorJourney[] = [
+    { kind: 'first', service, hooks: into, packet: first, clients: service.clients },
+  ]
   if (isTcp) {
     const next: Packet = { ...request, states: statesOfNext(method, facts), flags: ['ack'] }
     journeys.push({ kind: 'next', service, hooks: into, packet: next })
@@ -73,10 +75,17 @@ function followClients(
   }
   // With DR, packets keep the address of the service: for the rules, only their interface differs.
   const direct = new Set(servers.flatMap(each => (each.method === 'DR' ? [facts.links[each.address]] : [])))
+  // Without net.ipv4.vs.conntrack, the tables of NAT do not see packets of IPVS.
+  const forwarded = {
+    ...first,
+    place: undefined,
+    in: undefined,
+    mark: service.mark ?? 0,
+    skipsNat: facts.conntrack !== true,
+  }
   for (const link of direct) {
-    const packet = { ...first, place: undefined, in: undefined, out: link === undefined ? undefined : [link] }
-    // Without net.ipv4.vs.conntrack, the tables of NAT do not see packets of IPVS.
-    journeys.push({ kind: 'forwarded', service, hooks: facts.conntrack === true ? out : ['output'], packet })
+    const packet = { ...forwarded, out: link === undefined ? undefined : [link] }
+    journeys.push({ kind: 'forwarded', service, hooks: out, packet })
   }
   if (method === 'TUN') {
     // The tunnel adds a header, so full packets are too large for it. IPVS tells the client (ip_vs_xmit.c).
@@ -100,14 +109,22 @@ function followClients(
       journeys.push({ kind: 'forwarded', service, server, hooks: ['output'], packet })
     }
     if (server.method === 'NAT') {
+      const packet = {
+        ...forwarded,
+        address: server.address,
+        port: server.port || port,
+        out: leaving,
+        skipsNat: true,
+      }
+      journeys.push({ kind: 'forwarded', service, server, hooks: out, packet })
       const answer = { family, protocol, source: server.address, sourcePort: server.port, in: leaving }
       for (const about of answersThroughNat(isTcp, facts.conntrack))
         journeys.push({
           kind: 'answer',
           service,
           server,
-          hooks: ['forward'],
-          packet: { ...answer, ...about, mark: 0 },
+          hooks: ['prerouting', 'forward'],
+          packet: { ...answer, ...about, mark: 0, skipsNat: true },
         })
     }
   }
@@ -169,27 +186,26 @@ function followChecks(
   ]
 }
 
-/** An advert of another director. */
+/** An advert that this director receives or sends. */
 export interface AdvertJourney extends Journey {
   readonly instance: string
 }
 
-export function listAdverts(instances: readonly ExpectedInstance[]): AdvertJourney[] {
-  return instances.map(({ name, vips, interface: own, ownInterface }) => {
-    const family = vips.every(({ address }) => address.includes(':')) ? 6 : 4
+export function listAdverts(instances: readonly ExpectedInstance[], way: 'in' | 'out'): AdvertJourney[] {
+  return instances.map(({ name, vips, interface: own, ownInterface, group }) => {
     const links = [own, ownInterface].flatMap(each => each ?? [])
-    const packet = {
-      family,
+    const packet: Packet = {
+      family: vips.every(({ address }) => address.includes(':')) ? 6 : 4,
       protocol: 'vrrp',
-      in: links.length === 0 ? undefined : links,
-      states: ['new'],
-      mark: 0,
-    } as const
-    return { instance: name, hooks: into, packet }
+      ...(group !== undefined && { address: group, place: 'multicast' }),
+      [way]: links.length === 0 ? undefined : links,
+      ...{ states: ['new'], mark: 0, skipsNat: true },
+    }
+    return { instance: name, hooks: way === 'in' ? into : out, packet }
   })
 }
 
-/** Connections that the sync daemon of the other director copies to this one. */
+/** Connections that the sync daemon receives from the other director, and those that it sends there. */
 export function listCopies(daemon: ExpectedFacts['syncDaemon']): Journey[] {
   if (daemon === undefined) return []
   const { interface: link, group = '224.0.0.81', port = 8848 } = daemon
@@ -199,9 +215,13 @@ export function listCopies(daemon: ExpectedFacts['syncDaemon']): Journey[] {
     protocol: 'udp',
     address: group,
     port,
-    in: [link],
+    place: 'multicast',
+    skipsNat: true,
     states: ['new'],
     mark: 0,
   } as const
-  return [{ hooks: into, packet }]
+  return [
+    { hooks: into, packet: { ...packet, in: [link] } },
+    { hooks: out, packet: { ...packet, out: [link] } },
+  ]
 }

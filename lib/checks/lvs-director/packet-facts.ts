@@ -39,6 +39,8 @@ export interface BalancedService {
   readonly address?: string
   readonly port?: number
   readonly mark?: number
+  /** The clients that have had answers lately, if they are few. */
+  readonly clients?: readonly string[]
   readonly servers: readonly BalancedServer[]
 }
 

@@ -2,6 +2,7 @@ import type { Neighbour } from '../../parsers/host/neighbour.ts'
 import type { Route } from '../../parsers/host/route.ts'
 import type { Outcome } from '../../probe/outcome.ts'
 import type { IpvsLimits } from '../../probe/questions/ipvs-limits.ts'
+import type { SlowLink } from '../slow-link/gather.ts'
 
 /** The way of a packet through this director: from the client to the real server, and what comes back. */
 export interface PathFacts {
@@ -11,6 +12,9 @@ export interface PathFacts {
   readonly ways?: readonly WayFacts[]
   /** Pings to real servers, if some of them got lost. */
   readonly losses?: readonly PingLoss[]
+  readonly cables?: readonly Cable[]
+  /** Interfaces to clients and real servers that lose or delay packets. */
+  readonly slow?: readonly SlowLink[]
   readonly settings?: PathSettings
   /** Only if the check may read more than other users. */
   readonly limits?: IpvsLimits
@@ -111,4 +115,17 @@ export interface PingLoss {
   readonly address: string
   readonly sent: number
   readonly received: number
+}
+
+/** The cables and switches between this host and a real server that answers ping. */
+export interface Cable {
+  readonly address: string
+  /** The interface that leads there, and its MTU. */
+  readonly link: string
+  readonly mtu: number
+  /** Small pings arrive, but none of full size. */
+  readonly losesLarge?: true
+  /** The time of the fastest answer, if all are slow. */
+  readonly delayMs?: number
+  readonly loss?: Omit<PingLoss, 'address'>
 }

@@ -78,6 +78,16 @@ export const directorRules = {
     when: 'the kernel has disabled an IPv6 VIP, because another host uses it',
     reads: ['ip address', 'keepalived.conf'],
   },
+  'adverts-missing': {
+    state: 'CRITICAL',
+    when: 'an instance has become MASTER because it gets no adverts, but another host still answers for its VIP',
+    reads: ['journal', 'log file', 'keepalived.conf', 'ip address', 'ip neighbour', 'arping'],
+  },
+  'director-address-twice': {
+    state: 'CRITICAL',
+    when: 'real servers fail, and another host answers for the address from which this director checks them',
+    reads: ['ip address', 'ip route get', 'ip neighbour', 'arping'],
+  },
   'vrid-taken': {
     state: 'CRITICAL',
     when: 'another host is MASTER with the virtual_router_id of an instance, but no host answers for its VIPs',
@@ -165,10 +175,25 @@ export const directorRules = {
     when: 'a real server does not answer, and somebody has set its MAC address on this host by hand',
     reads: ['keepalived.conf', 'ip_vs table', 'ip neighbour', 'ping'],
   },
+  'slow-link': {
+    state: 'WARNING',
+    when: 'an interface of the service has half duplex, or somebody has limited it with tc',
+    reads: ['ip address', 'link speed'],
+  },
   'packets-lost': {
     state: 'WARNING',
-    when: 'some pings to a real server without clients get lost, others arrive: a bad cable or port, or too much traffic',
+    when: 'some pings to a real server get lost, others arrive: a bad cable or port, or too much traffic',
     reads: ['ip_vs table', 'ip neighbour', 'ping'],
+  },
+  'packets-delayed': {
+    state: 'WARNING',
+    when: 'all pings to a real server in a network of this host need 150 ms or more',
+    reads: ['ip_vs table', 'routes', 'ping'],
+  },
+  'large-packets-lost': {
+    state: 'WARNING',
+    when: 'a real server answers small pings, but none of 1500 bytes: an MTU on the way is too small',
+    reads: ['ip_vs table', 'routes', 'ping', 'link speed'],
   },
   'ipvs-drops': {
     state: 'WARNING',

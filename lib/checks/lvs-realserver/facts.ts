@@ -78,6 +78,8 @@ export interface LocalFacts {
   readonly firewall: FirewallFacts
   /** Addresses of directors, as far as this host knows them: their health checks must pass. */
   readonly directors?: readonly string[]
+  /** The hosts that have lately used each address of this host, if they are few. */
+  readonly clients?: Readonly<Record<string, readonly string[]>>
   /** What a connection came to where the packet filter sends clients: `192.0.2.30:8080`. */
   readonly redirects?: Readonly<Record<string, Answer>>
   /** The IPVS table of this host, if it is a director too. */

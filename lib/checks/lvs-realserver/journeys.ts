@@ -1,6 +1,7 @@
 import { parseAddress } from '../../core/address.ts'
 import { formatEndpoint } from '../../core/endpoint.ts'
 import { networkOf } from '../../core/subnet.ts'
+import { contains, spanOf } from '../../parsers/firewall/span.ts'
 import type { Interface } from '../../parsers/host/interface.ts'
 import type { Journey } from '../packet-filter/journey.ts'
 import { isTunnel } from './director-links.ts'
@@ -18,7 +19,12 @@ export interface ServerJourney extends Journey {
  */
 export function listJourneys(
   targets: readonly Target[],
-  { facing, interfaces, directors = [] }: Pick<LocalFacts, 'facing' | 'interfaces' | 'directors'>,
+  {
+    facing,
+    interfaces,
+    directors = [],
+    clients = {},
+  }: Pick<LocalFacts, 'facing' | 'interfaces' | 'directors' | 'clients'>,
 ): ServerJourney[] {
   const all = interfaces.ok ? interfaces.value : []
   const tunnels = all.filter(isTunnel).map(({ name }) => name)
@@ -29,12 +35,20 @@ export function listJourneys(
     const links = facing[vip]?.length === 0 ? undefined : facing[vip]
     const [protocol, family] = [service.protocol.toLowerCase(), parseAddress(address ?? vip)?.family ?? 4]
     const isTcp = protocol === 'tcp'
-    const outside = method === 'NAT' ? listNetworks(all, address ?? '') : []
+    const outside = method === 'NAT' ? listNetworks(all, address ?? '') : listCheckers(target, clients)
+    const known = clients[address ?? '']?.filter(
+      client => !outside.some(each => contains(spanOf(each), spanOf(client))),
+    )
     const incoming = { family, protocol, address, place: 'local', port: service.port, mark: 0 } as const
     const arrival = { in: method === 'TUN' ? tunnels : links, outside }
     const into = { kind: 'request', target, hooks: ['prerouting', 'input'] } as const
     const journeys: ServerJourney[] = [
-      { ...into, packet: { ...incoming, ...arrival, states: ['new'], flags: isTcp ? ['syn'] : undefined } },
+      {
+        ...into,
+        clients: known,
+        mayHaveOthers: true,
+        packet: { ...incoming, ...arrival, states: ['new'], flags: isTcp ? ['syn'] : undefined },
+      },
     ]
     if (isTcp) {
       const next = { ...incoming, ...arrival, states: ['established'], flags: ['ack'] }
@@ -76,6 +90,11 @@ export function listJourneys(
     }
     return journeys
   })
+}
+
+/** Hosts that use the address of the real server, but not the VIP: directors, not clients. */
+function listCheckers({ vip = '', rip = '' }: Target, clients: NonNullable<LocalFacts['clients']>): string[] {
+  return (clients[rip] ?? []).filter(each => clients[vip]?.includes(each) === false)
 }
 
 /**

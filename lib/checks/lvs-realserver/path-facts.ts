@@ -1,6 +1,7 @@
 import type { InterfaceSetting } from '../../parsers/host/arp-settings.ts'
 import type { Route } from '../../parsers/host/route.ts'
 import type { Outcome } from '../../probe/outcome.ts'
+import type { SlowLink } from '../slow-link/gather.ts'
 
 /** The way of packets through this host, between the directors and the clients. Plain JSON. */
 export interface PathFacts {
@@ -27,18 +28,6 @@ export interface LostAnswers {
   readonly neighbour: string
   readonly link: string
   readonly connections: number
-}
-
-export interface SlowLink {
-  readonly name: string
-  /** Mbit/s of a link with half duplex. */
-  readonly halfDuplex?: number
-  /** Seconds for which netem delays each packet. */
-  readonly delay?: number
-  /** The share of packets that netem drops, from 0 to 1. */
-  readonly loss?: number
-  /** The limit of tbf in bytes per second. */
-  readonly rate?: number
 }
 
 export interface OpenFiles {

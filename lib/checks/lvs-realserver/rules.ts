@@ -83,7 +83,7 @@ const localRules = {
   },
   'slow-link': {
     state: 'WARNING',
-    when: 'the interface to the directors has half duplex, or somebody has limited it with tc',
+    when: 'an interface of the service has half duplex, or somebody has limited it with tc',
     reads: ['ip address', 'link speed'],
   },
   'no-files': {

@@ -1,10 +1,13 @@
-import type { Packet } from '../../parsers/firewall/packet.ts'
 import type { Deadline } from '../../probe/deadline.ts'
 import { type Outcome, success } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
 import type { FirewallReading } from '../../probe/questions/firewall.ts'
+import { type Journey, listPackets } from './journey.ts'
 
 export type FirewallFacts = Outcome<FirewallReading> | 'not asked'
+
+/** The packets of so many clients are followed one by one. More clients are not behind a few proxies. */
+export const fewClients = 10
 
 /** Without the right to ask, sudo would log a complaint at every run. */
 export async function gatherPacketFilter(
@@ -19,9 +22,9 @@ export async function gatherPacketFilter(
 /** Only the rules that may matter for these packets: a packet filter may have thousands. */
 export async function trimPacketFilter(
   firewall: FirewallFacts,
-  packets: readonly Packet[],
+  journeys: readonly Journey[],
 ): Promise<FirewallFacts> {
   if (firewall === 'not asked' || !firewall.ok) return firewall
   const { trimRuleset } = await import('../../parsers/firewall/trim.ts')
-  return success({ ...firewall.value, ruleset: trimRuleset(firewall.value.ruleset, packets) })
+  return success({ ...firewall.value, ruleset: trimRuleset(firewall.value.ruleset, listPackets(journeys)) })
 }

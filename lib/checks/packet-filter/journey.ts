@@ -1,12 +1,15 @@
 import { follow, type Stop } from '../../parsers/firewall/follow.ts'
-import { matchAll, trace } from '../../parsers/firewall/match.ts'
 import type { Packet } from '../../parsers/firewall/packet.ts'
-import type { Chain, Hook, Rule, Ruleset } from '../../parsers/firewall/ruleset.ts'
+import type { Hook, Ruleset } from '../../parsers/firewall/ruleset.ts'
 
 /** A packet that must pass these hooks. */
 export interface Journey {
   readonly hooks: readonly Hook[]
   readonly packet: Packet
+  /** Clients that have lately sent such packets. */
+  readonly clients?: readonly string[]
+  /** They have used the address, but perhaps another port. */
+  readonly mayHaveOthers?: true
 }
 
 /** One cause, and all journeys that end there. */
@@ -29,7 +32,7 @@ export function findBlockades<J extends Journey>(
   for (const journey of journeys) {
     const subject = subjectOf(journey)
     if (blocked.has(subject)) continue
-    const stop = follow(ruleset, journey.hooks, journey.packet)
+    const stop = follow(ruleset, journey.hooks, journey.packet) ?? followClients(ruleset, journey)
     if (stop === undefined) continue
     blocked.add(subject)
     // Where rules are missing, clients and health checks need different ones.
@@ -42,40 +45,25 @@ export function findBlockades<J extends Journey>(
   return [...found.values()]
 }
 
-/** Any service has more clients than that. */
-const fewPerSecond = 1
-
-export interface Limited<J extends Journey> {
-  readonly chain: Chain
-  /** The rule that lets in so few. */
-  readonly rule: Rule
-  readonly journeys: readonly [J, ...J[]]
+/** A ban of some clients is intended. A ban of all who have used the service is not: they may be behind one proxy. */
+function followClients(ruleset: Ruleset, journey: Journey): Stop | undefined {
+  const { hooks, packet, clients = [], mayHaveOthers } = journey
+  let stop: Stop | undefined
+  for (const source of clients) {
+    stop = follow(ruleset, hooks, { ...packet, source })
+    const isBan = stop?.rule?.conditions.some(({ on, not }) => on === 'source' && not !== true)
+    if (stop?.how !== 'dropped' || (mayHaveOthers && !isBan)) return undefined
+  }
+  return stop && { ...stop, clients }
 }
 
-/** First packets of clients of which a limit lets in hardly any. */
-export function findLimits<J extends Journey>(
-  ruleset: Ruleset,
-  journeys: readonly J[],
-  subjectOf: (journey: J) => string,
-): Limited<J>[] {
-  const limits = ruleset.flatMap(chain =>
-    chain.rules.flatMap(rule =>
-      rule.conditions.some(each => each.on === 'limit' && each.perSecond <= fewPerSecond)
-        ? [{ chain, rule }]
-        : [],
-    ),
+/** The packets for which the rules must be kept. */
+export function listPackets(journeys: readonly Journey[]): Packet[] {
+  const known = new Map(
+    journeys.flatMap(({ packet, clients = [] }) => clients.map(each => [each, packet] as const)),
   )
-  if (limits.length === 0) return []
-  const busy = journeys.map(each => ({
-    journey: each,
-    ...each,
-    packet: { ...each.packet, rate: fewPerSecond },
-  }))
-  const blockades = findBlockades(ruleset, busy, ({ journey }) => subjectOf(journey))
-  return blockades.flatMap(({ journeys: [first, ...others] }) => {
-    const limit = limits.find(({ rule }) => matchAll(rule.conditions, trace(first.journey.packet)) !== 'no')
-    return limit === undefined
-      ? []
-      : [{ ...limit, journeys: [first.journey, ...others.map(({ journey }) => journey)] as const }]
-  })
+  return [
+    ...journeys.map(({ packet }) => packet),
+    ...[...known].map(([source, packet]) => ({ ...packet, source })),
+  ]
 }

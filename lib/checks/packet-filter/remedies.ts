@@ -5,6 +5,10 @@ import type { packetFilterRules } from './rules.ts'
 const showRules: readonly Step[] = [
   { run: 'iptables -S', text: 'The rules of iptables. For another table: iptables -t mangle -S.' },
   { run: 'nft list ruleset', text: 'The rules of nftables.' },
+  {
+    run: 'tc filter show dev IFACE ingress; ip xfrm policy',
+    text: 'Traffic control and IPsec can drop packets too.',
+  },
 ]
 const makeLasting: Step = {
   text: 'Change the file of the packet filter too, or the program that manages it: ufw, firewalld, Docker.',
@@ -16,7 +20,7 @@ const never =
 export const packetFilterRemedies = {
   'firewall-refuses': {
     means:
-      'The check has followed the packets of the service through all rules of this host. They end at the rule in the alarm, from whatever client they come.',
+      'The check has followed the packets of the service through all rules of this host. They end at the rule in the alarm. Unless the alarm names clients, this is true for every client.',
     confirm: [
       ...showRules,
       {
@@ -40,7 +44,7 @@ export const packetFilterRemedies = {
   },
   'firewall-limit': {
     means:
-      'A limit of the packet filter lets in fewer clients than any service has. The others get no answer.',
+      'A rule drops a part of what ordinary clients send. It allows one new connection in a second, fewer than six for a browser, or only small packets. Or it drops packets by chance.',
     confirm: showRules,
     fix: [
       { text: 'Remove the limit, or raise it far above the number of connections in a busy second.' },

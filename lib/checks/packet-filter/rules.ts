@@ -14,7 +14,7 @@ export const packetFilterRules = {
   },
   'firewall-limit': {
     state: 'WARNING',
-    when: 'the packet filter lets in at most one new connection to the service in a second',
+    when: 'the packet filter drops a part of what ordinary clients send: because of a low limit, the size of packets, or by chance',
     reads: ['packet filter'],
   },
   'firewall-unreadable': {

@@ -14,22 +14,25 @@ export function nameRule(stop: Stop): string {
 
 /** The rule in parentheses. If one is missing, the chain that should have it. */
 export function describeRule(stop: Stop): string {
-  return stop.isMissing ? `, which no rule of ${nameChain(stop)} allows` : ` (${nameRule(stop)})`
+  const { clients = [] } = stop
+  const who = `${clients.length === 1 ? 'the only recent client' : 'all recent clients'}, ${joinWords(clients, 2)}`
+  const rule = stop.isMissing ? `, which no rule of ${nameChain(stop)} allows` : ` (${nameRule(stop)})`
+  return clients.length === 0 ? rule : ` for ${who}${rule}`
 }
 
 export function hintToRaise({ chain, rule }: { readonly chain: Chain; readonly rule: Rule }): string {
   return `Raise the limit of this rule: ${nameContent(chain, rule)}`
 }
 
-/** nft shows a rule as JSON, and changes it by its handle. */
+/** nft and tc change a rule by its number. */
 function nameContent({ table }: Chain, rule: Rule): string {
-  return table.startsWith('nft ') ? `${rule.text}: ${summarizeRule(rule)}` : rule.text
+  return /^(?:nft|tc) /.test(table) ? `${rule.text}: ${summarizeRule(rule)}` : rule.text
 }
 
 /** `iptables INPUT`, `iptables -t raw PREROUTING`, `nft inet filter input`. */
 export function nameChain({ chain: { table, name } }: Pick<Stop, 'chain'>): string {
   const [program = '', ...names] = table.split(' ')
-  return `${program === 'nft' ? table : programIn(program, names)} ${name}`
+  return `${program.endsWith('tables') ? programIn(program, names) : table} ${name}`
 }
 
 /** The action that lets these packets pass: remove the rule that drops them, or add the one that is missing. */

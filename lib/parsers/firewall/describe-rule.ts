@@ -8,7 +8,7 @@ const names: Readonly<Record<string, string>> = {
   in: 'iifname',
   out: 'oifname',
   state: 'ct state',
-  type: 'type',
+  length: 'length',
 }
 
 /** A rule of nft in a few words, because its JSON has no text: `tcp dport 80 drop`. */
@@ -24,6 +24,7 @@ function describeCondition(condition: Condition): string[] {
       return []
     case 'protocol':
       return [`${not}${condition.values.join(',')}`]
+    case 'length':
     case 'port':
     case 'source port': {
       const ranges = condition.ranges.map(([from, to]) => (from === to ? `${from}` : `${from}-${to}`))
@@ -35,8 +36,14 @@ function describeCondition(condition: Condition): string[] {
       return [`mark ${not}${condition.value}`]
     case 'limit':
       return [
-        `limit ${condition.perSecond < 1 ? `${condition.perSecond * 60}/minute` : `${condition.perSecond}/second`}`,
+        `limit ${condition.not ? 'over ' : ''}${condition.perSecond < 1 ? `${condition.perSecond * 60}/minute` : `${condition.perSecond}/second`}`,
       ]
+    case 'connections':
+      return [`ct count ${condition.not ? '' : 'over '}${condition.above}`]
+    case 'bytes':
+      return [`police rate ${condition.perSecond / 125}kbit`]
+    case 'chance':
+      return ['random']
     case 'any':
     case 'unknown':
       return ['…']

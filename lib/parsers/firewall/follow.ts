@@ -14,6 +14,8 @@ export interface Stop {
   readonly isMissing: boolean
   /** Where a redirected packet goes. */
   readonly to?: string
+  /** It is only certain for these clients. */
+  readonly clients?: readonly string[]
 }
 
 /** How many rules a packet may meet. Chains that lead to each other many times would take too long. */
@@ -112,7 +114,7 @@ class Walk {
   enter(chain: Chain): Stop | undefined {
     // Only the first packet of a connection meets the rules of NAT.
     const isFirst = this.#packet.states?.every(state => state === 'new') ?? false
-    if (chain.base?.isNat === true && !isFirst) return undefined
+    if (chain.base?.isNat === true && (!isFirst || this.#packet.skipsNat)) return undefined
     const { isOpen, returns, stop } = this.#run(chain)
     if (isOpen || (returns && chain.base?.drops !== true)) return undefined
     return returns ? { how: 'dropped', chain, isMissing: true } : stop
@@ -135,12 +137,20 @@ class Walk {
         if (action.do === 'jump' && course.returns) continue
         mayReturn ||= course.returns
         if (match === 'maybe') break
-        const isMissing = allows && rule.conditions.every(({ on }) => general.includes(on))
+        const isMissing =
+          allows && rule.conditions.every(({ on }) => general.includes(on)) && !this.#isSingledOut(rule)
         const stop = { chain, rule, isMissing, how: 'dropped', ...course.stop } as const
         return { isOpen: false, returns: mayReturn, stop }
       }
     }
     return { isOpen: false, returns: true }
+  }
+
+  /** The rule names the sender: it is a ban, not the end of a list of allowed packets. */
+  #isSingledOut({ conditions }: Rule): boolean {
+    return (
+      this.#packet.from !== undefined && conditions.some(({ on, not }) => on === 'source' && not !== true)
+    )
   }
 
   /** Returns undefined if the packet only changes, and goes on to the next rule. */

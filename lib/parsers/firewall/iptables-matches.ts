@@ -1,9 +1,10 @@
+import { countingModules, readRate } from './iptables-limits.ts'
 import { nameProtocol } from './protocols.ts'
 import type { Condition, Range, TextField } from './ruleset.ts'
 
 /** Modules whose options decide everything. Others, such as `socket`, match something without an option. */
 const modules =
-  /^(?:tcp|udp|udplite|sctp|multiport|conntrack|state|comment|mark|limit|icmp|icmp6|iprange|addrtype)$/
+  /^(?:tcp|udp|udplite|sctp|multiport|conntrack|state|comment|mark|limit|icmp|icmp6|iprange|addrtype|length|pkttype)$/
 
 const textFields: Readonly<Record<string, TextField>> = {
   '-p': 'protocol',
@@ -19,7 +20,8 @@ const textFields: Readonly<Record<string, TextField>> = {
   '--icmp-type': 'type',
   '--icmpv6-type': 'type',
 }
-const portFields: Readonly<Record<string, 'port' | 'source port'>> = {
+const rangeFields: Readonly<Record<string, 'port' | 'source port' | 'length'>> = {
+  '--length': 'length',
   '--dport': 'port',
   '--dports': 'port',
   '--sport': 'source port',
@@ -33,6 +35,14 @@ export function readMatches(words: readonly string[]): Condition[] {
     const isNegated = words[at] === '!'
     if (isNegated) at += 1
     const name = words[at] ?? ''
+    const readModule = name === '-m' ? countingModules.get(words[at + 1] ?? '') : undefined
+    if (readModule !== undefined) {
+      const next = words.indexOf('-m', at + 1)
+      const options = words.slice(at + 2, next < 0 ? undefined : next)
+      conditions.push(options.includes('!') ? { on: 'unknown' } : readModule(options, words))
+      at += options.length + 1
+      continue
+    }
     const values: string[] = []
     // A comment may begin with a hyphen.
     while (at + 1 < words.length && (name === '--comment' || !isOption(words[at + 1] ?? ''))) {
@@ -51,9 +61,9 @@ function isOption(word: string): boolean {
 }
 
 function readOption(name: string, [value = '', second = '']: readonly string[]): Condition | undefined {
-  const [field, portField] = [textFields[name], portFields[name]]
+  const [field, rangeField] = [textFields[name], rangeFields[name]]
   if (field !== undefined) return { on: field, values: readValues(field, value) }
-  if (portField !== undefined) return { on: portField, ranges: value.split(',').map(readRange) }
+  if (rangeField !== undefined) return { on: rangeField, ranges: value.split(',').map(readRange) }
   switch (name) {
     case '-m':
       return modules.test(value) ? undefined : { on: 'unknown' }
@@ -66,6 +76,8 @@ function readOption(name: string, [value = '', second = '']: readonly string[]):
       const [mark = 0, mask = 0xffff_ffff] = value.split('/').map(Number)
       return { on: 'mark', value: mark, mask }
     }
+    case '--pkt-type':
+      return { on: 'place', values: value === 'unicast' ? ['local', value] : [value] }
     case '--limit':
       return { on: 'limit', perSecond: readRate(value) }
     default:
@@ -88,12 +100,4 @@ function readFlags(text: string): string[] {
 function readRange(text: string): Range {
   const [from = '', to = from] = text.split(':')
   return [Number(from), to === '' ? 65_535 : Number(to)]
-}
-
-const seconds: Readonly<Record<string, number>> = { s: 1, m: 60, h: 3600, d: 86_400 }
-
-/** `1/min` */
-function readRate(text: string): number {
-  const [number = '', unit = 's'] = text.split('/')
-  return Number(number) / (seconds[unit.slice(0, 1)] ?? 1)
 }

@@ -14,6 +14,13 @@ export function findMarkedPorts(ruleset: Ruleset, family: 4 | 6, mark: number): 
   return ports.some(({ length }) => length === 0) ? 'any' : ports.flat()
 }
 
+/** The addresses and ports for which a rule sets this mark, as far as it names them. */
+export function findMarkedPackets(ruleset: Ruleset, family: 4 | 6, mark: number): Packet[] {
+  return findSetters(ruleset, family, mark).map(({ conditions }) =>
+    packetFor(conditions, family, () => undefined),
+  )
+}
+
 /** The rules that may set this mark. */
 function findSetters(ruleset: Ruleset, family: 4 | 6, mark: number): readonly Rule[] {
   const own = ruleset.filter(({ families }) => families.includes(family))

@@ -42,11 +42,20 @@ function matchOne(condition: Condition, packet: Traced): Match {
 function matchValues(condition: Condition, packet: Traced): Match {
   switch (condition.on) {
     case 'port':
+    case 'length':
     case 'source port': {
-      const port = condition.on === 'port' ? packet.port : packet.sourcePort
-      if (port === undefined) return 'maybe'
-      return answer(condition.ranges.some(([from, to]) => from <= port && port <= to))
+      const value = packet[condition.on === 'source port' ? 'sourcePort' : condition.on]
+      if (value === undefined) return 'maybe'
+      return answer(condition.ranges.some(([from, to]) => from <= value && value <= to))
     }
+    case 'connections':
+      return (packet.connections?.[condition.isShared ? 'all' : 'own'] ?? 0) > condition.above
+        ? 'yes'
+        : 'maybe'
+    case 'bytes':
+      return (packet.bytes ?? 0) > condition.perSecond ? 'yes' : 'maybe'
+    case 'chance':
+      return packet.isUnlucky ? 'yes' : 'maybe'
     case 'mark':
       if (packet.mark === undefined) return 'maybe'
       return answer((packet.mark & condition.mask) >>> 0 === condition.value)

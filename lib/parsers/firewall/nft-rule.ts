@@ -21,6 +21,7 @@ export function readRule({ expr, handle }: Fields, findSet: FindSet): Rule[] {
         ...(actions.length > 0 ? [{ on: 'unknown' } as const] : readCondition(content, findSet)),
       )
     } else if (name === 'limit' && isObject(content)) conditions.push(readLimit(content))
+    else if (name === 'ct count' && isObject(content)) conditions.push(readCount(content))
     else if (name === 'vmap' && isObject(content)) {
       const verdicts = readVerdicts(content, findSet)
       rules.push(
@@ -33,9 +34,15 @@ export function readRule({ expr, handle }: Fields, findSet: FindSet): Rule[] {
 
 const seconds: Readonly<Record<string, number>> = { second: 1, minute: 60, hour: 3600, day: 86_400 }
 
-function readLimit({ rate, per, inv }: Fields): Condition {
+function readLimit({ rate, rate_unit: unit = 'packets', per, inv }: Fields): Condition {
+  if (unit !== 'packets') return { on: 'unknown' }
   const time = seconds[textIn(per) ?? 'second'] ?? 1
-  return inv === true ? { on: 'unknown' } : { on: 'limit', perSecond: (numberIn(rate) ?? 1) / time }
+  return { on: 'limit', perSecond: (numberIn(rate) ?? 1) / time, ...(inv === true && { not: true }) }
+}
+
+/** `ct count over 20` */
+function readCount({ val, inv }: Fields): Condition {
+  return { on: 'connections', above: numberIn(val) ?? 0, isShared: true, ...(inv !== true && { not: true }) }
 }
 
 /** Values with the same verdict become one rule. */

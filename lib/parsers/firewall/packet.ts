@@ -27,4 +27,14 @@ export interface Packet {
   readonly mark?: number
   /** So many packets like this one arrive in a second: most of them exceed a lower limit. */
   readonly rate?: number
+  /** So many bytes like these arrive in a second. */
+  readonly bytes?: number
+  /** Its client has just opened so many connections, and all clients together have so many. */
+  readonly connections?: { readonly own: number; readonly all: number }
+  /** Rules that match by chance match this one. */
+  readonly isUnlucky?: true
+  /** Bytes. */
+  readonly length?: number
+  /** The tables of NAT do not see it. */
+  readonly skipsNat?: boolean
 }

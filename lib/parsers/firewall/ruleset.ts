@@ -4,7 +4,7 @@ export type Ruleset = readonly Chain[]
 export type Hook = 'prerouting' | 'input' | 'forward' | 'output' | 'postrouting'
 
 export interface Chain {
-  /** The table with its program: `nft inet filter`, `iptables mangle`. Rules jump only within their table. */
+  /** The table with its program: `nft inet filter`, `iptables mangle`, `tc eth0`, `IPsec`. Rules jump only within their table. */
   readonly table: string
   readonly name: string
   readonly families: readonly (4 | 6)[]
@@ -35,7 +35,7 @@ export interface Rule {
 /** A condition matches if the packet has one of the values; with `not`, if it has none of them. */
 export type Condition = { readonly not?: true } & (
   | { readonly on: TextField; readonly values: readonly string[] }
-  | { readonly on: 'port' | 'source port'; readonly ranges: readonly Range[] }
+  | { readonly on: 'port' | 'source port' | 'length'; readonly ranges: readonly Range[] }
   /** `not` and a missing mask as in `mark & mask == value`. */
   | { readonly on: 'mark'; readonly value: number; readonly mask: number }
   /** Of these TCP flags, only `set` are set. */
@@ -44,6 +44,12 @@ export type Condition = { readonly not?: true } & (
   | { readonly on: 'any'; readonly lists: readonly (readonly Condition[])[] }
   /** At most so many packets match in a second. */
   | { readonly on: 'limit'; readonly perSecond: number }
+  /** A client has opened more connections than this in a moment; `isShared`: all clients together have. */
+  | { readonly on: 'connections'; readonly above: number; readonly isShared?: true }
+  /** Packets match after so many bytes in a second. */
+  | { readonly on: 'bytes'; readonly perSecond: number }
+  /** Some packets match by chance. */
+  | { readonly on: 'chance' }
   /** The parser does not know it. */
   | { readonly on: 'unknown' }
 )
@@ -86,6 +92,8 @@ export function removalOf(
   { text }: Pick<Rule, 'text'>,
 ): string {
   const [program = '', ...names] = table.split(' ')
+  if (program === 'tc') return `tc filter del dev ${names.join()} ${name} ${text}`
+  if (program === 'IPsec') return `ip xfrm policy delete ${text}`
   return program === 'nft'
     ? `nft delete rule ${names.join(' ')} ${name} ${text}`
     : `${programIn(program, names)} -D ${name} ${text}`

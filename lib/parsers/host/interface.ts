@@ -13,8 +13,6 @@ export interface Interface {
   readonly kind: string | undefined
   /** The interface below a macvlan, such as eth0 below a vmac of keepalived. */
   readonly below?: string
-  /** A queueing discipline that drops or delays packets on purpose. */
-  readonly shaper?: 'netem' | 'tbf'
   /** The VRF that the interface belongs to. */
   readonly vrf?: string
   readonly addresses: readonly InterfaceAddress[]

@@ -25,7 +25,6 @@ function readInterface(fields: Fields): Interface {
     mac: mac !== undefined && /^[0-9a-f]{2}(:[0-9a-f]{2}){5}$/i.test(mac) ? mac.toLowerCase() : undefined,
     kind,
     below: kind === 'macvlan' ? below : undefined,
-    shaper: fields.qdisc === 'netem' || fields.qdisc === 'tbf' ? fields.qdisc : undefined,
     vrf: info.info_slave_kind === 'vrf' ? textIn(fields.master) : undefined,
     addresses: objectsIn(fields.addr_info).flatMap(each => readAddress(each) ?? []),
   }

@@ -5,9 +5,11 @@ import type { Ruleset } from '../../parsers/firewall/ruleset.ts'
 import type { Deadline } from '../deadline.ts'
 import { failure, type Outcome, success } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
+import { readIpsecPolicies } from './ipsec.ts'
 import { runPrivileged } from './privileged.ts'
 import { readOutput } from './program-output.ts'
 import { readTextFile } from './text-file.ts'
+import { readTcFilters } from './traffic-control.ts'
 
 type Asking = Pick<Probes, 'command' | 'findProgram' | 'readFile'>
 
@@ -28,7 +30,7 @@ export async function mayAdminister(probes: Asking): Promise<boolean> {
 }
 
 /**
- * All rules, from nft and iptables. A program runs only if the kernel already has its tables, because root would load the
+ * All rules, from nft, iptables, tc and IPsec. A program runs only if the kernel already has its tables, because root would load the
  * kernel modules with it. If a permission is missing, the hint is a line for sudoers.
  */
 export async function readFirewall(probes: Asking, deadline: Deadline): Promise<Outcome<FirewallReading>> {
@@ -42,10 +44,19 @@ export async function readFirewall(probes: Asking, deadline: Deadline): Promise<
   const added: Ruleset[] = []
   for (const { program, family, tables, names } of iptables) {
     const variants = new Set<Variant>()
-    if (foreign.some(table => table.startsWith(tables))) variants.add('nft')
+    // Many hosts have iptables for nftables, but not nft.
+    if (nft?.ok === false || foreign.some(table => table.startsWith(tables))) variants.add('nft')
     const legacy = await hasLegacyTables(names, probes)
     if (legacy !== 'no') variants.add('legacy')
-    const read = await readIptables(program, family, variants, legacy === 'unknown', probes, deadline)
+    const isDoubtful = (variant: Variant) => (variant === 'nft' ? nft?.ok === false : legacy === 'unknown')
+    const read = await readIptables(
+      program,
+      family,
+      variants,
+      [...variants].filter(isDoubtful),
+      probes,
+      deadline,
+    )
     if (!read.ok) return read
     asked.push(...read.value.asked)
     added.push(read.value.ruleset)
@@ -55,7 +66,8 @@ export async function readFirewall(probes: Asking, deadline: Deadline): Promise<
     added.flat().map(({ table, families }) => `nft ip${families[0] === 6 ? '6' : ''} ${table.split(' ')[1]}`),
   )
   const own = ruleset.filter(({ table }) => !(foreign.includes(table.slice(4)) && replaced.has(table)))
-  const complete = [...own, ...added.flat()]
+  const others = await Promise.all([readTcFilters(probes, deadline), readIpsecPolicies(probes, deadline)])
+  const complete = [...own, ...added.flat(), ...others.flat()]
   return success({ asked, ruleset: await judgeQueues(complete, probes), arpAddresses })
 }
 
@@ -90,13 +102,13 @@ type Variant = 'nft' | 'legacy'
 
 /**
  * The usual program is one of the two variants. The other one has a name of its own.
- * @param isEnough the output of the usual program is enough, whatever it shows
+ * @param doubtful the kernel may not have their tables: the output of the usual program is enough, whatever it shows
  */
 async function readIptables(
   program: string,
   family: 4 | 6,
   variants: ReadonlySet<Variant>,
-  isEnough: boolean,
+  doubtful: readonly Variant[],
   probes: Asking,
   deadline: Deadline,
 ): Promise<Outcome<Pick<FirewallReading, 'asked' | 'ruleset'>>> {
@@ -111,10 +123,10 @@ async function readIptables(
     }
     const read = await ask([command], parse, probes, deadline)
     if (!read.ok && read.kind !== 'missing') return read
-    if (!read.ok || !(missing.delete(read.value.variant) || isEnough)) continue
+    if (!read.ok || !(missing.delete(read.value.variant) || doubtful.length > 0)) continue
     asked.push(command)
     found.push(read.value.ruleset)
-    if (isEnough) missing.delete('legacy')
+    for (const variant of doubtful) missing.delete(variant)
   }
   return success({ asked, ruleset: found.flat() })
 }

@@ -15,3 +15,9 @@ export async function readRoutes(
   const text = content.value.toString('latin1')
   return success(family === 4 ? parseRoutes4(text) : parseRoutes6(text))
 }
+
+/** The routes of both families, as far as the check can read them. */
+export async function readAllRoutes(probes: Pick<Probes, 'readFileStart'>): Promise<RouteEntry[]> {
+  const read = await Promise.all(([4, 6] as const).map(family => readRoutes(family, probes)))
+  return read.flatMap(each => (each.ok ? each.value : []))
+}

@@ -336,3 +336,13 @@ describe('secrets', () => {
     expect(JSON.stringify([facts, finding])).not.toContain('hunter2')
   })
 })
+
+test('a service gets one connection, even if its answer contradicts the table', async () => {
+  const { asked, finding } = await lookAt({
+    config: config.replace(/MISC_CHECK \{\n.*/, 'HTTP_GET {\nurl {\npath /\n}\ndelay_loop 0.01\nretry 0'),
+    files: { ...init, '/proc/net/ip_vs': good },
+    answers: { '192.0.2.11:80': 'HTTP/1.0 500 Oops\r\n\r\n' },
+  })
+  expect(finding.rule).toBe('failed-server-used')
+  expect(asked.filter(each => each === '192.0.2.11:80')).toHaveLength(1)
+})

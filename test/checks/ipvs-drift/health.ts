@@ -178,6 +178,25 @@ export const health: Scenarios = {
     names: ['192.0.2.11:80', 'blackhole route'],
     hints: ['ip route show type blackhole'],
   },
+  'keepalived does not notice a wrong answer': {
+    ...ask(
+      virtual('192.0.2.10 80', ...quick, real('192.0.2.11 80', ...getHealth)),
+      kernel(vip, '192.0.2.11:80'),
+      allOf(answer('500 Oops')),
+    ),
+    state: 'WARNING',
+    rules: ['failed-server-used'],
+    names: ['192.0.2.11:80', '/health answers 500'],
+  },
+  'keepalived checks too rarely to wait for it': {
+    ...ask(
+      virtual('192.0.2.10 80', real('192.0.2.11 80', ...getHealth)),
+      kernel(vip, '192.0.2.11:80'),
+      allOf(answer('500 Oops')),
+    ),
+    state: 'OK',
+    rules: ['failed-server-used'],
+  },
   'keepalived does not notice that a real server has failed': {
     ...ask(
       `${virtual('192.0.2.10 80', ...quick, real('192.0.2.11 80'))}${virtual('192.0.2.10 81', ...quick, real('192.0.2.12 81'))}`,

@@ -79,6 +79,22 @@ export const filterProblems = {
     },
   },
   'firewall-limit': {
+    'two connections of each client': {
+      facts: filtered(
+        {},
+        'filter -A INPUT -p tcp -m tcp --dport 80 -m connlimit --connlimit-above 2 --connlimit-mask 32 -j DROP',
+      ),
+      names: [`${vip}:80`, '--connlimit-above 2'],
+    },
+    'a forgotten test drops every third packet': {
+      facts: filtered({}, 'filter -A INPUT -p tcp -m statistic --mode random --probability 0.3 -j DROP'),
+      names: [`${vip}:80`, 'by chance'],
+      hints: ['iptables -D INPUT'],
+    },
+    'a defence against large packets': {
+      facts: filtered({}, 'filter -A INPUT -p tcp -m length --length 1000:65535 -j DROP'),
+      names: [`${vip}:80`, 'large packets'],
+    },
     'one connection in a minute': {
       facts: filtered(
         { drops: ['INPUT'] },

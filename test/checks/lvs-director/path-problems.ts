@@ -81,7 +81,62 @@ const noSockets = lasting({
   text: 'keepalived cannot open sockets, so it does not check the real servers',
 })
 
+const cable = { address: '192.0.2.22', link: 'eth0', mtu: 1500 }
+const large = { ...cable, losesLarge: true } as const
+const twin = { interface: 'eth0', mac: '00:00:5e:00:53:66' }
+
 export const pathProblems = {
+  'adverts-missing': {
+    'the switch drops multicast': {
+      facts: master(facts => {
+        facts.twins = [{ ...twin, address: vip, instance: 'VI_1' }]
+      }),
+      names: ['VI_1', 'eth0', vip, twin.mac],
+    },
+  },
+  'director-address-twice': {
+    'a clone': {
+      facts: master(facts => {
+        facts.twins = [{ ...twin, address: '192.0.2.2' }]
+      }),
+      names: ['192.0.2.2', twin.mac],
+    },
+  },
+  'slow-link': {
+    'a forgotten test explains the lost pings': {
+      facts: master(
+        withPath({
+          slow: [{ name: 'eth0', kind: 'netem', loss: 0.3, removal: 'tc qdisc del dev eth0 root' }],
+          losses: [{ address: '192.0.2.22', sent: 5, received: 3 }],
+        }),
+      ),
+      names: ['eth0', '30 %'],
+      hints: ['tc qdisc del dev eth0 root'],
+    },
+  },
+  'packets-delayed': {
+    'a full link': {
+      facts: master(withPath({ cables: [{ ...cable, delayMs: 400 }] })),
+      names: ['192.0.2.22', '400 ms'],
+    },
+  },
+  'large-packets-lost': {
+    'to one real server': {
+      facts: master(withPath({ cables: [large, { ...cable, address: '192.0.2.21' }] })),
+      names: ['192.0.2.22', 'MTU'],
+      hints: ['MTU of 192.0.2.22'],
+    },
+    'to all of them': {
+      facts: master(withPath({ cables: [large, { ...large, address: '192.0.2.21' }] })),
+      names: ['192.0.2.22 and 192.0.2.21'],
+      hints: ['switch port of eth0'],
+    },
+    'this director has a smaller MTU': {
+      facts: master(withPath({ cables: [{ ...large, mtu: 1400 }] })),
+      names: ['eth0', '1400'],
+      hints: ['ip link set eth0 mtu 1500'],
+    },
+  },
   'clients-unanswered': {
     'one real server, although others answer the same client': {
       facts: master(withAnswers([silentServer, well(1)])),
@@ -244,6 +299,10 @@ export const pathProblems = {
     },
   },
   'packets-lost': {
+    'to a real server that passes its health checks': {
+      facts: master(withPath({ cables: [{ ...cable, loss: { sent: 15, received: 10 } }] })),
+      names: ['192.0.2.22', '5 of 15'],
+    },
     'to one real server': {
       facts: master(
         withPath({

@@ -90,10 +90,10 @@ async function look({ files = {}, weight = 1, programs }: World) {
 const route = (device: string) => JSON.stringify([{ dst: '192.0.2.22', dev: device }])
 
 describe('the way to real servers', () => {
-  test('a healthy cluster starts no program', async () => {
+  test('a healthy cluster needs no look at routes or neighbours', async () => {
     const { path, started } = await look({})
     expect({ started, ways: path.ways, answers: path.answers }).toEqual({
-      started: [],
+      started: ['qdisc show'],
       ways: [],
       answers: success([]),
     })
@@ -120,7 +120,7 @@ describe('the way to real servers', () => {
       files: { '/proc/net/route': `${title}${eth0}${only22('eth1')}${eth1}` },
       programs: argv => ({ exitCode: 0, stdout: argv.includes('get') ? route('eth1') : '[]', stderr: '' }),
     })
-    expect(started).toHaveLength(3)
+    expect(started).toHaveLength(4)
     expect(path.ways).toMatchObject([
       { isUsed: false, network: { interface: 'eth0' }, route: { value: { device: 'eth1' } } },
     ])

@@ -22,6 +22,8 @@ const leave = (device: string, gateway?: string) =>
 const refuse = (message: string) =>
   failure('unreachable', `ip -j route get ended with exit code 2: 'RTNETLINK answers: ${message}'`)
 
+const shaper = { name: 'eth0', removal: 'tc qdisc del dev eth0 root' }
+
 const withPath = (path: Partial<PathFacts>) =>
   scene('dr-well', replace({ path: { ways: [near], beyond: [], ...path } }))
 const withWays = (...ways: readonly Way[]) => withPath({ ways })
@@ -239,14 +241,14 @@ export const pathScenarios: Scenarios = {
     hints: [`ip route del ${client}/32 via 192.0.2.66 dev eth0`],
   },
   'the interface loses packets on purpose': {
-    facts: withPath({ slow: [{ name: 'eth0', loss: 0.3 }] }),
+    facts: withPath({ slow: [{ ...shaper, kind: 'netem', loss: 0.3 }] }),
     state: 'WARNING',
     rules: ['slow-link'],
     names: ['eth0', '30 %'],
     hints: ['tc qdisc del dev eth0 root'],
   },
   'the interface delays packets on purpose': {
-    facts: withPath({ slow: [{ name: 'eth0', delay: 0.8 }] }),
+    facts: withPath({ slow: [{ ...shaper, kind: 'netem', delay: 0.8 }] }),
     state: 'WARNING',
     rules: ['slow-link'],
     names: ['eth0', '800 ms'],
@@ -259,13 +261,13 @@ export const pathScenarios: Scenarios = {
     hints: ['sysctl -w net.ipv4.ip_default_ttl=64'],
   },
   'the interface is limited': {
-    facts: withPath({ slow: [{ name: 'eth0', rate: 1000 }] }),
+    facts: withPath({ slow: [{ ...shaper, kind: 'tbf', rate: 1000 }] }),
     state: 'WARNING',
     rules: ['slow-link'],
     names: ['eth0', '8 kbit/s'],
   },
   'the limit of the interface is high': {
-    facts: withPath({ slow: [{ name: 'eth0', rate: 100_000_000 }] }),
+    facts: withPath({ slow: [{ ...shaper, kind: 'tbf', rate: 100_000_000 }] }),
     state: 'OK',
   },
   'the interface has half duplex': {

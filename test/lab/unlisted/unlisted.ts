@@ -3,10 +3,12 @@ import { deployments } from './deployments.ts'
 import { director } from './director.ts'
 import { everydayNetwork } from './everyday-network.ts'
 import { everydayServices } from './everyday-services.ts'
+import { incidents } from './incidents.ts'
 import { kernel } from './kernel.ts'
 import { network } from './network.ts'
 import { operations } from './operations.ts'
 import { packetFilter } from './packet-filter.ts'
+import { postMortems } from './post-mortems.ts'
 import { quiet } from './quiet.ts'
 import { realServer } from './real-server.ts'
 
@@ -36,4 +38,6 @@ export const sets: Readonly<Record<string, readonly Unlisted[]>> = {
   'everyday-network': everydayNetwork,
   'everyday-services': everydayServices,
   quiet,
+  'post-mortems': postMortems,
+  incidents,
 }

@@ -14,15 +14,19 @@ const shortest = 2
 
 /**
  * Whether the results can be those of keepalived. A packet filter or SELinux may forbid our user what keepalived may do: then not
- * even the real servers pass that keepalived uses.
+ * even the real servers answer that keepalived uses.
  */
 export function isTrusted(answers: readonly Answer[]): boolean {
   const up = answers.filter(({ candidate, verdict }) => candidate.isUp && verdict.result !== 'unknown')
-  return up.length === 0 || up.some(({ verdict }) => verdict.result === 'passed')
+  return up.length === 0 || up.some(({ verdict }) => verdict.result !== 'failed' || verdict.kind === 'answer')
 }
 
-export function isSilent({ verdict }: Answer): boolean {
-  return verdict.result === 'failed' && verdict.kind === 'timeout'
+/** The service has not accepted a connection. */
+export function isUnconnected(answer: Answer): boolean {
+  const { verdict } = answer
+  return (
+    isUnreached(answer) || (verdict.result === 'failed' && ['refused', 'unreachable'].includes(verdict.kind))
+  )
 }
 
 /** Not even a connection was possible: the network may be at fault, not the service. */

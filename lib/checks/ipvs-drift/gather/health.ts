@@ -12,8 +12,8 @@ import { type Candidate, chooseChecks, keyOf } from './choose.ts'
 import {
   type Answer,
   contradictsTable,
-  isSilent,
   isTrusted,
+  isUnconnected,
   isUnreached,
   patienceFor,
   reactionTime,
@@ -51,26 +51,34 @@ export async function repeatChecks(
   const toFact = (answer: Answer) => makeFact(answer, reached, owners)
   const doubtful = answers.filter(contradictsTable)
   const seconds = Math.max(0, ...doubtful.map(reactionTime))
-  const asking = doubtful.some(isSilent) ? Math.max(...doubtful.map(each => patienceFor(each.candidate))) : 1
-  if (doubtful.length === 0 || (seconds + asking) * 1000 + reserve > remaining(deadline)) {
-    return { ...facts, health: answers.map(toFact) }
+  const asking = doubtful.some(isUnreached)
+    ? Math.max(...doubtful.map(each => patienceFor(each.candidate)))
+    : 1
+  const needed = (seconds + asking) * 1000 + reserve
+  if (doubtful.length === 0 || needed > remaining(deadline)) {
+    const needs = Math.ceil((deadline.elapsed() + needed) / 5000) * 5
+    return {
+      ...facts,
+      health: answers.map(each => ({ ...toFact(each), ...(doubtful.includes(each) && { needs }) })),
+    }
   }
   await pause(seconds * 1000, deadline)
   const later = await read()
   const up = listUp(later)
   const ignored = doubtful.filter(({ candidate }) => up.has(nameOf(candidate)) === candidate.isUp)
-  // If a real server that passed before does not answer either, this host is too busy to judge the others.
-  const control = answers.find(({ candidate, verdict }) => candidate.isUp && verdict.result === 'passed')
-  const asked = [...ignored, ...(control === undefined ? [] : [control])]
+  // Each service gets one connection. So only those are asked again that have not accepted one.
+  const [closed, open] = [ignored.filter(isUnconnected), ignored.filter(each => !isUnconnected(each))]
   const again = await ask(
-    asked.map(({ candidate }) => candidate),
+    closed.map(({ candidate }) => candidate),
     probes,
     deadline,
   )
-  const lasting = (isTrusted(again) ? again : [])
-    .filter(contradictsTable)
-    .map(answer => ({ ...toFact(answer), ignoredFor: seconds }))
-  return { ...later, health: [...answers.filter(each => !ignored.includes(each)).map(toFact), ...lasting] }
+  const health = [
+    ...answers.filter(each => !ignored.includes(each)).map(toFact),
+    ...again.filter(contradictsTable).map(answer => ({ ...toFact(answer), ignoredFor: seconds })),
+    ...open.map(answer => ({ ...toFact(answer), ignoredFor: seconds, isOnce: true as const })),
+  ]
+  return { ...later, health }
 }
 
 /** Seconds to wait for a client of the other director, if no real server answers this one. */

@@ -1,6 +1,6 @@
 import { type Finding, state } from '../../../core/finding.ts'
 import { joinWords, listSome } from '../../../core/text.ts'
-import type { ServiceDrift } from '../compare/compare.ts'
+import type { ServerPair, ServiceDrift } from '../compare/compare.ts'
 import { listCauses } from './causes.ts'
 import { hostOf } from './failed-hosts.ts'
 import { nameServer } from './sentences.ts'
@@ -10,15 +10,29 @@ import { nameServer } from './sentences.ts'
  * hangs.
  */
 export function judgeIgnored(services: readonly ServiceDrift[]): Finding[] {
-  const ignored = services
-    .flatMap(({ pairs }) => pairs)
-    .filter(({ status, health }) => status === 'up' && health?.ignoredFor !== undefined)
-  if (ignored.length === 0) return []
-  const hosts = [...Map.groupBy(ignored, hostOf)].map(([address, [first, ...others]]) =>
+  const used = services.flatMap(({ pairs }) => pairs).filter(({ status }) => status === 'up')
+  const ignored = used.filter(({ health }) => health?.ignoredFor !== undefined)
+  if (ignored.length === 0) return judgeEarly(used.filter(({ health }) => health?.needs !== undefined))
+  // A single wrong answer may be over by now.
+  const isOnce = ignored.every(({ health }) => health?.isOnce)
+  const fails = isOnce ? `failed ${Math.round(ignored[0]?.health?.ignoredFor ?? 0)} s ago` : 'fails'
+  const text = `keepalived still sends clients to ${nameHosts(ignored)}, although the health check ${fails}: ${listSome(listCauses(ignored), 2)}`
+  const hint = `Check whether its health checker hangs: check_lvs_director. ${isOnce ? 'If this alarm lasts, run' : 'Restart it'}: systemctl restart keepalived`
+  return [state(isOnce ? 'WARNING' : 'CRITICAL', text, { rule: 'failed-server-used', hint })]
+}
+
+/** keepalived checks so rarely that the check cannot wait for it. */
+function judgeEarly(failed: readonly ServerPair[]): Finding[] {
+  const [first] = failed
+  if (first === undefined) return []
+  const text = `keepalived has not yet removed ${nameHosts(failed)}, although the health check fails: ${listSome(listCauses(failed), 2)}`
+  const hint = `To find out whether its health checker hangs, give this check more time: -t ${first.health?.needs}`
+  return [state('advice', text, { rule: 'failed-server-used', hint })]
+}
+
+function nameHosts(pairs: readonly ServerPair[]): string {
+  const hosts = [...Map.groupBy(pairs, hostOf)].map(([address, [first, ...others]]) =>
     first === undefined || others.length > 0 ? address : nameServer(first),
   )
-  const text = `keepalived still sends clients to ${joinWords(hosts)}, although the health check fails: ${listSome(listCauses(ignored), 2)}`
-  const hint =
-    'Check whether its health checker hangs: check_lvs_director. Restart it: systemctl restart keepalived'
-  return [state('CRITICAL', text, { rule: 'failed-server-used', hint })]
+  return joinWords(hosts)
 }

@@ -22,7 +22,7 @@ export async function readExpected(
     conditional: parsed.conditions.size > 0,
     newest: await findNewest([...paths], probes),
     instances: model.instances.map(
-      ({ name, interface: device, ownInterface, vips, advertInterval, routerId, state }) => ({
+      ({ name, interface: device, ownInterface, vips, advertInterval, routerId, state, multicastGroup }) => ({
         ...(state.value === 'BACKUP' && { isBackup: true as const }),
         name,
         interface: device?.value,
@@ -30,6 +30,7 @@ export async function readExpected(
         trackedInterfaces: listInterfaces(name, model),
         scripts: listScripts(name, model),
         advertInterval: advertInterval.value,
+        group: multicastGroup,
         routerId: routerId?.value,
         vips: vips.map(each => ({ address: each.address, device: each.device, prefix: each.prefix })),
       }),

@@ -20,6 +20,7 @@ import { gatherPath } from './path/path.ts'
 import { findNamespace, findTable, type TablePlace } from './place.ts'
 import { findRivals } from './rivals.ts'
 import { askSenders } from './senders.ts'
+import { findTwins } from './twins.ts'
 
 /** Milliseconds until a failover or the end of keepalived is complete. */
 const settling = 1_000
@@ -80,11 +81,12 @@ async function readLocal(options: DirectorOptions, probes: Probes, deadline: Dea
   const { ipvs, table: found } = hasServers ? await gatherTable(table, known?.ipvsNamespace, probes) : {}
   const held = network.ok ? network.value.holdings.filter(({ quiet }) => !quiet) : []
   const isPrivileged = firewall !== 'not asked'
+  const restless = log?.ok === true ? log.value.restless.map(({ address }) => address) : []
   const path =
     found === undefined || known === undefined || table === 'unseen'
       ? undefined
       : await gatherPath(
-          { expected: known, vips: held, table: found, pid: table, isPrivileged },
+          { expected: known, vips: held, table: found, pid: table, isPrivileged, restless },
           probes,
           deadline,
         )
@@ -106,6 +108,7 @@ async function readLocal(options: DirectorOptions, probes: Probes, deadline: Dea
     log,
     elsewhere,
     senders,
+    twins: canAsk ? await findTwins(known, { now, network, path, log }, probes, deadline) : undefined,
     reloaded,
   }
 }

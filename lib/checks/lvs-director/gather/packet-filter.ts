@@ -1,13 +1,16 @@
+import { formatEndpoint } from '../../../core/endpoint.ts'
 import type { Ruleset } from '../../../parsers/firewall/ruleset.ts'
 import { makeRouter } from '../../../parsers/host/route-table.ts'
+import { formatPlace } from '../../../parsers/ipvs/connections.ts'
 import type { VirtualServer } from '../../../parsers/keepalived/model.ts'
 import { servicesOf } from '../../../parsers/keepalived/services.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
 import type { Probes } from '../../../probe/probes.ts'
+import { readConnections } from '../../../probe/questions/ipvs.ts'
 import { readLocalAddresses } from '../../../probe/questions/local-addresses.ts'
-import { readRoutes } from '../../../probe/questions/routes.ts'
+import { readAllRoutes } from '../../../probe/questions/routes.ts'
 import { readSysctl } from '../../../probe/questions/sysctl.ts'
-import { type FirewallFacts, trimPacketFilter } from '../../packet-filter/gather.ts'
+import { type FirewallFacts, fewClients, trimPacketFilter } from '../../packet-filter/gather.ts'
 import type { ExpectedFacts } from '../facts.ts'
 import type { BalancedService, PacketFilterFacts } from '../packet-facts.ts'
 
@@ -53,7 +56,7 @@ export async function selectPacketFilter(
     firewall: read,
     ...(conntrack.ok ? { conntrack: conntrack.value !== 0 } : {}),
     ...(loose.ok ? { loose: loose.value !== 0 } : {}),
-    services,
+    services: await addClients(await placeMarks(services, instances, read.value.ruleset), probes),
     ...(own.length === 0 ? {} : { own }),
     links: await findLinks(services, probes),
   }
@@ -67,13 +70,49 @@ export async function selectPacketFilter(
       )
     : undefined
   const { listAdverts, listCopies, listJourneys } = await import('../journeys.ts')
-  const journeys = [...listJourneys(facts, instances), ...listAdverts(instances), ...listCopies(syncDaemon)]
-  const packets = journeys.map(({ packet }) => packet)
+  const journeys = [
+    ...listJourneys(facts, instances),
+    ...listAdverts(instances, 'in'),
+    ...listCopies(syncDaemon),
+  ]
   return {
     ...facts,
     ...(marks === undefined ? {} : { marks }),
-    firewall: await trimPacketFilter(read, packets),
+    firewall: await trimPacketFilter(read, journeys),
   }
+}
+
+/** Only the rules that set a firewall mark show the VIP and the port of its service. */
+async function placeMarks(
+  services: readonly BalancedService[],
+  instances: ExpectedFacts['instances'],
+  ruleset: Ruleset,
+): Promise<BalancedService[]> {
+  const { findMarkedPackets } = await import('../../../parsers/firewall/marks.ts')
+  const vips = new Set(instances.flatMap(each => each.vips.map(({ address }) => address)))
+  return services.map(service => {
+    if (service.mark === undefined) return service
+    const found = findMarkedPackets(ruleset, service.family, service.mark).find(
+      ({ address = '', protocol }) => vips.has(address) && protocol === 'tcp',
+    )
+    return found?.port === undefined
+      ? service
+      : { ...service, protocol: 'TCP', address: found.address, port: found.port }
+  })
+}
+
+async function addClients(services: readonly BalancedService[], probes: Probes): Promise<BalancedService[]> {
+  const connections = await readConnections(undefined, probes)
+  const answered = connections.ok ? connections.value.filter(({ state }) => state !== 'SYN_RECV') : []
+  const groups = [...Map.groupBy(answered, ({ virtual }) => virtual)]
+  const known = new Map(
+    groups.map(([virtual, own]) => [formatPlace(virtual), new Set(own.map(({ client }) => client))]),
+  )
+  return services.map(service => {
+    const clients = known.get(formatEndpoint(service.address ?? '', service.port))
+    if (clients === undefined || clients.size > fewClients || service.protocol !== 'TCP') return service
+    return { ...service, clients: [...clients].map(formatPlace) }
+  })
 }
 
 /**
@@ -102,8 +141,7 @@ async function findLinks(
   probes: Pick<Probes, 'readFileStart'>,
 ): Promise<PacketFilterFacts['links']> {
   const servers = [...new Set(services.flatMap(each => each.servers.map(({ address }) => address)))]
-  const read = await Promise.all(([4, 6] as const).map(family => readRoutes(family, probes)))
-  const findEntry = makeRouter(read.flatMap(each => (each.ok ? each.value : [])))
+  const findEntry = makeRouter(await readAllRoutes(probes))
   return Object.fromEntries(
     servers.flatMap(server => {
       const device = findEntry(server)?.device

@@ -11,11 +11,13 @@ import type { Scene } from './scene.ts'
  * no harm: it may even be the only director.
  */
 export function judgeAdverts({ instances }: Scene, ruleset: Ruleset): Finding[] {
-  const raised = instances.filter(({ expected, role }) => expected.isBackup === true && role === 'MASTER')
-  const adverts = listAdverts(raised.map(({ expected }) => expected))
+  const masters = instances.flatMap(({ expected, role }) => (role === 'MASTER' ? expected : []))
+  const raised = masters.filter(({ isBackup }) => isBackup)
+  const adverts = [...listAdverts(raised, 'in'), ...listAdverts(masters, 'out')]
   return findBlockades(ruleset, adverts, ({ instance }) => instance).map(({ stop, journeys }) => {
     const names = joinWords(journeys.map(({ instance }) => instance))
-    const text = `the packet filter drops the adverts of other directors${describeRule(stop)}: ${names} may be MASTER on both`
+    const whose = journeys[0].hooks.includes('input') ? 'other directors' : 'this director'
+    const text = `the packet filter drops the adverts of ${whose}${describeRule(stop)}: ${names} may be MASTER on both`
     const hint = hintToPass(stop, [journeys[0].packet])
     return state('CRITICAL', text, { rule: stop.isMissing ? 'firewall' : 'firewall-refuses', hint })
   })
@@ -24,7 +26,8 @@ export function judgeAdverts({ instances }: Scene, ruleset: Ruleset): Finding[] 
 /** Missing copies do no harm until the next failover. */
 export function judgeCopies({ expected }: Scene, ruleset: Ruleset): Finding[] {
   return findBlockades(ruleset, listCopies(expected?.syncDaemon), () => '').map(({ stop, journeys }) => {
-    const text = `the packet filter drops the connections that the other director copies to this one${describeRule(stop)}: clients will lose them at a failover`
+    const way = journeys[0].hooks.includes('input') ? 'receives' : 'sends'
+    const text = `the packet filter drops the connections that the sync daemon ${way}${describeRule(stop)}: clients will lose them at a failover`
     const hint = hintToPass(stop, [journeys[0].packet])
     return state('WARNING', text, { rule: stop.isMissing ? 'firewall' : 'firewall-refuses', hint })
   })

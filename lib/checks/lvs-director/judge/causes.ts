@@ -24,6 +24,15 @@ const effects: readonly (readonly [cause: DirectorRule, effects: readonly Direct
   ['interface-down', ['instance-fault', 'flapping', 'real-server-restless', 'real-server-unroutable']],
   ['interface-without-ipv6', ['instance-fault', 'flapping', 'real-server-unroutable']],
   ...stopPackets.map(cause => [cause, ['clients-unanswered']] as const),
+  ['firewall-refuses', ['adverts-missing']],
+  ['firewall', ['adverts-missing']],
+  ['adverts-missing', ['role-unexpected']],
+  ['director-address-twice', ['packets-lost', 'real-server-restless']],
+  ['packets-lost', ['real-server-restless']],
+  [
+    'slow-link',
+    ['packets-lost', 'packets-delayed', 'large-packets-lost', 'real-server-restless', 'clients-unanswered'],
+  ],
 ]
 
 /** One cause, one statement: its effects become evidence below it. */

@@ -1,4 +1,4 @@
-import { type Finding, measure, state } from '../../../core/finding.ts'
+import { type Finding, joinAlike, measure, state } from '../../../core/finding.ts'
 import { judgeMetric, type Metric } from '../../../core/metric.ts'
 import { worst } from '../../../core/state.ts'
 import { count } from '../../../core/text.ts'
@@ -37,7 +37,24 @@ export function judgeLog(scene: Scene, reported: readonly Finding[]): Finding[] 
     ...judgeTroubles(scene, log, isReported),
     judgeFlapping(scene, log),
   ]
-  return [...allowForSilence(found, log), ...log.unread.map(reportUnread), ...judgeOtherLog(scene, log)]
+  return [
+    ...allowForSilence(joinInstances(scene, found), log),
+    ...log.unread.map(reportUnread),
+    ...judgeOtherLog(scene, log),
+  ]
+}
+
+/** One cause, such as lost adverts, troubles all instances in the same way. */
+function joinInstances({ instances }: Scene, findings: readonly Finding[]): Finding[] {
+  const names = new Set(instances.map(({ expected }) => expected.name))
+  const keyOf = ({ rule, text }: Finding) => {
+    const [name = '', ...words] = text.split(' ')
+    // Addresses and times differ.
+    return rule === 'log-errors' && names.has(name)
+      ? words.filter(word => !/\d/.test(word)).join(' ')
+      : undefined
+  }
+  return joinAlike(findings, keyOf, number => `the same for ${count(number, 'more instance')}`)
 }
 
 function reportUnread({ what, text, hint = 'For another log, use --log FILE' }: Unread): Finding {

@@ -1,14 +1,9 @@
 import { formatEndpoint } from '../../../core/endpoint.ts'
 import { type Finding, reportUnknown, state } from '../../../core/finding.ts'
 import { joinWords } from '../../../core/text.ts'
-import { type Blockade, findBlockades, findLimits } from '../../packet-filter/journey.ts'
-import {
-  describePacketFilter,
-  describeRule,
-  hintToPass,
-  hintToRaise,
-  nameChain,
-} from '../../packet-filter/words.ts'
+import { type Blockade, findBlockades } from '../../packet-filter/journey.ts'
+import { judgeLimits } from '../../packet-filter/limits.ts'
+import { describePacketFilter, describeRule, hintToPass } from '../../packet-filter/words.ts'
 import { type DirectorJourney, listJourneys } from '../journeys.ts'
 import type { BalancedService } from '../packet-facts.ts'
 import { judgeAdverts, judgeCopies } from './adverts.ts'
@@ -30,13 +25,10 @@ export function judgePacketFilter(scene: Scene): Finding[] {
   const journeys = listJourneys(packetFilter, scene.expected?.instances ?? [])
   const blockades = findBlockades(ruleset, journeys, subjectOf)
   const blocked = new Set(blockades.flatMap(each => each.journeys.map(subjectOf)))
-  const others = journeys.filter(each => each.kind === 'first' && !blocked.has(subjectOf(each)))
+  const others = journeys.filter(each => !isCheck(each) && !blocked.has(subjectOf(each)))
   const found = [
     ...blockades.map(each => describeBlockade(each, scene)),
-    ...findLimits(ruleset, others, subjectOf).map(({ chain, rule, journeys: limited }) => {
-      const text = `the packet filter lets in hardly any new connection to ${nameServices(limited)}, because a rule of ${nameChain({ chain })} has a low limit`
-      return state('WARNING', text, { rule: 'firewall-limit', hint: hintToRaise({ chain, rule }) })
-    }),
+    ...judgeLimits(ruleset, others, nameServices),
     ...judgeAdverts(scene, ruleset),
     // A rule is missing for clients too: one statement is enough.
     ...(blockades.some(({ stop }) => stop.isMissing) ? [] : judgeCopies(scene, ruleset)),

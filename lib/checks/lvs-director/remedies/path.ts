@@ -1,4 +1,5 @@
 import type { Remedies } from '../../../core/remedy.ts'
+import { slowLinkRemedy } from '../../slow-link/remedy.ts'
 import type { directorRules } from '../rules.ts'
 
 const makeLasting = {
@@ -121,6 +122,34 @@ export const pathRemedies = {
       { run: 'ip neigh del RIP dev IFACE', text: 'The kernel then asks for the current MAC address.' },
       { text: 'If the real server still does not answer, it is switched off or has lost its network.' },
     ],
+  },
+  'slow-link': slowLinkRemedy,
+  'large-packets-lost': {
+    means:
+      'Health checks and short requests pass, but uploads and long requests may hang. A network card or a switch port drops packets that exceed its MTU, and tells nobody.',
+    confirm: [
+      { run: 'ping -s 1472 REAL_SERVER', text: 'It gets no answer, but ping without -s does.' },
+      { run: 'ip link', text: 'Compare the MTU on the directors and on the real server.' },
+    ],
+    fix: [
+      {
+        run: 'ip link set IFACE mtu 1500',
+        text: 'Use the same MTU on all hosts and switch ports of this network.',
+      },
+      { text: 'If a packet filter drops large pings on purpose, use --state large-packets-lost=OK.' },
+    ],
+  },
+  'packets-delayed': {
+    means:
+      'Packets wait in a queue between this director and a real server. A link is full, has negotiated a low speed, or has a limit.',
+    confirm: [
+      { run: 'ping -s 1472 REAL_SERVER', text: 'Compare the times with those of another real server.' },
+      {
+        run: 'ethtool IFACE; tc -s qdisc show',
+        text: 'Run this on both hosts. It shows the speed and the limits.',
+      },
+    ],
+    fix: [{ text: 'Stop the transfer that fills the link, remove the limit, or replace the cable.' }],
   },
   'packets-lost': {
     means:

@@ -10,10 +10,12 @@ import { processRemedies } from './processes.ts'
 import { remoteRemedies } from './remote.ts'
 import { restlessRemedies } from './restless.ts'
 import { scriptRemedies } from './scripts.ts'
+import { twinRemedies } from './twins.ts'
 
 export const directorRemedies = {
   ...processRemedies,
   ...instanceRemedies,
+  ...twinRemedies,
   ...scriptRemedies,
   ...ipvsRemedies,
   ...restlessRemedies,

@@ -2,7 +2,8 @@ import type { Interface } from '../../../parsers/host/interface.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
 import type { Outcome } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'
-import { type FirewallFacts, trimPacketFilter } from '../../packet-filter/gather.ts'
+import { readClients } from '../../../probe/questions/clients.ts'
+import { type FirewallFacts, fewClients, trimPacketFilter } from '../../packet-filter/gather.ts'
 import type { LocalFacts, Target } from '../facts.ts'
 
 /** A few ports that lead to other places show what is wrong. */
@@ -19,7 +20,7 @@ export async function selectPacketFilter(
   },
   probes: Probes,
   deadline: Deadline,
-): Promise<Pick<LocalFacts, 'firewall' | 'directors' | 'redirects'>> {
+): Promise<Pick<LocalFacts, 'firewall' | 'directors' | 'clients' | 'redirects'>> {
   if (read === 'not asked' || !read.ok) return { firewall: read }
   const { listJourneys, placeOf } = await import('../journeys.ts')
   const { findBlockades } = await import('../../packet-filter/journey.ts')
@@ -28,11 +29,9 @@ export async function selectPacketFilter(
   const { ruleset } = read.value
   const banned = await findBannedDirectors(ruleset, targets, about.facing, all, probes, deadline)
   const directors = [...new Set([...about.directors, ...banned])]
-  const journeys = listJourneys(targets, { ...about, directors })
-  const firewall = await trimPacketFilter(
-    read,
-    journeys.map(({ packet }) => packet),
-  )
+  const clients = await findFewClients(probes, deadline)
+  const journeys = listJourneys(targets, { ...about, directors, clients })
+  const firewall = await trimPacketFilter(read, journeys)
   if (firewall === 'not asked' || !firewall.ok) return { firewall }
   const found = findBlockades(firewall.value.ruleset, journeys, ({ packet }) => JSON.stringify(packet))
   const places = found.flatMap(({ stop, journeys: own }) =>
@@ -46,5 +45,13 @@ export async function selectPacketFilter(
       return [name, outcome.ok ? 'answers' : outcome.kind === 'refused' ? 'refuses' : 'no answer'] as const
     }),
   )
-  return { firewall, directors, redirects: Object.fromEntries(answers) }
+  return { firewall, directors, clients, redirects: Object.fromEntries(answers) }
+}
+
+async function findFewClients(probes: Probes, deadline: Deadline): Promise<LocalFacts['clients']> {
+  const others = (await readClients(probes, deadline)).filter(({ address, served }) => address !== served)
+  const known = [...Map.groupBy(others, ({ served }) => served)].map(
+    ([served, own]) => [served, [...new Set(own.map(({ address }) => address))]] as const,
+  )
+  return Object.fromEntries(known.filter(([, clients]) => clients.length <= fewClients))
 }

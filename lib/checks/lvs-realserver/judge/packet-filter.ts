@@ -1,7 +1,8 @@
 import { type Finding, reportUnknown, state } from '../../../core/finding.ts'
 import { joinWords } from '../../../core/text.ts'
-import { type Blockade, findBlockades, findLimits, type Limited } from '../../packet-filter/journey.ts'
-import { describeRule, hintToPass, hintToRaise, nameChain, nameRule } from '../../packet-filter/words.ts'
+import { type Blockade, findBlockades } from '../../packet-filter/journey.ts'
+import { judgeLimits } from '../../packet-filter/limits.ts'
+import { describeRule, hintToPass, nameRule } from '../../packet-filter/words.ts'
 import { type LocalFacts, servedAddress, type Target } from '../facts.ts'
 import { listJourneys, placeOf, type ServerJourney } from '../journeys.ts'
 import type { RealServerOptions } from '../options.ts'
@@ -23,16 +24,8 @@ export function judgePacketFilter(
   const blockades = findBlockades(firewall.value.ruleset, journeys, subjectOf)
   const found = blockades.flatMap(each => describeBlockade(each, facts) ?? [])
   if (found.length > 0) return found
-  const first = journeys.filter(({ kind, packet }) => kind === 'request' && packet.states?.[0] === 'new')
-  return findLimits(firewall.value.ruleset, first, ({ target }) => JSON.stringify(target)).map(describeLimit)
-}
-
-function describeLimit({ chain, rule, journeys }: Limited<ServerJourney>): Finding {
-  const text = `the packet filter lets in hardly any new connection to ${namePlace(journeys)}, because a rule of ${nameChain({ chain })} has a low limit`
-  return state('WARNING', text, {
-    rule: 'firewall-limit',
-    hint: hintToRaise({ chain, rule }),
-  })
+  const clients = journeys.filter(({ kind }) => kind !== 'health check')
+  return judgeLimits(firewall.value.ruleset, clients, namePlace)
 }
 
 /**

@@ -1,5 +1,6 @@
 import type { Remedies } from '../../../core/remedy.ts'
 import { conntrackRemedy } from '../../packet-filter/conntrack-remedy.ts'
+import { slowLinkRemedy } from '../../slow-link/remedy.ts'
 import type { realServerRules } from '../rules.ts'
 
 /** For packets that stop between the interface and the service, or on the way back to clients. */
@@ -84,20 +85,7 @@ export const pathRemedies = {
       { text: 'If this host must not use IPv6, remove it from the IPv6 services in keepalived.conf.' },
     ],
   },
-  'slow-link': {
-    means: 'This host loses or delays packets. Pages load slowly, and connections break under load.',
-    confirm: [
-      { run: 'ethtool IFACE', text: 'Speed and duplex. "Half" means that one side does not negotiate.' },
-      { run: 'tc -s qdisc show dev IFACE', text: 'netem and tbf are limits that somebody has set.' },
-    ],
-    fix: [
-      { run: 'tc qdisc del dev IFACE root', text: 'It removes the limit. Find out who has set it.' },
-      {
-        run: 'ethtool -s IFACE autoneg on',
-        text: 'Use autonegotiation on both sides, or the same fixed values. Otherwise replace the cable.',
-      },
-    ],
-  },
+  'slow-link': slowLinkRemedy,
   'no-files': {
     means:
       'Each connection needs a file descriptor. The process has none left: new clients are closed at once, or wait until they give up.',

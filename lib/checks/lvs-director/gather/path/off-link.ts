@@ -4,7 +4,7 @@ import { makeRouter } from '../../../../parsers/host/route-table.ts'
 import type { Deadline } from '../../../../probe/deadline.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import { readRoute } from '../../../../probe/questions/iproute.ts'
-import { readRoutes } from '../../../../probe/questions/routes.ts'
+import { readAllRoutes } from '../../../../probe/questions/routes.ts'
 import type { OffLink, RealServer } from '../../facts.ts'
 
 /** If a whole network is behind a router, a few of its real servers show it. */
@@ -39,8 +39,7 @@ const most = 1_000
 
 /** Real servers that are near, but have a route of their own through a router. */
 async function findDetours(servers: readonly RealServer[], probes: Probes): Promise<RealServer[]> {
-  const read = await Promise.all(([4, 6] as const).map(family => readRoutes(family, probes)))
-  const routes = read.flatMap(each => (each.ok ? each.value : []))
+  const routes = await readAllRoutes(probes)
   const near = routes.filter(({ hasGateway, device }) => !hasGateway && device !== undefined)
   // Hardly any host has a router for a part of one of its networks. A router of the Internet has too many routes to look.
   if (routes.length > most) return []

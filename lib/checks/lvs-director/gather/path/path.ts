@@ -1,48 +1,77 @@
+import { makeRouter } from '../../../../parsers/host/route-table.ts'
 import type { Table } from '../../../../parsers/ipvs/table.ts'
 import type { Deadline } from '../../../../probe/deadline.ts'
 import { success } from '../../../../probe/outcome.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import { readIpvsLimits } from '../../../../probe/questions/ipvs-limits.ts'
+import { readAllRoutes } from '../../../../probe/questions/routes.ts'
+import { findSlowLinks } from '../../../slow-link/gather.ts'
 import type { PathFacts, VirtualAnswers } from '../../path-facts.ts'
 import { gatherAnswers } from './answers.ts'
 import type { Asked } from './asked.ts'
+import { testCables } from './cables.ts'
 import { findLosses } from './losses.ts'
 import { findReversePathLoss } from './reverse-path.ts'
 import { readPathSettings } from './settings.ts'
 import { findWays, listUsed } from './ways.ts'
 
 /**
- * Follows a packet from the client to the real server. A healthy cluster costs a few files of the kernel: only real servers
- * that get no clients, or whose clients get no answer, are worth a program.
+ * Follows a packet from the client to the real server. A healthy cluster costs a few files of the kernel, tc and some
+ * pings. Only real servers that get no clients, or whose clients get no answer, are worth more.
  */
 export async function gatherPath(asked: Asked, probes: Probes, deadline: Deadline): Promise<PathFacts> {
   const { expected, vips, table, pid } = asked
   // The other director has the connections, and this one copies of them.
   const isServing = vips.length > 0 || expected.instances.length === 0
-  const [found, reversePath] = await Promise.all([
-    isServing ? gatherAnswers(asked, probes, deadline) : undefined,
-    pid === undefined ? findReversePathLoss(vips, probes, deadline) : undefined,
-  ])
-  const answers = found?.ok === true ? success(selectUsed(found.value, table)) : found
+  const answers = isServing ? findAnswers(asked, probes, deadline) : undefined
   // Programs and /proc/sys only show the network namespace of the check.
-  if (pid !== undefined) return { answers }
-  const [ways, settings, limits] = await Promise.all([
-    findWays(asked, answers?.ok === true ? answers.value : [], probes, deadline),
+  if (pid !== undefined) return { answers: await answers }
+  const { realServers = [], instances } = expected
+  const findRoute = makeRouter(await readAllRoutes(probes))
+  const links = new Set([
+    ...instances.flatMap(each => each.interface ?? []),
+    ...realServers.slice(0, 100).flatMap(({ address }) => findRoute(address)?.device ?? []),
+  ])
+  const used = new Set(listUsed(table))
+  const followLost = async () => {
+    const found = await answers
+    const ways = await findWays(asked, found?.ok === true ? found.value : [], probes, deadline)
+    return {
+      answers: found,
+      ways,
+      losses: await findLosses({ ways, ...compareUses(asked) }, probes, deadline),
+    }
+  }
+  const [lost, reversePath, cables, slow, settings, limits] = await Promise.all([
+    followLost(),
+    findReversePathLoss(vips, probes, deadline),
+    testCables(
+      realServers.filter(({ address }) => used.has(address)),
+      findRoute,
+      probes,
+      deadline,
+    ),
+    findSlowLinks([...links], probes, deadline),
     readPathSettings(expected, probes),
     asked.isPrivileged ? readIpvsLimits(probes, deadline) : undefined,
   ])
-  const losses = await findLosses({ ways, ...compareUses(expected, table) }, probes, deadline)
-  return { answers, ways, losses, settings, limits, reversePath }
+  return { ...lost, reversePath, cables, slow, settings, limits }
 }
 
-/** Real servers that get all their clients, and those that some virtual servers have left out. */
-function compareUses(
-  { realServers = [] }: Pick<Asked['expected'], 'realServers'>,
-  table: Table,
-): { readonly complete: string[]; readonly partial: string[] } {
+async function findAnswers(asked: Asked, probes: Probes, deadline: Deadline): Promise<PathFacts['answers']> {
+  const found = await gatherAnswers(asked, probes, deadline)
+  return found.ok ? success(selectUsed(found.value, asked.table)) : found
+}
+
+/** Real servers that get all their clients, and those that some virtual servers have left out, now or several times before. */
+function compareUses({ expected: { realServers = [] }, table, restless = [] }: Asked): {
+  readonly complete: string[]
+  readonly partial: string[]
+} {
   const used = Map.groupBy(listUsed(table), address => address)
   const expected = new Map(realServers.map(({ address, uses = 0 }) => [address, uses]))
-  const isComplete = (address: string) => (used.get(address)?.length ?? 0) >= (expected.get(address) ?? 0)
+  const isComplete = (address: string) =>
+    !restless.includes(address) && (used.get(address)?.length ?? 0) >= (expected.get(address) ?? 0)
   const addresses = [...used.keys()]
   return {
     complete: addresses.filter(isComplete),

@@ -4,7 +4,14 @@ import type { Scene } from '../scene.ts'
 
 /** Packets that get lost now and then: a bad cable, a bad port, or a link with too much traffic. */
 export function judgeLosses({ facts }: Scene): Finding[] {
-  const asked = (facts.path?.losses ?? []).filter(({ received }) => received > 0)
+  const { losses = [], cables = [] } = facts.path ?? {}
+  const sampled = cables.map(({ address, loss = { sent: 1, received: 1 } }) => ({ address, ...loss }))
+  // If a host was asked twice, the worse result counts.
+  const all = [...sampled, ...losses].filter(({ received }) => received > 0)
+  const sorted = all.toSorted(
+    (one, other) => Number(one.received < one.sent) - Number(other.received < other.sent),
+  )
+  const asked = [...new Map(sorted.map(each => [each.address, each])).values()]
   const lossy = asked.filter(({ sent, received }) => received < sent)
   if (lossy.length === 0) return []
   const [lost, sent] = [

@@ -1,7 +1,9 @@
 import type { Finding } from '../../../../core/finding.ts'
+import { judgeSlowLink } from '../../../slow-link/judge.ts'
 import type { Scene } from '../scene.ts'
 import { judgeAnswers } from './answers.ts'
 import { judgeArrival } from './arrival.ts'
+import { judgeDelays, judgeLargePackets } from './cables.ts'
 import { judgeLosses } from './losses.ts'
 import { judgePathSettings } from './settings.ts'
 import { judgeWays } from './ways.ts'
@@ -12,7 +14,10 @@ export function judgePath(scene: Scene): Finding[] {
     ...judgeArrival(scene),
     ...judgePathSettings(scene),
     ...judgeWays(scene),
+    ...(scene.facts.path?.slow ?? []).flatMap(judgeSlowLink),
     ...judgeLosses(scene),
+    ...judgeLargePackets(scene),
+    ...judgeDelays(scene),
     ...judgeAnswers(scene),
   ]
 }

@@ -5,6 +5,7 @@ import type { Outcome } from '../../../../probe/outcome.ts'
 import { pause } from '../../../../probe/pause.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import { readSysctl } from '../../../../probe/questions/sysctl.ts'
+import { findSlowLinks } from '../../../slow-link/gather.ts'
 import type { SocketFacts, Target } from '../../facts.ts'
 import type { Beyond, PathFacts } from '../../path-facts.ts'
 import { readSetting } from '../settings.ts'
@@ -12,7 +13,6 @@ import type { Served } from './choose.ts'
 import { type Counters, compareCounters, readConntrack, readCounters } from './counters.ts'
 import { findBusyProcesses } from './files.ts'
 import { findMissingIpv6 } from './ipv6.ts'
-import { findSlowLinks } from './links.ts'
 import { findLostAnswers } from './lost-answers.ts'
 import { type Routing, readRouting } from './routing.ts'
 import { type BehindNat, gatherWays } from './ways.ts'
@@ -58,6 +58,7 @@ export async function gatherPath(request: PathRequest, probes: Probes, whole: De
     ...vips.flatMap(vip => findLink(facing[vip] ?? []) ?? []),
     ...behindNat.map(({ link }) => link),
   ])
+  const names = [...links].map(({ name }) => name)
   const routing = await readRouting(probes)
   const [ways, beyond, conntrack, ipv6, files, slow, lost, ttl, sockets] = await Promise.all([
     gatherWays(
@@ -78,13 +79,8 @@ export async function gatherPath(request: PathRequest, probes: Probes, whole: De
     readConntrack(probes),
     findMissingIpv6({ missing, likely, interfaces, links: [...links] }, probes),
     findBusyProcesses(targets, probes, deadline),
-    findSlowLinks([...links], probes, deadline),
-    findLostAnswers(
-      [...links].map(({ name }) => name),
-      first,
-      probes,
-      whole,
-    ),
+    findSlowLinks(names, probes, deadline),
+    findLostAnswers(names, first, probes, whole),
     readSysctl(['net', 'ipv4', 'ip_default_ttl'], probes),
     request.sockets,
   ])

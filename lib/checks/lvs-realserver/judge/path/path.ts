@@ -1,7 +1,8 @@
 import { type Finding, state } from '../../../../core/finding.ts'
 import { count, joinWords } from '../../../../core/text.ts'
 import { effective, sysctlName } from '../../../../parsers/host/arp-settings.ts'
-import type { Ipv6Facts, LostAnswers, OpenFiles, PathFacts, SlowLink } from '../../path-facts.ts'
+import { judgeSlowLink } from '../../../slow-link/judge.ts'
+import type { Ipv6Facts, LostAnswers, OpenFiles, PathFacts } from '../../path-facts.ts'
 import { setSysctls } from '../words.ts'
 import { judgeWays } from './ways.ts'
 
@@ -28,7 +29,7 @@ export function judgePath(path: PathFacts = { ways: [], beyond: [] }): PathVerdi
       ...judgeConntrack(path),
     ],
     serving: (path.files ?? []).map(judgeFiles),
-    leaving: [...found.filter(isAnswer), ...judgeTtl(path), ...(path.slow ?? []).flatMap(judgeLink)],
+    leaving: [...found.filter(isAnswer), ...judgeTtl(path), ...(path.slow ?? []).flatMap(judgeSlowLink)],
   }
 }
 
@@ -37,32 +38,6 @@ function judgeTtl({ ttl }: PathFacts): Finding[] {
   if (ttl === undefined) return []
   const text = `net.ipv4.ip_default_ttl is ${ttl}: answers get lost after ${count(ttl, 'router')}, and a director with NAT is one too`
   return [state('CRITICAL', text, { rule: 'short-ttl', hint: setSysctls(['net.ipv4.ip_default_ttl=64']) })]
-}
-
-/** A limit below this, in bytes per second, is not meant for a service: 10 Mbit/s. */
-const slowest = 1_250_000
-
-function judgeLink({ name, halfDuplex, delay = 0, loss = 0, rate = slowest }: SlowLink): Finding[] {
-  const report = (text: string, hint: string) => state('WARNING', text, { rule: 'slow-link', hint })
-  const remove = `If this test is over, remove it: tc qdisc del dev ${name} root`
-  if (loss > 0)
-    return [
-      report(`${name} drops ${Math.round(loss * 1000) / 10} % of its packets on purpose (netem)`, remove),
-    ]
-  if (delay > 0)
-    return [report(`${name} delays its packets by ${delay * 1000} ms on purpose (netem)`, remove)]
-  if (rate < slowest)
-    return [
-      report(
-        `${name} sends at most ${(rate * 8) / 1000} kbit/s, because somebody has set a limit (tbf)`,
-        remove,
-      ),
-    ]
-  if (halfDuplex === undefined) return []
-  const text = `${name} has negotiated half duplex at ${halfDuplex} Mbit/s: it loses packets under load`
-  return [
-    report(text, `Use autonegotiation on this host and on the switch port: ethtool -s ${name} autoneg on`),
-  ]
 }
 
 /** Each connection needs a file descriptor. */

@@ -1,0 +1,93 @@
+import { type Finding, state } from '../../core/finding.ts'
+import { follow } from '../../parsers/firewall/follow.ts'
+import { matchAll, trace } from '../../parsers/firewall/match.ts'
+import type { Packet } from '../../parsers/firewall/packet.ts'
+import type { Condition, Ruleset } from '../../parsers/firewall/ruleset.ts'
+import { findBlockades, type Journey } from './journey.ts'
+import { hintToPass, hintToRaise, nameChain, nameRule } from './words.ts'
+
+/** Something that ordinary clients do, and that a rule may punish. */
+interface Strain {
+  readonly isMetBy: (condition: Condition) => boolean
+  readonly concerns: (packet: Packet) => boolean
+  readonly change: Partial<Packet>
+  /** What the packet filter does. */
+  readonly describe: (services: string, names: { readonly chain: string; readonly rule: string }) => string
+}
+
+/** Any service has more clients than that. */
+const fewPerSecond = 1
+/** A browser opens six connections at once. */
+const connections = { own: 6, all: 30 }
+
+/** 1 Mbit/s. */
+const bytes = 125_000
+
+const isFirst = ({ flags = ['syn'], port }: Packet) => flags.join() === 'syn' && port !== undefined
+/** For SSH or mail, a few connections of each client are enough. */
+const mayBeWeb = ({ port = 0 }: Packet) => port === 80 || port === 443 || (port >= 8000 && port < 9000)
+
+const strains: readonly Strain[] = [
+  {
+    isMetBy: each => each.on === 'limit' && each.perSecond <= fewPerSecond,
+    concerns: isFirst,
+    change: { rate: fewPerSecond },
+    describe: (services, { chain }) =>
+      `lets in hardly any new connection to ${services}, because a rule of ${chain} has a low limit`,
+  },
+  {
+    isMetBy: each => each.on === 'connections' && each.above < connections[each.isShared ? 'all' : 'own'],
+    concerns: packet => isFirst(packet) && mayBeWeb(packet),
+    change: { connections },
+    describe: (services, { rule }) =>
+      `limits connections to ${services} to fewer than browsers need (${rule})`,
+  },
+  {
+    isMetBy: each => each.on === 'bytes' && each.perSecond < bytes,
+    concerns: ({ protocol }) => protocol === 'tcp',
+    change: { bytes },
+    describe: (services, { rule }) => `limits the traffic of ${services} to less than 1 Mbit/s (${rule})`,
+  },
+  {
+    isMetBy: ({ on }) => on === 'chance',
+    concerns: () => true,
+    change: { isUnlucky: true },
+    describe: (services, { rule }) => `drops some of the packets for ${services} by chance (${rule})`,
+  },
+  {
+    isMetBy: ({ on }) => on === 'length',
+    concerns: ({ flags }) => flags?.join() === 'ack',
+    change: { length: 1500 },
+    describe: (services, { rule }) => `drops large packets for ${services} (${rule})`,
+  },
+]
+
+/** Rules that let some packets of ordinary clients pass, but not all. */
+export function judgeLimits<J extends Journey>(
+  ruleset: Ruleset,
+  journeys: readonly J[],
+  nameServices: (journeys: readonly J[]) => string,
+): Finding[] {
+  return strains.flatMap(({ isMetBy, concerns, change, describe }) => {
+    const limits = ruleset.flatMap(chain =>
+      chain.rules.filter(({ conditions }) => conditions.some(isMetBy)).map(rule => ({ chain, rule })),
+    )
+    if (limits.length === 0) return []
+    const strained = journeys
+      .filter(({ hooks, packet }) => concerns(packet) && follow(ruleset, hooks, packet) === undefined)
+      .map((journey, at) => ({ at, journey, hooks: journey.hooks, packet: { ...journey.packet, ...change } }))
+    return findBlockades(ruleset, strained, ({ at }) => `${at}`).flatMap(({ stop, journeys: stopped }) => {
+      const { packet } = stopped[0].journey
+      // A limit may also accept packets: then a later rule drops the rest.
+      const limit =
+        limits.find(({ rule }) => rule === stop.rule) ??
+        limits.find(({ rule }) => matchAll(rule.conditions, trace(packet)) !== 'no')
+      if (limit === undefined || stop.how !== 'dropped') return []
+      const cause = { ...stop, ...limit, isMissing: false }
+      const services = nameServices(stopped.map(({ journey }) => journey))
+      const text = `the packet filter ${describe(services, { chain: nameChain(cause), rule: nameRule(cause) })}`
+      const hint = change.isUnlucky ? hintToPass(cause, [packet]) : hintToRaise(limit)
+      return state('WARNING', text, { rule: 'firewall-limit', hint })
+    })
+  })
+}

@@ -1,0 +1,23 @@
+import type { Deadline } from '../../probe/deadline.ts'
+import type { Probes } from '../../probe/probes.ts'
+import { readTextFile } from '../../probe/questions/text-file.ts'
+import { readShapers, type Shaper } from '../../probe/questions/traffic-control.ts'
+
+/** `halfDuplex` is the speed in Mbit/s. */
+export type SlowLink = Shaper | { readonly name: string; readonly halfDuplex: number }
+
+/** Finds settings of these interfaces that lose or delay packets. */
+export async function findSlowLinks(
+  names: readonly string[],
+  probes: Probes,
+  deadline: Deadline,
+): Promise<readonly SlowLink[]> {
+  const halves = names.map(async name => {
+    const read = async (file: string) => {
+      const text = await readTextFile(`/sys/class/net/${name}/${file}`, 4_096, probes)
+      return text.ok ? text.value.trim() : ''
+    }
+    return (await read('duplex')) === 'half' ? [{ name, halfDuplex: Number(await read('speed')) }] : []
+  })
+  return (await Promise.all([readShapers(names, probes, deadline), ...halves])).flat()
+}

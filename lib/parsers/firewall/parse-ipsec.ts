@@ -1,0 +1,45 @@
+import { nameProtocol } from './protocols.ts'
+import type { Condition, Hook, Rule, Ruleset } from './ruleset.ts'
+
+const hooks: Readonly<Record<string, Hook>> = { in: 'input', fwd: 'forward', out: 'output' }
+
+/** The output of `ip xfrm policy`, which contains no keys. */
+export function parseIpsecPolicies(text: string): Ruleset {
+  const policies = text.split(/^(?=src )/m).flatMap(each => readPolicy(each) ?? [])
+  const sorted = policies.toSorted((one, other) => one.priority - other.priority)
+  return [...Map.groupBy(sorted, ({ hook }) => hook)].map(([hook, own]) => ({
+    table: 'IPsec',
+    name: 'policy',
+    families: [4, 6],
+    base: { hook, priority: 1000, isNat: false, drops: false },
+    rules: own.map(({ rule }) => rule),
+  }))
+}
+
+function readPolicy(text: string) {
+  const [, selector = '', direction = '', priority] = /^(.*)\n\tdir (\w+) .*priority (\d+)/.exec(text) ?? []
+  const hook = hooks[direction]
+  if (hook === undefined) return undefined
+  const conditions: Condition[] = [
+    { on: 'family', values: [selector.includes(':') ? '6' : '4'] },
+    ...[...selector.matchAll(/(\S+) (\S+)/g)].flatMap(
+      ([, name = '', value = '']) => readSelector(name, value) ?? [],
+    ),
+    ...(/\t(?:mark|if_id) /.test(text) ? [{ on: 'unknown' } as const] : []),
+  ]
+  const drops = text.includes(' action block')
+  const rule: Rule = {
+    text: `${selector.trim()} dir ${direction}`,
+    conditions,
+    actions: [{ do: drops ? 'drop' : 'unknown' }],
+  }
+  return { hook, priority: Number(priority), rule }
+}
+
+function readSelector(name: string, value: string): Condition | undefined {
+  if (value.endsWith('/0')) return undefined
+  if (name === 'src' || name === 'dst') return { on: name === 'src' ? 'source' : 'address', values: [value] }
+  if (name === 'proto') return { on: 'protocol', values: [nameProtocol(value)] }
+  if (name !== 'sport' && name !== 'dport') return { on: 'unknown' }
+  return { on: name === 'sport' ? 'source port' : 'port', ranges: [[Number(value), Number(value)]] }
+}
