@@ -50,13 +50,14 @@ export const sources = {
     sudo: ['nagios ALL=(root) NOPASSWD: /usr/sbin/ipvsadm -Sn'],
   },
   'ipvs limits': {
-    what: 'ipvsadm -L --timeout and ipvsadm -Ln --thresholds, as root or with --firewall',
+    what: 'ipvsadm -L --timeout, --thresholds and --daemon, as root or with --firewall',
     everybody: false,
-    why: 'how soon IPVS forgets connections, and how many it allows',
+    why: 'how soon IPVS forgets connections, how many it allows, and where it copies them',
     who: 'Only root.',
     sudo: [
       'nagios ALL=(root) NOPASSWD: /usr/sbin/ipvsadm -L --timeout',
       'nagios ALL=(root) NOPASSWD: /usr/sbin/ipvsadm -Ln --thresholds',
+      'nagios ALL=(root) NOPASSWD: /usr/sbin/ipvsadm -L --daemon',
     ],
   },
   'ip_vs table': { what: '/proc/net/ip_vs', everybody: true },
@@ -163,6 +164,7 @@ export const sources = {
       'nagios ALL=(root) NOPASSWD: /usr/sbin/iptables-save',
       'nagios ALL=(root) NOPASSWD: /usr/sbin/ip6tables-save',
       'nagios ALL=(root) NOPASSWD: /usr/sbin/ip xfrm policy',
+      'nagios ALL=(root) NOPASSWD: /usr/sbin/ip xfrm state count',
     ],
   },
 } as const satisfies Readonly<Record<string, Source>>

@@ -142,6 +142,8 @@ export const silent: readonly Case[] = [
   [real('TCP_CHECK {\n}', '192.0.2.21'), ['portless-check@6']],
   [real('lthreshold 5\nTCP_CHECK {\n}'), ['reversed-thresholds@5']],
   [server('persistence_granularity 24'), ['odd-granularity@2']],
+  [server('real_server 192.0.2.22 80 {\nTCP_CHECK {\nconnect_ip 192.0.2.21\n}\n}'), ['copied-check@3']],
+  [real('uthreshold 1\nTCP_CHECK {\n}'), ['low-threshold@1']],
   [server('delay_loop 3600'), ['slow-check@2']],
   [
     group('192.0.2.10 80').replace('lb_algo rr', 'lb_algo rr\npersistence_granularity 255.255.255.0'),

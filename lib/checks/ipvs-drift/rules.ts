@@ -25,7 +25,7 @@ export const driftRules = {
   },
   'failed-server-used': {
     state: 'CRITICAL',
-    when: 'a real server fails its health check, but keepalived still sends clients to it (WARNING after one wrong answer; advice if -t is too short to wait for keepalived)',
+    when: 'a real server fails its health check, but keepalived still sends clients to it (WARNING after one wrong answer; advice after one late answer, or if -t is too short to wait for keepalived)',
     reads: ['keepalived.conf', 'ip_vs table', 'connections'],
   },
   'real-server-missing': {

@@ -54,18 +54,8 @@ export interface LocalFacts {
   readonly elsewhere?: readonly VipElsewhere[]
   /** Hosts whose adverts an instance has rejected. Only if the log does not show whether it still does. */
   readonly senders?: readonly SenderFacts[]
-  readonly twins?: readonly Twin[]
   /** When systemd last reloaded keepalived, in milliseconds since the epoch; null for never. */
   readonly reloaded?: Outcome<number | null>
-}
-
-/** Another host that answers ARP for an address of this one. */
-export interface Twin {
-  readonly address: string
-  readonly interface: string
-  readonly mac: string
-  /** The address is a VIP of this instance. */
-  readonly instance?: string
 }
 
 export interface SenderFacts {
@@ -110,6 +100,8 @@ export interface ExpectedFacts {
   readonly delays?: GlobalModel['delays']
   readonly netNamespace: string | undefined
   readonly ipvsNamespace: string | undefined
+  /** keepalived runs scripts when a role changes. */
+  readonly notifies?: boolean
   /** Number of virtual_server blocks that keepalived accepts. */
   readonly virtualServers: number
   /** Virtual servers with persistence and inhibit_on_failure, with the seconds of persistence. */
@@ -174,6 +166,8 @@ export interface NetworkFacts {
   readonly interfaces: readonly InterfaceFacts[]
   /** Interfaces that should have IPv6 VIPs, but have no IPv6. */
   readonly withoutIpv6?: readonly Ipv6Loss[]
+  /** keepalived.conf names an address of this host as a real server. */
+  readonly isRealServer?: true
   readonly misplaced?: readonly MisplacedVip[]
   /** Some of the real servers with DR that are behind a router. */
   readonly offLink?: readonly OffLink[]

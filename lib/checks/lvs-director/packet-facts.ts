@@ -24,6 +24,8 @@ export interface MarkFacts {
   readonly mark: number
   /** A rule sets it. */
   readonly isSet: boolean
+  /** Rules set it only for something that this host does not have: `interface ens192`. */
+  readonly foreign?: string
   /** A later rule replaces it with another mark. */
   readonly replaced?: { readonly mark: number; readonly rule: string; readonly removal: string }
   /** Rules set it only for this port, which real servers refuse, and not for the port of the health checks. */

@@ -15,6 +15,11 @@ export interface PathFacts {
   readonly cables?: readonly Cable[]
   /** Interfaces to clients and real servers that lose or delay packets. */
   readonly slow?: readonly SlowLink[]
+  /** Interfaces on which nothing arrives. */
+  readonly silentLinks?: readonly string[]
+  /** Another host that answers ARP for an address of this one. */
+  readonly twin?: { readonly address: string; readonly mac: string }
+  readonly wayBack?: WayBack
   readonly settings?: PathSettings
   /** Only if the check may read more than other users. */
   readonly limits?: IpvsLimits
@@ -32,6 +37,10 @@ export interface VirtualAnswers {
   readonly virtual: string
   /** The number of clients without an answer, of those that had one before. */
   readonly regulars: number
+  /** One of them. */
+  readonly regular?: string
+  /** How IPVS forwards them. */
+  readonly method?: string
   /** How many of them other virtual servers answer at the same time. */
   readonly answeredElsewhere: number
   /** Connections of which IPVS got only the first and the last packet. */
@@ -128,4 +137,15 @@ export interface Cable {
   /** The time of the fastest answer, if all are slow. */
   readonly delayMs?: number
   readonly loss?: Omit<PingLoss, 'address'>
+}
+
+/** Where answers of a real server behind NAT end. */
+export interface WayBack {
+  readonly client: string
+  readonly server: string
+  /** The interface on which they should arrive. */
+  readonly link: string
+  readonly end: 'same network' | 'dropped' | 'nobody'
+  /** The router or interface where nobody receives them. */
+  readonly via?: string
 }

@@ -1,5 +1,6 @@
 import type { Rules } from '../../core/rule.ts'
 import { packetFilterRules } from '../packet-filter/rules.ts'
+import { pathRules } from './path-rules.ts'
 
 /** What check_lvs_director reports, outages first. */
 export const directorRules = {
@@ -78,16 +79,6 @@ export const directorRules = {
     when: 'the kernel has disabled an IPv6 VIP, because another host uses it',
     reads: ['ip address', 'keepalived.conf'],
   },
-  'adverts-missing': {
-    state: 'CRITICAL',
-    when: 'an instance has become MASTER because it gets no adverts, but another host still answers for its VIP',
-    reads: ['journal', 'log file', 'keepalived.conf', 'ip address', 'ip neighbour', 'arping'],
-  },
-  'director-address-twice': {
-    state: 'CRITICAL',
-    when: 'real servers fail, and another host answers for the address from which this director checks them',
-    reads: ['ip address', 'ip route get', 'ip neighbour', 'arping'],
-  },
   'vrid-taken': {
     state: 'CRITICAL',
     when: 'another host is MASTER with the virtual_router_id of an instance, but no host answers for its VIPs',
@@ -126,7 +117,7 @@ export const directorRules = {
   ...packetFilterRules,
   'mark-missing': {
     state: 'CRITICAL',
-    when: 'no rule of the packet filter sets the firewall mark of a virtual server, or only for a port that real servers refuse',
+    when: 'no rule of the packet filter sets the firewall mark of a virtual server, or only for a wrong interface, address or port',
     reads: ['packet filter', 'keepalived.conf'],
   },
   'real-server-filtered': {
@@ -144,77 +135,7 @@ export const directorRules = {
     when: 'an IPv6 VIP is on another interface than its network, so clients do not find it',
     reads: ['ip address', 'keepalived.conf'],
   },
-  'clients-unanswered': {
-    state: 'CRITICAL',
-    when: 'clients get no answer from a real server although others answer, or from a whole virtual server',
-    silence: 'Health checks go to the address of the real server, not to the VIP.',
-    reads: ['ip_vs connections', 'ip_vs table', 'keepalived.conf'],
-  },
-  'vip-without-arp': {
-    state: 'CRITICAL',
-    when: 'this host has a VIP but does not answer ARP requests for it, because of arp_ignore',
-    reads: ['ip address', 'keepalived.conf', 'sysctls'],
-  },
-  'pings-ignored': {
-    state: 'advice',
-    when: 'net.ipv4.icmp_echo_ignore_all is 1, so VIPs do not answer ping',
-    reads: ['sysctls'],
-  },
-  'clients-filtered': {
-    state: 'CRITICAL',
-    when: 'the kernel drops packets of clients, because the route back to them leads through another interface (rp_filter)',
-    reads: ['ip address', 'routes', 'sysctls'],
-  },
-  'real-server-unroutable': {
-    state: 'CRITICAL',
-    when: 'this host has no route to a real server, or one that drops its packets or leads to the wrong interface',
-    reads: ['keepalived.conf', 'ip_vs table', 'routes', 'ip route get', 'ip neighbour'],
-  },
-  'real-server-neighbour': {
-    state: 'WARNING',
-    when: 'a real server does not answer, and somebody has set its MAC address on this host by hand',
-    reads: ['keepalived.conf', 'ip_vs table', 'ip neighbour', 'ping'],
-  },
-  'slow-link': {
-    state: 'WARNING',
-    when: 'an interface of the service has half duplex, or somebody has limited it with tc',
-    reads: ['ip address', 'link speed'],
-  },
-  'packets-lost': {
-    state: 'WARNING',
-    when: 'some pings to a real server get lost, others arrive: a bad cable or port, or too much traffic',
-    reads: ['ip_vs table', 'ip neighbour', 'ping'],
-  },
-  'packets-delayed': {
-    state: 'WARNING',
-    when: 'all pings to a real server in a network of this host need 150 ms or more',
-    reads: ['ip_vs table', 'routes', 'ping'],
-  },
-  'large-packets-lost': {
-    state: 'WARNING',
-    when: 'a real server answers small pings, but none of 1500 bytes: an MTU on the way is too small',
-    reads: ['ip_vs table', 'routes', 'ping', 'link speed'],
-  },
-  'ipvs-drops': {
-    state: 'WARNING',
-    when: 'IPVS drops connections on purpose, because of net.ipv4.vs.drop_packet, drop_entry or backup_only',
-    reads: ['sysctls'],
-  },
-  'real-servers-full': {
-    state: 'CRITICAL',
-    when: 'all real servers of a virtual server have as many connections as they may have, so IPVS refuses new clients',
-    reads: ['ipvs limits'],
-  },
-  'ipvs-timeout': {
-    state: 'WARNING',
-    when: 'IPVS forgets TCP connections after a few seconds without a packet',
-    reads: ['ipvs limits'],
-  },
-  'few-local-ports': {
-    state: 'CRITICAL',
-    when: 'this host may use so few ports for its own connections that health checks fail',
-    reads: ['sysctls', 'journal', 'log file'],
-  },
+  ...pathRules,
   'ip-forward-off': {
     state: 'CRITICAL',
     when: 'real servers use NAT, but the kernel does not forward packets of their address family',
@@ -232,7 +153,7 @@ export const directorRules = {
   },
   'sync-daemon-missing': {
     state: 'WARNING',
-    when: 'lvs_sync_daemon is configured, but the IPVS sync daemon does not run in the expected role',
+    when: 'lvs_sync_daemon is configured, but the IPVS sync daemon does not run in the expected role, or has another interface or ID',
     reads: ['udp sockets', 'ip address', 'keepalived.conf'],
   },
   'child-respawning': {

@@ -40,7 +40,7 @@ export function listJourneys(
       client => !outside.some(each => contains(spanOf(each), spanOf(client))),
     )
     const incoming = { family, protocol, address, place: 'local', port: service.port, mark: 0 } as const
-    const arrival = { in: method === 'TUN' ? tunnels : links, outside }
+    const arrival = { in: method === 'TUN' ? tunnels : links, outside, isUnpacked: method === 'TUN' }
     const into = { kind: 'request', target, hooks: ['prerouting', 'input'] } as const
     const journeys: ServerJourney[] = [
       {
@@ -58,6 +58,7 @@ export function listJourneys(
     const flags = isTcp ? ['syn', 'ack'] : undefined
     journeys.push({
       kind: 'answer',
+      clients: known,
       target,
       hooks: ['output', 'postrouting'],
       packet: { ...answer, states: ['established'], flags },

@@ -1,4 +1,5 @@
 import type { InterfaceSetting } from '../../parsers/host/arp-settings.ts'
+import type { Neighbour } from '../../parsers/host/neighbour.ts'
 import type { Route } from '../../parsers/host/route.ts'
 import type { Outcome } from '../../probe/outcome.ts'
 import type { SlowLink } from '../slow-link/gather.ts'
@@ -18,6 +19,8 @@ export interface PathFacts {
   readonly files?: readonly OpenFiles[]
   /** Why this host has no IPv6, although services need it. */
   readonly ipv6?: Ipv6Facts
+  /** Behind NAT: neighbours whose MAC address somebody has set by hand. */
+  readonly pinned?: readonly Neighbour[]
   readonly lost?: LostAnswers
   /** How many routers packets of this host may pass, if it is too few (net.ipv4.ip_default_ttl). */
   readonly ttl?: number
@@ -44,6 +47,8 @@ export interface Way {
   readonly isKnown: boolean
   /** The port of a connection that has remained half open: the answer does not reach the client, or its reply not us. */
   readonly waitsFor?: number
+  /** All earlier clients of `served` have several such connections. */
+  readonly allWait?: true
   /** Answers must return through the director. */
   readonly isBehindNat?: true
   /** The address of this host that it uses. */

@@ -53,7 +53,7 @@ const localRules = {
   },
   'tunnel-down': {
     state: 'CRITICAL',
-    when: 'TUN: the tunnel interface is missing or down',
+    when: 'TUN: the tunnel interface is missing or down, or has the wrong mode',
     reads: ['ip address'],
   },
   'rp-filter': {
@@ -108,8 +108,8 @@ const localRules = {
   },
   gateway: {
     state: 'WARNING',
-    when: 'NAT: the default route does not lead to the director',
-    reads: ['ip route'],
+    when: 'NAT: the default route does not lead to the director, or does not follow a failover',
+    reads: ['ip route', 'ip neighbour'],
   },
   'director-loop': {
     state: 'WARNING',

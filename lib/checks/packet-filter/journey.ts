@@ -6,7 +6,7 @@ import type { Hook, Ruleset } from '../../parsers/firewall/ruleset.ts'
 export interface Journey {
   readonly hooks: readonly Hook[]
   readonly packet: Packet
-  /** Clients that have lately sent such packets. */
+  /** Clients that have lately sent or received such packets. */
   readonly clients?: readonly string[]
   /** They have used the address, but perhaps another port. */
   readonly mayHaveOthers?: true
@@ -49,12 +49,19 @@ export function findBlockades<J extends Journey>(
 function followClients(ruleset: Ruleset, journey: Journey): Stop | undefined {
   const { hooks, packet, clients = [], mayHaveOthers } = journey
   let stop: Stop | undefined
-  for (const source of clients) {
-    stop = follow(ruleset, hooks, { ...packet, source })
+  const field = clientFieldOf(packet)
+  for (const client of clients) {
+    stop = follow(ruleset, hooks, { ...packet, [field]: client })
+    // A port may be open only to clients that have not come lately.
     const isBan = stop?.rule?.conditions.some(({ on, not }) => on === 'source' && not !== true)
     if (stop?.how !== 'dropped' || (mayHaveOthers && !isBan)) return undefined
   }
   return stop && { ...stop, clients }
+}
+
+/** An answer has a known source. */
+function clientFieldOf({ source }: Packet): 'source' | 'address' {
+  return source === undefined ? 'source' : 'address'
 }
 
 /** The packets for which the rules must be kept. */

@@ -1,6 +1,6 @@
 import type { Deadline } from '../../probe/deadline.ts'
 import type { Probes } from '../../probe/probes.ts'
-import { readTextFile } from '../../probe/questions/text-file.ts'
+import { readLink } from '../../probe/questions/link.ts'
 import { readShapers, type Shaper } from '../../probe/questions/traffic-control.ts'
 
 /** `halfDuplex` is the speed in Mbit/s. */
@@ -13,10 +13,7 @@ export async function findSlowLinks(
   deadline: Deadline,
 ): Promise<readonly SlowLink[]> {
   const halves = names.map(async name => {
-    const read = async (file: string) => {
-      const text = await readTextFile(`/sys/class/net/${name}/${file}`, 4_096, probes)
-      return text.ok ? text.value.trim() : ''
-    }
+    const read = (file: string) => readLink(name, file, probes)
     return (await read('duplex')) === 'half' ? [{ name, halfDuplex: Number(await read('speed')) }] : []
   })
   return (await Promise.all([readShapers(names, probes, deadline), ...halves])).flat()

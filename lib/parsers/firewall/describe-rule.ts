@@ -42,6 +42,8 @@ function describeCondition(condition: Condition): string[] {
       return [`ct count ${condition.not ? '' : 'over '}${condition.above}`]
     case 'bytes':
       return [`police rate ${condition.perSecond / 125}kbit`]
+    case 'reverse path':
+      return ['fib saddr . iif oif missing']
     case 'chance':
       return ['random']
     case 'any':

@@ -1,4 +1,4 @@
-import { countingModules, readRate } from './iptables-limits.ts'
+import { moduleReaders, readRate } from './iptables-modules.ts'
 import { nameProtocol } from './protocols.ts'
 import type { Condition, Range, TextField } from './ruleset.ts'
 
@@ -35,7 +35,7 @@ export function readMatches(words: readonly string[]): Condition[] {
     const isNegated = words[at] === '!'
     if (isNegated) at += 1
     const name = words[at] ?? ''
-    const readModule = name === '-m' ? countingModules.get(words[at + 1] ?? '') : undefined
+    const readModule = name === '-m' ? moduleReaders.get(words[at + 1] ?? '') : undefined
     if (readModule !== undefined) {
       const next = words.indexOf('-m', at + 1)
       const options = words.slice(at + 2, next < 0 ? undefined : next)

@@ -21,6 +21,19 @@ export function findMarkedPackets(ruleset: Ruleset, family: 4 | 6, mark: number)
   )
 }
 
+/** The interfaces or addresses to which all rules for this mark are limited; none if one of them is not. */
+export function findMarkedValues(
+  ruleset: Ruleset,
+  family: 4 | 6,
+  mark: number,
+  on: 'in' | 'address',
+): string[] {
+  const values = findSetters(ruleset, family, mark).map(({ conditions }) =>
+    conditions.flatMap(each => (each.on === on && each.not !== true ? each.values : [])),
+  )
+  return values.some(({ length }) => length === 0) ? [] : values.flat()
+}
+
 /** The rules that may set this mark. */
 function findSetters(ruleset: Ruleset, family: 4 | 6, mark: number): readonly Rule[] {
   const own = ruleset.filter(({ families }) => families.includes(family))

@@ -54,6 +54,8 @@ function matchValues(condition: Condition, packet: Traced): Match {
         : 'maybe'
     case 'bytes':
       return (packet.bytes ?? 0) > condition.perSecond ? 'yes' : 'maybe'
+    case 'reverse path':
+      return packet.isUnpacked ? 'yes' : 'maybe'
     case 'chance':
       return packet.isUnlucky ? 'yes' : 'maybe'
     case 'mark':

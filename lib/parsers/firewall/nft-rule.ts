@@ -15,7 +15,9 @@ export function readRule({ expr, handle }: Fields, findSet: FindSet): Rule[] {
   const rules: Rule[] = []
   for (const statement of objectsIn(expr)) {
     const [name = '', content] = Object.entries(statement)[0] ?? []
-    if (name === 'match' && isObject(content)) {
+    if (name === 'match' && isObject(content) && isReversePath(content))
+      conditions.push({ on: 'reverse path' })
+    else if (name === 'match' && isObject(content)) {
       // The new value of a field that a rule has just changed is unknown.
       conditions.push(
         ...(actions.length > 0 ? [{ on: 'unknown' } as const] : readCondition(content, findSet)),
@@ -30,6 +32,17 @@ export function readRule({ expr, handle }: Fields, findSet: FindSet): Rule[] {
     } else if (!harmless.includes(name)) actions.push(...readAction(name, content))
   }
   return rules.length > 0 && actions.length === 0 ? rules : [...rules, { text, conditions, actions }]
+}
+
+/** `fib saddr . iif oif missing`, as firewalld writes it for IPv6. */
+function isReversePath({ op, left, right }: Fields): boolean {
+  const { result, flags } = isObject(left) && isObject(left.fib) ? left.fib : ({} as Fields)
+  return (
+    op === '==' &&
+    right === false &&
+    result === 'oif' &&
+    ['saddr', 'iif'].every(each => listOf(flags).includes(each))
+  )
 }
 
 const seconds: Readonly<Record<string, number>> = { second: 1, minute: 60, hour: 3600, day: 86_400 }

@@ -33,6 +33,8 @@ export interface Packet {
   readonly connections?: { readonly own: number; readonly all: number }
   /** Rules that match by chance match this one. */
   readonly isUnlucky?: true
+  /** It has come out of a tunnel, but the answer does not use one. */
+  readonly isUnpacked?: boolean
   /** Bytes. */
   readonly length?: number
   /** The tables of NAT do not see it. */

@@ -3,9 +3,12 @@ import type { Condition, Hook, Rule, Ruleset } from './ruleset.ts'
 
 const hooks: Readonly<Record<string, Hook>> = { in: 'input', fwd: 'forward', out: 'output' }
 
-/** The output of `ip xfrm policy`, which contains no keys. */
-export function parseIpsecPolicies(text: string): Ruleset {
-  const policies = text.split(/^(?=src )/m).flatMap(each => readPolicy(each) ?? [])
+/**
+ * The output of `ip xfrm policy`, which contains no secrets.
+ * @param hasKeys without any, a policy that demands encryption drops its packets
+ */
+export function parseIpsecPolicies(text: string, hasKeys: boolean): Ruleset {
+  const policies = text.split(/^(?=src )/m).flatMap(each => readPolicy(each, hasKeys) ?? [])
   const sorted = policies.toSorted((one, other) => one.priority - other.priority)
   return [...Map.groupBy(sorted, ({ hook }) => hook)].map(([hook, own]) => ({
     table: 'IPsec',
@@ -16,7 +19,7 @@ export function parseIpsecPolicies(text: string): Ruleset {
   }))
 }
 
-function readPolicy(text: string) {
+function readPolicy(text: string, hasKeys: boolean) {
   const [, selector = '', direction = '', priority] = /^(.*)\n\tdir (\w+) .*priority (\d+)/.exec(text) ?? []
   const hook = hooks[direction]
   if (hook === undefined) return undefined
@@ -27,7 +30,8 @@ function readPolicy(text: string) {
     ),
     ...(/\t(?:mark|if_id) /.test(text) ? [{ on: 'unknown' } as const] : []),
   ]
-  const drops = text.includes(' action block')
+  const drops =
+    text.includes(' action block') || (!hasKeys && text.includes('\ttmpl ') && !text.includes('level use'))
   const rule: Rule = {
     text: `${selector.trim()} dir ${direction}`,
     conditions,

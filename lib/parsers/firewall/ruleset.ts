@@ -48,6 +48,8 @@ export type Condition = { readonly not?: true } & (
   | { readonly on: 'connections'; readonly above: number; readonly isShared?: true }
   /** Packets match after so many bytes in a second. */
   | { readonly on: 'bytes'; readonly perSecond: number }
+  /** The route to the sender leads through another interface. */
+  | { readonly on: 'reverse path' }
   /** Some packets match by chance. */
   | { readonly on: 'chance' }
   /** The parser does not know it. */

@@ -13,6 +13,8 @@ export interface Interface {
   readonly kind: string | undefined
   /** The interface below a macvlan, such as eth0 below a vmac of keepalived. */
   readonly below?: string
+  /** An IPv6 tunnel unpacks only packets of this family. */
+  readonly carries?: 4 | 6
   /** The VRF that the interface belongs to. */
   readonly vrf?: string
   readonly addresses: readonly InterfaceAddress[]

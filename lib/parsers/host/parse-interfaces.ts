@@ -11,6 +11,11 @@ export function parseInterfaces(text: string): readonly Interface[] | undefined 
   return named.length === 0 && objects.length > 0 ? undefined : named.map(readInterface)
 }
 
+const modes = new Map<unknown, 4 | 6>([
+  ['ipip6', 4],
+  ['ip6ip6', 6],
+])
+
 function readInterface(fields: Fields): Interface {
   const mac = textIn(fields.address)
   const below = textIn(fields.link)
@@ -25,6 +30,7 @@ function readInterface(fields: Fields): Interface {
     mac: mac !== undefined && /^[0-9a-f]{2}(:[0-9a-f]{2}){5}$/i.test(mac) ? mac.toLowerCase() : undefined,
     kind,
     below: kind === 'macvlan' ? below : undefined,
+    carries: kind === 'ip6tnl' && isObject(info.info_data) ? modes.get(info.info_data.proto) : undefined,
     vrf: info.info_slave_kind === 'vrf' ? textIn(fields.master) : undefined,
     addresses: objectsIn(fields.addr_info).flatMap(each => readAddress(each) ?? []),
   }

@@ -23,3 +23,15 @@ export function parseFullServices(text: string): readonly string[] | undefined {
     return servers.length > 0 && servers.every(isFull) ? [kind === 'FWM' ? `fwmark ${name}` : name] : []
   })
 }
+
+export interface RunningDaemon {
+  readonly role: string
+  readonly interface: string
+  readonly id: number
+}
+
+/** The output of `ipvsadm -L --daemon`: `backup sync daemon (mcast=eth0, syncid=51, maxlen=1472, …)`. */
+export function parseDaemons(text: string): readonly RunningDaemon[] {
+  const lines = text.matchAll(/^(master|backup) sync daemon \(mcast=([^,]+), syncid=(\d+)/gm)
+  return Array.from(lines, ([, role = '', name = '', id]) => ({ role, interface: name, id: Number(id) }))
+}

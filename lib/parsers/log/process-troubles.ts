@@ -155,10 +155,11 @@ export const processTroubles: readonly TroubleKind[] = [
     lasts: 120,
     endedBy: newProcess,
     patterns: [
-      /(?:connect fail to create socket|connection failed? to create socket|socket bind failed)\. ?Rescheduling/,
+      /(?:connect fail to create socket|connection failed? to create socket|socket (bind) failed)\. ?Rescheduling/,
       /Too many open files/,
     ],
-    text: () => 'keepalived cannot open sockets, so it does not check the real servers',
+    text: bind =>
+      `keepalived cannot open sockets, so it does not check the real servers${bind === undefined ? ': it has probably reached its limit of open files' : ''}`,
     hint: 'Check the limit: grep files /proc/$(cat /run/keepalived.pid)/limits. Increase LimitNOFILE in a drop-in of keepalived.service',
     subject: () => '',
   },

@@ -54,9 +54,9 @@ const patterns: readonly Pattern[] = [
     }),
   },
   {
-    // For a blackhole route the kernel reports "Invalid argument".
+    // For a blackhole route the kernel reports "Invalid argument". "sendmsg: No route to host" only repeats an ICMP error.
     shape:
-      /(?:connect|sendto|sendmsg): (Network is unreachable|No route to host|Network is down|Invalid argument)/,
+      /(?:connect|sendto|sendmsg(?!: No route)): (Network is unreachable|No route to host|Network is down|Invalid argument)/,
     explain: ([, words = ''], target) => ({
       kind: 'unreachable',
       text: `this host has no route to the target (${words})`,

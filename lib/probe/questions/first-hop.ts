@@ -128,7 +128,7 @@ async function isBypassBetter(
 
 /** The MAC addresses that answer for a neighbour; undefined if this user may not send ARP requests. */
 export async function askWhoAnswers(
-  { address, device }: Neighbour,
+  { address, device }: Pick<Neighbour, 'address' | 'device'>,
   probes: Asking,
   deadline: Deadline,
 ): Promise<readonly string[] | undefined> {

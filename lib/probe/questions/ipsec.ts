@@ -15,5 +15,6 @@ export async function readIpsecPolicies(
   const policies = await runPrivileged('ip', ['xfrm', 'policy'], probes, deadline)
   if (!policies.ok) return []
   const { parseIpsecPolicies } = await import('../../parsers/firewall/parse-ipsec.ts')
-  return parseIpsecPolicies(policies.value.stdout)
+  const keys = await runPrivileged('ip', ['xfrm', 'state', 'count'], probes, deadline)
+  return parseIpsecPolicies(policies.value.stdout, !(keys.ok && /SAD count 0\b/.test(keys.value.stdout)))
 }

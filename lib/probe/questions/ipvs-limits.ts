@@ -1,15 +1,21 @@
-import { parseFullServices, parseIdleSeconds } from '../../parsers/ipvs/limits.ts'
+import {
+  parseDaemons,
+  parseFullServices,
+  parseIdleSeconds,
+  type RunningDaemon,
+} from '../../parsers/ipvs/limits.ts'
 import type { Deadline } from '../deadline.ts'
 import type { Probes } from '../probes.ts'
 import { runPrivileged } from './privileged.ts'
 import { readOutput } from './program-output.ts'
 
-/** Limits of IPVS that only ipvsadm shows, and only to root. Each is undefined if it cannot be read. */
+/** Limits and settings of IPVS that only ipvsadm shows, and only to root. Each is undefined if it cannot be read. */
 export interface IpvsLimits {
   /** Seconds without a packet after which IPVS forgets a TCP connection. */
   readonly idleSeconds?: number
   /** Virtual servers whose real servers all have as many connections as they may have. */
   readonly full?: readonly string[]
+  readonly daemons?: readonly RunningDaemon[]
 }
 
 export async function readIpvsLimits(
@@ -21,9 +27,10 @@ export async function readIpvsLimits(
     const output = answer.ok ? readOutput('ipvsadm', answer.value) : answer
     return output.ok ? parse(output.value) : undefined
   }
-  const [idleSeconds, full] = await Promise.all([
+  const [idleSeconds, full, daemons] = await Promise.all([
     ask(['-L', '--timeout'], parseIdleSeconds),
     ask(['-Ln', '--thresholds'], parseFullServices),
+    ask(['-L', '--daemon'], parseDaemons),
   ])
-  return { ...(idleSeconds === undefined ? {} : { idleSeconds }), ...(full?.length ? { full } : {}) }
+  return { idleSeconds, full, daemons }
 }

@@ -103,6 +103,26 @@ export const health: Scenarios = {
     names: ['no answer from all 4 real servers, although ARP is answered'],
     hints: ['192.0.2.11 is running', 'switch port'],
   },
+  'a clone has the MAC address of a real server': {
+    ...ask(shop(), kernel(vip, ...places.slice(1)), { ...allOf(''), '192.0.2.11:80': silent }, [''], {
+      ...nearby,
+      'arping -c 3 -I eth0 192.0.2.11': {
+        stdout: 'Sent 3 probes (1 broadcast(s))\nReceived 1 response(s)\n',
+      },
+    }),
+    state: 'WARNING',
+    rules: ['real-server-missing'],
+    names: ['only broadcasts reach 00:00:5e:00:53:10'],
+  },
+  'a real server is in the wrong VLAN': {
+    ...ask(shop(), kernel(vip, ...places.slice(1)), { ...allOf(''), '192.0.2.11:80': silent }, [''], {
+      ...nearby,
+      'arping -b -c 1 -I eth0 192.0.2.11': { stdout: 'Sent 1 probes (1 broadcast(s))\n' },
+    }),
+    state: 'WARNING',
+    rules: ['real-server-missing'],
+    names: ['no host answers ARP', 'VLAN'],
+  },
   'no real server answers, and no clients show why': {
     ...ask(shop(), kernel(vip), allOf(silent)),
     state: 'CRITICAL',

@@ -45,5 +45,7 @@ test.each<[string, readonly object[], readonly unknown[], string?]>([
     return Promise.resolve(success({ exitCode: 0, signal: undefined, stdout, stderr: '', cut: false }))
   }
   const probes = { ...deafProbes, command }
-  expect([...(await findOwners([silent], probes, deadline))]).toEqual(expected)
+  expect(
+    [...(await findOwners([silent], probes, deadline))].map(([address, { macs }]) => [address, macs]),
+  ).toEqual(expected)
 })

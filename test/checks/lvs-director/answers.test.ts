@@ -28,7 +28,7 @@ describe('connections of a real kernel', () => {
 
 describe('made up', () => {
   const connect = (client: string, server: number, state: string, left: number): Connection => ({
-    client,
+    client: client.padStart(8, '0'),
     port: `${left}`.padStart(4, '0'),
     virtual: 'C000020A 0050',
     server: `C00002${server}`,
@@ -38,10 +38,13 @@ describe('made up', () => {
   const look = (connections: readonly Connection[], waiting?: ReadonlySet<string>) =>
     countAnswers(connections, undefined, waiting)[0]?.servers.find(({ address }) => address === '192.0.2.22')
 
+  test('connections that were cut more than a minute ago do not look new', () => {
+    expect(look([connect('A', 16, 'TIME_WAIT', 55), connect('A', 16, 'TIME_WAIT', 54)])).toBeUndefined()
+  })
   test('a connection may get its answer for three seconds', () => {
     expect(look([connect('A', 16, 'SYN_RECV', 58)])).toMatchObject({ unanswered: 0, pending: 1 })
     expect(look([connect('A', 16, 'SYN_RECV', 57)])).toMatchObject({ unanswered: 1, pending: 0 })
-    const waiting = new Set(['A 0058 C000020A 0050'])
+    const waiting = new Set(['0000000A 0058 C000020A 0050'])
     expect(look([connect('A', 16, 'SYN_RECV', 58)], waiting)).toMatchObject({ unanswered: 1 })
   })
   test('an old one proves nothing: somebody may have fixed the cause', () => {

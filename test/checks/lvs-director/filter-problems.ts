@@ -8,6 +8,34 @@ const notSyn = '-p tcp -m tcp ! --tcp-flags FIN,SYN,RST,ACK SYN'
 /** Problems with the packet filter. */
 export const filterProblems = {
   'firewall-refuses': {
+    'the proxy in front of the cluster is banned': {
+      facts: filtered(
+        { services: [{ ...tunnelled, clients: ['203.0.113.5'] }] },
+        'filter -A INPUT -s 203.0.113.5/32 -j DROP',
+      ),
+      names: ['the only recent client, 203.0.113.5'],
+    },
+    'a mark takes the clients of another service': {
+      facts: filtered(
+        {
+          services: [
+            tunnelled,
+            {
+              family: 4,
+              protocol: 'TCP',
+              mark: 1,
+              servers: [{ address: '192.0.2.23', port: 0, method: 'DR' }],
+            },
+          ],
+        },
+        'mangle -A PREROUTING -p tcp -j MARK --set-xmark 0x1/0xffffffff',
+      ),
+      names: [`${vip}:8082`, 'fwmark 1'],
+    },
+    'no adverts leave': {
+      facts: filtered({}, 'filter -A OUTPUT -p vrrp -j DROP'),
+      names: ['adverts of this director'],
+    },
     'a rule drops the port': {
       facts: filtered({}, `raw -A PREROUTING -d ${vip}/32 -p tcp -m tcp --dport 80 -j DROP`),
       names: [`${vip}:80`, 'iptables -t raw PREROUTING'],
@@ -51,7 +79,7 @@ export const filterProblems = {
     'no copies of the connections arrive': {
       facts: filteredCopies('filter -A INPUT -p udp -m udp --dport 8848 -j DROP'),
       state: 'WARNING',
-      names: ['copies to this one', 'at a failover'],
+      names: ['sync daemon receives', 'at a failover'],
       hints: ['iptables -D INPUT -p udp'],
     },
     'a BACKUP sees no adverts': {
@@ -114,6 +142,10 @@ export const filterProblems = {
     },
   },
   'mark-missing': {
+    'an upgrade has renamed the interface': {
+      facts: filtered({ marks: [{ family: 4, mark: 1, isSet: true, foreign: 'interface ens192' }] }),
+      names: ['mark 1', 'ens192'],
+    },
     'the table was flushed': {
       facts: filtered({ marks: [{ family: 4, mark: 1, isSet: false, checked: 8088 }] }),
       names: ['sets mark 1', 'fwmark 1 gets'],

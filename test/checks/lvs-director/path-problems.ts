@@ -83,22 +83,33 @@ const noSockets = lasting({
 
 const cable = { address: '192.0.2.22', link: 'eth0', mtu: 1500 }
 const large = { ...cable, losesLarge: true } as const
-const twin = { interface: 'eth0', mac: '00:00:5e:00:53:66' }
+const twin = { address: '192.0.2.2', mac: '00:00:5e:00:53:66' }
+
+const wayBack = { client: '203.0.113.5', server: '198.51.100.31', link: 'eth1' }
 
 export const pathProblems = {
-  'adverts-missing': {
-    'the switch drops multicast': {
-      facts: master(facts => {
-        facts.twins = [{ ...twin, address: vip, instance: 'VI_1' }]
-      }),
-      names: ['VI_1', 'eth0', vip, twin.mac],
+  'link-silent': {
+    'the wrong VLAN': { facts: master(withPath({ silentLinks: ['eth1'] })), names: ['eth1', 'VLAN'] },
+  },
+  'nat-answers-lost': {
+    'a routing rule': {
+      facts: master(withPath({ wayBack: { ...wayBack, end: 'dropped' } })),
+      names: ['203.0.113.5'],
+      hints: ['ip route get 203.0.113.5 from 198.51.100.31 iif eth1'],
+    },
+    'a dead router': {
+      facts: master(withPath({ wayBack: { ...wayBack, end: 'nobody', via: '192.0.2.1' } })),
+      names: ['through 192.0.2.1'],
+    },
+    'a client beside the real server': {
+      facts: master(withPath({ wayBack: { ...wayBack, client: '198.51.100.9', end: 'same network' } })),
+      names: ['bypass'],
+      hints: ['lb_kind DR'],
     },
   },
   'director-address-twice': {
     'a clone': {
-      facts: master(facts => {
-        facts.twins = [{ ...twin, address: '192.0.2.2' }]
-      }),
+      facts: master(withPath({ twin })),
       names: ['192.0.2.2', twin.mac],
     },
   },
@@ -369,7 +380,7 @@ export const pathProblems = {
   'ipvs-timeout': {
     'somebody has changed the times with ipvsadm --set': {
       facts: master(withPath({ limits: { idleSeconds: 3 } })),
-      names: ['after 3 s'],
+      names: ['is 3 s'],
       hints: ['ipvsadm --set 900 120 300'],
     },
   },

@@ -47,7 +47,7 @@ import {
   withSyncDaemons,
 } from './edits.ts'
 import { filterProblems } from './filter-problems.ts'
-import { oneInterfaceWithoutForwarding, pathProblems } from './path-problems.ts'
+import { oneInterfaceWithoutForwarding, pathProblems, withPath } from './path-problems.ts'
 
 /** A situation in which a rule reports the first problem. */
 export interface Problem extends Pick<Scenario, 'argv' | 'names' | 'hints'> {
@@ -325,6 +325,14 @@ const problems: Readonly<Record<DirectorRule, Readonly<Record<string, Problem>>>
     },
   },
   'vip-bound-on-backup': {
+    'on lo, as on a real server': {
+      facts: backup(withPath({ settings: { arpIgnore: [] } }), facts => {
+        known(facts.network).holdings = [
+          { address: vip, interface: 'lo', prefix: 32, quiet: true, dadFailed: false },
+        ]
+      }),
+      hints: [`ip addr del ${vip}/32 dev lo`],
+    },
     'all VIPs': { facts: master(loggedRole('BACKUP', 300)), names: ['VI_1', 'BACKUP', '5 min', vip, vip6] },
     'a tracked script has failed, but the VIPs have not gone': {
       facts: master(loggedRole('FAULT', 300), withFailedScript(300)),
@@ -499,6 +507,13 @@ const problems: Readonly<Record<DirectorRule, Readonly<Record<string, Problem>>>
     },
   },
   'sync-daemon-missing': {
+    'it has the ID of another cluster': {
+      facts: backup(
+        withSyncDaemons('backup'),
+        withPath({ limits: { daemons: [{ role: 'backup', interface: 'eth0', id: 15 }] } }),
+      ),
+      names: ['ID 15', 'expected 51'],
+    },
     'it was stopped': { facts: seen('sync-stopped'), names: ['master', 'VI_1'] },
     'it runs as master on a BACKUP': {
       facts: backup(withSyncDaemons('master')),

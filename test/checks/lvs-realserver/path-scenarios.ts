@@ -1,7 +1,17 @@
 import type { PathFacts, Way } from '../../../lib/checks/lvs-realserver/path-facts.ts'
 import { failure, success } from '../../../lib/probe/outcome.ts'
 import type { Scenarios } from '../../support/scenario.ts'
-import { editAddress, editInterface, expectOnly, known, replace, scene, vip, vip6 } from './scenes.ts'
+import {
+  editAddress,
+  editInterface,
+  expectOnly,
+  filterWith,
+  known,
+  replace,
+  scene,
+  vip,
+  vip6,
+} from './scenes.ts'
 
 // The ways are what -vvv printed on hosts in network namespaces, with these faults.
 
@@ -415,6 +425,47 @@ export const pathScenarios: Scenarios = {
     rules: ['gateway'],
     names: ['192.0.2.100', 'eth1'],
     hints: ['ip route del 192.0.2.0/24 dev eth1'],
+  },
+  'NAT: somebody has pinned the MAC address of the gateway': {
+    facts: scene(
+      'nat-well',
+      replace({
+        path: {
+          ways: [],
+          beyond: [],
+          pinned: [{ address: '10.99.0.254', device: 'eth0', mac: '00:00:5e:00:53:e1', state: 'PERMANENT' }],
+        },
+      }),
+    ),
+    state: 'WARNING',
+    rules: ['gateway'],
+    hints: ['ip neigh del 10.99.0.254 dev eth0'],
+  },
+  'NAT: all clients are banned': {
+    facts: natWith({ isNear: false, special: `${client}/32`, answer: refuse('Invalid argument') }),
+    state: 'CRITICAL',
+    rules: ['no-route-back'],
+    names: ['blackhole'],
+  },
+  'the hypervisor drops answers from the VIP': {
+    facts: scene(
+      'dr-well',
+      filterWith([]),
+      replace({ path: { ways: [{ ...near, waitsFor: 80, allWait: true }], beyond: [] } }),
+    ),
+    state: 'WARNING',
+    rules: ['no-route-back'],
+    names: [vip, 'anti-spoofing'],
+  },
+  'NAT: a routing rule leads to the director, but the default route does not': {
+    facts: scene(
+      'nat-well',
+      replace({
+        defaultRoutes: { 4: success([{ gateway: '10.99.0.1', device: 'eth0', metric: 0 }]) },
+        path: { beyond: [], ways: [{ ...beyond, isBehindNat: true, answer: leave('eth0', '10.99.0.254') }] },
+      }),
+    ),
+    state: 'OK',
   },
   'NAT: the way back leads through the director': {
     facts: natWith({ client: '192.0.2.100', answer: leave('eth0', '10.99.0.254') }),

@@ -313,6 +313,18 @@ export const networkScenarios: Scenarios = {
     names: ['tunl0', '10.99.0.200'],
     hints: ['ip link set tunl0 up'],
   },
+  'the IPv6 tunnel interface unpacks only IPv4': {
+    facts: scene('tun-ipv6-down', editInterface('ip6tnl0', { flags: ['UP'], carries: 4 })),
+    state: 'CRITICAL',
+    rules: ['tunnel-down'],
+    hints: ['mode any'],
+  },
+  'the packet filter checks the reverse path of unpacked packets': {
+    facts: scene('tun-well', filterWith('-m rpfilter --invert -j DROP', 'PREROUTING', 'raw')),
+    state: 'CRITICAL',
+    rules: ['firewall-refuses'],
+    names: ['rpfilter'],
+  },
   'the IPv6 tunnel interface is down': {
     facts: scene('tun-ipv6-down'),
     state: 'CRITICAL',

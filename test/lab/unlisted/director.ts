@@ -15,7 +15,7 @@ export const director: readonly Unlisted[] = [
   },
   {
     title: 'a real server got a new network card, the director has its old MAC as a permanent entry',
-    names: /set by hand/,
+    names: /permanent neighbour/,
     cause: [{ on: 'd1', run: 'ip neigh replace 192.0.2.22 lladdr 00:00:5e:00:53:77 dev eth0 nud permanent' }],
     fix: [{ on: 'd1', run: 'ip neigh del 192.0.2.22 dev eth0' }],
   },

@@ -92,7 +92,7 @@ ip link set outer-r4 up`,
   {
     title:
       'The switch ports of d1 and r1 were put into an isolated (private) VLAN: they do not reach each other',
-    names: /does not reach|no host has/,
+    names: /does not reach|no host answers ARP/,
     cause: [
       {
         on: 'lab',

@@ -96,7 +96,7 @@ export const network: readonly Unlisted[] = [
   },
   {
     title: 'The new firewall of d2 allows VRRP but not the synchronisation of connections',
-    names: /copies to this one/,
+    names: /sync daemon receives/,
     cause: [{ on: 'd2', run: 'iptables -A INPUT -p udp --dport 8848 -j DROP' }],
     fix: [{ on: 'd2', run: 'iptables -D INPUT -p udp --dport 8848 -j DROP' }],
     seconds: 15,

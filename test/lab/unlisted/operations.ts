@@ -69,7 +69,7 @@ rm /run/limited.pid /run/limited.soft
   },
   {
     title: 'a tuning guide shortened the IPVS timeouts, and idle sessions break',
-    names: /forgets TCP connections/,
+    names: /timeout of IPVS/,
     cause: [{ on: 'd1', run: 'ipvsadm --set 3 2 2\n' }],
     fix: [{ on: 'd1', run: 'ipvsadm --set 900 120 300\n' }],
     seconds: 5,

@@ -265,13 +265,13 @@ export const realServer: readonly Unlisted[] = [
   },
   {
     title: 'the cable of a real server is in the wrong switch',
-    names: /no host has/,
+    names: /no host answers ARP/,
     cause: [{ on: 'lab', run: 'ip link set outer-r2 master inner' }],
     fix: [{ on: 'lab', run: 'ip link set outer-r2 master outer' }],
   },
   {
     title: 'DHCP gave a real server another address',
-    names: /no host has/,
+    names: /no host answers ARP/,
     cause: [
       { on: 'r2', run: 'ip address del 192.0.2.22/24 dev eth0\nip address add 192.0.2.122/24 dev eth0' },
     ],

@@ -1,4 +1,4 @@
-import { writeFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { firstLine } from '../play.ts'
 import { lanes, makePool } from '../pool.ts'
@@ -38,12 +38,13 @@ export async function measureUnlisted(
     }
   }
   await Promise.all(Array.from({ length: lanes }, lane))
-  say(summarize(results))
+  const scores = results.map(([, { score }]) => score)
+  say(summarize(scores))
   if (words.includes('--write')) {
-    writeFileSync(page, renderPage(results))
+    writeFileSync(page, renderPage(results, readFileSync(page, 'utf8')))
     say('wrote docs/unlisted.md')
   }
-  return countScores(results, 'false alarm', 'not played') > 0 ? 2 : 0
+  return scores.includes('false alarm') || scores.includes('not played') ? 2 : 0
 }
 
 /** With every statement: only a reader can tell whether one of them is false. */
@@ -57,37 +58,36 @@ function describe([{ title }, { score, alarms, problems }]: Result): string {
   return [`${score}: ${title}`, ...(score === 'not played' ? problems : lines)].join('\n     ')
 }
 
-function countScores(results: readonly Result[], ...scores: readonly Score[]): number {
-  return results.filter(([, { score }]) => scores.includes(score)).length
+function summarize(scores: readonly string[]): string {
+  const count = (...kinds: readonly Score[]) =>
+    scores.filter(score => kinds.some(kind => kind === score)).length
+  const rest = `${count('noticed')} only noticed, ${count('missed')} missed; ${count('false alarm')} false alarms`
+  return `${count('named')} of ${count('named', 'noticed', 'missed')} faults named by their cause, ${rest}`
 }
 
-function summarize(results: readonly Result[]): string {
-  const faults = countScores(results, 'named', 'noticed', 'missed')
-  const rest = `${countScores(results, 'noticed')} only noticed, ${countScores(results, 'missed')} missed`
-  return `${countScores(results, 'named')} of ${faults} faults named by their cause, ${rest}; ${countScores(results, 'false alarm')} false alarms`
-}
-
-function renderPage(results: readonly Result[]): string {
-  const rows = unlisted.flatMap(fault => {
-    const [, measured] = results.find(([each]) => each === fault) ?? []
-    if (measured === undefined) return []
-    const {
-      score,
-      alarms: [first],
-    } = measured
-    const [by, line] = first === undefined ? ['', ''] : [first.by, firstLine(first.verdict)]
-    return `| ${fault.title} | ${score} | ${by} | ${line.replaceAll('|', '\\|')} |`
-  })
+/** All faults need more than an hour. So a run replaces only the rows of those that it has played. */
+function renderPage(results: readonly Result[], old: string): string {
+  const rows = new Map(old.split('\n').map(row => [row.slice(2).split(' | ')[0], row]))
+  const today = new Date().toISOString().slice(0, 10)
+  for (const [{ title }, { score, alarms }] of results) {
+    const [by = '', line = ''] = alarms.slice(0, 1).flatMap(first => [first.by, firstLine(first.verdict)])
+    rows.set(title, `| ${title} | ${score} | ${today} | ${by} | ${line.replaceAll('|', '\\|')} |`)
+  }
+  const titles = new Set(unlisted.map(({ title }) => title))
+  const known = [...titles].flatMap(title => rows.get(title) ?? [])
   return `# Faults that no rule was written for
 
-[faults.md](faults.md) shows that the checks find known faults. The faults on this page measure how they deal with others. They happened in
-production somewhere, or could have. Made by \`npm run lab -- unlisted --write\` on ${new Date().toISOString().slice(0, 10)}: ${summarize(results)}.
+[faults.md](faults.md) shows that the checks find known faults. The faults on this page were written to measure how they deal with others.
+Many have led to new rules since. [ADR 0013](adr/0013-follow-the-packet.md) shows how many were named at first sight.
 
-"named": a check names the cause. "noticed": checks report only what clients or health checks notice. "quiet": this is not a fault, and nobody reports
-anything. The watches "as root" may read the packet filter, like a monitoring agent with the lines for sudo of [permissions.md](permissions.md).
+\`npm run lab -- unlisted --write\` has recorded ${known.length} of ${titles.size} entries here: ${summarize(known.map(row => row.split(' | ')[1] ?? ''))}.
 
-| fault | result | watch | first line |
-|---|---|---|---|
-${rows.join('\n')}
+"named": a statement contains the words that the fault declares as its cause. "noticed": checks report something else, mostly its effect.
+"quiet": this is not a fault, and nobody reports anything. The watches "as root" may read the packet filter, like a monitoring agent with the
+lines for sudo of [permissions.md](permissions.md).
+
+| fault | result | played | watch | first line |
+|---|---|---|---|---|
+${known.join('\n')}
 `
 }

@@ -1,8 +1,10 @@
 import type { Step } from '../fault.ts'
+import { acceptance } from './acceptance.ts'
 import { deployments } from './deployments.ts'
 import { director } from './director.ts'
 import { everydayNetwork } from './everyday-network.ts'
 import { everydayServices } from './everyday-services.ts'
+import { hops } from './hops.ts'
 import { incidents } from './incidents.ts'
 import { kernel } from './kernel.ts'
 import { network } from './network.ts'
@@ -11,6 +13,7 @@ import { packetFilter } from './packet-filter.ts'
 import { postMortems } from './post-mortems.ts'
 import { quiet } from './quiet.ts'
 import { realServer } from './real-server.ts'
+import { variants } from './variants.ts'
 
 /**
  * A fault that no rule was written for. The matrix shows that the checks find known faults. These faults measure how well they name
@@ -40,4 +43,7 @@ export const sets: Readonly<Record<string, readonly Unlisted[]>> = {
   quiet,
   'post-mortems': postMortems,
   incidents,
+  acceptance,
+  variants,
+  hops,
 }

@@ -91,8 +91,7 @@ function pickCheck(
     service: formatService(service),
     server: expected.name,
     check: checker.type,
-    // A firewall mark has no port.
-    port: expected.port === 0 || checker.port === expected.port ? undefined : checker.port,
+    port: checker.port === expected.port ? undefined : checker.port,
     ...findElsewhere(checker, expected.real.address),
     checker,
     isUp: status === 'up',

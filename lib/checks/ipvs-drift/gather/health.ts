@@ -146,8 +146,8 @@ function makeFact(answer: Answer, reached: ReadonlySet<string>, owners: Owners):
   const { candidate } = answer
   const { service, server, check, port, elsewhere, checker, isUp, isOnly } = candidate
   const { address = '' } = checker
-  const macs = owners.get(address)
-  const verdict = macs === undefined ? answer.verdict : reportOwners(answer.verdict, address, macs)
+  const owner = owners.get(address)
+  const verdict = owner === undefined ? answer.verdict : reportOwners(answer.verdict, address, owner)
   const proves = verdict.result !== 'passed' || isUp || isOnly
   return {
     service,
@@ -156,7 +156,7 @@ function makeFact(answer: Answer, reached: ReadonlySet<string>, owners: Owners):
     port,
     ...(elsewhere === undefined ? {} : { elsewhere }),
     verdict: proves ? verdict : { result: 'unknown', text: 'it has other checks' },
-    ...(isUnreached(answer) && macs?.length === 1 ? { answersArp: true } : {}),
+    ...(isUnreached(answer) && owner?.macs.length === 1 && !owner.isMisdelivered ? { answersArp: true } : {}),
     ...(isUnreached(answer) && reached.has(address) ? { answersOthers: true } : {}),
   }
 }

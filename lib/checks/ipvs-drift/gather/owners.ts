@@ -4,10 +4,17 @@ import { type Deadline, remaining } from '../../../probe/deadline.ts'
 import type { Probes } from '../../../probe/probes.ts'
 import type { Verdict } from '../../../probe/questions/health/verdict.ts'
 import { readNeighbours } from '../../../probe/questions/neighbours.ts'
+import { absentText } from '../facts.ts'
 import { type Answer, isUnreached } from './contradiction.ts'
 
-/** The MAC addresses that answer for the address of a real server that fails. */
-export type Owners = ReadonlyMap<string, readonly string[]>
+/** Who answers for the address of a real server that fails. */
+export type Owners = ReadonlyMap<string, Owner>
+
+interface Owner {
+  readonly macs: readonly string[]
+  /** It answers ARP requests to everybody, but none to its MAC address. */
+  readonly isMisdelivered?: true
+}
 
 /** ARP requests need a second. If more real servers fail, their hosts are hardly the cause. */
 const limit = 8
@@ -29,28 +36,48 @@ export async function findOwners(
   const doubtful = listAddresses(answer => mayBeAbsent(answer) || isRefused(answer))
   const neighbours = doubtful.size === 0 ? undefined : await readNeighbours(probes, deadline)
   if (neighbours?.ok !== true) return new Map()
-  const absent = findAbsent(neighbours.value, silent)
+  // If nobody else answers on an interface in this family either, this director may be at fault.
+  const linkOf = (device: string, address: string) => `${device} ${address.includes(':')}`
+  const others = neighbours.value.filter(
+    ({ address, state }) => state === 'REACHABLE' && !silent.has(address),
+  )
+  const reached = new Set(others.map(({ device, address }) => linkOf(device, address)))
+  const absent = neighbours.value.filter(
+    ({ address, device, state }) =>
+      silent.has(address) && isMissing.test(state) && reached.has(linkOf(device, address)),
+  )
   // If the address is silent on another interface, a route may lead there.
   const lost = new Set(neighbours.value.flatMap(({ address, mac }) => (mac === undefined ? [address] : [])))
   const known = neighbours.value.filter(({ address }) => doubtful.has(address) && !lost.has(address))
   const { askWhoAnswers } = await import('../../../probe/questions/first-hop.ts')
   const canAsk = known.length <= limit && remaining(deadline) > needed
-  const asked = (canAsk ? known : []).map(async neighbour => {
-    const macs = (await askWhoAnswers(neighbour, probes, deadline)) ?? []
-    return [neighbour.address, macs] as const
+  const asked = (canAsk ? known : []).map(async (neighbour): Promise<[string, Owner][]> => {
+    const { address, device } = neighbour
+    const macs = await askWhoAnswers(neighbour, probes, deadline)
+    if (
+      macs === undefined ||
+      (macs.length === 0 && !(silent.has(address) && reached.has(linkOf(device, address))))
+    )
+      return []
+    const isDoubtful = macs.length === 1 && silent.has(address) && remaining(deadline) > needed + 1_000
+    const isMisdelivered = isDoubtful && (await missesUnicast(neighbour, probes, deadline))
+    return [[address, { macs, ...(isMisdelivered && { isMisdelivered }) }]]
   })
-  const found = (await Promise.all(asked)).filter(([, macs]) => macs.length > 0)
-  return new Map([...absent.map(address => [address, []] as const), ...found])
+  return new Map<string, Owner>([
+    ...absent.map(({ address }) => [address, { macs: [] }] as const),
+    ...(await Promise.all(asked)).flat(),
+  ])
 }
 
-/** If nobody else answers on this interface either, this director may be at fault. */
-function findAbsent(neighbours: readonly Neighbour[], silent: ReadonlySet<string>): string[] {
-  const reached = new Set(neighbours.flatMap(({ device, state }) => (state === 'REACHABLE' ? [device] : [])))
-  const found = neighbours.filter(
-    ({ address, device, mac, state }) =>
-      silent.has(address) && mac === undefined && isMissing.test(state) && reached.has(device),
-  )
-  return [...new Set(found.map(({ address }) => address))]
+/** After the first answer, the arping of iputils and BusyBox send their requests to the MAC address. No filter of IP drops them. */
+async function missesUnicast(
+  { address, device }: Neighbour,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<boolean> {
+  if (address.includes(':')) return false
+  const answer = await probes.command('arping', ['-c', '3', '-I', device, address], deadline)
+  return answer.ok && /^Sent 3 probe\S* \(1 broadcast.*\nReceived 1 /m.test(answer.value.stdout)
 }
 
 const isMissing = /FAILED|INCOMPLETE/
@@ -64,11 +91,20 @@ function isRefused({ verdict, candidate }: Answer): boolean {
   return !candidate.isUp && verdict.result === 'failed' && verdict.kind === 'refused'
 }
 
-export function reportOwners(verdict: Verdict, address: string, macs: readonly string[]): Verdict {
-  if (verdict.result !== 'failed' || macs.length === 1) return verdict
+export function reportOwners(verdict: Verdict, address: string, { macs, isMisdelivered }: Owner): Verdict {
+  if (verdict.result !== 'failed') return verdict
+  if (isMisdelivered) {
+    const text = `only broadcasts reach ${macs[0]}: another host or switch port may have this MAC address`
+    return {
+      ...verdict,
+      text,
+      hint: `Look up ${macs[0]} in the switch: a cloned machine may have it, or port security`,
+    }
+  }
+  if (macs.length === 1) return verdict
   if (macs.length === 0) {
     const hint = `Check whether ${address} is switched on, its network settings, and its cable or VLAN`
-    return { ...verdict, text: 'no host has this address', hint }
+    return { ...verdict, text: absentText, hint }
   }
   const text = `${macs.length} hosts have this address: ${joinWords([...macs])}`
   return { ...verdict, text, hint: `Find the host that should not have ${address}, and remove it there` }

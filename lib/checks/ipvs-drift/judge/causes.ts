@@ -2,6 +2,7 @@ import { formatService } from '../../../core/service.ts'
 import { count, joinWords } from '../../../core/text.ts'
 import type { ServerPair, ServiceDrift } from '../compare/compare.ts'
 import type { HealthFact } from '../facts.ts'
+import { absentText } from '../facts.ts'
 
 /** Adds the repeated health checks to the real servers that they belong to. */
 export function attachHealth(
@@ -9,7 +10,11 @@ export function attachHealth(
   health: readonly HealthFact[] = [],
 ): readonly ServiceDrift[] {
   if (health.length === 0) return services
-  const facts = new Map(health.map(each => [`${each.service} ${each.server}`, each]))
+  // A firewall mark has no port. That of its health check only matters if nothing else fails.
+  const isMark = ({ service }: HealthFact) => service.startsWith('FWM')
+  const isAlone = health.every(each => isMark(each) || each.verdict.result !== 'failed')
+  const shown = health.map(each => (isMark(each) && !isAlone ? { ...each, port: undefined } : each))
+  const facts = new Map(shown.map(each => [`${each.service} ${each.server}`, each]))
   return services.map(drift => {
     const service = formatService(drift.expected.service)
     const pairs = drift.pairs.map(pair => ({
@@ -43,7 +48,7 @@ export function explainFailure({ health }: ServerPair, place?: string): string |
   const wish = `${port}${expected === undefined ? '' : `, expected ${expected}`}${contrast}`
   if (place === undefined) return text + wish
   if (text.includes('no route to the server')) return text.replace('the server', place)
-  if (text === 'no host has this address') return `no host has the address of ${place}`
+  if (text === absentText) return text.replace(':', ` for ${place}:`)
   const [, link] = links.find(([begin]) => text.startsWith(begin)) ?? [
     undefined,
     verdict.kind === 'answer' ? 'on' : undefined,

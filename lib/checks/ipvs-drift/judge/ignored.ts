@@ -18,7 +18,13 @@ export function judgeIgnored(services: readonly ServiceDrift[]): Finding[] {
   const fails = isOnce ? `failed ${Math.round(ignored[0]?.health?.ignoredFor ?? 0)} s ago` : 'fails'
   const text = `keepalived still sends clients to ${nameHosts(ignored)}, although the health check ${fails}: ${listSome(listCauses(ignored), 2)}`
   const hint = `Check whether its health checker hangs: check_lvs_director. ${isOnce ? 'If this alarm lasts, run' : 'Restart it'}: systemctl restart keepalived`
-  return [state(isOnce ? 'WARNING' : 'CRITICAL', text, { rule: 'failed-server-used', hint })]
+  // A single late answer may even be the fault of this host.
+  const isWrong = ignored.some(
+    ({ health }) => health?.verdict.result === 'failed' && health.verdict.kind === 'answer',
+  )
+  return [
+    state(isOnce ? (isWrong ? 'WARNING' : 'advice') : 'CRITICAL', text, { rule: 'failed-server-used', hint }),
+  ]
 }
 
 /** keepalived checks so rarely that the check cannot wait for it. */

@@ -117,6 +117,15 @@ export const virtualServerRemedies = completeRemedies(virtualServerRules, {
     confirm: [table('The scheduler is followed by the mask, such as 0.0.0.24.')],
     fix: 'For IPv4, write a mask: persistence_granularity 255.255.255.0. For IPv6, write the prefix length, such as 64.',
   },
+  'copied-check': {
+    means: 'keepalived does not notice when this real server fails. It removes it when the other one fails.',
+    fix: 'Remove connect_ip: the health check then asks its own real server.',
+  },
+  'low-threshold': {
+    means:
+      'IPVS also counts connections that were closed in the last two minutes. So a single client reaches this limit.',
+    fix: 'Remove uthreshold, or raise it above the number of connections in two busy minutes.',
+  },
   'slow-check': {
     means:
       'keepalived looks at the real server so rarely that clients get errors for a long time after it has failed.',

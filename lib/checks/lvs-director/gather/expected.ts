@@ -41,6 +41,7 @@ export async function readExpected(
     })),
     syncDaemon: readSyncDaemon(model),
     delays,
+    notifies: model.scripts.some(({ keyword }) => keyword.includes('notify')),
     netNamespace,
     ipvsNamespace,
     virtualServers: model.virtualServers.length,

@@ -20,7 +20,6 @@ import { gatherPath } from './path/path.ts'
 import { findNamespace, findTable, type TablePlace } from './place.ts'
 import { findRivals } from './rivals.ts'
 import { askSenders } from './senders.ts'
-import { findTwins } from './twins.ts'
 
 /** Milliseconds until a failover or the end of keepalived is complete. */
 const settling = 1_000
@@ -108,7 +107,6 @@ async function readLocal(options: DirectorOptions, probes: Probes, deadline: Dea
     log,
     elsewhere,
     senders,
-    twins: canAsk ? await findTwins(known, { now, network, path, log }, probes, deadline) : undefined,
     reloaded,
   }
 }

@@ -1,7 +1,10 @@
-import { findMarkedPorts, findOverwriter } from '../../../parsers/firewall/marks.ts'
+import { findMarkedPorts, findMarkedValues, findOverwriter } from '../../../parsers/firewall/marks.ts'
 import { type Ruleset, removalOf } from '../../../parsers/firewall/ruleset.ts'
+import { parseNetDev } from '../../../parsers/host/parse-net-dev.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
 import type { Probes } from '../../../probe/probes.ts'
+import { readLocalAddresses } from '../../../probe/questions/local-addresses.ts'
+import { parseTextFile } from '../../../probe/questions/text-file.ts'
 import type { ExpectedFacts } from '../facts.ts'
 import { mapArrivals } from '../journeys.ts'
 import type { BalancedService, MarkFacts } from '../packet-facts.ts'
@@ -36,6 +39,7 @@ export async function findMarks(
         family,
         mark,
         isSet: ports === 'any' || ports.length > 0,
+        foreign: await findForeign(on => findMarkedValues(ruleset, family, mark, on), arrivals, probes),
         replaced: findReplacement(findOverwriter(ruleset, family, mark, findLinks)),
         ...(checked === undefined ? {} : { checked }),
       }
@@ -64,4 +68,26 @@ function findReplacement(end: ReturnType<typeof findOverwriter>): MarkFacts['rep
     rule: `${chain.table} ${chain.name}: ${rule.text}`,
     removal: removalOf(chain, rule),
   }
+}
+
+/** An interface was renamed, or a VIP has changed, but the rule has not. */
+async function findForeign(
+  listValues: (on: 'in' | 'address') => readonly string[],
+  vips: ReadonlyMap<string, unknown>,
+  probes: Probes,
+): Promise<string | undefined> {
+  const links = listValues('in')
+  const devices =
+    links.length === 0 ? undefined : await parseTextFile('/proc/net/dev', 16_000_000, parseNetDev, probes)
+  if (devices?.ok && links.every(name => !name.endsWith('*') && ![...devices.value].includes(name)))
+    return `interface ${links[0]}`
+  const addresses = listValues('address').map(each => each.replace(/\/(?:32|128)$/, ''))
+  if (
+    vips.size === 0 ||
+    addresses.length === 0 ||
+    addresses.some(each => vips.has(each) || /[/-]/.test(each))
+  )
+    return undefined
+  const own = await readLocalAddresses('/proc/net', probes)
+  return own.ok && addresses.every(each => !own.value.includes(each)) ? `address ${addresses[0]}` : undefined
 }

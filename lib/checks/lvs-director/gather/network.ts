@@ -65,7 +65,9 @@ async function readOwn(
   const offLink = await findOffLink(servers, found.value, probes, deadline)
   const withoutIpv6 = await findIpv6Losses(instances, found.value, probes)
   const misplaced = findMisplacedVips(holdings, found.value)
-  const strange = misplaced.length === 0 ? {} : { misplaced }
+  const own = new Set(found.value.flatMap(each => each.addresses.map(({ address }) => address)))
+  const isRealServer = servers.some(({ address }) => own.has(address))
+  const strange = { ...(misplaced.length > 0 && { misplaced }), ...(isRealServer && { isRealServer }) }
   return success({ from: 'ip address', holdings, interfaces, withoutIpv6, offLink, ...strange })
 }
 

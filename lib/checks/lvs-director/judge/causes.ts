@@ -23,10 +23,9 @@ const effects: readonly (readonly [cause: DirectorRule, effects: readonly Direct
   ['vip-bound-without-keepalived', ['keepalived-not-running']],
   ['interface-down', ['instance-fault', 'flapping', 'real-server-restless', 'real-server-unroutable']],
   ['interface-without-ipv6', ['instance-fault', 'flapping', 'real-server-unroutable']],
-  ...stopPackets.map(cause => [cause, ['clients-unanswered']] as const),
-  ['firewall-refuses', ['adverts-missing']],
-  ['firewall', ['adverts-missing']],
-  ['adverts-missing', ['role-unexpected']],
+  ...stopPackets.map(cause => [cause, ['clients-unanswered', 'nat-answers-lost']] as const),
+  ['nat-answers-lost', ['clients-unanswered']],
+  ['link-silent', ['clients-unanswered', 'sync-group-torn', 'role-unexpected']],
   ['director-address-twice', ['packets-lost', 'real-server-restless']],
   ['packets-lost', ['real-server-restless']],
   [

@@ -7,7 +7,12 @@ import { restartKeepalived } from './words.ts'
 
 /** The IPVS table of the kernel, its sync daemon, and the way to the real servers. */
 export function judgeIpvs(scene: Scene): Finding[] {
-  return [...judgeTable(scene), ...judgeOffLink(scene), ...judgeSyncDaemon(scene)]
+  return [
+    ...judgeTable(scene),
+    ...judgeOffLink(scene),
+    ...judgeSyncDaemon(scene),
+    ...judgeSyncSettings(scene),
+  ]
 }
 
 function judgeTable(scene: Scene): Finding[] {
@@ -82,6 +87,18 @@ function judgeSyncDaemon(scene: Scene): Finding[] {
       const hint = `Run: ${stop}ipvsadm --start-daemon ${role} --mcast-interface ${daemon.interface} --syncid ${daemon.id ?? 'ID'}`
       return soften(scene, state('WARNING', text, { rule: 'sync-daemon-missing', hint }))
     })
+}
+
+/** keepalived leaves a daemon alone that somebody has started by hand. A backup with ID 0 accepts all. */
+function judgeSyncSettings(scene: Scene): Finding[] {
+  const { interface: link, id } = scene.expected?.syncDaemon ?? {}
+  const isKnown = id !== undefined && scene.expected?.syncDaemon?.instance !== undefined
+  return (isKnown ? (scene.facts.path?.limits?.daemons ?? []) : []).flatMap(({ role, ...found }) => {
+    if (found.interface === link && (found.id === id || found.id === 0)) return []
+    const text = `the IPVS sync daemon uses sync ID ${found.id} on ${found.interface}, expected ${id} on ${link}: a failover will break open connections`
+    const hint = `Run: ipvsadm --stop-daemon ${role}; ipvsadm --start-daemon ${role} --mcast-interface ${link} --syncid ${id}`
+    return soften(scene, state('WARNING', text, { rule: 'sync-daemon-missing', hint }))
+  })
 }
 
 /** In FAULT state any daemon may run. */

@@ -18,7 +18,6 @@ import { judgeRemote } from './remote.ts'
 import { judgeRivals } from './rivals.ts'
 import { hintToEnter, isWithoutModule, type Scene, setScene } from './scene.ts'
 import { describeScripts, judgeScripts } from './scripts.ts'
-import { judgeTwins } from './twins.ts'
 
 /** The verdict on a director, seen from itself or from the monitoring host. */
 export function judgeDirector(facts: DirectorFacts, options: DirectorOptions): Finding {
@@ -35,7 +34,6 @@ function judgeLocal(facts: LocalFacts, options: DirectorOptions): Finding {
     ...judgeIpvs(scene),
     ...judgePacketFilter(scene),
     ...judgeKernelSettings(scene),
-    ...judgeTwins(scene),
     ...judgePath(scene),
   ]
   // Without its module keepalived ends, so this is the cause.

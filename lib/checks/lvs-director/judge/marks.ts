@@ -1,5 +1,9 @@
+import { formatEndpoint } from '../../../core/endpoint.ts'
 import { type Finding, state } from '../../../core/finding.ts'
 import { joinWords } from '../../../core/text.ts'
+import { followMark } from '../../../parsers/firewall/follow.ts'
+import { type Ruleset, removalOf } from '../../../parsers/firewall/ruleset.ts'
+import type { DirectorJourney } from '../journeys.ts'
 import type { MarkFacts, PacketFilterFacts } from '../packet-facts.ts'
 
 /** Some rule must set the mark of a virtual server, before the packets reach IPVS. */
@@ -13,6 +17,10 @@ export function judgeMarks({ marks = [] }: PacketFilterFacts): Finding[] {
     return [state('CRITICAL', text, { rule: 'mark-missing', hint })]
   })
   const refused = marks.flatMap(each => {
+    if (each.foreign !== undefined) {
+      const text = `the packet filter sets mark ${each.mark} only for the ${each.foreign}, which this host does not have`
+      return [state('CRITICAL', text, { rule: 'mark-missing', hint: hintToMark(each) })]
+    }
     if (each.refused === undefined) return []
     const text = `the packet filter sets mark ${each.mark} for port ${each.refused}, which real servers refuse, but health checks use port ${each.checked}`
     return [state('CRITICAL', text, { rule: 'mark-missing', hint: hintToMark(each) })]
@@ -24,6 +32,38 @@ export function judgeMarks({ marks = [] }: PacketFilterFacts): Finding[] {
   const marksWord = new Set(missing.map(({ mark }) => mark)).size === 1 ? 'mark' : 'marks'
   const text = `no rule of the packet filter sets ${marksWord} ${shown}: virtual ${servers} ${joinWords(names)} ${get} no packets`
   return [state('CRITICAL', text, { rule: 'mark-missing', hint: hintToMark(first) }), ...replaced, ...refused]
+}
+
+/** IPVS prefers the virtual server of a mark to that of an address and port. */
+export function judgeWideMarks(
+  ruleset: Ruleset,
+  journeys: readonly DirectorJourney[],
+  { services }: PacketFilterFacts,
+): Finding[] {
+  const marked = services.filter(({ mark }) => mark !== undefined)
+  if (marked.length === 0) return []
+  const taken = journeys.flatMap(({ kind, service, hooks, packet }) => {
+    const end =
+      kind === 'first' && service.mark === undefined ? followMark(ruleset, hooks, packet) : undefined
+    const other = end && marked.find(({ family, mark }) => family === service.family && mark === end.mark)
+    const isForeign = other?.servers.some(({ address }) =>
+      service.servers.every(own => own.address !== address),
+    )
+    return end !== undefined && isForeign
+      ? { ...end, name: formatEndpoint(service.address ?? '', service.port) }
+      : []
+  })
+  return taken.slice(0, 1).map(({ mark, chain, rule }) => {
+    const names = joinWords(
+      taken.flatMap(each => (each.rule === rule ? each.name : [])),
+      3,
+    )
+    const text = `the packet filter also sets mark ${mark} for ${names}, so IPVS sends these clients to the real servers of fwmark ${mark}`
+    return state('CRITICAL', text, {
+      rule: 'firewall-refuses',
+      hint: `Replace this rule with a narrower one: ${removalOf(chain, rule)}`,
+    })
+  })
 }
 
 function hintToMark({ family, mark, checked }: MarkFacts): string {

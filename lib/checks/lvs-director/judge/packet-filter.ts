@@ -7,7 +7,7 @@ import { describePacketFilter, describeRule, hintToPass } from '../../packet-fil
 import { type DirectorJourney, listJourneys } from '../journeys.ts'
 import type { BalancedService } from '../packet-facts.ts'
 import { judgeAdverts, judgeCopies } from './adverts.ts'
-import { judgeMarks } from './marks.ts'
+import { judgeMarks, judgeWideMarks } from './marks.ts'
 import type { Scene } from './scene.ts'
 
 /** Follows the packets of clients, and those of health checks. Only --firewall demands that the check can read the rules. */
@@ -32,11 +32,24 @@ export function judgePacketFilter(scene: Scene): Finding[] {
     ...judgeAdverts(scene, ruleset),
     // A rule is missing for clients too: one statement is enough.
     ...(blockades.some(({ stop }) => stop.isMissing) ? [] : judgeCopies(scene, ruleset)),
-    // A script may set the marks when this director becomes MASTER.
-    ...(holdsVips(scene) ? judgeMarks(packetFilter) : []),
+    ...allowForStandby(scene, [
+      ...judgeMarks(packetFilter),
+      ...judgeWideMarks(ruleset, others, packetFilter),
+    ]),
   ]
   const details = [describePacketFilter(firewall)]
   return found.length > 0 ? found : [state('OK', 'the packet filter lets clients pass', { details })]
+}
+
+/** A script may set the marks when this director becomes MASTER. */
+function allowForStandby(scene: Scene, findings: Finding[]): Finding[] {
+  if (holdsVips(scene)) return findings
+  if (scene.expected?.notifies !== false) return []
+  return findings.map(each => ({
+    ...each,
+    state: 'WARNING',
+    text: `${each.text}; clients will notice it after a failover`,
+  }))
 }
 
 /** One stop of a service is enough. Each real server has its own. */

@@ -28,7 +28,7 @@ export function judgeRemote(
       const hint = 'On its console, find what drops packets from here: check_lvs_director --firewall'
       return state('CRITICAL', text, { rule: 'host-silent', hint, metrics })
     }
-    const text = `${host} is down: it answers neither ping nor port ${port} (${connection.text})`
+    const text = `${host} is down or cut off: it answers neither ping nor port ${port} (${connection.text})`
     const hint = `From a host of its network, run: ping ${host}; arping ${host}. Check its console and its power`
     return state('CRITICAL', text, { rule: 'host-down', hint, metrics })
   }

@@ -4,18 +4,18 @@ import type { directorRules } from '../rules.ts'
 import { configAndLogRemedies } from './config-and-log.ts'
 import { instanceRemedies } from './instances.ts'
 import { ipvsRemedies } from './ipvs.ts'
+import { networkRemedies } from './network.ts'
 import { markRemedies } from './packet-filter.ts'
 import { pathRemedies } from './path.ts'
 import { processRemedies } from './processes.ts'
 import { remoteRemedies } from './remote.ts'
 import { restlessRemedies } from './restless.ts'
 import { scriptRemedies } from './scripts.ts'
-import { twinRemedies } from './twins.ts'
 
 export const directorRemedies = {
   ...processRemedies,
   ...instanceRemedies,
-  ...twinRemedies,
+  ...networkRemedies,
   ...scriptRemedies,
   ...ipvsRemedies,
   ...restlessRemedies,

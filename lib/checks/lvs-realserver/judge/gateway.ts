@@ -28,16 +28,37 @@ export function judgeGateways(
       }
     const own = rips.filter(rip => familyOf(rip) === family)
     const expected = gateways.filter(each => familyOf(each) === family && isReachable(each, own, facts))
-    return judgeRoute(family, routes.value[0], expected)
+    // A routing rule may send the answers to the director, whatever the main table says.
+    const ruled = facts.path?.ways.flatMap(({ isBehindNat, special, answer }) =>
+      isBehindNat && special === undefined && answer.ok && expected.includes(answer.value.gateway ?? '')
+        ? answer.value
+        : [],
+    )
+    return judgeRoute(family, ruled?.[0] ?? routes.value[0], expected)
   })
   // If the default route is wrong, this is the problem.
   const isRight = verdicts.every(({ findings = [] }) => findings.length === 0)
   const detours = isRight ? judgeDetours(gateways, rips, facts) : []
   return {
-    findings: [...verdicts.flatMap(({ findings = [] }) => findings), ...detours],
+    findings: [
+      ...verdicts.flatMap(({ findings = [] }) => findings),
+      ...detours,
+      ...judgePinned(gateways, facts),
+    ],
     words: verdicts.flatMap(({ words = [] }) => words),
     details: verdicts.flatMap(({ details = [] }) => details),
   }
+}
+
+/** The gateway moves between the directors. Only a virtual MAC address of VRRP moves with it. */
+function judgePinned(gateways: readonly string[], { path }: LocalFacts): Finding[] {
+  const pinned = path?.pinned?.find(
+    ({ address, mac = '' }) => gateways.includes(address) && !/^00:00:5e:00:0[12]/.test(mac),
+  )
+  if (pinned === undefined) return []
+  const { address, mac, device } = pinned
+  const text = `a permanent neighbour entry binds the gateway ${address} to ${mac}: answers do not follow a failover`
+  return [state('WARNING', text, { rule: 'gateway', hint: `ip neigh del ${address} dev ${device}` })]
 }
 
 /** The default route is right, but another route takes some clients past the director. */
@@ -73,7 +94,7 @@ function isReachable(gateway: string, rips: readonly string[], { interfaces }: L
 
 function judgeRoute(
   family: 4 | 6,
-  route: DefaultRoute | undefined,
+  route: Omit<DefaultRoute, 'metric'> | undefined,
   expected: readonly string[],
 ): Partial<GatewayVerdict> {
   const [first = 'DIRECTOR'] = expected

@@ -12,6 +12,7 @@ import { judgeLoad, loadMetrics } from './load.ts'
 import { judgeMissingVips, judgeNetmasks } from './missing-vips.ts'
 import { judgePacketFilter } from './packet-filter.ts'
 import { judgePath } from './path/path.ts'
+import { judgeHalfOpen } from './path/ways.ts'
 import { judgeRemote } from './remote.ts'
 import { summarize } from './summary.ts'
 import { judgeTunnels } from './tunnels.ts'
@@ -70,6 +71,8 @@ function judgeLocal(facts: LocalFacts, options: RealServerOptions): Finding {
     ...judgePacketFilter(targets, facts, options),
     ...judgeLoad(facts, load),
   ]
+  const isFilterKnown = facts.firewall !== 'not asked' && facts.firewall.ok
+  if (problems.length === 0 && isFilterKnown) problems.push(...judgeHalfOpen(path?.ways))
   return summarize({
     facts,
     targets,

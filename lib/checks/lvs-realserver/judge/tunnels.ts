@@ -49,6 +49,13 @@ function judgeTunnel(tunnel: Tunnel, vips: readonly string[], facts: LocalFacts)
     const hint = `${down === undefined ? `modprobe ${tunnel.module} && ` : ''}ip link set ${name} up`
     return [state('CRITICAL', text, { rule: 'tunnel-down', hint })]
   }
+  const family = familyOf(vips[0] ?? '')
+  if (up.every(({ carries = family }) => carries !== family)) {
+    const text = `the mode of ${up[0]?.name} does not allow IPv${family}: this host drops all tunnel packets for ${joinWords(vips)}`
+    return [
+      state('CRITICAL', text, { rule: 'tunnel-down', hint: `ip -6 tunnel change ${up[0]?.name} mode any` }),
+    ]
+  }
   return up.flatMap(each => [...judgeRpFilter(each, vips, facts), ...judgeMtu(each, tunnel, vips, facts)])
 }
 

@@ -180,7 +180,8 @@ function describeAnswer(subject: string, attempt: HttpAttempt): string {
 function shortenReason(subject: string, { rule, text }: Finding, attempt: HttpAttempt): string {
   if (rule === 'status') return describeStatus(attempt)
   if (rule === 'slow') return 'too slow'
-  if (rule === 'content') return 'wrong page'
+  if (rule === 'content')
+    return /^30[12378]/.test(describeStatus(attempt)) ? `redirect: ${describeStatus(attempt)}` : 'wrong page'
   if (rule === 'redirect') return attempt.redirectProblem ?? 'unexpected redirect'
   return withoutSubject(subject, text)
 }

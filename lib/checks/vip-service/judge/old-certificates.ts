@@ -66,6 +66,8 @@ export function countCertificates(verdicts: readonly Verdict[]): string | undefi
   const bad = new Set(failed.map(identify)).size
   if (first?.tls === undefined || !failed.every(hasBadCertificate) || bad === all) return undefined
   const what =
-    first.finding.rule === 'certificate-expires' ? describeEnd(first.tls) : 'is rejected by clients'
+    first.finding.rule === 'certificate-expires'
+      ? describeEnd(first.tls)
+      : `is rejected by clients (${first.reason})`
   return `${bad} of ${all} certificates ${what}`
 }

@@ -188,6 +188,16 @@ export const virtualServerRules = {
     when: 'persistence_granularity is a mask with gaps, as 24 is in IPv4',
     silence: 'keepalived reads 24 as the mask 0.0.0.24, so that nearly all clients go to a few real servers.',
   },
+  'copied-check': {
+    state: 'WARNING',
+    when: 'because of connect_ip, a real server has only the health checks of another one',
+    silence: asIs,
+  },
+  'low-threshold': {
+    state: 'WARNING',
+    when: 'uthreshold allows each real server of a virtual server fewer than six connections',
+    silence: asIs,
+  },
   'slow-check': {
     state: 'WARNING',
     when: 'health checks run so rarely that a failed real server gets clients for more than 15 minutes',

@@ -1,4 +1,4 @@
-import { listSome } from '../../../core/text.ts'
+import { count, listSome } from '../../../core/text.ts'
 import type { Checker, RealServer, VirtualServer } from '../model.ts'
 import type { VirtualServerDraft } from './draft.ts'
 
@@ -6,7 +6,12 @@ import type { VirtualServerDraft } from './draft.ts'
 export function reportDoubts(draft: VirtualServerDraft, made: Omit<VirtualServer, 'targets'>): void {
   const { owner, report, engine, granularity } = draft
   reportUnchecked(draft)
-  reportSlow(draft, made.realServers)
+  reportSlow(
+    draft,
+    made.realServers.filter(({ checkers }) => checkers.length > 0),
+  )
+  reportCopied(draft, made.realServers)
+  reportNarrow(draft, made.realServers)
   for (const server of made.realServers) reportServer(server, draft)
   if (engine !== undefined && made.persistence === undefined) {
     const text = `persistence_engine has no effect: the virtual server is not persistent (${owner})`
@@ -40,12 +45,41 @@ function reportUnchecked({ realServers, mark, owner, report }: VirtualServerDraf
   report('unchecked', isAll ? mark : first.mark, text, hint, ...notes)
 }
 
+/** Somebody has copied a real_server block, and has not changed its connect_ip. */
+function reportCopied({ report, owner }: VirtualServerDraft, servers: readonly RealServer[]): void {
+  const keyOf = ({ address, port, question }: Checker) => JSON.stringify([address, port, question])
+  const elsewhere = servers.filter(({ address, checkers }) =>
+    checkers.every(each => (each.address ?? address) !== address),
+  )
+  if (elsewhere.length === 0) return
+  const own = new Set(
+    servers.flatMap(({ address, checkers }) => checkers.filter(each => each.address === address).map(keyOf)),
+  )
+  const copied = elsewhere.filter(
+    ({ checkers }) => checkers.length > 0 && checkers.every(each => own.has(keyOf(each))),
+  )
+  const check = copied[0]?.checkers[0]
+  if (check === undefined) return
+  const text = `the health check of ${listSome(copied.map(({ address }) => address))} asks another real server: connect_ip is ${check.address} (${owner})`
+  report('copied-check', check.mark, text, 'Remove connect_ip')
+}
+
+/** A browser opens six connections, and IPVS counts closed ones for two more minutes. */
+const fewest = 6
+
+function reportNarrow({ report, mark, owner }: VirtualServerDraft, servers: readonly RealServer[]): void {
+  if (servers.length === 0 || !servers.every(({ upper }) => upper > 0 && upper < fewest)) return
+  const most = servers.reduce((sum, { upper }) => sum + upper, 0)
+  const text = `uthreshold limits all real servers together to ${count(most, 'connection')}: IPVS refuses further clients (${owner})`
+  report('low-threshold', mark, text, 'Raise uthreshold, or remove it')
+}
+
 /** Seconds in which clients may meet a failed real server. The defaults of keepalived need less than five minutes. */
 const patience = 900
 
 function reportSlow(draft: VirtualServerDraft, servers: readonly RealServer[]): void {
   const longest = Math.max(0, ...servers.map(({ checkers }) => Math.min(...checkers.map(timeToFail))))
-  if (longest <= patience || !Number.isFinite(longest)) return
+  if (longest <= patience) return
   const minutes = Math.round(longest / 60)
   const text = `a real server that fails gets clients for up to ${minutes} minutes, because its health check runs too rarely (${draft.owner})`
   draft.report(

@@ -119,6 +119,20 @@ export const virtualServerMistakes: Scenarios = {
   'a prefix behind the address': advice(edit('192.0.2.10 80 {', '192.0.2.10/32 80 {'), 'unused-words', '/32'),
   'alpha false': warning(inVirtualServer('alpha false'), 'ignored-words', 'false'),
   'delay_loop of an hour': warning(inVirtualServer('delay_loop 3600'), 'slow-check', '60 minutes'),
+  'a copied connect_ip': warning(
+    inVirtualServer(
+      [31, 32]
+        .map(host => `real_server 192.0.2.${host} 80 {\nTCP_CHECK {\nconnect_ip 192.0.2.31\n}\n}`)
+        .join('\n'),
+    ),
+    'copied-check',
+    '192.0.2.32',
+  ),
+  'uthreshold from a test': warning(
+    edit('192.0.2.11 80 {', '192.0.2.11 80 {\nuthreshold 1').replace('192.0.2.12 80 {', '$&\nuthreshold 1'),
+    'low-threshold',
+    '2 connections',
+  ),
   'delay_loop twice': warning(
     inVirtualServer('delay_loop 5\ndelay_loop 6'),
     'repeated-setting',

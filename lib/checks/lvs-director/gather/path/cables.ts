@@ -1,7 +1,8 @@
 import type { RouteEntry } from '../../../../parsers/host/route-table.ts'
 import { type Deadline, remaining } from '../../../../probe/deadline.ts'
+import type { PingReply } from '../../../../probe/ping.ts'
 import type { Probes } from '../../../../probe/probes.ts'
-import { readTextFile } from '../../../../probe/questions/text-file.ts'
+import { readLink } from '../../../../probe/questions/link.ts'
 import type { RealServer } from '../../facts.ts'
 import type { Cable } from '../../path-facts.ts'
 
@@ -46,16 +47,19 @@ async function testCable(
   probes: Asking,
   deadline: Deadline,
 ): Promise<Cable[]> {
-  const read = async (file: string) => {
-    const text = await readTextFile(`/sys/class/net/${link}/${file}`, 4_096, probes)
-    return text.ok ? Number(text.value) : 0
-  }
+  const read = async (file: string) => Number(await readLink(link, file, probes))
   const countRefused = async () =>
     (await read('statistics/rx_dropped')) + (await read('statistics/rx_errors'))
-  const ping = async (bytes: number, packets: number, seconds = 1) => {
+  const ping = async (
+    bytes: number,
+    packets: number,
+    seconds = 1,
+  ): Promise<Partial<PingReply> | undefined> => {
     const size = bytes - (address.includes(':') ? 48 : 28)
     const reply = await probes.ping({ target: address, packets, interval: 0.2, seconds, size }, deadline)
-    return reply.ok && reply.value.notices.length === 0 ? reply.value : undefined
+    // If the driver refuses all packets, ping prints no valid summary.
+    if (!reply.ok) return reply.kind === 'malformed' ? { received: 0 } : undefined
+    return reply.value.notices.length === 0 ? reply.value : undefined
   }
   const [mtu, refused] = [await read('mtu'), await countRefused()]
   const about = { address, link, mtu }

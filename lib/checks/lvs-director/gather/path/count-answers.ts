@@ -3,7 +3,7 @@ import type { ServerAnswers, VirtualAnswers } from '../../path-facts.ts'
 
 /**
  * Seconds for which the kernel keeps a connection after the last packet of its client (tcp_timeouts in ip_vs_proto_tcp.c).
- * ipvsadm --set changes them, but not the first one.
+ * ipvsadm --set changes those of ESTABLISHED and FIN_WAIT.
  */
 const usualTimes: Readonly<Record<string, number>> = {
   SYN_RECV: 60,
@@ -97,7 +97,9 @@ function findTimes(connections: readonly Connection[]): ReadonlyMap<string, numb
   return new Map(
     [...longest].map(([state, left]) => {
       const usual = usualTimes[state] ?? left
-      const isUsual = state === 'SYN_RECV' || (left <= usual && left > Math.max(usual / 2, usual - lately))
+      const isUsual =
+        !['ESTABLISHED', 'FIN_WAIT'].includes(state) ||
+        (left <= usual && left > Math.max(usual / 2, usual - lately))
       return [state, isUsual ? usual : left]
     }),
   )
@@ -140,6 +142,7 @@ function countForOne(
     virtual,
     cut: lost.filter(({ isCut }) => isCut).length,
     regulars: countClients(regular),
+    regular: regular[0] && formatPlace(regular[0].client),
     answeredElsewhere: countClients(
       regular.filter(
         ({ client, age }) => (elsewhere.get(client) ?? Number.POSITIVE_INFINITY) <= age + atOnce,

@@ -13,7 +13,13 @@ import { testCables } from './cables.ts'
 import { findLosses } from './losses.ts'
 import { findReversePathLoss } from './reverse-path.ts'
 import { readPathSettings } from './settings.ts'
+import { findSilentLinks } from './silent-links.ts'
+import { findTwin } from './twin.ts'
+import { findWayBack } from './way-back.ts'
 import { findWays, listUsed } from './ways.ts'
+
+/** So many real servers show which interfaces lead to them. */
+const sample = 200
 
 /**
  * Follows a packet from the client to the real server. A healthy cluster costs a few files of the kernel, tc and some
@@ -28,19 +34,20 @@ export async function gatherPath(asked: Asked, probes: Probes, deadline: Deadlin
   if (pid !== undefined) return { answers: await answers }
   const { realServers = [], instances } = expected
   const findRoute = makeRouter(await readAllRoutes(probes))
-  const links = new Set([
-    ...instances.flatMap(each => each.interface ?? []),
-    ...realServers.slice(0, 100).flatMap(({ address }) => findRoute(address)?.device ?? []),
-  ])
   const used = new Set(listUsed(table))
+  const working = new Set([...used].slice(0, sample).flatMap(address => findRoute(address)?.device ?? []))
+  const links = new Set([...instances.flatMap(each => each.interface ?? []), ...working])
   const followLost = async () => {
     const found = await answers
-    const ways = await findWays(asked, found?.ok === true ? found.value : [], probes, deadline)
-    return {
-      answers: found,
-      ways,
-      losses: await findLosses({ ways, ...compareUses(asked) }, probes, deadline),
-    }
+    const counted = found?.ok === true ? found.value : []
+    const ways = await findWays(asked, counted, probes, deadline)
+    const [losses, silentLinks, twin, wayBack] = await Promise.all([
+      findLosses({ ways, ...compareUses(asked) }, probes, deadline),
+      findSilentLinks(asked, ways, working, probes, deadline),
+      findTwin(asked, ways, probes, deadline),
+      findWayBack(counted, findRoute, probes, deadline),
+    ])
+    return { answers: found, ways, losses, silentLinks, twin, wayBack }
   }
   const [lost, reversePath, cables, slow, settings, limits] = await Promise.all([
     followLost(),
@@ -93,6 +100,6 @@ function selectUsed(answers: readonly VirtualAnswers[], table: Table): VirtualAn
       ),
     )
     const servers = each.servers.filter(({ address }) => used.has(address))
-    return servers.length === 0 ? [] : [{ ...each, servers }]
+    return servers.length === 0 ? [] : [{ ...each, servers, method: own?.servers[0]?.forward }]
   })
 }

@@ -74,8 +74,10 @@ function reportServers(silent: ReadonlyMap<string, readonly VirtualAnswers[]>): 
   const names = joinWords([...new Set(busiest.map(({ virtual }) => virtual))], 2)
   const subject = others.length === 0 ? 'real server' : 'real servers'
   const number = sum(lost, each => each.unanswered)
-  const text = `clients of ${names} get no answer from ${subject} ${joinWords([first, ...others])}, but other real servers answer (${count(number, 'connection')})`
-  const hint = `Run on ${first}: check_lvs_realserver --firewall`
+  const isTunnel = [...silent.values()].flat().every(({ method }) => method === 'TUN')
+  const text = `clients of ${names} get no answer${isTunnel ? ' through the tunnel' : ''} from ${subject} ${joinWords([first, ...others])}, but other real servers answer (${count(number, 'connection')})`
+  const dropped = isTunnel ? 'packets of the tunnel (IP-in-IP)' : 'its answers from the VIP'
+  const hint = `Run on ${first}: check_lvs_realserver --firewall. If it finds nothing, check whether the switch drops ${dropped}`
   const details = lost.map(
     ({ virtual, address, unanswered, clients }) =>
       `${virtual}: ${address} has not answered ${count(unanswered, 'connection')} of ${count(clients, 'client')}`,

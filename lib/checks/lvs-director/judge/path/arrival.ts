@@ -3,10 +3,49 @@ import { joinWords } from '../../../../core/text.ts'
 import { answersArp, sysctlName } from '../../../../parsers/host/arp-settings.ts'
 import { holdingsOf } from '../../roles.ts'
 import type { Scene } from '../scene.ts'
+import { nameAddresses, removalCommand } from '../words.ts'
 
 /** Whether packets of clients find this host, and whether it answers pings. */
 export function judgeArrival(scene: Scene): Finding[] {
-  return [...judgeArp(scene), ...judgePings(scene)]
+  return [
+    ...judgeSilentLinks(scene),
+    ...judgeTwin(scene),
+    ...judgeArp(scene),
+    ...judgeLoopback(scene),
+    ...judgePings(scene),
+  ]
+}
+
+function judgeSilentLinks({ facts }: Scene): Finding[] {
+  return (facts.path?.silentLinks ?? []).map(link => {
+    const text = `${link} has a carrier, but receives nothing from any host: its switch port may be blocked or in the wrong VLAN`
+    const hint = `Check the cable and the switch port of ${link}. Watch what arrives: tcpdump -c 10 -eni ${link}`
+    return state('CRITICAL', text, { rule: 'link-silent', hint })
+  })
+}
+
+function judgeTwin({ facts }: Scene): Finding[] {
+  const twin = facts.path?.twin
+  if (twin === undefined) return []
+  const text = `another host (${twin.mac}) has the address ${twin.address} of this director too: it may get the answers to health checks`
+  const hint = `Find this host, such as a cloned machine, and remove ${twin.address} there`
+  return [state('CRITICAL', text, { rule: 'director-address-twice', hint })]
+}
+
+/** The kernel answers ARP for the addresses of all interfaces. A director that is a real server too has its own check for this. */
+function judgeLoopback({ facts, instances, network }: Scene): Finding[] {
+  const ignoring = facts.path?.settings?.arpIgnore
+  if (ignoring === undefined || network === undefined || network.isRealServer) return []
+  const loud = instances.flatMap(({ role, expected }) =>
+    role !== 'BACKUP' || ignoring.some(each => each.interface === expected.interface)
+      ? []
+      : network.holdings.filter(
+          ({ address }) => !address.includes(':') && expected.vips.some(vip => vip.address === address),
+        ),
+  )
+  if (loud.length === 0) return []
+  const text = `this BACKUP has ${nameAddresses(loud)} on ${loud[0]?.interface}, and answers ARP for it like the MASTER`
+  return [state('CRITICAL', text, { rule: 'vip-bound-on-backup', hint: `Run: ${removalCommand(loud)}` })]
 }
 
 /** Real servers must not answer ARP requests for a VIP, but the director must. Somebody may have copied their settings. */

@@ -6,6 +6,7 @@ import { judgeArrival } from './arrival.ts'
 import { judgeDelays, judgeLargePackets } from './cables.ts'
 import { judgeLosses } from './losses.ts'
 import { judgePathSettings } from './settings.ts'
+import { judgeWayBack } from './way-back.ts'
 import { judgeWays } from './ways.ts'
 
 /** Where a packet of a client stops on this host: first the causes, and then what clients notice. */
@@ -18,6 +19,7 @@ export function judgePath(scene: Scene): Finding[] {
     ...judgeLosses(scene),
     ...judgeLargePackets(scene),
     ...judgeDelays(scene),
+    ...judgeWayBack(scene),
     ...judgeAnswers(scene),
   ]
 }

@@ -11,7 +11,8 @@ export function judgePathSettings(scene: Scene): Finding[] {
     ...judgeForwarding(scene),
     ...judgePorts(scene),
     ...judgeDrops(scene),
-    ...judgeLimits(scene),
+    ...judgeFull(scene),
+    ...judgeTimeout(scene),
   ]
 }
 
@@ -48,19 +49,22 @@ function judgeDrops({ facts }: Scene): Finding[] {
   ]
 }
 
+function judgeFull({ facts }: Scene): Finding[] {
+  const full = facts.path?.limits?.full ?? []
+  if (full.length === 0) return []
+  const text = `IPVS refuses new clients of ${joinWords(full, 3)}: all real servers have reached their limit of connections`
+  const hint =
+    'See the limits: ipvsadm -Ln --thresholds. Raise uthreshold in keepalived.conf, or if somebody set them with ipvsadm, restart keepalived'
+  return [state('CRITICAL', text, { rule: 'real-servers-full', hint })]
+}
+
 /** Browsers and pools keep connections without traffic for longer. The default is 900. */
 const shortestIdle = 20
 
-function judgeLimits({ facts }: Scene): Finding[] {
-  const { idleSeconds: seconds, full = [] } = facts.path?.limits ?? {}
-  if (full.length > 0) {
-    const text = `IPVS refuses new clients of ${joinWords(full, 3)}: all real servers have reached their limit of connections`
-    const hint =
-      'See the limits: ipvsadm -Ln --thresholds. Raise uthreshold in keepalived.conf, or if somebody set them with ipvsadm, restart keepalived'
-    return [state('CRITICAL', text, { rule: 'real-servers-full', hint })]
-  }
+function judgeTimeout({ facts }: Scene): Finding[] {
+  const seconds = facts.path?.limits?.idleSeconds
   if (seconds === undefined || seconds >= shortestIdle) return []
-  const text = `IPVS forgets TCP connections after ${seconds} s without a packet, so clients lose them`
+  const text = `the TCP timeout of IPVS is ${seconds} s: it forgets idle connections, so clients lose them`
   const hint =
     'Run: ipvsadm --set 900 120 300. If keepalived.conf has lvs_timeouts, change the times there too'
   return [state('WARNING', text, { rule: 'ipvs-timeout', hint })]

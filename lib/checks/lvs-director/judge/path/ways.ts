@@ -139,7 +139,7 @@ function findFixedNeighbour({ address, neighbour, isAlive }: WayFacts): Problem 
   const { mac, device } = neighbour
   return {
     rule: 'real-server-neighbour',
-    text: subject => `${subject} does not answer at ${mac}, a MAC address that somebody has set by hand`,
+    text: subject => `${subject} does not answer at ${mac}, the MAC address in a permanent neighbour entry`,
     hint: `Remove it, so that the kernel looks for the current one: ip neigh del ${address} dev ${device}`,
   }
 }

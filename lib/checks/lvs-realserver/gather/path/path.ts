@@ -4,6 +4,7 @@ import { type Deadline, withinSeconds } from '../../../../probe/deadline.ts'
 import type { Outcome } from '../../../../probe/outcome.ts'
 import { pause } from '../../../../probe/pause.ts'
 import type { Probes } from '../../../../probe/probes.ts'
+import { readNeighbours } from '../../../../probe/questions/neighbours.ts'
 import { readSysctl } from '../../../../probe/questions/sysctl.ts'
 import { findSlowLinks } from '../../../slow-link/gather.ts'
 import type { SocketFacts, Target } from '../../facts.ts'
@@ -30,12 +31,10 @@ export interface PathRequest {
   readonly sockets: Promise<Outcome<SocketFacts>>
 }
 
-/** Seconds for the questions of this file: without their answers, the check still reports everything else. */
-const patience = 5
-
 /** Follows packets from the interface to the socket, and the answers back to clients. */
 export async function gatherPath(request: PathRequest, probes: Probes, whole: Deadline): Promise<PathFacts> {
-  const deadline = withinSeconds(patience, whole)
+  // Without the answers to these questions, the check still reports everything else.
+  const deadline = withinSeconds(Math.max(5, whole.seconds / 2), whole)
   const { targets, likely, interfaces, facing, isLocal } = request
   const began = deadline.elapsed()
   const first = await readCounters(probes)
@@ -60,7 +59,7 @@ export async function gatherPath(request: PathRequest, probes: Probes, whole: De
   ])
   const names = [...links].map(({ name }) => name)
   const routing = await readRouting(probes)
-  const [ways, beyond, conntrack, ipv6, files, slow, lost, ttl, sockets] = await Promise.all([
+  const [ways, beyond, conntrack, ipv6, files, slow, lost, ttl, neighbours, sockets] = await Promise.all([
     gatherWays(
       {
         served: [...served, ...checked],
@@ -82,6 +81,7 @@ export async function gatherPath(request: PathRequest, probes: Probes, whole: De
     findSlowLinks(names, probes, deadline),
     findLostAnswers(names, first, probes, whole),
     readSysctl(['net', 'ipv4', 'ip_default_ttl'], probes),
+    behindNat.length === 0 ? undefined : readNeighbours(probes, deadline),
     request.sockets,
   ])
   const facts = {
@@ -92,6 +92,9 @@ export async function gatherPath(request: PathRequest, probes: Probes, whole: De
     files: unlessEmpty(files),
     slow: unlessEmpty(slow),
     lost,
+    pinned: neighbours?.ok
+      ? unlessEmpty(neighbours.value.filter(({ state }) => state === 'PERMANENT'))
+      : undefined,
     ...(ttl.ok && ttl.value < shortestTtl ? { ttl: ttl.value } : {}),
   }
   const waits = sockets.ok && sockets.value.sockets.some(({ waiting }) => waiting !== undefined)

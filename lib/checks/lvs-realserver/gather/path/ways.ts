@@ -1,7 +1,9 @@
+import type { Client } from '../../../../parsers/host/clients.ts'
 import { type Interface, isLoopback } from '../../../../parsers/host/interface.ts'
 import type { Deadline } from '../../../../probe/deadline.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import { readClients } from '../../../../probe/questions/clients.ts'
+import { fewClients } from '../../../packet-filter/gather.ts'
 import type { Way } from '../../path-facts.ts'
 import { makeAsker } from './ask.ts'
 import { chooseClients, type Question, type Served } from './choose.ts'
@@ -26,14 +28,40 @@ export async function gatherWays(
 ): Promise<readonly Way[]> {
   if (served.length + behindNat.length === 0) return []
   const clients = await readClients(probes, deadline)
-  // Behind NAT this host's own connections have the same address: only those that wait belong to the service.
-  const waiting = clients.filter(each => each.waitsFor !== undefined)
+  // Behind NAT this host's own connections have the same address. Clients wait, or a newer route has taken them from the interface.
+  const isTaken = ({ address, served: used }: Client) => {
+    const [route, own] = [routing.find(address), behindNat.find(each => each.address === used)]
+    return route !== undefined && route.prefix > 0 && route.device !== own?.link.name
+  }
+  const waiting = clients.filter(each => each.waitsFor !== undefined || isTaken(each))
   const nat = [...chooseClients(waiting, behindNat, routing.find), ...nearVips(behindNat, routing)]
   const questions = [
     ...chooseClients(clients, served, routing.find).filter(each => !isPlain(each, interfaces, routing)),
     ...nat.map(each => ({ ...each, special: findSpecial(each.client, routing), isBehindNat: true as const })),
   ]
-  return Promise.all(questions.map(makeAsker(interfaces, probes, deadline)))
+  const ways = await Promise.all(questions.map(makeAsker(interfaces, probes, deadline)))
+  return ways.flatMap(way => {
+    const earlier = clients.filter(({ served, waitsFor }) => served === way.served && waitsFor === undefined)
+    if (way.isBehindNat && way.isKnown && way.waitsFor === undefined) {
+      // Containers of this host may use its address too, and a ban of a few clients is intended.
+      const far = earlier.filter(
+        ({ address }) => routing.find(address)?.network !== routing.find(way.served)?.network,
+      )
+      const isLost = !way.answer.ok || way.isDead || /FAILED|INCOMPLETE/.test(way.nextHop ?? '')
+      return isLost && far.every(isTaken) ? way : []
+    }
+    return way.waitsFor !== undefined && doAllWait(earlier, clients)
+      ? { ...way, allWait: true as const }
+      : way
+  })
+}
+
+/** A scan leaves half-open connections too, but not those of earlier clients. */
+function doAllWait(earlier: readonly Client[], all: readonly Client[]): boolean {
+  const waits = ({ address, served }: Client) =>
+    all.filter(each => each.address === address && each.served === served && each.waitsFor !== undefined)
+      .length > 1
+  return earlier.length > 0 && earlier.length <= fewClients && earlier.every(waits)
 }
 
 /** The main table shows the whole way: the client is in the network of the interface, and nothing else decides. */

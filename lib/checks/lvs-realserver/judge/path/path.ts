@@ -16,7 +16,12 @@ export interface PathVerdict {
 /** Follows packets from the interface to the socket and back: reports where they stop. */
 export function judgePath(path: PathFacts = { ways: [], beyond: [] }): PathVerdict {
   const found = [
-    ...judgeWays(path.ways.filter(({ isBehindNat }) => isBehindNat !== true)),
+    ...judgeWays(
+      path.ways.filter(
+        ({ isBehindNat, isKnown, special, answer }) =>
+          !isBehindNat || (isKnown && special !== undefined && !answer.ok),
+      ),
+    ),
     ...judgeBeyond(path),
   ]
   // What has a cause already needs no second statement.

@@ -31,12 +31,22 @@ export function judgeWays(ways: readonly Way[]): Finding[] {
   })
 }
 
+/** Nothing on this host stops the answers, but no client confirms them. */
+export function judgeHalfOpen(ways: readonly Way[] = []): Finding[] {
+  const way = ways.find(({ allWait, isBehindNat }) => allWait && !isBehindNat)
+  if (way === undefined) return []
+  const text = `answers from ${way.served} leave this host, but no client confirms them: a filter elsewhere, such as anti-spoofing, drops packets`
+  const hint = `If other real servers report this too, run on the director: check_lvs_director --firewall. Otherwise allow the source ${way.served} on the switch port or in the hypervisor`
+  return [state('WARNING', text, { rule: 'no-route-back', hint })]
+}
+
 function listOthers(same: readonly { readonly problem: Problem }[]): string[] {
   return same.slice(1).map(({ problem }) => problem.text)
 }
 
 /** Somebody has blocked a few clients from elsewhere: this is done on purpose. */
-function isBan({ answer, isNear, special, clients, all }: Way): boolean {
+function isBan({ answer, isNear, special, clients, all, isBehindNat, waitsFor }: Way): boolean {
+  if (isBehindNat) return waitsFor !== undefined
   return !answer.ok && special !== undefined && !isNear && clients * 2 < Math.max(all, 4)
 }
 

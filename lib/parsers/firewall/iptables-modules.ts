@@ -2,11 +2,17 @@ import type { Condition } from './ruleset.ts'
 
 type Words = readonly string[]
 
-/** Modules of iptables that count packets or connections. All options of one module are one condition. */
-export const countingModules = new Map<string, (options: Words, rule: Words) => Condition>([
+/** Modules of iptables whose options together are one condition. */
+export const moduleReaders = new Map<string, (options: Words, rule: Words) => Condition>([
   ['connlimit', readConnlimit],
   ['hashlimit', readHashlimit],
   ['recent', readRecent],
+  [
+    'rpfilter',
+    options => ({
+      on: options.includes('--invert') && !options.includes('--loose') ? 'reverse path' : 'unknown',
+    }),
+  ],
   ['statistic', () => ({ on: 'chance' })],
 ])
 
