@@ -174,7 +174,9 @@ function followChecks(
   const request = { ...about, address: server.address, port: server.checked, out: device }
   // Any port of a client.
   const reply = { ...about, source: server.address, sourcePort: server.checked, port: 45_000, in: device }
+  const discovery = { family, protocol: 'icmpv6', type: '136', states: ['untracked'], in: device, mark: 0 }
   return [
+    ...(family === 6 ? [{ kind: 'reply', service, server, hooks: into, packet: discovery } as const] : []),
     { kind: 'check', service, server, hooks: out, packet: { ...request, states: ['new'], flags: ['syn'] } },
     {
       kind: 'reply',

@@ -19,6 +19,8 @@ export interface PathFacts {
   readonly silentLinks?: readonly string[]
   /** Another host that answers ARP for an address of this one. */
   readonly twin?: { readonly address: string; readonly mac: string }
+  /** VIPs without their local route. */
+  readonly unrouted?: readonly { readonly address: string; readonly interface: string | undefined }[]
   readonly wayBack?: WayBack
   readonly settings?: PathSettings
   /** Only if the check may read more than other users. */

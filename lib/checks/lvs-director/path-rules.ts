@@ -10,7 +10,7 @@ export const pathRules = {
   },
   'vip-without-arp': {
     state: 'CRITICAL',
-    when: 'this host has a VIP but does not answer ARP requests for it, because of arp_ignore',
+    when: 'this host has a VIP but does not answer ARP requests for it, because of arp_ignore or a missing local route',
     reads: ['ip address', 'keepalived.conf', 'sysctls'],
   },
   'pings-ignored': {

@@ -33,7 +33,7 @@ const localRules = {
   },
   'not-accepted': {
     state: 'WARNING',
-    when: 'connections to the service wait for two seconds or longer: it hangs or is overloaded',
+    when: 'connections to the service wait for two seconds or longer because it hangs or is overloaded, or half-open ones fill its backlog',
     reads: ['sockets'],
   },
   'service-not-on-vip': {

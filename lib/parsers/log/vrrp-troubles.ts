@@ -50,7 +50,7 @@ export const vrrpTroubles: readonly TroubleKind[] = [
       ofInstance('Received lower prio(?:rity)? advert(), forcing new election'),
     ],
     text: (name, other) =>
-      `${name} was MASTER here and on ${other === '' ? 'another director' : other} at the same time`,
+      `${name} was MASTER here and on ${other === '' ? 'another director' : other} at the same time: adverts do not arrive there, or are rejected`,
     hint: 'Check that packet filters and switches let VRRP through (IP protocol 112, multicast). Find out who answers now: check_vip_conflict',
     // Two directors that start at the same time cause one such line.
     atLeast: 2,

@@ -264,6 +264,10 @@ export const pathProblems = {
     },
   },
   'vip-without-arp': {
+    'its local route is gone': {
+      facts: master(withPath({ unrouted: [{ address: vip, interface: 'eth0' }] })),
+      hints: [`ip route add local ${vip} dev eth0`],
+    },
     'the settings of a real server were copied': {
       facts: master(withPath({ settings: { arpIgnore: [{ interface: 'eth0', value: 8 }] } })),
       names: [vip, 'eth0', 'arp_ignore is 8'],

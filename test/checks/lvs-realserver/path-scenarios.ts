@@ -270,6 +270,12 @@ export const pathScenarios: Scenarios = {
     names: ['ip_default_ttl is 1'],
     hints: ['sysctl -w net.ipv4.ip_default_ttl=64'],
   },
+  'a flood meets a host without SYN cookies': {
+    facts: withPath({ rises: { TCPReqQFullDrop: 7 } }),
+    state: 'WARNING',
+    rules: ['not-accepted'],
+    hints: ['tcp_syncookies=1'],
+  },
   'the interface is limited': {
     facts: withPath({ slow: [{ ...shaper, kind: 'tbf', rate: 1000 }] }),
     state: 'WARNING',

@@ -76,7 +76,7 @@ function describeBlockade({ stop, journeys }: Blockade<DirectorJourney>, scene: 
   const servers = joinWords([...new Set(journeys.flatMap(({ server }) => server?.address ?? []))])
   if (clients.length === 0) {
     const direction = shown.kind === 'check' ? 'to' : 'from'
-    const text = `the packet filter drops packets ${direction} ${servers}${describeRule(stop)}: health checks fail`
+    const text = `the packet filter drops ${shown.packet.protocol === 'icmpv6' ? 'neighbour discovery' : 'packets'} ${direction} ${servers}${describeRule(stop)}: health checks fail`
     return state('WARNING', text, { rule: 'real-server-filtered', hint })
   }
   const services = nameServices(clients)

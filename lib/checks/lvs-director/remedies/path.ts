@@ -62,6 +62,7 @@ export const pathRemedies = {
       { run: 'arping -c 3 -I IFACE VIP', text: 'Run it on another host of the network: nobody answers.' },
     ],
     fix: [
+      { run: 'ip route add local VIP dev IFACE', text: 'Only if the alarm names a missing local route.' },
       {
         run: 'sysctl -w net.ipv4.conf.all.arp_ignore=0 net.ipv4.conf.IFACE.arp_ignore=0',
         text: 'Run it now.',

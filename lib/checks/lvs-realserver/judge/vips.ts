@@ -59,7 +59,7 @@ export function describePlace({ holdings, route }: Vip): string {
   if (route !== 'missing') return `on ${names}`
   const reason = holdings.some(({ address }) => address.dadFailed)
     ? 'another host has it too (dadfailed)'
-    : holdings.some(({ address }) => address.tentative)
+    : holdings.some(each => each.address.tentative && isRunning(each.interface))
       ? 'duplicate address detection has not finished (tentative)'
       : holdings.some(each => isRunning(each.interface))
         ? 'its local route is missing'

@@ -10,6 +10,7 @@ import type { PathFacts, VirtualAnswers } from '../../path-facts.ts'
 import { gatherAnswers } from './answers.ts'
 import type { Asked } from './asked.ts'
 import { testCables } from './cables.ts'
+import { findUnrouted } from './local-routes.ts'
 import { findLosses } from './losses.ts'
 import { findReversePathLoss } from './reverse-path.ts'
 import { readPathSettings } from './settings.ts'
@@ -20,6 +21,8 @@ import { findWays, listUsed } from './ways.ts'
 
 /** So many real servers show which interfaces lead to them. */
 const sample = 200
+/** The kernel lists the local routes among all others, and a router of the Internet has too many. */
+const manyRoutes = 1_000
 
 /**
  * Follows a packet from the client to the real server. A healthy cluster costs a few files of the kernel, tc and some
@@ -33,7 +36,8 @@ export async function gatherPath(asked: Asked, probes: Probes, deadline: Deadlin
   // Programs and /proc/sys only show the network namespace of the check.
   if (pid !== undefined) return { answers: await answers }
   const { realServers = [], instances } = expected
-  const findRoute = makeRouter(await readAllRoutes(probes))
+  const routes = await readAllRoutes(probes)
+  const findRoute = makeRouter(routes)
   const used = new Set(listUsed(table))
   const working = new Set([...used].slice(0, sample).flatMap(address => findRoute(address)?.device ?? []))
   const links = new Set([...instances.flatMap(each => each.interface ?? []), ...working])
@@ -49,8 +53,9 @@ export async function gatherPath(asked: Asked, probes: Probes, deadline: Deadlin
     ])
     return { answers: found, ways, losses, silentLinks, twin, wayBack }
   }
-  const [lost, reversePath, cables, slow, settings, limits] = await Promise.all([
+  const [lost, unrouted, reversePath, cables, slow, settings, limits] = await Promise.all([
     followLost(),
+    routes.length < manyRoutes ? findUnrouted(vips, probes, deadline) : undefined,
     findReversePathLoss(vips, probes, deadline),
     testCables(
       realServers.filter(({ address }) => used.has(address)),
@@ -62,7 +67,7 @@ export async function gatherPath(asked: Asked, probes: Probes, deadline: Deadlin
     readPathSettings(expected, probes),
     asked.isPrivileged ? readIpvsLimits(probes, deadline) : undefined,
   ])
-  return { ...lost, reversePath, cables, slow, settings, limits }
+  return { ...lost, unrouted, reversePath, cables, slow, settings, limits }
 }
 
 async function findAnswers(asked: Asked, probes: Probes, deadline: Deadline): Promise<PathFacts['answers']> {

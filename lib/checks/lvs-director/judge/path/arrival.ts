@@ -10,6 +10,7 @@ export function judgeArrival(scene: Scene): Finding[] {
   return [
     ...judgeSilentLinks(scene),
     ...judgeTwin(scene),
+    ...judgeUnrouted(scene),
     ...judgeArp(scene),
     ...judgeLoopback(scene),
     ...judgePings(scene),
@@ -21,6 +22,16 @@ function judgeSilentLinks({ facts }: Scene): Finding[] {
     const text = `${link} has a carrier, but receives nothing from any host: its switch port may be blocked or in the wrong VLAN`
     const hint = `Check the cable and the switch port of ${link}. Watch what arrives: tcpdump -c 10 -eni ${link}`
     return state('CRITICAL', text, { rule: 'link-silent', hint })
+  })
+}
+
+function judgeUnrouted({ facts }: Scene): Finding[] {
+  return (facts.path?.unrouted ?? []).slice(0, 1).map(({ address, interface: device }) => {
+    const text = `VIP ${address} is on ${device}, but its local route is missing: this host does not answer for it`
+    return state('CRITICAL', text, {
+      rule: 'vip-without-arp',
+      hint: `Run: ip route add local ${address} dev ${device}`,
+    })
   })
 }
 

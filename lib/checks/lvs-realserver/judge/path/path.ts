@@ -33,9 +33,17 @@ export function judgePath(path: PathFacts = { ways: [], beyond: [] }): PathVerdi
       ...found.filter(each => !isAnswer(each)),
       ...judgeConntrack(path),
     ],
-    serving: (path.files ?? []).map(judgeFiles),
+    serving: [...(path.files ?? []).map(judgeFiles), ...judgeBacklog(path)],
     leaving: [...found.filter(isAnswer), ...judgeTtl(path), ...(path.slow ?? []).flatMap(judgeSlowLink)],
   }
+}
+
+/** The kernel counts these drops only without SYN cookies. */
+function judgeBacklog({ rises }: PathFacts): Finding[] {
+  const dropped = rises?.TCPReqQFullDrop ?? 0
+  if (dropped === 0) return []
+  const text = `half-open connections fill the backlog of a port, and SYN cookies are off: this host dropped ${count(dropped, 'new connection')} just now`
+  return [state('WARNING', text, { rule: 'not-accepted', hint: setSysctls(['net.ipv4.tcp_syncookies=1']) })]
 }
 
 /** Each router on the way takes one. */
