@@ -24,13 +24,24 @@ export function listJourneys(
 ): DirectorJourney[] {
   const arrivals = mapArrivals(instances)
   const clients = facts.services.flatMap(service => followClients(service, facts, arrivals))
-  const servers = new Map(
-    facts.services.flatMap(service =>
-      service.servers.map(server => [`${server.address} ${server.checked}`, { service, server }] as const),
-    ),
-  )
-  const checks = [...servers.values()].flatMap(each => followChecks(each.service, each.server, facts.links))
-  return [...clients, ...checks]
+  return [...clients, ...listChecks(facts)]
+}
+
+/** After so many health checks, only those to a new host or port are followed. */
+const manyChecks = 100
+
+function listChecks({ services, links }: Pick<PacketFilterFacts, 'services' | 'links'>): DirectorJourney[] {
+  const checks = new Map<string, DirectorJourney[]>()
+  const seen = new Set<string | number | undefined>()
+  for (const service of services) {
+    for (const server of service.servers) {
+      const { address, checked } = server
+      if (checks.size >= manyChecks && seen.has(address) && seen.has(checked)) continue
+      seen.add(address).add(checked)
+      checks.set(`${address} ${checked}`, followChecks(service, server, links))
+    }
+  }
+  return [...checks.values()].flat()
 }
 
 /** The interface of each VIP. */

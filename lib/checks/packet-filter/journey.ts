@@ -30,10 +30,10 @@ export function findBlockades<J extends Journey>(
   const found = new Map<string, { readonly stop: Stop; readonly journeys: [J, ...J[]] }>()
   const blocked = new Set<string>()
   for (const journey of journeys) {
-    const subject = subjectOf(journey)
-    if (blocked.has(subject)) continue
     const stop = follow(ruleset, journey.hooks, journey.packet) ?? followClients(ruleset, journey)
     if (stop === undefined) continue
+    const subject = subjectOf(journey)
+    if (blocked.has(subject)) continue
     blocked.add(subject)
     // Where rules are missing, clients and health checks need different ones.
     const missing = stop.isMissing && journey.packet.source !== undefined

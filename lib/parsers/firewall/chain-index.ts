@@ -8,30 +8,46 @@ export interface Entry {
   readonly allows: boolean
 }
 
-/** Many hosts have a rule for each address. Each packet needs only those for its own. */
+/** Many hosts have a rule for each address or port. Each packet needs only those for its own. */
 export class ChainIndex {
   readonly #all: readonly Entry[]
   readonly #general: Entry[] = []
   readonly #byAddress = new Map<number | bigint, Entry[]>()
+  readonly #byPort = new Map<number, Entry[]>()
 
   constructor({ rules }: Chain) {
     const accepting = rules.findIndex(({ actions }) => actions.some(each => each.do === 'accept'))
     this.#all = rules.map((rule, at) => ({ at, rule, allows: accepting >= 0 && accepting <= at }))
     for (const entry of this.#all) {
       const address = addressOf(entry.rule)
-      if (address === undefined) this.#general.push(entry)
-      else this.#byAddress.set(address, [...(this.#byAddress.get(address) ?? []), entry])
+      const port = portOf(entry.rule)
+      if (address !== undefined) add(this.#byAddress, address, entry)
+      else if (port !== undefined) add(this.#byPort, port, entry)
+      else this.#general.push(entry)
     }
   }
 
-  /** The rules that may match packets to this address, in their order. */
-  select(address: Span | undefined): readonly Entry[] {
-    if (address === undefined) return this.#all
-    const own = this.#byAddress.get(address.first) ?? []
+  /** The rules that may match packets to this address and port, in their order. */
+  select(address: Span | undefined, port: number | undefined): readonly Entry[] {
+    if ((address === undefined && this.#byAddress.size > 0) || (port === undefined && this.#byPort.size > 0))
+      return this.#all
+    const own = (this.#byAddress.get(address?.first ?? -1) ?? []).concat(this.#byPort.get(port ?? -1) ?? [])
     return own.length === 0
       ? this.#general
-      : [...this.#general, ...own].toSorted((one, other) => one.at - other.at)
+      : own.concat(this.#general).sort((one, other) => one.at - other.at)
   }
+}
+
+function add<Key>(entries: Map<Key, Entry[]>, key: Key, entry: Entry): void {
+  const known = entries.get(key)
+  if (known === undefined) entries.set(key, [entry])
+  else known.push(entry)
+}
+
+/** The only port that a rule is about. */
+function portOf({ conditions }: Rule): number | undefined {
+  const ranges = conditions.flatMap(each => (each.on === 'port' && each.not !== true ? each.ranges : []))
+  return ranges.length === 1 && ranges[0]?.[0] === ranges[0]?.[1] ? ranges[0]?.[0] : undefined
 }
 
 /** The only address that a rule is about. */

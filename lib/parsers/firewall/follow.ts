@@ -26,10 +26,14 @@ const limit = 50_000
  * undefined means: it passes, or it may.
  */
 export function follow(ruleset: Ruleset, hooks: readonly Hook[], packet: Packet): Stop | undefined {
-  const walk = new Walk(ruleset, packet)
-  for (const chain of hooks.flatMap(hook => listBases(ruleset, hook, packet.family))) {
-    const stop = walk.enter(chain)
-    if (stop !== undefined) return stop
+  // Most hooks have no rules.
+  let walk: Walk | undefined
+  for (const hook of hooks) {
+    for (const chain of listBases(ruleset, hook, packet.family)) {
+      walk ??= new Walk(ruleset, packet)
+      const stop = walk.enter(chain)
+      if (stop !== undefined) return stop
+    }
   }
   return undefined
 }
@@ -54,20 +58,26 @@ export function followMark(
   return mark === undefined || marker === undefined ? undefined : { ...marker, mark }
 }
 
-const bases = new WeakMap<Ruleset, Map<string, readonly Chain[]>>()
+type Bases = Partial<Record<Hook, readonly Chain[]>>
+const bases = new WeakMap<Ruleset, { readonly 4: Bases; readonly 6: Bases }>()
 
-/** The chains with which the kernel starts, in their order. */
+/** The chains with which the kernel starts, in their order, without those that do nothing. */
 function listBases(ruleset: Ruleset, hook: Hook, family: 4 | 6): readonly Chain[] {
-  const known = bases.get(ruleset) ?? new Map<string, readonly Chain[]>()
-  bases.set(ruleset, known)
-  const found = known.get(`${hook} ${family}`) ?? findBases(ruleset, hook, family)
-  known.set(`${hook} ${family}`, found)
-  return found
+  let known = bases.get(ruleset)
+  if (known === undefined) {
+    known = { 4: {}, 6: {} }
+    bases.set(ruleset, known)
+  }
+  known[family][hook] ??= findBases(ruleset, hook, family)
+  return known[family][hook]
 }
 
 function findBases(ruleset: Ruleset, hook: Hook, family: 4 | 6): Chain[] {
   return ruleset
-    .filter(({ base, families }) => base?.hook === hook && families.includes(family))
+    .filter(
+      ({ base, families, rules }) =>
+        base?.hook === hook && (base.drops || rules.length > 0) && families.includes(family),
+    )
     .toSorted((one, other) => (one.base?.priority ?? 0) - (other.base?.priority ?? 0))
 }
 
@@ -122,7 +132,7 @@ class Walk {
 
   #run(chain: Chain): Course {
     let mayReturn = false
-    for (const { rule, allows } of indexOf(chain).select(this.#packet.to)) {
+    for (const { rule, allows } of indexOf(chain).select(this.#packet.to, this.#packet.port)) {
       if (++this.#met > limit) return open
       const match = matchAll(rule.conditions, this.#packet)
       if (match === 'no') continue

@@ -16,6 +16,7 @@ const whole4 = 2 ** 32 - 1
 const whole6 = (1n << 128n) - 1n
 
 function spanOf4(text: string): Span {
+  if (!/[/-]/.test(text)) return { family: 4, first: toNumber(text), last: toNumber(text) }
   const [from = '', to] = text.split('-')
   const [network = '', mask = '32'] = from.split('/')
   const first = toNumber(network)

@@ -22,8 +22,10 @@ class Selection {
 
   constructor(packets: readonly Packet[]) {
     const bits = (text: string | undefined) => (text === undefined ? undefined : spanOf(text).first)
-    this.#addresses = new Numbers(packets.map(({ address }) => bits(address)))
-    this.#sources = new Numbers(packets.flatMap(({ source }) => (source === undefined ? [] : bits(source))))
+    this.#addresses = new Numbers([...new Set(packets.map(({ address }) => address))].map(bits))
+    this.#sources = new Numbers(
+      [...new Set(packets.map(({ source }) => source))].flatMap(each => bits(each) ?? []),
+    )
     const hasPort = ({ protocol }: Packet) => ['tcp', 'udp', 'sctp'].includes(protocol)
     this.#ports = new Numbers(packets.filter(hasPort).map(({ port }) => port))
     this.#outside = [...new Set(packets.flatMap(({ outside = [] }) => outside))].map(spanOf)

@@ -22,12 +22,21 @@ export function parseConnections(text: string, origin: 'LOCAL' | 'SYNC' = 'LOCAL
   const lines = text.matchAll(
     /^TCP +([\dA-Fa-f:]+) ([\dA-F]{4}) ([\dA-Fa-f:]+ [\dA-F]{4}) ([\dA-Fa-f:]+) [\dA-F]{4} ([A-Z_]+) +(LOCAL|SYNC) +(\d+)\n/gm,
   )
-  return Array.from(lines).flatMap(
-    ([, client = '', port = '', virtual = '', server = '', state = '', from, left]): Connection[] =>
-      port === '0000' || from !== origin
-        ? []
-        : [{ client, port, virtual, server, state, left: Number(left) }],
-  )
+  const connections: Connection[] = []
+  // Thousands of lines: this is faster than a list of names.
+  for (const {
+    1: client = '',
+    2: port = '',
+    3: virtual = '',
+    4: server = '',
+    5: state = '',
+    6: from,
+    7: left,
+  } of lines) {
+    if (port !== '0000' && from === origin)
+      connections.push({ client, port, virtual, server, state, left: Number(left) })
+  }
+  return connections
 }
 
 /** `C000020A 0050` as `192.0.2.10:80`, and an address without a port as `192.0.2.10`. */

@@ -52,11 +52,15 @@ export async function selectPacketFilter(
     readSysctl(['net', 'netfilter', 'nf_conntrack_tcp_loose'], probes),
     findOwnSources(read.value.ruleset, probes),
   ])
+  const placed = await placeMarks(services, instances, read.value.ruleset)
+  const namesClients = read.value.ruleset.some(({ rules }) =>
+    rules.some(({ conditions }) => conditions.some(({ on }) => on === 'source')),
+  )
   const facts: PacketFilterFacts = {
     firewall: read,
     ...(conntrack.ok ? { conntrack: conntrack.value !== 0 } : {}),
     ...(loose.ok ? { loose: loose.value !== 0 } : {}),
-    services: await addClients(await placeMarks(services, instances, read.value.ruleset), probes),
+    services: namesClients ? await addClients(placed, probes) : placed,
     ...(own.length === 0 ? {} : { own }),
     links: await findLinks(services, probes),
   }
@@ -69,17 +73,17 @@ export async function selectPacketFilter(
         deadline,
       )
     : undefined
+  if (read.value.ruleset.reduce((sum, { rules }) => sum + rules.length, 0) < 2 * services.length) {
+    // So few rules are smaller than the services in the facts, and faster to follow than to select.
+    return { ...facts, marks }
+  }
   const { listAdverts, listCopies, listJourneys } = await import('../journeys.ts')
   const journeys = [
     ...listJourneys(facts, instances),
     ...listAdverts(instances, 'in'),
     ...listCopies(syncDaemon),
   ]
-  return {
-    ...facts,
-    ...(marks === undefined ? {} : { marks }),
-    firewall: await trimPacketFilter(read, journeys),
-  }
+  return { ...facts, marks, firewall: await trimPacketFilter(read, journeys) }
 }
 
 /** Only the rules that set a firewall mark show the VIP and the port of its service. */

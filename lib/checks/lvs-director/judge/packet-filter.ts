@@ -25,7 +25,9 @@ export function judgePacketFilter(scene: Scene): Finding[] {
   const journeys = listJourneys(packetFilter, scene.expected?.instances ?? [])
   const blockades = findBlockades(ruleset, journeys, subjectOf)
   const blocked = new Set(blockades.flatMap(each => each.journeys.map(subjectOf)))
-  const others = journeys.filter(each => !isCheck(each) && !blocked.has(subjectOf(each)))
+  const others = journeys.filter(
+    each => !isCheck(each) && (blocked.size === 0 || !blocked.has(subjectOf(each))),
+  )
   const found = [
     ...blockades.map(each => describeBlockade(each, scene)),
     ...judgeLimits(ruleset, others, nameServices),
