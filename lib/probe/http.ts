@@ -205,7 +205,7 @@ function explainHttpError(
   // undici reports an unexpected answer in these ways, for example an unrequested 101.
   if (code === 'ERR_ASSERTION' || error.message === 'bad response' || error.message === 'bad upgrade')
     return fail('malformed', 'the answer does not belong to the request')
-  if (code === 'UND_ERR_SOCKET' || code === 'UND_ERR_RES_CONTENT_LENGTH_MISMATCH')
+  if (code === 'UND_ERR_SOCKET' || (code === 'UND_ERR_RES_CONTENT_LENGTH_MISMATCH' && heard.begun))
     return fail('closed', `the server closed the connection ${heard.progress}`)
   if (code === 'ECONNRESET') return fail('closed', `the server reset the connection ${heard.progress}`)
   if (code === 'UND_ERR_HEADERS_OVERFLOW')

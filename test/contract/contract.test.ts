@@ -57,6 +57,7 @@ const shared = [
   'firewall-unreadable',
   'not-permitted',
   'nothing-configured',
+  'slow-link',
   'table-unreadable',
 ]
 

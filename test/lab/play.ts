@@ -63,7 +63,9 @@ export async function play(cluster: Cluster, fault: Fault, options: PlayOptions 
     if (watch === undefined) throw new Error(`unknown watch ${name}`)
     const { root, agent, ...binary } = cluster.hosts[watch.on]
     const host = watch.root ? root : as === 'agent' ? agent : binary
-    const verdict = await ask(host, watch.check, watch.argv)
+    // Five pings in each look would take the tests beyond their time limit. The quiet days and `npm run lab` send them.
+    const isBrief = confirmed !== undefined && watch.check === 'check_lvs_director' && watch.on !== 'm'
+    const verdict = await ask(host, watch.check, isBrief ? [...watch.argv, '--no-ping'] : watch.argv)
     listen(when, name, verdict)
     // The last report counts: the first one may come before keepalived has noticed everything.
     if (when === 'during') alarms.set(name, verdict.problems.length)

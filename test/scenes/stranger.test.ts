@@ -60,8 +60,7 @@ need(
       names: ['virtual_router_id'],
       hint: /check_keepalived_config .*--peer.*tcpdump .* 112 /,
     })
-    expectProblem(own, 'log-errors', 'VI_1')
-    expectProblem(own, 'log-errors', 'VI_2')
+    expectProblem(own, 'log-errors', 'VI_', 'the same for 1 more instance')
     await allowTcpdump(m)
     const wire = await see('vrid-twice', m, 'check_vip_conflict', [...allOptions, '--listen', '4'], {
       state: 'CRITICAL',

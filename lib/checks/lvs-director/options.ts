@@ -40,6 +40,10 @@ export const directorOptions = {
     main: true,
   }),
   firewall: firewallOption(onDirector),
+  'no-ping': flag({
+    help: 'Do not ping real servers that work. These pings find loss, delay and a small MTU.',
+    section: onDirector,
+  }),
   since: single(duration, {
     help: 'How far back events in the log count. Faults that last are reported until they end. Default: 15m.',
     section: 'Log',

@@ -6,9 +6,10 @@ const showRules: readonly Step[] = [
   { run: 'iptables -S', text: 'The rules of iptables. For another table: iptables -t mangle -S.' },
   { run: 'nft list ruleset', text: 'The rules of nftables.' },
   {
-    run: 'tc filter show dev IFACE ingress; ip xfrm policy',
-    text: 'Traffic control and IPsec can drop packets too.',
+    run: 'tc filter show dev IFACE ingress',
+    text: 'The filters of traffic control.',
   },
+  { run: 'ip xfrm policy list', text: 'The policies of IPsec.' },
 ]
 const makeLasting: Step = {
   text: 'Change the file of the packet filter too, or the program that manages it: ufw, firewalld, Docker.',

@@ -5,7 +5,7 @@ import type { Action, Condition, Rule } from './ruleset.ts'
 export type FindSet = (name: string) => unknown
 
 /** Statements that only count, log or copy. */
-const harmless = ['counter', 'log', 'quota', 'last', 'comment', 'dup', 'set', 'flow', 'ct helper', 'secmark']
+const harmless = ['counter', 'log', 'last', 'comment', 'dup', 'flow', 'ct helper', 'secmark']
 
 /** A rule of nft. One with a verdict map becomes a rule for each verdict. */
 export function readRule({ expr, handle }: Fields, findSet: FindSet): Rule[] {
@@ -24,6 +24,8 @@ export function readRule({ expr, handle }: Fields, findSet: FindSet): Rule[] {
       )
     } else if (name === 'limit' && isObject(content)) conditions.push(readLimit(content))
     else if (name === 'ct count' && isObject(content)) conditions.push(readCount(content))
+    // `add @flood { ip saddr limit rate over 100/second } drop` drops only some packets.
+    else if (name === 'set' || name === 'quota') conditions.push({ on: 'unknown' })
     else if (name === 'vmap' && isObject(content)) {
       const verdicts = readVerdicts(content, findSet)
       rules.push(

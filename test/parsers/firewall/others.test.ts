@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { follow } from '../../../lib/parsers/firewall/follow.ts'
+import { readRule } from '../../../lib/parsers/firewall/nft-rule.ts'
 import type { Packet } from '../../../lib/parsers/firewall/packet.ts'
 import { parseIpsecPolicies } from '../../../lib/parsers/firewall/parse-ipsec.ts'
 import { parseTcFilters } from '../../../lib/parsers/firewall/parse-tc.ts'
@@ -68,4 +69,11 @@ test('IPsec: a policy that demands encryption drops packets only without keys, a
   expect(findRemoval(parseIpsecPolicies(encrypted, false), { port: 80 })).toBeUndefined()
   expect(findRemoval(parseIpsecPolicies(encrypted, true), {})).toBeUndefined()
   expect(findRemoval(parseIpsecPolicies(encrypted + exception, false), {})).toBeUndefined()
+})
+
+test('nft: a limit for each client does not drop all packets', () => {
+  const set = { op: 'add', set: '@flood', stmt: [{ limit: { rate: 100, per: 'second', inv: true } }] }
+  expect(readRule({ expr: [{ set }, { drop: null }] }, () => [])).toMatchObject([
+    { conditions: [{ on: 'unknown' }] },
+  ])
 })

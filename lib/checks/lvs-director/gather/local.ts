@@ -85,7 +85,15 @@ async function readLocal(options: DirectorOptions, probes: Probes, deadline: Dea
     found === undefined || known === undefined || table === 'unseen'
       ? undefined
       : await gatherPath(
-          { expected: known, vips: held, table: found, pid: table, isPrivileged, restless },
+          {
+            expected: known,
+            vips: held,
+            table: found,
+            pid: table,
+            isPrivileged,
+            restless,
+            skipsCables: options['no-ping'],
+          },
           probes,
           deadline,
         )

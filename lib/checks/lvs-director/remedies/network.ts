@@ -4,7 +4,9 @@ export const networkRemedies = {
   'director-address-twice': {
     means:
       'Real servers send their answers to the wrong host. So health checks fail, and keepalived removes real servers that work.',
-    confirm: [{ run: 'arping -D -I IFACE ADDRESS', text: 'It shows the MAC address of the other host.' }],
+    confirm: [
+      { run: 'arping -c 3 -I IFACE -D ADDRESS', text: 'It shows the MAC address of the other host.' },
+    ],
     fix: [
       { text: 'Find this MAC address in the switch or the hypervisor. Give that host another address.' },
       {
@@ -29,13 +31,13 @@ export const networkRemedies = {
       'With NAT, the director must forward the answers of real servers to clients. Health checks pass, because their answers end at the director.',
     confirm: [
       {
-        run: 'ip route get CLIENT from REAL_SERVER iif IFACE',
+        run: 'ip route get CLIENT from RIP iif IFACE',
         text: 'It shows where the answers go. An error means that the kernel drops them.',
       },
     ],
     fix: [
       {
-        run: 'ip rule; ip route show table all',
+        run: 'ip rule show',
         text: 'Compare this with the other director, and correct the rule or route that differs.',
       },
       { text: 'If clients are in the network of the real servers, use lb_kind DR.' },

@@ -129,8 +129,8 @@ export const pathRemedies = {
     means:
       'Health checks and short requests pass, but uploads and long requests may hang. A network card or a switch port drops packets that exceed its MTU, and tells nobody.',
     confirm: [
-      { run: 'ping -s 1472 REAL_SERVER', text: 'It gets no answer, but ping without -s does.' },
-      { run: 'ip link', text: 'Compare the MTU on the directors and on the real server.' },
+      { run: 'ping -c 3 -s 1472 RIP', text: 'It gets no answer, but ping without -s does.' },
+      { run: 'ip link show', text: 'Compare the MTU on the directors and on the real server.' },
     ],
     fix: [
       {
@@ -144,10 +144,10 @@ export const pathRemedies = {
     means:
       'Packets wait in a queue between this director and a real server. A link is full, has negotiated a low speed, or has a limit.',
     confirm: [
-      { run: 'ping -s 1472 REAL_SERVER', text: 'Compare the times with those of another real server.' },
+      { run: 'ping -c 3 -s 1472 RIP', text: 'Compare the times with those of another real server.' },
       {
-        run: 'ethtool IFACE; tc -s qdisc show',
-        text: 'Run this on both hosts. It shows the speed and the limits.',
+        run: 'tc -s qdisc show dev IFACE',
+        text: 'Run this on both hosts. It shows the limits.',
       },
     ],
     fix: [{ text: 'Stop the transfer that fills the link, remove the limit, or replace the cable.' }],

@@ -7,6 +7,8 @@ export interface Asked {
   /** The VIPs on this host, without those of a real server. */
   readonly vips: readonly Holding[]
   readonly table: Table
+  /** --no-ping */
+  readonly skipsCables?: boolean
   /** Real servers that keepalived has removed several times lately. */
   readonly restless?: readonly string[]
   /** A process in the network namespace of IPVS, if that is another one. */

@@ -58,7 +58,7 @@ export async function gatherPath(asked: Asked, probes: Probes, deadline: Deadlin
     routes.length < manyRoutes ? findUnrouted(vips, probes, deadline) : undefined,
     findReversePathLoss(vips, probes, deadline),
     testCables(
-      realServers.filter(({ address }) => used.has(address)),
+      asked.skipsCables ? [] : realServers.filter(({ address }) => used.has(address)),
       findRoute,
       probes,
       deadline,

@@ -23,7 +23,7 @@ export function judgeLargePackets({ facts }: Scene): Finding[] {
         ? `the switch port of ${link}`
         : `${first.address} and its switch port`
     const text = `pings of 1500 bytes to ${names} get lost, but small ones arrive: an MTU is probably too small`
-    return report(text, `Check the MTU of ${place}. Then test it: ping -s 1472 ${first.address}`)
+    return report(text, `Check the MTU of ${place}. Then test it: ping -c 3 -s 1472 ${first.address}`)
   })
 }
 
