@@ -48,7 +48,7 @@ export async function makeBareRoot(): Promise<BareRoot> {
  * The first root. It is made again after two days, because its lists then name packages that Debian has replaced. Several
  * test processes may ask for it at the same time: one makes it while the others wait.
  */
-async function makeTemplate(): Promise<string> {
+export async function makeTemplate(): Promise<string> {
   const template = join(buildFolder, 'bare-root')
   mkdirSync(buildFolder, { recursive: true })
   const [, codename = ''] = /^VERSION_CODENAME=(.+)$/m.exec(readFileSync('/etc/os-release', 'utf8')) ?? []
