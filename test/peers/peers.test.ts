@@ -40,9 +40,11 @@ need(
   afterAll(() => runner[Symbol.asyncDispose]())
 
   test.concurrent.for(calls)('%s', async ([, peer, each], { expect }) => {
-    const theirs = await runner.runPeer(peer, each)
+    let theirs = await runner.runPeer(peer, each)
     const ours = await runner.runOurs(peer, each)
     const row = rows.find(([id, exits]) => id === idOf(each) && exits[peer] !== undefined)
+    // On a busy machine, a ping of check_icmp to the loopback may exceed its lowest threshold of 0.1 ms.
+    if (row !== undefined && theirs.exitCode !== row[1][peer]) theirs = await runner.runPeer(peer, each)
     const expected = row === undefined ? [theirs.exitCode, theirs.exitCode] : [row[1][peer], row[2]]
     expect([theirs.exitCode, ours.exitCode], `${theirs.stdout}\n${ours.stdout}`).toEqual(expected)
     expect(ours.stderr).toBe('')
