@@ -421,7 +421,7 @@ prototype.end = function (...rest) {
   },
   // Harmless
   {
-    title: 'the active director and r1 block a scanner that is no client',
+    title: 'the active director and r1 block a scanner that is not a client',
     names: undefined,
     ...all(
       rule('d1', 'iptables', `INPUT -s ${addressOf('x')} -j DROP`),
