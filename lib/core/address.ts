@@ -6,20 +6,18 @@ export interface Address {
   readonly text: string
 }
 
+const dotted = /^(?:(?:25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)\.){3}(?:25[0-5]|2[0-4]\d|1\d\d|[1-9]?\d)$/
+
 /** An address in its canonical form, or undefined. Leading zeros in IPv4 are refused: inet_aton reads them as octal. */
 export function parseAddress(text: string): Address | undefined {
-  const ipv4 = parseIpv4(text)
-  if (ipv4 !== undefined) return { family: 4, text: ipv4.join('.') }
+  if (dotted.test(text)) return { family: 4, text }
   const [, plain = '', zone = ''] = /^([0-9A-Fa-f:.]+)(%[A-Za-z0-9._-]{1,15})?$/.exec(text) ?? []
   const groups = parseIpv6(plain)
   return groups === undefined ? undefined : { family: 6, text: formatIpv6(groups) + zone }
 }
 
 function parseIpv4(text: string): number[] | undefined {
-  const parts = text.split('.')
-  if (parts.length !== 4) return undefined
-  const bytes = parts.map(part => (/^(?:0|[1-9]\d{0,2})$/.test(part) ? Number(part) : 256))
-  return bytes.every(byte => byte < 256) ? bytes : undefined
+  return dotted.test(text) ? text.split('.').map(Number) : undefined
 }
 
 /** The eight groups of an IPv6 address, or undefined. */

@@ -83,7 +83,9 @@ function readAll(reading: Reading, path: string, configId: string, version: stri
   const includes = new Map<string, readonly SourceFile[]>()
   const sources: Sources = { main: main.value, includes }
   const folder = main.value[0]?.folder ?? ''
-  for (let round = 0; reading.excess === undefined; round++) {
+  // Definitions can form the word too.
+  const mayInclude = main.value.some(({ text }) => /include|\$/.test(text))
+  for (let round = 0; mayInclude && reading.excess === undefined; round++) {
     const { wanted: expected } = expand(sources, configId, version)
     if (expected.length === 0) break
     if (round === roundLimit) reading.excess = `includes are nested more than ${roundLimit} deep`

@@ -11,9 +11,15 @@ import { explainSystemError } from './system-error.ts'
  * @param piece bytes per read; the content of some files in /proc depends on it
  */
 export function readFile(path: string, limit: number, piece = Number.POSITIVE_INFINITY): Outcome<Buffer> {
-  return withFile(path, (descriptor, { size }) =>
-    size > limit ? tooLong(path, limit) : readUpTo(descriptor, path, limit, piece),
-  )
+  return withFile(path, (descriptor, { size }) => {
+    const bytes = size > limit ? undefined : readUpTo(descriptor, limit + 1, piece)
+    return bytes === undefined || bytes.length > limit ? tooLong(path, limit) : success(bytes)
+  })
+}
+
+/** The first bytes of a regular file. Unlike the size, this also limits files in /proc, which have no size. */
+export function readFileStart(path: string, bytes: number): Outcome<Buffer> {
+  return withFile(path, descriptor => success(readUpTo(descriptor, bytes, bytes)))
 }
 
 /** Opens a regular file, without blocking: a FIFO or a device cannot hang the check. */
@@ -35,19 +41,26 @@ export function withFile<T>(
   }
 }
 
-const firstBytes = 65_536
+/** A check reads hundreds of small files. A large buffer for each would start the garbage collector. */
+const scratch = Buffer.allocUnsafe(65_536)
 
 /** Reads to the end, not up to the size: files in /proc have the size 0. */
-function readUpTo(descriptor: number, path: string, limit: number, piece: number): Outcome<Buffer> {
-  let buffer = Buffer.allocUnsafe(firstBytes)
+function readUpTo(descriptor: number, most: number, piece: number): Buffer {
+  let buffer = scratch
   let size = 0
-  for (;;) {
-    if (size === buffer.length) buffer = Buffer.concat([buffer], 2 * size)
-    const length = readSync(descriptor, buffer, size, Math.min(piece, buffer.length - size), null)
-    if (length === 0) return success(buffer.subarray(0, size))
+  while (size < most) {
+    if (size === buffer.length) buffer = Buffer.concat([buffer], Math.min(most, 2 * size))
+    const length = readSync(
+      descriptor,
+      buffer,
+      size,
+      Math.min(piece, buffer.length - size, most - size),
+      null,
+    )
+    if (length === 0) break
     size += length
-    if (size > limit) return tooLong(path, limit)
   }
+  return buffer === scratch ? Buffer.copyBytesFrom(scratch, 0, size) : buffer.subarray(0, size)
 }
 
 function tooLong(path: string, limit: number): Outcome<never> {

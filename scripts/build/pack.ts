@@ -40,8 +40,8 @@ if (import.meta.main) {
       // A NODE_OPTIONS for another program could end this one before its first line ...
       execArgvExtension: 'none',
       // ... and so could a broken OPENSSL_CONF. A check allocates less than 16 MB, so it runs without garbage
-      // collection. This saves 3 ms.
-      execArgv: ['--openssl-config=/dev/null', '--min-semi-space-size=16'],
+      // collection. This saves 3 ms. With a large configuration, one thread collects for less CPU time than several.
+      execArgv: ['--openssl-config=/dev/null', '--min-semi-space-size=16', '--no-parallel-scavenge'],
     },
   })
 }

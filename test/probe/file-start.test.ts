@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { readFileStart } from '../../lib/probe/file-start.ts'
+import { readFileStart } from '../../lib/probe/file.ts'
 import { makeFolder } from '../support/temporary.ts'
 
 const read = (path: string, bytes: number) => {

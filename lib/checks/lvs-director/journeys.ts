@@ -64,33 +64,48 @@ function followClients(
   const protocol = service.protocol.toLowerCase()
   const port = service.port === 0 ? undefined : service.port
   const arrival = arrivals.get(address)
-  const request: Packet = {
-    ...{ family, protocol, address, place: 'local', port, mark: 0 },
-    in: arrival === undefined ? undefined : [arrival],
-    outside: facts.own,
+  const links = arrival === undefined ? undefined : [arrival]
+  const request = (states: Packet['states'], flags: Packet['flags']): Packet => {
+    return {
+      family,
+      protocol,
+      address,
+      place: 'local',
+      port,
+      mark: 0,
+      in: links,
+      outside: facts.own,
+      states,
+      flags,
+    }
   }
   const method = servers[0]?.method ?? 'DR'
   const isTcp = protocol === 'tcp'
-  const first: Packet = { ...request, states: ['new'], flags: isTcp ? ['syn'] : undefined }
+  const first = request(['new'], isTcp ? ['syn'] : undefined)
   const journeys: DirectorJourney[] = [
     { kind: 'first', service, hooks: into, packet: first, clients: service.clients },
   ]
   if (isTcp) {
-    const next: Packet = { ...request, states: statesOfNext(method, facts), flags: ['ack'] }
+    const next = request(statesOfNext(method, facts), ['ack'])
     journeys.push({ kind: 'next', service, hooks: into, packet: next })
   }
   if (family === 6) {
     // Connection tracking ignores neighbour discovery. Its packets have other addresses.
-    const about = { family, protocol: 'icmpv6', type: '135', states: ['untracked'], in: request.in, mark: 0 }
+    const about = { family, protocol: 'icmpv6', type: '135', states: ['untracked'], in: links, mark: 0 }
     journeys.push({ kind: 'discovery', service, hooks: into, packet: about })
   }
   // With DR, packets keep the address of the service: for the rules, only their interface differs.
   const direct = new Set(servers.flatMap(each => (each.method === 'DR' ? [facts.links[each.address]] : [])))
   // Without net.ipv4.vs.conntrack, the tables of NAT do not see packets of IPVS.
   const forwarded = {
-    ...first,
-    place: undefined,
-    in: undefined,
+    family,
+    protocol,
+    address,
+    port,
+    outside: facts.own,
+    states: first.states,
+    flags: first.flags,
+    out: undefined,
     mark: service.mark ?? 0,
     skipsNat: facts.conntrack !== true,
   }
@@ -105,6 +120,7 @@ function followClients(
     journeys.push({ kind: 'error', service, hooks: ['output'], packet: about })
   }
   for (const server of servers) {
+    if (server.method === 'DR') continue
     const link = facts.links[server.address]
     const leaving = link === undefined ? undefined : [link]
     if (server.method === 'TUN') {
@@ -177,25 +193,43 @@ function followChecks(
 ): DirectorJourney[] {
   if (server.checked === undefined) return []
   const link = links[server.address]
-  const [family, device] = [
-    server.address.includes(':') ? 6 : 4,
-    link === undefined ? undefined : [link],
-  ] as const
-  const about = { family, protocol: 'tcp', mark: 0 } as const
-  const request = { ...about, address: server.address, port: server.checked, out: device }
+  const { address, checked } = server
+  const family = address.includes(':') ? 6 : 4
+  const device = link === undefined ? undefined : [link]
+  const request: Packet = {
+    family,
+    protocol: 'tcp',
+    mark: 0,
+    address,
+    port: checked,
+    out: device,
+    states: ['new'],
+    flags: ['syn'],
+  }
   // Any port of a client.
-  const reply = { ...about, source: server.address, sourcePort: server.checked, port: 45_000, in: device }
-  const discovery = { family, protocol: 'icmpv6', type: '136', states: ['untracked'], in: device, mark: 0 }
+  const reply: Packet = {
+    family,
+    protocol: 'tcp',
+    mark: 0,
+    source: address,
+    sourcePort: checked,
+    port: 45_000,
+    in: device,
+    states: ['established'],
+    flags: ['syn', 'ack'],
+  }
+  const discovery: Packet = {
+    family,
+    protocol: 'icmpv6',
+    type: '136',
+    states: ['untracked'],
+    in: device,
+    mark: 0,
+  }
   return [
     ...(family === 6 ? [{ kind: 'reply', service, server, hooks: into, packet: discovery } as const] : []),
-    { kind: 'check', service, server, hooks: out, packet: { ...request, states: ['new'], flags: ['syn'] } },
-    {
-      kind: 'reply',
-      service,
-      server,
-      hooks: into,
-      packet: { ...reply, states: ['established'], flags: ['syn', 'ack'] },
-    },
+    { kind: 'check', service, server, hooks: out, packet: request },
+    { kind: 'reply', service, server, hooks: into, packet: reply },
   ]
 }
 

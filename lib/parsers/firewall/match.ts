@@ -12,14 +12,37 @@ export interface Traced extends Packet {
   readonly except: readonly Span[]
 }
 
+/** All results have the same fields in the same order. With `...packet`, V8 would need several times longer for each rule. */
 export function trace(packet: Packet): Traced {
-  const { address, source, outside = [] } = packet
+  const { family, protocol, source, outside, address, place, sourcePort, port, out, states, flags, type } =
+    packet
+  const { mark, rate, bytes, connections, isUnlucky, isUnpacked, length, skipsNat } = packet
   return {
-    ...packet,
+    family,
+    protocol,
+    source,
+    outside,
+    address,
+    place,
+    sourcePort,
+    port,
+    in: packet.in,
+    out,
+    states,
+    flags,
+    type,
+    mark,
+    rate,
+    bytes,
+    connections,
+    isUnlucky,
+    isUnpacked,
+    length,
+    skipsNat,
     to: address === undefined ? undefined : spanOf(address),
     from: source === undefined ? undefined : spanOf(source),
-    except: outside.map(spanOf),
-  }
+    except: outside?.map(spanOf) ?? [],
+  } satisfies Record<keyof Traced, unknown>
 }
 
 /** Whether all conditions match. */

@@ -6,7 +6,8 @@ const familiesOf: Readonly<Record<string, readonly (4 | 6)[]>> = { ip: [4], ip6:
 const hooks: readonly string[] = ['prerouting', 'input', 'forward', 'output', 'postrouting'] satisfies Hook[]
 
 export interface NftReading {
-  readonly ruleset: Ruleset
+  /** The chains, without those of the skipped tables. */
+  readonly readRuleset: (skipped?: readonly string[]) => Ruleset
   /** Tables of iptables-nft, such as `ip filter`: only iptables-save shows their rules completely. */
   readonly foreign: readonly string[]
   /** Addresses in rules of the family arp: these rules may keep ARP quiet for a VIP, in place of sysctls. */
@@ -26,7 +27,7 @@ export function parseNftRuleset(text: string): NftReading | undefined {
     ...pick('rule').flatMap(rule => (isForeign(rule) ? [tableOf(rule)] : [])),
     ...pick('chain').flatMap(chain => (hasForeignName(chain) ? [tableOf(chain)] : [])),
   ])
-  const ruleset = pick('chain').flatMap((chain): Chain[] => {
+  const readChain = (chain: Fields): Chain[] => {
     const [table, name] = [tableOf(chain), textIn(chain.name) ?? '']
     const families = familiesOf[textIn(chain.family) ?? '']
     if (families === undefined) return []
@@ -40,8 +41,12 @@ export function parseNftRuleset(text: string): NftReading | undefined {
     }
     const base = readBase(chain)
     return [base === undefined ? about : { ...about, base }]
-  })
-  return { ruleset, foreign: [...foreign], arpAddresses: listArpAddresses(pick('rule')) }
+  }
+  const readRuleset = (skipped: readonly string[] = []) =>
+    pick('chain')
+      .filter(chain => !skipped.includes(tableOf(chain)))
+      .flatMap(readChain)
+  return { readRuleset, foreign: [...foreign], arpAddresses: listArpAddresses(pick('rule')) }
 }
 
 function readItems(text: string): readonly Fields[] | undefined {

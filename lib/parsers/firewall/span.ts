@@ -26,11 +26,15 @@ function spanOf4(text: string): Span {
 }
 
 function toNumber(address: string): number {
-  let [sum, byte] = [0, 0]
+  let sum = 0
+  let byte = 0
   for (let at = 0; at < address.length; at++) {
     const digit = address.charCodeAt(at) - 48
     if (digit >= 0) byte = byte * 10 + digit
-    else [sum, byte] = [sum * 256 + byte, 0]
+    else {
+      sum = sum * 256 + byte
+      byte = 0
+    }
   }
   return sum * 256 + byte
 }

@@ -39,7 +39,7 @@ export async function readFirewall(probes: Asking, deadline: Deadline): Promise<
     : undefined
   // Each program shows a different part of the rules: one that fails leaves a gap.
   if (nft?.ok === false && nft.kind !== 'missing') return nft
-  const { ruleset = [], foreign = [], arpAddresses = [] } = nft?.ok === true ? nft.value : {}
+  const { readRuleset, foreign = [], arpAddresses = [] } = nft?.ok === true ? nft.value : {}
   const asked = nft?.ok === true ? ['nft -j list ruleset'] : []
   const added: Ruleset[] = []
   for (const { program, family, tables, names } of iptables) {
@@ -63,9 +63,9 @@ export async function readFirewall(probes: Asking, deadline: Deadline): Promise<
   }
   // iptables-save shows these tables completely.
   const replaced = new Set(
-    added.flat().map(({ table, families }) => `nft ip${families[0] === 6 ? '6' : ''} ${table.split(' ')[1]}`),
+    added.flat().map(({ table, families }) => `ip${families[0] === 6 ? '6' : ''} ${table.split(' ')[1]}`),
   )
-  const own = ruleset.filter(({ table }) => !(foreign.includes(table.slice(4)) && replaced.has(table)))
+  const own = readRuleset?.(foreign.filter(table => replaced.has(table))) ?? []
   const others = await Promise.all([readTcFilters(probes, deadline), readIpsecPolicies(probes, deadline)])
   const complete = [...own, ...added.flat(), ...others.flat()]
   return success({ asked, ruleset: await judgeQueues(complete, probes), arpAddresses })

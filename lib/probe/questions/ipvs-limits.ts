@@ -19,6 +19,7 @@ export interface IpvsLimits {
 }
 
 export async function readIpvsLimits(
+  withDaemons: boolean,
   probes: Pick<Probes, 'command' | 'findProgram'>,
   deadline: Deadline,
 ): Promise<IpvsLimits> {
@@ -30,7 +31,7 @@ export async function readIpvsLimits(
   const [idleSeconds, full, daemons] = await Promise.all([
     ask(['-L', '--timeout'], parseIdleSeconds),
     ask(['-Ln', '--thresholds'], parseFullServices),
-    ask(['-L', '--daemon'], parseDaemons),
+    withDaemons ? ask(['-L', '--daemon'], parseDaemons) : undefined,
   ])
   return { idleSeconds, full, daemons }
 }

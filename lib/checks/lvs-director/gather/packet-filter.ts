@@ -29,7 +29,7 @@ export function listServices(virtualServers: readonly VirtualServer[]): Balanced
       const port = service.kind === 'address' ? service.port : 0
       const servers = realServers.map(({ address, method, port: own, checkers }) => {
         const checked = checkers.find(({ type }) => overTcp.includes(type))?.port
-        return { address, method, port: own ?? port, ...(checked === undefined ? {} : { checked }) }
+        return { address, method, port: own ?? port, checked }
       })
       const { family } = service
       const about = service.kind === 'fwmark' ? { mark: service.mark } : { address: service.address, port }

@@ -8,8 +8,8 @@ import type { Cable } from '../../path-facts.ts'
 
 type Asking = Pick<Probes, 'ping' | 'readFile'>
 
-/** Each ping is a process. */
-const limit = 6
+/** Each ping is a process, and it costs more after a large configuration. In a large cluster, the pings mainly test the switch. */
+const limitFor = (hosts: number) => (hosts > 50 ? 2 : 6)
 /** Milliseconds for which the same real servers are asked: the retries of a monitoring system must find the same problem. */
 const period = 600_000
 /** Bytes in the largest packets of clients. */
@@ -32,6 +32,7 @@ export async function testCables(
   // Both families use the same cable.
   const four = servers.filter(({ address }) => !address.includes(':'))
   const all = [...new Set((four.length > 0 ? four : servers).map(({ address }) => address))]
+  const limit = limitFor(all.length)
   const from = all.length > limit ? (Math.floor(deadline.today() / period) * limit) % all.length : 0
   const asked = [...all.slice(from), ...all.slice(0, from)].slice(0, limit).map(async address => {
     const { device, hasGateway } = findRoute(address) ?? {}

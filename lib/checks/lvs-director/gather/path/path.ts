@@ -65,7 +65,7 @@ export async function gatherPath(asked: Asked, probes: Probes, deadline: Deadlin
     ),
     findSlowLinks([...links], probes, deadline),
     readPathSettings(expected, probes),
-    asked.isPrivileged ? readIpvsLimits(probes, deadline) : undefined,
+    asked.isPrivileged ? readIpvsLimits(expected.syncDaemon !== undefined, probes, deadline) : undefined,
   ])
   return { ...lost, unrouted, reversePath, cables, slow, settings, limits }
 }
