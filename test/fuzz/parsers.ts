@@ -1,0 +1,64 @@
+import { globSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { isDeepStrictEqual } from 'node:util'
+import { readSite } from '../../lib/objects/plan/read-site.ts'
+import { Refusal } from '../../lib/objects/refusal.ts'
+import { host, readFixtures, root, type Target } from './target.ts'
+
+const clock = { now: Date.UTC(2026, 11, 1), offsets: [0] }
+
+/** The arguments after the text. */
+const moreArguments: Readonly<Record<string, readonly unknown[]>> = {
+  parseDecimal: [65_535],
+  parseDmesg: [clock],
+  parseHex: [4],
+  parseIptablesSave: [4],
+  parsePingOutput: [3],
+  parseProcSockets: ['TCP'],
+  parseTcFilters: ['eth0', 'ingress'],
+  parseText: [clock],
+}
+
+/** Each function parseXxx() of lib/parsers and lib/core. Its seeds are the fixtures in which it finds something. */
+export async function listParsers(): Promise<Target[]> {
+  const samples: string[] = JSON.parse(readFixtures('fuzz/samples.json').join(''))
+  const corpus = [
+    ...samples,
+    ...Object.values(host),
+    ...readFixtures('{arp,connections,iproute,ipvs,ping,log}/**/*.{txt,json,log}'),
+  ]
+  const targets: Target[] = []
+  for (const path of globSync('lib/{parsers,core}/**/*.ts', { cwd: root }).sort()) {
+    for (const [name, parse] of Object.entries<(...words: unknown[]) => unknown>(
+      await import(join(root, path)),
+    )) {
+      if (!/^parse[A-Z]/.test(name)) continue
+      const run = (input: string) => parse(input, ...(moreArguments[name] ?? []))
+      const nothing = run('')
+      const seeds = corpus.filter(
+        seed => !isDeepStrictEqual(run(seed), nothing) && Object(run(seed)).ok !== false,
+      )
+      targets.push({
+        name: `${path} ${name}`,
+        group: path.split('/', 3)[path.includes('core') ? 1 : 2] ?? '',
+        seeds,
+        run,
+      })
+    }
+  }
+  return [...targets, site]
+}
+
+const site: Target = {
+  name: 'site file',
+  group: 'site file',
+  seeds: readFileSync(join(root, 'docs/site-file.md'), 'latin1').match(/(?<=```yaml\n)[^`]+/g) ?? [],
+  expands: true,
+  run(input) {
+    try {
+      readSite(input, 'site.yaml')
+    } catch (error) {
+      if (!(error instanceof Refusal) || /call stack/.test(error.message)) throw error
+    }
+  },
+}

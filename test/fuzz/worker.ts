@@ -1,0 +1,44 @@
+/** Runs the cases in a thread, which can be ended if one hangs or fills the memory. */
+import { parentPort } from 'node:worker_threads'
+import { listChecks } from './checks.ts'
+import { listParsers } from './parsers.ts'
+import type { Case, Target } from './target.ts'
+
+const targets = [...(await listParsers()), ...(await listChecks())]
+
+parentPort?.on('message', async ({ target: name, input }: Case) => {
+  const target = targets.find(each => each.name === name)
+  if (target === undefined) return parentPort?.postMessage('this target does not exist')
+  // The first run may have paid for compiling, or for the garbage of others.
+  parentPort?.postMessage((await findProblem(target, input)) && (await findProblem(target, input)))
+})
+parentPort?.postMessage(targets.map(({ name, group, seeds }) => ({ name, group, seeds })))
+
+async function findProblem({ run, expands }: Target, input: string): Promise<string | undefined> {
+  const before = measure()
+  try {
+    await run(input)
+  } catch (error) {
+    return String(error instanceof Error ? error.stack : error)
+      .split('\n', 3)
+      .join('\n')
+      .slice(0, 500)
+  }
+  const after = measure()
+  // A fixed amount, and 15 µs and 500 bytes for each byte. Waiting does not count, so a busy machine changes little.
+  const limits = {
+    ms: (expands ? 4_000 : 500) + input.length * 0.015,
+    MB: (expands ? 200 : 50) + input.length * 0.0005,
+  }
+  const unit = (['ms', 'MB'] as const).find(each => after[each] - before[each] > limits[each])
+  return (
+    unit &&
+    `${input.length} bytes need ${Math.round(after[unit] - before[unit])} ${unit}, expected at most ${Math.round(limits[unit])}`
+  )
+}
+
+function measure() {
+  const { user, system } = process.threadCpuUsage()
+  const { heapUsed, external } = process.memoryUsage()
+  return { ms: (user + system) / 1000, MB: (heapUsed + external) / 1e6 }
+}
