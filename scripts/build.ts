@@ -1,4 +1,5 @@
 /** `npm run build` makes one executable, which needs no Node.js, and a link for each check. */
+
 import { execFile } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
@@ -7,6 +8,7 @@ import { parseArgs, promisify } from 'node:util'
 import { registry } from '../plugins/index.ts'
 import { TOOLS } from './build/apart.ts'
 import { type Bundle, bundleChecks, bundleSeaMain, root } from './build/bundle.ts'
+import { ignoreVariable } from './build/ignore-variable.ts'
 import {
   type Architecture,
   architectures,
@@ -91,7 +93,7 @@ async function build(options: Options): Promise<void> {
   const node = await findNode(options.arch, say)
   const work = makeWorkFolder(dist)
   try {
-    await pack(options, names, parts, await stripNode(node, options.arch, work), work)
+    await pack(options, names, parts, await prepareNode(node, options.arch, work), work)
     await publish(dist, work, names, options.separate)
     writeStamp(dist, key, names, options.separate)
   } finally {
@@ -111,6 +113,7 @@ function describeInput(options: Options, names: readonly string[], parts: Parts)
   const stripped = findStrip(arch) !== undefined
   // The lock file stands for esbuild, pkg and Node.
   const files = [
+    'scripts/build/ignore-variable.ts',
     'scripts/build/pack.ts',
     'scripts/build/warm-up.ts',
     'scripts/build/warm-calls.ts',
@@ -128,13 +131,15 @@ function hashFile(name: string): string {
     .digest('hex')
 }
 
-/** Without its symbols Node is a fifth smaller. They only help to debug Node itself. */
-async function stripNode(node: string, arch: Architecture, work: string): Promise<string> {
+/** Makes the copy of Node for the binary. Without its symbols Node is a fifth smaller. They only help to debug Node itself. */
+async function prepareNode(node: string, arch: Architecture, work: string): Promise<string> {
   const strip = findStrip(arch)
-  if (strip === undefined) return node
-  const stripped = join(work, 'node')
-  await run(strip, ['-o', stripped, node])
-  return stripped
+  const copy = join(work, 'node')
+  if (strip !== undefined) await run(strip, ['-o', copy, node])
+  const bytes = readFileSync(strip === undefined ? node : copy)
+  ignoreVariable(bytes, 'NODE_COMPILE_CACHE')
+  writeFileSync(copy, bytes, { mode: 0o755 })
+  return copy
 }
 
 async function pack(

@@ -54,10 +54,7 @@ const good: Readonly<Record<string, readonly Omit<BinaryCase, 'check'>[]>> = {
 /** The calls for every environment. A check that is not in the table is called without arguments. */
 export function listCalls(check: string): BinaryCase[] {
   const cases = good[check] ?? [{ argv: [], exitCodes: anything, oneLine: false }]
-  return [
-    ...cases.map(each => ({ check, ...each })),
-    { check, argv: ['--no-such-option'], exitCodes: [3], oneLine: true },
-  ]
+  return cases.map(each => ({ check, ...each }))
 }
 
 /** More calls, only for the plain environment. */
@@ -65,6 +62,7 @@ export function listMoreCalls(check: string): BinaryCase[] {
   const texts = [['-h'], ['-V'], ['--help'], ['--version']]
   const slips = [['-t', 'soon'], ['--timeout'], ['-t', '1', '-t', '2'], ['--'], ['', '']]
   return [
+    { check, argv: ['--no-such-option'], exitCodes: [3], oneLine: true },
     ...texts.map(argv => ({ check, argv, exitCodes: anything, oneLine: false, prose: true })),
     ...slips.map(argv => ({ check, argv, exitCodes: anything, oneLine: false })),
   ]

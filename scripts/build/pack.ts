@@ -41,7 +41,12 @@ if (import.meta.main) {
       execArgvExtension: 'none',
       // ... and so could a broken OPENSSL_CONF. A check allocates less than 16 MB, so it runs without garbage
       // collection. This saves 3 ms. With a large configuration, one thread collects for less CPU time than several.
-      execArgv: ['--openssl-config=/dev/null', '--min-semi-space-size=16', '--no-parallel-scavenge'],
+      execArgv: [
+        '--openssl-config=/dev/null',
+        '--min-semi-space-size=16',
+        '--max-semi-space-size=16',
+        '--no-parallel-scavenge',
+      ],
     },
   })
 }
