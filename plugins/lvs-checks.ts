@@ -1,7 +1,6 @@
 import { basename } from 'node:path'
-import { main, mayColour } from '../lib/runtime/main.ts'
+import { main, mayColour, ownProcess } from '../lib/runtime/main.ts'
 import { type Result, unknownCheck } from '../lib/runtime/run.ts'
-import { tuneForOneCheck } from '../lib/runtime/short-life.ts'
 import { world } from '../lib/runtime/world.ts'
 import { registry, runCheck } from './index.ts'
 
@@ -13,7 +12,7 @@ const commands: Readonly<Record<string, (words: readonly string[], signal: Abort
 function start(signal: AbortSignal): Promise<Result> | Result {
   const words = helpLast(process.argv.slice(2))
   const called = basename(process.argv0)
-  const surroundings = { probes: tuneForOneCheck(world), colour: mayColour() }
+  const surroundings = ownProcess()
   if (Object.hasOwn(registry, called)) return runCheck([called, ...words], signal, surroundings)
   const [first, ...rest] = words
   if (first === undefined || first.startsWith('-') || first === 'help' || first === 'version')

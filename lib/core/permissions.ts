@@ -8,7 +8,7 @@ export interface Source {
   readonly why?: string
   /** Who may read it then. */
   readonly who?: string
-  /** Lines of sudoers with which the checks read it. */
+  /** The commands with which the checks read it through sudo. */
   readonly sudo?: readonly string[]
 }
 
@@ -47,7 +47,7 @@ export const sources = {
     everybody: false,
     why: 'the IPVS table',
     who: 'Only root.',
-    sudo: ['nagios ALL=(root) NOPASSWD: /usr/sbin/ipvsadm -Sn'],
+    sudo: ['/usr/sbin/ipvsadm -Sn'],
   },
   'ipvs limits': {
     what: 'ipvsadm -L --timeout, --thresholds and --daemon, as root or with --firewall',
@@ -55,9 +55,9 @@ export const sources = {
     why: 'how soon IPVS forgets connections, how many it allows, and where it copies them',
     who: 'Only root.',
     sudo: [
-      'nagios ALL=(root) NOPASSWD: /usr/sbin/ipvsadm -L --timeout',
-      'nagios ALL=(root) NOPASSWD: /usr/sbin/ipvsadm -Ln --thresholds',
-      'nagios ALL=(root) NOPASSWD: /usr/sbin/ipvsadm -L --daemon',
+      '/usr/sbin/ipvsadm -L --timeout',
+      '/usr/sbin/ipvsadm -Ln --thresholds',
+      '/usr/sbin/ipvsadm -L --daemon',
     ],
   },
   'ip_vs table': { what: '/proc/net/ip_vs', everybody: true },
@@ -75,7 +75,7 @@ export const sources = {
     why: 'failovers, failed health checks, and errors of keepalived',
     who: 'Members of the group systemd-journal.',
     sudo: [
-      'nagios ALL=(root) NOPASSWD: /usr/bin/journalctl -o json --no-pager -r -n 2000 --output-fields\\=MESSAGE\\,PRIORITY\\,SYSLOG_IDENTIFIER\\,SYSLOG_PID\\,_PID\\,_TRANSPORT\\,UNIT SYSLOG_IDENTIFIER\\=Keepalived SYSLOG_IDENTIFIER\\=Keepalived_vrrp SYSLOG_IDENTIFIER\\=Keepalived_healthcheckers SYSLOG_IDENTIFIER\\=Keepalived_bfd SYSLOG_IDENTIFIER\\=keepalived + _SYSTEMD_UNIT\\=keepalived.service + UNIT\\=keepalived.service _PID\\=1',
+      '/usr/bin/journalctl --no-pager SYSLOG_IDENTIFIER=Keepalived SYSLOG_IDENTIFIER=Keepalived_vrrp SYSLOG_IDENTIFIER=Keepalived_healthcheckers SYSLOG_IDENTIFIER=Keepalived_bfd SYSLOG_IDENTIFIER=keepalived _UID=0 + _SYSTEMD_UNIT=keepalived.service + UNIT=keepalived.service _PID=1 --output=json --reverse --lines=2000 --output-fields=MESSAGE,PRIORITY,SYSLOG_IDENTIFIER,SYSLOG_PID,_PID,_TRANSPORT,UNIT',
     ],
   },
   'log file': {
@@ -90,7 +90,7 @@ export const sources = {
     why: 'errors of the kernel, such as a full table of connections',
     who: 'As for the journal.',
     sudo: [
-      'nagios ALL=(root) NOPASSWD: /usr/bin/journalctl -o json --no-pager -r -n 2000 --output-fields\\=MESSAGE\\,PRIORITY\\,SYSLOG_IDENTIFIER\\,SYSLOG_PID\\,_PID\\,_TRANSPORT\\,UNIT _TRANSPORT\\=kernel',
+      '/usr/bin/journalctl --no-pager _TRANSPORT=kernel --output=json --reverse --lines=2000 --output-fields=MESSAGE,PRIORITY,SYSLOG_IDENTIFIER,SYSLOG_PID,_PID,_TRANSPORT,UNIT',
     ],
   },
   'udp sockets': { what: '/proc/net/udp, udp6', everybody: true },
@@ -130,23 +130,21 @@ export const sources = {
     everybody: false,
     why: 'whether a second host answers for a VIP',
     who: 'Every user on Debian, elsewhere only root.',
-    sudo: ['nagios ALL=(root) NOPASSWD: /usr/bin/arping -b -c 3 -I eth0 192.0.2.10'],
+    sudo: ['/usr/bin/arping -b -c 3 -I eth0 192.0.2.10'],
   },
   ndisc6: {
     what: 'ndisc6: neighbour solicitations for an IPv6 VIP',
     everybody: false,
     why: 'whether a second host answers for an IPv6 VIP',
     who: 'Every user on Debian, elsewhere only root.',
-    sudo: ['nagios ALL=(root) NOPASSWD: /usr/bin/ndisc6 -m -n -r 1 -w 700 2001\\:db8\\:\\:10 eth0'],
+    sudo: ['/usr/bin/ndisc6 -m -n -r 1 -w 700 2001:db8::10 eth0'],
   },
   tcpdump: {
     what: 'tcpdump, with --listen only',
     everybody: false,
     why: 'other directors with the same virtual_router_id',
     who: 'Only root.',
-    sudo: [
-      'nagios ALL=(root) NOPASSWD: /usr/bin/timeout 5 /usr/bin/tcpdump -n -l -e -t -v -i eth0 -c 500 ip\\ proto\\ 112\\ or\\ ip6\\ proto\\ 112',
-    ],
+    sudo: ['/usr/bin/timeout 5 /usr/bin/tcpdump -n -l -e -t -v -i eth0 (ip proto 112 or ip6 proto 112)'],
   },
   sysctls: { what: '/proc/sys/net', everybody: true },
   sockets: {
@@ -160,11 +158,11 @@ export const sources = {
     why: 'whether the rules of this host let packets of the services pass',
     who: 'Only root. Without --firewall, the check skips it.',
     sudo: [
-      'nagios ALL=(root) NOPASSWD: /usr/sbin/nft -j list ruleset',
-      'nagios ALL=(root) NOPASSWD: /usr/sbin/iptables-save',
-      'nagios ALL=(root) NOPASSWD: /usr/sbin/ip6tables-save',
-      'nagios ALL=(root) NOPASSWD: /usr/sbin/ip xfrm policy',
-      'nagios ALL=(root) NOPASSWD: /usr/sbin/ip xfrm state count',
+      '/usr/sbin/nft -j list ruleset',
+      '/usr/sbin/iptables-save',
+      '/usr/sbin/ip6tables-save',
+      '/usr/sbin/ip xfrm policy',
+      '/usr/sbin/ip xfrm state count',
     ],
   },
 } as const satisfies Readonly<Record<string, Source>>

@@ -49,7 +49,7 @@ export function renderLine(service: string, state: State, text: string): string 
   return `${clean(service)} ${state} - ${shorten(clean(text), lineLimit)}\n`
 }
 
-/** Renders the tree as one JSON object on one line. */
+/** Renders the tree as one JSON object on one line. If NRPE would cut it, `omitted` names the parts that are incomplete. */
 export function renderJson(
   finding: Finding,
   about: Readonly<Record<string, unknown>>,
@@ -64,7 +64,34 @@ export function renderJson(
     finding,
     facts,
   }
-  return `${renderFacts(result)}\n`
+  const tryWith = (shown: object) => {
+    const text = `${renderFacts({ ...result, ...shown })}\n`
+    return Buffer.byteLength(text) <= outputLimit ? text : undefined
+  }
+  const omitted = facts === undefined ? [] : ['facts']
+  let text = tryWith({}) ?? (facts === undefined ? undefined : tryWith({ facts: undefined, omitted }))
+  for (let most = 256; text === undefined; most = Math.floor(most * 0.75)) {
+    const perfdata = fitting(result.perfdata, most * 400)
+    const parts = [...omitted, ...(perfdata.length < result.perfdata.length ? ['perfdata'] : []), 'finding']
+    text = tryWith({ perfdata, finding: prune(finding, { left: most }), facts: undefined, omitted: parts })
+  }
+  return text
+}
+
+/** The worst findings of a tree, without details and metrics. */
+function prune(finding: Finding, room: { left: number }): Finding {
+  const { text, hint, span } = finding
+  const children = worstFirst(finding.children).flatMap(child => (room.left-- > 0 ? prune(child, room) : []))
+  return {
+    ...finding,
+    text: shorten(text, lineLimit),
+    // Half a command must not be pasted.
+    hint: hint !== undefined && hint.length <= lineLimit ? hint : undefined,
+    span: span && { ...span, file: shorten(span.file, lineLimit) },
+    details: [],
+    metrics: [],
+    children,
+  }
 }
 
 /** Writes JSON with `|`, markup and control characters escaped. */

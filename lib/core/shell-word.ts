@@ -1,6 +1,7 @@
-/** Quotes a word for a shell, if it needs quotes. */
-export function quoteWord(word: string): string {
-  return /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`
+/** Quotes a word for a shell, if it needs quotes. A hint is split after a full stop, so the result never looks like two sentences. */
+export function quoteWord(word = ''): string {
+  if (/^[\w@%+=:,./-]+$/.test(word)) return word
+  return `'${word.replaceAll("'", "'\\''").replace(/\.(?= [A-Z])/g, ".''")}'`
 }
 
 /** Splits a command line as a shell does, but expands nothing. */

@@ -13,7 +13,15 @@ export function sudoersWord(word: string): string {
   )
 }
 
-/** A line of sudoers that allows exactly this command, as root and without a password. */
+/** A line of sudoers that allows exactly this command, as root and without a password. Without `""`, any arguments would be allowed. */
 export function sudoersRule(user: string, path: string, argv: readonly string[]): string {
-  return `${user} ALL=(root) NOPASSWD: ${[path, ...argv].map(sudoersWord).join(' ')}`
+  return `${user} ALL=(root) NOPASSWD: ${sudoersWord(path)} ${argv.map(sudoersWord).join(' ') || '""'}`
+}
+
+/**
+ * The command that sudo runs for a program. The user of a check cannot kill a process of root. But sudo passes SIGTERM on to
+ * timeout(1), which then kills the program and its children. It also does so after a minute.
+ */
+export function withTimeout(path: string, argv: readonly string[]): [string, ...string[]] {
+  return ['/usr/bin/timeout', '-k', '0.1', ...(path.endsWith('/timeout') ? argv : ['60', path, ...argv])]
 }

@@ -44,7 +44,7 @@ export function shorten(text: string, max: number): string {
 
 /** Puts text from outside in quotes, cleaned and shortened. */
 export function quote(text: string, max = 80): string {
-  return `'${shorten(clean(text), max)}'`
+  return `'${shorten(clean(text.slice(0, max + 2)), max)}'`
 }
 
 /** `1 packet`, `5 packets`, `no packets`. */

@@ -2,7 +2,8 @@ import type { ChildProcess } from 'node:child_process'
 import { spawn } from 'node:child_process'
 import { accessSync, constants } from 'node:fs'
 import { quoteWord } from '../core/shell-word.ts'
-import { type Deadline, raceDeadline } from './deadline.ts'
+import { BoundedBytes } from './bounded-bytes.ts'
+import { type Deadline, raceDeadline, remaining, withinSeconds } from './deadline.ts'
 import { type Failure, failure, type Outcome, success } from './outcome.ts'
 import { explainSystemError } from './system-error.ts'
 
@@ -33,9 +34,17 @@ const folders: readonly string[] = [
 ]
 const outputLimit = 1_000_000
 
+/** These programs usually answer at once. If one hangs, the check needs time to report what it knows without it. */
+const quick =
+  /(?:^|\/)(?:ip|ss|tc|nft|ip6?tables\S*|ipvsadm|netstat|journalctl|dmesg|systemctl|getent|keepalived)$/
+/** These wait for the network, and end by themselves. */
+const timed = /(?:^|\/)(?:ping|arping|ndisc6|timeout)$/
+/** Milliseconds after which another program may hang. */
+const usualMs = 500
+
 /**
  * Runs a program without a shell, with the C locale, a clean environment, no stdin and its own process group. At the
- * deadline, it kills the whole group.
+ * deadline, it kills the whole group. A program that only asks this host gets half of the remaining time.
  * @param program a name in one of the system's folders, or an absolute path
  */
 export async function runCommand(
@@ -53,7 +62,26 @@ export async function runCommand(
   } catch (error) {
     return explainSystemError(`cannot run ${program}`, error)
   }
-  return collect(child, program, deadline)
+  const runs = (program === 'sudo' ? argv.findLast(word => word.startsWith('/')) : undefined) ?? program
+  const half = Math.max(0.1, Math.round(remaining(deadline) / 200) / 10)
+  const timer = timed.test(runs) ? undefined : setTimeout(killWithThisProcess, usualMs, child, program)
+  const outcome = await collect(child, program, quick.test(runs) ? withinSeconds(half, deadline) : deadline)
+  clearTimeout(timer)
+  return outcome
+}
+
+/** Monitoring systems end a late check with SIGKILL. A shell notices that, because its stdin is closed then. */
+function killWithThisProcess(child: ChildProcess, program: string): void {
+  if (child.exitCode !== null || child.signalCode !== null) return
+  const words = ['-c', 'read _; kill -s "$0" -- "-$1"', signalFor(program).slice(3), String(child.pid)]
+  const shell = spawn('/bin/sh', words, { env: {}, detached: true, stdio: ['pipe', 'ignore', 'ignore'] })
+  shell.once('error', () => undefined)
+  child.once('exit', () => shell.kill('SIGKILL'))
+}
+
+/** SIGKILL would only end sudo, and leave its program behind: see withTimeout(). */
+function signalFor(program: string): NodeJS.Signals {
+  return program === 'sudo' ? 'SIGTERM' : 'SIGKILL'
 }
 
 /** The path of a program; undefined if this user cannot run it. */
@@ -85,30 +113,30 @@ export function locateProgram(program: string): Outcome<string> {
 }
 
 function collect(child: ChildProcess, program: string, deadline: Deadline): Promise<CommandOutcome> {
-  const stdout = new BoundedText(outputLimit)
-  const stderr = new BoundedText(outputLimit)
+  const stdout = new BoundedBytes(outputLimit)
+  const stderr = new BoundedBytes(outputLimit)
   child.stdout?.on('data', (part: Buffer) => stdout.add(part))
   child.stderr?.on('data', (part: Buffer) => stderr.add(part))
   const expire = () => {
-    killGroup(child)
+    killGroup(child, program)
     // A grandchild in its own session survives, and keeps the other ends open.
     child.stdout?.destroy()
     child.stderr?.destroy()
-    const said = { stdout: stdout.toString(), stderr: stderr.toString() }
+    const said = { stdout: stdout.bytes.toString(), stderr: stderr.bytes.toString() }
     return { ...explainTimeout(program, deadline), said }
   }
   return raceDeadline<CommandOutcome>(deadline, expire, settle => {
     child.once('error', error => settle(explainSystemError(`cannot run ${program}`, error)))
     // A grandchild may keep the pipes open after the program has ended.
-    child.once('exit', () => killGroup(child))
+    child.once('exit', () => killGroup(child, program))
     child.once('close', (code, signal) =>
       settle(
         success({
           exitCode: code ?? undefined,
           signal: signal ?? undefined,
-          stdout: stdout.toString(),
-          stderr: stderr.toString(),
-          cut: stdout.cut || stderr.cut,
+          stdout: stdout.bytes.toString(),
+          stderr: stderr.bytes.toString(),
+          cut: stdout.isCut || stderr.isCut,
         }),
       ),
     )
@@ -116,10 +144,10 @@ function collect(child: ChildProcess, program: string, deadline: Deadline): Prom
 }
 
 /** The id of the process group is the child's pid, because it was started detached. */
-function killGroup(child: ChildProcess): void {
+function killGroup(child: ChildProcess, program: string): void {
   if (child.pid === undefined) return
   try {
-    process.kill(-child.pid, 'SIGKILL')
+    process.kill(-child.pid, signalFor(program))
   } catch {
     // ESRCH: the group has already ended.
   }
@@ -127,29 +155,4 @@ function killGroup(child: ChildProcess): void {
 
 function explainTimeout(program: string, deadline: Deadline): Failure {
   return failure('timeout', `${program} did not finish within ${deadline.seconds} s and was killed`)
-}
-
-/** Keeps the first bytes and ignores the rest: a long output neither fills the memory nor blocks the program. */
-class BoundedText {
-  #parts: Buffer[] = []
-  #size = 0
-  #limit: number
-  cut = false
-
-  constructor(limit: number) {
-    this.#limit = limit
-  }
-
-  add(part: Buffer): void {
-    const room = this.#limit - this.#size
-    if (part.length > room) this.cut = true
-    if (room <= 0) return
-    const kept = part.subarray(0, room)
-    this.#parts.push(kept)
-    this.#size += kept.length
-  }
-
-  toString(): string {
-    return Buffer.concat(this.#parts).toString('utf8')
-  }
 }

@@ -23,9 +23,8 @@ import { readInstalledVersion } from './keepalived-version.ts'
 import { type Failure, failure, type Outcome, success } from './outcome.ts'
 import { codeOf, explainSystemError } from './system-error.ts'
 
-/** A longer file is not a configuration of keepalived. */
-export const fileLimit = 64 * 1024 * 1024
-const totalLimit = 128 * 1024 * 1024
+/** Bytes of all files together. No configuration of keepalived is longer. */
+export const fileLimit = 16 * 1024 * 1024
 const includedFilesLimit = 20_000
 const namesLimit = 200_000
 /** The depth of nested includes: each round reads the includes of the round before. */
@@ -153,15 +152,15 @@ function readIncluded(reading: Reading, { folder, pattern }: IncludeRequest): So
     // The full path, because files in several folders may have the same name.
     if (!isDangling) files.push(readSource(reading, absolute, absolute))
   }
-  if (reading.budget.names <= 0) reading.excess = `an include looks through more than ${namesLimit} files`
+  if (reading.budget.names <= 0) reading.excess = 'the folders of the includes contain too many files'
   return files
 }
 
 /** A file with the name used here, and with the content from the first time it was read. */
 function readSource(reading: Reading, path: string, absolute: string): SourceFile {
-  const identity = tryTo(() => realpathSync(absolute)) ?? absolute
+  const identity = tryTo(() => realpathSync.native(absolute)) ?? absolute
   const known = reading.files.get(identity)
-  const folder = tryTo(() => realpathSync(dirname(absolute))) ?? dirname(absolute)
+  const folder = tryTo(() => realpathSync.native(dirname(absolute))) ?? dirname(absolute)
   if (known !== undefined) return { ...known, path, folder }
   const about = statOf(absolute)
   reading.stamps.set(absolute, stampOf(about))
@@ -179,9 +178,9 @@ function readContent(
   if (about.isDirectory()) return { status: 'directory', text: '' }
   if (!about.isFile()) return { status: 'irregular', text: '' }
   if ((about.mode & 0o111) !== 0) return { status: 'executable', text: '' }
-  const left = Math.min(fileLimit, totalLimit - reading.bytes)
+  const left = fileLimit - reading.bytes
   if (about.size > left) {
-    reading.excess = `the files have more than ${Math.min(fileLimit, totalLimit)} bytes`
+    reading.excess = `the files have more than ${fileLimit} bytes`
     return { status: 'unreadable', text: '' }
   }
   const content = readFile(absolute, left)

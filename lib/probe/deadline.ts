@@ -27,8 +27,15 @@ export async function raceDeadline<T>(
 
 /** A deadline for one question, which must not use up the time of all others. */
 export function withinSeconds(seconds: number, deadline: Deadline): Deadline {
-  const signal = AbortSignal.any([deadline.signal, AbortSignal.timeout(Math.round(seconds * 1000))])
-  return { ...deadline, seconds: Math.min(seconds, deadline.seconds), signal }
+  const controller = new AbortController()
+  setTimeout(() => controller.abort(), seconds * 1000).unref()
+  const [began, left] = [deadline.elapsed(), remaining(deadline) / 1000]
+  return {
+    ...deadline,
+    seconds: seconds <= left ? seconds : Math.ceil(left * 10) / 10,
+    signal: AbortSignal.any([deadline.signal, controller.signal]),
+    elapsed: () => deadline.elapsed() - began,
+  }
 }
 
 /** Milliseconds that are left, at least 0. */

@@ -1,6 +1,7 @@
 import type { Transform } from 'node:stream'
 import { constants, createBrotliDecompress, createGunzip, createInflate, createInflateRaw } from 'node:zlib'
 import { quote } from '../core/text.ts'
+import { BoundedBytes } from './bounded-bytes.ts'
 
 /** A decoded body, or the original one with the reason why it could not be decoded. */
 export interface Decoded {
@@ -14,7 +15,16 @@ export interface Decoded {
  * Decodes a body, up to `limit` bytes: a small answer may unpack to gigabytes.
  * @param cut the body is incomplete: decode as much as possible
  */
-export async function decode(body: Buffer, encoding: string, limit: number, cut: boolean): Promise<Decoded> {
+export function decode(body: Buffer, encoding: string, limit: number, cut: boolean): Promise<Decoded> {
+  const decoded = queue.then(() => decodeNow(body, encoding, limit, cut))
+  queue = Promise.allSettled([decoded]).then(() => undefined)
+  return decoded
+}
+
+/** One body after the other, because a few bytes of Brotli can demand a window of 16 MB. */
+let queue = Promise.resolve()
+
+async function decodeNow(body: Buffer, encoding: string, limit: number, cut: boolean): Promise<Decoded> {
   const name = encoding.trim().toLowerCase()
   const flush = cut ? { finishFlush: constants.Z_SYNC_FLUSH } : {}
   switch (name) {
@@ -61,13 +71,11 @@ function unpack(
   cut: boolean,
 ): Promise<Decoded> {
   const { promise, resolve } = Promise.withResolvers<Decoded>()
-  const parts: Buffer[] = []
-  let size = 0
-  const settle = (bodyCut: boolean) => resolve({ body: Buffer.concat(parts), bodyCut })
+  const kept = new BoundedBytes(limit)
+  const settle = (bodyCut: boolean) => resolve({ body: kept.bytes, bodyCut })
   stream.on('data', (part: Buffer) => {
-    parts.push(part.subarray(0, limit - size))
-    size += part.length
-    if (size <= limit) return
+    kept.add(part)
+    if (!kept.isCut) return
     settle(true)
     stream.destroy()
   })

@@ -9,13 +9,20 @@ export interface FileEnd {
   readonly offset: number
   /** Milliseconds since the epoch. */
   readonly modified: number
+  /** Every user may write to it. */
+  readonly isOpenToAll?: true
 }
 
 /** The last bytes of a regular file. */
 export function readFileEnd(path: string, bytes: number): Outcome<FileEnd> {
-  return withFile(path, (descriptor, { size, mtimeMs }) => {
+  return withFile(path, (descriptor, { size, mtimeMs, mode }) => {
     const offset = Math.max(0, size - bytes)
-    return success({ bytes: readAt(descriptor, offset, size - offset), offset, modified: mtimeMs })
+    return success({
+      bytes: readAt(descriptor, offset, size - offset),
+      offset,
+      modified: mtimeMs,
+      isOpenToAll: (mode & 0o002) !== 0 || undefined,
+    })
   })
 }
 

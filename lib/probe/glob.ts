@@ -1,4 +1,4 @@
-import { lstatSync, readdirSync, statSync } from 'node:fs'
+import { lstatSync, opendirSync, statSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { expandBraces } from '../core/brace-list.ts'
 import { codeOf } from './system-error.ts'
@@ -15,8 +15,11 @@ export interface GlobBudget {
  */
 export function glob(folder: string, pattern: string, budget: GlobBudget): string[] {
   return expandBraces(pattern).flatMap(each => {
-    const found = walk(folder, each, budget)
-    return found.toSorted((a, b) => Buffer.compare(Buffer.from(a), Buffer.from(b)))
+    if (--budget.names <= 0) return []
+    return walk(folder, each, budget)
+      .map(path => Buffer.from(path))
+      .sort(Buffer.compare)
+      .map(String)
   })
 }
 
@@ -29,7 +32,9 @@ function walk(folder: string, pattern: string, budget: GlobBudget): string[] {
       .flatMap(before => step(folder, before, name, budget))
       .map(each => (last ? each : `${each}/`))
   }
-  return found.flatMap(path => mark(folder, path))
+  // A look at a file costs as much as several names.
+  budget.names -= 4 * found.length
+  return budget.names <= 0 ? [] : found.flatMap(path => mark(folder, path))
 }
 
 /** Adds one part to a path. A part without pattern characters is added unchecked: mark() removes missing files. */
@@ -43,8 +48,13 @@ function step(folder: string, before: string, name: string, budget: GlobBudget):
 function listNames(path: string, budget: GlobBudget): string[] {
   if (budget.names <= 0) return []
   try {
-    const names = readdirSync(path)
-    budget.names -= names.length + 1
+    const names: string[] = []
+    using folder = opendirSync(path, { bufferSize: 1024 })
+    for (let entry = folder.readSync(); entry !== null; entry = folder.readSync()) {
+      // The order of a folder is random, so a part of it is useless.
+      if (--budget.names <= 0) return []
+      names.push(entry.name)
+    }
     return names
   } catch {
     // Like glob(3) without GLOB_ERR: in a folder that cannot be read, nothing matches.

@@ -5,6 +5,8 @@ export interface Head {
   bytes: Buffer
   firstMs: number
   lastMs: number
+  /** What the socket has read before the part that is being parsed. */
+  previous?: Buffer
 }
 
 const maxStatusLine = 1_000
@@ -13,8 +15,9 @@ const maxStatusLine = 1_000
  * Reads the status line from the socket, because undici does not keep it with its version, and skips an unrequested
  * 100 Continue (RFC 9110, 15.2), which undici does not accept. The times are taken here because undici compiles its
  * parser at the first answer, which can take longer than the answer itself.
+ * @param isOver ends the reading: fast servers can keep this process so busy that no timer fires
  */
-export function tapHead(socket: Socket, clock: () => number): Head {
+export function tapHead(socket: Socket, clock: () => number, isOver: () => boolean): Head {
   const head: Head = { bytes: Buffer.alloc(0), firstMs: 0, lastMs: 0 }
   const touch = () => {
     head.lastMs = clock()
@@ -22,9 +25,15 @@ export function tapHead(socket: Socket, clock: () => number): Head {
   }
   socket.prependOnceListener('end', touch)
   const read = socket.read.bind(socket)
+  let parsed: Buffer | undefined
   const readOn = (size?: number): unknown => {
+    // The stream itself calls this with 0, to fill its buffer.
+    if (size === 0) return read(0)
+    if (isOver()) return null
     const part: unknown = read(size)
     if (!(part instanceof Buffer)) return part
+    head.previous = parsed
+    parsed = part
     touch()
     if (head.bytes.length >= maxStatusLine || head.bytes.includes('\n')) return part
     const rest = head.bytes.length === 0 ? withoutContinue(part) : part

@@ -1,9 +1,11 @@
 import type { Socket } from 'node:net'
 import Client from 'undici/lib/dispatcher/client.js'
 import { formatEndpoint } from '../core/endpoint.ts'
+import { BoundedBytes, release } from './bounded-bytes.ts'
 import { connect, type Target } from './connection.ts'
 import type { ConnectionFacts } from './connection-facts.ts'
-import { type Deadline, raceDeadline } from './deadline.ts'
+import { type Deadline, raceDeadline, remaining } from './deadline.ts'
+import { Finder } from './finder.ts'
 import { type Head, statusLineOf, tapHead } from './http-head.ts'
 import { type Failure, failure, type Outcome, success } from './outcome.ts'
 import { explainSocketError, noAnswer } from './socket-error.ts'
@@ -21,6 +23,10 @@ export interface HttpRequest {
   readonly readBody: boolean
   /** The limit for the body, as it comes and when it is decoded. */
   readonly maxBody: number
+  /** A lower limit for a body that has to be in memory as a whole. */
+  readonly maxKept?: number
+  /** Only the beginning of the body is needed, and whether it contains these texts. */
+  readonly sought?: readonly string[]
 }
 
 /**
@@ -40,13 +46,18 @@ export interface HttpReply {
   readonly bodyBytes: number
   /** True if the body is longer than `maxBody`. */
   readonly bodyCut: boolean
-  /** The decoded body. */
+  /** The decoded body; only its beginning if `found` is set. */
   readonly body: Buffer
+  /** The texts of `sought` that the body contains. */
+  readonly found?: readonly string[]
   /** Why the body could not be decoded. */
   readonly decodeProblem?: string
 }
 
 const maxHeaderSize = 65_536
+/** With the same name. Four times as many are kept in all. */
+const mostHeaders = 100
+const beginningBytes = 4_096
 
 /** Sends one request and reads the answer, up to `maxBody` bytes of it. It does not follow redirects. */
 export async function request(asked: HttpRequest, deadline: Deadline): Promise<Outcome<HttpReply>> {
@@ -59,7 +70,7 @@ export async function request(asked: HttpRequest, deadline: Deadline): Promise<O
   const encoding = reply.headers.find(([name]) => name === 'content-encoding')?.[1]
   if (encoding === undefined || body.length === 0) return success({ connection: facts, ...reply, body })
   const { decode } = await import('./decode.ts')
-  const decoded = await decode(body, encoding, asked.maxBody, reply.bodyCut)
+  const decoded = await decode(body, encoding, asked.maxKept ?? asked.maxBody, reply.bodyCut)
   return success({ connection: facts, ...reply, ...decoded })
 }
 
@@ -73,9 +84,10 @@ async function exchange(
   deadline: Deadline,
 ): Promise<Outcome<Answer>> {
   const setUpMs = facts.connectMs + (facts.tlsMs ?? 0)
+  let isDone = false
   let sentAt = deadline.elapsed()
   const clock = () => setUpMs + deadline.elapsed() - sentAt
-  const head = tapHead(socket, clock)
+  const head = tapHead(socket, clock, () => isDone || remaining(deadline) === 0)
   const client = new Client(
     `http://${formatEndpoint(asked.target.host.replace(/%.*/, ''), asked.target.port)}`,
     {
@@ -101,7 +113,9 @@ async function exchange(
     collector.begun ? explainSlowBody(collector.bytes, facts, deadline) : noAnswer(deadline, facts)
   const outcome = await raceDeadline<Outcome<Answer>>(deadline, expire, settle => {
     const finish = (answer: Answer | undefined) => {
-      if (answer !== undefined) settle(success(answer))
+      if (answer === undefined) return
+      isDone = true
+      settle(success(answer))
     }
     try {
       client.dispatch(options, {
@@ -128,7 +142,9 @@ async function exchange(
 /** Collects the parts of an answer. Each method returns the answer as soon as enough of it was read. */
 class Collector {
   bytes = 0
-  #parts: Buffer[] = []
+  #limit = 0
+  #body = new BoundedBytes(0)
+  #finder: Finder | undefined
   #start: Pick<Answer, 'status' | 'statusLine' | 'headers' | 'firstByteMs'> | undefined
   #asked: HttpRequest
   #head: Head
@@ -161,30 +177,44 @@ class Collector {
     if (status < 200) return undefined
     const statusLine = statusLineOf(this.#head, status, reason)
     this.#start = { status, statusLine, headers: flatten(headers), firstByteMs: this.#head.firstMs }
+    const { sought, maxBody, maxKept = maxBody } = this.#asked
+    if (sought !== undefined && headers['content-encoding'] === undefined) this.#finder = new Finder(sought)
+    this.#limit = this.#finder === undefined ? maxKept : maxBody
+    this.#body = new BoundedBytes(this.#finder === undefined ? maxKept : beginningBytes)
     return this.#asked.readBody ? undefined : this.end(false)
   }
 
   add(part: Buffer): Answer | undefined {
-    const room = this.#asked.maxBody - this.bytes
-    // A copy: the parser uses its buffer again for the next part.
-    if (room > 0) this.#parts.push(Buffer.from(part.subarray(0, room)))
+    // Only inside the body: undici keeps parts that contain incomplete headers.
+    if (this.#head.previous !== undefined) release(this.#head.previous)
+    const room = this.#limit - this.bytes
+    if (room < 0) return undefined
+    const allowed = part.length > room ? part.subarray(0, room) : part
+    this.#body.add(allowed)
+    this.#finder?.add(allowed)
     this.bytes += part.length
     return part.length > room ? this.end(true) : undefined
   }
 
   end(bodyCut: boolean): Answer | undefined {
     if (this.#start === undefined) return undefined
-    const body = Buffer.concat(this.#parts)
-    return { ...this.#start, totalMs: this.#head.lastMs, bodyBytes: this.bytes, bodyCut, body }
+    const body = this.#body.bytes
+    const found = this.#finder && this.#asked.sought?.filter((_, at) => this.#finder?.found[at])
+    return { ...this.#start, totalMs: this.#head.lastMs, bodyBytes: this.bytes, bodyCut, body, found }
   }
 }
 
 function flatten(
   headers: Readonly<Record<string, string | string[] | undefined>>,
 ): (readonly [string, string])[] {
-  return Object.entries(headers).flatMap(([name, value]) =>
-    [value ?? []].flat().map(each => [name.toLowerCase(), each] as const),
-  )
+  return Object.entries(headers)
+    .flatMap(([name, value]) =>
+      [value ?? []]
+        .flat()
+        .slice(0, mostHeaders)
+        .map(each => [name.toLowerCase(), each] as const),
+    )
+    .slice(0, 4 * mostHeaders)
 }
 
 function explainSlowBody(bytes: number, facts: ConnectionFacts, deadline: Deadline): Failure {

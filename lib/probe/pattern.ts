@@ -1,12 +1,16 @@
-import { createContext, Script } from 'node:vm'
+import { type Context, createContext, Script } from 'node:vm'
 import { failure, type Outcome, success } from './outcome.ts'
+
+/** Each context needs memory, and a check may search hundreds of pages. */
+let shared: Context | undefined
 
 /**
  * Whether a regular expression matches, with a time limit. On the wrong text, a pattern such as `(a+)+$` runs for years,
  * and no timer of this process can stop it.
  */
 export function matchWithin(pattern: RegExp, text: string, ms: number): Outcome<boolean> {
-  const context = createContext({ source: pattern.source, flags: pattern.flags, text })
+  shared ??= createContext()
+  const context = Object.assign(shared, { source: pattern.source, flags: pattern.flags, text })
   try {
     const script = new Script('new RegExp(source, flags).test(text)')
     return success(script.runInContext(context, { timeout: Math.max(1, Math.ceil(ms)) }) === true)
@@ -21,5 +25,7 @@ export function matchWithin(pattern: RegExp, text: string, ms: number): Outcome<
       )
     }
     return failure('malformed', `the pattern failed: ${String(error)}`)
+  } finally {
+    context.text = ''
   }
 }

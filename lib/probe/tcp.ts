@@ -1,7 +1,9 @@
 import type { Socket } from 'node:net'
+import { BoundedBytes, release } from './bounded-bytes.ts'
 import { connect, type Target } from './connection.ts'
 import type { Connection, ConnectionFacts } from './connection-facts.ts'
 import { type Deadline, raceDeadline } from './deadline.ts'
+import { Finder } from './finder.ts'
 import { type Failure, failure, type Outcome, success } from './outcome.ts'
 import { pause } from './pause.ts'
 import { explainSocketError, noAnswer } from './socket-error.ts'
@@ -14,8 +16,10 @@ export interface TcpRequest {
   /** Reading ends when one of these texts has come, or all of them with `all`. Without any, nothing is read. */
   readonly expect?: readonly string[]
   readonly all?: boolean
-  /** Reads until the server closes the connection, and returns the bytes as `content`. */
+  /** Reads until the server closes the connection, and returns the first bytes as `content`. */
   readonly toEnd?: boolean
+  /** Gets each part of the answer, and must not keep it. */
+  readonly watch?: (part: Buffer) => void
   /** Sent one after the other, each after a line of the server. Their answers are `answers`. */
   readonly turns?: readonly string[]
   /** Sent before the connection is closed. */
@@ -36,7 +40,7 @@ export interface TcpReply {
   readonly found: readonly boolean[]
   /** Why reading ended. `silent`: the server paused for two seconds after it had begun to answer. */
   readonly ended: 'not read' | 'found' | 'closed' | 'limit' | 'silent'
-  /** All bytes that were read, with `toEnd`. */
+  /** The first 16,000 bytes, with `toEnd`. */
   readonly content?: Buffer
   /** The answers before and after each of `turns`. */
   readonly answers?: readonly string[]
@@ -116,28 +120,33 @@ async function listen(
   deadline: Deadline,
 ): Promise<Outcome<Heard>> {
   const { expect = [], all = false, toEnd = false, maxBytes = keptCharacters } = request
-  const expected = expect.map(text => Buffer.from(text))
-  let bytes = Buffer.alloc(0)
+  const finder = new Finder(expect)
+  const { found } = finder
+  const kept = new BoundedBytes(4 * keptCharacters)
   let pausing: NodeJS.Timeout | undefined
-  const search = () => expected.map(needle => bytes.includes(needle))
-  const heard = (ended: Heard['ended']) =>
-    success({
-      received: bytes.toString('utf8').slice(0, keptCharacters),
-      bytes: bytes.length,
-      found: search(),
+  const heard = (ended: Heard['ended']) => {
+    socket.pause()
+    return success({
+      received: kept.bytes.toString('utf8').slice(0, keptCharacters),
+      bytes: kept.total,
+      found,
       ended,
-      ...(toEnd ? { content: bytes } : {}),
+      ...(toEnd ? { content: kept.bytes } : {}),
     })
-  const expire = () => (bytes.length > 0 ? heard('silent') : noAnswer(deadline, facts))
+  }
+  const expire = () => (kept.total > 0 ? heard('silent') : noAnswer(deadline, facts))
   const outcome = await raceDeadline<Outcome<Heard>>(deadline, expire, settle => {
-    const fail = (problem: Failure) => settle(bytes.length > 0 ? heard('closed') : problem)
+    const fail = (problem: Failure) => settle(kept.total > 0 ? heard('closed') : problem)
     const close = () =>
       fail(failure('closed', 'the server closed the connection without sending anything', undefined, facts))
-    socket.on('data', (part: Buffer) => {
-      bytes = Buffer.concat([bytes, part.subarray(0, maxBytes - bytes.length)])
-      const found = search()
+    socket.on('data', (read: Buffer) => {
+      const part = read.subarray(0, maxBytes - kept.total)
+      kept.add(part)
+      finder.add(part)
+      request.watch?.(part)
+      release(read)
       if (!toEnd && (all ? found.every(Boolean) : found.some(Boolean))) return settle(heard('found'))
-      if (bytes.length >= maxBytes) return settle(heard('limit'))
+      if (kept.total >= maxBytes) return settle(heard('limit'))
       if (toEnd) return
       clearTimeout(pausing)
       pausing = setTimeout(() => settle(heard('silent')), pauseMs)

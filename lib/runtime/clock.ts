@@ -8,7 +8,7 @@ export interface RunningDeadline extends Deadline {
 }
 
 /** Time for the probes to kill their children and return partial results. */
-const graceMs = 500
+export const graceMs = 500
 
 /**
  * Starts the deadline of one check.
@@ -37,6 +37,8 @@ export function startDeadline(seconds: number, outer: AbortSignal): RunningDeadl
     today: () => Date.now(),
     overdue: promise,
     stop: () => {
+      // Ends all programs and connections that still run. The default reason is an error, which is slow to make.
+      controller.abort('stopped')
       for (const timer of timers) clearTimeout(timer)
       outer.removeEventListener('abort', expire)
     },

@@ -1,6 +1,7 @@
 import { lstatSync, readlinkSync, renameSync, statSync, symlinkSync, unlinkSync } from 'node:fs'
 import { basename, join, resolve } from 'node:path'
 import { renderLine } from '../core/render.ts'
+import { quoteWord } from '../core/shell-word.ts'
 import { exitCodes } from '../core/state.ts'
 import { quote } from '../core/text.ts'
 import type { Result } from './run.ts'
@@ -18,7 +19,7 @@ export function installLinks(
     return refuse('this is not the built binary: run npm run build, then dist/lvs-checks install DIR')
   }
   if (!isFolder(folder))
-    return refuse(`${quote(folder)} is not a folder, create it first: mkdir -p ${folder}`)
+    return refuse(`${quote(folder)} is not a folder, create it first: mkdir -p ${quoteWord(folder)}`)
   const taken = names.find(name => !isOurs(join(folder, name), target))
   if (taken !== undefined) {
     return refuse(

@@ -2,7 +2,8 @@ import { fstatSync, writeSync } from 'node:fs'
 import { renderLine } from '../core/render.ts'
 import { exitCodes } from '../core/state.ts'
 import type { Check } from './check.ts'
-import { type Result, run } from './run.ts'
+import { type Result, run, type Surroundings } from './run.ts'
+import { tuneForOneCheck } from './short-life.ts'
 import { world } from './world.ts'
 
 /** How long a reader of stdout may block us before the rest of the output is dropped, in ms. */
@@ -15,7 +16,11 @@ const patience = 2_000
 export async function main(start: (signal: AbortSignal) => Promise<Result> | Result): Promise<never> {
   const controller = new AbortController()
   for (const name of ['SIGTERM', 'SIGINT', 'SIGHUP'] as const) process.once(name, () => controller.abort())
-  process.on('uncaughtException', error => finish(crashed(error)))
+  process.on('uncaughtException', error => {
+    // Kills the children.
+    controller.abort()
+    finish(crashed(error))
+  })
   // Icinga would show a warning on stderr as the first line.
   process.removeAllListeners('warning')
   try {
@@ -28,7 +33,12 @@ export async function main(start: (signal: AbortSignal) => Promise<Result> | Res
 /** Runs a check from its source, without a build: `node plugins/check_x.ts`. */
 export function mainOf(check: Check): Promise<never> {
   const words = process.argv.slice(2)
-  return main(signal => run(check, words, signal, { probes: world, colour: mayColour() }))
+  return main(signal => run(check, words, signal, ownProcess()))
+}
+
+/** The surroundings of a check that has this process for itself. */
+export function ownProcess(): Surroundings {
+  return { probes: tuneForOneCheck(world), colour: mayColour(), exit: finish }
 }
 
 /** Whether stdout is a terminal and plain text was not requested (https://no-color.org). */

@@ -10,6 +10,7 @@ import { renderHelp } from './cli/help.ts'
 import type { Table, Values } from './cli/option.ts'
 import { asksFor, type Parsed, parseOptions } from './cli/parse.ts'
 import { startDeadline } from './clock.ts'
+import { watchComputing } from './last-resort.ts'
 import { version } from './version.ts'
 
 /** The result of a check. It has no other effect: no print, no exit, no module state. */
@@ -25,6 +26,8 @@ export interface Surroundings {
   readonly probes: Probes
   /** Whether stdout is a terminal with colours. */
   readonly colour: boolean
+  /** Ends the process with a result. Only for a process with one check: then even computing ends at the deadline. */
+  readonly exit?: (result: Result) => never
 }
 
 /**
@@ -155,16 +158,25 @@ async function evaluate(
   surroundings: Surroundings,
 ): Promise<Result> {
   const deadline = startDeadline(values.timeout, signal)
+  const late = state('UNKNOWN', `${check.name} did not finish within ${values.timeout} s`)
+  const { probes, exit } = surroundings
+  const watch =
+    exit &&
+    watchComputing(probes, deadline, () => {
+      deadline.stop()
+      return exit(present(check, late, values, undefined, surroundings))
+    })
   let facts: unknown
   let finding: Finding
   try {
-    const gathered = mode.gather(values, surroundings.probes, deadline).then(found => ({ found }))
+    const gathered = mode.gather(values, watch?.probes ?? probes, deadline).then(found => ({ found }))
     const first = await Promise.race([gathered, deadline.overdue])
     if (first === undefined) {
       gathered.catch(() => undefined)
-      finding = state('UNKNOWN', `${check.name} did not finish within ${values.timeout} s`)
+      finding = late
     } else {
       facts = first.found
+      await watch?.resume()
       finding = mode.judge(facts, values)
     }
   } finally {

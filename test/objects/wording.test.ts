@@ -366,7 +366,7 @@ const situations: Readonly<Record<string, Situation>> = {
     call: nagios,
     site: 'period: "two\\nlines"',
     state: 'UNKNOWN',
-    names: ['two\\nlines'],
+    names: ['period'],
   },
   'a command that is too long for NRPE': {
     call: 'nrpe DIR/lvs1.conf',

@@ -101,7 +101,7 @@ test('without permission, the hint shows both commands that grant it', async () 
     ok: false,
     kind: 'denied',
     hint: expect.stringMatching(
-      /setcap cap_net_raw\+ep \/usr\/bin\/arping\. .* NOPASSWD: \/usr\/bin\/arping -b -c 3 -I eth0 192\.0\.2\.10$/,
+      /setcap cap_net_raw\+ep \/usr\/bin\/arping\. .* NOPASSWD: \S+timeout -k 0.1 60 \/usr\/bin\/arping -b -c 3 -I eth0 192\.0\.2\.10$/,
     ),
   })
 })

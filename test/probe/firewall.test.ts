@@ -106,9 +106,9 @@ describe('a program runs only if the kernel has its tables', () => {
     expect(await read()).toMatchObject({
       ok: false,
       kind: 'denied',
-      hint: expect.stringMatching(/NOPASSWD: \S*nft -j list ruleset$/),
+      hint: expect.stringMatching(/NOPASSWD: \S+timeout -k 0.1 60 \S*nft -j list ruleset$/),
     })
-    expect(asked[1]).toMatch(/^sudo -n \S*nft -j list ruleset$/)
+    expect(asked[1]).toMatch(/^sudo -n \S+timeout -k 0.1 60 \S*nft -j list ruleset$/)
   })
   test('an unknown format is a failure, not an empty packet filter', async () => {
     expect(await hostWith({}, { nft: said('nonsense') }).read()).toMatchObject({

@@ -112,6 +112,7 @@ describe('the journal', () => {
     expect(await read({ journal, kernel })).toEqual(
       success({
         from: 'the journal',
+        cutAt: {},
         lines: [
           expect.objectContaining({ source: 'kernel', text: 'eth0: Link is Down', time: now - 2 * minute }),
           expect.objectContaining({ source: 'keepalived', pid: 31, priority: 6 }),
@@ -151,7 +152,7 @@ describe('the journal', () => {
     expect(keepalivedArguments({ ...request, unit: 'keepalived@a.service' })).toContain(
       '_SYSTEMD_UNIT=keepalived@a.service',
     )
-    expect(kernelArguments({ ...request, journal: '/mnt/journal' })[0]).toBe('--directory=/mnt/journal')
+    expect(kernelArguments({ ...request, journal: '/mnt/journal' })).toContain('--directory=/mnt/journal')
   })
 
   test('with an old systemd, --output-fields is not used', async () => {
@@ -219,7 +220,9 @@ describe('a journal that this user cannot read', () => {
       ok: true,
       value: { from: 'the journal', knowsKeepalived: true },
     })
-    expect(asked.find(each => each.startsWith('sudo'))).toMatch(/^sudo -n \/\S+\/journalctl -o json /)
+    expect(asked.find(each => each.startsWith('sudo'))).toMatch(
+      /^sudo -n \S+timeout -k 0.1 60 \/\S+\/journalctl --no-pager /,
+    )
   })
 
   test('is not read with sudo if a file has messages of keepalived', async () => {

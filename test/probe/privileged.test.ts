@@ -43,7 +43,17 @@ test.each([
   const bySudo = result({ stdout: 'as root' })
   const { outcome, asked } = await run(direct, bySudo)
   expect(outcome).toBe(bySudo)
-  expect(asked[1]).toEqual(['sudo', '-n', `/usr/sbin/${program}`, '-n', 'x'])
+  expect(asked[1]).toEqual([
+    'sudo',
+    '-n',
+    '/usr/bin/timeout',
+    '-k',
+    '0.1',
+    '60',
+    `/usr/sbin/${program}`,
+    '-n',
+    'x',
+  ])
 })
 
 test('a program that fails as root was not refused', async () => {
@@ -53,7 +63,7 @@ test('a program that fails as root was not refused', async () => {
 
 test('a program that still runs with sudo at the deadline was not refused', async () => {
   const bySudo = failure('timeout', 'nosuch-program did not finish within 5 s and was killed')
-  expect((await run(refusal, bySudo)).outcome).toBe(bySudo)
+  expect((await run(refusal, bySudo)).outcome).toEqual(bySudo)
 })
 
 test.each([
@@ -84,12 +94,14 @@ test.each([
     ok: false,
     kind: 'denied',
     text: expect.stringContaining(program),
-    hint: expect.stringMatching(`: nagios ALL=\\(root\\) NOPASSWD: /usr/sbin/${program} -n x$`),
+    hint: expect.stringMatching(
+      `: nagios ALL=\\(root\\) NOPASSWD: /usr/bin/timeout -k 0.1 60 /usr/sbin/${program} -n x$`,
+    ),
   })
 })
 
 test('special characters of sudoers are escaped', () => {
   expect(sudoersHint('/usr/sbin/x', ['a,b', 'c:d', 'e=f', '2001:db8::1', 'two words', '*'])).toContain(
-    ': nagios ALL=(root) NOPASSWD: /usr/sbin/x a\\,b c\\:d e\\=f 2001\\:db8\\:\\:1 two\\ words \\*',
+    ': nagios ALL=(root) NOPASSWD: /usr/bin/timeout -k 0.1 60 /usr/sbin/x a\\,b c\\:d e\\=f 2001\\:db8\\:\\:1 two\\ words \\*',
   )
 })

@@ -54,13 +54,12 @@ test('the deadline of one check does not abort the others', async () => {
   long.stop()
 })
 
-test('a stopped deadline never aborts, and leaves no listener behind', async () => {
+test('a stopped deadline ends what still runs, and leaves no listener behind', async () => {
   const outer = new AbortController()
   const deadline = startDeadline(0.01, outer.signal)
   deadline.stop()
   await new Promise(resolve => setTimeout(resolve, 50))
-  outer.abort()
-  expect(deadline.signal.aborted).toBe(false)
+  expect(deadline.signal.reason).toBe('stopped')
   expect(getEventListeners(outer.signal, 'abort')).toEqual([])
 })
 

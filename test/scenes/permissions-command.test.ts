@@ -71,7 +71,7 @@ const scenes: Readonly<Record<string, Scene>> = {
       'chgrp nagios /run/secret',
       'chmod g+r /run/secret',
       /^cat >\S+ <<'END'$/,
-      /^nagios ALL=\(root\) NOPASSWD: \S+nft -j list ruleset$/,
+      /^nagios ALL=\(root\) NOPASSWD: \S+timeout -k 0.1 60 \S+nft -j list ruleset$/,
       'END',
       /^chmod 0440 \S+$/,
       /^visudo -cf \S+ && mv \S+ \/etc\/sudoers.d\/lvs-checks$/,

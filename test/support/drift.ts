@@ -66,10 +66,12 @@ export function makeHost(host: Host): AskedHost {
       ),
     readFile: read,
     readFileStart: read,
-    tcp: ({ target }) => {
+    tcp: ({ target, watch }) => {
       const place = formatEndpoint(target.host, target.port)
       asked.push(place)
-      return Promise.resolve(answerTcp(target, answers?.[place]))
+      const reply = answerTcp(target, answers?.[place])
+      if (reply.ok) watch?.(Buffer.from(reply.value.received))
+      return Promise.resolve(reply)
     },
     describeFile: path => Promise.resolve(describe(path, inodes[path])),
     listFolder: path =>

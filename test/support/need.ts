@@ -67,6 +67,7 @@ const needs = {
   tcpdump: program('tcpdump', 'tcpdump'),
   setcap: program('setcap', 'libcap2-bin'),
   setfacl: program('setfacl', 'acl'),
+  time: program('time', 'time'),
   sudo: program('sudo', 'sudo'),
   nagios4: program('nagios4', 'nagios4-core'),
   icinga2: program('icinga2', 'icinga2-bin'),

@@ -26,6 +26,9 @@ export interface Scenario {
   readonly hints?: readonly string[]
 }
 
+const usualNames =
+  /\b(?:(?:eth|ens|bond|dummy|tunl|lan|wg|tun|docker|vrrp\.)\d+|chk_\w+|keepalived\.conf|INPUT)\b/g
+
 export type Scenarios = Readonly<Record<string, Scenario>>
 
 /**
@@ -45,6 +48,24 @@ export function testScenarios(check: Check, folder: string, scenarios: Scenarios
       })
       for (const name of scenario.names ?? []) expect(first.text).toContain(name)
       for (const hint of scenario.hints ?? []) expect(first.hint).toContain(hint)
+    })
+
+    test('hints quote the names of interfaces, files and scripts for the shell', async () => {
+      const unquoted = new Set<string>()
+      for (const { argv, facts } of Object.values(scenarios).filter(each => each.facts !== undefined)) {
+        // Some facts contain a finished command.
+        const rename = (key: string, value: unknown) =>
+          typeof value === 'string' && !['hint', 'removal'].includes(key)
+            ? value.replace(usualNames, '$&$(id)')
+            : value
+        const finding = await judge(check, {
+          argv,
+          facts: JSON.parse(JSON.stringify(facts, rename).replace(/"(eth\d|tunl0)":/g, '"$1$(id)":')),
+        })
+        for (const hint of remarksOf(finding).flatMap(each => splitHint(each.hint)))
+          if (hint.replace(/'[^']*'/g, '').includes('$(id)')) unquoted.add(hint)
+      }
+      expect([...unquoted]).toEqual([])
     })
 
     test('the wording is that of wording.txt, and every rule has a scenario', async () => {

@@ -1,7 +1,7 @@
 import type { SyncRole } from '../../parsers/host/sync-sockets.ts'
 import type { Traffic } from '../../parsers/ipvs/statistics.ts'
 import type { GlobalModel, Method, SyncDaemon } from '../../parsers/keepalived/model.ts'
-import type { Reload, Silence, Trouble, Unread, VrrpState } from '../../parsers/log/event.ts'
+import type { LogReading, Reload, Silence, Trouble, Unread, VrrpState } from '../../parsers/log/event.ts'
 import type { Outcome } from '../../probe/outcome.ts'
 import type { PingReply } from '../../probe/ping.ts'
 import type { FirstHop } from '../../probe/questions/first-hop.ts'
@@ -236,6 +236,9 @@ export interface LogFacts {
   readonly lines: number
   /** The log is complete since then, in milliseconds since the epoch. */
   readonly completeSince: number | undefined
+  readonly cutAt?: LogReading['cutAt']
+  /** Unlike the journal, a file does not show who has written a line. */
+  readonly isFile?: true
   readonly knowsKeepalived: boolean
   readonly unread: readonly Unread[]
   /** Why nobody writes the log any more. Then the log shows no states. */

@@ -1,3 +1,4 @@
+import { quoteWord } from '../../core/shell-word.ts'
 import { joinWords, shorten } from '../../core/text.ts'
 import { describeRule as summarizeRule } from '../../parsers/firewall/describe-rule.ts'
 import type { Stop } from '../../parsers/firewall/follow.ts'
@@ -41,7 +42,7 @@ export function hintToPass(stop: Stop, packets: readonly [Packet, ...Packet[]]):
   if (!isMissing && rule !== undefined) return `Remove the rule: ${removalOf(chain, rule)}`
   const [{ protocol, port }] = packets
   const ports = [...new Set(packets.flatMap(each => (each.protocol === protocol ? (each.port ?? []) : [])))]
-  const [program = '', ...names] = chain.table.split(' ')
+  const [program = '', ...names] = chain.table.split(' ').map(quoteWord)
   // Programs that manage the rules would remove one that they do not know.
   const manager = port === undefined ? undefined : findManager(chain)
   if (manager === 'ufw') return `Run: ufw allow ${ports.join(',')}/${protocol}`
@@ -50,8 +51,8 @@ export function hintToPass(stop: Stop, packets: readonly [Packet, ...Packet[]]):
   const [packet] = packets
   const sources = [...new Set(packets.flatMap(({ source }) => source ?? []))]
   return program === 'nft'
-    ? `Run: nft insert rule ${names.join(' ')} ${chain.name} ${describeForNft(packet, ports, sources)} accept`
-    : `Run: ${programIn(program, names)} -I ${chain.name} ${describeForIptables(packet, ports, sources)} -j ACCEPT`
+    ? `Run: nft insert rule ${names.join(' ')} ${quoteWord(chain.name)} ${describeForNft(packet, ports, sources)} accept`
+    : `Run: ${programIn(program, names)} -I ${quoteWord(chain.name)} ${describeForIptables(packet, ports, sources)} -j ACCEPT`
 }
 
 /** The program that manages the rules for incoming packets. */

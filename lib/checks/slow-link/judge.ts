@@ -1,4 +1,5 @@
 import { type Finding, state } from '../../core/finding.ts'
+import { quoteWord } from '../../core/shell-word.ts'
 import type { Shaper } from '../../probe/questions/traffic-control.ts'
 import type { SlowLink } from './gather.ts'
 
@@ -9,7 +10,7 @@ export function judgeSlowLink(link: SlowLink): Finding[] {
   if ('halfDuplex' in link) {
     return report(
       `has negotiated half duplex at ${link.halfDuplex} Mbit/s: it loses packets under load`,
-      `Use autonegotiation on this host and on the switch port: ethtool -s ${link.name} autoneg on`,
+      `Use autonegotiation on this host and on the switch port: ethtool -s ${quoteWord(link.name)} autoneg on`,
     )
   }
   const harm = describeHarm(link)

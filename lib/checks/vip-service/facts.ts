@@ -75,6 +75,10 @@ export interface HttpAttempt extends Conversation {
   readonly redirectProblem?: string
   readonly bodyBytes?: number
   readonly bodyCut?: boolean
+  /** It may be less than --max-body, because connections share the memory. */
+  readonly searchedBytes?: number
+  /** The status line contained a text of -e before its secrets were hidden. */
+  readonly isExpected?: boolean
   readonly decodeProblem?: string
   readonly searched?: Searched
   /** The beginning of the body. */

@@ -51,6 +51,10 @@ export const httpOptions = {
     section: 'Request',
     main: true,
   }),
+  'query-file': single(file, {
+    help: 'File with the query of the URL in its first line, such as token=SECRET.',
+    section: 'Request',
+  }),
   method: single(method, {
     short: 'j',
     help: 'HTTP method. Default: GET, or POST with -P.',

@@ -1,8 +1,6 @@
 import { type Source, type SourceId, sources } from '../../core/permissions.ts'
+import { sudoersRule, withTimeout } from '../../core/sudoers-word.ts'
 import type { Check } from '../../runtime/check.ts'
-
-/** The user in each line of the table. */
-const tableUser = /^nagios(?= ALL=)/
 
 /** Lines that name an interface or an address of an example. */
 const example = / (?:eth0|192\.0\.2\.\d+|2001\\:db8)/
@@ -32,7 +30,9 @@ export function renderSudoers(
 
 function renderSource({ what, sudo = [] }: Source, user: string): string[] {
   const lines = sudo.flatMap(each => {
-    const line = each.replace(tableUser, user)
+    const [path = '', ...argv] = each.split(' ')
+    const [program, ...words] = withTimeout(path, argv)
+    const line = sudoersRule(user, program, words)
     return example.test(line)
       ? ['# Replace the interface and the address in this example:', `#${line}`]
       : [line]

@@ -79,15 +79,32 @@ function adviseUnchecked({ key, service }: VirtualService, vips: readonly string
       }
 }
 
-/** Asks for the host name of a service with TLS. */
-export function adviseName(key: string, given: SiteService | undefined): Advice {
-  const value = { ...given, options: { ...given?.options, hostname: 'www.example.com' } }
-  const flow = stringify(value, { collectionStyle: 'flow', lineWidth: 0 }).trim()
-  return {
-    section: 'services',
-    why: `The certificates of these services are accepted for any name. ${given === undefined ? 'Name' : 'Replace their lines to name'} the host that clients ask for`,
-    lines: [`${yamlString(key)}: ${flow}`],
+/**
+ * Asks for options of a service, all in one line.
+ * @param lacks `name`: its host name, for TLS; `query`: the part of its URL that was removed
+ */
+export function adviseOptions(
+  key: string,
+  given: SiteService | undefined,
+  lacks: { readonly name: boolean; readonly query: boolean },
+): Advice[] {
+  if (!lacks.name && !lacks.query) return []
+  const options = {
+    ...given?.options,
+    ...(lacks.name && { hostname: 'www.example.com' }),
+    ...(lacks.query && { 'query-file': `/etc/lvs-checks/${key.replace(/[^\w.]+/g, '_')}.query` }),
   }
+  const flow = stringify({ ...given, options }, { collectionStyle: 'flow', lineWidth: 0 }).trim()
+  const name = given === undefined ? 'Name' : 'Replace their lines to name'
+  const reasons = [
+    lacks.name &&
+      `The certificates of these services are accepted for any name. ${name} the host that clients ask for`,
+    lacks.query &&
+      `The query was removed from the URLs of these services, because it may contain a token. ${name} a file that contains it, or set url`,
+  ]
+  return [
+    { section: 'services', why: reasons.filter(Boolean).join('. '), lines: [`${yamlString(key)}: ${flow}`] },
+  ]
 }
 
 /** Asks whether hosts with one address each are the same. */

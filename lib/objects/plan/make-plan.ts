@@ -1,7 +1,7 @@
 import { anchorOf } from '../call/anchor.ts'
 import type { Call } from '../call/call.ts'
 import { Refusal } from '../refusal.ts'
-import { adviseJoins, adviseName, adviseServices } from './advice.ts'
+import { adviseJoins, adviseOptions, adviseServices } from './advice.ts'
 import {
   type Director,
   type DirectorSource,
@@ -11,10 +11,10 @@ import {
 } from './directors.ts'
 import { listRealServers, listVips, planHosts, type RealServerHost, type VipHost } from './hosts.ts'
 import { listLocalServices, refuseUnknownServices } from './local-services.ts'
-import type { Plan, PlanGroup, PlanHost, PlanService } from './plan.ts'
+import type { Advice, Plan, PlanGroup, PlanHost, PlanService } from './plan.ts'
 import { callsOf } from './real-server-calls.ts'
 import type { Site } from './site.ts'
-import { callService, endpointOf } from './virtual-services.ts'
+import { callService, endpointOf, findPath } from './virtual-services.ts'
 
 /**
  * Decides what to monitor in a cluster.
@@ -42,7 +42,7 @@ export function makePlan(sources: readonly DirectorSource[], site: Site): Plan {
     ...vips.filter(({ answersPing }) => answersPing).map(pingVip),
   ]
   const unchecked: VirtualService[] = []
-  const unnamed: string[] = []
+  const incomplete: Advice[] = []
   for (const virtualService of virtualServices) {
     const { key, service, block } = virtualService
     const given = site.services[key]
@@ -53,8 +53,11 @@ export function makePlan(sources: readonly DirectorSource[], site: Site): Plan {
     if (endpoint === undefined || host === undefined || !isTcp) unchecked.push(virtualService)
     else {
       const call = callService(virtualService, endpoint, given, site.options.check_vip_service)
-      const isChosen = { ...site.options.check_vip_service, ...given?.options }['no-verify'] !== undefined
-      if (call.options['no-verify'] && !isChosen) unnamed.push(key)
+      const chosen = { ...site.options.check_vip_service, ...given?.options }
+      const name = call.options['no-verify'] !== undefined && chosen['no-verify'] === undefined
+      const isCut = call.options.url !== undefined && call.options.url !== findPath(block)
+      const query = isCut && (chosen.url ?? chosen['query-file']) === undefined
+      incomplete.push(...adviseOptions(key, given, { name, query }))
       services.push({ host, name: `TCP ${endpoint.port}`, groups: [host], call })
     }
   }
@@ -68,7 +71,7 @@ export function makePlan(sources: readonly DirectorSource[], site: Site): Plan {
     advice: [
       ...adviseServices(unchecked, virtualServices, directors, site),
       ...adviseJoins(virtualServices, realServers),
-      ...unnamed.map(key => adviseName(key, site.services[key])),
+      ...incomplete,
     ],
   }
 }

@@ -50,7 +50,7 @@ function renderTemplates({ check, contacts, period, templates, cluster }: Site):
   const template = (type: 'host' | 'service', notificationOptions: string) =>
     define(type, {
       name: `lvs-${cluster}-${type}`,
-      use: templates[type].join(','),
+      use: templates[type].map(nagiosText).join(','),
       register: 0,
       check_interval: minutes(check.interval),
       retry_interval: minutes(check.retry),

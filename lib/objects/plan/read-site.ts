@@ -1,4 +1,4 @@
-import { type ErrorCode, LineCounter, parseDocument } from 'yaml'
+import { type ErrorCode, Lexer, LineCounter, Parser, parseDocument } from 'yaml'
 import { z } from 'zod'
 import { Refusal } from '../refusal.ts'
 import { type Site, siteSchema } from './site.ts'
@@ -9,6 +9,7 @@ import { adapt, explainUnknown, explainValue, type Shape } from './site-shape.ts
  * @throws Refusal that begins with the place, `site.yaml:3:5: `
  */
 export function readSite(yaml: string, file: string): Site {
+  refuseDepth(yaml, file)
   const lines = new LineCounter()
   const document = parseDocument(yaml, { lineCounter: lines, uniqueKeys: true, strict: true })
   const refuse = (at: number, problem: string, hint?: string) => {
@@ -45,6 +46,24 @@ export function readSite(yaml: string, file: string): Site {
   const found: unknown = path.length === 0 ? value : document.getIn(path)
   const problem = issue === undefined ? 'invalid' : explainValue(issue, found, shape)
   throw refuse(placeOf(document, path), `${path.length === 0 ? '' : `${nameOf(path)}: `}${problem}`)
+}
+
+/** A correct file has six levels. */
+const depthLimit = 32
+
+/** The later steps of the library call themselves for each level. */
+function refuseDepth(yaml: string, file: string): void {
+  const parser = new Parser()
+  for (const token of new Lexer().lex(yaml)) {
+    Array.from(parser.next(token))
+    if (parser.stack.length <= depthLimit) continue
+    const before = yaml.slice(0, parser.offset).split('\n')
+    const place = `${file}:${before.length}:${before.at(-1)?.length}`
+    throw new Refusal(
+      `${place}: the settings are nested too deeply`,
+      'Check the brackets and the indentation',
+    )
+  }
 }
 
 function adviseSyntax(code: ErrorCode, line: string): string | undefined {

@@ -16,10 +16,12 @@ const booleans: Readonly<Record<string, boolean>> = { yes: true, on: true, no: f
 
 /** Reads a value as it was meant: an item as a list, `"5666"` as a number, `no` as false, and an empty line as the default. */
 export function adapt(value: unknown, shape: Shape | undefined): unknown {
-  const list = shape?.anyOf?.find(({ type }) => type === 'array') ?? shape
-  if (Array.isArray(value)) return value.map((each: unknown) => adapt(each, list?.items))
+  // With an alias, a value can contain itself.
+  if (shape === undefined) return value
+  const list = shape.anyOf?.find(({ type }) => type === 'array') ?? shape
+  if (Array.isArray(value)) return value.map((each: unknown) => adapt(each, list.items))
   const item = typeof value === 'object' ? undefined : value
-  switch (shape?.type) {
+  switch (shape.type) {
     case 'object':
       return item === undefined ? adaptSettings(value ?? {}, shape) : value
     case 'array':

@@ -13,7 +13,11 @@ const name = z
   .string()
   .regex(/^[A-Za-z0-9][A-Za-z0-9_.:-]{0,63}$/, 'expected a name of letters, digits and _ . : -')
   .describe('At most 64 letters, digits and _ . : -')
-const text = z.string().min(1).max(1024)
+const text = z
+  .string()
+  .min(1)
+  .max(1024)
+  .regex(/^[^\x00-\x1f\x7f]*$/, 'expected one line without control characters')
 const port = z.number().int().min(1).max(65_535)
 const seconds = z.number().positive().max(86_400)
 const options = z

@@ -43,10 +43,8 @@ export function callService(
   }
   const check = 'check_vip_service'
   if (how === 'tcp') return { check, mode: 'tcp', options: { hostname: vip, ...options, ...given.options } }
-  const paths = checkers.flatMap(({ type, subject }) =>
-    /^(?:HTTP|SSL)_GET$/.test(type) ? (subject ?? []) : [],
-  )
-  const url = paths.find(path => path.startsWith('/'))
+  // The query may contain a token, and everybody can read the generated files and the command lines.
+  const url = findPath(block)?.replace(/[?#;].*/s, '')
   const hostname = checkers.map(each => each.virtualHost).find(isHostName)
   const own: Call['options'] = {
     ...(hostname === undefined ? {} : { hostname }),
@@ -64,6 +62,13 @@ export function callService(
       ...own,
     },
   }
+}
+
+/** The first page that the health checks ask for. */
+export function findPath({ realServers }: VirtualService['block']): string | undefined {
+  const checkers = realServers.flatMap(server => server.checkers)
+  return checkers.find(({ type, subject }) => /^(?:HTTP|SSL)_GET$/.test(type) && subject?.startsWith('/'))
+    ?.subject
 }
 
 /** True for a name that a certificate can have. */

@@ -14,9 +14,12 @@ export interface Advert {
   readonly addresses: readonly string[]
 }
 
-/** The arguments of tcpdump for whole adverts of both families, without names and times. */
-export function tcpdumpArguments(device: string, count: number): string[] {
-  return ['-n', '-l', '-e', '-t', '-v', '-i', device, '-c', String(count), 'ip proto 112 or ip6 proto 112']
+/**
+ * The arguments of tcpdump for whole adverts of both families, without names and times. sudo lets a user join words. So
+ * no number comes before the filter, and the brackets make a part of it invalid.
+ */
+export function tcpdumpArguments(device: string): string[] {
+  return ['-n', '-l', '-e', '-t', '-v', '-i', device, ...'(ip proto 112 or ip6 proto 112)'.split(' ')]
 }
 
 /** Reads what `tcpdump -n -e -t -v` prints. Skips packets that are incomplete, or that tcpdump could not decode. */

@@ -1,3 +1,5 @@
+import { quoteWord, splitWords } from '../../core/shell-word.ts'
+
 /** The rules of all packet filters of a network namespace, as plain JSON. */
 export type Ruleset = readonly Chain[]
 
@@ -89,11 +91,13 @@ export type Action =
   | { readonly do: 'unknown' }
 
 /** The command that removes a rule. */
-export function removalOf(
-  { table, name }: Pick<Chain, 'table' | 'name'>,
-  { text }: Pick<Rule, 'text'>,
-): string {
-  const [program = '', ...names] = table.split(' ')
+export function removalOf(chain: Pick<Chain, 'table' | 'name'>, rule: Pick<Rule, 'text'>): string {
+  const [program = '', ...names] = chain.table.split(' ').map(quoteWord)
+  const name = quoteWord(chain.name)
+  // iptables-save puts a comment in double quotes, where a shell still runs commands.
+  const text = splitWords(rule.text)
+    .map(word => (word === '!' ? word : quoteWord(word)))
+    .join(' ')
   if (program === 'tc') return `tc filter del dev ${names.join()} ${name} ${text}`
   if (program === 'IPsec') return `ip xfrm policy delete ${text}`
   return program === 'nft'

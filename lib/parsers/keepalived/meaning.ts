@@ -1,6 +1,7 @@
 import type { Diagnostic } from '../../core/diagnostic.ts'
 import { formatEndpoint } from '../../core/endpoint.ts'
 import type { Mark } from '../../core/mark.ts'
+import { quoteWord } from '../../core/shell-word.ts'
 import type { Model, Target, VirtualServer } from './model.ts'
 import { nameOf } from './report.ts'
 import type { meaningRules } from './rules/meaning.ts'
@@ -17,7 +18,7 @@ export function emptyConfiguration(path: string): Diagnostic {
   return {
     rule: 'empty-configuration' satisfies Rule,
     text: `${path} contains nothing that keepalived knows: it would run and do nothing`,
-    hint: `Look at its content: cat -A ${path}`,
+    hint: `Look at its content: cat -A ${quoteWord(path)}`,
   }
 }
 

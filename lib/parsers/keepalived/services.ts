@@ -1,3 +1,4 @@
+import { parseAddress } from '../../core/address.ts'
 import type { Service } from '../../core/service.ts'
 import type { VirtualServer } from './model.ts'
 import { fromBits, toBits } from './values/address.ts'
@@ -17,6 +18,21 @@ export function* servicesOf({ targets, protocol }: Fronts): Iterable<Service> {
       yield { kind: 'address', protocol, family, address: fromBits(bits, family), port }
     }
   }
+}
+
+/** Whether a virtual server has this service. Its ranges may be too large to go through. */
+export function servesTcp({ targets, protocol }: Fronts, host: string, port: number): boolean {
+  const address = parseAddress(host)
+  if (protocol !== 'TCP' || address === undefined || host.includes('%')) return false
+  const bits = toBits(address.text)
+  return targets.some(
+    target =>
+      target.kind === 'address' &&
+      target.family === address.family &&
+      [0, port].includes(target.port) &&
+      toBits(target.first) <= bits &&
+      bits <= toBits(target.last),
+  )
 }
 
 /**

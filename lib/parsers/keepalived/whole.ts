@@ -67,7 +67,7 @@ function isEmpty({ parsed }: ReadConfig, { main }: Sources): boolean {
 }
 
 /** Returns the passwords and keys, because any definition may contain them. */
-export function secretsOf({ instances }: Model): string[] {
+function secretsOf({ instances }: Model): string[] {
   return instances.flatMap(({ authentication, hmacSecrets = [] }) =>
     [authentication?.password ?? '', ...hmacSecrets].filter(secret => secret !== ''),
   )
@@ -85,7 +85,7 @@ export function filesOf(sources: Sources): SourceFile[] {
 /** Returns the lines of all these configurations. The secrets of each are hidden in all of them. */
 export function linesOf(configs: readonly Pick<Config, 'files' | 'read'>[]): Lines {
   return createLines(
-    configs.map(({ files }) => files.sources),
+    configs.map(({ files }) => files),
     configs.flatMap(({ read }) => secretsOf(read.model)),
   )
 }

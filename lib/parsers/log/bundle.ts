@@ -27,6 +27,9 @@ export interface Bundle extends Match {
 /** A trouble that is logged while it lasts is a new one if it comes back after a longer time. */
 export const longestPause = 900_000
 
+/** After so many different lines, a repeated one may be counted twice. */
+const mostSeen = 500
+
 export function subjectOf({ kind, groups }: Match): string {
   return kind.subject === undefined ? (groups[0] ?? '') : kind.subject(...groups)
 }
@@ -50,7 +53,10 @@ export function addLine(known: Bundle | undefined, match: Match, { time }: LogLi
     groups: kind.keepsFirst === true ? first : groups,
     sender: sender ?? known.sender,
     count: known.count + (isNew ? 1 : 0),
-    seen: isNew && identity !== undefined ? new Set([...known.seen, identity]) : known.seen,
+    seen:
+      isNew && identity !== undefined && known.seen.size < mostSeen
+        ? new Set([...known.seen, identity])
+        : known.seen,
     time: time ?? known.time,
     pause: Math.max(known.pause, passed),
   }

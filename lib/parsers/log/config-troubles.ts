@@ -38,7 +38,7 @@ export const configTroubles: readonly TroubleKind[] = [
         : `keepalived ignores ${path}: this file is missing or executable`,
     hint: path =>
       path?.startsWith('/') === true
-        ? `Check the file: ls -l ${path}. If it is executable: chmod a-x ${path}`
+        ? `Check the file: ls -l ${quoteWord(path)}. If it is executable: chmod a-x ${quoteWord(path)}`
         : 'Check the file: ls -l /etc/keepalived',
     subject: () => '',
     keepsFirst: true,
@@ -97,7 +97,7 @@ export const configTroubles: readonly TroubleKind[] = [
       `keepalived does not run the script ${script}: it is missing, not executable or has unsafe permissions`,
     hint: script =>
       script?.startsWith('/') === true
-        ? `Check the script: ls -l ${script}. Let script_user run it, and only root write to it and its folders`
+        ? `Check the script: ls -l ${quoteWord(script)}. Let script_user run it, and only root write to it and its folders`
         : check,
   },
   {
@@ -108,7 +108,8 @@ export const configTroubles: readonly TroubleKind[] = [
     // Without script security keepalived runs scripts as root if the user keepalived_script does not exist.
     patterns: [/^Script (user|group) '(?!keepalived_script')([^']{1,120})' does not exist/],
     text: (noun, name) => `keepalived cannot run scripts as ${noun} ${name}: this ${noun} does not exist`,
-    hint: (noun, name) => `Add the ${noun} ${name}, or use another one in keepalived.conf. ${check}`,
+    hint: (noun, name) =>
+      `Add the ${noun} ${quoteWord(name)}, or use another one in keepalived.conf. ${check}`,
     subject: (_, name) => name ?? '',
   },
   {
@@ -132,7 +133,7 @@ export const configTroubles: readonly TroubleKind[] = [
       `the script ${script} cannot start (${why}), but keepalived treats its check as successful`,
     hint: script =>
       script?.startsWith('/') === true
-        ? `Check its first line: head -n 1 ${script}. The program there must exist, and the line must not end with CR`
+        ? `Check its first line: head -n 1 ${quoteWord(script)}. The program there must exist, and the line must not end with CR`
         : check,
   },
   {

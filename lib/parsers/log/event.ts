@@ -40,6 +40,8 @@ export interface LogReading {
    * later, was too long or was rotated. undefined if unknown.
    */
   readonly completeSince: number | undefined
+  /** The log has older lines than these times, but too many to read. */
+  readonly cutAt?: { readonly keepalived?: number; readonly kernel?: number }
   /** False if the log contains no line of keepalived at all: keepalived may write to another log. */
   readonly knowsKeepalived: boolean
   readonly unread: readonly Unread[]

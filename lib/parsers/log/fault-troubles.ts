@@ -1,10 +1,11 @@
+import { quoteWord } from '../../core/shell-word.ts'
 import { ofInstance } from './instance-line.ts'
 import { newProcess } from './reloads.ts'
 import type { TroubleKind } from './trouble-kind.ts'
 
 /** An instance leaves the FAULT state, or keepalived starts again. */
 const ending = new RegExp(`${ofInstance('Entering (?:MASTER|BACKUP) STATE').source}|${newProcess.source}`)
-const findProcess = (name: string) => `Find out why it does not run: ps -C ${name}`
+const findProcess = (name: string) => `Find out why it does not run: ps -C ${quoteWord(name)}`
 
 /**
  * Why an instance is in FAULT state, if that is neither a tracked script nor visible on this host. keepalived logs it when
@@ -58,11 +59,11 @@ const texts: Readonly<Record<string, (name: string) => string>> = {
 }
 const hints: Readonly<Record<string, (name: string) => string>> = {
   'tracked file': name =>
-    `Find the file and who writes it: grep -rn -A 3 'track_file ${name}' /etc/keepalived`,
+    `Find the file and who writes it: grep -rn -A 3 ${quoteWord(`track_file ${name}`)} /etc/keepalived`,
   'tracked process': findProcess,
   BFD: () => 'Check whether the neighbour answers: grep -rn -A 5 bfd_instance /etc/keepalived',
   interface: name =>
-    `Check whether it is up now: ip -br link show ${name}. If it is, run: systemctl restart keepalived`,
+    `Check whether it is up now: ip -br link show ${quoteWord(name)}. If it is, run: systemctl restart keepalived`,
   src: () => 'Compare unicast_src_ip or mcast_src_ip with the addresses of this host: ip -br address',
   peers: () => 'Add the other directors to unicast_peer',
 }

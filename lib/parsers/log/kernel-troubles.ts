@@ -1,3 +1,4 @@
+import { quoteWord } from '../../core/shell-word.ts'
 import { findMemory, linkDown, updateKeepalived } from './process-troubles.ts'
 import type { TroubleKind } from './trouble-kind.ts'
 
@@ -68,7 +69,7 @@ export const kernelTroubles: readonly TroubleKind[] = [
     patterns: [/^IPv6: (\S{1,20}): IPv6 duplicate address (\S{1,50})(?: used by (\S{1,20}))? detected/],
     text: (device, address, mac) =>
       `another host${mac === undefined ? '' : ` (${mac})`} uses ${address}, so the kernel disabled this address on ${device}`,
-    hint: (device, address) => `Find the other host: ndisc6 -m ${address} ${device}`,
+    hint: (device, address) => `Find the other host: ndisc6 -m ${quoteWord(address)} ${quoteWord(device)}`,
     subject: (device, address) => `${device} ${address}`,
   },
   {
@@ -78,7 +79,7 @@ export const kernelTroubles: readonly TroubleKind[] = [
     patterns: [/^IPVS: Scheduler module (ip_vs_\w{1,30}) not found/],
     text: module =>
       `the kernel cannot load ${module}, so virtual servers with this scheduler are missing from the IPVS table`,
-    hint: module => `Run: modprobe ${module}; systemctl restart keepalived`,
+    hint: module => `Run: modprobe ${quoteWord(module)}; systemctl restart keepalived`,
   },
   {
     id: 'no-destination',
@@ -105,7 +106,7 @@ export const kernelTroubles: readonly TroubleKind[] = [
     source,
     patterns: [/NETDEV WATCHDOG: (?:CPU: \d+: )?(\S{1,20}) .{0,60}transmit queue \d+ timed out/],
     text: device => `the network card of ${device} hung and was reset`,
-    hint: device => `Check its driver and firmware: ethtool -i ${device}; dmesg -T`,
+    hint: device => `Check its driver and firmware: ethtool -i ${quoteWord(device)}; dmesg -T`,
   },
   {
     id: 'host-stalled',

@@ -27,6 +27,23 @@ export function parseJournal(stdout: string): readonly LogLine[] {
   )
 }
 
+/** An entry of the journal. Its time is in milliseconds since the epoch. */
+export interface JournalPlace {
+  readonly cursor: string
+  readonly time: number
+}
+
+/** The last complete entry of the same output. */
+export function findOldest(stdout: string): JournalPlace | undefined {
+  const fields = stdout
+    .split('\n')
+    .slice(-2)
+    .map(readFields)
+    .findLast(each => each !== undefined)
+  const time = Math.trunc(Number(fields?.__REALTIME_TIMESTAMP) / 1000)
+  return time > 0 ? { cursor: String(fields?.__CURSOR), time } : undefined
+}
+
 function keysOf(line: LogLine): string[] {
   const second = secondOf(line)
   return [second - 1, second, second + 1].map(each => `${each} ${line.text}`)

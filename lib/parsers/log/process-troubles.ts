@@ -1,3 +1,4 @@
+import { quoteWord } from '../../core/shell-word.ts'
 import { newProcess } from './reloads.ts'
 import type { TroubleKind } from './trouble-kind.ts'
 
@@ -19,7 +20,8 @@ export const linkDown = {
   endedBy:
     /(?:^Netlink reports (?=\S{1,40} up)|ADDRCONF\(NETDEV_CHANGE\): (?=\S{1,40}: link becomes ready))([\w.@-]{1,40})/,
   text: (device: string | undefined) => `interface ${device} went down`,
-  hint: (device: string | undefined) => `Check the link: ip -s link show ${device}; ethtool ${device}`,
+  hint: (device: string | undefined) =>
+    `Check the link: ip -s link show ${quoteWord(device)}; ethtool ${quoteWord(device)}`,
 } as const
 
 /** Problems with the processes of keepalived on this host. */

@@ -1,4 +1,5 @@
 import { clean, shorten } from '../../core/text.ts'
+import { maskMessage } from '../keepalived/file/messages.ts'
 import { addLine, type Bundle, describe, isExplained, type Match, subjectOf } from './bundle.ts'
 import { configTroubles } from './config-troubles.ts'
 import { followCourse, type Present } from './course.ts'
@@ -101,12 +102,13 @@ function rememberMatches(): (line: LogLine) => Match | undefined {
 
 function findKind(line: LogLine): Match | undefined {
   if (line.source === 'keepalived' && harmless.test(line.text)) return undefined
+  const text = line.source === 'keepalived' ? maskMessage(line.text) : line.text
   const isError =
     line.source === 'keepalived' && line.priority !== undefined && line.priority <= errorPriority
   for (const kind of isError ? [...kindsOf[line.source], other] : kindsOf[line.source]) {
     if (kind.child !== undefined && kind.child !== (line.child ?? 'vrrp')) continue
     for (const pattern of kind.patterns) {
-      const found = pattern.exec(line.text)
+      const found = pattern.exec(text)
       if (found === null) continue
       return { kind, groups: found.slice(1).map(tidy), sender: found.groups?.sender }
     }
@@ -114,13 +116,10 @@ function findKind(line: LogLine): Match | undefined {
   return undefined
 }
 
-/** If somebody writes a key of auth_hmac where its id should be, keepalived logs it. No id is that long. */
-const misplacedKey = /(number|key id|active_key) '[^']{8,}(?:'|$)/
-
 /** Makes a group safe and short enough for the output. */
 function tidy(group: string | undefined): string | undefined {
   if (group === undefined) return undefined
-  return shorten(clean(group.replace(misplacedKey, "$1 '********'")), 160)
+  return shorten(clean(group), 160)
 }
 
 /** Removes the troubles that are over after this line. */

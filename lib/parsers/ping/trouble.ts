@@ -1,3 +1,4 @@
+import { quoteWord } from '../../core/shell-word.ts'
 /** Explains why the system's ping failed, from its standard error. Pure. */
 
 export interface PingTrouble {
@@ -24,7 +25,7 @@ const patterns: readonly Pattern[] = [
     explain: ([words = ''], target) => ({
       kind: 'unresolved',
       text: `the name has no address (${words})`,
-      hint: `Check the name: getent hosts ${target}`,
+      hint: `Check the name: getent hosts ${quoteWord(target)}`,
     }),
   },
   {
@@ -50,7 +51,7 @@ const patterns: readonly Pattern[] = [
     explain: (_, target) => ({
       kind: 'denied',
       text: 'this host does not send the packets (broadcast address, packet filter or prohibit route)',
-      hint: `Run on this host: ip route get ${target}; nft list ruleset`,
+      hint: `Run on this host: ip route get ${quoteWord(target)}; nft list ruleset`,
     }),
   },
   {
@@ -60,7 +61,7 @@ const patterns: readonly Pattern[] = [
     explain: ([, words = ''], target) => ({
       kind: 'unreachable',
       text: `this host has no route to the target (${words})`,
-      hint: `Check the route: ip route get ${target}`,
+      hint: `Check the route: ip route get ${quoteWord(target)}`,
     }),
   },
   {

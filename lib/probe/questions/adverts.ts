@@ -6,14 +6,11 @@ import type { Probes } from '../probes.ts'
 import { explainRefusal, runPrivileged } from './privileged.ts'
 import { explainExit } from './program-output.ts'
 
-/** Enough adverts to see every sender. */
-const advertLimit = 500
 /** The exit code of timeout(1) if it had to end the program. */
 const timeoutCode = 124
 
 /**
- * Listens for VRRP adverts on an interface, and returns their senders. timeout(1) ends tcpdump, because the user of the
- * check cannot kill a program that sudo has started.
+ * Listens for VRRP adverts on an interface, and returns their senders. timeout(1) ends tcpdump.
  * @param seconds a whole number
  */
 export async function listenForAdverts(
@@ -24,7 +21,7 @@ export async function listenForAdverts(
 ): Promise<Outcome<readonly Sender[]>> {
   const tcpdump = await probes.findProgram('tcpdump')
   if (!tcpdump.ok) return { ...tcpdump, hint: tcpdump.hint ?? 'Install it: apt-get install tcpdump' }
-  const argv = [String(seconds), tcpdump.value, ...tcpdumpArguments(device, advertLimit)]
+  const argv = [String(seconds), tcpdump.value, ...tcpdumpArguments(device)]
   const answer = await runPrivileged('timeout', argv, probes, deadline, result =>
     lacksPermission(result.stderr),
   )
@@ -32,8 +29,8 @@ export async function listenForAdverts(
     const { kind, text, hint } = answer
     return kind === 'denied' ? explainRefusal('tcpdump', hint) : failure(kind, text, hint)
   }
-  const { stdout, stderr, exitCode } = answer.value
-  const isOver = exitCode === 0 || exitCode === timeoutCode
+  const { stdout, stderr, exitCode, signal } = answer.value
+  const isOver = exitCode === 0 || exitCode === timeoutCode || signal === 'SIGKILL'
   if (isOver && /listening on /.test(stderr)) return success(listSenders(parseAdverts(stdout)))
   if (/no such device/i.test(stderr)) return failure('unreachable', `this host has no interface ${device}`)
   return explainExit('tcpdump', answer.value)

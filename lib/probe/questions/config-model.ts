@@ -1,6 +1,8 @@
 import type { Model } from '../../parsers/keepalived/model.ts'
+import type { ReadConfig } from '../../parsers/keepalived/read.ts'
+import type { ConfigFiles } from '../../parsers/keepalived/sources.ts'
 import type { Deadline } from '../deadline.ts'
-import { type Outcome, success } from '../outcome.ts'
+import { failure, type Outcome, success } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
 
 /**
@@ -16,7 +18,21 @@ export async function readModel(
 ): Promise<Outcome<Model>> {
   const files = await probes.configFiles(path, configId, deadline, undefined, 'unknown')
   if (!files.ok) return files
+  const read = await readWhole(files.value)
+  return read.ok ? success(read.value.model) : read
+}
+
+/** A part of a configuration would lead to false statements. So one that is too large is a failure. */
+export async function readWhole({
+  sources,
+  configId,
+  version,
+  diagnostics,
+}: ConfigFiles): Promise<Outcome<ReadConfig>> {
   const { readConfig } = await import('../../parsers/keepalived/read.ts')
-  const { sources, configId: id, version } = files.value
-  return success(readConfig(sources, { configId: id, version }).model)
+  const read = readConfig(sources, { configId, version })
+  const excess = [...diagnostics, ...read.parsed.diagnostics].find(({ rule }) => rule === 'too-much')
+  if (excess === undefined) return success(read)
+  const { mark, text, hint } = excess
+  return failure('malformed', mark === undefined ? text : `${mark.file}:${mark.line}: ${text}`, hint)
 }

@@ -1,7 +1,13 @@
-import type { LogLine } from '../../parsers/log/event.ts'
-import { journalFields, parseJournal } from '../../parsers/log/parse-journal.ts'
+import { withTimeout } from '../../core/sudoers-word.ts'
+import type { LogLine, LogReading } from '../../parsers/log/event.ts'
+import {
+  findOldest,
+  type JournalPlace,
+  journalFields,
+  parseJournal,
+} from '../../parsers/log/parse-journal.ts'
 import type { CommandResult } from '../command.ts'
-import type { Deadline } from '../deadline.ts'
+import { type Deadline, remaining } from '../deadline.ts'
 import { permissionsHint } from '../grant-access.ts'
 import { failure, type Outcome, success } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
@@ -9,6 +15,7 @@ import { explainExit } from './program-output.ts'
 
 export interface JournalRequest {
   readonly since: number
+  readonly needed?: number
   readonly kernel: boolean
   readonly unit?: string
   readonly journal?: string
@@ -21,12 +28,14 @@ export interface JournalEnd {
   readonly kernel: Outcome<readonly LogLine[]>
   readonly completeSince: number | undefined
   readonly knowsKeepalived: boolean
+  readonly cutAt: LogReading['cutAt']
 }
 
 type Asking = Pick<Probes, 'command' | 'findProgram'>
 
-/** Only the newest lines are read. With their fields, they fit into the output limit of a command. */
+/** The lines of one call. With their fields, they fit into the output limit of a command. */
 const lineLimit = 2000
+const callLimit = 10
 
 const identifiers = [
   'Keepalived',
@@ -48,21 +57,23 @@ export async function readJournal(
   deadline: Deadline,
   withSudo = false,
 ): Promise<Outcome<JournalEnd>> {
-  const call = withSudo ? askBySudo : ask
-  const nothing: Outcome<Lines> = success({ lines: [], isPart: false })
+  const call = (argv: readonly string[]) =>
+    withSudo ? askBySudo(argv, probes, deadline) : readBack(argv, request.needed, probes, deadline)
+  const nothing: Outcome<Lines> = success({ lines: [] })
   const [keepalived, kernel] = await Promise.all([
-    call(keepalivedArguments(request), probes, deadline),
-    request.kernel ? call(kernelArguments(request), probes, deadline) : nothing,
+    call(keepalivedArguments(request)),
+    request.kernel ? call(kernelArguments(request)) : nothing,
   ])
   if (!keepalived.ok) return keepalived
   const own = keepalived.value.lines
   const others = kernel.ok ? kernel.value.lines : []
-  if (own.length === 0 && others.length === 0)
+  if (own.length === 0 && others.length === 0 && keepalived.value.cut === undefined)
     return failure('missing', 'the journal shows this user no lines from keepalived or the kernel')
   return success({
     keepalived: own,
     kernel: kernel.ok ? success(others) : kernel,
     completeSince: findBeginning(keepalived.value, others, request.since),
+    cutAt: { keepalived: keepalived.value.cut?.time, kernel: kernel.ok ? kernel.value.cut?.time : undefined },
     knowsKeepalived: own.some(({ source }) => source === 'keepalived'),
   })
 }
@@ -73,29 +84,57 @@ export function keepalivedArguments({
   journal,
 }: JournalRequest): readonly string[] {
   const own = identifiers.map(identifier => `SYSLOG_IDENTIFIER=${identifier}`)
-  // The last part selects the messages of systemd about the unit.
-  return [...commonArguments(journal), ...own, '+', `_SYSTEMD_UNIT=${unit}`, '+', `UNIT=${unit}`, '_PID=1']
+  // Any user can choose an identifier, but journald itself sets the fields that begin with _. The last part selects the
+  // messages of systemd about the unit.
+  return argumentsFor(
+    [...own, '_UID=0', '+', `_SYSTEMD_UNIT=${unit}`, '+', `UNIT=${unit}`, '_PID=1'],
+    journal,
+  )
 }
 
 export function kernelArguments({ journal }: JournalRequest): readonly string[] {
-  return [...commonArguments(journal), '_TRANSPORT=kernel']
+  return argumentsFor(['_TRANSPORT=kernel'], journal)
 }
 
-function commonArguments(journal: string | undefined): string[] {
+/**
+ * sudo lets a user join words, so a word with a value can swallow those after it. Therefore the filters come before such options,
+ * and --no-pager comes first: a pager of root has a shell.
+ */
+function argumentsFor(filters: readonly string[], journal: string | undefined): string[] {
   const where = journal === undefined ? [] : [`--directory=${journal}`]
-  const fields = `--output-fields=${journalFields}`
-  return [...where, '-o', 'json', '--no-pager', '-r', '-n', String(lineLimit), fields]
+  const format = ['--output=json', '--reverse', `--lines=${lineLimit}`, `--output-fields=${journalFields}`]
+  return ['--no-pager', ...filters, ...where, ...format]
 }
 
 interface Lines {
   readonly lines: readonly LogLine[]
-  /** The journal contains older lines. */
-  readonly isPart: boolean
+  /** The oldest entry that was read, if the journal contains older ones. */
+  readonly cut?: JournalPlace
+}
+
+/** Reads older lines too, if a flood has displaced some that are needed. */
+async function readBack(
+  argv: readonly string[],
+  needed: number | undefined,
+  probes: Asking,
+  deadline: Deadline,
+): Promise<Outcome<Lines>> {
+  let read = await ask(argv, probes, deadline)
+  for (let calls = 1; calls < callLimit && read.ok && needed !== undefined; calls++) {
+    const { lines, cut } = read.value
+    if (cut === undefined || cut.time <= needed || remaining(deadline) < deadline.elapsed()) break
+    const older = await ask([...argv, `--after-cursor=${cut.cursor}`], probes, deadline)
+    if (!older.ok) break
+    read = success({ lines: [...older.value.lines, ...lines], cut: older.value.cut })
+  }
+  return read
 }
 
 /** The journal may have contained older lines, which were deleted. */
 function findBeginning(own: Lines, others: readonly LogLine[], since: number): number | undefined {
-  const times = (own.isPart ? own.lines : [...own.lines, ...others]).flatMap(({ time }) => time ?? [])
+  const times = (own.cut !== undefined ? own.lines : [...own.lines, ...others]).flatMap(
+    ({ time }) => time ?? [],
+  )
   return times.length === 0 ? undefined : Math.max(since, Math.min(...times))
 }
 
@@ -121,7 +160,7 @@ async function askBySudo(
 ): Promise<Outcome<Lines>> {
   const found = await probes.findProgram('journalctl')
   const path = found.ok ? found.value : '/usr/bin/journalctl'
-  const answer = await probes.command('sudo', ['-n', path, ...argv], deadline)
+  const answer = await probes.command('sudo', ['-n', ...withTimeout(path, argv)], deadline)
   if (answer.ok && answer.value.exitCode === 0) return readAnswer(answer.value)
   return failure('denied', journalDenied, permissionsHint)
 }
@@ -132,5 +171,6 @@ function readAnswer(result: CommandResult): Outcome<Lines> {
   if (/insufficient permissions|not seeing messages from other users|[Pp]ermission denied/.test(stderr))
     return failure('denied', journalDenied, permissionsHint)
   if (exitCode !== 0) return explainExit('journalctl', result)
-  return success({ lines: parseJournal(stdout), isPart: cut || stdout.split('\n').length > lineLimit })
+  const isPart = cut || stdout.split('\n').length > lineLimit
+  return success({ lines: parseJournal(stdout), cut: isPart ? findOldest(stdout) : undefined })
 }

@@ -1,4 +1,5 @@
 import { dirname } from 'node:path'
+import { quoteWord } from '../../core/shell-word.ts'
 import type { LogReading, Silence } from '../../parsers/log/event.ts'
 import type { Probes } from '../probes.ts'
 import type { Space } from '../space.ts'
@@ -23,7 +24,7 @@ export async function explainDisk({ file }: LogReading, probes: Asking): Promise
   if (!space.ok || !isFullFor(space.value, about.ok && about.value.owner !== 0)) return undefined
   return {
     text: `the file system of ${folder} is full`,
-    hint: `Find out what fills it: df -h ${folder}; du -xah /var | sort -h | tail`,
+    hint: `Find out what fills it: df -h ${quoteWord(folder)}; du -xh --threshold=100M /var`,
   }
 }
 

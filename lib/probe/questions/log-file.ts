@@ -1,4 +1,6 @@
 import { basename, dirname } from 'node:path'
+import { quoteWord } from '../../core/shell-word.ts'
+import { quote } from '../../core/text.ts'
 import type { LogClock } from '../../parsers/log/clock.ts'
 import type { LogLine } from '../../parsers/log/event.ts'
 import { type ParsedText, parseDmesg, parseText } from '../../parsers/log/parse-text.ts'
@@ -16,6 +18,8 @@ export interface LogFileEnd {
   /** Oldest first. Some may be older than requested. */
   readonly lines: readonly LogLine[]
   readonly completeSince: number | undefined
+  /** The time of the oldest line, if older ones were not read. */
+  readonly cutAt?: number
   readonly knowsKeepalived: boolean
   /** Milliseconds since the epoch. */
   readonly modified: number
@@ -26,6 +30,7 @@ type Asking = Pick<Probes, 'readFileEnd' | 'listFolder'>
 /** Usually enough for the last minutes. */
 const usualBytes = 262_144
 const byteLimit = 4_194_304
+const floodLimit = 4 * byteLimit
 const nameLimit = 5000
 
 interface Part extends ParsedText {
@@ -37,17 +42,21 @@ interface Part extends ParsedText {
 /**
  * Reads the end of a log file, back to `since`, but at most 4 MiB. If the file begins later, also reads FILE.1 or
  * FILE-YYYYMMDD.
+ * @param needed for lines since then, it reads up to 16 MiB
  */
 export async function readLogFile(
   path: string,
   since: number,
   clock: LogClock,
   probes: Asking,
+  needed = Number.POSITIVE_INFINITY,
 ): Promise<Outcome<LogFileEnd>> {
   const first = await readPart(path, usualBytes, clock, probes)
   if (!first.ok) return explain(first)
   const isEnough = !first.value.isPart || (reaches(first.value, since) && knows(first.value.lines))
-  const whole = isEnough ? first : await readPart(path, byteLimit, clock, probes)
+  const more = isEnough ? first : await readPart(path, byteLimit, clock, probes)
+  const isFlooded = more.ok && more.value.isPart && (more.value.begins ?? 0) > needed
+  const whole = isFlooded ? await readPart(path, floodLimit, clock, probes) : more
   if (!whole.ok) return explain(whole)
   const part = whole.value
   const previous = part.isPart || reaches(part, since) ? undefined : await readPrevious(path, clock, probes)
@@ -58,6 +67,7 @@ export async function readLogFile(
     from: previous === undefined ? path : `${path} and ${previous.path}`,
     lines,
     completeSince: begins === undefined ? undefined : Math.max(since, begins),
+    cutAt: (previous?.part ?? part).isPart ? (begins ?? clock.now) : undefined,
     knowsKeepalived: knows(lines),
     modified: part.modified,
   })
@@ -86,6 +96,10 @@ async function readPart(
 ): Promise<Outcome<Part>> {
   const end = await probes.readFileEnd(path, bytes)
   if (!end.ok) return end
+  if (end.value.isOpenToAll) {
+    const text = `every user may write to ${quote(path)}, so its lines prove nothing`
+    return failure('malformed', text, `Run: chmod o-w ${quoteWord(path)}`)
+  }
   const isPart = end.value.offset > 0
   const text = end.value.bytes.toString('utf8')
   // The beginning of the first line is missing.

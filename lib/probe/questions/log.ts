@@ -9,6 +9,8 @@ import { type LogFileEnd, readDmesg, readLogFile } from './log-file.ts'
 export interface LogRequest {
   /** Milliseconds since the epoch: older lines are ignored. */
   readonly since: number
+  /** Lines since then are worth reading even if they are very many. */
+  readonly needed?: number
   /** The only file to read: of syslog, or of --log-file of keepalived. */
   readonly file?: string
   /** Whether to read the messages of the kernel too. */
@@ -58,7 +60,7 @@ export async function readLog(
 }
 
 function readFile(path: string, { request, clock, probes }: Asking): Promise<Outcome<LogFileEnd>> {
-  return readLogFile(path, request.since, clock, probes)
+  return readLogFile(path, request.since, clock, probes, request.needed)
 }
 
 /** If the journal has no messages of keepalived: reads files, then the journal with sudo. */
@@ -73,7 +75,7 @@ async function readOthers(journal: Outcome<JournalEnd>, asking: Asking): Promise
     const sudo = await readJournal(request, probes, deadline, true)
     return sudo.ok ? success(ofJournal(sudo.value, request)) : journal
   }
-  const denied = files.find(file => !file.ok && file.kind === 'denied')
+  const denied = files.find(file => !file.ok && file.kind !== 'missing' && file.hint !== undefined)
   if (denied?.ok === false) return denied
   if (journal.kind !== 'missing') return journal
   const [first] = current
@@ -93,6 +95,7 @@ function ofJournal(journal: JournalEnd, { since }: LogRequest): LogReading {
   const { kernel, keepalived, completeSince, knowsKeepalived } = journal
   return {
     from: 'the journal',
+    cutAt: journal.cutAt,
     lines: merge(keepalived, kernel.ok ? kernel.value : [], since),
     completeSince,
     knowsKeepalived,
@@ -112,6 +115,7 @@ function ofFile(file: LogFileEnd, { since, kernel }: LogRequest): LogReading {
     unread: [],
     pids: listPids(file.lines),
     file: { path, modified },
+    cutAt: { keepalived: file.cutAt },
   }
 }
 

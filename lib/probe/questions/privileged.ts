@@ -1,4 +1,4 @@
-import { sudoersRule } from '../../core/sudoers-word.ts'
+import { sudoersRule, withTimeout } from '../../core/sudoers-word.ts'
 import type { CommandResult } from '../command.ts'
 import type { Deadline } from '../deadline.ts'
 import { type Failure, failure, type Outcome } from '../outcome.ts'
@@ -21,8 +21,9 @@ export async function runPrivileged(
   // sudoers contains full paths.
   const found = await probes.findProgram(program)
   const path = found.ok ? found.value : `/usr/sbin/${program}`
-  const second = await probes.command('sudo', ['-n', path, ...argv], deadline)
-  if (!second.ok && second.kind === 'timeout') return second
+  const second = await probes.command('sudo', ['-n', ...withTimeout(path, argv)], deadline)
+  if (!second.ok && second.kind === 'timeout')
+    return { ...second, text: second.text.replace(/^sudo/, program) }
   const isAllowed = second.ok && !isRefusedBySudo(second.value)
   if (isAllowed && !isRefused(second, result => isRefusal(withoutSudo(result)))) return second
   return explainRefusal(program, sudoersHint(path, argv))
@@ -33,9 +34,9 @@ export function explainRefusal(program: string, hint: string | undefined): Failu
   return failure('denied', text, hint)
 }
 
-/** `Add to /etc/sudoers.d/lvs-checks: nagios ALL=(root) NOPASSWD: /usr/sbin/ipvsadm -Sn`. */
 export function sudoersHint(path: string, argv: readonly string[]): string {
-  return `Add to /etc/sudoers.d/lvs-checks: ${sudoersRule('nagios', path, argv)}`
+  const [program, ...words] = withTimeout(path, argv)
+  return `Add to /etc/sudoers.d/lvs-checks: ${sudoersRule('nagios', program, words)}`
 }
 
 function isRefused(outcome: Outcome<CommandResult>, isRefusal: (result: CommandResult) => boolean): boolean {

@@ -1,3 +1,4 @@
+import { quoteWord } from '../../core/shell-word.ts'
 import type { Ruleset } from '../../parsers/firewall/ruleset.ts'
 import { parseQueues, parseShaping, type Queue, type Shaping } from '../../parsers/host/traffic-control.ts'
 import type { Deadline } from '../deadline.ts'
@@ -29,7 +30,7 @@ export async function readShapers(
     // A low rate for a part of the traffic is the purpose of classes.
     if (parent !== 'root' && kind !== 'netem') return []
     const options = kind === 'htb' ? await readDefaultClass(queue, probes, deadline) : queue.options
-    const removal = `tc qdisc del dev ${name} ${parent === 'root' ? parent : `parent ${parent}`}`
+    const removal = `tc qdisc del dev ${quoteWord(name)} ${parent === 'root' ? parent : `parent ${parent}`}`
     return [{ name, kind, removal, ...(kind === 'blackhole' ? { loss: 1 } : parseShaping(options)) }]
   })
   const found = (await Promise.all(ofQueues)).flat()

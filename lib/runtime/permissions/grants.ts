@@ -1,6 +1,6 @@
 import { basename } from 'node:path'
 import { quoteWord } from '../../core/shell-word.ts'
-import { sudoersRule } from '../../core/sudoers-word.ts'
+import { sudoersRule, withTimeout } from '../../core/sudoers-word.ts'
 import type { Agent } from './agent.ts'
 import type { Barrier } from './barrier.ts'
 import type { Host } from './host.ts'
@@ -93,7 +93,9 @@ function writeSudoers(commands: Lacks['refused'], { account, needsTerminal }: Ho
   return [
     `cat >${draft} <<'END'`,
     ...(needsTerminal ? [`Defaults:${account.name} !requiretty`] : []),
-    ...commands.map(([path = '', ...argv]) => sudoersRule(account.name, path, argv)),
+    ...commands
+      .map(([path = '', ...argv]) => withTimeout(path, argv))
+      .map(([path, ...argv]) => sudoersRule(account.name, path, argv)),
     'END',
     `chmod 0440 ${draft}`,
     `visudo -cf ${draft} && mv ${draft} ${sudoersFile}`,
@@ -109,7 +111,7 @@ function installPrograms(programs: readonly string[], { manager }: Host): string
 /** A process reads its groups when it starts. */
 function restartAgents(agents: readonly Agent[], { hasSystemd, services }: Host): string[] {
   const commands = agents.map(({ name, unit }) => {
-    if (hasSystemd && unit !== undefined) return `systemctl restart ${unit}`
+    if (hasSystemd && unit !== undefined) return `systemctl restart ${quoteWord(unit)}`
     const service = services.find(each => each === name || each === `nagios-${name}-server`)
     return service === undefined
       ? `# Restart ${name}: it reads its groups when it starts.`

@@ -37,7 +37,7 @@ export interface Lacks {
 /** Programs that the checks run with sudo. The log has an easier way: a group. */
 const privileged = Object.entries<Source>(sources)
   .filter(([id]) => id !== 'journal' && id !== 'kernel log')
-  .flatMap(([, { sudo = [] }]) => sudo.map(line => basename(/NOPASSWD: (\S+)/.exec(line)?.[1] ?? '')))
+  .flatMap(([, { sudo = [] }]) => sudo.map(line => basename(line.split(' ')[0] ?? '')))
 
 const hour = 3_600_000
 
@@ -124,8 +124,12 @@ async function findRefused(
     commands.map(async ({ program, argv }) => {
       const asked = nothingAsked()
       const answer = await runPrivileged(program, argv, recordProbes(probes, asked), soon, isRefusal)
-      const bySudo = [...asked.commands.values()].find(each => each.program === 'sudo')
-      return { words: bySudo?.argv.slice(1), isRefused: !answer.ok && answer.kind === 'denied' }
+      const needsSudo = [...asked.commands.values()].some(each => each.program === 'sudo')
+      const path = await probes.findProgram(program)
+      return {
+        words: needsSudo && path.ok ? [path.value, ...argv] : undefined,
+        isRefused: !answer.ok && answer.kind === 'denied',
+      }
     }),
   )
   soon.stop()

@@ -268,7 +268,7 @@ describe('--table', () => {
 describe('--ipvsadm', () => {
   const files = { ...running, '/proc/30/net/ip_vs': good }
   const denied = { exitCode: 2, stderr: "Can't initialize ipvs: Permission denied (you must be root)\n" }
-  const sudo = 'sudo -n /usr/sbin/ipvsadm -Sn'
+  const sudo = 'sudo -n /usr/bin/timeout -k 0.1 60 /usr/sbin/ipvsadm -Sn'
 
   test.each<[string, string, NonNullable<Host['commands']>]>([
     ['as root', 'ipvsadm -Sn', { 'ipvsadm -Sn': { stdout: save } }],
@@ -290,7 +290,9 @@ describe('--ipvsadm', () => {
       '--ipvsadm',
     )
     expect(finding).toMatchObject({ state: 'UNKNOWN', rule: 'table-unreadable' })
-    expect(finding.hint).toContain('nagios ALL=(root) NOPASSWD: /usr/sbin/ipvsadm -Sn')
+    expect(finding.hint).toContain(
+      'nagios ALL=(root) NOPASSWD: /usr/bin/timeout -k 0.1 60 /usr/sbin/ipvsadm -Sn',
+    )
   })
   test('ipvsadm is not installed', async () => {
     expect((await lookAt({ files }, '--ipvsadm')).finding.hint).toContain('apt-get install ipvsadm')

@@ -83,7 +83,7 @@ describe('the user of scripts', () => {
     const text = withScript('', withNotify('"/bin/true 2"'))
     expect(await lintAccounts(modelOf(text), has)).toMatchObject([
       {
-        text: expect.stringMatching(/'keepalived_script'.* 2 scripts .*'\/bin\/true 1'/),
+        text: expect.stringMatching(/'keepalived_script'.* 2 scripts .*'\/bin\/true'/),
         related: [{ mark: { line: 6 } }],
       },
     ])

@@ -4,8 +4,8 @@ import type { Diagnostic } from '../../../lib/core/diagnostic.ts'
 
 const path = '/etc/keepalived/keepalived.conf'
 
-const output = `(Line 3) Unknown keyword 'foo'
-(/etc/keepalived/keepalived.conf: Line 3) Unknown keyword 'foo'
+const output = `(Line 3) Unknown keyword 'foo_bar'
+(/etc/keepalived/keepalived.conf: Line 3) Unknown keyword 'foo_bar'
 (/etc/keepalived/conf.d/web.conf: Line 3) Unknown keyword 'bar'
 Virtual server [192.0.2.10]:none:80: no protocol set - defaulting to UDP
 
@@ -15,7 +15,7 @@ There are 1 missing '}'s or extra '{'s
 
 test('a message of several processes is read once', () => {
   expect(readMessages(output, path)).toEqual([
-    { file: undefined, line: 3, text: "Unknown keyword 'foo'" },
+    { file: undefined, line: 3, text: "Unknown keyword 'foo_bar'" },
     { file: '/etc/keepalived/conf.d/web.conf', line: 3, text: "Unknown keyword 'bar'" },
     {
       file: undefined,
@@ -39,7 +39,7 @@ describe('messages that no rule reports', () => {
 
   test('all of it', () => {
     expect(unreported([])).toHaveLength(4)
-    expect(unreported([])[0]).toContain("Unknown keyword 'foo'")
+    expect(unreported([])[0]).toContain("Unknown keyword 'foo_bar'")
   })
   test('not those about a line that a rule reports', () => {
     expect(unreported([{ rule: 'unknown-keyword', text: '', mark: mark(3) }])).toHaveLength(3)

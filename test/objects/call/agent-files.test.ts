@@ -39,7 +39,8 @@ describe('the sudoers file', () => {
 
   test('contains every line of the table. Examples with an interface or address are comments', () => {
     const rules = file.split('\n').filter(line => /^#?nagios ALL=/.test(line))
-    expect(rules.map(line => line.replace(/^#/, ''))).toEqual(lines)
+    const commands = rules.map(line => line.replace(/^.*NOPASSWD: \S+timeout -k 0.1 \d+ |\\/g, ''))
+    expect(commands).toEqual(lines.map(line => line.replace(/^\S+timeout \d+ /, '')))
     for (const rule of rules) expect(rule.startsWith('#')).toBe(/eth0|192\.0\.2/.test(rule))
   })
 })

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { clean } from '../../../lib/core/text.ts'
-import { conceal, showLine } from '../../../lib/parsers/keepalived/file/lines.ts'
+import { conceal } from '../../../lib/parsers/keepalived/file/conceal.ts'
+import { showLine } from '../../../lib/parsers/keepalived/file/lines.ts'
 import { linesOf, readFiles } from '../../../lib/parsers/keepalived/whole.ts'
 import { configFiles } from '../../support/keepalived-config.ts'
 
@@ -48,7 +49,16 @@ test('a password is cut in bytes, like keepalived cuts it, and stays hidden', ()
   const [{ authentication } = {}] = whole.read.model.instances
   expect(clean(authentication?.password ?? '')).toBe('密码\\xe5\\xaf')
   const lines = linesOf([whole])
-  expect(conceal("unknown keyword '密码密码' at the top level", lines)).not.toMatch(/密|码/)
+  expect(
+    conceal(
+      {
+        rule: '',
+        text: "unknown keyword '密码密码' at the top level",
+        mark: { file: '/etc/keepalived/keepalived.conf', line: 10, column: 1, length: 1 },
+      },
+      lines,
+    ).text,
+  ).not.toMatch(/密|码/)
   expect(
     showLine({ file: '/etc/keepalived/keepalived.conf', line: 10, column: 9, length: 9 }, lines)[0],
   ).toBe('  auth_pass ********')

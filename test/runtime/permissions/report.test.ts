@@ -92,8 +92,8 @@ test('sudo gets a complete file, also with the commands that another file allows
     'apt-get install -y sudo </dev/null',
     "cat >/etc/sudoers.d/lvs-checks.new <<'END'",
     'Defaults:nagios !requiretty',
-    'nagios ALL=(root) NOPASSWD: /usr/sbin/iptables-save',
-    'nagios ALL=(root) NOPASSWD: /usr/sbin/nft -j list ruleset',
+    'nagios ALL=(root) NOPASSWD: /usr/bin/timeout -k 0.1 60 /usr/sbin/iptables-save',
+    'nagios ALL=(root) NOPASSWD: /usr/bin/timeout -k 0.1 60 /usr/sbin/nft -j list ruleset',
     'END',
   ])
 })

@@ -1,8 +1,7 @@
-import type { Diagnostic } from '../../../core/diagnostic.ts'
-import { conceal, createLines, type Lines } from '../../../parsers/keepalived/file/lines.ts'
+import { conceal } from '../../../parsers/keepalived/file/conceal.ts'
 import type { VirtualServer } from '../../../parsers/keepalived/model.ts'
 import type { ConfigFiles } from '../../../parsers/keepalived/sources.ts'
-import { readFiles, secretsOf } from '../../../parsers/keepalived/whole.ts'
+import { linesOf, readFiles } from '../../../parsers/keepalived/whole.ts'
 import type { ExpectedFacts } from '../facts.ts'
 import { selectHidingErrors } from './hiding-errors.ts'
 
@@ -11,7 +10,7 @@ export function readExpected(configFiles: ConfigFiles): ExpectedFacts {
   const { sources, configId } = configFiles
   const { read, diagnostics } = readFiles(configFiles)
   const { nftablesIpvsStart, netNamespace, ipvsNamespace } = read.model.global
-  const lines = createLines([sources], secretsOf(read.model))
+  const lines = linesOf([{ files: configFiles, read }])
   const files = [...sources.main, ...[...sources.includes.values()].flat()]
   return {
     configId,
@@ -19,14 +18,11 @@ export function readExpected(configFiles: ConfigFiles): ExpectedFacts {
     files: [...new Set(files.filter(({ status }) => status === 'read').map(({ path }) => path))],
     global: { nftablesIpvsStart, netNamespace, ipvsNamespace },
     virtualServers: read.model.virtualServers,
-    errors: selectHidingErrors(diagnostics, read.parsed.trees).map(error => concealSecrets(error, lines)),
+    errors: selectHidingErrors(diagnostics, read.parsed.trees).map(error => ({
+      ...conceal(error, lines),
+      related: undefined,
+    })),
   }
-}
-
-/** An error may quote a line with a password. */
-function concealSecrets({ related: _, ...error }: Diagnostic, lines: Lines): Diagnostic {
-  const hint = error.hint === undefined ? undefined : conceal(error.hint, lines)
-  return { ...error, text: conceal(error.text, lines), hint }
 }
 
 /** The command line of a MISC_CHECK and the path of a URL may contain a password. */

@@ -1,3 +1,4 @@
+import { quoteWord } from '../../../core/shell-word.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
 import { failure, type Outcome, success } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'
@@ -80,7 +81,7 @@ async function findApart(namespace: string, options: DriftOptions, probes: Probe
   if (await isInNamespace(namespace, probes)) return success({ isElsewhere: false })
   if (options.ipvsadm) return success({ namespace, isElsewhere: false })
   const text = `cannot read the IPVS table: it is in the network namespace ${namespace}`
-  const hint = `Run the check there: ip netns exec ${namespace} check_ipvs_drift, or use --ipvsadm`
+  const hint = `Run the check there: ip netns exec ${quoteWord(namespace)} check_ipvs_drift, or use --ipvsadm`
   return failure('denied', text, hint)
 }
 

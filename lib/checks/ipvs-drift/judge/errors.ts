@@ -1,4 +1,5 @@
 import { type Finding, state } from '../../../core/finding.ts'
+import { quoteWord } from '../../../core/shell-word.ts'
 import { count } from '../../../core/text.ts'
 import type { ExpectedFacts } from '../facts.ts'
 
@@ -7,7 +8,7 @@ const shownErrors = 3
 
 /** Errors that may hide a virtual server or a real server, which makes the comparison incomplete. */
 export function judgeErrors({ errors }: ExpectedFacts, config: string): Finding[] {
-  const advice = `Show all errors: check_keepalived_config --config ${config}`
+  const advice = `Show all errors: check_keepalived_config --config ${quoteWord(config)}`
   const findings = errors.slice(0, shownErrors).map(({ text, mark, hint = advice }) => {
     const span = mark === undefined ? undefined : { file: mark.file, line: mark.line, column: mark.column }
     return state('UNKNOWN', `${text}; the comparison is incomplete`, { rule: 'config-error', hint, span })

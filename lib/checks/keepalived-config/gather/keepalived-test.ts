@@ -2,7 +2,7 @@ import { posix } from 'node:path'
 import { parseAddress } from '../../../core/address.ts'
 import type { Diagnostic } from '../../../core/diagnostic.ts'
 import { clean, shorten } from '../../../core/text.ts'
-import { maskSecrets } from '../../../parsers/keepalived/file/secrets.ts'
+import { maskMessage } from '../../../parsers/keepalived/file/messages.ts'
 import type { Model } from '../../../parsers/keepalived/model.ts'
 import { type Config, linesOf } from '../../../parsers/keepalived/whole.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
@@ -145,7 +145,7 @@ function namesIn(text: string, known: ReadonlySet<string>): string[] {
 }
 
 function toDiagnostic({ line, file, text }: Message, path: string): Diagnostic {
-  const shown = shorten(clean(maskSecrets(text, []).line), 200)
+  const shown = shorten(clean(maskMessage(text.slice(0, 2000))), 200)
   return {
     rule: 'keepalived-says',
     text: `keepalived -t reports: ${shown}`,

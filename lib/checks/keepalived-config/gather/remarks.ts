@@ -1,7 +1,8 @@
 import type { Diagnostic } from '../../../core/diagnostic.ts'
 import { severity } from '../../../core/state.ts'
 import { count } from '../../../core/text.ts'
-import { conceal, type Lines, showLine } from '../../../parsers/keepalived/file/lines.ts'
+import { conceal } from '../../../parsers/keepalived/file/conceal.ts'
+import { type Lines, showLine } from '../../../parsers/keepalived/file/lines.ts'
 import { type Config, filesOf, linesOf } from '../../../parsers/keepalived/whole.ts'
 import type { Reading, Remark } from '../facts.ts'
 import { stateOf } from '../rules.ts'
@@ -38,18 +39,19 @@ export function toRemarks(
 }
 
 /** A problem with the lines it is about, without secrets. */
-export function toRemark({ rule, text, mark, hint, related = [] }: Diagnostic, lines: Lines): Remark {
+export function toRemark(diagnostic: Diagnostic, lines: Lines): Remark {
+  const { rule, text, mark, hint, related = [] } = conceal(diagnostic, lines)
   const more = related.length - placeLimit
   return {
     rule,
-    text: conceal(text, lines),
+    text,
     mark,
-    hint: hint === undefined ? undefined : conceal(hint, lines),
+    hint,
     details: [
       ...(mark === undefined ? [] : showLine(mark, lines)),
       ...related.slice(0, placeLimit).flatMap(each => {
         const { file, line, column } = each.mark
-        return [`${file}:${line}:${column}: ${conceal(each.text, lines)}`, ...showLine(each.mark, lines)]
+        return [`${file}:${line}:${column}: ${each.text}`, ...showLine(each.mark, lines)]
       }),
       ...(more > 0 ? [`… and ${count(more, 'more place')}`] : []),
     ],

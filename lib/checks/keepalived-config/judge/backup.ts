@@ -2,6 +2,7 @@ import { describeDays } from '../../../core/days.ts'
 import { type Finding, measure, state } from '../../../core/finding.ts'
 import type { Metric } from '../../../core/metric.ts'
 import { alerts, describeRange } from '../../../core/range.ts'
+import { quoteWord } from '../../../core/shell-word.ts'
 import type { Failure } from '../../../probe/outcome.ts'
 import type { BackupFact, ConfigFacts } from '../facts.ts'
 import { type AgeRange, type ConfigGiven, toSeconds } from '../options.ts'
@@ -30,10 +31,14 @@ function judgeCopy({ path, backup, answer }: BackupFact): Finding {
   if (verdict === 'equal') return state('OK', `${subject} is identical to ${path}`)
   if (verdict === 'line ends') {
     const text = `${subject} has other line ends or a byte order mark: an editor on another system has changed it`
-    return report('backup-line-ends', text, `Copy the file again: cp -p ${path} ${backup}`)
+    return report(
+      'backup-line-ends',
+      text,
+      `Copy the file again: cp -p ${quoteWord(path)} ${quoteWord(backup)}`,
+    )
   }
   const text = `${subject} differs from the file in use, from line ${line} on`
-  return report('backup-differs', text, `diff ${backup} ${path}`)
+  return report('backup-differs', text, `diff ${quoteWord(backup)} ${quoteWord(path)}`)
 }
 
 /** Judges the oldest backup. */

@@ -1,4 +1,5 @@
 import type { Model, SyncGroup, VirtualServer, VrrpInstance } from '../../../parsers/keepalived/model.ts'
+import type { ReadConfig } from '../../../parsers/keepalived/read.ts'
 import type { ConfigFiles } from '../../../parsers/keepalived/sources.ts'
 import type { Probes } from '../../../probe/probes.ts'
 import type { ExpectedFacts } from '../facts.ts'
@@ -7,13 +8,11 @@ import { listRealServers } from './path/real-servers.ts'
 
 /** Reads what the check needs from keepalived.conf, without passwords and scripts. */
 export async function readExpected(
-  configFiles: ConfigFiles,
+  { sources, configId }: ConfigFiles,
+  { model, parsed }: ReadConfig,
   withServices: boolean,
   probes: Probes,
 ): Promise<ExpectedFacts> {
-  const { sources, configId, version } = configFiles
-  const { readConfig } = await import('../../../parsers/keepalived/read.ts')
-  const { model, parsed } = readConfig(sources, { configId, version })
   const files = [...sources.main, ...[...sources.includes.values()].flat()]
   const paths = new Set(files.filter(({ status }) => status === 'read').map(({ path }) => path))
   const { delays, netNamespace, ipvsNamespace } = model.global

@@ -1,3 +1,4 @@
+import { quoteWord } from '../../../core/shell-word.ts'
 import { findSyncDaemons, type SyncRole } from '../../../parsers/host/sync-sockets.ts'
 import type { Table } from '../../../parsers/ipvs/table.ts'
 import { failure, type Outcome, success } from '../../../probe/outcome.ts'
@@ -25,7 +26,7 @@ export async function gatherTable(
   if (!table.ok) return { ipvs: table }
   if (place === 'unseen' && table.value !== 'no-module') {
     const text = `it is in the network namespace ${namespace} (net_namespace_ipvs)`
-    const hint = `Run the check there: ip netns exec ${namespace} check_lvs_director`
+    const hint = `Run the check there: ip netns exec ${quoteWord(namespace)} check_lvs_director`
     return { ipvs: failure('denied', text, hint) }
   }
   const path = pid === undefined ? '/proc/net/ip_vs' : `/proc/${pid}/net/ip_vs`

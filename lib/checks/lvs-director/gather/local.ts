@@ -1,6 +1,7 @@
 import type { Deadline } from '../../../probe/deadline.ts'
 import { type Outcome, success } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'
+import { readWhole } from '../../../probe/questions/config-model.ts'
 import { findKeepalived, type Keepalived } from '../../../probe/questions/keepalived.ts'
 import { readUptime } from '../../../probe/questions/processes.ts'
 import { readLastReload } from '../../../probe/questions/systemd.ts'
@@ -139,7 +140,9 @@ async function gatherExpected(
   deadline: Deadline,
 ): Promise<Outcome<ExpectedFacts>> {
   const files = await probes.configFiles(config, options['config-id'], deadline)
-  return files.ok ? success(await readExpected(files.value, withServices, probes)) : files
+  if (!files.ok) return files
+  const read = await readWhole(files.value)
+  return read.ok ? success(await readExpected(files.value, read.value, withServices, probes)) : read
 }
 
 /** Seconds between the adverts of each instance. */

@@ -34,7 +34,7 @@ export async function gatherLog(
   const from = present.now - (options.since ?? usual.since) * 1000
   const since = Math.min(from, (started ?? from) - 5_000)
   const { log: file } = options
-  const reading = await readLog({ since, kernel: true, file }, probes, deadline)
+  const reading = await readLog({ since, needed: from, kernel: true, file }, probes, deadline)
   if (!reading.ok) return reading
   const facts = digest(reading.value, from, started ?? since, present)
   const silence = await explainSilence(reading.value, running, started, probes, deadline)
@@ -49,7 +49,7 @@ function forgetStates(facts: LogFacts): LogFacts {
 
 /** Keeps what matters, limited in size. */
 export function digest(reading: LogReading, from: number, started: number, present: Present): LogFacts {
-  const { lines } = reading
+  const lines = reading.lines.filter(line => !isOfNamesake(line, reading))
   // A line without a time belongs to the line before it.
   const first = lines.findIndex(({ time }) => time !== undefined && time >= from)
   const recent = first < 0 ? lines.filter(({ time }) => time === undefined) : lines.slice(first)
@@ -58,6 +58,8 @@ export function digest(reading: LogReading, from: number, started: number, prese
     from: reading.from,
     lines: lines.length,
     completeSince: reading.completeSince,
+    cutAt: reading.cutAt,
+    isFile: reading.file && true,
     knowsKeepalived: reading.knowsKeepalived,
     unread: reading.unread,
     troubles: troubles.filter(({ lasts }) => lasts !== true).slice(0, keptTroubles),
@@ -66,6 +68,12 @@ export function digest(reading: LogReading, from: number, started: number, prese
     reloads: findReloads(lines).slice(-keptReloads),
     restless: findRestless(findServerChanges(recent)),
   }
+}
+
+/** Any user can call a program keepalived, and let it crash. The real one has logged with this process id. */
+function isOfNamesake({ source, text }: LogLine, { pids }: LogReading): boolean {
+  const pid = source === 'kernel' ? /^(?:traps: )?keepalived\[(\d+)\]/.exec(text)?.[1] : undefined
+  return pid !== undefined && pids?.includes(Number(pid)) === false
 }
 
 /** Reads the whole log to know the first role of each instance. Changes without a time do not count. */

@@ -1,4 +1,5 @@
 import { type Finding, reportUnknown, state } from '../../../core/finding.ts'
+import { quoteWord } from '../../../core/shell-word.ts'
 import type { Scene } from './scene.ts'
 import { describeAge } from './words.ts'
 
@@ -6,7 +7,7 @@ import { describeAge } from './words.ts'
 export function judgeConfig({ facts, expected, loaded, age }: Scene): Finding[] {
   if (facts.otherConfig !== undefined) {
     const text = `keepalived runs with ${facts.otherConfig}, not with ${facts.config}`
-    const hint = `If this is right, run the checks with --config ${facts.otherConfig}. If not, correct the options of its service: systemctl cat keepalived`
+    const hint = `If this is right, run the checks with --config ${quoteWord(facts.otherConfig)}. If not, correct the options of its service: systemctl cat keepalived`
     return [state('WARNING', text, { rule: 'config-elsewhere', hint })]
   }
   if (!facts.expected.ok) return [reportUnknown('config-unreadable', facts.expected)]
@@ -16,13 +17,13 @@ export function judgeConfig({ facts, expected, loaded, age }: Scene): Finding[] 
     const text = `${facts.config} contains neither an instance nor a virtual server`
     const hint = conditional
       ? `If the id of this host is not ${configId}, use --config-id ID: lines with another @ID were ignored`
-      : `Check the file: check_keepalived_config ${facts.config}`
+      : `Check the file: check_keepalived_config ${quoteWord(facts.config)}`
     return [state('UNKNOWN', text, { rule: 'nothing-configured', hint })]
   }
   if (newest === undefined || loaded !== 'no' || age === undefined) return []
   const changed = describeAge((facts.now - newest.modified) / 1000)
   const text = `${newest.path} was changed ${changed} ago, but keepalived has not loaded it since`
-  const hint = `Check the change: check_keepalived_config ${facts.config}. Then load it: systemctl reload keepalived`
+  const hint = `Check the change: check_keepalived_config ${quoteWord(facts.config)}. Then load it: systemctl reload keepalived`
   const details = [`keepalived has been running for ${describeAge(age)}`]
   return [state('WARNING', text, { rule: 'config-not-loaded', hint, details })]
 }

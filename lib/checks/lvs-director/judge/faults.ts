@@ -1,4 +1,5 @@
 import { type Finding, state } from '../../../core/finding.ts'
+import { quoteWord } from '../../../core/shell-word.ts'
 import { joinWords } from '../../../core/text.ts'
 import type { Trouble } from '../../../parsers/log/event.ts'
 import { judgeIpv6, judgeMisplaced } from './path/ipv6.ts'
@@ -88,7 +89,7 @@ function judgeInterfaces(scene: Scene): Finding[] {
     if (found === undefined)
       return soften(scene, report('does not exist', 'List the interfaces: ip -br link'))
     return found.state === 'down'
-      ? report('is down', `Run: ip link set ${device} up`)
-      : report('has no carrier', `Check the cable and the switch port: ip -br link show ${device}`)
+      ? report('is down', `Run: ip link set ${quoteWord(device)} up`)
+      : report('has no carrier', `Check the cable and the switch port: ip -br link show ${quoteWord(device)}`)
   })
 }

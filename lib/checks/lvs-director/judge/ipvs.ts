@@ -1,5 +1,6 @@
 import { type Finding, reportUnknown, state } from '../../../core/finding.ts'
 import type { Metric } from '../../../core/metric.ts'
+import { quoteWord } from '../../../core/shell-word.ts'
 import { clean, count, joinWords } from '../../../core/text.ts'
 import type { SyncRole } from '../../../parsers/host/sync-sockets.ts'
 import { type InstanceScene, type Scene, soften } from './scene.ts'
@@ -84,7 +85,7 @@ function judgeSyncDaemon(scene: Scene): Finding[] {
       const reason = leading === undefined ? '' : ` (${leading.expected.name} is ${leading.role})`
       const text = `the IPVS sync daemon ${problem}${reason}: a failover will break open connections`
       const stop = other === undefined ? '' : `ipvsadm --stop-daemon ${other}; `
-      const hint = `Run: ${stop}ipvsadm --start-daemon ${role} --mcast-interface ${daemon.interface} --syncid ${daemon.id ?? 'ID'}`
+      const hint = `Run: ${stop}ipvsadm --start-daemon ${role} --mcast-interface ${quoteWord(daemon.interface)} --syncid ${daemon.id ?? 'ID'}`
       return soften(scene, state('WARNING', text, { rule: 'sync-daemon-missing', hint }))
     })
 }
@@ -96,7 +97,7 @@ function judgeSyncSettings(scene: Scene): Finding[] {
   return (isKnown ? (scene.facts.path?.limits?.daemons ?? []) : []).flatMap(({ role, ...found }) => {
     if (found.interface === link && (found.id === id || found.id === 0)) return []
     const text = `the IPVS sync daemon uses sync ID ${found.id} on ${found.interface}, expected ${id} on ${link}: a failover will break open connections`
-    const hint = `Run: ipvsadm --stop-daemon ${role}; ipvsadm --start-daemon ${role} --mcast-interface ${link} --syncid ${id}`
+    const hint = `Run: ipvsadm --stop-daemon ${role}; ipvsadm --start-daemon ${role} --mcast-interface ${quoteWord(link)} --syncid ${id}`
     return soften(scene, state('WARNING', text, { rule: 'sync-daemon-missing', hint }))
   })
 }

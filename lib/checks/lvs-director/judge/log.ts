@@ -1,11 +1,13 @@
 import { type Finding, joinAlike, measure, state } from '../../../core/finding.ts'
 import { judgeMetric, type Metric } from '../../../core/metric.ts'
+import { quoteWord } from '../../../core/shell-word.ts'
 import { worst } from '../../../core/state.ts'
 import { count } from '../../../core/text.ts'
 import type { Trouble, Unread } from '../../../parsers/log/event.ts'
 import type { LogFacts } from '../facts.ts'
-import { limitsOf, usual } from '../options.ts'
+import { limitsOf } from '../options.ts'
 import type { DirectorRule } from '../rules.ts'
+import { describeWindow, judgeReach } from './log-reach.ts'
 import type { Scene } from './scene.ts'
 import { allowForSilence } from './silent-log.ts'
 import { describeAge } from './words.ts'
@@ -41,6 +43,7 @@ export function judgeLog(scene: Scene, reported: readonly Finding[]): Finding[] 
     ...allowForSilence(joinInstances(scene, found), log),
     ...log.unread.map(reportUnread),
     ...judgeOtherLog(scene, log),
+    ...judgeReach(scene, log),
   ]
 }
 
@@ -116,7 +119,7 @@ function judgeLasting(
 
 function judgeTroubles(scene: Scene, log: LogFacts, isReported: (trouble: Trouble) => boolean): Finding[] {
   const { facts, options } = scene
-  const window = describeAge(options.since ?? usual.since)
+  const window = describeWindow(scene, log)
   const [metric] = errorsMetric(scene)
   const verdict = metric === undefined ? 'OK' : judgeMetric(metric)
   const details = [`the check has read ${count(log.lines, 'line')} of ${log.from}`]
@@ -140,7 +143,8 @@ function nameInterface({ instances }: Scene, { subject, hint }: Trouble): string
   const all = instances.flatMap(({ expected }) => expected.interface ?? [])
   const own = instances.find(({ expected }) => expected.name === subject?.split(' ')[0])?.expected.interface
   const device = own ?? (new Set(all).size === 1 ? all[0] : undefined)
-  return device === undefined ? hint : hint?.replaceAll('INTERFACE', device)
+  // The word may be inside quotes, which other quotes would end.
+  return device === undefined || quoteWord(device) !== device ? hint : hint?.replaceAll('INTERFACE', device)
 }
 
 /** `logged 4 times within 15 min, last 60 s ago`, `logged 60 s ago`, or `logged` if the lines have no time. */
@@ -150,8 +154,9 @@ function describeTimes({ count: times, time }: Trouble, now: number, window: str
   return `logged ${times} times within ${window}${ago === '' ? '' : `, last${ago}`}`
 }
 
-function judgeFlapping({ options, instances }: Scene, log: LogFacts): Finding {
-  const window = describeAge(options.since ?? usual.since)
+function judgeFlapping(scene: Scene, log: LogFacts): Finding {
+  const { options, instances } = scene
+  const window = describeWindow(scene, log)
   const busiest = log.instances.toSorted((one, other) => other.changes - one.changes)[0]
   const changes = busiest?.changes ?? 0
   const metric: Metric = {
@@ -166,7 +171,7 @@ function judgeFlapping({ options, instances }: Scene, log: LogFacts): Finding {
       ? `no instance changed its role within ${window}`
       : `${busiest.instance} changed its role ${changes === 1 ? 'once' : `${changes} times`} within ${window}`
   const device = instances.find(({ expected }) => expected.name === busiest?.instance)?.expected.interface
-  const hint = `Find the cause in the log: journalctl -u keepalived -n 100. Check that adverts arrive: tcpdump -c 20 -ni ${device ?? 'INTERFACE'} vrrp`
+  const hint = `Find the cause in the log: journalctl -u keepalived -n 100. Check that adverts arrive: tcpdump -c 20 -ni ${quoteWord(device ?? 'INTERFACE')} vrrp`
   const details = log.instances
     .filter(each => each.changes > 0)
     .map(({ instance, changes }) => `${instance}: ${changes}`)

@@ -1,4 +1,5 @@
 import { type Finding, state } from '../../../core/finding.ts'
+import { quoteWord } from '../../../core/shell-word.ts'
 import { joinWords } from '../../../core/text.ts'
 import type { Trouble } from '../../../parsers/log/event.ts'
 import { findOtherVips } from '../roles.ts'
@@ -28,7 +29,7 @@ export function judgeOtherMasters(scene: Scene): Finding[] {
     }
     const vrid = routerId === undefined ? 'the VRID' : `VRID ${routerId}`
     const text = `${sender ?? 'another host'} has taken over ${vrid} of ${name}, but not its VIPs: no host answers for ${joinWords(lost)}`
-    const hint = `If ${sender ?? 'it'} is not the other director, use a free virtual_router_id on both directors. Show those in use: timeout 10 tcpdump -nni ${device} vrrp`
+    const hint = `If ${sender ?? 'it'} is not the other director, use a free virtual_router_id on both directors. Show those in use: timeout 10 tcpdump -nni ${quoteWord(device)} vrrp`
     return [state('CRITICAL', text, { rule: 'vrid-taken', hint })]
   })
 }

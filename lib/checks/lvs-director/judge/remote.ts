@@ -1,6 +1,7 @@
 import { type Finding, group, reportUnknown, state } from '../../../core/finding.ts'
 import type { Metric } from '../../../core/metric.ts'
 import { formatNumber } from '../../../core/range.ts'
+import { quoteWord } from '../../../core/shell-word.ts'
 import { type Failure, isPeersFault } from '../../../probe/outcome.ts'
 import { blameOwnHost } from '../../vip-ping/judge/first-hop.ts'
 import type { RemoteFacts } from '../facts.ts'
@@ -29,7 +30,7 @@ export function judgeRemote(
       return state('CRITICAL', text, { rule: 'host-silent', hint, metrics })
     }
     const text = `${host} is down or cut off: it answers neither ping nor port ${port} (${connection.text})`
-    const hint = `From a host of its network, run: ping ${host}; arping ${host}. Check its console and its power`
+    const hint = `From a host of its network, run: ping ${quoteWord(host)}; arping ${quoteWord(host)}. Check its console and its power`
     return state('CRITICAL', text, { rule: 'host-down', hint, metrics })
   }
   const problems = [

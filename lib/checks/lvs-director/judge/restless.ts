@@ -1,4 +1,5 @@
 import { type Finding, state } from '../../../core/finding.ts'
+import { quoteWord } from '../../../core/shell-word.ts'
 import { count, joinWords } from '../../../core/text.ts'
 import type { RestlessServer } from '../facts.ts'
 import { usual } from '../options.ts'
@@ -27,7 +28,7 @@ export function judgeRestless(scene: Scene): Finding[] {
       ? [`real server ${names} comes and goes`, '']
       : [`real servers ${names} come and go`, 'up to ']
   const text = `${subject}: keepalived removed ${often.length === 1 ? 'it' : 'them'} ${most}${first.removals} times within ${window}`
-  const hint = `Look for a service that restarts on ${first.address}: journalctl -n 50. Then look at its health checks here: journalctl -u keepalived -g ${first.address} -n 20`
+  const hint = `Look for a service that restarts on ${quoteWord(first.address)}: journalctl -n 50. Then look at its health checks here: journalctl -u keepalived -g ${quoteWord(first.address)} -n 20`
   const details = often.map(describe)
   const children = isHanging ? [reportHanging(first)] : []
   return [state('WARNING', text, { rule: 'real-server-restless', hint, details, children })]

@@ -1,4 +1,5 @@
 import { type Finding, reportUnknown, state } from '../../../core/finding.ts'
+import { quoteWord } from '../../../core/shell-word.ts'
 import { clean, joinWords, shorten } from '../../../core/text.ts'
 import type { Launch } from '../../../probe/questions/keepalived-rivals.ts'
 import type { DirectorRule } from '../rules.ts'
@@ -61,8 +62,8 @@ function hintToStop([kept, ...extra]: readonly Launch[]): string {
   const services = extra.flatMap(({ startedBy }) => (isService(startedBy) ? [startedBy] : []))
   const pids = extra.flatMap(({ pid, startedBy }) => (isService(startedBy) ? [] : [pid]))
   const stop = [
-    ...(services.length === 0 ? [] : [`systemctl stop ${services.join(' ')}`]),
+    ...(services.length === 0 ? [] : [`systemctl stop ${services.map(quoteWord).join(' ')}`]),
     ...(pids.length === 0 ? [] : [`kill ${pids.join(' ')}`]),
   ]
-  return `Run: ${stop.join('; ')}. When it has ended, run: systemctl restart ${kept?.startedBy.replace(/\.service$/, '')}`
+  return `Run: ${stop.join('; ')}. When it has ended, run: systemctl restart ${quoteWord(kept?.startedBy.replace(/\.service$/, ''))}`
 }

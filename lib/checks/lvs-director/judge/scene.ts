@@ -1,4 +1,5 @@
 import { type Finding, state } from '../../../core/finding.ts'
+import { quoteWord } from '../../../core/shell-word.ts'
 import type { Trouble } from '../../../parsers/log/event.ts'
 import type { Keepalived } from '../../../probe/questions/keepalived.ts'
 import type {
@@ -130,7 +131,9 @@ export function isWithoutModule({ facts, expected }: Scene): boolean {
 export function hintToEnter({ expected, keepalived }: Scene): string {
   const name = expected?.ipvsNamespace ?? expected?.netNamespace ?? keepalived?.arguments.namespace
   const enter =
-    name === undefined ? `nsenter -t ${keepalived?.parent.pid ?? 'PID'} -n` : `ip netns exec ${name}`
+    name === undefined
+      ? `nsenter -t ${keepalived?.parent.pid ?? 'PID'} -n`
+      : `ip netns exec ${quoteWord(name)}`
   return `Run the check there: ${enter} check_lvs_director`
 }
 

@@ -1,4 +1,5 @@
 import { type Finding, state } from '../../../core/finding.ts'
+import { quoteWord } from '../../../core/shell-word.ts'
 import { holdingsOf } from '../roles.ts'
 import { type InstanceScene, type Scene, soften } from './scene.ts'
 import {
@@ -62,6 +63,6 @@ export function judgeDuplicates({ expected, places }: InstanceScene): Finding[] 
   if (first === undefined) return []
   const device = first.interface ?? 'INTERFACE'
   const text = `another host uses ${nameAddresses(refused)} of ${expected.name}, so the kernel disabled ${refused.length === 1 ? 'it' : 'them'} on ${device} (dadfailed)`
-  const hint = `Find that host: ndisc6 ${first.address} ${device}. Or run check_vip_conflict on the other director`
+  const hint = `Find that host: ndisc6 ${first.address} ${quoteWord(device)}. Or run check_vip_conflict on the other director`
   return [state('CRITICAL', text, { rule: 'vip-duplicate', hint })]
 }

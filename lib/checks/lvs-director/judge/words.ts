@@ -1,3 +1,4 @@
+import { quoteWord } from '../../../core/shell-word.ts'
 import { joinWords } from '../../../core/text.ts'
 import type { VrrpState } from '../../../parsers/log/event.ts'
 import type { ExpectedVip, Holding } from '../facts.ts'
@@ -63,7 +64,7 @@ export function additionCommand(vips: readonly ExpectedVip[], usual: string | un
 }
 
 function place(address: string, prefix: number | undefined, device = 'INTERFACE'): string {
-  return `${address}/${prefix ?? (address.includes(':') ? 128 : 32)} dev ${device}`
+  return `${address}/${prefix ?? (address.includes(':') ? 128 : 32)} dev ${quoteWord(device)}`
 }
 
 function joinCommands(commands: readonly string[]): string {

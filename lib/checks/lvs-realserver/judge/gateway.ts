@@ -1,4 +1,5 @@
 import { type Finding, reportUnknown, state } from '../../../core/finding.ts'
+import { quoteWord } from '../../../core/shell-word.ts'
 import { isInSubnet } from '../../../core/subnet.ts'
 import { joinWords } from '../../../core/text.ts'
 import type { DefaultRoute } from '../../../parsers/host/route.ts'
@@ -58,7 +59,9 @@ function judgePinned(gateways: readonly string[], { path }: LocalFacts): Finding
   if (pinned === undefined) return []
   const { address, mac, device } = pinned
   const text = `a permanent neighbour entry binds the gateway ${address} to ${mac}: answers do not follow a failover`
-  return [state('WARNING', text, { rule: 'gateway', hint: `ip neigh del ${address} dev ${device}` })]
+  return [
+    state('WARNING', text, { rule: 'gateway', hint: `ip neigh del ${address} dev ${quoteWord(device)}` }),
+  ]
 }
 
 /** The default route is right, but another route takes some clients past the director. */
@@ -77,7 +80,7 @@ function judgeDetours(gateways: readonly string[], rips: readonly string[], fact
     const hint =
       special === undefined
         ? `Find the rule that leads there: ${ip} rule; ${ip} route get ${client} from ${served}`
-        : `Remove the route: ${ip} route del ${special}${gateway === undefined ? '' : ` via ${gateway}`} dev ${device}`
+        : `Remove the route: ${ip} route del ${special}${gateway === undefined ? '' : ` via ${gateway}`} dev ${quoteWord(device)}`
     return { place: gateway ?? device, finding: state('WARNING', text, { rule: 'gateway', hint }) }
   })
   return [...new Map(found.toReversed().map(({ place, finding }) => [place, finding])).values()]

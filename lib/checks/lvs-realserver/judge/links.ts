@@ -1,4 +1,5 @@
 import { type Finding, state } from '../../../core/finding.ts'
+import { quoteWord } from '../../../core/shell-word.ts'
 import { joinWords } from '../../../core/text.ts'
 import { holdingsOf, isLoopback } from '../../../parsers/host/interface.ts'
 import { findDeadLinks } from '../director-links.ts'
@@ -14,7 +15,9 @@ export function judgeLinks(targets: readonly Target[], { interfaces }: LocalFact
     const isUp = flags.includes('UP')
     const place = own.length === 0 ? name : `${name} (${joinWords(own)})`
     const text = `${place} ${isUp ? 'has no link' : 'is down'}: the directors cannot reach this host`
-    const hint = isUp ? `Check the cable and the switch port: ethtool ${name}` : `ip link set ${name} up`
+    const hint = isUp
+      ? `Check the cable and the switch port: ethtool ${quoteWord(name)}`
+      : `ip link set ${quoteWord(name)} up`
     return state('CRITICAL', text, { rule: 'link-down', hint })
   })
 }
@@ -43,13 +46,13 @@ export function judgeOwnAddresses(targets: readonly Target[], { interfaces }: Lo
   return [
     ...twice.map(({ interface: { name }, address: { address, prefix } }) => {
       const text = `another host has ${address} too: the kernel does not use this address on ${name} (dadfailed)`
-      const again = `ip address del ${address}/${prefix} dev ${name} && ip address add ${address}/${prefix} dev ${name}`
+      const again = `ip address del ${address}/${prefix} dev ${quoteWord(name)} && ip address add ${address}/${prefix} dev ${quoteWord(name)}`
       const hint = `Remove the address from the other host, such as a cloned machine. Then run: ${again}`
       return state('CRITICAL', text, { rule: 'address-twice', hint })
     }),
     ...[...new Set(mute.map(each => each.interface.name))].map(name => {
       const text = `ARP is switched off on ${name}: the directors cannot find this host`
-      return state('CRITICAL', text, { rule: 'link-down', hint: `ip link set ${name} arp on` })
+      return state('CRITICAL', text, { rule: 'link-down', hint: `ip link set ${quoteWord(name)} arp on` })
     }),
   ]
 }

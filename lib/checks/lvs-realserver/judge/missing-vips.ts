@@ -1,4 +1,5 @@
 import { type Finding, state } from '../../../core/finding.ts'
+import { quoteWord } from '../../../core/shell-word.ts'
 import { isInSubnet, networkOf } from '../../../core/subnet.ts'
 import { isLoopback, isRunning } from '../../../parsers/host/interface.ts'
 import { isTunnel } from '../director-links.ts'
@@ -56,15 +57,17 @@ function activateVip({ address, holdings }: Vip): string {
   const isRightPlace = isLoopback(holding.interface) || isTunnel(holding.interface)
   if (isRightPlace && isRunning(holding.interface)) {
     // The kernel adds the local route together with the address.
-    const place = `${address}/${holding.address.prefix} dev ${name}`
+    const place = `${address}/${holding.address.prefix} dev ${quoteWord(name)}`
     return `ip address del ${place} && ip address add ${place}`
   }
-  return isRightPlace ? `ip link set ${name} up` : moveToLoopback(address, holding.address.prefix, name)
+  return isRightPlace
+    ? `ip link set ${quoteWord(name)} up`
+    : moveToLoopback(address, holding.address.prefix, name)
 }
 
 /** On other interfaces than lo this host would answer ARP for the VIP. */
 export function moveToLoopback(vip: string, prefix: number, name: string): string {
-  return `ip address del ${vip}/${prefix} dev ${name} && ip address add ${vip}/${fullLength(vip)} dev lo`
+  return `ip address del ${vip}/${prefix} dev ${quoteWord(name)} && ip address add ${vip}/${fullLength(vip)} dev lo`
 }
 
 /** On lo, an address with a shorter prefix makes its whole network local. */
@@ -82,7 +85,7 @@ export function judgeNetmasks(vips: readonly Vip[], ways: readonly Way[] = []): 
       const steps = [`add ${vip}/${full}`, `del ${vip}/${prefix}`]
       // An interface has an IPv6 address only once, whatever its prefix: the old one must go first.
       if (full === 128) steps.reverse()
-      const hint = steps.map(step => `ip address ${step} dev ${name}`).join(' && ')
+      const hint = steps.map(step => `ip address ${step} dev ${quoteWord(name)}`).join(' && ')
       return state(lost === undefined ? 'WARNING' : 'CRITICAL', text, { rule: 'vip-netmask', hint })
     })
   })

@@ -1,4 +1,5 @@
 import { type Finding, reportUnknown, state } from '../../../core/finding.ts'
+import { quoteWord } from '../../../core/shell-word.ts'
 import { joinWords } from '../../../core/text.ts'
 import { effective, sysctlName } from '../../../parsers/host/arp-settings.ts'
 import type { Interface } from '../../../parsers/host/interface.ts'
@@ -46,14 +47,17 @@ function judgeTunnel(tunnel: Tunnel, vips: readonly string[], facts: LocalFacts)
     const name = down?.name ?? tunnel.name
     const problem = down === undefined ? `the ${tunnel.kind} interface ${name} is missing` : `${name} is down`
     const text = `${problem}: this host drops all packets for ${joinWords(vips)}`
-    const hint = `${down === undefined ? `modprobe ${tunnel.module} && ` : ''}ip link set ${name} up`
+    const hint = `${down === undefined ? `modprobe ${tunnel.module} && ` : ''}ip link set ${quoteWord(name)} up`
     return [state('CRITICAL', text, { rule: 'tunnel-down', hint })]
   }
   const family = familyOf(vips[0] ?? '')
   if (up.every(({ carries = family }) => carries !== family)) {
     const text = `the mode of ${up[0]?.name} does not allow IPv${family}: this host drops all tunnel packets for ${joinWords(vips)}`
     return [
-      state('CRITICAL', text, { rule: 'tunnel-down', hint: `ip -6 tunnel change ${up[0]?.name} mode any` }),
+      state('CRITICAL', text, {
+        rule: 'tunnel-down',
+        hint: `ip -6 tunnel change ${quoteWord(up[0]?.name)} mode any`,
+      }),
     ]
   }
   return up.flatMap(each => [...judgeRpFilter(each, vips, facts), ...judgeMtu(each, tunnel, vips, facts)])
@@ -77,7 +81,7 @@ function judgeRpFilter(
   if (value === 0 || (value !== 1 && hasAddress)) return []
   const expected = hasAddress ? '0 or 2' : `0, or 2 and an address on ${name}`
   const text = `${name} drops packets for ${joinWords(vips)}: rp_filter is ${value} (all ${setting.value.all}, ${name} ${setting.value.own}), expected ${expected}`
-  const first = hasAddress ? '' : `ip address add ${vips[0]}/32 dev ${name} && `
+  const first = hasAddress ? '' : `ip address add ${vips[0]}/32 dev ${quoteWord(name)} && `
   const hint = setSysctls([`${sysctlName(4, name, 'rp_filter')}=2`], first)
   return [state('CRITICAL', text, { rule: 'rp-filter', hint })]
 }
@@ -98,7 +102,7 @@ function judgeMtu(
   if (narrowest === undefined || isNarrow || mtu <= narrowest.mtu - header) return []
   const expected = narrowest.mtu - header
   const text = `${name} has an MTU of ${mtu}, expected at most ${expected}: ${narrowest.name} has ${narrowest.mtu}, and the tunnel header needs ${header} bytes`
-  return [state('WARNING', text, { rule: 'mtu', hint: `ip link set ${name} mtu ${expected}` })]
+  return [state('WARNING', text, { rule: 'mtu', hint: `ip link set ${quoteWord(name)} mtu ${expected}` })]
 }
 
 /** This host cannot see whether packets from clients become too large for the tunnel. */

@@ -1,3 +1,4 @@
+import { quoteWord } from '../../../core/shell-word.ts'
 import { joinWords } from '../../../core/text.ts'
 import type { ServicePort } from '../kind.ts'
 
@@ -36,5 +37,5 @@ export function describeEffect(effect: string, checksPass: boolean | undefined):
  * @param first a command that must come before, with `&&`
  */
 export function setSysctls(assignments: readonly string[], first = ''): string {
-  return `Run this, and add the settings to /etc/sysctl.d: ${first}sysctl -w ${assignments.join(' ')}`
+  return `Run this, and add the settings to /etc/sysctl.d: ${first}sysctl -w ${assignments.map(quoteWord).join(' ')}`
 }

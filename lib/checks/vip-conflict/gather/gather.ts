@@ -1,4 +1,5 @@
 import { parseAddress } from '../../../core/address.ts'
+import { quoteWord } from '../../../core/shell-word.ts'
 import { quote } from '../../../core/text.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
 import { type Failure, failure } from '../../../probe/outcome.ts'
@@ -70,7 +71,7 @@ function explainVips(options: ConflictOptions, vips: readonly string[]): Failure
   if (vips.length === 0) {
     const family = familyOf(options)
     const text = `${quote(config)} contains no ${family === undefined ? '' : `IPv${family} `}VIP`
-    return failure('missing', text, `Check the file: check_keepalived_config --copy ${config}`)
+    return failure('missing', text, `Check the file: check_keepalived_config --copy ${quoteWord(config)}`)
   }
   const { enough, needed } = planRound(vips.length, count, timeout)
   if (enough) return undefined

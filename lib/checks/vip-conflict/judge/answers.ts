@@ -1,3 +1,4 @@
+import { quoteWord } from '../../../core/shell-word.ts'
 import { clean, count } from '../../../core/text.ts'
 import { mayHaveMoved } from '../../../parsers/arp/round.ts'
 import type { AskedVip } from './asked-vip.ts'
@@ -101,7 +102,7 @@ function judgeStrangers(asked: AskedVip): VipProblem[] {
       rule: 'address-conflict',
       explain: vips => ({
         text: describeWrong(vips, wrong, owners, expected),
-        hint: `Find the host by its MAC: tcpdump -nei ${place.interface} ether host ${first.mac}${name}`,
+        hint: `Find the host by its MAC: tcpdump -nei ${quoteWord(place.interface)} ether host ${first.mac}${name}`,
       }),
     },
   ]
@@ -125,7 +126,7 @@ function explainTwoHosts({ place }: AskedVip, hosts: readonly MacOwner[]): VipPr
     rule: 'split-brain',
     explain: vips => ({
       text: `${hosts.length === 2 ? 'two' : hosts.length} hosts answer for ${vips}: ${listOwners(hosts)}, expected one`,
-      hint: `Use --director NAME=MAC and --realserver NAME=MAC: then the check can name the wrong host. If both are directors: tcpdump -ni ${place.interface} vrrp`,
+      hint: `Use --director NAME=MAC and --realserver NAME=MAC: then the check can name the wrong host. If both are directors: tcpdump -ni ${quoteWord(place.interface)} vrrp`,
     }),
   }
 }

@@ -1,3 +1,4 @@
+import { quoteWord } from '../../../core/shell-word.ts'
 import { isAnsweredTwice } from '../../../parsers/arp/round.ts'
 import type { ConflictFacts } from '../facts.ts'
 import type { AskedVip } from './asked-vip.ts'
@@ -31,7 +32,7 @@ export function judgeDirectors(asked: AskedVip): VipProblem[] {
 }
 
 export function hintForSplitBrain(device: string): string {
-  return `Run on both directors: check_lvs_director. If both are MASTER, check VRRP (protocol 112) between them: tcpdump -ni ${device} vrrp; nft list ruleset`
+  return `Run on both directors: check_lvs_director. If both are MASTER, check VRRP (protocol 112) between them: tcpdump -ni ${quoteWord(device)} vrrp; nft list ruleset`
 }
 
 function judgeExpected(holder: MacOwner, { facts, options }: AskedVip): VipProblem[] {

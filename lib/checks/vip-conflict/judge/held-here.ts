@@ -1,3 +1,4 @@
+import { quoteWord } from '../../../core/shell-word.ts'
 import { clean } from '../../../core/text.ts'
 import type { ConflictFacts } from '../facts.ts'
 import type { AskedVip } from './asked-vip.ts'
@@ -31,7 +32,7 @@ function nameOfThisHost({ hosts }: ConflictFacts): string | undefined {
 function explainDuplicate(others: readonly MacOwner[], device: string, facts: ConflictFacts): VipProblem {
   const verb = others.length === 1 ? 'answers' : 'answer'
   const isDirector = others.some(({ kind }) => kind === 'director' || kind === 'virtual')
-  const byMac = `tcpdump -nei ${device} ether host ${others[0]?.mac}`
+  const byMac = `tcpdump -nei ${quoteWord(device)} ether host ${others[0]?.mac}`
   return {
     rule: 'duplicate-on-holder',
     explain: (vips, [first]) => ({
@@ -40,7 +41,7 @@ function explainDuplicate(others: readonly MacOwner[], device: string, facts: Co
         ? `Run on the real server: check_lvs_realserver --vip ${first}`
         : isDirector
           ? hintForSplitBrain(device)
-          : `Find the host by its MAC: ${byMac}. If it is the other director: tcpdump -ni ${device} vrrp`,
+          : `Find the host by its MAC: ${byMac}. If it is the other director: tcpdump -ni ${quoteWord(device)} vrrp`,
     }),
   }
 }
@@ -51,7 +52,7 @@ function explainDadFailed(device: string, facts: ConflictFacts): VipProblem {
     rule: 'duplicate-on-holder',
     explain: (vips, each) => ({
       text: `${showThisHost(facts)} does not use ${vips} on ${device}: the kernel found a duplicate on another host`,
-      hint: `Find the MAC of the other host with dmesg. Then run: ${each.map(vip => `ip -6 address del ${vip} dev ${device}`).join('; ')}; systemctl reload keepalived`,
+      hint: `Find the MAC of the other host with dmesg. Then run: ${each.map(vip => `ip -6 address del ${vip} dev ${quoteWord(device)}`).join('; ')}; systemctl reload keepalived`,
     }),
   }
 }

@@ -1,3 +1,4 @@
+import { quoteWord } from '../../../core/shell-word.ts'
 import { macsOf, mayHaveMoved } from '../../../parsers/arp/round.ts'
 import type { VipFacts } from '../facts.ts'
 import type { AskedVip } from './asked-vip.ts'
@@ -20,7 +21,7 @@ export function judgeNeighbourEntry({ vip, place, owners, facts }: AskedVip): Vi
   if (oldEntry?.state.includes('PERMANENT')) {
     return explainStale((vips, each) => ({
       text: `this host has a permanent neighbour entry for ${vips} with the MAC of ${former.shown}, but ${owner.shown} answers`,
-      hint: `Remove the entry: ${each.map(address => `ip neigh del ${address} dev ${device}`).join('; ')}`,
+      hint: `Remove the entry: ${each.map(address => `ip neigh del ${address} dev ${quoteWord(device)}`).join('; ')}`,
     }))
   }
   const elsewhere = (each: readonly string[]) =>
@@ -29,7 +30,7 @@ export function judgeNeighbourEntry({ vip, place, owners, facts }: AskedVip): Vi
     return explainStale((vips, each) => {
       const find = isRealServer(former)
         ? `Run on the real server: check_lvs_realserver --vip ${each[0]}`
-        : `Find the host by its MAC: tcpdump -nei ${device} ether host ${mac}`
+        : `Find the host by its MAC: tcpdump -nei ${quoteWord(device)} ether host ${mac}`
       return {
         text: `${former.shown} answered for ${vips} before this check, but now only ${owner.shown} answers`,
         hint: `${find}. ${elsewhere(each)}`,

@@ -1,3 +1,4 @@
+import { quoteWord } from '../../../core/shell-word.ts'
 import type { Failure, FailureKind } from '../../../probe/outcome.ts'
 import type { ConflictFacts, VipFacts } from '../facts.ts'
 import type { ConflictRule } from '../rules.ts'
@@ -37,7 +38,10 @@ function findReason({
   if (!running)
     return [
       'no-link-to-vip',
-      { text: `${name} is down`, hint: `Run: ip -br link show dev ${name}; ethtool ${name}` },
+      {
+        text: `${name} is down`,
+        hint: `Run: ip -br link show dev ${quoteWord(name)}; ethtool ${quoteWord(name)}`,
+      },
     ]
   return problem === undefined ? undefined : [rulesOfPrograms[problem.kind] ?? 'cannot-ask', problem]
 }
@@ -63,7 +67,7 @@ function judgeEntry({ place, byKernel }: VipFacts, facts: ConflictFacts): VipPro
       explain: (vips, [first]) => ({
         text: `${shown} answers for ${vips}, according to the neighbour table of this host, expected a director`,
         hint: isStranger
-          ? `Find the host by its MAC: tcpdump -nei ${place.value.interface} ether host ${mac}`
+          ? `Find the host by its MAC: tcpdump -nei ${quoteWord(place.value.interface)} ether host ${mac}`
           : `Run on the real server: check_lvs_realserver --vip ${first}`,
       }),
     },

@@ -1,4 +1,5 @@
 import type { Finding } from '../../../core/finding.ts'
+import { quoteWord } from '../../../core/shell-word.ts'
 import { clean, quote } from '../../../core/text.ts'
 import { allVipsOf, type ConflictFacts, type InstanceFacts } from '../facts.ts'
 import { report } from './report.ts'
@@ -29,5 +30,5 @@ function explainConflict(own: InstanceFacts, other: InstanceFacts, file: string)
 }
 
 export function hintForVrid(device: string): string {
-  return `Change virtual_router_id on both directors of one cluster. VRIDs in use: tcpdump -ni ${device} vrrp`
+  return `Change virtual_router_id on both directors of one cluster. VRIDs in use: tcpdump -ni ${quoteWord(device)} vrrp`
 }

@@ -1,4 +1,5 @@
 import { parseAddress } from '../../../core/address.ts'
+import { quoteWord } from '../../../core/shell-word.ts'
 import { quote } from '../../../core/text.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
 import { failure, type Outcome, success } from '../../../probe/outcome.ts'
@@ -33,7 +34,7 @@ export async function listTargets(
   const selected = vips.filter(each => family === undefined || parseAddress(each)?.family === family)
   if (selected.length === 0) {
     const kind = family === undefined ? 'VIP' : `IPv${family} VIP`
-    const hint = `Check the file: check_keepalived_config --copy ${config}`
+    const hint = `Check the file: check_keepalived_config --copy ${quoteWord(config)}`
     return failure('missing', `${quote(config)} contains no ${kind}`, hint)
   }
   return success([...new Set([...hostname, ...selected])])

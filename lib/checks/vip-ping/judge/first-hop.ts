@@ -1,5 +1,6 @@
 import { type Finding, state } from '../../../core/finding.ts'
 import type { Metric } from '../../../core/metric.ts'
+import { quoteWord } from '../../../core/shell-word.ts'
 import { joinWords } from '../../../core/text.ts'
 import type { FirstHop } from '../../../probe/questions/first-hop.ts'
 import type { TargetFacts } from '../facts.ts'
@@ -21,7 +22,7 @@ export function blameOwnHost(hop: FirstHop | undefined): Explanation | undefined
   }
   if (hop.answersDirectly === true && route?.gateway !== undefined) {
     const text = `this monitoring host sends packets for ${address} to the router ${route.gateway}, but ${address} answers directly on ${ownLink}`
-    const hint = `Remove the route: ${ip} route del ${route.destination} via ${route.gateway} dev ${route.device}`
+    const hint = `Remove the route: ${ip} route del ${route.destination} via ${route.gateway} dev ${quoteWord(route.device)}`
     return { text, hint }
   }
   if (hop.isHeld === true) {
@@ -34,12 +35,18 @@ export function blameOwnHost(hop: FirstHop | undefined): Explanation | undefined
   if (neighbour === undefined) return undefined
   if (route?.gateway !== undefined && isSilent(hop)) {
     const text = `this monitoring host gets no answer from its router ${neighbour.address} on ${neighbour.device}, so it cannot ask ${address}`
-    return { text, hint: `Check the router, and the link of this host: ip -s link show ${neighbour.device}` }
+    return {
+      text,
+      hint: `Check the router, and the link of this host: ip -s link show ${quoteWord(neighbour.device)}`,
+    }
   }
   const [mac] = hop.macs ?? []
   if (mac === undefined || neighbour.mac === undefined || hop.macs?.includes(neighbour.mac)) return undefined
   const text = `this monitoring host has a permanent neighbour entry for ${neighbour.address} with ${neighbour.mac}, but ${mac} answers`
-  return { text, hint: `Remove the entry: ip neigh del ${neighbour.address} dev ${neighbour.device}` }
+  return {
+    text,
+    hint: `Remove the entry: ip neigh del ${neighbour.address} dev ${quoteWord(neighbour.device)}`,
+  }
 }
 
 /** The address is on a link of this host, and no host there answers for it: no director has this VIP. */

@@ -2,6 +2,7 @@ import { parseAddress } from '../../../core/address.ts'
 import { type Extras, type Finding, group, measure, reportUnknown, state } from '../../../core/finding.ts'
 import type { Metric } from '../../../core/metric.ts'
 import { atLeast, formatNumber } from '../../../core/range.ts'
+import { quoteWord } from '../../../core/shell-word.ts'
 import { count } from '../../../core/text.ts'
 import { type Failure, type FailureKind, failure, type Outcome } from '../../../probe/outcome.ts'
 import type { PingReply } from '../../../probe/ping.ts'
@@ -173,7 +174,9 @@ function judgeUnfinished(subject: string, { received }: PingReply): Finding {
 function judgeDuplicates(subject: string, target: string, { duplicates }: PingReply): Finding[] {
   if (duplicates === 0) return []
   const text = `${subject} sent ${count(duplicates, 'duplicate answer')}: probably two hosts have this address`
-  return [state('WARNING', text, { rule: 'duplicates', hint: `Run check_vip_conflict -H ${target}` })]
+  return [
+    state('WARNING', text, { rule: 'duplicates', hint: `Run check_vip_conflict -H ${quoteWord(target)}` }),
+  ]
 }
 
 const ruleOf: Readonly<Record<FailureKind, string>> = {
@@ -197,7 +200,7 @@ function judgeFailure(target: string, { kind, text, hint }: Failure, metrics: re
   const isName = kind === 'timeout' && parseAddress(target) === undefined
   return state('UNKNOWN', `${target} could not be pinged: ${text}`, {
     ...extras,
-    hint: isName ? `Check the name: getent hosts ${target}` : hint,
+    hint: isName ? `Check the name: getent hosts ${quoteWord(target)}` : hint,
   })
 }
 

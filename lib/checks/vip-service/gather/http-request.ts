@@ -25,22 +25,27 @@ export interface Step {
   readonly trusted: boolean
 }
 
-export function firstStep(options: HttpGiven, target: Target): Step {
+export function firstStep(options: HttpGiven, target: Target, query?: string): Step {
+  const path = pathOf(options)
   const method = options.method ?? (options.post === undefined ? 'GET' : 'POST')
   return {
     target,
     secure: usesTls(options),
     host: virtualHostOf(options),
     namedPort: options.hostname?.port ?? target.port,
-    path: pathOf(options),
+    path: query === undefined ? path : `${path}${path.includes('?') ? '&' : '?'}${query}`,
     method,
     body: options.post,
     trusted: true,
   }
 }
 
+/** Web servers refuse longer ones. */
+const longestUrl = 8192
+
 /** The request that a redirect asks for, or why it cannot be sent. */
 export function nextStep(options: HttpGiven, from: Step, location: string, status: number): Step | string {
+  if (location.length > longestUrl) return `redirects to a URL with more than ${longestUrl} characters`
   if (!URL.canParse(location, formatUrl(from))) return 'redirects to an invalid URL'
   const url = new URL(location, formatUrl(from))
   if (url.protocol !== 'http:' && url.protocol !== 'https:')
@@ -105,6 +110,10 @@ export function buildRequest(options: HttpGiven, step: Step, secrets: Secrets): 
     body: step.body,
     readBody: !options['no-body'] && step.method !== 'HEAD',
     maxBody: options['max-body'],
+    sought:
+      (options.regex ?? options.eregi) === undefined
+        ? [...options.string, ...options['not-string']]
+        : undefined,
   }
 }
 

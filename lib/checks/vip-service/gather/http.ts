@@ -1,4 +1,5 @@
 import { formatEndpoint } from '../../../core/endpoint.ts'
+import { shorten } from '../../../core/text.ts'
 import type { Target } from '../../../probe/connection.ts'
 import type { ConnectionFacts } from '../../../probe/connection-facts.ts'
 import { type Deadline, remaining } from '../../../probe/deadline.ts'
@@ -19,9 +20,14 @@ import {
   nextStep,
 } from './http-request.ts'
 import { search } from './search.ts'
-import { hideSecrets, readHttpSecrets, type Secrets } from './secrets.ts'
+import { makeHider, readHttpSecrets, type Secrets } from './secrets.ts'
 import { askService } from './service.ts'
 import { askTcp } from './tcp.ts'
+
+/** All connections together keep so many pages of --max-body in memory. */
+const keptPages = 3
+/** Characters of the headers that become facts. */
+const keptHead = 16_000
 
 /** Sends the request through the VIP, once or many times, and to each real server. */
 export async function gatherHttp(
@@ -33,11 +39,11 @@ export async function gatherHttp(
   if (!secrets.ok) return { problem: secrets, vip: [], realServers: [] }
   const vip = { host: addressOf(options), port: portOf(options) }
   const family = familyOf(options)
-  const asking = (ask: typeof followRedirects) => (host: string, port: number) =>
-    ask(options, { host, port, family }, secrets.value, probes, deadline)
+  const hideSecrets = await makeHider(options, secrets.value)
+  const asking = (ask: typeof followRedirects) => (host: string, port: number, atOnce: number) =>
+    ask(options, { host, port, family }, secrets.value, probes, deadline, atOnce).then(hideSecrets)
   const ask = asking(asksForPage(options) ? followRedirects : readCertificate)
-  const facts = await askService(options, vip, probes, deadline, ask, asking(readCertificate))
-  return hideSecrets(facts, secrets.value)
+  return askService(options, vip, probes, deadline, ask, asking(readCertificate))
 }
 
 /** Connects and sends nothing: only the certificate is judged. */
@@ -58,15 +64,17 @@ async function followRedirects(
   secrets: Secrets,
   probes: Probes,
   deadline: Deadline,
+  atOnce: number,
 ): Promise<HttpAttempt> {
+  const maxKept = Math.ceil(options['max-body'] * Math.min(1, keptPages / atOnce))
   const endpoint = formatEndpoint(target.host, target.port)
   const hops: Hop[] = []
-  let step = firstStep(options, target)
+  let step = firstStep(options, target, secrets.query)
   let firstConnection: ConnectionFacts | undefined
   let spentMs = 0
   const seen = new Set([describeStep(step)])
   for (;;) {
-    const outcome = await probes.http(buildRequest(options, step, secrets), deadline)
+    const outcome = await probes.http({ ...buildRequest(options, step, secrets), maxKept }, deadline)
     const path = { endpoint, hops, firstConnection }
     if (!outcome.ok)
       return { ...path, trouble: explainFailure(outcome, hops), connection: outcome.connection }
@@ -76,7 +84,7 @@ async function followRedirects(
     if (location === undefined) return attempt
     const next = nextStep(options, step, location, reply.status)
     if (typeof next === 'string') return { ...attempt, redirectProblem: next }
-    const url = formatUrl(next)
+    const url = shorten(formatUrl(next), 500)
     if (seen.has(describeStep(next)))
       return { ...attempt, redirectProblem: `redirects in a circle, back to ${url}` }
     if (hops.length >= options['max-redirs'])
@@ -96,11 +104,20 @@ function explainFailure(failure: Failure, hops: readonly Hop[]): Failure {
 
 function describeReply(reply: HttpReply, options: HttpGiven, deadline: Deadline, spentMs: number) {
   const { connection, status, statusLine, bodyBytes, bodyCut, decodeProblem } = reply
+  let room = keptHead
+  const headers = reply.headers
+    .slice(0, 100)
+    .map(([name, value]) => [name, value.slice(0, 1_000)] as const)
+    .filter(([name, value]) => {
+      room -= name.length + value.length
+      return room > 0 || name === 'date' || name === 'last-modified'
+    })
   return {
     connection,
     status,
     statusLine,
-    headers: reply.headers.slice(0, 100).map(([name, value]) => [name, value.slice(0, 1_000)] as const),
+    headers,
+    searchedBytes: bodyCut && reply.found === undefined ? reply.body.length : undefined,
     bodyBytes,
     bodyCut,
     decodeProblem,

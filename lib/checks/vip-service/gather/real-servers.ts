@@ -1,5 +1,4 @@
 import { type Endpoint, formatEndpoint } from '../../../core/endpoint.ts'
-import type { Service } from '../../../core/service.ts'
 import { quote } from '../../../core/text.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
 import { failure, type Outcome, success } from '../../../probe/outcome.ts'
@@ -32,8 +31,8 @@ export async function listRealServers(
   if (config === undefined) return success(realserver)
   const model = await readModel(config, options['config-id'], probes, deadline)
   if (!model.ok) return model
-  const { servicesOf } = await import('../../../parsers/keepalived/services.ts')
-  const behind = model.value.virtualServers.filter(each => isAmong(vip, servicesOf(each)))
+  const { servesTcp } = await import('../../../parsers/keepalived/services.ts')
+  const behind = model.value.virtualServers.filter(each => servesTcp(each, vip.host, vip.port))
   if (behind.length === 0) {
     const text = `${quote(config)} contains no virtual server ${formatEndpoint(vip.host, vip.port)} over TCP`
     return failure('missing', text, 'Use the address and the port of the virtual server, or remove --config')
@@ -45,12 +44,4 @@ export async function listRealServers(
     [...realserver, ...found].map(each => [formatEndpoint(each.host, each.port ?? vip.port), each] as const),
   )
   return success([...known.values()])
-}
-
-function isAmong(vip: Vip, services: Iterable<Service>): boolean {
-  for (const service of services) {
-    if (service.kind !== 'address' || service.protocol !== 'TCP') return false
-    if (service.address === vip.host && (service.port === vip.port || service.port === 0)) return true
-  }
-  return false
 }

@@ -9,9 +9,16 @@ import { compilePattern } from '../posix-pattern.ts'
  * on the page as UTF-8.
  * @param ms the time for the pattern
  */
-export function search(reply: Pick<HttpReply, 'headers' | 'body'>, options: HttpGiven, ms: number): Searched {
+export function search(
+  reply: Pick<HttpReply, 'headers' | 'body' | 'found'>,
+  options: HttpGiven,
+  ms: number,
+): Searched {
   const head = reply.headers.map(([name, value]) => `${name}: ${value}`.toLowerCase())
-  const inPage = (text: string) => ({ text, found: reply.body.includes(Buffer.from(text)) })
+  const inPage = (text: string) => ({
+    text,
+    found: reply.found?.includes(text) ?? reply.body.includes(Buffer.from(text)),
+  })
   const inHead = (text: string) => ({ text, found: head.some(each => each.includes(text.toLowerCase())) })
   const searched = {
     headers: options['header-string'].map(inHead),

@@ -1,11 +1,14 @@
 import { failure, type Outcome, success } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'
+import type { HttpAttempt } from '../facts.ts'
 import type { HttpGiven } from '../http-options.ts'
+import { pathOf } from '../request.ts'
 import { readTlsFiles, type TlsFiles } from './tls.ts'
 
 /** Values from files and the environment. They are never part of the facts. */
 export interface Secrets {
   readonly headers: readonly (readonly [string, string])[]
+  readonly query?: string
   readonly tls: TlsFiles
 }
 
@@ -21,19 +24,44 @@ export async function readHttpSecrets(options: HttpGiven, probes: Probes): Promi
   if (authorization.value !== undefined) headers.push(['Authorization', authorization.value])
   const proxy = options['proxy-authorization']
   if (proxy !== undefined) headers.push(['Proxy-Authorization', basic(proxy)])
-  return success({ headers, tls: tls.value })
+  const query = await readSource(options['query-file'], undefined, probes)
+  if (query?.ok === false) return query
+  if (query !== undefined && !/^[\x21-\x7e]+$/.test(query.value))
+    return failure('malformed', 'the query is empty, or it contains characters that need percent-encoding')
+  return success({ headers, query: query?.value.replace(/^\?/, ''), tls: tls.value })
 }
 
-/** Removes the credentials from the facts, which -vvv shows: a page may repeat them. */
-export function hideSecrets<Facts>(facts: Facts, secrets: Secrets): Facts {
-  const hidden = secrets.headers.flatMap(([, value]) => value.split(' ').slice(1))
-  const hide = (value: unknown): unknown => {
-    if (typeof value === 'string') return hidden.reduce((text, each) => text.replaceAll(each, '***'), value)
-    if (Array.isArray(value)) return value.map(hide)
-    if (typeof value !== 'object' || value === null) return value
-    return Object.fromEntries(Object.entries(value).map(([name, each]) => [name, hide(each)]))
+/** Makes a function that hides all that may be a credential in the words of a server: it may repeat them. */
+export async function makeHider(
+  options: HttpGiven,
+  secrets: Secrets,
+): Promise<(attempt: HttpAttempt) => HttpAttempt> {
+  const headers = [...secrets.headers, ...options.header]
+  const forms = [/\?(.*)/.exec(pathOf(options))?.[1], secrets.query, options.post].flatMap(each => each ?? [])
+  if (headers.length + forms.length === 0) return attempt => attempt
+  const { hideEchoes, listSentSecrets } = await import('./echoes.ts')
+  const hide = hideEchoes(listSentSecrets(headers, forms))
+  const hideIn = (text: string | undefined) => text && hide(text)
+  return attempt => {
+    const { statusLine, hops, trouble } = attempt
+    return {
+      ...attempt,
+      isExpected: options.expect?.some(text => statusLine?.includes(text)),
+      statusLine: statusLine?.replace(/(?<=^\S+ \d{3}).*/s, hide),
+      headers: attempt.headers?.map(([name, value]) => [
+        hide(name),
+        /^\w{3}, [\w :]{20} GMT$/.test(value) ? value : hide(value),
+      ]),
+      hops: hops.map(hop => ({ ...hop, to: hide(hop.to) })),
+      excerpt: hideIn(attempt.excerpt),
+      redirectProblem: hideIn(attempt.redirectProblem),
+      decodeProblem: hideIn(attempt.decodeProblem),
+      trouble:
+        trouble && hops.length > 0
+          ? { ...trouble, text: hide(trouble.text), hint: hideIn(trouble.hint) }
+          : trouble,
+    }
   }
-  return hidden.length === 0 ? facts : (hide(facts) as Facts)
 }
 
 async function readAuthorization(options: HttpGiven, probes: Probes): Promise<Outcome<string | undefined>> {

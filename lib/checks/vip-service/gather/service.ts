@@ -14,7 +14,8 @@ import { listRealServers, type RealServerOptions, type Vip } from './real-server
 type Options = RealServerOptions &
   Parameters<typeof familyOf>[0] & { readonly connections: number; readonly certificate: unknown }
 
-type Ask<Attempt> = (host: string, port: number) => Promise<Attempt>
+/** `atOnce` is the number of all connections, which share the memory. */
+type Ask<Attempt> = (host: string, port: number, atOnce: number) => Promise<Attempt>
 
 /** Together with the first connection, they reach each of up to four real servers. */
 const sampledCertificates = 3
@@ -35,13 +36,16 @@ export async function askService<Attempt extends Conversation>(
   if (!listed.ok) return { problem: listed, vip: [], realServers: [] }
   // First, because a silent VIP takes all the time.
   const own = await findOwnVip(vip, familyOf(options), probes, deadline)
-  const askServer = ({ host, port = vip.port }: Endpoint) => ask(host, port)
-  const asked = Promise.all(Array.from({ length: options.connections }, () => ask(vip.host, vip.port)))
+  const atOnce = options.connections + listed.value.length
+  const askServer = ({ host, port = vip.port }: Endpoint) => ask(host, port, atOnce)
+  const asked = Promise.all(
+    Array.from({ length: options.connections }, () => ask(vip.host, vip.port, atOnce)),
+  )
   // Otherwise this check would report an old certificate of one real server only now and then.
   const isSampled =
     options.certificate !== undefined && options.connections === 1 && listed.value.length === 0
   const samples = Array.from({ length: isSampled ? sampledCertificates : 0 }, () =>
-    readCertificate(vip.host, vip.port),
+    readCertificate(vip.host, vip.port, atOnce),
   )
   const [throughVip, realServers, certificates, firstHop] = await Promise.all([
     asked,

@@ -95,7 +95,7 @@ function judgeStatus(subject: string, attempt: HttpAttempt, options: HttpExpecta
     }),
   ]
   if (expect !== undefined) {
-    if (expect.some(text => statusLine.includes(text))) return []
+    if (attempt.isExpected ?? expect.some(text => statusLine.includes(text))) return []
     return fail('CRITICAL', expect.map(text => quote(text)).join(' or '))
   }
   if (status >= 100 && status < 400) return []
@@ -123,7 +123,9 @@ function judgeContent(subject: string, attempt: HttpAttempt, options: HttpExpect
     state(verdict, `${subject}: ${text}`, { rule: 'content', ...extras })
   // The rest of the page may contain what is missing from the part that was read.
   const isPart = attempt.bodyCut === true
-  const page = isPart ? `the first ${options['max-body']} bytes of the page` : 'the page'
+  const page = isPart
+    ? `the first ${attempt.searchedBytes ?? options['max-body']} bytes of the page`
+    : 'the page'
   const failMissing = (text: string) =>
     isPart ? fail(text, 'UNKNOWN', { hint: 'Read more of the page: --max-body BYTES' }) : fail(text)
   const { headers = [], strings = [], notStrings = [], pattern } = attempt.searched ?? {}

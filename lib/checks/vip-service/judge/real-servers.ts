@@ -1,5 +1,6 @@
 import { parseEndpoint } from '../../../core/endpoint.ts'
 import { type Finding, group, state, statementsOf, worstFirst } from '../../../core/finding.ts'
+import { quoteWord } from '../../../core/shell-word.ts'
 import { count, joinWords } from '../../../core/text.ts'
 import { describeFailures } from './connections.ts'
 import { judgeCertificates } from './old-certificates.ts'
@@ -108,5 +109,5 @@ function describe({ name, finding, reason, seconds }: RealServerVerdict): string
 /** One of them answers at its own address, where health checks ask, but not at the VIP. */
 function adviseEachServer(vip: string): string {
   const { host, port } = parseEndpoint(vip) ?? { host: vip }
-  return `Run on each real server: check_lvs_realserver --firewall --vip ${host} -p ${port}. Run on the director: check_ipvs_drift`
+  return `Run on each real server: check_lvs_realserver --firewall --vip ${quoteWord(host)} -p ${port}. Run on the director: check_ipvs_drift`
 }

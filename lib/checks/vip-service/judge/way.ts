@@ -1,5 +1,6 @@
 import { parseEndpoint } from '../../../core/endpoint.ts'
 import { type Finding, state } from '../../../core/finding.ts'
+import { quoteWord } from '../../../core/shell-word.ts'
 import type { FirstHop } from '../../../probe/questions/first-hop.ts'
 import { type blameOwnHost, isUnclaimed, suspectOwnHost } from '../../vip-ping/judge/first-hop.ts'
 import type { Conversation } from '../facts.ts'
@@ -70,5 +71,7 @@ export function adviseWalk(vip: string, { firstHop, isRefused }: Way): string {
   // Another host in the network of the VIP may answer for it.
   const isNear = firstHop?.route !== undefined && firstHop.route.gateway === undefined
   const { host } = parseEndpoint(vip) ?? { host: vip }
-  return isNear ? `${walk}. If it finds nothing, run on this host: check_vip_conflict -H ${host}` : walk
+  return isNear
+    ? `${walk}. If it finds nothing, run on this host: check_vip_conflict -H ${quoteWord(host)}`
+    : walk
 }

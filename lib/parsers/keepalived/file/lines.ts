@@ -1,101 +1,115 @@
-import { decodeBytes, encodeBytes } from '../../../core/bytes.ts'
+import { decodeBytes } from '../../../core/bytes.ts'
 import type { Mark } from '../../../core/mark.ts'
 import { renderSnippet } from '../../../core/snippet.ts'
-import type { Sources } from '../sources.ts'
-import { findSecretLines, type SecretLines } from './secret-lines.ts'
-import { hidden, maskSecrets } from './secrets.ts'
+import type { ConfigFiles } from '../sources.ts'
+import { expand } from '../syntax/expand.ts'
+import { columnOf } from '../syntax/text-line.ts'
+import { findSecretLines } from './secret-lines.ts'
+import { hidden, maskSecrets, type Stretch } from './secrets.ts'
+
+/** A line of a file, as bytes. */
+export interface Line {
+  readonly text: string
+  readonly secret: Stretch | undefined
+  /** Its parts that may be secret, as written and as keepalived reads them. */
+  readonly secrets: readonly string[]
+  /** All its other parts. */
+  readonly others: readonly string[]
+}
 
 /** Finds the lines that marks point to, and knows the secrets that must not be shown. */
 export interface Lines {
-  /**
-   * Returns a line without its line end, and the offset where a secret begins. Returns undefined if the line
-   * does not exist.
-   */
-  find(mark: Mark): { readonly text: string; readonly secretFrom: number } | undefined
+  find(mark: Mark): Line | undefined
+  /** The passwords and keys that keepalived uses, longest first. */
   readonly secrets: readonly string[]
-  /** The same as bytes, as the lines contain them. */
-  readonly secretBytes: readonly string[]
 }
 
-interface FileLines {
-  readonly lines: readonly string[]
-  readonly secret: SecretLines
-}
+type Files = Pick<ConfigFiles, 'sources' | 'configId' | 'version'>
 
 /** No pair of directors has more secrets than this. */
 const secretLimit = 300
+/** A sequence may repeat a line very often, but only the first mistakes are shown. */
+const repetitionLimit = 1_000
 
-/**
- * Finds lines in files by their marks. It splits each file into lines when somebody first asks for one.
- * @param secrets of the model; this function finds those of broken blocks in the files
- */
-export function createLines(sources: readonly Sources[], secrets: readonly string[]): Lines {
-  const texts = new Map<string, string>()
-  for (const { main, includes } of sources) {
-    for (const { path, text } of [...main, ...[...includes.values()].flat()])
-      if (!texts.has(path)) texts.set(path, text)
-  }
-  const files = new Map<string, FileLines>()
-  const fileOf = (path: string): FileLines => {
-    const text = texts.get(path) ?? ''
-    const file = files.get(path) ?? { lines: text.split('\n'), secret: findSecretLines(text) }
-    files.set(path, file)
-    return file
-  }
-  const find = ({ file, line }: Mark) => {
-    const { lines, secret } = fileOf(file)
-    const text = lines[line - 1]
-    return text === undefined ? undefined : { text, secretFrom: secret.get(line) ?? text.length }
-  }
-  const written = [...texts.keys()].flatMap(path => {
-    if (!/authentication|auth_hmac/.test(texts.get(path) ?? '')) return []
-    const { lines, secret } = fileOf(path)
-    return [...secret].flatMap(
-      ([line, from]) => (lines[line - 1] ?? '').slice(from, from + margin).match(/[^ \t\r"'{}$]+/g) ?? [],
-    )
+/** Most configurations have no mistakes, so the work begins when somebody asks for a line. */
+export function createLines(configs: readonly Files[], secrets: readonly string[]): Lines {
+  const all = configs.flatMap(({ sources: { main, includes } }) => [main, ...includes.values()].flat())
+  const texts = new Map(all.map(({ path, text }) => [path, text]))
+  const readFile = remember(path => {
+    const lines = texts.get(path)?.split('\n') ?? []
+    return { lines, secretIn: findSecretLines(lines) }
   })
-  // Longer passwords come first, as a shorter one may be their beginning.
-  const all = [...new Set([...secrets.map(encodeBytes), ...written])].filter(({ length }) => length >= 4)
-  const secretBytes = all.slice(0, secretLimit).toSorted((a, b) => b.length - a.length)
-  return { find, secretBytes, secrets: secretBytes.map(decodeBytes) }
+  const readExpanded = remember(() => {
+    const lines = configs.flatMap(
+      ({ sources, configId, version }) => expand(sources, configId, version).lines,
+    )
+    const places = Map.groupBy(lines.entries(), ([, { file, line }]) => `${line} ${file}`)
+    return { places, secretIn: findSecretLines(lines.map(({ text }) => text)) }
+  })
+  const find = remember((place): Line | undefined => {
+    const file = readFile(place.slice(place.indexOf(' ') + 1))
+    const at = Number.parseInt(place, 10) - 1
+    const text = file.lines[at]
+    if (text === undefined) return undefined
+    const written = file.secretIn(at)
+    let secret = written
+    const parts = [split(text, written).map(decodeBytes)]
+    // Definitions and includes can move any text to the position of a secret.
+    const { places, secretIn } = readExpanded('')
+    for (const [index, line] of places.get(place)?.slice(0, repetitionLimit) ?? []) {
+      const isInside = secret !== undefined && columnOf(line, 0) > secret.start && !text.includes('~LST')
+      const own = isInside ? { start: 0, end: line.text.length } : secretIn(index)
+      parts.push(split(line.text, own))
+      const start = own === undefined || isInside ? text.length : columnOf(line, own.start) - 1
+      if (start < (secret?.start ?? text.length)) secret = { start, end: text.length }
+    }
+    // A word is only public if it is so after the definitions are replaced.
+    const others = parts.length > 1 ? parts.slice(1) : parts
+    return {
+      text,
+      secret,
+      secrets: parts.map(([own = '']) => own),
+      others: others.map(([, rest = '']) => rest),
+    }
+  })
+  const known = [...new Set(secrets)].filter(({ length }) => length >= 4).slice(0, secretLimit)
+  return {
+    find: ({ file, line }) => find(`${line} ${file}`),
+    secrets: known.toSorted((a, b) => b.length - a.length),
+  }
 }
 
-/**
- * Number of characters on each side of a mark that are searched for secrets. Only a hundred characters are
- * shown.
- */
-const margin = 2000
-
-/** Matches a quotation in a sentence, together with the quotes inside it. */
-const quotation = /(?<![^\s(])'.*?'(?=[\s,.:;)]|$)/g
-
-/**
- * Hides the secrets in a sentence. The sentence is ours, so a secret can only be in a quotation or in the title
- * of a block. Titles have no quotes. A password that is a plain word is only hidden in quotations. Elsewhere, a
- * gap in our own words would reveal it.
- */
-export function conceal(sentence: string, { secrets }: Pick<Lines, 'secrets'>): string {
-  const text = sentence.replace(
-    /^(\S*auth_(?!type)\S* ).*( on line \d+ has no closing brace)/s,
-    `$1${hidden}$2`,
-  )
-  const odd = secrets.filter(secret => /[^A-Za-z_]/.test(secret))
-  const replace = (given: string, all: readonly string[]) =>
-    all.reduce((shown, secret) => shown.replaceAll(secret, hidden), given)
-  return replace(text, odd).replace(
-    quotation,
-    quoted => `'${replace(maskSecrets(quoted.slice(1, -1), []).line, secrets)}'`,
-  )
+function remember<T>(make: (key: string) => T): (key: string) => T {
+  const known = new Map<string, T>()
+  return key => (known.has(key) ? known : known.set(key, make(key))).get(key) as T
 }
 
+/** Bytes of a line that are looked at. keepalived reads a longer line in several parts, and these count too. */
+const longest = 4096
+
+/** The secret of a line, and the rest. */
+function split(text: string, secret: Stretch | undefined): string[] {
+  const parts =
+    secret === undefined ? ['', text] : [text.slice(secret.start, secret.end), maskSecrets(text, secret)]
+  return parts.map(part => part.slice(0, longest))
+}
+
+/** The line of a mark without its secrets, and carets below the mark. */
 export function showLine(mark: Mark, lines: Lines): readonly string[] {
   const found = lines.find(mark)
   if (found === undefined) return []
-  const start = Math.max(0, mark.column - 1 - margin)
-  const line = found.text.slice(start, mark.column + margin)
-  const ended = line.endsWith('\r') ? line.slice(0, -1) : line
-  const place = { column: mark.column - start, length: Math.min(mark.length, margin) }
-  const from = Math.max(0, found.secretFrom - start)
-  const { line: shown, ...moved } = maskSecrets(ended, lines.secretBytes, place, from)
-  return renderSnippet(shown, moved)
+  const text = found.text.endsWith('\r') ? found.text.slice(0, -1) : found.text
+  // A comment may repeat a password.
+  const comment = text.slice(0, found.secret?.start).search(/[#!]/) + 1
+  const isRepeated =
+    comment > 0 && lines.secrets.some(each => decodeBytes(text.slice(comment, longest)).includes(each))
+  const secret = isRepeated ? { start: comment, end: text.length } : found.secret
+  if (secret === undefined) return renderSnippet(text, mark)
+  const move = (place: number, inside: number) => {
+    if (place <= secret.start) return place
+    return secret.start + (place < secret.end ? inside : hidden.length + place - secret.end)
+  }
+  const start = move(mark.column - 1, 0)
+  const length = move(mark.column - 1 + mark.length, hidden.length) - start
+  return renderSnippet(maskSecrets(text, secret), { column: start + 1, length })
 }

@@ -1,6 +1,7 @@
 import { decodeBytes } from '../../../core/bytes.ts'
 import type { Diagnostic } from '../../../core/diagnostic.ts'
 import type { Mark } from '../../../core/mark.ts'
+import { quoteWord } from '../../../core/shell-word.ts'
 import { count, quote } from '../../../core/text.ts'
 import type { fileRules } from '../rules/file.ts'
 import type { SourceFile, Sources } from '../sources.ts'
@@ -8,7 +9,7 @@ import { bufferLimit } from '../syntax/frames.ts'
 import { type Piece, piecesOf } from '../syntax/lex.ts'
 import { type Changes, changesOf } from '../version.ts'
 import { type Foreign, findForeign } from './foreign-character.ts'
-import { maskSecrets } from './secrets.ts'
+import { findSecret, hidden, maskSecrets } from './secrets.ts'
 
 type Rule = keyof typeof fileRules
 
@@ -45,7 +46,7 @@ function describeExecutable({ path, identity }: SourceFile): Diagnostic {
   return {
     rule: 'main-executable' satisfies Rule,
     text: `keepalived skips ${quote(path)}, as it is executable: its configuration is empty`,
-    hint: `chmod a-x ${identity}`,
+    hint: `chmod a-x ${quoteWord(identity)}`,
   }
 }
 
@@ -73,7 +74,8 @@ function note(found: Map<Rule, Diagnostic[]>, rule: Rule, about: Omit<Diagnostic
   const list = found.get(rule)
   const diagnostic = { rule, ...about }
   if (list === undefined) found.set(rule, [diagnostic])
-  else list.push(diagnostic)
+  // The others are only counted.
+  else list.push(list[placesLimit] ?? diagnostic)
 }
 
 /** Keeps the first places, and adds the number of the others to the last one. */
@@ -132,7 +134,7 @@ function describeForeign(file: SourceFile, { name, instead, bytes }: Omit<Foreig
   const by = instead === '' ? '' : ` with ${instead === ' ' ? 'a blank' : instead}`
   return {
     text: `the line contains ${name}, which keepalived reads as a letter`,
-    hint: `Replace it${by}: sed -i 's/${bytes}/${instead}/g' ${file.identity}`,
+    hint: `Replace it${by}: sed -i 's/${bytes}/${instead}/g' ${quoteWord(file.identity)}`,
   }
 }
 
@@ -144,13 +146,16 @@ function describeLongLine(
   // keepalived only uses the last part if it ignores all that fill its buffer.
   const start = ignoresBroken ? text.length - (text.length % bufferLimit) : bufferLimit
   const tail = text.slice(start)
-  const shown = quote(decodeBytes(maskSecrets(tail.trimStart(), []).line), 40)
+  const shown = quote(
+    decodeBytes((findSecret(text)?.start ?? start) < start ? hidden : maskSecrets(tail.trimStart())),
+    40,
+  )
   const read = `reads the rest${ignoresBroken ? '' : ` after ${start}`}, ${shown}, as a new line`
   const effect = tail === '' ? 'ignores it' : ignoresBroken ? `ignores the first ${start} and ${read}` : read
   return {
     text: `the line has ${text.length} bytes: keepalived ${effect}`,
     mark: mark(file, lines, { start, length: tail.length }),
-    hint: `Split it, also if it is a comment: grep -n '.\\{${bufferLimit + 1}\\}' ${file.identity}`,
+    hint: `Split it, also if it is a comment: grep -n '.\\{${bufferLimit + 1}\\}' ${quoteWord(file.identity)}`,
   }
 }
 
@@ -163,7 +168,7 @@ function describeNulByte(
   return {
     text: `the line contains a NUL byte: keepalived ${effect}`,
     mark: mark(file, lines, { start: at, length: 1 }),
-    hint: `Remove it: sed -i 's/\\x00//g' ${file.identity}`,
+    hint: `Remove it: sed -i 's/\\x00//g' ${quoteWord(file.identity)}`,
   }
 }
 
@@ -171,7 +176,7 @@ function describeCarriageReturn(file: SourceFile, line: number, at: number): Omi
   return {
     text: 'the lines end in CR alone: keepalived reads them as one line',
     mark: mark(file, line, { start: at, length: 1 }),
-    hint: `sed -i 's/\\r\\+$//; s/\\r/\\n/g' ${file.identity}`,
+    hint: `sed -i 's/\\r\\+$//; s/\\r/\\n/g' ${quoteWord(file.identity)}`,
   }
 }
 
@@ -180,7 +185,7 @@ function describeCrlf(file: SourceFile, ends: number, lines: number): Omit<Diagn
   return {
     text: `${share} of ${quote(file.path)} end in CR LF: keepalived accepts that, but scripts that read the file may not`,
     mark: mark(file, 1, { start: 0, length: 1 }),
-    hint: `sed -i 's/\\r$//' ${file.identity}`,
+    hint: `sed -i 's/\\r$//' ${quoteWord(file.identity)}`,
   }
 }
 
@@ -189,7 +194,7 @@ function describeByteOrderMark(file: SourceFile): [Rule, Omit<Diagnostic, 'rule'
   const subject = `${quote(file.path)} begins with a byte order mark (UTF-8)`
   const about = {
     mark: mark(file, 1, { start: 0, length: 3 }),
-    hint: `sed -i '1s/^\\xEF\\xBB\\xBF//' ${file.identity}`,
+    hint: `sed -i '1s/^\\xEF\\xBB\\xBF//' ${quoteWord(file.identity)}`,
   }
   if (first === '') {
     const text = `${subject}: keepalived complains, but loses nothing as long as no word follows it`
@@ -252,7 +257,7 @@ function lintEncoding(file: SourceFile): Diagnostic | undefined {
       rule: 'utf-16' satisfies Rule,
       text: `${quote(path)} is UTF-16: keepalived finds no configuration in it`,
       mark: place,
-      hint: `iconv -f ${utf16} -t UTF-8 -o ${identity}.new ${identity} && cp ${identity}.new ${identity} && rm ${identity}.new`,
+      hint: `iconv -f ${utf16} -t UTF-8 -o ${quoteWord(identity)}.new ${quoteWord(identity)} && cp ${quoteWord(identity)}.new ${quoteWord(identity)} && rm ${quoteWord(identity)}.new`,
     }
   }
   const kind = detectBinary(text)
@@ -261,7 +266,7 @@ function lintEncoding(file: SourceFile): Diagnostic | undefined {
     rule: 'not-text' satisfies Rule,
     text: `${quote(path)} is not text, but ${kind}`,
     mark: place,
-    hint: `Find out what it is: file ${identity}`,
+    hint: `Find out what it is: file ${quoteWord(identity)}`,
   }
 }
 

@@ -1,44 +1,59 @@
-/** Maps the number of a line (from 1) to the offset (from 0) where its secret begins. */
-export type SecretLines = ReadonlyMap<number, number>
+import { looksLikeKeyword } from './known-words.ts'
+import { findSecret, type Stretch } from './secrets.ts'
 
-/** Matches the beginning of a block with secrets. */
-const heading = /^[ \t]*(?:[^\n{}]*\{[ \t]*)?(?:authentication|auth_hmac)\b/gm
-/** Correct blocks contain a few settings, and few keys. */
-const linesLimit = 12
-/** Matches lines without a secret. */
-const plain = /^(?:auth_type\s+\S+|active_key\s+\d{1,3}|(?:mode|anti_replay|time_window)\s+[\w-]{1,12})$/
-/** Matches the words before the secret. An `auth_hmac` key has an id. */
-const beforeSecret = /^\s*(?:key\s+\d{1,3}|\S+)\s+(?=\S)/
+/** What the lines before say about a line: it is in a block with secrets, or it continues a secret. */
+type Context = 'block' | 'continued'
 
-/**
- * Finds the lines of authentication and auth_hmac blocks that may contain a secret: all but known settings and
- * comments. After a misspelt auth_pass, maskSecrets() may not recognise the password. An opening brace means that the block has
- * no closing brace, so the search ends there.
- */
-export function findSecretLines(text: string): SecretLines {
-  const found = new Map<number, number>()
-  let [line, counted] = [1, 0]
-  for (const { index } of text.matchAll(heading)) {
-    for (let at = text.indexOf('\n', counted); at >= 0 && at < index; at = text.indexOf('\n', counted)) {
-      line++
-      counted = at + 1
-    }
-    readBlock(text, index, line, found)
+const heading = /(?<![\w/.$-])(?:authenti\w{0,12}|auth_hmac)\b/i
+/** Settings in these blocks without a secret. */
+const plain =
+  /^(?:active_key\s+\d{1,3}|time_window\s+\d{1,3}|mode\s+(?:enforce|permissive|receive-only)|anti_replay\s+(?:time|monotonic)|key\s+\d{1,3}\s+"?file:\S+)$/
+
+/** Makes a function that finds the secret in one of these lines, by its index. */
+export function findSecretLines(lines: readonly string[]): (at: number) => Stretch | undefined {
+  const contexts = listContexts(lines)
+  return at => {
+    const line = lines[at] ?? ''
+    if (contexts.get(at) === 'continued') return findSecret(line, 0)
+    if (contexts.get(at) === undefined || plain.test(line.trim())) return findSecret(line)
+    const [start = '', word = ''] = /^[ \t{]*([^ \t\r={}]*)[ \t=]*/.exec(line) ?? []
+    if (/^auth_(?:type|pass)/.test(word) || /^\s*key\s+\d{1,3}\s/.test(line)) return findSecret(line)
+    return findSecret(line, looksLikeKeyword(word) ? start.length : 0)
   }
-  return found
 }
 
-function readBlock(text: string, start: number, heading: number, found: Map<number, number>): void {
-  let at = text.indexOf('\n', start)
-  for (let number = 1; number <= linesLimit && at >= 0; number++) {
-    const end = text.indexOf('\n', at + 1)
-    const line = text.slice(at + 1, end < 0 ? undefined : end)
-    at = end
+function listContexts(lines: readonly string[]): ReadonlyMap<number, Context> {
+  const contexts = new Map<number, Context>()
+  let isInBlock = false
+  let previous = ''
+  for (const [at, line] of lines.entries()) {
     const content = line.trim()
-    if (content === '' || content === '{') continue
-    if (/^(?:\}|authentication\b|auth_hmac\b)|\{$/.test(content)) return
-    if (plain.test(content) || /^[#!]/.test(content)) continue
-    const second = beforeSecret.exec(line.slice(0, 2000))
-    found.set(heading + number, second?.[0].length ?? line.indexOf(content))
+    if (content === '' || /^[#!]/.test(content)) continue
+    // If another block begins, the closing brace is missing.
+    if (
+      content.startsWith('}') ||
+      (content.endsWith(' {') && looksLikeBlock(content)) ||
+      (lines[at + 1]?.trim() === '{' && looksLikeBlock(content))
+    )
+      isInBlock = false
+    if (continues(previous, content, contexts.get(at - 1))) contexts.set(at, 'continued')
+    else if (isInBlock) contexts.set(at, 'block')
+    isInBlock = (isInBlock || heading.test(content.split(/[#!]/, 1)[0] ?? '')) && !content.endsWith(' }')
+    previous = content
   }
+  return contexts
+}
+
+function looksLikeBlock(content: string): boolean {
+  return /^(?:virtual|track|unicast|vrrp|real|static|global|bfd)_/.test(content)
+}
+
+/** People break long lines as in a shell, although keepalived does not allow it. */
+function continues(previous: string, content: string, context: Context | undefined): boolean {
+  const isBroken =
+    previous.endsWith('\\') ||
+    content.startsWith('-') ||
+    (previous.includes('"') && previous.split('"').length % 2 === 0 && content.includes('"')) ||
+    (previous.endsWith('auth_pass') && !/^auth_type/.test(content))
+  return isBroken && (context === 'continued' || findSecret(`${previous} x`) !== undefined)
 }

@@ -1,116 +1,57 @@
 /** Replaces a secret, whatever its length. */
 export const hidden = '********'
 
-/** A line without its secrets, and the new position of the mark in it. */
-export interface Masked {
-  readonly line: string
-  readonly column: number
-  readonly length: number
-}
-
-interface Stretch {
+/** A part of a line, by its offsets. */
+export interface Stretch {
   readonly start: number
   readonly end: number
 }
 
-// The lines are bytes. A secret ends at a blank, but not at \s: a byte of `码` or `Р` would be a no-break space.
+/** keepalived reads only half as much of a line. The rest counts as secret, so that no pattern gets a long text. */
+const longest = 2048
 
 /**
- * Matches a word that announces a secret, and the secret. It may be in keepalived.conf, in a definition, or in
- * the arguments of a script.
+ * A secret begins after the first match of any of these. They find it by its position, because any word can be a password.
+ * The lines may be bytes, so the patterns avoid \s: a byte of `码` or `Р` would be a no-break space.
  */
-const announced =
-  /(?<![\w$-])(?!auth_hmac (?:key|active_key|mode|anti_replay|time_window)\b)([\w$-]*(?:pass(?!ive)|secret|token|hmac|credential)[\w-]*)([\s=:"'}]*)(?:"([^"]*)"?|'([^']*)'?|([^ \t\r{}]*[^ \t\r{}"']))/gi
+const beforeSecrets: readonly RegExp[] = [
+  // Authentication, also with typos, or on one line. Its keywords and types stay visible.
+  /(?<![\w/.-])(?:(?:authentication|auth_type|auth_hmac)\b(?:[ \t{"]+(?:auth_type|PASS|AH)(?![^ \t\r}"]))*(?:[ \t{]+(?:auth_pass|key \d{1,3}\b))?|auth_pass(?:word|wd)?|auth_\w*)[ \t=:]*/i,
+  /\bkey[ \t]+\d{1,3}[ \t]+(?![ \t]|"?file:)|\bhex:/,
+  /(?:pass(?!ive)|secret|token|credential)[\w-]{0,40}[ \t=:]+/i,
+  // The program of a script. After a typo in its keyword, only the path shows that it is one.
+  /(?<![\w/.-])(?:misc_path|notify(?!_fifo\b)\w{0,30}|quorum_(?:up|down)|(?:\w{0,20}(?:fifo|startup|shutdown)_)?script)[ \t="']+[^ \t"'=]+["']*[ \t]+/,
+  /(?:^|[ \t"'=])(?=\/)(?<!\b(?:path|include\w?|file)[ \t"]{1,40})\/[A-Za-z_.$][^ \t"']*["']*[ \t]+/,
+  // A variable of the environment before the program.
+  /[ \t"'][A-Z][A-Z\d_]{1,40}=/,
+  // The query of a URL, and a password in it.
+  /\/[^ \t/?;]*[?;]|\b(?:token|secret)\/|:\/\/[^ \t/:@]*:(?=[^ \t/@]+@)/,
+  // A definition or a list can provide any of them.
+  /(?<![^ \t{#!])\$\w+[ \t]*=[ \t]*|~LST[ \t]*\([^,()]*,/,
+]
+
+/** `notify_up "/bin/x a b" USER GROUP` */
+const account = /^([ \t]*(?:notify|quorum_)\w*[ \t]+"[^"]*")(?:[ \t]+[a-z_][a-z\d_.-]*){1,2}[ \t\r]*$/
+
 /**
- * Matches auth_pass and its typos, such as `auth_pas x`. Only `auth_type` has no secret after it. The secret is
- * the rest of the line, up to a brace or to a comment after a blank. A comment character inside a word is
- * probably part of the password.
+ * The part of a line of keepalived.conf that may contain a secret. It reaches to the end of the line: a password may contain
+ * blanks, braces and comment characters.
+ * @param from the lines before show that a secret begins here at the latest
  */
-const authentication =
-  /\b(auth_(?!type\b|hmac (?:key|active_key|mode|anti_replay|time_window)\b)\w*)([\s=:{}]+)((?:"[^"]*"?|[^" \t\r{}]|[ \t](?![ \t\r]{0,200}(?:[#!{}]|$)))+)/g
-/** Matches a key of auth_hmac, wherever it is. */
-const hexadecimal = /(\bhex:)()([0-9a-f][0-9a-f \t]{6,}[0-9a-f])/gi
-const inAddress = /(:\/\/[^\s/:@]*:)()([^ \t\r/@]+)@/g
-const header = /(authorization:\s*(?:\w+\s+)?)()([^ \t\r"]+)/gi
-/** Shorter secrets also occur inside ordinary words. */
-const shortest = 4
-
-/**
- * Hides the secrets in a line of keepalived.conf: text after a word such as auth_pass, and known secrets. A
- * known secret may also be in a definition with any name.
- * @param known secrets of the configuration
- * @param mark column counted from 1, and length
- * @param from offset from which the rest of the line is a secret
- */
-export function maskSecrets(
-  line: string,
-  known: readonly string[],
-  mark: { readonly column: number; readonly length: number } = { column: 1, length: 1 },
-  from = line.length,
-): Masked {
-  const end = line.trimEnd().length
-  const stretches = mergeStretches([
-    ...findSecrets(line, known),
-    ...(from < end ? [{ start: from, end }] : []),
-  ])
-  if (stretches.length === 0) return { line, column: mark.column, length: mark.length }
-  let text = ''
-  let at = 0
-  for (const { start, end } of stretches) {
-    text += line.slice(at, start) + hidden
-    at = end
+export function findSecret(line: string, from = longest): Stretch | undefined {
+  const head = line.slice(0, longest)
+  let start = Math.min(from, line.length)
+  for (const pattern of beforeSecrets) {
+    const found = pattern.exec(head)
+    if (found !== null && !/^PASS[ \t]/.test(found[0])) start = Math.min(start, found.index + found[0].length)
   }
-  const begin = mark.column - 1
-  const first = shiftPlace(begin, stretches, 'start')
-  const last = shiftPlace(begin + mark.length, stretches, 'end')
-  return { line: text + line.slice(at), column: first + 1, length: Math.max(1, last - first) }
+  let end = account.exec(head)?.[1]?.length ?? line.length
+  while (end > start && ' \t\r{}"\\'.includes(line.charAt(end - 1))) end--
+  while (start < end && ' \t"'.includes(line.charAt(start))) start++
+  return start < end ? { start, end } : undefined
 }
 
-/** Returns the new offset of a place in the line after the secrets have been replaced. */
-function shiftPlace(place: number, stretches: readonly Stretch[], inside: 'start' | 'end'): number {
-  let shift = 0
-  for (const { start, end } of stretches) {
-    if (end <= place) shift += hidden.length - (end - start)
-    else if (start < place) return start + shift + (inside === 'start' ? 0 : hidden.length)
-  }
-  return place + shift
-}
-
-function findSecrets(line: string, known: readonly string[]): Stretch[] {
-  const found: Stretch[] = []
-  for (const pattern of [announced, authentication, hexadecimal, inAddress, header]) {
-    for (const match of line.matchAll(pattern)) {
-      const [whole, word = '', between = '', ...values] = match
-      const value = values.find(each => each !== undefined)
-      // `auth_type PASS` does not contain a secret, and no secret follows PASS.
-      if (value === undefined || value === '' || word === 'PASS') continue
-      const start = match.index + whole.indexOf(value, word.length + between.length)
-      found.push({ start, end: start + value.length })
-    }
-  }
-  // A password may be a plain word that is also a keyword or a name. Hiding that keyword would reveal the
-  // password. So such a password is only hidden in lines with a definition, a sequence or a comment.
-  const mayHold = /[$~#!]/.test(line)
-  for (const secret of known) {
-    if (secret.length < shortest || (!mayHold && /^[A-Za-z_]+$/.test(secret))) continue
-    for (let at = line.indexOf(secret); at >= 0; at = line.indexOf(secret, at + secret.length)) {
-      // The known secret may be only the beginning, as keepalived uses at most eight characters of a password.
-      const [rest = ''] =
-        /^[^ \t\r"'{}]*/.exec(line.slice(at + secret.length, at + secret.length + 200)) ?? []
-      found.push({ start: at, end: at + secret.length + rest.length })
-    }
-  }
-  return found
-}
-
-/** Sorts the stretches, and merges those that overlap. */
-function mergeStretches(stretches: readonly Stretch[]): Stretch[] {
-  const joined: Stretch[] = []
-  for (const { start, end } of stretches.toSorted((a, b) => a.start - b.start)) {
-    const last = joined.at(-1)
-    if (last !== undefined && start <= last.end)
-      joined[joined.length - 1] = { start: last.start, end: Math.max(last.end, end) }
-    else joined.push({ start, end })
-  }
-  return joined
+/** A line of keepalived.conf, or a part of one, without its secrets. */
+export function maskSecrets(line: string, secret = findSecret(line)): string {
+  return secret === undefined ? line : line.slice(0, secret.start) + hidden + line.slice(secret.end)
 }

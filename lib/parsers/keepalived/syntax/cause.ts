@@ -1,6 +1,7 @@
 import type { Diagnostic } from '../../../core/diagnostic.ts'
 import type { Mark } from '../../../core/mark.ts'
 import { quote } from '../../../core/text.ts'
+import { maskSecrets } from '../file/secrets.ts'
 import type { Statement } from '../tree.ts'
 
 export type Note = { readonly mark: Mark; readonly text: string }
@@ -32,7 +33,7 @@ export function toDiagnostic({ diagnostic, related }: Cause): Diagnostic {
 
 /** Names a block by the text before its brace, short enough for a sentence: `virtual_server 192.0.2.10 80`. */
 export function titleOf(text: string): string {
-  return quote(text, 60).slice(1, -1)
+  return quote(maskSecrets(text), 60).slice(1, -1)
 }
 
 export function titleOfStatement({ words }: Statement): string {

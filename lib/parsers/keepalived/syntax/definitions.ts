@@ -1,5 +1,6 @@
 import type { Diagnostic } from '../../../core/diagnostic.ts'
 import { quote } from '../../../core/text.ts'
+import { costOfReading } from './budget.ts'
 import { isBlank, markOf, replaceIn, type TextLine } from './text-line.ts'
 
 /** The value of `$NAME=`: one line, or several if each line but the last ends in a backslash. */
@@ -58,6 +59,8 @@ export interface Substituted {
   /** The further lines of a multi-line definition that was at the end of the line. */
   readonly more: readonly string[]
   readonly changed: boolean
+  /** Each replacement copies the line. */
+  readonly cost: number
   readonly diagnostics: readonly Diagnostic[]
 }
 
@@ -68,11 +71,11 @@ export function substitute(
   builtIn: (name: string, parameters: string) => string | undefined,
 ): Substituted {
   let current = line
-  let [from, changed] = [0, false]
+  let [from, changed, cost] = [0, false, 0]
   let more: readonly string[] = []
   for (let rounds = 0; rounds < replaceLimit; rounds++) {
     const found = findUse(current.text, from)
-    if (found === undefined) return { line: current, more, changed, diagnostics: [] }
+    if (found === undefined) return { line: current, more, changed, cost, diagnostics: [] }
     const definition = definitions.get(found.name)
     const atEnd = found.end === current.text.length
     const usable =
@@ -83,15 +86,16 @@ export function substitute(
       continue
     }
     if (current.text.length + value.length - (found.end - found.start) >= lineLimit) {
-      return { line: current, more, changed, diagnostics: [describeTooLong(current, found)] }
+      return { line: current, more, changed, cost, diagnostics: [describeTooLong(current, found)] }
     }
     current = replaceIn(current, found.start, found.end, value)
     changed = true
+    cost += costOfReading(current.text)
     if (usable?.multiline === true) more = usable.lines.slice(1)
     from = found.start
-    if (/^[ \t]*~/.test(value)) return { line: current, more, changed, diagnostics: [] }
+    if (/^[ \t]*~/.test(value)) return { line: current, more, changed, cost, diagnostics: [] }
   }
-  return { line: { ...line, text: '' }, more: [], changed: true, diagnostics: [describeLoop(line)] }
+  return { line: { ...line, text: '' }, more: [], changed: true, cost, diagnostics: [describeLoop(line)] }
 }
 
 function describeTooLong(line: TextLine, { start, end, name }: Use): Diagnostic {

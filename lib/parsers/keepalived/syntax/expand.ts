@@ -1,8 +1,9 @@
 import type { Diagnostic } from '../../../core/diagnostic.ts'
 import { type IncludeRequest, includeKey, type Sources } from '../sources.ts'
 import { changesOf, newestVersion } from '../version.ts'
+import { budgetFor, costOfKeeping, costOfReading } from './budget.ts'
 import { describeLoop, findUndefined, readDefinition, substitute } from './definitions.ts'
-import { depthLimit, lineLimit, openFile, readFrame, report, type State, stop } from './frames.ts'
+import { depthLimit, openFile, readFrame, report, type State, spend } from './frames.ts'
 import { describeInclude, readInclude } from './include.ts'
 import { splitAtBrace } from './lex.ts'
 import { readSequence } from './sequence.ts'
@@ -37,7 +38,7 @@ export function expand(sources: Sources, configId: string, version: string = new
     wanted: new Map(),
     conditions: new Map(),
     open: undefined,
-    made: 0,
+    left: budgetFor(sources),
   }
   for (const file of sources.main.toReversed()) openFile(state, file)
   for (let line = readFrame(state); line !== undefined; line = readFrame(state)) processLine(state, line)
@@ -62,6 +63,7 @@ function processLine(state: State, read: TextLine): void {
     const ready = prepare(state, rest, rest !== read)
     if (ready === undefined) return
     const split = splitAtBrace(ready)
+    if (!spend(state, read, costOfKeeping(split.line) + ready.text.length)) return
     if (split.line.text !== '') state.lines.push(split.line)
     rest = split.rest
   }
@@ -95,6 +97,7 @@ function prepare(state: State, given: TextLine, isAfterBrace: boolean): TextLine
       builtIn(state, name, parameters),
     )
     report(state, replaced.diagnostics)
+    if (!spend(state, given, replaced.cost)) return undefined
     if (!replaced.changed) break
     line = replaced.line
     if (replaced.more.length > 0 && !openDefinition(state, replaced.more, given)) return undefined
@@ -110,11 +113,6 @@ function prepare(state: State, given: TextLine, isAfterBrace: boolean): TextLine
 
 /** Queues the further lines of a multi-line definition. The first one is already in the line that uses it. */
 function openDefinition(state: State, texts: readonly string[], use: TextLine): boolean {
-  state.made += texts.length
-  if (state.made > lineLimit) {
-    stop(state, use)
-    return false
-  }
   if (state.frames.length > depthLimit) {
     report(state, [describeLoop(use)])
     return false
@@ -153,6 +151,7 @@ function withParameters(state: State, line: TextLine): TextLine {
   const replaced = substitute(sliceLine(line, 0, end), state.definitions, (name, parameters) =>
     builtIn(state, name, parameters),
   )
+  state.left -= replaced.cost
   const text = replaced.line.text + line.text.slice(end)
   const columns = Array.from(text, (_, at) =>
     at < replaced.line.text.length
@@ -195,15 +194,14 @@ function openInclude(state: State, line: TextLine): boolean {
   const request = { folder: frame?.file.folder ?? '', pattern: found.pattern }
   const files = state.sources.includes.get(includeKey(request))
   if (files === undefined) {
-    state.wanted.set(includeKey(request), request)
+    if (spend(state, line, costOfKeeping(line))) state.wanted.set(includeKey(request), request)
     return true
   }
   const open = new Set(state.frames.flatMap(each => (each.kind === 'file' ? [each.file.identity] : [])))
   report(state, describeInclude(found, files, open))
   const newFiles = files.filter(file => !open.has(file.identity))
-  state.made += newFiles.length
-  if (state.made > lineLimit) stop(state, line)
-  else if (open.size > depthLimit) report(state, [describeTooDeep(line)])
+  if (!spend(state, line, 10 * costOfReading('') * files.length)) return true
+  if (open.size > depthLimit) report(state, [describeTooDeep(line)])
   else for (const file of newFiles.toReversed()) openFile(state, file)
   return true
 }

@@ -1,6 +1,7 @@
 import type { Diagnostic } from '../../../core/diagnostic.ts'
 import type { IncludeRequest, SourceFile, Sources } from '../sources.ts'
 import type { Changes } from '../version.ts'
+import { costOfReading } from './budget.ts'
 import type { Definitions } from './definitions.ts'
 import { decomment, unmatchedQuote } from './lex.ts'
 import type { Sequence } from './sequence.ts'
@@ -11,8 +12,6 @@ import { columnOf, decodeLine, markOf, type TextLine } from './text-line.ts'
  * the rest as a separate line.
  */
 export const bufferLimit = 1023
-/** Nested sequences and includes multiply. No cluster needs this many lines. */
-export const lineLimit = 400_000
 export const depthLimit = 50
 const diagnosticLimit = 1_000
 
@@ -47,8 +46,8 @@ export interface State {
   readonly conditions: Map<string, boolean>
   /** Name of a definition that continues on the next line, after a backslash. */
   open: string | undefined
-  /** Number of lines from sequences and definitions, and of included files. */
-  made: number
+  /** What is left of the budget: see budget.ts. */
+  left: number
 }
 
 /** Opens a file as the next one to read. Files that keepalived skips are not opened. */
@@ -63,7 +62,7 @@ export function readFrame(state: State): TextLine | undefined {
     const frame = state.frames.at(-1)
     if (frame === undefined) return undefined
     const line = frame.kind === 'file' ? readPhysical(state, frame) : readMade(state, frame)
-    if (line !== undefined) return line
+    if (line !== undefined) return spend(state, line, costOfReading(line.text)) ? line : undefined
     state.frames.splice(state.frames.lastIndexOf(frame), 1)
   }
 }
@@ -77,9 +76,10 @@ function readMade(state: State, frame: Exclude<Frame, { kind: 'file' }>): TextLi
       : { ...frame.use, text, columns: repeat(columnOf(frame.use, 0), text) }
   }
   if (at >= frame.sequence.count) return undefined
-  if (++state.made > lineLimit) return stop(state, frame.sequence.line)
-  for (const [name, value] of frame.sequence.values(at))
+  for (const [name, value] of frame.sequence.values(at)) {
+    state.left -= costOfReading(value)
     state.definitions.set(name, { lines: [value], multiline: false })
+  }
   return frame.sequence.line
 }
 
@@ -92,16 +92,19 @@ export function report(state: State, diagnostics: readonly Diagnostic[]): void {
   if (state.diagnostics.length < diagnosticLimit) state.diagnostics.push(...diagnostics)
 }
 
-/** Stops reading, and reports that. */
-export function stop(state: State, line: TextLine): undefined {
+/** Takes from the budget. If it is used up, stops reading, reports that, and returns false. */
+export function spend(state: State, line: TextLine, cost: number): boolean {
+  state.left -= cost
+  if (state.left >= 0) return true
+  if (state.frames.length === 0) return false
   state.frames.length = 0
   state.diagnostics.push({
     rule: 'too-much',
-    text: `the configuration has more than ${lineLimit} lines: it was read only up to here`,
+    text: 'the configuration is too large: the check has read it only up to here',
     mark: markOf(line),
-    hint: 'Find sequences and includes inside each other',
+    hint: 'Find long sequences, and sequences or includes inside each other',
   })
-  return undefined
+  return false
 }
 
 /**
@@ -119,6 +122,7 @@ function readPhysical(state: State, frame: FileFrame): TextLine | undefined {
     (part.length === bufferLimit || (part.includes('\0') && frame.end < text.length))
   const raw = { text: isIgnored ? '' : cString(part), file: path, line: frame.line, columns }
   frame.at = cut
+  state.left -= part.length
   if (cut === frame.end) {
     frame.at = frame.start = cut + 1
     frame.end = lineEnd(text, frame.at)

@@ -1,6 +1,7 @@
 import { expandBraces } from '../../../core/brace-list.ts'
 import type { Diagnostic } from '../../../core/diagnostic.ts'
 import type { Mark } from '../../../core/mark.ts'
+import { quoteWord } from '../../../core/shell-word.ts'
 import { quote } from '../../../core/text.ts'
 import type { SourceFile } from '../sources.ts'
 import { markOf, type TextLine } from './text-line.ts'
@@ -61,7 +62,7 @@ function describeMissingParts(
     rule: 'include-missing',
     text: `cannot include ${quote(name)}, no such file: ${effectOf(keyword, /[ba]/)}`,
     mark,
-    hint: `Find it: ls -l ${name}`,
+    hint: `Find it: ls -l ${quoteWord(name)}`,
   }))
 }
 
@@ -78,7 +79,7 @@ function describeMissing({ keyword, pattern, mark }: Include): Diagnostic {
       ? `Remove the quotes, which keepalived reads as part of the path: ${keyword} ${pattern.slice(1, -1)}`
       : /\s/.test(pattern)
         ? 'Write one include for each file: keepalived reads the whole line as one path'
-        : `Find it: ls -l ${pattern}`
+        : `Find it: ls -l ${pattern.replace(/[^*?]+/g, part => quoteWord(part))}`
   if (isPattern) {
     return { rule: 'include-no-match', text: `no file matches ${quote(pattern)}: ${effect}`, mark, hint }
   }
@@ -108,14 +109,14 @@ function describeSkipped({ keyword, mark }: Include, file: SourceFile): Diagnost
         rule: 'include-skipped',
         text: `keepalived skips ${name}, as it is executable: ${effect}`,
         mark,
-        hint: `chmod a-x ${file.identity}`,
+        hint: `chmod a-x ${quoteWord(file.identity)}`,
       }
     case 'unreadable':
       return {
         rule: 'include-unreadable',
         text: `cannot read the included file ${name}: its content is unknown`,
         mark,
-        hint: `See who may read it: ls -l ${file.identity}`,
+        hint: `See who may read it: ls -l ${quoteWord(file.identity)}`,
       }
     default:
       return {

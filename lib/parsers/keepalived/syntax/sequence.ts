@@ -31,7 +31,7 @@ function describeInvalid(line: TextLine): Diagnostic {
     : '~SEQ(NAME,END), ~SEQ(NAME,START,END) or ~SEQ(NAME,START,STEP,END)'
   return {
     rule: 'bad-sequence',
-    text: `invalid sequence ${quote(line.text)}: keepalived ignores this line`,
+    text: `invalid sequence ${quote(line.text.replace(/\).*/s, ')'))}: keepalived ignores this line`,
     mark: markOf(line),
     hint: `Write ${right}, then the line to repeat`,
   }

@@ -1,6 +1,6 @@
 import type { BlockDraft, Value } from '../keyword.ts'
 import type { Account, Script } from '../model.ts'
-import { nameOf, type Rule, valueMark } from '../report.ts'
+import { type Rule, valueMark } from '../report.ts'
 import type { Statement } from '../tree.ts'
 import { inBlock } from '../value.ts'
 import { type ScriptWords, splitEscaped, splitScript } from './words.ts'
@@ -51,7 +51,7 @@ export function notify(rule: Rule): Value<BlockDraft & { readonly scripts: Scrip
       draft.scripts.push({ ...script, ...runAs(accountBehind(statement)) })
       const user = findMisplacedArgument(statement)
       if (user === undefined) return true
-      const text = `keepalived does not run ${keyword}: it reads '${nameOf(user)}' as a user, not as an argument${inBlock(draft)}`
+      const text = `keepalived does not run ${keyword}: it reads the first argument as the name of a user${inBlock(draft)}`
       draft.report('script-arguments', words[2]?.mark ?? valueMark(statement), text, hint)
       return true
     },
@@ -62,7 +62,7 @@ export function notify(rule: Rule): Value<BlockDraft & { readonly scripts: Scrip
 export function reportLostArguments(draft: Pick<BlockDraft, 'owner' | 'report'>, statement: Statement): void {
   const lost = wordsBehind(statement)
   if (lost.length === 0) return
-  const text = `keepalived runs ${statement.keyword} without '${nameOf(lost.join(' '))}'${inBlock(draft)}`
+  const text = `keepalived runs ${statement.keyword} without its arguments${inBlock(draft)}`
   draft.report('script-arguments', statement.words[2]?.mark ?? valueMark(statement), text, hint)
 }
 

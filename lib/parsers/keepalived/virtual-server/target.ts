@@ -29,8 +29,14 @@ export function findTargets(
     const families = [...(group.has4 ? [4 as const] : []), ...(group.has6 ? [6 as const] : [])]
     return families.map(each => ({ kind: 'fwmark', family: each, fwmark, mark }))
   }
-  return group.entries.flatMap(entry => unrollEntry(entry, family, draft))
+  const known = unrolled.get(group) ?? {}
+  unrolled.set(group, known)
+  known[family] ??= group.entries.flatMap(entry => unrollEntry(entry, family, draft))
+  return known[family]
 }
+
+/** Thousands of virtual servers may use a group with thousands of entries. They share one list. */
+const unrolled = new WeakMap<Group, { [Family in 4 | 6]?: readonly Target[] }>()
 
 /**
  * With nftables, keepalived uses one firewall mark for a group that contains only addresses: ipvs_cmd() of

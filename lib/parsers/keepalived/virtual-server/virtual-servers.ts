@@ -162,20 +162,20 @@ function collapse(
  * settings of the first one and the real servers of all.
  */
 function mergeDuplicates(all: readonly VirtualServer[], report: Report): readonly VirtualServer[] {
-  const kept: VirtualServer[] = []
-  const places = new Map<string, number>()
-  for (const server of all) {
-    const key = keyOf(server)
-    const at = places.get(key)
-    const first = at === undefined ? undefined : kept[at]
-    if (at === undefined || first === undefined) {
-      places.set(key, kept.length)
-      kept.push(server)
-      continue
-    }
-    reportDuplicate(server, first, 'is defined twice', report)
-    kept[at] = { ...first, realServers: union(first.realServers, server.realServers) }
-  }
+  // The key of a large group is long, so it is made once.
+  const keys = new Map<VirtualServer['targets'], Record<string, string>>()
+  const alike = Map.groupBy(all, server => {
+    const known = keys.get(server.targets) ?? {}
+    keys.set(server.targets, known)
+    known[server.protocol] ??= keyOf(server)
+    return known[server.protocol]
+  })
+  const kept = [...alike.values()].flatMap(servers => {
+    const [first, ...others] = servers
+    if (first === undefined || others.length === 0) return servers
+    for (const server of others) reportDuplicate(server, first, 'is defined twice', report)
+    return { ...first, realServers: unite(servers) }
+  })
   for (const [first, second] of findOverlaps(kept)) {
     reportDuplicate(second, first, `has services of virtual server ${first.name} too`, report)
   }
@@ -215,9 +215,11 @@ function compare<T extends string | bigint>(a: T, b: T): number {
   return a < b ? -1 : a > b ? 1 : 0
 }
 
-function union(a: readonly RealServer[], b: readonly RealServer[]): readonly RealServer[] {
-  const known = new Set(a.map(({ address, port }) => `${address} ${port ?? ''}`))
-  return [...a, ...b.filter(({ address, port }) => !known.has(`${address} ${port ?? ''}`))]
+function unite(servers: readonly VirtualServer[]): readonly RealServer[] {
+  const all = servers.flatMap(({ realServers }) => realServers)
+  return [...Map.groupBy(all, ({ address, port }) => `${address} ${port ?? ''}`).values()].flatMap(
+    ([first]) => first ?? [],
+  )
 }
 
 function reportDuplicate(

@@ -3,7 +3,7 @@ import { maskSecrets } from '../../../parsers/keepalived/file/secrets.ts'
 import type { Page, Question } from '../../../parsers/keepalived/model.ts'
 import type { Target } from '../../connection.ts'
 import type { Deadline } from '../../deadline.ts'
-import { md5 } from '../../digest.ts'
+import { PageDigest } from '../../page-digest.ts'
 import type { Probes } from '../../probes.ts'
 import { failedWith, passed, unknown, type Verdict, wrongAnswer } from './verdict.ts'
 
@@ -40,7 +40,8 @@ async function judgePage(
   probes: Pick<Probes, 'tcp'>,
   deadline: Deadline,
 ): Promise<Verdict> {
-  const reply = await probes.tcp(request, deadline)
+  const digest = new PageDigest()
+  const reply = await probes.tcp({ ...request, watch: part => digest.add(part) }, deadline)
   const path = showPath(page)
   if (!reply.ok) {
     // The connection was open: the page is at fault, not the host.
@@ -49,9 +50,9 @@ async function judgePage(
     }
     return failedWith(reply)
   }
-  const { ended, content = Buffer.alloc(0) } = reply.value
-  const [, head, status] = /^((?:[^ ]* +(\d+))[\s\S]*?\r?\n\r?\n)/.exec(content.toString('latin1')) ?? []
-  if (head === undefined) return wrongAnswer(`${path} has no valid HTTP answer`)
+  const { ended } = reply.value
+  const [, status] = /^[^ ]* +(\d+)/.exec(digest.head ?? '') ?? []
+  if (status === undefined) return wrongAnswer(`${path} has no valid HTTP answer`)
   const code = Number(status)
   if (!page.status.some(([first, last]) => first <= code && code <= last)) {
     return wrongAnswer(`${path} answers ${code}`, describeStatus(page.status))
@@ -65,17 +66,10 @@ async function judgePage(
     }
   }
   if (ended === 'limit') return unknown(`the answer is longer than ${maxAnswer} bytes`)
-  if (page.digest !== undefined && digestOf(content, head) !== page.digest) {
+  if (page.digest !== undefined && digest.finish() !== page.digest) {
     return wrongAnswer(`${path} has changed: its digest differs from keepalived.conf`)
   }
   return page.hasRegex === true ? unknown('the check has a regular expression') : passed
-}
-
-/** The MD5 of the body, up to the length that the server announces. */
-function digestOf(content: Buffer, head: string): string {
-  const [, length] = /^content-length:\s*(\d+)/im.exec(head) ?? []
-  const end = length === undefined ? content.length : head.length + Number(length)
-  return md5(content.subarray(head.length, end))
 }
 
 /** `200`, `200-299`, `200 or 301` */
@@ -85,5 +79,5 @@ function describeStatus(ranges: Page['status']): string {
 
 /** A path without its query, which often contains a token. */
 function showPath({ path }: Page): string {
-  return maskSecrets(path.replace(/[?#].*/s, ''), []).line
+  return maskSecrets(path.replace(/[?#;].*/s, ''))
 }

@@ -241,14 +241,14 @@ export const hostMistakes: Scenarios = {
     state: 'OK',
   },
   'script_user that does not exist': {
-    ...withNotify({}, `notify ${notify} nosuch`),
+    ...withNotify({}, `notify "${notify}" nosuch`),
     state: 'CRITICAL',
     rules: ['script-user-missing'],
     names: ['nosuch', notify],
     hints: ['useradd --system'],
   },
   'a group that does not exist': {
-    ...withNotify({}, `notify ${notify} root nosuch`),
+    ...withNotify({}, `notify "${notify}" root nosuch`),
     state: 'CRITICAL',
     rules: ['script-user-missing'],
     names: ['nosuch', notify],

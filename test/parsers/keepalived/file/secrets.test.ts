@@ -1,70 +1,60 @@
 import fc from 'fast-check'
-import { describe, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
+import { maskMessage } from '../../../../lib/parsers/keepalived/file/messages.ts'
 import { maskSecrets } from '../../../../lib/parsers/keepalived/file/secrets.ts'
 
-describe('secrets after a word that announces them', () => {
-  test.each([
-    ['    auth_pass hunter2', '    auth_pass ********'],
-    ['auth_pass "hun ter2" # x', 'auth_pass ******** # x'],
-    ['auth_pass hun#ter2 # x', 'auth_pass ******** # x'],
-    ['auth_pass "hun#ter2"', 'auth_pass ********'],
-    [
-      'authentication { auth_type PASS auth_pass hunter2 }',
-      'authentication { auth_type PASS auth_pass ******** }',
-    ],
-    ['auth_pas hunter2', 'auth_pas ********'],
-    ['# old: auth_pass hunter2', '# old: auth_pass ********'],
-    ['$PASSWORD=hunter2', '$PASSWORD=********'],
-    ['$SECRET = hunter2', '$SECRET = ********'],
-    ['misc_path "/bin/check --password=hunter2 -v"', 'misc_path "/bin/check --password=******** -v"'],
-    ["misc_path '/bin/check --token hunter2'", "misc_path '/bin/check --token ********'"],
-    ['path http://monitor:hunter2@192.0.2.11/', 'path http://monitor:********@192.0.2.11/'],
-    ['auth_hmac sha256 hunter2', 'auth_hmac ********'],
-  ])('%s', (line, expected) => {
-    expect(maskSecrets(line, []).line).toBe(expected)
-  })
+/** The secret is in «». */
+function expectHidden(mask: (text: string) => string, marked: string): void {
+  expect(mask(marked.replace(/[«»]/g, ''))).toBe(marked.replace(/«.*»/, '********'))
+}
 
-  test.each(['auth_type PASS', 'passive 1', 'notify "/bin/x"', 'path /a', 'authentication {', ''])(
-    'no secret: %s',
-    line => {
-      expect(maskSecrets(line, []).line).toBe(line)
-    },
-  )
-})
+test.each([
+  '    auth_pass «hunter2»',
+  'auth_pass «hun#ter2 # x»',
+  'auth_pass "«hun ter2»"',
+  'authentication { auth_type PASS auth_pass «hunter2» }',
+  'auth_type PASS «hunter2»',
+  'auth_pas «hunter2»',
+  '# old: auth_pass «hunter2»',
+  '$X=«hunter2»',
+  '$X = «hunter2»',
+  'misc_path "/bin/check «-u mon:hunter2 -v»"',
+  'script "env «PGPW=hunter2 psql»"',
+  'misc_pth /bin/check «-phunter2»',
+  'notify_up "/bin/x «hunter2»" nobody nogroup',
+  'path http://monitor:«hunter2@192.0.2.11/»',
+  'path /health?«k=hunter2»',
+  'auth_hmac «sha256 hunter2»',
+  ...[
+    'auth_type PASS',
+    'passive 1',
+    'notify "/bin/x" root',
+    'url { path /a status_code 200 }',
+    'authentication {',
+    '',
+  ],
+])('a line of keepalived.conf: %s', marked => expectHidden(maskSecrets, marked))
 
-describe('known secrets', () => {
-  test('are hidden in any definition, up to the end of the word', () => {
-    expect(maskSecrets('$X=hunter2long', ['hunter2l']).line).toBe('$X=********')
-  })
-  test('a plain word is only hidden in definitions', () => {
-    expect(maskSecrets('state MASTER', ['MASTER']).line).toBe('state MASTER')
-    expect(maskSecrets('$X=MASTER', ['MASTER']).line).toBe('$X=********')
-  })
-  test('a short one is not hidden', () => {
-    expect(maskSecrets('weight 123', ['1']).line).toBe('weight 123')
-  })
-})
-
-describe('position of the mark', () => {
-  test.each([
-    ['before the secret', 3, 9, 3, 9],
-    ['on the secret', 13, 2, 13, 8],
-    ['on a part of the secret', 14, 1, 13, 8],
-    ['after the secret', 16, 2, 22, 2],
-  ])('%s', (_, column, length, newColumn, newLength) => {
-    expect(maskSecrets('  auth_pass xy } #', [], { column, length })).toEqual({
-      line: '  auth_pass ******** } #',
-      column: newColumn,
-      length: newLength,
-    })
-  })
-})
+test.each([
+  `(Line 5) Unmatched quote: 'auth_pass «"hunter2»'`,
+  `(Line 5) Unterminated quote 'misc_path «"/bin/x -p 'hunter2'»'`,
+  `(Line 5) Unterminated quote '«$X="hunter2»'`,
+  "(Line 5) Unknown keyword '«hunter»'",
+  "(Line 5) Unknown keyword 'real_sever'",
+  "(Line 5) Unknown keyword 'priorty'",
+  "(Line 5) (VI_1) unknown authentication type '«hunter2»'",
+  '(Line 5) (VI_1) notify script already specified - ignoring /bin/x «-p hunter2»',
+  "Error exec-ing command '/bin/x «-p hunter2»', error 2: No such file",
+  'Disabling misc script /bin/x «hunter2» due to insecure',
+  'Disabling misc script /bin/x due to insecure',
+  '(Line 5) Truncating auth_pass to 8 characters',
+])('a message of keepalived: %s', marked => expectHidden(maskMessage, marked))
 
 test('a password after auth_pass is hidden in any line', () => {
   fc.assert(
-    fc.property(fc.string({ maxLength: 40 }), fc.stringMatching(/^[A-Za-z0-9]{8}$/), (before, secret) => {
-      fc.pre(!before.includes(secret) && !/["']/.test(before))
-      expect(maskSecrets(`${before} auth_pass ${secret}`, []).line).not.toContain(secret)
+    fc.property(fc.string({ maxLength: 40 }), fc.stringMatching(/^[A-Z0-9]{8}$/), (before, secret) => {
+      fc.pre(!before.includes(secret))
+      expect(maskSecrets(`${before} auth_pass ${secret}`)).not.toContain(secret)
     }),
   )
 })

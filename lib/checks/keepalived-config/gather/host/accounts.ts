@@ -75,7 +75,7 @@ async function lintAccount(uses: readonly Use[], has: HasAccount): Promise<Diagn
     return [{ rule: 'script-user-unseen' satisfies Rule, text, mark }]
   }
   if (found.value) return []
-  const program = quote(script.words.join(' '))
+  const program = quote(script.words[0] ?? '')
   const scripts =
     uses.length === 1 ? `the script ${program}` : `${uses.length} scripts (${program} and others)`
   const related = uses

@@ -1,4 +1,5 @@
 import type { Diagnostic } from '../../../../core/diagnostic.ts'
+import { quoteWord } from '../../../../core/shell-word.ts'
 import { quote } from '../../../../core/text.ts'
 import type { GlobalModel, Model } from '../../../../parsers/keepalived/model.ts'
 import { changesOf } from '../../../../parsers/keepalived/version.ts'
@@ -47,7 +48,11 @@ async function lintProgram(
   const script = `script ${quote(program)}`
   const found = await look(program)
   const missing = (problem: string): Problem[] => [
-    { rule: 'script-missing', text: `${script} ${problem}`, hint: `Check the path: ls -l ${program}` },
+    {
+      rule: 'script-missing',
+      text: `${script} ${problem}`,
+      hint: `Check the path: ls -l ${quoteWord(program)}`,
+    },
   ]
   if (!found.ok) {
     if (found.kind === 'missing') return missing('does not exist')
@@ -58,7 +63,7 @@ async function lintProgram(
   if (type === 'other') return missing('is not a regular file')
   if ((mode & 0o111) === 0) {
     const text = `${script} is not executable (mode ${mode.toString(8).padStart(4, '0')})`
-    return [{ rule: 'script-not-executable', text, hint: `chmod a+x ${program}` }]
+    return [{ rule: 'script-not-executable', text, hint: `chmod a+x ${quoteWord(program)}` }]
   }
   if (direct !== undefined && changesOf(version).has('refusesLinkedFolders')) {
     const text = `keepalived does not run the ${script}: a folder in its path is a symbolic link`
@@ -75,7 +80,7 @@ async function lintProgram(
 export function hintFor(program: string, { path }: Changeable): string {
   const mayBelongToRoot = path === program || /^\/(?:etc|opt|usr)\//.test(path)
   return mayBelongToRoot
-    ? `chown root:root ${path} && chmod go-w ${path}`
+    ? `chown root:root ${quoteWord(path)} && chmod go-w ${quoteWord(path)}`
     : 'Move it to a folder that only root can change, such as /usr/local/sbin, and write its new path'
 }
 
@@ -99,7 +104,7 @@ async function lintInterpreter(
   const rule = 'script-interpreter'
   if (interpreter.endsWith('\r') || /\r\n?$/.test(firstLine)) {
     const text = `${subject}: its first line ends in CR LF`
-    return [{ rule, text, hint: `sed -i 's/\\r$//' ${program}` }]
+    return [{ rule, text, hint: `sed -i 's/\\r$//' ${quoteWord(program)}` }]
   }
   if (!interpreter.startsWith('/')) return []
   const found = await look(interpreter)

@@ -1,4 +1,5 @@
 import { type Finding, state } from '../../../../core/finding.ts'
+import { quoteWord } from '../../../../core/shell-word.ts'
 import { joinWords } from '../../../../core/text.ts'
 import { answersArp, sysctlName } from '../../../../parsers/host/arp-settings.ts'
 import { holdingsOf } from '../../roles.ts'
@@ -20,7 +21,7 @@ export function judgeArrival(scene: Scene): Finding[] {
 function judgeSilentLinks({ facts }: Scene): Finding[] {
   return (facts.path?.silentLinks ?? []).map(link => {
     const text = `${link} has a carrier, but receives nothing from any host: its switch port may be blocked or in the wrong VLAN`
-    const hint = `Check the cable and the switch port of ${link}. Watch what arrives: tcpdump -c 10 -eni ${link}`
+    const hint = `Check the cable and the switch port of ${quoteWord(link)}. Watch what arrives: tcpdump -c 10 -eni ${quoteWord(link)}`
     return state('CRITICAL', text, { rule: 'link-silent', hint })
   })
 }
@@ -30,7 +31,7 @@ function judgeUnrouted({ facts }: Scene): Finding[] {
     const text = `VIP ${address} is on ${device}, but its local route is missing: this host does not answer for it`
     return state('CRITICAL', text, {
       rule: 'vip-without-arp',
-      hint: `Run: ip route add local ${address} dev ${device}`,
+      hint: `Run: ip route add local ${address} dev ${quoteWord(device)}`,
     })
   })
 }
@@ -74,7 +75,7 @@ function judgeArp({ facts, instances }: Scene): Finding[] {
     if (silent.length === 0) return []
     const name = sysctlName(4, device, 'arp_ignore')
     const text = `this host does not answer ARP requests for ${joinWords(silent.map(({ address }) => address))} on ${device}, because arp_ignore is ${value}`
-    const hint = `Run: sysctl -w net.ipv4.conf.all.arp_ignore=0 ${name}=0`
+    const hint = `Run: sysctl -w net.ipv4.conf.all.arp_ignore=0 ${quoteWord(name)}=0`
     return [state('CRITICAL', text, { rule: 'vip-without-arp', hint })]
   })
 }

@@ -1,4 +1,5 @@
 import { type Finding, state } from '../../../../core/finding.ts'
+import { quoteWord } from '../../../../core/shell-word.ts'
 import { joinWords } from '../../../../core/text.ts'
 import type { Scene } from '../scene.ts'
 
@@ -16,11 +17,11 @@ export function judgeLargePackets({ facts }: Scene): Finding[] {
     )
     if (first.mtu < 1500) {
       const text = `${link} drops large packets: its MTU is ${first.mtu}, but that of ${names} is larger`
-      return report(text, `Run: ip link set ${link} mtu 1500`)
+      return report(text, `Run: ip link set ${quoteWord(link)} mtu 1500`)
     }
     const place =
       lost.length > 1 && lost.length === asked.length
-        ? `the switch port of ${link}`
+        ? `the switch port of ${quoteWord(link)}`
         : `${first.address} and its switch port`
     const text = `pings of 1500 bytes to ${names} get lost, but small ones arrive: an MTU is probably too small`
     return report(text, `Check the MTU of ${place}. Then test it: ping -c 3 -s 1472 ${first.address}`)

@@ -1,4 +1,5 @@
 import { type Finding, state } from '../../../../core/finding.ts'
+import { quoteWord } from '../../../../core/shell-word.ts'
 import { joinWords } from '../../../../core/text.ts'
 import { sysctlName } from '../../../../parsers/host/arp-settings.ts'
 import type { Ipv6Loss } from '../../facts.ts'
@@ -8,7 +9,7 @@ import type { Scene } from '../scene.ts'
 export function judgeMisplaced({ network }: Scene): Finding[] {
   return (network?.misplaced ?? []).map(({ address, interface: device, network: home }) => {
     const text = `VIP ${address} is on ${device}, but its network is on ${home}: clients do not find it`
-    const hint = `Write it into virtual_ipaddress with dev ${home}, then run: systemctl reload keepalived`
+    const hint = `Write it into virtual_ipaddress with dev ${quoteWord(home)}, then run: systemctl reload keepalived`
     return state('CRITICAL', text, { rule: 'vip-misplaced', hint })
   })
 }
@@ -32,15 +33,18 @@ function describe({ interface: device, cause, mtu }: Ipv6Loss): { problem: strin
   if (cause === 'mtu') {
     return {
       problem: `${device} has no IPv6, because its MTU is ${mtu}, expected at least 1280`,
-      fix: `ip link set ${device} mtu 1500`,
+      fix: `ip link set ${quoteWord(device)} mtu 1500`,
     }
   }
   if (cause === 'link-local') {
     return {
       problem: `${device} has no link-local IPv6 address (fe80::)`,
-      fix: `ip address add fe80::NUMBER/64 dev ${device}, with another number on each host`,
+      fix: `ip address add fe80::NUMBER/64 dev ${quoteWord(device)}, with another number on each host`,
     }
   }
   const name = sysctlName(6, device, 'disable_ipv6')
-  return { problem: `IPv6 is switched off on ${device} (${name} is 1)`, fix: `sysctl -w ${name}=0` }
+  return {
+    problem: `IPv6 is switched off on ${device} (${name} is 1)`,
+    fix: `sysctl -w ${quoteWord(name)}=0`,
+  }
 }

@@ -1,4 +1,5 @@
 import { type Finding, state } from '../../../../core/finding.ts'
+import { quoteWord } from '../../../../core/shell-word.ts'
 import { count, joinWords } from '../../../../core/text.ts'
 import { sysctlName } from '../../../../parsers/host/arp-settings.ts'
 import type { Scene } from '../scene.ts'
@@ -23,11 +24,11 @@ function judgeReversePath({ facts }: Scene): Finding[] {
   const clients = network.endsWith('/0') ? 'clients' : `clients of ${network.replace(/\/32$/, '')}`
   const number = dropped === 0 ? '' : `, ${count(dropped, 'packet')} in a second`
   const text = `the kernel drops packets of ${clients} on ${device}, because their route leads through ${via} (rp_filter${number})`
-  const accept = `sysctl -w ${sysctlName(4, device, 'rp_filter')}=2`
+  const accept = `sysctl -w ${quoteWord(sysctlName(4, device, 'rp_filter'))}=2`
   // Nobody should remove a default route in a hurry.
   const hint = network.endsWith('/0')
     ? `Run: ${accept}`
-    : `If the route is wrong, run: ip route del ${network} dev ${via}. If it is right, run: ${accept}`
+    : `If the route is wrong, run: ip route del ${network} dev ${quoteWord(via)}. If it is right, run: ${accept}`
   return [state('CRITICAL', text, { rule: 'clients-filtered', hint })]
 }
 
@@ -88,7 +89,7 @@ function judgeForwarding({ facts }: Scene): Finding[] {
   if (names.length === 0 || forward4?.ok !== true || forward4.value === 0) return []
   const settings = names.map(name => sysctlName(4, name, 'forwarding'))
   const text = `${joinWords(names)} does not forward packets: answers of real servers behind NAT do not reach clients`
-  const hint = `Run: sysctl -w ${settings.map(each => `${each}=1`).join(' ')}`
+  const hint = `Run: sysctl -w ${settings.map(each => quoteWord(`${each}=1`)).join(' ')}`
   return [state('CRITICAL', text, { rule: 'ip-forward-off', hint })]
 }
 

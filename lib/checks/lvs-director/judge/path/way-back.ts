@@ -1,4 +1,5 @@
 import { type Finding, state } from '../../../../core/finding.ts'
+import { quoteWord } from '../../../../core/shell-word.ts'
 import type { Scene } from '../scene.ts'
 
 /** Why answers of real servers behind NAT do not reach clients. */
@@ -16,5 +17,8 @@ export function judgeWayBack({ facts }: Scene): Finding[] {
     end === 'dropped'
       ? `a route or routing rule of this host drops ${answers}, or the route is missing`
       : `this host routes ${answers} through ${via}, where nobody receives them`
-  return report(text, `Find the rule or route: ip rule; ip route get ${client} from ${server} iif ${link}`)
+  return report(
+    text,
+    `Find the rule or route: ip rule; ip route get ${client} from ${server} iif ${quoteWord(link)}`,
+  )
 }

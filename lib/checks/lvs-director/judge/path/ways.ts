@@ -1,4 +1,5 @@
 import { type Finding, state } from '../../../../core/finding.ts'
+import { quoteWord } from '../../../../core/shell-word.ts'
 import { joinWords } from '../../../../core/text.ts'
 import type { WayFacts } from '../../path-facts.ts'
 import { type Scene, soften } from '../scene.ts'
@@ -66,7 +67,7 @@ function findDownInterface({ network }: WayFacts): Problem | undefined {
   return {
     rule: unroutable,
     text: subject => `${network.interface} is down or has no carrier: it leads to ${subject}`,
-    hint: `Run: ip link set ${network.interface} up. Then check its cable: ip link show ${network.interface}`,
+    hint: `Run: ip link set ${quoteWord(network.interface)} up. Then check its cable: ip link show ${quoteWord(network.interface)}`,
   }
 }
 
@@ -109,7 +110,7 @@ function findDetour({ address, route, entry, network, neighbour }: WayFacts): Pr
     hint:
       entry === undefined
         ? `Find the rule that leads there: ip rule; ip route get ${address}`
-        : `Run: ip route del ${entry} dev ${device}`,
+        : `Run: ip route del ${entry} dev ${quoteWord(device)}`,
   }
 }
 
@@ -130,7 +131,7 @@ function findMissingArp({ network }: WayFacts): Problem | undefined {
   return {
     rule: 'real-server-neighbour',
     text: subject => `ARP is switched off on ${network.interface}, so this host cannot find ${subject}`,
-    hint: `Run: ip link set ${network.interface} arp on`,
+    hint: `Run: ip link set ${quoteWord(network.interface)} arp on`,
   }
 }
 
@@ -140,6 +141,6 @@ function findFixedNeighbour({ address, neighbour, isAlive }: WayFacts): Problem 
   return {
     rule: 'real-server-neighbour',
     text: subject => `${subject} does not answer at ${mac}, the MAC address in a permanent neighbour entry`,
-    hint: `Remove it, so that the kernel looks for the current one: ip neigh del ${address} dev ${device}`,
+    hint: `Remove it, so that the kernel looks for the current one: ip neigh del ${address} dev ${quoteWord(device)}`,
   }
 }

@@ -1,4 +1,5 @@
 import { type Finding, state } from '../../../../core/finding.ts'
+import { quoteWord } from '../../../../core/shell-word.ts'
 import { count, joinWords } from '../../../../core/text.ts'
 import { effective, sysctlName } from '../../../../parsers/host/arp-settings.ts'
 import { judgeSlowLink } from '../../../slow-link/judge.ts'
@@ -66,7 +67,7 @@ function judgeFiles({ pid, name, open, most }: OpenFiles): Finding {
 function judgeIpv6({ vips, disabled, narrow, lacking }: Ipv6Facts): Finding {
   if (lacking !== undefined) {
     const text = `${joinWords(lacking)} has no IPv6 address: the directors cannot reach this host for ${joinWords(vips)}`
-    const hint = `Add the address of this real server from keepalived.conf: ip address add ADDRESS/64 dev ${lacking[0]}`
+    const hint = `Add the address of this real server from keepalived.conf: ip address add ADDRESS/64 dev ${quoteWord(lacking[0])}`
     return state('CRITICAL', text, { rule: 'ipv6-off', hint })
   }
   const effect = `this host drops all packets for ${joinWords(vips)}`
@@ -74,7 +75,7 @@ function judgeIpv6({ vips, disabled, narrow, lacking }: Ipv6Facts): Finding {
   if (first !== undefined) {
     const [name, mtu] = first
     const text = `${name} has an MTU of ${mtu}, but IPv6 needs 1280: ${effect}`
-    const hint = `Run this, then add the IPv6 addresses of ${name} again: ip link set ${name} mtu 1500`
+    const hint = `Run this, then add the IPv6 addresses of ${quoteWord(name)} again: ip link set ${quoteWord(name)} mtu 1500`
     return state('CRITICAL', text, { rule: 'ipv6-off', hint })
   }
   const names = Object.keys(disabled)

@@ -1,4 +1,5 @@
 import { type Finding, state } from '../../../../core/finding.ts'
+import { quoteWord } from '../../../../core/shell-word.ts'
 import type { Level } from '../../../../core/state.ts'
 import { count } from '../../../../core/text.ts'
 import { effective, sysctlName } from '../../../../parsers/host/arp-settings.ts'
@@ -59,7 +60,7 @@ function judgeArrival(way: Way): Problem | undefined {
       rule: 'vrf',
       cause: `vrf ${link}`,
       text: `${link} belongs to the VRF ${vrf}, but ${served} does not: this host drops packets from the directors`,
-      hint: `Remove the interface from the VRF: ip link set ${link} nomaster`,
+      hint: `Remove the interface from the VRF: ip link set ${quoteWord(link)} nomaster`,
     }
   if (rpFilter === undefined || !answer.ok || !leadsAway(way)) return undefined
   const { device } = answer.value
@@ -70,7 +71,7 @@ function judgeArrival(way: Way): Problem | undefined {
     text: `${link} drops packets from ${nameClients(way)}: rp_filter is ${effective(rpFilter)}, and the way back leads to ${device}`,
     hint:
       way.isNear && fix !== undefined
-        ? `Remove the route, because ${way.client} is in the network of ${link}: ${fix}`
+        ? `Remove the route, because ${way.client} is in the network of ${quoteWord(link)}: ${fix}`
         : setSysctls([`${sysctlName(4, link, 'rp_filter')}=2`]),
   }
 }
@@ -121,7 +122,7 @@ function judgeAnswer(way: Way): Problem | undefined {
   if (nextHop === 'PERMANENT' && way.waitsFor !== undefined) {
     const hop = gateway ?? client
     const text = `answers to ${who} get lost: the MAC address of ${hop} was entered by hand, and ${hop} does not answer`
-    return { rule, cause: `permanent ${hop}`, text, hint: `ip neigh del ${hop} dev ${device}` }
+    return { rule, cause: `permanent ${hop}`, text, hint: `ip neigh del ${hop} dev ${quoteWord(device)}` }
   }
   const fix = removeRoute(way)
   if (way.isNear && way.waitsFor !== undefined && gateway !== undefined && !isLost(way)) {
@@ -154,5 +155,5 @@ function removeRoute({ special, answer }: Way): string | undefined {
   if (special === undefined || !answer.ok) return undefined
   const { gateway, device } = answer.value
   const ip = special.includes(':') ? 'ip -6' : 'ip'
-  return `${ip} route del ${special}${gateway === undefined ? '' : ` via ${gateway}`} dev ${device}`
+  return `${ip} route del ${special}${gateway === undefined ? '' : ` via ${gateway}`} dev ${quoteWord(device)}`
 }

@@ -1,0 +1,69 @@
+import type { Diagnostic } from '../../../core/diagnostic.ts'
+import { clean } from '../../../core/text.ts'
+import type { Line, Lines } from './lines.ts'
+import { hidden } from './secrets.ts'
+
+/** A quotation in a sentence, together with the quotes inside it. */
+const quotation = /(?<![^\s(])'.*?'(?=[\s,.:;)]|$)/g
+/** keepalived cuts words at many characters, so a sentence may contain any such piece of a secret. */
+const piece = /[\w\x80-\u2025\u2027-\uffff]+\u2026?/g
+/** A word with digits or capitals inside. Our own sentences have none. */
+const odd = /^(?=.{4})(?=.*[a-z]).+(?:[\dA-Z]|[^ -~])|^\d+[a-z].{2}/
+/** Only so many places of a problem are shown. */
+const placeLimit = 20
+
+/** Hides the secrets of the lines that a problem is about in all its sentences. */
+export function conceal(diagnostic: Diagnostic, lines: Lines): Diagnostic {
+  const { text, hint, mark, related } = diagnostic
+  const marks = [mark, ...(related ?? []).slice(0, placeLimit).map(each => each.mark)]
+  const found = marks.flatMap(each => (each && lines.find(each)) ?? []).map(listSecretPieces)
+  const isSecret = (word: string) =>
+    found.some(pieces =>
+      word.endsWith('…')
+        ? pieces.values().some(each => each.startsWith(word.slice(0, -1)))
+        : pieces.has(word),
+    )
+  // In our own words, a gap would reveal a password that is a plain word.
+  const known = lines.secrets.filter(secret => /[^A-Za-z_]/.test(secret))
+  const shownBefore = new Set<string>()
+  const hideInWord = (word: string) => {
+    const pieces = word.match(piece)?.filter(isSecret) ?? []
+    for (const each of pieces) shownBefore.add(each)
+    return pieces.length > 0 || lines.secrets.some(each => word.includes(each)) ? hidden : word
+  }
+  const hideOdd = (sentence: string) =>
+    known
+      .reduce((shown, secret) => shown.replaceAll(secret, hidden), sentence)
+      .replace(piece, word => (odd.test(word) && isSecret(word) ? hidden : word))
+  const hide = (sentence: string) =>
+    hideOdd(
+      sentence.replace(
+        quotation,
+        quoted =>
+          `'${quoted
+            .slice(1, -1)
+            .replace(/[^ ]+/g, hideInWord)
+            .replace(/\*{8}.*\*{8}/, hidden)}'`,
+      ),
+    )
+  return {
+    ...diagnostic,
+    text: hide(text),
+    // Quotes in a hint belong to a command, and a shell would expand asterisks.
+    hint:
+      hint &&
+      hideOdd(hint)
+        .replace(piece, word => (word.length > 2 && shownBefore.has(word) ? hidden : word))
+        .replaceAll(hidden, 'HIDDEN'),
+    related: related?.map((each, at) => ({ ...each, text: at < placeLimit ? hide(each.text) : '' })),
+  }
+}
+
+const piecesOfLines = new WeakMap<object, ReadonlySet<string>>()
+
+function listSecretPieces(line: Line): ReadonlySet<string> {
+  const list = (texts: readonly string[]) => new Set(texts.flatMap(text => clean(text).match(piece) ?? []))
+  const pieces = piecesOfLines.get(line) ?? list(line.secrets).difference(list(line.others))
+  piecesOfLines.set(line, pieces)
+  return pieces
+}

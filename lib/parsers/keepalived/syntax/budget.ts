@@ -1,0 +1,27 @@
+import type { Sources } from '../sources.ts'
+import type { TextLine } from './text-line.ts'
+
+/**
+ * Sequences, definitions and includes multiply: a few bytes can stand for gigabytes. So reading has a budget, roughly in
+ * bytes of memory. It allows about 30,000 generated lines, and 300,000 written ones.
+ */
+export function budgetFor({ main, includes }: Sources): number {
+  const sizes = new Map(
+    [main, ...includes.values()].flat().map(({ identity, text }) => [identity, text.length]),
+  )
+  return Math.min(
+    200e6,
+    sizes.values().reduce((sum, size) => sum + 100 * size, 32e6),
+  )
+}
+
+/** The cost of looking at a text, or of copying it. */
+export function costOfReading(text: string): number {
+  return 40 + text.length
+}
+
+/** The cost of a line that becomes a statement, with its words and their marks. */
+export function costOfKeeping({ text, columns }: TextLine): number {
+  const gaps = text.match(/\s+|"/g)?.length ?? 0
+  return 400 + 150 * gaps + (typeof columns === 'number' ? 0 : 12 * text.length)
+}

@@ -1,0 +1,38 @@
+/** Keeps the first bytes of a stream in one buffer. A list of its parts would need a hundred times more if each is one byte. */
+export class BoundedBytes {
+  #buffer = Buffer.alloc(0)
+  readonly #limit: number
+  /** All bytes, including those that were not kept. */
+  total = 0
+
+  constructor(limit: number) {
+    this.#limit = limit
+  }
+
+  add(part: Buffer): void {
+    const at = this.total
+    this.total += part.length
+    if (at >= this.#limit) return
+    // The kernel provides memory only when it is used, so a large buffer costs less than many growing ones.
+    const size = this.total > 65_536 ? this.#limit : Math.min(this.#limit, 2 * this.total)
+    if (this.total > this.#buffer.length && size > this.#buffer.length) {
+      const larger = Buffer.allocUnsafe(size)
+      this.#buffer.copy(larger, 0, 0, at)
+      this.#buffer = larger
+    }
+    part.copy(this.#buffer, at)
+  }
+
+  get isCut(): boolean {
+    return this.total > this.#limit
+  }
+
+  get bytes(): Buffer {
+    return this.#buffer.subarray(0, this.total)
+  }
+}
+
+/** Frees a part that a socket has read. The garbage collector would let 64 MB of them pile up. */
+export function release({ buffer, length }: Buffer): void {
+  if (length > 4096 && buffer instanceof ArrayBuffer && length === buffer.byteLength) buffer.transfer(0)
+}

@@ -1,0 +1,72 @@
+import { type Deadline, remaining } from '../probe/deadline.ts'
+import type { Probes } from '../probe/probes.ts'
+import { graceMs } from './clock.ts'
+
+/** Watches a check that has a process for itself. */
+export interface Watch {
+  readonly probes: Probes
+  /** The code after `await resume()` is watched, until it waits for the world again. */
+  resume(): Promise<void>
+}
+
+/** Even a quadratic algorithm is done with so few bytes at once. */
+const harmlessBytes = 16_384
+
+/**
+ * Ends a check that computes beyond its deadline. No timer fires while JavaScript runs, but node:vm can stop a script from another
+ * thread. So all code that follows the answer of a probe runs inside such a script. The thread exists only meanwhile, and
+ * only after the check has read keepalived.conf or many bytes.
+ * @param giveUp must end the process: all its promises are lost
+ */
+export function watchComputing(probes: Probes, deadline: Deadline, giveUp: () => never): Watch {
+  let bytes = 0
+  let isWatched = false
+  const resume = async () => {
+    if (isWatched || bytes < harmlessBytes) return
+    await new Promise<void>(resolve =>
+      setImmediate(() => {
+        resolve()
+        isWatched = true
+        // After the deadline, the check still has to judge what it knows.
+        if (!runPromises(Math.max(remaining(deadline), graceMs) + graceMs)) giveUp()
+        isWatched = false
+      }),
+    )
+  }
+  const { environment, ...others } = probes
+  const watched = Object.entries<(...asked: never[]) => Promise<unknown>>(others).map(([name, ask]) => [
+    name,
+    async (...asked: never[]) => {
+      // A few bytes of keepalived.conf can stand for millions, and this probe expands them.
+      if (name === 'configFiles') {
+        bytes = harmlessBytes
+        await resume()
+      }
+      const answer = await ask(...asked)
+      if (bytes < harmlessBytes) bytes += countBytes(answer)
+      await resume()
+      return answer
+    },
+  ])
+  return { probes: { environment, ...Object.fromEntries(watched) }, resume }
+}
+
+/** Runs all code that waits for fulfilled promises. Returns false if it had to be stopped. */
+function runPromises(ms: number): boolean {
+  try {
+    // Node has no public name for this function. The binary contains its version of Node, and a test relies on it.
+    process
+      .getBuiltinModule('node:vm')
+      .runInThisContext('process._tickCallback()', { timeout: Math.ceil(ms) })
+    return true
+  } catch (error) {
+    if (Object(error).code === 'ERR_SCRIPT_EXECUTION_TIMEOUT') return false
+    throw error
+  }
+}
+
+function countBytes(value: unknown): number {
+  if (typeof value === 'string' || value instanceof Buffer) return value.length
+  if (typeof value !== 'object' || value === null) return 0
+  return Object.values(value).reduce<number>((sum, each) => sum + countBytes(each), 0)
+}

@@ -1,0 +1,62 @@
+import { expect, test } from 'vitest'
+import { runCheck } from '../../../plugins/index.ts'
+import { goodConfig } from '../../support/keepalived-config.ts'
+import { makeFolder } from '../../support/temporary.ts'
+
+/** Ways to write a secret, most of them wrong. */
+const spellings = [
+  'auth_pass @',
+  'auth_pass "@',
+  'auth_pass=@',
+  'auth_pass\n@',
+  'auth_type @',
+  'auth_pass one @',
+  'auth_pass @ {',
+  'priority 90 auth_pass @',
+  'authentication auth_type PASS auth_pass @',
+  'authentication {\n@\n}',
+  'authentication\npasword @',
+  'auth_hmac {\nkey @\nkey 2 @\n}',
+  'auth_hmac { key 1 @ }',
+  '$A=@\n$B=$A\nauth_pass $B more',
+  '$A=auth_pass\n$A @',
+  '~LST(A,@) authentication $A',
+  '$A=check -p@\nMISC_CHECK {\nmisc_path $A\n}',
+  'MISC_CHECK {\nmisc_path /no/check -u mon -p @\n}',
+  'MISC_CHECK {\nmisc_path "/no/check -u mon:@"\nmisc_path "/no/check @"\nuser no-such-user\n}',
+  'MISC_CHECK {\nmisc_path "/no/check \\\n@"\n}',
+  'vrrp_script chk {\nscript "PGPW=@ /no/check"\n}',
+  'vrrp_script chk {\nscrpt "/no/check @\n}',
+  'notify_master /no/check @',
+  'notify_up "/no/check" -p@',
+  `notify "/no/check ${'x'.repeat(998)} @"`,
+  'HTTP_GET {\nurl {\npath /health?k=@\npath /other?k=@\n}\n}',
+]
+/** All begin with `zqj` and end with `xvw`. keepalived cuts some of them into pieces. */
+const secrets = ['zqjxvw', 'Zqj4#xvw', 'ZQJ$XVW', 'zqj{xvw}', `zqjü${'7'.repeat(90)}'xvw`]
+
+const lines = goodConfig.split('\n')
+/** The top level, and the first line of each block. */
+const places = [0, ...lines.flatMap((line, at) => (line.endsWith('{') ? at + 1 : []))]
+
+test.each(spellings)('the secret in %j is in no output, in any block', async spelling => {
+  using folder = makeFolder()
+  const leaks = new Set<string>()
+  for (const secret of secrets) {
+    for (const at of places) {
+      const text = lines
+        .toSpliced(
+          at,
+          0,
+          spelling.replaceAll('@', () => secret),
+        )
+        .join('\n')
+      const words = ['check_keepalived_config', '--config', folder.write('keepalived.conf', text), '-vvv']
+      const { stdout } = await runCheck(words, new AbortController().signal)
+      expect(stdout).toContain('facts: ')
+      const leak = /.{0,100}(?:zqj|xvw).{0,40}/i.exec(stdout.replaceAll(folder.path, ''))
+      if (leak !== null) leaks.add(leak[0])
+    }
+  }
+  expect([...leaks].slice(0, 3)).toEqual([])
+})

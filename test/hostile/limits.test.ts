@@ -1,0 +1,104 @@
+import { brotliCompressSync, constants, gzipSync } from 'node:zlib'
+import { expect, test } from 'vitest'
+import { runBinary, runProgram } from '../support/binary.ts'
+import { need } from '../support/need.ts'
+import { startTcp } from '../support/tcp-server.ts'
+import { makeFolder } from '../support/temporary.ts'
+
+test.each(['gather', 'later', 'judge'])('endless computing ends at the deadline: %s', async HANG => {
+  const words = [process.execPath, `${import.meta.dirname}/endless-check.ts`, '-t', '1']
+  expect(await runProgram(words, { env: { HANG }, seconds: 10 })).toMatchObject({
+    exitCode: 3,
+    stdout: 'ENDLESS UNKNOWN - check_endless did not finish within 1 s\n',
+    stderr: '',
+  })
+})
+
+/** Runs a built check, and measures its highest use of memory. */
+async function measure(name: string, argv: readonly string[]) {
+  const run = await runBinary(name, argv, { inside: ['time', '-qf', '%M'] })
+  return { ...run, megabytes: Number(run.stderr) / 1024 }
+}
+
+const repeat = (count: number, make: (at: number) => string) =>
+  Array.from({ length: count }, (_, at) => make(at + 1)).join('\n')
+
+need('binaries', 'time')('hostile configurations', () => {
+  test.each([
+    ['a long sequence', `~SEQ(i,1,400000) bogus $i ${'a'.repeat(900)}`, 'too large'],
+    ['many words', `~SEQ(i,1,400000) ${'a '.repeat(450)}`, 'too large'],
+    ['many braces', `~SEQ(i,1,400000) ${'{}'.repeat(450)}`, 'too large'],
+    ['many definitions', `$e=\n~SEQ(i,1,400000) ${'${e}'.repeat(200)}`, 'too large'],
+    ['many blanks', `authentication {\n}\n${' '.repeat(120_000)}x`, 'bytes'],
+    [
+      'a large group in many virtual servers',
+      `virtual_server_group g {\n${repeat(3000, at => `192.0.2.10 ${at}`)}\n}\n${repeat(2000, at => `virtual_server group g {\nlb_algo rr\nlb_kind NAT\nprotocol TCP\nreal_server 192.0.2.21 ${at} {\n}\n}`)}`,
+      'defined twice',
+    ],
+  ])('%s', async (_, text, expected) => {
+    using folder = makeFolder()
+    const { stdout, megabytes } = await measure('check_keepalived_config', [
+      folder.write('keepalived.conf', text),
+      '--output',
+      'json',
+    ])
+    expect(Buffer.byteLength(stdout)).toBeLessThan(65_536)
+    expect(JSON.stringify(JSON.parse(stdout).finding).includes(expected), stdout.slice(0, 400)).toBe(true)
+    expect(megabytes).toBeLessThan(200)
+  })
+
+  test.each([
+    ['templates: { host: ["a\\n  check_command evil"] }', 'one line'],
+    [`cluster: ${'['.repeat(50_000)}`, 'nested too deeply'],
+    [`${'- '.repeat(50_000)}a`, 'nested too deeply'],
+    ['monitoring: &a [*a]', 'expected a text'],
+  ])('site file %#', async (text, expected) => {
+    using folder = makeFolder()
+    const { stdout, stderr } = await runBinary('lvs-checks', [
+      'objects',
+      'nagios',
+      '--site',
+      folder.write('site.yaml', text),
+    ])
+    expect(stdout + stderr).toContain(expected)
+  })
+})
+
+need('binaries', 'time')('a web server cannot make a check use 150 MB', () => {
+  const zeros = Buffer.alloc(20e6)
+  const params = { [constants.BROTLI_PARAM_LGWIN]: 24, [constants.BROTLI_PARAM_QUALITY]: 2 }
+  const ok = 'HTTP/1.1 200 OK\r\n'
+  const packed = (name: string, body: Buffer) =>
+    `${ok}Content-Encoding: ${name}\r\nContent-Length: ${body.length}\r\n\r\n${body.toString('latin1')}`
+  test.each([
+    ['chunks of one byte', `${ok}Transfer-Encoding: chunked\r\n\r\n`, '1\r\nx\r\n', '-s'],
+    ['an endless page', `${ok}\r\n`, 'x', '-s'],
+    ['an endless page for a pattern', `${ok}\r\n`, '\xff', '-r'],
+    ['endless early hints', '', 'HTTP/1.1 103 Early Hints\r\n\r\n', '-s'],
+    ['many headers', `${ok}${'a:\r\n'.repeat(60_000)}\r\n`, 'x', '-s'],
+    ['gzip', packed('gzip', gzipSync(zeros)), '', '-s'],
+    ['Brotli', packed('br', brotliCompressSync(zeros, { params })), '', '-s'],
+  ])('%s', async (_, head, part, option) => {
+    const parts = Buffer.from(part.repeat(60_000), 'latin1')
+    await using server = await startTcp(socket => {
+      const send = (error?: Error | null) =>
+        error || part === '' || socket.write(parts, failed => setImmediate(send, failed))
+      socket.once('data', () => socket.write(head, 'latin1', send))
+    })
+    const argv = [
+      '-I',
+      server.host,
+      '-p',
+      `${server.port}`,
+      '--connections',
+      '200',
+      '-t',
+      '2',
+      option,
+      'hello',
+    ]
+    const { stdout, megabytes } = await measure('check_vip_service', argv)
+    expect(stdout).toMatch(/^VIP SERVICE (?:CRITICAL|UNKNOWN) - (?!internal)/)
+    expect(megabytes).toBeLessThan(150)
+  })
+})
