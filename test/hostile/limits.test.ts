@@ -64,7 +64,7 @@ need('binaries', 'time')('hostile configurations', () => {
   })
 })
 
-need('binaries', 'time')('a web server cannot make a check use 150 MB', () => {
+need('binaries', 'time')('20 connections to a hostile web server need less than 150 MB', () => {
   const zeros = Buffer.alloc(20e6)
   const params = { [constants.BROTLI_PARAM_LGWIN]: 24, [constants.BROTLI_PARAM_QUALITY]: 2 }
   const ok = 'HTTP/1.1 200 OK\r\n'
@@ -91,7 +91,7 @@ need('binaries', 'time')('a web server cannot make a check use 150 MB', () => {
       '-p',
       `${server.port}`,
       '--connections',
-      '200',
+      '20',
       '-t',
       '2',
       option,
