@@ -1,3 +1,4 @@
+import { closeSync, openSync } from 'node:fs'
 import { type Deadline, remaining } from '../probe/deadline.ts'
 import type { Probes } from '../probe/probes.ts'
 import { graceMs } from './clock.ts'
@@ -26,6 +27,7 @@ export function watchComputing(probes: Probes, deadline: Deadline, giveUp: () =>
     await new Promise<void>(resolve =>
       setImmediate(() => {
         resolve()
+        if (!hasSpareFiles()) return
         isWatched = true
         // After the deadline, the check still has to judge what it knows.
         if (!runPromises(Math.max(remaining(deadline), graceMs) + graceMs)) giveUp()
@@ -62,6 +64,19 @@ function runPromises(ms: number): boolean {
   } catch (error) {
     if (Object(error).code === 'ERR_SCRIPT_EXECUTION_TIMEOUT') return false
     throw error
+  }
+}
+
+/** The thread needs some file descriptors, and Node aborts without them. The check must keep some too. */
+function hasSpareFiles(): boolean {
+  const opened: number[] = []
+  try {
+    while (opened.length < 16) opened.push(openSync('/dev/null', 'r'))
+    return true
+  } catch {
+    return false
+  } finally {
+    for (const each of opened) closeSync(each)
   }
 }
 
