@@ -32,6 +32,7 @@ export interface HealthFact {
   readonly verdict: Verdict
   /** The real server does not answer, but its host answers ARP: something drops the packets. */
   readonly answersArp?: true
+  readonly ignoresPing?: boolean
   /** New clients of the other director get answers from this host meanwhile. */
   readonly answersOthers?: true
   /**

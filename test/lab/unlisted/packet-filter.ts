@@ -127,8 +127,26 @@ export const packetFilter: readonly Unlisted[] = [
     ],
   },
   {
-    title: 'the filters of the real servers do not know the new standby director',
+    title: 'the filters of the real servers do not know the standby, while clients use the other director',
     names: /other director reaches/,
+    cause: [
+      ...(['r1', 'r2', 'r3', 'r4'] as const).map(on => ({
+        on,
+        run: 'iptables -I INPUT -s 192.0.2.3 -j DROP',
+      })),
+      {
+        on: 'm',
+        run: '(while sleep 0.3; do busybox wget -qO- http://192.0.2.10/ || true; done) >/dev/null 2>&1 &\necho $! >/run/loop.pid',
+      },
+    ],
+    fix: [
+      { on: 'm', run: 'kill $(cat /run/loop.pid)' },
+      ...(['r1', 'r2', 'r3', 'r4'] as const).map(on => ({ on, run: 'iptables -F INPUT' })),
+    ],
+  },
+  {
+    title: 'the filters of the real servers do not know the new standby director',
+    names: /other director reaches|packet filter .*blocks this director/,
     cause: [
       { on: 'r1', run: 'iptables -I INPUT -s 192.0.2.3 -j DROP' },
       { on: 'r2', run: 'iptables -I INPUT -s 192.0.2.3 -j DROP' },

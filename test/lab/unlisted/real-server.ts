@@ -37,7 +37,7 @@ export const realServer: readonly Unlisted[] = [
   },
   {
     title: 'a service dies and comes back every 9 s',
-    names: /comes and goes/,
+    names: /comes? and go/,
     cause: [
       {
         on: 'r1',
@@ -94,7 +94,7 @@ export const realServer: readonly Unlisted[] = [
   },
   {
     title: 'one of two real servers still has the expired certificate',
-    names: /still has a certificate/,
+    names: /1 of 2 certificates expired/,
     cause: [...install(certificate(-3), ['r2'])],
     fix: [...install(certificate(90), ['r2'])],
   },

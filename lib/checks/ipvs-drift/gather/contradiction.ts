@@ -62,7 +62,8 @@ export function reactionTime(answer: Answer): number {
   const { checker, isUp } = candidate
   const { delayLoop = 60, timeout = 5, retry = 1, delayBeforeRetry = 1 } = checker
   if (!isUp) return delayLoop + margin
-  // It waits for a connection, and then again for an answer.
-  const attempt = verdict.result === 'failed' && verdict.kind === 'timeout' ? 2 * timeout : 0
+  // It waits for a connection, and then again for an answer. A lost route ends our attempt at once, but not one that has begun.
+  const isSlow = verdict.result === 'failed' && ['timeout', 'unreachable'].includes(verdict.kind)
+  const attempt = isSlow ? 2 * timeout : 0
   return delayLoop + attempt + retry * (delayBeforeRetry + attempt) + margin
 }

@@ -23,6 +23,8 @@ import { findOwners, type Owners, reportOwners } from './owners.ts'
 
 /** Milliseconds that remain for everything after the health checks. */
 const reserve = 1_000
+/** Milliseconds that keepalived also gets if the deadline allows it: a failover or a busy host delays it. */
+const grace = 2_000
 
 /**
  * Repeats health checks of keepalived. If a result contradicts the table, keepalived may not have noticed yet. Then the check
@@ -63,9 +65,13 @@ export async function repeatChecks(
     }
   }
   await pause(seconds * 1000, deadline)
-  const later = await read()
-  const up = listUp(later)
-  const ignored = doubtful.filter(({ candidate }) => up.has(nameOf(candidate)) === candidate.isUp)
+  let later = await read()
+  const spare = Math.min(grace, remaining(deadline) - asking * 1000 - 2 * reserve)
+  if (spare > 0 && findIgnored(doubtful, later).length > 0) {
+    await pause(spare, deadline)
+    later = await read()
+  }
+  const ignored = findIgnored(doubtful, later)
   // Each service gets one connection. So only those are asked again that have not accepted one.
   const [closed, open] = [ignored.filter(isUnconnected), ignored.filter(each => !isUnconnected(each))]
   const again = await ask(
@@ -79,6 +85,12 @@ export async function repeatChecks(
     ...open.map(answer => ({ ...toFact(answer), ignoredFor: seconds, isOnce: true as const })),
   ]
   return { ...later, health }
+}
+
+/** The answers whose real servers keepalived has neither added nor removed since. */
+function findIgnored(answers: readonly Answer[], later: DriftFacts): Answer[] {
+  const up = listUp(later)
+  return answers.filter(({ candidate }) => up.has(nameOf(candidate)) === candidate.isUp)
 }
 
 /** Seconds to wait for a client of the other director, if no real server answers this one. */
@@ -156,7 +168,9 @@ function makeFact(answer: Answer, reached: ReadonlySet<string>, owners: Owners):
     port,
     ...(elsewhere === undefined ? {} : { elsewhere }),
     verdict: proves ? verdict : { result: 'unknown', text: 'it has other checks' },
-    ...(isUnreached(answer) && owner?.macs.length === 1 && !owner.isMisdelivered ? { answersArp: true } : {}),
+    ...(isUnreached(answer) && owner?.macs.length === 1 && !owner.isMisdelivered
+      ? { answersArp: true, ignoresPing: owner.ignoresPing }
+      : {}),
     ...(isUnreached(answer) && reached.has(address) ? { answersOthers: true } : {}),
   }
 }

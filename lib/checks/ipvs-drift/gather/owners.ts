@@ -13,7 +13,9 @@ export type Owners = ReadonlyMap<string, Owner>
 interface Owner {
   readonly macs: readonly string[]
   /** It answers ARP requests to everybody, but none to its MAC address. */
-  readonly isMisdelivered?: true
+  readonly isMisdelivered?: boolean
+  /** It answers ARP, but no ping. An overloaded service would not stop that. */
+  readonly ignoresPing?: boolean
 }
 
 /** ARP requests need a second. If more real servers fail, their hosts are hardly the cause. */
@@ -60,8 +62,10 @@ export async function findOwners(
     )
       return []
     const isDoubtful = macs.length === 1 && silent.has(address) && remaining(deadline) > needed + 1_000
-    const isMisdelivered = isDoubtful && (await missesUnicast(neighbour, probes, deadline))
-    return [[address, { macs, ...(isMisdelivered && { isMisdelivered }) }]]
+    const [isMisdelivered, ignoresPing] = await Promise.all(
+      [missesUnicast, missesPing].map(ask => isDoubtful && ask(neighbour, probes, deadline)),
+    )
+    return [[address, { macs, isMisdelivered, ignoresPing }]]
   })
   return new Map<string, Owner>([
     ...absent.map(({ address }) => [address, { macs: [] }] as const),
@@ -78,6 +82,11 @@ async function missesUnicast(
   if (address.includes(':')) return false
   const answer = await probes.command('arping', ['-c', '3', '-I', device, address], deadline)
   return answer.ok && /^Sent 3 probe\S* \(1 broadcast.*\nReceived 1 /m.test(answer.value.stdout)
+}
+
+async function missesPing({ address }: Neighbour, probes: Probes, deadline: Deadline): Promise<boolean> {
+  const answer = await probes.command('ping', ['-c', '1', '-W', '1', address], deadline)
+  return answer.ok && answer.value.stdout.includes(' 100% packet loss')
 }
 
 const isMissing = /FAILED|INCOMPLETE/

@@ -100,7 +100,9 @@ export function describeCauses(
     const contrast = reached.length === 0 ? '' : `, although the other director reaches ${whom}`
     const [first] = same
     const place = namePlaces(names, names.length === all)
-    return `${first === undefined ? '' : explainFailure(first, place)}${contrast}`
+    const isBlocked = same.every(({ health }) => health?.ignoresPing)
+    const guess = isBlocked ? ', so probably a packet filter or a route blocks this director' : ''
+    return `${first === undefined ? '' : explainFailure(first, place)}${contrast || guess}`
   })
 }
 

@@ -16,30 +16,47 @@ const effects: Readonly<Record<string, string>> = {
   'quorum-lost': 'have lost their quorum',
 }
 
-/** Virtual servers with the same outage and the same cause are one finding. */
-export function joinOutages(
-  outages: ReadonlyMap<ServiceDrift, Finding>,
-  { canRepair, hosts }: Surroundings,
-): Finding[] {
-  return groupAlike(outages, outage => causeOf(outage, hosts)).map(same => {
-    const [[, finding]] = same
-    if (same.length === 1) return finding
-    const down = same.flatMap(([drift]) => findDown(drift).map(pair => ({ drift, pair })))
-    const pairs = down.map(({ pair }) => pair)
-    const all = new Set(same.flatMap(([drift]) => drift.pairs.map(hostOf))).size
-    const names = listSome(same.map(([{ expected }]) => nameService(expected.service)))
-    const effect = `${count(same.length, 'virtual server')} ${effects[finding.rule ?? '']}`
-    if (down.length === 0) return { ...finding, text: `${effect}: ${names}` }
-    const text = `${effect}: ${describeDown(pairs, hosts, all, true)} (${names})`
-    // keepalived removes real servers while a sorry server is active.
-    return { ...finding, text, hint: adviseDown(down, canRepair && finding.rule !== 'sorry-server-active') }
+/** Outages with the same cause are one finding. */
+export function joinOutages(outages: ReadonlyMap<ServiceDrift, Finding>, about: Surroundings): Finding[] {
+  const ranks = Object.keys(effects)
+  const rankOf = ([, { rule = '' }]: Outage) => ranks.indexOf(rule)
+  return groupAlike(outages, outage => causeOf(outage, about.hosts)).flatMap(same => {
+    const sorted = same.toSorted((one, other) => rankOf(one) - rankOf(other))
+    const kinds = groupAlike(sorted, ([, { rule = '' }]) => rule)
+    const [worst = [], ...others] = kinds
+    const findings = kinds.map(each => describeOutages(each, about))
+    const [first, ...children] = findings
+    // The worst outage explains the others if it names all their hosts.
+    const isExplained = listHosts(others.flat()).isSubsetOf(listHosts(worst))
+    if (first === undefined || !isExplained) return findings
+    return [{ ...first, children: children.map(each => ({ ...each, hint: undefined })) }]
   })
 }
 
+type Outage = readonly [ServiceDrift, Finding]
+
+function listHosts(outages: readonly Outage[]): Set<string> {
+  return new Set(outages.flatMap(([drift]) => findDown(drift).map(hostOf)))
+}
+
+function describeOutages(same: readonly [Outage, ...Outage[]], { canRepair, hosts }: Surroundings): Finding {
+  const [[, finding]] = same
+  if (same.length === 1) return finding
+  const down = same.flatMap(([drift]) => findDown(drift).map(pair => ({ drift, pair })))
+  const pairs = down.map(({ pair }) => pair)
+  const all = new Set(same.flatMap(([drift]) => drift.pairs.map(hostOf))).size
+  const names = listSome(same.map(([{ expected }]) => nameService(expected.service)))
+  const effect = `${count(same.length, 'virtual server')} ${effects[finding.rule ?? '']}`
+  if (down.length === 0) return { ...finding, text: `${effect}: ${names}` }
+  const text = `${effect}: ${describeDown(pairs, hosts, all, true)} (${names})`
+  // keepalived removes real servers while a sorry server is active.
+  return { ...finding, text, hint: adviseDown(down, canRepair && finding.rule !== 'sorry-server-active') }
+}
+
 /** If several hosts are down, they often have the same cause. */
-function causeOf([drift, { rule }]: readonly [ServiceDrift, Finding], hosts: FailedHosts): string {
+function causeOf([drift, { rule }]: Outage, hosts: FailedHosts): string {
   const cause = findCommonCause(findDown(drift))
-  if (cause !== undefined) return [rule, cause].join()
+  if (cause !== undefined) return cause
   const down = new Set(findDown(drift).map(hostOf))
   const isDown = [...down].every(address => hosts.get(address)?.isDown === true)
   return [rule, ...(isDown ? [] : [...down].toSorted())].join()
