@@ -2,7 +2,7 @@
 
 import { execFile } from 'node:child_process'
 import { createHash } from 'node:crypto'
-import { readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { copyFileSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { parseArgs, promisify } from 'node:util'
 import { registry } from '../plugins/index.ts'
@@ -164,7 +164,7 @@ async function pack(
       const only = name === program ? {} : { [`only:${name}`]: main }
       const order: PackOrder = {
         main,
-        output: join(work, name),
+        output: join(work, 'packed'),
         arch: options.arch,
         version: nodeVersion(),
         assets: { bundle, [TOOLS]: tools, [PARSER]: parser, ...caches, ...only },
@@ -172,6 +172,9 @@ async function pack(
       await run(process.execPath, [script('pack.ts'), JSON.stringify(order)], {
         env: { ...cleanEnv(), HOME: home },
       })
+      // Linux caches the file of pkg in huge pages, so each check would seem 28 MB larger than an installed one.
+      copyFileSync(order.output, join(work, name))
+      rmSync(order.output)
     }
   } finally {
     rmSync(home, { recursive: true, force: true })

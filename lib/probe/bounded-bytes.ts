@@ -31,8 +31,3 @@ export class BoundedBytes {
     return this.#buffer.subarray(0, this.total)
   }
 }
-
-/** Frees a part that a socket has read. The garbage collector would let 64 MB of them pile up. */
-export function release({ buffer, length }: Buffer): void {
-  if (length > 4096 && buffer instanceof ArrayBuffer && length === buffer.byteLength) buffer.transfer(0)
-}

@@ -2,6 +2,7 @@ import type { Transform } from 'node:stream'
 import { constants, createBrotliDecompress, createGunzip, createInflate, createInflateRaw } from 'node:zlib'
 import { quote } from '../core/text.ts'
 import { BoundedBytes } from './bounded-bytes.ts'
+import { countGarbage } from './garbage.ts'
 
 /** A decoded body, or the original one with the reason why it could not be decoded. */
 export interface Decoded {
@@ -59,6 +60,17 @@ async function decodeNow(body: Buffer, encoding: string, limit: number, cut: boo
   }
 }
 
+/**
+ * Brotli fills its whole window before it returns anything. The first four bits of a stream set the size (RFC 7932, 9.1), which
+ * has no effect on the bytes before the window is full.
+ */
+function narrowWindow(body: Buffer, limit: number): Buffer {
+  const [first = 0] = body
+  const needed = Math.max(1, Math.ceil(Math.log2(limit + 65_536)) - 17)
+  if ((first & 1) === 0 || ((first >> 1) & 7) <= needed) return body
+  return Buffer.concat([Buffer.of((first & 0xf1) | (needed << 1)), body.subarray(1)])
+}
+
 function hasZlibHeader(body: Buffer): boolean {
   return ((body[0] ?? 0) & 0x0f) === 8
 }
@@ -75,6 +87,7 @@ function unpack(
   const settle = (bodyCut: boolean) => resolve({ body: kept.bytes, bodyCut })
   stream.on('data', (part: Buffer) => {
     kept.add(part)
+    countGarbage(part.length)
     if (!kept.isCut) return
     settle(true)
     stream.destroy()
@@ -87,6 +100,6 @@ function unpack(
       decodeProblem: `the body is not valid ${name} (${error.message})`,
     }),
   )
-  stream.end(packed)
+  stream.end(name === 'br' ? narrowWindow(packed, limit) : packed)
   return promise
 }

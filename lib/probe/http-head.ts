@@ -1,12 +1,12 @@
 import type { Socket } from 'node:net'
+import type { Overhead } from './http-overhead.ts'
 
 /** The beginning of the answer with its status line, and the times of the first and the last bytes. */
 export interface Head {
   bytes: Buffer
   firstMs: number
   lastMs: number
-  /** What the socket has read before the part that is being parsed. */
-  previous?: Buffer
+  readonly overhead: Overhead
 }
 
 const maxStatusLine = 1_000
@@ -17,31 +17,36 @@ const maxStatusLine = 1_000
  * parser at the first answer, which can take longer than the answer itself.
  * @param isOver ends the reading: fast servers can keep this process so busy that no timer fires
  */
-export function tapHead(socket: Socket, clock: () => number, isOver: () => boolean): Head {
-  const head: Head = { bytes: Buffer.alloc(0), firstMs: 0, lastMs: 0 }
+export function tapHead(
+  socket: Socket,
+  overhead: Overhead,
+  clock: () => number,
+  isOver: () => boolean,
+): Head {
+  const head: Head = { bytes: Buffer.alloc(0), firstMs: 0, lastMs: 0, overhead }
   const touch = () => {
     head.lastMs = clock()
     if (head.bytes.length === 0) head.firstMs = head.lastMs
   }
   socket.prependOnceListener('end', touch)
   const read = socket.read.bind(socket)
-  let parsed: Buffer | undefined
-  const readOn = (size?: number): unknown => {
-    // The stream itself calls this with 0, to fill its buffer.
-    if (size === 0) return read(0)
-    if (isOver()) return null
-    const part: unknown = read(size)
-    if (!(part instanceof Buffer)) return part
-    head.previous = parsed
-    parsed = part
+  const readPart = (): Buffer | null => {
+    const part: Buffer | null = read()
+    if (part === null) return null
     touch()
     if (head.bytes.length >= maxStatusLine || head.bytes.includes('\n')) return part
     const rest = head.bytes.length === 0 ? withoutContinue(part) : part
-    if (rest.length === 0) return readOn(size)
+    if (rest.length === 0) return readPart()
     head.bytes = Buffer.concat([head.bytes, rest.subarray(0, maxStatusLine)])
     return rest
   }
-  socket.read = readOn
+  socket.read = size => {
+    // The stream itself calls this with 0, to fill its buffer.
+    if (size === 0) return read(0)
+    const excess = overhead.findExcess()
+    if (excess !== undefined) socket.destroy(Object.assign(new Error(excess), { code: 'OVERHEAD' }))
+    return socket.destroyed || isOver() ? null : overhead.takeSlice(readPart)
+  }
   return head
 }
 

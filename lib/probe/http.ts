@@ -1,12 +1,13 @@
 import type { Socket } from 'node:net'
 import Client from 'undici/lib/dispatcher/client.js'
 import { formatEndpoint } from '../core/endpoint.ts'
-import { BoundedBytes, release } from './bounded-bytes.ts'
+import { BoundedBytes } from './bounded-bytes.ts'
 import { connect, type Target } from './connection.ts'
 import type { ConnectionFacts } from './connection-facts.ts'
 import { type Deadline, raceDeadline, remaining } from './deadline.ts'
 import { Finder } from './finder.ts'
 import { type Head, statusLineOf, tapHead } from './http-head.ts'
+import { type HeadLimits, Overhead } from './http-overhead.ts'
 import { type Failure, failure, type Outcome, success } from './outcome.ts'
 import { explainSocketError, noAnswer } from './socket-error.ts'
 import { codeOf } from './system-error.ts'
@@ -25,6 +26,7 @@ export interface HttpRequest {
   readonly maxBody: number
   /** A lower limit for a body that has to be in memory as a whole. */
   readonly maxKept?: number
+  readonly maxHead?: HeadLimits
   /** Only the beginning of the body is needed, and whether it contains these texts. */
   readonly sought?: readonly string[]
 }
@@ -54,9 +56,6 @@ export interface HttpReply {
   readonly decodeProblem?: string
 }
 
-const maxHeaderSize = 65_536
-/** With the same name. Four times as many are kept in all. */
-const mostHeaders = 100
 const beginningBytes = 4_096
 
 /** Sends one request and reads the answer, up to `maxBody` bytes of it. It does not follow redirects. */
@@ -87,7 +86,8 @@ async function exchange(
   let isDone = false
   let sentAt = deadline.elapsed()
   const clock = () => setUpMs + deadline.elapsed() - sentAt
-  const head = tapHead(socket, clock, () => isDone || remaining(deadline) === 0)
+  const overhead = new Overhead(asked.maxHead)
+  const head = tapHead(socket, overhead, clock, () => isDone || remaining(deadline) === 0)
   const client = new Client(
     `http://${formatEndpoint(asked.target.host.replace(/%.*/, ''), asked.target.port)}`,
     {
@@ -96,7 +96,7 @@ async function exchange(
       pipelining: 1,
       headersTimeout: 0,
       bodyTimeout: 0,
-      maxHeaderSize,
+      maxHeaderSize: overhead.limits.bytes,
       allowH2: false,
       strictContentLength: false,
     },
@@ -122,8 +122,11 @@ async function exchange(
         onRequestStart: () => {
           sentAt = deadline.elapsed()
         },
-        onResponseStart: (_, status, headers, reason) =>
-          finish(collector.begin(status, headers, reason ?? '')),
+        onResponseStart: (_, status, headers, reason) => {
+          if (Object.values(headers).flat().length > overhead.limits.lines)
+            settle(failure('malformed', overhead.tooMany, undefined, facts))
+          else finish(collector.begin(status, headers, reason ?? ''))
+        },
         onResponseData: (_, part) => finish(collector.add(part)),
         onResponseEnd: () => finish(collector.end(false)),
         onResponseError: (_, error) => settle(explainHttpError(error, collector, facts, deadline)),
@@ -136,6 +139,7 @@ async function exchange(
   client.destroy().catch(() => undefined)
   socket.on('error', () => undefined)
   socket.destroy()
+  overhead.end()
   return outcome
 }
 
@@ -147,11 +151,11 @@ class Collector {
   #finder: Finder | undefined
   #start: Pick<Answer, 'status' | 'statusLine' | 'headers' | 'firstByteMs'> | undefined
   #asked: HttpRequest
-  #head: Head
+  readonly head: Head
 
   constructor(asked: HttpRequest, head: Head) {
     this.#asked = asked
-    this.#head = head
+    this.head = head
   }
 
   get begun(): boolean {
@@ -160,13 +164,13 @@ class Collector {
 
   /** A server that expects TLS may refuse a plain request with a TLS alert. */
   get isTlsAlert(): boolean {
-    return this.#head.bytes[0] === 0x15
+    return this.head.bytes[0] === 0x15
   }
 
   /** How far the answer has come. */
   get progress(): string {
     if (this.begun) return `after ${this.bytes} bytes of the body`
-    return this.#head.bytes.length > 0 ? 'before the end of the headers' : 'without an answer'
+    return this.head.bytes.length > 0 ? 'before the end of the headers' : 'without an answer'
   }
 
   begin(
@@ -175,8 +179,8 @@ class Collector {
     reason: string,
   ): Answer | undefined {
     if (status < 200) return undefined
-    const statusLine = statusLineOf(this.#head, status, reason)
-    this.#start = { status, statusLine, headers: flatten(headers), firstByteMs: this.#head.firstMs }
+    const statusLine = statusLineOf(this.head, status, reason)
+    this.#start = { status, statusLine, headers: flatten(headers), firstByteMs: this.head.firstMs }
     const { sought, maxBody, maxKept = maxBody } = this.#asked
     if (sought !== undefined && headers['content-encoding'] === undefined) this.#finder = new Finder(sought)
     this.#limit = this.#finder === undefined ? maxKept : maxBody
@@ -185,8 +189,7 @@ class Collector {
   }
 
   add(part: Buffer): Answer | undefined {
-    // Only inside the body: undici keeps parts that contain incomplete headers.
-    if (this.#head.previous !== undefined) release(this.#head.previous)
+    this.head.overhead.skip(part)
     const room = this.#limit - this.bytes
     if (room < 0) return undefined
     const allowed = part.length > room ? part.subarray(0, room) : part
@@ -200,21 +203,16 @@ class Collector {
     if (this.#start === undefined) return undefined
     const body = this.#body.bytes
     const found = this.#finder && this.#asked.sought?.filter((_, at) => this.#finder?.found[at])
-    return { ...this.#start, totalMs: this.#head.lastMs, bodyBytes: this.bytes, bodyCut, body, found }
+    return { ...this.#start, totalMs: this.head.lastMs, bodyBytes: this.bytes, bodyCut, body, found }
   }
 }
 
 function flatten(
   headers: Readonly<Record<string, string | string[] | undefined>>,
 ): (readonly [string, string])[] {
-  return Object.entries(headers)
-    .flatMap(([name, value]) =>
-      [value ?? []]
-        .flat()
-        .slice(0, mostHeaders)
-        .map(each => [name.toLowerCase(), each] as const),
-    )
-    .slice(0, 4 * mostHeaders)
+  return Object.entries(headers).flatMap(([name, value]) =>
+    [value ?? []].flat().map(each => [name.toLowerCase(), each] as const),
+  )
 }
 
 function explainSlowBody(bytes: number, facts: ConnectionFacts, deadline: Deadline): Failure {
@@ -238,8 +236,7 @@ function explainHttpError(
   if (code === 'UND_ERR_SOCKET' || (code === 'UND_ERR_RES_CONTENT_LENGTH_MISMATCH' && heard.begun))
     return fail('closed', `the server closed the connection ${heard.progress}`)
   if (code === 'ECONNRESET') return fail('closed', `the server reset the connection ${heard.progress}`)
-  if (code === 'UND_ERR_HEADERS_OVERFLOW')
-    return fail('malformed', `the headers are longer than ${maxHeaderSize} bytes`)
+  if (code === 'UND_ERR_HEADERS_OVERFLOW') return fail('malformed', heard.head.overhead.tooLong)
   if (error.name === 'HTTPParserError') {
     const why = /\([^()]*\)$/.exec(error.message)?.[0] ?? `(${error.message})`
     if (heard.begun) return fail('malformed', `the body is not valid HTTP ${why}`)
@@ -249,6 +246,6 @@ function explainHttpError(
       'Use -S if the port uses TLS, or --tcp for another protocol',
     )
   }
-  if (code.startsWith('UND_ERR_')) return fail('malformed', error.message)
+  if (code === 'OVERHEAD' || code.startsWith('UND_ERR_')) return fail('malformed', error.message)
   return explainSocketError(error, deadline, facts)
 }

@@ -1,4 +1,5 @@
 import { type Context, createContext, Script } from 'node:vm'
+import { countGarbage } from './garbage.ts'
 import { failure, type Outcome, success } from './outcome.ts'
 
 /** Each context needs memory, and a check may search hundreds of pages. */
@@ -27,5 +28,6 @@ export function matchWithin(pattern: RegExp, text: string, ms: number): Outcome<
     return failure('malformed', `the pattern failed: ${String(error)}`)
   } finally {
     context.text = ''
+    countGarbage(2 * text.length)
   }
 }

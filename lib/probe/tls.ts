@@ -13,6 +13,7 @@ import { describeDays } from '../core/days.ts'
 import { quote } from '../core/text.ts'
 import type { Connection, ConnectionFacts, TlsFacts } from './connection-facts.ts'
 import { type Deadline, raceDeadline } from './deadline.ts'
+import { countGarbage } from './garbage.ts'
 import { type Failure, failure, type Outcome, success } from './outcome.ts'
 import { explainSocketError, noAnswer } from './socket-error.ts'
 import { codeOf } from './system-error.ts'
@@ -25,8 +26,22 @@ const issuerProblems = new Set([
   'DEPTH_ZERO_SELF_SIGNED_CERT',
 ])
 
+const handshakeBytes = 100_000
+
 /** Prepares keys, roots and versions: this takes time, and it finds out whether our own files are valid. */
 export function prepare(request: TlsRequest): Outcome<SecureContext> {
+  const known = prepared.find(each => settings.every(name => each.request[name] === request[name]))
+  if (known !== undefined) return known.context
+  const context = makeContext(request)
+  prepared = [{ request, context }, ...prepared.slice(0, 7)]
+  return context
+}
+
+const settings = ['minVersion', 'maxVersion', 'ciphers', 'ca', 'certificate', 'key'] as const
+/** Connections share a context, because one with the roots of the system needs 2 MB. */
+let prepared: readonly { request: TlsRequest; context: Outcome<SecureContext> }[] = []
+
+function makeContext(request: TlsRequest): Outcome<SecureContext> {
   try {
     // OpenSSL ignores an invalid CA file, and then no server would be trusted.
     if (request.ca !== undefined) new X509Certificate(request.ca)
@@ -62,6 +77,7 @@ export async function secure(
   const secured = opened.value
   const tlsMs = deadline.elapsed() - began
   const tls = describe(secured, request, deadline)
+  countGarbage(handshakeBytes)
   const facts: ConnectionFacts = { ...plain.facts, tlsMs, tls }
   if (tls.problem === undefined || !request.verify) return success({ socket: secured, facts })
   secured.destroy()
@@ -71,8 +87,11 @@ export async function secure(
 
 /** The root certificates of Node and of the system, as one PEM text. */
 export function systemRoots(): string {
-  return [...getCACertificates('default'), ...getCACertificates('system')].join('\n')
+  roots ??= [...getCACertificates('default'), ...getCACertificates('system')].join('\n')
+  return roots
 }
+
+let roots: string | undefined
 
 async function handshake(
   plain: Connection,

@@ -1,6 +1,7 @@
 import { brotliCompressSync, constants, gzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
 import { runBinary, runProgram } from '../support/binary.ts'
+import { makeIdentity } from '../support/certificate.ts'
 import { need } from '../support/need.ts'
 import { startTcp } from '../support/tcp-server.ts'
 import { makeFolder } from '../support/temporary.ts'
@@ -64,7 +65,7 @@ need('binaries', 'time')('hostile configurations', () => {
   })
 })
 
-need('binaries', 'time')('the memory for 20 connections to a hostile web server', () => {
+need('binaries', 'time')('the memory for 200 connections to a hostile web server', () => {
   const zeros = Buffer.alloc(20e6)
   const params = { [constants.BROTLI_PARAM_LGWIN]: 24, [constants.BROTLI_PARAM_QUALITY]: 2 }
   const ok = 'HTTP/1.1 200 OK\r\n'
@@ -76,9 +77,12 @@ need('binaries', 'time')('the memory for 20 connections to a hostile web server'
     ['an endless page for a pattern', `${ok}\r\n`, '\xff', '-r'],
     ['endless early hints', '', 'HTTP/1.1 103 Early Hints\r\n\r\n', '-s'],
     ['many headers', `${ok}${'a:\r\n'.repeat(60_000)}\r\n`, 'x', '-s'],
+    ['long headers', `${ok}${`a:${'b'.repeat(160)}\r\n`.repeat(99)}\r\n`, 'x', '-s'],
+    ['blanks in a header', `${ok}a:`, ' ', '-s'],
+    ['many trailers', `${ok}Transfer-Encoding: chunked\r\n\r\n1\r\nx\r\n0\r\n`, 'a:\r\n', '-s'],
     ['gzip', packed('gzip', gzipSync(zeros)), '', '-s'],
     ['Brotli', packed('br', brotliCompressSync(zeros, { params })), '', '-s'],
-  ])('%s', async (title, head, part, option) => {
+  ])('%s', async (_, head, part, option) => {
     const parts = Buffer.from(part.repeat(60_000), 'latin1')
     await using server = await startTcp(socket => {
       const send = (error?: Error | null) =>
@@ -91,7 +95,7 @@ need('binaries', 'time')('the memory for 20 connections to a hostile web server'
       '-p',
       `${server.port}`,
       '--connections',
-      '20',
+      '200',
       '-t',
       '2',
       option,
@@ -99,7 +103,15 @@ need('binaries', 'time')('the memory for 20 connections to a hostile web server'
     ]
     const { stdout, megabytes } = await measure('check_vip_service', argv)
     expect(stdout).toMatch(/^VIP SERVICE (?:CRITICAL|UNKNOWN) - (?!internal)/)
-    // These two still miss the goal of 150 MB: see docs/security.md.
-    expect(megabytes).toBeLessThan(['many headers', 'Brotli'].includes(title) ? 400 : 150)
+    expect(megabytes).toBeLessThan(150)
+  })
+
+  test('a certificate of an unknown issuer', async () => {
+    const identity = makeIdentity({ name: 'stranger', from: -1, until: 1 })
+    await using server = await startTcp(socket => socket.resume(), { tls: { identity } })
+    const argv = ['-S', '-I', server.host, '-p', `${server.port}`, '--connections', '200', '-t', '20']
+    const { stdout, megabytes } = await measure('check_vip_service', argv)
+    expect(stdout).toContain('self-signed')
+    expect(megabytes).toBeLessThan(150)
   })
 })

@@ -26,6 +26,8 @@ import { askTcp } from './tcp.ts'
 
 /** All connections together keep so many pages of --max-body in memory. */
 const keptPages = 3
+/** With more connections, each has less memory for its headers. */
+const manyConnections = 50
 /** Characters of the headers that become facts. */
 const keptHead = 16_000
 
@@ -67,6 +69,7 @@ async function followRedirects(
   atOnce: number,
 ): Promise<HttpAttempt> {
   const maxKept = Math.ceil(options['max-body'] * Math.min(1, keptPages / atOnce))
+  const maxHead = atOnce > manyConnections ? { lines: 100, bytes: 16_384 } : undefined
   const endpoint = formatEndpoint(target.host, target.port)
   const hops: Hop[] = []
   let step = firstStep(options, target, secrets.query)
@@ -74,7 +77,7 @@ async function followRedirects(
   let spentMs = 0
   const seen = new Set([describeStep(step)])
   for (;;) {
-    const outcome = await probes.http({ ...buildRequest(options, step, secrets), maxKept }, deadline)
+    const outcome = await probes.http({ ...buildRequest(options, step, secrets), maxKept, maxHead }, deadline)
     const path = { endpoint, hops, firstConnection }
     if (!outcome.ok)
       return { ...path, trouble: explainFailure(outcome, hops), connection: outcome.connection }

@@ -1,0 +1,33 @@
+/**
+ * V8 lets 100 MB of garbage pile up, which a hostile server produces within a second. So probes report how much they have left
+ * behind. A usual check stays below the first step, and costs nothing.
+ */
+const step = 2_000_000
+/** A full collection takes 10 ms or more. It runs if the process has grown by so many bytes. */
+const growth = 4_000_000
+
+let uncollected = 0
+let largest = 100_000_000
+let collect: NodeJS.GCFunction | undefined
+
+export function countGarbage(bytes: number): void {
+  uncollected += bytes
+  if (uncollected < step) return
+  uncollected = 0
+  collect ??= exposeCollector()
+  collect({ type: 'minor' })
+  const size = process.memoryUsage.rss()
+  if (size < largest + growth) return
+  largest = size
+  collect()
+}
+
+function exposeCollector(): NodeJS.GCFunction {
+  process.getBuiltinModule('node:v8').setFlagsFromString('--expose-gc')
+  return process.getBuiltinModule('node:vm').runInNewContext('gc')
+}
+
+/** Frees a part that a socket has read. Parts that had to wait would stay until a full collection. */
+export function release({ buffer, length }: Buffer): void {
+  if (length > 4096 && buffer instanceof ArrayBuffer && length === buffer.byteLength) buffer.transfer(0)
+}
