@@ -5,7 +5,7 @@ function bytesOf(text: string): number[] | undefined {
   const address = parseAddress(text)
   if (address === undefined) return undefined
   if (address.family === 4) return address.text.split('.').map(Number)
-  const plain = address.text.replace(/%.*/, '').replace(/\d+\.\d+\.\d+\.\d+$/, tail => {
+  const plain = address.text.replace(/%.*/, '').replace(/(?<!\d)\d+\.\d+\.\d+\.\d+$/, tail => {
     const [a = 0, b = 0, c = 0, d = 0] = tail.split('.').map(Number)
     return `${(a * 256 + b).toString(16)}:${(c * 256 + d).toString(16)}`
   })

@@ -132,7 +132,7 @@ function findProblem(path: string, about: Stats | Error): Failure | undefined {
   if (about.isDirectory())
     return malformed(
       'is a folder, expected a file',
-      `Use --config ${word.replace(/\/+$/, '')}/keepalived.conf`,
+      `Use --config ${word.replace(/(?<!\/)\/+$/, '')}/keepalived.conf`,
     )
   if (!about.isFile()) return malformed('is not a regular file', `Check what it is: ls -l ${word}`)
   if (about.size <= fileLimit) return undefined

@@ -216,6 +216,6 @@ function unknown(check: Check, text: string): Result {
 /** The message of an error and its place in our code. */
 function describeError(error: unknown): string {
   if (!(error instanceof Error)) return quote(String(error))
-  const place = /\(?([^()\s/]+:\d+:\d+)\)?$/m.exec(error.stack ?? '')?.[1]
+  const place = /\(?([^()\s/]{1,100}:\d+:\d+)\)?$/m.exec(error.stack ?? '')?.[1]
   return `${error.name}: ${error.message}${place === undefined ? '' : ` at ${place}`}`
 }

@@ -9,7 +9,7 @@ export interface Runner extends AsyncDisposable {
 }
 
 /** Milliseconds after which a case hangs. */
-const patience = 40_000
+const patience = 30_000
 
 export async function startRunner(): Promise<Runner> {
   const start = () =>

@@ -114,7 +114,7 @@ export function placeOf(
   { target, packet }: ServerJourney,
 ): { readonly name: string; readonly host: string; readonly port: number } | undefined {
   const [, host = target.rip ?? packet.address, port = packet.port] =
-    /^(?:port |\[?([\d.]+|[\da-f:]+(?=\]|$))?\]?:?)(\d+)?$/.exec(to ?? '') ?? []
+    /^(?:port |\[?([\d.]{1,15}|[\da-f:]+(?=\]|$))?\]?:?)(\d+)?$/.exec(to ?? '') ?? []
   if (host === undefined || port === undefined || target.service?.protocol !== 'TCP') return undefined
   return { name: formatEndpoint(host, Number(port)), host, port: Number(port) }
 }

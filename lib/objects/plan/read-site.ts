@@ -11,7 +11,13 @@ import { adapt, explainUnknown, explainValue, type Shape } from './site-shape.ts
 export function readSite(yaml: string, file: string): Site {
   refuseDepth(yaml, file)
   const lines = new LineCounter()
-  const document = parseDocument(yaml, { lineCounter: lines, uniqueKeys: true, strict: true })
+  const document = parseDocument(yaml, {
+    lineCounter: lines,
+    uniqueKeys: true,
+    strict: true,
+    logLevel: 'error',
+    prettyErrors: false,
+  })
   const refuse = (at: number, problem: string, hint?: string) => {
     const { line, col } = lines.linePos(at)
     return new Refusal(`${file}:${line}:${col}: ${problem}`, hint)
@@ -20,7 +26,7 @@ export function readSite(yaml: string, file: string): Site {
   if (error !== undefined) {
     const { line } = lines.linePos(error.pos[0])
     const hint = adviseSyntax(error.code, yaml.split('\n')[line - 1] ?? '')
-    throw refuse(error.pos[0], `invalid YAML: ${error.message.replace(/ at line \d[\s\S]*/, '')}`, hint)
+    throw refuse(error.pos[0], `invalid YAML: ${error.message}`, hint)
   }
   let value: unknown
   try {

@@ -8,7 +8,7 @@ export type ArpingKind = 'iputils' | 'habets' | 'busybox'
 export function identifyArping(help: string): ArpingKind | undefined {
   if (/Thomas Habets/i.test(help)) return 'habets'
   if (/^BusyBox v/m.test(help)) return 'busybox'
-  return /^\s+-D\s.*duplicate address detection/im.test(help) ? 'iputils' : undefined
+  return /^[ \t]+-D\s.*duplicate address detection/im.test(help) ? 'iputils' : undefined
 }
 
 export interface ArpingRequest {

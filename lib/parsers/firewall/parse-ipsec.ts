@@ -25,7 +25,7 @@ function readPolicy(text: string, hasKeys: boolean) {
   if (hook === undefined) return undefined
   const conditions: Condition[] = [
     { on: 'family', values: [selector.includes(':') ? '6' : '4'] },
-    ...[...selector.matchAll(/(\S+) (\S+)/g)].flatMap(
+    ...[...selector.matchAll(/(?<!\S)(\S+) (\S+)/g)].flatMap(
       ([, name = '', value = '']) => readSelector(name, value) ?? [],
     ),
     ...(/\t(?:mark|if_id) /.test(text) ? [{ on: 'unknown' } as const] : []),

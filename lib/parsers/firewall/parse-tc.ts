@@ -31,7 +31,7 @@ function readFilter(filter: string, link: Condition): Rule | undefined {
   const isRandom = /random type (?!none)\S+ drop/.test(filter)
   const actions = filter.match(/action order .*/g) ?? []
   const drops = actions.length === 1 && (isRandom || /gact action drop\n\s*random type none/.test(filter))
-  const { rate } = parseShaping(/ police .* action drop/.exec(filter)?.[0] ?? '')
+  const { rate } = parseShaping(/ police .{0,200} action drop/.exec(filter)?.[0] ?? '')
   const action: Action = { do: drops || rate !== undefined ? 'drop' : 'unknown' }
   const conditions: Condition[] = [
     link,

@@ -36,7 +36,7 @@ function readEndpoint(text: string): { readonly host: string; readonly port: num
  */
 export function parseTcpMetrics(text: string): readonly Client[] {
   return text.split('\n').flatMap(line => {
-    const [, shown = '', age = '', source = ''] = /^(\S+) age (\d+)\S* .*\bsource (\S+)/.exec(line) ?? []
+    const [, shown = '', age = '', source = ''] = /^(\S+) age (\d{1,10})\S* .*\bsource (\S+)/.exec(line) ?? []
     if (Number(age) > 86_400) return []
     const [address, served] = [parseAddress(shown)?.text, parseAddress(source)?.text]
     return address === undefined || served === undefined ? [] : [{ address, served }]

@@ -10,8 +10,8 @@ export interface NrpeConfig {
 
 /** Reads nrpe.cfg or a file that it includes. `$$` is a dollar sign. */
 export function parseNrpeConfig(text: string): NrpeConfig {
-  const directives = [...text.matchAll(/^\s*([\w[\].: -]+?)\s*=\s*(.*?)\s*$/gm)].map(
-    ([, name = '', value = '']) => [name, value] as const,
+  const directives = [...text.matchAll(/^([\w[\].: \t-]+)=(.*)/gm)].map(
+    ([, name = '', value = '']) => [name.trim(), value.trim()] as const,
   )
   const valuesOf = (wanted: string) => directives.flatMap(([name, value]) => (name === wanted ? [value] : []))
   const commands = directives.flatMap(([name, value]) => {

@@ -13,15 +13,20 @@ export interface Connection {
   readonly left: number
 }
 
+const hex = '[\\dA-Fa-f]{4}'
+const address = `${hex}(?:${hex}|(?::${hex}){7})`
+const line = new RegExp(
+  `^TCP +(${address}) (${hex}) (${address} ${hex}) (${address}) ${hex} ([A-Z_]+) +(LOCAL|SYNC) +(\\d+)\n`,
+  'gm',
+)
+
 /**
  * The TCP connections in `/proc/net/ip_vs_conn_sync` that this director forwards itself (ip_vs_conn_sync_seq_show in
  * ip_vs_conn.c). Ignores entries of persistence, which have no client port, and a line that is cut at the end.
  * @param origin `SYNC`: instead, the copies of those that the other director forwards
  */
 export function parseConnections(text: string, origin: 'LOCAL' | 'SYNC' = 'LOCAL'): Connection[] {
-  const lines = text.matchAll(
-    /^TCP +([\dA-Fa-f:]+) ([\dA-F]{4}) ([\dA-Fa-f:]+ [\dA-F]{4}) ([\dA-Fa-f:]+) [\dA-F]{4} ([A-Z_]+) +(LOCAL|SYNC) +(\d+)\n/gm,
-  )
+  const lines = text.matchAll(line)
   const connections: Connection[] = []
   // Thousands of lines: this is faster than a list of names.
   for (const {

@@ -52,7 +52,7 @@ export function readEndpoint(word: string, defaultPort?: number): NumericEndpoin
   const port = digits === undefined ? defaultPort : parseDecimal(digits, 65_535)
   const isAddress = address?.family === (bracketed === undefined ? 4 : 6) && !address.text.includes('%')
   if (isAddress && port !== undefined) return { family: address.family, address: address.text, port }
-  const isName = (text: string) => /^[\w.+-]*[A-Za-z][\w.+-]*$/.test(text)
+  const isName = (text: string) => /^[\d_.+-]*[A-Za-z][\w.+-]*$/.test(text)
   if ((isAddress || isName(plain)) && (port !== undefined || isName(digits ?? ''))) {
     throw new TableError(
       `the table contains names such as ${quote(word)}`,

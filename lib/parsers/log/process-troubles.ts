@@ -71,7 +71,7 @@ export const processTroubles: readonly TroubleKind[] = [
     ],
     text: (who = '', pid, how = '') => {
       const name = who === '' ? 'child' : (childNames[who] ?? who)
-      return `the ${name} process ${pid} of keepalived died${how === '' ? '' : ` (${how.replace(/ \((.*)\)/, ', $1')})`}`
+      return `the ${name} process ${pid} of keepalived died${how === '' ? '' : ` (${how.replace(/ \((.{0,200})\)/, ', $1')})`}`
     },
     hint: (_, __, how = '') => {
       if (how === '') return `Find the cause: ${readLog}; dmesg -T`

@@ -60,7 +60,7 @@ export async function describeHost(account: Account, probes: Probes, deadline: D
     manager: managers.find(name => findProgram(name) !== undefined) ?? 'apt-get',
     missingTools: ['setcap', 'setfacl', 'visudo'].filter(name => findProgram(name) === undefined),
     processGroup: processGroup === undefined ? undefined : (names[Number(processGroup)] ?? processGroup),
-    needsTerminal: /^\s*Defaults\s+requiretty/m.test(sudoers),
+    needsTerminal: /^[ \t]*Defaults\s+requiretty/m.test(sudoers),
     enforcesSelinux: selinux.trim() === '1',
   }
 }

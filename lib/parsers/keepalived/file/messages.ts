@@ -2,7 +2,7 @@ import { looksLikeKeyword } from './known-words.ts'
 import { hidden, maskSecrets } from './secrets.ts'
 
 /** Braces, addresses, and names such as `lvs_id`. */
-const harmless = /^(?:[{}]|[\d./]*\.[\d./]*|[\da-f]*:[\da-f:/]*|[a-z]+(?:_[a-z]+)+)$/
+const harmless = /^(?:[{}]|[\d/]*\.[\d./]*|[\da-f]*:[\da-f:/]*|[a-z]+(?:_[a-z]+)+)$/
 
 /** A message of keepalived without the secrets that it quotes from its configuration. */
 export function maskMessage(message: string): string {

@@ -40,7 +40,7 @@ export function describeStrayBrace(
   before: TextLine | undefined,
   places: Places,
 ): Cause {
-  const last = /[^ \t"]+$/.exec(before?.text ?? '')?.[0]
+  const last = /(?<![^ \t"])[^ \t"]+$/.exec(before?.text ?? '')?.[0]
   const hint =
     last !== undefined && before?.text !== last && places.has(last)
       ? `Start a new line with ${last} {`

@@ -24,7 +24,7 @@ export function readDefinition(text: string): { name: string; definition: Defini
   if (found === null) return undefined
   const [, name = '', value = ''] = found
   if (!value.endsWith('\\')) return { name, definition: { lines: [value], multiline: false } }
-  const first = value.slice(0, -1).replace(/[ \t]+$/, '')
+  const first = value.slice(0, -1).replace(/(?<![ \t])[ \t]+$/, '')
   return { name, definition: { lines: first === '' ? [] : [first], multiline: true } }
 }
 

@@ -72,7 +72,7 @@ function processLine(state: State, read: TextLine): void {
 function continueDefinition(state: State, name: string, line: TextLine): void {
   const definition = state.definitions.get(name)
   const continues = line.text.endsWith('\\')
-  const text = continues ? line.text.slice(0, -1).replace(/[ \t]+$/, '') : line.text
+  const text = continues ? line.text.slice(0, -1).replace(/(?<![ \t])[ \t]+$/, '') : line.text
   if (text !== '') definition?.lines.push(text)
   if (continues) return
   state.open = undefined

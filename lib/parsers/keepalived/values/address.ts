@@ -65,7 +65,7 @@ function explainAddress(text: string): string {
 /** Converts an address to a number of 32 or 128 bits. */
 export function toBits(address: string): bigint {
   if (!address.includes(':')) return fromGroups(address.split('.').map(Number), 8n)
-  const dotted = /(\d+)\.(\d+)\.(\d+)\.(\d+)$/.exec(address)
+  const dotted = /(?<!\d)(\d+)\.(\d+)\.(\d+)\.(\d+)$/.exec(address)
   const [, a = 0, b = 0, c = 0, d = 0] = dotted?.map(Number) ?? []
   const tail = `${(a * 256 + b).toString(16)}:${(c * 256 + d).toString(16)}`
   const text = dotted === null ? address : address.slice(0, dotted.index) + tail

@@ -20,7 +20,7 @@ export async function runScript(
     isRoot && user !== undefined && user !== 'root'
       ? await probes.command('setpriv', [...asUser, program, ...argv], deadline)
       : await probes.command(program, argv, deadline)
-  const name = program.replace(/.*\//, '')
+  const name = program.replace(/^.*\//, '')
   const note = isRoot ? '' : ' when this user runs it'
   if (!result.ok) {
     if (result.kind === 'denied') return unknown(result.text)
