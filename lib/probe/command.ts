@@ -67,12 +67,28 @@ export async function runCommand(
   const timer = timed.test(runs) ? undefined : setTimeout(killWithThisProcess, usualMs, child, program)
   const outcome = await collect(child, program, quick.test(runs) ? withinSeconds(half, deadline) : deadline)
   clearTimeout(timer)
+  if (!outcome.ok && outcome.kind === 'timeout') await waitForExit(child, deadline)
   return outcome
+}
+
+/** A program under sudo needs a moment to end. */
+async function waitForExit(child: ChildProcess, deadline: Deadline): Promise<void> {
+  if (hasEnded(child)) return
+  const moment = withinSeconds(Math.min(0.3, remaining(deadline) / 2000), deadline)
+  await raceDeadline<unknown>(
+    moment,
+    () => undefined,
+    settle => child.once('exit', settle),
+  )
+}
+
+function hasEnded({ exitCode, signalCode }: ChildProcess): boolean {
+  return exitCode !== null || signalCode !== null
 }
 
 /** Monitoring systems end a late check with SIGKILL. A shell notices that, because its stdin is closed then. */
 function killWithThisProcess(child: ChildProcess, program: string): void {
-  if (child.exitCode !== null || child.signalCode !== null) return
+  if (hasEnded(child)) return
   const words = ['-c', 'read _; kill -s "$0" -- "-$1"', signalFor(program).slice(3), String(child.pid)]
   const shell = spawn('/bin/sh', words, { env: {}, detached: true, stdio: ['pipe', 'ignore', 'ignore'] })
   shell.once('error', () => undefined)

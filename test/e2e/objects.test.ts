@@ -46,6 +46,18 @@ need('binaries')('lvs-checks objects', () => {
     expect(stdout).not.toContain('site.yaml')
     expect(stderr).toMatch(/site\.yaml.*\n\n(?:.*\n)*services:\n/)
   })
+  test.each(['nagios', 'icinga2'])(
+    '%s: removes the query of a health check, and reports that',
+    async format => {
+      using made = makePair()
+      for (const name of ['d1', 'd2'] as const)
+        made.folder.write(`${name}.conf`, directorConfig(name).replaceAll('/health', '/health?k=hunter2'))
+      const { stdout, stderr } = await objects(format, ...made.pair)
+      expect(stdout).toContain('/health')
+      expect(stdout + stderr).not.toContain('hunter2')
+      expect(stderr).toContain('query-file')
+    },
+  )
   test('does not touch the files of others', async () => {
     using made = makePair()
     writeFileSync(join(made.out, 'lvs-lvs.cfg'), 'mine\n')

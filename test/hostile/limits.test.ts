@@ -48,6 +48,17 @@ need('binaries', 'time')('hostile configurations', () => {
     expect(megabytes).toBeLessThan(200)
   })
 
+  test('ranges of 200 million addresses, on a real server', async () => {
+    using folder = makeFolder()
+    const group = `virtual_server_group g {\n${repeat(3000, at => `2001:db8:${at}::1-ffff 80`)}\n}`
+    const text = `${group}\nvirtual_server group g {\nlb_kind DR\nprotocol TCP\nreal_server 2001:db8::21 80 {\n}\n}\n`
+    const { stdout } = await runBinary('check_lvs_realserver', [
+      '--config',
+      folder.write('keepalived.conf', text),
+    ])
+    expect(stdout).toContain('has no real server with an address of this host')
+  })
+
   test.each([
     ['templates: { host: ["a\\n  check_command evil"] }', 'one line'],
     [`cluster: ${'['.repeat(50_000)}`, 'nested too deeply'],

@@ -7,6 +7,8 @@ import type { ServicePort } from './kind.ts'
 
 /** The most services that the check looks at: a short line of keepalived.conf may contain a range of addresses. */
 export const targetLimit = 2_000
+/** The same for all services, including those of other hosts or of the other family. */
+const serviceLimit = 20_000
 
 /** The services that options name. */
 export interface Named {
@@ -32,6 +34,7 @@ export function targetsOfModel(model: Model, own: ReadonlySet<string>, named: Na
   const targets = new Map<string, Target>()
   const marks = new Set<number>()
   let [excess, hasNamedMark] = [false, false]
+  let seen = 0
   const add = (target: Target) => {
     if (targets.size >= targetLimit) excess = true
     else targets.set(JSON.stringify(target), target)
@@ -40,6 +43,7 @@ export function targetsOfModel(model: Model, own: ReadonlySet<string>, named: Na
     const servers = serversHere(block, own)
     if (servers.length === 0) continue
     for (const service of servicesOf(block)) {
+      excess ||= ++seen > serviceLimit
       if (excess) break
       if (named.family !== undefined && named.family !== service.family) continue
       const isMark = service.kind === 'fwmark'
@@ -81,13 +85,17 @@ export function targetsOfModel(model: Model, own: ReadonlySet<string>, named: Na
  * IPv4 has this host, and as many real servers.
  */
 export function listLikely(model: Model, own: ReadonlySet<string>, named: readonly string[]): string[] {
-  const all = model.virtualServers.flatMap(block => {
-    const isHere = serversHere(block, own).some(({ method }) => method !== 'NAT')
-    return Array.from(servicesOf(block), service => {
-      const port = service.kind === 'address' ? service.port : 'mark'
-      return { service, isHere, key: `${port} ${block.protocol} ${block.realServers.length}` }
+  const all = model.virtualServers
+    .values()
+    .flatMap(block => {
+      const isHere = serversHere(block, own).some(({ method }) => method !== 'NAT')
+      return servicesOf(block).map(service => {
+        const port = service.kind === 'address' ? service.port : 'mark'
+        return { service, isHere, key: `${port} ${block.protocol} ${block.realServers.length}` }
+      })
     })
-  })
+    .take(serviceLimit)
+    .toArray()
   const here = new Set(all.flatMap(({ service, isHere, key }) => (isHere && service.family === 4 ? key : [])))
   const lost = all.filter(({ service, isHere, key }) => service.family === 6 && !isHere && here.has(key))
   const vips = lost.flatMap(({ service }) =>

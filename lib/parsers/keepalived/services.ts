@@ -6,7 +6,7 @@ import { fromBits, toBits } from './values/address.ts'
 type Fronts = Pick<VirtualServer, 'targets' | 'protocol'>
 
 /** Yields the services that the kernel has for a virtual server, one by one: a range may contain thousands. */
-export function* servicesOf({ targets, protocol }: Fronts): Iterable<Service> {
+export function* servicesOf({ targets, protocol }: Fronts): Generator<Service> {
   for (const target of targets) {
     if (target.kind === 'fwmark') {
       yield { kind: 'fwmark', family: target.family, mark: target.fwmark }

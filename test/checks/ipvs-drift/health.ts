@@ -50,6 +50,13 @@ const nearby: NonNullable<Host['commands']> = {
   ),
 }
 
+const unpinged = Object.fromEntries(
+  places.map(place => [
+    `ping -c 1 -W 1 ${place.replace(/:.*/, '')}`,
+    { exitCode: 1, stdout: '1 packets transmitted, 0 received, 100% packet loss, time 0ms\n' },
+  ]),
+)
+
 const ask = (
   config: string,
   table: string,
@@ -95,6 +102,22 @@ export const health: Scenarios = {
     rules: ['no-real-server'],
     names: ['no answer from all 4 real servers, although the other director reaches them'],
     hints: ['packet filter', '192.0.2.11'],
+  },
+  'the hosts answer ARP, but no ping': {
+    ...ask(shop(), kernel(vip), allOf(silent), [''], { ...nearby, ...unpinged }),
+    state: 'CRITICAL',
+    rules: ['no-real-server'],
+    names: ['all 4 real servers', 'probably a packet filter'],
+  },
+  'one cause stops a virtual server, and leaves another to its sorry server': {
+    ...ask(
+      `${shop()}\n${virtual('192.0.2.10 81', 'sorry_server 192.0.2.99 81', real('192.0.2.11 81'))}`,
+      kernel(vip) + kernel('-t 192.0.2.10:81 -s rr', '192.0.2.99:81'),
+      {},
+    ),
+    state: 'CRITICAL',
+    rules: ['no-real-server'],
+    names: ['connection refused'],
   },
   'the hosts are up, but something drops the packets of this director': {
     ...ask(shop(), kernel(vip), allOf(silent), [''], nearby),

@@ -124,7 +124,8 @@ function judgeTroubles(scene: Scene, log: LogFacts, isReported: (trouble: Troubl
   const verdict = metric === undefined ? 'OK' : judgeMetric(metric)
   const details = [`the check has read ${count(log.lines, 'line')} of ${log.from}`]
   if (verdict === 'OK') {
-    const text = `${count(metric?.value ?? 0, 'error')} in ${log.from} within ${window}`
+    const noun = (log.lasting ?? []).length > 0 ? 'other error' : 'error'
+    const text = `${count(metric?.value ?? 0, noun)} in ${log.from} within ${window}`
     return [state('OK', text, { details: [...details, ...log.troubles.map(({ text }) => text)] })]
   }
   return log.troubles
