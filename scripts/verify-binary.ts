@@ -49,9 +49,7 @@ async function main(): Promise<number> {
       calls += found.calls
       complaints.push(...found.complaints)
       const result = found.complaints.length === 0 ? 'ok' : `${found.complaints.length} problems`
-      process.stdout.write(
-        `${environment.name.padEnd(60)} ${String(found.calls).padStart(3)} calls  ${result}\n`,
-      )
+      process.stdout.write(`${String(found.calls).padStart(3)} calls, ${result}: ${environment.name}\n`)
     }
   }
   // Many of the calls only wait for a time-out.

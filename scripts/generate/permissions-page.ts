@@ -35,7 +35,7 @@ export function renderPermissionsPage(): string {
     ...all.flatMap(({ what, why, who = '' }) => (why === undefined ? [] : [row(what, why, who)])),
     '',
     'The checks run `arping`, `ndisc6`, `tcpdump`, `nft`, `iptables` and `ipvsadm` with `sudo -n` if the user may not run them itself.',
-    'The command writes the lines for sudo, each for exactly one call.',
+    'The command writes the lines for sudo, each for exactly one call. It runs under `timeout`, so that the check can end it.',
     '',
     '## What every user may read',
     '',
