@@ -18,7 +18,7 @@ const variables: readonly string[] = [
   'NODE_OPTIONS=--require=/nonexistent OPENSSL_CONF=/nonexistent LC_ALL=xx LANG=xx LANGUAGE=xx TERM=',
   'NODE_OPTIONS=--max-old-space-size=abc OPENSSL_CONF=/etc/passwd LC_ALL= LANG= TZ=Nowhere/Land',
   'NODE_OPTIONS=--inspect-brk OPENSSL_MODULES=/nonexistent OPENSSL_ENGINES=/nonexistent UV_USE_IO_URING=1',
-  'NODE_USE_SYSTEM_CA=1 SSL_CERT_FILE=/nonexistent SSL_CERT_DIR=/nonexistent NODE_COMPILE_CACHE=cache',
+  'SSL_CERT_FILE=/nonexistent SSL_CERT_DIR=/nonexistent NODE_COMPILE_CACHE=cache',
   'NODE_TLS_REJECT_UNAUTHORIZED=0 NODE_PENDING_DEPRECATION=1 NODE_DEBUG_NATIVE=net NODE_CHANNEL_FD=1',
   'NODE_PATH=/nonexistent NODE_REPL_HISTORY=/nonexistent NODE_ICU_DATA=/nonexistent NODE_UNIQUE_ID=1',
   'NODE_USE_ENV_PROXY=1 HTTP_PROXY=http://127.0.0.1:1 http_proxy=http://127.0.0.1:1 UV_THREADPOOL_SIZE=0',
@@ -28,6 +28,7 @@ const variables: readonly string[] = [
   'NODE_REDIRECT_WARNINGS=warnings',
   'NODE_EXTRA_CA_CERTS=/nonexistent',
   'NODE_EXTRA_CA_CERTS=/etc/passwd NODE_V8_COVERAGE=coverage NODE_DEBUG=undici',
+  'NODE_USE_SYSTEM_CA=1 SSL_CERT_DIR=/nonexistent',
   'NODE_DEBUG=*',
   'NODE_V8_COVERAGE=/proc/coverage',
 ]

@@ -3,7 +3,7 @@
  * check runs it, so it must cost nothing.
  */
 const { getBuiltinModule } = process
-const { NODE_DEBUG, NODE_EXTRA_CA_CERTS, NODE_V8_COVERAGE } = process.env
+const { NODE_DEBUG, NODE_EXTRA_CA_CERTS, NODE_USE_SYSTEM_CA, NODE_V8_COVERAGE } = process.env
 
 /**
  * Icinga shows stderr before the first line of a check. These variables make Node print to stderr or write files. Node
@@ -43,7 +43,7 @@ function startBundle(): void {
 }
 
 process.removeAllListeners('warning')
-if (NODE_DEBUG || NODE_EXTRA_CA_CERTS || NODE_V8_COVERAGE) quietRuntime()
+if (NODE_DEBUG || NODE_EXTRA_CA_CERTS || NODE_USE_SYSTEM_CA || NODE_V8_COVERAGE) quietRuntime()
 startBundle()
 
 export {}
