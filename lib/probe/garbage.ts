@@ -4,10 +4,10 @@
  */
 const step = 2_000_000
 /** A full collection takes 10 ms or more. It runs if the process has grown by so many bytes. */
-const growth = 4_000_000
+const growth = 2_000_000
 
 let uncollected = 0
-let largest = 100_000_000
+let largest = 90_000_000
 let collect: NodeJS.GCFunction | undefined
 
 export function countGarbage(bytes: number): void {

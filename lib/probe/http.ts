@@ -122,7 +122,9 @@ async function exchange(
         onRequestStart: () => {
           sentAt = deadline.elapsed()
         },
-        onResponseStart: (_, status, headers, reason) => {
+        onResponseStart: (controller, status, headers, reason) => {
+          // undici would keep two buffers for each header until the body ends.
+          controller.rawHeaders = null
           if (Object.values(headers).flat().length > overhead.limits.lines)
             settle(failure('malformed', overhead.tooMany, undefined, facts))
           else finish(collector.begin(status, headers, reason ?? ''))

@@ -102,6 +102,8 @@ async function handshake(
   const secured = connectTls({
     socket: plain.socket,
     secureContext: context,
+    // One record of TLS. The types of Node lack this option.
+    ...{ highWaterMark: 16_384 },
     // secure() verifies the certificate itself, so that it can be shown whatever is wrong with it.
     rejectUnauthorized: false,
     checkServerIdentity: (_, certificate) => checkServerIdentity(request.serverName, certificate),
