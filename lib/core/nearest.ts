@@ -7,7 +7,7 @@ export function nearest(word: string, candidates: readonly string[]): string | u
   let best: string | undefined
   let bestDistance = limit + 1
   for (const candidate of candidates) {
-    const distance = editDistance(start, candidate)
+    const distance = editDistance(start, candidate, bestDistance)
     if (distance < bestDistance) [best, bestDistance] = [candidate, distance]
   }
   return best
@@ -41,8 +41,9 @@ function partsOf(word: string): string[] {
   return word.toLowerCase().split(/[^a-z0-9]+/)
 }
 
-/** The number of letters to insert, remove, change or swap (optimal string alignment). */
-function editDistance(a: string, b: string): number {
+/** The number of letters to insert, remove, change or swap (optimal string alignment). The counting may stop at the limit. */
+function editDistance(a: string, b: string, limit: number): number {
+  if (Math.abs(a.length - b.length) >= limit) return limit
   let beforeLast: number[] = []
   let last = Array.from({ length: b.length + 1 }, (_, column) => column)
   for (let row = 1; row <= a.length; row++) {
@@ -58,6 +59,7 @@ function editDistance(a: string, b: string): number {
       if (swapped) cost = Math.min(cost, at(beforeLast, column - 2) + 1)
       current.push(cost)
     }
+    if (Math.min(...current) >= limit) return limit
     ;[beforeLast, last] = [last, current]
   }
   return at(last, b.length)

@@ -1,4 +1,5 @@
 import type { Socket } from 'node:net'
+import { countGarbage } from './garbage.ts'
 import type { Overhead } from './http-overhead.ts'
 
 /** The beginning of the answer with its status line, and the times of the first and the last bytes. */
@@ -36,6 +37,7 @@ export function tapHead(
     touch()
     if (head.bytes.length >= maxStatusLine || head.bytes.includes('\n')) return part
     const rest = head.bytes.length === 0 ? withoutContinue(part) : part
+    countGarbage(part.length - rest.length)
     if (rest.length === 0) return readPart()
     head.bytes = Buffer.concat([head.bytes, rest.subarray(0, maxStatusLine)])
     return rest

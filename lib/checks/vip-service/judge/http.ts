@@ -144,10 +144,7 @@ function judgeContent(subject: string, attempt: HttpAttempt, options: HttpExpect
     findings.push(fail(`the page was not searched: ${pattern.problem}`, 'UNKNOWN', { hint }))
   } else if (pattern !== undefined && pattern.found === options['invert-regex']) {
     if (pattern.found) findings.push(fail(`the page matches ${quote(pattern.text)}, expected no match`))
-    else
-      findings.push(
-        failMissing(`${page} ${page === 'the page' ? 'does' : 'do'} not match ${quote(pattern.text)}`),
-      )
+    else findings.push(failMissing(`${page} ${isPart ? 'do' : 'does'} not match ${quote(pattern.text)}`))
   }
   return findings
 }
