@@ -3,7 +3,7 @@
  *
  * It reads its mode from /run/mode for every request: `well`, `500`, `wrong` (another page), `slow` (4 s) or `hang` (never
  * answers). The mode changes the health page only if `+health` follows it. A number such as `404` is the status of the health
- * page alone. SIGHUP reloads the certificate. The service creates /run/serves when it listens.
+ * page alone. SIGHUP reloads the certificate. The service creates /run/serves when it listens, and after a reload.
  */
 import { createSocket } from 'node:dgram'
 import { once } from 'node:events'
@@ -38,7 +38,10 @@ const [, , host = '::'] = process.argv
 const servers = ports.map(port => createServer(answer).listen(port, host))
 const readTls = () => ({ key: readFileSync('/run/tls.pem'), cert: readFileSync('/run/tls.pem') })
 const tls = createTlsServer(readTls(), answer).listen(443, host)
-process.on('SIGHUP', () => tls.setSecureContext(readTls()))
+process.on('SIGHUP', () => {
+  tls.setSecureContext(readTls())
+  writeFileSync('/run/serves', '')
+})
 
 const echo = createSocket(host.includes(':') ? 'udp6' : 'udp4')
 echo.on('message', (text, { port, address }) => echo.send(text, port, address))
