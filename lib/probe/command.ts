@@ -4,6 +4,7 @@ import { accessSync, constants } from 'node:fs'
 import { quoteWord } from '../core/shell-word.ts'
 import { BoundedBytes } from './bounded-bytes.ts'
 import { type Deadline, raceDeadline, remaining, withinSeconds } from './deadline.ts'
+import { startGuarded } from './guard.ts'
 import { type Failure, failure, type Outcome, success } from './outcome.ts'
 import { explainSystemError } from './system-error.ts'
 
@@ -37,10 +38,6 @@ const outputLimit = 1_000_000
 /** These programs usually answer at once. If one hangs, the check needs time to report what it knows without it. */
 const quick =
   /(?:^|\/)(?:ip|ss|tc|nft|ip6?tables\S*|ipvsadm|netstat|journalctl|dmesg|systemctl|getent|keepalived)$/
-/** These wait for the network, and end by themselves. */
-const timed = /(?:^|\/)(?:ping|arping|ndisc6|timeout)$/
-/** Milliseconds after which another program may hang. */
-const usualMs = 500
 
 /**
  * Runs a program without a shell, with the C locale, a clean environment, no stdin and its own process group. At the
@@ -58,15 +55,16 @@ export async function runCommand(
   const environment = { PATH: folders.join(':'), LC_ALL: 'C', LANG: 'C' }
   let child: ChildProcess
   try {
-    child = spawn(path.value, argv, { env: environment, detached: true, stdio: ['ignore', 'pipe', 'pipe'] })
+    child = startGuarded(
+      () => spawn(path.value, argv, { env: environment, detached: true, stdio: ['ignore', 'pipe', 'pipe'] }),
+      signalFor(program),
+    )
   } catch (error) {
     return explainSystemError(`cannot run ${program}`, error)
   }
   const runs = (program === 'sudo' ? argv.findLast(word => word.startsWith('/')) : undefined) ?? program
   const half = Math.max(0.1, Math.round(remaining(deadline) / 200) / 10)
-  const timer = timed.test(runs) ? undefined : setTimeout(killWithThisProcess, usualMs, child, program)
   const outcome = await collect(child, program, quick.test(runs) ? withinSeconds(half, deadline) : deadline)
-  clearTimeout(timer)
   if (!outcome.ok && outcome.kind === 'timeout') await waitForExit(child, deadline)
   return outcome
 }
@@ -84,15 +82,6 @@ async function waitForExit(child: ChildProcess, deadline: Deadline): Promise<voi
 
 function hasEnded({ exitCode, signalCode }: ChildProcess): boolean {
   return exitCode !== null || signalCode !== null
-}
-
-/** Monitoring systems end a late check with SIGKILL. A shell notices that, because its stdin is closed then. */
-function killWithThisProcess(child: ChildProcess, program: string): void {
-  if (hasEnded(child)) return
-  const words = ['-c', 'read _; kill -s "$0" -- "-$1"', signalFor(program).slice(3), String(child.pid)]
-  const shell = spawn('/bin/sh', words, { env: {}, detached: true, stdio: ['pipe', 'ignore', 'ignore'] })
-  shell.once('error', () => undefined)
-  child.once('exit', () => shell.kill('SIGKILL'))
 }
 
 /** SIGKILL would only end sudo, and leave its program behind: see withTimeout(). */

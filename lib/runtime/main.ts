@@ -1,6 +1,7 @@
 import { fstatSync, writeSync } from 'node:fs'
 import { renderLine } from '../core/render.ts'
 import { exitCodes } from '../core/state.ts'
+import { endGuard } from '../probe/guard.ts'
 import type { Check } from './check.ts'
 import { type Result, run, type Surroundings } from './run.ts'
 import { tuneForOneCheck } from './short-life.ts'
@@ -24,7 +25,9 @@ export async function main(start: (signal: AbortSignal) => Promise<Result> | Res
   // Icinga would show a warning on stderr as the first line.
   process.removeAllListeners('warning')
   try {
-    return finish(await start(controller.signal))
+    const result = await start(controller.signal)
+    await endGuard()
+    return finish(result)
   } catch (error) {
     return finish(crashed(error))
   }

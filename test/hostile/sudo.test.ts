@@ -63,8 +63,8 @@ need(
     expect(output).toMatch(/^LVS REALSERVER CRITICAL.*nft did not finish.*left: 0/s)
   })
 
-  test.each(['$nagios', 'env'])('it also dies if the check is killed (%s)', async user => {
-    const kill = 'until pgrep -f "sleep 99" && pgrep -f "read _"; do sleep 0.1; done; kill -9 $!'
+  test.each(['$nagios', 'env'])('it also dies if the check is killed at once (%s)', async user => {
+    const kill = 'until pgrep -f "sleep 99"; do sleep 0.01; done; kill -9 $!'
     expect(await runInSandbox(`${hanging}; ${user} $check -t 60 & ${kill}; ${countLeft}`)).toContain(
       'left: 0',
     )
