@@ -126,3 +126,25 @@ need('binaries', 'time')('the memory for 200 connections to a hostile web server
     expect(megabytes).toBeLessThan(150)
   })
 })
+
+need('binaries', 'time')('a thousand real servers', () => {
+  const askAll = ({ host, port }: { host: string; port: number }, seconds: number) => {
+    const servers = Array.from({ length: 1000 }, () => `--realserver=${host}`)
+    return measure('check_vip_service', ['-I', host, '-p', `${port}`, '-t', `${seconds}`, ...servers])
+  }
+
+  test('with long headers are all asked', async () => {
+    const answer = `HTTP/1.1 200 OK\r\n${`a:${'b'.repeat(160)}\r\n`.repeat(99)}\r\n${'x'.repeat(100_000)}`
+    await using server = await startTcp(socket => socket.once('data', () => socket.end(answer)))
+    const { stdout, megabytes } = await askAll(server, 60)
+    expect(stdout).toMatch(/^VIP SERVICE OK .* all 1000 real servers answer/)
+    expect(megabytes).toBeLessThan(150)
+  })
+
+  test('do not fail only because their turn has not come', async () => {
+    await using server = await startTcp(socket => socket.resume())
+    const { stdout } = await askAll(server, 3)
+    expect(stdout).toContain('the first 199 real servers fail')
+    expect(stdout).toContain('no time to ask 801 more real servers')
+  })
+})

@@ -21,7 +21,7 @@ import {
 } from './http-request.ts'
 import { search } from './search.ts'
 import { makeHider, readHttpSecrets, type Secrets } from './secrets.ts'
-import { askService } from './service.ts'
+import { type Ask, askService, mostAtOnce } from './service.ts'
 import { askTcp } from './tcp.ts'
 
 /** All connections together keep so many pages of --max-body in memory. */
@@ -42,8 +42,10 @@ export async function gatherHttp(
   const vip = { host: addressOf(options), port: portOf(options) }
   const family = familyOf(options)
   const hideSecrets = await makeHider(options, secrets.value)
-  const asking = (ask: typeof followRedirects) => (host: string, port: number, atOnce: number) =>
-    ask(options, { host, port, family }, secrets.value, probes, deadline, atOnce).then(hideSecrets)
+  const asking =
+    (ask: typeof followRedirects): Ask<HttpAttempt> =>
+    (host, port, until, total) =>
+      ask(options, { host, port, family }, secrets.value, probes, until, total).then(hideSecrets)
   const ask = asking(asksForPage(options) ? followRedirects : readCertificate)
   return askService(options, vip, probes, deadline, ask, asking(readCertificate))
 }
@@ -66,8 +68,10 @@ async function followRedirects(
   secrets: Secrets,
   probes: Probes,
   deadline: Deadline,
-  atOnce: number,
+  total: number,
 ): Promise<HttpAttempt> {
+  const atOnce = Math.min(total, mostAtOnce)
+  const room = keptHead * Math.min(1, manyConnections / total)
   const maxKept = Math.ceil(options['max-body'] * Math.min(1, keptPages / atOnce))
   const maxHead = atOnce > manyConnections ? { lines: 100, bytes: 16_384 } : undefined
   const endpoint = formatEndpoint(target.host, target.port)
@@ -82,7 +86,11 @@ async function followRedirects(
     if (!outcome.ok)
       return { ...path, trouble: explainFailure(outcome, hops), connection: outcome.connection }
     const reply = outcome.value
-    const attempt = { ...path, ...describeReply(reply, options, deadline, spentMs) }
+    const attempt = {
+      ...path,
+      ...describeReply(reply, options, deadline, spentMs),
+      headers: keepHeaders(reply, room),
+    }
     const location = findRedirect(reply, options)
     if (location === undefined) return attempt
     const next = nextStep(options, step, location, reply.status)
@@ -105,21 +113,25 @@ function explainFailure(failure: Failure, hops: readonly Hop[]): Failure {
   return last === undefined ? failure : { ...failure, text: `redirected to ${last.to}: ${failure.text}` }
 }
 
-function describeReply(reply: HttpReply, options: HttpGiven, deadline: Deadline, spentMs: number) {
-  const { connection, status, statusLine, bodyBytes, bodyCut, decodeProblem } = reply
-  let room = keptHead
-  const headers = reply.headers
+/** The first headers, as far as they fit into so many characters, and those that the judge needs. */
+function keepHeaders({ headers }: HttpReply, characters: number) {
+  let room = characters
+  const judged = new Set(['date', 'last-modified', 'location'])
+  return headers
     .slice(0, 100)
     .map(([name, value]) => [name, value.slice(0, 1_000)] as const)
     .filter(([name, value]) => {
       room -= name.length + value.length
-      return room > 0 || name === 'date' || name === 'last-modified'
+      return judged.delete(name) || room > 0
     })
+}
+
+function describeReply(reply: HttpReply, options: HttpGiven, deadline: Deadline, spentMs: number) {
+  const { connection, status, statusLine, bodyBytes, bodyCut, decodeProblem } = reply
   return {
     connection,
     status,
     statusLine,
-    headers,
     searchedBytes: bodyCut && reply.found === undefined ? reply.body.length : undefined,
     bodyBytes,
     bodyCut,

@@ -1,5 +1,5 @@
 import type { Endpoint } from '../../../core/endpoint.ts'
-import type { Deadline } from '../../../probe/deadline.ts'
+import { type Deadline, remaining, withinSeconds } from '../../../probe/deadline.ts'
 import { pause } from '../../../probe/pause.ts'
 import type { Probes } from '../../../probe/probes.ts'
 import type { FirstHop } from '../../../probe/questions/first-hop.ts'
@@ -14,14 +14,19 @@ import { listRealServers, type RealServerOptions, type Vip } from './real-server
 type Options = RealServerOptions &
   Parameters<typeof familyOf>[0] & { readonly connections: number; readonly certificate: unknown }
 
-/** `atOnce` is the number of all connections, which share the memory. */
-type Ask<Attempt> = (host: string, port: number, atOnce: number) => Promise<Attempt>
+/** `total` is the number of all connections, which share the memory. */
+export type Ask<Attempt> = (host: string, port: number, deadline: Deadline, total: number) => Promise<Attempt>
+
+/** The memory is enough for so many open connections. */
+export const mostAtOnce = 200
+/** The real servers always get so many of them. */
+const fewestDirect = 10
 
 /** Together with the first connection, they reach each of up to four real servers. */
 const sampledCertificates = 3
 
 /**
- * Asks through the VIP as often as --connections says, and each real server directly, all at the same time.
+ * Asks through the VIP as often as --connections says, and each real server directly, at the same time.
  * @param readCertificate makes a TLS connection and asks for nothing
  */
 export async function askService<Attempt extends Conversation>(
@@ -36,30 +41,51 @@ export async function askService<Attempt extends Conversation>(
   if (!listed.ok) return { problem: listed, vip: [], realServers: [] }
   // First, because a silent VIP takes all the time.
   const own = await findOwnVip(vip, familyOf(options), probes, deadline)
-  const atOnce = options.connections + listed.value.length
-  const askServer = ({ host, port = vip.port }: Endpoint) => ask(host, port, atOnce)
+  const total = options.connections + listed.value.length
+  const askServer = ({ host, port = vip.port }: Endpoint, until: Deadline) => ask(host, port, until, total)
   const asked = Promise.all(
-    Array.from({ length: options.connections }, () => ask(vip.host, vip.port, atOnce)),
+    Array.from({ length: options.connections }, () => ask(vip.host, vip.port, deadline, total)),
   )
   // Otherwise this check would report an old certificate of one real server only now and then.
   const isSampled =
     options.certificate !== undefined && options.connections === 1 && listed.value.length === 0
   const samples = Array.from({ length: isSampled ? sampledCertificates : 0 }, () =>
-    readCertificate(vip.host, vip.port, atOnce),
+    readCertificate(vip.host, vip.port, deadline, total),
   )
   const [throughVip, realServers, certificates, firstHop] = await Promise.all([
     asked,
-    Promise.all(listed.value.map(askServer)),
+    askInTurn(listed.value, Math.max(fewestDirect, mostAtOnce - options.connections), deadline, askServer),
     Promise.all(samples),
     own === undefined ? lookIfSilent(asked, vip, familyOf(options), probes, deadline) : undefined,
   ])
   return {
     vip: throughVip,
     realServers,
+    skipped: listed.value.length - realServers.length || undefined,
     ...(isSampled ? { certificates } : {}),
     own,
     firstHop: throughVip.every(isUnheard) ? firstHop : undefined,
   }
+}
+
+/** Skips the servers whose turn comes in the second half of the time: even a healthy one might answer too late. */
+async function askInTurn<Attempt>(
+  servers: readonly Endpoint[],
+  atOnce: number,
+  deadline: Deadline,
+  ask: (server: Endpoint, deadline: Deadline) => Promise<Attempt>,
+): Promise<Attempt[]> {
+  const attempts: Attempt[] = []
+  const waiting = servers.entries()
+  const half = remaining(deadline) / 2
+  const askNext = async () => {
+    for (const [at, server] of waiting) {
+      if (at >= atOnce && remaining(deadline) <= half) return
+      attempts[at] = await ask(server, at < atOnce ? deadline : withinSeconds(deadline.seconds, deadline))
+    }
+  }
+  await Promise.all(servers.slice(0, atOnce).map(askNext))
+  return attempts
 }
 
 /** Milliseconds. The kernel repeats a lost packet after one second, so most healthy services have answered by then. */

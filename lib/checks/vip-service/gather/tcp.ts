@@ -24,8 +24,8 @@ export async function gatherTcp(
   const send = options.escape ? unescapeText(options.send) : options.send
   const quit = options.escape ? unescapeText(options.quit) : options.quit
   const conversation = { send, expect, all, quit, maxBytes: options.maxbytes, delay }
-  const asking = (words: Partial<TcpRequest>) => (host: string, port: number) =>
-    askTcp({ target: { host, port, family, tls }, ...words }, probes, deadline)
+  const asking = (words: Partial<TcpRequest>) => (host: string, port: number, until: Deadline) =>
+    askTcp({ target: { host, port, family, tls }, ...words }, probes, until)
   return askService(options, vip, probes, deadline, asking(conversation), asking({}))
 }
 

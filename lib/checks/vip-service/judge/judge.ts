@@ -29,7 +29,7 @@ export function judgeTcpService(facts: ServiceFacts<TcpAttempt>, options: TcpGiv
 
 function judgeService<Attempt extends Conversation>(
   vip: string,
-  { problem, vip: throughVip, realServers, certificates = [], own, firstHop }: ServiceFacts<Attempt>,
+  { problem, vip: throughVip, realServers, skipped, certificates = [], own, firstHop }: ServiceFacts<Attempt>,
   options: HttpGiven | TcpGiven,
   judge: (attempt: Attempt) => Verdict,
 ): Finding {
@@ -51,5 +51,5 @@ function judgeService<Attempt extends Conversation>(
   if (blame !== undefined) return reportOwnNetwork(blame, answered, direct)
   const finding = judgeOwnVip(own, answered, direct)
   if (realServers.length === 0) return finding
-  return judgeRealServers({ name: vip, finding, verdicts: asked, ...way }, direct, options)
+  return judgeRealServers({ name: vip, finding, verdicts: asked, ...way }, direct, options, skipped)
 }

@@ -25,6 +25,7 @@ export function judgeRealServers(
   vip: VipVerdict,
   realServers: readonly RealServerVerdict[],
   limits: TimeLimits,
+  skipped = 0,
 ): Finding {
   const unasked = realServers.filter(({ finding }) => finding.state === 'UNKNOWN')
   const failing = realServers.filter(({ finding }) => !['OK', 'UNKNOWN'].includes(finding.state))
@@ -33,7 +34,7 @@ export function judgeRealServers(
     vip.finding.state !== 'CRITICAL' || failing.some(({ finding }) => finding.state === 'CRITICAL')
   const verdict = {
     ...(judgeCertificates(vip.verdicts, realServers) ??
-      compare(vip, explains ? failing : [], realServers.length - unasked.length)),
+      compare(vip, explains ? failing : [], realServers.length - unasked.length, skipped)),
     children: [
       vip.finding,
       ...realServers.map(({ name, finding, seconds }) => ({
@@ -44,6 +45,7 @@ export function judgeRealServers(
   }
   const others = [
     ...reportUnasked(unasked),
+    ...reportSkipped(skipped),
     // Nothing else names them if the VIP is unknown.
     ...(vip.finding.state === 'UNKNOWN' ? reportFailing(failing) : []),
   ]
@@ -57,6 +59,17 @@ function reportUnasked(unasked: readonly RealServerVerdict[]): Finding[] {
   return [state('UNKNOWN', text, { rule: 'cannot-ask', hint: first.finding.hint })]
 }
 
+function reportSkipped(skipped: number): Finding[] {
+  if (skipped === 0) return []
+  const text = `the check had no time to ask ${count(skipped, 'more real server')}`
+  return [
+    state('UNKNOWN', text, {
+      rule: 'cannot-ask',
+      hint: 'Use a larger -t, or name fewer real servers with --realserver',
+    }),
+  ]
+}
+
 function reportFailing(failing: readonly RealServerVerdict[]): Finding[] {
   if (failing.length === 0) return []
   const names = joinWords(failing.map(({ name }) => name))
@@ -65,12 +78,21 @@ function reportFailing(failing: readonly RealServerVerdict[]): Finding[] {
 }
 
 /** One sentence about both, and where to look. */
-function compare(vip: VipVerdict, failing: readonly RealServerVerdict[], asked: number): Finding {
+function compare(
+  vip: VipVerdict,
+  failing: readonly RealServerVerdict[],
+  asked: number,
+  skipped: number,
+): Finding {
   const verdict = vip.finding.state
   const { text, hint, rule: cause = 'cannot-ask' } = worstFirst(statementsOf(vip.finding))[0] ?? vip.finding
   if (verdict === 'UNKNOWN') return state(verdict, text, { rule: cause, hint })
   const every =
-    asked === 1 ? 'the real server' : asked === 2 ? 'both real servers' : `all ${asked} real servers`
+    asked === 1
+      ? 'the real server'
+      : asked === 2
+        ? 'both real servers'
+        : `${skipped > 0 ? 'the first' : 'all'} ${asked} real servers`
   const answers = `${every} ${asked === 1 ? 'answers' : 'answer'} directly`
   const some = failing.length === asked ? every : `${failing.length} of ${count(asked, 'real server')}`
   const fails = `${some} ${failing.length === 1 ? 'fails' : 'fail'}: ${joinWords(failing.map(describe))}`
