@@ -1,6 +1,7 @@
 import { connect as connectSocket } from 'node:net'
 import type { Connection, ConnectionFacts } from './connection-facts.ts'
 import { type Deadline, raceDeadline } from './deadline.ts'
+import { countGarbage } from './garbage.ts'
 import { type Failure, failure, type Outcome, success } from './outcome.ts'
 import { watchOwnDrops } from './own-drops.ts'
 import { resolve } from './resolve.ts'
@@ -52,12 +53,16 @@ async function connectTo(address: string, target: Target, deadline: Deadline): P
   }
 }
 
+/** About so much garbage remains of a connection with TLS and HTTP. */
+const connectionBytes = 80_000
+
 async function openSocket(
   address: string,
   { port, source }: Target,
   deadline: Deadline,
 ): Promise<Outcome<Connection>> {
   if (deadline.signal.aborted) return noAnswer(deadline)
+  countGarbage(connectionBytes)
   const socket = connectSocket({ host: address, port, localAddress: source, autoSelectFamily: false })
   // Node connects in the next tick: the time until then is not the server's.
   let began = deadline.elapsed()

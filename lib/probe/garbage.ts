@@ -5,7 +5,10 @@
 const step = 2_000_000
 /** A full collection takes 10 ms or more. It runs if the process has grown by so many bytes. */
 const growth = 2_000_000
+/** Above this size, it also runs after so many steps. */
+const tight = { bytes: 120_000_000, steps: 10 }
 
+let steps = 0
 let uncollected = 0
 let largest = 90_000_000
 let collect: NodeJS.GCFunction | undefined
@@ -17,8 +20,9 @@ export function countGarbage(bytes: number): void {
   collect ??= exposeCollector()
   collect({ type: 'minor' })
   const size = process.memoryUsage.rss()
-  if (size < largest + growth) return
-  largest = size
+  const isDue = size > tight.bytes && ++steps % tight.steps === 0
+  if (size < largest + growth && !isDue) return
+  largest = Math.max(largest, size)
   collect()
 }
 

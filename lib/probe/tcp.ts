@@ -4,7 +4,7 @@ import { connect, type Target } from './connection.ts'
 import type { Connection, ConnectionFacts } from './connection-facts.ts'
 import { type Deadline, raceDeadline } from './deadline.ts'
 import { Finder } from './finder.ts'
-import { release } from './garbage.ts'
+import { countGarbage, release } from './garbage.ts'
 import { type Failure, failure, type Outcome, success } from './outcome.ts'
 import { pause } from './pause.ts'
 import { explainSocketError, noAnswer } from './socket-error.ts'
@@ -145,6 +145,7 @@ async function listen(
       kept.add(part)
       finder.add(part)
       request.watch?.(part)
+      countGarbage(read.length)
       release(read)
       if (!toEnd && (all ? found.every(Boolean) : found.some(Boolean))) return settle(heard('found'))
       if (kept.total >= maxBytes) return settle(heard('limit'))

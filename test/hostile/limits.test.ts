@@ -144,7 +144,7 @@ need('binaries', 'time')('a thousand real servers', () => {
   test('do not fail only because their turn has not come', async () => {
     await using server = await startTcp(socket => socket.resume())
     const { stdout } = await askAll(server, 3)
-    expect(stdout).toContain('the first 199 real servers fail')
-    expect(stdout).toContain('no time to ask 801 more real servers')
+    expect(stdout).toContain('the first 99 real servers fail')
+    expect(stdout).toContain('no time to ask 901 more real servers')
   })
 })

@@ -70,7 +70,7 @@ async function followRedirects(
   deadline: Deadline,
   total: number,
 ): Promise<HttpAttempt> {
-  const atOnce = Math.min(total, mostAtOnce)
+  const atOnce = Math.min(total, Math.max(mostAtOnce, options.connections))
   const room = keptHead * Math.min(1, manyConnections / total)
   const maxKept = Math.ceil(options['max-body'] * Math.min(1, keptPages / atOnce))
   const maxHead = atOnce > manyConnections ? { lines: 100, bytes: 16_384 } : undefined

@@ -17,10 +17,10 @@ type Options = RealServerOptions &
 /** `total` is the number of all connections, which share the memory. */
 export type Ask<Attempt> = (host: string, port: number, deadline: Deadline, total: number) => Promise<Attempt>
 
-/** The memory is enough for so many open connections. */
-export const mostAtOnce = 200
-/** The real servers always get so many of them. */
-const fewestDirect = 10
+/** Real servers wait for their turn while so many connections are open. */
+export const mostAtOnce = 100
+/** So many of them never wait, however many connections go through the VIP. */
+const fewestDirect = 8
 
 /** Together with the first connection, they reach each of up to four real servers. */
 const sampledCertificates = 3
@@ -81,7 +81,9 @@ async function askInTurn<Attempt>(
   const askNext = async () => {
     for (const [at, server] of waiting) {
       if (at >= atOnce && remaining(deadline) <= half) return
-      attempts[at] = await ask(server, at < atOnce ? deadline : withinSeconds(deadline.seconds, deadline))
+      const attempt = await ask(server, at < atOnce ? deadline : withinSeconds(deadline.seconds, deadline))
+      // A copy, because an excerpt keeps its whole text in memory.
+      attempts[at] = at < atOnce ? attempt : structuredClone(attempt)
     }
   }
   await Promise.all(servers.slice(0, atOnce).map(askNext))
