@@ -63,6 +63,8 @@ need('binaries', 'time')('hostile configurations', () => {
     ['templates: { host: ["a\\n  check_command evil"] }', 'one line'],
     [`cluster: ${'['.repeat(50_000)}`, 'nested too deeply'],
     [`${'- '.repeat(50_000)}a`, 'nested too deeply'],
+    [`a: [&a [], ${'*a,'.repeat(50_000)}]`, 'anchors and aliases'],
+    [`a: [${','.repeat(3_000_000)}]`, 'too many settings'],
     ['monitoring: &a [*a]', 'expected a text'],
   ])('site file %#', async (text, expected) => {
     using folder = makeFolder()

@@ -1,4 +1,13 @@
-import { type ErrorCode, Lexer, LineCounter, Parser, parseDocument } from 'yaml'
+import {
+  type Document,
+  type ErrorCode,
+  isScalar,
+  Lexer,
+  LineCounter,
+  Parser,
+  parseDocument,
+  visit,
+} from 'yaml'
 import { z } from 'zod'
 import { Refusal } from '../refusal.ts'
 import { type Site, siteSchema } from './site.ts'
@@ -9,15 +18,9 @@ import { adapt, explainUnknown, explainValue, type Shape } from './site-shape.ts
  * @throws Refusal that begins with the place, `site.yaml:3:5: `
  */
 export function readSite(yaml: string, file: string): Site {
-  refuseDepth(yaml, file)
+  refuseExcess(yaml, file)
   const lines = new LineCounter()
-  const document = parseDocument(yaml, {
-    lineCounter: lines,
-    uniqueKeys: true,
-    strict: true,
-    logLevel: 'error',
-    prettyErrors: false,
-  })
+  const document = parse(yaml, lines)
   const refuse = (at: number, problem: string, hint?: string) => {
     const { line, col } = lines.linePos(at)
     return new Refusal(`${file}:${line}:${col}: ${problem}`, hint)
@@ -28,6 +31,13 @@ export function readSite(yaml: string, file: string): Site {
     const hint = adviseSyntax(error.code, yaml.split('\n')[line - 1] ?? '')
     throw refuse(error.pos[0], `invalid YAML: ${error.message}`, hint)
   }
+  const repeated = findRepeatedKey(document)
+  if (repeated !== undefined)
+    throw refuse(
+      repeated,
+      'invalid YAML: Map keys must be unique',
+      'Write this name once, with the lines of both below it',
+    )
   let value: unknown
   try {
     // With aliases of aliases, a few kilobytes can stand for gigabytes.
@@ -54,27 +64,67 @@ export function readSite(yaml: string, file: string): Site {
   throw refuse(placeOf(document, path), `${path.length === 0 ? '' : `${nameOf(path)}: `}${problem}`)
 }
 
-/** A correct file has six levels. */
-const depthLimit = 32
+function parse(yaml: string, lineCounter: LineCounter): Document {
+  // The library makes an Error for each mistake, and their stacks would take most of the time.
+  const { stackTraceLimit } = Error
+  Error.stackTraceLimit = 0
+  try {
+    // With uniqueKeys, it would compare each key with all others.
+    return parseDocument(yaml, {
+      lineCounter,
+      uniqueKeys: false,
+      strict: true,
+      logLevel: 'error',
+      prettyErrors: false,
+    })
+  } finally {
+    Error.stackTraceLimit = stackTraceLimit
+  }
+}
 
-/** The later steps of the library call themselves for each level. */
-function refuseDepth(yaml: string, file: string): void {
+/** A correct file has six levels. The tokens are enough for 10,000 real servers with two addresses. */
+const limits = { depth: 32, tokens: 200_000, references: 2_000 }
+
+/** The later steps of the library call themselves for each level, and search all references for each alias. */
+function refuseExcess(yaml: string, file: string): void {
   const parser = new Parser()
+  const refuse = (problem: string, hint: string) => {
+    const before = yaml.slice(0, parser.offset).split('\n')
+    return new Refusal(`${file}:${before.length}:${before.at(-1)?.length}: ${problem}`, hint)
+  }
+  let tokens = 0
+  let references = 0
   for (const token of new Lexer().lex(yaml)) {
     Array.from(parser.next(token))
-    if (parser.stack.length <= depthLimit) continue
-    const before = yaml.slice(0, parser.offset).split('\n')
-    const place = `${file}:${before.length}:${before.at(-1)?.length}`
-    throw new Refusal(
-      `${place}: the settings are nested too deeply`,
-      'Check the brackets and the indentation',
-    )
+    if (parser.stack.length > limits.depth)
+      throw refuse('the settings are nested too deeply', 'Check the brackets and the indentation')
+    if (++tokens > limits.tokens)
+      throw refuse('the file has too many settings', 'Use one site file for each cluster')
+    if (/^[&*]/.test(token) && ++references > limits.references)
+      throw refuse(
+        `the file has more than ${limits.references} anchors and aliases`,
+        'Replace some aliases with their values',
+      )
   }
+}
+
+/** Where a map has a key for the second time. */
+function findRepeatedKey(document: Document): number | undefined {
+  let place: number | undefined
+  visit(document, {
+    Map(_, { items }) {
+      const seen = new Set<unknown>()
+      for (const { value, range } of items.map(({ key }) => key).filter(isScalar)) {
+        if (seen.has(value)) place ??= range?.[0]
+        seen.add(value)
+      }
+    },
+  })
+  return place
 }
 
 function adviseSyntax(code: ErrorCode, line: string): string | undefined {
   if (code === 'TAB_AS_INDENT') return 'Use spaces'
-  if (code === 'DUPLICATE_KEY') return 'Write this name once, with the lines of both below it'
   return /(?<!["'])\[[\da-f:]+\]:/i.test(line)
     ? 'Write IPv6 addresses in quotes, such as "[2001:db8::10]:80"'
     : undefined
@@ -89,7 +139,7 @@ function nameOf(path: readonly PropertyKey[]): string {
 }
 
 /** Where a value begins in the file, or the nearest value around it that the file has. */
-function placeOf(document: ReturnType<typeof parseDocument>, path: readonly PropertyKey[]): number {
+function placeOf(document: Document, path: readonly PropertyKey[]): number {
   for (let length = path.length; length > 0; length--) {
     const node: unknown = document.getIn(path.slice(0, length), true)
     if (typeof node === 'object' && node !== null && 'range' in node && Array.isArray(node.range))
