@@ -16,6 +16,7 @@ export async function readExpected(
   const files = [...sources.main, ...[...sources.includes.values()].flat()]
   const paths = new Set(files.filter(({ status }) => status === 'read').map(({ path }) => path))
   const { delays, netNamespace, ipvsNamespace } = model.global
+  const tracked = mapTracked(model)
   return {
     configId,
     conditional: parsed.conditions.size > 0,
@@ -26,8 +27,7 @@ export async function readExpected(
         name,
         interface: device?.value,
         ownInterface,
-        trackedInterfaces: listInterfaces(name, model),
-        scripts: listScripts(name, model),
+        ...(tracked.get(name) ?? listTracked([])),
         advertInterval: advertInterval.value,
         group: multicastGroup,
         routerId: routerId?.value,
@@ -51,21 +51,26 @@ export async function readExpected(
   }
 }
 
-/** An instance, its sync group, and the other members, whose role changes together with its own. */
-function listTrackers(name: string, { instances, syncGroups }: Model): readonly (VrrpInstance | SyncGroup)[] {
-  const group = syncGroups.find(({ members }) => members.some(({ value }) => value === name))
-  const names = group?.members.map(({ value }) => value) ?? [name]
-  return [...instances.filter(each => names.includes(each.name)), ...(group === undefined ? [] : [group])]
+/** What each instance tracks. The members of a sync group change their role together, so they share everything. */
+function mapTracked({ instances, syncGroups }: Model) {
+  const groups = new Map(
+    syncGroups.flatMap(group => group.members.map(({ value }) => [value, group] as const)),
+  )
+  return new Map(
+    [...Map.groupBy(instances, each => groups.get(each.name) ?? each)].flatMap(([owner, members]) => {
+      const tracked = listTracked([...members, owner])
+      return members.map(({ name }) => [name, tracked] as const)
+    }),
+  )
 }
 
-function listScripts(name: string, model: Model): string[] {
-  const tracked = listTrackers(name, model).flatMap(({ trackScripts }) => trackScripts)
-  return [...new Set(tracked.flatMap(({ value, isReversed }) => (isReversed ? [] : [value])))]
-}
-
-function listInterfaces(name: string, model: Model): string[] {
-  const tracked = listTrackers(name, model).flatMap(({ trackInterfaces }) => trackInterfaces)
-  return [...new Set(tracked.flatMap(({ value, causesFault }) => (causesFault ? [value] : [])))]
+function listTracked(trackers: readonly (VrrpInstance | SyncGroup)[]) {
+  const interfaces = trackers.flatMap(each => each.trackInterfaces).filter(each => each.causesFault)
+  const scripts = trackers.flatMap(each => each.trackScripts).filter(each => !each.isReversed)
+  return {
+    trackedInterfaces: [...new Set(interfaces.map(({ value }) => value))],
+    scripts: [...new Set(scripts.map(({ value }) => value))],
+  }
 }
 
 async function findNewest(paths: readonly string[], probes: Probes): Promise<ExpectedFacts['newest']> {

@@ -87,7 +87,9 @@ export function setScene(facts: LocalFacts, options: DirectorOptions): Scene {
 /** An instance, and those of its sync group: if one of them is in FAULT state, all are. */
 function membersOf(instance: ExpectedInstance, expected: ExpectedFacts | undefined): ExpectedInstance[] {
   const group = expected?.groups?.find(({ members }) => members.includes(instance.name))
-  const others = expected?.instances.filter(({ name }) => group?.members.includes(name)) ?? []
+  if (group === undefined) return [instance]
+  const names = new Set(group.members)
+  const others = expected?.instances.filter(({ name }) => names.has(name)) ?? []
   return others.length === 0 ? [instance] : others
 }
 

@@ -11,7 +11,7 @@ export function lintBfd(tree: Tree, version: string): Diagnostic[] {
     { value: rule, misread: rule, again: rule, deprecated: rule },
     version,
   )
-  const world = { owner: '', taken: new Map(), report, names: new Set<string>(), sessions: [] }
+  const world = { owner: '', taken: new Map(), report, names: new Set<string>(), sessions: new Map() }
   readLines(tree.statements, bfdKeywords, world)
   return diagnostics
 }

@@ -10,7 +10,7 @@ import { readInt } from '../values/numbers.ts'
 /** What the BFD process reads. */
 export interface BfdWorld extends BlockDraft {
   readonly names: Set<string>
-  readonly sessions: SessionDraft[]
+  readonly sessions: Map<string, SessionDraft>
 }
 
 /** A bfd_instance while it is read. */
@@ -104,10 +104,9 @@ export function closeSession(draft: SessionDraft, { names, sessions, report }: B
     const text = `max_hops ${hops.value} is above the ttl of ${ttl}: keepalived uses ${ttl} (${owner})`
     report('bfd-value', mark, text, `Write a max_hops of at most ${ttl}, or a higher ttl`)
   }
-  const first = sessions.find(
-    each => each.neighbour?.address === neighbour.address && each.source?.address === source?.address,
-  )
-  if (first === undefined) sessions.push(draft)
+  const addresses = `${source?.address} ${neighbour.address}`
+  const first = sessions.get(addresses)
+  if (first === undefined) sessions.set(addresses, draft)
   else
     drop(
       draft,

@@ -91,7 +91,7 @@ function reportWeights(
 /** Reports interfaces that both a member and its group track. */
 export function checkDoubleTracks({ owner, tracks, report }: InstanceDraft, { group }: LinkedGroup): void {
   for (const { name, mark } of tracks.interface) {
-    if (!group.tracks.interface.some(each => each.name === name)) continue
+    if (!group.listed.has(`interface ${name}`)) continue
     const text = `${owner} and its sync group ${group.owner} both track interface ${nameOf(name)}`
     report('track-option', mark, text, 'Remove it from one of the two')
   }

@@ -53,6 +53,8 @@ export interface StateDraft extends NamingDraft {
   readonly name: string
   readonly mark: Mark
   readonly tracks: Readonly<Record<TrackKind, Tracked[]>>
+  /** The entries of its lists, such as `interface eth0` or `peer 192.0.2.3`. Searching the lists would need quadratic time. */
+  readonly listed: Set<string>
   readonly scripts: Script[]
 }
 
@@ -160,6 +162,7 @@ export function newStateDraft(world: World, { words: [head, name] }: Statement):
     world,
     name: name.text,
     mark: head.mark,
+    listed: new Set(),
     tracks: { script: [], interface: [], file: [], process: [], bfd: [] },
     scripts: [],
   }

@@ -36,7 +36,7 @@ function readTrack(line: Statement, kind: TrackKind, draft: StateDraft): void {
     report('track-unknown', word.mark, text, `Put a ${definedBy[kind]} block of that name above`)
     return
   }
-  if (known[kind].some(({ name }) => name === word.text)) {
+  if (draft.listed.has(`${kind} ${word.text}`)) {
     report('no-effect', word.mark, `${kind} ${quoted(word)} is tracked twice (${owner})`, 'Write it once')
     return
   }
@@ -48,6 +48,7 @@ function readTrack(line: Statement, kind: TrackKind, draft: StateDraft): void {
   const weight = option === undefined ? own.weight : readWeight(line, kind, own.weight, draft)
   if (weight === undefined) return
   const isReversed = order === undefined ? own.isReversed : order.text === 'reverse'
+  draft.listed.add(`${kind} ${word.text}`)
   known[kind].push({ name: word.text, mark: word.mark, weight, isReversed })
 }
 

@@ -85,7 +85,7 @@ function readPeer({ words: [word, ...options] }: Statement, draft: InstanceDraft
   const address = takeAddress(draft, 'peer', word)
   if (address === undefined) return
   const { report } = draft
-  const isKnown = draft.peers.some(({ value }) => value === address.text)
+  const isKnown = draft.listed.has(`peer ${address.text}`)
   if (isKnown && report.changes.has('removesDoublePeers')) {
     const text = `${draft.owner} has peer ${quoted(word)} twice: keepalived ignores this line`
     report('no-effect', word.mark, text, 'Remove the line')
@@ -110,5 +110,6 @@ function readPeer({ words: [word, ...options] }: Statement, draft: InstanceDraft
     const text = `peer ${quoted(word)} has a min_ttl above its max_ttl: keepalived drops all its adverts`
     report('vrrp-value', word.mark, text)
   }
+  draft.listed.add(`peer ${address.text}`)
   draft.peers.push({ value: address.text, mark: word.mark })
 }
