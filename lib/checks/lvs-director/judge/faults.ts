@@ -73,10 +73,12 @@ function findCause(
 }
 
 function judgeInterfaces(scene: Scene): Finding[] {
-  const devices = new Set(scene.instances.flatMap(({ downInterfaces }) => downInterfaces))
-  return [...devices].map(device => {
+  const uses = scene.instances.flatMap(user =>
+    [...new Set(user.downInterfaces)].map(device => ({ device, user })),
+  )
+  return [...Map.groupBy(uses, ({ device }) => device)].map(([device, alike]) => {
     const found = scene.network?.interfaces.find(({ name }) => name === device)
-    const users = scene.instances.filter(({ downInterfaces }) => downInterfaces.includes(device))
+    const users = alike.map(({ user }) => user)
     // With dont_track_primary, an instance can be MASTER without its interface.
     const isFault = users.every(({ role }) => role === 'BACKUP')
     const isLoaded = scene.loaded === 'yes' || users.some(isInFault)
