@@ -11,6 +11,9 @@ const script =
 /** All checks of a process share one guard, because it waits for the end of this process. */
 let guard: ChildProcess | undefined
 const running = new Set<string>()
+/** A check has ended while programs were running. */
+let isReleased = false
+let ended: Promise<unknown> | undefined
 
 /**
  * Starts a program, which gets a signal when this process ends.
@@ -26,19 +29,22 @@ export function startGuarded(start: () => ChildProcess, signal: NodeJS.Signals):
   child.once('exit', () => {
     running.delete(entry)
     sendList()
+    if (isReleased) void releaseGuard()
   })
   return child
 }
 
-/** Waits for the end of the guard. In a container without init, it would otherwise remain as a zombie. */
-export async function endGuard(): Promise<void> {
+/** Ends the guard as soon as no program runs. Waits for it, because it would remain as a zombie in a container without init. */
+export async function releaseGuard(): Promise<void> {
+  isReleased = running.size > 0
   const shell = guard
-  if (shell === undefined) return
-  shell.stdin?.destroy()
-  await new Promise(resolve => {
-    shell.once('exit', resolve)
-    setTimeout(resolve, 200)
-  })
+  if (shell !== undefined && !isReleased) {
+    guard = undefined
+    ended = new Promise(resolve => shell.once('exit', resolve))
+    shell.ref()
+    shell.kill('SIGKILL')
+  }
+  await ended
 }
 
 function sendList(): void {
@@ -47,7 +53,7 @@ function sendList(): void {
 
 /** Returns undefined on a host without a shell. The programs still run there. */
 function startGuard(): ChildProcess | undefined {
-  // Not imported: checks that run no program need endGuard() too.
+  // Not imported: checks that run no program need releaseGuard() too.
   const { spawn } = process.getBuiltinModule('node:child_process')
   const shell = spawn('/bin/sh', ['-c', script], {
     env: {},
@@ -60,6 +66,6 @@ function startGuard(): ChildProcess | undefined {
   shell.unref()
   ;(shell.stdin as Socket).unref().on('error', () => undefined)
   return shell.once('exit', () => {
-    guard = undefined
+    if (guard === shell) guard = undefined
   })
 }

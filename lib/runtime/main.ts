@@ -1,7 +1,7 @@
 import { fstatSync, writeSync } from 'node:fs'
 import { renderLine } from '../core/render.ts'
 import { exitCodes } from '../core/state.ts'
-import { endGuard } from '../probe/guard.ts'
+import { releaseGuard } from '../probe/guard.ts'
 import type { Check } from './check.ts'
 import { type Result, run, type Surroundings } from './run.ts'
 import { tuneForOneCheck } from './short-life.ts'
@@ -26,7 +26,8 @@ export async function main(start: (signal: AbortSignal) => Promise<Result> | Res
   process.removeAllListeners('warning')
   try {
     const result = await start(controller.signal)
-    await endGuard()
+    // Commands such as `objects` run programs too.
+    await releaseGuard()
     return finish(result)
   } catch (error) {
     return finish(crashed(error))
