@@ -10,16 +10,23 @@ const script =
 
 /** All checks of a process share one guard, because it waits for the end of this process. */
 let guard: ChildProcess | undefined
+let isWanted = false
 const running = new Set<string>()
-/** A check has ended while programs were running. */
-let isReleased = false
-let ended: Promise<unknown> | undefined
+
+/** Runs the whole work of a process. The guard starts with its first program. */
+export async function withGuard<T>(work: () => Promise<T> | T): Promise<T> {
+  isWanted = true
+  const result = await work()
+  await endGuard()
+  return result
+}
 
 /**
- * Starts a program, which gets a signal when this process ends.
+ * Starts a program. Inside withGuard(), it gets a signal when this process ends.
  * @param start must give the program its own process group
  */
 export function startGuarded(start: () => ChildProcess, signal: NodeJS.Signals): ChildProcess {
+  if (!isWanted) return start()
   guard ??= startGuard()
   const child = start()
   if (child.pid === undefined) return child
@@ -29,22 +36,19 @@ export function startGuarded(start: () => ChildProcess, signal: NodeJS.Signals):
   child.once('exit', () => {
     running.delete(entry)
     sendList()
-    if (isReleased) void releaseGuard()
   })
   return child
 }
 
-/** Ends the guard as soon as no program runs. Waits for it, because it would remain as a zombie in a container without init. */
-export async function releaseGuard(): Promise<void> {
-  isReleased = running.size > 0
+/** Waits for the end of the guard. In a container without init, it would otherwise remain as a zombie. */
+async function endGuard(): Promise<void> {
   const shell = guard
-  if (shell !== undefined && !isReleased) {
-    guard = undefined
-    ended = new Promise(resolve => shell.once('exit', resolve))
-    shell.ref()
-    shell.kill('SIGKILL')
-  }
-  await ended
+  if (shell === undefined) return
+  shell.stdin?.destroy()
+  await new Promise(resolve => {
+    shell.once('exit', resolve)
+    setTimeout(resolve, 200)
+  })
 }
 
 function sendList(): void {
@@ -53,7 +57,7 @@ function sendList(): void {
 
 /** Returns undefined on a host without a shell. The programs still run there. */
 function startGuard(): ChildProcess | undefined {
-  // Not imported: checks that run no program need releaseGuard() too.
+  // Not imported: checks that run no program load this file too.
   const { spawn } = process.getBuiltinModule('node:child_process')
   const shell = spawn('/bin/sh', ['-c', script], {
     env: {},
@@ -66,6 +70,6 @@ function startGuard(): ChildProcess | undefined {
   shell.unref()
   ;(shell.stdin as Socket).unref().on('error', () => undefined)
   return shell.once('exit', () => {
-    if (guard === shell) guard = undefined
+    guard = undefined
   })
 }

@@ -1,7 +1,7 @@
 import { fstatSync, writeSync } from 'node:fs'
 import { renderLine } from '../core/render.ts'
 import { exitCodes } from '../core/state.ts'
-import { releaseGuard } from '../probe/guard.ts'
+import { withGuard } from '../probe/guard.ts'
 import type { Check } from './check.ts'
 import { type Result, run, type Surroundings } from './run.ts'
 import { tuneForOneCheck } from './short-life.ts'
@@ -25,10 +25,7 @@ export async function main(start: (signal: AbortSignal) => Promise<Result> | Res
   // Icinga would show a warning on stderr as the first line.
   process.removeAllListeners('warning')
   try {
-    const result = await start(controller.signal)
-    // Commands such as `objects` run programs too.
-    await releaseGuard()
-    return finish(result)
+    return finish(await withGuard(() => start(controller.signal)))
   } catch (error) {
     return finish(crashed(error))
   }

@@ -3,7 +3,6 @@ import { advise } from '../core/nearest.ts'
 import { renderJson, renderLine, renderText } from '../core/render.ts'
 import { exitCodes } from '../core/state.ts'
 import { quote } from '../core/text.ts'
-import { releaseGuard } from '../probe/guard.ts'
 import type { Probes } from '../probe/probes.ts'
 import type { AnyMode, Check } from './check.ts'
 import { commonOptions, validateCommon } from './cli/common.ts'
@@ -66,8 +65,6 @@ export async function run(
       check,
       `internal error: ${describeError(error)}. This is a bug in ${check.name}, not a problem of the cluster`,
     )
-  } finally {
-    await releaseGuard()
   }
 }
 

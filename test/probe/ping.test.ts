@@ -2,7 +2,6 @@ import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, test } from 'vitest'
 import { parsePingOutput } from '../../lib/parsers/ping/output.ts'
-import { releaseGuard } from '../../lib/probe/guard.ts'
 import { describeReply, type PingReply, ping } from '../../lib/probe/ping.ts'
 import { startDeadline } from '../../lib/runtime/clock.ts'
 import { need } from '../support/need.ts'
@@ -68,7 +67,6 @@ need('ping')('the ping of this machine', () => {
       expect(outcomes.filter(each => each.ok && each.value.received === 2)).toHaveLength(200)
     } finally {
       deadline.stop()
-      await releaseGuard()
     }
     expect(await leftForGood(before)).toEqual({})
     const children = readFileSync(`/proc/self/task/${process.pid}/children`, 'utf8')
