@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto'
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { BuildProblem } from '../build/node-runtime.ts'
 import { type Content, compress, docs, listContent, type Places, readText } from './content.ts'
 import { type Order, pack } from './order.ts'
 import { maintainer, packageName, type Release } from './release.ts'
@@ -13,6 +14,8 @@ const places: Places = {
   licence: `${docs}/copyright`,
 }
 const architectures = { x64: 'amd64', arm64: 'arm64' } as const
+/** Bytes that users have to download at most. */
+export const largestDeb = 32e6
 
 /** Makes a package for Debian, Ubuntu and their relatives, and returns its name. */
 export async function makeDeb({ binary, arch, release, fast, work, output }: Order): Promise<string> {
@@ -28,6 +31,9 @@ export async function makeDeb({ binary, arch, release, fast, work, output }: Ord
   const name = `${packageName}_${version}_${architecture}.deb`
   const compression = fast ? ['-Zgzip', '-z1'] : ['-Zxz']
   await pack('dpkg-deb', [...compression, '--root-owner-group', '--build', work, join(output, name)], release)
+  const { size } = statSync(join(output, name))
+  if (!fast && size > largestDeb)
+    throw new BuildProblem(`${name} has ${size} bytes, expected at most ${largestDeb}`)
   return name
 }
 

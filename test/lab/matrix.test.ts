@@ -5,7 +5,7 @@ import { isNewer } from '../../lib/parsers/keepalived/version.ts'
 import { lacks, need } from '../support/need.ts'
 import { buildGuest } from './machine/build.ts'
 import { playedKeepalived } from './machine/keepalived.ts'
-import { planMatrix, problemsOf } from './matrix.ts'
+import { planMatrix, problemsOf, type Task } from './matrix.ts'
 import { walk, withRealServer, withService } from './operations.ts'
 import { beginOfRow, rowOfImpossible } from './page.ts'
 import { makePool } from './pool.ts'
@@ -23,9 +23,13 @@ need('lab', 'binaries')('a real cluster', () => {
   const confirmed = new Set<string>()
   afterAll(() => pool[Symbol.asyncDispose]())
 
-  test.concurrent.each(tasks)('$kind $name', async task => {
+  const run = async (task: Task) => {
     expect(problemsOf(await task.run(pool, { confirmed })).join('\n\n')).toBe('')
-  })
+  }
+  // Short faults come last, so that all clusters have work until the end.
+  const last = -20
+
+  test.concurrent.each(tasks.slice(0, last))('$kind $name', run)
 
   // The mistakes run only for the page: the faults above contain the same ones.
   test.concurrent.each([
@@ -38,6 +42,8 @@ need('lab', 'binaries')('a real cluster', () => {
       expect(problems.join('\n\n')).toBe('')
     },
   )
+
+  test.concurrent.each(tasks.slice(last))('$kind $name', run)
 })
 
 describe('docs/faults.md', async () => {

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { registry } from '../../plugins/index.ts'
+import { largestDeb } from '../../scripts/package/deb.ts'
 import { type BareRoot, makeBareRoot } from '../support/bare-root.ts'
 import { need } from '../support/need.ts'
 import { makePackages } from '../support/packages.ts'
@@ -36,7 +37,7 @@ need('root', 'packagers')('the package for Debian', () => {
   beforeAll(async () => {
     folder = makeFolder()
     root = await makeBareRoot()
-    ;[deb = ''] = await makePackages(folder.path, '--arch', process.arch, '--format', 'deb')
+    ;[deb = ''] = await makePackages(folder.path, '--arch', process.arch, '--format', 'deb', '--fast')
     await run('sh', ['-ec', makeOlder, deb], { cwd: folder.path })
     copyFileSync(deb, join(root.path, 'tmp/new.deb'))
     copyFileSync(join(folder.path, 'older.deb'), join(root.path, 'tmp/older.deb'))
@@ -50,8 +51,9 @@ need('root', 'packagers')('the package for Debian', () => {
     folder[Symbol.dispose]()
   })
 
-  test('is a download of less than 32 MB', () => {
-    expect(statSync(deb).size).toBeLessThan(32e6)
+  // xz needs two minutes, and leaves 57.5 % of this size. Without --fast, `npm run package` checks the real size.
+  test('is small enough for a release', () => {
+    expect(statSync(deb).size * 0.58).toBeLessThan(largestDeb)
   })
 
   test('depends on the glibc that the program needs', async () => {
@@ -63,7 +65,9 @@ need('root', 'packagers')('the package for Debian', () => {
   })
 
   test('lintian reports nothing', async () => {
-    expect(await run('lintian', ['--allow-root', deb])).toMatchObject({ stdout: '' })
+    // This part takes half of the time, but lintian does not show its results by default.
+    const words = ['--allow-root', '--dont-check-part', 'binaries/spelling', deb]
+    expect(await run('lintian', words)).toMatchObject({ stdout: '' })
   }, 300_000)
 
   test.each(Object.keys(registry))('%s works on a bare Debian, without Node.js', async check => {
