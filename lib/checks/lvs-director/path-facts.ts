@@ -37,9 +37,9 @@ export const enoughWitnessed = 2
 export interface VirtualAnswers {
   /** `192.0.2.10:80` */
   readonly virtual: string
-  /** The number of clients without an answer, of those that had one before. */
+  /** The number of clients without an answer, of those that had one before. 0 shortly after the last answer. */
   readonly regulars: number
-  /** One of them. */
+  /** One such client, even then. */
   readonly regular?: string
   /** How IPVS forwards them. */
   readonly method?: string

@@ -67,6 +67,13 @@ describe('made up', () => {
     expect(countAnswers([...lost, other])).toMatchObject([{ regulars: 1, answeredElsewhere: 1 }])
     expect(countAnswers([...lost, { ...other, left: 80 }])).toMatchObject([{ answeredElsewhere: 0 }])
   })
+  test('after a repair, repeated SYN-ACKs make the lost connections look newer than the answer', () => {
+    const lost = [47, 46, 46].map(left => connect('A', 16, 'SYN_RECV', left))
+    const answered = (left: number) =>
+      countAnswers([...lost, connect('A', 16, 'TIME_WAIT', left)], new Set(['192.0.2.22']))
+    expect(answered(105)).toMatchObject([{ regulars: 0 }])
+    expect(answered(85)).toMatchObject([{ regulars: 1 }])
+  })
   test('ipvsadm --set has changed the times', () => {
     const fast = [connect('A', 16, 'FIN_WAIT', 9), connect('A', 16, 'SYN_RECV', 50)]
     expect(look(fast)).toBeUndefined()

@@ -24,6 +24,11 @@ const atOnce = 8
 const recently = 30
 /** Seconds. */
 const lately = 60
+/**
+ * A real server repeats a lost SYN-ACK within so many seconds. After a repair it arrives, and the client resets the old connection.
+ * IPVS keeps SYN_RECV then, but starts its time again: the connection looks newer than the first good ones.
+ */
+const repeatedWithin = 17
 
 interface Attempt {
   readonly client: string
@@ -115,7 +120,7 @@ function countForOne(
     const answered = all.filter(({ isAnswered }) => isAnswered)
     const last = answered.reduce((least, { age }) => Math.min(least, age), Number.POSITIVE_INFINITY)
     const since = all.filter(({ isAnswered, age }) => !isAnswered && age < Math.min(last, recently))
-    return { server, all, answered, since }
+    return { server, all, answered, since, last }
   })
   const known = Map.groupBy(
     servers.flatMap(({ answered }) => answered),
@@ -138,10 +143,12 @@ function countForOne(
   }
   const lost = servers.flatMap(({ since }) => since.filter(({ isLost }) => isLost))
   const regular = lost.filter(({ client }) => known.has(client))
+  const lastAnswer = servers.reduce((least, { last }) => Math.min(least, last), Number.POSITIVE_INFINITY)
+  const isNew = lost.some(({ isCut, age }) => isCut || age + repeatedWithin < lastAnswer)
   return {
     virtual,
     cut: lost.filter(({ isCut }) => isCut).length,
-    regulars: countClients(regular),
+    regulars: isNew ? countClients(regular) : 0,
     regular: regular[0] && formatPlace(regular[0].client),
     answeredElsewhere: countClients(
       regular.filter(
