@@ -48,6 +48,13 @@ need('binaries', 'time')('hostile configurations', () => {
     expect(megabytes).toBeLessThan(200)
   })
 
+  test('the block in which the check stops reading is not broken', async () => {
+    using folder = makeFolder()
+    const text = 'global_defs {\n  notification_email {\n    ~SEQ(i,1,400000) a${i}@example.com\n  }\n}\n'
+    const { stdout } = await runBinary('check_keepalived_config', [folder.write('keepalived.conf', text)])
+    expect(stdout).toMatch(/^KEEPALIVED CONFIG UNKNOWN .* too large/)
+  })
+
   test('ranges of 200 million addresses, on a real server', async () => {
     using folder = makeFolder()
     const group = `virtual_server_group g {\n${repeat(3000, at => `2001:db8:${at}::1-ffff 80`)}\n}`

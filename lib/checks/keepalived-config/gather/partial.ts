@@ -49,8 +49,18 @@ export function isPartial({ diagnostics }: Pick<Config, 'diagnostics'>): boolean
 export function allowForUnknownFiles(config: Config, isCopy: boolean): Config {
   const diagnostics = isCopy ? config.diagnostics.map(toCopy) : config.diagnostics
   return isPartial({ diagnostics })
-    ? { ...config, diagnostics: diagnostics.filter(({ rule }) => !ofAbsence.has(rule)) }
+    ? { ...config, diagnostics: withoutCutBlock(diagnostics).filter(({ rule }) => !ofAbsence.has(rule)) }
     : { ...config, diagnostics }
+}
+
+/** If the check stops reading inside a block, this block only seems to lack its brace and its other lines. */
+function withoutCutBlock(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
+  if (!diagnostics.some(({ rule }) => rule === 'too-much')) return diagnostics
+  const open = diagnostics.flatMap(({ rule, mark }) => (rule === 'missing-brace' && mark ? [mark] : []))
+  return diagnostics.filter(
+    ({ rule, mark }) =>
+      rule === 'too-much' || !open.some(({ file, line }) => mark?.file === file && mark.line >= line),
+  )
 }
 
 function toCopy(found: Diagnostic): Diagnostic {
