@@ -22,7 +22,8 @@ const sizes: readonly (readonly [realServers: number, rounds: number])[] = [
   [100, 200],
   [1_000, 50],
   [10_000, 11],
-  [100_000, 3],
+  // The checks read at most about 300,000 lines.
+  [40_000, 3],
 ]
 
 function measure(realServers: number, rounds: number): Scale {
