@@ -37,10 +37,14 @@ export async function connect(target: Target, deadline: Deadline): Promise<Outco
   return last
 }
 
+/** A TLS connection leaves about so much garbage. */
+const tlsBytes = 80_000
+
 async function connectTo(address: string, target: Target, deadline: Deadline): Promise<Outcome<Connection>> {
   if (target.tls === undefined) return openSocket(address, target, deadline)
   // Loading TLS and its roots takes longer than most answers: do it before the connection is open.
   const { prepare, secure, systemRoots } = await import('./tls.ts')
+  countGarbage(tlsBytes)
   let request = target.tls
   for (;;) {
     const context = prepare(request)
@@ -53,16 +57,12 @@ async function connectTo(address: string, target: Target, deadline: Deadline): P
   }
 }
 
-/** About so much garbage remains of a connection with TLS and HTTP. */
-const connectionBytes = 80_000
-
 async function openSocket(
   address: string,
   { port, source }: Target,
   deadline: Deadline,
 ): Promise<Outcome<Connection>> {
   if (deadline.signal.aborted) return noAnswer(deadline)
-  countGarbage(connectionBytes)
   const socket = connectSocket({ host: address, port, localAddress: source, autoSelectFamily: false })
   // Node connects in the next tick: the time until then is not the server's.
   let began = deadline.elapsed()
