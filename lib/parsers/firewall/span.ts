@@ -1,4 +1,4 @@
-import { toBits } from '../keepalived/values/address.ts'
+import { parsePlain, toBits } from '../keepalived/values/address.ts'
 
 /** Addresses from `first` to `last`, as numbers: those of IPv4 are compared thousands of times. */
 export interface Span {
@@ -42,6 +42,9 @@ function toNumber(address: string): number {
 function spanOf6(text: string): Span {
   const [from = '', to] = text.split('-')
   const [network = '', mask = '128'] = from.split('/')
+  const addresses = [network, to ?? network, /^\d{1,3}$/.test(mask) ? network : mask]
+  // No comparison with NaN is true, so an invalid text contains nothing.
+  if (!addresses.every(parsePlain)) return { family: 6, first: Number.NaN, last: Number.NaN }
   const first = toBits(network)
   if (to !== undefined) return { family: 6, first, last: toBits(to) }
   const hosts = mask.includes(':') ? whole6 ^ toBits(mask) : whole6 >> BigInt(mask)
