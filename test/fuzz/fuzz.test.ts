@@ -10,7 +10,7 @@ let runner: Runner
 beforeAll(async () => {
   runner = await startRunner()
 })
-afterAll(() => runner[Symbol.asyncDispose]())
+afterAll(() => runner[Symbol.dispose]())
 
 test('each parser has a seed: add one to test/fixtures/fuzz/samples.json', () => {
   expect(runner.targets.filter(({ seeds }) => seeds.length === 0).map(({ name }) => name)).toEqual([])

@@ -23,7 +23,7 @@ const {
   },
 })
 
-await using runner = await startRunner()
+using runner = await startRunner()
 const targets = runner.targets.filter(({ name }) => name.includes(only))
 if (!(Number(minutes) > 0) || targets.length === 0) {
   console.error('usage: npm run fuzz -- MINUTES [--seed NUMBER] [--only PART-OF-A-TARGET] [--to FOLDER]')

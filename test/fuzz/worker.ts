@@ -1,18 +1,17 @@
-/** Runs the cases in a thread, which can be ended if one hangs or fills the memory. */
-import { parentPort } from 'node:worker_threads'
+/** Runs the cases in a process that can be killed if one hangs. */
 import { listChecks } from './checks.ts'
 import { listParsers } from './parsers.ts'
 import type { Case, Target } from './target.ts'
 
 const targets = [...(await listParsers()), ...(await listChecks())]
 
-parentPort?.on('message', async ({ target: name, input }: Case) => {
+process.on('message', async ({ target: name, input }: Case) => {
   const target = targets.find(each => each.name === name)
-  if (target === undefined) return parentPort?.postMessage('this target does not exist')
+  if (target === undefined) return process.send?.({ problem: 'this target does not exist' })
   // The first run may have paid for compiling, or for the garbage of others.
-  parentPort?.postMessage((await findProblem(target, input)) && (await findProblem(target, input)))
+  return process.send?.({ problem: (await findProblem(target, input)) && (await findProblem(target, input)) })
 })
-parentPort?.postMessage(targets.map(({ name, group, seeds }) => ({ name, group, seeds })))
+process.send?.(targets.map(({ name, group, seeds }) => ({ name, group, seeds })))
 
 async function findProblem({ run, expands }: Target, input: string): Promise<string | undefined> {
   const before = measure()
