@@ -41,6 +41,7 @@ export const check: Check = {
         },
       ],
       validate: validateDirector,
+      isLight: ({ hostname, config }) => hostname !== undefined && config === undefined,
       gather: gatherDirector,
       judge: judgeDirector,
     }),

@@ -45,6 +45,7 @@ export const check: Check = {
         },
       ],
       validate: validateRealServer,
+      isLight: ({ hostname, config }) => hostname !== undefined && config === undefined,
       gather: gatherRealServer,
       judge: judgeRealServer,
     }),

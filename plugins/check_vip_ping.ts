@@ -43,6 +43,7 @@ export const check: Check = {
         },
       ],
       validate: validatePing,
+      isLight: ({ config }) => config === undefined,
       gather: gatherPing,
       judge: judgePing,
     }),

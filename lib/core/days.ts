@@ -4,3 +4,12 @@ import { count } from './text.ts'
 export function describeDays(days: number): string {
   return days >= 2 ? count(Math.floor(days), 'day') : count(Math.max(1, Math.floor(days * 24)), 'hour')
 }
+
+/** `1 s`, `90 s`, `12 min`, `3 h`, `5 days`. */
+export function describeAge(seconds: number): string {
+  const whole = Math.max(0, Math.round(seconds))
+  if (whole < 120) return `${whole} s`
+  if (whole < 7_200) return `${Math.round(whole / 60)} min`
+  if (whole < 172_800) return `${Math.round(whole / 3_600)} h`
+  return `${Math.floor(whole / 86_400)} days`
+}

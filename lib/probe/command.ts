@@ -149,7 +149,7 @@ function collect(child: ChildProcess, program: string, deadline: Deadline): Prom
 }
 
 /** The id of the process group is the child's pid, because it was started detached. */
-function killGroup(child: ChildProcess, program: string): void {
+export function killGroup(child: ChildProcess, program: string): void {
   if (child.pid === undefined) return
   try {
     process.kill(-child.pid, signalFor(program))

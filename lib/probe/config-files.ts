@@ -1,4 +1,4 @@
-import { realpathSync, type Stats, statSync } from 'node:fs'
+import { realpathSync, type Stats } from 'node:fs'
 import { hostname, userInfo } from 'node:os'
 import { dirname, resolve } from 'node:path'
 import type { Diagnostic } from '../core/diagnostic.ts'
@@ -19,8 +19,9 @@ import { readFile } from './file.ts'
 import { listParents } from './folder.ts'
 import { type GlobBudget, glob } from './glob.ts'
 import { grantAccess } from './grant-access.ts'
-import { readInstalledVersion } from './keepalived-version.ts'
+import { keepalivedPrograms, readInstalledVersion } from './keepalived-version.ts'
 import { type Failure, failure, type Outcome, success } from './outcome.ts'
+import { Stamps, statOf } from './stamps.ts'
 import { codeOf, explainSystemError } from './system-error.ts'
 
 /** Bytes of all files together. No configuration of keepalived is longer. */
@@ -36,7 +37,9 @@ interface Reading {
   readonly deadline: Deadline
   /** By identity: a file is read once, even if it is included several times. */
   readonly files: Map<string, SourceFile>
-  readonly stamps: Map<string, string>
+  readonly stamps: Stamps
+  /** For each pattern: does it still match the same files? */
+  readonly searches: (() => boolean)[]
   readonly budget: GlobBudget
   bytes: number
   included: number
@@ -56,24 +59,48 @@ export function readConfigFiles(
   path: string,
   configId: string | undefined,
   deadline: Deadline,
-  version: string = readInstalledVersion() ?? unknownVersion,
-  owner: Owner = 'this host',
+  version?: string,
+  owner?: Owner,
 ): Outcome<ConfigFiles> {
-  const id = configId ?? (hostname().split('.', 1)[0] || 'localhost')
+  return watchConfigFiles(path, configId, deadline, version, owner).outcome
+}
+
+/** Like readConfigFiles(). Later, `isCurrent` finds out without reading them whether the files are still the same. */
+export function watchConfigFiles(
+  path: string,
+  configId: string | undefined,
+  deadline: Deadline,
+  version?: string,
+  owner: Owner = 'this host',
+): { readonly outcome: Outcome<ConfigFiles>; isCurrent(): boolean } {
+  const findId = () => configId ?? (hostname().split('.', 1)[0] || 'localhost')
+  const id = findId()
   for (let attempt = 1; ; attempt++) {
     const reading: Reading = {
       deadline,
       files: new Map(),
-      stamps: new Map(),
+      stamps: new Stamps(),
+      searches: [],
       budget: { names: namesLimit },
       bytes: 0,
       included: 0,
       excess: undefined,
       owner,
     }
-    const outcome = readAll(reading, path, id, version)
-    if (!outcome.ok || attempt === attemptLimit || isUnchanged(reading)) return outcome
+    const { stamps, searches } = reading
+    if (version === undefined) for (const program of keepalivedPrograms) stamps.stat(program)
+    const outcome = readAll(reading, path, id, version ?? readInstalledVersion() ?? unknownVersion)
+    if (outcome.ok && attempt < attemptLimit && !stamps.areUnchanged()) continue
+    const isCurrent = () =>
+      stamps.areOld && stamps.areUnchanged() && searches.every(isSame => isSame()) && findId() === id
+    return { outcome, isCurrent }
   }
+}
+
+function search({ budget, searches }: Reading, folder: string, pattern: string): string[] {
+  const paths = glob(folder, pattern, budget)
+  searches.push(() => glob(folder, pattern, { names: namesLimit }).join('\0') === paths.join('\0'))
+  return paths
 }
 
 function readAll(reading: Reading, path: string, configId: string, version: string): Outcome<ConfigFiles> {
@@ -112,7 +139,7 @@ function readMain(reading: Reading, path: string): Outcome<readonly SourceFile[]
   const folder = resolve('.')
   // An existing file may have pattern characters in its name.
   const about = statOf(resolve(path))
-  const paths = about instanceof Error ? glob(folder, path, reading.budget) : [path]
+  const paths = about instanceof Error ? search(reading, folder, path) : [path]
   if (paths.length === 0) return explain(path, about)
   const files: SourceFile[] = []
   for (const each of paths) {
@@ -142,13 +169,14 @@ function findProblem(path: string, about: Stats | Error): Failure | undefined {
 
 function readIncluded(reading: Reading, { folder, pattern }: IncludeRequest): SourceFile[] {
   const files: SourceFile[] = []
-  for (const path of glob(folder, pattern, reading.budget)) {
+  for (const path of search(reading, folder, pattern)) {
     if (++reading.included > includedFilesLimit) {
       reading.excess = `more than ${includedFilesLimit} files are included`
       return files
     }
     const absolute = resolve(folder, path)
-    const isDangling = statOf(absolute) instanceof Error && !/[*?[]/.test(pattern) && isMissing(absolute)
+    const isDangling =
+      reading.stamps.stat(absolute) instanceof Error && !/[*?[]/.test(pattern) && isMissing(absolute)
     // The full path, because files in several folders may have the same name.
     if (!isDangling) files.push(readSource(reading, absolute, absolute))
   }
@@ -162,8 +190,7 @@ function readSource(reading: Reading, path: string, absolute: string): SourceFil
   const known = reading.files.get(identity)
   const folder = tryTo(() => realpathSync.native(dirname(absolute))) ?? dirname(absolute)
   if (known !== undefined) return { ...known, path, folder }
-  const about = statOf(absolute)
-  reading.stamps.set(absolute, stampOf(about))
+  const about = reading.stamps.stat(absolute)
   const file = { path, folder, identity, ...readContent(reading, absolute, about) }
   reading.files.set(identity, file)
   return file
@@ -187,23 +214,6 @@ function readContent(
   if (!content.ok) return { status: 'unreadable', text: '' }
   reading.bytes += content.value.length
   return { status: 'read', text: content.value.toString('latin1') }
-}
-
-function isUnchanged({ stamps }: Reading): boolean {
-  return [...stamps].every(([path, stamp]) => stampOf(statOf(path)) === stamp)
-}
-
-function stampOf(about: Stats | Error): string {
-  if (about instanceof Error) return codeOf(about)
-  return [about.dev, about.ino, about.size, about.mode, about.mtimeMs, about.ctimeMs].join(' ')
-}
-
-function statOf(path: string): Stats | Error {
-  try {
-    return statSync(path)
-  } catch (error) {
-    return error instanceof Error ? error : new Error(String(error))
-  }
 }
 
 function isMissing(path: string): boolean {

@@ -3,7 +3,7 @@ import { withFile } from './file.ts'
 import { success } from './outcome.ts'
 
 /** Where packages and `make install` put keepalived. */
-const programs = ['/usr/local/sbin/keepalived', '/usr/sbin/keepalived']
+export const keepalivedPrograms = ['/usr/local/sbin/keepalived', '/usr/sbin/keepalived']
 /** keepalived has less than 1 MB, with debugging symbols less than 5 MB. */
 const sizeLimit = 16 * 1024 * 1024
 
@@ -12,7 +12,7 @@ const sizeLimit = 16 * 1024 * 1024
  * `keepalived --version` prints. Reading it takes a millisecond, running it ten.
  */
 export function readInstalledVersion(): string | undefined {
-  for (const path of programs) {
+  for (const path of keepalivedPrograms) {
     const found = withFile(path, (descriptor, { size }) => {
       const program = Buffer.allocUnsafe(Math.min(size, sizeLimit))
       return success(findVersion(program.subarray(0, readSync(descriptor, program))))

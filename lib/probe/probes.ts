@@ -50,6 +50,8 @@ export interface Probes {
   describeSpace(path: string): Promise<Outcome<Space>>
   /** Whether a program reads from a local socket such as /dev/log. Sends nothing. */
   hasReader(path: string, deadline: Deadline): Promise<Outcome<boolean>>
+  /** Whether a regular expression matches. It gets so many milliseconds. */
+  match(pattern: RegExp, text: string, ms: number): Promise<Outcome<boolean>>
   /** An environment variable of this process; `missing` if it is not set. */
   environment(name: string): Outcome<string>
 }

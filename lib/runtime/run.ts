@@ -41,7 +41,20 @@ export async function run(
   signal: AbortSignal,
   surroundings: Surroundings,
 ): Promise<Result> {
-  if (argv[0] === 'help') return run(check, ['--help', ...argv.slice(1)], signal, surroundings)
+  const call = readCall(check, argv)
+  return 'exitCode' in call ? call : runCall(call, signal, surroundings)
+}
+
+/** A valid command line. It can run any number of times. */
+export interface Call {
+  readonly check: Check
+  readonly mode: AnyMode
+  readonly values: Values<typeof commonOptions & Table>
+}
+
+/** Reads a command line. Returns the result if there is nothing to check: the help, the version, or a mistake. */
+export function readCall(check: Check, argv: readonly string[]): Call | Result {
+  if (argv[0] === 'help') return readCall(check, ['--help', ...argv.slice(1)])
   try {
     const { mode, table, parsed } = readWords(check, argv)
     if (!parsed.ok) {
@@ -50,7 +63,7 @@ export async function run(
       if (asksFor(table, argv, 'version')) return showVersion(check)
       return unknown(check, elsewhere(check, mode, argv) ?? parsed.problem)
     }
-    const values = parsed.values as Values<typeof commonOptions & Table>
+    const values = parsed.values as Call['values']
     if (values.help !== undefined) return showHelp(check, mode, argv)
     if (values.version) return showVersion(check)
     const problem =
@@ -58,14 +71,31 @@ export async function run(
       unknownRule(check, values) ??
       validateCommon(values) ??
       mode.validate?.(values)
-    if (problem !== undefined) return unknown(check, problem)
-    return await evaluate(check, mode, values, signal, surroundings)
+    return problem === undefined ? { check, mode, values } : unknown(check, problem)
   } catch (error) {
-    return unknown(
-      check,
-      `internal error: ${describeError(error)}. This is a bug in ${check.name}, not a problem of the cluster`,
-    )
+    return reportBug(check, error)
   }
+}
+
+export function runCall(call: Call, signal: AbortSignal, surroundings: Surroundings): Promise<Result> {
+  return evaluate(call, signal, surroundings).catch(error => reportBug(call.check, error))
+}
+
+/** The result of a call that has not come to its end. */
+export function reportUnfinished(call: Call, reason: string, hint?: string): Result {
+  return present(
+    call.check,
+    state('UNKNOWN', `${call.check.name} ${reason}`, { hint }),
+    call.values,
+    undefined,
+  )
+}
+
+export function reportBug(check: Check, error: unknown): Result {
+  return unknown(
+    check,
+    `internal error: ${describeError(error)}. This is a bug in ${check.name}, not a problem of the cluster`,
+  )
 }
 
 /** A command line as one mode of the check reads it. */
@@ -151,9 +181,7 @@ function unknownRule(check: Check, values: Values<typeof commonOptions>): string
 }
 
 async function evaluate(
-  check: Check,
-  mode: AnyMode,
-  values: Values<typeof commonOptions & Table>,
+  { check, mode, values }: Call,
   signal: AbortSignal,
   surroundings: Surroundings,
 ): Promise<Result> {
@@ -193,13 +221,13 @@ function present(
   finding: Finding,
   values: Values<typeof commonOptions>,
   facts: unknown,
-  surroundings: Surroundings,
+  surroundings?: Surroundings,
 ): Result {
   const exitCode = exitCodes[finding.state]
   if (values.output === 'json') {
     return { exitCode, stdout: renderJson(finding, { check: check.name, version }, facts) }
   }
-  const style = { service: check.service, verbosity: values.verbose, colour: surroundings.colour }
+  const style = { service: check.service, verbosity: values.verbose, colour: surroundings?.colour === true }
   return { exitCode, stdout: renderText(finding, style, facts) }
 }
 

@@ -20,6 +20,7 @@ export const world: Probes = {
   describeFile: async (...asked) => (await import('../probe/file-facts.ts')).describeFile(...asked),
   describeSpace: async (...asked) => (await import('../probe/space.ts')).describeSpace(...asked),
   hasReader: async (...asked) => (await import('../probe/reader.ts')).hasReader(...asked),
+  match: async (...asked) => (await import('../probe/pattern.ts')).matchWithin(...asked),
   environment: name => {
     const value = process.env[name]
     return value === undefined

@@ -112,6 +112,7 @@ function replay(read: Read): Probes {
       })),
     ping: request =>
       answer('ping', bytes => describeReply(request, parsePingOutput(bytes.toString(), request.packets))),
+    match: world.match,
     http: (request, deadline) => connect(target => world.http({ ...request, target }, deadline)),
     tcp: (request, deadline) => connect(target => world.tcp({ ...request, target }, deadline)),
   }

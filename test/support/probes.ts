@@ -18,6 +18,7 @@ export function probesThat(act: () => Promise<Outcome<never>>, environment?: () 
     describeFile: act,
     describeSpace: act,
     hasReader: act,
+    match: act,
     environment:
       environment ??
       (name => ({ ok: false, kind: 'missing', text: `the environment variable ${name} is not set` })),

@@ -4,7 +4,7 @@ import { readGlobals } from './global/globals.ts'
 import { mergeDiagnostics } from './merge.ts'
 import type { Model } from './model.ts'
 import { type Parsed, type ParseOptions, parse } from './parse.ts'
-import type { Sources } from './sources.ts'
+import type { ConfigFiles, Sources } from './sources.ts'
 import { foldConsequences } from './syntax/consequences.ts'
 import { newestVersion } from './version.ts'
 import { readVirtualServers } from './virtual-server/virtual-servers.ts'
@@ -18,6 +18,16 @@ export interface ReadConfig {
    */
   readonly diagnostics: readonly Diagnostic[]
   readonly parsed: Parsed
+}
+
+/** Files that have not changed since an earlier check, with what they contain. */
+export interface KnownFiles extends ConfigFiles {
+  readonly read: ReadConfig
+}
+
+export function readConfigOf(files: ConfigFiles | KnownFiles): ReadConfig {
+  const { sources, configId, version } = files
+  return 'read' in files ? files.read : readConfig(sources, { configId, version })
 }
 
 /**

@@ -4,7 +4,7 @@ import { lintFiles, unreadableFiles } from './file/lint.ts'
 import { emptyConfiguration, lintModel } from './meaning.ts'
 import { mergeDiagnostics } from './merge.ts'
 import type { Model } from './model.ts'
-import { type ReadConfig, readConfig } from './read.ts'
+import { type ReadConfig, readConfigOf } from './read.ts'
 import type { ConfigFiles, SourceFile, Sources } from './sources.ts'
 
 /** A configuration that was read. It contains secrets, so it must not become part of the facts. */
@@ -19,8 +19,8 @@ export interface Config {
 
 /** Reads the configuration and finds all problems that its files show. */
 export function readFiles(files: ConfigFiles): Config {
-  const { sources, configId, version } = files
-  const read = readConfig(sources, { configId, version })
+  const { sources, version } = files
+  const read = readConfigOf(files)
   const ofFiles = lintFiles(sources, version)
   const unreadable = unreadableFiles(ofFiles)
   const readable = unreadable.size === 0

@@ -23,15 +23,10 @@ export async function readModel(
 }
 
 /** A part of a configuration would lead to false statements. So one that is too large is a failure. */
-export async function readWhole({
-  sources,
-  configId,
-  version,
-  diagnostics,
-}: ConfigFiles): Promise<Outcome<ReadConfig>> {
-  const { readConfig } = await import('../../parsers/keepalived/read.ts')
-  const read = readConfig(sources, { configId, version })
-  const excess = [...diagnostics, ...read.parsed.diagnostics].find(({ rule }) => rule === 'too-much')
+export async function readWhole(files: ConfigFiles): Promise<Outcome<ReadConfig>> {
+  const { readConfigOf } = await import('../../parsers/keepalived/read.ts')
+  const read = readConfigOf(files)
+  const excess = [...files.diagnostics, ...read.parsed.diagnostics].find(({ rule }) => rule === 'too-much')
   if (excess === undefined) return success(read)
   const { mark, text, hint } = excess
   return failure('malformed', mark === undefined ? text : `${mark.file}:${mark.line}: ${text}`, hint)

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { search } from '../../../lib/checks/vip-service/gather/search.ts'
+import { world } from '../../../lib/runtime/world.ts'
 import { httpGiven } from '../../support/vip-service.ts'
 
 const body = Buffer.from('Welcome to the Shop\nitems: 7\ngrüße\n')
@@ -9,7 +10,7 @@ const headers = [
 ] as const
 
 function look(...argv: string[]) {
-  return search({ headers, body }, httpGiven('-H', '192.0.2.10', ...argv), 1_000)
+  return search({ headers, body }, httpGiven('-H', '192.0.2.10', ...argv), world, 1_000)
 }
 
 describe('texts', () => {
@@ -19,14 +20,19 @@ describe('texts', () => {
     ['Shop\nitems', true],
     ['grüße', true],
     ['.*', false],
-  ])('%j: %s', (text, found) => {
-    expect(look('-s', text).strings).toEqual([{ text, found }])
-    expect(look('--not-string', text).notStrings).toEqual([{ text, found }])
+  ])('%j: %s', async (text, found) => {
+    expect((await look('-s', text)).strings).toEqual([{ text, found }])
+    expect((await look('--not-string', text)).notStrings).toEqual([{ text, found }])
   })
 
-  test('a text is found in a page that is not UTF-8', () => {
+  test('a text is found in a page that is not UTF-8', async () => {
     const odd = Buffer.concat([Buffer.from([0xff, 0xfe, 0xc3]), Buffer.from('Welcome')])
-    const found = search({ headers, body: odd }, httpGiven('-H', '192.0.2.10', '-s', 'Welcome'), 1_000)
+    const found = await search(
+      { headers, body: odd },
+      httpGiven('-H', '192.0.2.10', '-s', 'Welcome'),
+      world,
+      1_000,
+    )
     expect(found.strings[0]?.found).toBe(true)
   })
 
@@ -35,8 +41,8 @@ describe('texts', () => {
     ['x-node: rs1', true],
     ['x-node: rs2', false],
     ['nginx/1.27\nx-node', false],
-  ])('header %j: %s', (text, found) => {
-    expect(look('-d', text).headers).toEqual([{ text, found }])
+  ])('header %j: %s', async (text, found) => {
+    expect((await look('-d', text)).headers).toEqual([{ text, found }])
   })
 })
 
@@ -51,13 +57,13 @@ describe('patterns', () => {
     [['-l', '-r', '^items'], false],
     [['-l', '-R', 'SHOP.ITEMS'], true],
     [['-r', 'gr..e'], true],
-  ])('%j: %s', (argv, found) => {
-    expect(look(...argv).pattern?.found).toBe(found)
+  ])('%j: %s', async (argv, found) => {
+    expect((await look(...argv)).pattern?.found).toBe(found)
   })
 
-  test('a pattern that would run for years is given up, and keeps its text', () => {
+  test('a pattern that would run for years is given up, and keeps its text', async () => {
     const options = httpGiven('-H', '192.0.2.10', '-r', '^([[:alpha:]]+)+$')
-    const found = search({ headers, body: Buffer.from(`${'a'.repeat(60)}1`) }, options, 50)
+    const found = await search({ headers, body: Buffer.from(`${'a'.repeat(60)}1`) }, options, world, 50)
     expect(found.pattern).toEqual({
       text: '^([[:alpha:]]+)+$',
       found: false,

@@ -1,7 +1,7 @@
+import { describeAge } from '../../../core/days.ts'
 import { type Finding, reportUnknown, state } from '../../../core/finding.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import type { Scene } from './scene.ts'
-import { describeAge } from './words.ts'
 
 /** Whether keepalived.conf can be read, contains anything, and is loaded. */
 export function judgeConfig({ facts, expected, loaded, age }: Scene): Finding[] {

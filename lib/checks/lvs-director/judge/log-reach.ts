@@ -1,8 +1,8 @@
+import { describeAge } from '../../../core/days.ts'
 import { type Finding, state } from '../../../core/finding.ts'
 import type { LogFacts } from '../facts.ts'
 import { usual } from '../options.ts'
 import type { Scene } from './scene.ts'
-import { describeAge } from './words.ts'
 
 /** --since, or less if the check has not read so far back. */
 export function describeWindow({ options, facts }: Scene, { cutAt }: LogFacts): string {

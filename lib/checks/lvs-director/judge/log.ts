@@ -1,3 +1,4 @@
+import { describeAge } from '../../../core/days.ts'
 import { type Finding, joinAlike, measure, state } from '../../../core/finding.ts'
 import { judgeMetric, type Metric } from '../../../core/metric.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
@@ -10,7 +11,6 @@ import type { DirectorRule } from '../rules.ts'
 import { describeWindow, judgeReach } from './log-reach.ts'
 import type { Scene } from './scene.ts'
 import { allowForSilence } from './silent-log.ts'
-import { describeAge } from './words.ts'
 
 /**
  * Errors and changes of role in the log.

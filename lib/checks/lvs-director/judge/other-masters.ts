@@ -1,3 +1,4 @@
+import { describeAge } from '../../../core/days.ts'
 import { type Finding, state } from '../../../core/finding.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { joinWords } from '../../../core/text.ts'
@@ -5,7 +6,6 @@ import type { Trouble } from '../../../parsers/log/event.ts'
 import { findOtherVips } from '../roles.ts'
 import { isExplained } from './faults.ts'
 import type { InstanceScene, Scene } from './scene.ts'
-import { describeAge } from './words.ts'
 
 const compare = 'Compare virtual_ipaddress on both directors: check_keepalived_config --peer FILE'
 /** Seconds until the VIPs have moved. An administrator also needs a moment to load a new VIP on both directors. */

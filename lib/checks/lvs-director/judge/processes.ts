@@ -1,3 +1,4 @@
+import { describeAge } from '../../../core/days.ts'
 import { type Finding, reportUnknown, state } from '../../../core/finding.ts'
 import { count, joinWords } from '../../../core/text.ts'
 import { isStopped } from '../../../parsers/host/processes.ts'
@@ -6,7 +7,7 @@ import { usual } from '../options.ts'
 import { holdingsOf } from '../roles.ts'
 import { isWithoutModule, type Scene, soften } from './scene.ts'
 import { judgeLeftVips } from './vips.ts'
-import { describeAge, readLog, restartKeepalived } from './words.ts'
+import { readLog, restartKeepalived } from './words.ts'
 
 export function judgeProcesses(scene: Scene): Finding[] {
   const { facts, keepalived } = scene

@@ -1,10 +1,10 @@
+import { describeAge } from '../../../core/days.ts'
 import { type Finding, state } from '../../../core/finding.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { count, joinWords } from '../../../core/text.ts'
 import type { RestlessServer } from '../facts.ts'
 import { usual } from '../options.ts'
 import type { Scene } from './scene.ts'
-import { describeAge } from './words.ts'
 
 /** A restart is one removal. During an upgrade, a service is often restarted twice or three times. */
 const fromRemovals = 4

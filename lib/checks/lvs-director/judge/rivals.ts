@@ -1,10 +1,10 @@
+import { describeAge } from '../../../core/days.ts'
 import { type Finding, reportUnknown, state } from '../../../core/finding.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { clean, joinWords, shorten } from '../../../core/text.ts'
 import type { Launch } from '../../../probe/questions/keepalived-rivals.ts'
 import type { DirectorRule } from '../rules.ts'
 import type { Scene } from './scene.ts'
-import { describeAge } from './words.ts'
 
 const rule = 'started-twice' satisfies DirectorRule
 /** Seconds that a restart may take: the old keepalived ends while the new one starts. */

@@ -1,3 +1,4 @@
+import { describeAge } from '../../../core/days.ts'
 import { type Finding, state } from '../../../core/finding.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import type { Trouble } from '../../../parsers/log/event.ts'
@@ -15,7 +16,7 @@ import { type DirectorOptions, usual } from '../options.ts'
 import { failedScriptsOf, locateVips, type Role, roleOf, type VipPlace } from '../roles.ts'
 import { findStartTime } from '../start-time.ts'
 import { judgeLoaded, type Loaded } from './loaded.ts'
-import { describeAge, type LastRole } from './words.ts'
+import type { LastRole } from './words.ts'
 
 /** The facts, and what several rules conclude from them. */
 export interface Scene {

@@ -1,10 +1,11 @@
+import { describeAge } from '../../../core/days.ts'
 import { type Finding, state } from '../../../core/finding.ts'
 import { joinWords } from '../../../core/text.ts'
 import type { Trouble } from '../../../parsers/log/event.ts'
 import { holdingsOf } from '../roles.ts'
 import { describeFaults, isInFault } from './faults.ts'
 import type { InstanceScene, Scene } from './scene.ts'
-import { describeAge, nameAddresses } from './words.ts'
+import { nameAddresses } from './words.ts'
 
 /**
  * Tracked scripts that fail. The FAULT state and the missing VIPs of their instances have the same cause, so they are part

@@ -1,6 +1,6 @@
+import { describeAge } from '../../../core/days.ts'
 import { type Finding, state } from '../../../core/finding.ts'
 import type { Scene } from './scene.ts'
-import { describeAge } from './words.ts'
 
 /** Seconds that an election takes after the delay. */
 const election = 10

@@ -1,3 +1,4 @@
+import { describeAge } from '../../../core/days.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { joinWords } from '../../../core/text.ts'
 import type { VrrpState } from '../../../parsers/log/event.ts'
@@ -6,15 +7,6 @@ import type { VipPlace } from '../roles.ts'
 
 export const restartKeepalived = 'systemctl restart keepalived'
 export const readLog = 'journalctl -u keepalived -n 50'
-
-/** `1 s`, `90 s`, `12 min`, `3 h`, `5 days`. */
-export function describeAge(seconds: number): string {
-  const whole = Math.max(0, Math.round(seconds))
-  if (whole < 120) return `${whole} s`
-  if (whole < 7_200) return `${Math.round(whole / 60)} min`
-  if (whole < 172_800) return `${Math.round(whole / 3_600)} h`
-  return `${Math.floor(whole / 86_400)} days`
-}
 
 export interface LastRole {
   readonly role: VrrpState

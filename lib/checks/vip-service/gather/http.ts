@@ -88,7 +88,8 @@ async function followRedirects(
     const reply = outcome.value
     const attempt = {
       ...path,
-      ...describeReply(reply, options, deadline, spentMs),
+      ...describeReply(reply, spentMs),
+      searched: await search(reply, options, probes, Math.min(1_000, remaining(deadline))),
       headers: keepHeaders(reply, room),
     }
     const location = findRedirect(reply, options)
@@ -126,7 +127,7 @@ function keepHeaders({ headers }: HttpReply, characters: number) {
     })
 }
 
-function describeReply(reply: HttpReply, options: HttpGiven, deadline: Deadline, spentMs: number) {
+function describeReply(reply: HttpReply, spentMs: number) {
   const { connection, status, statusLine, bodyBytes, bodyCut, decodeProblem } = reply
   return {
     connection,
@@ -136,7 +137,6 @@ function describeReply(reply: HttpReply, options: HttpGiven, deadline: Deadline,
     bodyBytes,
     bodyCut,
     decodeProblem,
-    searched: search(reply, options, Math.min(1_000, remaining(deadline))),
     excerpt: reply.body.toString('utf8', 0, 1_000),
     firstByteMs: spentMs + reply.firstByteMs,
     totalMs: spentMs + reply.totalMs,

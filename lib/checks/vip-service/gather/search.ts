@@ -1,5 +1,5 @@
 import type { HttpReply } from '../../../probe/http.ts'
-import { matchWithin } from '../../../probe/pattern.ts'
+import type { Probes } from '../../../probe/probes.ts'
 import type { Searched } from '../facts.ts'
 import type { HttpGiven } from '../http-options.ts'
 import { compilePattern } from '../posix-pattern.ts'
@@ -9,11 +9,12 @@ import { compilePattern } from '../posix-pattern.ts'
  * on the page as UTF-8.
  * @param ms the time for the pattern
  */
-export function search(
+export async function search(
   reply: Pick<HttpReply, 'headers' | 'body' | 'found'>,
   options: HttpGiven,
+  probes: Pick<Probes, 'match'>,
   ms: number,
-): Searched {
+): Promise<Searched> {
   const head = reply.headers.map(([name, value]) => `${name}: ${value}`.toLowerCase())
   const inPage = (text: string) => ({
     text,
@@ -30,7 +31,7 @@ export function search(
   const { linespan } = options
   const expression = compilePattern(text, { linespan, anyCase: options.eregi !== undefined })
   if (expression === undefined) return searched
-  const matched = matchWithin(expression, reply.body.toString('utf8'), ms)
+  const matched = await probes.match(expression, reply.body.toString('utf8'), ms)
   if (!matched.ok) return { ...searched, pattern: { text, found: false, problem: matched.text } }
   return { ...searched, pattern: { text, found: matched.value } }
 }
