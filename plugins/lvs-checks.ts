@@ -6,7 +6,7 @@ import { registry, runCheck } from './index.ts'
 
 /** What the program can do besides running checks. */
 const commands: Readonly<Record<string, (words: readonly string[], signal: AbortSignal) => Promise<Result>>> =
-  { explain, objects, permissions, install }
+  { explain, objects, permissions, serve, install }
 
 /** Runs the check whose name the program was called by (a link), or else what the first word names. */
 function start(signal: AbortSignal): Promise<Result> | Result {
@@ -47,6 +47,11 @@ async function objects(words: readonly string[], signal: AbortSignal): Promise<R
 async function permissions(words: readonly string[], signal: AbortSignal): Promise<Result> {
   const { runPermissions } = await import('../lib/runtime/permissions/permissions.ts')
   return runPermissions(words, signal, { checks: Object.keys(registry), runCheck, probes: world })
+}
+
+async function serve(words: readonly string[], signal: AbortSignal): Promise<Result> {
+  const { runServe } = await import('../lib/serve/serve.ts')
+  return runServe(words, signal, registry)
 }
 
 async function install(words: readonly string[]): Promise<Result> {

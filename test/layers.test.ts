@@ -41,7 +41,7 @@ const imports = sources.flatMap(importsOf)
 const show = ({ from, to }: Import) => `${from} imports ${to}`
 
 /** The rooms (folders) of lib/, lowest first. A room must not import from a higher one, not even types. */
-const rooms = ['core', 'parsers', 'probe', 'runtime', 'checks', 'objects']
+const rooms = ['core', 'parsers', 'probe', 'runtime', 'checks', 'serve', 'objects']
 /** The level of a file. plugins/ is above lib/, and scripts/ and test/ are above plugins/. */
 function levelOf(file: string): number {
   const [top, room = ''] = file.split('/')
@@ -61,7 +61,7 @@ const pure = [
 ]
 
 /** These files may do I/O. probe/questions may not: it uses the probes, as the checks do. */
-const touchesWorld = /^lib\/(?:probe\/[^/]+|runtime\/.*|objects\/(?:publish|command)\/.*)$/
+const touchesWorld = /^lib\/(?:probe\/[^/]+|(?:runtime|serve)\/.*|objects\/(?:publish|command)\/.*)$/
 
 describe('dependencies point one way', () => {
   test('finds the imports of this file', () => {
@@ -75,7 +75,7 @@ describe('dependencies point one way', () => {
     expect(imports.length).toBeGreaterThan(100)
   })
 
-  test('lib/ contains the six rooms and nothing else', () => {
+  test('lib/ contains the seven rooms and nothing else', () => {
     const found = new Set(sources.filter(file => file.startsWith('lib/')).map(file => file.split('/')[1]))
     expect([...found].toSorted()).toEqual(rooms.toSorted())
   })
@@ -99,7 +99,7 @@ describe('dependencies point one way', () => {
     expect(across.filter(({ from }) => from.startsWith('lib/checks/')).map(show)).toEqual([])
   })
 
-  test('only probe, runtime and `lvs-checks objects` do I/O', () => {
+  test('only probe, runtime, serve and `lvs-checks objects` do I/O', () => {
     const others = imports.filter(({ from }) => /^(lib|plugins)\//.test(from) && !touchesWorld.test(from))
     const doing = others.filter(
       ({ to, typeOnly }) => !typeOnly && !isOurs(to) && !pure.includes(to) && to !== 'minimist',

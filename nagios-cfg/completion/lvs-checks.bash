@@ -102,6 +102,13 @@ _lvs_checks_about() {
         rules=''
         operands=
         ;;
+    'serve')
+        options='--status --max-checks --max-threads --folder -h --help --nagios --icinga --cert --key --port'
+        valued=' --max-checks --max-threads --folder --nagios --icinga --cert --key --port '
+        files=' --folder --icinga --cert --key '
+        rules=''
+        operands=
+        ;;
     *) return 1 ;;
     esac
 }
@@ -142,7 +149,7 @@ _lvs_checks() {
         words=("${words[@]:1}")
         command=${words[0]}
         if ((${#words[@]} == 1)); then
-            _lvs_checks_offer "$command" -W 'explain objects permissions install help check_keepalived_config check_ipvs_drift check_lvs_director check_lvs_realserver check_vip_conflict check_vip_ping check_vip_service'
+            _lvs_checks_offer "$command" -W 'explain objects permissions serve install help check_keepalived_config check_ipvs_drift check_lvs_director check_lvs_realserver check_vip_conflict check_vip_ping check_vip_service'
             return
         fi
     fi

@@ -39,6 +39,7 @@ cp -al %{tree}/. %{buildroot}
 %config(noreplace) %{_sysconfdir}/nagios/conf.d/lvs.cfg
 %{_bindir}/lvs-checks
 %{_libdir}/nagios
+%{_prefix}/lib/systemd/system/lvs-checks@.service
 %{_datadir}/bash-completion
 %{_datadir}/icinga2
 %{_datadir}/zsh

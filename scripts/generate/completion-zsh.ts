@@ -12,6 +12,7 @@ export function renderZshCompletion(checks: readonly Check[], remark: string): s
     'explain:what an alarm means and how to fix it',
     'objects:make the hosts and services of a cluster from keepalived.conf',
     'permissions:what the monitoring agent cannot read on this host, and how to grant it',
+    'serve:run the checks for Nagios or Icinga 2 in one process',
     'install:create a link for each check in a folder',
     ...checks.map(check => `${check.name}:${check.summary.replaceAll(':', '\\:')}`),
   ]

@@ -4,6 +4,7 @@ import { commonOptions } from '../../lib/runtime/cli/common.ts'
 import type { Option, Table } from '../../lib/runtime/cli/option.ts'
 import { ordersOfWork } from '../../lib/runtime/explain/order-of-work.ts'
 import { permissionsOptions } from '../../lib/runtime/permissions/options.ts'
+import { serveOptions } from '../../lib/serve/options.ts'
 
 /** How the value of an option is completed. */
 export type Values =
@@ -42,6 +43,7 @@ export function completedOf(checks: readonly Check[]): Completed[] {
     ...ofChecks,
     { key: 'objects', table: objectsOptions, rules: [], takesFiles: true },
     { key: 'permissions', table: permissionsOptions, rules: [], takesFiles: false },
+    { key: 'serve', table: serveOptions, rules: [], takesFiles: false },
   ]
 }
 
@@ -51,7 +53,7 @@ export function programWords(checks: readonly Check[]) {
   const rules = checks.flatMap(check => Object.keys(check.rules))
   return {
     names,
-    subcommands: ['explain', 'objects', 'permissions', 'install', 'help', ...names],
+    subcommands: ['explain', 'objects', 'permissions', 'serve', 'install', 'help', ...names],
     formats: Object.keys(formatSummaries),
     /** After `explain`: a check, a starting point such as `director`, or a rule. */
     explained: [...names, ...Object.keys(ordersOfWork), ...new Set(rules)],

@@ -7,6 +7,7 @@ import type { Option, Table } from '../../lib/runtime/cli/option.ts'
 import { aboutAdvice, stateOf } from '../../lib/runtime/explain/render.ts'
 import { permissionsOptions } from '../../lib/runtime/permissions/options.ts'
 import { version } from '../../lib/runtime/version.ts'
+import { serveOptions } from '../../lib/serve/options.ts'
 import { bold, italic, roffLines, roffText, roffWord, tagged, verbatim } from './roff.ts'
 
 /** The date at the foot of each page. It is fixed, so that the pages only change with the option tables. */
@@ -71,6 +72,7 @@ function renderProgramPage(checks: readonly Check[]): string {
     ['explain', '[CHECK]', '[RULE]'],
     ['objects', 'FORMAT', '[OPTIONS]', '[FILE ...]'],
     ['permissions', '[OPTIONS]', '[CHECK ...]'],
+    ['serve', '[OPTIONS]'],
     ['install', 'DIR'],
   ]
   return finish([
@@ -100,6 +102,10 @@ function renderProgramPage(checks: readonly Check[]): string {
       `${bold('permissions')} ${italic('[CHECK ...]')}`,
       'Shows what the user of the monitoring agent cannot read on this host, and the commands that grant it. Run it as root. It changes nothing, but a shell can run its output.',
     ),
+    ...tagged(
+      bold('serve'),
+      'Runs the checks for Nagios, Naemon or Icinga 2 in one process. Switch it on with the user of the monitoring system: systemctl enable --now lvs-checks@nagios.',
+    ),
     '.SS Checks',
     ...checks.flatMap(check => tagged(`${bold(check.name)}(1)`, `${check.summary}.`)),
     '.SS Formats of objects',
@@ -110,6 +116,7 @@ function renderProgramPage(checks: readonly Check[]): string {
     'These are the options of objects. Each check has a page of its own.',
     ...renderOptions(objectsOptions, ''),
     ...renderOptions(permissionsOptions, ' of permissions'),
+    ...renderOptions(serveOptions, ' of serve'),
     ...exitStatus,
     '.SH SEE ALSO',
     seeAlso(...checks.map(check => [check.name, 1] as const), ['keepalived.conf', 5]),

@@ -22,10 +22,12 @@ export interface Places {
   /** The command definitions that its nagios.cfg includes. */
   readonly nagios: string
   readonly zsh: string
+  readonly units: string
   readonly licence: string
 }
 
 export const docs = `/usr/share/doc/${packageName}`
+const unit = `${program}@.service`
 export const checks = Object.keys(registry)
 
 export function readText(path: string): string {
@@ -34,7 +36,7 @@ export function readText(path: string): string {
 
 /** The files that each installed package has. */
 export function listContent(binary: string, places: Places): Map<string, Item> {
-  const { plugins, nagios, zsh, licence } = places
+  const { plugins, nagios, zsh, units, licence } = places
   const bash = '/usr/share/bash-completion/completions'
   const icinga = '/usr/share/icinga2/include/plugins-contrib.d'
   const nrpe = readText('nagios-cfg/nrpe/lvs.cfg').replaceAll('/usr/lib/nagios/plugins', plugins)
@@ -47,6 +49,7 @@ export function listContent(binary: string, places: Places): Map<string, Item> {
     [`${zsh}/_${program}`, { text: readText('nagios-cfg/completion/_lvs-checks') }],
     [`${docs}/examples/nrpe.cfg`, { text: nrpe }],
     [`${docs}/examples/sudoers`, { text: readText('nagios-cfg/sudoers.d/nagios-plugins-lvs') }],
+    [`${units}/${unit}`, { text: readText(`packaging/systemd/${unit}`) }],
     [licence, { text: renderCopyright() }],
   ])
   for (const name of checks) {

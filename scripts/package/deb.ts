@@ -11,6 +11,7 @@ const places: Places = {
   plugins: '/usr/lib/nagios/plugins',
   nagios: '/etc/nagios-plugins/config',
   zsh: '/usr/share/zsh/vendor-completions',
+  units: '/lib/systemd/system',
   licence: `${docs}/copyright`,
 }
 const architectures = { x64: 'amd64', arm64: 'arm64' } as const

@@ -10,6 +10,7 @@ const places: Places = {
   plugins: '/usr/lib64/nagios/plugins',
   nagios: '/etc/nagios/conf.d',
   zsh: '/usr/share/zsh/site-functions',
+  units: '/usr/lib/systemd/system',
   licence: `/usr/share/licenses/${packageName}/LICENSE`,
 }
 

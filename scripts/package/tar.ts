@@ -23,6 +23,7 @@ export async function makeTar({ binary, arch, release, fast, work, output }: Ord
       content.set(`${to}/${name}`, { text: readText(`${from}/${name}`) })
   }
   copyFolder('docs/man', 'man')
+  copyFolder('packaging/systemd', 'systemd')
   for (const name of readdirSync(join(root, 'nagios-cfg'))) copyFolder(`nagios-cfg/${name}`, name)
   stage(content, join(work, folder))
   const name = `${folder}.tar.xz`

@@ -17,6 +17,8 @@ export interface DaemonOptions {
 
 /** A program in the foreground. `await using` ends it, with all plugins that it has started. */
 export interface Daemon extends AsyncDisposable {
+  /** Its pid on this machine. */
+  pid(): number
   isRunning(): boolean
   /** @throws if it has ended */
   signal(name: NodeJS.Signals): void
@@ -38,8 +40,9 @@ export async function startDaemon(words: readonly string[], options: DaemonOptio
   const daemon: Daemon = {
     isRunning,
     printed,
+    pid: () => pidOf(child, options.host !== undefined),
     signal: name => {
-      process.kill(pidOf(child, options.host !== undefined), name)
+      process.kill(daemon.pid(), name)
     },
     [Symbol.asyncDispose]: async () => {
       unwatch()

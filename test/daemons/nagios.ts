@@ -33,6 +33,7 @@ export interface NagiosOptions {
 /** A real Nagios in its own folder, with the time period 24x7 and the contact group admins. */
 export interface Nagios extends AsyncDisposable {
   readonly folder: string
+  pid(): number
   /** The output of `nagios4 -v` before the start. */
   readonly complaints: readonly string[]
   /** Hosts and services in status.dat, at most a second old. */
@@ -82,6 +83,7 @@ export async function startNagios(options: NagiosOptions): Promise<Nagios> {
     const log = () => readFileSync(at('nagios.log'), 'utf8')
     return {
       folder: folder.path,
+      pid: daemon.pid,
       complaints,
       status,
       find: (host, service = '') => pick(status(), host, service),

@@ -4,10 +4,12 @@ import { helpOf } from '../../runtime/cli/help.ts'
 import type { Option, Table } from '../../runtime/cli/option.ts'
 import { icingaCommandName, icingaValueVariable, icingaVariable } from './call.ts'
 import { icingaString, macroFree } from './escape.ts'
+import { renderServeTemplate } from './icinga2-serve.ts'
 import { addressOption } from './nagios-commands.ts'
 
 /** Options that make no sense for a monitoring system. */
 const unused = ['output', 'version', 'help']
+const serveTemplate = 'lvs_serve'
 
 /**
  * An Icinga 2 CheckCommand for each mode of each check. Every option is an argument with a custom variable, which is named
@@ -15,7 +17,8 @@ const unused = ['output', 'version', 'help']
  * @param nameOf changes the usual name of a command, but not those of its variables
  */
 export function renderIcingaCommands(checks: readonly Check[], nameOf = (name: string) => name): string {
-  return checks.flatMap(check => check.modes.map(mode => renderCommand(check, mode, nameOf))).join('\n')
+  const commands = checks.flatMap(check => check.modes.map(mode => renderCommand(check, mode, nameOf)))
+  return [renderServeTemplate(nameOf(serveTemplate)), ...commands].join('\n')
 }
 
 function renderCommand(check: Check, mode: AnyMode, nameOf: (name: string) => string): string {
@@ -30,13 +33,23 @@ function renderCommand(check: Check, mode: AnyMode, nameOf: (name: string) => st
   return [
     `// ${check.summary}.`,
     `object CheckCommand ${icingaString(nameOf(icingaCommandName(check, mode.flag)))} {`,
-    ...(address === undefined ? [] : ['  import "ipv4-or-ipv6"', '']),
+    `  import ${icingaString(nameOf(serveTemplate))}`,
+    ...(address === undefined ? [] : ['  import "ipv4-or-ipv6"']),
+    '',
     `  command = [ ${words.join(', ')} ]`,
     // Longer than the default of -t, so that the check itself can report what took too long.
     '  timeout = 1m',
     '  arguments = {',
     ...options.flatMap(([name, option]) =>
       renderArgument(name, option, icingaVariable(check, mode.flag, name)),
+    ),
+    '  }',
+    '',
+    `  vars.ifw_api_command = ${icingaString(check.name)}`,
+    '  vars.ifw_api_arguments = {',
+    ...(mode === check.modes[0] ? [] : [`    ${icingaString(`--${mode.flag}`)} = { set_if = true }`]),
+    ...options.flatMap(([name, option]) =>
+      renderApiArgument(name, option, icingaVariable(check, mode.flag, name)),
     ),
     '  }',
     ...(address === undefined
@@ -69,6 +82,17 @@ function renderArgument(name: string, option: Option, variable: string): string[
       'skip_key = true',
     ),
   ]
+}
+
+/** The same for ifw-api, which accepts no functions. `lvs-checks serve` ignores `--ssl` if it gets `--ssl=` too. */
+function renderApiArgument(name: string, option: Option, variable: string): string[] {
+  const line = (key: string, value: string) => `    ${icingaString(key)} = ${value}`
+  const macro = (each: string) => icingaString(`$${each}$`)
+  if (option.type === 'single' || option.type === 'many') return [line(`--${name}`, macro(variable))]
+  const flag = line(`--${name}`, `{ set_if = ${macro(variable)} }`)
+  return option.type === 'maybe'
+    ? [flag, line(`--${name}=`, macro(icingaValueVariable(variable, option)))]
+    : [flag]
 }
 
 function argument(key: string, about: string, ...lines: readonly string[]): string[] {

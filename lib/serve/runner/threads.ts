@@ -1,0 +1,80 @@
+import type { Worker, WorkerOptions } from 'node:worker_threads'
+import { type Channel, openChannel } from './channel.ts'
+import { mainOffer, type ThreadOffer } from './thread.ts'
+import { Turns } from './turns.ts'
+
+/** Starts a thread that calls serveThread(). */
+export type StartThread = (options: WorkerOptions) => Worker
+
+interface Thread {
+  readonly worker: Worker
+  readonly channel: Channel<ThreadOffer>
+  idleTimer?: NodeJS.Timeout
+}
+
+/** Enough for the largest keepalived.conf that the checks accept. */
+export const threadMegabytes = 640
+/** Longer than the usual interval of checks, because a thread remembers the files that it has read. */
+const idleMs = 360_000
+
+export class Overrun extends Error {}
+
+/** Threads that do one thing at a time, so that ending one costs nothing else. They start when they are needed. */
+export class Threads {
+  readonly turns: Turns
+  readonly #start: StartThread
+  readonly #idle = new Set<Thread>()
+
+  constructor(most: number, start: StartThread) {
+    this.turns = new Turns(most)
+    this.#start = start
+  }
+
+  get started(): number {
+    return this.turns.running + this.#idle.size
+  }
+
+  /**
+   * Take one of `turns` first. This gives it back.
+   * @throws Overrun if the work takes longer than `ms`, or the error with which the thread has died
+   */
+  async use<T>(ms: number, work: (channel: Channel<ThreadOffer>) => Promise<T>): Promise<T> {
+    let thread: Thread | undefined
+    const timer = setTimeout(() => thread?.channel.close(new Overrun()), ms)
+    try {
+      thread = [...this.#idle].at(-1) ?? this.#add()
+      this.#idle.delete(thread)
+      clearTimeout(thread.idleTimer)
+      const result = await work(thread.channel)
+      this.#rest(thread)
+      this.turns.giveBack()
+      return result
+    } catch (error) {
+      // A hanging file system can hold a thread for ever. It keeps its turn then, so such threads do not pile up.
+      void Promise.resolve(thread?.worker.terminate()).finally(() => this.turns.giveBack())
+      throw error
+    } finally {
+      clearTimeout(timer)
+    }
+  }
+
+  #add(): Thread {
+    const worker = this.#start({ resourceLimits: { maxOldGenerationSizeMb: threadMegabytes } })
+    const thread: Thread = { worker, channel: openChannel(worker, mainOffer) }
+    const end = (error: unknown) => {
+      this.#idle.delete(thread)
+      thread.channel.close(error)
+    }
+    worker.on('error', end).once('exit', () => end(new Error('its thread has ended')))
+    worker.unref()
+    return thread
+  }
+
+  #rest(thread: Thread): void {
+    this.#idle.add(thread)
+    thread.idleTimer = setTimeout(() => {
+      this.#idle.delete(thread)
+      void thread.worker.terminate()
+    }, idleMs).unref()
+  }
+}

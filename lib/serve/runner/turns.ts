@@ -1,0 +1,41 @@
+/** Lets only so many run at once. The others wait in the order in which they came. */
+export class Turns {
+  running = 0
+  readonly most: number
+  readonly #queue = new Set<() => void>()
+
+  constructor(most: number) {
+    this.most = most
+  }
+
+  get waiting(): number {
+    return this.#queue.size
+  }
+
+  /** Takes a turn if one is free. */
+  take(): boolean {
+    if (this.running === this.most) return false
+    this.running++
+    return true
+  }
+
+  /** Takes a turn as soon as one is free. Returns false if that takes longer than `ms`. */
+  wait(ms: number): Promise<boolean> {
+    const { promise, resolve } = Promise.withResolvers<boolean>()
+    if (this.take()) return Promise.resolve(true)
+    const end = (hasTurn = true) => {
+      this.#queue.delete(end)
+      clearTimeout(timer)
+      resolve(hasTurn)
+    }
+    const timer = setTimeout(end, ms, false)
+    this.#queue.add(end)
+    return promise
+  }
+
+  giveBack(): void {
+    const [next] = this.#queue
+    if (next === undefined) this.running--
+    else next()
+  }
+}
