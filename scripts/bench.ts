@@ -4,24 +4,25 @@ import { writeFileSync } from 'node:fs'
 import { cpus, loadavg, release } from 'node:os'
 import { fileURLToPath } from 'node:url'
 import { parseArgs, promisify } from 'node:util'
+import { findProgram } from '../lib/probe/command.ts'
 import { commandsOf, type Plan, planBench } from './bench/commands.ts'
 import { launch } from './bench/launch.ts'
+import { measureUnderNagios, type Served, services } from './bench/nagios.ts'
 import {
   type Costs,
   renderBeside,
   renderFigures,
-  renderResident,
   renderScale,
+  renderServed,
   renderStart,
   renderTargets,
 } from './bench/report.ts'
-import type { Resident } from './bench/resident.ts'
 import type { Scale } from './bench/scale.ts'
 import type { Ports } from './bench/servers.ts'
 
 const help = `npm run bench [-- OPTIONS]
 
-Prints what start-up and a check cost, as ratios from one run. It takes up to ten minutes; leave the machine alone.
+Prints what start-up and a check cost, as ratios from one run. It takes up to twenty minutes; leave the machine alone.
 
   --rounds N   rounds after the warm-up, 31 by default
   --write      write docs/bench.md as well
@@ -58,10 +59,9 @@ async function bench(rounds: number): Promise<string> {
   try {
     const plan = planBench(ports)
     const costs = await launch(commandsOf(plan), rounds)
-    const { stdout } = await promisify(execFile)(process.execPath, [script('resident.ts'), String(ports.tcp)])
-    const resident = JSON.parse(stdout) as Resident
+    const served = findProgram('nagios4') === undefined ? [] : await measureUnderNagios(plan.checks)
     const scale = await promisify(execFile)(process.execPath, ['--expose-gc', script('scale.ts')])
-    return renderPage(plan, costs, resident, JSON.parse(scale.stdout) as Scale[], rounds, load)
+    return renderPage(plan, costs, served, JSON.parse(scale.stdout) as Scale[], rounds, load)
   } finally {
     stop()
   }
@@ -78,7 +78,7 @@ async function startServers(): Promise<{ ports: Ports; stop(): void }> {
 function renderPage(
   plan: Plan,
   costs: Costs,
-  resident: Resident,
+  served: readonly Served[],
   scales: readonly Scale[],
   rounds: number,
   load: number,
@@ -110,9 +110,12 @@ function renderPage(
     '',
     ...renderBeside(plan, costs),
     '',
-    '## Many checks in one process',
+    `## Under Nagios, with ${services} services`,
     '',
-    ...renderResident(plan, costs, resident),
+    'The CPU time of the workers of Nagios, of their programs, and of `lvs-checks serve`, divided by the results within 20 s.',
+    'The target of `serve` is 0.10 for TCP and HTTP. With fewer checks a second, each one finds the caches of the processor colder.',
+    '',
+    ...(served.length === 0 ? ['Not measured: nagios4 is not installed.'] : renderServed(served)),
     '',
     '## Large clusters',
     '',

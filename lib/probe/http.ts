@@ -57,6 +57,7 @@ export interface HttpReply {
 }
 
 const beginningBytes = 4_096
+const finished = new Error('the request has ended')
 
 /** Sends one request and reads the answer, up to `maxBody` bytes of it. It does not follow redirects. */
 export async function request(asked: HttpRequest, deadline: Deadline): Promise<Outcome<HttpReply>> {
@@ -130,7 +131,11 @@ async function exchange(
           else finish(collector.begin(status, headers, reason ?? ''))
         },
         onResponseData: (_, part) => finish(collector.add(part)),
-        onResponseEnd: () => finish(collector.end(false)),
+        onResponseEnd: () => {
+          finish(collector.end(false))
+          // undici would close it with an error, whose stack trace costs a tenth of a check.
+          socket.destroy()
+        },
         onResponseError: (_, error) => settle(explainHttpError(error, collector, facts, deadline)),
       })
     } catch (error) {
@@ -138,7 +143,7 @@ async function exchange(
       settle(failure('denied', `the request cannot be sent: ${reason}`))
     }
   })
-  client.destroy().catch(() => undefined)
+  client.destroy(finished, () => undefined)
   socket.on('error', () => undefined)
   socket.destroy()
   overhead.end()

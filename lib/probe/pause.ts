@@ -9,3 +9,11 @@ export async function pause(milliseconds: number, deadline: Deadline): Promise<v
   await raceDeadline<void>(deadline, () => undefined, wait)
   clearTimeout(timer)
 }
+
+/** The value of a promise that ends with the deadline; undefined if it takes longer than so many milliseconds. */
+export function waitAtMost<T>(milliseconds: number, promise: Promise<T>): Promise<T | undefined> {
+  return new Promise((resolve, reject) => {
+    const timer = setTimeout(resolve, milliseconds, undefined)
+    promise.then(resolve, reject).finally(() => clearTimeout(timer))
+  })
+}

@@ -1,6 +1,6 @@
 import type { Plan } from './commands.ts'
 import type { Command, Cost } from './launch.ts'
-import type { Resident } from './resident.ts'
+import type { Served } from './nagios.ts'
 import type { Scale } from './scale.ts'
 import { median, type Ratio, ratioOf } from './statistics.ts'
 
@@ -104,19 +104,14 @@ export function renderTargets(plan: Plan, costs: Costs): string[] {
   return renderTable(['call', 'target', 'measured', 'reached?'], rows)
 }
 
-/** Compares a thousand checks in one process with a thousand runs of check_tcp. */
-export function renderResident(plan: Plan, costs: Costs, resident: Resident): string[] {
-  const peer = plan.checks[0]?.peers[0]
-  const ours = `${resident.cpuMs.toFixed(2)} ms of CPU per check, ${resident.peakMb.toFixed(0)} MB in total`
-  const lines = [`${resident.checks} TCP checks at once in one process, from source: ${ours}.`]
-  if (peer === undefined) return lines
-  const each = median((costs.get(peer) ?? []).map(cost => cost.cpuMs))
-  const own = median((costs.get(plan.launcher) ?? []).map(cost => cost.cpuMs))
-  return [
-    ...lines,
-    `One run of ${peer.title} takes ${each.toFixed(1)} ms; an idle process takes ${own.toFixed(1)} ms.`,
-    `So ${resident.checks} of them, scaled from the runs above, take ${((each * resident.checks) / 1000).toFixed(1)} s of CPU, ${(each / resident.cpuMs).toFixed(0)} times the ${((resident.cpuMs * resident.checks) / 1000).toFixed(2)} s of ours.`,
-  ]
+/** The CPU time of a check under Nagios, compared with the plugin in C that does the same. */
+export function renderServed(rows: readonly Served[]): string[] {
+  const cells = rows.map(({ title, way, perSecond, cpuMs, nagiosMs }) => {
+    const peer = rows.find(each => each.title === title && each.way.startsWith('check_'))
+    const share = peer === undefined ? '' : (cpuMs / peer.cpuMs).toFixed(2)
+    return [`${title}, ${way}`, perSecond.toFixed(0), cpuMs.toFixed(2), share, nagiosMs.toFixed(2)]
+  })
+  return renderTable(['check', 'checks a second', 'CPU ms', 'CPU / plugin in C', 'Nagios itself, ms'], cells)
 }
 
 /** The cost for growing clusters. If it is linear, the cost per line stays the same. */

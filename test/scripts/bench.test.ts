@@ -9,8 +9,8 @@ import type { Command } from '../../scripts/bench/launch.ts'
 import {
   renderBeside,
   renderFigures,
-  renderResident,
   renderScale,
+  renderServed,
   renderTable,
   renderTargets,
   showRatio,
@@ -134,12 +134,16 @@ describe('report', () => {
     expect(figures).toContain('| TCP, ours | 52.0 | 44.0 | 40.0 |')
   })
 
-  test('compares a thousand checks in one process with a thousand processes', () => {
-    const resident = { checks: 1000, cpuMs: 0.2, wallMs: 0.2, peakMb: 120 }
-    expect(renderResident(plan, costs, resident).join(' ')).toContain(
-      'take 4.0 s of CPU, 20 times the 0.20 s of ours',
-    )
-    expect(renderResident({ ...plan, checks: [] }, costs, resident)).toHaveLength(1)
+  test('compares each way under Nagios with the plugin in C of the same check', () => {
+    const row = (title: string, way: string, cpuMs: number) => ({
+      title,
+      way,
+      cpuMs,
+      perSecond: 300,
+      nagiosMs: 0.1,
+    })
+    const rows = [row('TCP', 'check_tcp', 2), row('HTTP', 'check_http', 4), row('HTTP', 'serve', 0.4)]
+    expect(renderServed(rows).at(-1)).toBe('| HTTP, serve | 300 | 0.40 | 0.10 | 0.10 |')
   })
 })
 

@@ -20,6 +20,8 @@ export interface CertificateRequest {
   /** The authority that signs it. Without an issuer, the certificate is self-signed. */
   readonly issuer?: Identity
   readonly isAuthority?: boolean
+  /** An RSA key takes much longer to make than the usual ECDSA key. */
+  readonly isRsa?: boolean
 }
 
 /**
@@ -27,12 +29,15 @@ export interface CertificateRequest {
  * certificates, and ten runs of openssl would slow down each test.
  */
 export function makeIdentity(request: CertificateRequest): Identity {
-  const { privateKey, publicKey } = generateKeyPairSync('ec', { namedCurve: 'prime256v1' })
+  const { privateKey, publicKey } = request.isRsa
+    ? generateKeyPairSync('rsa', { modulusLength: 2048 })
+    : generateKeyPairSync('ec', { namedCurve: 'prime256v1' })
   const issuer = request.issuer ?? { name: request.name, privateKey }
+  const algorithm = issuer.privateKey.asymmetricKeyType === 'rsa' ? rsaWithSha256 : ecdsaWithSha256
   const body = sequence(
     tagged(0xa0, integer(Buffer.from([2]))),
     integer(Buffer.concat([Buffer.from([1]), randomBytes(8)])),
-    ecdsaWithSha256,
+    algorithm,
     distinguishedName(issuer.name),
     sequence(time(request.from), time(request.until)),
     distinguishedName(request.name),
@@ -40,7 +45,7 @@ export function makeIdentity(request: CertificateRequest): Identity {
     tagged(0xa3, sequence(...extensions(request))),
   )
   const signature = createSign('sha256').update(body).sign(issuer.privateKey)
-  const der = sequence(body, ecdsaWithSha256, tagged(0x03, Buffer.from([0]), signature))
+  const der = sequence(body, algorithm, tagged(0x03, Buffer.from([0]), signature))
   return {
     name: request.name,
     privateKey,
@@ -76,6 +81,7 @@ function addressBytes(address: string): Buffer {
   return Buffer.from(groups.map(group => group.padStart(4, '0')).join(''), 'hex')
 }
 
+const rsaWithSha256 = Buffer.from('300d06092a864886f70d01010b0500', 'hex')
 const ecdsaWithSha256 = sequence(objectIdentifier([0x2a, 0x86, 0x48, 0xce, 0x3d, 0x04, 0x03, 0x02]))
 
 function distinguishedName(name: string): Buffer {

@@ -1,6 +1,6 @@
 import type { Endpoint } from '../../../core/endpoint.ts'
 import { type Deadline, remaining, withinSeconds } from '../../../probe/deadline.ts'
-import { pause } from '../../../probe/pause.ts'
+import { waitAtMost } from '../../../probe/pause.ts'
 import type { Probes } from '../../../probe/probes.ts'
 import type { FirstHop } from '../../../probe/questions/first-hop.ts'
 import { isOfLoopback } from '../../../probe/questions/own-address.ts'
@@ -101,13 +101,8 @@ async function lookIfSilent(
   probes: Probes,
   deadline: Deadline,
 ): Promise<FirstHop | undefined> {
-  const ended = new AbortController()
-  void asked.then(
-    () => ended.abort(),
-    () => ended.abort(),
-  )
-  await pause(patience, { ...deadline, signal: AbortSignal.any([deadline.signal, ended.signal]) })
-  if (ended.signal.aborted && !(await asked).every(isUnheard)) return undefined
+  const answers = await waitAtMost(patience, asked)
+  if (answers?.every(isUnheard) === false) return undefined
   const addresses = await resolve(host, family, deadline)
   const [address] = addresses.ok ? addresses.value : []
   if (address === undefined || isOfLoopback(address)) return undefined

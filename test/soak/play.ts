@@ -1,0 +1,173 @@
+import { randomInt } from 'node:crypto'
+import { readFileSync } from 'node:fs'
+import { createServer, type RequestListener } from 'node:http'
+import { createServer as createTlsServer } from 'node:https'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { writeConfig, writeTable } from '../../scripts/bench/cluster.ts'
+import { median } from '../../scripts/bench/statistics.ts'
+import { type BusyNagios, startBusyNagios } from '../daemons/busy-nagios.ts'
+import { freePort } from '../daemons/daemon.ts'
+import { startServe } from '../daemons/serve.ts'
+import { makeIdentity } from '../support/certificate.ts'
+import { until } from '../support/host.ts'
+import { listen } from '../support/servers.ts'
+import { makeFolder } from '../support/temporary.ts'
+
+export interface Soak {
+  readonly checks: number
+  /** Each is checked every second. Eight of them are slow, and have a kind of their own. */
+  readonly services: number
+  /** The longest life of a process in the first half. In the second half, one process stays. */
+  readonly lifeSeconds: number
+  progress?(text: string): void
+}
+
+export interface Soaked {
+  readonly results: number
+  readonly restarts: number
+  /** Results that say that `serve` was stopped. */
+  readonly interrupted: number
+  /** Answers that Nagios has ignored, because the job already had one. */
+  readonly repeated: number
+  /** Memory in the third and in the last quarter, as medians. */
+  readonly megabytes: readonly [number, number]
+  /** Lost jobs, wrong results, and errors. */
+  readonly problems: readonly string[]
+}
+
+/** A command line, and the results that it may have. */
+type Kind = readonly [line: string, expected: RegExp]
+
+/** Runs checks of all kinds under a real Nagios, while a server comes and goes, and `serve` is killed. */
+export async function soak({ checks, services, lifeSeconds, progress }: Soak): Promise<Soaked> {
+  using folder = makeFolder()
+  const hello: RequestListener = (_, response) => response.end('hello')
+  const identity = makeIdentity({ name: 'localhost', from: -1, until: 100 })
+  await using steady = await listen(createServer(hello), {})
+  await using secure = await listen(createTlsServer(identity, hello), {})
+  const moving = await freePort()
+  const files = [folder.write('keepalived.conf', writeConfig(40)), folder.write('ip_vs', writeTable(40))]
+  const kinds = listKinds(services, [steady.port, secure.port, moving], files)
+  const commands = kinds.map(([line]) => `$USER1$/${line}`)
+  // While serve is away, each check is a process.
+  await using nagios = await startBusyNagios({
+    commands,
+    interval: 1,
+    settings: { max_concurrent_checks: '300' },
+  })
+  const tally = new Tally(nagios, kinds)
+  const step = async (seconds: number) => {
+    await using _ = randomInt(3) > 0 ? await listen(createServer(hello), { port: moving }) : undefined
+    await sleep(seconds * 1000)
+    tally.update()
+  }
+
+  const logs: (() => string)[] = []
+  await using all = new AsyncDisposableStack()
+  const start = async () => {
+    const serve = all.use(await startServe({ nagios }))
+    logs.push(serve.printed)
+    return serve
+  }
+  while (tally.results < checks / 2) {
+    const serve = await start()
+    for (let life = 1 + randomInt(lifeSeconds); life > 0; life--) await step(0.5 + Math.random())
+    await serve.end(logs.length % 4 === 0 ? 'SIGTERM' : 'SIGKILL')
+    progress?.(`${tally.results} results, ${logs.length} restarts`)
+  }
+  const serve = await start()
+  const sizes: number[] = []
+  while (tally.results < checks || sizes.length < 2) {
+    await step(1)
+    sizes.push(
+      Number(/^VmRSS:\s+(\d+)/m.exec(readFileSync(`/proc/${serve.pid()}/status`, 'latin1'))?.[1]) / 1000,
+    )
+    if (sizes.length % 30 === 0) progress?.(`${tally.results} results, ${sizes.at(-1)?.toFixed(0)} MB`)
+  }
+
+  // Nagios does not check a service again while it waits for a result.
+  const silent = new Set(kinds.keys())
+  const areAllHeard = () => {
+    for (const service of tally.update()) silent.delete(service)
+    return silent.size === 0 ? true : undefined
+  }
+  await until('all services', areAllHeard, 40).catch(() =>
+    tally.problems.add(`${silent.size} services have no result any more`),
+  )
+  const lines = [nagios.log(), ...logs.map(log => log())].flatMap(text => text.split('\n'))
+  const half = Math.floor(sizes.length / 2)
+  return {
+    results: tally.results,
+    restarts: logs.length - 1,
+    interrupted: tally.interrupted,
+    repeated: lines.filter(line => /doesn't exist on lvs-checks/.test(line)).length,
+    megabytes: [median(sizes.slice(0, half)), median(sizes.slice(half))],
+    problems: [
+      ...tally.problems,
+      ...lines.filter(line =>
+        /exist on Core Worker|choked|Failed to parse|internal error|thread was ended/.test(line),
+      ),
+    ],
+  }
+}
+
+function listKinds(
+  services: number,
+  [steady, secure, moving]: readonly number[],
+  [config, table]: readonly string[],
+): Kind[] {
+  const service = 'check_vip_service -H 127.0.0.1 -p'
+  const [ok, any] = [
+    /^[A-Z ]+ OK - /,
+    /^[A-Z ]+ (?:OK|WARNING|CRITICAL|UNKNOWN) - (?!.*(?:internal error|did not finish))/,
+  ]
+  const comesAndGoes = /^VIP SERVICE (?:OK - |CRITICAL - .*(?:refused|reset|closed))/
+  const slow: Kind[] = [
+    ['check_vip_ping -H 127.0.0.1 -p 1', ok],
+    [`check_keepalived_config --copy ${config}`, /^KEEPALIVED CONFIG .* 40 real servers/],
+    [`check_ipvs_drift -f ${config} --table ${table}`, ok],
+    [`check_lvs_director --config ${config} --no-log --no-ping`, any],
+    [`check_lvs_realserver --vip 127.0.0.2 -p ${steady}`, any],
+    [`check_lvs_realserver -H 127.0.0.1 -n 1 -p ${steady}`, ok],
+    ['check_vip_conflict -H 127.0.0.1 -I lo --director lvs1=127.0.0.2', any],
+    [`${service} ${steady} --tcp | cat`, ok],
+  ]
+  const quick: Kind[] = [
+    ...Array<Kind>(8).fill([`${service} ${steady} --tcp`, ok]),
+    ...Array<Kind>(4).fill([`${service} ${steady} -s hello`, ok]),
+    ...Array<Kind>(3).fill([`${service} ${moving} --tcp`, comesAndGoes]),
+    ...Array<Kind>(3).fill([`${service} ${moving}`, comesAndGoes]),
+    [`${service} ${steady} -r 'hel+o'`, ok],
+    [`${service} ${secure} -S --no-verify`, ok],
+  ]
+  return [
+    ...slow,
+    ...Array<Kind[]>(Math.ceil(services / quick.length))
+      .fill(quick)
+      .flat(),
+  ].slice(0, services)
+}
+
+class Tally {
+  results = 0
+  interrupted = 0
+  readonly problems = new Set<string>()
+  readonly #nagios: BusyNagios
+  readonly #kinds: readonly Kind[]
+
+  constructor(nagios: BusyNagios, kinds: readonly Kind[]) {
+    this.#nagios = nagios
+    this.#kinds = kinds
+  }
+
+  /** Judges the new results, and returns their services. */
+  update(): number[] {
+    return this.#nagios.takeResults().map(({ service, output }) => {
+      const [line, expected] = this.#kinds[service] ?? []
+      this.results++
+      if (output.includes('serve was stopped')) this.interrupted++
+      else if (!expected?.test(output)) this.problems.add(`${line}: ${output}`)
+      return service
+    })
+  }
+}
