@@ -81,10 +81,16 @@ need(
     await monitor.type('icinga2 feature enable statusdata; systemctl restart icinga2')
     await expectStates(monitor, {}, 120)
 
+    // From here on, the checks of Nagios run in the unit of docs/serve.md. Icinga 2.13 cannot use it.
+    await monitor.type('test "$(systemctl is-enabled lvs-checks@nagios)" = disabled')
+    await monitor.type(commandsIn(read('serve'), 'Switch it on'))
+
     for (const { type } of directors) await type('systemctl stop site')
     await expectStates(monitor, { 'shop-vip-192.0.2.10!TCP 80': 2 }, 60)
     for (const { type } of directors) await type('systemctl start site')
     await expectStates(monitor, {}, 60)
+    const served = await monitor.type(`${commandsIn(read('serve'), 'See that').trim()} || true`)
+    expect(served).toMatch(/\[OK\] Nagios at \S+ has sent \d+ checks$/m)
 
     expect(await monitor.type(commandsIn(page, 'up to date'))).toMatch(/^LVS OBJECTS OK - /)
 

@@ -53,7 +53,7 @@ export async function soak({ checks, services, lifeSeconds, progress }: Soak): P
   await using nagios = await startBusyNagios({
     commands,
     interval: 1,
-    settings: { max_concurrent_checks: '300' },
+    settings: { max_concurrent_checks: '100' },
   })
   const tally = new Tally(nagios, kinds)
   const step = async (seconds: number) => {
@@ -85,15 +85,13 @@ export async function soak({ checks, services, lifeSeconds, progress }: Soak): P
     if (sizes.length % 30 === 0) progress?.(`${tally.results} results, ${sizes.at(-1)?.toFixed(0)} MB`)
   }
 
-  // Nagios does not check a service again while it waits for a result.
-  const silent = new Set(kinds.keys())
-  const areAllHeard = () => {
-    for (const service of tally.update()) silent.delete(service)
-    return silent.size === 0 ? true : undefined
-  }
-  await until('all services', areAllHeard, 40).catch(() =>
-    tally.problems.add(`${silent.size} services have no result any more`),
+  // Nagios plans the next check of a service only when it has the result of the last one.
+  const end = Date.now() / 1000
+  const countLost = () => nagios.status().services.filter(({ all }) => Number(all.next_check) < end).length
+  await until('all results', () => (countLost() === 0 ? true : undefined), 20).catch(() =>
+    tally.problems.add(`Nagios waits in vain for ${countLost()} results`),
   )
+  tally.update()
   const lines = [nagios.log(), ...logs.map(log => log())].flatMap(text => text.split('\n'))
   const half = Math.floor(sizes.length / 2)
   return {
@@ -160,14 +158,13 @@ class Tally {
     this.#kinds = kinds
   }
 
-  /** Judges the new results, and returns their services. */
-  update(): number[] {
-    return this.#nagios.takeResults().map(({ service, output }) => {
+  /** Judges the new results. */
+  update(): void {
+    for (const { service, output } of this.#nagios.takeResults()) {
       const [line, expected] = this.#kinds[service] ?? []
       this.results++
       if (output.includes('serve was stopped')) this.interrupted++
       else if (!expected?.test(output)) this.problems.add(`${line}: ${output}`)
-      return service
-    })
+    }
   }
 }

@@ -21,9 +21,11 @@ import { findQuerySocket } from './query-socket.ts'
  */
 const registration = '@wproc register name=lvs-checks;pid=2147483647;max_jobs=20000'
 
+const hasClosed = 'Nagios has closed the connection'
 const reasons: Readonly<Record<string, string>> = {
   ENOENT: 'Nagios is not running',
   ECONNREFUSED: 'Nagios is not running',
+  ECONNRESET: hasClosed,
   EACCES: 'permission denied: run lvs-checks serve as the user of Nagios',
 }
 
@@ -43,11 +45,14 @@ export function serveNagios(given: string | undefined, folder: string, runner: R
   const work = async (socket: string) => {
     const links: Link[] = []
     try {
-      for (const name of runner.names) links.push(await register(socket, name, folder, jobs))
+      const add = async (name: string) =>
+        links.push(await register(socket, name, folder, jobs, stopping.signal))
+      for (const each of await Promise.allSettled(runner.names.map(add)))
+        if (each.status === 'rejected') throw each.reason
       problem = undefined
       log.event(`working for Nagios at ${socket}`)
       await Promise.race([stopped, ...links.map(link => link.closed)])
-      problem = 'Nagios has closed the connection'
+      problem = hasClosed
     } finally {
       await Promise.all(links.map(link => link.leave()))
     }
@@ -81,9 +86,14 @@ export function serveNagios(given: string | undefined, folder: string, runner: R
   }
 }
 
-async function register(path: string, plugin: string, folder: string, jobs: Jobs): Promise<Link> {
+async function register(
+  path: string,
+  plugin: string,
+  folder: string,
+  jobs: Jobs,
+  signal: AbortSignal,
+): Promise<Link> {
   const socket = connect(path)
-  const signal = AbortSignal.timeout(10_000)
   try {
     await once(socket, 'connect', { signal })
     const journal = Journal.create(join(folder, randomUUID()))
@@ -92,12 +102,13 @@ async function register(path: string, plugin: string, folder: string, jobs: Jobs
     socket.write(`${registration};plugin=${plugin}\0`)
     await once(socket, 'readable', { signal })
     const answer = String(socket.read(3) ?? '')
+    if (answer === '') throw new Error(hasClosed)
     if (answer !== 'OK\0')
       throw new Error(`Nagios has refused the worker: ${quote(answer + (socket.read() ?? ''))}`)
     return new Link(socket, journal, jobs.run)
   } catch (error) {
     socket.destroy()
-    throw signal.aborted ? new Error('Nagios does not answer') : error
+    throw error
   }
 }
 

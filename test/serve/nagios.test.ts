@@ -1,0 +1,101 @@
+import { expect, test } from 'vitest'
+import { type BusyNagios, startBusyNagios } from '../daemons/busy-nagios.ts'
+import { startServe } from '../daemons/serve.ts'
+import { soak } from '../soak/play.ts'
+import { until } from '../support/host.ts'
+import { startSite } from '../support/http-server.ts'
+import { need } from '../support/need.ts'
+import { behaviours, startTcp } from '../support/tcp-server.ts'
+import { makeFolder } from '../support/temporary.ts'
+
+/** The output of each service, from a check that ends after this call. */
+async function waitForAll(nagios: BusyNagios, services: number): Promise<string[]> {
+  const outputs = new Map<number, string>()
+  nagios.takeResults()
+  const collect = () => {
+    for (const { service, state, output } of nagios.takeResults()) outputs.set(service, `${state} ${output}`)
+    return outputs.size === services ? true : undefined
+  }
+  await until('a result of each service', collect, 30)
+  return Array.from({ length: services }, (_, at) => outputs.get(at) ?? '')
+}
+
+need(
+  'nagios4',
+  'binaries',
+  'ping',
+)('lvs-checks serve under a real Nagios', () => {
+  test('gets all calls of our checks, also after a reload, and Nagios goes on without it', async () => {
+    using folder = makeFolder()
+    await using site = await startSite()
+    await using silent = await startTcp(behaviours.silent)
+    const http = `$USER1$/check_vip_service -H 127.0.0.1 -p ${site.port}`
+    const script = folder.write(
+      'check_vip_ping',
+      '#!/bin/sh\necho "a script for $NAGIOS_HOSTNAME"; exit 1',
+      0o755,
+    )
+    const cases = [
+      [http, /^0 VIP SERVICE OK - /],
+      [`${http} --bearer-env NAGIOS_HOSTNAME`, /^0 VIP SERVICE OK - /],
+      [`${http} | tr A-Z a-z`, /^0 vip service ok - /],
+      [`${script} -H 192.0.2.10`, /^1 a script for h$/],
+      [
+        `$USER1$/check_vip_service -H 127.0.0.1 -p ${silent.port}`,
+        /^2 \(Service check timed out after 3\.\d+ seconds\)/,
+      ],
+    ] as const
+    const expected = cases.map(([, pattern]) => expect.stringMatching(pattern))
+    const settings = { service_check_timeout: '3', enable_environment_macros: '1' }
+    await using nagios = await startBusyNagios({
+      commands: cases.map(([line]) => line),
+      interval: 1,
+      settings,
+    })
+    await using serve = await startServe({ nagios })
+
+    await nagios.reload()
+    await until('a new connection', () =>
+      serve.printed().split('working for').length === 3 ? true : undefined,
+    )
+    await waitForAll(nagios, cases.length)
+    expect(await waitForAll(nagios, cases.length)).toEqual(expected)
+    expect(nagios.log()).toMatch(/from worker lvs-checks timed out/)
+    const status = await serve.status()
+    expect(status).toMatchObject({
+      exitCode: 0,
+      stdout: expect.stringMatching(/has sent \d+ checks, and \d+ of them needed a process/),
+    })
+
+    await serve.end('SIGTERM')
+    expect(serve.printed()).toMatch(/^stopped: /m)
+    await waitForAll(nagios, cases.length)
+    expect(await waitForAll(nagios, cases.length)).toEqual(expected)
+    expect(await serve.status()).toMatchObject({
+      exitCode: 2,
+      stdout: expect.stringContaining('is not running'),
+    })
+  }, 120_000)
+
+  test('finishes a check that was running when it was killed', async () => {
+    await using slow = await startTcp(socket => setTimeout(() => socket.end('220 hello\n'), 1_500))
+    const commands = [`$USER1$/check_vip_service --tcp -H 127.0.0.1 -p ${slow.port} -e 220`]
+    await using nagios = await startBusyNagios({
+      commands,
+      interval: 600,
+      settings: { execute_service_checks: '0' },
+    })
+    await using serve = await startServe({ nagios })
+    nagios.command('SCHEDULE_FORCED_SVC_CHECK;h;0;0')
+    await until('the connection', () => (slow.connections > 0 ? true : undefined))
+    await serve.end('SIGKILL')
+    expect(await waitForAll(nagios, 1)).toEqual([expect.stringMatching(/^0 VIP SERVICE OK/)])
+    expect(serve.printed()).toContain('has died: finishing 1 check')
+  }, 60_000)
+
+  test('loses no result in a short soak', async () => {
+    const soaked = await soak({ checks: 1_000, services: 48, lifeSeconds: 3 })
+    expect(soaked.problems).toEqual([])
+    expect(soaked.restarts).toBeGreaterThan(0)
+  }, 180_000)
+})
