@@ -41,6 +41,9 @@ export const REPLACED_FILES: Readonly<Record<string, Stub>> = {
 module.exports = { channels: { ${silent.join(', ')} } }`
   },
 
+  // Builds a search tree of a hundred header names. For names that it lacks, undici calls toLowerCase(), with the same result.
+  'core/tree.js': () => 'module.exports = { tree: { lookup: () => null } }',
+
   // Computes tables for a code generator (every method, every status, every character class) of which the
   // client reads two. They are computed here, from the original, so an upgrade brings its own numbers.
   'llhttp/constants.js': (load, file) => {
