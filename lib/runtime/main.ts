@@ -9,6 +9,8 @@ import { world } from './world.ts'
 
 /** How long a reader of stdout may block us before the rest of the output is dropped, in ms. */
 const patience = 2_000
+/** /dev/null has the major number 1 and the minor number 3. */
+const nullDevice = 0x103
 
 /**
  * Runs one check as a process: prints its result and exits with its code. Whatever happens, the process prints a first
@@ -46,8 +48,9 @@ export function ownProcess(): Surroundings {
 export function mayColour(): boolean {
   if ((process.env.NO_COLOR ?? '') !== '' || process.env.TERM === 'dumb') return false
   try {
-    // This recognises pipes, files and sockets without loading node:tty, which would slow down every check.
-    return fstatSync(1).isCharacterDevice() && process.stdout.isTTY === true
+    // This recognises pipes, files, sockets and /dev/null without process.stdout, which loads all of Node's streams.
+    const stdout = fstatSync(1)
+    return stdout.isCharacterDevice() && stdout.rdev !== nullDevice && process.stdout.isTTY === true
   } catch {
     return false
   }
