@@ -8,6 +8,7 @@ import { parseArgs, promisify } from 'node:util'
 import { registry } from '../plugins/index.ts'
 import { TOOLS } from './build/apart.ts'
 import { type Bundle, bundleChecks, bundleSeaMain, root } from './build/bundle.ts'
+import { BUNDLE, type Chunks, joinSelected } from './build/chunks.ts'
 import { ignoreVariable } from './build/ignore-variable.ts'
 import {
   type Architecture,
@@ -43,6 +44,7 @@ interface Options {
 }
 
 interface Parts {
+  readonly chunks: Chunks
   readonly checks: Bundle
   readonly tools: Bundle
   readonly seaMain: Bundle
@@ -113,6 +115,7 @@ function describeInput(options: Options, names: readonly string[], parts: Parts)
   const stripped = findStrip(arch) !== undefined
   // The lock file stands for esbuild, pkg and Node.
   const files = [
+    'scripts/build/chunks.ts',
     'scripts/build/ignore-variable.ts',
     'scripts/build/pack.ts',
     'scripts/build/warm-up.ts',
@@ -149,7 +152,7 @@ async function pack(
   node: string,
   work: string,
 ): Promise<void> {
-  const bundle = join(work, 'bundle.js')
+  const bundle = join(work, BUNDLE)
   const main = join(work, 'sea-main.js')
   const tools = join(work, TOOLS)
   writeFileSync(bundle, parts.checks.text, 'latin1')
@@ -157,7 +160,7 @@ async function pack(
   writeFileSync(main, parts.seaMain.text)
   const parser = join(work, PARSER)
   writeFileSync(parser, parserBytes(join(root, 'package.json')))
-  const caches = await makeCaches(options, bundle, names, work)
+  const scripts = await makeScripts(options, parts.chunks, names, work)
   const home = seedPkgHome(node, options.arch)
   try {
     for (const name of options.separate ? [program, ...names] : [program]) {
@@ -167,7 +170,7 @@ async function pack(
         output: join(work, 'packed'),
         arch: options.arch,
         version: nodeVersion(),
-        assets: { bundle, [TOOLS]: tools, [PARSER]: parser, ...caches, ...only },
+        assets: { [BUNDLE]: bundle, [TOOLS]: tools, [PARSER]: parser, ...scripts, ...only },
       }
       await run(process.execPath, [script('pack.ts'), JSON.stringify(order)], {
         env: { ...cleanEnv(), HOME: home },
@@ -181,25 +184,35 @@ async function pack(
   }
 }
 
-/** An asset for each cache. The binary also finds the names of its checks here. */
-async function makeCaches(
+/** Two assets for each kind of call: a script and its code cache. The binary also finds the names of its checks here. */
+async function makeScripts(
   options: Options,
-  bundle: string,
+  chunks: Chunks,
   names: readonly string[],
   work: string,
 ): Promise<Record<string, string>> {
-  const caches: Record<string, string> = {}
-  for (const [key, calls] of listCaches(names)) {
-    const [name = ''] = key.split(' ', 1)
-    const file = join(work, `${key.replace(' ', '')}.cache`)
-    const words = [script('warm-up.ts'), bundle, file, name, ...calls]
-    // A code cache works only on the kind of processor that made it. On others the binary starts a little slower.
-    if (options.arch === process.arch)
-      await run(process.execPath, words, { env: cleanEnv(), timeout: 60_000 })
-    else writeFileSync(file, '')
-    caches[`check:${key}`] = file
+  const chunksFile = join(work, 'chunks.json')
+  writeFileSync(chunksFile, JSON.stringify(chunks))
+  const assets: Record<string, string> = {}
+  const waiting = listCaches(names).entries()
+  const makeNext = async () => {
+    for (const [key, calls] of waiting) {
+      const [name = ''] = key.split(' ', 1)
+      const [text, cache] = [join(work, `${key}.js`), join(work, `${key}.cache`)]
+      Object.assign(assets, { [`check:${key}`]: text, [`cache:${key}`]: cache })
+      // A code cache works only on the kind of processor that made it. On others the binary starts a little slower.
+      if (options.arch === process.arch) {
+        const words = [script('warm-up.ts'), chunksFile, text, cache, name, ...calls]
+        await run(process.execPath, words, { env: cleanEnv(), timeout: 60_000 })
+      } else {
+        writeFileSync(text, joinSelected(chunks, new Set()))
+        writeFileSync(cache, '')
+      }
+    }
   }
-  return caches
+  // The calls mostly wait.
+  await Promise.all([makeNext(), makeNext(), makeNext()])
+  return assets
 }
 
 /** The machine's settings for Node must not affect the binary. */

@@ -1,8 +1,9 @@
 import { createHash } from 'node:crypto'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { type BuildOptions, build } from 'esbuild'
-import { leaveApart, toolLoader, toolsEntry } from './apart.ts'
+import { type BuildOptions, build, type OutputFile } from 'esbuild'
+import { leaveApart, toolsEntry } from './apart.ts'
+import { type Chunks, joinAll, makeChunks, wrap } from './chunks.ts'
 import { dietOfUndici } from './undici-diet.ts'
 
 export const root = dirname(dirname(dirname(fileURLToPath(import.meta.url))))
@@ -27,43 +28,42 @@ const shared = {
   logLevel: 'silent',
 } as const satisfies BuildOptions
 
-/** Wraps code in a function with the parameters `require`, `module`, `exports` and `asset`, which returns an asset. */
-const wrapped = {
-  ...shared,
-  footer: { js: '})' },
-  // Code in vm.Script cannot use import(), so esbuild turns it into a lazy require.
-  supported: { 'dynamic-import': false },
-} as const satisfies BuildOptions
-const opening = '(function(require,module,exports,asset){'
-
 /** Bundles the checks, and separately the tools that only people use. */
-export async function bundleChecks(
-  entry = join(root, 'plugins/lvs-checks.ts'),
-): Promise<{ readonly checks: Bundle; readonly tools: Bundle }> {
+export async function bundleChecks(): Promise<{
+  readonly chunks: Chunks
+  readonly checks: Bundle
+  readonly tools: Bundle
+}> {
   const apart = new Set<string>()
-  const checks = await run({
-    ...wrapped,
-    entryPoints: [entry],
-    banner: { js: opening + toolLoader },
+  const modules = await run({
+    entryPoints: [join(root, 'plugins/lvs-checks.ts')],
+    format: 'esm',
+    splitting: true,
+    outdir: root,
+    define: { 'import.meta.main': 'false' },
     plugins: [dietOfUndici(join(root, 'package.json')), leaveApart(root, apart)],
   })
-  const tools = await run({
-    ...wrapped,
+  const [tools] = await run({
     stdin: { contents: toolsEntry(apart), resolveDir: root },
-    banner: { js: opening },
+    // Code in vm.Script cannot use import(), so esbuild turns it into a lazy require.
+    supported: { 'dynamic-import': false },
     plugins: [dietOfUndici(join(root, 'package.json'))],
   })
-  return { checks, tools }
+  const chunks = makeChunks(modules, 'lvs-checks.js')
+  return { chunks, checks: makeBundle(joinAll(chunks)), tools: makeBundle(wrap(tools?.text ?? '')) }
 }
 
 /** The first lines of the binary. */
-export function bundleSeaMain(): Promise<Bundle> {
-  return run({ ...shared, entryPoints: [join(root, 'scripts/build/sea-main.ts')] })
+export async function bundleSeaMain(): Promise<Bundle> {
+  const [main] = await run({ entryPoints: [join(root, 'scripts/build/sea-main.ts')] })
+  return makeBundle(main?.text)
 }
 
-async function run(options: BuildOptions): Promise<Bundle> {
-  const { outputFiles } = await build(options)
-  const text = outputFiles?.[0]?.text ?? ''
+async function run(options: BuildOptions): Promise<OutputFile[]> {
+  return (await build({ ...shared, ...options })).outputFiles ?? []
+}
+
+function makeBundle(text = ''): Bundle {
   if (!/^[\x00-\x7f]+$/.test(text)) throw new Error('the bundle is empty or has characters other than ASCII')
   return { text, hash: createHash('sha256').update(text).digest('hex') }
 }

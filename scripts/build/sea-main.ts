@@ -1,6 +1,6 @@
 /**
- * The first code in the binary. It silences the runtime, then starts the bundle with the code cache of the check. Every
- * check runs it, so it must cost nothing.
+ * The first code in the binary. It silences the runtime, then starts the script of the check with its code cache.
+ * Every check runs it, so it must cost nothing.
  */
 const { getBuiltinModule } = process
 const { NODE_DEBUG, NODE_EXTRA_CA_CERTS, NODE_USE_SYSTEM_CA, NODE_V8_COVERAGE } = process.env
@@ -30,12 +30,12 @@ function startBundle(): void {
   const only = keys.find(key => key.startsWith('only:'))
   if (only !== undefined && !linked) process.argv.splice(2, 0, only.slice('only:'.length))
   const name = linked ? called : process.argv[2]
-  // Some options (--tcp, --help) select another path through the check, which has its own cache.
-  const word = process.argv.find(each => keys.includes(`check:${name} ${each}`))
-  const key = word === undefined ? `check:${name}` : `check:${name} ${word}`
-  const cachedData = keys.includes(key) ? bytes(key) : Buffer.alloc(0)
+  // Some options (--tcp, --help) select another path through the check, which has its own script.
+  const paths = process.argv.map(word => `${name} ${word === '-h' ? '--help' : word}`)
+  const key = [...paths, name].find(each => keys.includes(`check:${each}`))
+  const cachedData = key === undefined ? Buffer.alloc(0) : bytes(`cache:${key}`)
   // V8 silently ignores a cache that does not match the processor or the flags.
-  const script = new Script(bytes('bundle').toString('latin1'), {
+  const script = new Script(bytes(key === undefined ? 'bundle' : `check:${key}`).toString('latin1'), {
     filename: 'lvs-checks.js',
     ...(cachedData.length > 0 && { cachedData }),
   })

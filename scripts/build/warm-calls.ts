@@ -28,7 +28,7 @@ export function listCaches(names: readonly string[]): Map<string, readonly strin
   const caches = new Map<string, readonly string[]>()
   for (const name of names) {
     caches.set(name, warmCalls[name] ?? ['--help'])
-    for (const word of ['-h', '--help']) caches.set(`${name} ${word}`, [word])
+    caches.set(`${name} --help`, ['--help', '-h'])
   }
   for (const [key, calls] of Object.entries(warmCalls)) {
     if (names.includes(key.split(' ', 1)[0] ?? '')) caches.set(key, calls)

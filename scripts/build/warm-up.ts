@@ -1,57 +1,70 @@
 /**
- * Makes the code cache of one check: runs the check in this process, then saves every function that V8 has compiled.
- * Without running it, the cache would contain only the outermost functions.
+ * Makes the script and the code cache for some calls of a check. It runs the calls twice in this process. The first run shows
+ * which chunks they load. The second one uses a script with these chunks, and saves every function that V8 has compiled.
  *
- *     node scripts/build/warm-up.ts BUNDLE CACHE CHECK CALL ...
+ *     node scripts/build/warm-up.ts CHUNKS SCRIPT CACHE CHECK CALL ...
  *
- * The results of the calls do not matter. V8 compiles code that they do not reach later, on demand.
+ * CHUNKS is a JSON file, in the folder of the assets. The results of the calls do not matter. The binary reads and compiles
+ * code that they do not reach on demand.
  */
+import { once } from 'node:events'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import { createRequire } from 'node:module'
 import type { AddressInfo } from 'node:net'
 import { dirname, join } from 'node:path'
 import { Script } from 'node:vm'
+import { type Chunks, joinAll, joinSelected } from './chunks.ts'
 
-const [bundle = '', cache = '', check = '', ...calls] = process.argv.slice(2)
-
-// Some checks take longer on a machine that is not part of a cluster.
-setTimeout(() => leave(), 10_000)
-
-// Compiles the code exactly as sea-main.ts does: V8 accepts the cache only for the same text.
-const script = new Script(readFileSync(bundle, 'latin1'), { filename: 'lvs-checks.js' })
+const [chunksFile = '', scriptFile = '', cacheFile = '', check = '', ...calls] = process.argv.slice(2)
 const reallyExit = process.exit.bind(process)
 const server = createServer((request, response) => {
   response.statusCode = request.url === '/' ? 200 : 404
   response.end('hello')
-}).listen(0, '127.0.0.1', callAll)
+})
+await once(server.listen(0, '127.0.0.1'), 'listening')
+const samples = new Map([
+  ['PORT', String((server.address() as AddressInfo).port)],
+  ['CONFIG', join(import.meta.dirname, 'warm-keepalived.conf')],
+  ['TABLE', join(import.meta.dirname, 'warm-ip_vs')],
+])
 
-async function callAll(): Promise<void> {
-  const { port } = server.address() as AddressInfo
-  const samples = new Map([
-    ['PORT', String(port)],
-    ['CONFIG', join(import.meta.dirname, 'warm-keepalived.conf')],
-    ['TABLE', join(import.meta.dirname, 'warm-ip_vs')],
-  ])
-  for (const words of calls) await call(words.split(' ').map(word => samples.get(word) ?? word))
-  leave()
+const chunks = JSON.parse(readFileSync(chunksFile, 'utf8')) as Chunks
+const text = joinSelected(chunks, await callAll(compile(joinAll(chunks))))
+const script = compile(text)
+await callAll(script)
+writeFileSync(scriptFile, text, 'latin1')
+writeFileSync(cacheFile, script.createCachedData())
+reallyExit(0)
+
+/** Compiles the code exactly as sea-main.ts does: V8 accepts the cache only for the same text. */
+function compile(text: string): Script {
+  return new Script(text, { filename: 'lvs-checks.js' })
 }
 
-/** Runs the bundle like a process, until it wants to exit. */
-function call(words: readonly string[]): Promise<void> {
+/** Returns the numbers of the chunks that the calls have loaded. */
+async function callAll(script: Script): Promise<Set<number>> {
+  const used = new Set<number>()
+  for (const words of calls) {
+    const loaded = await call(script, words)
+    for (const id of Object.keys(loaded)) used.add(Number(id))
+  }
+  return used
+}
+
+/** Runs the script like a process, until it wants to exit. */
+async function call(script: Script, words: string): Promise<readonly unknown[]> {
   const { promise, resolve } = Promise.withResolvers<void>()
-  process.argv = [process.execPath, process.execPath, check, ...words]
+  const argv = words.split(' ').map(word => samples.get(word) ?? word)
+  process.argv = [process.execPath, process.execPath, check, ...argv]
   process.exit = (() => resolve()) as unknown as typeof process.exit
-  script.runInThisContext()(createRequire(import.meta.url), {}, {}, asset)
-  return promise
+  // Some checks take longer on a machine that is not part of a cluster.
+  setTimeout(resolve, 6_000)
+  const loaded = script.runInThisContext()(createRequire(import.meta.url), {}, {}, asset)
+  await promise
+  return loaded
 }
 
-/** Reads an asset from the folder of the bundle. */
 function asset(name: string): Buffer {
-  return readFileSync(join(dirname(bundle), name))
-}
-
-function leave(): void {
-  writeFileSync(cache, script.createCachedData())
-  reallyExit(0)
+  return readFileSync(join(dirname(chunksFile), name))
 }
