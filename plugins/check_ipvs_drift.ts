@@ -1,4 +1,3 @@
-import { gatherDrift } from '../lib/checks/ipvs-drift/gather/gather.ts'
 import { judgeDrift } from '../lib/checks/ipvs-drift/judge/judge.ts'
 import { driftOptions, validateDrift } from '../lib/checks/ipvs-drift/options.ts'
 import { driftRules } from '../lib/checks/ipvs-drift/rules.ts'
@@ -49,7 +48,8 @@ export const check: Check = {
         },
       ],
       validate: validateDrift,
-      gather: gatherDrift,
+      gather: async (...given) =>
+        (await import('../lib/checks/ipvs-drift/gather/gather.ts')).gatherDrift(...given),
       judge: judgeDrift,
     }),
   ],

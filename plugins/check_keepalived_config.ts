@@ -1,4 +1,3 @@
-import { gatherConfig } from '../lib/checks/keepalived-config/gather/gather.ts'
 import { judgeConfig } from '../lib/checks/keepalived-config/judge/judge.ts'
 import { configOptions, validateConfig } from '../lib/checks/keepalived-config/options.ts'
 import { rules } from '../lib/checks/keepalived-config/rules.ts'
@@ -42,7 +41,8 @@ export const check: Check = {
         },
       ],
       validate: validateConfig,
-      gather: gatherConfig,
+      gather: async (...given) =>
+        (await import('../lib/checks/keepalived-config/gather/gather.ts')).gatherConfig(...given),
       judge: judgeConfig,
     }),
   ],

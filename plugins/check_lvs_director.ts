@@ -1,4 +1,3 @@
-import { gatherDirector } from '../lib/checks/lvs-director/gather/gather.ts'
 import { judgeDirector } from '../lib/checks/lvs-director/judge/judge.ts'
 import { directorOptions, validateDirector } from '../lib/checks/lvs-director/options.ts'
 import { directorRules } from '../lib/checks/lvs-director/rules.ts'
@@ -42,7 +41,8 @@ export const check: Check = {
       ],
       validate: validateDirector,
       isLight: ({ hostname, config }) => hostname !== undefined && config === undefined,
-      gather: gatherDirector,
+      gather: async (...given) =>
+        (await import('../lib/checks/lvs-director/gather/gather.ts')).gatherDirector(...given),
       judge: judgeDirector,
     }),
   ],

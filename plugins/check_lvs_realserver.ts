@@ -1,4 +1,3 @@
-import { gatherRealServer } from '../lib/checks/lvs-realserver/gather/gather.ts'
 import { judgeRealServer } from '../lib/checks/lvs-realserver/judge/judge.ts'
 import { realServerOptions, validateRealServer } from '../lib/checks/lvs-realserver/options.ts'
 import { realServerRules } from '../lib/checks/lvs-realserver/rules.ts'
@@ -46,7 +45,8 @@ export const check: Check = {
       ],
       validate: validateRealServer,
       isLight: ({ hostname, config }) => hostname !== undefined && config === undefined,
-      gather: gatherRealServer,
+      gather: async (...given) =>
+        (await import('../lib/checks/lvs-realserver/gather/gather.ts')).gatherRealServer(...given),
       judge: judgeRealServer,
     }),
   ],

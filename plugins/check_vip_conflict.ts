@@ -1,4 +1,3 @@
-import { gatherConflict } from '../lib/checks/vip-conflict/gather/gather.ts'
 import { judgeConflict } from '../lib/checks/vip-conflict/judge/judge.ts'
 import { conflictOptions, validateConflict } from '../lib/checks/vip-conflict/options.ts'
 import { conflictRules } from '../lib/checks/vip-conflict/rules.ts'
@@ -42,7 +41,8 @@ export const check: Check = {
         },
       ],
       validate: validateConflict,
-      gather: gatherConflict,
+      gather: async (...given) =>
+        (await import('../lib/checks/vip-conflict/gather/gather.ts')).gatherConflict(...given),
       judge: judgeConflict,
     }),
   ],

@@ -1,4 +1,3 @@
-import { gatherPing } from '../lib/checks/vip-ping/gather/gather.ts'
 import { judgePing } from '../lib/checks/vip-ping/judge/judge.ts'
 import { pingOptions, validatePing } from '../lib/checks/vip-ping/options.ts'
 import { pingRules } from '../lib/checks/vip-ping/rules.ts'
@@ -44,7 +43,8 @@ export const check: Check = {
       ],
       validate: validatePing,
       isLight: ({ config }) => config === undefined,
-      gather: gatherPing,
+      gather: async (...given) =>
+        (await import('../lib/checks/vip-ping/gather/gather.ts')).gatherPing(...given),
       judge: judgePing,
     }),
   ],

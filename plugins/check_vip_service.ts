@@ -1,5 +1,3 @@
-import { gatherHttp } from '../lib/checks/vip-service/gather/http.ts'
-import { gatherTcp } from '../lib/checks/vip-service/gather/tcp.ts'
 import { httpDeclined, httpOptions, validateHttp } from '../lib/checks/vip-service/http-options.ts'
 import { judgeHttpService, judgeTcpService } from '../lib/checks/vip-service/judge/judge.ts'
 import { serviceRules } from '../lib/checks/vip-service/rules.ts'
@@ -37,7 +35,8 @@ export const check: Check = {
       ],
       validate: validateHttp,
       isLight: ({ config }) => config === undefined,
-      gather: gatherHttp,
+      gather: async (...given) =>
+        (await import('../lib/checks/vip-service/gather/http.ts')).gatherHttp(...given),
       judge: judgeHttpService,
     }),
     defineMode({
@@ -53,7 +52,8 @@ export const check: Check = {
       ],
       validate: validateTcp,
       isLight: ({ config }) => config === undefined,
-      gather: gatherTcp,
+      gather: async (...given) =>
+        (await import('../lib/checks/vip-service/gather/tcp.ts')).gatherTcp(...given),
       judge: judgeTcpService,
     }),
   ],
