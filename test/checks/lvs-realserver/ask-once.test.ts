@@ -1,0 +1,26 @@
+import { expect, test } from 'vitest'
+import { askOnce } from '../../../lib/checks/lvs-realserver/gather/ask-once.ts'
+import { failure } from '../../../lib/probe/outcome.ts'
+import type { Probes } from '../../../lib/probe/probes.ts'
+import { readClients } from '../../../lib/probe/questions/clients.ts'
+import { readShapers, readTcFilters } from '../../../lib/probe/questions/traffic-control.ts'
+import { startDeadline } from '../../../lib/runtime/clock.ts'
+import { world } from '../../../lib/runtime/world.ts'
+
+test('shared commands run once, and all others each time', async () => {
+  const started: string[] = []
+  const command: Probes['command'] = async program => {
+    started.push(program)
+    return failure('missing', `${program} is not installed`)
+  }
+  const probes = askOnce({ ...world, command })
+  const deadline = startDeadline(5, new AbortController().signal)
+  for (const _ of ['first', 'second']) {
+    await readTcFilters(probes, deadline)
+    await readShapers(['eth0'], probes, deadline)
+    await readClients(probes, deadline)
+    await probes.command('netstat', [], deadline)
+  }
+  deadline.stop()
+  expect(started).toEqual(['tc', 'ss', 'ip', 'netstat', 'netstat'])
+})
