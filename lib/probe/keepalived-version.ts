@@ -13,20 +13,29 @@ const sizeLimit = 16 * 1024 * 1024
  */
 export function readInstalledVersion(): string | undefined {
   for (const path of keepalivedPrograms) {
-    const found = withFile(path, (descriptor, { size }) => {
-      const program = Buffer.allocUnsafe(Math.min(size, sizeLimit))
-      return success(findVersion(program.subarray(0, readSync(descriptor, program))))
-    })
+    const found = withFile(path, (descriptor, { size }) => success(searchProgram(descriptor, size)))
     if (found.ok) return found.value
   }
   return undefined
 }
 
 const title = 'Keepalived v'
+/** Bytes. New memory for the whole program would cost more time than the search. */
+const step = 32_768
 
-/** Finds `Keepalived v2.2.7 (01/16,2022)` in the program. */
+function searchProgram(descriptor: number, size: number): string | undefined {
+  // The parts overlap, because the text may begin at the end of one.
+  const part = Buffer.allocUnsafe(step + 32)
+  for (let at = 0; at < Math.min(size, sizeLimit); at += step) {
+    const version = findVersion(part.subarray(0, readSync(descriptor, part, 0, part.length, at)))
+    if (version !== undefined) return version
+  }
+  return undefined
+}
+
+/** Finds `Keepalived v2.2.7 (01/16,2022)` in a part of the program. */
 function findVersion(program: Buffer): string | undefined {
-  for (let at = program.indexOf(title); at >= 0; at = program.indexOf(title, at + 1)) {
+  for (let at = program.indexOf(title); at >= 0 && at < step; at = program.indexOf(title, at + 1)) {
     const start = at + title.length
     const [version] = /^\d{1,3}\.\d{1,3}\.\d{1,3}/.exec(program.toString('latin1', start, start + 12)) ?? []
     if (version !== undefined) return version

@@ -23,10 +23,11 @@ export function explainStructure(
   readings: readonly Reading[],
   root: RootKeywords,
 ): Diagnostic[] {
-  const places = indexKeywords(root)
   const strangers = collectStrangers(readings)
   const opened = new Set(strangers.filter(each => each.opens).map(each => each.at + 1))
   const odd = readings.flatMap(each => each.braces)
+  // Only mistakes need the index, and it takes long to build.
+  const places = indexKeywords(strangers.length + odd.length > 0 ? root : {})
   const stray = odd.filter(({ kind, at }) => kind === 'unexpected' && !opened.has(at))
   const braces = [
     ...readings.flatMap(findUnopenedBlocks),
