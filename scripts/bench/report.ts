@@ -80,10 +80,17 @@ export function renderFigures(plan: Plan, costs: Costs): string[] {
 }
 
 /** The targets for start-up, as multiples of an idle Node. */
-const targets: Readonly<Record<string, number>> = { TCP: 1.25, HTTP: 1.6 }
+const targets: Readonly<Record<string, number>> = {
+  TCP: 1.2,
+  HTTP: 1.5,
+  'keepalived.conf, 40 real servers': 1.6,
+  'drift, 40 real servers': 1.6,
+}
+/** The target for the peak memory of each check, in MB. */
+const memoryTarget = 55
 
 function targetOf(title: string): number | undefined {
-  return title.endsWith(', --help') ? 1.1 : targets[title]
+  return title.endsWith(', --help') ? 1.05 : targets[title]
 }
 
 /** If the target is inside the interval, the next run may have the opposite result. */
@@ -101,7 +108,19 @@ export function renderTargets(plan: Plan, costs: Costs): string[] {
     const shown = showRatio({ median, from: interval[0], to: interval[1] })
     return [[command.title, `≤ ${limit}`, shown, judge(measured, limit)]]
   })
-  return renderTable(['call', 'target', 'measured', 'reached?'], rows)
+  const memory = plan.checks.map(({ ours }) => judgeMemory(costs, ours))
+  return renderTable(['call', 'target', 'measured', 'reached?'], [...rows, ...memory])
+}
+
+function judgeMemory(costs: Costs, command: Command): string[] {
+  const peaks = (costs.get(command) ?? []).map(cost => cost.peakMb)
+  const measured = ratioOf(
+    peaks,
+    peaks.map(() => 1),
+  )
+  const [middle, low, high] = [measured.median, ...measured.interval].map(each => each.toFixed(1))
+  const shown = `${middle} (${low}–${high})`
+  return [`${command.title}, peak MB`, `≤ ${memoryTarget}`, shown, judge(measured, memoryTarget)]
 }
 
 /** The CPU time of a check under Nagios, compared with the plugin in C that does the same. */

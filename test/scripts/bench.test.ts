@@ -110,8 +110,9 @@ describe('report', () => {
 
   test('shows which targets were reached', () => {
     expect(renderTargets(plan, costs).slice(2)).toEqual([
-      '| check_vip_ping, --help | ≤ 1.1 | 1.05 (1.05–1.05) | yes |',
-      '| TCP | ≤ 1.25 | 1.30 (1.30–1.30) | no |',
+      '| check_vip_ping, --help | ≤ 1.05 | 1.05 (1.05–1.05) | yes |',
+      '| TCP | ≤ 1.2 | 1.30 (1.30–1.30) | no |',
+      '| TCP, peak MB | ≤ 55 | 40.0 (40.0–40.0) | yes |',
     ])
   })
 
@@ -119,7 +120,7 @@ describe('report', () => {
     const rounds = [44, 50, 60].map(wallMs => ({ wallMs, cpuMs: 44, peakMb: 40 }))
     const floors = [40, 40, 40].map(wallMs => ({ wallMs, cpuMs: 40, peakMb: 38 }))
     const varied = new Map([...costs, [ours, rounds], [floor, floors]])
-    expect(renderTargets(plan, varied)[3]).toBe('| TCP | ≤ 1.25 | 1.25 (1.10–1.50) | too close to tell |')
+    expect(renderTargets(plan, varied)[3]).toBe('| TCP | ≤ 1.2 | 1.25 (1.10–1.50) | too close to tell |')
   })
 
   test('compares our check with a peer', () => {
