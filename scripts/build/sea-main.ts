@@ -39,7 +39,8 @@ function startBundle(): void {
     filename: 'lvs-checks.js',
     ...(cachedData.length > 0 && { cachedData }),
   })
-  script.runInThisContext()(require, {}, {}, bytes)
+  // `require` would also build an ES module for each module of Node.
+  script.runInThisContext()(getBuiltinModule, {}, {}, bytes)
 }
 
 process.removeAllListeners('warning')
