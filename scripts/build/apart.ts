@@ -1,6 +1,6 @@
 /**
- * Moves `lvs-checks explain`, `objects` and `permissions`, with their libraries, from the bundle to an asset. Every check reads
- * the whole bundle when it starts, but an asset only on demand.
+ * Moves `lvs-checks explain`, `objects` and `permissions`, with their libraries, from the bundle to an asset. The binary reads
+ * an asset only on demand.
  */
 import { relative, resolve } from 'node:path'
 import type { Plugin } from 'esbuild'

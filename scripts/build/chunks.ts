@@ -25,14 +25,13 @@ export function makeChunks(modules: readonly OutputFile[], entry: string): Chunk
   return files.map(({ text }) => `(require,asset,load,tool)=>{${rewriteModule(text, load)}}`)
 }
 
+/** Other forms of import and export remain, so that the script does not compile and the build fails. */
 function rewriteModule(text: string, load: (name: string) => string): string {
   const rename = (list: string, order: string) => list.replace(/([\w$]+) as ([\w$]+)/g, order)
+  const bind = (list: string, from: string) => `var${rename(list, '$1:$2')}=${load(from)}`
   return text
-    .replace(/\bimport"(.+?)"/g, (_, from) => load(from))
-    .replace(
-      /\bimport(\{[\w$ ,]*\})from"(.+?)"/g,
-      (_, list, from) => `var${rename(list, '$1:$2')}=${load(from)}`,
-    )
+    .replace(/\bimport"(\.\/[\w.-]+|node:\w+)"/g, (_, from) => load(from))
+    .replace(/\bimport(\{[\w$ ,]*\})from"(.+?)"/g, (_, list, from) => bind(list, from))
     .replace(/\bimport\("(.+?)"\)/g, (_, from) => `(async()=>${load(from)})()`)
     .replace(/\bexport(\{[\w$ ,]*\});\n$/, (_, list) => `return${rename(list, '$2:$1')}`)
     .replace(/\bexport default (?=[\w$]+\(\);\n$)/, 'return ')
@@ -43,23 +42,19 @@ export function wrap(code: string): string {
   return `(function(require,module,exports,asset){${code}})`
 }
 
-/** The script with all chunks. Its function returns an array with an entry for each chunk that has been loaded. */
-export function joinAll(chunks: Chunks): string {
-  return join(chunks)
-}
-
-/** A script with the selected chunks. It reads the others from the asset with all chunks, on demand. */
-export function joinSelected(chunks: Chunks, selected: ReadonlySet<number>): string {
-  const all = joinAll(chunks)
-  const locate = (chunk: string) => `[${all.indexOf(chunk)},${chunk.length}]`
-  return join(chunks.map((chunk, id) => (selected.has(id) ? chunk : locate(chunk))))
-}
-
 const chunkLoader = [
   `function read([at,length]){return require("node:vm").runInThisContext(asset("${BUNDLE}").toString("latin1",at,at+length),"lvs-checks.js")}`,
   'function load(id){var chunk=chunks[id];return loaded[id]??=(Array.isArray(chunk)?read(chunk):chunk)(require,asset,load,tool)??{}}',
 ].join('')
 
-function join(chunks: Chunks): string {
+/** A script with all these chunks. Its function returns an array, with an entry for each chunk that it loads. */
+export function joinAll(chunks: Chunks): string {
   return wrap(`${toolLoader}${chunkLoader}var loaded=[],chunks=[${chunks.join(',')}];load(0);return loaded`)
+}
+
+/** A script with the selected chunks. For each other one, it contains the place in the asset with all chunks. */
+export function joinSelected(chunks: Chunks, selected: ReadonlySet<number>): string {
+  const all = joinAll(chunks)
+  const locate = (chunk: string) => `[${all.indexOf(chunk)},${chunk.length}]`
+  return joinAll(chunks.map((chunk, id) => (selected.has(id) ? chunk : locate(chunk))))
 }
