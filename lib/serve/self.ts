@@ -1,6 +1,7 @@
-import { type ChildProcess, type StdioOptions, spawn } from 'node:child_process'
+import { type StdioOptions, spawn } from 'node:child_process'
 import { isSea } from 'node:sea'
 import { Worker } from 'node:worker_threads'
+import { quoteWord } from '../core/shell-word.ts'
 import type { StartThread } from './runner/threads.ts'
 
 /** The words that run this program: the executable, or Node with the source. */
@@ -16,6 +17,7 @@ export const startThread: StartThread = options =>
 
 /**
  * Runs a program when this process has ended, even by SIGKILL. Until then, a shell waits for the end of its stdin.
+ * @param words are in its environment meanwhile, because every user can see a command line
  * @param inherited become its file descriptors 3, 4 and so on
  * @returns cancels it
  */
@@ -23,10 +25,10 @@ export function runAfterDeath(
   words: readonly string[],
   ...inherited: Exclude<StdioOptions, string>
 ): () => void {
-  const stdio: StdioOptions = ['pipe', 'ignore', 'inherit', ...inherited]
-  const shell: ChildProcess = spawn('/bin/sh', ['-c', 'read -r _; exec "$@"', 'sh', ...words], {
+  const shell = spawn('/bin/sh', ['-c', 'read -r _; eval "exec $AFTER_DEATH"'], {
+    env: { ...process.env, AFTER_DEATH: words.map(quoteWord).join(' ') },
+    stdio: ['pipe', 'ignore', 'inherit', ...inherited],
     detached: true,
-    stdio,
   })
   shell.on('error', () => undefined)
   return () => void shell.kill('SIGKILL')

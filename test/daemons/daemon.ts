@@ -120,7 +120,7 @@ function isMarked(pid: number, mark: string): boolean {
   return readOrNothing(`/proc/${pid}/environ`).split('\0').includes(mark)
 }
 
-function readOrNothing(file: string): string {
+export function readOrNothing(file: string): string {
   try {
     return readFileSync(file, 'latin1')
   } catch {

@@ -1,5 +1,5 @@
 import { once } from 'node:events'
-import { mkdirSync, statSync } from 'node:fs'
+import { globSync, mkdirSync, statSync } from 'node:fs'
 import type { IncomingMessage } from 'node:http'
 import { request } from 'node:https'
 import { join } from 'node:path'
@@ -8,7 +8,7 @@ import { expect, test } from 'vitest'
 import { renderIcingaCommands } from '../../lib/objects/call/icinga2-commands.ts'
 import { parseIcingaArguments } from '../../lib/parsers/monitoring/icinga-request.ts'
 import { parseOptions } from '../../lib/runtime/cli/parse.ts'
-import { freePort } from '../daemons/daemon.ts'
+import { freePort, readOrNothing } from '../daemons/daemon.ts'
 import { startIcinga } from '../daemons/icinga.ts'
 import { startServe } from '../daemons/serve.ts'
 import { makeIdentity } from '../support/certificate.ts'
@@ -82,6 +82,8 @@ need(
       exitcode: 3,
     })
     expect(server.connections).toBe(connections)
+    const commandLines = globSync('/proc/[0-9]*/cmdline').map(readOrNothing)
+    expect(commandLines.join()).not.toContain(serve.password())
     expect(statSync(join(serve.folder, 'icinga')).mode & 0o077).toBe(0)
     expect(await ask(serve.port, serve.password(), 'check_vip_ping', [])).toMatchObject({
       status: 400,

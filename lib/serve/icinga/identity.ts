@@ -23,7 +23,7 @@ export async function getIdentity(options: ServeOptions): Promise<Outcome<Identi
   if (!authority.ok) {
     const hint =
       authority.kind === 'missing'
-        ? `On a master, run: icinga2 api setup. On other hosts, put a certificate in ${options.cert}: see man lvs-checks`
+        ? `On a master, run: icinga2 api setup. On other hosts, put a certificate in ${options.cert}: see lvs-checks serve --help`
         : 'Run lvs-checks serve as the user of Icinga'
     return { ...authority, hint }
   }
