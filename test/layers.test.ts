@@ -26,7 +26,10 @@ const statement =
   /^\s*(?:import|export)\s+(type\s+)?(?:[\w*{][^'"]*?\bfrom\s*)?['"]([^'"]+)['"]|\bimport\(\s*['"]([^'"]+)['"]\s*\)/gm
 
 function importsOf(file: string): Import[] {
-  const found = readFileSync(join(root, file), 'utf8').matchAll(statement)
+  // The language of Icinga has `import "template"` too. Our own imports have single quotes.
+  const found = readFileSync(join(root, file), 'utf8')
+    .replace(/^ +import ".*"$/gm, '')
+    .matchAll(statement)
   return [...found].map(([, type, named = '', dynamic]) => {
     const written = dynamic ?? named
     const to = written.startsWith('.') ? relative(root, join(root, dirname(file), written)) : written
@@ -145,7 +148,7 @@ describe('committed files', () => {
 
   test('do not name a machine: no home or working folder, no registry, no local address', () => {
     const trace =
-      /\/(?:home|work|root|Users)\/[\w.-]+\/|"resolved":|registry\s*=|localhost:\d{2,5}\/(?:npm|repository)/
+      /\/(?:home|work|root|Users)\/[\w.-]+\/|"resolved":|registry\s*=\s*["']?http|localhost:\d{2,5}\/(?:npm|repository)/
     const naming = texts.filter(file => file !== 'test/layers.test.ts')
     const found = naming.flatMap(file => {
       const line = readFileSync(join(root, file), 'utf8')

@@ -25,7 +25,7 @@ export function describeProgram(word: string | undefined, checks: readonly Check
     '  lvs-checks explain RULE   explains an alarm, and how to fix its cause',
     '  lvs-checks objects FORMAT writes the monitoring configuration of a cluster',
     '  lvs-checks permissions    shows what the agent cannot read, and how to fix it',
-    '  lvs-checks serve          runs the checks for Nagios or Icinga 2 in one process',
+    '  lvs-checks serve          runs all checks in one resident process',
     '  lvs-checks install DIR    makes a link for each check in DIR',
   ]
   return { exitCode, stdout: `${lines.join('\n')}\n` }

@@ -68,9 +68,13 @@ export async function askStatus(folder: string): Promise<Finding> {
     return JSON.parse(await text(connect({ path: socketIn(folder), signal: AbortSignal.timeout(5_000) })))
   } catch (error) {
     if (!['ENOENT', 'ECONNREFUSED'].includes(codeOf(error)))
-      return state('UNKNOWN', `lvs-checks serve does not answer (${codeOf(error) || error})`, {
-        hint: readLog,
-      })
+      return state(
+        'UNKNOWN',
+        `lvs-checks serve ${codeOf(error) === 'ABORT_ERR' ? 'does not answer within 5 s' : `cannot be asked: ${codeOf(error) || error}`}`,
+        {
+          hint: readLog,
+        },
+      )
     const hint = 'Start it as the user of the monitoring system: systemctl enable --now lvs-checks@nagios'
     return state('CRITICAL', 'lvs-checks serve is not running: each check starts a process', { hint })
   }

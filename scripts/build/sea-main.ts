@@ -12,8 +12,11 @@ const { NODE_DEBUG, NODE_EXTRA_CA_CERTS, NODE_USE_SYSTEM_CA, NODE_V8_COVERAGE } 
  */
 function quietRuntime(): void {
   const { closeSync, openSync } = getBuiltinModule('node:fs')
-  closeSync(2)
-  openSync('/dev/null', 'w')
+  // `lvs-checks serve` writes its log there.
+  if (process.argv[2] !== 'serve') {
+    closeSync(2)
+    openSync('/dev/null', 'w')
+  }
   // Otherwise Node writes coverage files when it exits, and hangs if it cannot.
   if (NODE_V8_COVERAGE) getBuiltinModule('node:v8').stopCoverage()
 }

@@ -26,8 +26,12 @@ export async function runPrivileged(
     return { ...second, text: second.text.replace(/^sudo/, program) }
   const isAllowed = second.ok && !isRefusedBySudo(second.value)
   if (isAllowed && !isRefused(second, result => isRefusal(withoutSudo(result)))) return second
-  return explainRefusal(program, sudoersHint(path, argv))
+  const isConfined = second.ok && second.value.stderr.includes('"no new privileges"')
+  return explainRefusal(program, isConfined ? allowSudo : sudoersHint(path, argv))
 }
+
+/** No line for sudoers would help then. */
+const allowSudo = 'Set NoNewPrivileges=no in the unit that runs this check: systemctl edit UNIT'
 
 export function explainRefusal(program: string, hint: string | undefined): Failure {
   const text = `cannot run ${program}: permission denied, even with sudo -n`
