@@ -105,3 +105,9 @@ test('special characters of sudoers are escaped', () => {
     ': nagios ALL=(root) NOPASSWD: /usr/bin/timeout -k 0.1 60 /usr/sbin/x a\\,b c\\:d e\\=f 2001\\:db8\\:\\:1 two\\ words \\*',
   )
 })
+
+test('if the unit forbids sudo, the hint is not a line for sudoers', async () => {
+  const stderr = 'sudo: The "no new privileges" flag is set, which prevents sudo from running as root.\n'
+  const { outcome } = await run(refusal, result({ exitCode: 1, stderr }))
+  expect(outcome).toMatchObject({ kind: 'denied', hint: expect.stringContaining('NoNewPrivileges=no') })
+})
