@@ -50,6 +50,7 @@ export async function runServe(
 }
 
 async function serve(options: ServeOptions, signal: AbortSignal, registry: Registry): Promise<Result> {
+  if (signal.aborted) return ended
   const stopped = once(signal, 'abort').then(() => 'stopping')
   const [runner, log] = prepareProcess(options, registry)
   const fronts: Front[] = []

@@ -1,3 +1,6 @@
+import { mkdirSync } from 'node:fs'
+import { createServer, type Socket } from 'node:net'
+import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { type BusyNagios, startBusyNagios } from '../daemons/busy-nagios.ts'
 import { startServe } from '../daemons/serve.ts'
@@ -98,4 +101,29 @@ need(
     expect(soaked.problems).toEqual([])
     expect(soaked.restarts).toBeGreaterThan(0)
   }, 180_000)
+})
+
+need('binaries')('lvs-checks serve', () => {
+  test('registers again after a reload that leaves its connections open, as that of Naemon may', async () => {
+    using folder = makeFolder()
+    mkdirSync(join(folder.path, 'rw'))
+    const accept = (socket: Socket) =>
+      socket
+        .unref()
+        .on('error', () => undefined)
+        .write('OK\0')
+    // The queue of Naemon is as short.
+    const listen = () =>
+      createServer(accept)
+        .listen({ path: join(folder.path, 'rw/nagios.qh'), backlog: 3 })
+        .unref()
+    const first = listen()
+    await using serve = await startServe({ nagios: { folder: folder.path } })
+    first.close()
+    const second = listen()
+    await until('a new connection', () =>
+      serve.printed().split('working for').length === 3 ? true : undefined,
+    )
+    second.close()
+  })
 })

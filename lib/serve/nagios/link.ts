@@ -30,8 +30,7 @@ const interrupted: JobResult = {
  * eleven minutes if its job had none (docs/adr/0015-one-process-for-all-checks.md).
  */
 export class Link {
-  /** Resolves when the connection has ended. */
-  readonly closed: Promise<void>
+  readonly #closed: Promise<void>
   readonly #socket: Socket
   readonly #journal: Journal
   readonly #runJob: RunJob
@@ -45,10 +44,14 @@ export class Link {
     this.#socket = socket
     this.#journal = journal
     this.#runJob = runJob
-    this.closed = new Promise<void>(resolve => socket.once('close', resolve)).then(() => this.#interrupt())
+    this.#closed = new Promise<void>(resolve => socket.once('close', resolve)).then(() => this.#interrupt())
     socket.on('error', () => undefined).setEncoding('utf8')
     socket.on('data', (text: string) => this.#receive(text)).resume()
     for (const job of [...journal.open.values()].map(parseJob)) if (job !== undefined) this.#start(job)
+  }
+
+  get isOpen(): boolean {
+    return !this.#socket.destroyed
   }
 
   /** Closes the connection as soon as no job runs. If that moment does not come, the last jobs are UNKNOWN. */
@@ -59,11 +62,12 @@ export class Link {
       await sleep(10)
       // Jobs that have come meanwhile are read after the timers.
       await new Promise(setImmediate)
-    } while (!this.#socket.destroyed && !isQuiet() && performance.now() < end)
+    } while (this.isOpen && !isQuiet() && performance.now() < end)
     this.#interrupt()
     this.#send()
     this.#socket.end()
-    await Promise.race([this.closed, sleep(1_000)])
+    await Promise.race([this.#closed, sleep(1_000)])
+    this.#socket.destroy()
   }
 
   #receive(text: string): void {

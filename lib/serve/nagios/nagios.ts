@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { state } from '../../core/finding.ts'
 import { count, quote } from '../../core/text.ts'
+import { Stamps } from '../../probe/stamps.ts'
 import { codeOf } from '../../probe/system-error.ts'
 import type { Front } from '../front.ts'
 import type { Log } from '../log.ts'
@@ -37,13 +38,15 @@ const reasons: Readonly<Record<string, string>> = {
 export function serveNagios(given: string | undefined, folder: string, runner: Runner, log: Log): Front {
   const jobs = new Jobs(runner, log)
   const stopping = new AbortController()
-  const stopped = once(stopping.signal, 'abort')
+  const rest = (ms: number) => sleep(ms, 0, { signal: stopping.signal }).catch(() => undefined)
   let path: string | undefined
   let problem: string | undefined = 'not connected yet'
 
   /** One connection for each check: of a worker with several plugins, Nagios would later use freed memory. */
   const work = async (socket: string) => {
     const links: Link[] = []
+    const file = new Stamps()
+    file.stat(socket)
     try {
       const add = async (name: string) =>
         links.push(await register(socket, name, folder, jobs, stopping.signal))
@@ -51,7 +54,9 @@ export function serveNagios(given: string | undefined, folder: string, runner: R
         if (each.status === 'rejected') throw each.reason
       problem = undefined
       log.event(`working for Nagios at ${socket}`)
-      await Promise.race([stopped, ...links.map(link => link.closed)])
+      // A child of Naemon may keep our connections open after a reload, but the socket is a new file then.
+      while (links.every(link => link.isOpen) && file.areUnchanged() && !stopping.signal.aborted)
+        await rest(500)
       problem = hasClosed
     } finally {
       await Promise.all(links.map(link => link.leave()))
@@ -67,7 +72,7 @@ export function serveNagios(given: string | undefined, folder: string, runner: R
         })
       }
       if (problem !== before && !stopping.signal.aborted) log.event(`waiting for ${path}: ${problem}`)
-      await sleep(path === undefined ? 10_000 : 500, 0, { signal: stopping.signal }).catch(() => undefined)
+      await rest(path === undefined ? 10_000 : 500)
     }
   }
   const ended = keepWorking()
@@ -108,7 +113,10 @@ async function register(
     return new Link(socket, journal, jobs.run)
   } catch (error) {
     socket.destroy()
-    throw error
+    if (codeOf(error) !== 'EAGAIN') throw error
+    // Only a few connections fit into the queue of the socket.
+    await sleep(50, 0, { signal })
+    return register(path, plugin, folder, jobs, signal)
   }
 }
 
@@ -119,6 +127,6 @@ export async function inheritJobs(runner: Runner, log: Log): Promise<void> {
   if (size > 0) log.event(`lvs-checks serve has died: finishing ${count(size, 'check')} that it had begun`)
   const link = new Link(new Socket({ fd: 3 }), journal, new Jobs(runner, log).run)
   // Only the number of the next job shows whether the journal lacks one.
-  await Promise.race([link.closed, sleep(1_100)])
+  await sleep(1_100)
   await link.leave()
 }
