@@ -62,3 +62,8 @@ function address(bytes: readonly number[]): string {
 function hex(value: number, digits: number): string {
   return value.toString(16).toUpperCase().padStart(digits, '0')
 }
+
+/** Moves the real servers of a configuration or a table to the loopback: check_lvs_director sends packets to them. */
+export function keepOnLoopback(text: string): string {
+  return text.replaceAll('198.19.', '127.19.').replaceAll('-> C613', '-> 7F13')
+}

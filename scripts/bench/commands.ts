@@ -102,8 +102,7 @@ function clusterLines(path: string, size: string): Line[] {
 /** Calls that examine this host. They do the same work on a host without a cluster. */
 function hostLines({ clusters, tcp }: Ports): Line[] {
   const found = [0, 1, 2]
-  // Its pings would leave this host.
-  const director = `check_lvs_director --config ${clusters}/40.conf --no-log --no-ping`
+  const director = `check_lvs_director --config ${clusters}/director.conf --no-log`
   const realServer = `check_lvs_realserver --vip 127.0.0.2 -p ${tcp} -w 100 -c 200`
   // The loopback does not use ARP: the check reads everything, but does not wait for answers.
   const conflict = 'check_vip_conflict -H 127.0.0.1 -I lo --director lvs1=127.0.0.2'

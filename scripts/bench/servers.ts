@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { makeCertificates } from '../../test/support/certificates.ts'
 import { startSite } from '../../test/support/http-server.ts'
 import { behaviours, startTcp } from '../../test/support/tcp-server.ts'
-import { writeConfig, writeTable } from './cluster.ts'
+import { keepOnLoopback, writeConfig, writeTable } from './cluster.ts'
 
 /** The servers for the benchmark, in their own process: their work must not count. */
 export interface Ports {
@@ -23,6 +23,7 @@ function writeClusters(): string {
     writeFileSync(join(folder, `${realServers}.conf`), writeConfig(realServers))
     writeFileSync(join(folder, `${realServers}.table`), writeTable(realServers))
   }
+  writeFileSync(join(folder, 'director.conf'), keepOnLoopback(writeConfig(40)))
   return folder
 }
 
