@@ -129,7 +129,13 @@ need(
 
   async function see(address: string) {
     const argv = ['--config', config(address), '--no-log', '--output', 'json']
-    const { stdout } = await runBinary('check_lvs_director', argv, { netns: director.name, user: 'nobody' })
+    // The check must not find the keepalived of another test.
+    const inside = ['unshare', '--pid', '--fork', '--mount-proc']
+    const { stdout } = await runBinary('check_lvs_director', argv, {
+      inside,
+      netns: director.name,
+      user: 'nobody',
+    })
     return problemsOf(JSON.parse(stdout).finding).filter(({ rule }) => rule === 'real-server-off-link')
   }
 
