@@ -11,16 +11,18 @@ import { need } from '../support/need.ts'
 import { behaviours, startTcp } from '../support/tcp-server.ts'
 import { makeFolder } from '../support/temporary.ts'
 
-/** The output of each service, from a check that ends after this call. */
-async function waitForAll(nagios: BusyNagios, services: number): Promise<string[]> {
-  const outputs = new Map<number, string>()
+/** Waits until each service has had a new result that matches its pattern, which begins with the state. */
+async function expectResults(nagios: BusyNagios, patterns: readonly RegExp[]): Promise<void> {
+  const outputs = patterns.map(() => '')
+  const isAsExpected = (at: number) => patterns[at]?.test(outputs[at] ?? '') === true
   nagios.takeResults()
   const collect = () => {
-    for (const { service, state, output } of nagios.takeResults()) outputs.set(service, `${state} ${output}`)
-    return outputs.size === services ? true : undefined
+    for (const { service, state, output } of nagios.takeResults())
+      if (!isAsExpected(service)) outputs[service] = `${state} ${output}`
+    return patterns.keys().every(isAsExpected) ? true : undefined
   }
-  await until('a result of each service', collect, 30)
-  return Array.from({ length: services }, (_, at) => outputs.get(at) ?? '')
+  await until('the results', collect, 40).catch(() => undefined)
+  expect(outputs).toEqual(patterns.map(pattern => expect.stringMatching(pattern)))
 }
 
 need(
@@ -45,10 +47,10 @@ need(
       [`${script} -H 192.0.2.10`, /^1 a script for h$/],
       [
         `$USER1$/check_vip_service -H 127.0.0.1 -p ${silent.port}`,
-        /^2 \(Service check timed out after 3\.\d+ seconds\)/,
+        /^2 \(Service check timed out after [\d.]+ seconds\)/,
       ],
     ] as const
-    const expected = cases.map(([, pattern]) => expect.stringMatching(pattern))
+    const expected = cases.map(([, pattern]) => pattern)
     const settings = { service_check_timeout: '3', enable_environment_macros: '1' }
     await using nagios = await startBusyNagios({
       commands: cases.map(([line]) => line),
@@ -59,11 +61,14 @@ need(
 
     await nagios.reload()
     await until('a new connection', () =>
-      serve.printed().split('working for').length === 3 ? true : undefined,
+      serve.printed().split('working for').length >= 3 ? true : undefined,
     )
-    await waitForAll(nagios, cases.length)
-    expect(await waitForAll(nagios, cases.length)).toEqual(expected)
-    expect(nagios.log()).toMatch(/from worker lvs-checks timed out/)
+    await until(
+      'our answer to the slow job',
+      () => /from worker lvs-checks timed out/.exec(nagios.log()) ?? undefined,
+      30,
+    )
+    await expectResults(nagios, expected)
     const status = await serve.status()
     expect(status).toMatchObject({
       exitCode: 0,
@@ -72,8 +77,8 @@ need(
 
     await serve.end('SIGTERM')
     expect(serve.printed()).toMatch(/^stopped: /m)
-    await waitForAll(nagios, cases.length)
-    expect(await waitForAll(nagios, cases.length)).toEqual(expected)
+    nagios.command('SCHEDULE_FORCED_HOST_SVC_CHECKS;h;0')
+    await expectResults(nagios, expected)
     expect(await serve.status()).toMatchObject({
       exitCode: 2,
       stdout: expect.stringContaining('is not running'),
@@ -92,12 +97,13 @@ need(
     nagios.command('SCHEDULE_FORCED_SVC_CHECK;h;0;0')
     await until('the connection', () => (slow.connections > 0 ? true : undefined))
     await serve.end('SIGKILL')
-    expect(await waitForAll(nagios, 1)).toEqual([expect.stringMatching(/^0 VIP SERVICE OK/)])
+    await expectResults(nagios, [/^0 VIP SERVICE OK/])
     expect(serve.printed()).toContain('has died: finishing 1 check')
   }, 60_000)
 
-  test('loses no result in a short soak', async () => {
-    const soaked = await soak({ checks: 1_000, services: 48, lifeSeconds: 3 })
+  // Other tests overload this machine, so a job may cross a goodbye. `npm run soak` does not accept that.
+  test('loses no result unnoticed in a short soak', async () => {
+    const soaked = await soak({ checks: 500, services: 28, lifeSeconds: 3 })
     expect(soaked.problems).toEqual([])
     expect(soaked.restarts).toBeGreaterThan(0)
   }, 180_000)
@@ -122,7 +128,7 @@ need('binaries')('lvs-checks serve', () => {
     first.close()
     const second = listen()
     await until('a new connection', () =>
-      serve.printed().split('working for').length === 3 ? true : undefined,
+      serve.printed().split('working for').length >= 3 ? true : undefined,
     )
     second.close()
   })

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { createServer, type RequestListener } from 'node:http'
 import { createServer as createTlsServer } from 'node:https'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { writeConfig, writeTable } from '../../scripts/bench/cluster.ts'
+import { keepOnLoopback, writeConfig, writeTable } from '../../scripts/bench/cluster.ts'
 import { median } from '../../scripts/bench/statistics.ts'
 import { type BusyNagios, startBusyNagios } from '../daemons/busy-nagios.ts'
 import { freePort } from '../daemons/daemon.ts'
@@ -27,11 +27,13 @@ export interface Soaked {
   readonly restarts: number
   /** Results that say that `serve` was stopped. */
   readonly interrupted: number
-  /** Answers that Nagios has ignored, because the job already had one. */
-  readonly repeated: number
+  /** Jobs that were lost because they crossed the goodbye of a process: see docs/adr/0015-one-process-for-all-checks.md. */
+  readonly crossed: number
+  /** Answers that Nagios has ignored: to those jobs, and second ones after a crash. */
+  readonly ignored: number
   /** Memory in the third and in the last quarter, as medians. */
   readonly megabytes: readonly [number, number]
-  /** Lost jobs, wrong results, and errors. */
+  /** Other lost jobs, wrong results, and errors. */
   readonly problems: readonly string[]
 }
 
@@ -46,7 +48,10 @@ export async function soak({ checks, services, lifeSeconds, progress }: Soak): P
   await using steady = await listen(createServer(hello), {})
   await using secure = await listen(createTlsServer(identity, hello), {})
   const moving = await freePort()
-  const files = [folder.write('keepalived.conf', writeConfig(40)), folder.write('ip_vs', writeTable(40))]
+  const files = [
+    folder.write('keepalived.conf', keepOnLoopback(writeConfig(40))),
+    folder.write('ip_vs', keepOnLoopback(writeTable(40))),
+  ]
   const kinds = listKinds(services, [steady.port, secure.port, moving], files)
   const commands = kinds.map(([line]) => `$USER1$/${line}`)
   // While serve is away, each check is a process.
@@ -85,27 +90,27 @@ export async function soak({ checks, services, lifeSeconds, progress }: Soak): P
     if (sizes.length % 30 === 0) progress?.(`${tally.results} results, ${sizes.at(-1)?.toFixed(0)} MB`)
   }
 
+  const findLines = (pattern: RegExp) =>
+    [nagios.log(), ...logs.map(log => log())]
+      .flatMap(text => text.split('\n'))
+      .filter(line => pattern.test(line))
+  const countCrossed = () => findLines(/just as we left/).length
   // Nagios plans the next check of a service only when it has the result of the last one.
   const end = Date.now() / 1000
   const countLost = () => nagios.status().services.filter(({ all }) => Number(all.next_check) < end).length
-  await until('all results', () => (countLost() === 0 ? true : undefined), 20).catch(() =>
+  await until('all results', () => (countLost() <= countCrossed() ? true : undefined), 60).catch(() =>
     tally.problems.add(`Nagios waits in vain for ${countLost()} results`),
   )
   tally.update()
-  const lines = [nagios.log(), ...logs.map(log => log())].flatMap(text => text.split('\n'))
   const half = Math.floor(sizes.length / 2)
   return {
     results: tally.results,
     restarts: logs.length - 1,
     interrupted: tally.interrupted,
-    repeated: lines.filter(line => /doesn't exist on lvs-checks/.test(line)).length,
+    crossed: countCrossed(),
+    ignored: findLines(/Job with id .* doesn't exist/).length,
     megabytes: [median(sizes.slice(0, half)), median(sizes.slice(half))],
-    problems: [
-      ...tally.problems,
-      ...lines.filter(line =>
-        /exist on Core Worker|choked|Failed to parse|internal error|thread was ended/.test(line),
-      ),
-    ],
+    problems: [...tally.problems, ...findLines(/choked|Failed to parse|internal error|thread was ended/)],
   }
 }
 

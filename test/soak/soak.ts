@@ -10,11 +10,12 @@ const soaked = await soak({ checks, services: 1_500, lifeSeconds: 20, progress: 
 const [before, after] = soaked.megabytes
 const problems = [
   ...soaked.problems,
+  ...(soaked.crossed > 0 ? [`${soaked.crossed} jobs were lost because they crossed a goodbye`] : []),
   ...(after > before * 1.05 ? ['the memory has grown by more than 5 %'] : []),
 ]
 console.log(`${soaked.results} results, ${soaked.restarts} restarts`)
 console.log(
-  `${soaked.interrupted} checks were UNKNOWN because of a restart, and Nagios has ignored ${soaked.repeated} second answers`,
+  `${soaked.interrupted} checks were UNKNOWN because of a restart, and Nagios has ignored ${soaked.ignored} answers`,
 )
 console.log(`memory: ${before.toFixed(0)} MB in the third quarter, ${after.toFixed(0)} MB in the last`)
 console.log(problems.length === 0 ? 'no result was lost or wrong' : problems.slice(0, 50).join('\n'))

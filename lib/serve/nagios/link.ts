@@ -10,13 +10,14 @@ import {
   parseJob,
 } from '../../parsers/monitoring/nagios-job.ts'
 import { patienceMs } from '../front.ts'
+import type { Log } from '../log.ts'
 import type { Journal } from './journal.ts'
 
 /** Runs a job. Never throws. */
 export type RunJob = (job: Job, signal: AbortSignal) => Promise<JobResult>
 
-/** Nagios sends its jobs in bursts. After so long without one, the next is unlikely to cross our goodbye. */
-const quietMs = 50
+/** After so long without a job or an answer, Nagios has nothing more to send. */
+const quietMs = 150
 /** Nagios itself reads messages of at most 1 MB. */
 const longestMessage = 16_000_000
 
@@ -34,16 +35,18 @@ export class Link {
   readonly #socket: Socket
   readonly #journal: Journal
   readonly #runJob: RunJob
+  readonly #log: Log
   /** For each job that runs: answers it, and ends it. */
   readonly #running = new Set<(result: JobResult) => void>()
   #rest = ''
   #answers = { ids: [] as number[], text: '' }
-  #lastJob = 0
+  #lastMessage = 0
 
-  constructor(socket: Socket, journal: Journal, runJob: RunJob) {
+  constructor(socket: Socket, journal: Journal, runJob: RunJob, log: Log) {
     this.#socket = socket
     this.#journal = journal
     this.#runJob = runJob
+    this.#log = log
     this.#closed = new Promise<void>(resolve => socket.once('close', resolve)).then(() => this.#interrupt())
     socket.on('error', () => undefined).setEncoding('utf8')
     socket.on('data', (text: string) => this.#receive(text)).resume()
@@ -54,16 +57,22 @@ export class Link {
     return !this.#socket.destroyed
   }
 
-  /** Closes the connection as soon as no job runs. If that moment does not come, the last jobs are UNKNOWN. */
+  /**
+   * Closes the connection in a moment without jobs. If it does not come, the jobs that prevent it are UNKNOWN. A job that
+   * crosses our goodbye is lost. Nagios starts jobs at the beginning of each second, and at once after a late result.
+   */
   async leave(): Promise<void> {
-    const end = performance.now() + patienceMs
-    const isQuiet = () => this.#journal.open.size === 0 && performance.now() - this.#lastJob > quietMs
-    do {
+    const began = performance.now()
+    while (this.isOpen) {
       await sleep(10)
       // Jobs that have come meanwhile are read after the timers.
       await new Promise(setImmediate)
-    } while (this.isOpen && !isQuiet() && performance.now() < end)
-    this.#interrupt()
+      const now = performance.now()
+      if (Math.abs((Date.now() % 1000) - 650) > 250) continue
+      if (this.#journal.open.size === 0 && now - this.#lastMessage > quietMs) break
+      if (now - began > patienceMs) this.#interrupt()
+      if (now - began > 2 * patienceMs) break
+    }
     this.#send()
     this.#socket.end()
     await Promise.race([this.#closed, sleep(1_000)])
@@ -78,6 +87,12 @@ export class Link {
     for (const message of messages) {
       const job = parseJob(message)
       if (job === undefined) continue
+      if (this.#socket.writableEnded) {
+        this.#log.event(
+          'Nagios has sent a check just as we left: it may repeat that check only after eleven minutes',
+        )
+        continue
+      }
       // A process that crashed has read these jobs, but not noted them.
       for (let id = Math.max(this.#journal.nextId, job.id - 10_000); id < job.id; id++)
         this.#answer({ id, type: job.type }, interrupted, Date.now())
@@ -85,7 +100,7 @@ export class Link {
       jobs.push(job)
     }
     this.#journal.save()
-    this.#lastJob = performance.now()
+    this.#lastMessage = performance.now()
     for (const job of jobs) this.#start(job)
   }
 
@@ -120,6 +135,7 @@ export class Link {
     const { ids, text } = this.#answers
     this.#answers = { ids: [], text: '' }
     if (ids.length === 0 || !this.#socket.writable) return
+    this.#lastMessage = performance.now()
     this.#socket.write(text, () => {
       if (this.#socket.destroyed) return
       this.#journal.remove(ids)

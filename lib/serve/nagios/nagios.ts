@@ -110,7 +110,7 @@ async function register(
     if (answer === '') throw new Error(hasClosed)
     if (answer !== 'OK\0')
       throw new Error(`Nagios has refused the worker: ${quote(answer + (socket.read() ?? ''))}`)
-    return new Link(socket, journal, jobs.run)
+    return new Link(socket, journal, jobs.run, jobs.log)
   } catch (error) {
     socket.destroy()
     if (codeOf(error) !== 'EAGAIN') throw error
@@ -125,7 +125,7 @@ export async function inheritJobs(runner: Runner, log: Log): Promise<void> {
   const journal = new Journal(4)
   const { size } = journal.open
   if (size > 0) log.event(`lvs-checks serve has died: finishing ${count(size, 'check')} that it had begun`)
-  const link = new Link(new Socket({ fd: 3 }), journal, new Jobs(runner, log).run)
+  const link = new Link(new Socket({ fd: 3 }), journal, new Jobs(runner, log).run, log)
   // Only the number of the next job shows whether the journal lacks one.
   await sleep(1_100)
   await link.leave()
