@@ -57,26 +57,30 @@ export class Link {
     return !this.#socket.destroyed
   }
 
-  /**
-   * Closes the connection in a moment without jobs. If it does not come, the jobs that prevent it are UNKNOWN. A job that
-   * crosses our goodbye is lost. Nagios starts jobs at the beginning of each second, and at once after a late result.
-   */
+  /** Closes the connection in a moment without jobs. If it does not come, the jobs that prevent it are UNKNOWN. */
   async leave(): Promise<void> {
-    const began = performance.now()
-    while (this.isOpen) {
-      await sleep(10)
-      // Jobs that have come meanwhile are read after the timers.
-      await new Promise(setImmediate)
-      const now = performance.now()
-      if (Math.abs((Date.now() % 1000) - 650) > 250) continue
-      if (this.#journal.open.size === 0 && now - this.#lastMessage > quietMs) break
-      if (now - began > patienceMs) this.#interrupt()
-      if (now - began > 2 * patienceMs) break
+    for (const ms of [patienceMs, 1_000]) {
+      if (await this.#waitForQuiet(ms)) break
+      this.#interrupt()
     }
     this.#send()
     this.#socket.end()
     await Promise.race([this.#closed, sleep(1_000)])
     this.#socket.destroy()
+  }
+
+  /** A job that crosses our goodbye is lost. Nagios starts jobs at the beginning of each second, and at once after a late result. */
+  async #waitForQuiet(ms: number): Promise<boolean> {
+    const end = performance.now() + ms
+    while (this.isOpen && performance.now() < end) {
+      await sleep(10)
+      // Jobs that have come meanwhile are read after the timers.
+      await new Promise(setImmediate)
+      const isMidSecond = Math.abs((Date.now() % 1000) - 650) < 250
+      const isIdle = this.#journal.open.size === 0 && performance.now() - this.#lastMessage > quietMs
+      if (isMidSecond && isIdle) return true
+    }
+    return !this.isOpen
   }
 
   #receive(text: string): void {
