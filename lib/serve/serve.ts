@@ -1,5 +1,5 @@
 import { once } from 'node:events'
-import { mkdirSync } from 'node:fs'
+import { existsSync, mkdirSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { isMainThread } from 'node:worker_threads'
 import { type Finding, state } from '../core/finding.ts'
@@ -16,6 +16,7 @@ import type { Front } from './front.ts'
 import { serveIcinga } from './icinga/icinga.ts'
 import { type Log, openLog } from './log.ts'
 import { inheritJobs, serveNagios } from './nagios/nagios.ts'
+import { resumeNagios } from './nagios/pause.ts'
 import { type ServeOptions, serveHelp, serveOptions } from './options.ts'
 import type { Registry } from './runner/order.ts'
 import { Runner } from './runner/runner.ts'
@@ -26,7 +27,7 @@ import { reportToSystemd } from './systemd.ts'
 
 const ended: Result = { exitCode: exitCodes.OK, stdout: '' }
 
-/** `lvs-checks serve`. It also calls itself: with `--thread` in each thread, and with `--heir` after its death. */
+/** `lvs-checks serve`. It also calls itself: with `--thread` in each thread, and with `--heir` and `--resume` after its death. */
 export async function runServe(
   words: readonly string[],
   signal: AbortSignal,
@@ -39,9 +40,10 @@ export async function runServe(
     return new Promise(() => undefined)
   }
   if (words[0] === '--heir') {
-    await inheritJobs(...prepareProcess(defaultsOf(serveOptions), registry))
+    await inheritJobs(words.slice(1), ...prepareProcess(defaultsOf(serveOptions), registry))
     return ended
   }
+  if (words[0] === '--resume') return resumeNagios(words[1] ?? '', words[2] ?? '', 120).then(() => ended)
   if (asksFor(serveOptions, words, 'help')) return { exitCode: exitCodes.UNKNOWN, stdout: serveHelp() }
   const parsed = parseOptions(serveOptions, words)
   if (!parsed.ok) return present(state('UNKNOWN', parsed.problem))
@@ -56,7 +58,8 @@ async function serve(options: ServeOptions, signal: AbortSignal, registry: Regis
   const fronts: Front[] = []
   const describe = () => describeWork(runner, fronts)
   try {
-    mkdirSync(options.folder, { recursive: true })
+    // With `recursive`, Node would try for ever below /proc.
+    if (!existsSync(options.folder)) mkdirSync(options.folder)
     await using _ = await offerStatus(options.folder, describe)
     log.event(`lvs-checks serve ${version} has started`)
     fronts.push(serveIcinga(options, runner, log), serveNagios(options.nagios, options.folder, runner, log))

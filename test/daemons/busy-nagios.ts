@@ -7,6 +7,8 @@ import { type Nagios, startNagios } from './nagios.ts'
 export interface Processed {
   /** The index of the service. */
   readonly service: number
+  /** The second in which the check began. */
+  readonly began: number
   readonly state: number
   readonly output: string
 }
@@ -48,7 +50,7 @@ define service {\n host_name h\n service_description ${at}\n check_command c${at
       max_service_check_spread: '30',
       process_performance_data: '1',
       service_perfdata_file: file,
-      service_perfdata_file_template: '$SERVICEDESC$ $SERVICESTATEID$ $SERVICEOUTPUT$',
+      service_perfdata_file_template: '$SERVICEDESC$ $LASTSERVICECHECK$ $SERVICESTATEID$ $SERVICEOUTPUT$',
       service_perfdata_process_empty_results: '1',
       ...settings,
     },
@@ -62,8 +64,13 @@ define service {\n host_name h\n service_description ${at}\n check_command c${at
       const lines = (rest + buffer.toString('latin1', 0, readSync(descriptor, buffer))).split('\n')
       rest = lines.pop() ?? ''
       return lines.map(line => {
-        const [service, state, ...words] = line.split(' ')
-        return { service: Number(service), state: Number(state), output: words.join(' ') }
+        const [service, began, state, ...words] = line.split(' ')
+        return {
+          service: Number(service),
+          began: Number(began),
+          state: Number(state),
+          output: words.join(' '),
+        }
       })
     },
     [Symbol.asyncDispose]: async () => {

@@ -1,15 +1,25 @@
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
 import { mkdirSync } from 'node:fs'
 import { createServer, type Socket } from 'node:net'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
+import { parseLoadControl } from '../../lib/parsers/monitoring/load-control.ts'
+import { askNagios } from '../../lib/serve/nagios/query-socket.ts'
 import { type BusyNagios, startBusyNagios } from '../daemons/busy-nagios.ts'
+import { builtChecks } from '../daemons/nagios.ts'
 import { startServe } from '../daemons/serve.ts'
 import { soak } from '../soak/play.ts'
+import { runBinary } from '../support/binary.ts'
 import { until } from '../support/host.ts'
 import { startSite } from '../support/http-server.ts'
 import { need } from '../support/need.ts'
 import { behaviours, startTcp } from '../support/tcp-server.ts'
 import { makeFolder } from '../support/temporary.ts'
+
+const socketOf = (nagios: BusyNagios) => join(nagios.folder, 'rw/nagios.qh')
+const ask = async (nagios: BusyNagios, question: string) =>
+  (await askNagios(socketOf(nagios), question)) ?? ''
 
 /** Waits until each service has had a new result that matches its pattern, which begins with the state. */
 async function expectResults(nagios: BusyNagios, patterns: readonly RegExp[]): Promise<void> {
@@ -101,15 +111,63 @@ need(
     expect(serve.printed()).toContain('has died: finishing 1 check')
   }, 60_000)
 
-  // Other tests overload this machine, so a job may cross a goodbye. `npm run soak` does not accept that.
-  test('loses no result unnoticed in a short soak', async () => {
-    const soaked = await soak({ checks: 500, services: 28, lifeSeconds: 3 })
+  test('leaves a Nagios that always has a job for it, and restores its load control', async () => {
+    await using slow = await startTcp(socket => setTimeout(() => socket.end('220 hello\n'), 100))
+    const commands = Array(20).fill(`$USER1$/check_vip_service --tcp -H 127.0.0.1 -p ${slow.port} -e 220`)
+    // With this interval, each result makes Nagios send the next job at once.
+    await using nagios = await startBusyNagios({ commands, interval: 0.01 })
+    await ask(nagios, 'core loadctl jobs_min=7;jobs_limit=77;enabled=1')
+    await using serve = await startServe({ nagios })
+    await until(
+      'jobs',
+      async () => /has sent \d\d+ checks/.exec((await serve.status()).stdout) ?? undefined,
+      30,
+    )
+    await serve.end('SIGTERM')
+    expect(serve.printed()).not.toContain('just as we left')
+    expect(await ask(nagios, 'core loadctl')).toMatch(/jobs_min=7;.*jobs_limit=77;.*options=1;/)
+    await expectResults(nagios, Array(20).fill(/^0 VIP SERVICE OK/))
+  }, 90_000)
+
+  test('ends a pause of Nagios after the death of the process that has begun it', async () => {
+    await using nagios = await startBusyNagios({ commands: ['/bin/true'], interval: 600 })
+    const isPaused = async () => parseLoadControl(await ask(nagios, 'core loadctl'))?.isPaused
+    const pauseAndDie = `import { pauseNagios } from '${import.meta.dirname}/../../lib/serve/nagios/pause.ts'
+      import { ownWords } from '${import.meta.dirname}/../../lib/serve/self.ts'
+      ownWords.splice(0, 2, process.argv[2])
+      await pauseNagios(process.argv[1])
+      process.kill(process.pid, 'SIGKILL')`
+    const die = (guard: string) =>
+      once(
+        spawn(process.execPath, ['--input-type=module', '-e', pauseAndDie, socketOf(nagios), guard]),
+        'exit',
+      )
+
+    await die('/bin/true')
+    expect(await isPaused()).toBe(true)
+    await using serve = await startServe({ nagios })
+    await until('the next process to end it', () => /was still paused/.exec(serve.printed()) ?? undefined, 20)
+    expect(await isPaused()).toBe(false)
+
+    await die(join(builtChecks, 'lvs-checks'))
+    await until('the guard to end it', async () => ((await isPaused()) ? undefined : true), 20)
+  }, 90_000)
+
+  test('loses no result in a short soak', async () => {
+    const soaked = await soak({ checks: 500, perSecond: 25, interval: 8, lifeSeconds: 3 })
     expect(soaked.problems).toEqual([])
     expect(soaked.restarts).toBeGreaterThan(0)
   }, 180_000)
 })
 
 need('binaries')('lvs-checks serve', () => {
+  test('reports a folder that cannot be made', async () => {
+    expect(await runBinary('lvs-checks', ['serve', '--folder', '/proc/lvs-checks'])).toMatchObject({
+      exitCode: 3,
+      stdout: expect.stringContaining("cannot use '/proc/lvs-checks'"),
+    })
+  })
+
   test('registers again after a reload that leaves its connections open, as that of Naemon may', async () => {
     using folder = makeFolder()
     mkdirSync(join(folder.path, 'rw'))

@@ -15,8 +15,9 @@ import { makeFolder } from '../support/temporary.ts'
 
 export interface Soak {
   readonly checks: number
-  /** Each is checked every second. Eight of them are slow, and have a kind of their own. */
-  readonly services: number
+  readonly perSecond: number
+  /** Seconds between two checks of a service. */
+  readonly interval: number
   /** The longest life of a process in the first half. In the second half, one process stays. */
   readonly lifeSeconds: number
   progress?(text: string): void
@@ -27,13 +28,11 @@ export interface Soaked {
   readonly restarts: number
   /** Results that say that `serve` was stopped. */
   readonly interrupted: number
-  /** Jobs that were lost because they crossed the goodbye of a process: see docs/adr/0015-one-process-for-all-checks.md. */
-  readonly crossed: number
-  /** Answers that Nagios has ignored: to those jobs, and second ones after a crash. */
+  /** Second answers after a crash. Nagios ignores them. */
   readonly ignored: number
   /** Memory in the third and in the last quarter, as medians. */
   readonly megabytes: readonly [number, number]
-  /** Other lost jobs, wrong results, and errors. */
+  /** Results that are lost, wrong or double, and errors. */
   readonly problems: readonly string[]
 }
 
@@ -41,7 +40,7 @@ export interface Soaked {
 type Kind = readonly [line: string, expected: RegExp]
 
 /** Runs checks of all kinds under a real Nagios, while a server comes and goes, and `serve` is killed. */
-export async function soak({ checks, services, lifeSeconds, progress }: Soak): Promise<Soaked> {
+export async function soak({ checks, perSecond, interval, lifeSeconds, progress }: Soak): Promise<Soaked> {
   using folder = makeFolder()
   const hello: RequestListener = (_, response) => response.end('hello')
   const identity = makeIdentity({ name: 'localhost', from: -1, until: 100 })
@@ -52,13 +51,13 @@ export async function soak({ checks, services, lifeSeconds, progress }: Soak): P
     folder.write('keepalived.conf', keepOnLoopback(writeConfig(40))),
     folder.write('ip_vs', keepOnLoopback(writeTable(40))),
   ]
-  const kinds = listKinds(services, [steady.port, secure.port, moving], files)
+  const kinds = listKinds(perSecond * interval, [steady.port, secure.port, moving], files)
   const commands = kinds.map(([line]) => `$USER1$/${line}`)
   // While serve is away, each check is a process.
   await using nagios = await startBusyNagios({
     commands,
-    interval: 1,
-    settings: { max_concurrent_checks: '100' },
+    interval,
+    settings: { max_concurrent_checks: '300', status_update_interval: '5' },
   })
   const tally = new Tally(nagios, kinds)
   const step = async (seconds: number) => {
@@ -94,11 +93,10 @@ export async function soak({ checks, services, lifeSeconds, progress }: Soak): P
     [nagios.log(), ...logs.map(log => log())]
       .flatMap(text => text.split('\n'))
       .filter(line => pattern.test(line))
-  const countCrossed = () => findLines(/just as we left/).length
   // Nagios plans the next check of a service only when it has the result of the last one.
   const end = Date.now() / 1000
   const countLost = () => nagios.status().services.filter(({ all }) => Number(all.next_check) < end).length
-  await until('all results', () => (countLost() <= countCrossed() ? true : undefined), 60).catch(() =>
+  await until('all results', () => (countLost() === 0 ? true : undefined), 60).catch(() =>
     tally.problems.add(`Nagios waits in vain for ${countLost()} results`),
   )
   tally.update()
@@ -107,10 +105,12 @@ export async function soak({ checks, services, lifeSeconds, progress }: Soak): P
     results: tally.results,
     restarts: logs.length - 1,
     interrupted: tally.interrupted,
-    crossed: countCrossed(),
     ignored: findLines(/Job with id .* doesn't exist/).length,
     megabytes: [median(sizes.slice(0, half)), median(sizes.slice(half))],
-    problems: [...tally.problems, ...findLines(/choked|Failed to parse|internal error|thread was ended/)],
+    problems: [
+      ...tally.problems,
+      ...findLines(/just as we left|choked|Failed to parse|internal error|thread was ended/),
+    ],
   }
 }
 
@@ -143,18 +143,15 @@ function listKinds(
     [`${service} ${steady} -r 'hel+o'`, ok],
     [`${service} ${secure} -S --no-verify`, ok],
   ]
-  return [
-    ...slow,
-    ...Array<Kind[]>(Math.ceil(services / quick.length))
-      .fill(quick)
-      .flat(),
-  ].slice(0, services)
+  const round = [...slow, ...Array<Kind[]>(100).fill(quick).flat()]
+  return Array.from({ length: services }, (_, at) => round[at % round.length] as Kind)
 }
 
 class Tally {
   results = 0
   interrupted = 0
   readonly problems = new Set<string>()
+  readonly #lastBegan = new Map<number, number>()
   readonly #nagios: BusyNagios
   readonly #kinds: readonly Kind[]
 
@@ -165,9 +162,11 @@ class Tally {
 
   /** Judges the new results. */
   update(): void {
-    for (const { service, output } of this.#nagios.takeResults()) {
+    for (const { service, began, output } of this.#nagios.takeResults()) {
       const [line, expected] = this.#kinds[service] ?? []
       this.results++
+      if (began <= (this.#lastBegan.get(service) ?? 0)) this.problems.add(`${line}: a second result`)
+      this.#lastBegan.set(service, began)
       if (output.includes('serve was stopped')) this.interrupted++
       else if (!expected?.test(output)) this.problems.add(`${line}: ${output}`)
     }

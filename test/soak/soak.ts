@@ -1,4 +1,4 @@
-/** `npm run soak -- [CHECKS]`: a million checks by `lvs-checks serve`. It needs nagios4, and about a quarter of an hour. */
+/** `npm run soak -- [CHECKS]`: a million checks by `lvs-checks serve`. It needs nagios4, and about 20 minutes. */
 import { soak } from './play.ts'
 
 const checks = Number(process.argv[2] ?? 1_000_000)
@@ -6,11 +6,10 @@ if (!(checks > 0)) {
   console.error('usage: npm run soak -- [CHECKS]')
   process.exit(2)
 }
-const soaked = await soak({ checks, services: 1_500, lifeSeconds: 20, progress: console.log })
+const soaked = await soak({ checks, perSecond: 1_000, interval: 15, lifeSeconds: 20, progress: console.log })
 const [before, after] = soaked.megabytes
 const problems = [
   ...soaked.problems,
-  ...(soaked.crossed > 0 ? [`${soaked.crossed} jobs were lost because they crossed a goodbye`] : []),
   ...(after > before * 1.05 ? ['the memory has grown by more than 5 %'] : []),
 ]
 console.log(`${soaked.results} results, ${soaked.restarts} restarts`)
@@ -18,5 +17,5 @@ console.log(
   `${soaked.interrupted} checks were UNKNOWN because of a restart, and Nagios has ignored ${soaked.ignored} answers`,
 )
 console.log(`memory: ${before.toFixed(0)} MB in the third quarter, ${after.toFixed(0)} MB in the last`)
-console.log(problems.length === 0 ? 'no result was lost or wrong' : problems.slice(0, 50).join('\n'))
+console.log(problems.length === 0 ? 'no result was lost, wrong or double' : problems.slice(0, 50).join('\n'))
 process.exitCode = problems.length === 0 ? 0 : 1

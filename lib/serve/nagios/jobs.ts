@@ -19,12 +19,12 @@ const outputLimit = 150_000
 export class Jobs {
   readonly counts = { all: 0, inShell: 0 }
   readonly #runner: Runner
-  readonly log: Log
+  readonly #log: Log
   readonly #programs = new Map<string, { readonly isOurs: boolean; readonly until: number }>()
 
   constructor(runner: Runner, log: Log) {
     this.#runner = runner
-    this.log = log
+    this.#log = log
   }
 
   readonly run: RunJob = async (job, signal) => {
@@ -43,7 +43,7 @@ export class Jobs {
     this.counts.inShell++
     const reason =
       program === undefined ? 'its command line needs a shell' : 'it is not the program that runs here'
-    this.log.seldom(`${quote(job.command.split(' ', 1)[0] ?? '', 200)} gets a process of its own: ${reason}`)
+    this.#log.seldom(`${quote(job.command.split(' ', 1)[0] ?? '', 200)} gets a process of its own: ${reason}`)
     return runInShell(job, { ...process.env, ...variables }, signal).catch(error => ({
       waitStatus: 3 << 8,
       stdout: `cannot run /bin/sh: ${error}`,

@@ -58,7 +58,7 @@ export class Journal {
     this.#notes = ''
   }
 
-  close(): void {
+  [Symbol.dispose](): void {
     closeSync(this.descriptor)
   }
 

@@ -9,15 +9,11 @@ import {
   messageEnd,
   parseJob,
 } from '../../parsers/monitoring/nagios-job.ts'
-import { patienceMs } from '../front.ts'
-import type { Log } from '../log.ts'
 import type { Journal } from './journal.ts'
 
 /** Runs a job. Never throws. */
 export type RunJob = (job: Job, signal: AbortSignal) => Promise<JobResult>
 
-/** After so long without a job or an answer, Nagios has nothing more to send. */
-const quietMs = 150
 /** Nagios itself reads messages of at most 1 MB. */
 const longestMessage = 16_000_000
 
@@ -31,23 +27,22 @@ const interrupted: JobResult = {
  * eleven minutes if its job had none (docs/adr/0015-one-process-for-all-checks.md).
  */
 export class Link {
+  /** Jobs that came after `close`. */
+  crossed = 0
   readonly #closed: Promise<void>
   readonly #socket: Socket
   readonly #journal: Journal
   readonly #runJob: RunJob
-  readonly #log: Log
-  /** For each job that runs: answers it, and ends it. */
-  readonly #running = new Set<(result: JobResult) => void>()
+  /** For each job that runs: a function that answers and ends it, and when it began. */
+  readonly #running = new Map<(result: JobResult) => void, number>()
   #rest = ''
   #answers = { ids: [] as number[], text: '' }
-  #lastMessage = 0
 
-  constructor(socket: Socket, journal: Journal, runJob: RunJob, log: Log) {
+  constructor(socket: Socket, journal: Journal, runJob: RunJob) {
     this.#socket = socket
     this.#journal = journal
     this.#runJob = runJob
-    this.#log = log
-    this.#closed = new Promise<void>(resolve => socket.once('close', resolve)).then(() => this.#interrupt())
+    this.#closed = new Promise<void>(resolve => socket.once('close', resolve)).then(() => this.interrupt())
     socket.on('error', () => undefined).setEncoding('utf8')
     socket.on('data', (text: string) => this.#receive(text)).resume()
     for (const job of [...journal.open.values()].map(parseJob)) if (job !== undefined) this.#start(job)
@@ -57,30 +52,23 @@ export class Link {
     return !this.#socket.destroyed
   }
 
-  /** Closes the connection in a moment without jobs. If it does not come, the jobs that prevent it are UNKNOWN. */
-  async leave(): Promise<void> {
-    for (const ms of [patienceMs, 1_000]) {
-      if (await this.#waitForQuiet(ms)) break
-      this.#interrupt()
-    }
+  /** How long the oldest job has been waiting for its result; 0 without jobs. */
+  get waitingMs(): number {
+    const [began] = this.#running.values()
+    return began === undefined ? 0 : Math.max(1, Date.now() - began)
+  }
+
+  /** The jobs that run are UNKNOWN. */
+  interrupt(): void {
+    for (const abandon of this.#running.keys()) abandon(interrupted)
+  }
+
+  /** Nagios loses the jobs that it sends in this instant: see goodbye.ts. */
+  async close(): Promise<void> {
     this.#send()
     this.#socket.end()
     await Promise.race([this.#closed, sleep(1_000)])
     this.#socket.destroy()
-  }
-
-  /** A job that crosses our goodbye is lost. Nagios starts jobs at the beginning of each second, and at once after a late result. */
-  async #waitForQuiet(ms: number): Promise<boolean> {
-    const end = performance.now() + ms
-    while (this.isOpen && performance.now() < end) {
-      await sleep(10)
-      // Jobs that have come meanwhile are read after the timers.
-      await new Promise(setImmediate)
-      const isMidSecond = Math.abs((Date.now() % 1000) - 650) < 250
-      const isIdle = this.#journal.open.size === 0 && performance.now() - this.#lastMessage > quietMs
-      if (isMidSecond && isIdle) return true
-    }
-    return !this.isOpen
   }
 
   #receive(text: string): void {
@@ -92,9 +80,7 @@ export class Link {
       const job = parseJob(message)
       if (job === undefined) continue
       if (this.#socket.writableEnded) {
-        this.#log.event(
-          'Nagios has sent a check just as we left: it may repeat that check only after eleven minutes',
-        )
+        this.crossed++
         continue
       }
       // A process that crashed has read these jobs, but not noted them.
@@ -104,7 +90,6 @@ export class Link {
       jobs.push(job)
     }
     this.#journal.save()
-    this.#lastMessage = performance.now()
     for (const job of jobs) this.#start(job)
   }
 
@@ -121,12 +106,8 @@ export class Link {
       controller.abort()
     }
     const timer = setTimeout(abandon, job.seconds * 1000, { waitStatus: undefined, stdout: '' })
-    this.#running.add(abandon)
+    this.#running.set(abandon, began)
     void this.#runJob(job, controller.signal).then(finish)
-  }
-
-  #interrupt(): void {
-    for (const abandon of this.#running) abandon(interrupted)
   }
 
   /** Answers that are ready at the same time share one write. */
@@ -139,7 +120,6 @@ export class Link {
     const { ids, text } = this.#answers
     this.#answers = { ids: [], text: '' }
     if (ids.length === 0 || !this.#socket.writable) return
-    this.#lastMessage = performance.now()
     this.#socket.write(text, () => {
       if (this.#socket.destroyed) return
       this.#journal.remove(ids)

@@ -1,20 +1,22 @@
 import { randomUUID } from 'node:crypto'
 import { once } from 'node:events'
-import { connect, Socket } from 'node:net'
+import { Socket } from 'node:net'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { state } from '../../core/finding.ts'
 import { count, quote } from '../../core/text.ts'
 import { Stamps } from '../../probe/stamps.ts'
 import { codeOf } from '../../probe/system-error.ts'
-import type { Front } from '../front.ts'
+import { type Front, patienceMs } from '../front.ts'
 import type { Log } from '../log.ts'
 import type { Runner } from '../runner/runner.ts'
 import { ownWords, runAfterDeath } from '../self.ts'
+import { leaveNagios } from './goodbye.ts'
 import { Jobs } from './jobs.ts'
 import { Journal } from './journal.ts'
-import { Link } from './link.ts'
-import { findQuerySocket } from './query-socket.ts'
+import { Link, type RunJob } from './link.ts'
+import { endForgottenPause } from './pause.ts'
+import { connectToNagios, findQuerySocket } from './query-socket.ts'
 
 /**
  * Nagios sends SIGKILL to the pid of a worker at each reload, and Naemon hangs without one. No process can have this one.
@@ -27,6 +29,8 @@ const reasons: Readonly<Record<string, string>> = {
   ENOENT: 'Nagios is not running',
   ECONNREFUSED: 'Nagios is not running',
   ECONNRESET: hasClosed,
+  EPIPE: hasClosed,
+  ABORT_ERR: 'Nagios does not answer',
   EACCES: 'permission denied: run lvs-checks serve as the user of Nagios',
 }
 
@@ -43,23 +47,33 @@ export function serveNagios(given: string | undefined, folder: string, runner: R
   let problem: string | undefined = 'not connected yet'
 
   /** One connection for each check: of a worker with several plugins, Nagios would later use freed memory. */
-  const work = async (socket: string) => {
-    const links: Link[] = []
+  const work = async (querySocket: string) => {
+    const { signal } = stopping
     const file = new Stamps()
-    file.stat(socket)
+    file.stat(querySocket)
+    using cleanUp = new DisposableStack()
+    const lines: Line[] = []
+    for (const plugin of runner.names) {
+      const socket = cleanUp.adopt(await connectToNagios(querySocket, signal), each => each.destroy())
+      lines.push({ plugin, socket, journal: cleanUp.use(Journal.create(join(folder, randomUUID()))) })
+    }
+    const inherited = lines.flatMap(({ socket, journal }) => [socket, journal.descriptor])
+    cleanUp.defer(
+      runAfterDeath([...ownWords, 'serve', '--heir', querySocket, `${lines.length}`], ...inherited),
+    )
+    const links: Link[] = []
     try {
-      const add = async (name: string) =>
-        links.push(await register(socket, name, folder, jobs, stopping.signal))
-      for (const each of await Promise.allSettled(runner.names.map(add)))
+      const add = async (line: Line) => links.push(await register(line, jobs.run))
+      for (const each of await Promise.allSettled(lines.map(add)))
         if (each.status === 'rejected') throw each.reason
       problem = undefined
-      log.event(`working for Nagios at ${socket}`)
+      log.event(`working for Nagios at ${querySocket}`)
+      void endForgottenPause(querySocket, log)
       // A child of Naemon may keep our connections open after a reload, but the socket is a new file then.
-      while (links.every(link => link.isOpen) && file.areUnchanged() && !stopping.signal.aborted)
-        await rest(500)
+      while (links.every(link => link.isOpen) && file.areUnchanged() && !signal.aborted) await rest(500)
       problem = hasClosed
     } finally {
-      await Promise.all(links.map(link => link.leave()))
+      await leaveNagios(links, querySocket, log)
     }
   }
   const keepWorking = async () => {
@@ -91,42 +105,39 @@ export function serveNagios(given: string | undefined, folder: string, runner: R
   }
 }
 
-async function register(
-  path: string,
-  plugin: string,
-  folder: string,
-  jobs: Jobs,
-  signal: AbortSignal,
-): Promise<Link> {
-  const socket = connect(path)
-  try {
-    await once(socket, 'connect', { signal })
-    const journal = Journal.create(join(folder, randomUUID()))
-    socket.once('close', () => journal.close())
-    socket.once('close', runAfterDeath([...ownWords, 'serve', '--heir'], socket, journal.descriptor))
-    socket.write(`${registration};plugin=${plugin}\0`)
-    await once(socket, 'readable', { signal })
-    const answer = String(socket.read(3) ?? '')
-    if (answer === '') throw new Error(hasClosed)
-    if (answer !== 'OK\0')
-      throw new Error(`Nagios has refused the worker: ${quote(answer + (socket.read() ?? ''))}`)
-    return new Link(socket, journal, jobs.run, jobs.log)
-  } catch (error) {
-    socket.destroy()
-    if (codeOf(error) !== 'EAGAIN') throw error
-    // Only a few connections fit into the queue of the socket.
-    await sleep(50, 0, { signal })
-    return register(path, plugin, folder, jobs, signal)
-  }
+/** A connection before its registration. */
+interface Line {
+  readonly plugin: string
+  readonly socket: Socket
+  readonly journal: Journal
 }
 
-/** Finishes the jobs of a process that has died. Its connection and its journal are the file descriptors 3 and 4. */
-export async function inheritJobs(runner: Runner, log: Log): Promise<void> {
-  const journal = new Journal(4)
-  const { size } = journal.open
-  if (size > 0) log.event(`lvs-checks serve has died: finishing ${count(size, 'check')} that it had begun`)
-  const link = new Link(new Socket({ fd: 3 }), journal, new Jobs(runner, log).run, log)
+/** Waits for the answer even if the process is stopping, because jobs may follow it at once. */
+async function register({ plugin, socket, journal }: Line, runJob: RunJob): Promise<Link> {
+  socket.write(`${registration};plugin=${plugin}\0`)
+  await once(socket, 'readable', { signal: AbortSignal.timeout(patienceMs) })
+  const answer = String(socket.read(3) ?? '')
+  if (answer === '') throw new Error(hasClosed)
+  if (answer !== 'OK\0')
+    throw new Error(`Nagios has refused the worker: ${quote(answer + (socket.read() ?? ''))}`)
+  return new Link(socket, journal, runJob)
+}
+
+/**
+ * Finishes the jobs of a process that has died. From 3 on, each pair of file descriptors is a connection and its journal.
+ * @param words the socket of the query handler, and the number of pairs
+ */
+export async function inheritJobs(
+  [path = '', pairs]: readonly string[],
+  runner: Runner,
+  log: Log,
+): Promise<void> {
+  const journals = Array.from({ length: Number(pairs) }, (_, at) => new Journal(4 + 2 * at))
+  const begun = journals.reduce((sum, { open }) => sum + open.size, 0)
+  if (begun > 0) log.event(`lvs-checks serve has died: finishing ${count(begun, 'check')} that it had begun`)
+  const { run } = new Jobs(runner, log)
+  const links = journals.map(journal => new Link(new Socket({ fd: journal.descriptor - 1 }), journal, run))
   // Only the number of the next job shows whether the journal lacks one.
   await sleep(1_100)
-  await link.leave()
+  await leaveNagios(links, path, log)
 }
