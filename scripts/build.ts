@@ -9,6 +9,7 @@ import { registry } from '../plugins/index.ts'
 import { TOOLS } from './build/apart.ts'
 import { type Bundle, bundleChecks, bundleSeaMain, root } from './build/bundle.ts'
 import { BUNDLE, type Chunks, joinSelected } from './build/chunks.ts'
+import { PARSER, parserBytes } from './build/http-parser.ts'
 import { ignoreVariable } from './build/ignore-variable.ts'
 import {
   type Architecture,
@@ -21,7 +22,6 @@ import {
 } from './build/node-runtime.ts'
 import { isCurrent, makeWorkFolder, program, publish, writeStamp } from './build/output.ts'
 import type { PackOrder } from './build/pack.ts'
-import { PARSER, parserBytes } from './build/undici-diet.ts'
 import { listCaches } from './build/warm-calls.ts'
 
 const help = `npm run build [-- OPTIONS]
@@ -159,7 +159,7 @@ async function pack(
   writeFileSync(tools, parts.tools.text, 'latin1')
   writeFileSync(main, parts.seaMain.text)
   const parser = join(work, PARSER)
-  writeFileSync(parser, parserBytes(join(root, 'package.json')))
+  writeFileSync(parser, parserBytes())
   const scripts = await makeScripts(options, parts.chunks, names, work)
   const home = seedPkgHome(node, options.arch)
   try {

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url'
 import { type BuildOptions, build, type OutputFile } from 'esbuild'
 import { leaveApart, toolsEntry } from './apart.ts'
 import { type Chunks, joinAll, makeChunks, wrap } from './chunks.ts'
-import { dietOfUndici } from './undici-diet.ts'
+import { parserAsAsset } from './http-parser.ts'
 
 export const root = dirname(dirname(dirname(fileURLToPath(import.meta.url))))
 
@@ -41,13 +41,13 @@ export async function bundleChecks(): Promise<{
     splitting: true,
     outdir: root,
     define: { 'import.meta.main': 'false' },
-    plugins: [dietOfUndici(join(root, 'package.json')), leaveApart(root, apart)],
+    plugins: [parserAsAsset, leaveApart(root, apart)],
   })
   const [tools] = await run({
     stdin: { contents: toolsEntry(apart), resolveDir: root },
     // Code in vm.Script cannot use import(), so esbuild turns it into a lazy require.
     supported: { 'dynamic-import': false },
-    plugins: [dietOfUndici(join(root, 'package.json'))],
+    plugins: [parserAsAsset],
   })
   const chunks = makeChunks(modules, 'lvs-checks.js')
   return { chunks, checks: makeBundle(joinAll(chunks)), tools: makeBundle(wrap(tools?.text ?? '')) }

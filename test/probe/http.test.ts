@@ -1,6 +1,7 @@
 import { createServer } from 'node:net'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { type HttpReply, type HttpRequest, request } from '../../lib/probe/http.ts'
+import { type HttpReply, request } from '../../lib/probe/http.ts'
+import type { HttpRequest } from '../../lib/probe/http-request.ts'
 import type { Outcome } from '../../lib/probe/outcome.ts'
 import { within } from '../support/deadline.ts'
 import { type Site, startSite } from '../support/http-server.ts'

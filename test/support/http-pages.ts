@@ -45,7 +45,7 @@ export const pages = {
   '/redirect/no-location': (_, response) => response.writeHead(302).end(),
   '/redirect/no-url': (_, response) => redirect(response, 'http://[::bad/'),
   '/redirect/file': (_, response) => redirect(response, 'file:///etc/hostname'),
-  /** Sends 100 Continue before the answer, although nobody requested it. undici rejects this as a bad response. */
+  /** Sends 100 Continue before the answer, although nobody requested it. */
   '/continue': (_, response) => {
     response.writeContinue()
     send(response, 200, welcome)

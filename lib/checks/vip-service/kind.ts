@@ -38,7 +38,7 @@ export const tlsVersion: Kind<{ readonly min: TlsVersion; readonly max: TlsVersi
   },
 }
 
-/** Headers that the check sets itself: undici refuses a request with them. */
+/** Headers that the check sets itself, or that would change how the answer comes. */
 const reserved = new Set([
   'connection',
   'content-length',
