@@ -1,3 +1,4 @@
+import type { Signal } from '../lib/probe/signal.ts'
 import type { Check } from '../lib/runtime/check.ts'
 import { type Result, run, type Surroundings, unknownCheck } from '../lib/runtime/run.ts'
 import { world } from '../lib/runtime/world.ts'
@@ -20,7 +21,7 @@ export const registry: Readonly<Record<string, () => Promise<Check>>> = {
  */
 export async function runCheck(
   argv: readonly string[],
-  signal: AbortSignal,
+  signal: Signal,
   surroundings: Surroundings = { probes: world, colour: false },
 ): Promise<Result> {
   const [name = '', ...words] = argv

@@ -8,8 +8,17 @@ export interface Address {
 
 /** Four numbers from 0 to 255. V8 would need half a millisecond to compile a regular expression for them. */
 function isDotted(text: string): boolean {
-  const parts = text.split('.', 5)
-  return parts.length === 4 && parts.every(part => String(Number(part) & 255) === part)
+  let [dots, value] = [0, -1]
+  for (let at = 0; at < text.length; at++) {
+    const digit = text.charCodeAt(at) - 48
+    if (text[at] === '.' && value >= 0) {
+      dots++
+      value = -1
+    } else if (digit < 0 || digit > 9 || value === 0) return false
+    else value = Math.max(0, value) * 10 + digit
+    if (value > 255) return false
+  }
+  return dots === 3 && value >= 0
 }
 
 /** An address in its canonical form, or undefined. Leading zeros in IPv4 are refused: inet_aton reads them as octal. */

@@ -1,6 +1,8 @@
+import { type Signal, Switch } from './signal.ts'
+
 /** The one deadline of a check. Probes have no clock of their own: they measure with `elapsed` and stop with `signal`. */
 export interface Deadline {
-  readonly signal: AbortSignal
+  readonly signal: Signal
   /** The time for the whole check, in seconds. */
   readonly seconds: number
   /** Milliseconds since the check began, monotonic, with fractions. */
@@ -12,28 +14,30 @@ export interface Deadline {
 /**
  * The value that `start` settles with, or that of `expire` if the deadline comes first. Nothing is started after it.
  */
-export async function raceDeadline<T>(
-  deadline: Deadline,
+export function raceDeadline<T>(
+  { signal }: Deadline,
   expire: () => T,
   start: (settle: (value: T) => void) => void,
 ): Promise<T> {
-  if (deadline.signal.aborted) return expire()
-  const { promise, resolve } = Promise.withResolvers<T>()
-  const stop = () => resolve(expire())
-  deadline.signal.addEventListener('abort', stop)
-  start(resolve)
-  return promise.finally(() => deadline.signal.removeEventListener('abort', stop))
+  return new Promise(resolve => {
+    if (signal.aborted) return resolve(expire())
+    const settle = (value: T) => {
+      signal.removeEventListener('abort', stop)
+      resolve(value)
+    }
+    const stop = () => settle(expire())
+    signal.addEventListener('abort', stop)
+    start(settle)
+  })
 }
 
 /** A deadline for one question, which must not use up the time of all others. */
 export function withinSeconds(seconds: number, deadline: Deadline): Deadline {
-  const controller = new AbortController()
-  setTimeout(() => controller.abort(), seconds * 1000).unref()
   const [began, left] = [deadline.elapsed(), remaining(deadline) / 1000]
   return {
     ...deadline,
     seconds: seconds <= left ? seconds : Math.ceil(left * 10) / 10,
-    signal: AbortSignal.any([deadline.signal, controller.signal]),
+    signal: Switch.within(seconds * 1000, deadline.signal),
     elapsed: () => deadline.elapsed() - began,
   }
 }

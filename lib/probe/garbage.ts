@@ -13,6 +13,11 @@ let uncollected = 0
 let largest = 90_000_000
 let collect: NodeJS.GCFunction | undefined
 
+/** For a process that stays. Its memory would always look tight, and each forced collection makes V8 optimise the code again. */
+export function leaveGarbageToV8(): void {
+  uncollected = Number.NEGATIVE_INFINITY
+}
+
 export function countGarbage(bytes: number): void {
   uncollected += bytes
   if (uncollected < step) return

@@ -1,4 +1,5 @@
 import type { Deadline } from '../probe/deadline.ts'
+import { type Signal, Switch } from '../probe/signal.ts'
 
 /** A running deadline. Its timer keeps the process alive until `stop` is called. */
 export interface RunningDeadline extends Deadline {
@@ -15,20 +16,20 @@ export const graceMs = 500
  * @param seconds the time limit of the whole check
  * @param outer ends the check early (SIGTERM, a front end that shuts down)
  */
-export function startDeadline(seconds: number, outer: AbortSignal): RunningDeadline {
+export function startDeadline(seconds: number, outer: Signal): RunningDeadline {
   const began = process.hrtime()
-  const controller = new AbortController()
+  const signal = new Switch()
   const { promise, resolve } = Promise.withResolvers<void>()
   const timers: NodeJS.Timeout[] = []
   const expire = () => {
-    controller.abort()
+    signal.abort()
     timers.push(setTimeout(resolve, graceMs))
   }
   timers.push(setTimeout(expire, seconds * 1000))
   if (outer.aborted) expire()
   outer.addEventListener('abort', expire)
   return {
-    signal: controller.signal,
+    signal,
     seconds,
     elapsed: () => {
       const [s, ns] = process.hrtime(began)
@@ -37,8 +38,8 @@ export function startDeadline(seconds: number, outer: AbortSignal): RunningDeadl
     today: () => Date.now(),
     overdue: promise,
     stop: () => {
-      // Ends all programs and connections that still run. The default reason is an error, which is slow to make.
-      controller.abort('stopped')
+      // Ends all programs and connections that still run.
+      signal.abort()
       for (const timer of timers) clearTimeout(timer)
       outer.removeEventListener('abort', expire)
     },

@@ -4,6 +4,7 @@ import { renderJson, renderLine, renderText } from '../core/render.ts'
 import { exitCodes } from '../core/state.ts'
 import { quote } from '../core/text.ts'
 import type { Probes } from '../probe/probes.ts'
+import type { Signal } from '../probe/signal.ts'
 import type { AnyMode, Check } from './check.ts'
 import { commonOptions, validateCommon } from './cli/common.ts'
 import { renderHelp } from './cli/help.ts'
@@ -38,7 +39,7 @@ export interface Surroundings {
 export async function run(
   check: Check,
   argv: readonly string[],
-  signal: AbortSignal,
+  signal: Signal,
   surroundings: Surroundings,
 ): Promise<Result> {
   const call = readCall(check, argv)
@@ -77,7 +78,7 @@ export function readCall(check: Check, argv: readonly string[]): Call | Result {
   }
 }
 
-export function runCall(call: Call, signal: AbortSignal, surroundings: Surroundings): Promise<Result> {
+export function runCall(call: Call, signal: Signal, surroundings: Surroundings): Promise<Result> {
   return evaluate(call, signal, surroundings).catch(error => reportBug(call.check, error))
 }
 
@@ -182,7 +183,7 @@ function unknownRule(check: Check, values: Values<typeof commonOptions>): string
 
 async function evaluate(
   { check, mode, values }: Call,
-  signal: AbortSignal,
+  signal: Signal,
   surroundings: Surroundings,
 ): Promise<Result> {
   const deadline = startDeadline(values.timeout, signal)

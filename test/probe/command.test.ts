@@ -7,7 +7,7 @@ import { countResources, isAlive, leftBehind } from '../support/process.ts'
 import { makeFolder } from '../support/temporary.ts'
 
 /** A deadline that passes when the test aborts it. */
-function deadlineOf(controller = new AbortController()): Deadline {
+function deadlineOf(controller = new AbortController()): Deadline & { signal: AbortSignal } {
   return { signal: controller.signal, seconds: 10, elapsed: () => 0, today: () => 0 }
 }
 

@@ -1,6 +1,7 @@
 import { getEventListeners } from 'node:events'
 import { expect, test } from 'vitest'
 import { remaining } from '../../lib/probe/deadline.ts'
+import type { Signal } from '../../lib/probe/signal.ts'
 import { startDeadline } from '../../lib/runtime/clock.ts'
 
 /** The order of events. These tests must not depend on durations. */
@@ -10,10 +11,10 @@ async function orderOf(events: Readonly<Record<string, Promise<unknown>>>): Prom
   return order
 }
 
-function aborted(signal: AbortSignal): Promise<unknown> {
+function aborted(signal: Signal): Promise<void> {
   return signal.aborted
     ? Promise.resolve()
-    : new Promise(resolve => signal.addEventListener('abort', resolve, { once: true }))
+    : new Promise(resolve => signal.addEventListener('abort', resolve))
 }
 
 test('aborts the probes first, and stops waiting for them a little later', async () => {
@@ -59,7 +60,7 @@ test('a stopped deadline ends what still runs, and leaves no listener behind', a
   const deadline = startDeadline(0.01, outer.signal)
   deadline.stop()
   await new Promise(resolve => setTimeout(resolve, 50))
-  expect(deadline.signal.reason).toBe('stopped')
+  expect(deadline.signal.aborted).toBe(true)
   expect(getEventListeners(outer.signal, 'abort')).toEqual([])
 })
 

@@ -8,6 +8,7 @@ import { quote } from '../../core/text.ts'
 import type { Deadline } from '../../probe/deadline.ts'
 import type { Probes } from '../../probe/probes.ts'
 import { readModel } from '../../probe/questions/config-model.ts'
+import type { Signal } from '../../probe/signal.ts'
 import type { Check } from '../../runtime/check.ts'
 import { asksFor, parseOptions } from '../../runtime/cli/parse.ts'
 import { startDeadline } from '../../runtime/clock.ts'
@@ -33,13 +34,13 @@ export interface Program {
   readonly probes: Probes
   readonly colour: boolean
   /** Runs a check by name. */
-  runCheck(argv: readonly string[], signal: AbortSignal): Promise<Result>
+  runCheck(argv: readonly string[], signal: Signal): Promise<Result>
 }
 
 /** `lvs-checks objects FORMAT …`: from keepalived.conf to the configuration of a monitoring system. */
 export async function runObjects(
   words: readonly string[],
-  signal: AbortSignal,
+  signal: Signal,
   program: Program,
 ): Promise<Result> {
   const [format, ...rest] = words

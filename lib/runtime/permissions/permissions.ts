@@ -2,6 +2,7 @@ import { renderLine } from '../../core/render.ts'
 import { exitCodes } from '../../core/state.ts'
 import type { Probes } from '../../probe/probes.ts'
 import { logFiles } from '../../probe/questions/log.ts'
+import type { Signal } from '../../probe/signal.ts'
 import { asksFor, parseOptions } from '../cli/parse.ts'
 import { type RunningDeadline, startDeadline } from '../clock.ts'
 import type { Result, Surroundings } from '../run.ts'
@@ -20,7 +21,7 @@ export interface Program {
   readonly checks: readonly string[]
   readonly probes: Probes
   /** Runs a check by name. */
-  runCheck(argv: readonly string[], signal: AbortSignal, surroundings: Surroundings): Promise<Result>
+  runCheck(argv: readonly string[], signal: Signal, surroundings: Surroundings): Promise<Result>
 }
 
 const seconds = 60
@@ -28,7 +29,7 @@ const seconds = 60
 /** `lvs-checks permissions`: what the user of the agent cannot read on this host, and the commands that grant it. */
 export async function runPermissions(
   words: readonly string[],
-  signal: AbortSignal,
+  signal: Signal,
   program: Program,
 ): Promise<Result> {
   if (asksFor(permissionsOptions, words, 'help'))

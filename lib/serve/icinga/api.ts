@@ -4,6 +4,7 @@ import { renderLine } from '../../core/render.ts'
 import { exitCodes } from '../../core/state.ts'
 import { formatIcingaAnswer, parseIcingaArguments } from '../../parsers/monitoring/icinga-request.ts'
 import { BoundedBytes } from '../../probe/bounded-bytes.ts'
+import { Switch } from '../../probe/signal.ts'
 import type { Log } from '../log.ts'
 import { icingaUser } from '../options.ts'
 import type { Runner } from '../runner/runner.ts'
@@ -42,10 +43,10 @@ export function answerIcinga(
     if (words === undefined)
       return refuse(400, `expected a JSON object with the arguments, of at most ${bodyLimit} bytes`)
     // After check_timeout, Icinga closes the connection.
-    const controller = new AbortController()
-    response.once('close', () => response.writableEnded || controller.abort())
+    const signal = new Switch()
+    response.once('close', () => response.writableEnded || signal.abort())
     counts.all++
-    const { exitCode, stdout } = await runner.run({ name, words, signal: controller.signal })
+    const { exitCode, stdout } = await runner.run({ name, words, signal })
     reply(200, exitCode, stdout)
   }
 }

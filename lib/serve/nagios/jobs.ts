@@ -7,6 +7,7 @@ import { parsePlainCall } from '../../parsers/monitoring/plain-call.ts'
 import { BoundedBytes } from '../../probe/bounded-bytes.ts'
 import { killGroup } from '../../probe/command.ts'
 import { startGuarded } from '../../probe/guard.ts'
+import type { Signal } from '../../probe/signal.ts'
 import { statOf } from '../../probe/stamps.ts'
 import type { Log } from '../log.ts'
 import type { Runner } from '../runner/runner.ts'
@@ -62,7 +63,7 @@ export class Jobs {
   }
 }
 
-function runInShell({ command }: Job, env: NodeJS.ProcessEnv, signal: AbortSignal): Promise<JobResult> {
+function runInShell({ command }: Job, env: NodeJS.ProcessEnv, signal: Signal): Promise<JobResult> {
   return new Promise((resolve, reject) => {
     const start = () =>
       spawn('/bin/sh', ['-c', command], { env, detached: true, stdio: ['ignore', 'pipe', 'pipe'] })

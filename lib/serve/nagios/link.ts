@@ -9,10 +9,12 @@ import {
   messageEnd,
   parseJob,
 } from '../../parsers/monitoring/nagios-job.ts'
+import { type Signal, Switch } from '../../probe/signal.ts'
 import type { Journal } from './journal.ts'
+import { gatherMs, Pace } from './pace.ts'
 
 /** Runs a job. Never throws. */
-export type RunJob = (job: Job, signal: AbortSignal) => Promise<JobResult>
+export type RunJob = (job: Job, signal: Signal) => Promise<JobResult>
 
 /** Nagios itself reads messages of at most 1 MB. */
 const longestMessage = 16_000_000
@@ -33,8 +35,9 @@ export class Link {
   readonly #socket: Socket
   readonly #journal: Journal
   readonly #runJob: RunJob
-  /** For each job that runs: a function that answers and ends it, and when it began. */
-  readonly #running = new Map<(result: JobResult) => void, number>()
+  readonly #pace = new Pace()
+  /** By the id of the job. The old tables of a Map would keep finished jobs in memory until a full collection. */
+  readonly #running: Record<number, { readonly began: number; abandon(result: JobResult): void }> = {}
   #rest = ''
   #answers = { ids: [] as number[], text: '' }
 
@@ -54,13 +57,13 @@ export class Link {
 
   /** How long the oldest job has been waiting for its result; 0 without jobs. */
   get waitingMs(): number {
-    const [began] = this.#running.values()
-    return began === undefined ? 0 : Math.max(1, Date.now() - began)
+    const [oldest] = Object.values(this.#running)
+    return oldest === undefined ? 0 : Math.max(1, Date.now() - oldest.began)
   }
 
   /** The jobs that run are UNKNOWN. */
   interrupt(): void {
-    for (const abandon of this.#running.keys()) abandon(interrupted)
+    for (const { abandon } of Object.values(this.#running)) abandon(interrupted)
   }
 
   /** Nagios loses the jobs that it sends in this instant: see goodbye.ts. */
@@ -94,25 +97,29 @@ export class Link {
   }
 
   #start(job: Job): void {
-    const began = Date.now()
-    const controller = new AbortController()
+    const { id } = job
+    let began = Date.now()
+    const signal = new Switch()
     const finish = (result: JobResult) => {
-      if (!this.#running.delete(abandon)) return
+      if (this.#running[id] === undefined) return
+      delete this.#running[id]
       clearTimeout(timer)
       this.#answer(job, result, began)
     }
     const abandon = (result: JobResult) => {
       finish(result)
-      controller.abort()
+      signal.abort()
     }
     const timer = setTimeout(abandon, job.seconds * 1000, { waitStatus: undefined, stdout: '' })
-    this.#running.set(abandon, began)
-    void this.#runJob(job, controller.signal).then(finish)
+    this.#running[id] = { began, abandon }
+    this.#pace.add(() => {
+      began = Date.now()
+      if (!signal.aborted) void this.#runJob(job, signal).then(finish)
+    })
   }
 
-  /** Answers that are ready at the same time share one write. */
   #answer(job: Pick<Job, 'id' | 'type'>, result: JobResult, began: number): void {
-    if (this.#answers.ids.push(job.id) === 1) setImmediate(() => this.#send())
+    if (this.#answers.ids.push(job.id) === 1) setTimeout(() => this.#send(), gatherMs)
     this.#answers.text += formatAnswer(job, result, began, Math.max(began, Date.now()))
   }
 

@@ -1,5 +1,7 @@
+import type { Signal } from '../../probe/signal.ts'
+
 /** Functions that the other thread may call. The signal ends them early. */
-export type Offer = Record<string, (signal: AbortSignal, ...asked: never[]) => Promise<unknown>>
+export type Offer = Record<string, (signal: Signal, ...asked: never[]) => Promise<unknown>>
 
 /** Calls the functions that the other thread offers. */
 export interface Channel<Theirs extends Offer> {
@@ -45,7 +47,7 @@ export function openChannel<Theirs extends Offer>(port: Port, ours: Offer): Chan
     else outgoing.get(message.id)?.[message.kind === 'return' ? 'resolve' : 'reject'](message.value)
   })
 
-  const call = (name: string, signal: AbortSignal, ...asked: unknown[]) => {
+  const call = (name: string, signal: Signal, ...asked: unknown[]) => {
     const id = ++lastId
     const reply = Promise.withResolvers<unknown>()
     const abort = () => port.postMessage({ kind: 'abort', id })

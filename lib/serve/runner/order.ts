@@ -1,5 +1,6 @@
 import { success } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
+import type { Signal } from '../../probe/signal.ts'
 import type { Check } from '../../runtime/check.ts'
 
 /** All checks by name. */
@@ -14,7 +15,7 @@ export interface Order {
   readonly words: readonly string[]
   readonly variables?: Variables
   /** Nobody waits for the result any more. */
-  readonly signal: AbortSignal
+  readonly signal: Signal
 }
 
 export function withVariables(probes: Probes, variables: Variables): Probes {

@@ -1,5 +1,6 @@
 import { failure } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
+import { type Signal, Switch } from '../../probe/signal.ts'
 import { codeOf } from '../../probe/system-error.ts'
 import { graceMs } from '../../runtime/clock.ts'
 import {
@@ -74,7 +75,7 @@ export class Runner {
     const turns = isLight ? this.turns : this.threads.turns
     const option = isLight ? '--max-checks' : '--max-threads'
     const ms = call.values.timeout * 1000
-    const start = (signal: AbortSignal, left: number) =>
+    const start = (signal: Signal, left: number) =>
       isLight ? this.#runHere(call, order, signal) : this.#runInThread(call, order, signal, left)
     if (turns.take()) return start(order.signal, ms)
 
@@ -84,9 +85,9 @@ export class Runner {
     if (hasTurn && waited < graceMs) return start(order.signal, ms)
     if (hasTurn) {
       const left = Math.max(0, Math.round(ms - waited))
-      const late = AbortSignal.timeout(left)
-      const result = await start(AbortSignal.any([order.signal, late]), left)
-      if (!late.aborted) return result
+      const late = Switch.within(left, order.signal)
+      const result = await start(late, left)
+      if (!late.aborted || order.signal.aborted) return result
     }
     this.counts.crowdedOut++
     this.#log.seldom(`checks wait too long for their turn: raise ${option}, which is ${turns.most}`)
@@ -94,7 +95,7 @@ export class Runner {
     return reportUnfinished(call, reason, `Raise ${option} of lvs-checks serve on this host`)
   }
 
-  async #runHere(call: Call, { variables }: Order, signal: AbortSignal): Promise<Result> {
+  async #runHere(call: Call, { variables }: Order, signal: Signal): Promise<Result> {
     const result = await runCall(call, signal, {
       probes: withVariables(this.#probes, variables),
       colour: false,
@@ -106,7 +107,7 @@ export class Runner {
   async #runInThread(
     call: Call,
     { name, words, variables }: Order,
-    signal: AbortSignal,
+    signal: Signal,
     ms: number,
   ): Promise<Result> {
     try {
@@ -127,7 +128,7 @@ export class Runner {
     if (quick.ok || ms <= matchMs) return quick
     if (!(await this.threads.turns.wait(ms)))
       return failure('timeout', 'the pattern is slow, and all threads were busy')
-    const { signal } = new AbortController()
+    const signal = new Switch()
     return this.threads
       .use(ms + 3 * graceMs, thread => thread.call('match', signal, pattern, text, ms))
       .catch(() => quick)

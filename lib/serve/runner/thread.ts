@@ -2,6 +2,7 @@ import { parentPort } from 'node:worker_threads'
 import type { Deadline } from '../../probe/deadline.ts'
 import type { PingRequest } from '../../probe/ping.ts'
 import type { Probes } from '../../probe/probes.ts'
+import type { Signal } from '../../probe/signal.ts'
 import { type Result, run } from '../../runtime/run.ts'
 import { world } from '../../runtime/world.ts'
 import { openChannel } from './channel.ts'
@@ -13,15 +14,15 @@ type Limit = readonly [seconds: number, elapsed: number]
 
 /** The main thread starts all programs. Those of a thread that was ended would remain as zombies. */
 export const mainOffer = {
-  command: (signal: AbortSignal, program: string, argv: readonly string[], limit: Limit) =>
+  command: (signal: Signal, program: string, argv: readonly string[], limit: Limit) =>
     world.command(program, argv, toDeadline(limit, signal)),
-  ping: (signal: AbortSignal, request: PingRequest, limit: Limit) =>
+  ping: (signal: Signal, request: PingRequest, limit: Limit) =>
     world.ping(request, toDeadline(limit, signal)),
 }
 
 export type ThreadOffer = {
-  check(signal: AbortSignal, name: string, words: readonly string[], variables: Variables): Promise<Result>
-  match(signal: AbortSignal, ...asked: Parameters<Probes['match']>): ReturnType<Probes['match']>
+  check(signal: Signal, name: string, words: readonly string[], variables: Variables): Promise<Result>
+  match(signal: Signal, ...asked: Parameters<Probes['match']>): ReturnType<Probes['match']>
 }
 
 /** The life of a thread: it runs what the main thread asks for. */
@@ -48,7 +49,7 @@ function toLimit(deadline: Deadline): Limit {
   return [deadline.seconds, deadline.elapsed()]
 }
 
-function toDeadline([seconds, elapsed]: Limit, signal: AbortSignal): Deadline {
+function toDeadline([seconds, elapsed]: Limit, signal: Signal): Deadline {
   const began = performance.now() - elapsed
   return { signal, seconds, elapsed: () => performance.now() - began, today: Date.now }
 }

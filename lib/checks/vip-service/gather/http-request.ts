@@ -90,8 +90,12 @@ function authorityOf(step: Step): string {
   return formatEndpoint(host, step.namedPort)
 }
 
-export function buildRequest(options: HttpGiven, step: Step, secrets: Secrets): HttpRequest {
-  const given = new Set(options.header.map(([name]) => name.toLowerCase()))
+export function buildRequest(
+  options: HttpGiven,
+  step: Step,
+  secrets: Secrets,
+  { maxKept, maxHead }: Pick<HttpRequest, 'maxKept' | 'maxHead'> = {},
+): HttpRequest {
   const defaults: (readonly [string, string])[] = [
     ['Host', authorityOf(step)],
     ['User-Agent', options.useragent ?? 'check_vip_service (nagios-plugins-lvs)'],
@@ -103,14 +107,19 @@ export function buildRequest(options: HttpGiven, step: Step, secrets: Secrets): 
   if (step.trusted) defaults.push(...secrets.headers)
   // Another host gets none of the headers from the command line: any of them may be a secret.
   const own = step.trusted ? options.header : []
+  const isReplaced = (name: string) => own.some(([given]) => given.toLowerCase() === name.toLowerCase())
   return {
-    target: { ...step.target, tls: step.secure ? buildHttpsRequest(options, step.host, secrets) : undefined },
+    target: step.secure
+      ? { ...step.target, tls: buildHttpsRequest(options, step.host, secrets) }
+      : step.target,
     method: step.method,
     path: step.path,
-    headers: [...defaults.filter(([name]) => !given.has(name.toLowerCase()) || !step.trusted), ...own],
+    headers: defaults.filter(header => !isReplaced(header[0])).concat(own),
     body: step.body,
     readBody: !options['no-body'] && step.method !== 'HEAD',
     maxBody: options['max-body'],
+    maxKept,
+    maxHead,
     sought:
       (options.regex ?? options.eregi) === undefined
         ? [...options.string, ...options['not-string']]

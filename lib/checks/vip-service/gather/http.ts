@@ -19,7 +19,7 @@ import {
   formatUrl,
   nextStep,
 } from './http-request.ts'
-import { search } from './search.ts'
+import { isSearched, search } from './search.ts'
 import { makeHider, readHttpSecrets, type Secrets } from './secrets.ts'
 import { type Ask, askService, mostAtOnce } from './service.ts'
 import { askTcp } from './tcp.ts'
@@ -30,6 +30,7 @@ const keptPages = 3
 const manyConnections = 50
 /** Characters of the headers that become facts. */
 const keptHead = 16_000
+const judgedHeaders = ['date', 'last-modified', 'location']
 
 /** Sends the request through the VIP, once or many times, and to each real server. */
 export async function gatherHttp(
@@ -72,24 +73,45 @@ async function followRedirects(
 ): Promise<HttpAttempt> {
   const atOnce = Math.min(total, Math.max(mostAtOnce, options.connections))
   const room = keptHead * Math.min(1, manyConnections / total)
-  const maxKept = Math.ceil(options['max-body'] * Math.min(1, keptPages / atOnce))
-  const maxHead = atOnce > manyConnections ? { lines: 100, bytes: 16_384 } : undefined
+  const limits = {
+    maxKept: Math.ceil(options['max-body'] * Math.min(1, keptPages / atOnce)),
+    maxHead: atOnce > manyConnections ? { lines: 100, bytes: 16_384 } : undefined,
+  }
   const endpoint = formatEndpoint(target.host, target.port)
   const hops: Hop[] = []
   let step = firstStep(options, target, secrets.query)
   let firstConnection: ConnectionFacts | undefined
   let spentMs = 0
-  const seen = new Set([describeStep(step)])
+  const seen: string[] = []
   for (;;) {
-    const outcome = await probes.http({ ...buildRequest(options, step, secrets), maxKept, maxHead }, deadline)
-    const path = { endpoint, hops, firstConnection }
+    const outcome = await probes.http(buildRequest(options, step, secrets, limits), deadline)
     if (!outcome.ok)
-      return { ...path, trouble: explainFailure(outcome, hops), connection: outcome.connection }
+      return {
+        endpoint,
+        hops,
+        firstConnection,
+        trouble: explainFailure(outcome, hops),
+        connection: outcome.connection,
+      }
     const reply = outcome.value
-    const attempt = {
-      ...path,
-      ...describeReply(reply, spentMs),
-      searched: await search(reply, options, probes, Math.min(1_000, remaining(deadline))),
+    const { connection, status, statusLine, body, bodyBytes, bodyCut, decodeProblem } = reply
+    const attempt: HttpAttempt = {
+      endpoint,
+      hops,
+      firstConnection,
+      connection,
+      status,
+      statusLine,
+      searchedBytes: bodyCut && reply.found === undefined ? body.length : undefined,
+      bodyBytes,
+      bodyCut,
+      decodeProblem,
+      excerpt: body.toString('utf8', 0, 1_000),
+      firstByteMs: spentMs + reply.firstByteMs,
+      totalMs: spentMs + reply.totalMs,
+      searched: isSearched(options)
+        ? await search(reply, options, probes, Math.min(1_000, remaining(deadline)))
+        : undefined,
       headers: keepHeaders(reply, room),
     }
     const location = findRedirect(reply, options)
@@ -97,14 +119,14 @@ async function followRedirects(
     const next = nextStep(options, step, location, reply.status)
     if (typeof next === 'string') return { ...attempt, redirectProblem: next }
     const url = shorten(formatUrl(next), 500)
-    if (seen.has(describeStep(next)))
+    seen.push(describeStep(step))
+    if (seen.includes(describeStep(next)))
       return { ...attempt, redirectProblem: `redirects in a circle, back to ${url}` }
     if (hops.length >= options['max-redirs'])
       return { ...attempt, redirectProblem: `redirects more than ${hops.length} times, last to ${url}` }
     firstConnection ??= reply.connection
     spentMs += reply.totalMs
     hops.push({ status: reply.status, to: url })
-    seen.add(describeStep(next))
     step = next
   }
 }
@@ -115,30 +137,14 @@ function explainFailure(failure: Failure, hops: readonly Hop[]): Failure {
 }
 
 /** The first headers, as far as they fit into so many characters, and those that the judge needs. */
-function keepHeaders({ headers }: HttpReply, characters: number) {
+function keepHeaders({ headers }: HttpReply, characters: number): HttpReply['headers'] {
   let room = characters
-  const judged = new Set(['date', 'last-modified', 'location'])
   return headers
     .slice(0, 100)
-    .map(([name, value]) => [name, value.slice(0, 1_000)] as const)
-    .filter(([name, value]) => {
+    .map(header => (header[1].length > 1_000 ? ([header[0], header[1].slice(0, 1_000)] as const) : header))
+    .filter((header, _, all) => {
+      const [name, value] = header
       room -= name.length + value.length
-      return judged.delete(name) || room > 0
+      return room > 0 || (judgedHeaders.includes(name) && all.find(each => each[0] === name) === header)
     })
-}
-
-function describeReply(reply: HttpReply, spentMs: number) {
-  const { connection, status, statusLine, bodyBytes, bodyCut, decodeProblem } = reply
-  return {
-    connection,
-    status,
-    statusLine,
-    searchedBytes: bodyCut && reply.found === undefined ? reply.body.length : undefined,
-    bodyBytes,
-    bodyCut,
-    decodeProblem,
-    excerpt: reply.body.toString('utf8', 0, 1_000),
-    firstByteMs: spentMs + reply.firstByteMs,
-    totalMs: spentMs + reply.totalMs,
-  }
 }

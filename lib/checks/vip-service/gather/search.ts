@@ -4,6 +4,11 @@ import type { Searched } from '../facts.ts'
 import type { HttpGiven } from '../http-options.ts'
 import { compilePattern } from '../posix-pattern.ts'
 
+export function isSearched(options: HttpGiven): boolean {
+  const texts = options['header-string'].length + options.string.length + options['not-string'].length
+  return texts > 0 || (options.regex ?? options.eregi) !== undefined
+}
+
 /**
  * Searches an answer. Texts are compared as bytes, so that the encoding of the page does not matter; the pattern is tried
  * on the page as UTF-8.
@@ -15,12 +20,16 @@ export async function search(
   probes: Pick<Probes, 'match'>,
   ms: number,
 ): Promise<Searched> {
-  const head = reply.headers.map(([name, value]) => `${name}: ${value}`.toLowerCase())
   const inPage = (text: string) => ({
     text,
     found: reply.found?.includes(text) ?? reply.body.includes(Buffer.from(text)),
   })
-  const inHead = (text: string) => ({ text, found: head.some(each => each.includes(text.toLowerCase())) })
+  const inHead = (text: string) => ({
+    text,
+    found: reply.headers.some(([name, value]) =>
+      `${name}: ${value}`.toLowerCase().includes(text.toLowerCase()),
+    ),
+  })
   const searched = {
     headers: options['header-string'].map(inHead),
     strings: options.string.map(inPage),

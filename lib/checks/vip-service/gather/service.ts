@@ -62,7 +62,7 @@ export async function askService<Attempt extends Conversation>(
     vip: throughVip,
     realServers,
     skipped: listed.value.length - realServers.length || undefined,
-    ...(isSampled ? { certificates } : {}),
+    certificates: isSampled ? certificates : undefined,
     own,
     firstHop: throughVip.every(isUnheard) ? firstHop : undefined,
   }

@@ -21,7 +21,7 @@ export function judgeConnections(
 ): Finding {
   const [first] = verdicts
   if (first !== undefined && verdicts.length === 1)
-    return { ...first.finding, hint: first.finding.hint ?? hint }
+    return hint === undefined ? first.finding : { ...first.finding, hint: first.finding.hint ?? hint }
   const tried = verdicts.filter(each => each.finding.state !== 'UNKNOWN')
   const untried = verdicts.filter(each => each.finding.state === 'UNKNOWN')
   const [example] = untried

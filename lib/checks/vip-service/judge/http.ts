@@ -54,7 +54,7 @@ export function judgeHttp(attempt: HttpAttempt, options: HttpExpectations): Verd
   if (!asksForPage(options) && certificate !== undefined) {
     return { finding: certificate, reason: withoutSubject(subject, certificate.text), seconds }
   }
-  const findings = [...judgeAnswer(subject, attempt, options), certificate ?? []].flat()
+  const findings = judgeAnswer(subject, attempt, options).concat(certificate ?? [])
   const problems = findings.filter(each => each.state !== 'OK')
   const metrics = [...findings.flatMap(each => each.metrics), ...measureAnswer(attempt, options)]
   const well = state('OK', describeAnswer(subject, attempt))
@@ -216,11 +216,9 @@ function listDetails(attempt: HttpAttempt, options: HttpExpectations): string[] 
   const tls = connection?.tls
   return [
     ...hops.map(({ status, to }) => `redirect ${status} to ${to}`),
-    tls === undefined
-      ? []
-      : `${tls.version} ${tls.cipher}, certificate ${quote(tls.subject)} valid until ${tls.validTo}`,
+    tls && `${tls.version} ${tls.cipher}, certificate ${quote(tls.subject)} valid until ${tls.validTo}`,
     statusLine,
     ...headers.map(([name, value]) => `${name}: ${value}`),
-    options['show-body'] ? (excerpt ?? []) : [],
-  ].flat()
+    options['show-body'] ? excerpt : undefined,
+  ].filter(each => each !== undefined)
 }

@@ -38,7 +38,12 @@ function judgeService<Attempt extends Conversation>(
   const states = new Map(options.state.map(each => [each.rule, each.state]))
   const judgeAttempt = (attempt: Attempt, verdict = judge(attempt)) => {
     const { tls } = attempt.firstConnection ?? attempt.connection ?? {}
-    return { ...verdict, tls, finding: override(verdict.finding, states) }
+    return {
+      finding: override(verdict.finding, states),
+      reason: verdict.reason,
+      seconds: verdict.seconds,
+      tls,
+    }
   }
   const asked = throughVip.map(each => judgeAttempt(nameCause(each, firstHop)))
   const direct = realServers.map(each => ({ name: each.endpoint, ...judgeAttempt(each) }))

@@ -36,13 +36,14 @@ export function judgeSamples(
   samples: readonly Verdict[],
   limits: ConnectionLimits,
 ): Finding {
+  if (samples.length === 0) return answered
   const all = [...asked, ...samples]
   const text = countCertificates(all.filter(each => each.finding.state === 'OK' || hasBadCertificate(each)))
   const [worstOne] = all
     .filter(hasBadCertificate)
     .toSorted((one, other) => severity(one.finding.state) - severity(other.finding.state))
   const children = [withoutMetrics(answered)]
-  if (samples.length > 0 && text !== undefined && worstOne !== undefined) {
+  if (text !== undefined && worstOne !== undefined) {
     const { state: verdict, rule, metrics } = worstOne.finding
     return state(verdict, `${vip}: ${text}`, {
       rule,

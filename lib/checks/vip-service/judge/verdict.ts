@@ -58,7 +58,7 @@ export function combineProblems(
   extras: Pick<Finding, 'metrics' | 'details'>,
 ): Finding {
   const [first = well] = problems
-  if (problems.length < 2) return { ...first, ...extras }
+  if (problems.length < 2) return { ...first, metrics: extras.metrics, details: extras.details }
   return group(well.text, problems.map(withoutMetrics), extras)
 }
 

@@ -1,0 +1,40 @@
+/** The part of an AbortSignal that checks use. */
+export interface Signal {
+  readonly aborted: boolean
+  addEventListener(type: 'abort', listener: () => void): void
+  removeEventListener(type: 'abort', listener: () => void): void
+}
+
+/** A signal with its own switch. In `lvs-checks serve`, AbortController and its events would cost a tenth of a TCP check. */
+export class Switch implements Signal {
+  aborted = false
+  readonly #listeners = new Set<() => void>()
+
+  /** It also aborts when the outer signal does, and after so many milliseconds. Its timer does not keep the process alive. */
+  static within(ms: number, outer: Signal): Switch {
+    const inner = new Switch()
+    const abort = () => {
+      clearTimeout(timer)
+      outer.removeEventListener('abort', abort)
+      inner.abort()
+    }
+    const timer = setTimeout(abort, ms).unref()
+    if (outer.aborted) abort()
+    else outer.addEventListener('abort', abort)
+    return inner
+  }
+
+  addEventListener(_: 'abort', listener: () => void): void {
+    this.#listeners.add(listener)
+  }
+
+  removeEventListener(_: 'abort', listener: () => void): void {
+    this.#listeners.delete(listener)
+  }
+
+  abort(): void {
+    if (this.aborted) return
+    this.aborted = true
+    for (const listener of this.#listeners) listener()
+  }
+}

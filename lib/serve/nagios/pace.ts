@@ -1,0 +1,22 @@
+/** Jobs that come within this time start together, and so do answers: then they find their code in the cache of the processor. */
+export const gatherMs = 5
+/** After so many starts, the others get their answers. Otherwise their wait would count as the time of a server. */
+const atOnce = 8
+
+/** Starts jobs in small groups. */
+export class Pace {
+  #waiting: (() => void)[] = []
+  #next = 0
+
+  add(start: () => void): void {
+    if (this.#waiting.push(start) === 1) setTimeout(this.#startSome, gatherMs)
+  }
+
+  readonly #startSome = (): void => {
+    const some = this.#waiting.slice(this.#next, this.#next + atOnce)
+    this.#next += atOnce
+    if (this.#next < this.#waiting.length) setImmediate(this.#startSome)
+    else [this.#waiting, this.#next] = [[], 0]
+    for (const start of some) start()
+  }
+}
