@@ -1,6 +1,8 @@
+export const noBytes: Buffer = Buffer.alloc(0)
+
 /** Keeps the first bytes of a stream in one buffer. A list of its parts would need a hundred times more if each is one byte. */
 export class BoundedBytes {
-  #buffer = Buffer.alloc(0)
+  #buffer = noBytes
   readonly #limit: number
   /** All bytes, including those that were not kept. */
   total = 0

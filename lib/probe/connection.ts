@@ -1,4 +1,4 @@
-import { connect as connectSocket } from 'node:net'
+import { connect as connectSocket, type Socket } from 'node:net'
 import type { Connection, ConnectionFacts } from './connection-facts.ts'
 import { type Deadline, raceDeadline } from './deadline.ts'
 import { countGarbage } from './garbage.ts'
@@ -36,6 +36,15 @@ export async function connect(target: Target, deadline: Deadline): Promise<Outco
   }
   return last
 }
+
+/** A closed socket stays in memory until a full collection. Without its listeners, the rest of the check does not. */
+export function disconnect(socket: Socket): void {
+  socket.destroy()
+  for (const event of ['connect', 'data', 'end', 'error']) socket.removeAllListeners(event)
+  socket.on('error', ignore)
+}
+
+const ignore = () => undefined
 
 /** A TLS connection leaves about so much garbage. */
 const tlsBytes = 80_000
@@ -77,7 +86,8 @@ async function openSocket(
     socket.once('connect', () => settle(success({ socket, facts: facts() })))
   })
   drops.stop()
-  if (!outcome.ok) socket.destroy()
+  if (outcome.ok) socket.removeAllListeners('error').on('error', ignore)
+  else disconnect(socket)
   return outcome
 }
 

@@ -1,10 +1,12 @@
+import { noBytes } from './bounded-bytes.ts'
+
 /** Finds texts in a stream of bytes without keeping it. */
 export class Finder {
   /** For each text, whether it has come. */
   readonly found: boolean[]
   readonly #needles: readonly Buffer[]
   readonly #overlap: number
-  #tail: Buffer = Buffer.alloc(0)
+  #tail = noBytes
 
   constructor(texts: readonly string[]) {
     this.#needles = texts.map(text => Buffer.from(text))

@@ -1,4 +1,4 @@
-import { BoundedBytes } from './bounded-bytes.ts'
+import { BoundedBytes, noBytes } from './bounded-bytes.ts'
 import { Finder } from './finder.ts'
 import { countGarbage } from './garbage.ts'
 import type { HttpRequest } from './http-request.ts'
@@ -39,7 +39,7 @@ export class Answer implements Listener {
   }
 
   get body(): Buffer {
-    return this.#body?.bytes ?? Buffer.alloc(0)
+    return this.#body?.bytes ?? noBytes
   }
 
   get found(): string[] | undefined {

@@ -1,4 +1,4 @@
-import { connect } from './connection.ts'
+import { connect, disconnect } from './connection.ts'
 import type { Connection, ConnectionFacts } from './connection-facts.ts'
 import { type Deadline, raceDeadline, remaining } from './deadline.ts'
 import { countGarbage, release } from './garbage.ts'
@@ -41,7 +41,7 @@ export async function request(asked: HttpRequest, deadline: Deadline): Promise<O
   if (!opened.ok) return opened
   const answer = new Answer(asked)
   const reply = await exchange(bytes.value, answer, opened.value, deadline)
-  opened.value.socket.destroy()
+  disconnect(opened.value.socket)
   answer.close()
   const encoding = answer.findHeader('content-encoding')
   if (!reply.ok || encoding === undefined || reply.value.body.length === 0) return reply
@@ -68,7 +68,6 @@ function exchange(
           undefined,
           facts,
         )
-  socket.on('error', () => undefined)
   return raceDeadline<Outcome<HttpReply>>(deadline, expire, settle => {
     const began = deadline.elapsed() - facts.connectMs - (facts.tlsMs ?? 0)
     let firstByteMs: number | undefined

@@ -1,5 +1,6 @@
 /** Calls llhttp, the HTTP parser of undici and Node. docs/adr/0002-the-parser-of-undici.md explains why there is no client around it. */
 import code from 'undici/lib/llhttp/llhttp-wasm.js'
+import { noBytes } from './bounded-bytes.ts'
 
 /** Gets what the parser finds. A piece is a range of the bytes, and a text may come in several pieces. False stops the parser. */
 export interface Listener {
@@ -88,7 +89,7 @@ export class ResponseParser {
   /** The connection has ended, and with it a body that has no length. */
   finish(): void {
     if (this.#parser === 0) return
-    current = { listener: this.#listener, bytes: Buffer.alloc(0) }
+    current = { listener: this.#listener, bytes: noBytes }
     library.llhttp_finish(this.#parser)
     current = undefined
   }

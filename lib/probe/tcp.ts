@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net'
 import { BoundedBytes } from './bounded-bytes.ts'
-import { connect, type Target } from './connection.ts'
+import { connect, disconnect, type Target } from './connection.ts'
 import type { Connection, ConnectionFacts } from './connection-facts.ts'
 import { type Deadline, raceDeadline } from './deadline.ts'
 import { Finder } from './finder.ts'
@@ -64,9 +64,10 @@ export async function converse(request: TcpRequest, deadline: Deadline): Promise
     const waitedMs = Math.max(0, deadline.elapsed() - began)
     const totalMs = facts.connectMs + (facts.tlsMs ?? 0) + waitedMs
     if (request.quit !== undefined && socket.writable) await sayGoodbye(socket, request.quit)
-    return success({ connection: facts, ...heard.value, totalMs })
+    const { received, bytes, found, ended, content, answers } = heard.value
+    return success({ connection: facts, received, bytes, found, ended, content, answers, totalMs })
   } finally {
-    socket.destroy()
+    disconnect(socket)
   }
 }
 
@@ -100,7 +101,6 @@ async function talk(
   deadline: Deadline,
 ): Promise<Outcome<Heard>> {
   const { socket } = connection
-  socket.on('error', () => undefined)
   if (request.send !== undefined) socket.write(request.send)
   if (request.delay) await pause(request.delay * 1000, deadline)
   if (request.turns !== undefined) {

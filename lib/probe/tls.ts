@@ -113,7 +113,7 @@ async function handshake(
   const expire = () => noAnswer(deadline, plain.facts)
   const closed = 'the server closed the connection during the TLS handshake'
   const outcome = await raceDeadline<Outcome<TLSSocket>>(deadline, expire, settle => {
-    secured.once('error', error => settle(explainTlsError(error, deadline, plain.facts)))
+    secured.on('error', error => settle(explainTlsError(error, deadline, plain.facts)))
     secured.once('close', () => settle(failure('closed', closed, undefined, plain.facts)))
     secured.once('secureConnect', () => settle(success(secured)))
   })
