@@ -81,7 +81,8 @@ export function measure(text: string, metric: Metric, extras: Extras = {}): Find
 }
 
 /** All metrics of a tree, in its order. */
-export function metricsOf(finding: Finding): Metric[] {
+export function metricsOf(finding: Finding): readonly Metric[] {
+  if (finding.children.length === 0) return finding.metrics
   return [...finding.metrics, ...finding.children.flatMap(metricsOf)]
 }
 

@@ -33,7 +33,8 @@ export function formatMetric(metric: Metric): string {
     metric.min === undefined ? '' : formatNumber(metric.min),
     metric.max === undefined ? '' : formatNumber(metric.max),
   ]
-  return `${formatLabel(metric.label)}=${fields.join(';').replace(/;+$/, '')}`
+  while (fields.at(-1) === '') fields.pop()
+  return `${formatLabel(metric.label)}=${fields.join(';')}`
 }
 
 function isMeasured(value: number | undefined): value is number {

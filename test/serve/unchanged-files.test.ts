@@ -2,6 +2,7 @@ import { chmodSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { expect, test } from 'vitest'
+import { success } from '../../lib/probe/outcome.ts'
 import { startDeadline } from '../../lib/runtime/clock.ts'
 import { world } from '../../lib/runtime/world.ts'
 import { rememberFiles } from '../../lib/serve/runner/unchanged-files.ts'
@@ -45,4 +46,13 @@ test.concurrent('other files are read once too, unless they have just changed or
   folder.write('password', 'new')
   expect(String(await read(path))).toBe('new')
   expect(await read('/proc/uptime')).not.toBe(await read('/proc/uptime'))
+})
+
+test.concurrent('checks that start together share the routes, but later ones see new routes', async () => {
+  const probes = rememberFiles({ ...world, readFile: async () => success(Buffer.from('routes')) })
+  const read = async () => Object(await probes.readFile('/proc/net/fib_trie', 1_000)).value
+  const first = await read()
+  expect(await read()).toBe(first)
+  await sleep(150)
+  expect(await read()).not.toBe(first)
 })

@@ -64,11 +64,18 @@ async function readNetworks(
   parse: (text: string) => Network[],
   probes: Pick<Probes, 'readFile'>,
 ): Promise<Network[]> {
-  const routes = length === 0 ? undefined : await readTextFile(path, limit, probes)
-  return routes?.ok === true ? parse(routes.value) : []
+  const routes = length === 0 ? undefined : await probes.readFile(path, limit)
+  if (!routes?.ok) return []
+  const networks = parsed.get(routes.value) ?? parse(routes.value.toString())
+  parsed.set(routes.value, networks)
+  return networks
 }
 
+/** `lvs-checks serve` gives the same bytes to many checks. */
+const parsed = new WeakMap<Buffer, Network[]>()
+
 function selectCovered(addresses: readonly string[], networks: readonly Network[]): string[] {
+  if (addresses.length === 0) return []
   const single = new Set(networks.map(({ address }) => address))
   const wide = networks.filter(({ address, prefix }) => prefix < (address.includes(':') ? 128 : 32))
   return addresses.filter(

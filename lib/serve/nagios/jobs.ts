@@ -10,17 +10,26 @@ import { startGuarded } from '../../probe/guard.ts'
 import type { Signal } from '../../probe/signal.ts'
 import { statOf } from '../../probe/stamps.ts'
 import type { Log } from '../log.ts'
+import { Recent } from '../recent.ts'
 import type { Runner } from '../runner/runner.ts'
 import type { RunJob } from './link.ts'
 
 /** Bytes of stdout, and of stderr. Nagios reads answers of at most 1 MB, and an invalid byte becomes three. */
 const outputLimit = 150_000
 
+interface Command {
+  /** Undefined if the line needs a shell. */
+  readonly program: string | undefined
+  readonly name: string
+  readonly words: readonly string[]
+}
+
 /** Runs plain calls of our checks in this process. Nagios cannot take back the others, so they run as in its own workers. */
 export class Jobs {
   readonly counts = { all: 0, inShell: 0 }
   readonly #runner: Runner
   readonly #log: Log
+  readonly #commands = new Recent<Command>()
   readonly #programs = new Map<string, { readonly isOurs: boolean; readonly until: number }>()
 
   constructor(runner: Runner, log: Log) {
@@ -31,10 +40,10 @@ export class Jobs {
   readonly run: RunJob = async (job, signal) => {
     this.counts.all++
     const variables = job.environment === '' ? undefined : parseEnvironment(job.environment)
-    const [program, ...words] = parsePlainCall(job.command) ?? []
+    const { program, name, words } = this.#commands.get(job.command) ?? this.#read(job.command)
     if (program !== undefined && this.#isOurs(program)) {
       const { exitCode, stdout } = await this.#runner.run({
-        name: basename(program),
+        name,
         words,
         variables,
         signal,
@@ -49,6 +58,13 @@ export class Jobs {
       waitStatus: 3 << 8,
       stdout: `cannot run /bin/sh: ${error}`,
     }))
+  }
+
+  #read(slice: string): Command {
+    // A copy, because a slice keeps all the jobs that came with it in memory.
+    const line = structuredClone(slice)
+    const [program, ...words] = parsePlainCall(line) ?? []
+    return this.#commands.keep(line, { program, name: basename(program ?? ''), words })
   }
 
   /** Nagios only compares the name, but a script of the administrator may have the same one. */

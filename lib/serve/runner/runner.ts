@@ -14,6 +14,7 @@ import {
 } from '../../runtime/run.ts'
 import { world } from '../../runtime/world.ts'
 import type { Log } from '../log.ts'
+import { Recent } from '../recent.ts'
 import { type Order, type Registry, withVariables } from './order.ts'
 import { Overrun, type StartThread, Threads, threadMegabytes } from './threads.ts'
 import { Turns } from './turns.ts'
@@ -24,8 +25,6 @@ export interface Limits {
   readonly threads: number
 }
 
-/** A monitoring system repeats the same command lines, and reading one costs as much as a check. */
-const keptCalls = { count: 20_000, characters: 2_000 }
 /** So long may a regular expression block all other checks. */
 const matchMs = 10
 
@@ -37,7 +36,7 @@ export class Runner {
   readonly counts = { done: 0, crowdedOut: 0, broken: 0 }
   readonly #registry: Registry
   readonly #log: Log
-  readonly #calls = new Map<string, Call>()
+  readonly #calls = new Recent<Call>()
   readonly #probes = rememberFiles({ ...world, match: (...asked) => this.#match(...asked) })
 
   constructor(registry: Registry, limits: Limits, startThread: StartThread, log: Log) {
@@ -64,9 +63,7 @@ export class Runner {
     const load = Object.hasOwn(this.#registry, name) ? this.#registry[name] : undefined
     if (load === undefined) return unknownCheck(name, this.names)
     const call = readCall(await load(), words)
-    if (this.#calls.size === keptCalls.count) this.#calls.clear()
-    if ('check' in call && key.length < keptCalls.characters) this.#calls.set(key, call)
-    return call
+    return 'check' in call ? this.#calls.keep(key, call) : call
   }
 
   /** The time in the queue counts for -t. If it is lacking at the end, the service is not to blame: the result is UNKNOWN. */

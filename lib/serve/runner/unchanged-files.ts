@@ -12,6 +12,10 @@ interface Kept<T> {
 /** Bytes of the files that stay in memory. The model of a configuration needs about 30 times more. */
 const keptBytes = 2_000_000
 
+/** Each check of a VIP looks whether this host has it. Checks that start together share one look. */
+const routeFiles = ['/proc/net/fib_trie', '/proc/net/ipv6_route']
+const routeMs = 100
+
 /** Probes that read a file again only if it has changed. They also keep what keepalived.conf contains. */
 export function rememberFiles(probes: Probes): Probes {
   const files = new Memory<Buffer>()
@@ -19,6 +23,19 @@ export function rememberFiles(probes: Probes): Probes {
   return {
     ...probes,
     readFile: (path, limit, piece) => {
+      if (routeFiles.includes(path)) {
+        return files.recall(`${limit} ${path}`, async () => {
+          const until = performance.now() + routeMs
+          const read = await probes.readFile(path, limit, piece)
+          return read.ok
+            ? success({
+                value: read.value,
+                bytes: read.value.length,
+                isCurrent: () => performance.now() < until,
+              })
+            : read
+        })
+      }
       // The files of the kernel change without a trace.
       if (/^\/(?:proc|sys)\//.test(path)) return probes.readFile(path, limit, piece)
       return files.recall(`${limit} ${path}`, async () => {

@@ -54,9 +54,13 @@ export function judgeHttp(attempt: HttpAttempt, options: HttpExpectations): Verd
   if (!asksForPage(options) && certificate !== undefined) {
     return { finding: certificate, reason: withoutSubject(subject, certificate.text), seconds }
   }
-  const findings = judgeAnswer(subject, attempt, options).concat(certificate ?? [])
-  const problems = findings.filter(each => each.state !== 'OK')
-  const metrics = [...findings.flatMap(each => each.metrics), ...measureAnswer(attempt, options)]
+  const time = measure(`${subject} answers in ${formatSeconds(seconds)}`, measureTime(options, seconds), {
+    rule: 'slow',
+  })
+  const problems = judgeAnswer(subject, attempt, options)
+    .concat(time, certificate ?? [])
+    .filter(each => each.state !== 'OK')
+  const metrics = time.metrics.concat(certificate?.metrics ?? [], measureAnswer(attempt, options))
   const well = state('OK', describeAnswer(subject, attempt))
   const finding = combineProblems(well, problems, { metrics, details: listDetails(attempt, options) })
   const reason = problems[0] === undefined ? '' : shortenReason(subject, problems[0], attempt)
@@ -70,18 +74,14 @@ function describeSubject({ endpoint }: HttpAttempt, options: HttpExpectations): 
   return isKnown ? endpoint : `${name} at ${endpoint}`
 }
 
-/** A finding for each thing that is wrong with the answer, and one for its time. */
+/** A finding for each thing that is wrong with the answer. */
 function judgeAnswer(subject: string, attempt: HttpAttempt, options: HttpExpectations): Finding[] {
-  const seconds = secondsOf(attempt)
   return [
     ...judgeStatus(subject, attempt, options),
     ...judgeRedirect(subject, attempt, options),
     ...judgeContent(subject, attempt, options),
     ...judgeSize(subject, attempt, options),
     ...judgeAge(subject, attempt, options),
-    measure(`${subject} answers in ${formatSeconds(seconds)}`, measureTime(options, seconds), {
-      rule: 'slow',
-    }),
   ]
 }
 
