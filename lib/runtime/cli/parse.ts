@@ -171,7 +171,8 @@ function assign<T extends Table>(table: T, given: readonly Given[]): Values<T> {
     const bare = typed !== undefined && typed.value === undefined
     values[name] = readValue(option, texts, typed?.typed ?? name, bare)
   }
-  return values as Values<T>
+  // V8 has made it a hash table. A copy is smaller, and faster to read.
+  return { ...values } as Values<T>
 }
 
 function readValue(option: Option, texts: readonly string[], typed: string, bare: boolean): unknown {

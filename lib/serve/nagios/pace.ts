@@ -1,7 +1,7 @@
 /** Jobs that come within this time start together, and so do answers: then they find their code in the cache of the processor. */
 export const gatherMs = 5
 /** After so many starts, the others get their answers. Otherwise their wait would count as the time of a server. */
-const atOnce = 8
+const atOnce = 16
 
 /** Starts jobs in small groups. */
 export class Pace {
