@@ -48,6 +48,8 @@ function startBundle(): void {
 
 process.removeAllListeners('warning')
 if (NODE_DEBUG || NODE_EXTRA_CA_CERTS || NODE_USE_SYSTEM_CA || NODE_V8_COVERAGE) quietRuntime()
+// Node sets up this stream when a socket closes, only to compare the two. Checks do not use it.
+if (process.argv[2] !== 'serve') Object.defineProperty(process, 'stderr', { value: { write: () => true } })
 startBundle()
 
 export {}

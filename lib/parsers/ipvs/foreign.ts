@@ -37,6 +37,8 @@ const shapes: readonly (readonly [RegExp, string, string])[] = [
 /** Throws an error if the text is clearly not a table. */
 export function refuseForeign(text: string): void {
   const start = text.slice(0, 2_000)
+  // Compiling the patterns takes a millisecond.
+  if (start.split('\n', 2)[1]?.startsWith('Prot LocalAddress:Port Scheduler Flags')) return
   const found = shapes.find(([shape]) => shape.test(start))
   if (found !== undefined) throw new TableError(found[1], found[2])
 }

@@ -74,13 +74,18 @@ export function changesOf(version: string): Changes {
 
 /** True if the version in use lacks something that a later version introduced. */
 export function isNewer(since: string | undefined, version: string): boolean {
-  if (since === undefined) return false
-  const [a, b] = [since, version === unknownVersion ? newestVersion : version].map(text =>
-    text.split('.').map(Number),
-  )
-  for (let at = 0; at < 3; at++) {
-    const [required, actual] = [a?.[at] ?? 0, b?.[at] ?? 0]
-    if (required !== actual) return required > actual
+  return since !== undefined && rankOf(since) > rankOf(version === unknownVersion ? newestVersion : version)
+}
+
+/** Each line of a configuration compares versions. */
+const ranks = new Map<string, number>()
+
+function rankOf(version: string): number {
+  let rank = ranks.get(version)
+  if (rank === undefined) {
+    const [major = 0, minor = 0, patch = 0] = version.split('.').map(Number)
+    rank = major * 1e8 + minor * 1e4 + patch
+    if (ranks.size < 1_000) ranks.set(version, rank)
   }
-  return false
+  return rank
 }

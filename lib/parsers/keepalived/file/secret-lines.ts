@@ -11,8 +11,9 @@ const plain =
 
 /** Makes a function that finds the secret in one of these lines, by its index. */
 export function findSecretLines(lines: readonly string[]): (at: number) => Stretch | undefined {
-  const contexts = listContexts(lines)
+  let contexts: ReadonlyMap<number, Context> | undefined
   return at => {
+    contexts ??= listContexts(lines)
     const line = lines[at] ?? ''
     if (contexts.get(at) === 'continued') return findSecret(line, 0)
     if (contexts.get(at) === undefined || plain.test(line.trim())) return findSecret(line)

@@ -20,6 +20,7 @@ const replaceLimit = 500
 
 /** Reads `$NAME=value`, without a blank before the `=`. Returns undefined if the line is not a definition. */
 export function readDefinition(text: string): { name: string; definition: Definition } | undefined {
+  if (!text.startsWith('$')) return undefined
   const found = /^\$([A-Za-z_][A-Za-z0-9_]*)=[ \t]*(.*)$/s.exec(text)
   if (found === null) return undefined
   const [, name = '', value = ''] = found

@@ -72,6 +72,6 @@ export function drop(draft: CheckerDraft, statement: Statement, why: string, hin
  * keepalived's check_api.c.
  */
 export function checkLinkLocal(draft: CheckerDraft, statement: Statement): void {
-  if (draft.bindInterface || !/^fe[89ab]/.test(draft.address ?? '')) return
+  if (draft.bindInterface || !draft.address?.startsWith('fe') || !/^fe[89ab]/.test(draft.address)) return
   drop(draft, statement, `connects to the link-local address ${draft.address} without bind_if`, 'Add bind_if')
 }
