@@ -77,6 +77,21 @@ describe('answers', () => {
     expect(await replyOf(ask('/', {}, server))).toMatchObject({ statusLine: 'HTTP/1.0 203 So', text: 'slow' })
   })
 
+  test('headers that come byte by byte stay whole, also empty ones, and early hints and trailers are not among them', async () => {
+    const hints = 'HTTP/1.1 103 Early Hints\r\nLink: </a>\r\n\r\n'
+    const head = 'HTTP/1.1 200 Tr\xe8s bien\r\nEmpty:\r\nX-Long: a b\r\nTransfer-Encoding: chunked\r\n\r\n'
+    await using server = await startTcp(dribble(`${hints}${head}2\r\nok\r\n0\r\nSum: 1\r\n\r\n`))
+    expect(await replyOf(ask('/', {}, server))).toMatchObject({
+      statusLine: 'HTTP/1.1 200 Très bien',
+      headers: [
+        ['empty', ''],
+        ['x-long', 'a b'],
+        ['transfer-encoding', 'chunked'],
+      ],
+      text: 'ok',
+    })
+  })
+
   test('a reset after a body that only its end delimits is the end of it', async () => {
     await using server = await startTcp(socket => {
       socket.write('HTTP/1.1 200 OK\r\n\r\nhalf', () => setTimeout(() => socket.resetAndDestroy(), 50))
@@ -132,6 +147,27 @@ describe('requests', () => {
     expect(seen.rawHeaders.join()).toContain('content-length,8')
   })
 
+  test.each<Partial<HttpRequest>>([
+    { method: 'GET /admin' },
+    { path: '/ HTTP/1.1\r\nX: y' },
+    { headers: [['User-Agent', 'a\r\nX: y']] },
+    { headers: [['User-Agent', 'a\u010aX: y']] },
+    { headers: [['X: y\r\nA', 'b']] },
+    {
+      headers: [
+        ['Host', 'a'],
+        ['host', 'b'],
+      ],
+    },
+  ])('%j is not sent', async more => {
+    const before = site.connections
+    expect(await ask('/', more)).toMatchObject({
+      kind: 'denied',
+      text: expect.stringContaining('cannot be sent'),
+    })
+    expect(site.connections).toBe(before)
+  })
+
   test('HEAD has no body, whatever its headers promise', async () => {
     const { headers, bodyBytes } = await replyOf(ask('/', { method: 'HEAD' }))
     expect(headers).toContainEqual(['content-length', '74'])
@@ -184,6 +220,22 @@ describe('no answer', () => {
   ] as const)('a TCP server that %s: %s', async (name, kind) => {
     await using server = await startTcp(behaviours[name])
     expect(await ask('/', {}, server)).toMatchObject({ ok: false, kind })
+  })
+
+  const chunked = 'HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n'
+  test.each([
+    ['empty lines', '', '\r\n'],
+    ['a reason', 'HTTP/1.1 200 ', 'a'],
+    ['100 Continue', '', 'HTTP/1.1 100 Continue\r\n\r\n'],
+    ['blanks before a value', 'HTTP/1.1 200 OK\r\nA:', ' '],
+    ['an extension of a chunk', `${chunked}1;`, 'a'],
+    ['trailers', `${chunked}0\r\n`, 'a: b\r\n'],
+  ])('%s without end', async (_, start, repeated) => {
+    await using server = await startTcp(socket => socket.resume().write(start + repeated.repeat(200_000)))
+    expect(await ask('/', {}, server)).toMatchObject({
+      kind: 'malformed',
+      text: expect.stringContaining('headers'),
+    })
   })
 
   test('an unrequested switch of protocols', async () => {

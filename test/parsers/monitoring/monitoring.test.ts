@@ -1,6 +1,7 @@
 import { execFileSync } from 'node:child_process'
 import { describe, expect, test } from 'vitest'
 import { formatIcingaAnswer, parseIcingaArguments } from '../../../lib/parsers/monitoring/icinga-request.ts'
+import { parseLoadControl } from '../../../lib/parsers/monitoring/load-control.ts'
 import { formatAnswer, parseEnvironment, parseJob } from '../../../lib/parsers/monitoring/nagios-job.ts'
 import { parsePlainCall } from '../../../lib/parsers/monitoring/plain-call.ts'
 
@@ -85,4 +86,15 @@ describe('a request of Icinga', () => {
       check: { exitcode: 0, checkresult, perfdata },
     })
   })
+})
+
+test.each([
+  ['jobs_limit=800;options=0;', { isPaused: false, usual: 'jobs_min=40;jobs_limit=800;enabled=0' }],
+  ['jobs_limit=77;options=1;', { isPaused: false, usual: 'jobs_min=40;jobs_limit=77;enabled=1' }],
+  ['jobs_limit=0;options=1;', { isPaused: true, usual: 'jobs_limit=900;enabled=0' }],
+  ['', undefined],
+])('the usual load control of Nagios is never a pause: %s', (end, expected) => {
+  expect(parseLoadControl(`jobs_max=900;jobs_min=40;jobs_running=2;nofile_limit=1024;${end}`)).toEqual(
+    expected,
+  )
 })
