@@ -49,8 +49,8 @@ async function measure({ words }: Command, interval: number, isServed = false) {
     workers: workers.reduce((sum, pid) => sum + readCpuMs(pid), 0),
     own: readCpuMs(nagios.pid()),
   })
-  // V8 needs some thousand checks until it has optimised their code.
-  await sleep(isServed ? 60_000 : 3_000)
+  // V8 optimises the code during the first 25,000 checks. At the usual interval, that would take too long.
+  await sleep(!isServed ? 3_000 : interval < usualInterval ? 100_000 : 60_000)
   const seconds = 20
   nagios.takeResults()
   const before = look()
