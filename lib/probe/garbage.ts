@@ -13,9 +13,23 @@ let uncollected = 0
 let largest = 90_000_000
 let collect: NodeJS.GCFunction | undefined
 
-/** For a process that stays. Its memory would always look tight, and each forced collection makes V8 optimise the code again. */
-export function leaveGarbageToV8(): void {
+/** A process that stays collects after its old objects have grown by so many bytes. V8 would wait for four times more. */
+const slowGrowth = 16_000_000
+
+/** For a process that stays. Its memory would always look tight, so it does not count. */
+export function collectByGrowth(): void {
   uncollected = Number.NEGATIVE_INFINITY
+  const { getHeapSpaceStatistics } = process.getBuiltinModule('node:v8')
+  const measure = () =>
+    getHeapSpaceStatistics().find(each => each.space_name === 'old_space')?.space_used_size ?? 0
+  let least = measure()
+  setInterval(() => {
+    least = Math.min(least, measure())
+    if (measure() < least + slowGrowth) return
+    collect ??= exposeCollector()
+    collect()
+    least = measure()
+  }, 5_000).unref()
 }
 
 export function countGarbage(bytes: number): void {

@@ -1,5 +1,6 @@
 import { type StdioOptions, spawn } from 'node:child_process'
 import { isSea } from 'node:sea'
+import { setFlagsFromString } from 'node:v8'
 import { Worker } from 'node:worker_threads'
 import { quoteWord } from '../core/shell-word.ts'
 import type { StartThread } from './runner/threads.ts'
@@ -12,8 +13,11 @@ const runBundle = `const asset = name => Buffer.from(require('node:sea').getRawA
 require('node:vm').runInThisContext(asset('bundle').toString('latin1'), 'lvs-checks.js')(require, {}, {}, asset)`
 
 /** Runs `lvs-checks serve --thread` in a thread. */
-export const startThread: StartThread = options =>
-  new Worker(ownWords[1] ?? runBundle, { ...options, eval: isSea(), argv: ['serve', '--thread'] })
+export const startThread: StartThread = options => {
+  // These flags of the executable would override the limits of the thread, and give it 48 MB for young objects.
+  setFlagsFromString('--min-semi-space-size=0 --max-semi-space-size=0')
+  return new Worker(ownWords[1] ?? runBundle, { ...options, eval: isSea(), argv: ['serve', '--thread'] })
+}
 
 /**
  * Runs a program when this process has ended, even by SIGKILL. Until then, a shell waits for the end of its stdin.

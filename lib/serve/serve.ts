@@ -6,7 +6,7 @@ import { type Finding, state } from '../core/finding.ts'
 import { renderText } from '../core/render.ts'
 import { exitCodes } from '../core/state.ts'
 import { quote } from '../core/text.ts'
-import { leaveGarbageToV8 } from '../probe/garbage.ts'
+import { collectByGrowth } from '../probe/garbage.ts'
 import { Stamps, statOf } from '../probe/stamps.ts'
 import { codeOf, explainSystemError } from '../probe/system-error.ts'
 import { asksFor, defaultsOf, parseOptions } from '../runtime/cli/parse.ts'
@@ -86,7 +86,7 @@ async function serve(options: ServeOptions, signal: AbortSignal, registry: Regis
 function prepareProcess(options: ServeOptions, registry: Registry): [Runner, Log] {
   // By default, two names that no name server answers would block the names of all other checks.
   process.env.UV_THREADPOOL_SIZE = '128'
-  leaveGarbageToV8()
+  collectByGrowth()
   const log = openLog()
   // The check that has caused the error ends at its deadline.
   process.removeAllListeners('uncaughtException')

@@ -59,7 +59,9 @@ export class Threads {
   }
 
   #add(): Thread {
-    const worker = this.#start({ resourceLimits: { maxOldGenerationSizeMb: threadMegabytes } })
+    const worker = this.#start({
+      resourceLimits: { maxOldGenerationSizeMb: threadMegabytes, maxYoungGenerationSizeMb: 6 },
+    })
     const thread: Thread = { worker, channel: openChannel(worker, mainOffer) }
     const end = (error: unknown) => {
       this.#idle.delete(thread)
