@@ -5,18 +5,15 @@ const atOnce = 16
 
 /** Starts jobs in small groups. */
 export class Pace {
-  #waiting: (() => void)[] = []
-  #next = 0
+  readonly #waiting: (() => void)[] = []
 
   add(start: () => void): void {
     if (this.#waiting.push(start) === 1) setTimeout(this.#startSome, gatherMs)
   }
 
   readonly #startSome = (): void => {
-    const some = this.#waiting.slice(this.#next, this.#next + atOnce)
-    this.#next += atOnce
-    if (this.#next < this.#waiting.length) setImmediate(this.#startSome)
-    else [this.#waiting, this.#next] = [[], 0]
+    const some = this.#waiting.splice(0, atOnce)
+    if (this.#waiting.length > 0) setImmediate(this.#startSome)
     for (const start of some) start()
   }
 }
