@@ -22,28 +22,37 @@ export async function askForVip(vip: string, place: Outcome<Place>, context: Con
     const byKernel = isKernelAsked ? await askKernel(vip, device, context) : undefined
     return { ...facts, oldEntry, problem: first, byKernel }
   }
-  const isClear = macsOf(first.value).length === (held ? 0 : 1)
   const hasTime = remaining(context.deadline) >= secondsOf(context.options.count) * 1000
-  if (isClear || !hasTime) return { ...facts, oldEntry, rounds: [first.value] }
+  if (isClear(first.value, place.value) || !hasTime) return { ...facts, oldEntry, rounds: [first.value] }
   return { ...facts, oldEntry, ...(await askAgain(vip, place.value, first.value, context)) }
 }
 
-/** The VIP may have moved to or from this very host meanwhile. */
+/** One host holds the VIP. This host does not answer its own requests. */
+function isClear(round: Round, { held }: Place): boolean {
+  return macsOf(round).length === (held ? 0 : 1)
+}
+
+/** The VIP may move to or from this very host: before the second round, and during it. */
 async function askAgain(
   vip: string,
   earlier: Place,
   first: Round,
   context: Context,
 ): Promise<Pick<VipFacts, 'place' | 'rounds'>> {
-  const { probes, deadline } = context
-  const now = { ...context, interfaces: await readInterfaces(probes, deadline) }
+  const [before, now] = await findPlaceAgain(vip, earlier, context)
+  const second = await sendRequests(vip, before, now)
+  if (!second.ok) return { place: success(earlier), rounds: [first] }
+  const rounds = [first, second.value]
+  if (isClear(second.value, before)) return { place: success(before), rounds }
+  const [after] = await findPlaceAgain(vip, before, context)
+  return { place: success(isClear(second.value, after) ? after : before), rounds }
+}
+
+async function findPlaceAgain(vip: string, earlier: Place, context: Context): Promise<[Place, Context]> {
+  const now = { ...context, interfaces: await readInterfaces(context.probes, context.deadline) }
   const found = await findPlace(vip, now)
   const isSame = found.ok && found.value.running && found.value.interface === earlier.interface
-  const place = isSame ? found.value : earlier
-  const second = await sendRequests(vip, place, now)
-  return second.ok
-    ? { place: success(place), rounds: [first, second.value] }
-    : { place: success(earlier), rounds: [first] }
+  return [isSame ? found.value : earlier, now]
 }
 
 function sendRequests(vip: string, place: Place, context: Context): Promise<Outcome<Round>> {
