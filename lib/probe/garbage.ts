@@ -13,10 +13,10 @@ let uncollected = 0
 let largest = 90_000_000
 let collect: NodeJS.GCFunction | undefined
 
-/** A process that stays collects after its old objects have grown by so many bytes. V8 would wait for four times more. */
+/** `lvs-checks serve` collects after its old objects have grown by so many bytes. V8 would wait much longer. */
 const slowGrowth = 16_000_000
 
-/** For a process that stays. Its memory would always look tight, so it does not count. */
+/** Replaces countGarbage() in `lvs-checks serve`. That process is often above the tight size, so it would collect too often. */
 export function collectByGrowth(): void {
   uncollected = Number.NEGATIVE_INFINITY
   const { getHeapSpaceStatistics } = process.getBuiltinModule('node:v8')

@@ -1,4 +1,4 @@
-/** Calls llhttp, the HTTP parser of undici and Node. docs/adr/0002-the-parser-of-undici.md explains why there is no client around it. */
+/** Calls llhttp, the HTTP parser of undici. We do not use the client of undici: see docs/adr/0002-the-parser-of-undici.md. */
 import code from 'undici/lib/llhttp/llhttp-wasm.js'
 import { noBytes } from './bounded-bytes.ts'
 

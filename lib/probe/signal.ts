@@ -5,7 +5,7 @@ export interface Signal {
   removeEventListener(type: 'abort', listener: () => void): void
 }
 
-/** A signal with its own switch. In `lvs-checks serve`, AbortController and its events would cost a tenth of a TCP check. */
+/** A signal that its owner can abort. In `lvs-checks serve`, AbortController would cost about 5 % of a check. */
 export class Switch implements Signal {
   aborted = false
   readonly #listeners = new Set<() => void>()

@@ -1,6 +1,6 @@
-/** Jobs that come within this time start together, and so do answers: then they find their code in the cache of the processor. */
+/** Jobs that come within this time start together, and answers leave together. That saves wake-ups and writes. */
 export const gatherMs = 5
-/** After so many starts, the others get their answers. Otherwise their wait would count as the time of a server. */
+/** After so many starts, running checks read from their sockets. Otherwise a server would seem slow. */
 const atOnce = 16
 
 /** Starts jobs in small groups. */

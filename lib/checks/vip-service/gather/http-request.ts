@@ -116,7 +116,7 @@ export function buildRequest(
     path: step.path,
     headers: defaults.filter(header => !isReplaced(header[0])).concat(own),
     body: step.body,
-    readBody: !options['no-body'] && step.method !== 'HEAD',
+    readBody: !options['no-body'],
     maxBody: options['max-body'],
     maxKept,
     maxHead,

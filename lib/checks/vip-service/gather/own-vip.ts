@@ -1,7 +1,7 @@
 import type { Table } from '../../../parsers/ipvs/table.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
 import type { Probes } from '../../../probe/probes.ts'
-import { findOwnAddresses, isOfLoopback } from '../../../probe/questions/own-address.ts'
+import { findOwnAddresses } from '../../../probe/questions/own-address.ts'
 import { resolve } from '../../../probe/resolve.ts'
 import type { OwnVip } from '../facts.ts'
 import type { Vip } from './real-servers.ts'
@@ -18,7 +18,7 @@ export async function findOwnVip(
 ): Promise<OwnVip | undefined> {
   // The connections use the same answer.
   const addresses = await resolve(host, family, deadline)
-  if (!addresses.ok || addresses.value.some(isOfLoopback)) return undefined
+  if (!addresses.ok) return undefined
   const known = await findOwnAddresses(addresses.value, probes, deadline)
   const [own, ...others] = addresses.value.map(each => known.get(each))
   if (own === undefined || others.includes(undefined)) return undefined
