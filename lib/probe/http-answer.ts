@@ -26,6 +26,7 @@ export class Answer implements Listener {
   problem: { readonly text: string; readonly hint?: string } | undefined
   readonly #asked: HttpRequest
   readonly #parser = new ResponseParser(this)
+  #beginning = ''
   #reason = ''
   #lastPiece = ''
   /** The server may send no more than the limits around the body, even in trailers, early hints, blanks and empty lines. */
@@ -56,6 +57,7 @@ export class Answer implements Listener {
     // A server that expects TLS may refuse a plain request like that.
     if (this.bytes === 0 && part[0] === tlsAlert)
       this.#refuse('the answer is a TLS alert', 'This port speaks TLS: add -S')
+    if (this.bytes < 5) this.#beginning += part.toString('latin1', 0, 5 - this.bytes)
     const invalid = this.#parser.add(part)
     this.bytes += part.length
     if (this.isComplete) return
@@ -64,7 +66,9 @@ export class Answer implements Listener {
     else if (invalid !== undefined)
       this.#refuse(
         `the answer is not valid HTTP (${invalid})`,
-        'Use -S if the port uses TLS, or --tcp for another protocol',
+        this.#beginning === 'HTTP/'
+          ? undefined
+          : 'Use -S if the port uses TLS, or --tcp for another protocol',
       )
     // Each line also has a colon, blanks and a line break.
     else if (this.bytes - this.#overhead.since > bytes + 10 * lines)

@@ -74,12 +74,10 @@ async function serve(options: ServeOptions, signal: AbortSignal, registry: Regis
       return present(
         state('UNKNOWN', 'lvs-checks serve is already running', { hint: 'lvs-checks serve --status' }),
       )
-    const { text, hint } = explainSystemError(
-      `cannot use ${quote(options.folder)}`,
-      error,
-      'Use another --folder',
+    const { text } = explainSystemError(`cannot use ${quote(options.folder)}`, error)
+    return present(
+      state('UNKNOWN', text, { hint: 'Create the folder for this user, or use another --folder' }),
     )
-    return present(state('UNKNOWN', text, { hint }))
   }
 }
 
