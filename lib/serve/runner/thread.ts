@@ -1,5 +1,6 @@
 import { parentPort } from 'node:worker_threads'
 import type { Deadline } from '../../probe/deadline.ts'
+import { collectInThread } from '../../probe/garbage.ts'
 import type { PingRequest } from '../../probe/ping.ts'
 import type { Probes } from '../../probe/probes.ts'
 import type { Signal } from '../../probe/signal.ts'
@@ -28,6 +29,7 @@ export type ThreadOffer = {
 /** The life of a thread: it runs what the main thread asks for. */
 export function serveThread(registry: Registry): void {
   if (parentPort === null) throw new Error('only a thread may call this')
+  collectInThread()
   const offer: ThreadOffer = {
     check: async (signal, name, words, variables) => {
       const check = await registry[name]?.()

@@ -16,6 +16,8 @@ interface Thread {
 export const threadMegabytes = 640
 /** Longer than the usual interval of checks, because a thread remembers the files that it has read. */
 const idleMs = 360_000
+/** The other threads end sooner. Otherwise each rare burst of checks would add to the memory for good. */
+const spareMs = 10_000
 
 export class Overrun extends Error {}
 
@@ -72,11 +74,12 @@ export class Threads {
     return thread
   }
 
-  #rest(thread: Thread): void {
+  #rest(thread: Thread, ms = spareMs): void {
     this.#idle.add(thread)
     thread.idleTimer = setTimeout(() => {
+      if (ms === spareMs && this.started === 1) return this.#rest(thread, idleMs)
       this.#idle.delete(thread)
       void thread.worker.terminate()
-    }, idleMs).unref()
+    }, ms).unref()
   }
 }
