@@ -3,10 +3,11 @@ import { main, mayColour, ownProcess } from '../lib/runtime/main.ts'
 import { type Result, unknownCheck } from '../lib/runtime/run.ts'
 import { world } from '../lib/runtime/world.ts'
 import { registry, runCheck } from './index.ts'
+import { parts } from './parts.ts'
 
 /** What the program can do besides running checks. */
 const commands: Readonly<Record<string, (words: readonly string[], signal: AbortSignal) => Promise<Result>>> =
-  { explain, objects, permissions, serve, install }
+  { status, explain, objects, permissions, serve, install }
 
 /** Runs the check whose name the program was called by (a link), or else what the first word names. */
 function start(signal: AbortSignal): Promise<Result> | Result {
@@ -31,6 +32,11 @@ function helpLast(words: readonly string[]): readonly string[] {
 async function list(word: string | undefined): Promise<Result> {
   const { describeProgram } = await import('../lib/runtime/program.ts')
   return describeProgram(word, await Promise.all(Object.values(registry).map(load => load())))
+}
+
+async function status(words: readonly string[], signal: AbortSignal): Promise<Result> {
+  const { runStatus } = await import('../lib/status/command.ts')
+  return runStatus(words, signal, { checks: parts, probes: world, colour: mayColour() })
 }
 
 async function explain(words: readonly string[]): Promise<Result> {

@@ -44,7 +44,7 @@ const imports = sources.flatMap(importsOf)
 const show = ({ from, to }: Import) => `${from} imports ${to}`
 
 /** The rooms (folders) of lib/, lowest first. A room must not import from a higher one, not even types. */
-const rooms = ['core', 'parsers', 'probe', 'runtime', 'checks', 'serve', 'objects']
+const rooms = ['core', 'parsers', 'probe', 'runtime', 'checks', 'serve', 'objects', 'status']
 /** The level of a file. plugins/ is above lib/, and scripts/ and test/ are above plugins/. */
 function levelOf(file: string): number {
   const [top, room = ''] = file.split('/')
@@ -58,13 +58,15 @@ const pure = [
   'node:path',
   'node:querystring',
   'node:url',
+  'node:zlib',
   'yaml',
   'zod',
   'node-netstat/lib/parsers.js',
 ]
 
 /** These files may do I/O. probe/questions may not: it uses the probes, as the checks do. */
-const touchesWorld = /^lib\/(?:probe\/[^/]+|(?:runtime|serve)\/.*|objects\/(?:publish|command)\/.*)$/
+const touchesWorld =
+  /^lib\/(?:probe\/[^/]+|(?:runtime|serve)\/.*|objects\/(?:publish|command)\/.*|status\/command\.ts)$/
 
 describe('dependencies point one way', () => {
   test('finds the imports of this file', () => {
@@ -78,7 +80,7 @@ describe('dependencies point one way', () => {
     expect(imports.length).toBeGreaterThan(100)
   })
 
-  test('lib/ contains the seven rooms and nothing else', () => {
+  test('lib/ contains the eight rooms and nothing else', () => {
     const found = new Set(sources.filter(file => file.startsWith('lib/')).map(file => file.split('/')[1]))
     expect([...found].toSorted()).toEqual(rooms.toSorted())
   })
@@ -102,7 +104,7 @@ describe('dependencies point one way', () => {
     expect(across.filter(({ from }) => from.startsWith('lib/checks/')).map(show)).toEqual([])
   })
 
-  test('only probe, runtime, serve and `lvs-checks objects` do I/O', () => {
+  test('only probe, runtime, serve and the commands objects and status do I/O', () => {
     const others = imports.filter(({ from }) => /^(lib|plugins)\//.test(from) && !touchesWorld.test(from))
     const doing = others.filter(
       ({ to, typeOnly }) => !typeOnly && !isOurs(to) && !pure.includes(to) && to !== 'minimist',
@@ -132,7 +134,9 @@ describe('dependencies point one way', () => {
     expect(users.map(show)).toEqual([])
     const siblings = imports.filter(
       ({ from, to }) =>
-        /^plugins\/check_/.test(to) && from.startsWith('plugins/') && from !== 'plugins/index.ts',
+        /^plugins\/check_/.test(to) &&
+        from.startsWith('plugins/') &&
+        !['plugins/index.ts', 'plugins/parts.ts'].includes(from),
     )
     expect(siblings.map(show)).toEqual([])
   })

@@ -22,6 +22,8 @@ export interface Finding {
   readonly text: string
   /** The id of the rule (`no-reply`), for `--state`, the docs and the JSON. */
   readonly rule?: string
+  /** Which kind of problem it is, if its rule has several: `passwords-differ` for `log-errors`. */
+  readonly variant?: string
   readonly span?: Span
   /** A recommendation: nothing is wrong, so its state is OK. With `--strict` it is a WARNING. */
   readonly advice?: true
@@ -36,7 +38,9 @@ export interface Finding {
 }
 
 /** The optional parts of a statement. */
-export type Extras = Partial<Pick<Finding, 'rule' | 'span' | 'hint' | 'details' | 'metrics' | 'children'>>
+export type Extras = Partial<
+  Pick<Finding, 'rule' | 'variant' | 'span' | 'hint' | 'details' | 'metrics' | 'children'>
+>
 
 /** Makes a statement. */
 export function state(level: Level, text: string, extras: Extras = {}): Finding {

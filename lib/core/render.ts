@@ -95,7 +95,7 @@ function prune(finding: Finding, room: { left: number }): Finding {
 }
 
 /** Writes JSON with `|`, markup and control characters escaped. */
-function renderFacts(facts: unknown): string {
+export function renderFacts(facts: unknown): string {
   const text = JSON.stringify(facts) ?? 'null'
   return text.replace(/[|<>]|[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu, character =>
     Array.from(
@@ -123,7 +123,7 @@ function renderSentence(finding: Finding): string {
 }
 
 /** `keepalived.conf:5:1: ` before a text about that place. */
-function placed({ span, text }: Finding): string {
+export function placed({ span, text }: Finding): string {
   return span === undefined ? text : `${span.file}:${span.line}:${span.column}: ${text}`
 }
 
@@ -164,8 +164,13 @@ function indent(depth: number): string {
   return '  '.repeat(depth)
 }
 
-function paint(state: keyof typeof colours, style: Style): string {
-  return style.colour ? `\x1b[1;${colours[state]}m${state}\x1b[0m` : state
+/** A state in its colour, or another text in this colour. */
+export function paint(
+  state: keyof typeof colours,
+  style: Pick<Style, 'colour'>,
+  text: string = state,
+): string {
+  return style.colour ? `\x1b[1;${colours[state]}m${text}\x1b[0m` : text
 }
 
 function join(first: string, lines: readonly string[]): string {

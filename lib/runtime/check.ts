@@ -34,6 +34,8 @@ export interface Mode<T extends Table, Facts> {
   gather(options: Given<T>, probes: Probes, deadline: Deadline): Promise<Facts>
   /** Judges the facts, without a clock or I/O. */
   judge(facts: Facts, options: Given<T>): Finding
+  /** An answer for another host of this suite. It replaces the usual output. */
+  answer?(facts: Facts, options: Given<T>): string | undefined
 }
 
 /** A mode without its types. */

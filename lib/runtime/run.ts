@@ -1,15 +1,16 @@
-import { type Finding, override, state } from '../core/finding.ts'
+import { type Finding, metricsOf, override, state, statementsOf } from '../core/finding.ts'
 import { advise } from '../core/nearest.ts'
+import { listSamples, renderPrometheus } from '../core/prometheus.ts'
 import { renderJson, renderLine, renderText } from '../core/render.ts'
 import { exitCodes } from '../core/state.ts'
-import { quote } from '../core/text.ts'
+import { quote, shorten } from '../core/text.ts'
 import type { Probes } from '../probe/probes.ts'
 import type { Signal } from '../probe/signal.ts'
 import type { AnyMode, Check } from './check.ts'
 import { commonOptions, validateCommon } from './cli/common.ts'
 import { renderHelp } from './cli/help.ts'
 import type { Table, Values } from './cli/option.ts'
-import { asksFor, type Parsed, parseOptions } from './cli/parse.ts'
+import { asksFor, type Parsed, parseOptions, textsOf } from './cli/parse.ts'
 import { startDeadline } from './clock.ts'
 import { watchComputing } from './last-resort.ts'
 import { version } from './version.ts'
@@ -51,6 +52,7 @@ export interface Call {
   readonly check: Check
   readonly mode: AnyMode
   readonly values: Values<typeof commonOptions & Table>
+  readonly argv: readonly string[]
 }
 
 /** Reads a command line. Returns the result if there is nothing to check: the help, the version, or a mistake. */
@@ -72,24 +74,21 @@ export function readCall(check: Check, argv: readonly string[]): Call | Result {
       unknownRule(check, values) ??
       validateCommon(values) ??
       mode.validate?.(values)
-    return problem === undefined ? { check, mode, values } : unknown(check, problem)
+    return problem === undefined ? { check, mode, values, argv } : unknown(check, problem)
   } catch (error) {
     return reportBug(check, error)
   }
 }
 
 export function runCall(call: Call, signal: Signal, surroundings: Surroundings): Promise<Result> {
-  return evaluate(call, signal, surroundings).catch(error => reportBug(call.check, error))
+  return examine(call, signal, surroundings)
+    .then(examined => present(call, examined, surroundings))
+    .catch(error => reportBug(call.check, error))
 }
 
 /** The result of a call that has not come to its end. */
 export function reportUnfinished(call: Call, reason: string, hint?: string): Result {
-  return present(
-    call.check,
-    state('UNKNOWN', `${call.check.name} ${reason}`, { hint }),
-    call.values,
-    undefined,
-  )
+  return present(call, { finding: state('UNKNOWN', `${call.check.name} ${reason}`, { hint }) })
 }
 
 export function reportBug(check: Check, error: unknown): Result {
@@ -181,11 +180,16 @@ function unknownRule(check: Check, values: Values<typeof commonOptions>): string
   return `--state: unknown rule ${quote(stranger.rule)}, ${advice}`
 }
 
-async function evaluate(
-  { check, mode, values }: Call,
-  signal: Signal,
-  surroundings: Surroundings,
-): Promise<Result> {
+/** The result of a call before it is rendered. */
+export interface Examined {
+  readonly finding: Finding
+  /** undefined if the check has not finished. */
+  readonly facts?: unknown
+}
+
+/** Gathers the facts of a call within its deadline, and judges them. */
+export async function examine(call: Call, signal: Signal, surroundings: Surroundings): Promise<Examined> {
+  const { check, mode, values } = call
   const deadline = startDeadline(values.timeout, signal)
   const late = state('UNKNOWN', `${check.name} did not finish within ${values.timeout} s`)
   const { probes, exit } = surroundings
@@ -193,7 +197,7 @@ async function evaluate(
     exit &&
     watchComputing(probes, deadline, () => {
       deadline.stop()
-      return exit(present(check, late, values, undefined, surroundings))
+      return exit(present(call, { finding: late }, surroundings))
     })
   let facts: unknown
   let finding: Finding
@@ -213,18 +217,37 @@ async function evaluate(
   }
   if (signal.aborted) finding = state('UNKNOWN', `${check.name} was stopped before it finished`)
   const states = new Map(values.state.map(each => [each.rule, each.state]))
-  const overridden = override(finding, states, values.strict)
-  return present(check, overridden, values, values.verbose > 2 ? facts : undefined, surroundings)
+  return { finding: override(finding, states, values.strict), facts }
 }
 
-function present(
-  check: Check,
-  finding: Finding,
-  values: Values<typeof commonOptions>,
-  facts: unknown,
-  surroundings?: Surroundings,
-): Result {
+/** These options tell one call of a check from the others. */
+const targetOptions = ['IP-address', 'hostname', 'method', 'vip', 'port', 'url', 'site', 'config', 'peer']
+
+/** What a call checks, without passwords and queries: `192.0.2.10 80 /health`. */
+export function describeTarget({ check, mode, argv }: Call): string {
+  const read = textsOf({ ...commonOptions, ...modeFlags(check), ...mode.options }, argv, mode.positional)
+  const given = read.ok ? read.given : []
+  const words = targetOptions.flatMap(option =>
+    given.flatMap(({ name, value }) => (name === option ? (value ?? []) : [])),
+  )
+  return shorten(words.map(word => word.replace(/[?#;].*/s, '').replace(/\/\/.*@/s, '//')).join(' '), 200)
+}
+
+function present(call: Call, examined: Examined, surroundings?: Surroundings): Result {
+  const { check, mode, values } = call
+  const { finding } = examined
   const exitCode = exitCodes[finding.state]
+  const answer = examined.facts === undefined ? undefined : mode.answer?.(examined.facts, values)
+  if (answer !== undefined) return { exitCode, stdout: answer }
+  if (values.output === 'prometheus') {
+    const problems = statementsOf(finding).filter(each => each.state !== 'OK')
+    const measured = { state: finding.state, problems, metrics: metricsOf(finding) }
+    return {
+      exitCode,
+      stdout: renderPrometheus(listSamples(measured, { check: check.name, target: describeTarget(call) })),
+    }
+  }
+  const facts = values.verbose > 2 ? examined.facts : undefined
   if (values.output === 'json') {
     return { exitCode, stdout: renderJson(finding, { check: check.name, version }, facts) }
   }

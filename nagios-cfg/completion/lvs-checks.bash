@@ -3,6 +3,16 @@
 # Sets the options of a command, those that take a value or a file, its rules, and the words for a value.
 _lvs_checks_about() {
     case $1 in
+    'check_lvs_cluster')
+        options='--config --config-id --site --cluster --ssh --ssh-option --check-nrpe --max-hosts --call --agent --since -t --timeout -4 --use-ipv4 -6 --use-ipv6 --state --strict --output -v --verbose -V --version -h --help'
+        valued=' --config --config-id --site --cluster --ssh-option --check-nrpe --max-hosts --call --since -t --timeout --state --output '
+        files=' --config --site --check-nrpe '
+        rules='agent-silent not-checked cluster-unreadable'
+        operands=files
+        case $2 in
+        --output) choices='text json prometheus' ;;
+        esac
+        ;;
     'check_keepalived_config')
         options='-f --config -i --config-id --keepalived-version --copy --keepalived-test --peer --peer-id --backup --backup-age -t --timeout -4 --use-ipv4 -6 --use-ipv6 --state --strict --output -v --verbose -V --version -h --help'
         valued=' -f --config -i --config-id --keepalived-version --peer --peer-id --backup --backup-age -t --timeout --state --output '
@@ -10,7 +20,7 @@ _lvs_checks_about() {
         rules='config-missing config-unreadable include-not-copied include-not-seen config-id peer-unreadable peer-same backup-missing backup-unreadable backup-differs backup-line-ends backup-age keepalived-says keepalived-test-failed utf-16 not-text nul-byte byte-order-mark byte-order-mark-alone carriage-return crlf foreign-space invisible-character typographic-character long-line comment-in-word main-executable missing-brace missing-open-brace extra-brace unexpected-brace unknown-block unknown-keyword unmatched-quote missing-parameter value-before-brace missing-value-brace bad-sequence undefined-definition definition-loop substitution-too-long too-much include-missing include-no-match include-skipped include-unreadable include-cycle no-effect unused-words global-value global-twice global-deprecated global-script sync-daemon-option multicast-group router-id-missing vrrp-block-refused vrrp-stops vrrp-value vrrp-state vrrp-address vip-refused vip-option too-many-vips no-vip duplicate-vrid auth-pass-cut authentication-ignored hmac-off hmac-ipv6 hmac-upgrade nopreempt-ignored preempt-delay-ignored advert-interval version-conflict strict-conflict unicast-conflict vmac-conflict ipvlan-without-source unicast-fault track-unknown track-option track-weight-ignored given-twice script-refused script-arguments sync-member-unknown sync-group-empty sync-group-single sync-group-mixed vrrp-deprecated route-entry route-default vip-twice vip-prefix priority-missing interface-name strict-unicast track-name-twice script-unused sync-daemon-instance unicast-source-missing invalid-virtual-server invalid-real-server invalid-sorry-server invalid-group-entry invalid-setting misread-number unknown-scheduler unknown-forwarding unknown-protocol no-protocol no-scheduler no-forwarding no-real-servers family-mismatch duplicate-real-server port-mismatch ignored-port no-weight quorum-reduced hysteresis-reduced sorry-inhibit misplaced-sorry-setting misplaced-flag cleared-ops cleared-suspend forced-persistence ignored-protocol empty-group mixed-group dropped-checker endless-host dropped-url check-always-fails old-setting second-script second-ssl unreadable-script ignored-words repeated-setting foreign-flag unknown-group group-family duplicate-group duplicate-virtual-server collapsed-real-server endless-range cut-range zero-mark unchecked portless-check reversed-thresholds odd-granularity copied-check low-threshold slow-check idle-granularity idle-engine bfd-instance-lost bfd-value empty-configuration vip-in-no-instance vip-not-reachable balanced-vip-dropped script-missing script-not-executable script-linked-folder script-interpreter script-insecure script-security start-script-security script-unseen script-user-missing script-user-unseen hmac-key-missing hmac-key-readable interface-missing interface-made-later sync-interface-missing unicast-source-elsewhere bind-address-missing unicast-peer-here interface-unseen pair-instance pair-vrid pair-vips pair-vip-prefix pair-authentication pair-hmac pair-hmac-later pair-advert-interval pair-advert-interval-v3 pair-version pair-unicast pair-priority pair-master pair-sync-group pair-host-name pair-virtual-server pair-real-server pair-forwarding pair-setting pair-sync-daemon'
         operands=files
         case $2 in
-        --output) choices='text json' ;;
+        --output) choices='text json prometheus' ;;
         esac
         ;;
     'check_ipvs_drift')
@@ -20,7 +30,7 @@ _lvs_checks_about() {
         rules='virtual-server-missing no-real-server sorry-server-active quorum-lost clients-refused failed-server-used real-server-missing real-server-inhibited virtual-server-stray real-server-stray forward-differs scheduler-differs persistence-differs netmask-differs flags-differ port-differs weight-differs config-error nothing-configured config-unreadable table-unreadable'
         operands=
         case $2 in
-        --output) choices='text json' ;;
+        --output) choices='text json prometheus' ;;
         esac
         ;;
     'check_lvs_director')
@@ -30,7 +40,7 @@ _lvs_checks_about() {
         rules='vip-bound-without-keepalived keepalived-not-running keepalived-unknown keepalived-stopped started-twice child-missing ip-vs-missing table-empty table-unreadable interface-down vip-partly-bound sync-group-torn vip-missing-on-master vip-bound-on-backup vip-duplicate vrid-taken vips-differ no-takeover script-failed instance-fault addresses-unreadable real-server-off-link firewall-refuses firewall firewall-limit firewall-unreadable mark-missing real-server-filtered interface-without-ipv6 vip-misplaced clients-unanswered vip-without-arp pings-ignored clients-filtered real-server-unroutable real-server-neighbour slow-link packets-lost link-silent nat-answers-lost packets-delayed large-packets-lost ipvs-drops real-servers-full ipvs-timeout few-local-ports director-address-twice ip-forward-off role-unexpected no-such-instance sync-daemon-missing child-respawning config-unreadable nothing-configured config-elsewhere config-not-loaded real-server-restless nodest-blackhole quiescent-template conntrack-full log-errors flapping log-unreadable log-silent host-down host-silent no-ping-reply port-closed cannot-ask'
         operands=
         case $2 in
-        --output) choices='text json' ;;
+        --output) choices='text json prometheus' ;;
         esac
         ;;
     'check_lvs_realserver')
@@ -41,7 +51,7 @@ _lvs_checks_about() {
         operands=
         case $2 in
         --method) choices='DR NAT TUN' ;;
-        --output) choices='text json' ;;
+        --output) choices='text json prometheus' ;;
         esac
         ;;
     'check_vip_conflict')
@@ -51,7 +61,7 @@ _lvs_checks_about() {
         rules='vip-unanswered split-brain realserver-answers address-conflict duplicate-on-holder vrid-twice unexpected-owner stale-neighbour no-adverts hand-over director-unknown no-such-director not-permitted no-program cannot-ask off-link no-link-to-vip nothing-to-ask file-unreadable'
         operands=
         case $2 in
-        --output) choices='text json' ;;
+        --output) choices='text json prometheus' ;;
         esac
         ;;
     'check_vip_ping')
@@ -61,7 +71,7 @@ _lvs_checks_about() {
         rules='no-reply unreachable loss slow duplicates name-not-resolved no-ping not-permitted ping-hung ping-failed asked-itself own-network no-targets'
         operands=
         case $2 in
-        --output) choices='text json' ;;
+        --output) choices='text json prometheus' ;;
         esac
         ;;
     'check_vip_service')
@@ -73,7 +83,7 @@ _lvs_checks_about() {
         case $2 in
         -f|--onredirect) choices='ok warning critical follow sticky stickyport' ;;
         --http-version) choices='1.1' ;;
-        --output) choices='text json' ;;
+        --output) choices='text json prometheus' ;;
         esac
         ;;
     'check_vip_service --tcp')
@@ -85,7 +95,17 @@ _lvs_checks_about() {
         case $2 in
         -r|--refuse) choices='crit warn ok' ;;
         -M|--mismatch) choices='warn crit ok' ;;
-        --output) choices='text json' ;;
+        --output) choices='text json prometheus' ;;
+        esac
+        ;;
+    'status')
+        options='--config --config-id --site --cluster --ssh --ssh-option --check-nrpe --max-hosts --call --since -t --timeout --html --every --output -v --verbose -4 --use-ipv4 -6 --use-ipv6 -h --help'
+        valued=' --config --config-id --site --cluster --ssh-option --check-nrpe --max-hosts --call --since -t --timeout --html --every --output '
+        files=' --config --site --check-nrpe --html '
+        rules=''
+        operands=files
+        case $2 in
+        --output) choices='text json prometheus' ;;
         esac
         ;;
     'objects')
@@ -149,7 +169,7 @@ _lvs_checks() {
         words=("${words[@]:1}")
         command=${words[0]}
         if ((${#words[@]} == 1)); then
-            _lvs_checks_offer "$command" -W 'explain objects permissions serve install help check_keepalived_config check_ipvs_drift check_lvs_director check_lvs_realserver check_vip_conflict check_vip_ping check_vip_service'
+            _lvs_checks_offer "$command" -W 'status explain objects permissions serve install help check_lvs_cluster check_keepalived_config check_ipvs_drift check_lvs_director check_lvs_realserver check_vip_conflict check_vip_ping check_vip_service'
             return
         fi
     fi
@@ -157,7 +177,7 @@ _lvs_checks() {
     case $command in
     explain)
         if ((${#words[@]} == 2)); then
-            _lvs_checks_offer "$typed" -W 'check_keepalived_config check_ipvs_drift check_lvs_director check_lvs_realserver check_vip_conflict check_vip_ping check_vip_service director real-server vip service config-missing config-unreadable include-not-copied include-not-seen config-id peer-unreadable peer-same backup-missing backup-unreadable backup-differs backup-line-ends backup-age keepalived-says keepalived-test-failed utf-16 not-text nul-byte byte-order-mark byte-order-mark-alone carriage-return crlf foreign-space invisible-character typographic-character long-line comment-in-word main-executable missing-brace missing-open-brace extra-brace unexpected-brace unknown-block unknown-keyword unmatched-quote missing-parameter value-before-brace missing-value-brace bad-sequence undefined-definition definition-loop substitution-too-long too-much include-missing include-no-match include-skipped include-unreadable include-cycle no-effect unused-words global-value global-twice global-deprecated global-script sync-daemon-option multicast-group router-id-missing vrrp-block-refused vrrp-stops vrrp-value vrrp-state vrrp-address vip-refused vip-option too-many-vips no-vip duplicate-vrid auth-pass-cut authentication-ignored hmac-off hmac-ipv6 hmac-upgrade nopreempt-ignored preempt-delay-ignored advert-interval version-conflict strict-conflict unicast-conflict vmac-conflict ipvlan-without-source unicast-fault track-unknown track-option track-weight-ignored given-twice script-refused script-arguments sync-member-unknown sync-group-empty sync-group-single sync-group-mixed vrrp-deprecated route-entry route-default vip-twice vip-prefix priority-missing interface-name strict-unicast track-name-twice script-unused sync-daemon-instance unicast-source-missing invalid-virtual-server invalid-real-server invalid-sorry-server invalid-group-entry invalid-setting misread-number unknown-scheduler unknown-forwarding unknown-protocol no-protocol no-scheduler no-forwarding no-real-servers family-mismatch duplicate-real-server port-mismatch ignored-port no-weight quorum-reduced hysteresis-reduced sorry-inhibit misplaced-sorry-setting misplaced-flag cleared-ops cleared-suspend forced-persistence ignored-protocol empty-group mixed-group dropped-checker endless-host dropped-url check-always-fails old-setting second-script second-ssl unreadable-script ignored-words repeated-setting foreign-flag unknown-group group-family duplicate-group duplicate-virtual-server collapsed-real-server endless-range cut-range zero-mark unchecked portless-check reversed-thresholds odd-granularity copied-check low-threshold slow-check idle-granularity idle-engine bfd-instance-lost bfd-value empty-configuration vip-in-no-instance vip-not-reachable balanced-vip-dropped script-missing script-not-executable script-linked-folder script-interpreter script-insecure script-security start-script-security script-unseen script-user-missing script-user-unseen hmac-key-missing hmac-key-readable interface-missing interface-made-later sync-interface-missing unicast-source-elsewhere bind-address-missing unicast-peer-here interface-unseen pair-instance pair-vrid pair-vips pair-vip-prefix pair-authentication pair-hmac pair-hmac-later pair-advert-interval pair-advert-interval-v3 pair-version pair-unicast pair-priority pair-master pair-sync-group pair-host-name pair-virtual-server pair-real-server pair-forwarding pair-setting pair-sync-daemon virtual-server-missing no-real-server sorry-server-active quorum-lost clients-refused failed-server-used real-server-missing real-server-inhibited virtual-server-stray real-server-stray forward-differs scheduler-differs persistence-differs netmask-differs flags-differ port-differs weight-differs config-error nothing-configured table-unreadable vip-bound-without-keepalived keepalived-not-running keepalived-unknown keepalived-stopped started-twice child-missing ip-vs-missing table-empty interface-down vip-partly-bound sync-group-torn vip-missing-on-master vip-bound-on-backup vip-duplicate vrid-taken vips-differ no-takeover script-failed instance-fault addresses-unreadable real-server-off-link firewall-refuses firewall firewall-limit firewall-unreadable mark-missing real-server-filtered interface-without-ipv6 vip-misplaced clients-unanswered vip-without-arp pings-ignored clients-filtered real-server-unroutable real-server-neighbour slow-link packets-lost link-silent nat-answers-lost packets-delayed large-packets-lost ipvs-drops real-servers-full ipvs-timeout few-local-ports director-address-twice ip-forward-off role-unexpected no-such-instance sync-daemon-missing child-respawning config-elsewhere config-not-loaded real-server-restless nodest-blackhole quiescent-template conntrack-full log-errors flapping log-unreadable log-silent host-down host-silent no-ping-reply port-closed cannot-ask link-down address-twice vip-not-bound drained service-down not-accepted service-not-on-vip arp-answers arp-silent tunnel-down rp-filter short-ttl no-route-back vrf ipv6-off no-files mtu vip-netmask gateway director-loop load no-entry mark-without-vip too-many sockets-unreadable settings-unreadable load-unreadable no-reply unreachable loss slow duplicates name-not-resolved no-ping not-permitted ping-hung ping-failed no-answer refused broken-off malformed certificate-untrusted status content vip-unanswered split-brain realserver-answers address-conflict duplicate-on-holder vrid-twice unexpected-owner stale-neighbour no-adverts hand-over director-unknown no-such-director no-program off-link no-link-to-vip nothing-to-ask file-unreadable asked-itself own-network no-targets certificate-expires redirect size document-age mismatch connections-failed realserver-failed vip-failed'
+            _lvs_checks_offer "$typed" -W 'check_lvs_cluster check_keepalived_config check_ipvs_drift check_lvs_director check_lvs_realserver check_vip_conflict check_vip_ping check_vip_service director real-server vip service agent-silent not-checked cluster-unreadable config-missing config-unreadable include-not-copied include-not-seen config-id peer-unreadable peer-same backup-missing backup-unreadable backup-differs backup-line-ends backup-age keepalived-says keepalived-test-failed utf-16 not-text nul-byte byte-order-mark byte-order-mark-alone carriage-return crlf foreign-space invisible-character typographic-character long-line comment-in-word main-executable missing-brace missing-open-brace extra-brace unexpected-brace unknown-block unknown-keyword unmatched-quote missing-parameter value-before-brace missing-value-brace bad-sequence undefined-definition definition-loop substitution-too-long too-much include-missing include-no-match include-skipped include-unreadable include-cycle no-effect unused-words global-value global-twice global-deprecated global-script sync-daemon-option multicast-group router-id-missing vrrp-block-refused vrrp-stops vrrp-value vrrp-state vrrp-address vip-refused vip-option too-many-vips no-vip duplicate-vrid auth-pass-cut authentication-ignored hmac-off hmac-ipv6 hmac-upgrade nopreempt-ignored preempt-delay-ignored advert-interval version-conflict strict-conflict unicast-conflict vmac-conflict ipvlan-without-source unicast-fault track-unknown track-option track-weight-ignored given-twice script-refused script-arguments sync-member-unknown sync-group-empty sync-group-single sync-group-mixed vrrp-deprecated route-entry route-default vip-twice vip-prefix priority-missing interface-name strict-unicast track-name-twice script-unused sync-daemon-instance unicast-source-missing invalid-virtual-server invalid-real-server invalid-sorry-server invalid-group-entry invalid-setting misread-number unknown-scheduler unknown-forwarding unknown-protocol no-protocol no-scheduler no-forwarding no-real-servers family-mismatch duplicate-real-server port-mismatch ignored-port no-weight quorum-reduced hysteresis-reduced sorry-inhibit misplaced-sorry-setting misplaced-flag cleared-ops cleared-suspend forced-persistence ignored-protocol empty-group mixed-group dropped-checker endless-host dropped-url check-always-fails old-setting second-script second-ssl unreadable-script ignored-words repeated-setting foreign-flag unknown-group group-family duplicate-group duplicate-virtual-server collapsed-real-server endless-range cut-range zero-mark unchecked portless-check reversed-thresholds odd-granularity copied-check low-threshold slow-check idle-granularity idle-engine bfd-instance-lost bfd-value empty-configuration vip-in-no-instance vip-not-reachable balanced-vip-dropped script-missing script-not-executable script-linked-folder script-interpreter script-insecure script-security start-script-security script-unseen script-user-missing script-user-unseen hmac-key-missing hmac-key-readable interface-missing interface-made-later sync-interface-missing unicast-source-elsewhere bind-address-missing unicast-peer-here interface-unseen pair-instance pair-vrid pair-vips pair-vip-prefix pair-authentication pair-hmac pair-hmac-later pair-advert-interval pair-advert-interval-v3 pair-version pair-unicast pair-priority pair-master pair-sync-group pair-host-name pair-virtual-server pair-real-server pair-forwarding pair-setting pair-sync-daemon virtual-server-missing no-real-server sorry-server-active quorum-lost clients-refused failed-server-used real-server-missing real-server-inhibited virtual-server-stray real-server-stray forward-differs scheduler-differs persistence-differs netmask-differs flags-differ port-differs weight-differs config-error nothing-configured table-unreadable vip-bound-without-keepalived keepalived-not-running keepalived-unknown keepalived-stopped started-twice child-missing ip-vs-missing table-empty interface-down vip-partly-bound sync-group-torn vip-missing-on-master vip-bound-on-backup vip-duplicate vrid-taken vips-differ no-takeover script-failed instance-fault addresses-unreadable real-server-off-link firewall-refuses firewall firewall-limit firewall-unreadable mark-missing real-server-filtered interface-without-ipv6 vip-misplaced clients-unanswered vip-without-arp pings-ignored clients-filtered real-server-unroutable real-server-neighbour slow-link packets-lost link-silent nat-answers-lost packets-delayed large-packets-lost ipvs-drops real-servers-full ipvs-timeout few-local-ports director-address-twice ip-forward-off role-unexpected no-such-instance sync-daemon-missing child-respawning config-elsewhere config-not-loaded real-server-restless nodest-blackhole quiescent-template conntrack-full log-errors flapping log-unreadable log-silent host-down host-silent no-ping-reply port-closed cannot-ask link-down address-twice vip-not-bound drained service-down not-accepted service-not-on-vip arp-answers arp-silent tunnel-down rp-filter short-ttl no-route-back vrf ipv6-off no-files mtu vip-netmask gateway director-loop load no-entry mark-without-vip too-many sockets-unreadable settings-unreadable load-unreadable no-reply unreachable loss slow duplicates name-not-resolved no-ping not-permitted ping-hung ping-failed no-answer refused broken-off malformed certificate-untrusted status content vip-unanswered split-brain realserver-answers address-conflict duplicate-on-holder vrid-twice unexpected-owner stale-neighbour no-adverts hand-over director-unknown no-such-director no-program off-link no-link-to-vip nothing-to-ask file-unreadable asked-itself own-network no-targets certificate-expires redirect size document-age mismatch connections-failed realserver-failed vip-failed'
         elif _lvs_checks_about "${words[1]}" ''; then
             _lvs_checks_offer "$typed" -W "$rules"
         fi
@@ -190,4 +210,4 @@ _lvs_checks() {
     fi
 }
 
-complete -F _lvs_checks lvs-checks check_keepalived_config check_ipvs_drift check_lvs_director check_lvs_realserver check_vip_conflict check_vip_ping check_vip_service
+complete -F _lvs_checks lvs-checks check_lvs_cluster check_keepalived_config check_ipvs_drift check_lvs_director check_lvs_realserver check_vip_conflict check_vip_ping check_vip_service

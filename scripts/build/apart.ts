@@ -1,5 +1,5 @@
 /**
- * Moves `lvs-checks explain`, `objects` and `permissions`, with their libraries, from the bundle to an asset. The binary reads
+ * Moves `lvs-checks explain`, `objects`, `permissions` and the plan of a cluster, with their libraries, from the bundle to an asset. The binary reads
  * an asset only on demand.
  */
 import { relative, resolve } from 'node:path'
@@ -8,8 +8,9 @@ import type { Plugin } from 'esbuild'
 /** The name of this asset. */
 export const TOOLS = 'tools'
 
-/** Modules in lib/ that no check needs. */
-const tools = /\/(?:command\/objects|explain\/explain|permissions\/permissions|remedies\/remedies)\.ts$/
+/** Modules in lib/ that few calls need. */
+const tools =
+  /\/(?:command\/objects|explain\/explain|permissions\/permissions|remedies\/remedies|whole-cluster)\.ts$/
 
 /** Defines `tool` in the first lines of the bundle: it loads the asset and returns the exports of a module. */
 export const toolLoader = `var tools;function tool(path){if(tools===undefined){var made={exports:{}};new(require("node:vm").Script)(asset("${TOOLS}").toString("latin1"),{filename:"lvs-checks-tools.js"}).runInThisContext()(require,made,made.exports,asset);tools=made.exports}return tools[path]()}`

@@ -19,6 +19,7 @@ const good: Readonly<Record<string, readonly Omit<BinaryCase, 'check'>[]>> = {
     // The server does not speak TLS. The call fails, but it loads node:tls, which reads the environment.
     { argv: ['-H', '127.0.0.1', '-p', 'PORT', '-S', '-t', '5'], exitCodes: [2, 3], oneLine: false },
   ],
+  check_lvs_cluster: [{ argv: ['--site', '/no/such/site.yaml'], exitCodes: [3], oneLine: false }],
   check_ipvs_drift: [
     { argv: ['--config', '/no/such/keepalived.conf'], exitCodes: [3], oneLine: false },
     // Every Linux has this file. It is not a keepalived.conf.

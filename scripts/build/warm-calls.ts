@@ -6,6 +6,7 @@
 export const warmCalls: Readonly<Record<string, readonly string[]>> = {
   check_ipvs_drift: ['--config CONFIG --config-id lvs1', '--config CONFIG --config-id lvs1 --table TABLE -v'],
   check_keepalived_config: ['CONFIG --config-id lvs1 -v'],
+  check_lvs_cluster: ['--agent --call check_keepalived_config --call check_ipvs_drift'],
   // Any Linux has the files that it reads, except the log.
   check_lvs_director: ['--config CONFIG --config-id lvs1 --no-log -v', '-H 127.0.0.1 -p PORT -t 5'],
   check_lvs_realserver: [

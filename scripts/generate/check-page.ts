@@ -1,7 +1,7 @@
 import { quoteWord } from '../../lib/core/shell-word.ts'
 import { anchorOf } from '../../lib/objects/call/anchor.ts'
 import type { Check } from '../../lib/runtime/check.ts'
-import { commonOptions } from '../../lib/runtime/cli/common.ts'
+import { commonOptionsBeside } from '../../lib/runtime/cli/common.ts'
 import { helpOf, usageOf } from '../../lib/runtime/cli/help.ts'
 import type { Table } from '../../lib/runtime/cli/option.ts'
 import { aboutAdvice, stateOf } from '../../lib/runtime/explain/render.ts'
@@ -41,7 +41,7 @@ export function renderCheckPage(check: Check): string {
     '',
     ...renderSilence(check),
     ...check.modes.flatMap(mode => renderOptions(titleOf(check, mode), mode.options)),
-    ...renderOptions('Options of every check', commonOptions),
+    ...renderOptions('Options of every check', commonOptionsBeside(check.modes)),
   ]
   return `${lines.join('\n').trimEnd()}\n`
 }

@@ -9,6 +9,7 @@ import { type Completed, completedOf, programWords, spellings, valuesOf } from '
 export function renderZshCompletion(checks: readonly Check[], remark: string): string {
   const { names, formats, explained } = programWords(checks)
   const subcommands = [
+    'status:what is wrong with this host or the cluster',
     'explain:what an alarm means and how to fix it',
     'objects:make the hosts and services of a cluster from keepalived.conf',
     'permissions:what the monitoring agent cannot read on this host, and how to grant it',

@@ -1,10 +1,11 @@
 import { formatSummaries, objectsOptions } from '../../lib/objects/command/options.ts'
 import type { Check } from '../../lib/runtime/check.ts'
-import { commonOptions } from '../../lib/runtime/cli/common.ts'
+import { commonOptionsBeside } from '../../lib/runtime/cli/common.ts'
 import type { Option, Table } from '../../lib/runtime/cli/option.ts'
 import { ordersOfWork } from '../../lib/runtime/explain/order-of-work.ts'
 import { permissionsOptions } from '../../lib/runtime/permissions/options.ts'
 import { serveOptions } from '../../lib/serve/options.ts'
+import { statusOptions } from '../../lib/status/options.ts'
 
 /** How the value of an option is completed. */
 export type Values =
@@ -33,7 +34,7 @@ export function completedOf(checks: readonly Check[]): Completed[] {
       const positional = mode.positional === undefined ? undefined : mode.options[mode.positional]
       return {
         key: at === 0 ? check.name : `${check.name} --${mode.flag}`,
-        table: { ...Object.fromEntries(chosen), ...mode.options, ...commonOptions },
+        table: { ...Object.fromEntries(chosen), ...mode.options, ...commonOptionsBeside([mode]) },
         rules: Object.keys(check.rules),
         takesFiles: positional !== undefined && valuesOf(positional).kind === 'file',
       }
@@ -41,6 +42,7 @@ export function completedOf(checks: readonly Check[]): Completed[] {
   )
   return [
     ...ofChecks,
+    { key: 'status', table: statusOptions, rules: [], takesFiles: true },
     { key: 'objects', table: objectsOptions, rules: [], takesFiles: true },
     { key: 'permissions', table: permissionsOptions, rules: [], takesFiles: false },
     { key: 'serve', table: serveOptions, rules: [], takesFiles: false },
@@ -53,7 +55,7 @@ export function programWords(checks: readonly Check[]) {
   const rules = checks.flatMap(check => Object.keys(check.rules))
   return {
     names,
-    subcommands: ['explain', 'objects', 'permissions', 'serve', 'install', 'help', ...names],
+    subcommands: ['status', 'explain', 'objects', 'permissions', 'serve', 'install', 'help', ...names],
     formats: Object.keys(formatSummaries),
     /** After `explain`: a check, a starting point such as `director`, or a rule. */
     explained: [...names, ...Object.keys(ordersOfWork), ...new Set(rules)],

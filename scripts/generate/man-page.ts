@@ -1,13 +1,14 @@
 import { quoteWord } from '../../lib/core/shell-word.ts'
 import { formatSummaries, objectsOptions } from '../../lib/objects/command/options.ts'
 import type { AnyMode, Check } from '../../lib/runtime/check.ts'
-import { commonOptions } from '../../lib/runtime/cli/common.ts'
+import { commonOptionsBeside } from '../../lib/runtime/cli/common.ts'
 import { helpOf } from '../../lib/runtime/cli/help.ts'
 import type { Option, Table } from '../../lib/runtime/cli/option.ts'
 import { aboutAdvice, stateOf } from '../../lib/runtime/explain/render.ts'
 import { permissionsOptions } from '../../lib/runtime/permissions/options.ts'
 import { version } from '../../lib/runtime/version.ts'
 import { serveOptions } from '../../lib/serve/options.ts'
+import { statusOptions } from '../../lib/status/options.ts'
 import { bold, italic, roffLines, roffText, roffWord, tagged, verbatim } from './roff.ts'
 
 /** The date at the foot of each page. It is fixed, so that the pages only change with the option tables. */
@@ -35,7 +36,7 @@ function renderCheckPage(check: Check): string {
     ),
     '.SH OPTIONS',
     ...check.modes.flatMap(mode => renderOptions(mode.options, suffixOf(check, mode))),
-    ...renderOptions(commonOptions, ''),
+    ...renderOptions(commonOptionsBeside(check.modes), ''),
     '.SH RULES',
     `${bold('--state')} ${italic('RULE')}=${italic('STATE')} changes the state of a rule;\n${bold('lvs-checks explain')} ${italic('RULE')} explains what it means and how to fix it.`,
     ...(Object.values(check.rules).some(({ state }) => state === 'advice') ? roffLines(aboutAdvice) : []),
@@ -68,6 +69,7 @@ const exitStatus: readonly string[] = [
 
 function renderProgramPage(checks: readonly Check[]): string {
   const forms = [
+    ['status', '[OPTIONS]', '[FILE ...]'],
     ['CHECK', '[OPTIONS]'],
     ['explain', '[CHECK]', '[RULE]'],
     ['objects', 'FORMAT', '[OPTIONS]', '[FILE ...]'],
@@ -85,6 +87,10 @@ function renderProgramPage(checks: readonly Check[]): string {
     '.SH DESCRIPTION',
     ...roffLines(
       'This program contains all checks. Under the name of a check, which is a link to it, it runs this check.',
+    ),
+    ...tagged(
+      `${bold('status')} ${italic('[FILE ...]')}`,
+      'Runs all checks of this host, or of the cluster that a site file or the files of its directors describe. Shows the cause of each fault, its fix, and a picture.',
     ),
     ...tagged(
       `${bold('install')} ${italic('DIR')}`,
@@ -115,6 +121,7 @@ function renderProgramPage(checks: readonly Check[]): string {
     '.SH OPTIONS',
     'These are the options of objects. Each check has a page of its own.',
     ...renderOptions(objectsOptions, ''),
+    ...renderOptions(statusOptions, ' of status'),
     ...renderOptions(permissionsOptions, ' of permissions'),
     ...renderOptions(serveOptions, ' of serve'),
     ...exitStatus,

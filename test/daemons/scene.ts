@@ -1,10 +1,11 @@
-import { writeFileSync } from 'node:fs'
+import { chmodSync, writeFileSync } from 'node:fs'
+import { makePlan } from '../../lib/objects/plan/make-plan.ts'
 import type { Plan } from '../../lib/objects/plan/plan.ts'
 import { renderFiles } from '../../lib/objects/plan/render.ts'
 import type { Site } from '../../lib/objects/plan/site.ts'
 import type { Host } from '../support/host.ts'
 import { hosts, type Lan, makeLan, vips } from '../support/lan.ts'
-import { checks, planOf, siteOf, sourceOf } from '../support/plan.ts'
+import { checks, siteOf, sourceOf } from '../support/plan.ts'
 import { makeFolder } from '../support/temporary.ts'
 import { type Keepalived, startKeepalived, untilBound, vrrpConfig } from '../support/vrrp.ts'
 import { builtChecks } from './nagios.ts'
@@ -20,6 +21,7 @@ export interface Scene extends AsyncDisposable {
   readonly lan: Lan
   readonly plan: Plan
   readonly site: Site
+  readonly siteFile: string
   readonly agents: Readonly<Record<'d1' | 'd2' | 'r1', Nrpe>>
   readonly keepalived: Readonly<Record<'d1' | 'd2', Keepalived>>
   /** The plugin folder of the monitoring host. */
@@ -68,12 +70,18 @@ export async function makeScene(more = ''): Promise<Scene> {
       vrrpConfig(name === 'd1' ? { state: 'MASTER', priority: 150 } : { state: 'BACKUP', priority: 100 }) +
       virtualServers
     const site = siteOf(yaml)
-    const plan = planOf(
-      (['d1', 'd2'] as const).map(name =>
-        sourceOf(config(name), { name, address: hosts[name][4], config: `${name}.conf` }),
-      ),
-      yaml,
-    )
+    const directors = (['d1', 'd2'] as const).map(name => ({
+      name,
+      address: hosts[name][4],
+      config: `${name}.conf`,
+    }))
+    const folder = stack.use(makeFolder())
+    chmodSync(folder.path, 0o755)
+    for (const each of directors) folder.write(each.config, config(each.name))
+    const siteFile = folder.write('shop.yaml', `${yaml}directors: ${JSON.stringify(directors)}\n`)
+    const sources = directors.map(each => sourceOf(config(each.name), each))
+    // The service of the whole cluster costs as much as all others, so only its own test has it.
+    const plan = makePlan(sources, site, site.alarms === 'cluster' ? { site: siteFile } : undefined)
     const commands = new Map(
       renderFiles('nrpe', plan, site, checks).map(({ path, text }) => [path.replace(/\.cfg$/, ''), text]),
     )
@@ -105,6 +113,7 @@ export async function makeScene(more = ''): Promise<Scene> {
       lan,
       plan,
       site,
+      siteFile,
       agents,
       plugins,
       keepalived: { d1, d2 },

@@ -16,13 +16,25 @@ export interface Monitor extends AsyncDisposable {
 
 const key = ({ host, name }: Pick<PlanService, 'host' | 'name'>) => `${host}!${name}`
 
+/** The states while the service of r1 is stopped. */
+const whileStopped = {
+  'r1!Real server DR 192.0.2.10': 2,
+  'r1!Real server DR 2001:db8::10': 2,
+  'vip4!TCP 80': 1,
+  'vip6!TCP 80': 1,
+}
+
 /** Waits until every service has its expected state. Default: OK. */
 async function untilStates(
   monitor: Monitor,
   scene: Scene,
   expected: Readonly<Record<string, number>>,
 ): Promise<void> {
-  const all = Object.fromEntries(scene.plan.services.map(each => [key(each), expected[key(each)] ?? 0]))
+  const all = Object.fromEntries(
+    [...scene.plan.services, scene.plan.whole ?? []]
+      .flat()
+      .map(each => [key(each), expected[key(each)] ?? 0]),
+  )
   let last: unknown
   try {
     await until(
@@ -68,12 +80,7 @@ export function testCluster(
       expect(monitor.alarms()).toEqual([])
 
       await stopServing(scene.lan.r1)
-      await untilStates(monitor, scene, {
-        'r1!Real server DR 192.0.2.10': 2,
-        'r1!Real server DR 2001:db8::10': 2,
-        'vip4!TCP 80': 1,
-        'vip6!TCP 80': 1,
-      })
+      await untilStates(monitor, scene, whileStopped)
       await serve(scene.lan.r1)
       await untilStates(monitor, scene, {})
 
@@ -84,6 +91,17 @@ export function testCluster(
       // Both directors are down, so the VIPs are unreachable. The VIPs must not send additional alarms.
       for (const name of ['d1', 'd2'] as const) await scene.lan[name].shell('ip link set eth0 down')
       await waitForAlarms(monitor, before, ['d1!', 'd2!', 'r1!NRPE'])
+    }, 300_000)
+
+    test('with alarms: cluster, only the service of the whole cluster notifies', async () => {
+      await using scene = await makeScene(`check: ${pace}\nalarms: cluster\n`)
+      await stopServing(scene.lan.r1)
+      await using monitor = await start(scene)
+      await untilStates(monitor, scene, { ...whileStopped, 'shop-cluster!Cluster': 2 })
+      await waitForAlarms(monitor, 0, ['shop-cluster!Cluster'])
+      expect(await monitor.outputs()).toMatch(
+        /^shop-cluster!Cluster.*CRITICAL - on r1, nothing listens on port 80/m,
+      )
     }, 300_000)
   })
 }

@@ -28,6 +28,7 @@ const expected = {
       ['Director', 'NRPE', 'VIP holders', 'keepalived.conf'].map(service => [`${host}!${service}`, 0]),
     ),
   ),
+  'shop-cluster!Cluster': 0,
   'shop-vip-192.0.2.10!Ping': 0,
   'shop-vip-192.0.2.10!TCP 80': 0,
 }
@@ -81,12 +82,16 @@ need(
     await monitor.type('icinga2 feature enable statusdata; systemctl restart icinga2')
     await expectStates(monitor, {}, 120)
 
+    const [, command = '', answer = ''] = /^\$ (lvs-checks status .*)\n(.*)/m.exec(page) ?? []
+    for (const way of ['', ' --ssh']) expect((await monitor.type(command + way)).split('\n')[0]).toBe(answer)
+    expect(await directors[1]?.type('lvs-checks status')).toMatch(/^lvs2 is OK: it is BACKUP\n/)
+
     // From here on, the checks of Nagios run in the unit of docs/serve.md. Icinga 2.13 cannot use it.
     await monitor.type('test "$(systemctl is-enabled lvs-checks@nagios)" = disabled')
     await monitor.type(commandsIn(read('serve'), 'Switch it on'))
 
     for (const { type } of directors) await type('systemctl stop site')
-    await expectStates(monitor, { 'shop-vip-192.0.2.10!TCP 80': 2 }, 60)
+    await expectStates(monitor, { 'shop-vip-192.0.2.10!TCP 80': 2, 'shop-cluster!Cluster': 2 }, 60)
     for (const { type } of directors) await type('systemctl start site')
     await expectStates(monitor, {}, 60)
     const served = await monitor.type(`${commandsIn(read('serve'), 'See that').trim()} || true`)

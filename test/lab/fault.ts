@@ -37,6 +37,12 @@ export interface Seen {
   readonly before?: readonly string[]
 }
 
+/** A rule on a host. Without a host, the rule is about a VIP or a service. */
+export interface Named {
+  readonly rule: string
+  readonly on?: HostName
+}
+
 /** One way to break a cluster. All watches that are not in `seen` must stay OK. */
 export interface Fault {
   /** The first version of keepalived that can have this fault, such as `2.4.0`. Default: all. */
@@ -48,6 +54,11 @@ export interface Fault {
   readonly cause: readonly Step[]
   /** All watches that must report it. The first one detects it. */
   readonly seen: readonly Seen[]
+  /**
+   * What `lvs-checks status` names as the cause, if it is not the first entry of `seen`: a deeper cause, or the only one that
+   * the monitoring host can know.
+   */
+  readonly named?: Named
   /** Rules that other watches may report too, depending on the moment. */
   readonly maySpeak?: Readonly<Partial<Record<WatchName, readonly string[]>>>
   /** The steps that fix it. After them all watches must be OK again. */

@@ -19,6 +19,8 @@ import { firstLine, type Played, play } from './play.ts'
 import { type Done, lanes, makePool } from './pool.ts'
 import { underLoad } from './quiet/under-load.ts'
 import { dayNames, faultNames, loadDay, loadFault } from './registry.ts'
+import { splitPage } from './status/page.ts'
+import { proveStatus } from './status/prove.ts'
 import { measureUnlisted } from './unlisted/report.ts'
 import { addRecord, updateRecord } from './versions.ts'
 
@@ -30,6 +32,8 @@ Starts two directors with keepalived and IPVS, five real servers and a monitorin
   FAULT...         causes a fault, and prints the reports of all checks before, during and after it
   DAY...           runs a quiet day: work that must not cause alarms
   matrix [--write] runs all faults and quiet days; --write updates docs/faults.md
+  status [--write] [--binary] [NAME...]
+                   asks lvs-checks status about each fault, pair of faults and quiet day; --write updates docs/faults.md
   operations [--write]
                    adds and removes a real server and a service; --write updates docs/operations.md
   unlisted [--write] [FILE or WORD...]
@@ -65,6 +69,7 @@ async function main(words: readonly string[]): Promise<number> {
     if (word === 'shell') return await openShell(rest[0])
     if (word === '') return await showHealthy()
     if (word === 'matrix') return await playMatrix(rest)
+    if (word === 'status') return await proveStatus(rest, say)
     if (word === 'operations') return await operate(rest)
     if (word === 'soak') return await soak(rest)
     if (word === 'unlisted') return await measureUnlisted(rest, say)
@@ -195,7 +200,10 @@ async function playMatrix(words: readonly string[]): Promise<number> {
     const records = addRecord(page, record)
     const isDebian = files.length === 0
     const results = { outcomes: declared, impossible, date, version, records }
-    writeFileSync(faultsPage, isDebian ? renderFaultsPage(results) : updateRecord(page, record))
+    writeFileSync(
+      faultsPage,
+      isDebian ? renderFaultsPage(results) + splitPage(page)[1] : updateRecord(page, record),
+    )
     say('wrote docs/faults.md')
   }
   return failed.length > 0 ? 2 : 0

@@ -47,6 +47,8 @@ export interface PlayOptions {
    * is missing, the binary confirms every fault.
    */
   readonly confirmed?: Set<string>
+  /** Runs instead of the watches that must stay OK, when the fault has been seen. */
+  readonly examine?: () => Promise<void>
 }
 
 /** The default of `recovers`, in seconds. */
@@ -98,7 +100,8 @@ export async function play(cluster: Cluster, fault: Fault, options: PlayOptions 
   )
   problems.push(...sightings.flatMap(each => (typeof each === 'string' ? each : [])))
 
-  const near: readonly string[] = everybody ? watchNames : watchedFor[fault.kind]
+  await options.examine?.()
+  const near: readonly string[] = options.examine ? [] : everybody ? watchNames : watchedFor[fault.kind]
   const quiet = watchNames.filter(name => near.includes(name) && !concerned.includes(name))
   const [peers] = await Promise.all([
     // Not earlier: another connection would change which real server gets the next one.

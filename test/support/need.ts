@@ -80,6 +80,8 @@ const needs = {
     remedy: 'apt-get install systemd-container, and run as root where /sys/fs/cgroup is writable',
   },
   mandoc: program('mandoc', 'mandoc'),
+  chromium: program('chromium', 'chromium'),
+  exporter: program('prometheus-node-exporter', 'prometheus-node-exporter'),
   zsh: program('zsh', 'zsh'),
   peers: {
     met: () => peers.every(name => isExecutable(`${peerFolder}/${name}`)),

@@ -1,5 +1,5 @@
 import type { AnyMode, Check } from '../../runtime/check.ts'
-import { commonOptions } from '../../runtime/cli/common.ts'
+import { commonOptionsBeside } from '../../runtime/cli/common.ts'
 import { helpOf } from '../../runtime/cli/help.ts'
 import type { Option, Table } from '../../runtime/cli/option.ts'
 import { icingaCommandName, icingaValueVariable, icingaVariable } from './call.ts'
@@ -8,7 +8,7 @@ import { renderServeTemplate } from './icinga2-serve.ts'
 import { addressOption } from './nagios-commands.ts'
 
 /** Options that make no sense for a monitoring system. */
-const unused = ['output', 'version', 'help']
+const unused = ['output', 'version', 'help', 'agent']
 const serveTemplate = 'lvs_serve'
 
 /**
@@ -26,7 +26,7 @@ function renderCommand(check: Check, mode: AnyMode, nameOf: (name: string) => st
     `PluginDir + ${icingaString(`/${check.name}`)}`,
     ...(mode === check.modes[0] ? [] : [icingaString(`--${mode.flag}`)]),
   ]
-  const table: Table = { ...mode.options, ...commonOptions }
+  const table: Table = { ...mode.options, ...commonOptionsBeside([mode]) }
   const options = Object.entries(table).filter(([name]) => !unused.includes(name))
   // Only these checks look at the address of their host. The others look at the machine that they run on.
   const address = check.name.startsWith('check_vip_') ? addressOption(mode.options) : undefined

@@ -17,6 +17,12 @@ const agents: Readonly<Record<string, readonly Call[]>> = {
   ],
 }
 
+const allChecks = `# On both: all checks of this host, for lvs-checks status and check_lvs_cluster on the monitoring host.
+
+command[lvs_status]=/usr/lib/nagios/plugins/check_lvs_cluster --agent -t 24
+command[lvs_history]=/usr/lib/nagios/plugins/check_lvs_cluster --agent -t 24 --since 7d
+`
+
 /** NRPE commands without arguments, because Debian's NRPE accepts none. */
 export function renderNrpeCommands(checks: readonly Check[]): string {
   const renderCall = (call: Call) =>
@@ -26,7 +32,8 @@ export function renderNrpeCommands(checks: readonly Check[]): string {
         const words = [`/usr/lib/nagios/plugins/${check.name}`, ...wordsOf(call, check)]
         return `# ${check.summary}\ncommand[${check.name}]=${nrpeLine(words)}\n`
       })
-  return Object.entries(agents)
-    .map(([title, calls]) => `# ${title}\n\n${calls.flatMap(renderCall).join('')}`)
-    .join('\n')
+  const single = Object.entries(agents).map(
+    ([title, calls]) => `# ${title}\n\n${calls.flatMap(renderCall).join('')}`,
+  )
+  return [...single, allChecks].join('\n')
 }

@@ -2,11 +2,12 @@ import { configId, file, seconds, text } from '../../runtime/cli/kind.ts'
 import { flag, many, single, type Values, withDefault } from '../../runtime/cli/option.ts'
 import type { Format } from '../files.ts'
 
-/** The options of `lvs-checks objects`. */
-export const objectsOptions = {
+/** The options that name the directors of a cluster. */
+export const directorsOptions = {
   config: many(file, {
     help: "A director's keepalived.conf, or a copy of it. Use NAME=FILE to name the director. --config itself can be omitted.",
     section: 'Cluster',
+    main: true,
   }),
   'config-id': many(configId, {
     help: 'Value of @ID lines in keepalived.conf, as for keepalived -i: one for each file, in the same order.',
@@ -15,11 +16,19 @@ export const objectsOptions = {
   site: single(file, {
     help: 'YAML file with names, addresses, URLs and thresholds. docs/site.schema.json describes it.',
     section: 'Cluster',
+    main: true,
   }),
   cluster: single(text('NAME', 'shop'), {
     help: 'Name of the cluster. Default: that in the site file, or lvs.',
     section: 'Cluster',
   }),
+} as const
+
+export type DirectorsOptions = Values<typeof directorsOptions>
+
+/** The options of `lvs-checks objects`. */
+export const objectsOptions = {
+  ...directorsOptions,
   anyway: flag({
     help: 'Continue if check_keepalived_config is CRITICAL. Whatever keepalived ignores is then not monitored.',
     section: 'Cluster',

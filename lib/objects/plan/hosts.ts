@@ -116,6 +116,7 @@ export function planHosts(
     name,
     alias: `${kind} ${kind === 'director' ? name : addresses.join(', ')} of ${cluster}`,
     address: addresses[0] ?? '',
+    addresses,
     groups: [cluster, `${cluster}-${kind.toLowerCase().replace(' ', '-')}s`],
     parents,
     call,

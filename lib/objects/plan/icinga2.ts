@@ -23,7 +23,20 @@ export function renderIcinga2(plan: Plan, site: Site, checks: Checks): string {
     ...plan.services.map(service => renderService(service, site, checks)),
     ...hosts.flatMap(host => renderParents(host, byHost.get(host.name) ?? [])),
     ...[...byHost.values()].flatMap(renderAgentDependencies),
+    ...(plan.whole === undefined ? [] : renderWhole(plan.whole, site, checks)),
   ].join('\n')
+}
+
+/** Its host is always up, so nothing suppresses the alarms of this service. */
+function renderWhole(service: PlanService, site: Site, checks: Checks): string[] {
+  const { cluster, alarms } = site
+  const host = object('Host', service.host, [
+    `import ${icingaString(`lvs-${cluster}-host`)}`,
+    assign('display_name', `LVS ${cluster}`),
+    assign('check_command', 'dummy'),
+    assign('vars.dummy_text', `The service ${service.name} shows the state of the cluster`),
+  ])
+  return [host, renderService(service, site, checks, [`enable_notifications = ${alarms === 'cluster'}`])]
 }
 
 /** The endpoints and the zone of satellites, for the master and for each satellite. */
@@ -66,7 +79,7 @@ function variable(key: string, value: Value): string {
   return assign(`vars.${key}`, typeof value === 'object' ? value.map(macroFree) : value)
 }
 
-function renderTemplates({ check, contacts, templates, cluster }: Site): string[] {
+function renderTemplates({ check, contacts, templates, cluster, alarms }: Site): string[] {
   const template = (type: 'Host' | 'Service', own: readonly string[]) =>
     object(
       type,
@@ -76,6 +89,7 @@ function renderTemplates({ check, contacts, templates, cluster }: Site): string[
         `check_interval = ${check.interval}s`,
         `retry_interval = ${check.retry}s`,
         assign('max_check_attempts', check.attempts),
+        ...(alarms === 'cluster' ? ['enable_notifications = false'] : []),
         // The notification rules that Debian installs read this variable.
         'vars.notification["mail"] = {',
         `  users = ${literal(contacts?.users ?? [])}`,
@@ -97,7 +111,12 @@ function renderHost(host: PlanHost, { cluster }: Site, checks: Checks): string {
   ])
 }
 
-function renderService(service: PlanService, { cluster, nrpe }: Site, checks: Checks): string {
+function renderService(
+  service: PlanService,
+  { cluster, nrpe }: Site,
+  checks: Checks,
+  more: readonly string[] = [],
+): string {
   const { host, name, groups, call, command, attempts, notes, notesUrl } = service
   return object('Service', name, [
     `import ${icingaString(`lvs-${cluster}-service`)}`,
@@ -109,6 +128,7 @@ function renderService(service: PlanService, { cluster, nrpe }: Site, checks: Ch
     ...(attempts === undefined ? [] : [assign('max_check_attempts', attempts)]),
     ...(notes === undefined ? [] : [assign('notes', notes)]),
     ...(notesUrl === undefined ? [] : [assign('notes_url', macroFree(notesUrl))]),
+    ...more,
   ])
 }
 

@@ -1,3 +1,4 @@
+import type { Model } from '../../parsers/keepalived/model.ts'
 import { anchorOf } from '../call/anchor.ts'
 import type { Call } from '../call/call.ts'
 import { Refusal } from '../refusal.ts'
@@ -12,15 +13,16 @@ import {
 import { listRealServers, listVips, planHosts, type RealServerHost, type VipHost } from './hosts.ts'
 import { listLocalServices, refuseUnknownServices } from './local-services.ts'
 import type { Advice, Plan, PlanGroup, PlanHost, PlanService } from './plan.ts'
-import { callsOf } from './real-server-calls.ts'
+import { callsOf, indexModels } from './real-server-calls.ts'
 import type { Site } from './site.ts'
 import { callService, endpointOf, findPath } from './virtual-services.ts'
 
 /**
  * Decides what to monitor in a cluster.
+ * @param files the options with which check_lvs_cluster finds the cluster; without them, it gets no service
  * @throws Refusal if two hosts have the same name, or the site file names something that the cluster does not have
  */
-export function makePlan(sources: readonly DirectorSource[], site: Site): Plan {
+export function makePlan(sources: readonly DirectorSource[], site: Site, files?: Call['options']): Plan {
   if (sources.length === 0)
     throw new Refusal(
       'no keepalived.conf is given',
@@ -33,12 +35,15 @@ export function makePlan(sources: readonly DirectorSource[], site: Site): Plan {
   const realServers = listRealServers(directors, virtualServices, site)
   const vips = listVips(directors, virtualServices, site)
   const hosts = planHosts(directors, realServers, vips, virtualServices, site)
+  const modelsOf = indexModels(directors)
   const vipNames = new Map(vips.map(({ address, name }) => [address, name]))
 
   const services = [
     ...directors.flatMap(director => servicesOfDirector(director, balanced.length > 0)),
     ...compareDirectors(directors),
-    ...realServers.flatMap(server => servicesOfRealServer(server, directors, vipNames, site)),
+    ...realServers.flatMap(server =>
+      servicesOfRealServer(server, modelsOf(server.addresses), vipNames, site),
+    ),
     ...vips.filter(({ answersPing }) => answersPing).map(pingVip),
   ]
   const unchecked: VirtualService[] = []
@@ -73,7 +78,19 @@ export function makePlan(sources: readonly DirectorSource[], site: Site): Plan {
       ...adviseJoins(virtualServices, realServers),
       ...incomplete,
     ],
+    whole: files && planWhole(files, hosts, site),
   }
+}
+
+function planWhole(options: Call['options'], hosts: readonly PlanHost[], site: Site): PlanService {
+  const host = `${site.cluster}-cluster`
+  if (hosts.some(({ name }) => name === host))
+    throw new Refusal(
+      `the name ${host} is reserved for the whole cluster`,
+      'Use another name in the site file',
+    )
+  const call = { check: 'check_lvs_cluster', options }
+  return completeService({ host, name: 'Cluster', groups: [], call }, site)
 }
 
 /** Adds what the site file has for all services, or for every call of a check. */
@@ -130,14 +147,14 @@ function compareDirectors([first, ...others]: readonly Director[]): PlanService[
       ...(peerId === undefined ? {} : { 'peer-id': peerId }),
     }
     const call = { check: 'check_keepalived_config', options: { config, copy: true as const, ...ids, peer } }
-    return [{ host, name: `Pair with ${name}`, groups: [], call }]
+    return [{ host, name: `Pair with ${name}`, groups: [], call, peer: name }]
   })
 }
 
 /** What the agent of a real server checks. */
 function servicesOfRealServer(
   { name: host, addresses, isDirector }: RealServerHost,
-  directors: readonly Director[],
+  models: readonly Model[],
   vipNames: ReadonlyMap<string, string>,
   site: Site,
 ): PlanService[] {
@@ -145,7 +162,6 @@ function servicesOfRealServer(
   const markVips = Object.entries(site.services).flatMap(([key, { address }]) =>
     key.startsWith('fwmark') ? (address ?? []) : [],
   )
-  const models = directors.map(({ model }) => model)
   return [
     ...(isDirector ? [] : [checkAgent(host, groups)]),
     ...callsOf(addresses, models, markVips).map(({ subject, vips, call }) => ({

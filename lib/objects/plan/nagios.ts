@@ -34,7 +34,20 @@ export function renderNagios(plan: Plan, site: Site, checks: Checks): string {
     ...plan.hosts.filter(({ exists }) => !exists).map(host => renderHost(host, plan.cluster, checks)),
     ...plan.services.map(service => renderService(service, site, checks)),
     ...renderDependencies(plan),
+    ...(plan.whole === undefined ? [] : renderWhole(plan.whole, site, checks)),
   ].join('\n')
+}
+
+/** A host without a check is always up, so nothing suppresses the alarms of its service. */
+function renderWhole(service: PlanService, site: Site, checks: Checks): string[] {
+  const { cluster, alarms } = site
+  const host = {
+    use: `lvs-${cluster}-host`,
+    host_name: service.host,
+    alias: `LVS ${cluster}`,
+    check_command: 'null',
+  }
+  return [define('host', host), renderService(service, site, checks, alarms === 'cluster' ? 1 : 0)]
 }
 
 function define(type: string, directives: Readonly<Record<string, string | number | undefined>>): string {
@@ -44,7 +57,7 @@ function define(type: string, directives: Readonly<Record<string, string | numbe
   return `define ${type} {\n${lines.join('')}}\n`
 }
 
-function renderTemplates({ check, contacts, period, templates, cluster }: Site): string[] {
+function renderTemplates({ check, contacts, period, templates, cluster, alarms }: Site): string[] {
   // Nagios counts in units of interval_length, which is a minute by default.
   const minutes = (seconds: number) => Number((seconds / 60).toFixed(3))
   const template = (type: 'host' | 'service', notificationOptions: string) =>
@@ -62,6 +75,7 @@ function renderTemplates({ check, contacts, period, templates, cluster }: Site):
       contacts: contacts?.users.map(nagiosText).join(','),
       contact_groups: (contacts?.groups ?? ['admins']).map(nagiosText).join(','),
       notification_options: notificationOptions,
+      notifications_enabled: alarms === 'cluster' ? 0 : undefined,
     })
   // No notification for unreachable hosts: their parents have an alarm of their own.
   return [template('host', 'd,r,f,s'), template('service', 'w,u,c,r,f,s')]
@@ -79,7 +93,12 @@ function renderHost(host: PlanHost, cluster: string, checks: Checks): string {
   })
 }
 
-function renderService(service: PlanService, { cluster, nrpe }: Site, checks: Checks): string {
+function renderService(
+  service: PlanService,
+  { cluster, nrpe }: Site,
+  checks: Checks,
+  notifies?: 0 | 1,
+): string {
   const { call, command, notes, notesUrl } = service
   const agent = ['lvs_nrpe', nrpe.port, nrpe.timeout]
   if (command !== undefined) agent.push(`-c ${nagiosArgument(command)}`)
@@ -90,6 +109,7 @@ function renderService(service: PlanService, { cluster, nrpe }: Site, checks: Ch
     servicegroups: service.groups.join(','),
     check_command: call === undefined || command !== undefined ? agent.join('!') : renderCall(call, checks),
     max_check_attempts: service.attempts,
+    notifications_enabled: notifies,
     notes: notes === undefined ? undefined : nagiosText(notes),
     notes_url: notesUrl === undefined ? undefined : nagiosText(macroFree(notesUrl)),
   })

@@ -1,3 +1,4 @@
+import { quoteWord } from '../../core/shell-word.ts'
 import { type Checks, checkOf, wordsOf } from '../call/call.ts'
 import { nrpeLine, nrpeLineBytes } from '../call/escape.ts'
 import { Refusal } from '../refusal.ts'
@@ -8,14 +9,56 @@ import type { Site } from './site.ts'
  * The file of each host's agent, by host. Debian's NRPE takes no arguments, so each call is a command of its own. A line
  * allowed_hosts adds to the one in nrpe.cfg (4.1.0, measured).
  */
-export function renderNrpe({ services }: Plan, site: Site, checks: Checks): Map<string, string> {
+export function renderNrpe({ hosts, services }: Plan, site: Site, checks: Checks): Map<string, string> {
   const allowed = allowedHosts(site)
   const head = allowed.length === 0 ? '' : `allowed_hosts=${allowed.join(',')}\n`
-  const files = new Map<string, string>()
-  for (const service of services)
-    if (service.command !== undefined)
-      files.set(service.host, (files.get(service.host) ?? head) + renderCommand(service, site, checks))
-  return files
+  const directors = new Set(hosts.flatMap(({ kind, name }) => (kind === 'director' ? name : [])))
+  const byHost = Map.groupBy(
+    services.filter(({ command }) => command !== undefined),
+    ({ host }) => host,
+  )
+  return new Map(
+    [...byHost].map(([host, own]) => {
+      const single = own.map(service => renderCommand(service, site, checks))
+      const calls = own.flatMap(({ call }) =>
+        call ? [[call.check, ...wordsOf(call, checkOf(call, checks))]] : [],
+      )
+      const status = renderAll(agentCommands.status, calls, site)
+      const history = directors.has(host) ? renderAll(agentCommands.history, calls, site, week) : ''
+      return [host, head + single.join('') + status + history]
+    }),
+  )
+}
+
+/** These commands run all checks of a host for `lvs-checks status`. The second one adds the log of a director. */
+export const agentCommands = { status: 'lvs_status', history: 'lvs_history' } as const
+const week = 7 * 86_400
+
+/**
+ * The options of check_lvs_cluster on a director or a real server.
+ * @param since seconds of the log
+ */
+export function agentWords(calls: readonly (readonly string[])[], seconds: number, since?: number): string[] {
+  return [
+    ...['--agent', '-t', `${seconds}`],
+    ...(since === undefined ? [] : ['--since', `${since}`]),
+    ...calls.flatMap(words => ['--call', words.map(quoteWord).join(' ')]),
+  ]
+}
+
+/** If the calls do not fit into a line, the agent finds them in the other commands. */
+function renderAll(
+  command: string,
+  calls: readonly (readonly string[])[],
+  { nrpe }: Site,
+  since?: number,
+): string {
+  // The agent must answer before check_nrpe gives up.
+  const seconds = Math.max(1, Math.floor(nrpe.timeout * 0.8))
+  const render = (named: typeof calls) =>
+    `command[${command}]=${nrpeLine([`${nrpe.plugins}/check_lvs_cluster`, ...agentWords(named, seconds, since)])}`
+  const line = render(calls)
+  return `${Buffer.byteLength(line) > nrpeLineBytes ? render([]) : line}\n`
 }
 
 /** The hosts that run the checks. NRPE refuses all others. */

@@ -7,6 +7,8 @@ export interface Plan {
   readonly groups: readonly PlanGroup[]
   readonly services: readonly PlanService[]
   readonly advice: readonly Advice[]
+  /** The service for the whole cluster, on a host of its own that is always up. */
+  readonly whole?: PlanService
 }
 
 /** Lines that the site file lacks, because keepalived.conf does not say what belongs there. */
@@ -24,6 +26,8 @@ export interface PlanHost {
   readonly alias: string
   /** The address that the monitoring host uses, or a name that it can resolve. */
   readonly address: string
+  /** The same, and the other addresses of a real server. */
+  readonly addresses: readonly string[]
   /** Names of host groups. */
   readonly groups: readonly string[]
   /** The directors that forward packets to this host: at least one must be up. */
@@ -50,6 +54,8 @@ export interface PlanService {
   readonly call?: Call
   /** The NRPE command, if the agent runs the check. Otherwise the monitoring host runs it. */
   readonly command?: string
+  /** The other director of a comparison. */
+  readonly peer?: string
   /** Failed checks before an alarm. Default: that of the site file. */
   readonly attempts?: number
   /** Where to read about an alarm. */

@@ -4,6 +4,7 @@ import { parseAddress } from '../../core/address.ts'
 import { isInSubnet } from '../../core/subnet.ts'
 import type { Model } from '../../parsers/keepalived/model.ts'
 import type { Call } from '../call/call.ts'
+import { type Director, serversOf } from './directors.ts'
 
 /** A call of check_lvs_realserver on a real server: for one VIP, or for everything that comes by NAT. */
 export interface RealServerCall {
@@ -11,6 +12,22 @@ export interface RealServerCall {
   readonly subject: string
   readonly vips: readonly string[]
   readonly call: Call
+}
+
+/** Returns a function that selects the virtual servers of a real server. A large cluster has thousands of both. */
+export function indexModels(directors: readonly Director[]): (addresses: readonly string[]) => Model[] {
+  const indexes = directors.map(({ model }) => {
+    const places = model.virtualServers.flatMap((block, at) =>
+      serversOf(block).map(({ address }) => ({ address, at })),
+    )
+    return { model, places: Map.groupBy(places, ({ address }) => address) }
+  })
+  return addresses =>
+    indexes.map(({ model, places }) => {
+      const own = new Set(addresses.flatMap(address => places.get(address) ?? []).map(({ at }) => at))
+      const sorted = [...own].toSorted((one, other) => one - other)
+      return { ...model, virtualServers: sorted.flatMap(at => model.virtualServers[at] ?? []) }
+    })
 }
 
 /**
@@ -24,7 +41,7 @@ export function callsOf(
 ): RealServerCall[] {
   const named = { vips: markVips, ports: [], method: 'DR' } as const
   const targets = models
-    .flatMap(model => targetsOfModel(model, new Set(addresses), named).targets)
+    .flatMap(model => targetsOfModel({ ...model, instances: [] }, new Set(addresses), named).targets)
     .filter(({ rip }) => rip !== undefined)
   const bySubject = Map.groupBy(targets, ({ method, vip }) => (method === 'NAT' ? 'NAT' : `${method} ${vip}`))
   return [...bySubject].flatMap(([subject, own]) => {
@@ -35,10 +52,20 @@ export function callsOf(
     if (method === 'NAT' && port.length === 0) return []
     const options: Call['options'] =
       method === 'NAT'
-        ? { method, port, gateway: gatewaysOf(unique(own.flatMap(({ rip }) => rip ?? [])), models) }
+        ? {
+            method,
+            vip: firstOfEachFamily(vips),
+            port,
+            gateway: gatewaysOf(unique(own.flatMap(({ rip }) => rip ?? [])), models),
+          }
         : { method, vip: vips, port }
     return [{ subject, vips, call: { check: 'check_lvs_realserver', options } }]
   })
+}
+
+/** They stand for the clients, whose answers must find their way back. */
+function firstOfEachFamily(vips: readonly string[]): string[] {
+  return [false, true].flatMap(is6 => vips.find(vip => vip.includes(':') === is6) ?? [])
 }
 
 /** The VIPs in the network of a real server behind NAT: its default route must lead to one of them. */
@@ -46,9 +73,11 @@ function gatewaysOf(rips: readonly string[], models: readonly Model[]): string[]
   const vips = models.flatMap(({ instances }) => instances.flatMap(instance => instance.vips))
   const near = vips.filter(
     ({ address, prefix, family }) =>
-      // A prefix of a single address says nothing about the network.
-      prefix < (family === 4 ? 32 : 128) &&
-      rips.some(rip => parseAddress(rip)?.family === family && isInSubnet(rip, address, prefix)),
+      // A prefix of a single address says nothing about the network, but networks of IPv6 have 64 bits.
+      (family === 6 || prefix < 32) &&
+      rips.some(
+        rip => parseAddress(rip)?.family === family && isInSubnet(rip, address, prefix === 128 ? 64 : prefix),
+      ),
   )
   return unique(near.map(({ address }) => address))
 }

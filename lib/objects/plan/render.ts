@@ -13,6 +13,7 @@ import type { Site } from './site.ts'
 /** The checks that the monitoring host itself runs, in some cluster. */
 const remoteChecks = [
   'check_keepalived_config',
+  'check_lvs_cluster',
   'check_lvs_director',
   'check_lvs_realserver',
   'check_vip_ping',

@@ -112,6 +112,12 @@ export const siteSchema = z.strictObject({
     .strictObject({ users: z.array(text).default([]), groups: z.array(text).default([]) })
     .optional()
     .describe('Who is notified. Default: the group admins in Nagios, icingaadmins in Icinga 2.'),
+  alarms: z
+    .enum(['checks', 'cluster'])
+    .default('checks')
+    .describe(
+      'What notifies: each check, or only the service of the whole cluster, which names the cause. The others stay visible.',
+    ),
   period: text.default('24x7').describe('For Nagios: time period of checks and notifications.'),
   check: z
     .strictObject({

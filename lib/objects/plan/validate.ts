@@ -10,12 +10,12 @@ import type { Site } from './site.ts'
  * Parses the options of every call as its check would, so that a mistake in the site file is found here.
  * @throws Refusal that names the host, the service and the option
  */
-export function validatePlan({ hosts, services }: Plan, { options }: Site, checks: Checks): void {
+export function validatePlan({ hosts, services, whole }: Plan, { options }: Site, checks: Checks): void {
   const unknown = Object.keys(options).find(name => !checks.has(name))
   if (unknown !== undefined)
     throw new Refusal(`options: unknown check ${unknown}, ${advise(unknown, [...checks.keys()])}`)
   for (const { name, call } of hosts) validateCall(`host check of ${name}`, call, checks)
-  for (const { name, host, call } of services)
+  for (const { name, host, call } of [...services, whole ?? []].flat())
     if (call !== undefined) validateCall(`${name} on ${host}`, call, checks)
 }
 

@@ -88,6 +88,30 @@ export function findTroubles(
   return reported.toSorted((one, another) => rank(one) - rank(another))
 }
 
+/** A trouble that is logged again within so many milliseconds has not ended. */
+const sameOutbreak = 60_000
+
+/** When each trouble began, even if it is over now. */
+export function listOutbreaks(lines: readonly LogLine[]): readonly Trouble[] {
+  const open = new Map<string, Bundle>()
+  const found: Trouble[] = []
+  const find = rememberMatches()
+  for (const [at, line] of lines.entries()) {
+    removeEnded(open, line)
+    const match = find(line)
+    if (match === undefined || !isConfirmed(match.kind, lines, at)) continue
+    const key = `${match.kind.id} ${subjectOf(match)}`
+    const known = open.get(key)
+    const lasts = known !== undefined && (line.time ?? 0) - (known.time ?? 0) <= sameOutbreak
+    const bundle = addLine(lasts ? known : undefined, match, line)
+    if (known === undefined && open.size >= mostBundles) open.clear()
+    open.set(key, bundle)
+    const needed = match.kind.atLeast ?? 1
+    if (bundle.count === needed && !(lasts && known.count === needed)) found.push(describe(bundle))
+  }
+  return found
+}
+
 /** Some lines are repeated thousands of times. */
 function rememberMatches(): (line: LogLine) => Match | undefined {
   const found = new Map<string, Match | undefined>()

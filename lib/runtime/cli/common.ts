@@ -20,8 +20,8 @@ export const commonOptions = {
     help: 'Report advice as WARNING. Without this option it is shown, but the state is OK.',
     section: 'Common',
   }),
-  output: withDefault(choice('text', 'json'), 'text', {
-    help: 'Plugin output for Nagios, or the whole result as one JSON object.',
+  output: withDefault(choice('text', 'json', 'prometheus'), 'text', {
+    help: 'Plugin output for Nagios, the whole result as JSON, or metrics for the textfile collector of node_exporter.',
     section: 'Common',
   }),
   verbose: counter({
@@ -53,3 +53,10 @@ export function familyOf(values: Pick<CommonValues, 'use-ipv4' | 'use-ipv6'>): 4
 
 /** The values of a mode's own options and of the common ones. */
 export type Given<T extends Table> = Values<T> & CommonValues
+
+/** The common options that no mode of a check defines itself, for example with another default. */
+export function commonOptionsBeside(modes: readonly { readonly options: Table }[]): Table {
+  const isCommon = ([name]: readonly [string, unknown]) =>
+    !modes.some(({ options }) => Object.hasOwn(options, name))
+  return Object.fromEntries(Object.entries(commonOptions).filter(isCommon))
+}

@@ -1,5 +1,5 @@
 import { quoteWord } from '../../core/shell-word.ts'
-import { commonOptions } from './common.ts'
+import { commonOptionsBeside } from './common.ts'
 import type { Option, Table } from './option.ts'
 
 const width = 79
@@ -36,7 +36,9 @@ function renderMain(check: Manual, mode: ManualMode): string[] {
     ...mode.examples.slice(0, 3 - others.length),
     ...others.flatMap(each => each.examples[0] ?? []),
   ]
-  const main = Object.entries({ ...mode.options, ...commonOptions }).filter(([, option]) => option.main)
+  const main = Object.entries({ ...mode.options, ...commonOptionsBeside([mode]) }).filter(
+    ([, option]) => option.main,
+  )
   return [
     ...renderExamples(check, examples),
     '',
@@ -92,7 +94,7 @@ function renderOptions({ modes }: Manual, select: (table: Table) => Table): stri
     modes.length > 1 ? ` (--${mode.flag}${mode === first ? ', the default' : ''})` : ''
   return [
     ...modes.flatMap(mode => renderSections(select(mode.options), suffixOf(mode))),
-    ...renderSections(select(commonOptions), ''),
+    ...renderSections(select(commonOptionsBeside(modes)), ''),
   ]
 }
 

@@ -142,3 +142,18 @@ export const ruleState: Kind<{ readonly rule: string; readonly state: State }> =
     return at < 1 || state === undefined ? undefined : { rule: value.slice(0, at), state }
   },
 }
+
+const units: Readonly<Record<string, number>> = { '': 1, s: 1, m: 60, h: 3_600, d: 86_400 }
+const longest = 7 * 86_400
+
+/** A time in seconds from `90`, `90s`, `15m`, `1h` or `1d`; at most a week. */
+export const duration: Kind<number> = {
+  placeholder: 'TIME',
+  expected: 'a time such as 15m, 1h or 900s, at most 7d',
+  example: '1h',
+  parse: words => {
+    const [, digits, unit = ''] = /^(\d{1,9})([smhd]?)$/.exec(words) ?? []
+    const seconds = Number(digits) * (units[unit] ?? Number.NaN)
+    return seconds >= 1 && seconds <= longest ? seconds : undefined
+  },
+}

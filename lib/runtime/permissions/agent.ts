@@ -19,7 +19,7 @@ const fileLimit = 4_000_000
 const nameLimit = 200_000
 const mainFile = '/etc/nagios/nrpe.cfg'
 const daemons = ['nrpe', 'icinga2']
-const keepalivedFile = '/etc/keepalived/keepalived.conf'
+export const keepalivedFile = '/etc/keepalived/keepalived.conf'
 
 /** What a director runs if the agent has no commands of its own: Icinga 2 sends them with each call. */
 export const callsOfDirector: readonly (readonly string[])[] = [
@@ -53,17 +53,23 @@ async function list(folder: string, probes: Probes): Promise<string[]> {
   return [...entries.filter(path => path.endsWith('.cfg')), ...(await Promise.all(inFolders)).flat()]
 }
 
-/** The checks that the agent runs on this host, each as the words of its command line. None if that is unknown. */
+/** The checks in some commands of NRPE, each as the words of its command line. The command for all checks only repeats them. */
+export function listCalls(commands: NrpeConfig['commands'], checks: readonly string[]): string[][] {
+  return Object.values(commands).flatMap(line => {
+    const words = splitWords(line)
+    const at = words.findIndex(word => checks.includes(basename(word)))
+    if (at < 0 || line.includes('$ARG') || words.includes('--agent')) return []
+    return [[basename(words[at] ?? ''), ...words.slice(at + 1)]]
+  })
+}
+
+/** The checks that the agent runs on this host. None if that is unknown. */
 export async function findCalls(
   commands: NrpeConfig['commands'],
   checks: readonly string[],
   probes: Probes,
 ): Promise<readonly (readonly string[])[]> {
-  const calls = Object.values(commands).flatMap(line => {
-    const words = splitWords(line)
-    const at = words.findIndex(word => checks.includes(basename(word)))
-    return at < 0 || line.includes('$ARG') ? [] : [[basename(words[at] ?? ''), ...words.slice(at + 1)]]
-  })
+  const calls = listCalls(commands, checks)
   if (calls.length > 0) return calls
   const config = await probes.describeFile(keepalivedFile)
   return config.ok || config.kind === 'denied' ? callsOfDirector : []

@@ -14,6 +14,8 @@ export const fault: Fault = {
     },
   },
   cause: [{ on: 'r3', run: `ip address add ${vips.web}/24 dev eth0` }],
+  // The agent of the real server knows why it answers.
+  named: { rule: 'arp-answers', on: 'r3' },
   seen: [
     {
       by: 'conflict d1',

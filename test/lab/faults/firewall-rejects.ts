@@ -9,6 +9,8 @@ export const fault: Fault = {
   title: 'the packet filter of a real server rejects packets to port 80',
   kind: 'real server',
   cause: [{ on: 'r1', run: `iptables -I ${refusal}\nip6tables -I ${refusal}` }],
+  // The agent of the real server knows why its port does not answer.
+  named: { rule: 'firewall-refuses', on: 'r1' },
   seen: [
     {
       by: 'host r1',

@@ -7,6 +7,8 @@ export const fault: Fault = {
   kind: 'director',
   watch: roleOfSecond,
   cause: [{ on: 'd1', run: 'ip link set eth0 down' }],
+  // Nobody can ask its agent any more.
+  named: { rule: 'host-down', on: 'd1' },
   seen: [
     {
       by: 'director d1',

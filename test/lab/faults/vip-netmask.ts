@@ -8,6 +8,8 @@ export const fault: Fault = {
   title: 'the VIP on lo of a real server has the prefix /24 instead of /32',
   kind: 'real server',
   cause: [{ on: 'r1', run: `ip address del ${vips.web}/32 dev lo\nip address add ${vips.web}/24 dev lo` }],
+  // Nobody can ask its agent any more.
+  named: { rule: 'no-reply', on: 'r1' },
   seen: [
     {
       by: 'real server r1',

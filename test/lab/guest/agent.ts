@@ -4,12 +4,15 @@
  *
  * Each line on fd 3 is an ID. /share/ID.sh contains the words of the command line as JSON, starting with the name of the
  * check. The agent writes the output to /share/ID.stdout, and `ID EXIT-CODE` to fd 4, the console of the guest. Instead of a check,
- * `director` waits until a director has what it must.
+ * `status` is that of lvs-checks, and `director` waits until a director has what it must.
  */
 import { readFileSync, writeFileSync, writeSync } from 'node:fs'
 import { Socket } from 'node:net'
 import { createInterface } from 'node:readline'
+import { world } from '../../../lib/runtime/world.ts'
+import { runStatus } from '../../../lib/status/command.ts'
 import { runCheck } from '../../../plugins/index.ts'
+import { parts } from '../../../plugins/parts.ts'
 import { waitForDirector } from './director.ts'
 
 // The shim is for this process only, not for its children: see fork.c.
@@ -19,10 +22,16 @@ const never = new AbortController().signal
 
 createInterface({ input: new Socket({ fd: 3, readable: true, writable: false }) }).on('line', async id => {
   const words = JSON.parse(readFileSync(`/share/${id}.sh`, 'utf8'))
-  const { exitCode, stdout } = await (words[0] === 'director' ? wait(words) : runCheck(words, never))
+  const { exitCode, stdout } = await run(words)
   writeFileSync(`/share/${id}.stdout`, stdout)
   writeSync(4, `${id} ${exitCode}\n`)
 })
+
+function run(words: readonly string[]) {
+  if (words[0] === 'status')
+    return runStatus(words.slice(1), never, { checks: parts, probes: world, colour: false })
+  return words[0] === 'director' ? wait(words) : runCheck(words, never)
+}
 
 async function wait([, expected = '', seconds]: readonly string[]) {
   const missing = await waitForDirector(JSON.parse(expected), Number(seconds))

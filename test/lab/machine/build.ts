@@ -36,6 +36,7 @@ const packages = [
   ...['busybox-static', 'bash', 'dash', 'coreutils', 'mount', 'util-linux', 'procps'],
   // The programs that our checks run, and the plugins for comparison.
   ...['iputils-ping', 'iputils-arping', 'ndisc6', 'tcpdump', 'curl', 'monitoring-plugins-basic'],
+  ...['nagios-nrpe-server', 'nagios-nrpe-plugin'],
   ...['libstdc++6', 'libatomic1'],
 ]
 

@@ -81,7 +81,11 @@ describe('the pair of the lab, with every kind of virtual server', () => {
   })
   test('with NAT, the default route must lead to a VIP in the network of the real server', () => {
     const { call } = serviceOf(plan, 'shop-rs-198.51.100.31', 'Real server NAT')
-    expect(call.options).toMatchObject({ method: 'NAT', gateway: ['198.51.100.1'] })
+    expect(call.options).toMatchObject({
+      method: 'NAT',
+      vip: ['192.0.2.10', '2001:db8::10'],
+      gateway: ['198.51.100.1', '2001:db8:1::1'],
+    })
   })
   test('with NAT, a real server is behind the directors; with DR, it is not', () => {
     const parents = new Map(plan.hosts.map(each => [each.name, each.parents]))

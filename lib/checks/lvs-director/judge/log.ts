@@ -101,7 +101,7 @@ function judgeLasting(
     const { id, subject, sender, state: own, text, since = now, unsure } = trouble
     if (reportedElsewhere.includes(id) || isReported(trouble)) return []
     const report = (level: 'CRITICAL' | 'WARNING', more: string, hint?: string) =>
-      state(level, `${text} (${more})`, { rule: 'log-errors', hint })
+      state(level, `${text} (${more})`, { rule: 'log-errors', variant: id, hint })
     const age = describeAge((now - since) / 1000)
     const deserved = own === 'critical' ? 'CRITICAL' : 'WARNING'
     const isSame = (name: string) => name === subject?.split(' ')[0]
@@ -135,7 +135,12 @@ function judgeTroubles(scene: Scene, log: LogFacts, isReported: (trouble: Troubl
       // --errors-critical applies to all of them. Without it, a trouble may be CRITICAL by itself.
       const deserved = options['errors-critical'] === undefined ? worst([own, verdict]) : verdict
       const text = `${trouble.text} (${describeTimes(trouble, facts.now, window)})`
-      return state(deserved, text, { rule: 'log-errors', hint: nameInterface(scene, trouble), details })
+      return state(deserved, text, {
+        rule: 'log-errors',
+        variant: trouble.id,
+        hint: nameInterface(scene, trouble),
+        details,
+      })
     })
 }
 

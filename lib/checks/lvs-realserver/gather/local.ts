@@ -49,8 +49,8 @@ export async function gatherLocal(
     return local?.ok === true && localRouteOf(vip, local.value) !== undefined
   }
   const asked = gatherSockets(targets, isLocal, probes, deadline)
-  const { likely = [], directors = [] } = expected.ok ? expected.value : {}
-  const request = { targets, likely, interfaces: all, facing, isLocal, sockets: asked }
+  const { likely = [], gateways = [], directors = [] } = expected.ok ? expected.value : {}
+  const request = { targets, likely, gateways, interfaces: all, facing, isLocal, sockets: asked }
   const [sockets, path, arp, rpFilter, defaultRoutes, director, filter] = await Promise.all([
     asked,
     gatherPath(request, probes, deadline),

@@ -120,7 +120,7 @@ function compare(
       : isPartly
         ? `${checkThem} and its health check: the director still sends clients there`
         : adviseWalk(name, vip)
-  return state(verdict, `${problem}, and ${fails}`, { rule, hint: advice })
+  return state(verdict, `${problem}, and ${fails}`, { rule, variant: 'real-servers', hint: advice })
 }
 
 /** `192.0.2.11:80 (connection refused)` */

@@ -1,4 +1,5 @@
 import { parseAddress } from '../../../../core/address.ts'
+import { isInSubnet } from '../../../../core/subnet.ts'
 import type { Interface } from '../../../../parsers/host/interface.ts'
 import { type Deadline, withinSeconds } from '../../../../probe/deadline.ts'
 import type { Outcome } from '../../../../probe/outcome.ts'
@@ -22,6 +23,8 @@ export interface PathRequest {
   readonly targets: readonly Target[]
   /** IPv6 VIPs that this host probably serves too. */
   readonly likely: readonly string[]
+  /** Where the default route may lead, behind NAT. */
+  readonly gateways: readonly string[]
   readonly interfaces: readonly Interface[]
   /** Names of the interfaces to the directors, by VIP. */
   readonly facing: Readonly<Record<string, readonly string[]>>
@@ -52,7 +55,7 @@ export async function gatherPath(request: PathRequest, probes: Probes, whole: De
     return link === undefined ? [] : [{ address, link, onlyNear: true }]
   })
   const missing = vips.filter(vip => vip.includes(':') && !isLocal(vip))
-  const behindNat = listBehindNat(targets, interfaces)
+  const behindNat = listBehindNat(request)
   const links = new Set([
     ...vips.flatMap(vip => findLink(facing[vip] ?? []) ?? []),
     ...behindNat.map(({ link }) => link),
@@ -125,9 +128,17 @@ function mayDrop({ family, leaves }: Beyond, counters: Counters): boolean {
 }
 
 /** The addresses of this real server behind NAT, each once, with a VIP of its family. */
-function listBehindNat(targets: readonly Target[], interfaces: readonly Interface[]): BehindNat[] {
+function listBehindNat({ targets, gateways, interfaces }: PathRequest): BehindNat[] {
+  // Options do not name the address of this host: it is that in the network of the gateway.
+  const near = interfaces.flatMap(({ addresses }) =>
+    addresses.filter(
+      ({ address, prefix, scope }) =>
+        scope === 'global' && gateways.some(each => isInSubnet(each, address, prefix)),
+    ),
+  )
   const found = new Map<string, BehindNat>()
-  for (const { method, vip, rip } of targets) {
+  for (const { method, vip, rip: named } of targets) {
+    const rip = named ?? near.find(({ family }) => family === parseAddress(vip ?? '')?.family)?.address
     if (method !== 'NAT' || rip === undefined || found.has(rip)) continue
     const link = interfaces.find(each => each.addresses.some(({ address }) => address === rip))
     const isSame = parseAddress(vip ?? '')?.family === parseAddress(rip)?.family

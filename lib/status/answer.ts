@@ -1,0 +1,28 @@
+import { deflateSync } from 'node:zlib'
+import { renderFacts } from '../core/render.ts'
+import { version } from '../runtime/version.ts'
+import type { ClusterFacts } from './facts.ts'
+
+/** NRPE silently cuts an answer at 64 KiB. */
+const limit = 60_000
+
+/**
+ * What an agent tells the monitoring host: one line of JSON. A long answer is compressed. If that is not enough, it loses
+ * its table, then its performance data and the less important problems. gather/read-answer.ts reads it.
+ */
+export function writeAnswer({ problem, began, ended, reports, views: [view] }: ClusterFacts): string {
+  const whole = { version, problem, began, ended, reports, view }
+  const plain = renderFacts(whole)
+  if (Buffer.byteLength(plain) < limit) return `${plain}\n`
+  const withoutTable = { ...whole, view: { ...view, table: undefined } }
+  const brief = (most: number) => ({
+    ...withoutTable,
+    reports: reports.map(each => ({ ...each, problems: each.problems.slice(0, most), metrics: [] })),
+  })
+  const packed = [whole, withoutTable, brief(20), brief(1)]
+    .values()
+    .map(each => deflateSync(JSON.stringify(each)).toString('base64'))
+    .find(({ length }) => length < limit)
+  const tooLong = { problem: { text: 'its results are too long for NRPE' }, began, ended, reports: [] }
+  return `${JSON.stringify(packed === undefined ? tooLong : { packed })}\n`
+}

@@ -1,0 +1,132 @@
+import type { Measured } from '../core/prometheus.ts'
+import type { State } from '../core/state.ts'
+import type { Method } from '../parsers/keepalived/model.ts'
+import type { Failure } from '../probe/outcome.ts'
+
+/** Everything that is known about a cluster at one moment, as plain JSON without passwords. */
+export interface ClusterFacts {
+  /** Nothing was checked. */
+  readonly problem?: Pick<Failure, 'text' | 'hint'>
+  readonly layout: Layout
+  /** When the checks began and ended, in milliseconds since the epoch. */
+  readonly began: number
+  readonly ended: number
+  readonly reports: readonly Report[]
+  /** One for each host that has answered. */
+  readonly views: readonly View[]
+  /** Real servers of a large cluster whose agents were not asked, because nothing points to them. */
+  readonly skipped?: number
+}
+
+/** The cluster as it is configured. */
+export interface Layout {
+  readonly name: string
+  /** Only one host was checked. */
+  readonly isOneHost?: true
+  readonly directors: readonly Host[]
+  readonly realServers: readonly Host[]
+  readonly vips: readonly string[]
+  readonly services: readonly VirtualService[]
+}
+
+export interface Host {
+  readonly name: string
+  readonly addresses: readonly string[]
+  readonly isBehindNat?: true
+}
+
+export interface VirtualService {
+  /** As formatService() writes it. */
+  readonly key: string
+  /** Where clients connect to. For a firewall mark, only the site file knows. */
+  readonly vip?: string
+  readonly port?: number
+  /** undefined for a program on the directors, such as HAProxy. */
+  readonly scheduler?: string
+  readonly servers: readonly Server[]
+}
+
+export interface Server {
+  readonly address: string
+  readonly port: number
+  readonly method: Method
+  readonly weight?: number
+  readonly isSorry?: true
+}
+
+/** The result of one check. */
+export interface Report {
+  /** The host that it is about: a director, a real server, or the address of a VIP. */
+  readonly host: string
+  readonly check: string
+  /** Tells this call from others of the same check: `192.0.2.10 80`. */
+  readonly target: string
+  /** The other director of a comparison. */
+  readonly peer?: string
+  /** The port of a service behind a VIP. */
+  readonly port?: number
+  readonly state: State
+  /** Its statements that are not OK. */
+  readonly problems: readonly Problem[]
+  readonly metrics: Measured['metrics']
+}
+
+export interface Problem {
+  readonly rule: string
+  readonly variant?: string
+  readonly state: State
+  readonly text: string
+  readonly hint?: string
+  /** What the statement and its evidence name: `192.0.2.21`, `192.0.2.10 80`, `FWM 1`. */
+  readonly mentions: readonly string[]
+}
+
+/** What a host knows about itself. */
+export interface View {
+  readonly host: string
+  /** undefined if it is not a director, or if the check cannot read its addresses. */
+  readonly instances?: readonly Instance[]
+  readonly table?: readonly TableRow[]
+  /** With --since. */
+  readonly history?: History
+  /** Milliseconds by which its clock is ahead of this host's, and the largest possible error of this value. */
+  readonly clock?: { readonly ahead: number; readonly error: number }
+}
+
+export interface Instance {
+  readonly name: string
+  /** According to its VIPs and the log. `stopped`: keepalived is not running. */
+  readonly role: 'MASTER' | 'BACKUP' | 'FAULT' | 'stopped' | 'unknown'
+  readonly held: readonly string[]
+  readonly notHeld: readonly string[]
+}
+
+/** A virtual server in the kernel. */
+export interface TableRow {
+  readonly key: string
+  readonly scheduler: string
+  readonly servers: readonly (readonly [
+    address: string,
+    port: number,
+    method: string,
+    weight: number,
+    connections: number,
+  ])[]
+}
+
+export interface History {
+  /** Oldest first. */
+  readonly events: readonly LogEvent[]
+  /** Older events are missing, although they were requested. */
+  readonly begins?: number
+  /** Why the log could not be read. */
+  readonly problem?: string
+}
+
+export interface LogEvent {
+  /** Milliseconds since the epoch, on the clock of its host. */
+  readonly time: number
+  readonly kind: 'MASTER' | 'BACKUP' | 'FAULT' | 'removed' | 'added' | 'note'
+  /** An instance, the address of a real server, or a sentence. */
+  readonly subject: string
+}

@@ -1,0 +1,70 @@
+import type { ClusterFacts, Instance } from './facts.ts'
+
+interface Place {
+  readonly host: string
+  readonly instance: Instance
+  readonly isHeld: boolean
+}
+
+/** Which directors have a VIP, according to their agents. An agent only knows the VIPs in its keepalived.conf. */
+export class Holders {
+  readonly #places = new Map<string, Place[]>()
+  readonly #active: ReadonlySet<string>
+  /** Directors that are not down; undefined if only one of them was asked. */
+  readonly #alive: readonly string[] | undefined
+
+  constructor({ layout, views, reports }: ClusterFacts) {
+    for (const { host, instances = [] } of views) {
+      for (const instance of instances) {
+        const add = (vip: string, isHeld: boolean) =>
+          this.#places.getOrInsert(vip, []).push({ host, instance, isHeld })
+        for (const vip of instance.held) add(vip, true)
+        for (const vip of instance.notHeld) add(vip, false)
+      }
+    }
+    const active = views.filter(
+      ({ instances }) => instances?.length === 0 || instances?.some(({ held }) => held.length > 0),
+    )
+    this.#active = new Set(active.map(({ host }) => host))
+    const down = reports.filter(({ problems }) => problems.some(({ rule }) => rule === 'host-down'))
+    const isAlive = (name: string) =>
+      !down.some(({ host }) => host === name) || views.some(({ host }) => host === name)
+    this.#alive = layout.isOneHost ? undefined : layout.directors.map(({ name }) => name).filter(isAlive)
+  }
+
+  of(vip: string): string[] {
+    return [...new Set(this.#placesOf(vip).flatMap(({ host, isHeld }) => (isHeld ? host : [])))]
+  }
+
+  /** The director has a VIP, or it does not use VRRP. */
+  isActive(director: string): boolean {
+    return this.#active.has(director)
+  }
+
+  /** False if no instance moves this VIP, as far as the agents know. */
+  isManaged(vip: string): boolean {
+    return this.#places.has(vip)
+  }
+
+  /** Each director has said whether it has this VIP, or is down. */
+  isCertain(vip: string): boolean {
+    return this.#alive?.every(name => this.#placesOf(vip).some(({ host }) => host === name)) === true
+  }
+
+  /** This director has the VIP, or nobody is known to have it and this director cannot tell. */
+  mayHold(director: string, vip: string): boolean {
+    const holders = this.of(vip)
+    return holders.length > 0
+      ? holders.includes(director)
+      : !this.#placesOf(vip).some(({ host }) => host === director)
+  }
+
+  /** No director has it, nor another VIP of its instance. */
+  hasNoMaster(vip: string): boolean {
+    return this.isCertain(vip) && this.#placesOf(vip).every(({ instance }) => instance.held.length === 0)
+  }
+
+  #placesOf(vip: string): readonly Place[] {
+    return this.#places.get(vip) ?? []
+  }
+}

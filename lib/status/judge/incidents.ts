@@ -1,0 +1,92 @@
+import { serviceFails } from '../../checks/symptoms.ts'
+import { type State, severity, worst } from '../../core/state.ts'
+import type { Holders } from '../holders.ts'
+import type { Scene } from './reach.ts'
+import { places, type Statement } from './statements.ts'
+import { traceOrigins } from './trace.ts'
+
+/** One fault, with everything that the checks report about it. */
+export interface Incident {
+  readonly cause: Statement
+  /** The cause itself, and the same statement of other hosts or checks. */
+  readonly alike: readonly Statement[]
+  readonly consequences: readonly Statement[]
+  readonly state: State
+  readonly hurtsUsers: boolean
+}
+
+/** One incident for each independent fault. Those that hurt users come first, and what could not be checked comes last. */
+export function findIncidents(statements: readonly Statement[], scene: Scene): Incident[] {
+  const origins = traceOrigins(statements, scene)
+  const causes = statements.filter(each => origins.get(each)?.has(each))
+  const explained = statements.filter(each => !origins.get(each)?.has(each))
+  const ranked = [...Map.groupBy(causes.toSorted(byState), keyOf).values()]
+    .flatMap((alike): Incident[] => {
+      const [cause] = alike
+      const own = new Set(alike)
+      const consequences = explained.filter(each => origins.get(each)?.isDisjointFrom(own) === false)
+      const hurtsUsers = [...alike, ...consequences].some(each => doesHurt(each, scene.holders))
+      return cause === undefined
+        ? []
+        : [{ cause, alike, consequences, state: stateOf(cause, consequences), hurtsUsers }]
+    })
+    .toSorted((one, other) => rankOf(one, scene) - rankOf(other, scene))
+  // A consequence of two faults is listed once.
+  const listed = new Set<Statement>()
+  return ranked.map(incident => {
+    const consequences = incident.consequences.filter(each => !listed.has(each))
+    for (const each of consequences) listed.add(each)
+    return { ...incident, consequences, state: stateOf(incident.cause, consequences) }
+  })
+}
+
+function byState(one: Statement, other: Statement): number {
+  return severity(one.state) - severity(other.state)
+}
+
+/** A known fault does not become unknown because it blinds a check. */
+function stateOf(cause: Statement, consequences: readonly Statement[]): State {
+  return worst([cause.state, ...consequences.flatMap(({ state }) => (state === 'UNKNOWN' ? [] : state))])
+}
+
+/** Statements with the same key are one fault. */
+function keyOf({ rule, variant, place, servers, text, check }: Statement): string {
+  if (rule === 'agent-silent' || rule === 'not-checked') return `${rule} ${text.replace(/ for \w+/, '')}`
+  if (place === 'real server') return `${place} ${rule}`
+  const about = [...servers].toSorted().join()
+  if (place === 'service' && serviceFails.includes(rule)) return `${place} ${about}`
+  // Two errors of a kind in one file are two places to correct, but one piece of work.
+  return check === 'check_keepalived_config' ? rule : `${place} ${rule} ${variant} ${about}`
+}
+
+const forEverybody = [
+  'split-brain',
+  'vip-unanswered',
+  'address-conflict',
+  'realserver-answers',
+  'duplicate-on-holder',
+]
+const ofRealServers = ['vip-not-bound', 'tunnel-down', 'rp-filter', 'no-route-back']
+const ofHolders = [
+  ...['virtual-server-missing', 'no-real-server', 'sorry-server-active', 'clients-refused', 'table-empty'],
+  ...['clients-unanswered', 'nat-answers-lost', 'vip-partly-bound', 'ip-forward-off', 'mark-missing'],
+]
+
+function doesHurt({ rule, state, place, host, text }: Statement, holders: Holders): boolean {
+  if (state === 'UNKNOWN' || rule === 'realserver-failed') return false
+  if (place === 'service') return rule !== 'certificate-expires' || /expired/.test(text)
+  if (place === 'director') return ofHolders.includes(rule) && holders.isActive(host)
+  return [...forEverybody, ...ofRealServers].includes(rule)
+}
+
+function rankOf({ cause, alike, state, hurtsUsers }: Incident, { holders }: Scene): number {
+  const isIdle =
+    !hurtsUsers && alike.every(({ place, host }) => place === 'director' && !holders.isActive(host))
+  const digits = [
+    Number(!hurtsUsers),
+    ['CRITICAL', 'WARNING', 'UNKNOWN'].indexOf(state),
+    Number(isIdle),
+    places.indexOf(cause.place),
+  ]
+  return Number(digits.join(''))
+}

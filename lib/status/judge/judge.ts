@@ -1,0 +1,71 @@
+import { type Finding, state } from '../../core/finding.ts'
+import type { Metric } from '../../core/metric.ts'
+import { count, shorten } from '../../core/text.ts'
+import type { ClusterFacts } from '../facts.ts'
+import type { ClusterOptions } from '../options.ts'
+import { type Cause, type Diagnosis, diagnose } from './diagnose.ts'
+import { describeStatement } from './sentence.ts'
+import { formatMoment, makeTimeline } from './timeline.ts'
+
+/** The renderer cuts a first line at 400 characters, and half a command must not be pasted. */
+const firstLineLimit = 400
+const mostListed = 20
+
+/** The verdict on a whole cluster. Notifications often show only the first line, so it contains the fix too. */
+export function judgeCluster(facts: ClusterFacts, options: ClusterOptions): Finding {
+  const diagnosis = diagnose(facts, new Map(options.state.map(each => [each.rule, each.state])))
+  const { causes, sentence, remarks } = diagnosis
+  const [first] = causes
+  const metrics = facts.problem === undefined ? metricsOf(facts, diagnosis) : []
+  const history = options.since === undefined ? [] : listHistory(facts, options.since)
+  if (first === undefined)
+    return state('OK', `${facts.layout.name}: ${sentence}`, { metrics, details: remarks, children: history })
+  const more = causes.length > 1 ? ` (and ${count(causes.length - 1, 'more fault')})` : ''
+  const head = shorten(sentence, firstLineLimit - more.length) + more
+  const [step] = first.steps.map(({ label, text }) => `${head}. ${upperFirst(label)}: ${text}`)
+  const children = [
+    ...causes.slice(0, mostListed).map(each => reportCause(each, diagnosis)),
+    ...remarks.map(each => state('OK', each)),
+    ...history,
+  ]
+  return state(diagnosis.state, step !== undefined && step.length <= firstLineLimit ? step : head, {
+    rule: first.cause.rule,
+    metrics,
+    children,
+  })
+}
+
+function reportCause(
+  { cause, state: level, sentence, steps, consequences }: Cause,
+  { scene }: Diagnosis,
+): Finding {
+  const listed = consequences
+    .slice(0, mostListed)
+    .map(each => state(each.state, describeStatement(each, scene), { rule: each.rule }))
+  const rest = consequences.length - listed.length
+  return state(level, sentence, {
+    rule: cause.rule,
+    hint: steps.map(({ label, text }) => `${upperFirst(label)}: ${text}`).join('. ') || undefined,
+    children:
+      rest === 0
+        ? listed
+        : [...listed, state('OK', `lvs-checks status -v lists ${count(rest, 'more consequence')}`)],
+  })
+}
+
+function listHistory(facts: ClusterFacts, seconds: number): Finding[] {
+  const { moments, remarks } = makeTimeline(facts, seconds)
+  const lines = [...moments.slice(-mostListed).map(each => formatMoment(each, facts.ended)), ...remarks]
+  return [state('OK', 'what has happened', { children: lines.map(line => state('OK', line)) })]
+}
+
+function metricsOf({ reports }: ClusterFacts, { causes, alarms }: Diagnosis): Metric[] {
+  return [
+    { label: 'faults', value: causes.length, unit: '', min: 0 },
+    { label: 'alarms', value: alarms, unit: '', min: 0, max: reports.length },
+  ]
+}
+
+function upperFirst(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1)
+}

@@ -1,0 +1,30 @@
+import type { ClusterFacts } from '../facts.ts'
+import { type Cause, type Diagnosis, diagnose } from '../judge/diagnose.ts'
+import { describeStatement } from '../judge/sentence.ts'
+import { makeTimeline, type Timeline } from '../judge/timeline.ts'
+import { drawPicture, type Picture } from '../picture/picture.ts'
+
+/** The answer of `lvs-checks status`, for all its formats. */
+export interface Status extends Diagnosis {
+  readonly facts: ClusterFacts
+  /** undefined if nothing was checked. */
+  readonly picture: Picture | undefined
+  readonly timeline: Timeline | undefined
+}
+
+/** @param since seconds of the timeline */
+export function makeStatus(facts: ClusterFacts, since?: number): Status {
+  const diagnosis = diagnose(facts)
+  const isChecked = facts.problem === undefined
+  return {
+    ...diagnosis,
+    facts,
+    picture: isChecked ? drawPicture(facts, diagnosis) : undefined,
+    timeline: isChecked && since !== undefined ? makeTimeline(facts, since) : undefined,
+  }
+}
+
+/** The sentences of the checks behind a cause, each once. */
+export function listEvidence({ alike, consequences }: Cause, { scene }: Diagnosis): string[] {
+  return [...new Set([...alike, ...consequences].map(each => describeStatement(each, scene)))]
+}

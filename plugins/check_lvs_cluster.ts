@@ -1,0 +1,33 @@
+import { type Check, defineMode } from '../lib/runtime/check.ts'
+import { mainOf } from '../lib/runtime/main.ts'
+import { writeAnswer } from '../lib/status/answer.ts'
+import { judgeCluster } from '../lib/status/judge/judge.ts'
+import { clusterOptions, validateCluster } from '../lib/status/options.ts'
+import { clusterRules } from '../lib/status/rules.ts'
+import { parts } from './parts.ts'
+
+/** check_lvs_cluster: what is wrong with this cluster? */
+export const check: Check = {
+  name: 'check_lvs_cluster',
+  service: 'LVS CLUSTER',
+  summary: 'One alarm for a whole cluster: runs all other checks, and names the cause and its fix',
+  rules: clusterRules,
+  remedies: async () => (await import('../lib/status/remedies/remedies.ts')).clusterRemedies,
+  modes: [
+    defineMode({
+      options: clusterOptions,
+      positional: 'config',
+      examples: [
+        { argv: ['--site', 'shop.yaml'], about: 'On the monitoring host: the whole cluster.' },
+        { argv: ['lvs1.conf', 'lvs2.conf', '--ssh'], about: 'Without a site file, and without NRPE.' },
+      ],
+      validate: validateCluster,
+      gather: async (...given) =>
+        (await import('../lib/status/gather/gather.ts')).gatherCluster(parts, ...given),
+      judge: judgeCluster,
+      answer: (facts, { agent }) => (agent ? writeAnswer(facts) : undefined),
+    }),
+  ],
+}
+
+if (import.meta.main) void mainOf(check)

@@ -1,0 +1,48 @@
+import type { ClusterFacts } from '../../../lib/status/facts.ts'
+import { type Cause, diagnose } from '../../../lib/status/judge/diagnose.ts'
+import type { Statement } from '../../../lib/status/judge/statements.ts'
+import { makeStatus } from '../../../lib/status/output/status.ts'
+import { renderStatus } from '../../../lib/status/output/text.ts'
+import type { Fault } from '../fault.ts'
+import { addressOf, hostNames } from '../network.ts'
+import { type Watch, watches } from '../watches.ts'
+
+export function watchOf({ watch }: Fault, name: string): Watch {
+  const found = { ...watches, ...watch }[name]
+  if (found === undefined) throw new Error(`unknown watch ${name}`)
+  return found
+}
+
+/** The rules and the host that the sentence about a fault must name. */
+export function expectationOf(fault: Fault): {
+  readonly rules: readonly string[]
+  readonly on: string | undefined
+} {
+  const { named, seen } = fault
+  if (named !== undefined) return { rules: [named.rule], on: named.on }
+  const [{ by = '', rule = '', or = [] } = {}] = seen
+  const { on, check, argv } = watchOf(fault, by)
+  // A watch on the monitoring host is about the host that it asks, about the directors, or about a VIP.
+  const asked = check.startsWith('check_lvs')
+    ? hostNames.find(name => argv.includes(addressOf(name)))
+    : undefined
+  return { rules: [rule, ...or], on: on === 'm' ? asked : on }
+}
+
+/** True if the sentence of a cause names the rule and the host of a fault, as the cause or as its main consequence. */
+function names({ alike, headline }: Cause, fault: Fault): boolean {
+  const { rules, on } = expectationOf(fault)
+  const isIt = ({ rule, host }: Statement) => rules.includes(rule) && (on === undefined || host === on)
+  return [...alike, ...(fault.named === undefined ? (headline?.statements ?? []) : [])].some(isIt)
+}
+
+/** Each fault must have one sentence, and there must be no other one. Returns the difference. */
+export function findMismatch(faults: readonly Fault[], facts: ClusterFacts): string | undefined {
+  const { causes } = diagnose(facts)
+  const found = new Set(faults.flatMap(fault => causes.find(cause => names(cause, fault)) ?? []))
+  if (found.size === faults.length && causes.length === faults.length) return undefined
+  const expected = faults
+    .map(expectationOf)
+    .map(({ rules, on }) => `${rules.join(' or ')}${on ? ` on ${on}` : ''}`)
+  return `expected ${expected.join(' and ') || 'no fault'}:\n${renderStatus(makeStatus(facts), { colour: false, isVerbose: true })}`
+}

@@ -1,0 +1,50 @@
+import { readFileSync, writeFileSync } from 'node:fs'
+import { diagnose } from '../../../lib/status/judge/diagnose.ts'
+import { playedKeepalived } from '../machine/keepalived.ts'
+import { makePool } from '../pool.ts'
+import { renderStatusChapters, splitPage } from './page.ts'
+import { readRecordings, record } from './recordings.ts'
+import { listScenes, playScene, type StatusScene } from './scenes.ts'
+
+const faultsPage = new URL('../../../docs/faults.md', import.meta.url)
+
+/** `npm run lab -- status`. With `--recorded`, it plays nothing: the page is made again from the last recordings. */
+export async function proveStatus(words: readonly string[], say: (text: string) => void): Promise<number> {
+  const all = await listScenes((await playedKeepalived()).version)
+  const names = words.filter(word => !['--write', '--recorded', '--binary'].includes(word))
+  const unknown = names.find(name => !all.some(each => each.name === name))
+  if (unknown !== undefined) throw new Error(`status: unknown fault, pair or day ${unknown}`)
+  const chosen = words.includes('--recorded')
+    ? []
+    : all.filter(({ name }) => names.length === 0 || names.includes(name))
+  const as = words.includes('--binary') ? 'binary' : 'agent'
+  const isWriting = words.includes('--write')
+  await using pool = makePool(say, 1)
+  const play = async (scene: StatusScene) => {
+    const { facts, runs, mismatch, first, ...played } = await pool
+      .use(cluster => playScene(cluster, scene, as), as === 'agent')
+      .catch(error => ({
+        facts: undefined,
+        runs: 0,
+        mismatch: undefined,
+        first: undefined,
+        problems: [String(error)],
+      }))
+    const problems = [...played.problems, mismatch ?? []].flat()
+    if (isWriting && facts !== undefined) record(scene.name, facts)
+    const said =
+      facts && `run ${runs}, ${Math.round((facts.ended - facts.began) / 1000)} s: ${diagnose(facts).sentence}`
+    say(`${problems.length === 0 ? 'ok  ' : 'FAIL'} ${scene.name}, ${said}`)
+    for (const line of first?.match(/^(?:shop|fault \d+) is .*/gm) ?? []) say(`     run 1: ${line}`)
+    for (const problem of problems) say(`     ${problem.replaceAll('\n', '\n     ')}`)
+    return problems.length === 0
+  }
+  const passed = (await Promise.all(chosen.map(play))).filter(Boolean).length
+  say(`${passed} of ${chosen.length} as declared`)
+  if (isWriting) {
+    const [matrix] = splitPage(readFileSync(faultsPage, 'utf8'))
+    writeFileSync(faultsPage, matrix + renderStatusChapters(all, readRecordings()))
+    say('wrote docs/faults.md')
+  }
+  return passed === chosen.length ? 0 : 2
+}

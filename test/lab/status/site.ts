@@ -1,0 +1,147 @@
+import { quoteWord, splitWords } from '../../../lib/core/shell-word.ts'
+import { nrpeLine } from '../../../lib/objects/call/escape.ts'
+import { renderNrpe } from '../../../lib/objects/plan/nrpe.ts'
+import { parseNrpeConfig } from '../../../lib/parsers/host/nrpe-config.ts'
+import type { ClusterFacts } from '../../../lib/status/facts.ts'
+import { checks, planOf, siteOf, sourceOf } from '../../support/plan.ts'
+import { type Cluster, shell, write } from '../cluster.ts'
+import { directorConfig } from '../config.ts'
+import { plugins } from '../machine/guest.ts'
+import { addressOf, directors, type HostName, markPort, vips } from '../network.ts'
+import type { Watch } from '../watches.ts'
+
+const realServers = ['r1', 'r2', 'r3', 'r4', 'n1'] as const
+const page =
+  '{ check: http, options: { url: /, string: [Welcome], warning: "3.5", critical: "6", timeout: "7" } }'
+const pages = [
+  ...[80, 8080, 8000, 8081, 8082].map(port => `${vips.web}:${port}`),
+  ...[80, 8081, 8082].map(port => `[${vips.web6}]:${port}`),
+]
+
+/** The site file of the lab. It has the limits of the watches, and the time that a guest needs. */
+export const siteYaml = `cluster: shop
+monitoring: [${addressOf('m')}]
+nrpe: { port: 5667, timeout: 60, plugins: ${plugins} }
+directors:
+${directors.map(name => `  - { name: ${name}, address: ${addressOf(name)}, config: ${name}.conf, copy: /run/lvs/${name}.conf }`).join('\n')}
+real-servers:
+${realServers.map(name => `  ${name}: [${addressOf(name)}, "${addressOf(name, 6)}"]`).join('\n')}
+vips:
+  ${vips.gateway}: { ping: false }
+  "${vips.gateway6}": { ping: false }
+services:
+${pages.map(key => `  "${key}": ${page}`).join('\n')}
+  "${vips.web}:443":
+    check: https
+    options: { hostname: www.example.com, ca-cert: /run/lvs/ca.pem, certificate: "30,14", string: [Welcome] }
+  fwmark 1: { address: ${vips.mark}, port: ${markPort} }
+  fwmark 2 IPv6: { address: "${vips.mark6}", port: ${markPort} }
+host-check: { timeout: "15" }
+options:
+  check_lvs_director: { timeout: "30", no-ping: true }
+  check_ipvs_drift: { timeout: "30" }
+  check_keepalived_config: { timeout: "30" }
+  check_lvs_realserver: { timeout: "30" }
+  check_vip_conflict: { timeout: "30" }
+`
+
+const sources = directors.map(name => sourceOf(directorConfig(name), { name, address: addressOf(name) }))
+const agentFiles = renderNrpe(planOf(sources, siteYaml), siteOf(siteYaml), checks)
+
+/** What a scene needs beyond the site file. */
+export interface Extras {
+  /** Checks with options that nobody sets by default, such as --role. */
+  readonly watches: readonly Watch[]
+  /** Their agents may read the packet filter. The guest has no sudo, so they run as root. */
+  readonly privileged: readonly HostName[]
+}
+
+/**
+ * `binary`: NRPE starts the built program on each host, which takes a guest half a minute in all. `agent`: the same checks run in
+ * the agents of the lab, and NRPE only delivers their answers.
+ */
+export type As = 'binary' | 'agent'
+
+/** The generated command of each host, with the calls of a scene. */
+function commandOf(name: string, { watches }: Extras): string[] {
+  const line = parseNrpeConfig(agentFiles.get(name) ?? '').commands.lvs_status ?? ''
+  return [...splitWords(line), ...callsOn(name, watches)]
+}
+
+const withAgent = [...directors, ...realServers]
+const prepared = new WeakSet<Cluster>()
+
+/** Writes the site file, and starts a real NRPE on each director and real server. With `binary`, a cluster serves only one scene. */
+export async function setUp(cluster: Cluster, extras: Extras, as: As): Promise<void> {
+  if (prepared.has(cluster)) return
+  prepared.add(cluster)
+  const files = directors.map(name => write(`/run/site/${name}.conf`, directorConfig(name)))
+  const routes = `ip route add 198.51.100.0/24 via ${vips.web}\nip route add 2001:db8:1::/64 via ${vips.web6}\n`
+  await cluster.hosts.m.shell(
+    `mkdir /run/site\n${files.join('')}${write('/run/site/shop.yaml', siteYaml)}${routes}`,
+  )
+  const start = (name: HostName) => {
+    const asRoot = extras.privileged.includes(name)
+      ? ['/run/setpriv', '--reuid=0', '--regid=0', '--clear-groups']
+      : []
+    const words =
+      as === 'agent' ? ['cat', `/lab/${name}.answer`] : [...asRoot, ...gently, ...commandOf(name, extras)]
+    const config = `server_port=5667
+pid_file=/tmp/nrpe.pid
+nrpe_user=nobody
+nrpe_group=nogroup
+disable_syslog=1
+allowed_hosts=${addressOf('m')}
+command[lvs_status]=${nrpeLine(words)}
+${(agentFiles.get(name) ?? '').match(/^command\[lvs_history\].*\n/m) ?? ''}`
+    return cluster.hosts[name].shell(`install -m 4755 /usr/bin/setpriv /run/setpriv
+${write('/run/nrpe.cfg', config)}nrpe -c /run/nrpe.cfg -f >/var/log/nrpe.log 2>&1 &
+until grep -q ':1623 .* 0A ' /proc/net/tcp; do sleep 0.2; done`)
+  }
+  await Promise.all(withAgent.map(start))
+}
+
+/** keepalived and the services need the only processor first. guest/fork.c explains the library. */
+const gently = ['/usr/bin/nice', '-n', '15', 'env', 'LD_PRELOAD=/share/fork.so']
+
+function callsOn(host: string, watches: readonly Watch[]): string[] {
+  return watches.flatMap(({ on, check, argv }) =>
+    on === host ? ['--call', [check, ...argv].map(quoteWord).join(' ')] : [],
+  )
+}
+
+/** Runs `lvs-checks status` for the whole cluster, as nobody on the monitoring host. */
+export async function askStatus(
+  cluster: Cluster,
+  extras: Extras,
+  as: As,
+  more: readonly string[] = [],
+): Promise<ClusterFacts> {
+  const { m } = cluster.hosts
+  const words = [
+    '--site',
+    '/run/site/shop.yaml',
+    '-t',
+    '70',
+    '--output',
+    'json',
+    ...callsOn('m', extras.watches),
+    ...more,
+  ]
+  if (as === 'agent') await prepareAnswers(cluster, extras)
+  const [nice = '', ...rest] = gently
+  const { stdout, stderr } = await (as === 'agent'
+    ? m.agent.check('status', words)
+    : m.check(nice, [...rest, `${plugins}/lvs-checks`, 'status', ...words]))
+  if (!stdout.startsWith('{')) throw new Error(`lvs-checks status: ${stdout}${stderr}`)
+  return JSON.parse(stdout).facts
+}
+
+async function prepareAnswers({ guest, hosts }: Cluster, extras: Extras): Promise<void> {
+  const ask = async (name: HostName) => {
+    const host = extras.privileged.includes(name) ? hosts[name].root : hosts[name].agent
+    const { stdout } = await host.check('check_lvs_cluster', commandOf(name, extras).slice(1))
+    return `printf %s ${quoteWord(stdout)} >/lab/${name}.answer\n`
+  }
+  await shell(guest, 'lab', (await Promise.all(withAgent.map(ask))).join(''))
+}

@@ -1,0 +1,31 @@
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
+import { builtChecks } from '../daemons/nagios.ts'
+import { need } from '../support/need.ts'
+import { makeLargeSite } from './large-site.ts'
+
+need(
+  'nrpe',
+  'netns',
+  'busybox',
+  'time',
+  'binaries',
+)('500 virtual servers with 2,000 real servers', () => {
+  test('take less than 400 MB, and the answer fits a screen', async () => {
+    await using large = await makeLargeSite()
+    await large.server.shell('ip route add unreachable 203.0.113.7 table local')
+    const { stdout, megabytes, cpuSeconds } = await large.measure([
+      join(builtChecks, 'lvs-checks'),
+      'status',
+      '--site',
+      large.site,
+    ])
+    expect(stdout).toMatch(/^shop is CRITICAL: 203\.0\.113\.7 /)
+    expect(stdout).toContain('499 more services, all well')
+    expect(stdout).toContain('the agents of 1999 real servers were not asked')
+    expect(stdout.split('\n').length).toBeLessThanOrEqual(24)
+    expect(megabytes).toBeLessThan(400)
+    // Other tests run at the same time, so the wall time says nothing. docs/status.md has the figures.
+    expect(cpuSeconds).toBeLessThan(10)
+  }, 90_000)
+})
