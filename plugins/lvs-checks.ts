@@ -36,7 +36,7 @@ async function list(word: string | undefined): Promise<Result> {
 
 async function status(words: readonly string[], signal: AbortSignal): Promise<Result> {
   const { runStatus } = await import('../lib/status/command.ts')
-  return runStatus(words, signal, { checks: parts, probes: world, colour: mayColour() })
+  return runStatus(words, signal, { ...ownProcess(), checks: parts })
 }
 
 async function explain(words: readonly string[]): Promise<Result> {

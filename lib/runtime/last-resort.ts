@@ -12,6 +12,8 @@ export interface Watch {
 
 /** Even a quadratic algorithm is done with so few bytes at once. */
 const harmlessBytes = 16_384
+/** Each look costs a thread, and a whole cluster has thousands of connections. Their answers have limits of their own. */
+const watchedConnections = 200
 
 /**
  * Ends a check that computes beyond its deadline. No timer fires while JavaScript runs, but node:vm can stop a script from another
@@ -21,6 +23,7 @@ const harmlessBytes = 16_384
  */
 export function watchComputing(probes: Probes, deadline: Deadline, giveUp: () => never): Watch {
   let bytes = 0
+  let connections = 0
   let isWatched = false
   const resume = async () => {
     if (isWatched || bytes < harmlessBytes) return
@@ -45,6 +48,7 @@ export function watchComputing(probes: Probes, deadline: Deadline, giveUp: () =>
         await resume()
       }
       const answer = await ask(...asked)
+      if ((name === 'tcp' || name === 'http') && ++connections > watchedConnections) return answer
       if (bytes < harmlessBytes) bytes += countBytes(answer)
       await resume()
       return answer

@@ -20,7 +20,15 @@ export function findIncidents(statements: readonly Statement[], scene: Scene): I
   const origins = traceOrigins(statements, scene)
   const causes = statements.filter(each => origins.get(each)?.has(each))
   const explained = statements.filter(each => !origins.get(each)?.has(each))
-  const ranked = [...Map.groupBy(causes.toSorted(byState), keyOf).values()]
+  // Without a known cause, all VIPs and services that do not answer at all are one outage.
+  const isOutage = ({ place, rule, isTotal }: Statement) =>
+    place === 'service' && isTotal === true && serviceFails.includes(rule)
+  const dead = new Set(causes.filter(isOutage).map(({ host }) => host))
+  const isDead = (each: Statement) =>
+    isOutage(each) || (each.check === 'check_vip_ping' && each.state === 'CRITICAL' && dead.has(each.host))
+  const ranked = [
+    ...Map.groupBy(causes.toSorted(byState), each => (isDead(each) ? 'dead' : keyOf(each))).values(),
+  ]
     .flatMap((alike): Incident[] => {
       const [cause] = alike
       const own = new Set(alike)
@@ -30,7 +38,12 @@ export function findIncidents(statements: readonly Statement[], scene: Scene): I
         ? []
         : [{ cause, alike, consequences, state: stateOf(cause, consequences), hurtsUsers }]
     })
-    .toSorted((one, other) => rankOf(one, scene) - rankOf(other, scene))
+    .toSorted(
+      (one, other) =>
+        rankOf(one, scene) - rankOf(other, scene) ||
+        countFailing(other) - countFailing(one) ||
+        places.indexOf(one.cause.place) - places.indexOf(other.cause.place),
+    )
   // A consequence of two faults is listed once.
   const listed = new Set<Statement>()
   return ranked.map(incident => {
@@ -41,7 +54,10 @@ export function findIncidents(statements: readonly Statement[], scene: Scene): I
 }
 
 function byState(one: Statement, other: Statement): number {
-  return severity(one.state) - severity(other.state)
+  // A service says more about clients than a ping.
+  return (
+    severity(one.state) - severity(other.state) || places.indexOf(other.place) - places.indexOf(one.place)
+  )
 }
 
 /** A known fault does not become unknown because it blinds a check. */
@@ -79,14 +95,14 @@ function doesHurt({ rule, state, place, host, text }: Statement, holders: Holder
   return [...forEverybody, ...ofRealServers].includes(rule)
 }
 
-function rankOf({ cause, alike, state, hurtsUsers }: Incident, { holders }: Scene): number {
+function countFailing({ alike, consequences }: Incident): number {
+  return [...alike, ...consequences].filter(({ place, state }) => place === 'service' && state === 'CRITICAL')
+    .length
+}
+
+function rankOf({ alike, state, hurtsUsers }: Incident, { holders }: Scene): number {
   const isIdle =
     !hurtsUsers && alike.every(({ place, host }) => place === 'director' && !holders.isActive(host))
-  const digits = [
-    Number(!hurtsUsers),
-    ['CRITICAL', 'WARNING', 'UNKNOWN'].indexOf(state),
-    Number(isIdle),
-    places.indexOf(cause.place),
-  ]
+  const digits = [Number(!hurtsUsers), ['CRITICAL', 'WARNING', 'UNKNOWN'].indexOf(state), Number(isIdle)]
   return Number(digits.join(''))
 }

@@ -30,7 +30,8 @@ export function describeCause({ cause, alike }: Incident, scene: Scene): string 
       alike.map(({ text }) => text),
     )
   if (cause.place === 'service' || cause.place === 'VIP') {
-    const others = cause.check === 'check_vip_conflict' ? 0 : alike.length - 1
+    const others =
+      cause.check === 'check_vip_conflict' ? 0 : alike.filter(({ place }) => place === cause.place).length - 1
     const more = others === 0 ? '' : ` (and the same for ${count(others, `more ${cause.place}`)})`
     return describeStatement(cause, scene) + more
   }
