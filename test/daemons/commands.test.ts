@@ -11,6 +11,7 @@ import {
 } from '../../lib/objects/call/call.ts'
 import { icingaString, macroFree, nagiosArgument } from '../../lib/objects/call/escape.ts'
 import type { Check } from '../../lib/runtime/check.ts'
+import { readAnswer } from '../../lib/status/gather/read-answer.ts'
 import { registry } from '../../plugins/index.ts'
 import { makeHost } from '../support/host.ts'
 import { type Site, startSite } from '../support/http-server.ts'
@@ -90,6 +91,7 @@ function makeCases(config: string, table: string, http: string, tcp: string): re
     mode: Pick<Call, 'mode'> = {},
   ) => ({ call: { check, options, ...mode }, state, contains })
   return [
+    at('check_lvs_cluster', { call: [`check_keepalived_config --copy '${config}'`] }, 'found no problem'),
     at('check_keepalived_config', { config, copy: true }, 'is correct'),
     at('check_ipvs_drift', { config, table, 'per-service': true }, 'virtual server'),
     at('check_lvs_director', { hostname: '127.0.0.1', port: http }, 'answers ping'),
@@ -181,7 +183,9 @@ need(
     const runs = await Promise.all(names.map(name => nrpe.call(name, { inside: host.enter })))
     for (const [at, { stdout, exitCode }] of runs.entries()) {
       const service = names[at]?.replace('check_', '').replaceAll('_', ' ').toUpperCase()
-      expect(stdout).toMatch(new RegExp(`^${service} ${states[exitCode ?? 3]} - `))
+      const isAgent = names[at]?.startsWith('lvs_') === true
+      if (isAgent) expect(readAnswer(stdout)?.reports.map(({ check }) => check)).toContain('check_ipvs_drift')
+      else expect(stdout).toMatch(new RegExp(`^${service} ${states[exitCode ?? 3]} - `))
       expect(stdout).not.toMatch(usageError)
     }
   })

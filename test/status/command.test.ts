@@ -21,7 +21,7 @@ need('binaries')('lvs-checks status', () => {
       ['--site', '/no/site.yaml', '--html', '/dev/null'],
       /^LVS STATUS UNKNOWN - cannot write '\/dev\/null': it is not a regular file/,
     ],
-    [['--help'], /^lvs-checks status .*--every TIME/s],
+    [['--help'], /^lvs-checks status .*--every=TIME/s],
   ])('%s is UNKNOWN', async (argv, expected) => {
     expect(await runBinary('lvs-checks', ['status', ...argv])).toMatchObject({
       exitCode: 3,

@@ -18,7 +18,7 @@ const most = { causes: 20, evidence: 50, moments: 200 }
 
 /** A wall screen must not show OK for ever if the command has ended. */
 const warnIfStale = new Markup(
-  `<script>const note=document.querySelector('.stale');note.hidden=Date.now()<note.dataset.from</script>`,
+  `<script>const note=document.querySelector('.stale');note.hidden=performance.timeOrigin<note.dataset.from</script>`,
 )
 /** The page loads nothing. */
 const policy = "default-src 'none'; style-src 'unsafe-inline'; script-src 'unsafe-inline'; img-src data:"

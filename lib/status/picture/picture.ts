@@ -78,7 +78,7 @@ export function drawPicture(facts: ClusterFacts, diagnosis: Diagnosis): Picture 
     directors: directors.map(({ name }) => ({
       name,
       role: describeRole(name, facts),
-      mark: marks.get(`host ${name}`),
+      mark: marks.get(`host ${name}`) ?? marks.get('directors'),
     })),
     services,
   }
@@ -86,7 +86,7 @@ export function drawPicture(facts: ClusterFacts, diagnosis: Diagnosis): Picture 
 
 type Marks = ReadonlyMap<string, Mark>
 
-/** By `host NAME`, `vip ADDRESS`, `service KEY`, `server NAME` and `server NAME KEY`. The first fault wins. */
+/** By `directors`, `host NAME`, `vip ADDRESS`, `service KEY`, `server NAME` and `server NAME KEY`. The first fault wins. */
 function placeMarks({ causes }: Diagnosis): Marks {
   const marks = new Map<string, Mark>()
   const add = (statements: readonly Statement[], fault: number, isCause: boolean) => {
@@ -99,8 +99,12 @@ function placeMarks({ causes }: Diagnosis): Marks {
   return marks
 }
 
-function listPlaces({ place, host, peer, vips, services, servers }: Statement, isCause: boolean): string[] {
+function listPlaces(
+  { place, host, peer, check, vips, services, servers }: Statement,
+  isCause: boolean,
+): string[] {
   if (place === 'VIP') return [...vips].map(vip => `vip ${vip}`)
+  if (place === 'monitoring host' && check === 'check_keepalived_config') return ['directors']
   if (place === 'real server') return [`server ${host}`]
   const keys = [...services].map(({ key }) => key)
   const ofServers = [...servers].flatMap(name =>
@@ -183,7 +187,7 @@ function drawService(
       ? 'not in the table'
       : [row?.scheduler ?? scheduler ?? [], [...methods].join('+')].flat().join(' ').trim(),
     health: isTroubled ? 'troubled' : isKnown ? 'well' : 'not checked',
-    servers: isLost ? [] : servers,
+    servers: isLost ? servers.filter(each => each.mark !== undefined) : servers,
     mark,
   }
 }

@@ -47,10 +47,8 @@ export const clusterRemedies = {
     ],
     fix: [
       { text: 'Move the site file and the copies of keepalived.conf to a folder such as /etc/lvs-checks.' },
-      {
-        run: 'chgrp -R nagios /etc/lvs-checks; chmod -R g+rX /etc/lvs-checks',
-        text: 'Let this user read them.',
-      },
+      { run: 'chgrp -R nagios /etc/lvs-checks', text: 'Give them to the group of this user.' },
+      { run: 'chmod -R g+rX /etc/lvs-checks', text: 'Let this group read them.' },
       { text: 'Run lvs-checks objects again: the generated service contains the path of the site file.' },
     ],
     never: 'Do not let all users read keepalived.conf: it may contain passwords.',

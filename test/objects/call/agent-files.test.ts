@@ -20,12 +20,14 @@ describe('commands of NRPE', () => {
       'check_keepalived_config',
       'check_vip_conflict',
       'check_lvs_realserver',
+      'lvs_status',
+      'lvs_history',
     ])
   })
 
   test.each(lines.map(([, name, path, words]) => ({ name, path, words })))('$name parses', line => {
     const check = checks.find(({ name }) => line.path === `/usr/lib/nagios/plugins/${name}`)
-    expect(check?.name).toBe(line.name)
+    expect(check?.name).toBe(line.name?.replace(/^lvs_.*/, 'check_lvs_cluster'))
     const words = line.words?.split(' ').filter(word => word !== '') ?? []
     if (check === undefined) return
     expect(textsOf(check.modes[0].options, words)).toMatchObject({ ok: true })

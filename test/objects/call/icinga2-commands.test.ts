@@ -47,11 +47,11 @@ describe.each(variants)('$title', ({ check, mode, table, choice }) => {
     }),
   )
 
-  test('has every option except --help, --version and --output', () => {
+  test('has every option except --help, --version, --output and --agent', () => {
     const keys = new Set(command?.arguments.map(({ key }) => key.replace(/=$/, '')))
     const expected = Object.entries(table).flatMap(([name, { help }]) => (help === '' ? [] : [`--${name}`]))
     expect([...keys].toSorted()).toEqual(
-      expected.filter(name => !['--help', '--version', '--output'].includes(name)).toSorted(),
+      expected.filter(name => !['--help', '--version', '--output', '--agent'].includes(name)).toSorted(),
     )
   })
 

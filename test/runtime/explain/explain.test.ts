@@ -49,7 +49,8 @@ describe('lvs-checks explain', () => {
   })
 
   test('mentions if keepalived itself does not report a mistake', async () => {
-    const [rule] = Object.entries(checks[0]?.rules ?? {}).filter(([, { silence }]) => silence !== undefined)
+    const { rules = {} } = checks.find(({ name }) => name === 'check_keepalived_config') ?? {}
+    const [rule] = Object.entries(rules).filter(([, { silence }]) => silence !== undefined)
     const { stdout } = await runExplain('check_keepalived_config', rule?.[0] ?? '')
     expect(stdout.replaceAll(/\s+/g, ' ')).toContain(rule?.[1].silence)
   })

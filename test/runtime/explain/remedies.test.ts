@@ -11,7 +11,7 @@ const confirming: readonly Step[] = [
 ]
 const fixing: readonly Step[] = explainedRules.flatMap(({ remedy }) => remedy?.fix ?? [])
 const commands = commandsOf([...confirming, ...fixing])
-const ourCommands = commands.filter(command => command.startsWith('check_'))
+const ourCommands = commands.filter(command => /^check_(?!nrpe)/.test(command))
 
 describe('remedies', () => {
   test.each(explainedRules)(
@@ -73,6 +73,7 @@ describe('a command that confirms an alarm', () => {
     /^keepalived (-t|-v|--version)/,
     /^conntrack -[LC]/,
     /^sudo -n -l/,
+    /^(runuser -u nagios -- )?lvs-checks status( --site FILE| -v)*$/,
   ]
   const changingCalls = /^journalctl .*--(vacuum|rotate|flush)|^find .*-(delete|exec)|^ss .*(-K|--kill)/
   const shellOperators = /[;&|<>`]|\$\(/

@@ -48,7 +48,7 @@ test.each([
 
 test('without commands of the agent, the calls are the usual ones of a director, or none', async () => {
   const lines = Object.values(parseNrpeConfig(renderNrpeCommands(checks)).commands)
-  const usual = lines.filter(line => !line.includes('check_lvs_realserver'))
+  const usual = lines.filter(line => !/check_lvs_(realserver|cluster)/.test(line))
   expect(callsOfDirector.map(words => `/usr/lib/nagios/plugins/${words.join(' ')}`)).toEqual(usual)
   expect(await findCalls({}, names, host({}))).toEqual([])
 })
