@@ -11,6 +11,7 @@ export const check: Check = {
   name: 'check_lvs_cluster',
   service: 'LVS CLUSTER',
   summary: 'One alarm for a whole cluster: runs all other checks, and names the cause and its fix',
+  reads: ['site file', 'connections', 'ping'],
   rules: clusterRules,
   remedies: async () => (await import('../lib/status/remedies/remedies.ts')).clusterRemedies,
   modes: [

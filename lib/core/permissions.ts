@@ -32,6 +32,12 @@ export const sources = {
     why: 'whether a service works that requires them',
     who: 'Their owner.',
   },
+  'site file': {
+    what: 'the site file, and the copies of keepalived.conf that it names',
+    everybody: false,
+    why: 'which hosts and services the cluster has',
+    who: 'Their owner. docs/setup.md gives them to the group nagios.',
+  },
   'peer and backups': {
     what: 'the copies of keepalived.conf for --peer and --backup',
     everybody: false,

@@ -108,6 +108,13 @@ function hostLines({ clusters, tcp }: Ports): Line[] {
   const conflict = 'check_vip_conflict -H 127.0.0.1 -I lo --director lvs1=127.0.0.2'
   return [
     { ...line('director, on it', director), exits: found },
+    {
+      ...line(
+        'agent of a director',
+        'check_lvs_cluster --agent --call check_lvs_director --call check_ipvs_drift',
+      ),
+      exits: [...found, 3],
+    },
     { ...line('real server, on it', realServer), exits: found },
     { ...line('VIP conflict, nobody to ask', conflict), exits: [3] },
   ]

@@ -21,6 +21,13 @@ const vip = '192.0.2.10'
 
 /** A service for Nagios and one for Icinga 2 for each mode of a check, from its first example with options. */
 export function renderServiceExamples(check: Check): string[] {
+  if (check.name === 'check_lvs_cluster')
+    return [
+      '## Define a service',
+      '',
+      '`lvs-checks objects` generates it: see [status.md](../status.md#one-alarm-for-each-incident).',
+      '',
+    ]
   const isOfVip = check.name.startsWith('check_vip_')
   const calls = check.modes.map(mode => {
     const all = mode.examples.map(({ argv }) => readCall(check, argv))

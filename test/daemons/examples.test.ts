@@ -74,7 +74,7 @@ need(
       host: lan.m,
       plugins,
     })
-    expect(examples).toHaveLength(9)
+    expect(examples).toHaveLength(8)
     await Promise.all(
       examples.map(async ({ host, name, service }) =>
         expect((await nagios.force(host, name)).output).toMatch(verdictOf(service)),

@@ -113,12 +113,12 @@ need(
   test('are valid in Nagios, without a warning', async () => {
     const { isGood, complaints, run } = await verifyNagios({ files: { 'lvs.cfg': await render('nagios') } })
     expect({ isGood, complaints }).toEqual({ isGood: true, complaints: [] })
-    expect(run.stdout).toContain('Checked 2502 hosts.')
+    expect(run.stdout).toContain('Checked 2503 hosts.')
   }, 60_000)
   test('are valid in Icinga 2, without a warning', async () => {
     const text = (await render('icinga2')).replace('icingaadmins', 'admins')
     const { isGood, complaints, run } = await verifyIcinga({ files: { 'conf.d/lvs.conf': text } })
     expect({ isGood, complaints }).toEqual({ isGood: true, complaints: [] })
-    expect(run.stdout).toContain('2502 Hosts')
+    expect(run.stdout).toContain('2503 Hosts')
   }, 60_000)
 })

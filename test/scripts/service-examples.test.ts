@@ -16,9 +16,10 @@ const nagios = pages.flatMap(({ page }) => blocks(page, 'nagios'))
 const icinga = pages.flatMap(({ page }) => blocks(page, 'icinga2'))
 
 describe.each(pages)('the page of $check.name', ({ check, page }) => {
-  test('has a service for Nagios and one for Icinga 2 for each mode', () => {
-    expect(blocks(page, 'nagios')).toHaveLength(check.modes.length)
-    expect(blocks(page, 'icinga2')).toHaveLength(check.modes.length)
+  test('has a service for Nagios and one for Icinga 2 for each mode, unless it is generated', () => {
+    const expected = check.name === 'check_lvs_cluster' ? 0 : check.modes.length
+    expect(blocks(page, 'nagios')).toHaveLength(expected)
+    expect(blocks(page, 'icinga2')).toHaveLength(expected)
   })
 
   test('every example call is valid', () => {

@@ -6,6 +6,7 @@ const longest = [
   ...['docs/setup', 'packages/deb', 'peers/peers', 'e2e/build', 'daemons/nagios-cluster', 'lab/scenes'],
   // It uses the binary for arm64 that e2e/build has built.
   ...['daemons/icinga-cluster', 'oracle/oracle', 'probe/arp', 'packages/arm64', 'e2e/vip-ping'],
+  'status/command',
 ].map(name => `/test/${name}.test.ts`)
 
 /**
