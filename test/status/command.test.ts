@@ -6,8 +6,10 @@ import { builtChecks } from '../daemons/nagios.ts'
 import { makeScene, type Scene } from '../daemons/scene.ts'
 import { runBinary } from '../support/binary.ts'
 import { type Host, until } from '../support/host.ts'
+import { vips } from '../support/lan.ts'
 import { need } from '../support/need.ts'
 import { makeFolder } from '../support/temporary.ts'
+import { untilBound } from '../support/vrrp.ts'
 
 const program = join(builtChecks, 'lvs-checks')
 
@@ -76,12 +78,22 @@ need(
     expect(readdirSync(folder.path).toSorted()).toEqual(['lvs.html', 'printed.txt'])
   }, 60_000)
 
+  test('--since tells a failover from the logs of both directors', async () => {
+    await scene.lan.d1.shell('kill $(cat /run/keepalived.pid)')
+    await untilBound(true, Object.values(vips), scene.lan.d2)
+    const { stdout } = await ask(scene.lan.m, '--site', scene.siteFile, '--since', '10m')
+    expect(stdout).toMatch(/d2 {2}MASTER .* d1 {2}no keepalived/)
+    expect(stdout).toMatch(/^[\d: -]+ d1 took the VIPs$/m)
+    expect(stdout).toMatch(/^[\d: -]+ d1: keepalived stopped$/m)
+    expect(stdout).toMatch(/^[\d: -]+ the VIPs moved to d2$/m)
+  })
+
   test('an agent that is stopped is UNKNOWN, and a host that is gone is down, both within the deadline', async () => {
     await scene.agents.r1[Symbol.asyncDispose]()
-    await scene.lan.d2.shell('ip link set eth0 down')
+    await scene.lan.d1.shell('ip link set eth0 down')
     const { exitCode, stdout } = await ask(scene.lan.m, '--site', scene.siteFile, '-t', '12')
     expect(stdout.split('\n').filter(line => /^(shop|fault \d) is /.test(line))).toEqual([
-      expect.stringMatching(/^shop is CRITICAL: d2 at 192.0.2.\d+ is down or cut off/),
+      expect.stringMatching(/^shop is CRITICAL: d1 at 192.0.2.\d+ is down or cut off/),
       'fault 2 is UNKNOWN: NRPE gets no results from r1: connection refused',
     ])
     expect(exitCode).toBe(2)

@@ -112,6 +112,14 @@ test('a WARNING that hurts users comes before a CRITICAL that does not', () => {
   ])
 })
 
+test('services that fail in the same way are one sentence, and others are not', () => {
+  const silentPort = reportOf(service(8000), 'no-answer', '192.0.2.10:8000: no answer within 10 s')
+  expect(causesWith(refused(80), refused(8080), silentPort).toSorted()).toEqual([
+    '192.0.2.10 no-answer',
+    '192.0.2.10 refused',
+  ])
+})
+
 test('agents that do not answer are one sentence, and not "down"', () => {
   expect(diagnose(withReports(healthy, silent('r1'), silent('r2')))).toMatchObject({
     state: 'UNKNOWN',

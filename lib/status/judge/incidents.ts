@@ -20,15 +20,7 @@ export function findIncidents(statements: readonly Statement[], scene: Scene): I
   const origins = traceOrigins(statements, scene)
   const causes = statements.filter(each => origins.get(each)?.has(each))
   const explained = statements.filter(each => !origins.get(each)?.has(each))
-  // Without a known cause, all VIPs and services that do not answer at all are one outage.
-  const isOutage = ({ place, rule, isTotal }: Statement) =>
-    place === 'service' && isTotal === true && serviceFails.includes(rule)
-  const dead = new Set(causes.filter(isOutage).map(({ host }) => host))
-  const isDead = (each: Statement) =>
-    isOutage(each) || (each.check === 'check_vip_ping' && each.state === 'CRITICAL' && dead.has(each.host))
-  const ranked = [
-    ...Map.groupBy(causes.toSorted(byState), each => (isDead(each) ? 'dead' : keyOf(each))).values(),
-  ]
+  const ranked = groupAlike(causes.toSorted(byState))
     .flatMap((alike): Incident[] => {
       const [cause] = alike
       const own = new Set(alike)
@@ -53,6 +45,19 @@ export function findIncidents(statements: readonly Statement[], scene: Scene): I
   })
 }
 
+/** Statements with the same key are one fault. A VIP that does not answer ping belongs to the outage of its services. */
+function groupAlike(causes: readonly Statement[]): Statement[][] {
+  const outages = new Map(causes.filter(isOutage).map(each => [each.host, each]))
+  const standsFor = (each: Statement) =>
+    (each.check === 'check_vip_ping' && each.state === 'CRITICAL' ? outages.get(each.host) : undefined) ??
+    each
+  return [...Map.groupBy(causes, each => keyOf(standsFor(each))).values()]
+}
+
+function isOutage({ place, rule, isTotal }: Statement): boolean {
+  return place === 'service' && isTotal === true && serviceFails.includes(rule)
+}
+
 function byState(one: Statement, other: Statement): number {
   // A service says more about clients than a ping.
   return (
@@ -65,14 +70,22 @@ function stateOf(cause: Statement, consequences: readonly Statement[]): State {
   return worst([cause.state, ...consequences.flatMap(({ state }) => (state === 'UNKNOWN' ? [] : state))])
 }
 
-/** Statements with the same key are one fault. */
-function keyOf({ rule, variant, place, servers, text, check }: Statement): string {
+function keyOf(statement: Statement): string {
+  const { rule, variant, place, servers, text, check } = statement
   if (rule === 'agent-silent' || rule === 'not-checked') return `${rule} ${text.replace(/ for \w+/, '')}`
   if (place === 'real server') return `${place} ${rule}`
   const about = [...servers].toSorted().join()
-  if (place === 'service' && serviceFails.includes(rule)) return `${place} ${about}`
+  if (place === 'service' && serviceFails.includes(rule))
+    return `${place} ${about === '' || isOutage(statement) ? reasonOf(text) : about}`
   // Two errors of a kind in one file are two places to correct, but one piece of work.
   return check === 'check_keepalived_config' ? rule : `${place} ${rule} ${variant} ${about}`
+}
+
+/** `connection refused`, from the sentence about one connection or about several. Addresses and times do not count. */
+function reasonOf(text: string): string {
+  const [, ofSeveral] = /failed \(([^()]*)/.exec(text) ?? []
+  const [, ofOne = ''] = /: ([^,]*)/.exec(text) ?? []
+  return (ofSeveral ?? ofOne).replace(/\S*\d\S*/g, '')
 }
 
 const forEverybody = [
