@@ -108,6 +108,12 @@ const closed: readonly Closed[] = [
     // This file has no virtual servers: they need a kernel with IPVS, as in the lab.
     after: { state: 'UNKNOWN', rule: 'nothing-configured' },
   },
+  {
+    ...closedConfig,
+    check: 'check_lvs_cluster',
+    argv: ['--call', 'check_keepalived_config'],
+    after: { state: 'OK' },
+  },
   { ...closedConfig, check: 'check_lvs_director', after: { state: 'OK', names: ['VI_1', 'MASTER'] } },
   {
     ...closedPing,

@@ -23,16 +23,17 @@ export function judgeCluster(facts: ClusterFacts, options: ClusterOptions): Find
   const more = causes.length > 1 ? ` (and ${count(causes.length - 1, 'more fault')})` : ''
   const head = shorten(sentence, firstLineLimit - more.length) + more
   const [step] = first.steps.map(({ label, text }) => `${head}. ${upperFirst(label)}: ${text}`)
-  const children = [
-    ...causes.slice(0, mostListed).map(each => reportCause(each, diagnosis)),
-    ...remarks.map(each => state('OK', each)),
-    ...history,
-  ]
-  return state(diagnosis.state, step !== undefined && step.length <= firstLineLimit ? step : head, {
-    rule: first.cause.rule,
+  const main = reportCause(first, diagnosis)
+  const others = causes
+    .slice(1, mostListed)
+    .map((each, at) => reportCause({ ...each, sentence: `fault ${at + 2}: ${each.sentence}` }, diagnosis))
+  return {
+    ...main,
+    state: diagnosis.state,
+    text: step !== undefined && step.length <= firstLineLimit ? step : head,
     metrics,
-    children,
-  })
+    children: [...others, ...main.children, ...remarks.map(each => state('OK', each)), ...history],
+  }
 }
 
 function reportCause(
