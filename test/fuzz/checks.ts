@@ -4,14 +4,33 @@ import { failure, type Outcome, success } from '../../lib/probe/outcome.ts'
 import { describeReply } from '../../lib/probe/ping.ts'
 import type { Probes } from '../../lib/probe/probes.ts'
 import { world } from '../../lib/runtime/world.ts'
+import { writeAnswer } from '../../lib/status/answer.ts'
 import { runCheck } from '../../plugins/index.ts'
+import { recorded } from '../status/support.ts'
 import { sourcesOf } from '../support/config-sources.ts'
 import { harmful } from '../support/output.ts'
 import { probesThatAnswer } from '../support/probes.ts'
 import { startTcp } from '../support/tcp-server.ts'
+import { vrrpConfig } from '../support/vrrp.ts'
 import { host, readFixtures, type Target } from './target.ts'
 
+/** The other checks get changed files. With them, a whole cluster would make thousands of connections in each case. */
+const fixedFile = 'fixed.conf'
+const fixedConfig = vrrpConfig({ state: 'MASTER', priority: 150 })
+
+/** Answers of a director with several problems. */
+const answers = ['keepalived-killed', 'no-master', 'quorum-lost'].map(name => {
+  const { reports, views, ...facts } = recorded(name)
+  const history = { events: [{ time: facts.began, kind: 'MASTER', subject: 'VI_WEB' }] } as const
+  return writeAnswer({
+    ...facts,
+    reports: reports.filter(({ host }) => host === 'd1'),
+    views: [{ ...views[0], host: 'd1', history }],
+  })
+})
+
 const calls = [
+  `check_lvs_cluster lvs1=${fixedFile} --ssh --since 7d -t 5`,
   'check_keepalived_config --config keepalived.conf --peer peer.conf',
   'check_ipvs_drift --config keepalived.conf -t 1',
   'check_lvs_director --config keepalived.conf --firewall -t 1',
@@ -33,6 +52,7 @@ const sources: Readonly<Record<string, readonly string[]>> = {
   'keepalived.log': readFixtures('{log,versions}/*/*.log'),
   '/proc/net/ip_vs': [...readFixtures('drift/running/proc.txt'), ...readFixtures('ipvs/*/proc.txt')],
   '/proc/net/ip_vs_conn_sync': readFixtures('connections/*.txt'),
+  agent: answers,
   ping: readFixtures('ping/*/stdout.txt'),
   server: JSON.parse(readFixtures('fuzz/answers.json').join('')),
 }
@@ -81,7 +101,7 @@ async function play(call: string, read: Read): Promise<void> {
 function replay(read: Read): Probes {
   const missing = failure('missing', 'it does not exist')
   const answer = async <T>(source: string, make: (bytes: Buffer) => T): Promise<Outcome<T>> => {
-    const text = read(source)
+    const text = source === fixedFile ? fixedConfig : read(source)
     return text === undefined ? missing : success(make(Buffer.from(text, 'latin1')))
   }
   const connect = async <T>(ask: (target: { host: string; port: number }) => Promise<T>) => {
@@ -96,7 +116,7 @@ function replay(read: Read): Probes {
     readFileEnd: path => answer(path, bytes => ({ bytes, offset: 0, modified: Date.now() })),
     listFolder: path => answer(path, bytes => bytes.toString().split('\n')),
     command: (program, argv) =>
-      answer([program, ...argv].join(' '), bytes => ({
+      answer(program === 'ssh' ? 'agent' : [program, ...argv].join(' '), bytes => ({
         exitCode: 0,
         signal: undefined,
         stdout: bytes.toString(),
