@@ -11,7 +11,6 @@ import { beginOfRow, rowOfImpossible } from './page.ts'
 import { makePool } from './pool.ts'
 import { dayNames, faultNames, loadDay, loadFault } from './registry.ts'
 import { splitPage } from './status/page.ts'
-import { listScenes, playScene } from './status/scenes.ts'
 import { versionOfPage } from './versions.ts'
 
 const [page] = splitPage(
@@ -19,10 +18,7 @@ const [page] = splitPage(
 )
 const isHere = lacks('lab') === undefined
 if (isHere) await buildGuest()
-const playedVersion = isHere ? (await playedKeepalived()).version : versionOfPage(page)
-const { tasks } = await planMatrix(playedVersion)
-const scenes = await listScenes(playedVersion)
-const played = ['standby-killed+tunnel-mtu']
+const { tasks } = await planMatrix(isHere ? (await playedKeepalived()).version : versionOfPage(page))
 
 need('lab', 'binaries')('a real cluster', () => {
   // A scene that is played again must be visible in the log of CI.
@@ -47,16 +43,6 @@ need('lab', 'binaries')('a real cluster', () => {
     async ({ plan }) => {
       const { problems } = await pool.use(cluster => walk(cluster, plan), false)
       expect(problems.join('\n\n')).toBe('')
-    },
-  )
-
-  // All other scenes take too long here: test/status/lab.test.ts judges their recordings.
-  test.concurrent.each(scenes.filter(({ name }) => played.includes(name)))(
-    'lvs-checks status: $name',
-    async scene => {
-      // It leaves routes and agents behind.
-      const { problems, mismatch } = await pool.use(cluster => playScene(cluster, scene, 'binary'), false)
-      expect([...problems, mismatch ?? []].flat().join('\n\n')).toBe('')
     },
   )
 
