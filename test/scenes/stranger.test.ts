@@ -1,6 +1,7 @@
+import { writeFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { until } from '../support/host.ts'
-import { answersForBoth, hosts, makeLan, take, vips } from '../support/lan.ts'
+import { answersForBoth, connect, hosts, makeLan, take, vips } from '../support/lan.ts'
 import { need } from '../support/need.ts'
 import { allOptions, allowTcpdump, expectProblem, sceneNeeds, see, vipOptions } from '../support/scene.ts'
 import { logOf, startKeepalived, startPair, untilBound, vrrpConfig } from '../support/vrrp.ts'
@@ -41,6 +42,26 @@ need(
     ])
     expectProblem(seen, 'address-conflict', hosts.x.mac, vips[6], 'd1')
     expectProblem(holder, 'duplicate-on-holder', vips[6], hosts.x.mac)
+  })
+
+  test.concurrent('is not the other director, if their adverts use a cable of their own', async () => {
+    await using lan = await makeLan()
+    const { d1, d2, x } = lan
+    await connect(d1, d2, 'eth1')
+    await d1.shell('ip address add 198.51.100.1/30 dev eth1; ip link set eth1 up')
+    await d2.shell('ip address add 198.51.100.2/30 dev eth1; ip link set eth1 up')
+    const config = '/etc/keepalived/keepalived.conf'
+    const unicast = 'interface eth1\nunicast_src_ip 198.51.100.2\nunicast_peer {\n198.51.100.1\n}'
+    const own = vrrpConfig({ state: 'BACKUP', priority: 100, addresses: [`${vips[4]} dev eth0`] })
+    writeFileSync(d2.path(config), own.replace('interface eth0', unicast))
+    await take(d1, vips[4])
+    await see('own-cable', d2, 'check_vip_conflict', ['--config', config], { state: 'OK' })
+    await take(x, vips[4])
+    await see('own-cable-stranger', d2, 'check_vip_conflict', ['--config', config], {
+      state: 'CRITICAL',
+      rule: 'split-brain',
+      names: [hosts.d1.mac, hosts.x.mac],
+    })
   })
 
   test.concurrent('uses the same VRIDs for other VIPs', async () => {

@@ -75,6 +75,15 @@ async function layCables(segment: Host, lan: Readonly<Record<HostName, Host>>): 
   if (exitCode !== 0) throw new Error(stderr)
 }
 
+/** Lays a cable between two hosts. Both get a new interface with this name. */
+export async function connect(one: Host, other: Host, name: string): Promise<void> {
+  const words = ['link', 'add', 'name', name, 'type', 'veth', 'peer', 'name', name, 'netns', `${other.pid}`]
+  const { exitCode, stderr } = await one.run(['ip', ...words], {
+    inside: ['nsenter', '--target', String(one.pid), '--net', '--'],
+  })
+  if (exitCode !== 0) throw new Error(stderr)
+}
+
 /** Without duplicate address detection, which would keep keepalived from sending over IPv6 for up to two seconds. */
 function configure(name: HostName): string {
   const { 4: ipv4, 6: ipv6 } = hosts[name]

@@ -61,6 +61,8 @@ export interface HostFacts {
   /** Empty if its address did not answer. */
   readonly macs: readonly string[]
   readonly isThisHost: boolean
+  /** Of a unicast peer in keepalived.conf: the interfaces on which this host has found its MACs. */
+  readonly seenOn?: readonly string[]
 }
 
 export interface InstanceFacts {

@@ -8,6 +8,7 @@ import {
   answeredBy,
   answeredInTurn,
   factsOf,
+  hosts,
   hostsOnLvs1,
   lvs1,
   lvs2,
@@ -18,6 +19,7 @@ import {
 } from './lan.ts'
 
 const nobodyKnown = { hosts: [] }
+const onOtherNetwork = { hosts: hosts.map(each => ({ ...each, seenOn: ['eth1'] })) }
 const heldHere = { place: success({ ...onEth0, held: true }) }
 const onLvs1 = { hosts: hostsOnLvs1 }
 
@@ -51,6 +53,19 @@ export const holderScenarios: Scenarios = {
     facts: factsOf({ rounds: [answeredBy(lvs1)] }, nobodyKnown),
     state: 'OK',
     names: [vip, lvs1],
+  },
+  'one host answers, and the directors are only known in another network': {
+    facts: factsOf({ rounds: [answeredBy(stranger)] }, onOtherNetwork),
+    state: 'OK',
+    names: [vip, stranger],
+  },
+  'the expected director is only known in another network': {
+    argv: ['--owner', 'lvs1'],
+    facts: factsOf({ rounds: [answeredBy(stranger)] }, onOtherNetwork),
+    state: 'UNKNOWN',
+    rules: ['director-unknown'],
+    names: [vip, stranger, 'lvs1', 'eth0'],
+    hints: ['--director'],
   },
   'the VIP moved during the check': {
     facts: factsOf({ rounds: [answeredInTurn(lvs1, lvs2), answeredBy(lvs2)] }),

@@ -15,6 +15,8 @@ export interface KnownHost {
   readonly name: string
   readonly mac?: string
   readonly address?: string
+  /** Its address is that of its adverts, which may use another network than the VIPs. */
+  readonly isUnicastPeer?: true
 }
 
 /** The check looks for no more real servers than these: a keepalived.conf can contain thousands. */
@@ -49,7 +51,7 @@ export function listKnownHosts(
     ...options.realserver.map(each => ({ role: 'realserver' as const, ...each })),
   ]
   const configured: KnownHost[] = [
-    ...[...sources, ...peers].map(each => ({ role: 'director' as const, ...each })),
+    ...[...sources, ...peers].map(each => ({ role: 'director', isUnicastPeer: true, ...each }) as const),
     ...[...servers]
       .slice(0, realServerLimit)
       .map(address => ({ role: 'realserver' as const, name: address, address })),
@@ -123,11 +125,13 @@ function describeHosts(
 ): HostFacts[] {
   const ownMacs = ownMacsOf(interfaces)
   const ownAddresses = interfaces.flatMap(({ addresses }) => addresses.map(({ address }) => address))
-  return known.map(({ role, name, mac, address }) => {
+  return known.map(({ role, name, mac, address, isUnicastPeer }) => {
     const isThisHost = ownMacs.includes(mac ?? '') || ownAddresses.includes(address ?? '')
-    const found = table.flatMap(each => (each.address === address ? (each.mac ?? []) : []))
-    const macs = isThisHost ? ownMacs : mac === undefined ? [...new Set(found)] : [mac]
-    return { role, name, address, macs, isThisHost }
+    const entries = table.filter(each => each.address === address && each.mac !== undefined)
+    const found = new Set(entries.flatMap(each => each.mac ?? []))
+    const macs = isThisHost ? ownMacs : mac === undefined ? [...found] : [mac]
+    const seenOn = isUnicastPeer && entries.length > 0 ? entries.map(({ device }) => device) : undefined
+    return { role, name, address, macs, isThisHost, seenOn }
   })
 }
 

@@ -76,8 +76,8 @@ function judgeStrangers(asked: AskedVip): VipProblem[] {
   const [first] = wrong
   if (first === undefined) return []
   const rightful = owners.filter(({ kind }) => kind === 'director' || kind === 'virtual')
-  if (!knowsDirectors(facts) && rightful.length === 0)
-    return strangers.length === 1 ? [] : [explainTwoHosts(asked, strangers)]
+  if (!knowsDirectors(facts, place.interface) && rightful.length === 0)
+    return strangers.length === 1 ? judgeUnnamed(first, asked) : [explainTwoHosts(asked, strangers)]
   const hidden = directorsWithoutMac(facts)
   if (strangers.length === 1 && owners.length === 1 && hidden.length > 0) {
     const whose = hidden.length === 1 ? 'whose MAC is' : 'whose MACs are'
@@ -103,6 +103,21 @@ function judgeStrangers(asked: AskedVip): VipProblem[] {
       explain: vips => ({
         text: describeWrong(vips, wrong, owners, expected),
         hint: `Find the host by its MAC: tcpdump -nei ${quoteWord(place.interface)} ether host ${first.mac}${name}`,
+      }),
+    },
+  ]
+}
+
+/** One host answers, and it may be any director. */
+function judgeUnnamed({ mac, shown }: MacOwner, { place, facts, options }: AskedVip): VipProblem[] {
+  const owner = facts.hosts.find(({ name, seenOn }) => name === options.owner && seenOn !== undefined)?.name
+  if (owner === undefined) return []
+  return [
+    {
+      rule: 'director-unknown',
+      explain: vips => ({
+        text: `${shown} answers for ${vips}: perhaps ${clean(owner)}, whose MAC on ${place.interface} is unknown`,
+        hint: `Run on the directors: ip -br link. If one of them has this MAC, use --director NAME=${mac}`,
       }),
     },
   ]

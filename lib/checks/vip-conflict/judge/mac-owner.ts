@@ -58,9 +58,12 @@ export function directorAt(address: string, { hosts }: ConflictFacts): string | 
   )?.name
 }
 
-/** True if the check knows directors besides this host. */
-export function knowsDirectors({ hosts }: ConflictFacts): boolean {
-  return hosts.some(({ role, isThisHost }) => role === 'director' && !isThisHost)
+/** True if the check knows directors besides this host. A director has another MAC in each network. */
+export function knowsDirectors({ hosts }: ConflictFacts, device: string): boolean {
+  return hosts.some(
+    ({ role, isThisHost, seenOn }) =>
+      role === 'director' && !isThisHost && seenOn?.includes(device) !== false,
+  )
 }
 
 /** Directors whose MAC the check could not find out: `lvs1 (192.0.2.1)`. */

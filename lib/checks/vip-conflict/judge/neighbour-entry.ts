@@ -26,7 +26,7 @@ export function judgeNeighbourEntry({ vip, place, owners, facts }: AskedVip): Vi
   }
   const elsewhere = (each: readonly string[]) =>
     `Remove the old entry on routers and other hosts: ${each.map(address => `ip neigh flush to ${address}`).join('; ')}`
-  if (knowsDirectors(facts) && (former.kind === 'unknown' || isRealServer(former))) {
+  if (knowsDirectors(facts, device) && (former.kind === 'unknown' || isRealServer(former))) {
     return explainStale((vips, each) => {
       const find = isRealServer(former)
         ? `Run on the real server: check_lvs_realserver --vip ${each[0]}`

@@ -59,7 +59,10 @@ function judgeEntry({ place, byKernel }: VipFacts, facts: ConflictFacts): VipPro
   // A stale entry that no answer has confirmed may be a week old.
   if (!answered && entry.state !== 'REACHABLE') return []
   const { kind, mac, shown } = findOwner(entry.mac, facts)
-  const isStranger = kind === 'unknown' && knowsDirectors(facts) && directorsWithoutMac(facts).length === 0
+  const isStranger =
+    kind === 'unknown' &&
+    knowsDirectors(facts, place.value.interface) &&
+    directorsWithoutMac(facts).length === 0
   if (kind !== 'realserver' && !isStranger) return []
   return [
     {
