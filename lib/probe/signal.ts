@@ -1,3 +1,5 @@
+import { limitWaiting } from './timer.ts'
+
 /** The part of an AbortSignal that checks use. */
 export interface Signal {
   readonly aborted: boolean
@@ -14,11 +16,11 @@ export class Switch implements Signal {
   static within(ms: number, outer: Signal): Switch {
     const inner = new Switch()
     const abort = () => {
-      clearTimeout(timer)
+      timer.stop()
       outer.removeEventListener('abort', abort)
       inner.abort()
     }
-    const timer = setTimeout(abort, ms).unref()
+    const timer = limitWaiting(ms, abort)
     if (outer.aborted) abort()
     else outer.addEventListener('abort', abort)
     return inner

@@ -8,6 +8,7 @@ import { countGarbage, release } from './garbage.ts'
 import { type Failure, failure, type Outcome, success } from './outcome.ts'
 import { pause } from './pause.ts'
 import { explainSocketError, noAnswer } from './socket-error.ts'
+import { limitWaiting, type Timer } from './timer.ts'
 
 /** One TCP conversation. */
 export interface TcpRequest {
@@ -124,7 +125,7 @@ async function listen(
   const finder = new Finder(expect)
   const { found } = finder
   const kept = new BoundedBytes(4 * keptCharacters)
-  let pausing: NodeJS.Timeout | undefined
+  let pausing: Timer | undefined
   const heard = (ended: Heard['ended']) => {
     socket.pause()
     return success({
@@ -150,14 +151,14 @@ async function listen(
       if (!toEnd && (all ? found.every(Boolean) : found.some(Boolean))) return settle(heard('found'))
       if (kept.total >= maxBytes) return settle(heard('limit'))
       if (toEnd) return
-      clearTimeout(pausing)
-      pausing = setTimeout(() => settle(heard('silent')), pauseMs)
+      pausing?.stop()
+      pausing = limitWaiting(pauseMs, () => settle(heard('silent')))
     })
     socket.once('end', close)
     socket.once('error', error => fail(explainSocketError(error, deadline, facts)))
     socket.once('close', close)
   })
-  clearTimeout(pausing)
+  pausing?.stop()
   return outcome
 }
 

@@ -39,6 +39,15 @@ const get = (...lines: string[]) => `HTTP_GET {\nurl {\npath /health?key=hunter2
 /** The MD5 of "hello\n". */
 const digest = 'digest b1946ac92492d2347c6235b4d2611184'
 
+test('a server is not blamed if another check has kept this process busy', async () => {
+  const compute = () => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 700)
+  const afterComputing: Behaviour = socket => {
+    compute()
+    page('404 No')(socket)
+  }
+  expect(await repeatAt(afterComputing, get(), 0.5)).toMatchObject({ text: '/health answers 404' })
+})
+
 describe('HTTP_GET and SSL_GET', () => {
   test.each<[string, Behaviour, string, object]>([
     ['200', page('200 OK'), get(), { result: 'passed' }],
