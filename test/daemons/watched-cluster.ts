@@ -46,7 +46,7 @@ async function untilStates(
           ? true
           : undefined
       },
-      60,
+      120,
     )
   } catch {
     expect(last, await monitor.outputs()).toEqual(all)

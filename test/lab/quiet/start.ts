@@ -1,5 +1,5 @@
 import { stopKeepalived } from '../changes.ts'
-import { settle, startKeepalived, startService, stopService } from '../cluster.ts'
+import { isMaster, settle, startKeepalived, startService, stopService, waitForDirector } from '../cluster.ts'
 import type { Day } from '../day.ts'
 import { servicesByVip } from '../failover.ts'
 import { directors } from '../network.ts'
@@ -38,7 +38,10 @@ export const day: Day = {
     const { hosts: on } = cluster
     // The services first: the health checks start at once, and remove services that do not listen yet.
     for (const name of servers) await on[name].shell(startService())
-    await Promise.all(directors.map(name => on[name].shell(startKeepalived)))
+    // If both start at once on a busy processor, keepalived may split its sync group. The alarms about that are right.
+    await on.d1.shell(startKeepalived)
+    await waitForDirector(cluster.guest, 'd1', isMaster)
+    await on.d2.shell(startKeepalived)
     await settle(cluster)
   },
   transients: notStarted.flatMap(([by, rules]) =>
