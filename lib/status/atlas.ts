@@ -43,7 +43,7 @@ export class Atlas {
   }
 
   /** The service that a check has connected to. */
-  serviceOf({ host, port }: Report): VirtualService | undefined {
+  serviceOf({ host, port }: Pick<Report, 'host' | 'port'>): VirtualService | undefined {
     return this.#services.get(`${host} ${port}`)?.find(({ key }) => !/^(?:UDP|SCTP) /.test(key))
   }
 

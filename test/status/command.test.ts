@@ -58,6 +58,11 @@ need(
     )
   })
 
+  test.concurrent('with only --call there is nothing to draw', async () => {
+    const { stdout } = await ask(scene.lan.x, '--call', `check_vip_ping -p 1 ${vips[4]}`)
+    expect(stdout).toBe('x is OK: 1 check found no problem\n')
+  })
+
   test.concurrent('--every writes the page again and again, and ends cleanly', async () => {
     using folder = makeFolder()
     const page = join(folder.path, 'lvs.html')

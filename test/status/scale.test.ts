@@ -21,6 +21,9 @@ need(
       large.site,
     ])
     expect(stdout).toMatch(/^shop is CRITICAL: 203\.0\.113\.7 /)
+    expect(stdout).toContain('look next: Check whether 203.0.113.7 is running')
+    // Its neighbours have no agents here. They are asked early, but nothing points to them.
+    expect(stdout).not.toContain('fault 2')
     expect(stdout).toContain('499 more services, all well')
     expect(stdout).toContain('the agents of 1999 real servers were not asked')
     expect(stdout.split('\n').length).toBeLessThanOrEqual(24)

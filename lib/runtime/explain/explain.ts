@@ -47,6 +47,7 @@ function listChecks(checks: readonly Check[]): string {
     'lvs-checks explain OBJECT         shows where to look, in which order',
     '',
     'Each alarm names its rule in one of the lines below the first.',
+    'To find the cause of several alarms, run: lvs-checks status',
     '',
     'Checks',
     ...checks.map(({ name, rules }) => `  ${name.padEnd(26)}${Object.keys(rules).length} rules`),

@@ -25,13 +25,13 @@ export interface Heard {
   readonly view?: View
 }
 
-type Asking = Context & { readonly site: Site; readonly options: ClusterOptions }
+export type Asking = Context & { readonly site: Site; readonly options: ClusterOptions }
 
 const pluginFolders = ['/usr/lib/nagios/plugins', '/usr/lib64/nagios/plugins', '/usr/local/nagios/libexec']
 /** A host that is down must not use up the time of the whole run. */
 const connectSeconds = 8
-/** The same for check_nrpe. A host may only drop ping, so its agent gets so much more time. */
-const silentMs = 6_000
+/** The same for check_nrpe. A host may only drop ping, so its agent gets so much time. That of a director has more to do. */
+const silentMs = { director: 10_000, other: 6_000 }
 
 /** Asks a director or a real server for the results of all its checks, with one call. */
 export async function askAgent(agent: Agent, asking: Asking): Promise<Heard> {
@@ -39,7 +39,10 @@ export async function askAgent(agent: Agent, asking: Asking): Promise<Heard> {
   const { deadline, options } = asking
   const asked = deadline.today()
   const running = (options.ssh ? runSsh : runNrpe)(agent, asking)
-  const limited = agent.isSilent.then(isSilent => (isSilent ? waitAtMost(silentMs, running) : running))
+  const until = deadline.elapsed() + (agent.kind === 'director' ? silentMs.director : silentMs.other)
+  const limited = agent.isSilent.then(isSilent =>
+    isSilent ? waitAtMost(Math.max(0, until - deadline.elapsed()), running) : running,
+  )
   const run = (await Promise.race([running, limited])) ?? failure('timeout', 'no answer in time')
   const answered = deadline.today()
   if (!run.ok) return reportSilence(host, run, options)

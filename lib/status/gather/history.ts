@@ -1,4 +1,5 @@
 import type { LocalFacts } from '../../checks/lvs-director/facts.ts'
+import { isOfNamesake } from '../../checks/lvs-director/gather/log.ts'
 import { shorten } from '../../core/text.ts'
 import type { LogLine, Reload } from '../../parsers/log/event.ts'
 import { findReloads } from '../../parsers/log/reloads.ts'
@@ -22,7 +23,8 @@ export async function readHistory(
 ): Promise<History> {
   const since = deadline.today() - seconds * 1000
   const log = await readLog({ since, needed: since, kernel: true, file }, probes, deadline)
-  const all = [...listKnown(director), ...(log.ok ? listLogged(log.value.lines) : [])]
+  const lines = log.ok ? log.value.lines.filter(line => !isOfNamesake(line, log.value)) : []
+  const all = [...listKnown(director), ...listLogged(lines)]
     .filter(({ time }) => time >= since)
     .toSorted((one, other) => one.time - other.time)
   const events = all.slice(-mostEvents)

@@ -32,7 +32,7 @@ export async function gatherOwnHost(options: ClusterOptions, context: Context): 
   const history =
     options.since === undefined || director === undefined
       ? undefined
-      : await readHistory(options.since, director, findLogFile(calls), context)
+      : await readHistory(options.since, director, findLogFile(checked), context)
   const instances = director && listInstances(director, await findLeft(director, context))
   const layout =
     director === undefined
@@ -51,9 +51,9 @@ function factsOf<Facts>(check: string, checked: readonly Checked[]): Facts[] {
   )
 }
 
-function findLogFile(calls: readonly (readonly string[])[]): string | undefined {
-  const words = calls.find(([check]) => check === 'check_lvs_director') ?? []
-  return words.find((_, at) => words[at - 1] === '--log')
+function findLogFile(checked: readonly Checked[]): string | undefined {
+  const files = checked.map(({ report, options }) => report.check === 'check_lvs_director' && options?.log)
+  return files.find(each => typeof each === 'string')
 }
 
 /** VIPs that have left this director while its checks ran. Otherwise a failover would look as if both directors had them. */

@@ -1,5 +1,5 @@
 import { inflateSync } from 'node:zlib'
-import { z } from 'zod'
+import * as z from 'zod'
 
 const text = z.string().max(2_000)
 const name = z.string().max(300)

@@ -23,6 +23,7 @@ export type Gathered = Omit<ClusterFacts, 'began' | 'ended'>
 
 export interface Checked {
   readonly report: Omit<Report, 'host'>
+  readonly options?: Readonly<Record<string, unknown>>
   readonly facts?: unknown
 }
 
@@ -56,7 +57,7 @@ export async function runCheck([name = '', ...words]: readonly string[], context
   const values = { ...call.values, timeout: Math.min(call.values.timeout, left) }
   try {
     const { finding, facts } = await examine({ ...call, values }, deadline.signal, { probes, colour: false })
-    return { report: { check: name, target, ...summarize(finding) }, facts }
+    return { report: { check: name, target, ...summarize(finding) }, options: values, facts }
   } catch (error) {
     return notChecked(name, target, sentenceOf(reportBug(check, error)))
   }

@@ -1,4 +1,6 @@
+import type { Deadline } from '../../probe/deadline.ts'
 import type { Probes } from '../../probe/probes.ts'
+import { sharedRoutes } from '../../probe/questions/local-addresses.ts'
 
 /** These programs only read this host. */
 const reading = ['ip', 'ss', 'tc', 'nft', 'netstat', 'iptables-save', 'ip6tables-save']
@@ -23,4 +25,18 @@ export function shareCommands(probes: Probes): Probes {
     return own
   }
   return { ...probes, command }
+}
+
+/** Hundreds of services share the routes of the monitoring host. */
+export function shareRoutes(probes: Probes, deadline: Deadline): Probes {
+  const kept = new Map<string, { readonly until: number; readonly read: ReturnType<Probes['readFile']> }>()
+  const readFile: Probes['readFile'] = (path, limit, piece) => {
+    if (!sharedRoutes.files.includes(path)) return probes.readFile(path, limit, piece)
+    const known = kept.get(path)
+    if (known !== undefined && deadline.elapsed() < known.until) return known.read
+    const read = probes.readFile(path, limit, piece)
+    kept.set(path, { until: deadline.elapsed() + sharedRoutes.ms, read })
+    return read
+  }
+  return { ...probes, readFile }
 }

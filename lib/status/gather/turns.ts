@@ -1,8 +1,8 @@
 import { waitAtMost } from '../../probe/pause.ts'
 
-const lanes = 32
+const lanes = 12
 /** Milliseconds. A check that takes longer only waits for the network, and must not hold up the others. */
-const patience = 250
+const patience = 100
 
 /** Works on all items, but begins only a few at a time. The results are in the order of the items. */
 export async function runInTurns<Item, Result>(

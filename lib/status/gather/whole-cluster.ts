@@ -1,5 +1,3 @@
-import { splitWords } from '../../core/shell-word.ts'
-import { type Call, type Checks, checkOf, wordsOf } from '../../objects/call/call.ts'
 import { readDirectors, readSiteFile } from '../../objects/command/read-cluster.ts'
 import type { DirectorSource } from '../../objects/plan/directors.ts'
 import { makePlan } from '../../objects/plan/make-plan.ts'
@@ -7,22 +5,20 @@ import type { Plan, PlanHost } from '../../objects/plan/plan.ts'
 import type { Site } from '../../objects/plan/site.ts'
 import { Refusal } from '../../objects/refusal.ts'
 import { waitAtMost } from '../../probe/pause.ts'
+import { Atlas } from '../atlas.ts'
 import type { Layout, Report } from '../facts.ts'
 import type { ClusterOptions } from '../options.ts'
-import { askAgent, type Heard } from './agents.ts'
+import type { Asking, Heard } from './agents.ts'
 import { emptyLayout } from './layout.ts'
 import { describeCluster, nameOf } from './plan-layout.ts'
-import { type Context, type Gathered, runCheck } from './run-check.ts'
-import { findSuspects } from './suspects.ts'
+import { listTasks, type Task } from './plan-tasks.ts'
+import type { Context, Gathered } from './run-check.ts'
+import { shareRoutes } from './share.ts'
+import { findSuspects, listHosts } from './suspects.ts'
 import { runInTurns } from './turns.ts'
 
-type Task = () => Promise<Heard>
-
-/** Rules of a host that does not answer at all. */
-const silence = ['host-down', 'host-silent', 'no-reply', 'unreachable']
-
-/** Milliseconds. */
-const headStart = 2_000
+/** Milliseconds in which a healthy service answers. */
+const patience = 2_000
 
 /** Runs everything that `lvs-checks objects` would monitor. */
 export async function gatherWhole(options: ClusterOptions, context: Context): Promise<Gathered> {
@@ -36,7 +32,8 @@ export async function gatherWhole(options: ClusterOptions, context: Context): Pr
         `${sources[0]?.path} contains no VIP and no virtual server`,
         'Check the file: check_keepalived_config --copy FILE',
       )
-    return await runPlan(plan, layout, site, options, context)
+    const probes = shareRoutes(context.probes, context.deadline)
+    return await runPlan(plan, layout, { ...context, probes, site, options })
   } catch (error) {
     if (!(error instanceof Refusal || error instanceof RangeError)) throw error
     const problem = { text: error.message, hint: error instanceof Refusal ? error.hint : undefined }
@@ -51,113 +48,53 @@ function asCopies(sources: readonly DirectorSource[], { directors }: Site): read
   return sources.map(each => ({ ...each, given: { ...each.given, copy: each.path } }))
 }
 
-async function runPlan(
-  plan: Plan,
-  layout: Layout,
-  site: Site,
-  options: ClusterOptions,
-  context: Context,
-): Promise<Gathered> {
-  const checks: Checks = new Map(
-    await Promise.all(
-      Object.entries(context.checks).map(async ([name, load]) => [name, await load()] as const),
-    ),
-  )
-  const commandOf = (call: Call) => [call.check, ...wordsOf(call, checkOf(call, checks))]
-  const here =
-    (call: Call, about: Pick<Report, 'host' | 'peer' | 'port'>): Task =>
-    async () => {
-      const { report } = await runCheck(commandOf(call), context)
-      return { reports: [{ ...about, ...report }] }
-    }
-  const servicesOf = Map.groupBy(plan.services, ({ host }) => host)
-  /** Ping, and the agent. Each costs a process. */
-  const lookAt =
-    (host: PlanHost): Task =>
-    async () => {
-      // Without ping, the host check of a VIP repeats one of its services.
-      if (host.call.check === 'check_vip_service') return { reports: [] }
-      const name = nameOf(host)
-      const calls = (servicesOf.get(host.name) ?? []).flatMap(({ call, command }) =>
-        call && command ? [commandOf(call)] : [],
-      )
-      const pinged = here(host.kind === 'director' ? askIfUp(host.call, options) : host.call, {
-        host: name,
-      })()
-      if (calls.length === 0) return pinged
-      const isSilent = pinged.then(({ reports }) =>
-        reports.some(({ problems }) => problems.some(({ rule }) => silence.includes(rule))),
-      )
-      const { reports, view } = await askAgent(
-        { ...host, name, calls, isSilent },
-        { ...context, site, options },
-      )
-      return { reports: [...reports, ...(await pinged).reports], view }
-    }
-  const services = plan.hosts.flatMap(host =>
-    (servicesOf.get(host.name) ?? []).flatMap(({ call, command, peer }) => {
-      if (call === undefined || command !== undefined || call.check === 'check_vip_ping') return []
-      const port = call.check === 'check_vip_service' ? Number(call.options.port) : undefined
-      return here(call, { host: nameOf(host), peer, port })
-    }),
-  )
-  const more = options.call.map(
-    (line): Task =>
-      async () => {
-        const { report } = await runCheck(splitWords(line), context)
-        return { reports: [{ ...locate(report, layout), ...report }] }
-      },
-  )
-
-  const most = options['max-hosts']
+async function runPlan(plan: Plan, layout: Layout, asking: Asking): Promise<Gathered> {
+  const { here, lookAt } = await listTasks(plan, layout, asking)
+  const most = asking.options['max-hosts']
   const isFew = {
     director: true,
     'real server': layout.realServers.length <= most,
     VIP: layout.vips.length <= most,
   }
-  const run = (tasks: readonly Task[]) => runInTurns(tasks, task => task())
-  const connecting = run([...services, ...more])
+  const { few = [], many = [] } = Object.groupBy(plan.hosts, ({ kind }) => (isFew[kind] ? 'few' : 'many'))
+  const atlas = new Atlas(layout)
+  const waiting = new Map(many.map(host => [nameOf(host), host]))
+  const select = (names: readonly string[]) => names.flatMap(name => waiting.get(name) ?? [])
+  const mayStartPrograms = Promise.withResolvers<void>()
+  const looks = new Map<PlanHost, Promise<Heard>>()
+  const lookOnce = (host: PlanHost) =>
+    looks.getOrInsertComputed(host, () => mayStartPrograms.promise.then(() => lookAt(host)))
+  // A silent host uses up the time limit of its services. So likely suspects are checked meanwhile, but only real ones count.
+  const lookEarly = (names: readonly string[]) => {
+    for (const host of select(names)) if (looks.size < most) lookOnce(host).catch(() => undefined)
+  }
+  const follow = async (running: Promise<Heard>, about?: Task['about']) => {
+    if (about !== undefined && (await waitAtMost(patience, running)) === undefined)
+      lookEarly(listHosts(atlas.serviceOf(about), atlas))
+    const heard = await running
+    lookEarly(findSuspects(heard.reports, atlas))
+    return heard
+  }
+
+  const connecting = runInTurns(here, ({ run, about }) => follow(run(), about))
   // Starting programs blocks this process, and connections would seem slow. Healthy services have answered before.
-  await waitAtMost(headStart, connecting)
-  const looked = await run(plan.hosts.filter(({ kind }) => isFew[kind]).map(lookAt))
-  const first = [...looked, ...(await connecting)]
-  const suspects = findSuspects(
-    first.flatMap(({ reports }) => reports),
-    layout,
-  )
-  const waiting = new Map(
-    plan.hosts.flatMap(host => (isFew[host.kind] ? [] : [[nameOf(host), host] as const])),
-  )
-  const chosen = suspects.flatMap(name => waiting.get(name) ?? []).slice(0, most)
-  const heard = [...first, ...(await run(chosen.map(lookAt)))]
-  const countServers = (hosts: Iterable<PlanHost>) =>
-    [...hosts].filter(({ kind }) => kind === 'real server').length
+  await waitAtMost(patience, connecting)
+  mayStartPrograms.resolve()
+  const first = (await Promise.all([runInTurns(few, host => follow(lookAt(host))), connecting])).flat()
+  const chosen = select(findSuspects(reportsOf(first), atlas)).slice(0, most)
+  const heard = [...first, ...(await runInTurns(chosen, lookOnce))]
   return {
     layout,
-    reports: heard.flatMap(({ reports }) => reports),
+    reports: reportsOf(heard),
     views: heard.flatMap(({ view }) => view ?? []),
-    skipped: countServers(waiting.values()) - countServers(chosen) || undefined,
+    skipped: countServers(many) - countServers(chosen) || undefined,
   }
 }
 
-/** The port only shows whether a director is up. If it is closed, the call of the agent reports that. */
-function askIfUp({ options: all, ...call }: Call, { ssh }: ClusterOptions): Call {
-  const { port, nrpe, ...withoutNrpe } = all
-  const state = [all.state ?? [], 'port-closed=ok'].flat().map(String)
-  return { ...call, options: { ...(ssh ? withoutNrpe : all), state } }
+function reportsOf(heard: readonly Heard[]): Report[] {
+  return heard.flatMap(({ reports }) => reports)
 }
 
-/** The host that a check of --call is about. */
-function locate(
-  { check, target }: Pick<Report, 'check' | 'target'>,
-  layout: Layout,
-): Pick<Report, 'host' | 'port'> {
-  const [address = '', ...rest] = target.split(' ')
-  const host = [...layout.directors, ...layout.realServers].find(({ addresses }) =>
-    addresses.includes(address),
-  )
-  if (host !== undefined) return { host: host.name }
-  if (check === 'check_vip_conflict' || !layout.vips.includes(address)) return { host: 'the monitoring host' }
-  const port = rest.find(word => /^\d+$/.test(word))
-  return { host: address, port: port === undefined ? undefined : Number(port) }
+function countServers(hosts: readonly PlanHost[]): number {
+  return hosts.filter(({ kind }) => kind === 'real server').length
 }

@@ -43,7 +43,7 @@ export function listSteps(incident: Incident, scene: Scene): Step[] {
     isOnHost && cause.peer === undefined && cause.place !== 'monitoring host'
       ? ` on ${joinWords(hosts, 3)}`
       : ''
-  return splitHint(cause.hint).map((sentence, at) => {
+  return splitHint(cause.hint ?? adviseSilent(cause, scene)).map((sentence, at) => {
     if (at > 0)
       return { label: sentence.startsWith('Or ') ? 'or' : 'also', text: sentence.replace(/^Run: |^Or /, '') }
     const namesPlace = /^(?:On|From|Run on) /.test(sentence)
@@ -53,6 +53,13 @@ export function listSteps(incident: Incident, scene: Scene): Step[] {
     const label = `${isLook ? 'look next' : 'fix it'}${namesPlace ? '' : where}`
     return { label, text: sentence.replace(/^Run: |^(?:Start|Restart|Reload) keepalived: /, '') }
   })
+}
+
+/** Ping has no hint if a host is behind a router. */
+function adviseSilent({ place, rule, host }: Statement, { layout }: Scene): string | undefined {
+  if (place !== 'real server' || !pingFails.includes(rule)) return undefined
+  const address = layout.realServers.find(({ name }) => name === host)?.addresses[0] ?? host
+  return `Check whether ${host} is running, and whether a director reaches it: ping ${address}`
 }
 
 /** In the order of the handbook: director, real server, VIP, service. */

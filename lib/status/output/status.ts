@@ -7,7 +7,7 @@ import { drawPicture, type Picture } from '../picture/picture.ts'
 /** The answer of `lvs-checks status`, for all its formats. */
 export interface Status extends Diagnosis {
   readonly facts: ClusterFacts
-  /** undefined if nothing was checked. */
+  /** undefined if nothing was checked, or no part of a cluster is known. */
   readonly picture: Picture | undefined
   readonly timeline: Timeline | undefined
 }
@@ -16,10 +16,12 @@ export interface Status extends Diagnosis {
 export function makeStatus(facts: ClusterFacts, since?: number): Status {
   const diagnosis = diagnose(facts)
   const isChecked = facts.problem === undefined
+  const { directors, vips, services } = facts.layout
+  const hasParts = directors.length + vips.length + services.length > 0
   return {
     ...diagnosis,
     facts,
-    picture: isChecked ? drawPicture(facts, diagnosis) : undefined,
+    picture: isChecked && hasParts ? drawPicture(facts, diagnosis) : undefined,
     timeline: isChecked && since !== undefined ? makeTimeline(facts, since) : undefined,
   }
 }

@@ -71,7 +71,7 @@ export function digest(reading: LogReading, from: number, started: number, prese
 }
 
 /** Any user can call a program keepalived, and let it crash. The real one has logged with this process id. */
-function isOfNamesake({ source, text }: LogLine, { pids }: LogReading): boolean {
+export function isOfNamesake({ source, text }: LogLine, { pids }: LogReading): boolean {
   const pid = source === 'kernel' ? /^(?:traps: )?keepalived\[(\d+)\]/.exec(text)?.[1] : undefined
   return pid !== undefined && pids?.includes(Number(pid)) === false
 }
