@@ -3,7 +3,7 @@ import type { Scene } from './scene.ts'
 import { type Monitor, testCluster } from './watched-cluster.ts'
 
 // The interval_length of this Nagios is a second, so a minute in the site file is a second here.
-testCluster('nagios4', withNagios, '{ interval: 120, retry: 240, attempts: 3 }')
+testCluster('nagios4', withNagios, 60)
 
 async function withNagios(scene: Scene): Promise<Monitor> {
   const nagios = await startNagios({

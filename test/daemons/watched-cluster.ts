@@ -55,13 +55,15 @@ async function untilStates(
 
 /**
  * Tests a generated cluster in a monitoring system.
- * @param pace the setting `check` of the site file
+ * @param scale so many seconds in the site file last one second in this test
  */
 export function testCluster(
   daemon: 'nagios4' | 'icinga2',
   start: (scene: Scene) => Promise<Monitor>,
-  pace: string,
+  scale: number,
 ): void {
+  const pace = (interval: number, attempts: number) =>
+    `check: { interval: ${interval * scale}, retry: ${4 * scale}, attempts: ${attempts} }\n`
   need(
     daemon,
     'nrpe',
@@ -74,7 +76,7 @@ export function testCluster(
     'reachable',
   )(`a generated cluster in ${daemon}`, () => {
     test('shows a fault in the right services, and sends one alarm for it', async () => {
-      await using scene = await makeScene(`check: ${pace}\n`)
+      await using scene = await makeScene(pace(3, 3))
       await using monitor = await start(scene)
       await untilStates(monitor, scene, {})
       expect(monitor.alarms()).toEqual([])
@@ -94,7 +96,8 @@ export function testCluster(
     }, 300_000)
 
     test('with alarms: cluster, only the service of the whole cluster notifies', async () => {
-      await using scene = await makeScene(`check: ${pace}\nalarms: cluster\n`)
+      // The fault exists from the start. Frequent checks would only slow down the service of the whole cluster.
+      await using scene = await makeScene(`${pace(15, 2)}alarms: cluster\n`)
       await stopServing(scene.lan.r1)
       await using monitor = await start(scene)
       await untilStates(monitor, scene, { ...whileStopped, 'shop-cluster!Cluster': 2 })
