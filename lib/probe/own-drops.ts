@@ -18,12 +18,22 @@ const afterRepeatMs = 350
 export function watchOwnDrops(): DropWatch {
   const watch = { seen: false, stop: () => clearTimeout(timer) }
   let timer = setTimeout(() => {
-    const before = countDrops()
+    const before = countRecently()
     timer = setTimeout(() => {
-      watch.seen = before !== undefined && (countDrops() ?? 0) > before
+      watch.seen = before !== undefined && (countRecently() ?? 0) > before
     }, afterRepeatMs)
   }, beforeRepeatMs)
   return watch
+}
+
+/** Milliseconds. Thousands of connections may wait at once, and they share a reading. */
+const sharedMs = 20
+let last: { readonly time: number; readonly drops: number | undefined } | undefined
+
+function countRecently(): number | undefined {
+  const time = process.uptime() * 1000
+  if (last === undefined || time - last.time > sharedMs) last = { time, drops: countDrops() }
+  return last.drops
 }
 
 /** TCPRetransFail of this network namespace; undefined if /proc does not contain it. */

@@ -1,4 +1,4 @@
-import { z } from 'zod'
+import * as z from 'zod'
 import { siteSchema } from '../../lib/objects/plan/site.ts'
 
 /** docs/site.schema.json, with which an editor completes and checks a site file. */

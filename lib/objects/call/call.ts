@@ -1,6 +1,6 @@
 import type { AnyMode, Check } from '../../runtime/check.ts'
 import { commonOptions } from '../../runtime/cli/common.ts'
-import type { Option } from '../../runtime/cli/option.ts'
+import type { Option, Table } from '../../runtime/cli/option.ts'
 import { textsOf } from '../../runtime/cli/parse.ts'
 
 type Value = true | string | readonly string[]
@@ -121,8 +121,8 @@ function suffixOf(check: Called, flag: string | undefined): string {
 }
 
 function optionOf(check: Called, mode: AnyMode, name: string): Option {
-  const table = new Map<string, Option>(Object.entries({ ...commonOptions, ...mode.options }))
-  const option = table.get(name)
+  const tables: readonly Table[] = [mode.options, commonOptions]
+  const option = tables.find(table => Object.hasOwn(table, name))?.[name]
   if (option === undefined) throw new RangeError(`${check.name} has no option --${name}`)
   return option
 }

@@ -8,7 +8,7 @@ import {
   parseDocument,
   visit,
 } from 'yaml'
-import { z } from 'zod'
+import * as z from 'zod'
 import { Refusal } from '../refusal.ts'
 import { type Site, siteSchema } from './site.ts'
 import { adapt, explainUnknown, explainValue, type Shape } from './site-shape.ts'

@@ -13,6 +13,11 @@ export function* servicesOf({ targets, protocol }: Fronts): Generator<Service> {
       continue
     }
     const { family, port } = target
+    // Most are single addresses, and big numbers are slow.
+    if (target.first === target.last) {
+      yield { kind: 'address', protocol, family, address: target.first, port }
+      continue
+    }
     const last = toBits(target.last)
     for (let bits = toBits(target.first); bits <= last; bits++) {
       yield { kind: 'address', protocol, family, address: fromBits(bits, family), port }

@@ -6,6 +6,9 @@ import { readTextFile } from './text-file.ts'
 
 const limit = 16 * 1024 * 1024
 
+/** Each check of a VIP looks in these files whether this host has it. Checks that start within so many milliseconds share one look. */
+export const sharedRoutes = { files: ['/proc/net/fib_trie', '/proc/net/ipv6_route'], ms: 100 }
+
 /**
  * The addresses of a network namespace: IPv4 from its local routing table, IPv6 from its list of addresses. Every user may
  * read both.
@@ -71,7 +74,7 @@ async function readNetworks(
   return networks
 }
 
-/** `lvs-checks serve` gives the same bytes to many checks. */
+/** Many checks may get the same bytes: see sharedRoutes. */
 const parsed = new WeakMap<Buffer, Network[]>()
 
 function selectCovered(addresses: readonly string[], networks: readonly Network[]): string[] {

@@ -97,8 +97,8 @@ function scanLong(table: Table, word: string, words: string[]): Given {
 }
 
 function findLong(table: Table, written: string): string {
+  if (Object.hasOwn(table, written)) return written
   const names = Object.keys(table)
-  if (names.includes(written)) return written
   const fits = written === '' ? [] : names.filter(name => name.startsWith(written))
   const [only] = fits
   if (only !== undefined && fits.length === 1) return only
@@ -118,10 +118,10 @@ function scanShort(table: Table, word: string, words: string[]): Given[] {
   const given: Given[] = []
   for (let at = 1; at < word.length; at++) {
     const letter = word[at] ?? ''
-    const found = Object.entries(table).find(([, option]) => option.short === letter)
-    if (found === undefined) throw new Mistake(unknownLetter(table, word, letter))
-    const [name, option] = found
-    if (option.type === 'flag' || option.type === 'count') {
+    const name = Object.keys(table).find(each => table[each]?.short === letter)
+    if (name === undefined) throw new Mistake(unknownLetter(table, word, letter))
+    const type = table[name]?.type
+    if (type === 'flag' || type === 'count') {
       given.push({ name, typed: `-${letter}`, value: undefined })
       continue
     }
@@ -162,7 +162,7 @@ function take(table: Table, name: string, typed: string, inline: string | undefi
 /** Lets minimist collect repeated options, then reads each value according to its kind. */
 function assign<T extends Table>(table: T, given: readonly Given[]): Values<T> {
   const joined = given.map(each => `--${each.name}=${each.value ?? ''}`)
-  const gathered = minimist(joined, { string: Object.keys(table) })
+  const gathered = minimist(joined, { string: given.map(({ name }) => name) })
   const values: Record<string, unknown> = {}
   for (const [name, option] of Object.entries(table)) {
     const found: unknown = gathered[name]

@@ -1,6 +1,7 @@
 import type { ConfigFiles } from '../../parsers/keepalived/sources.ts'
 import { type Outcome, success } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
+import { sharedRoutes } from '../../probe/questions/local-addresses.ts'
 import { Stamps } from '../../probe/stamps.ts'
 
 interface Kept<T> {
@@ -12,10 +13,6 @@ interface Kept<T> {
 /** Bytes of the files that stay in memory. The model of a configuration needs about 30 times more. */
 const keptBytes = 2_000_000
 
-/** Each check of a VIP looks whether this host has it. Checks that start together share one look. */
-const routeFiles = ['/proc/net/fib_trie', '/proc/net/ipv6_route']
-const routeMs = 100
-
 /** Probes that read a file again only if it has changed. They also keep what keepalived.conf contains. */
 export function rememberFiles(probes: Probes): Probes {
   const files = new Memory<Buffer>()
@@ -23,9 +20,9 @@ export function rememberFiles(probes: Probes): Probes {
   return {
     ...probes,
     readFile: (path, limit, piece) => {
-      if (routeFiles.includes(path)) {
+      if (sharedRoutes.files.includes(path)) {
         return files.recall(`${limit} ${path}`, async () => {
-          const until = performance.now() + routeMs
+          const until = performance.now() + sharedRoutes.ms
           const read = await probes.readFile(path, limit, piece)
           return read.ok
             ? success({
