@@ -1,3 +1,4 @@
+import { count } from '../../../lib/core/text.ts'
 import { settle } from '../cluster.ts'
 import type { Day } from '../day.ts'
 import { addressOf, directors } from '../network.ts'
@@ -15,7 +16,7 @@ const refuse = (action: '-I' | '-D') =>
 
 export function underLoad(minutes: number): Day {
   return {
-    title: `clients use all services for ${minutes} minutes, and the health checks of one real server fail for five seconds`,
+    title: `clients use all services for ${count(minutes, 'minute')}, and the health checks of one real server fail for five seconds`,
     plan: async (cluster, during) => {
       const { r4 } = cluster.hosts
       await startClients(cluster)
@@ -38,4 +39,5 @@ export function underLoad(minutes: number): Day {
   }
 }
 
-export const day = underLoad(3)
+/** `npm run lab -- soak` runs it for 30 minutes. */
+export const day = underLoad(1)
