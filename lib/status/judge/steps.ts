@@ -57,7 +57,7 @@ export function listSteps(incident: Incident, scene: Scene): Step[] {
 
 /** Ping has no hint if a host is behind a router. */
 function adviseSilent({ place, rule, host }: Statement, { layout }: Scene): string | undefined {
-  if (place !== 'real server' || !pingFails.includes(rule)) return undefined
+  if (place !== 'real server' || !['no-reply', 'unreachable'].includes(rule)) return undefined
   const address = layout.realServers.find(({ name }) => name === host)?.addresses[0] ?? host
   return `Check whether ${host} is running, and whether a director reaches it: ping ${address}`
 }
