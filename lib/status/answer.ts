@@ -1,4 +1,3 @@
-import { deflateSync } from 'node:zlib'
 import { renderFacts } from '../core/render.ts'
 import { version } from '../runtime/version.ts'
 import type { ClusterFacts } from './facts.ts'
@@ -19,6 +18,8 @@ export function writeAnswer({ problem, began, ended, reports, views: [view] }: C
     ...withoutTable,
     reports: reports.map(each => ({ ...each, problems: each.problems.slice(0, most), metrics: [] })),
   })
+  // Not imported: few answers need it, and it would slow down each start.
+  const { deflateSync } = process.getBuiltinModule('node:zlib')
   const packed = [whole, withoutTable, brief(20), brief(1)]
     .values()
     .map(each => deflateSync(JSON.stringify(each)).toString('base64'))
