@@ -1,3 +1,4 @@
+import { type Deadline, remaining } from '../../probe/deadline.ts'
 import { waitAtMost } from '../../probe/pause.ts'
 
 const lanes = 12
@@ -20,4 +21,17 @@ export async function runInTurns<Item, Result>(
   }
   await Promise.all(items.slice(0, lanes).map(lane))
   return Promise.all(results)
+}
+
+/**
+ * Waits for some work, until this process has had nothing to do for so many milliseconds. On a busy host that takes longer, but
+ * at most a third of the remaining time.
+ */
+export async function waitUntilIdle(ms: number, work: Promise<object>, deadline: Deadline): Promise<void> {
+  const idle = () => performance.eventLoopUtilization().idle
+  const [enough, latest] = [idle() + ms, deadline.elapsed() + remaining(deadline) / 3]
+  for (;;) {
+    const left = Math.min(enough - idle(), latest - deadline.elapsed())
+    if (left < 1 || (await waitAtMost(left, work)) !== undefined) return
+  }
 }

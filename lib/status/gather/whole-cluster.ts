@@ -15,7 +15,7 @@ import { listTasks, type Task } from './plan-tasks.ts'
 import type { Context, Gathered } from './run-check.ts'
 import { shareRoutes } from './share.ts'
 import { findSuspects, listHosts } from './suspects.ts'
-import { runInTurns } from './turns.ts'
+import { runInTurns, waitUntilIdle } from './turns.ts'
 
 /** Milliseconds in which a healthy service answers. */
 const patience = 2_000
@@ -78,7 +78,7 @@ async function runPlan(plan: Plan, layout: Layout, asking: Asking): Promise<Gath
 
   const connecting = runInTurns(here, ({ run, about }) => follow(run(), about))
   // Starting programs blocks this process, and connections would seem slow. Healthy services have answered before.
-  await waitAtMost(patience, connecting)
+  await waitUntilIdle(patience, connecting, asking.deadline)
   mayStartPrograms.resolve()
   const first = (await Promise.all([runInTurns(few, host => follow(lookAt(host))), connecting])).flat()
   const chosen = select(findSuspects(reportsOf(first), atlas)).slice(0, most)
