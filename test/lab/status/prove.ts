@@ -1,5 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
+import { availableParallelism } from 'node:os'
 import { diagnose } from '../../../lib/status/judge/diagnose.ts'
+import { turns } from '../cluster.ts'
 import { playedKeepalived } from '../machine/keepalived.ts'
 import { makePool } from '../pool.ts'
 import { renderStatusChapters, splitPage } from './page.ts'
@@ -39,7 +41,9 @@ export async function proveStatus(words: readonly string[], say: (text: string) 
     for (const problem of problems) say(`     ${problem.replaceAll('\n', '\n     ')}`)
     return problems.length === 0
   }
-  const passed = (await Promise.all(chosen.map(play))).filter(Boolean).length
+  // Eight hosts start the program at once. With two guests on a processor, their services would really be too slow.
+  const turn = turns(as === 'binary' ? availableParallelism() : chosen.length)
+  const passed = (await Promise.all(chosen.map(scene => turn(() => play(scene))))).filter(Boolean).length
   say(`${passed} of ${chosen.length} as declared`)
   if (isWriting) {
     const [matrix] = splitPage(readFileSync(faultsPage, 'utf8'))
