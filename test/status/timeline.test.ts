@@ -62,6 +62,15 @@ test('the VIPs have not moved if the other director has kept them', () => {
   expect(tell([viewOf('d1', 0, []), second(0)])[0]).toBe('7 d2 took the VIPs')
 })
 
+test('they have moved, although this director was MASTER for a moment before', () => {
+  const restless = viewOf('d2', 0, [
+    [-60, '(VI_1) Entering MASTER STATE'],
+    [-59, '(VI_1) Entering BACKUP STATE'],
+    [7, '(VI_1) Entering MASTER STATE'],
+  ])
+  expect(tell([first, restless])).toContain('7 the VIPs moved to d2')
+})
+
 test('only events within --since count', () => {
   expect(tell([first, second(0)], 595)).toEqual(story.slice(2))
 })

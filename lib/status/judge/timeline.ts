@@ -93,8 +93,10 @@ function describeBurst(
   if (kind === 'added') return `${hosts}: keepalived added ${subjects} to the table`
   const instances = views.find(view => view.host === host)?.instances ?? []
   const isAll = instances.length > 0 && instances.every(({ name }) => burst.subjects.has(name))
-  if (kind !== 'MASTER')
+  if (kind !== 'MASTER') {
+    for (const instance of burst.subjects) if (masters.get(instance) === host) masters.delete(instance)
     return `${host}: ${isAll && instances.length > 1 ? 'all instances' : subjects} became ${kind}`
+  }
   const before = [...burst.subjects].map(instance => masters.get(instance))
   for (const instance of burst.subjects) masters.set(instance, host)
   const hasLeft = all.some(
