@@ -171,19 +171,20 @@ async function force(
   pick(status(), host, service)
   const start = Math.floor(Date.now() / 1000) + 1
   await until('the next second', () => (Date.now() >= start * 1000 ? true : undefined))
-  command(
-    service === ''
-      ? `SCHEDULE_FORCED_HOST_CHECK;${host};${start}`
-      : `SCHEDULE_FORCED_SVC_CHECK;${host};${service};${start}`,
-  )
-  return await until(
-    `a result of ${host} ${service}`,
-    () => {
+  const ask = () => {
+    command(
+      service === ''
+        ? `SCHEDULE_FORCED_HOST_CHECK;${host};${start}`
+        : `SCHEDULE_FORCED_SVC_CHECK;${host};${service};${start}`,
+    )
+    const findResult = () => {
       const found = pick(status(), host, service)
       return found.lastCheck >= start ? found : undefined
-    },
-    20,
-  )
+    }
+    return until(`a result of ${host} ${service}`, findResult, 12)
+  }
+  // On a busy machine, one of hundreds of forced checks has stayed without a result.
+  return await ask().catch(ask)
 }
 
 function writeLine(fifo: string, line: string): void {

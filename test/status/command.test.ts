@@ -84,7 +84,7 @@ need(
   }, 60_000)
 
   test('--since tells a failover from the logs of both directors', async () => {
-    await scene.lan.d1.shell('kill $(cat /run/keepalived.pid)')
+    await scene.keepalived.d1.stop()
     await untilBound(true, Object.values(vips), scene.lan.d2)
     const { stdout } = await ask(scene.lan.m, '--site', scene.siteFile, '--since', '10m')
     expect(stdout).toMatch(/d2 {2}MASTER .* d1 {2}no keepalived/)
