@@ -8,6 +8,7 @@ import { readFiles } from '../../lib/parsers/keepalived/whole.ts'
 import { repeatCheck } from '../../lib/probe/questions/health/repeat.ts'
 import type { Verdict } from '../../lib/probe/questions/health/verdict.ts'
 import { world } from '../../lib/runtime/world.ts'
+import { keepBusy } from '../support/busy.ts'
 import { makeIdentity } from '../support/certificate.ts'
 import { sourcesOf } from '../support/config-sources.ts'
 import { within } from '../support/deadline.ts'
@@ -40,9 +41,8 @@ const get = (...lines: string[]) => `HTTP_GET {\nurl {\npath /health?key=hunter2
 const digest = 'digest b1946ac92492d2347c6235b4d2611184'
 
 test('a server is not blamed if another check has kept this process busy', async () => {
-  const compute = () => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 700)
   const afterComputing: Behaviour = socket => {
-    compute()
+    keepBusy(700)
     page('404 No')(socket)
   }
   expect(await repeatAt(afterComputing, get(), 0.5)).toMatchObject({ text: '/health answers 404' })

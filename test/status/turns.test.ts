@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import { waitUntilIdle } from '../../lib/status/gather/turns.ts'
+import { keepBusy } from '../support/busy.ts'
 import { within } from '../support/deadline.ts'
 
 const never = new Promise<object>(() => undefined)
-const compute = (ms: number) => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms)
 
 const measure = (seconds: number, idleMs: number) =>
   within(seconds, async deadline => {
@@ -12,7 +12,7 @@ const measure = (seconds: number, idleMs: number) =>
   })
 
 test('the head start of services does not count the time in which this process is busy', async () => {
-  setImmediate(compute, 400)
+  setImmediate(keepBusy, 400)
   expect(await measure(30, 300)).toBeGreaterThan(650)
 })
 
