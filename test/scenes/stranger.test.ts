@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { until } from '../support/host.ts'
-import { answersForBoth, connect, hosts, makeLan, take, vips } from '../support/lan.ts'
+import { answersForBoth, connect, dropVrrp, hosts, makeLan, take, vips } from '../support/lan.ts'
 import { need } from '../support/need.ts'
 import { allOptions, allowTcpdump, expectProblem, sceneNeeds, see, vipOptions } from '../support/scene.ts'
 import { logOf, startKeepalived, startPair, untilBound, vrrpConfig } from '../support/vrrp.ts'
@@ -71,6 +71,8 @@ need(
     // With three keepalived, d2 would take the VIPs now and then.
     await pair.d2.stop()
     const theirs = ['192.0.2.77', '192.0.2.78', '2001:db8::77', '2001:db8::78']
+    // Each rejected advert postpones the next own one. So a keepalived that hears the other cluster may stay silent for seconds.
+    await dropVrrp(x)
     await startKeepalived(x, vrrpConfig({ state: 'MASTER', priority: 120, addresses: theirs }))
     await untilBound(true, theirs, x)
     await until('d1 to complain', () => (/VI_2\) .*unexpected ip number/.test(logOf(d1)) ? true : undefined))
@@ -82,7 +84,7 @@ need(
       hint: /check_keepalived_config .*--peer.*tcpdump .* 112 /,
     })
     expectProblem(own, 'log-errors', 'VI_', 'the same for 1 more instance')
-    await allowTcpdump(m)
+    await Promise.all([dropVrrp(d1), allowTcpdump(m)])
     const wire = await see('vrid-twice', m, 'check_vip_conflict', [...allOptions, '--listen', '4'], {
       state: 'CRITICAL',
       rule: 'vrid-twice',
