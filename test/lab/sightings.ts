@@ -1,10 +1,19 @@
 import type { Seen } from './fault.ts'
 import { directors } from './network.ts'
 
+/** Smallest first. */
+const losses = [
+  'real-server-inhibited',
+  'real-server-missing',
+  'sorry-server-active',
+  'quorum-lost',
+  'no-real-server',
+]
+
 /** The same report for the IPVS tables of both directors: each runs its own health checks. */
 export function inBothTables(seen: Omit<Seen, 'by'>): readonly Seen[] {
-  // If a real server has several services, the health check of the inhibited one can fail first.
-  const earlier = seen.rule === 'real-server-missing' ? ['real-server-inhibited'] : []
+  // Health checks fail one after the other, in any order. So each smaller loss can be reported first.
+  const earlier = losses.slice(0, Math.max(0, losses.indexOf(seen.rule)))
   return directors.map(name => ({
     by: `drift ${name}`,
     ...seen,

@@ -1,6 +1,7 @@
 import type { Transient } from './day.ts'
 
-const states = ['WARNING', 'CRITICAL'] as const
+/** The state depends on how many requests or packets of a check are lost. */
+export const statesOfLoss = ['WARNING', 'CRITICAL'] as const
 
 /** Seconds until the directors have removed a failed real server: until then clients still reach it. */
 export const removedWithin = 12
@@ -14,7 +15,7 @@ export const untilRemoved: readonly Transient[] = (
     ['broken-off', ['by mark', 'TLS']],
   ] as const
 ).flatMap(([rule, by]) =>
-  states.map(state => ({
+  statesOfLoss.map(state => ({
     by,
     rule,
     state,

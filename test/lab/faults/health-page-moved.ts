@@ -15,7 +15,7 @@ export const fault: Fault = {
       names: ['192.0.2.10:80 TCP', '/health answers 404 on all 4 real servers, expected 200'],
       within: 15,
       advice: 'curl -gi http://192.0.2.21:80/health',
-      before: ['real-server-missing', 'quorum-lost', 'no-real-server'],
+      before: ['no-real-server'],
     }),
     { by: 'web IPv4', rule: 'vip-failed', state: 'CRITICAL', names: ['192.0.2.10:80'], within: 15 },
     {

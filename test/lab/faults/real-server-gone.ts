@@ -20,7 +20,6 @@ export const fault: Fault = {
       state: 'WARNING',
       names: [/192\.0\.2\.21|2001:db8::21/],
       within: 14,
-      before: ['real-server-inhibited'],
     }),
     {
       by: 'web IPv4',

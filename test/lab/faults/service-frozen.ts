@@ -51,7 +51,6 @@ export const fault: Fault = {
       state: 'WARNING',
       names: ['192.0.2.21'],
       within: 14,
-      before: ['real-server-inhibited'],
     }),
   ],
   maySpeak: ifTheyReachIt('no-answer'),

@@ -2,6 +2,7 @@ import { restartKeepalived } from '../changes.ts'
 import { settle } from '../cluster.ts'
 import type { Day } from '../day.ts'
 import { servicesByVip } from '../failover.ts'
+import { statesOfLoss } from '../transients.ts'
 
 export const day: Day = {
   title:
@@ -42,14 +43,16 @@ export const day: Day = {
       atMost: 5,
       why: 'the VIPs moved after the check had read the neighbour table, and before its first request',
     },
-    ...(['vip-failed', 'connections-failed', 'broken-off', 'refused', 'no-answer'] as const).map(rule => ({
-      by: servicesByVip,
-      rule,
-      state: 'CRITICAL' as const,
-      atMost: 5,
-      why: 'a request is lost while the VIPs move: the other director does not know its connection yet',
-    })),
-    ...(['WARNING', 'CRITICAL'] as const).flatMap(state =>
+    ...statesOfLoss.flatMap(state =>
+      (['vip-failed', 'connections-failed', 'broken-off', 'refused', 'no-answer'] as const).map(rule => ({
+        by: servicesByVip,
+        rule,
+        state,
+        atMost: 5,
+        why: 'a request is lost while the VIPs move: the other director does not know its connection yet',
+      })),
+    ),
+    ...statesOfLoss.flatMap(state =>
       (['loss', 'no-reply'] as const).map(rule => ({
         by: ['ping'] as const,
         rule,
