@@ -123,10 +123,10 @@ function familyWords(options: ClusterOptions): string[] {
   return family === undefined ? [] : [`-${family}`]
 }
 
-const startNrpe = 'Start NRPE: systemctl restart nagios-nrpe-server. Without NRPE, use --ssh'
+const startNrpe = 'Start NRPE there: systemctl restart nagios-nrpe-server. Without NRPE, use --ssh'
 const copyCommands =
-  'Copy the file of this host from lvs-checks objects nrpe to /etc/nagios/nrpe.d, and restart NRPE'
-const install = 'Install the current package nagios-plugins-lvs'
+  'Copy its file from lvs-checks objects nrpe to /etc/nagios/nrpe.d there, and restart NRPE'
+const install = 'Install the current package nagios-plugins-lvs there'
 
 /** Messages of check_nrpe and ssh, in plain words. */
 const messages: readonly (readonly [pattern: RegExp, text: string, byNrpe?: string, bySsh?: string])[] = [
@@ -137,7 +137,7 @@ const messages: readonly (readonly [pattern: RegExp, text: string, byNrpe?: stri
   [
     /SSL handshake|Connection reset/,
     'it closes the connection',
-    'Add the monitoring host to allowed_hosts of NRPE',
+    'Add the monitoring host to allowed_hosts of its NRPE',
   ],
   [/Unable to read output|No such file|not found/, 'it cannot run check_lvs_cluster', install, install],
   [/Permission denied \(/, 'the login is refused', '', 'Add your key for ssh, or use --ssh-option User=NAME'],

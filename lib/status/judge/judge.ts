@@ -5,6 +5,7 @@ import type { ClusterFacts } from '../facts.ts'
 import type { ClusterOptions } from '../options.ts'
 import { type Cause, type Diagnosis, diagnose } from './diagnose.ts'
 import { describeStatement } from './sentence.ts'
+import type { Step } from './steps.ts'
 import { formatMoment, makeTimeline } from './timeline.ts'
 
 /** The renderer cuts a first line at 400 characters, and half a command must not be pasted. */
@@ -22,7 +23,7 @@ export function judgeCluster(facts: ClusterFacts, options: ClusterOptions): Find
     return state('OK', `${facts.layout.name}: ${sentence}`, { metrics, details: remarks, children: history })
   const more = causes.length > 1 ? ` (and ${count(causes.length - 1, 'more fault')})` : ''
   const head = shorten(sentence, firstLineLimit - more.length) + more
-  const [step] = first.steps.map(({ label, text }) => `${head}. ${upperFirst(label)}: ${text}`)
+  const [step] = first.steps.map(each => `${head}. ${describeStep(each)}`)
   const main = reportCause(first, diagnosis)
   const others = causes
     .slice(1, mostListed)
@@ -46,7 +47,7 @@ function reportCause(
   const rest = consequences.length - listed.length
   return state(level, sentence, {
     rule: cause.rule,
-    hint: steps.map(({ label, text }) => `${upperFirst(label)}: ${text}`).join('. ') || undefined,
+    hint: steps.map(describeStep).join('. ') || undefined,
     children:
       rest === 0
         ? listed
@@ -67,6 +68,9 @@ function metricsOf({ reports }: ClusterFacts, { causes, alarms }: Diagnosis): Me
   ]
 }
 
-function upperFirst(text: string): string {
-  return text.charAt(0).toUpperCase() + text.slice(1)
+/** A step as a sentence of a hint. A label that names no host adds nothing to a whole sentence. */
+function describeStep({ label, text }: Step): string {
+  if (label === 'or') return `Or ${text}`
+  if (/^[A-Z]/.test(text) && ['fix it', 'look next', 'also'].includes(label)) return text
+  return `${label.charAt(0).toUpperCase()}${label.slice(1)}: ${text}`
 }
