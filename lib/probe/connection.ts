@@ -114,5 +114,6 @@ function explainConnectError(error: Error, reached: ConnectionFacts, deadline: D
   if (code === 'ENETUNREACH' && !isLocal) return failure('unreachable', 'a router has no route to the server')
   if (failed.kind !== 'unreachable') return failed
   const { address } = reached
+  if (isLocal) return { ...failed, code, hint: `Run on this host: ip route get ${address}` }
   return { ...failed, hint: `Run on this host: ip route get ${address}; ip neigh show to ${address}` }
 }

@@ -41,7 +41,7 @@ export interface Failure {
   readonly hint?: string
   /** The connection, if the failure came after it was open. */
   readonly connection?: ConnectionFacts
-  /** For `denied`: the error of the system, such as `EINVAL`. */
+  /** If this host has not sent any packet: the error of the system, such as `EINVAL`. */
   readonly code?: string
 }
 

@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import type { Report } from '../../lib/status/facts.ts'
 import { startDaemon } from '../daemons/daemon.ts'
 import { builtChecks } from '../daemons/nagios.ts'
 import { makeScene, type Scene } from '../daemons/scene.ts'
@@ -61,6 +62,14 @@ need(
   test.concurrent('with only --call there is nothing to draw', async () => {
     const { stdout } = await ask(scene.lan.x, '--call', `check_vip_ping -p 1 ${vips[4]}`)
     expect(stdout).toBe('x is OK: 1 check found no problem\n')
+  })
+
+  test.concurrent('a monitoring host without routes blames neither a director nor a real server', async () => {
+    const alone = ['unshare', '--net', program, 'status', '--site', scene.siteFile, '--output', 'json']
+    const { exitCode, stdout } = await scene.lan.m.run(alone)
+    const states = JSON.parse(stdout).facts.reports.map(({ state }: Report) => state)
+    expect(new Set(states).difference(new Set(['OK']))).toEqual(new Set(['UNKNOWN']))
+    expect(exitCode).toBe(3)
   })
 
   test.concurrent('--every writes the page again and again, and ends cleanly', async () => {

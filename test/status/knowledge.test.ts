@@ -3,7 +3,11 @@ import { troubleKinds } from '../../lib/parsers/log/troubles.ts'
 import { knowledge } from '../../lib/status/judge/knowledge.ts'
 import { checks } from '../support/contract.ts'
 
-const variants = new Set(['vip-failed:real-servers', ...troubleKinds.map(({ id }) => `log-errors:${id}`)])
+const variants = new Set([
+  'vip-failed:real-servers',
+  'cannot-ask:own-network',
+  ...troubleKinds.map(({ id }) => `log-errors:${id}`),
+])
 const exists = (id: string, among: typeof checks) =>
   among.some(({ rules }) => Object.hasOwn(rules, id.split(':')[0] ?? '')) &&
   (!id.includes(':') || variants.has(id))

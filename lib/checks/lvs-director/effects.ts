@@ -37,6 +37,7 @@ export const directorEffects: Effects<typeof directorRules> = [
     causes: ['host-down', 'host-silent'],
     explain: [{ on: 'this host', rules: ['agent-silent'] }, failover, ...noMaster],
   },
+  { causes: ['cannot-ask:own-network'], explain: [{ on: 'this host', rules: ['agent-silent'] }] },
   { causes: ['keepalived-not-running', 'ip-vs-missing'], explain: [emptyTable, failover, ...noMaster] },
   {
     causes: ['vip-bound-without-keepalived'],

@@ -243,7 +243,7 @@ export const directorRules = {
   },
   'cannot-ask': {
     state: 'UNKNOWN',
-    when: 'with -H: the name has no address, or this host cannot run ping',
+    when: 'with -H: the name has no address, or this host has no route or cannot run ping',
     reads: ['ping', 'connections'],
   },
 } as const satisfies Rules

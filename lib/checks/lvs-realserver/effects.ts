@@ -32,6 +32,13 @@ export const realServerEffects: Effects<typeof realServerRules> = [
     ],
   },
   {
+    causes: ['own-network'],
+    explain: [
+      { on: 'this host', rules: ['agent-silent'] },
+      { on: 'services', rules: ['cannot-ask'] },
+    ],
+  },
+  {
     causes: ['link-down', 'address-twice', 'arp-silent', 'vip-netmask', 'no-route-back', 'conntrack-full'],
     explain: [{ on: 'this host', rules: [...pingFails, ...portsFail] }, ...serverFails()],
   },

@@ -19,7 +19,7 @@ export const serverRules = {
   content: { state: 'CRITICAL', when: 'an expected text is missing from the page or its headers' },
   'cannot-ask': {
     state: 'UNKNOWN',
-    when: 'this host could not ask: the name has no address, or a file or a permission is missing',
+    when: 'this host could not ask: the name has no address, or a route, a file or a permission is missing',
   },
 } as const satisfies Rules
 

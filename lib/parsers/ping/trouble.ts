@@ -2,7 +2,7 @@ import { quoteWord } from '../../core/shell-word.ts'
 /** Explains why the system's ping failed, from its standard error. Pure. */
 
 export interface PingTrouble {
-  /** `unreachable` is about the target. The other kinds mean that this host could not ask. */
+  /** All kinds mean that this host could not ask. `unreachable`: it has no route. */
   readonly kind: 'unresolved' | 'denied' | 'unreachable' | 'malformed'
   /** What happened, without the subject. */
   readonly text: string

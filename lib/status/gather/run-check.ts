@@ -122,9 +122,11 @@ function toProblem(finding: Finding): Problem {
   }
 }
 
-/** Not the details: they may list the whole table. */
-function textsOf({ text, children }: Finding): string[] {
-  return [text, ...children.filter(({ state }) => state !== 'OK').flatMap(textsOf)]
+/** Not the details: they may list the whole table. A part that could not be asked does not belong to a known problem. */
+function textsOf({ text, state, children }: Finding): string[] {
+  const isPart = (child: Finding) =>
+    child.state !== 'OK' && (child.state !== 'UNKNOWN' || state === 'UNKNOWN')
+  return [text, ...children.filter(isPart).flatMap(textsOf)]
 }
 
 const mention =

@@ -1,4 +1,5 @@
 import { pingFails, serviceFails } from '../../checks/symptoms.ts'
+import { hostRules } from '../../checks/vip-ping/rules.ts'
 import { splitHint } from '../../core/render.ts'
 import { joinWords } from '../../core/text.ts'
 import type { Incident } from './incidents.ts'
@@ -23,24 +24,32 @@ export function isUnexplained({ place, check, rule, variant, state }: Statement)
 
 /** These problems are seen from outside their host. */
 const fromOutside = [
-  'host-down',
-  'host-silent',
-  'no-ping-reply',
-  'port-closed',
-  'agent-silent',
-  'not-checked',
-  ...pingFails,
+  ...[
+    'host-down',
+    'host-silent',
+    'no-ping-reply',
+    'port-closed',
+    'agent-silent',
+    'not-checked',
+    'own-network',
+  ],
+  ...Object.keys(hostRules),
 ]
+
+/** The hint must be followed on the host that the statement is about. */
+function isAboutItsHost({ place, host, rule, check }: Statement, { atlas }: Scene): boolean {
+  if (place === 'service' || atlas.isVip(host)) return false
+  // Of the checks that run on a host, only this one asks others.
+  return rule === 'cannot-ask' ? check === 'check_vip_conflict' : !fromOutside.includes(rule)
+}
 
 export function listSteps(incident: Incident, scene: Scene): Step[] {
   const { cause, alike } = incident
   if (isUnexplained(cause) && scene.layout.isOneHost !== true) return listPlacesToLook(incident, scene)
-  const isOnHost =
-    cause.place !== 'service' && !scene.atlas.isVip(cause.host) && !fromOutside.includes(cause.rule)
   // A command for one host may be wrong for another one.
   const hosts = hostsOf(alike.filter(({ hint }) => hint === cause.hint))
   const where =
-    isOnHost && cause.peer === undefined && cause.place !== 'monitoring host'
+    isAboutItsHost(cause, scene) && cause.peer === undefined && cause.place !== 'monitoring host'
       ? ` on ${joinWords(hosts, 3)}`
       : ''
   return splitHint(cause.hint ?? adviseSilent(cause, scene)).map((sentence, at) => {

@@ -801,6 +801,10 @@ const problems: Readonly<Record<DirectorRule, Readonly<Record<string, Problem>>>
       names: [noPing.text],
       hints: ['apt-get install iputils-ping'],
     },
+    'this host has no route': {
+      ...remote({ ping: failure('unreachable', 'this host has no route to the target'), connection: late }),
+      names: ['192.0.2.11', 'no route'],
+    },
     'the name has no address': {
       ...remote({ ping: unresolved, connection: unresolved }),
       names: ['192.0.2.11', unresolved.text],

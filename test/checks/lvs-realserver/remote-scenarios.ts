@@ -18,6 +18,7 @@ const ping = (answer: Partial<PingReply> | Failure): Pick<RemoteFacts, 'ping'> =
     answer: 'ok' in answer ? answer : success({ ...good, address: rip, ...answer }),
   },
 })
+const noRoute = failure('unreachable', 'this host has no route to it')
 const open = (port: number): TcpAttempt => ({ endpoint: `${rip}:${port}`, bytes: 0, totalMs: 4 })
 const fails = (port: number, kind: FailureKind, text: string): TcpAttempt => ({
   endpoint: `${rip}:${port}`,
@@ -79,7 +80,7 @@ export const remoteScenarios: Scenarios = {
   ...Object.fromEntries(
     (
       [
-        ['unreachable', 'CRITICAL', 'unreachable'],
+        ['unreachable', 'UNKNOWN', 'own-network'],
         ['unresolved', 'UNKNOWN', 'name-not-resolved'],
         ['missing', 'UNKNOWN', 'no-ping'],
         ['denied', 'UNKNOWN', 'not-permitted'],
@@ -91,6 +92,21 @@ export const remoteScenarios: Scenarios = {
       { argv, facts: remote(ping(failure(kind, 'as ping reports it'))), state, rules: [rule] },
     ]),
   ),
+  '-H: a router reports that it is unreachable': {
+    argv,
+    facts: remote(ping({ ...silent, notices: [{ from: '192.0.2.1', text: 'host unreachable', count: 5 }] })),
+    state: 'CRITICAL',
+    rules: ['unreachable'],
+  },
+  '-H: this host has no route, so its ports are not a second problem': {
+    argv,
+    facts: remote({
+      ...ping(noRoute),
+      ports: [{ endpoint: `${rip}:80`, trouble: { ...noRoute, code: 'ENETUNREACH' } }],
+    }),
+    state: 'UNKNOWN',
+    rules: ['own-network'],
+  },
   '-H: a service fails in every way': {
     argv,
     facts: remote({

@@ -169,8 +169,8 @@ testScenarios(check, import.meta.dirname, {
   },
   'no route to the target': {
     facts: complains('ping: connect: Network is unreachable'),
-    state: 'CRITICAL',
-    rules: ['unreachable'],
+    state: 'UNKNOWN',
+    rules: ['own-network'],
     hints: [`ip route get ${vip}`],
   },
   'the source address belongs to another host': {

@@ -21,9 +21,17 @@ export function judgeRemote(
     const [reason] = notAsked
     if (reason !== undefined)
       return { ...reportUnknown('cannot-ask', reason, `cannot check ${host}`), metrics }
-    const blame = blameOwnHost(firstHop)
+    const blame =
+      !ping.ok && ping.kind === 'unreachable'
+        ? { text: `${host} could not be pinged: ${ping.text}`, hint: ping.hint }
+        : blameOwnHost(firstHop)
     if (blame !== undefined)
-      return state('UNKNOWN', blame.text, { rule: 'cannot-ask', hint: blame.hint, metrics })
+      return state('UNKNOWN', blame.text, {
+        rule: 'cannot-ask',
+        variant: 'own-network',
+        hint: blame.hint,
+        metrics,
+      })
     if (firstHop?.answersArp === true) {
       const text = `${host} answers ARP, but neither ping nor port ${port} (${connection.text})`
       const hint = 'On its console, find what drops packets from here: check_lvs_director --firewall'

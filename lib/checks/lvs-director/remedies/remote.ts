@@ -83,9 +83,11 @@ export const remoteRemedies = {
     confirm: [
       { run: 'getent hosts HOST', text: 'Run it on the monitoring host. The name must have an address.' },
       { run: 'ping -c 1 HOST', text: 'Run it as the user of the check. This user must be able to run ping.' },
+      { run: 'ip route get HOST', text: 'Run it on the monitoring host. It must show a route.' },
     ],
     fix: [
       { text: 'Use an address instead of the name: monitoring should not depend on DNS.' },
+      { text: 'If the route is missing, add it on the monitoring host.' },
       { run: 'apt-get install iputils-ping', text: 'If ping is missing.' },
       { run: 'setcap cap_net_raw+ep /usr/bin/ping', text: 'If the user may not run it.' },
     ],

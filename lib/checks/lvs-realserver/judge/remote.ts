@@ -20,8 +20,8 @@ export function judgeRemote(facts: RemoteFacts, options: RealServerOptions): Fin
   const isAlive = [...facts.ports, ...(facts.page === undefined ? [] : [facts.page])].some(
     ({ trouble }) => trouble === undefined || trouble.kind === 'refused',
   )
-  // If the host is down, its services are no problems of their own.
-  if (host?.state === 'CRITICAL' && services.length > 0 && !isAlive) {
+  // If the host is down or cannot be asked, its services are no problems of their own.
+  if ((host?.state === 'CRITICAL' || host?.rule === 'own-network') && services.length > 0 && !isAlive) {
     const metrics = [host, ...services].flatMap(each => each.metrics)
     const children = services.map(each => ({ ...each, metrics: [] }))
     return { ...host, metrics, children: [...host.children, ...children] }

@@ -25,6 +25,11 @@ const traceroute = {
   text: 'It shows how far the packets get, and how fast.',
 } as const
 
+const showRoute = {
+  run: 'ip route get RIP',
+  text: 'Run this on the monitoring host. It shows the route.',
+} as const
+
 const showSocket = {
   run: 'ss -lnt sport = :PORT',
   text: 'Run this on the real server. It must show a socket, with Recv-Q 0: otherwise connections are waiting.',
@@ -47,15 +52,17 @@ export const remoteRemedies = {
   },
   unreachable: {
     means: 'A router or the monitoring host reports that it cannot reach the real server.',
-    confirm: [
-      { run: 'ip route get RIP', text: 'Run this on the monitoring host. It shows the route.' },
-      traceroute,
-      table,
-    ],
+    confirm: [showRoute, traceroute, table],
     fix: [
       { text: 'Check the router that sent the report: its routes and its packet filter.' },
       { text: 'If the monitoring host is in the same network, the real server or its link is down.' },
     ],
+  },
+  'own-network': {
+    means: 'The monitoring host has no route to the real server. The state of the real server is unknown.',
+    confirm: [showRoute, table],
+    fix: [{ text: 'Add the route on the monitoring host.' }],
+    never: 'Do not change the real server: it has not seen the packets.',
   },
   loss: {
     means: 'Packets to the real server are lost. Its users wait, because lost packets are sent again.',
@@ -122,6 +129,9 @@ export const remoteRemedies = {
   },
   'cannot-ask': {
     ...connectionRemedies['cannot-ask'],
-    fix: [{ text: 'Use an address instead of the name: monitoring should not depend on DNS.' }],
+    fix: [
+      { text: 'Use an address instead of the name: monitoring should not depend on DNS.' },
+      { text: 'If the route is missing, add it on the monitoring host.' },
+    ],
   },
 } as const satisfies Remedies<typeof remoteRules>

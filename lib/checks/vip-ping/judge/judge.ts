@@ -183,7 +183,7 @@ const ruleOf: Readonly<Record<FailureKind, string>> = {
   missing: 'no-ping',
   denied: 'not-permitted',
   unresolved: 'name-not-resolved',
-  unreachable: 'unreachable',
+  unreachable: 'own-network',
   timeout: 'ping-hung',
   refused: 'ping-failed',
   closed: 'ping-failed',
@@ -191,15 +191,13 @@ const ruleOf: Readonly<Record<FailureKind, string>> = {
   untrusted: 'ping-failed',
 }
 
-/** Ping could not do its work, or this host has no route to the target. */
+/** Ping could not do its work. That proves nothing about the target. */
 function judgeFailure(target: string, { kind, text, hint }: Failure, metrics: readonly Metric[]): Finding {
-  const extras = { rule: ruleOf[kind], metrics }
-  if (kind === 'unreachable')
-    return state('CRITICAL', `${target} is unreachable: ${text}`, { ...extras, hint })
   // Ping waits for the name server and prints nothing.
   const isName = kind === 'timeout' && parseAddress(target) === undefined
   return state('UNKNOWN', `${target} could not be pinged: ${text}`, {
-    ...extras,
+    rule: ruleOf[kind],
+    metrics,
     hint: isName ? `Check the name: getent hosts ${quoteWord(target)}` : hint,
   })
 }

@@ -46,9 +46,11 @@ const ruleOfFailure: Readonly<Record<FailureKind, string>> = {
 }
 
 /** No usable answer: CRITICAL if the server is at fault, UNKNOWN if this host could not ask. */
-export function judgeFailure(subject: string, { kind, text, hint }: Failure, extras: Extras = {}): Finding {
-  const verdict = isPeersFault(kind) ? 'CRITICAL' : 'UNKNOWN'
-  return state(verdict, `${subject}: ${text}`, { rule: ruleOfFailure[kind], hint, ...extras })
+export function judgeFailure(subject: string, failure: Failure, extras: Extras = {}): Finding {
+  const { kind, text, hint, code } = failure
+  const isAsked = isPeersFault(kind) && code === undefined
+  const rule = isAsked ? ruleOfFailure[kind] : 'cannot-ask'
+  return state(isAsked ? 'CRITICAL' : 'UNKNOWN', `${subject}: ${text}`, { rule, hint, ...extras })
 }
 
 /** One finding with these metrics: the only problem, or a group of all problems, or `well`. */

@@ -150,6 +150,7 @@ export const connectionRemedies = {
     means: 'The monitoring host could not send the request. The state of the service is unknown.',
     confirm: [
       { run: 'getent hosts HOST', text: 'Run this on the monitoring host. It must print an address.' },
+      { run: 'ip route get HOST', text: 'Run this on the monitoring host. It must show a route.' },
       {
         run: 'namei -l FILE',
         text: 'The user of the check must be able to read the files it uses: certificate, key, password.',
@@ -159,6 +160,7 @@ export const connectionRemedies = {
       {
         text: 'Use -I for the address and -H for the name: monitoring should not depend on DNS.',
       },
+      { text: 'If the route is missing, add it on the monitoring host.' },
       grantAccess,
     ],
   },
