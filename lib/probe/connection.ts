@@ -1,12 +1,10 @@
 import { connect as connectSocket, type Socket } from 'node:net'
-import type { Connection, ConnectionFacts } from './connection-facts.ts'
-import { type Deadline, raceDeadline } from './deadline.ts'
+import type { Connection } from './connection-facts.ts'
+import type { Deadline } from './deadline.ts'
 import { countGarbage } from './garbage.ts'
-import { type Failure, failure, type Outcome, success } from './outcome.ts'
-import { watchOwnDrops } from './own-drops.ts'
-import { resolve } from './resolve.ts'
-import { explainSocketError, noAnswer } from './socket-error.ts'
-import { codeOf } from './system-error.ts'
+import { awaitHandshake, tryAddresses } from './handshake.ts'
+import { type Outcome, success } from './outcome.ts'
+import { noAnswer } from './socket-error.ts'
 import type { TlsRequest } from './tls.ts'
 
 /** Where to connect to, and with which TLS. */
@@ -24,17 +22,8 @@ export interface Target {
  * Opens a connection, and TLS over it if the target asks for TLS. If the certificate cannot be trusted, the result is
  * a failure of kind `untrusted`, and nothing has been sent.
  */
-export async function connect(target: Target, deadline: Deadline): Promise<Outcome<Connection>> {
-  const addresses = await resolve(target.host, target.family, deadline)
-  if (!addresses.ok) return addresses
-  let last: Failure = failure('unresolved', 'the name has no address')
-  // As in check_tcp: if an address refuses or is unreachable, the next one is tried.
-  for (const address of addresses.value) {
-    const attempt = await connectTo(address, target, deadline)
-    if (attempt.ok || !['refused', 'unreachable'].includes(attempt.kind)) return attempt
-    last = attempt
-  }
-  return last
+export function connect(target: Target, deadline: Deadline): Promise<Outcome<Connection>> {
+  return tryAddresses(target, deadline, address => connectTo(address, target, deadline))
 }
 
 /** A closed socket stays in memory until a full collection. Without its listeners, the rest of the check does not. */
@@ -73,47 +62,15 @@ async function openSocket(
 ): Promise<Outcome<Connection>> {
   if (deadline.signal.aborted) return noAnswer(deadline)
   const socket = connectSocket({ host: address, port, localAddress: source, autoSelectFamily: false })
-  // Node connects in the next tick: the time until then is not the server's.
-  let began = deadline.elapsed()
-  process.nextTick(() => {
-    began = deadline.elapsed()
+  const opened = await awaitHandshake(address, port, deadline, end => {
+    // Only this part of the message shows that connect() itself has failed.
+    socket.once('error', error => end({ error, isLocal: error.message.includes(' - Local (') }))
+    socket.once('connect', () => end())
   })
-  const drops = watchOwnDrops()
-  const expire = () => (drops.seen ? explainOwnDrops(deadline) : noAnswer(deadline))
-  const facts = () => ({ address, port, connectMs: deadline.elapsed() - began })
-  const outcome = await raceDeadline<Outcome<Connection>>(deadline, expire, settle => {
-    socket.once('error', error => settle(explainConnectError(error, facts(), deadline)))
-    socket.once('connect', () => settle(success({ socket, facts: facts() })))
-  })
-  drops.stop()
-  if (outcome.ok) socket.removeAllListeners('error').on('error', ignore)
-  else disconnect(socket)
-  return outcome
-}
-
-/** The server did not answer because it was never asked. */
-function explainOwnDrops(deadline: Deadline): Failure {
-  return failure(
-    'denied',
-    `no answer within ${deadline.seconds} s, but this host dropped its own packets (packet filter, or full connection table)`,
-    'Run on this host: nft list ruleset; iptables -S OUTPUT; dmesg',
-  )
-}
-
-/**
- * Explains why a socket could not be opened. If connect() itself failed, Node adds the local address to the message;
- * without it, the error came from the network. A reset comes from a server that had accepted the connection.
- */
-function explainConnectError(error: Error, reached: ConnectionFacts, deadline: Deadline): Failure {
-  const failed = explainSocketError(error, deadline)
-  const code = codeOf(error)
-  const isLocal = error.message.includes(' - Local (')
-  if (failed.kind === 'closed') return { ...failed, connection: reached }
-  if (code === 'EACCES' && !isLocal)
-    return failure('unreachable', 'a router or firewall on the way forbids the connection')
-  if (code === 'ENETUNREACH' && !isLocal) return failure('unreachable', 'a router has no route to the server')
-  if (failed.kind !== 'unreachable') return failed
-  const { address } = reached
-  if (isLocal) return { ...failed, code, hint: `Run on this host: ip route get ${address}` }
-  return { ...failed, hint: `Run on this host: ip route get ${address}; ip neigh show to ${address}` }
+  if (!opened.ok) {
+    disconnect(socket)
+    return opened
+  }
+  socket.removeAllListeners('error').on('error', ignore)
+  return success({ socket, facts: opened.value })
 }
