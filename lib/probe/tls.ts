@@ -9,7 +9,7 @@ import {
   type TLSSocket,
 } from 'node:tls'
 import { parseAddress } from '../core/address.ts'
-import { describeDays } from '../core/days.ts'
+import { describeDays, months } from '../core/days.ts'
 import { quote } from '../core/text.ts'
 import type { Connection, ConnectionFacts, TlsFacts } from './connection-facts.ts'
 import { type Deadline, raceDeadline } from './deadline.ts'
@@ -155,8 +155,8 @@ function describe(secured: TLSSocket, request: TlsRequest, deadline: Deadline): 
     subject: nameOf(certificate.subject),
     issuer: nameOf(certificate.issuer),
     names: names.slice(0, 50),
-    validFrom: isoDate(Date.parse(certificate.valid_from)),
-    validTo: isoDate(expires),
+    validFrom: isoDate(certificate.valid_from),
+    validTo: isoDate(certificate.valid_to),
     daysLeft,
   }
   if (secured.authorized) return about
@@ -202,8 +202,12 @@ function nameOf(name: DetailedPeerCertificate['subject'] | undefined): string {
   return String(Array.isArray(shown) ? shown.join(', ') : shown)
 }
 
-function isoDate(time: number): string {
-  return Number.isFinite(time) ? `${new Date(time).toISOString().slice(0, 19)}Z` : ''
+/** Converts OpenSSL's `Jan  2 03:04:05 2026 GMT`. A Date would load the time zones, which cost 1 MB. */
+function isoDate(printed = ''): string {
+  const [name = '', day = '', time = '', year = ''] = printed.split(' ').filter(word => word !== '')
+  const month = months.indexOf(name) + 1
+  if (month === 0) return ''
+  return `${year.padStart(4, '0')}-${`${month}`.padStart(2, '0')}-${day.padStart(2, '0')}T${time.slice(0, 8)}Z`
 }
 
 export interface TlsRequest {

@@ -1,3 +1,4 @@
+import { X509Certificate } from 'node:crypto'
 import { afterAll, describe, expect, test } from 'vitest'
 import { request } from '../../lib/probe/http.ts'
 import type { Outcome } from '../../lib/probe/outcome.ts'
@@ -42,11 +43,13 @@ describe('trusted certificates', () => {
   test('the facts contain version, names, issuer and days', async () => {
     const outcome = await shake({ identity: certificates.expiring })
     const tls = outcome.ok ? outcome.value.connection.tls : undefined
+    const { validFromDate, validToDate } = new X509Certificate(certificates.expiring.cert)
     expect(tls).toMatchObject({
       version: 'TLSv1.3',
       subject: 'localhost',
       issuer: 'Test authority',
-      validTo: expect.stringMatching(/^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ$/),
+      validFrom: validFromDate.toISOString().replace('.000', ''),
+      validTo: validToDate.toISOString().replace('.000', ''),
     })
     expect(tls?.names.slice(0, 3)).toEqual(['localhost', 'vip.example.com', '127.0.0.1'])
     expect(Math.floor(tls?.daysLeft ?? 0)).toBe(5)

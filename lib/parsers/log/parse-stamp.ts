@@ -1,3 +1,4 @@
+import { months } from '../../core/days.ts'
 import { type LogClock, resolveTime } from './clock.ts'
 
 /** The time at the beginning of a line, and the rest of the line. */
@@ -8,7 +9,6 @@ export interface Stamped {
   readonly rest: string
 }
 
-const months = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec']
 const date = String.raw`(?<month>[A-Z][a-z]{2}) {1,2}(?<day>\d{1,2})`
 const clockTime = String.raw`(?<hour>\d{2}):(?<minute>\d{2}):(?<second>\d{2}(?:[.,]\d{1,9})?)`
 /** `2026-11-25T10:00:00.123456+01:00 …`; in RFC 5424 with a priority and a version before it: `<30>1 `. */
