@@ -91,7 +91,7 @@ function renderPage(
     'Written by `npm run bench -- --write`. Compare only the ratios: times differ between machines, and from hour to hour.',
     '',
     `${new Date().toISOString().slice(0, 10)}, ${cpus().length} x ${processor?.model.trim()}, Linux ${release()}, Node ${process.version}, load ${load.toFixed(1)} at the start.`,
-    `${rounds} rounds after a warm-up. Each round runs every command once, so that changes in speed affect all of them.`,
+    `${rounds} rounds after a warm-up. Each round runs every command once, in random order, so that changes in speed affect all of them.`,
     `Each ratio is the median of all rounds, with the quartiles in brackets.${missing}`,
     '',
     '## Start-up, compared with an idle Node (`node -e 0`)',

@@ -4,6 +4,7 @@
 #   perl launch.pl ROUNDS WAIT4 CLOCK_GETTIME   (the numbers of the system calls)
 # reads one command a line, its words parted by tabs; writes ROUND COMMAND EXIT WALL-us CPU-us PEAK-KB.
 use strict;
+use List::Util 'shuffle';
 my ($rounds, $wait4, $clock) = @ARGV;
 chomp(my @lines = <STDIN>);
 my @commands = map { [split /\t/] } @lines;
@@ -21,7 +22,8 @@ sub now {
 }
 
 for my $round (0 .. $rounds - 1) {
-    for my $at (0 .. $#commands) {
+    # A program is faster right after itself, so a fixed order would favour some commands in every round.
+    for my $at (shuffle 0 .. $#commands) {
         my @words = @{$commands[$at]};
         my $began = now();
         my $pid = fork;
