@@ -24,15 +24,8 @@ export function isUnexplained({ place, check, rule, variant, state }: Statement)
 
 /** These problems are seen from outside their host. */
 const fromOutside = [
-  ...[
-    'host-down',
-    'host-silent',
-    'no-ping-reply',
-    'port-closed',
-    'agent-silent',
-    'not-checked',
-    'own-network',
-  ],
+  ...['host-down', 'host-silent', 'no-ping-reply', 'port-closed'],
+  ...['agent-silent', 'not-checked', 'own-network'],
   ...Object.keys(hostRules),
 ]
 
