@@ -1,4 +1,3 @@
-import type { Target } from './connection.ts'
 import type { ConnectionFacts } from './connection-facts.ts'
 import { type Deadline, raceDeadline } from './deadline.ts'
 import { type Failure, failure, type Outcome, success } from './outcome.ts'
@@ -15,7 +14,7 @@ export interface ConnectError {
 
 /** As in check_tcp: if an address of the host refuses or is unreachable, the next one is tried. */
 export async function tryAddresses<T>(
-  { host, family }: Target,
+  { host, family }: { readonly host: string; readonly family?: 4 | 6 },
   deadline: Deadline,
   open: (address: string) => Promise<Outcome<T>>,
 ): Promise<Outcome<T>> {
