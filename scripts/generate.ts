@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { renderIcingaCommands } from '../lib/objects/call/icinga2-commands.ts'
@@ -14,7 +14,7 @@ import { renderKeepalivedPage } from './generate/keepalived-page.ts'
 import { renderManPages } from './generate/man-page.ts'
 import { renderPeersPage } from './generate/peers-page.ts'
 import { renderPermissionsPage } from './generate/permissions-page.ts'
-import { renderRulesPage } from './generate/rules-page.ts'
+import { renderRulePages } from './generate/rule-pages.ts'
 import { renderSiteSchema } from './generate/site-schema.ts'
 
 /**
@@ -33,7 +33,7 @@ export async function generateFiles(): Promise<Map<string, string>> {
   files.set('docs/peers.md', renderPeersPage())
   files.set('docs/keepalived.md', renderKeepalivedPage())
   files.set('docs/permissions.md', fromTables(renderPermissionsPage()))
-  files.set('docs/rules.md', fromRemedies(await renderRulesPage(checks)))
+  for (const [path, page] of await renderRulePages(checks)) files.set(`docs/${path}`, fromRemedies(page))
   files.set('package-lock.json', withoutEngines(readFileSync(join(root, 'package-lock.json'), 'utf8')))
   for (const [path, text] of renderDefinitions(checks)) files.set(`nagios-cfg/${path}`, text)
   for (const [name, text] of renderManPages(checks)) {
@@ -71,26 +71,36 @@ function withoutEngines(lock: string): string {
   return `${JSON.stringify(JSON.parse(lock), (key, value) => (key === 'engines' ? undefined : value), 2)}\n`
 }
 
-/** The generated files that are missing or out of date. */
-export async function findStale(): Promise<string[]> {
-  const files = await generateFiles()
-  return [...files].flatMap(([path, text]) => {
-    const full = join(root, path)
-    return existsSync(full) && readFileSync(full, 'utf8') === text ? [] : [path]
+/** The generated files in a folder that are missing, out of date, or left over from a deleted rule or check. */
+export function findStale(files: ReadonlyMap<string, string>, folder: string = root): string[] {
+  const paths = new Set([...files.keys(), ...globSync('docs/{checks,man,rules}/*.{md,1}', { cwd: folder })])
+  return [...paths].filter(path => {
+    const full = join(folder, path)
+    return !existsSync(full) || readFileSync(full, 'utf8') !== files.get(path)
+  })
+}
+
+/** Writes or removes each stale file, and returns one line about each. */
+export function updateFiles(files: ReadonlyMap<string, string>, folder: string = root): string[] {
+  return findStale(files, folder).map(path => {
+    const [full, text] = [join(folder, path), files.get(path)]
+    if (text === undefined) {
+      rmSync(full)
+      return `removed ${path}`
+    }
+    mkdirSync(dirname(full), { recursive: true })
+    writeFileSync(full, text)
+    return `wrote ${path}`
   })
 }
 
 if (import.meta.main) {
-  const stale = await findStale()
+  const files = await generateFiles()
   if (process.argv.includes('--check')) {
+    const stale = findStale(files)
     for (const path of stale) console.log(`${path} is out of date, run: npm run generate`)
     process.exitCode = stale.length > 0 ? 1 : 0
   } else {
-    const files = await generateFiles()
-    for (const path of stale) {
-      mkdirSync(dirname(join(root, path)), { recursive: true })
-      writeFileSync(join(root, path), files.get(path) ?? '')
-      console.log(`wrote ${path}`)
-    }
+    for (const line of updateFiles(files)) console.log(line)
   }
 }

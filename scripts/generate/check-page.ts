@@ -1,11 +1,11 @@
 import { quoteWord } from '../../lib/core/shell-word.ts'
-import { anchorOf } from '../../lib/objects/call/anchor.ts'
 import type { Check } from '../../lib/runtime/check.ts'
 import { commonOptionsBeside } from '../../lib/runtime/cli/common.ts'
 import { helpOf, usageOf } from '../../lib/runtime/cli/help.ts'
 import type { Table } from '../../lib/runtime/cli/option.ts'
 import { aboutAdvice, stateOf } from '../../lib/runtime/explain/render.ts'
 import { escapeCell } from './cell.ts'
+import { linkToRule } from './rule-pages.ts'
 import { renderServiceExamples } from './service-example.ts'
 
 /** docs/checks/CHECK.md: the text of `--help` as a page, and how to define a service. */
@@ -36,7 +36,7 @@ export function renderCheckPage(check: Check): string {
     '|---|---|---|',
     ...Object.entries(check.rules).map(
       ([id, rule]) =>
-        `| [\`${id}\`](../rules.md#${anchorOf(check.name, id)}) | ${stateOf(rule)} | ${escapeCell(rule.when)} |`,
+        `| [\`${id}\`](../${linkToRule(check.name, id)}) | ${stateOf(rule)} | ${escapeCell(rule.when)} |`,
     ),
     '',
     ...renderSilence(check),

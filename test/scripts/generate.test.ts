@@ -1,8 +1,18 @@
+import { globSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { findStale, generateFiles } from '../../scripts/generate.ts'
+import { findStale, generateFiles, updateFiles } from '../../scripts/generate.ts'
+import { makeFolder } from '../support/temporary.ts'
 
 test('every generated file is up to date', async () => {
-  expect(await findStale()).toEqual([])
+  expect(findStale(await generateFiles())).toEqual([])
+})
+
+test('the page of a deleted rule is removed, but no page that a person has written', () => {
+  using folder = makeFolder()
+  const page = (name: string): [string, string] => [`docs/${name}.md`, name]
+  updateFiles(new Map([page('rules/kept'), page('rules/deleted'), page('written')]), folder.path)
+  expect(updateFiles(new Map([page('rules/kept')]), folder.path)).toEqual(['removed docs/rules/deleted.md'])
+  expect(globSync('**/*.md', { cwd: folder.path }).sort()).toEqual(['docs/rules/kept.md', 'docs/written.md'])
 })
 
 test('the page of a check names its options', async () => {

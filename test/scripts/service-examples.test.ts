@@ -31,11 +31,9 @@ describe.each(pages)('the page of $check.name', ({ check, page }) => {
     }
   })
 
-  test('each rule links to its section in docs/rules.md', () => {
-    const rules = files.get('docs/rules.md') ?? ''
+  test('each rule links to its page', () => {
     for (const id of Object.keys(check.rules)) {
-      const anchor = new RegExp(`\\[\`${id}\`\\]\\(\\.\\./rules\\.md#(\\S+)\\)`).exec(page)?.[1]
-      expect(rules).toContain(anchor)
+      expect(page).toContain(`[\`${id}\`](../rules/${id}.md#${check.name})`)
     }
   })
 })

@@ -210,7 +210,7 @@ const service: OrderOfWork = {
   ],
 }
 
-/** By the word for `lvs-checks explain`, which is also the anchor in docs/rules.md. */
+/** By the word for `lvs-checks explain`, which is also the name of the page in docs/rules/. */
 export const ordersOfWork: Readonly<Record<string, OrderOfWork>> = {
   director,
   'real-server': realServer,
