@@ -148,7 +148,9 @@ export const siteSchema = z.strictObject({
     .default({ port: 5666, timeout: 30, user: 'nagios', plugins: '/usr/lib/nagios/plugins' }),
   'notes-url': text
     .optional()
-    .describe('URL of your copy of docs/rules.md. Each service gets a link to its check on that page.'),
+    .describe(
+      'URL of your copy of docs/rules.md, with the folder rules/ beside it. Each service links to its check there.',
+    ),
   icinga2: z
     .strictObject({
       zone: name.describe('Zone whose endpoints run the checks.'),
