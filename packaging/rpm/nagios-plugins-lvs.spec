@@ -37,7 +37,7 @@ cp -al %{tree}/. %{buildroot}
 %dir %{_sysconfdir}/nagios
 %dir %{_sysconfdir}/nagios/conf.d
 %config(noreplace) %{_sysconfdir}/nagios/conf.d/lvs.cfg
-%{_bindir}/lvs-checks
+%{_bindir}/*
 %{_libdir}/nagios
 %{_prefix}/lib/systemd/system/lvs-checks@.service
 %{_datadir}/bash-completion

@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs'
+import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { registry } from '../../plugins/index.ts'
@@ -34,6 +34,11 @@ export function readText(path: string): string {
   return readFileSync(join(root, path), 'utf8')
 }
 
+/** The pages of the manual. They keep their paths, so that the links between them work. */
+export function listPages(): string[] {
+  return globSync(['README*.md', 'docs/**/*.{md,json}'], { cwd: root }).sort()
+}
+
 /** The files that each installed package has. */
 export function listContent(binary: string, places: Places): Map<string, Item> {
   const { plugins, nagios, zsh, units, licence } = places
@@ -42,7 +47,6 @@ export function listContent(binary: string, places: Places): Map<string, Item> {
   const nrpe = readText('nagios-cfg/nrpe/lvs.cfg').replaceAll('/usr/lib/nagios/plugins', plugins)
   const content = new Map<string, Item>([
     [`${plugins}/${program}`, { copyOf: binary }],
-    [`/usr/bin/${program}`, { linkTo: `${plugins.replace('/usr', '..')}/${program}` }],
     [`${nagios}/lvs.cfg`, { text: readText('nagios-cfg/nagios/commands.cfg') }],
     [`${icinga}/lvs.conf`, { text: readText('nagios-cfg/icinga2/lvs-commands.conf') }],
     [`${bash}/${program}`, { text: readText('nagios-cfg/completion/lvs-checks.bash') }],
@@ -57,7 +61,10 @@ export function listContent(binary: string, places: Places): Map<string, Item> {
     // bash looks for a file with the name of the command.
     content.set(`${bash}/${name}`, { linkTo: program })
   }
+  for (const path of listPages()) content.set(`${docs}/${path}`, { text: readText(path) })
   for (const name of [program, ...checks]) {
+    // Hints name the checks without a folder.
+    content.set(`/usr/bin/${name}`, { linkTo: `${plugins.replace('/usr', '..')}/${program}` })
     content.set(`/usr/share/man/man1/${name}.1.gz`, { text: compress(readText(`docs/man/${name}.1`)) })
   }
   return content
