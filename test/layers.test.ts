@@ -165,7 +165,7 @@ describe('committed files', () => {
 
   test('sources have names in kebab-case, except for check_NAME.ts', () => {
     const odd = sources.filter(
-      file => !/^(?:[a-z0-9-]+\/)*(?:check_[a-z_]+|[a-z0-9-]+)(?:\.test)?\.ts$/.test(file),
+      file => !/^(?:[a-z0-9-]+\/)*(?:check_[a-z_]+|[a-z0-9-]+)(?:(?:\.system|\.lab)?\.test)?\.ts$/.test(file),
     )
     expect(odd).toEqual([])
   })
