@@ -3,8 +3,12 @@ import { lanes } from './test/lab/pool.ts'
 import { TallyReporter } from './test/support/reporter.ts'
 import { LongestFirst } from './test/support/sequencer.ts'
 
+// The name of a file gives its tier. The name of a project starts with its tier.
+const system = ['test/**/*.system.test.ts']
+const lab = ['test/**/*.lab.test.ts']
+
 /** These tests measure durations in guests. Other tests at the same time would distort them. */
-const measured = ['test/lab/matrix.test.ts']
+const measured = ['test/lab/matrix.lab.test.ts']
 
 /** These tests change nothing outside themselves. They share the modules of a process, because loading them takes a third of the time. */
 const pure = ['core', 'parsers', 'checks'].map(name => `test/${name}/**/*.test.ts`)
@@ -21,27 +25,19 @@ export default defineConfig({
     projects: [
       {
         extends: true,
-        test: {
-          name: 'tests',
-          include: ['test/**/*.test.ts'],
-          exclude: [...measured, ...pure],
-          sequence: { groupOrder: 0 },
-        },
+        test: { name: 'plain', include: ['test/**/*.test.ts'], exclude: [...system, ...lab, ...pure] },
       },
       {
         extends: true,
-        test: {
-          name: 'pure',
-          include: pure,
-          isolate: false,
-          sequence: { groupOrder: 0 },
-        },
+        test: { name: 'plain-pure', include: pure, exclude: [...system, ...lab], isolate: false },
       },
+      { extends: true, test: { name: 'system', include: system } },
+      { extends: true, test: { name: 'lab', include: lab, exclude: measured } },
       {
         // Runs after all other tests, so that they do not disturb its measurements.
         extends: true,
         test: {
-          name: 'lab',
+          name: 'lab-measured',
           include: measured,
           maxWorkers: 1,
           fileParallelism: false,

@@ -1,22 +1,10 @@
-import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { exitCodes } from '../../lib/core/state.ts'
+import { describe, expect, test } from 'vitest'
 import { version } from '../../lib/runtime/version.ts'
-import { type Run, type RunOptions, runBinary } from '../support/binary.ts'
-import { checks, firstExamples, readCall, variants, withOption } from '../support/contract.ts'
-import { need } from '../support/need.ts'
-import { makeNamespace, type Namespace } from '../support/netns.ts'
-import { type Output, parseOutput } from '../support/output.ts'
+import { type RunOptions, runBinary } from '../support/binary.ts'
+import { checks, variants } from '../support/contract.ts'
+import { outputOf } from './built-output.ts'
 
 // These promises need the built program: exit code, stdout and stderr of a process.
-
-/** Every daemon expects an exit code from 0 to 3, output that it can parse, and an empty stderr. */
-function outputOf({ exitCode, signal, stdout, stderr }: Run): Output {
-  expect(stderr).toBe('')
-  expect(signal).toBeNull()
-  const output = parseOutput(stdout)
-  expect(exitCode).toBe(exitCodes[output.state])
-  return output
-}
 
 async function refusal(name: string, argv: readonly string[], options?: RunOptions): Promise<string> {
   const output = outputOf(await runBinary(name, argv, options))
@@ -24,7 +12,7 @@ async function refusal(name: string, argv: readonly string[], options?: RunOptio
   return output.sentence
 }
 
-need('binaries')('the built checks', () => {
+describe('the built checks', () => {
   describe.each(checks)('$name', check => {
     const { name } = check
     const unknown = { exitCode: 3, signal: null, stderr: '' }
@@ -77,23 +65,5 @@ need('binaries')('the built checks', () => {
     test('an unknown option: the message suggests the right one', async () => {
       expect(await refuse('--tiemout=5')).toBe("unknown option '--tiemout', did you mean --timeout?")
     })
-  })
-})
-
-need('binaries', 'netns')('the built checks on a host without a network', () => {
-  let namespace: Namespace | undefined
-  beforeAll(() => {
-    namespace = makeNamespace()
-  })
-  afterAll(() => namespace?.[Symbol.dispose]())
-
-  test.concurrent.each(firstExamples)('$title', async example => {
-    const timeouts = ['1', '2', '4'].map(seconds => withOption(example, 'timeout', '-t', seconds))
-    const short = timeouts.find(each => !('problem' in readCall(each))) ?? example
-    const run = await runBinary(example.variant.check.name, short.argv, { netns: namespace?.name ?? '' })
-    const output = outputOf(run)
-    expect(output.service).toBe(example.variant.check.service)
-    expect(output.state).not.toBe('OK')
-    expect(output.sentence).not.toContain('internal error')
   })
 })

@@ -30,10 +30,6 @@ const words = [
   'a%b@c+d&e|f;g~h{i}<j>k`l$m',
 ]
 
-test.each(['', ' ', 'a ', 'two\nlines', 'a\rb'])('%j is refused', word => {
-  expect(() => sudoersWord(word)).toThrow(RangeError)
-})
-
 need(
   'netns',
   'sudo',

@@ -1,7 +1,7 @@
 import { chmodSync, existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import fc from 'fast-check'
-import { describe, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import {
   icingaString,
   macroFree,
@@ -134,17 +134,6 @@ need('nrpe', 'root')('words of an NRPE command', () => {
     expect((await nrpe.call('next')).stdout).toBe('next\n')
     await using cut = await startNrpe({ files: { 'long.cfg': `${start}${fill}x\n${next}` } })
     expect((await cut.call('next')).stdout).toBe("NRPE: Command 'next' not defined\n")
-  })
-})
-
-describe('characters that no configuration can contain', () => {
-  test('NUL is refused everywhere, and a line break in formats with one line for each value', () => {
-    for (const write of [nagiosArgument, icingaString, (text: string) => nrpeLine([text])]) {
-      expect(() => write('a\0b')).toThrow(RangeError)
-    }
-    for (const write of [nagiosArgument, (text: string) => nrpeLine([text])]) {
-      expect(() => write('a\nb')).toThrow(RangeError)
-    }
   })
 })
 

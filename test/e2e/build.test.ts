@@ -1,20 +1,19 @@
 import { execFile } from 'node:child_process'
-import { existsSync, openSync, readlinkSync, readSync, symlinkSync, writeFileSync } from 'node:fs'
+import { existsSync, readlinkSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { describe, expect, test } from 'vitest'
 import { registry } from '../../plugins/index.ts'
 import { runBinary, runProgram } from '../support/binary.ts'
-import { need } from '../support/need.ts'
-import { say, startTcp } from '../support/tcp-server.ts'
 import { makeFolder } from '../support/temporary.ts'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
 const run = promisify(execFile)
+
 const names = Object.keys(registry)
 
-need('binaries')('lvs-checks', () => {
+describe('lvs-checks', () => {
   test('without arguments: lists the checks and exits with 3', async () => {
     const { exitCode, stdout } = await runBinary('lvs-checks', [])
     expect(exitCode).toBe(3)
@@ -79,22 +78,4 @@ describe('npm run build', () => {
     expect(stderr).toBe(`${line}\n`)
     expect(exitCode).toBe(2)
   })
-})
-
-need('binaries', 'qemu')('the binary for arm64, built on this machine', () => {
-  test('is a program for arm64, and its checks work', async () => {
-    const words = [process.execPath, 'scripts/build.ts', '--arch', 'arm64', '--quiet']
-    await run(words[0] ?? '', words.slice(1), { cwd: root })
-    const binary = join(root, process.arch === 'arm64' ? 'dist' : 'dist/arm64', 'lvs-checks')
-    // e_machine of the ELF header: 183 is EM_AARCH64.
-    const header = Buffer.alloc(20)
-    readSync(openSync(binary, 'r'), header)
-    expect(header.readUInt16LE(18)).toBe(183)
-    await using server = await startTcp(say('220 vip.example.com ESMTP\r\n'))
-    const emulated = ['qemu-aarch64-static', '-L', '/usr/aarch64-linux-gnu', binary]
-    const call = ['check_vip_service', '--tcp', '-H', server.host, '-p', String(server.port), '-e', '220']
-    const { exitCode, stdout } = await runProgram([...emulated, ...call])
-    expect(stdout).toMatch(/^VIP SERVICE OK - /)
-    expect(exitCode).toBe(0)
-  }, 300_000)
 })

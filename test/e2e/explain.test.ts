@@ -1,9 +1,8 @@
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { runBinary } from '../support/binary.ts'
 import { checks } from '../support/contract.ts'
-import { need } from '../support/need.ts'
 
-need('binaries')('the built program: lvs-checks explain', () => {
+describe('the built program: lvs-checks explain', () => {
   test.concurrent.each(checks)('a rule of $name', async ({ name, rules }) => {
     const [rule = ''] = Object.keys(rules)
     const { exitCode, stdout, stderr } = await runBinary('lvs-checks', ['explain', name, rule])

@@ -1,23 +1,10 @@
 import { execFileSync } from 'node:child_process'
-import { chmodSync, existsSync, mkdirSync, readFileSync, truncateSync } from 'node:fs'
+import { existsSync, mkdirSync, readFileSync, truncateSync } from 'node:fs'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { type RunOptions, runBinary, runSource } from '../support/binary.ts'
-import { lacks, need } from '../support/need.ts'
-import { parseOutput } from '../support/output.ts'
+import { runBinary } from '../support/binary.ts'
 import { makeFolder, type TemporaryFolder } from '../support/temporary.ts'
-
-const name = 'check_ipvs_drift'
-const fixtures = fileURLToPath(new URL('../fixtures/drift', import.meta.url))
-const start = lacks('binaries') === undefined ? runBinary : runSource
-
-/** Runs the built check and parses its output. */
-async function look(argv: readonly string[], options?: RunOptions) {
-  const { exitCode, stdout, stderr } = await start(name, argv, options)
-  expect(stderr).toBe('')
-  return { exitCode, ...parseOutput(stdout) }
-}
+import { fixtures, look, name } from './run-ipvs-drift.ts'
 
 let folder: TemporaryFolder
 beforeAll(() => {
@@ -55,7 +42,7 @@ describe('saved files', () => {
   })
 
   test('critical: --output json contains the whole tree', async () => {
-    const { stdout } = await start(name, [...scenario('server-failed', 'save.txt'), '--output', 'json'])
+    const { stdout } = await runBinary(name, [...scenario('server-failed', 'save.txt'), '--output', 'json'])
     expect(JSON.parse(stdout)).toMatchObject({ state: 'CRITICAL', exitCode: 2, finding: { kind: 'group' } })
   })
 
@@ -102,21 +89,6 @@ describe('files that are not a configuration or a table', () => {
     const cut = folder.write('cut', whole.subarray(0, whole.length - 25))
     const { exitCode, sentence } = await look(['--config', config, '--table', cut])
     expect({ exitCode, sentence }).toMatchObject({ exitCode: 3, sentence: expect.stringContaining(cut) })
-  })
-})
-
-need('root', 'setpriv')('a user who is not root', () => {
-  test('unknown: the configuration is not readable, and the hint shows the command that grants access', async () => {
-    const path = folder.write(
-      'keepalived.conf',
-      readFileSync(join(fixtures, 'running', 'keepalived.conf')),
-      0o600,
-    )
-    chmodSync(folder.path, 0o755)
-    const { exitCode, sentence, more } = await look(['--config', path], { user: 'nobody' })
-    expect(exitCode).toBe(3)
-    expect(sentence).toContain(path)
-    expect(more.join('\n')).toMatch(/hint: .*setfacl/)
   })
 })
 

@@ -3,8 +3,8 @@ import { once } from 'node:events'
 import { chmodSync } from 'node:fs'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { exitCodes, type State } from '../../lib/core/state.ts'
-import { type Run, runBinary, runSource } from '../support/binary.ts'
-import { lacks, need } from '../support/need.ts'
+import { type Run, runBinary } from '../support/binary.ts'
+import { need } from '../support/need.ts'
 import { makeNamespace, type Namespace } from '../support/netns.ts'
 import { parseOutput } from '../support/output.ts'
 import { makeFolder } from '../support/temporary.ts'
@@ -13,7 +13,6 @@ import { makeFolder } from '../support/temporary.ts'
 // ARP requests from a neighbour show the real effect of the fault.
 
 const name = 'check_lvs_realserver'
-const start = lacks('binaries') === undefined ? runBinary : runSource
 const vip = '192.0.2.10'
 const vip6 = '2001:db8::10'
 
@@ -82,7 +81,7 @@ need(
   }
 
   async function check(...argv: readonly string[]): Promise<Report> {
-    return read(await start(name, argv, { netns: real.name, user: 'nobody' }))
+    return read(await runBinary(name, argv, { netns: real.name, user: 'nobody' }))
   }
 
   /** The number of replies to an ARP request of the neighbour. */
@@ -258,7 +257,9 @@ virtual_server 192.0.2.30 80 {\nlb_kind NAT\nprotocol TCP\n${server('192.0.2.11'
     } finally {
       real.ip('route', 'del', 'default')
     }
-    const elsewhere = read(await start(name, ['--config', config], { netns: neighbour.name, user: 'nobody' }))
+    const elsewhere = read(
+      await runBinary(name, ['--config', config], { netns: neighbour.name, user: 'nobody' }),
+    )
     expectReport(elsewhere, 'UNKNOWN', ['no-entry'], config, '192.0.2.1')
   })
 
@@ -283,7 +284,8 @@ virtual_server 192.0.2.30 80 {\nlb_kind NAT\nprotocol TCP\n${server('192.0.2.11'
   })
 
   describe('from the monitoring host', () => {
-    const ask = async (...argv: readonly string[]) => read(await start(name, argv, { netns: neighbour.name }))
+    const ask = async (...argv: readonly string[]) =>
+      read(await runBinary(name, argv, { netns: neighbour.name }))
 
     test('ok: it answers; critical: a port does not', async () => {
       await using _listening = await listen('tcp,0.0.0.0,80')

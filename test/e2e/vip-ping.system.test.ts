@@ -2,8 +2,8 @@ import { copyFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { findProgram } from '../../lib/probe/command.ts'
-import { type Run, runBinary, runProgram, runSource } from '../support/binary.ts'
-import { lacks, need } from '../support/need.ts'
+import { type Run, runBinary, runProgram } from '../support/binary.ts'
+import { need } from '../support/need.ts'
 import {
   blackhole,
   dropEvery,
@@ -21,8 +21,6 @@ import { makeFolder } from '../support/temporary.ts'
 
 const name = 'check_vip_ping'
 const root = fileURLToPath(new URL('../..', import.meta.url))
-const built = lacks('binaries') === undefined
-const start = built ? runBinary : runSource
 
 need(
   'root',
@@ -38,7 +36,7 @@ need(
   afterAll(() => network[Symbol.dispose]())
 
   async function pingFrom(netns: string, ...argv: readonly string[]) {
-    return read(await start(name, argv, { netns }))
+    return read(await runBinary(name, argv, { netns }))
   }
 
   test('ok: a VIP answers', async () => {
@@ -189,7 +187,7 @@ need(
 
   need('setpriv')('as nobody', () => {
     test('ok: the capability of the system ping is enough', async () => {
-      const run = await start(name, ['-H', network.vip], { netns: network.client, user: 'nobody' })
+      const run = await runBinary(name, ['-H', network.vip], { netns: network.client, user: 'nobody' })
       expect(read(run).state).toBe('OK')
     })
 
@@ -206,7 +204,7 @@ async function runWithoutCapability(network: Network): Promise<Run> {
   using folder = makeFolder()
   const ping = findProgram('ping') ?? ''
   copyFileSync(ping, `${folder.path}/ping`)
-  const words = built ? [`${root}dist/${name}`] : [process.execPath, `${root}plugins/${name}.ts`]
+  const words = [`${root}dist/${name}`]
   const nobody = ['setpriv', '--reuid=65534', '--regid=65534', '--clear-groups', '--inh-caps=-all']
   // A separate mount namespace: the rest of the machine keeps its ping.
   const script = 'mount --bind "$0" "$1" && shift && exec "$@"'

@@ -1,19 +1,10 @@
 import { brotliCompressSync, constants, gzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
-import { runBinary, runProgram } from '../support/binary.ts'
+import { runBinary } from '../support/binary.ts'
 import { makeIdentity } from '../support/certificate.ts'
 import { need } from '../support/need.ts'
 import { startTcp } from '../support/tcp-server.ts'
 import { makeFolder } from '../support/temporary.ts'
-
-test.each(['gather', 'later', 'judge'])('endless computing ends at the deadline: %s', async HANG => {
-  const words = [process.execPath, `${import.meta.dirname}/endless-check.ts`, '-t', '1']
-  expect(await runProgram(words, { env: { HANG }, seconds: 10 })).toMatchObject({
-    exitCode: 3,
-    stdout: 'ENDLESS UNKNOWN - check_endless did not finish within 1 s\n',
-    stderr: '',
-  })
-})
 
 /** Runs a built check, and measures its highest use of memory. */
 async function measure(name: string, argv: readonly string[]) {

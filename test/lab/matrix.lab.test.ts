@@ -1,24 +1,13 @@
-import { readFileSync } from 'node:fs'
-import { fileURLToPath } from 'node:url'
-import { afterAll, describe, expect, test } from 'vitest'
-import { isNewer } from '../../lib/parsers/keepalived/version.ts'
-import { lacks, need } from '../support/need.ts'
+import { afterAll, expect, test } from 'vitest'
+import { need } from '../support/need.ts'
 import { buildGuest } from './machine/build.ts'
 import { playedKeepalived } from './machine/keepalived.ts'
 import { planMatrix, problemsOf, type Task } from './matrix.ts'
 import { walk, withRealServer, withService } from './operations.ts'
-import { beginOfRow, rowOfImpossible } from './page.ts'
 import { makePool } from './pool.ts'
-import { dayNames, faultNames, loadDay, loadFault } from './registry.ts'
-import { splitPage } from './status/page.ts'
-import { versionOfPage } from './versions.ts'
 
-const [page] = splitPage(
-  readFileSync(fileURLToPath(new URL('../../docs/faults.md', import.meta.url)), 'utf8'),
-)
-const isHere = lacks('lab') === undefined
-if (isHere) await buildGuest()
-const { tasks } = await planMatrix(isHere ? (await playedKeepalived()).version : versionOfPage(page))
+await buildGuest()
+const { tasks } = await planMatrix((await playedKeepalived()).version)
 
 need('lab', 'binaries')('a real cluster', () => {
   // A scene that is played again must be visible in the log of CI.
@@ -47,27 +36,4 @@ need('lab', 'binaries')('a real cluster', () => {
   )
 
   test.concurrent.each(tasks.slice(last))('$kind $name', run)
-})
-
-describe('docs/faults.md', async () => {
-  const version = versionOfPage(page)
-  const faults = await Promise.all(faultNames.map(name => loadFault(name, version)))
-  const days = await Promise.all(dayNames.map(loadDay))
-  const known = [
-    ...faults.map(fault => (isNewer(fault.since, version) ? rowOfImpossible(fault) : beginOfRow(fault))),
-    ...days.map(({ title }) => `| ${title} |`),
-  ]
-
-  test('has a row for each fault and for each quiet day', () => {
-    expect(known.filter(row => !page.includes(`\n${row}`))).toEqual([])
-  })
-
-  test('has no row for a deleted fault or day', () => {
-    const rows = page.split('\n').filter(line => /^\| (?!fault|day|keepalived|\d+\.\d+\.\d+ \|)/.test(line))
-    expect(rows.filter(row => !known.some(begin => row.startsWith(begin)))).toEqual([])
-  })
-
-  test('has at least 45 faults', () => {
-    expect(faults.length).toBeGreaterThanOrEqual(45)
-  })
 })

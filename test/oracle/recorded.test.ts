@@ -4,7 +4,7 @@ import { describeUnexplained } from './explain.ts'
 import { readOurs } from './ours.ts'
 import { replay } from './recording.ts'
 
-/** `npm run record` has written their messages. CI runs only the version of Debian 12: see oracle.test.ts. */
+/** `npm run record` has written their messages. CI runs only the version of Debian 12: see oracle.system.test.ts. */
 const versions = ['2.3.3', '2.4.3']
 
 test.each(versions)(

@@ -1,34 +1,11 @@
-import { afterAll, describe, expect, test } from 'vitest'
+import { afterAll, test } from 'vitest'
 import { need } from '../support/need.ts'
-import { type Case, idOf, type Peer } from './case.ts'
-import { cases } from './cases.ts'
-import { differences } from './differences.ts'
+import { calls, rows } from './calls.ts'
+import { idOf } from './case.ts'
 import { openRunner } from './run.ts'
 
 // Users replace a peer by one of our checks, and keep the arguments of the command definition. The state must then stay
 // the same, or docs/peers.md must contain the reason.
-
-const calls = cases.flatMap(each =>
-  each.peers.map(peer => [`${peer} ${idOf(each)}`, peer, each] satisfies [string, Peer, Case]),
-)
-const rows = differences.flatMap(each => each.cases)
-
-describe('the table of differences', () => {
-  test('no case appears twice', () => {
-    const titles = calls.map(([title]) => title)
-    expect(titles.filter((title, at) => titles.indexOf(title) !== at)).toEqual([])
-  })
-
-  test('every difference belongs to a case, and no difference appears twice', () => {
-    const named = rows.flatMap(([id, theirs]) => Object.keys(theirs).map(peer => `${peer} ${id}`))
-    expect(named.filter(title => !calls.some(call => call[0] === title))).toEqual([])
-    expect(named.filter((title, at) => named.indexOf(title) !== at)).toEqual([])
-  })
-
-  test('every reason is a sentence', () => {
-    for (const { why } of differences) expect(why).toMatch(/^\S.*[^.]\.$/)
-  })
-})
 
 need(
   'peers',

@@ -8,10 +8,8 @@ import { within } from '../support/deadline.ts'
 import { hosts, type Lan, makeLan, take, vips } from '../support/lan.ts'
 import { type NeedName, need } from '../support/need.ts'
 
-type Asking = Pick<Probes, 'command' | 'findProgram'>
-
 /** Runs programs on a host of a LAN. */
-function probesOn(lan: Lan, name: 'm' | 'd1'): Asking {
+function probesOn(lan: Lan, name: 'm' | 'd1'): Pick<Probes, 'command' | 'findProgram'> {
   const [program = '', ...words] = lan[name].enter
   return {
     findProgram: world.findProgram,
@@ -81,36 +79,4 @@ need('netns', 'ndisc6')('ndisc6 on a LAN', () => {
     expect(both.ok && macsOf(both.value).toSorted()).toEqual([hosts.d1.mac, hosts.d2.mac])
     expect(await ask('m', '2001:db8::99')).toMatchObject({ ok: true, value: { sent: 3, replies: 0 } })
   }, 30_000)
-})
-
-const saying = (stderr: string): Asking => ({
-  findProgram: world.findProgram,
-  command: () =>
-    Promise.resolve({
-      ok: true,
-      value: { exitCode: 2, signal: undefined, stdout: '', stderr, cut: false },
-    }),
-})
-const request = { address: '192.0.2.10', interface: 'eth0', count: 3, quiet: false }
-const iputils = { program: '/usr/bin/arping', kind: 'iputils' } as const
-
-test('without permission, the hint shows both commands that grant it', async () => {
-  const probes = saying('arping: socket: Operation not permitted')
-  const answer = await within(5, deadline => askArp(iputils, request, probes, deadline))
-  expect(answer).toMatchObject({
-    ok: false,
-    kind: 'denied',
-    hint: expect.stringMatching(
-      /setcap cap_net_raw\+ep \/usr\/bin\/arping\. .* NOPASSWD: \S+timeout -k 0.1 60 \/usr\/bin\/arping -b -c 3 -I eth0 192\.0\.2\.10$/,
-    ),
-  })
-})
-
-test.each([
-  ['arping: Device eth0 not available.', 'unreachable'],
-  ['arping: Interface "eth0" is down', 'unreachable'],
-  ['arping: what is this', 'malformed'],
-])('%s is %s', async (stderr, kind) => {
-  const answer = await within(5, deadline => askArp(iputils, request, saying(stderr), deadline))
-  expect(answer).toMatchObject({ ok: false, kind })
 })

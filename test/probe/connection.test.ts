@@ -2,7 +2,6 @@ import { describe, expect, test } from 'vitest'
 import { connect } from '../../lib/probe/connection.ts'
 import { explainSocketError } from '../../lib/probe/socket-error.ts'
 import { within } from '../support/deadline.ts'
-import { need } from '../support/need.ts'
 import { countResources, leftBehind } from '../support/process.ts'
 import { behaviours, findRefusingPort, startTcp } from '../support/tcp-server.ts'
 
@@ -42,15 +41,6 @@ describe('opening', () => {
     const outcome = await within(5, deadline => connect({ host: '255.255.255.255', port: 80 }, deadline))
     expect(outcome).toMatchObject({ ok: false })
     expect(outcome.ok ? '' : outcome.kind).toMatch(/^(denied|unreachable)$/)
-  })
-})
-
-need('ipv6')('over IPv6', () => {
-  test('an address', async () => {
-    await using server = await startTcp(behaviours.silent, { host: '::1' })
-    const outcome = await within(5, deadline => connect({ host: '::1', port: server.port }, deadline))
-    expect(outcome).toMatchObject({ ok: true, value: { facts: { address: '::1' } } })
-    if (outcome.ok) outcome.value.socket.destroy()
   })
 })
 

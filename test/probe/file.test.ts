@@ -1,9 +1,7 @@
 import { execFileSync } from 'node:child_process'
-import { chmodSync } from 'node:fs'
 import { createServer } from 'node:net'
 import { expect, test } from 'vitest'
 import { readFile } from '../../lib/probe/file.ts'
-import { need } from '../support/need.ts'
 import { makeFolder } from '../support/temporary.ts'
 
 test.each([
@@ -64,23 +62,4 @@ test('a socket is not a regular file', async () => {
   await new Promise<void>(resolve => server.listen(path, resolve))
   expect(readFile(path, 1000)).toMatchObject({ ok: false, kind: 'malformed' })
   await new Promise(resolve => server.close(resolve))
-})
-
-need('root')('a user without permission', () => {
-  test('gets the command that grants it', () => {
-    using folder = makeFolder()
-    chmodSync(folder.path, 0o755)
-    const path = folder.write('keepalived.conf', 'auth_pass secret\n', 0o600)
-    process.seteuid?.(65_534)
-    try {
-      expect(readFile(path, 1000)).toEqual({
-        ok: false,
-        kind: 'denied',
-        text: expect.stringContaining(`'${path}'`),
-        hint: expect.stringContaining(`setfacl -m u:nagios:r ${path}`),
-      })
-    } finally {
-      process.seteuid?.(0)
-    }
-  })
 })

@@ -1,7 +1,5 @@
-import { execFile } from 'node:child_process'
 import { createSocket } from 'node:dgram'
 import { once } from 'node:events'
-import { promisify } from 'node:util'
 import { describe, expect, test } from 'vitest'
 import { newestVersion } from '../../lib/parsers/keepalived/version.ts'
 import { readFiles } from '../../lib/parsers/keepalived/whole.ts'
@@ -12,8 +10,8 @@ import { keepBusy } from '../support/busy.ts'
 import { makeIdentity } from '../support/certificate.ts'
 import { sourcesOf } from '../support/config-sources.ts'
 import { within } from '../support/deadline.ts'
-import { need } from '../support/need.ts'
 import { type Behaviour, behaviours, findRefusingPort, say, startTcp } from '../support/tcp-server.ts'
+import { answer, digest, page } from './health-page.ts'
 
 /** Repeats a check that is written as in keepalived.conf. */
 async function repeat(port: number, lines: string, seconds = 2): Promise<Verdict> {
@@ -28,17 +26,7 @@ async function repeatAt(behaviour: Behaviour, lines: string, seconds?: number): 
   await using server = await startTcp(behaviour)
   return await repeat(server.port, lines, seconds)
 }
-
-/** Answers a request, and closes the connection. */
-const answer =
-  (text: string): Behaviour =>
-  socket =>
-    socket.once('data', () => socket.end(text))
-const page = (status: string, ...headers: string[]) =>
-  answer(`HTTP/1.1 ${[status, ...headers].join('\r\n')}\r\n\r\nhello\n`)
 const get = (...lines: string[]) => `HTTP_GET {\nurl {\npath /health?key=hunter2\n${lines.join('\n')}\n}\n}`
-/** The MD5 of "hello\n". */
-const digest = 'digest b1946ac92492d2347c6235b4d2611184'
 
 test('a server is not blamed if another check has kept this process busy', async () => {
   const afterComputing: Behaviour = socket => {
@@ -95,15 +83,6 @@ describe('HTTP_GET and SSL_GET', () => {
       tls: { identity: makeIdentity({ name: 'localhost', from: -9, until: -3 }) },
     })
     expect(await repeat(server.port, 'SSL_GET {\nurl {\npath /\n}\n}')).toEqual({ result: 'passed' })
-  })
-})
-
-need('keepalived')('genhash, the program of keepalived', () => {
-  test('shows the same digest', async () => {
-    await using server = await startTcp(page('200 OK'))
-    const argv = ['-s', '127.0.0.1', '-p', `${server.port}`, '-u', '/']
-    const { stdout } = await promisify(execFile)('genhash', argv)
-    expect(stdout).toContain(digest.replace('digest ', ''))
   })
 })
 

@@ -1,18 +1,11 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { runCommand } from '../../lib/probe/command.ts'
-import { failure, success } from '../../lib/probe/outcome.ts'
+import { success } from '../../lib/probe/outcome.ts'
 import { readDefaultRoutes, readInterfaces, readRoute } from '../../lib/probe/questions/iproute.ts'
 import { world } from '../../lib/runtime/world.ts'
 import { within } from '../support/deadline.ts'
 import { need } from '../support/need.ts'
 import { makeNamespace, type Namespace } from '../support/netns.ts'
-
-const answering = (about: { exitCode?: number; stdout?: string; stderr?: string }) => ({
-  command: () =>
-    Promise.resolve(
-      success({ exitCode: 0, signal: undefined, stdout: '', stderr: '', cut: false, ...about }),
-    ),
-})
 
 need('ip')('this host, as any user', () => {
   test('has a loopback interface', async () => {
@@ -53,26 +46,5 @@ need('netns')('routes in a network namespace', () => {
   test('a missing default route is not a failure', async () => {
     const outcome = await within(5, deadline => readDefaultRoutes(4, probes(), deadline))
     expect(outcome).toEqual(success([]))
-  })
-})
-
-test.each([
-  [
-    'an ip without -j',
-    answering({ exitCode: 255, stderr: 'Option "-j" is unknown, try "ip -help".' }),
-    '"-j" is unknown',
-  ],
-  ['an ip that prints plain text', answering({ stdout: '1: lo: mtu 65536' }), '1: lo: mtu 65536'],
-])('%s is malformed', async (_, probes, text) => {
-  const outcome = await within(5, deadline => readInterfaces(probes, deadline))
-  expect(outcome).toMatchObject({ ok: false, kind: 'malformed', text: expect.stringContaining(text) })
-})
-
-test('on a host without iproute2, the hint installs it', async () => {
-  const command = () => Promise.resolve(failure('missing', 'ip is not installed'))
-  const outcome = await within(5, deadline => readInterfaces({ command }, deadline))
-  expect(outcome).toMatchObject({
-    kind: 'missing',
-    hint: expect.stringContaining('apt-get install iproute2'),
   })
 })

@@ -95,7 +95,7 @@ const closedPing = {
   grant: /setcap \S+ \$\(.*?\)/,
 } as const
 
-/** permissions.test.ts has more of them. */
+/** permissions.system.test.ts has more of them. */
 const closed: readonly Closed[] = [
   {
     ...closedConfig,

@@ -2,9 +2,8 @@ import { describe, expect, test } from 'vitest'
 import { formatService } from '../../lib/core/service.ts'
 import { parseTable } from '../../lib/parsers/ipvs/parse-table.ts'
 import { readConfig } from '../../lib/parsers/keepalived/read.ts'
-import { registry } from '../../plugins/index.ts'
 import { writeConfig, writeTable } from '../../scripts/bench/cluster.ts'
-import { commandsOf, type Plan, planBench } from '../../scripts/bench/commands.ts'
+import type { Plan } from '../../scripts/bench/commands.ts'
 import type { Command } from '../../scripts/bench/launch.ts'
 import {
   renderBeside,
@@ -17,7 +16,6 @@ import {
 } from '../../scripts/bench/report.ts'
 import { median, medianInterval, quantile, ratioOf } from '../../scripts/bench/statistics.ts'
 import { sourcesOf } from '../support/config-sources.ts'
-import { need } from '../support/need.ts'
 
 describe('statistics', () => {
   test.each([
@@ -46,25 +44,6 @@ describe('statistics', () => {
 
   test('ratios are calculated for each round, so one slow round does not matter', () => {
     expect(ratioOf([20, 200, 22], [10, 100, 11])).toEqual({ median: 2, from: 2, to: 2, interval: [2, 2] })
-  })
-})
-
-need('binaries', 'ping')('the plan', () => {
-  const ports = { tcp: 1, http: 2, https: 3, authority: '/ca.pem', clusters: '/clusters' }
-  const ours = Object.keys(registry)
-  const called = (command: Command) => ours.filter(name => command.words[0]?.endsWith(`/dist/${name}`))
-
-  test('measures the start of each check, and a real call of each check', () => {
-    const plan = planBench(ports)
-    expect([...new Set(plan.starts.flatMap(called))]).toEqual(ours)
-    expect([...new Set(plan.checks.flatMap(each => called(each.ours)))].sort()).toEqual([...ours].sort())
-  })
-
-  test('has a different title for each command', () => {
-    const plan = planBench(ports)
-    const titles = [...plan.starts, ...plan.checks.map(each => each.ours)].map(({ title }) => title)
-    expect(titles).toEqual([...new Set(titles)])
-    expect(commandsOf(plan)[1]).toBe(plan.floor)
   })
 })
 

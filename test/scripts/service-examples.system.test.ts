@@ -1,42 +1,13 @@
 import { spawnSync } from 'node:child_process'
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { describe, expect, test } from 'vitest'
-import { readCall } from '../../lib/objects/call/call.ts'
-import { generateFiles } from '../../scripts/generate.ts'
-import { checks } from '../support/contract.ts'
+import { expect, test } from 'vitest'
 import { need } from '../support/need.ts'
 import { makeFolder } from '../support/temporary.ts'
+import { blocks, files, pages } from './example-files.ts'
 
-const files = await generateFiles()
-const pages = checks.map(check => ({ check, page: files.get(`docs/checks/${check.name}.md`) ?? '' }))
-const blocks = (page: string, kind: string) =>
-  [...page.matchAll(new RegExp(`^\`\`\`${kind}\n([\\s\\S]*?)^\`\`\`$`, 'gm'))].map(([, text = '']) => text)
 const nagios = pages.flatMap(({ page }) => blocks(page, 'nagios'))
 const icinga = pages.flatMap(({ page }) => blocks(page, 'icinga2'))
-
-describe.each(pages)('the page of $check.name', ({ check, page }) => {
-  test('has a service for Nagios and one for Icinga 2 for each mode, unless it is generated', () => {
-    const expected = check.name === 'check_lvs_cluster' ? 0 : check.modes.length
-    expect(blocks(page, 'nagios')).toHaveLength(expected)
-    expect(blocks(page, 'icinga2')).toHaveLength(expected)
-  })
-
-  test('every example call is valid', () => {
-    const calls = page.matchAll(/^(?:command\[\w+\]=\S+|(check_\w+)) (.*)$/gm)
-    // No argument in the examples contains a space or a quote.
-    for (const [, name, words = ''] of calls) {
-      const plain = words.replaceAll("'", '').split(' ')
-      expect(readCall(check, plain).check).toBe(name ?? check.name)
-    }
-  })
-
-  test('each rule links to its page', () => {
-    for (const id of Object.keys(check.rules)) {
-      expect(page).toContain(`[\`${id}\`](../rules/${id}.md#${check.name})`)
-    }
-  })
-})
 
 need('nagios4', 'root')('the services for Nagios', () => {
   test('are valid in Nagios, together with the committed commands', () => {

@@ -5,7 +5,6 @@ import type { Report } from '../../lib/status/facts.ts'
 import { startDaemon } from '../daemons/daemon.ts'
 import { builtChecks } from '../daemons/nagios.ts'
 import { makeScene, type Scene } from '../daemons/scene.ts'
-import { runBinary } from '../support/binary.ts'
 import { type Host, until } from '../support/host.ts'
 import { vips } from '../support/lan.ts'
 import { need } from '../support/need.ts'
@@ -13,25 +12,6 @@ import { makeFolder } from '../support/temporary.ts'
 import { untilBound } from '../support/vrrp.ts'
 
 const program = join(builtChecks, 'lvs-checks')
-
-need('binaries')('lvs-checks status', () => {
-  test.each([
-    [['--site', '/no/site.yaml'], /^lvs is UNKNOWN: .*'\/no\/site.yaml'.*\n.*explain cluster-unreadable\n$/s],
-    [['/dev/null'], /^lvs is UNKNOWN: .*\/dev\/null/],
-    [['--ssh'], /^LVS STATUS UNKNOWN - --ssh requires --site FILE/],
-    [['--call', 'check_lvs_cluster'], /^\S+ is UNKNOWN: --call: unknown check 'check_lvs_cluster'/],
-    [
-      ['--site', '/no/site.yaml', '--html', '/dev/null'],
-      /^LVS STATUS UNKNOWN - cannot write '\/dev\/null': it is not a regular file/,
-    ],
-    [['--help'], /^lvs-checks status .*--every=TIME/s],
-  ])('%s is UNKNOWN', async (argv, expected) => {
-    expect(await runBinary('lvs-checks', ['status', ...argv])).toMatchObject({
-      exitCode: 3,
-      stdout: expect.stringMatching(expected),
-    })
-  })
-})
 
 need(
   'nrpe',

@@ -28,7 +28,7 @@ need('netns')('a run of tests on a machine without IPv6', () => {
       export default { cacheDir: '${folder.path}/cache', test: { reporters: [new TallyReporter()] } }`,
     )
     folder.write(
-      'some.test.ts',
+      'some.system.test.ts',
       `import { expect, test } from 'vitest'
       import { need } from '${root}test/support/need.ts'
       test('runs', () => expect(1).toBe(1))
@@ -49,7 +49,7 @@ need('netns')('a run of tests on a machine without IPv6', () => {
     const { exitCode, lines } = await runTests(needy, {})
     expect(exitCode).toBe(0)
     expect(lines.at(-2)).toMatch(
-      /some\.test\.ts > over IPv6 \(skipped: needs ipv6: enable IPv6 .*\) \[1 test\]$/,
+      /some\.system\.test\.ts > over IPv6 \(skipped: needs ipv6: enable IPv6 .*\) \[1 test\]$/,
     )
     expect(lines.at(-1)).toBe('1 passed, 0 failed, 1 skipped')
   })

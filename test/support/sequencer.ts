@@ -3,11 +3,11 @@ import { BaseSequencer } from 'vitest/node'
 
 /** Files that take longest, according to a run in CI. They come first, so that no worker waits for one of them at the end. */
 const longest = [
-  ...['docs/setup', 'packages/deb', 'peers/peers', 'e2e/build', 'daemons/nagios-cluster', 'lab/scenes'],
+  ...['docs/setup', 'packages/deb', 'peers/peers', 'e2e/build', 'daemons/nagios-cluster'],
   // It uses the binary for arm64 that e2e/build has built.
   ...['daemons/icinga-cluster', 'oracle/oracle', 'probe/arp', 'packages/arm64', 'e2e/vip-ping'],
   'status/command',
-].map(name => `/test/${name}.test.ts`)
+].map(name => `/test/${name}.system.test.ts`)
 
 /**
  * The longest files first, and those that share a process last, one after the other. Otherwise the order of Vitest, which knows only

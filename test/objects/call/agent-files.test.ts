@@ -1,5 +1,3 @@
-import { spawnSync } from 'node:child_process'
-import { chmodSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { type Source, sources } from '../../../lib/core/permissions.ts'
 import { readCall, wordsOf } from '../../../lib/objects/call/call.ts'
@@ -7,8 +5,6 @@ import { renderNrpeCommands } from '../../../lib/objects/call/nrpe-commands.ts'
 import { renderSudoers } from '../../../lib/objects/call/sudoers.ts'
 import { textsOf } from '../../../lib/runtime/cli/parse.ts'
 import { checks } from '../../support/contract.ts'
-import { need } from '../../support/need.ts'
-import { makeFolder } from '../../support/temporary.ts'
 
 describe('commands of NRPE', () => {
   const lines = [...renderNrpeCommands(checks).matchAll(/^command\[(\w+)\]=(\S+)(.*)$/gm)]
@@ -44,21 +40,5 @@ describe('the sudoers file', () => {
     const commands = rules.map(line => line.replace(/^.*NOPASSWD: \S+timeout -k 0.1 \d+ |\\/g, ''))
     expect(commands).toEqual(lines.map(line => line.replace(/^\S+timeout \d+ /, '')))
     for (const rule of rules) expect(rule.startsWith('#')).toBe(/eth0|192\.0\.2/.test(rule))
-  })
-})
-
-need('sudo')('visudo', () => {
-  test('accepts the file, and its examples', () => {
-    using folder = makeFolder()
-    const text = renderSudoers(checks)
-    for (const [name, content] of [
-      ['as-it-is', text],
-      ['written-out', text.replaceAll('#nagios', 'nagios')],
-    ] as const) {
-      const path = folder.write(name, content)
-      chmodSync(path, 0o440)
-      const { status, stdout, stderr } = spawnSync('visudo', ['-cf', path], { encoding: 'utf8' })
-      expect({ status, output: stdout + stderr }).toEqual({ status: 0, output: `${path}: parsed OK\n` })
-    }
   })
 })

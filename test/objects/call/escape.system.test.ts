@@ -1,65 +1,11 @@
 import { spawnSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import fc from 'fast-check'
-import { describe, expect, test } from 'vitest'
-import { quoteWord } from '../../../lib/core/shell-word.ts'
-import {
-  icingaString,
-  macroFree,
-  nagiosArgument,
-  nagiosText,
-  nrpeLine,
-} from '../../../lib/objects/call/escape.ts'
+import { expect, test } from 'vitest'
+import { icingaString, nagiosText } from '../../../lib/objects/call/escape.ts'
 import { need } from '../../support/need.ts'
 import { makeFolder } from '../../support/temporary.ts'
-
-/** Characters with a special meaning for one of the programs, and ordinary ones. */
-const characters = [
-  ...'!;$\\\'"`|&<>(){}[]*?~#%=, :\t',
-  '$$',
-  '\\!',
-  '\\;',
-  '$HOME',
-  '$ARG1$',
-  'a',
-  'B',
-  '7',
-  'ä',
-  '€',
-]
-const texts = fc
-  .array(fc.constantFrom(...characters), { minLength: 1, maxLength: 12 })
-  .map(each => each.join(''))
-const some = fc.sample(texts, { numRuns: 300, seed: 1 })
-
-describe('a shell', () => {
-  test('reads quoted words unchanged', () => {
-    expect(shellWords(some.map(quoteWord).join(' '))).toEqual(some)
-  })
-
-  test('reads the words of an NRPE line unchanged, after NRPE has replaced its macros', () => {
-    expect(shellWords(nrpeLine(some).replaceAll('$$', '$'))).toEqual(some)
-  })
-})
-
-describe('control characters', () => {
-  test.each(['two\nlines', 'a\rb', 'nul\0', 'escape\x1b[m'])('%j is refused', text => {
-    expect(() => nagiosArgument(text)).toThrow(RangeError)
-    expect(() => nagiosText(text)).toThrow(RangeError)
-    expect(() => nrpeLine(['true', text])).toThrow(RangeError)
-  })
-
-  test('an empty Nagios directive and NUL in an Icinga string are refused too', () => {
-    expect(() => nagiosText(' ')).toThrow(RangeError)
-    expect(() => icingaString('a\0')).toThrow(RangeError)
-  })
-})
-
-test('! and ; in an argument get a backslash, and every $ is doubled', () => {
-  expect(nagiosArgument('/a;b!c$d')).toBe("'/a\\;b\\!c$$d'")
-  expect(macroFree('$address$')).toBe('$$address$$')
-})
+import { some } from './hostile-texts.ts'
 
 need('nagios4', 'root')('directives of Nagios', () => {
   test('do not change, except for spaces around them', () => {
@@ -81,11 +27,6 @@ need('icinga2')('strings of Icinga 2', () => {
     expect(typeof printed === 'string' ? JSON.parse(printed) : printed).toEqual(expected)
   })
 })
-
-function shellWords(line: string): string[] {
-  const { stdout } = spawnSync('sh', ['-c', `printf '%s\\0' ${line}`], { encoding: 'utf8' })
-  return stdout.split('\0').slice(0, -1)
-}
 
 /** Nagios needs these objects before it writes anything. */
 const besides = `define command {

@@ -1,6 +1,6 @@
 import { chmodSync, chownSync, mkdirSync, readdirSync, statSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
-import { describe, expect, test } from 'vitest'
+import { expect, test } from 'vitest'
 import { aloneInItsZone, makeAuthority, writeNode } from '../../daemons/icinga-config.ts'
 import { runProgram } from '../../support/binary.ts'
 import { need } from '../../support/need.ts'
@@ -190,21 +190,5 @@ need('icinga2', 'root')('links in the configuration folder', () => {
     symlinkSync('nowhere', join(icinga.path, 'conf.d/notes'))
     const report = await run(icingaFiles(icinga, { 'conf.d/web.conf': host('other') }))
     expect(report.refused[0]?.details?.join('\n')).toMatch(/Object 'other' of type 'Host' re-defined/)
-  })
-})
-
-describe('if Icinga 2 does not read the folder', () => {
-  test('the files are written, with the command to verify them', async () => {
-    using icinga = makeIcinga()
-    using other = makeFolder()
-    const publication = { ...icingaFiles(icinga, { 'web.conf': 'nonsense' }), folder: other.path }
-    expect(await run(publication, { program: '/bin/true' })).toMatchObject({
-      written: ['web.conf'],
-      verification: {
-        kind: 'unverified',
-        reason: expect.stringContaining(other.path),
-        command: expect.stringContaining(`/bin/true daemon -C -c ${icinga.path}/icinga2.conf`),
-      },
-    })
   })
 })

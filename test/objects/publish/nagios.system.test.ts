@@ -1,7 +1,6 @@
 import { mkdirSync, renameSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { describe, expect, test } from 'vitest'
-import type { PublishSettings } from '../../../lib/objects/publish/publication.ts'
+import { expect, test } from 'vitest'
 import { need } from '../../support/need.ts'
 import {
   contentOf,
@@ -167,35 +166,6 @@ need('nagios4', 'root')('the copy of nagios.cfg', () => {
     const report = await run(nagiosFilesOf(live, { 'web.cfg': good }))
     expect(report).toMatchObject({ written: ['web.cfg'], verification: { kind: 'verified' } })
     expect((await run(nagiosFilesOf(live, { 'web.cfg': 'nonsense' }))).refused).toHaveLength(1)
-  })
-})
-
-describe('if Nagios does not read the folder', () => {
-  const publish = (live: LiveNagios, settings: PublishSettings, main?: string) =>
-    run({ ...nagiosFilesOf(live, { 'web.cfg': 'nonsense' }), main: main ?? live.main }, settings)
-
-  test('the files are written, with the command to verify them, but not with --verify', async () => {
-    using live = makeNagios()
-    const main = live.write('other.cfg', 'cfg_file=base.cfg\n')
-    const refused = await publish(live, { program: '/bin/true', verify: true }, main)
-    expect(refused.refused[0]?.hint).toContain(`/bin/true -v ${main}`)
-    expect(contentOf(live.folder)).toEqual({})
-    expect(await publish(live, { program: '/bin/true' }, main)).toMatchObject({
-      written: ['web.cfg'],
-      verification: { kind: 'unverified', command: expect.stringContaining(`/bin/true -v ${main}`) },
-    })
-  })
-
-  test.each([
-    ['/no/such/nagios4', undefined],
-    ['/bin/true', '/no/such/nagios.cfg'],
-  ])('%s -v %s is refused', async (program, main) => {
-    using live = makeNagios()
-    using temporary = ownTemporary()
-    const report = await publish(live, { program }, main)
-    expect(report.refused[0]?.message).toContain('/no/such/')
-    expect(contentOf(live.folder)).toEqual({})
-    expect(temporary.list()).toEqual([])
   })
 })
 

@@ -6,7 +6,7 @@ import { virtualServerKeywords } from './virtual-server.ts'
 import { vrrpKeywords } from './vrrp.ts'
 
 /**
- * All keywords of keepalived 2.2.7 as Debian builds it, and later ones (`since`). test/oracle/keywords.test.ts
+ * All keywords of keepalived 2.2.7 as Debian builds it, and later ones (`since`). test/oracle/keywords.system.test.ts
  * compares those of 2.2.7 with the program itself. The later ones are from keepalived's source and manual.
  */
 export const rootKeywords: RootKeywords = {

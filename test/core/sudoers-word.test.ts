@@ -1,0 +1,6 @@
+import { expect, test } from 'vitest'
+import { sudoersWord } from '../../lib/core/sudoers-word.ts'
+
+test.each(['', ' ', 'a ', 'two\nlines', 'a\rb'])('%j is refused', word => {
+  expect(() => sudoersWord(word)).toThrow(RangeError)
+})

@@ -1,0 +1,37 @@
+import { expect, test } from 'vitest'
+import type { Probes } from '../../lib/probe/probes.ts'
+import { askArp } from '../../lib/probe/questions/arp.ts'
+import { world } from '../../lib/runtime/world.ts'
+import { within } from '../support/deadline.ts'
+
+const saying = (stderr: string): Pick<Probes, 'command' | 'findProgram'> => ({
+  findProgram: world.findProgram,
+  command: () =>
+    Promise.resolve({
+      ok: true,
+      value: { exitCode: 2, signal: undefined, stdout: '', stderr, cut: false },
+    }),
+})
+const request = { address: '192.0.2.10', interface: 'eth0', count: 3, quiet: false }
+const iputils = { program: '/usr/bin/arping', kind: 'iputils' } as const
+
+test('without permission, the hint shows both commands that grant it', async () => {
+  const probes = saying('arping: socket: Operation not permitted')
+  const answer = await within(5, deadline => askArp(iputils, request, probes, deadline))
+  expect(answer).toMatchObject({
+    ok: false,
+    kind: 'denied',
+    hint: expect.stringMatching(
+      /setcap cap_net_raw\+ep \/usr\/bin\/arping\. .* NOPASSWD: \S+timeout -k 0.1 60 \/usr\/bin\/arping -b -c 3 -I eth0 192\.0\.2\.10$/,
+    ),
+  })
+})
+
+test.each([
+  ['arping: Device eth0 not available.', 'unreachable'],
+  ['arping: Interface "eth0" is down', 'unreachable'],
+  ['arping: what is this', 'malformed'],
+])('%s is %s', async (stderr, kind) => {
+  const answer = await within(5, deadline => askArp(iputils, request, saying(stderr), deadline))
+  expect(answer).toMatchObject({ ok: false, kind })
+})
