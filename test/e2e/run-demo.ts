@@ -1,0 +1,17 @@
+import { spawnSync } from 'node:child_process'
+import { fileURLToPath } from 'node:url'
+import { expect } from 'vitest'
+
+const script: string = fileURLToPath(new URL('../../scripts/demo.ts', import.meta.url))
+
+/** Runs the demo of `npm start`, and expects a sentence and a picture for the healthy and for the broken cluster. */
+export function expectDemo(wrapper: readonly string[] = []): void {
+  const [program = '', ...argv] = [...wrapper, process.execPath, script]
+  const { status, stdout, stderr } = spawnSync(program, argv, { encoding: 'utf8', timeout: 90_000 })
+  expect({ status, stderr }).toEqual({ status: 0, stderr: '' })
+  const [, healthy, broken] = stdout.split('$ lvs-checks status --site shop.yaml\n')
+  expect(healthy).toMatch(/^shop is OK: .*\n\nclients\n/)
+  expect(broken).toMatch(/^shop is CRITICAL: .* 1 of 3 real servers fails: 127\.0\.0\.12:\d+ \(503 /)
+  expect(broken).toMatch(/└─ 127\.0\.0\.10:\d+ {2}rr DR {2}<== CRITICAL, look here\n/)
+  expect(stdout).not.toContain('UNKNOWN')
+}
