@@ -25,10 +25,10 @@ const help = `npm run bench [-- OPTIONS]
 Prints what start-up and a check cost, as ratios from one run. It takes up to twenty minutes; leave the machine alone.
 
   --rounds N   rounds after the warm-up, 31 by default
-  --write      write docs/bench.md as well
+  --write      write scripts/bench/results.md as well; npm run generate then updates docs/bench.md
   --help       this text
 `
-const page = fileURLToPath(new URL('../docs/bench.md', import.meta.url))
+const page = fileURLToPath(new URL('bench/results.md', import.meta.url))
 const script = (name: string) => fileURLToPath(new URL(`bench/${name}`, import.meta.url))
 
 process.exitCode = await main(process.argv.slice(2))
@@ -86,7 +86,7 @@ function renderPage(
   const [processor] = cpus()
   const missing = plan.missing.length === 0 ? '' : ` Not installed here: ${plan.missing.join(', ')}.`
   const lines = [
-    '# What a check costs',
+    '# Results of the benchmark',
     '',
     'Written by `npm run bench -- --write`. Compare only the ratios: times differ between machines, and from hour to hour.',
     '',
@@ -100,9 +100,10 @@ function renderPage(
     '',
     '## Reached?',
     '',
-    ...renderTargets(plan, costs),
+    ...renderTargets(plan, costs, served),
     '',
     'The brackets contain the 95 % confidence interval of the median. A target is reached if the whole interval is below it.',
+    'The rows of `serve` are single measurements, without an interval.',
     '',
     '## Beside the plugins of monitoring-plugins',
     '',
@@ -113,7 +114,7 @@ function renderPage(
     `## Under Nagios, with ${services} services`,
     '',
     'The CPU time of the workers of Nagios, of their programs, and of `lvs-checks serve`, divided by the results within 20 s.',
-    'The target of `serve` is 0.10 for TCP and HTTP. With fewer checks a second, each one finds the caches of the processor colder.',
+    'With fewer checks a second, each one finds the caches of the processor colder.',
     '',
     ...(served.length === 0 ? ['Not measured: nagios4 is not installed.'] : renderServed(served)),
     '',

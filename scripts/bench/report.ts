@@ -88,6 +88,8 @@ const targets: Readonly<Record<string, number>> = {
 }
 /** The target for the peak memory of each check, in MB. */
 const memoryTarget = 55
+/** The target for the CPU time of TCP and HTTP in `lvs-checks serve`, as a share of that of the plugin in C. */
+const serveTarget = 0.1
 
 function targetOf(title: string): number | undefined {
   return title.endsWith(', --help') ? 1.05 : targets[title]
@@ -98,7 +100,7 @@ function judge({ interval: [low, high] }: Ratio, limit: number): string {
   return high <= limit ? 'yes' : low > limit ? 'no' : 'too close to tell'
 }
 
-export function renderTargets(plan: Plan, costs: Costs): string[] {
+export function renderTargets(plan: Plan, costs: Costs, served: readonly Served[] = []): string[] {
   const commands = [...plan.starts, ...plan.checks.map(each => each.ours)]
   const rows = commands.flatMap(command => {
     const limit = targetOf(command.title)
@@ -109,7 +111,21 @@ export function renderTargets(plan: Plan, costs: Costs): string[] {
     return [[command.title, `≤ ${limit}`, shown, judge(measured, limit)]]
   })
   const memory = plan.checks.map(({ ours }) => judgeMemory(costs, ours))
-  return renderTable(['call', 'target', 'measured', 'reached?'], [...rows, ...memory])
+  return renderTable(['call', 'target', 'measured', 'reached?'], [...rows, ...memory, ...judgeServed(served)])
+}
+
+function judgeServed(rows: readonly Served[]): string[][] {
+  return rows.flatMap(row => {
+    const share: number | undefined = compareWithPeer(row, rows)
+    if (row.way !== 'serve' || !['TCP', 'HTTP'].includes(row.title) || share === undefined) return []
+    const title = `${row.title} in serve, ${row.perSecond.toFixed(0)} checks a second, CPU / plugin in C`
+    return [[title, `≤ ${serveTarget}`, share.toFixed(2), share <= serveTarget ? 'yes' : 'no']]
+  })
+}
+
+function compareWithPeer({ title, cpuMs }: Served, rows: readonly Served[]): number | undefined {
+  const peer: Served | undefined = rows.find(each => each.title === title && each.way.startsWith('check_'))
+  return peer === undefined ? undefined : cpuMs / peer.cpuMs
 }
 
 function judgeMemory(costs: Costs, command: Command): string[] {
@@ -125,9 +141,9 @@ function judgeMemory(costs: Costs, command: Command): string[] {
 
 /** The CPU time of a check under Nagios, compared with the plugin in C that does the same. */
 export function renderServed(rows: readonly Served[]): string[] {
-  const cells = rows.map(({ title, way, perSecond, cpuMs, nagiosMs }) => {
-    const peer = rows.find(each => each.title === title && each.way.startsWith('check_'))
-    const share = peer === undefined ? '' : (cpuMs / peer.cpuMs).toFixed(2)
+  const cells = rows.map(row => {
+    const { title, way, perSecond, cpuMs, nagiosMs } = row
+    const share: string = compareWithPeer(row, rows)?.toFixed(2) ?? ''
     return [`${title}, ${way}`, perSecond.toFixed(0), cpuMs.toFixed(2), share, nagiosMs.toFixed(2)]
   })
   return renderTable(['check', 'checks a second', 'CPU ms', 'CPU / plugin in C', 'Nagios itself, ms'], cells)

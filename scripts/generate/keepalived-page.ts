@@ -75,15 +75,26 @@ export function renderKeepalivedPage(): string {
     '',
     '## Values',
     '',
+    '[keepalived-values.md](keepalived-values.md) lists the values that each keyword accepts.',
+    '',
+    '## The model',
+    '',
+    'The tests also compare our model with the dumps of a running keepalived (SIGUSR1), and with its table in the kernel.',
+  ]
+  return `${lines.join('\n')}\n`
+}
+
+/** docs/keepalived-values.md */
+export function renderValuesPage(): string {
+  const lines: string[] = [
+    '# The values that keepalived accepts',
+    '',
+    '[check_keepalived_config](checks/check_keepalived_config.md) compares each value in keepalived.conf with this table.',
     'keepalived ignores a line with another value, unless the last column says otherwise.',
     '',
     '| keyword | value | keepalived |',
     '| --- | --- | --- |',
     ...listValues(),
-    '',
-    '## The model',
-    '',
-    'The dumps of running keepaliveds (SIGUSR1) and the kernel tables beside them agree with our model.',
   ]
   return `${lines.join('\n')}\n`
 }

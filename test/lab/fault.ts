@@ -47,7 +47,7 @@ export interface Named {
 export interface Fault {
   /** The first version of keepalived that can have this fault, such as `2.4.0`. Default: all. */
   readonly since?: string
-  /** A description of the fault, for the table in docs/faults.md. */
+  /** A description of the fault, for the table in test/lab/faults.md. */
   readonly title: string
   readonly kind: Kind
   /** The steps that cause it. The time starts after the last one. */

@@ -31,25 +31,27 @@ Starts two directors with keepalived and IPVS, five real servers and a monitorin
   (nothing)        starts the cluster, shows its table, and lists all faults
   FAULT...         causes a fault, and prints the reports of all checks before, during and after it
   DAY...           runs a quiet day: work that must not cause alarms
-  matrix [--write] runs all faults and quiet days; --write updates docs/faults.md
+  matrix [--write] runs all faults and quiet days; --write updates test/lab/faults.md
   status [--write] [--binary] [NAME...]
-                   asks lvs-checks status about each fault, pair of faults and quiet day; --write updates docs/faults.md
+                   asks lvs-checks status about each fault, pair of faults and quiet day; --write updates test/lab/faults.md
   operations [--write]
                    adds and removes a real server and a service; --write updates docs/operations.md
   unlisted [--write] [FILE or WORD...]
-                   plays faults that no rule was written for, and counts how many are named; --write updates docs/unlisted.md
+                   plays the faults outside the matrix, and counts how many are named; --write updates test/lab/unlisted.md
   soak [MINUTES]   runs the cluster under load, with a failing health check; default: 30 minutes
   shell [HOST]     opens a shell in the lab or on a host: d1 d2 r1 r2 r3 r4 n1 x m
   build            only downloads and unpacks the packages
 
 The lab runs Debian's keepalived. LAB_KEEPALIVED=/path/to/keepalived runs another one. Then matrix --write only adds a row for this
-version to docs/faults.md.
+version to test/lab/faults.md.
+
+After --write, run npm run generate: it updates the summary in docs/faults.md.
 
 Faults: ${faultNames.join(', ')}
 Quiet days: ${dayNames.join(', ')}
 `
 
-const faultsPage = fileURLToPath(new URL('../../docs/faults.md', import.meta.url))
+const faultsPage = fileURLToPath(new URL('faults.md', import.meta.url))
 
 const say = (text: string) => process.stdout.write(`${text}\n`)
 
@@ -204,7 +206,7 @@ async function playMatrix(words: readonly string[]): Promise<number> {
       faultsPage,
       isDebian ? renderFaultsPage(results) + splitPage(page)[1] : updateRecord(page, record),
     )
-    say('wrote docs/faults.md')
+    say('wrote test/lab/faults.md')
   }
   return failed.length > 0 ? 2 : 0
 }

@@ -18,10 +18,8 @@ describe('docs/operations.md', () => {
   })
 
   test('reports no failed request in any of the four procedures', () => {
-    const served = lines
-      .slice(0, lines.indexOf('## What not to do'))
-      .filter(line => /^Clients sent \d+ requests\. None failed, and the slowest took [\d.]+ s\.$/.test(line))
-    expect(served).toHaveLength(operations.length)
+    expect(page).toMatch(/In the four procedures, 0 of [1-9]\d+ requests failed\./)
+    expect(operations).toHaveLength(4)
   })
 })
 

@@ -7,11 +7,9 @@ import { dayNames, faultNames, loadDay, loadFault } from './registry.ts'
 import { splitPage } from './status/page.ts'
 import { versionOfPage } from './versions.ts'
 
-const [page] = splitPage(
-  readFileSync(fileURLToPath(new URL('../../docs/faults.md', import.meta.url)), 'utf8'),
-)
+const [page] = splitPage(readFileSync(fileURLToPath(new URL('faults.md', import.meta.url)), 'utf8'))
 
-describe('docs/faults.md', async () => {
+describe('test/lab/faults.md', async () => {
   const version = versionOfPage(page)
   const faults = await Promise.all(faultNames.map(name => loadFault(name, version)))
   const days = await Promise.all(dayNames.map(loadDay))

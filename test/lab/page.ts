@@ -6,7 +6,7 @@ import type { Outcome } from './matrix.ts'
 import type { PeerAnswer } from './peers.ts'
 import { lanes } from './pool.ts'
 
-/** The chapters of docs/faults.md. */
+/** The chapters of test/lab/faults.md. */
 const chapters: Readonly<Record<Kind, string>> = {
   director: 'Directors',
   configuration: 'keepalived.conf',
@@ -36,14 +36,14 @@ export interface Results {
   readonly records: string
 }
 
-/** docs/faults.md */
+/** test/lab/faults.md */
 export function renderFaultsPage({ outcomes, impossible, date, version, records }: Results): string {
   const faults = outcomes.flatMap(each => (each.kind === 'fault' ? each.played : []))
   const days = outcomes.flatMap(each => (each.kind === 'day' ? each.lived : []))
   const kinds = (Object.keys(chapters) as Kind[]).filter(kind =>
     faults.some(({ fault }) => fault.kind === kind),
   )
-  return `# Which faults the checks find, and how fast
+  return `# Results of the lab, fault by fault
 
 Made by \`npm run lab -- matrix --write\` on ${date.toISOString().slice(0, 10)}. The lab caused each of these faults in a real cluster: two directors with keepalived and IPVS,
 five real servers and a monitoring host, with keepalived ${version}. The cluster ran in a user-mode Linux on ${cpus().length} x ${cpus()[0]?.model ?? 'unknown'}, Linux ${release().split('-')[0]}, and the checks

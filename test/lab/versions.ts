@@ -1,6 +1,6 @@
 import { isNewer } from '../../lib/parsers/keepalived/version.ts'
 
-/** What happened when a version of keepalived played the matrix: one row in docs/faults.md. */
+/** What happened when a version of keepalived played the matrix: one row in test/lab/faults.md. */
 export interface Record {
   readonly version: string
   readonly date: Date
@@ -24,15 +24,15 @@ export function addRecord(page: string, record: Record): string {
   return `${sorted.join('\n')}\n`
 }
 
-/** Changes nothing else in docs/faults.md, because its other tables are those of Debian's version. */
+/** Changes nothing else in test/lab/faults.md, because its other tables are those of Debian's version. */
 export function updateRecord(page: string, record: Record): string {
   return page.replace(rows, () => addRecord(page, record))
 }
 
-/** The version of keepalived that docs/faults.md was made with. */
+/** The version of keepalived that test/lab/faults.md was made with. */
 export function versionOfPage(page: string): string {
   const [, version] = /with keepalived (\d+\.\d+\.\d+)/.exec(page) ?? []
-  if (version === undefined) throw new Error('docs/faults.md does not name its version of keepalived')
+  if (version === undefined) throw new Error('test/lab/faults.md does not name its version of keepalived')
   return version
 }
 

@@ -124,6 +124,10 @@ describe('report', () => {
     })
     const rows = [row('TCP', 'check_tcp', 2), row('HTTP', 'check_http', 4), row('HTTP', 'serve', 0.4)]
     expect(renderServed(rows).at(-1)).toBe('| HTTP, serve | 300 | 0.40 | 0.10 | 0.10 |')
+    expect(renderTargets(plan, costs, [...rows, row('TCP', 'serve', 0.3)]).slice(-2)).toEqual([
+      '| HTTP in serve, 300 checks a second, CPU / plugin in C | ≤ 0.1 | 0.10 | yes |',
+      '| TCP in serve, 300 checks a second, CPU / plugin in C | ≤ 0.1 | 0.15 | no |',
+    ])
   })
 })
 

@@ -88,7 +88,7 @@ test('a real server is not the cause of an outage while no director has the VIPs
   ])
 })
 
-test('without a cause, it says what is certain, and where to look in the order of the handbook', () => {
+test('without a cause, it says what is certain, and where to look in the order of work', () => {
   expect(
     show(withReports(healthy, refused(8080)))
       .split('\n')

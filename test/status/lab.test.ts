@@ -12,7 +12,7 @@ import { recorded, recordings, show } from './support.ts'
 // The facts are those that `npm run lab -- status --write` has recorded in a real cluster.
 
 const read = (name: string) => readFileSync(new URL(`../../${name}`, import.meta.url), 'utf8')
-const page = read('docs/faults.md')
+const page = read('test/lab/faults.md')
 const scenes = await listScenes(versionOfPage(page))
 
 test('there is a recording for each scene, and for no other one', () => {
@@ -43,7 +43,7 @@ describe.each(scenes)('$name', ({ name, faults }) => {
   })
 })
 
-test('docs/faults.md has the sentences of the recordings: npm run lab -- status --write --recorded', () => {
+test('test/lab/faults.md has the sentences of the recordings: npm run lab -- status --write --recorded', () => {
   expect(splitPage(page)[1]).toBe(renderStatusChapters(scenes, recordings))
 })
 

@@ -28,7 +28,7 @@ need(
     expect(stdout).toContain('the agents of 1999 real servers were not asked')
     expect(stdout.split('\n').length).toBeLessThanOrEqual(24)
     expect(megabytes).toBeLessThan(400)
-    // Other tests run at the same time, so the wall time says nothing. docs/status.md has the figures.
+    // Other tests run at the same time, so the wall time says nothing. docs/bench.md has the figures.
     expect(cpuSeconds).toBeLessThan(10)
   }, 90_000)
 })

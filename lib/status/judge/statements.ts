@@ -2,7 +2,7 @@ import type { State } from '../../core/state.ts'
 import type { Atlas, Subjects } from '../atlas.ts'
 import type { ClusterFacts, Problem, Report } from '../facts.ts'
 
-/** In the order in which the handbook looks for a fault. */
+/** In the order in which an operator looks for a fault. */
 export const places = ['monitoring host', 'director', 'real server', 'VIP', 'service'] as const
 export type Place = (typeof places)[number]
 

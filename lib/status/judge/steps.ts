@@ -64,7 +64,7 @@ function adviseSilent({ place, rule, host }: Statement, { layout }: Scene): stri
   return `Check whether ${host} is running, and whether a director reaches it: ping ${address}`
 }
 
-/** In the order of the handbook: director, real server, VIP, service. */
+/** In the order of work: director, real server, VIP, service. */
 function listPlacesToLook({ cause, alike }: Incident, { layout, atlas, holders }: Scene): Step[] {
   const [vip = cause.host] = cause.vips
   const [service] = cause.services

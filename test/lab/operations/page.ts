@@ -1,5 +1,5 @@
 import { escapeCell } from '../../../scripts/generate/cell.ts'
-import { operations, type Requests, type Walk } from '../operations.ts'
+import { operations, type Walk } from '../operations.ts'
 import { mistakes } from './mistakes.ts'
 import type { Ask, Mistake, Operation, OperationStep } from './operation.ts'
 import { asked } from './watches.ts'
@@ -13,9 +13,8 @@ export function renderOperationsPage(seen?: Walk): string {
 
 How to add and remove a real server or a service on a pair of directors, and what each check reports at each step.
 
-Made by \`npm run lab -- operations --write\`${seen === undefined ? anything : ` on ${new Date().toISOString().slice(0, 10)}`}. It ran every step in [the lab](lab.md), a
-cluster of two directors with keepalived and IPVS, and the tables show what the checks printed there. At the same time clients
-used all services, one after the other. In the four procedures they sent ${totalOf(seen)}.
+\`npm run lab -- operations --write\` runs every step in [the lab](lab.md), and writes what the checks print into the tables.
+Meanwhile, clients use all services. In the four procedures, ${totalOf(seen)} requests failed.
 
 d1 is the active director, and d2 is the standby director. The monitoring host m has copies of both keepalived.conf in
 /run/lvs, and each real server has a copy of that of d1. Run all commands as root.
@@ -37,7 +36,7 @@ one file has changed. If it is not OK after the last step, you have forgotten on
 ${operations.map(each => operationOf(each, seen)).join('')}
 ## What not to do
 
-The lab made these mistakes too, each on a healthy cluster. [faults.md](faults.md) has many more.
+The lab makes these mistakes too, each on a healthy cluster. [faults.md](faults.md) has many more.
 ${mistakes.map(each => mistakeOf(each, seen)).join('')}
 ## The checks
 
@@ -55,8 +54,6 @@ function operationOf(operation: Operation, seen: Walk | undefined): string {
 ## ${title}
 
 ${intro}
-
-Clients sent ${countsOf(seen?.requests.get(operation))}.
 ${steps.map((step, index) => stepOf(step, index + 1, seen)).join('')}`
 }
 
@@ -73,8 +70,7 @@ function stepOf(step: OperationStep, number: number, seen: Walk | undefined): st
 function mistakeOf(mistake: Mistake, seen: Walk | undefined): string {
   const { title, on, commands, why } = mistake
   const typed = `On ${on.join(' and ')}:\n\n\`\`\`sh\n${commands.join('\n')}\n\`\`\`\n`
-  const requests = `Clients sent ${countsOf(seen?.requests.get(mistake))}.`
-  return `\n### ${title}\n\n${typed}\n${why}\n\n${requests}\n${answersOf(mistake, seen)}`
+  return `\n### ${title}\n\n${typed}\n${why}\n${answersOf(mistake, seen)}`
 }
 
 function answersOf(step: OperationStep | Mistake, seen: Walk | undefined): string {
@@ -88,22 +84,9 @@ function rowOf({ by, state, rule }: Ask, line: string | undefined): string {
 }
 
 function totalOf(seen: Walk | undefined): string {
-  const all = operations.flatMap(each => seen?.requests.get(each) ?? [])
-  if (seen === undefined) return countsOf(undefined)
-  return countsOf({
-    count: all.reduce((sum, { count }) => sum + count, 0),
-    slowest: Math.max(...all.map(({ slowest }) => slowest)),
-    failed: all.flatMap(({ failed }) => failed),
-  })
-}
-
-function countsOf(requests: Requests | undefined): string {
-  if (requests === undefined) {
-    return `${anything} requests. ${anything} failed, and the slowest took ${anything} s`
-  }
-  const { count, slowest, failed } = requests
-  const bad = failed.length === 0 ? 'None' : failed.length
-  return `${count} requests. ${bad} failed, and the slowest took ${(slowest / 1000).toFixed(1)} s`
+  if (seen === undefined) return `${anything} of ${anything}`
+  const all = operations.flatMap(each => seen.requests.get(each) ?? [])
+  return `${all.flatMap(({ failed }) => failed).length} of ${all.reduce((sum, { count }) => sum + count, 0)}`
 }
 
 function watchesAsked() {

@@ -5,7 +5,7 @@ import { extrasOf, type StatusScene } from './scenes.ts'
 
 const heading = '\n## One sentence for each fault\n'
 
-/** docs/faults.md: the results of the matrix, and those of `lvs-checks status`. */
+/** test/lab/faults.md: the results of the matrix, and those of `lvs-checks status`. */
 export function splitPage(page: string): [matrix: string, status: string] {
   const at = page.indexOf(heading)
   return at < 0 ? [page, ''] : [page.slice(0, at), page.slice(at)]

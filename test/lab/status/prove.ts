@@ -8,7 +8,7 @@ import { renderStatusChapters, splitPage } from './page.ts'
 import { readRecordings, record } from './recordings.ts'
 import { listScenes, playScene, type StatusScene } from './scenes.ts'
 
-const faultsPage = new URL('../../../docs/faults.md', import.meta.url)
+const faultsPage = new URL('../faults.md', import.meta.url)
 
 /** `npm run lab -- status`. With `--recorded`, it plays nothing: the page is made again from the last recordings. */
 export async function proveStatus(words: readonly string[], say: (text: string) => void): Promise<number> {
@@ -48,7 +48,7 @@ export async function proveStatus(words: readonly string[], say: (text: string) 
   if (isWriting) {
     const [matrix] = splitPage(readFileSync(faultsPage, 'utf8'))
     writeFileSync(faultsPage, matrix + renderStatusChapters(all, readRecordings()))
-    say('wrote docs/faults.md')
+    say('wrote test/lab/faults.md')
   }
   return passed === chosen.length ? 0 : 2
 }

@@ -5,7 +5,7 @@ import { lanes, makePool } from '../pool.ts'
 import { type Measured, measure, type Score } from './measure.ts'
 import { sets, type Unlisted } from './unlisted.ts'
 
-const page = fileURLToPath(new URL('../../../docs/unlisted.md', import.meta.url))
+const page = fileURLToPath(new URL('../unlisted.md', import.meta.url))
 
 const unlisted = Object.values(sets).flat()
 
@@ -42,7 +42,7 @@ export async function measureUnlisted(
   say(summarize(scores))
   if (words.includes('--write')) {
     writeFileSync(page, renderPage(results, readFileSync(page, 'utf8')))
-    say('wrote docs/unlisted.md')
+    say('wrote test/lab/unlisted.md')
   }
   return scores.includes('false alarm') || scores.includes('not played') ? 2 : 0
 }
@@ -68,26 +68,23 @@ function summarize(scores: readonly string[]): string {
 /** All faults need more than an hour. So a run replaces only the rows of those that it has played. */
 function renderPage(results: readonly Result[], old: string): string {
   const rows = new Map(old.split('\n').map(row => [row.slice(2).split(' | ')[0], row]))
-  const today = new Date().toISOString().slice(0, 10)
   for (const [{ title }, { score, alarms }] of results) {
     const [by = '', line = ''] = alarms.slice(0, 1).flatMap(first => [first.by, firstLine(first.verdict)])
-    rows.set(title, `| ${title} | ${score} | ${today} | ${by} | ${line.replaceAll('|', '\\|')} |`)
+    rows.set(title, `| ${title} | ${score} | ${by} | ${line.replaceAll('|', '\\|')} |`)
   }
   const titles = new Set(unlisted.map(({ title }) => title))
   const known = [...titles].flatMap(title => rows.get(title) ?? [])
-  return `# Faults that no rule was written for
+  return `# Faults outside the matrix: the last result of each
 
-[faults.md](faults.md) shows that the checks find known faults. The faults on this page were written to measure how they deal with others.
-Many have led to new rules since. [ADR 0013](adr/0013-follow-the-packet.md) shows how many were named at first sight.
+Many rules were written for these faults after their first run. So this page does not show how the checks deal with new faults:
+[docs/unlisted.md](../../docs/unlisted.md) has that figure, and explains the results.
 
 \`npm run lab -- unlisted --write\` has recorded ${known.length} of ${titles.size} entries here: ${summarize(known.map(row => row.split(' | ')[1] ?? ''))}.
 
-"named": a statement contains the words that the fault declares as its cause. "noticed": checks report something else, mostly its effect.
-"quiet": this is not a fault, and nobody reports anything. The watches "as root" may read the packet filter, like a monitoring agent with the
-lines for sudo of [permissions.md](permissions.md).
+The watches "as root" may read the packet filter, like an agent with the lines for sudo of [permissions.md](../../docs/permissions.md).
 
-| fault | result | played | watch | first line |
-|---|---|---|---|---|
+| fault | result | watch | first line |
+|---|---|---|---|
 ${known.join('\n')}
 `
 }

@@ -16,7 +16,7 @@ import { realServer } from './real-server.ts'
 import { variants } from './variants.ts'
 
 /**
- * A fault that no rule was written for. The matrix shows that the checks find known faults. These faults measure how well they name
+ * A fault that was written without a rule for it. The matrix shows that the checks find known faults. These faults measure how well they name
  * the others.
  */
 export interface Unlisted {

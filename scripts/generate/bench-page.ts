@@ -1,0 +1,67 @@
+import { findText, type Row, readTables } from './read-tables.ts'
+
+/** Rows of the table "Figures", with their titles for users. */
+const starts: Readonly<Record<string, string>> = {
+  'TCP, ours': 'check_vip_service --tcp',
+  'TCP, check_tcp': 'for comparison: check_tcp',
+  'HTTP, ours': 'check_vip_service',
+  'HTTP, check_http': 'for comparison: check_http',
+  'HTTPS, ours': 'check_vip_service with HTTPS',
+  'ping, 1 packet, ours': 'check_vip_ping, 1 packet',
+  'director, on it, ours': 'check_lvs_director',
+  'real server, on it, ours': 'check_lvs_realserver',
+  'drift, 40 real servers, ours': 'check_ipvs_drift, 40 real servers',
+  'drift, 10000 real servers, ours': 'check_ipvs_drift, 10,000 real servers',
+}
+
+/** docs/bench.md: the figures for users, from the tables that the benchmark has written to scripts/bench/results.md. */
+export function renderBenchSummary(results: string): string {
+  const tables: Map<string, Row[]> = readTables(results)
+  const underNagios: Row[] = [...tables].find(([heading]) => heading.startsWith('Under Nagios'))?.[1] ?? []
+  const served: Row[] = underNagios.filter(({ check = '' }) => check.endsWith(', serve'))
+  const verdicts = Map.groupBy(tables.get('Reached?') ?? [], row => row['reached?'])
+  const count = (verdict: string): number => verdicts.get(verdict)?.length ?? 0
+  return `# What a check costs
+
+Each start of a check costs much more than that of a plugin in C, because the program contains Node.js.
+[\`lvs-checks serve\`](serve.md) avoids the start.
+
+Measured by \`npm run bench -- --write\` on ${findText(results, /^\d{4}-\d\d-\d\d, .*/m)}
+A load above the number of processors distorts the times: read them as orders of magnitude.
+
+## One start
+
+The median of ${findText(results, /\d+ rounds/)}, with servers on the loopback.
+
+| call | CPU ms | peak MB |
+|---|---:|---:|
+${Object.entries(starts)
+  .flatMap(([command, title]) => {
+    const row: Row | undefined = tables.get('Figures')?.find(each => each.command === command)
+    return row === undefined ? [] : `| ${title} | ${row['CPU ms']} | ${row['peak MB']} |`
+  })
+  .join('\n')}
+
+## With serve, under Nagios
+
+| check | checks a second | CPU ms | compared with the plugin in C |
+|---|---:|---:|---:|
+${served.map(row => `| ${row.check?.replace(', serve', '')} | ${row['checks a second']} | ${row['CPU ms']} | ${row['CPU / plugin in C']} |`).join('\n')}
+
+[scripts/bench/results.md](../scripts/bench/results.md) in the source has all tables and the method.
+Of its targets, ${count('yes')} are reached, ${count('no')} are missed, and ${count('too close to tell')} are too close to tell.
+
+## A large cluster
+
+These are separate measurements on two processors, with 500 virtual servers and 2,000 real servers. The benchmark does not repeat them.
+\`test/status/large-site.ts\` builds the cluster for \`lvs-checks status\`.
+
+| run | cost |
+|---|---|
+| \`lvs-checks status\`, healthy: 6,000 connections | 3 to 4 s and 165 MB; 0.16 to 0.26 of the CPU time of check_tcp and check_http for these connections |
+| the same with eight silent real servers | 12 s |
+| the same with all VIPs silent | about 25 s |
+| check_lvs_director | about 640 ms of CPU, of which 100 ms follow the packets |
+| the same as root, with 500 rules in the packet filter | 240 ms follow the packets |
+`
+}
