@@ -17,9 +17,9 @@ export class BuildProblem extends Error {}
 const cache = join(root, 'node_modules/.cache/lvs-checks')
 const run = promisify(execFile)
 
-/** The version of Node in package.json, which the binaries contain. */
+/** The version of Node in lib/package.json, which the binaries contain. */
 export function nodeVersion(): string {
-  const manifest = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as {
+  const manifest = JSON.parse(readFileSync(join(root, 'lib/package.json'), 'utf8')) as {
     optionalDependencies: Record<string, string>
   }
   const version = manifest.optionalDependencies[`node-linux-${process.arch}`]

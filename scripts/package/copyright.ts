@@ -5,6 +5,7 @@ import { root } from '../build/bundle.ts'
 interface Locked {
   readonly version: string
   readonly license?: string
+  readonly link?: boolean
   readonly dev?: boolean
   readonly optional?: boolean
 }
@@ -15,7 +16,7 @@ export function renderCopyright(): string {
     packages: Readonly<Record<string, Locked>>
   }
   const bundled = Object.entries(packages).filter(
-    ([path, each]) => path !== '' && !each.dev && !each.optional,
+    ([path, each]) => path.startsWith('node_modules/') && !each.link && !each.dev && !each.optional,
   )
   return [
     'Format: https://www.debian.org/doc/packaging-manuals/copyright-format/1.0/\n',
