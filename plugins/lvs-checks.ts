@@ -7,7 +7,7 @@ import { parts } from './parts.ts'
 
 /** What the program can do besides running checks. */
 const commands: Readonly<Record<string, (words: readonly string[], signal: AbortSignal) => Promise<Result>>> =
-  { status, explain, objects, permissions, serve, install }
+  { status, explain, objects, permissions, serve, install, docs }
 
 /** Runs the check whose name the program was called by (a link), or else what the first word names. */
 function start(signal: AbortSignal): Promise<Result> | Result {
@@ -63,6 +63,11 @@ async function serve(words: readonly string[], signal: AbortSignal): Promise<Res
 async function install(words: readonly string[]): Promise<Result> {
   const { installLinks } = await import('../lib/runtime/install.ts')
   return installLinks(words, Object.keys(registry))
+}
+
+async function docs(words: readonly string[]): Promise<Result> {
+  const { showDocs } = await import('../lib/runtime/docs.ts')
+  return showDocs(words)
 }
 
 void main(start)

@@ -36,7 +36,7 @@ export const sources = {
     what: 'the site file, and the copies of keepalived.conf that it names',
     everybody: false,
     why: 'which hosts and services the cluster has',
-    who: 'Their owner. docs/setup.md gives them to the group nagios.',
+    who: 'Their owner. Give them to the group nagios.',
   },
   'peer and backups': {
     what: 'the copies of keepalived.conf for --peer and --backup',

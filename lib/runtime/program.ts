@@ -28,6 +28,7 @@ export function describeProgram(word: string | undefined, checks: readonly Check
     '  lvs-checks permissions    shows what the agent cannot read, and how to fix it',
     '  lvs-checks serve          runs all checks in one resident process',
     '  lvs-checks install DIR    makes a link for each check in DIR',
+    '  lvs-checks docs PAGE      prints a page of the manual',
   ]
   return { exitCode, stdout: `${lines.join('\n')}\n` }
 }

@@ -19,6 +19,6 @@ export function statusHelp(): string {
     ...Object.entries(examples).flatMap(([command, about]) => [`  ${command}`, `      ${about}`]),
     ...renderSections(statusOptions, ''),
     '',
-    'The exit code is that of a check. docs/status.md explains the output.',
+    'The exit code is that of a check. How to read the output: lvs-checks docs status',
   ].join('\n')}\n`
 }

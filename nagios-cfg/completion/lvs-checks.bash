@@ -169,7 +169,7 @@ _lvs_checks() {
         words=("${words[@]:1}")
         command=${words[0]}
         if ((${#words[@]} == 1)); then
-            _lvs_checks_offer "$command" -W 'status explain objects permissions serve install help check_lvs_cluster check_keepalived_config check_ipvs_drift check_lvs_director check_lvs_realserver check_vip_conflict check_vip_ping check_vip_service'
+            _lvs_checks_offer "$command" -W 'status explain objects permissions serve install docs help check_lvs_cluster check_keepalived_config check_ipvs_drift check_lvs_director check_lvs_realserver check_vip_conflict check_vip_ping check_vip_service'
             return
         fi
     fi

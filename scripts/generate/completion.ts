@@ -55,7 +55,17 @@ export function programWords(checks: readonly Check[]) {
   const rules = checks.flatMap(check => Object.keys(check.rules))
   return {
     names,
-    subcommands: ['status', 'explain', 'objects', 'permissions', 'serve', 'install', 'help', ...names],
+    subcommands: [
+      'status',
+      'explain',
+      'objects',
+      'permissions',
+      'serve',
+      'install',
+      'docs',
+      'help',
+      ...names,
+    ],
     formats: Object.keys(formatSummaries),
     /** After `explain`: a check, a starting point such as `director`, or a rule. */
     explained: [...names, ...Object.keys(ordersOfWork), ...new Set(rules)],

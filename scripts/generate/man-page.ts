@@ -76,6 +76,7 @@ function renderProgramPage(checks: readonly Check[]): string {
     ['permissions', '[OPTIONS]', '[CHECK ...]'],
     ['serve', '[OPTIONS]'],
     ['install', 'DIR'],
+    ['docs', '[PAGE]'],
   ]
   return finish([
     ...beginPage('lvs-checks', 'Nagios and Icinga checks for Linux Virtual Server clusters'),
@@ -111,6 +112,10 @@ function renderProgramPage(checks: readonly Check[]): string {
     ...tagged(
       bold('serve'),
       'Runs the checks for Nagios, Naemon or Icinga 2 in one process. Switch it on with the user of the monitoring system: systemctl enable --now lvs-checks@nagios.',
+    ),
+    ...tagged(
+      `${bold('docs')} ${italic('[PAGE]')}`,
+      'Prints a page of the manual. Without arguments, it lists the pages and shows their folder.',
     ),
     '.SS Checks',
     ...checks.flatMap(check => tagged(`${bold(check.name)}(1)`, `${check.summary}.`)),

@@ -23,6 +23,7 @@ export function objectsHelp(): string {
     ...Object.entries(formatSummaries).flatMap(([name, about]) => columns(`  ${name}`, about)),
     ...renderSections(objectsOptions, ''),
     '',
-    'docs/setup.md shows every step, docs/site-file.md an example of a site file.',
+    'Every step:                lvs-checks docs setup',
+    'An example of a site file: lvs-checks docs site-file',
   ].join('\n')}\n`
 }
