@@ -23,6 +23,8 @@ const packages = [...page.matchAll(/apt install -y (.+?)['\n]/g)]
   .filter(name => !name.includes('/'))
 
 const expected = {
+  // A host is a service without a name.
+  ...Object.fromEntries(['lvs1', 'lvs2', 'shop-cluster', 'shop-vip-192.0.2.10'].map(host => [`${host}!`, 0])),
   ...Object.fromEntries(
     ['lvs1', 'lvs2'].flatMap(host =>
       ['Director', 'NRPE', 'VIP holders', 'keepalived.conf'].map(service => [`${host}!${service}`, 0]),
@@ -36,12 +38,14 @@ const expected = {
 /** Nagios and Icinga 2 write the same format. */
 const statusFiles = ['/var/lib/nagios4/status.dat', '/var/cache/icinga2/status.dat']
 
-/** The state of each service of the cluster, -1 before its first check, and its output. */
+/** The state of each host and service of the cluster, -1 before its first check, and its output. */
 function readServices(monitor: BootedHost, file: string) {
   const path = monitor.path(file)
-  const { services } = parseStatus(existsSync(path) ? readFileSync(path, 'utf8') : '')
+  const { hosts, services } = parseStatus(existsSync(path) ? readFileSync(path, 'utf8') : '')
   // The packages of Debian bring examples: services of the monitoring host, and ping4 of every host.
-  const ours = services.filter(({ host, service }) => /^(lvs|shop)/.test(host) && service !== 'ping4')
+  const ours = [...hosts, ...services].filter(
+    ({ host, service }) => /^(lvs|shop)/.test(host) && service !== 'ping4',
+  )
   const nameOf = ({ host, service }: (typeof ours)[number]) => `${host}!${service}`
   return {
     states: Object.fromEntries(ours.map(each => [nameOf(each), each.hasBeenChecked ? each.state : -1])),
@@ -60,6 +64,32 @@ async function expectStates(monitor: BootedHost, others: Readonly<Record<string,
     const { states, outputs } = readServices(monitor, file)
     expect(states, `${file}\n${outputs}`).toEqual(all)
   }
+}
+
+/** Opens the address in docs/setup.md as a browser does, and follows the links of its menu. */
+async function expectGreenPage(monitor: BootedHost): Promise<void> {
+  const [, path = ''] = /`http:\/\/MONITORING-HOST(\S+)`/.exec(page) ?? []
+  const start = `http://127.0.0.1${path}`
+  const open = (link: string) => monitor.type(`busybox wget -qO- '${new URL(link, start)}'`)
+  const [, frame = ''] = /src="(side\.php)"/.exec(await open('')) ?? []
+  const menu = await open(frame)
+  for (const [title, green] of [
+    ['Hosts', 'UP'],
+    ['Services', 'OK'],
+  ]) {
+    const [, link = ''] = new RegExp(`href="([^"]+)"[^>]*>${title}<`).exec(menu) ?? []
+    const html = await open(link.replaceAll('&amp;', '&'))
+    const rows = html.matchAll(
+      /extinfo\.cgi\?type=\d&host=([\w.-]+)(?:&service=([^'#]+))?'(?:(?!extinfo\.cgi\?type=\d&host=[\w.-]+(?:&service=[^'#]+)?')[\s\S])*?class='status\w+'>([A-Z]+)</gi,
+    )
+    const shown = [...rows]
+      .filter(([, host]) => host !== 'localhost')
+      .map(([, host, service = '', state]) => `${host}!${service.replaceAll('+', ' ')} ${state}`)
+    const names = Object.keys(expected).filter(name => name.endsWith('!') === (title === 'Hosts'))
+    expect(shown.sort(), html.slice(0, 20_000)).toEqual(names.map(name => `${name} ${green}`).sort())
+  }
+  // The monitoring host has no private address.
+  await expect(open(`http://192.0.2.1${path}`)).rejects.toThrow(/403 Forbidden/)
 }
 
 /** What `icinga2 node setup --master` writes, without its certificates. */
@@ -81,6 +111,7 @@ need(
     for (const step of ['1', '2', '3', '4', '5']) await monitor.type(commandsIn(page, `${step}\\. `), 200)
     await monitor.type('icinga2 feature enable statusdata; systemctl restart icinga2')
     await expectStates(monitor, {}, 120)
+    await expectGreenPage(monitor)
 
     const [, command = '', answer = ''] = /^\$ (lvs-checks status .*)\n(.*)/m.exec(page) ?? []
     for (const way of ['', ' --ssh']) expect((await monitor.type(command + way)).split('\n')[0]).toBe(answer)

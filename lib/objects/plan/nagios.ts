@@ -38,16 +38,28 @@ export function renderNagios(plan: Plan, site: Site, checks: Checks): string {
   ].join('\n')
 }
 
-/** A host without a check is always up, so nothing suppresses the alarms of its service. */
+/**
+ * Its host is always up, so nothing suppresses the alarms of this service. A host without a check would stay PENDING.
+ * The command is not in the shared file, because an older version may write that file for another cluster.
+ */
 function renderWhole(service: PlanService, site: Site, checks: Checks): string[] {
   const { cluster, alarms } = site
+  const command = {
+    command_name: `lvs-${cluster}-up`,
+    command_line: `/bin/echo The service ${nagiosText(service.name)} shows the state of the cluster`,
+  }
   const host = {
     use: `lvs-${cluster}-host`,
     host_name: service.host,
     alias: `LVS ${cluster}`,
-    check_command: 'null',
+    check_command: command.command_name,
+    notifications_enabled: 0,
   }
-  return [define('host', host), renderService(service, site, checks, alarms === 'cluster' ? 1 : 0)]
+  return [
+    define('command', command),
+    define('host', host),
+    renderService(service, site, checks, alarms === 'cluster' ? 1 : 0),
+  ]
 }
 
 function define(type: string, directives: Readonly<Record<string, string | number | undefined>>): string {
