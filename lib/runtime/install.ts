@@ -4,6 +4,7 @@ import { renderLine } from '../core/render.ts'
 import { quoteWord } from '../core/shell-word.ts'
 import { exitCodes } from '../core/state.ts'
 import { quote } from '../core/text.ts'
+import { listBarriers } from './permissions/barrier.ts'
 import type { Result } from './run.ts'
 
 /** `lvs-checks install DIR`: links each check in DIR to this binary. Never replaces a file that is not such a link. */
@@ -31,10 +32,15 @@ export function installLinks(
   } catch (error) {
     return refuse(`cannot create the links: ${error instanceof Error ? error.message : String(error)}`)
   }
-  return {
-    exitCode: 0,
-    stdout: renderLine('LVS', 'OK', `created ${names.length} links in ${folder}: ${names.join(', ')}`),
-  }
+  const line = renderLine('LVS', 'OK', `created ${names.length} links in ${folder}: ${names.join(', ')}`)
+  return { exitCode: 0, stdout: line + describeBarrier(target) }
+}
+
+/** npm may have installed the program in a home folder. */
+function describeBarrier(target: string): string {
+  const barrier = listBarriers(target, 'see').at(-1)
+  if (barrier === undefined) return ''
+  return `Nagios and NRPE may be unable to run them: the program is in ${quote(barrier.path)}, which is closed to other users.\n`
 }
 
 function refuse(text: string): Result {

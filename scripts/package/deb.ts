@@ -43,7 +43,7 @@ function renderChangelog(version: string, release: Release): string {
 
   * Release ${release.version}. changelog.gz lists the changes.
 
- -- ${maintainer}  ${release.date.toUTCString().replace('GMT', '+0000')}
+ -- ${maintainer} <>  ${release.date.toUTCString().replace('GMT', '+0000')}
 `
 }
 

@@ -4,7 +4,8 @@ import { join } from 'node:path'
 import { root } from '../build/bundle.ts'
 
 export const packageName = 'nagios-plugins-lvs'
-export const maintainer = 'nagios-plugins-lvs authors <nagios-plugins-lvs@localhost>'
+/** The project has no address for mail. */
+export const maintainer = 'nagios-plugins-lvs authors'
 
 /** The release that this folder contains. */
 export interface Release {

@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { root } from '../build/bundle.ts'
 import { program } from '../build/output.ts'
-import { checks, type Item, readText } from './content.ts'
+import { checks, type Item, listPages, readText } from './content.ts'
 import { renderCopyright } from './copyright.ts'
 import { type Order, pack } from './order.ts'
 import { packageName } from './release.ts'
@@ -18,6 +18,7 @@ export async function makeTar({ binary, arch, release, fast, work, output }: Ord
     ['CHANGELOG.md', { text: readText('CHANGELOG.md') }],
   ])
   for (const name of checks) content.set(name, { linkTo: program })
+  for (const path of listPages()) content.set(path, { text: readText(path) })
   const copyFolder = (from: string, to: string) => {
     for (const name of readdirSync(join(root, from)))
       content.set(`${to}/${name}`, { text: readText(`${from}/${name}`) })

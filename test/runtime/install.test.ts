@@ -1,4 +1,12 @@
-import { lstatSync, mkdirSync, readdirSync, readFileSync, readlinkSync, symlinkSync } from 'node:fs'
+import {
+  chmodSync,
+  lstatSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  readlinkSync,
+  symlinkSync,
+} from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { installLinks } from '../../lib/runtime/install.ts'
@@ -40,6 +48,16 @@ test('replaces the links of an older version, keeps other files, and can run aga
   expect(install(folder.path).exitCode).toBe(0)
   expect(install(folder.path).exitCode).toBe(0)
   expect(contentOf(folder.path)).toEqual({ ...linked, check_http: 'not ours' })
+})
+
+test('names a folder that keeps the user of Nagios from the program', () => {
+  using folder = makeFolder()
+  const run = () => installLinks([folder.path], names, join(folder.path, 'lvs-checks')).stdout
+  const text = `'${folder.path}', which is closed to other users`
+  chmodSync(folder.path, 0o700)
+  expect(run()).toContain(text)
+  chmodSync(folder.path, 0o755)
+  expect(run()).not.toContain(text)
 })
 
 describe('changes nothing if', () => {
