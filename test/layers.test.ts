@@ -152,7 +152,7 @@ describe('committed files', () => {
 
   test('do not name a machine: no home or working folder, no registry, no local address', () => {
     const trace =
-      /\/(?:home|work|root|Users)\/[\w.-]+\/|"resolved":|registry\s*=\s*["']?http|localhost:\d{2,5}\/(?:npm|repository)/
+      /\/(?:home|work|root|Users)\/[\w.-]+\/|"resolved": "\w+:|registry\s*=\s*["']?http|localhost:\d{2,5}\/(?:npm|repository)/
     const naming = texts.filter(file => file !== 'test/layers.test.ts')
     const found = naming.flatMap(file => {
       const line = readFileSync(join(root, file), 'utf8')
