@@ -18,6 +18,7 @@ export default defineConfig({
     testTimeout: 30_000,
     hookTimeout: 60_000,
     pool: 'forks',
+    allowOnly: false,
     // More workers than a small machine has processors, because many tests only wait for timeouts, daemons and guests.
     maxWorkers: 3,
     reporters: ['default', new TallyReporter()],

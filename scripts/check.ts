@@ -1,12 +1,11 @@
 import { spawnSync } from 'node:child_process'
 
-/** `npm run check` runs everything that must pass before a change is pushed, quick things first. */
+/** `npm run check` runs the checks that need neither root nor packages, quick ones first. `--static` omits the tests. */
 const steps: readonly (readonly [what: string, ...command: string[]])[] = [
   ['format and lint', 'biome', 'ci', '--colors=off', '.'],
   ['types', 'tsc', '--noEmit'],
   ['generated files are current', process.execPath, 'scripts/generate.ts', '--check'],
-  ['build', process.execPath, 'scripts/build.ts', '--quiet'],
-  ['tests', 'vitest', 'run'],
+  ['npm test', process.execPath, 'scripts/test.ts', 'plain'],
 ]
 
 const quick = process.argv.includes('--static')

@@ -34,13 +34,22 @@ export function nodeVersion(): string {
 
 /** Finds Node for an architecture: the installed package, or else one that is fetched and verified. */
 export async function findNode(arch: Architecture, say: (text: string) => void): Promise<string> {
-  const name = `node-linux-${arch}`
-  const installed = join(root, 'node_modules', name, 'bin/node')
-  if (existsSync(installed)) return installed
-  const folder = join(cache, `${name}-${nodeVersion()}`)
-  const fetched = join(folder, 'package/bin/node')
-  if (!existsSync(fetched)) await fetchPackage(name, folder, say)
-  return fetched
+  if (!hasNode(arch)) await fetchPackage(`node-linux-${arch}`, folderOfFetched(arch), say)
+  return pathOfNode(arch)
+}
+
+/** True if `findNode` needs no download. */
+export function hasNode(arch: Architecture): boolean {
+  return existsSync(pathOfNode(arch))
+}
+
+function pathOfNode(arch: Architecture): string {
+  const installed = join(root, `node_modules/node-linux-${arch}/bin/node`)
+  return existsSync(installed) ? installed : join(folderOfFetched(arch), 'package/bin/node')
+}
+
+function folderOfFetched(arch: Architecture): string {
+  return join(cache, `node-linux-${arch}-${nodeVersion()}`)
 }
 
 /** Fetches the package for the other architecture, which npm does not install. */

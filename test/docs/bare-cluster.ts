@@ -1,5 +1,6 @@
 import { rmSync, writeFileSync } from 'node:fs'
-import { basename, join } from 'node:path'
+import { join } from 'node:path'
+import { directorPackages, hostPackages } from '../support/bare-downloads.ts'
 import { type BareRoot, makeBareRoot } from '../support/bare-root.ts'
 import { type BootedHost, bootHost } from '../support/booted-host.ts'
 import { until } from '../support/host.ts'
@@ -17,12 +18,11 @@ export interface BareCluster extends AsyncDisposable {
 
 const addresses = { monitor: '192.0.2.1', lvs1: '192.0.2.2', lvs2: '192.0.2.3' } as const
 
-/** @param downloads packages that the hosts will install. They cannot reach Debian's servers themselves. */
-export async function makeBareCluster(downloads: readonly string[]): Promise<BareCluster> {
+export async function makeBareCluster(): Promise<BareCluster> {
   const stack = new AsyncDisposableStack()
   try {
     const root = stack.use(await makeBareRoot())
-    await furnish(root, downloads)
+    await furnish(root)
     const segment = stack.use(makeNamespace())
     segment.ip('link', 'add', 'br0', 'type', 'bridge', 'mcast_snooping', '0', 'forward_delay', '0')
     segment.ip('link', 'set', 'br0', 'up')
@@ -47,16 +47,13 @@ export async function makeBareCluster(downloads: readonly string[]): Promise<Bar
 }
 
 /** Makes the files that all hosts share. */
-async function furnish(root: BareRoot, downloads: readonly string[]): Promise<void> {
+async function furnish(root: BareRoot): Promise<void> {
   const write = (path: string, text: string) => writeFileSync(join(root.path, path), text)
-  // Nagios recommends plugins that recommend Samba.
-  write('etc/apt/preferences.d/lean', 'Package: monitoring-plugins gnupg\nPin: release *\nPin-Priority: -1\n')
   const home = join(root.path, 'root')
-  const [[ours = '']] = await Promise.all([
+  await Promise.all([
     makePackages(home, '--format', 'deb', '--arch', process.arch, '--fast'),
-    root.install(...bare, ...onDirectors),
+    root.install(...hostPackages, ...directorPackages),
   ])
-  await root.install('--download-only', join('/root', basename(ours)), ...downloads)
   const names = Object.entries(addresses).map(([name, address]) => `${address} ${name}\n`)
   write('etc/hosts', `127.0.0.1 localhost\n${names.join('')}`)
   rmSync(join(root.path, 'etc/hostname'))
@@ -65,10 +62,6 @@ async function furnish(root: BareRoot, downloads: readonly string[]): Promise<vo
   const { exitCode, stderr } = await root.run('sh', '-ec', prepare)
   if (exitCode !== 0) throw new Error(stderr)
 }
-
-const bare = ['systemd-sysv', 'dbus', 'openssh-server', 'iproute2', 'procps']
-/** Their services do not start by themselves. */
-const onDirectors = ['keepalived', 'haproxy', 'busybox']
 
 const prepare = `systemctl disable -q keepalived haproxy
 cd /root

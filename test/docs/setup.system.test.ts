@@ -17,11 +17,6 @@ function commandsIn(text: string, title: string): string {
   return [...lines.matchAll(/^```sh\n([\s\S]*?)^```$/gm)].map(([, block]) => block).join('')
 }
 
-/** The packages of Debian that the page installs. */
-const packages = [...page.matchAll(/apt install -y (.+?)['\n]/g)]
-  .flatMap(([, names = '']) => names.split(' '))
-  .filter(name => !name.includes('/'))
-
 const expected = {
   // A host is a service without a name.
   ...Object.fromEntries(['lvs1', 'lvs2', 'shop-cluster', 'shop-vip-192.0.2.10'].map(host => [`${host}!`, 0])),
@@ -103,10 +98,12 @@ echo 'const NodeName = "master"' >>/etc/icinga2/constants.conf`
 need(
   'netns',
   'nspawn',
+  'cgroups',
   'packagers',
+  'bareRoot',
 )('docs/setup.md, on bare hosts', () => {
   test('makes every service OK in Nagios and Icinga 2, and CRITICAL within a minute if the site stops', async () => {
-    await using cluster = await makeBareCluster(packages)
+    await using cluster = await makeBareCluster()
     const { monitor, directors } = cluster
     for (const step of ['1', '2', '3', '4', '5']) await monitor.type(commandsIn(page, `${step}\\. `), 200)
     await monitor.type('icinga2 feature enable statusdata; systemctl restart icinga2')

@@ -1,15 +1,12 @@
 import { afterAll, expect, test } from 'vitest'
 import { need } from '../support/need.ts'
-import { buildGuest } from './machine/build.ts'
 import { playedKeepalived } from './machine/keepalived.ts'
 import { planMatrix, problemsOf, type Task } from './matrix.ts'
 import { walk, withRealServer, withService } from './operations.ts'
 import { makePool } from './pool.ts'
 
-await buildGuest()
-const { tasks } = await planMatrix((await playedKeepalived()).version)
-
-need('lab', 'binaries')('a real cluster', () => {
+need('lab', 'binaries')('a real cluster', async () => {
+  const { tasks } = await planMatrix((await playedKeepalived()).version)
   // A scene that is played again must be visible in the log of CI.
   const pool = makePool(why => process.stdout.write(`${why}\n`))
   const confirmed = new Set<string>()

@@ -3,7 +3,6 @@ import { need } from '../support/need.ts'
 import { ask, type Verdict } from '../support/verdict.ts'
 import { siteName } from './certificates.ts'
 import { type Cluster, startCluster } from './cluster.ts'
-import { buildGuest } from './machine/build.ts'
 import { bootGuest } from './machine/guest.ts'
 import { addressOf, type HostName, markPort, vips } from './network.ts'
 
@@ -145,7 +144,6 @@ function curl(url: string): string {
 need('lab', 'binaries')('each kind of virtual server, in a real LVS', () => {
   let cluster: Cluster
   beforeAll(async () => {
-    await buildGuest()
     cluster = await startCluster(await bootGuest())
   }, 300_000)
   afterAll(async () => {

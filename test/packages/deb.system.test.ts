@@ -22,7 +22,11 @@ sed --in-place 's/^Version: .*/Version: 0.0.1-1/' older/DEBIAN/control
 echo '# Older.' >older/${config}
 dpkg-deb --build older older.deb`
 
-need('root', 'packagers')('the package for Debian', () => {
+need(
+  'root',
+  'packagers',
+  'bareRoot',
+)('the package for Debian', () => {
   let folder: TemporaryFolder
   let root: BareRoot
   let deb = ''

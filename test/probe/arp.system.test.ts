@@ -5,8 +5,10 @@ import type { Probes } from '../../lib/probe/probes.ts'
 import { askArp, askNdisc, findArping } from '../../lib/probe/questions/arp.ts'
 import { world } from '../../lib/runtime/world.ts'
 import { within } from '../support/deadline.ts'
+import { habetsArping } from '../support/habets-arping.ts'
 import { hosts, type Lan, makeLan, take, vips } from '../support/lan.ts'
-import { type NeedName, need } from '../support/need.ts'
+import { need } from '../support/need.ts'
+import type { NeedName } from '../support/requirements.ts'
 
 /** Runs programs on a host of a LAN. */
 function probesOn(lan: Lan, name: 'm' | 'd1'): Pick<Probes, 'command' | 'findProgram'> {
@@ -19,7 +21,7 @@ function probesOn(lan: Lan, name: 'm' | 'd1'): Pick<Probes, 'command' | 'findPro
 
 const arpings: readonly (readonly [title: string, needed: NeedName, program: string])[] = [
   ['iputils', 'arping', 'arping'],
-  ['Thomas Habets', 'habets', process.env.HABETS_ARPING ?? 'arping'],
+  ['Thomas Habets', 'habets', habetsArping],
 ]
 
 describe.each(arpings)('arping of %s', (_, needed, program) => {

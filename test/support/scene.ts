@@ -5,7 +5,7 @@ import type { State } from '../../lib/core/state.ts'
 import type { RunOptions } from './binary.ts'
 import type { Host } from './host.ts'
 import { hosts, vips } from './lan.ts'
-import type { NeedName } from './need.ts'
+import type { NeedName } from './requirements.ts'
 import { savedFacts } from './scenario.ts'
 import { ask, type Verdict } from './verdict.ts'
 

@@ -14,15 +14,11 @@ need(
   'busybox',
 )('the recorder', () => {
   const version = versionOf('keepalived')
-  // Another machine may have a version that nobody has recorded.
-  const isRecorded = versions.includes(version)
 
-  test.skipIf(!isRecorded).concurrent.each(samples)(
-    `keepalived ${version} logs the recorded messages: %s`,
-    async name => {
-      const scene = scenes[name]
-      if (scene === undefined) throw new Error(`${name} is not a scene`)
-      expect(messagesOf(await record(scene, 'keepalived'))).toEqual(messagesOf(readLog(version, name)))
-    },
-  )
+  test.concurrent.each(samples)(`keepalived ${version} logs the recorded messages: %s`, async name => {
+    expect(versions, 'record this version: npm run record -- keepalived').toContain(version)
+    const scene = scenes[name]
+    if (scene === undefined) throw new Error(`${name} is not a scene`)
+    expect(messagesOf(await record(scene, 'keepalived'))).toEqual(messagesOf(readLog(version, name)))
+  })
 })

@@ -3,8 +3,9 @@ import { expect, test } from 'vitest'
 import { run } from '../../../lib/runtime/run.ts'
 import { world } from '../../../lib/runtime/world.ts'
 import { check } from '../../../plugins/check_keepalived_config.ts'
-import { need, samples } from '../../support/need.ts'
+import { need } from '../../support/need.ts'
 import { parseOutput } from '../../support/output.ts'
+import { samples } from '../../support/requirements.ts'
 
 /** What does not work in the samples of Debian's package. In all others nothing is wrong. */
 const wrong: Readonly<Record<string, string>> = {

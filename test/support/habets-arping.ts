@@ -1,0 +1,17 @@
+import { execFile } from 'node:child_process'
+import { mkdirSync, rmSync } from 'node:fs'
+import { join } from 'node:path'
+import { promisify } from 'node:util'
+import { buildFolder } from '../lab/machine/build.ts'
+
+const folder = join(buildFolder, 'habets-arping')
+
+/** The arping of Thomas Habets. Its package conflicts with the arping of iputils, so it is only unpacked. */
+export const habetsArping: string = join(folder, 'usr/sbin/arping')
+
+export async function downloadHabetsArping(): Promise<void> {
+  rmSync(folder, { recursive: true, force: true })
+  mkdirSync(folder, { recursive: true })
+  const script = 'apt-get -qq -o APT::Sandbox::User=root download arping && dpkg-deb --extract arping_*.deb .'
+  await promisify(execFile)('sh', ['-c', script], { cwd: folder })
+}

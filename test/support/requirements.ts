@@ -1,0 +1,198 @@
+import { spawnSync } from 'node:child_process'
+import { accessSync, constants, existsSync } from 'node:fs'
+import { networkInterfaces } from 'node:os'
+import { fileURLToPath } from 'node:url'
+import { findProgram } from '../../lib/probe/command.ts'
+import { findNode, hasNode } from '../../scripts/build/node-runtime.ts'
+import { buildGuest, isBuilt } from '../lab/machine/build.ts'
+import { isTemplateComplete, makeTemplate } from './bare-root.ts'
+import { downloadHabetsArping, habetsArping } from './habets-arping.ts'
+
+/** Something that the tests of the system and of the lab need, but that not every machine has. */
+export interface Requirement {
+  met(): boolean
+  /** The Debian packages that `npm run test:prepare` installs for it. */
+  readonly packages?: readonly string[]
+  /** `npm run test:prepare` calls this after the packages are installed. The tests cannot download anything. */
+  download?(): Promise<unknown>
+  /** What the user must do, if `npm run test:prepare` cannot meet the requirement. */
+  readonly remedy?: string
+}
+
+/** The example configurations in Debian's package of keepalived. */
+export const samples = '/usr/share/doc/keepalived/samples'
+const peerFolder = '/usr/lib/nagios/plugins'
+const peers = ['check_tcp', 'check_http', 'check_icmp', 'check_ping', 'check_curl']
+const thisFile = fileURLToPath(import.meta.url)
+const builtBinary = fileURLToPath(new URL('../../dist/lvs-checks', import.meta.url))
+
+/** The programs that make and examine packages. */
+const packagers = ['dpkg-deb', 'rpmbuild', 'lintian', 'rpmlint', 'strip', 'aarch64-linux-gnu-strip']
+
+/** The libraries of a program for arm64, from Debian's packages for cross-compiling. */
+const arm64Libraries = ['libc.so.6', 'libstdc++.so.6', 'libatomic.so.1']
+
+/** The only list of the packages and downloads that tests need. */
+export const requirements = {
+  root: { met: () => process.getuid?.() === 0, remedy: 'run the tests as root' },
+  ip: program('ip', 'iproute2'),
+  netns: { met: mayMakeNamespaces, remedy: 'run the tests as root, with CAP_SYS_ADMIN' },
+  ipv6: { met: hasIpv6, remedy: 'enable IPv6 on the loopback: sysctl net.ipv6.conf.lo.disable_ipv6=0' },
+  tc: program('tc', 'iproute2'),
+  nft: program('nft', 'nftables'),
+  iptables: program('iptables', 'iptables'),
+  ipvsadm: program('ipvsadm', 'ipvsadm'),
+  pgrep: program('pgrep', 'procps'),
+  git: program('git', 'git'),
+  perl: program('perl', 'perl'),
+  ping: program('ping', 'iputils-ping'),
+  netstat: program('netstat', 'net-tools'),
+  openssl: program('openssl', 'openssl'),
+  setpriv: program('setpriv', 'util-linux'),
+  journald: { met: () => isExecutable('/lib/systemd/systemd-journald'), packages: ['systemd'] },
+  keepalived: program('keepalived', 'keepalived'),
+  samples: {
+    met: () => existsSync(samples),
+    remedy: 'install keepalived with its documentation: /etc/dpkg/dpkg.cfg.d must not exclude /usr/share/doc',
+  },
+  macvlan: { met: mayMakeMacvlan, remedy: 'run the tests on a kernel with macvlan: modprobe macvlan' },
+  arping: program('arping', 'iputils-arping'),
+  ndisc6: program('ndisc6', 'ndisc6'),
+  habets: {
+    met: () => spawnSync(habetsArping, ['--help']).status === 0,
+    packages: ['libnet1', 'libpcap0.8', 'libseccomp2'],
+    download: downloadHabetsArping,
+  },
+  busybox: program('busybox', 'busybox'),
+  tcpdump: program('tcpdump', 'tcpdump'),
+  setcap: program('setcap', 'libcap2-bin'),
+  setfacl: program('setfacl', 'acl'),
+  time: program('time', 'time'),
+  sudo: program('sudo', 'sudo'),
+  nagios4: program('nagios4', 'nagios4-core'),
+  icinga2: program('icinga2', 'icinga2-bin', 'icinga2-common'),
+  nrpe: {
+    met: () => findProgram('nrpe') !== undefined && isExecutable(`${peerFolder}/check_nrpe`),
+    packages: ['nagios-nrpe-server', 'nagios-nrpe-plugin'],
+  },
+  nspawn: program('systemd-nspawn', 'systemd-container'),
+  cgroups: {
+    met: () => mayAccess('/sys/fs/cgroup', constants.W_OK),
+    remedy: 'run the tests as root, where /sys/fs/cgroup is writable',
+  },
+  mandoc: program('mandoc', 'mandoc'),
+  chromium: program('chromium', 'chromium'),
+  exporter: program('prometheus-node-exporter', 'prometheus-node-exporter'),
+  zsh: program('zsh', 'zsh'),
+  peers: {
+    met: () => peers.every(name => isExecutable(`${peerFolder}/${name}`)),
+    packages: ['monitoring-plugins-basic', 'monitoring-plugins-standard', 'liburiparser1'],
+  },
+  qemu: {
+    met: () =>
+      findProgram('qemu-aarch64-static') !== undefined &&
+      arm64Libraries.every(library => existsSync(`/usr/aarch64-linux-gnu/lib/${library}`)) &&
+      hasNode('arm64'),
+    packages: [
+      'qemu-user-static',
+      ...['libc6', 'libstdc++6', 'libgcc-s1', 'libatomic1'].map(library => `${library}-arm64-cross`),
+    ],
+    download: () => findNode('arm64', () => undefined),
+  },
+  packagers: {
+    met: () => packagers.every(name => findProgram(name) !== undefined),
+    packages: ['rpm', 'lintian', 'rpmlint', 'binutils', 'binutils-aarch64-linux-gnu'],
+  },
+  bareRoot: { met: isTemplateComplete, packages: ['mmdebstrap'], download: makeTemplate },
+  lab: {
+    met: () => isBuilt() && ['gcc', 'cc', 'tcc'].some(name => findProgram(name) !== undefined),
+    packages: ['tcc'],
+    download: buildGuest,
+  },
+  binaries: { met: () => isExecutable(builtBinary), remedy: 'npm run build' },
+  // NRPE always runs as the user nagios.
+  reachable: {
+    met: isReachable,
+    remedy: 'let every user enter the parent folders (chmod o+x), or clone the project elsewhere',
+  },
+} as const satisfies Record<string, Requirement>
+
+export type NeedName = keyof typeof requirements
+
+/** The tiers of tests that have requirements. */
+export type Tier = 'system' | 'lab'
+
+/** The requirements of a whole tier, except for the binary, which the command of the tier builds. */
+export const requirementsOfTier: Readonly<Record<Tier, readonly NeedName[]>> = {
+  system: (Object.keys(requirements) as NeedName[]).filter(name => name !== 'lab' && name !== 'binaries'),
+  lab: ['ip', 'lab'],
+}
+
+const answers = new Map<NeedName, boolean>()
+
+/** Names the requirements that the machine does not meet, and what to do. Undefined if it meets all of them. */
+export function describeMissing(names: readonly NeedName[]): string | undefined {
+  const missing = names.filter(name => !isMet(name))
+  const remedyOf = (name: NeedName): string | undefined => (requirements[name] as Requirement).remedy
+  if (missing.includes('root')) return `missing: root\nfix: ${remedyOf('root')}`
+  // The other requirements can be tested only after the packages are installed.
+  const installable = missing.filter(name => remedyOf(name) === undefined)
+  if (installable.length > 0) return `missing: ${installable.join(', ')}\nfix (as root): npm run test:prepare`
+  if (missing.length === 0) return undefined
+  return [`missing: ${missing.join(', ')}`, ...missing.map(name => `fix: ${remedyOf(name)}`)].join('\n')
+}
+
+function isMet(name: NeedName): boolean {
+  const isFound = answers.get(name) ?? requirements[name].met()
+  answers.set(name, isFound)
+  return isFound
+}
+
+function program(name: string, ...packages: readonly string[]): Requirement {
+  return { met: () => findProgram(name) !== undefined, packages }
+}
+
+/** Makes a namespace to find out, because root in a container often lacks the permission. */
+function mayMakeNamespaces(): boolean {
+  const ip = findProgram('ip')
+  if (ip === undefined || process.getuid?.() !== 0) return false
+  const name = `need-${process.pid}`
+  const made = spawnSync(ip, ['netns', 'add', name]).status === 0
+  return made && spawnSync(ip, ['netns', 'delete', name]).status === 0
+}
+
+/** Makes an interface to find out, because the kernel of a container often lacks macvlan. */
+function mayMakeMacvlan(): boolean {
+  const ip = findProgram('ip')
+  if (ip === undefined || !mayMakeNamespaces()) return false
+  const name = `need-macvlan-${process.pid}`
+  const run = (...words: string[]) => spawnSync(ip, words).status === 0
+  if (!run('netns', 'add', name)) return false
+  const made =
+    run('-n', name, 'link', 'add', 'name', 'a', 'type', 'veth', 'peer', 'name', 'b') &&
+    run('-n', name, 'link', 'add', 'link', 'a', 'name', 'c', 'type', 'macvlan')
+  return run('netns', 'delete', name) && made
+}
+
+function hasIpv6(): boolean {
+  return Object.values(networkInterfaces()).some(each => each?.some(({ address }) => address === '::1'))
+}
+
+/** True if a user without privileges can read the project's folder. */
+function isReachable(): boolean {
+  const words = ['--reuid=65534', '--regid=65534', '--clear-groups', 'test', '-r', thisFile]
+  return process.getuid?.() === 0 && spawnSync('setpriv', words).status === 0
+}
+
+function isExecutable(path: string): boolean {
+  return mayAccess(path, constants.X_OK)
+}
+
+function mayAccess(path: string, mode: number): boolean {
+  try {
+    accessSync(path, mode)
+    return true
+  } catch {
+    return false
+  }
+}
