@@ -19,7 +19,7 @@ export function readTables(page: string): Map<string, Row[]> {
 /** The text of a page that a pattern matches. A summary must fail rather than show a gap. */
 export function findText(page: string, pattern: RegExp): string {
   const [text] = pattern.exec(page) ?? []
-  if (text === undefined) throw new Error(`cannot summarize the results: nothing matches ${pattern}`)
+  if (text === undefined) throw new Error(`cannot summarize the page: nothing matches ${pattern}`)
   return text
 }
 

@@ -21,7 +21,7 @@ test('the summary of the lab counts faults, their times, and those that other pl
 })
 
 test('a summary is refused if the results do not name their method', () => {
-  expect(() => renderFaultsSummary(faults.replace('2026-01-02', ''))).toThrow('cannot summarize the results')
+  expect(() => renderFaultsSummary(faults.replace('2026-01-02', ''))).toThrow('cannot summarize the page')
 })
 
 test('the summary of the benchmark finds its ten rows', () => {
