@@ -135,7 +135,7 @@ export const sources = {
     what: 'arping (of iputils, Thomas Habets or BusyBox): ARP requests for an IPv4 VIP',
     everybody: false,
     why: 'whether a second host answers for a VIP',
-    who: 'Every user on Debian, elsewhere only root.',
+    who: 'Every user on Debian and Red Hat, elsewhere only root.',
     sudo: ['/usr/bin/arping -b -c 3 -I eth0 192.0.2.10'],
   },
   ndisc6: {

@@ -19,7 +19,11 @@ export class Refusal extends Error {
 /** The refusal after a failed system call: `cannot write '/etc/x': permission denied`. */
 export function refuseAfter(action: string, path: string, error: unknown): Refusal {
   if (error instanceof Refusal) return error
-  const { text, hint } = explainSystemError(`cannot ${action} ${quotePath(path)}`, error, 'Run this as root')
+  const { text, hint } = explainSystemError(
+    `cannot ${action} ${quotePath(path)}`,
+    error,
+    () => 'Run this as root',
+  )
   return new Refusal(text, hint)
 }
 

@@ -60,7 +60,7 @@ export function describeFile(path: string): Outcome<FileFacts> {
     })
   } catch (error) {
     const hint = `Check the permissions: namei -l ${quoteWord(path)}`
-    return explainSystemError(`cannot access ${quote(path)}`, error, hint)
+    return explainSystemError(`cannot access ${quote(path)}`, error, () => hint)
   }
 }
 

@@ -4,6 +4,7 @@ import { quote } from '../core/text.ts'
 import { grantAccess } from './grant-access.ts'
 import { failure, type Outcome, success } from './outcome.ts'
 import { explainSystemError } from './system-error.ts'
+import { describeThisHost } from './this-host.ts'
 
 /**
  * The bytes of a regular file.
@@ -35,7 +36,7 @@ export function withFile<T>(
       ? read(descriptor, about)
       : failure('malformed', `${quote(path)} is not a regular file`)
   } catch (error) {
-    return explainSystemError(`cannot read ${quote(path)}`, error, hintFor(path))
+    return explainSystemError(`cannot read ${quote(path)}`, error, () => hintFor(path))
   } finally {
     if (descriptor !== undefined) closeSync(descriptor)
   }
@@ -71,5 +72,5 @@ function tooLong(path: string, limit: number): Outcome<never> {
 function hintFor(path: string): string {
   const word = quoteWord(path)
   if (/^\/(?:proc|sys)\//.test(path)) return `Check who may read it: ls -l ${word}`
-  return `Give the user of the check access: ${grantAccess('nagios', 'r', path)}. If that is not enough, check the folders: namei -l ${word}`
+  return `Give the user of the check access: ${grantAccess(describeThisHost().user, 'r', path)}. If that is not enough, check the folders: namei -l ${word}`
 }

@@ -18,7 +18,7 @@ export function listFolder(path: string, limit: number): Outcome<readonly string
     return success(names.toSorted())
   } catch (error) {
     const hint = `Check the permissions: ls -ld ${quoteWord(path)}`
-    return explainSystemError(`cannot read the folder ${quote(path)}`, error, hint)
+    return explainSystemError(`cannot read the folder ${quote(path)}`, error, () => hint)
   }
 }
 

@@ -1,11 +1,13 @@
 import builder from 'ping/lib/builder/linux.js'
 import LinuxParser from 'ping/lib/parser/linux.js'
+import { install, writeFor } from '../core/systems.ts'
 import { quote } from '../core/text.ts'
 import { type Notice, type PingOutput, parsePingOutput } from '../parsers/ping/output.ts'
 import { explainPingError } from '../parsers/ping/trouble.ts'
 import { type CommandOutcome, runCommand } from './command.ts'
 import { type Deadline, remaining } from './deadline.ts'
 import { failure, type Outcome, success } from './outcome.ts'
+import { findFamily } from './this-host.ts'
 
 /** One run of ping with one target. */
 export interface PingRequest {
@@ -79,8 +81,12 @@ function isCutShort({ packets }: PingRequest, { sent = packets, redirects, notic
 /** Explains why ping has no result. */
 function explainSilence(outcome: CommandOutcome): Outcome<never> {
   if (!outcome.ok) {
-    const hint = outcome.kind === 'missing' ? 'Install it: apt-get install iputils-ping' : outcome.hint
-    return failure(outcome.kind, outcome.text, hint)
+    const { kind, text, hint } = outcome
+    return failure(
+      kind,
+      text,
+      kind === 'missing' ? `Install it: ${writeFor(findFamily(), install('ping'))}` : hint,
+    )
   }
   const { stdout, stderr, signal, exitCode } = outcome.value
   const words = stderr.trim() || stdout.trim()

@@ -10,6 +10,7 @@ import type { Outcome } from './outcome.ts'
 import type { PingReply, PingRequest } from './ping.ts'
 import type { Space } from './space.ts'
 import type { TcpReply, TcpRequest } from './tcp.ts'
+import type { ThisHost } from './this-host.ts'
 import type { UdpRequest } from './udp.ts'
 
 /** Everything that a check can ask the outside world. Tests replace it. */
@@ -53,6 +54,8 @@ export interface Probes {
   hasReader(path: string, deadline: Deadline): Promise<Outcome<boolean>>
   /** Whether a regular expression matches. It gets so many milliseconds. */
   match(pattern: RegExp, text: string, ms: number): Promise<Outcome<boolean>>
+  /** The distribution of this host, and the user of its agent. Only hints ask for it. */
+  thisHost(): Promise<ThisHost>
   /** An environment variable of this process; `missing` if it is not set. */
   environment(name: string): Outcome<string>
 }

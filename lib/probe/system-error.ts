@@ -18,10 +18,10 @@ export function codeOf(error: unknown): string {
 /**
  * The failure of a system call: `cannot read '/etc/x': permission denied`.
  * @param action `cannot read '/etc/x'`
- * @param grant the hint if this user lacks a permission
+ * @param grant writes the hint if this user lacks a permission
  */
-export function explainSystemError(action: string, error: unknown, grant?: string): Failure {
+export function explainSystemError(action: string, error: unknown, grant?: () => string): Failure {
   const code = codeOf(error)
   const [kind, reason] = reasons[code] ?? ['malformed', code || String(error)]
-  return failure(kind, `${action}: ${reason}`, kind === 'denied' ? grant : undefined)
+  return failure(kind, `${action}: ${reason}`, kind === 'denied' ? grant?.() : undefined)
 }

@@ -21,6 +21,7 @@ export const world: Probes = {
   describeSpace: async (...asked) => (await import('../probe/space.ts')).describeSpace(...asked),
   hasReader: async (...asked) => (await import('../probe/reader.ts')).hasReader(...asked),
   match: async (...asked) => (await import('../probe/pattern.ts')).matchWithin(...asked),
+  thisHost: async () => (await import('../probe/this-host.ts')).describeThisHost(),
   environment: name => {
     const value = process.env[name]
     return value === undefined

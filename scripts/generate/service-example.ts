@@ -1,3 +1,4 @@
+import { systems } from '../../lib/core/systems.ts'
 import {
   type Call,
   icingaCommandName,
@@ -71,9 +72,9 @@ function renderOfVip(check: Check, mode: AnyMode, call: Call): string[] {
 function renderOfAgent(check: Check, call: Call): string[] {
   const title = titleOf(check, check.modes[0])
   const host = check.name === 'check_lvs_realserver' ? 'web1' : 'lvs1'
-  const line = `command[${check.name}]=${nrpeLine([`/usr/lib/nagios/plugins/${check.name}`, ...wordsOf(call, check)])}`
+  const line = `command[${check.name}]=${nrpeLine([`${systems.debian.plugins}/${check.name}`, ...wordsOf(call, check)])}`
   return [
-    'In the NRPE configuration of the host:',
+    `In the NRPE configuration of the host. On Red Hat, the folder is ${systems.redhat.plugins}.`,
     '',
     '```',
     line,

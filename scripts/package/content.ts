@@ -44,14 +44,13 @@ export function listContent(binary: string, places: Places): Map<string, Item> {
   const { plugins, nagios, zsh, units, licence } = places
   const bash = '/usr/share/bash-completion/completions'
   const icinga = '/usr/share/icinga2/include/plugins-contrib.d'
-  const nrpe = readText('nagios-cfg/nrpe/lvs.cfg').replaceAll('/usr/lib/nagios/plugins', plugins)
   const content = new Map<string, Item>([
     [`${plugins}/${program}`, { copyOf: binary }],
     [`${nagios}/lvs.cfg`, { text: readText('nagios-cfg/nagios/commands.cfg') }],
     [`${icinga}/lvs.conf`, { text: readText('nagios-cfg/icinga2/lvs-commands.conf') }],
     [`${bash}/${program}`, { text: readText('nagios-cfg/completion/lvs-checks.bash') }],
     [`${zsh}/_${program}`, { text: readText('nagios-cfg/completion/_lvs-checks') }],
-    [`${docs}/examples/nrpe.cfg`, { text: nrpe }],
+    [`${docs}/examples/nrpe.cfg`, { text: readText('nagios-cfg/nrpe/lvs.cfg') }],
     [`${docs}/examples/sudoers`, { text: readText('nagios-cfg/sudoers.d/nagios-plugins-lvs') }],
     [`${units}/${unit}`, { text: readText(`packaging/systemd/${unit}`) }],
     [licence, { text: renderCopyright() }],

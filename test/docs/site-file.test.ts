@@ -1,12 +1,27 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
+import { type BySystem, systems } from '../../lib/core/systems.ts'
 import { validatePlan } from '../../lib/objects/plan/validate.ts'
 import { checks, pair, planOf, siteOf } from '../support/plan.ts'
 
-test('the example in docs/site-file.md is valid for the cluster of the lab', () => {
-  const page = readFileSync(new URL('../../docs/site-file.md', import.meta.url), 'utf8')
-  const [, yaml = ''] = /^```yaml\n([\s\S]*?)^```$/m.exec(page) ?? []
+const page: string = readFileSync(new URL('../../docs/site-file.md', import.meta.url), 'utf8')
+
+test('the examples in docs/site-file.md are valid for the cluster of the lab', () => {
+  const yaml: string = page.match(/(?<=^```yaml\n)[^`]+/gm)?.join('') ?? ''
   const plan = planOf(pair, yaml)
   expect(() => validatePlan(plan, siteOf(yaml), checks)).not.toThrow()
   expect(plan.hosts.map(({ name }) => name)).toEqual(expect.arrayContaining(['web1', 'mail']))
+})
+
+test.each<[string, BySystem]>([
+  ['installer', ({ installer }) => installer],
+  ['plugin folder', ({ plugins }) => plugins],
+  ['package and unit of NRPE', ({ nrpe }) => nrpe.unit],
+  ['folder of NRPE', ({ nrpe }) => nrpe.folder],
+  ['user of NRPE', ({ nrpe }) => nrpe.user],
+  ['package of check_nrpe', ({ packages }) => packages.check_nrpe],
+  ['package and unit of Nagios', ({ nagios }) => nagios.unit],
+  ['folder for objects of Nagios', ({ nagios }) => nagios.folder],
+])('its table of systems has the %s of the program', (title, read) => {
+  expect(page).toContain(`| ${title} | \`${read(systems.debian)}\` | \`${read(systems.redhat)}\` |`)
 })

@@ -8,13 +8,15 @@ import { within } from '../support/deadline.ts'
 import { habetsArping } from '../support/habets-arping.ts'
 import { hosts, type Lan, makeLan, take, vips } from '../support/lan.ts'
 import { need } from '../support/need.ts'
+import { onDebian } from '../support/probes.ts'
 import type { NeedName } from '../support/requirements.ts'
 
 /** Runs programs on a host of a LAN. */
-function probesOn(lan: Lan, name: 'm' | 'd1'): Pick<Probes, 'command' | 'findProgram'> {
+function probesOn(lan: Lan, name: 'm' | 'd1'): Pick<Probes, 'command' | 'findProgram' | 'thisHost'> {
   const [program = '', ...words] = lan[name].enter
   return {
     findProgram: world.findProgram,
+    thisHost: onDebian,
     command: (asked, argv, deadline) => runCommand(program, [...words, asked, ...argv], deadline),
   }
 }

@@ -3,9 +3,11 @@ import type { Probes } from '../../lib/probe/probes.ts'
 import { askArp } from '../../lib/probe/questions/arp.ts'
 import { world } from '../../lib/runtime/world.ts'
 import { within } from '../support/deadline.ts'
+import { onDebian } from '../support/probes.ts'
 
-const saying = (stderr: string): Pick<Probes, 'command' | 'findProgram'> => ({
+const saying = (stderr: string): Pick<Probes, 'command' | 'findProgram' | 'thisHost'> => ({
   findProgram: world.findProgram,
+  thisHost: onDebian,
   command: () =>
     Promise.resolve({
       ok: true,

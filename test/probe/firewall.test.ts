@@ -4,6 +4,7 @@ import { failure, type Outcome, success } from '../../lib/probe/outcome.ts'
 import { mayAdminister, readFirewall } from '../../lib/probe/questions/firewall.ts'
 import { world } from '../../lib/runtime/world.ts'
 import { within } from '../support/deadline.ts'
+import { onDebian } from '../support/probes.ts'
 
 const said = (stdout: string): Outcome<CommandResult> =>
   success({ exitCode: 0, signal: undefined, stdout, stderr: '', cut: false })
@@ -24,6 +25,7 @@ function hostWith(
 ) {
   const asked: string[] = []
   const probes = {
+    thisHost: onDebian,
     command: (program: string, argv: readonly string[]) => {
       asked.push([program, ...argv].join(' '))
       return Promise.resolve(answers[program] ?? failure('missing', `${program} is not installed`))

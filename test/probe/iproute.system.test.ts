@@ -6,6 +6,7 @@ import { world } from '../../lib/runtime/world.ts'
 import { within } from '../support/deadline.ts'
 import { need } from '../support/need.ts'
 import { makeNamespace, type Namespace } from '../support/netns.ts'
+import { onDebian } from '../support/probes.ts'
 
 need('ip')('this host, as any user', () => {
   test('has a loopback interface', async () => {
@@ -31,6 +32,7 @@ need('netns')('routes in a network namespace', () => {
 
   /** Runs the system's ip in the namespace. */
   const probes = () => ({
+    thisHost: onDebian,
     command: (_: string, argv: readonly string[], deadline: Parameters<typeof runCommand>[2]) =>
       runCommand('ip', ['-n', namespace.name, ...argv], deadline),
   })

@@ -2,8 +2,10 @@ import { expect, test } from 'vitest'
 import { failure, success } from '../../lib/probe/outcome.ts'
 import { readInterfaces } from '../../lib/probe/questions/iproute.ts'
 import { within } from '../support/deadline.ts'
+import { onDebian } from '../support/probes.ts'
 
 const answering = (about: { exitCode?: number; stdout?: string; stderr?: string }) => ({
+  thisHost: onDebian,
   command: () =>
     Promise.resolve(
       success({ exitCode: 0, signal: undefined, stdout: '', stderr: '', cut: false, ...about }),
@@ -22,11 +24,13 @@ test.each([
   expect(outcome).toMatchObject({ ok: false, kind: 'malformed', text: expect.stringContaining(text) })
 })
 
-test('on a host without iproute2, the hint installs it', async () => {
+test.each([
+  ['debian', 'apt-get install iproute2'],
+  ['redhat', 'dnf install iproute'],
+  [undefined, 'apt-get install iproute2 (Debian) or dnf install iproute (Red Hat)'],
+] as const)('without ip, the hint installs it on %s', async (family, expected) => {
   const command = () => Promise.resolve(failure('missing', 'ip is not installed'))
-  const outcome = await within(5, deadline => readInterfaces({ command }, deadline))
-  expect(outcome).toMatchObject({
-    kind: 'missing',
-    hint: expect.stringContaining('apt-get install iproute2'),
-  })
+  const thisHost = async () => ({ family, user: 'nagios' })
+  const outcome = await within(5, deadline => readInterfaces({ command, thisHost }, deadline))
+  expect(outcome).toMatchObject({ kind: 'missing', hint: `Install it: ${expected}` })
 })

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { failure, success } from '../../lib/probe/outcome.ts'
 import { findOwnAddresses } from '../../lib/probe/questions/own-address.ts'
 import { within } from '../support/deadline.ts'
+import { onDebian } from '../support/probes.ts'
 
 /** As the kernel writes them on a director. The table 100 belongs to a transparent proxy. */
 const fibTrie = `Main:
@@ -66,6 +67,7 @@ async function find(host: string, listed: readonly object[] = interfaces) {
   }
   const probes = {
     readFile: async (path: string) => success(Buffer.from(files[path] ?? '')),
+    thisHost: onDebian,
     command: async () =>
       success({ exitCode: 0, signal: undefined, stdout: JSON.stringify(listed), stderr: '', cut: false }),
   }
@@ -106,7 +108,7 @@ test.each(['127.0.0.1', '::1', 'localhost', '192.0.2.3', '192.0.2.255', '2001:db
 
 test('unknown addresses are not taken for own ones', async () => {
   const deaf = async () => failure('denied', 'not allowed')
-  const probes = { readFile: deaf, command: deaf }
+  const probes = { readFile: deaf, command: deaf, thisHost: onDebian }
   const own = await within(5, deadline => findOwnAddresses(['192.0.2.10'], probes, deadline))
   expect(own.size).toBe(0)
 })

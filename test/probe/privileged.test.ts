@@ -3,6 +3,7 @@ import type { CommandResult } from '../../lib/probe/command.ts'
 import { failure, type Outcome, success } from '../../lib/probe/outcome.ts'
 import { runPrivileged, sudoersHint } from '../../lib/probe/questions/privileged.ts'
 import { within } from '../support/deadline.ts'
+import { onDebian } from '../support/probes.ts'
 
 const result = (about: Partial<CommandResult>): Outcome<CommandResult> =>
   success({ exitCode: 0, signal: undefined, stdout: '', stderr: '', cut: false, ...about })
@@ -17,7 +18,7 @@ async function run(direct: Outcome<CommandResult>, bySudo: Outcome<CommandResult
     return Promise.resolve(name === 'sudo' ? bySudo : direct)
   }
   const findProgram = (name: string) => Promise.resolve(success(`/usr/sbin/${name}`))
-  const probes = { command, findProgram }
+  const probes = { command, findProgram, thisHost: onDebian }
   const outcome = await within(5, deadline => runPrivileged(program, ['-n', 'x'], probes, deadline))
   return { outcome, asked }
 }
@@ -101,7 +102,9 @@ test.each([
 })
 
 test('special characters of sudoers are escaped', () => {
-  expect(sudoersHint('/usr/sbin/x', ['a,b', 'c:d', 'e=f', '2001:db8::1', 'two words', '*'])).toContain(
+  expect(
+    sudoersHint('nagios', '/usr/sbin/x', ['a,b', 'c:d', 'e=f', '2001:db8::1', 'two words', '*']),
+  ).toContain(
     ': nagios ALL=(root) NOPASSWD: /usr/bin/timeout -k 0.1 60 /usr/sbin/x a\\,b c\\:d e\\=f 2001\\:db8\\:\\:1 two\\ words \\*',
   )
 })

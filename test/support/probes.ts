@@ -1,6 +1,9 @@
 import type { Outcome } from '../../lib/probe/outcome.ts'
 import type { Probes } from '../../lib/probe/probes.ts'
 
+/** A Debian host, whatever system runs the tests. */
+export const onDebian: Probes['thisHost'] = async () => ({ family: 'debian', user: 'nagios' })
+
 /** Probes that all run the same function. */
 export function probesThat(act: () => Promise<Outcome<never>>, environment?: () => Outcome<never>): Probes {
   return {
@@ -19,6 +22,7 @@ export function probesThat(act: () => Promise<Outcome<never>>, environment?: () 
     describeSpace: act,
     hasReader: act,
     match: act,
+    thisHost: onDebian,
     environment:
       environment ??
       (name => ({ ok: false, kind: 'missing', text: `the environment variable ${name} is not set` })),

@@ -1,6 +1,6 @@
 import type { Check } from '../../runtime/check.ts'
 import { type Call, wordsOf } from './call.ts'
-import { nrpeLine } from './escape.ts'
+import { aboutPluginFolder, nrpeCall } from './nrpe-call.ts'
 
 const config = '/etc/keepalived/keepalived.conf'
 
@@ -17,10 +17,11 @@ const agents: Readonly<Record<string, readonly Call[]>> = {
   ],
 }
 
+const status: readonly string[] = ['check_lvs_cluster', '--agent', '-t', '24']
 const allChecks = `# On both: all checks of this host, for lvs-checks status and check_lvs_cluster on the monitoring host.
 
-command[lvs_status]=/usr/lib/nagios/plugins/check_lvs_cluster --agent -t 24
-command[lvs_history]=/usr/lib/nagios/plugins/check_lvs_cluster --agent -t 24 --since 7d
+command[lvs_status]=${nrpeCall(status)}
+command[lvs_history]=${nrpeCall([...status, '--since', '7d'])}
 `
 
 /** NRPE commands without arguments, because Debian's NRPE accepts none. */
@@ -29,11 +30,11 @@ export function renderNrpeCommands(checks: readonly Check[]): string {
     checks
       .filter(({ name }) => name === call.check)
       .map(check => {
-        const words = [`/usr/lib/nagios/plugins/${check.name}`, ...wordsOf(call, check)]
-        return `# ${check.summary}\ncommand[${check.name}]=${nrpeLine(words)}\n`
+        const words = [check.name, ...wordsOf(call, check)]
+        return `# ${check.summary}\ncommand[${check.name}]=${nrpeCall(words)}\n`
       })
   const single = Object.entries(agents).map(
     ([title, calls]) => `# ${title}\n\n${calls.flatMap(renderCall).join('')}`,
   )
-  return [...single, allChecks].join('\n')
+  return [aboutPluginFolder, ...single, allChecks].join('\n')
 }

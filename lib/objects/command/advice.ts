@@ -5,6 +5,8 @@ import { type Deadline, withinSeconds } from '../../probe/deadline.ts'
 import type { Probes } from '../../probe/probes.ts'
 import { readRoute } from '../../probe/questions/iproute.ts'
 import { resolve } from '../../probe/resolve.ts'
+import { aboutBothUsers } from '../call/sudoers.ts'
+import { listAgentUsers } from '../plan/agent-system.ts'
 import type { DirectorSource } from '../plan/directors.ts'
 import { allowedHosts } from '../plan/nrpe.ts'
 import type { Advice, Plan } from '../plan/plan.ts'
@@ -28,6 +30,14 @@ export function renderAdvice(advice: readonly Advice[], site: Site, file: string
       ? `write these lines to site.yaml, and use --site site.yaml${instead}`
       : `add to ${clean(file)}`
   return `\nTo monitor everything, ${place}:\n\n${blocks.join('\n')}\n`
+}
+
+/** The sudoers file is the same for all hosts, so it may name a user that one of them does not need. */
+export function describeSudoUsers(plan: Plan, site: Site): string {
+  if (listAgentUsers(plan, site).length < 2) return ''
+  const advice =
+    'If all hosts have the same system, add "system: debian" or "system: redhat" to the site file.'
+  return `\n${aboutBothUsers}\n${advice}\n`
 }
 
 function listLines(advice: readonly Advice[]): string[] {

@@ -62,7 +62,12 @@ function describeVerification({ verification }: Report): string[] {
   if (verification.kind === 'unasked') return []
   if (verification.kind === 'verified')
     return [`verified together with the current configuration: ${verification.command}`]
-  return [`not verified: ${verification.reason}`, `hint: Verify them yourself: ${verification.command}`]
+  const { reason, command, hint } = verification
+  return [
+    `not verified: ${reason}`,
+    ...(hint === undefined ? [] : [`hint: ${hint}`]),
+    `hint: Verify them yourself: ${command}`,
+  ]
 }
 
 function describePlan({ hosts, services, cluster }: Plan): string {

@@ -1,23 +1,27 @@
+import { type Family, systems, writeFor } from '../../core/systems.ts'
 import { columns, renderSections } from '../../runtime/cli/help.ts'
 import { version } from '../../runtime/version.ts'
 import { formatSummaries, objectsOptions } from './options.ts'
 
-const examples = {
-  'lvs-checks objects nagios lvs1.conf lvs2.conf': 'Print the objects for a pair of directors.',
-  'lvs-checks objects icinga2 --site shop.yaml -o /etc/icinga2/conf.d':
-    'Verify them together with your configuration, then write them.',
-  'lvs-checks objects nagios --site shop.yaml -o /etc/nagios4/conf.d --check':
-    'Check that the files are up to date.',
-  'lvs-checks objects nrpe --site shop.yaml -o agents':
-    'Write a file for each host. Copy it to /etc/nagios/nrpe.d there.',
+/** The objects are for this host, but the files of NRPE are for other hosts. */
+function listExamples(family: Family | undefined): Record<string, string> {
+  const { folder } = systems[family ?? 'debian'].nagios
+  return {
+    'lvs-checks objects nagios lvs1.conf lvs2.conf': 'Print the objects for a pair of directors.',
+    'lvs-checks objects icinga2 --site shop.yaml -o /etc/icinga2/conf.d':
+      'Verify them together with your configuration, then write them.',
+    [`lvs-checks objects nagios --site shop.yaml -o ${folder} --check`]:
+      'Check that the files are up to date.',
+    'lvs-checks objects nrpe --site shop.yaml -o agents': `Write a file for each host. Copy it there, to\n      ${writeFor(undefined, ({ nrpe }) => nrpe.folder)}.`,
+  }
 }
 
-export function objectsHelp(): string {
+export function objectsHelp(family: Family | undefined): string {
   return `${[
     `lvs-checks objects ${version} - Monitor a whole cluster: make hosts and services from keepalived.conf`,
     '',
     'Usage',
-    ...Object.entries(examples).flatMap(([command, about]) => [`  ${command}`, `      ${about}`]),
+    ...Object.entries(listExamples(family)).flatMap(([command, about]) => [`  ${command}`, `      ${about}`]),
     '',
     'Formats',
     ...Object.entries(formatSummaries).flatMap(([name, about]) => columns(`  ${name}`, about)),

@@ -21,7 +21,7 @@ import { renderFiles } from '../plan/render.ts'
 import type { Site } from '../plan/site.ts'
 import { validatePlan } from '../plan/validate.ts'
 import { Refusal } from '../refusal.ts'
-import { adviseAddresses, adviseMonitoring, renderAdvice } from './advice.ts'
+import { adviseAddresses, adviseMonitoring, describeSudoUsers, renderAdvice } from './advice.ts'
 import { inspectFiles, publishFiles } from './describe.ts'
 import { objectsHelp } from './help.ts'
 import { describeUnseenIncludes } from './includes.ts'
@@ -45,7 +45,7 @@ export async function runObjects(
 ): Promise<Result> {
   const [format, ...rest] = words
   if (format === undefined || asksFor(objectsOptions, words, 'help'))
-    return { exitCode: exitCodes.UNKNOWN, stdout: objectsHelp() }
+    return { exitCode: exitCodes.UNKNOWN, stdout: objectsHelp((await program.probes.thisHost()).family) }
   try {
     if (!isFormat(format))
       throw new Refusal(`unknown format ${quote(format)}, ${advise(format, Object.keys(formats))}`)
@@ -89,7 +89,8 @@ async function makeObjects(
   if (check) return show(inspectFiles(publication, plan, { replace }), program)
   const missing = await collectAdvice(format, plan, sources, site, program.probes, deadline)
   const includes = await describeUnseenIncludes(sources, program.probes, deadline)
-  const advice = renderAdvice(missing, site, options.site) + includes
+  const users = format === 'sudoers' ? describeSudoUsers(plan, site) : ''
+  const advice = renderAdvice(missing, site, options.site) + users + includes
   if (out === undefined)
     return { exitCode: exitCodes.OK, stdout: files.map(({ text }) => text).join('\n'), stderr: advice }
   const result = show(await publishFiles(publication, plan, { verify, replace }, deadline), program)

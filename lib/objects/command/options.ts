@@ -46,7 +46,7 @@ export const objectsOptions = {
     section: 'Output',
   }),
   main: single(file, {
-    help: "Main configuration file of Nagios or Icinga 2, which verifies the new files together with all others. Default: Debian's.",
+    help: 'Main configuration file of Nagios or Icinga 2, which verifies the new files together with all others. Default: that of the distribution.',
     section: 'Output',
   }),
   verify: flag({ help: 'Write nothing if the new files cannot be verified.', section: 'Output' }),

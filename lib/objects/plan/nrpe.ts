@@ -1,7 +1,10 @@
 import { quoteWord } from '../../core/shell-word.ts'
+import { type Family, systems } from '../../core/systems.ts'
 import { type Checks, checkOf, wordsOf } from '../call/call.ts'
-import { nrpeLine, nrpeLineBytes } from '../call/escape.ts'
+import { nrpeLineBytes } from '../call/escape.ts'
+import { aboutPluginFolder, nrpeCall } from '../call/nrpe-call.ts'
 import { Refusal } from '../refusal.ts'
+import { systemOf } from './agent-system.ts'
 import type { Plan, PlanService } from './plan.ts'
 import type { Site } from './site.ts'
 
@@ -19,15 +22,25 @@ export function renderNrpe({ hosts, services }: Plan, site: Site, checks: Checks
   )
   return new Map(
     [...byHost].map(([host, own]) => {
-      const single = own.map(service => renderCommand(service, site, checks))
+      const folder = findPlugins(host, site)
+      const single = own.map(service => renderCommand(service, folder, checks))
       const calls = own.flatMap(({ call }) =>
         call ? [[call.check, ...wordsOf(call, checkOf(call, checks))]] : [],
       )
-      const status = renderAll(agentCommands.status, calls, site)
-      const history = directors.has(host) ? renderAll(agentCommands.history, calls, site, week) : ''
-      return [host, head + single.join('') + status + history]
+      const status = renderAll(agentCommands.status, calls, folder, site)
+      const history = directors.has(host) ? renderAll(agentCommands.history, calls, folder, site, week) : ''
+      return [
+        host,
+        head + (folder === undefined ? aboutPluginFolder : '') + single.join('') + status + history,
+      ]
     }),
   )
+}
+
+/** undefined if the host may belong to either family. */
+function findPlugins(host: string, site: Site): string | undefined {
+  const family: Family | undefined = systemOf(host, site)
+  return site.nrpe.plugins ?? (family && systems[family].plugins)
 }
 
 /** These commands run all checks of a host for `lvs-checks status`. The second one adds the log of a director. */
@@ -50,13 +63,14 @@ export function agentWords(calls: readonly (readonly string[])[], seconds: numbe
 function renderAll(
   command: string,
   calls: readonly (readonly string[])[],
+  folder: string | undefined,
   { nrpe }: Site,
   since?: number,
 ): string {
   // The agent must answer before check_nrpe gives up.
   const seconds = Math.max(1, Math.floor(nrpe.timeout * 0.8))
   const render = (named: typeof calls) =>
-    `command[${command}]=${nrpeLine([`${nrpe.plugins}/check_lvs_cluster`, ...agentWords(named, seconds, since)])}`
+    `command[${command}]=${nrpeCall(['check_lvs_cluster', ...agentWords(named, seconds, since)], folder)}`
   const line = render(calls)
   return `${Buffer.byteLength(line) > nrpeLineBytes ? render([]) : line}\n`
 }
@@ -66,15 +80,19 @@ export function allowedHosts({ monitoring, icinga2 }: Site): string[] {
   return [...monitoring, ...(icinga2?.satellites ?? []).flatMap(({ address }) => address ?? [])]
 }
 
-function renderCommand({ host, name, command, call }: PlanService, { nrpe }: Site, checks: Checks): string {
+function renderCommand(
+  { host, name, command, call }: PlanService,
+  folder: string | undefined,
+  checks: Checks,
+): string {
   if (call === undefined) return ''
-  const words = [`${nrpe.plugins}/${call.check}`, ...wordsOf(call, checkOf(call, checks))]
-  const line = `command[${command}]=${nrpeLine(words)}`
+  const words = [call.check, ...wordsOf(call, checkOf(call, checks))]
+  const line = `command[${command}]=${nrpeCall(words, folder)}`
   const bytes = Buffer.byteLength(line)
   if (bytes > nrpeLineBytes)
     throw new Refusal(
       `the command for ${name} on ${host} has ${bytes} bytes, but NRPE reads only ${nrpeLineBytes}`,
-      'Use fewer ports or options for this service',
+      `Use fewer ports or options for this service${folder === undefined ? '. Or name the system in the site file, which shortens the command' : ''}`,
     )
   return `${line}\n`
 }

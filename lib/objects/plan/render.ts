@@ -4,6 +4,7 @@ import { renderIcingaCommands } from '../call/icinga2-commands.ts'
 import { renderNagiosCommands } from '../call/nagios-commands.ts'
 import { renderSudoers } from '../call/sudoers.ts'
 import type { Format, GeneratedFile } from '../files.ts'
+import { listAgentUsers } from './agent-system.ts'
 import { renderIcinga2, renderZone } from './icinga2.ts'
 import { nagiosAgentCommands, renderNagios } from './nagios.ts'
 import { renderNrpe } from './nrpe.ts'
@@ -50,7 +51,13 @@ export function renderFiles(format: Format, plan: Plan, site: Site, checks: Chec
       const used = runByAgents(plan, all)
       // Without virtual servers, the directors only move VIPs.
       const unused = used.some(({ name }) => name === 'check_ipvs_drift') ? [] : (['ipvs limits'] as const)
-      return [{ path: `lvs-${cluster}`, text: renderSudoers(used, site.nrpe.user, unused), mode: 0o440 }]
+      return [
+        {
+          path: `lvs-${cluster}`,
+          text: renderSudoers(used, listAgentUsers(plan, site), unused),
+          mode: 0o440,
+        },
+      ]
     }
   }
 }

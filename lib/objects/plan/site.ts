@@ -1,6 +1,7 @@
 import * as z from 'zod'
 import { parseAddress } from '../../core/address.ts'
 import { formatEndpoint } from '../../core/endpoint.ts'
+import { families } from '../../core/systems.ts'
 
 /** Files, groups and templates are named after the cluster. */
 export const clusterName = /^[A-Za-z0-9][A-Za-z0-9_-]{0,39}$/
@@ -132,6 +133,16 @@ export const siteSchema = z.strictObject({
     .describe(
       'Addresses of the hosts with Nagios or Icinga 2, for allowed_hosts of the NRPE agents. Addresses of satellites are added.',
     ),
+  system: z
+    .enum(families)
+    .optional()
+    .describe(
+      'Family of the distribution on the directors and real servers. Default: files and hints fit both.',
+    ),
+  systems: z
+    .record(text, z.enum(families))
+    .default({})
+    .describe('The same for single directors and real servers, by their names.'),
   nrpe: z
     .strictObject({
       port: port.default(5666),
@@ -139,13 +150,13 @@ export const siteSchema = z.strictObject({
       user: z
         .string()
         .regex(/^[a-z_][a-z0-9_-]{0,31}$/, 'expected the name of a user')
-        .default('nagios')
-        .describe('User of the NRPE agents, for the sudoers file.'),
+        .optional()
+        .describe('User of all NRPE agents, for the sudoers file. Default: that of their system.'),
       plugins: text
-        .default('/usr/lib/nagios/plugins')
-        .describe('Folder of the checks on directors and real servers.'),
+        .optional()
+        .describe('Folder of the checks on all directors and real servers. Default: that of their system.'),
     })
-    .default({ port: 5666, timeout: 30, user: 'nagios', plugins: '/usr/lib/nagios/plugins' }),
+    .default({ port: 5666, timeout: 30 }),
   'notes-url': text
     .optional()
     .describe(

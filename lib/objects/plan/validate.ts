@@ -1,4 +1,5 @@
 import { advise } from '../../core/nearest.ts'
+import { quote } from '../../core/text.ts'
 import { commonOptions, validateCommon } from '../../runtime/cli/common.ts'
 import { parseOptions } from '../../runtime/cli/parse.ts'
 import { type Call, type Checks, checkOf, modeOf, optionWordsOf } from '../call/call.ts'
@@ -10,7 +11,15 @@ import type { Site } from './site.ts'
  * Parses the options of every call as its check would, so that a mistake in the site file is found here.
  * @throws Refusal that names the host, the service and the option
  */
-export function validatePlan({ hosts, services, whole }: Plan, { options }: Site, checks: Checks): void {
+export function validatePlan(
+  { hosts, services, whole }: Plan,
+  { options, systems }: Site,
+  checks: Checks,
+): void {
+  const agents: readonly string[] = hosts.flatMap(({ kind, name }) => (kind === 'VIP' ? [] : name))
+  const stranger = Object.keys(systems).find(name => !agents.includes(name))
+  if (stranger !== undefined)
+    throw new Refusal(`systems: unknown host ${quote(stranger)}, ${advise(stranger, agents)}`)
   const unknown = Object.keys(options).find(name => !checks.has(name))
   if (unknown !== undefined)
     throw new Refusal(`options: unknown check ${unknown}, ${advise(unknown, [...checks.keys()])}`)

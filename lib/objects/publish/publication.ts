@@ -26,7 +26,7 @@ export interface PublishSettings {
 /** Whether the monitoring system accepts the new files. `command` is what verifies them on the command line. */
 export type Verification =
   | { readonly kind: 'verified'; readonly command: string }
-  | { readonly kind: 'unverified'; readonly command: string; readonly reason: string }
+  | { readonly kind: 'unverified'; readonly command: string; readonly reason: string; readonly hint?: string }
   /** No file changes, or something was refused before. */
   | { readonly kind: 'unasked' }
 

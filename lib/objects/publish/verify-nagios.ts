@@ -1,6 +1,8 @@
-import { chmodSync, existsSync, writeFileSync } from 'node:fs'
-import { join, resolve } from 'node:path'
+import { chmodSync, existsSync, realpathSync, writeFileSync } from 'node:fs'
+import { dirname, join, resolve } from 'node:path'
+import { listSystems, systems } from '../../core/systems.ts'
 import { readFile } from '../../probe/file.ts'
+import { findFamily } from '../../probe/this-host.ts'
 import { Refusal } from '../refusal.ts'
 import { findId } from './account.ts'
 import { exchangeFiles, readVariable } from './nagios-main.ts'
@@ -16,18 +18,19 @@ import {
   type Verdict,
 } from './verification.ts'
 
-const programs = ['nagios4', 'nagios']
-const mains = ['/etc/nagios4/nagios.cfg', '/etc/nagios/nagios.cfg', '/usr/local/nagios/etc/nagios.cfg']
+const programs = listSystems().map(({ nagios }) => nagios.program)
+const mains = [...listSystems().map(({ nagios }) => nagios.main), '/usr/local/nagios/etc/nagios.cfg']
 
 /**
- * Lets `nagios4 -v` read a copy of nagios.cfg that names the new files instead of the old ones. New warnings count as
+ * Lets `nagios -v` read a copy of nagios.cfg that names the new files instead of the old ones. New warnings count as
  * errors: Nagios only warns about a duplicate service, and then drops it.
  */
 export async function verifyNagios(candidate: Candidate): Promise<Verdict> {
   const { publication, settings, survey, folder, deadline } = candidate
   const program = settings.program ?? programs.find(isInstalled)
   const main = publication.main ?? mains.find(path => existsSync(path))
-  const command = commandLine(program ?? 'nagios4', '-v', main ?? '/etc/nagios4/nagios.cfg')
+  const { nagios: usual } = systems[findFamily() ?? 'debian']
+  const command = commandLine(program ?? usual.program, '-v', main ?? usual.main)
   const unverified = (reason: string) => ({ kind: 'unverified', command, reason }) as const
   if (program === undefined) return unverified('Nagios is not installed on this host')
   if (main === undefined) return unverified('Nagios is not configured on this host')
@@ -35,7 +38,8 @@ export async function verifyNagios(candidate: Candidate): Promise<Verdict> {
   if (!content.ok) throw new Refusal(content.text, content.hint)
   const text = content.value.toString()
   const exchanged = exchangeFiles(text, resolve(main), exchangeOf(survey))
-  if (exchanged === undefined) return unverified(`${main} does not include ${folder}`)
+  if (exchanged === undefined)
+    return { ...unverified(`${main} does not include ${folder}`), hint: adviseInclude(main, folder) }
 
   const group = await findId('group', readVariable(text, 'nagios_group'), deadline)
   const copy = join(makeScratch(folder, group), 'nagios.cfg')
@@ -60,6 +64,12 @@ export async function verifyNagios(candidate: Candidate): Promise<Verdict> {
     'Correct the site file: Nagios drops duplicate definitions, and without contacts it notifies nobody',
     linesFrom(added.join('\n')),
   )
+}
+
+/** Red Hat's nagios.cfg includes no folder. A folder elsewhere is probably not meant for this Nagios. */
+function adviseInclude(main: string, folder: string): string | undefined {
+  if (!folder.startsWith(`${realpathSync(dirname(main))}/`)) return undefined
+  return `Let Nagios read this folder: ${commandLine('echo', `cfg_dir=${folder}`)} >>${commandLine(main)}`
 }
 
 /** True if this user cannot read or write what Nagios needs, and nothing else is wrong. */

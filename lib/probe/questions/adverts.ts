@@ -3,6 +3,7 @@ import { lacksPermission } from '../../parsers/arp/trouble.ts'
 import type { Deadline } from '../deadline.ts'
 import { failure, type Outcome, success } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
+import { installCommand } from './install-command.ts'
 import { explainRefusal, runPrivileged } from './privileged.ts'
 import { explainExit } from './program-output.ts'
 
@@ -16,11 +17,12 @@ const timeoutCode = 124
 export async function listenForAdverts(
   device: string,
   seconds: number,
-  probes: Pick<Probes, 'command' | 'findProgram'>,
+  probes: Pick<Probes, 'command' | 'findProgram' | 'thisHost'>,
   deadline: Deadline,
 ): Promise<Outcome<readonly Sender[]>> {
   const tcpdump = await probes.findProgram('tcpdump')
-  if (!tcpdump.ok) return { ...tcpdump, hint: tcpdump.hint ?? 'Install it: apt-get install tcpdump' }
+  if (!tcpdump.ok)
+    return { ...tcpdump, hint: tcpdump.hint ?? `Install it: ${await installCommand('tcpdump', probes)}` }
   const argv = [String(seconds), tcpdump.value, ...tcpdumpArguments(device)]
   const answer = await runPrivileged('timeout', argv, probes, deadline, result =>
     lacksPermission(result.stderr),

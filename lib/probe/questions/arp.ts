@@ -1,4 +1,5 @@
 import { quoteWord } from '../../core/shell-word.ts'
+import type { Program } from '../../core/systems.ts'
 import { quote } from '../../core/text.ts'
 import {
   type ArpingKind,
@@ -14,10 +15,11 @@ import type { CommandOutcome } from '../command.ts'
 import type { Deadline } from '../deadline.ts'
 import { type Failure, type FailureKind, failure, type Outcome, success } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
+import { installCommand } from './install-command.ts'
 import { runPrivileged } from './privileged.ts'
 import { explainExit } from './program-output.ts'
 
-type Asking = Pick<Probes, 'command' | 'findProgram'>
+type Asking = Pick<Probes, 'command' | 'findProgram' | 'thisHost'>
 
 /** There are three different programs with the name arping. */
 export interface Arping {
@@ -32,14 +34,14 @@ export async function findArping(
   deadline: Deadline,
 ): Promise<Outcome<Arping>> {
   const help = await probes.command(program, ['-h'], deadline)
-  if (!help.ok) return withPackage(help, 'iputils-arping')
+  if (!help.ok) return withPackage(help, 'arping', probes)
   const kind = identifyArping(`${help.value.stdout}\n${help.value.stderr}`)
   if (kind !== undefined) return success({ program, kind })
   const output = quote(help.value.stdout || help.value.stderr)
   return failure(
     'malformed',
     `${program} -h printed ${output}, expected the arping of iputils, Thomas Habets or BusyBox`,
-    'Install the arping of iputils: apt-get install iputils-arping',
+    `Install the arping of iputils: ${await installCommand('arping', probes)}`,
   )
 }
 
@@ -69,7 +71,7 @@ export async function askNdisc(
   for (let at = 0; at < request.count; at++) {
     const answer = await runRaw(program, argv, probes, deadline)
     const round = readAnswer(answer, parseNdisc, program, request.interface)
-    if (!round.ok) return withPackage(round, 'ndisc6')
+    if (!round.ok) return withPackage(round, 'ndisc6', probes)
     rounds.push(round.value)
   }
   return success(joinRounds(rounds))
@@ -121,6 +123,7 @@ function readAnswer(
 }
 
 /** Adds the package to install if the program is missing. */
-function withPackage(problem: Failure, name: string): Failure {
-  return problem.kind === 'missing' ? { ...problem, hint: `Install it: apt-get install ${name}` } : problem
+async function withPackage(problem: Failure, program: Program, probes: Asking): Promise<Failure> {
+  if (problem.kind !== 'missing') return problem
+  return { ...problem, hint: `Install it: ${await installCommand(program, probes)}` }
 }

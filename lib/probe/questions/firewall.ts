@@ -11,7 +11,7 @@ import { readOutput } from './program-output.ts'
 import { readTextFile } from './text-file.ts'
 import { readTcFilters } from './traffic-control.ts'
 
-type Asking = Pick<Probes, 'command' | 'findProgram' | 'readFile'>
+type Asking = Pick<Probes, 'command' | 'findProgram' | 'readFile' | 'thisHost'>
 
 /** The packet filters of this network namespace. */
 export interface FirewallReading {

@@ -28,7 +28,7 @@ export interface FirstHop {
   readonly answersArp?: true
 }
 
-type Asking = Pick<Probes, 'command' | 'findProgram' | 'ping'>
+type Asking = Pick<Probes, 'command' | 'findProgram' | 'ping' | 'thisHost'>
 
 /**
  * Looks at the first hop after an address has not answered: is this host itself the reason? A suspicion is tested, because a

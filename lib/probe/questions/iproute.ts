@@ -12,9 +12,10 @@ import {
 import type { Deadline } from '../deadline.ts'
 import { failure, type Outcome, success } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
+import { installCommand } from './install-command.ts'
 import { readOutput } from './program-output.ts'
 
-type Asking = Pick<Probes, 'command'>
+type Asking = Pick<Probes, 'command' | 'thisHost'>
 
 /** All interfaces of this network namespace with their addresses. Needs no privilege. */
 export async function readInterfaces(
@@ -61,7 +62,8 @@ export async function askIp<T>(
   const command = `ip ${argv.join(' ')}`
   const answer = await probes.command('ip', argv, deadline)
   if (!answer.ok) {
-    return answer.kind === 'missing' ? { ...answer, hint: 'Install it: apt-get install iproute2' } : answer
+    if (answer.kind !== 'missing') return answer
+    return { ...answer, hint: `Install it: ${await installCommand('ip', probes)}` }
   }
   const output = readOutput(command, answer.value)
   // The kernel has no route, or one of the types unreachable, blackhole or prohibit.

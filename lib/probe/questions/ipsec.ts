@@ -7,7 +7,7 @@ import { readTextFile } from './text-file.ts'
 
 /** The policies of IPsec, as rules of a packet filter. Most hosts have never dropped a packet because of one, and need no program. */
 export async function readIpsecPolicies(
-  probes: Pick<Probes, 'command' | 'findProgram' | 'readFile'>,
+  probes: Pick<Probes, 'command' | 'findProgram' | 'readFile' | 'thisHost'>,
   deadline: Deadline,
 ): Promise<Ruleset> {
   const drops = await readTextFile('/proc/net/xfrm_stat', 65_536, probes)

@@ -20,7 +20,7 @@ export interface IpvsLimits {
 
 export async function readIpvsLimits(
   withDaemons: boolean,
-  probes: Pick<Probes, 'command' | 'findProgram'>,
+  probes: Pick<Probes, 'command' | 'findProgram' | 'thisHost'>,
   deadline: Deadline,
 ): Promise<IpvsLimits> {
   const ask = async <T>(argv: readonly string[], parse: (text: string) => T | undefined) => {

@@ -5,11 +5,12 @@ import type { Table } from '../../parsers/ipvs/table.ts'
 import type { Deadline } from '../deadline.ts'
 import { type Failure, failure, type Outcome, success } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
+import { installCommand } from './install-command.ts'
 import { runPrivileged } from './privileged.ts'
 import { readOutput } from './program-output.ts'
 import { parseTextFile, readTextFile } from './text-file.ts'
 
-type Asking = Pick<Probes, 'command' | 'findProgram' | 'readFile'>
+type Asking = Pick<Probes, 'command' | 'findProgram' | 'readFile' | 'thisHost'>
 
 /** The IPVS table and its source. Persistence timeouts are jiffies in /proc, and seconds in other sources. */
 export interface FoundTable {
@@ -126,7 +127,7 @@ export async function askIpvsadm(
   const [program = '', ...argv] = words
   const answer = await runPrivileged(program, argv, probes, deadline)
   if (!answer.ok && answer.kind === 'missing') {
-    const hint = 'Install it: apt-get install ipvsadm. Or run the check without --ipvsadm'
+    const hint = `Install it: ${await installCommand('ipvsadm', probes)}. Or run the check without --ipvsadm`
     return failure('missing', answer.text, hint)
   }
   if (!answer.ok) return answer

@@ -1,3 +1,4 @@
+import { listSystems } from '../../core/systems.ts'
 import type { LogClock } from '../../parsers/log/clock.ts'
 import type { LogLine, LogReading, Unread } from '../../parsers/log/event.ts'
 import type { Deadline } from '../deadline.ts'
@@ -32,7 +33,7 @@ interface Asking {
 
 /** keepalived is often configured to write to this file. It contains no messages of other programs. */
 const ownFile = '/var/log/keepalived.log'
-const syslogFiles = ['/var/log/syslog', '/var/log/messages']
+const syslogFiles = listSystems().map(({ syslog }) => syslog)
 const kernelFile = '/var/log/kern.log'
 export const logFiles: readonly string[] = [ownFile, ...syslogFiles, kernelFile]
 /** A syslog file without new messages for a day is no longer in use. */

@@ -6,7 +6,7 @@ import { askIp } from './iproute.ts'
 
 /** The MAC addresses of other hosts that this host knows, for IPv4 and IPv6. Needs no privilege and sends nothing. */
 export async function readNeighbours(
-  probes: Pick<Probes, 'command'>,
+  probes: Pick<Probes, 'command' | 'thisHost'>,
   deadline: Deadline,
   times?: 'with times',
 ): Promise<Outcome<readonly Neighbour[]>> {

@@ -22,7 +22,7 @@ export interface OwnAddress {
  */
 export async function findOwnAddresses(
   asked: readonly string[],
-  probes: Pick<Probes, 'readFile' | 'command'>,
+  probes: Pick<Probes, 'readFile' | 'command' | 'thisHost'>,
   deadline: Deadline,
 ): Promise<ReadonlyMap<string, OwnAddress>> {
   const addresses = asked.filter(each => parseAddress(each) !== undefined && !isOfLoopback(each))

@@ -12,7 +12,7 @@ import type { Probes } from '../probes.ts'
 export async function runPrivileged(
   program: string,
   argv: readonly string[],
-  probes: Pick<Probes, 'command' | 'findProgram'>,
+  probes: Pick<Probes, 'command' | 'findProgram' | 'thisHost'>,
   deadline: Deadline,
   isRefusal: (result: CommandResult) => boolean = reportsRefusal,
 ): Promise<Outcome<CommandResult>> {
@@ -27,7 +27,8 @@ export async function runPrivileged(
   const isAllowed = second.ok && !isRefusedBySudo(second.value)
   if (isAllowed && !isRefused(second, result => isRefusal(withoutSudo(result)))) return second
   const isConfined = second.ok && second.value.stderr.includes('"no new privileges"')
-  return explainRefusal(program, isConfined ? allowSudo : sudoersHint(path, argv))
+  if (isConfined) return explainRefusal(program, allowSudo)
+  return explainRefusal(program, sudoersHint((await probes.thisHost()).user, path, argv))
 }
 
 /** No line for sudoers would help then. */
@@ -38,9 +39,9 @@ export function explainRefusal(program: string, hint: string | undefined): Failu
   return failure('denied', text, hint)
 }
 
-export function sudoersHint(path: string, argv: readonly string[]): string {
+export function sudoersHint(user: string, path: string, argv: readonly string[]): string {
   const [program, ...words] = withTimeout(path, argv)
-  return `Add to /etc/sudoers.d/lvs-checks: ${sudoersRule('nagios', program, words)}`
+  return `Add to /etc/sudoers.d/lvs-checks: ${sudoersRule(user, program, words)}`
 }
 
 function isRefused(outcome: Outcome<CommandResult>, isRefusal: (result: CommandResult) => boolean): boolean {

@@ -1,6 +1,25 @@
 import type { Step } from '../../core/remedy.ts'
+import { type BySystem, listSystems } from '../../core/systems.ts'
 
 /** Steps that many remedies share. */
+
+/**
+ * A step for each system. People often read a remedy on another host than the one that needs it.
+ * @param text continues "On Debian: "
+ */
+export function onEachSystem(run: BySystem, text: string): Step[] {
+  return listSystems().map(system => ({ run: run(system), text: `On ${system.title}: ${text}` }))
+}
+
+export const showAgentGroups: readonly Step[] = onEachSystem(
+  ({ nrpe }) => `id ${nrpe.user}`,
+  'the groups of the user of NRPE.',
+)
+
+/** Where any of the systems configures its addresses and routes. */
+export const networkFolders: string = listSystems()
+  .flatMap(({ network }) => network)
+  .join(' ')
 
 export const keepalivedLog: Step = {
   run: 'journalctl -u keepalived -n 50',

@@ -1,11 +1,12 @@
 import { basename } from 'node:path'
 import { quoteWord } from '../../core/shell-word.ts'
 import { sudoersRule, withTimeout } from '../../core/sudoers-word.ts'
+import { listSystems, type Program, systems } from '../../core/systems.ts'
 import type { Agent } from './agent.ts'
 import type { Barrier } from './barrier.ts'
 import type { Host } from './host.ts'
 import type { Lacks } from './lacks.ts'
-import { packagesOf } from './packages.ts'
+import { isNeeded } from './packages.ts'
 
 /** The fewest shell commands that give the user of the agent what it lacks. */
 export function planCommands(lacks: Lacks, host: Host): string[] {
@@ -102,17 +103,22 @@ function writeSudoers(commands: Lacks['refused'], { account, needsTerminal }: Ho
   ]
 }
 
-function installPrograms(programs: readonly string[], { manager }: Host): string[] {
-  const packages = packagesOf(programs, manager)
+function installPrograms(programs: readonly string[], { family }: Host): string[] {
+  const missing: readonly Program[] = programs.filter(isNeeded)
+  if (missing.length === 0) return []
+  if (family === undefined) return [`# Install these programs: ${missing.join(' ')}`]
+  const { installer, packages } = systems[family]
+  const names = new Set<string>(missing.map(program => packages[program]))
   // The shell that runs these commands may read them from stdin.
-  return packages.length === 0 ? [] : [`${manager} install -y ${packages.join(' ')} </dev/null`]
+  return [`${installer} install -y ${[...names].join(' ')} </dev/null`]
 }
 
 /** A process reads its groups when it starts. */
 function restartAgents(agents: readonly Agent[], { hasSystemd, services }: Host): string[] {
   const commands = agents.map(({ name, unit }) => {
     if (hasSystemd && unit !== undefined) return `systemctl restart ${quoteWord(unit)}`
-    const service = services.find(each => each === name || each === `nagios-${name}-server`)
+    const names: readonly string[] = name === 'nrpe' ? listSystems().map(({ nrpe }) => nrpe.unit) : [name]
+    const service = services.find(each => names.includes(each))
     return service === undefined
       ? `# Restart ${name}: it reads its groups when it starts.`
       : `service ${service} restart`

@@ -1,10 +1,10 @@
+import type { Family } from '../../core/systems.ts'
 import { findProgram } from '../../probe/command.ts'
 import type { Deadline } from '../../probe/deadline.ts'
 import type { Probes } from '../../probe/probes.ts'
 import { readTextFile } from '../../probe/questions/text-file.ts'
 import type { Account } from './account.ts'
 import { type Agent, findAgents } from './agent.ts'
-import { type Manager, managers } from './packages.ts'
 
 /** What decides how this host grants a permission. Plain data. */
 export interface Host {
@@ -18,7 +18,8 @@ export interface Host {
   readonly hasSystemd: boolean
   /** The scripts in /etc/init.d. */
   readonly services: readonly string[]
-  readonly manager: Manager
+  /** undefined for a distribution of another family. */
+  readonly family: Family | undefined
   /** Programs that grant access and are not installed. */
   readonly missingTools: readonly string[]
   /** The group that sees all processes although /proc is mounted with hidepid. */
@@ -57,7 +58,7 @@ export async function describeHost(account: Account, probes: Probes, deadline: D
     agents,
     hasSystemd: systemd.ok,
     services: services.ok ? services.value : [],
-    manager: managers.find(name => findProgram(name) !== undefined) ?? 'apt-get',
+    family: (await probes.thisHost()).family,
     missingTools: ['setcap', 'setfacl', 'visudo'].filter(name => findProgram(name) === undefined),
     processGroup: processGroup === undefined ? undefined : (names[Number(processGroup)] ?? processGroup),
     needsTerminal: /^[ \t]*Defaults\s+requiretty/m.test(sudoers),

@@ -3,7 +3,7 @@ import { type Source, sources } from '../../core/permissions.ts'
 import { joinWords } from '../../core/text.ts'
 import type { Host } from './host.ts'
 import type { Closed, Lacks } from './lacks.ts'
-import { packagesOf } from './packages.ts'
+import { isNeeded } from './packages.ts'
 
 /** Something that the user of the agent lacks, and what the checks do not see without it. Two sentences. */
 export interface Problem {
@@ -11,7 +11,7 @@ export interface Problem {
   readonly effect: string
 }
 
-export function listProblems(lacks: Lacks, { account, manager, agents }: Host): Problem[] {
+export function listProblems(lacks: Lacks, { account, agents }: Host): Problem[] {
   const { name } = account
   const problems: Problem[] = []
   const add = (text: string, effect: string) => problems.push({ text, effect })
@@ -25,7 +25,7 @@ export function listProblems(lacks: Lacks, { account, manager, agents }: Host): 
   for (const program of new Set(lacks.refused.map(nameOf)))
     add(`${name} cannot run ${program}`, withoutProgram(program))
   for (const program of lacks.programs)
-    if (packagesOf([program], manager).length > 0) add(`${program} is not installed`, withoutProgram(program))
+    if (isNeeded(program)) add(`${program} is not installed`, withoutProgram(program))
   for (const agent of new Set(agents.flatMap(each => (each.isStale ? [each.name] : []))))
     add(`${agent} runs without a group of ${name}`, 'It reads the groups when it starts.')
   return problems

@@ -4,13 +4,13 @@ import { connect, type Socket } from 'node:net'
 import { dirname, resolve } from 'node:path'
 import { addAbortSignal } from 'node:stream'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { listSystems } from '../../core/systems.ts'
 import { readFile } from '../../probe/file.ts'
 import { codeOf } from '../../probe/system-error.ts'
 
 /** The main files of Debian, Red Hat, a build from source and Naemon, each with the socket that it uses by default. */
 const installations = [
-  ['/etc/nagios4/nagios.cfg', '/var/lib/nagios4/rw/nagios.qh'],
-  ['/etc/nagios/nagios.cfg', '/var/spool/nagios/cmd/nagios.qh'],
+  ...listSystems().map(({ nagios }) => [nagios.main, nagios.socket] as const),
   ['/usr/local/nagios/etc/nagios.cfg', '/usr/local/nagios/var/rw/nagios.qh'],
   ['/etc/naemon/naemon.cfg', '/var/lib/naemon/naemon.qh'],
 ] as const

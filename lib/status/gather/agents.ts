@@ -1,4 +1,5 @@
 import { quoteWord } from '../../core/shell-word.ts'
+import { type Family, listSystems, writeFor } from '../../core/systems.ts'
 import { quote } from '../../core/text.ts'
 import { agentCommands, agentWords } from '../../objects/plan/nrpe.ts'
 import type { PlanHost } from '../../objects/plan/plan.ts'
@@ -6,6 +7,7 @@ import type { Site } from '../../objects/plan/site.ts'
 import type { CommandResult } from '../../probe/command.ts'
 import { type Failure, failure, type Outcome } from '../../probe/outcome.ts'
 import { waitAtMost } from '../../probe/pause.ts'
+import { installCommand } from '../../probe/questions/install-command.ts'
 import { familyOf } from '../../runtime/cli/common.ts'
 import type { Report, View } from '../facts.ts'
 import type { ClusterOptions } from '../options.ts'
@@ -15,6 +17,8 @@ import { type Context, secondsLeft } from './run-check.ts'
 /** A host with the command lines of its checks. */
 export interface Agent extends Pick<PlanHost, 'kind' | 'address'> {
   readonly name: string
+  /** undefined if the site file does not name it. */
+  readonly family: Family | undefined
   readonly calls: readonly (readonly string[])[]
   /** Whether its host check gets no answer. */
   readonly isSilent: Promise<boolean>
@@ -27,7 +31,7 @@ export interface Heard {
 
 export type Asking = Context & { readonly site: Site; readonly options: ClusterOptions }
 
-const pluginFolders = ['/usr/lib/nagios/plugins', '/usr/lib64/nagios/plugins', '/usr/local/nagios/libexec']
+const pluginFolders = [...listSystems().map(({ plugins }) => plugins), '/usr/local/nagios/libexec']
 /** A host that is down must not use up the time of the whole run. */
 const connectSeconds = 8
 /** The same for check_nrpe. A host may only drop ping, so its agent gets so much time. That of a director has more to do. */
@@ -47,7 +51,7 @@ export async function askAgent(agent: Agent, asking: Asking): Promise<Heard> {
   const answered = deadline.today()
   if (!run.ok) return reportSilence(host, run, options)
   const answer = readAnswer(run.value.stdout)
-  if (answer === undefined) return reportSilence(host, explainOutput(run.value, options), options)
+  if (answer === undefined) return reportSilence(host, explainOutput(run.value, agent, options), options)
   const { problem, began, ended, reports, view } = answer
   if (problem !== undefined || reports.length === 0)
     return reportSilence(host, problem ?? { text: 'its answer contains no check' }, options)
@@ -83,14 +87,11 @@ async function runNrpe({ kind, address }: Agent, asking: Asking): Promise<Outcom
 
 async function findCheckNrpe({ site, options, probes }: Asking): Promise<Outcome<string>> {
   if (options['check-nrpe'] !== undefined) return probes.findProgram(options['check-nrpe'])
-  for (const path of [
-    ...[site.nrpe.plugins, ...pluginFolders].map(folder => `${folder}/check_nrpe`),
-    'check_nrpe',
-  ]) {
+  for (const path of [...listPluginFolders(site).map(folder => `${folder}/check_nrpe`), 'check_nrpe']) {
     const found = await probes.findProgram(path)
     if (found.ok) return found
   }
-  const hint = 'Use --ssh, or install it here: apt-get install nagios-nrpe-plugin'
+  const hint = `Use --ssh, or install it here: ${await installCommand('check_nrpe', probes)}`
   return failure('missing', 'check_nrpe is not installed on the monitoring host', hint)
 }
 
@@ -105,7 +106,7 @@ function runSsh({ kind, address, calls }: Agent, asking: Asking): Promise<Outcom
   ]
   const seconds = Math.max(1, Math.floor(secondsLeft(deadline) - 1))
   const words = agentWords(calls, seconds, kind === 'director' ? options.since : undefined)
-  const folders = quoteWord([...new Set([site.nrpe.plugins, ...pluginFolders])].join(':'))
+  const folders = quoteWord(listPluginFolders(site).join(':'))
   const command = `env PATH=${folders}:"$PATH" check_lvs_cluster ${words.map(quoteWord).join(' ')}`
   const argv = [
     '-T',
@@ -118,19 +119,29 @@ function runSsh({ kind, address, calls }: Agent, asking: Asking): Promise<Outcom
   return probes.command('ssh', argv, deadline)
 }
 
+function listPluginFolders({ nrpe }: Site): string[] {
+  return [...new Set([nrpe.plugins ?? [], pluginFolders].flat())]
+}
+
 function familyWords(options: ClusterOptions): string[] {
   const family = familyOf(options)
   return family === undefined ? [] : [`-${family}`]
 }
 
-const startNrpe = 'Start NRPE there: systemctl restart nagios-nrpe-server. Without NRPE, use --ssh'
-const copyCommands =
-  'Copy its file from lvs-checks objects nrpe to /etc/nagios/nrpe.d there, and restart NRPE'
+/** A hint about a host. Some depend on its system. */
+type Hint = string | ((family: Family | undefined) => string)
+
+const startNrpe: Hint = family =>
+  `Start NRPE there: ${writeFor(family, ({ nrpe }) => `systemctl restart ${nrpe.unit}`)}. Without NRPE, use --ssh`
+const startSsh: Hint = family =>
+  `Start its ssh server: ${writeFor(family, ({ sshUnit }) => `systemctl start ${sshUnit}`)}`
+const copyCommands: Hint = family =>
+  `Copy its file from lvs-checks objects nrpe to ${writeFor(family, ({ nrpe }) => nrpe.folder)} there, and restart NRPE`
 const install = 'Install the current package nagios-plugins-lvs there'
 
 /** Messages of check_nrpe and ssh, in plain words. */
-const messages: readonly (readonly [pattern: RegExp, text: string, byNrpe?: string, bySsh?: string])[] = [
-  [/Connection refused/, 'connection refused', startNrpe, 'Start its ssh server: systemctl start ssh'],
+const messages: readonly (readonly [pattern: RegExp, text: string, byNrpe?: Hint, bySsh?: Hint])[] = [
+  [/Connection refused/, 'connection refused', startNrpe, startSsh],
   [/No route to host|Network is unreachable/, 'no route to host'],
   [/timed out|Socket timeout/i, 'no answer in time'],
   [/not defined/, 'it does not know the command for all checks', copyCommands],
@@ -157,12 +168,14 @@ const messages: readonly (readonly [pattern: RegExp, text: string, byNrpe?: stri
 
 function explainOutput(
   { stdout, stderr }: CommandResult,
+  { family }: Agent,
   { ssh }: ClusterOptions,
 ): Pick<Failure, 'text' | 'hint'> {
   const output = `${stderr.slice(0, 2_000)}\n${stdout.slice(0, 2_000)}`.trim()
   const [, text, byNrpe, bySsh] =
     (!output.startsWith('{') && messages.find(([pattern]) => pattern.test(output))) || []
-  if (text !== undefined) return { text, hint: (ssh ? bySsh : byNrpe) || undefined }
+  const hint: Hint | undefined = ssh ? bySsh : byNrpe
+  if (text !== undefined) return { text, hint: typeof hint === 'function' ? hint(family) : hint || undefined }
   if (output.startsWith('{'))
     return {
       text: 'its answer is invalid or cut off',

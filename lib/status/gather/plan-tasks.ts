@@ -1,5 +1,6 @@
 import { splitWords } from '../../core/shell-word.ts'
 import { type Call, type Checks, checkOf, wordsOf } from '../../objects/call/call.ts'
+import { systemOf } from '../../objects/plan/agent-system.ts'
 import type { Plan, PlanHost } from '../../objects/plan/plan.ts'
 import type { Layout, Report } from '../facts.ts'
 import type { ClusterOptions } from '../options.ts'
@@ -51,7 +52,8 @@ export async function listTasks(plan: Plan, layout: Layout, asking: Asking): Pro
     const isSilent = pinged.then(({ reports }) =>
       reports.some(({ problems }) => problems.some(({ rule }) => silence.includes(rule))),
     )
-    const { reports, view } = await askAgent({ ...host, name, calls, isSilent }, asking)
+    const family = systemOf(host.name, asking.site)
+    const { reports, view } = await askAgent({ ...host, name, family, calls, isSilent }, asking)
     return { reports: [...reports, ...(await pinged).reports], view }
   }
   const planned = plan.hosts.flatMap(host =>

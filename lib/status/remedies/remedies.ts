@@ -1,4 +1,6 @@
 import type { Remedies } from '../../core/remedy.ts'
+import { writeFor } from '../../core/systems.ts'
+import { onEachSystem } from '../../runtime/explain/steps.ts'
 import type { clusterRules } from '../rules.ts'
 
 export const clusterRemedies = {
@@ -13,13 +15,13 @@ export const clusterRemedies = {
       { run: 'lvs-checks status', text: 'Run it on the host itself, to see the results without NRPE.' },
     ],
     fix: [
-      {
-        run: 'systemctl restart nagios-nrpe-server',
-        text: 'Run it on the host, if it refuses the connection.',
-      },
+      ...onEachSystem(
+        ({ nrpe }) => `systemctl restart ${nrpe.unit}`,
+        'run it on the host, if it refuses the connection.',
+      ),
       {
         run: 'lvs-checks objects nrpe --site FILE -o agents',
-        text: 'If the command is not defined, copy the file of this host to /etc/nagios/nrpe.d there. Then restart NRPE.',
+        text: `If the command is not defined, copy the file of this host to ${writeFor(undefined, ({ nrpe }) => nrpe.folder)} there. Then restart NRPE.`,
       },
       { run: 'lvs-checks status --site FILE --ssh', text: 'Use ssh if the hosts have no NRPE.' },
     ],
@@ -42,7 +44,7 @@ export const clusterRemedies = {
     confirm: [
       {
         run: 'runuser -u nagios -- lvs-checks status --site FILE',
-        text: 'It shows whether the user of the monitoring system can read the site file and each keepalived.conf.',
+        text: 'It shows whether the user of the monitoring system can read the site file and each keepalived.conf. Icinga 2 on Red Hat runs as icinga.',
       },
     ],
     fix: [

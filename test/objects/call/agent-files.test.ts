@@ -7,7 +7,7 @@ import { textsOf } from '../../../lib/runtime/cli/parse.ts'
 import { checks } from '../../support/contract.ts'
 
 describe('commands of NRPE', () => {
-  const lines = [...renderNrpeCommands(checks).matchAll(/^command\[(\w+)\]=(\S+)(.*)$/gm)]
+  const lines = [...renderNrpeCommands(checks).matchAll(/^command\[(\w+)\]=".*"(\S+)(.*)$/gm)]
 
   test('run each check that looks at its own host', () => {
     expect(lines.map(([, name]) => name)).toEqual([
@@ -22,7 +22,7 @@ describe('commands of NRPE', () => {
   })
 
   test.each(lines.map(([, name, path, words]) => ({ name, path, words })))('$name parses', line => {
-    const check = checks.find(({ name }) => line.path === `/usr/lib/nagios/plugins/${name}`)
+    const check = checks.find(({ name }) => line.path === `/${name}`)
     expect(check?.name).toBe(line.name?.replace(/^lvs_.*/, 'check_lvs_cluster'))
     const words = line.words?.split(' ').filter(word => word !== '') ?? []
     if (check === undefined) return
@@ -36,7 +36,7 @@ describe('the sudoers file', () => {
   const lines = Object.values<Source>(sources).flatMap(({ sudo = [] }) => sudo)
 
   test('contains every line of the table. Examples with an interface or address are comments', () => {
-    const rules = file.split('\n').filter(line => /^#?nagios ALL=/.test(line))
+    const rules = file.split('\n').filter(line => /^#?nagios,nrpe ALL=/.test(line))
     const commands = rules.map(line => line.replace(/^.*NOPASSWD: \S+timeout -k 0.1 \d+ |\\/g, ''))
     expect(commands).toEqual(lines.map(line => line.replace(/^\S+timeout \d+ /, '')))
     for (const rule of rules) expect(rule.startsWith('#')).toBe(/eth0|192\.0\.2/.test(rule))

@@ -1,15 +1,42 @@
 import { expect, test } from 'vitest'
 import { renderFiles } from '../../../lib/objects/plan/render.ts'
+import { validatePlan } from '../../../lib/objects/plan/validate.ts'
 import { checks, pair, planOf, siteOf, sourceOf } from '../../support/plan.ts'
 
 const filesOf = (format: Parameters<typeof renderFiles>[0], yaml: string) =>
   new Map(renderFiles(format, planOf(pair, yaml), siteOf(yaml), checks).map(({ path, text }) => [path, text]))
 
-test('the sudoers file names only the user of the agents', () => {
-  const text = filesOf('sudoers', 'cluster: shop\nnrpe: { user: nrpe }').get('lvs-shop') ?? ''
-  const users = [...text.matchAll(/^#?(\w+) ALL=/gm)].map(([, user]) => user)
+test.each([
+  ['', 'nagios,nrpe'],
+  ['system: debian', 'nagios'],
+  ['system: redhat', 'nrpe'],
+  ['system: debian\nsystems: { d2: redhat }', 'nagios,nrpe'],
+  ['systems: { d1: redhat, d2: redhat }', 'nagios,nrpe'],
+  ['nrpe: { user: nrpe }', 'nrpe'],
+  ['system: redhat\nnrpe: { user: monitor }', 'monitor'],
+])('with %j, the sudoers file is for %s, and mentions a second user', (yaml, expected) => {
+  const text = filesOf('sudoers', `cluster: shop\n${yaml}`).get('lvs-shop') ?? ''
+  const users = [...text.matchAll(/^#?(\S+) ALL=/gm)].map(([, user]) => user)
   expect(users.length).toBeGreaterThan(3)
-  expect(new Set(users)).toEqual(new Set(['nrpe']))
+  expect(new Set(users)).toEqual(new Set([expected]))
+  expect(text.startsWith('# These rules are for two users')).toBe(expected.includes(','))
+})
+
+test.each([
+  ['system: redhat', '/usr/lib64/nagios/plugins', '/usr/lib64/nagios/plugins'],
+  ['system: redhat\nsystems: { d2: debian }', '/usr/lib64/nagios/plugins', '/usr/lib/nagios/plugins'],
+  ['systems: { d2: redhat }\nnrpe: { plugins: /opt/lvs }', '/opt/lvs', '/opt/lvs'],
+])('with %j, the directors have their checks in %s and %s', (yaml, ...expected) => {
+  const files = filesOf('nrpe', yaml)
+  const foldersOf = (file: string) => [...new Set(files.get(file)?.match(/(?<=\]=).*?(?=\/check_)/g))]
+  expect(['d1.cfg', 'd2.cfg'].flatMap(foldersOf)).toEqual(expected)
+})
+
+test('a host in systems must exist', () => {
+  const yaml = 'systems: { d11: redhat }'
+  expect(() => validatePlan(planOf(pair, yaml), siteOf(yaml), checks)).toThrow(
+    /systems: unknown host 'd11'.*d1/,
+  )
 })
 
 test('each director and real server has a file of commands, with the folder of the site file', () => {

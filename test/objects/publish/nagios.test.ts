@@ -14,7 +14,11 @@ describe('if Nagios does not read the folder', () => {
     expect(contentOf(live.folder)).toEqual({})
     expect(await publish(live, { program: '/bin/true' }, main)).toMatchObject({
       written: ['web.cfg'],
-      verification: { kind: 'unverified', command: expect.stringContaining(`/bin/true -v ${main}`) },
+      verification: {
+        kind: 'unverified',
+        command: expect.stringContaining(`/bin/true -v ${main}`),
+        hint: `Let Nagios read this folder: echo cfg_dir=${live.folder} >>${main}`,
+      },
     })
   })
 

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { nrpeCall } from '../../../lib/objects/call/nrpe-call.ts'
 import { renderNrpeCommands } from '../../../lib/objects/call/nrpe-commands.ts'
 import { parseNrpeConfig } from '../../../lib/parsers/host/nrpe-config.ts'
 import { failure, type Outcome, success } from '../../../lib/probe/outcome.ts'
@@ -40,6 +41,10 @@ test('the files of NRPE are read with all that they include', async () => {
 
 test.each([
   ["/usr/lib/nagios/plugins/check_vip_ping -H '192.0.2.10'", ['check_vip_ping', '-H', '192.0.2.10']],
+  [
+    nrpeCall(['check_ipvs_drift', '--config', '/a b']).replace('$$', '$'),
+    ['check_ipvs_drift', '--config', '/a b'],
+  ],
   ['/usr/local/bin/lvs-checks check_ipvs_drift -t 5', ['check_ipvs_drift', '-t', '5']],
 ])('%s is one of our checks', async (line, words) => {
   const commands = { load: '/usr/lib/nagios/plugins/check_load -w 5', lvs: line }
@@ -49,6 +54,6 @@ test.each([
 test('without commands of the agent, the calls are the usual ones of a director, or none', async () => {
   const lines = Object.values(parseNrpeConfig(renderNrpeCommands(checks)).commands)
   const usual = lines.filter(line => !/check_lvs_(realserver|cluster)/.test(line))
-  expect(callsOfDirector.map(words => `/usr/lib/nagios/plugins/${words.join(' ')}`)).toEqual(usual)
+  expect(callsOfDirector.map(words => nrpeCall(words).replace('$$', '$'))).toEqual(usual)
   expect(await findCalls({}, names, host({}))).toEqual([])
 })

@@ -19,7 +19,7 @@ const debian: Host = {
   agents: [{ name: 'nrpe', unit: 'nagios-nrpe-server', isStale: false }],
   hasSystemd: true,
   services: [],
-  manager: 'apt-get',
+  family: 'debian',
   missingTools: ['setfacl', 'visudo'],
   processGroup: undefined,
   needsTerminal: false,

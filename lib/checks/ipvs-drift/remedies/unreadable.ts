@@ -1,5 +1,11 @@
 import type { Remedies } from '../../../core/remedy.ts'
-import { grantAccess, lintFirst, showTable, whoMayRead } from '../../../runtime/explain/steps.ts'
+import {
+  grantAccess,
+  lintFirst,
+  showAgentGroups,
+  showTable,
+  whoMayRead,
+} from '../../../runtime/explain/steps.ts'
 import type { driftRules } from '../rules.ts'
 
 /** For a configuration or a table that cannot be compared. */
@@ -41,7 +47,7 @@ export const unreadableRemedies = {
   },
   'config-unreadable': {
     means: 'The check cannot read keepalived.conf. It is unknown what the IPVS table should contain.',
-    confirm: [whoMayRead, { run: 'id nagios', text: 'The groups of the user of the check.' }],
+    confirm: [whoMayRead, ...showAgentGroups],
     fix: [grantAccess],
     never:
       'Do not give all users access to the file: it may contain passwords. Do not run the check as root.',

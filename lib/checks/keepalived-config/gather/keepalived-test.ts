@@ -8,6 +8,7 @@ import { type Config, linesOf } from '../../../parsers/keepalived/whole.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
 import { type Outcome, success } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'
+import { installCommand } from '../../../probe/questions/install-command.ts'
 import type { TestFacts } from '../facts.ts'
 import type { ConfigGiven } from '../options.ts'
 import { otherUserOf } from './host/accounts.ts'
@@ -30,7 +31,7 @@ export async function runTest(
     if (outcome.kind !== 'missing') return outcome
     return {
       ...outcome,
-      hint: 'Install keepalived: apt-get install keepalived. Otherwise remove --keepalived-test',
+      hint: `Install keepalived: ${await installCommand('keepalived', probes)}. Otherwise remove --keepalived-test`,
     }
   }
   const { exitCode, signal, stdout, stderr } = outcome.value

@@ -1,5 +1,6 @@
 import type { Remedies, Remedy, Step } from '../../../core/remedy.ts'
-import { grantAccess } from '../../../runtime/explain/steps.ts'
+import { install } from '../../../core/systems.ts'
+import { grantAccess, onEachSystem } from '../../../runtime/explain/steps.ts'
 import type { checkRules } from '../rules.ts'
 import { fileRemedies } from './file.ts'
 import { bfdRemedies, globalRemedies } from './global.ts'
@@ -153,10 +154,10 @@ const checkRemedies: Remedies<typeof checkRules> = {
     means: 'keepalived did not test the file. The other results of this check are still valid.',
     confirm: [testFile('It shows whether keepalived runs, and how it ends.')],
     fix: [
-      {
-        run: 'apt-get install keepalived',
-        text: 'Do this only on a director. On other hosts, remove --keepalived-test.',
-      },
+      ...onEachSystem(
+        install('keepalived'),
+        'do this only on a director. On other hosts, remove --keepalived-test.',
+      ),
       {
         text: 'If keepalived hangs or crashes, fix the other problems of this check first: a definition that leads back to itself, or a health check without a url.',
       },

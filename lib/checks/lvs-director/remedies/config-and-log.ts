@@ -1,5 +1,14 @@
 import type { Remedies } from '../../../core/remedy.ts'
-import { grantAccess, keepalivedLog, lintFirst, reload, whoMayRead } from '../../../runtime/explain/steps.ts'
+import { writeFor } from '../../../core/systems.ts'
+import {
+  grantAccess,
+  keepalivedLog,
+  lintFirst,
+  onEachSystem,
+  reload,
+  showAgentGroups,
+  whoMayRead,
+} from '../../../runtime/explain/steps.ts'
 import type { directorRules } from '../rules.ts'
 
 /** Problems with keepalived.conf, and problems that the log shows. */
@@ -7,7 +16,7 @@ export const configAndLogRemedies = {
   'config-unreadable': {
     means:
       'Without this file, the check does not know which VIPs and virtual servers this director should have.',
-    confirm: [whoMayRead, { run: 'id nagios', text: 'The groups of the user of the check.' }],
+    confirm: [whoMayRead, ...showAgentGroups],
     fix: [grantAccess],
     never: 'Do not let everybody read a file that contains passwords, and do not run the check as root.',
   },
@@ -106,7 +115,10 @@ export const configAndLogRemedies = {
   'log-unreadable': {
     means: 'Until you fix this, the check does not notice errors, changes of role and the FAULT state.',
     confirm: [
-      { run: 'id nagios', text: 'The user of the check must be in the group systemd-journal or adm.' },
+      ...onEachSystem(
+        ({ nrpe }) => `id ${nrpe.user}`,
+        'the user of the check must be in the group systemd-journal or adm.',
+      ),
       {
         run: 'journalctl -u keepalived -n 3',
         text: 'Run it as this user. It must print lines of keepalived.',
@@ -136,7 +148,7 @@ export const configAndLogRemedies = {
       },
       {
         run: 'logger lvs-test',
-        text: 'This message must then be in the log: journalctl -n 5, or tail /var/log/syslog.',
+        text: `This message must then be in the journal, or in ${writeFor(undefined, ({ syslog }) => syslog)}.`,
       },
     ],
     never: 'Do not restart keepalived because of this: it continues to log as soon as the daemon runs.',

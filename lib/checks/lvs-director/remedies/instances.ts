@@ -1,6 +1,9 @@
 import type { Remedies } from '../../../core/remedy.ts'
+import { install } from '../../../core/systems.ts'
 import {
   keepalivedLog,
+  networkFolders,
+  onEachSystem,
   orRestart,
   reload,
   restart,
@@ -118,7 +121,7 @@ export const instanceRemedies = {
     fix: [
       { run: 'ip address del VIP/PREFIX dev IFACE', text: 'Remove the VIP here, not on the MASTER.' },
       {
-        run: 'grep -rn VIP /etc/network /etc/netplan /etc/systemd/network',
+        run: `grep -rns VIP ${networkFolders}`,
         text: 'Only keepalived may add the VIP: remove it from all files that you find.',
       },
       announce,
@@ -214,7 +217,7 @@ export const instanceRemedies = {
       { run: 'ip -j -d address show', text: 'Run it as the user of the check. It must print JSON.' },
       { run: 'ip -V', text: 'Option -j requires iproute2 4.14 (ss171112) or later.' },
     ],
-    fix: [{ run: 'apt-get install iproute2', text: 'If ip is missing or too old.' }],
+    fix: [...onEachSystem(install('ip'), 'if ip is missing or too old.')],
   },
   'role-unexpected': {
     means:

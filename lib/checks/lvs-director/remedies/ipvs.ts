@@ -1,5 +1,5 @@
 import type { Remedies } from '../../../core/remedy.ts'
-import { keepalivedLog, restart, showTable } from '../../../runtime/explain/steps.ts'
+import { keepalivedLog, onEachSystem, restart, showTable } from '../../../runtime/explain/steps.ts'
 import { conntrackRemedy } from '../../packet-filter/conntrack-remedy.ts'
 import type { directorRules } from '../rules.ts'
 
@@ -56,10 +56,10 @@ export const ipvsRemedies = {
         run: 'grep proc /proc/mounts',
         text: 'The option subset=pid hides /proc/net. Containers and hardened units use it.',
       },
-      {
-        run: 'systemctl cat nagios-nrpe-server',
-        text: 'ProtectProc= or ProcSubset= can hide the file from the agent.',
-      },
+      ...onEachSystem(
+        ({ nrpe }) => `systemctl cat ${nrpe.unit}`,
+        'ProtectProc= or ProcSubset= can hide the file from the agent.',
+      ),
     ],
     fix: [
       {

@@ -1,4 +1,5 @@
 import type { Remedies } from '../../../core/remedy.ts'
+import { networkFolders } from '../../../runtime/explain/steps.ts'
 import { slowLinkRemedy } from '../../slow-link/remedy.ts'
 import type { directorRules } from '../rules.ts'
 
@@ -107,7 +108,7 @@ export const pathRemedies = {
     fix: [
       { run: 'ip route del NETWORK', text: 'Remove the wrong route. The hint of the check contains it.' },
       {
-        run: 'grep -rn RIP /etc/network /etc/netplan /etc/systemd/network /etc/fail2ban',
+        run: `grep -rns RIP ${networkFolders} /etc/fail2ban`,
         text: 'Find out what added it. Otherwise it comes back.',
       },
     ],

@@ -4,6 +4,7 @@ import {
   keepalivedLog,
   keepalivedStatus,
   lintFirst,
+  onEachSystem,
   restart,
 } from '../../../runtime/explain/steps.ts'
 import type { directorRules } from '../rules.ts'
@@ -149,10 +150,10 @@ export const processRemedies = {
       {
         text: 'If the kernel ran out of memory, find out what uses it. To protect keepalived, set OOMScoreAdjust=-900 in a drop-in of its unit.',
       },
-      {
-        run: 'apt-get install --only-upgrade keepalived',
-        text: 'If it crashed, a newer version may contain the fix. Start with the standby director.',
-      },
+      ...onEachSystem(
+        ({ installer, upgrade }) => `${installer} ${upgrade} keepalived`,
+        'if it crashed, a newer version may contain the fix. Start with the standby director.',
+      ),
       restart,
     ],
   },

@@ -1,4 +1,6 @@
 import type { Remedies } from '../../../core/remedy.ts'
+import { install } from '../../../core/systems.ts'
+import { onEachSystem } from '../../../runtime/explain/steps.ts'
 import type { directorRules } from '../rules.ts'
 
 /** Problems that the monitoring host finds with -H. */
@@ -67,14 +69,17 @@ export const remoteRemedies = {
       'The director is up, but the agent or sshd does not answer on its port. The monitoring host cannot run its other checks there.',
     confirm: [
       { run: 'ss -ltn sport = :PORT', text: 'Run it on the director. A program should listen on the port.' },
-      {
-        run: 'systemctl status nagios-nrpe-server',
-        text: 'The agent should be active. For another agent, use its name.',
-      },
+      ...onEachSystem(
+        ({ nrpe }) => `systemctl status ${nrpe.unit}`,
+        'the agent should be active. For another agent, use its name.',
+      ),
       { run: 'nft list ruleset', text: 'The packet filter must accept the monitoring host on this port.' },
     ],
     fix: [
-      { run: 'systemctl start nagios-nrpe-server', text: 'Then read its log to find out why it ended.' },
+      ...onEachSystem(
+        ({ nrpe }) => `systemctl start ${nrpe.unit}`,
+        'start the agent. Then read its log to find out why it ended.',
+      ),
       { text: 'If the agent uses another port, use -p PORT.' },
     ],
   },
@@ -88,7 +93,7 @@ export const remoteRemedies = {
     fix: [
       { text: 'Use an address instead of the name: monitoring should not depend on DNS.' },
       { text: 'If the route is missing, add it on the monitoring host.' },
-      { run: 'apt-get install iputils-ping', text: 'If ping is missing.' },
+      ...onEachSystem(install('ping'), 'if ping is missing.'),
       { run: 'setcap cap_net_raw+ep /usr/bin/ping', text: 'If the user may not run it.' },
     ],
   },

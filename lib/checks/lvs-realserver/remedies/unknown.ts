@@ -1,5 +1,6 @@
 import type { Remedies } from '../../../core/remedy.ts'
-import { grantAccess, whoMayRead } from '../../../runtime/explain/steps.ts'
+import { install } from '../../../core/systems.ts'
+import { grantAccess, onEachSystem, whoMayRead } from '../../../runtime/explain/steps.ts'
 import type { realServerRules } from '../rules.ts'
 
 const nameServices = {
@@ -58,7 +59,7 @@ export const unknownRemedies = {
       },
       { run: 'ip -V', text: 'iproute2 must be 4.14 (ss171112) or later: older versions do not know -j.' },
     ],
-    fix: [{ run: 'apt-get install iproute2', text: 'If it is missing or too old.' }],
+    fix: [...onEachSystem(install('ip'), 'if ip is missing or too old.')],
   },
   'sockets-unreadable': {
     means: 'The check cannot read which ports are open. It does not know whether the service runs.',
@@ -67,7 +68,7 @@ export const unknownRemedies = {
       { run: 'ss -Hlntu', text: 'Run this as the same user. It shows the open ports.' },
     ],
     fix: [
-      { run: 'apt-get install iproute2', text: 'If ss is missing.' },
+      ...onEachSystem(install('ss'), 'if ss is missing.'),
       {
         text: 'If /proc/net is hidden, remove ProcSubset=pid from the systemd unit of the agent, or run the check outside the container.',
       },

@@ -1,5 +1,6 @@
 import type { Remedies } from '../../../core/remedy.ts'
-import { grantAccess, whoMayRead } from '../../../runtime/explain/steps.ts'
+import { install } from '../../../core/systems.ts'
+import { grantAccess, onEachSystem, whoMayRead } from '../../../runtime/explain/steps.ts'
 import type { conflictRules } from '../rules.ts'
 
 /** The check could not find out which host holds a VIP. */
@@ -55,7 +56,7 @@ export const unknownRemedies = {
       'The user of the check may not send ARP requests, or may not listen for adverts. The holder of the VIP is unknown.',
     confirm: [
       {
-        run: 'getcap /usr/bin/arping /usr/bin/ndisc6 /usr/bin/tcpdump',
+        run: 'getcap /usr/*bin/arping /usr/*bin/ndisc6 /usr/*bin/tcpdump',
         text: 'Each program that the check uses should have cap_net_raw.',
       },
     ],
@@ -66,15 +67,15 @@ export const unknownRemedies = {
     means: 'A program that the check needs is not installed on this host. The holder of the VIP is unknown.',
     confirm: [
       {
-        run: 'ls -l /usr/bin/arping /usr/bin/ndisc6 /usr/bin/tcpdump',
+        run: 'ls -l /usr/*bin/arping /usr/*bin/ndisc6 /usr/*bin/tcpdump',
         text: 'Shows which of them are installed.',
       },
     ],
     fix: [
-      {
-        run: 'apt-get install iputils-arping ndisc6 tcpdump',
-        text: 'ndisc6 is for IPv6 VIPs, tcpdump for --listen.',
-      },
+      ...onEachSystem(
+        install('arping', 'ndisc6', 'tcpdump'),
+        'ndisc6 is for IPv6 VIPs, tcpdump for --listen.',
+      ),
     ],
   },
   'cannot-ask': {

@@ -1,4 +1,6 @@
 import type { Remedy } from '../../../core/remedy.ts'
+import { install } from '../../../core/systems.ts'
+import { onEachSystem } from '../../../runtime/explain/steps.ts'
 
 /** This host could not ping: the same in every check that pings. */
 export const monitoringHostRemedies = {
@@ -16,7 +18,7 @@ export const monitoringHostRemedies = {
   'no-ping': {
     means: 'The monitoring host has no ping program. The check could not ping the target.',
     confirm: [{ run: 'ls -l /usr/bin/ping /bin/ping', text: 'Both files are missing.' }],
-    fix: [{ run: 'apt-get install iputils-ping', text: 'Run this on the host where the check runs.' }],
+    fix: [...onEachSystem(install('ping'), 'run this on the host where the check runs.')],
   },
   'not-permitted': {
     means:
@@ -35,7 +37,7 @@ export const monitoringHostRemedies = {
     fix: [
       {
         run: 'setcap cap_net_raw+ep /usr/bin/ping',
-        text: 'An update of the package may remove this again. The package iputils-ping sets it itself.',
+        text: 'An update of the package may remove this again.',
       },
       {
         run: "sysctl -w net.ipv4.ping_group_range='0 2147483647'",
@@ -62,10 +64,7 @@ export const monitoringHostRemedies = {
       { run: 'ping -n -c 3 -w 5 VIP', text: 'Run this as the user of the check, and read the output.' },
     ],
     fix: [
-      {
-        run: 'apt-get install iputils-ping',
-        text: 'Install the ping of iputils, if this host has another one.',
-      },
+      ...onEachSystem(install('ping'), 'install the ping of iputils, if this host has another one.'),
       { text: 'If it still fails, report the output and the version (ping -V) to this project.' },
     ],
   },

@@ -22,7 +22,7 @@ const interval = 1_000
  */
 export async function findReversePathLoss(
   vips: readonly Holding[],
-  probes: Pick<Probes, 'readFile' | 'readFileStart' | 'command'>,
+  probes: Pick<Probes, 'readFile' | 'readFileStart' | 'command' | 'thisHost'>,
   deadline: Deadline,
 ): Promise<ReversePathLoss | undefined> {
   const names = vips.flatMap(({ address, interface: name }) => (address.includes(':') ? [] : (name ?? [])))
@@ -61,7 +61,7 @@ function findDetour(name: string, routes: readonly RouteEntry[]): RouteEntry | u
 /** Hosts of the route have answered on the interface of the VIP, and not on that of the route, as a container would. */
 async function isNeighbourThere(
   { interface: name, network, via }: Omit<ReversePathLoss, 'dropped'>,
-  probes: Pick<Probes, 'command'>,
+  probes: Pick<Probes, 'command' | 'thisHost'>,
   deadline: Deadline,
 ): Promise<boolean> {
   const neighbours = await readNeighbours(probes, deadline)

@@ -10,7 +10,7 @@ import type { VirtualAnswers, WayBack } from '../../path-facts.ts'
 export async function findWayBack(
   answers: readonly VirtualAnswers[],
   findRoute: (address: string) => RouteEntry | undefined,
-  probes: Pick<Probes, 'command'>,
+  probes: Pick<Probes, 'command' | 'thisHost'>,
   deadline: Deadline,
 ): Promise<WayBack | undefined> {
   const silent = answers.find(

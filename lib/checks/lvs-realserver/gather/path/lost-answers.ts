@@ -20,7 +20,7 @@ const [interval, reserve] = [1_000, 1_500]
 export async function findLostAnswers(
   links: readonly string[],
   first: Counters,
-  probes: Pick<Probes, 'command' | 'readFile'>,
+  probes: Pick<Probes, 'command' | 'readFile' | 'thisHost'>,
   deadline: Deadline,
 ): Promise<LostAnswers | undefined> {
   if ((first.get('ListenDrops') ?? 0) === 0) return undefined

@@ -1,0 +1,132 @@
+/** The families of distributions, by their names in the site file. */
+export const families = ['debian', 'redhat'] as const
+
+export type Family = (typeof families)[number]
+
+/** Programs of the checks, and tools that grant access. */
+export type Program =
+  | 'arping'
+  | 'check_nrpe'
+  | 'ip'
+  | 'ipvsadm'
+  | 'keepalived'
+  | 'ndisc6'
+  | 'ping'
+  | 'setcap'
+  | 'setfacl'
+  | 'ss'
+  | 'tcpdump'
+  | 'visudo'
+
+/** Everything that differs between the families. No other file of the program contains these values. */
+export interface System {
+  readonly title: string
+  /** Values of ID and ID_LIKE in /etc/os-release, in lower case. */
+  readonly ids: readonly string[]
+  readonly installer: string
+  /** The words of the installer that upgrade one package. */
+  readonly upgrade: string
+  /** The package of each program. */
+  readonly packages: Readonly<Record<Program, string>>
+  readonly plugins: string
+  readonly nrpe: { readonly folder: string; readonly unit: string; readonly user: string }
+  readonly nagios: {
+    readonly program: string
+    readonly unit: string
+    readonly main: string
+    /** The folder for objects. Only Debian's main file includes it by default. */
+    readonly folder: string
+    readonly socket: string
+  }
+  readonly sshUnit: string
+  readonly syslog: string
+  /** Folders with the addresses and routes of the host. */
+  readonly network: readonly string[]
+}
+
+const sameNames = {
+  ipvsadm: 'ipvsadm',
+  keepalived: 'keepalived',
+  ndisc6: 'ndisc6',
+  setfacl: 'acl',
+  tcpdump: 'tcpdump',
+  visudo: 'sudo',
+} as const
+
+export const systems: Readonly<Record<Family, System>> = {
+  debian: {
+    title: 'Debian',
+    ids: ['debian', 'ubuntu'],
+    installer: 'apt-get',
+    upgrade: 'install --only-upgrade',
+    packages: {
+      ...sameNames,
+      arping: 'iputils-arping',
+      check_nrpe: 'nagios-nrpe-plugin',
+      ip: 'iproute2',
+      ping: 'iputils-ping',
+      setcap: 'libcap2-bin',
+      ss: 'iproute2',
+    },
+    plugins: '/usr/lib/nagios/plugins',
+    nrpe: { folder: '/etc/nagios/nrpe.d', unit: 'nagios-nrpe-server', user: 'nagios' },
+    nagios: {
+      program: 'nagios4',
+      unit: 'nagios4',
+      main: '/etc/nagios4/nagios.cfg',
+      folder: '/etc/nagios4/conf.d',
+      socket: '/var/lib/nagios4/rw/nagios.qh',
+    },
+    sshUnit: 'ssh',
+    syslog: '/var/log/syslog',
+    network: ['/etc/network', '/etc/netplan', '/etc/systemd/network'],
+  },
+  redhat: {
+    title: 'Red Hat',
+    ids: ['rhel', 'fedora', 'centos', 'rocky', 'almalinux', 'ol', 'amzn', 'openeuler', 'euleros', 'anolis'],
+    installer: 'dnf',
+    upgrade: 'upgrade',
+    packages: {
+      ...sameNames,
+      arping: 'iputils',
+      check_nrpe: 'nagios-plugins-nrpe',
+      ip: 'iproute',
+      ping: 'iputils',
+      setcap: 'libcap',
+      ss: 'iproute',
+    },
+    plugins: '/usr/lib64/nagios/plugins',
+    nrpe: { folder: '/etc/nrpe.d', unit: 'nrpe', user: 'nrpe' },
+    nagios: {
+      program: 'nagios',
+      unit: 'nagios',
+      main: '/etc/nagios/nagios.cfg',
+      folder: '/etc/nagios/conf.d',
+      socket: '/var/spool/nagios/cmd/nagios.qh',
+    },
+    sshUnit: 'sshd',
+    syslog: '/var/log/messages',
+    network: ['/etc/NetworkManager', '/etc/sysconfig/network-scripts'],
+  },
+}
+
+/** A command or a path, as it is on each system. */
+export type BySystem = (system: System) => string
+
+/** The systems that a host may have: its own, or all if its family is unknown. */
+export function listSystems(family?: Family): System[] {
+  return (family === undefined ? families : [family]).map(each => systems[each])
+}
+
+/** The text for a host. If its family is unknown: `ssh (Debian) or sshd (Red Hat)`. */
+export function writeFor(family: Family | undefined, write: BySystem): string {
+  const possible: readonly System[] = listSystems(family)
+  const texts = new Set<string>(possible.map(write))
+  if (texts.size === 1) return [...texts].join()
+  return possible.map(system => `${write(system)} (${system.title})`).join(' or ')
+}
+
+/** The command that installs these programs. */
+export function install(...programs: readonly Program[]): BySystem {
+  return ({ installer, packages }) => `${installer} install ${programs.map(each => packages[each]).join(' ')}`
+}
