@@ -1,4 +1,5 @@
-# `npm run package` sets release_version, release_date, maintainer, payload and tree, a folder with all files.
+# `npm run package` sets release_version, release_date, maintainer, payload, tree (a folder with all files) and
+# file_list (their paths).
 Name:       nagios-plugins-lvs
 Version:    %{release_version}
 Release:    1
@@ -9,7 +10,6 @@ Recommends: iputils
 Recommends: ndisc6
 
 %global _binary_payload %{payload}
-%global _libdir %{_prefix}/lib64
 # The program is already stripped: nothing remains for debuggers, and man pages are already compressed.
 %global debug_package %{nil}
 %global _build_id_links none
@@ -31,21 +31,7 @@ a whole cluster.
 %install
 cp -al %{tree}/. %{buildroot}
 
-%files
-%defattr(-,root,root)
-# Without the monitoring system, these folders belong to this package alone, and vanish with it.
-%dir %{_sysconfdir}/nagios
-%dir %{_sysconfdir}/nagios/conf.d
-%config(noreplace) %{_sysconfdir}/nagios/conf.d/lvs.cfg
-%{_bindir}/*
-%{_libdir}/nagios
-%{_prefix}/lib/systemd/system/lvs-checks@.service
-%{_datadir}/bash-completion
-%{_datadir}/icinga2
-%{_datadir}/zsh
-%{_mandir}/man1/*
-%doc %{_docdir}/%{name}
-%license %{_datadir}/licenses/%{name}
+%files -f %{file_list}
 
 %changelog
 * %{release_date} %{maintainer} - %{release_version}-1

@@ -1,31 +1,40 @@
+import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { systems } from '../../lib/core/systems.ts'
 import { root } from '../build/bundle.ts'
 import { machines } from '../build/node-runtime.ts'
-import { docs, listContent, type Places, readText } from './content.ts'
+import { type Content, docs, listContent, type Places, readText } from './content.ts'
 import { type Order, pack } from './order.ts'
 import { maintainer, packageName } from './release.ts'
 import { stage } from './stage.ts'
 
+const { plugins, nagios } = systems.redhat
+const licences = `/usr/share/licenses/${packageName}`
 const places: Places = {
-  plugins: '/usr/lib64/nagios/plugins',
-  nagios: '/etc/nagios/conf.d',
+  plugins,
+  nagios: nagios.folder,
   zsh: '/usr/share/zsh/site-functions',
   units: '/usr/lib/systemd/system',
-  licence: `/usr/share/licenses/${packageName}/LICENSE`,
+  licence: `${licences}/LICENSE`,
 }
+const aboutInclude = `# Nagios reads this file only if ${nagios.main} has the line cfg_dir=${nagios.folder}\n`
 
 /** Makes a package for Red Hat, Fedora and their relatives, and returns its name. */
 export async function makeRpm({ binary, arch, release, fast, work, output }: Order): Promise<string> {
   const tree = join(work, 'tree')
   const content = listContent(binary, places)
   content.set(`${docs}/CHANGELOG.md`, { text: readText('CHANGELOG.md') })
+  content.set(`${nagios.folder}/lvs.cfg`, { text: aboutInclude + readText('nagios-cfg/nagios/commands.cfg') })
   stage(content, tree)
+  const fileList: string = join(work, 'files')
+  writeFileSync(fileList, listFiles(content))
   const [weekday = '', day, month, year] = release.date.toUTCString().split(/,? /)
   const macros = {
     _topdir: join(work, 'rpmbuild'),
     _rpmdir: output,
     _build_name_fmt: '%%{NAME}-%%{VERSION}-%%{RELEASE}.%%{ARCH}.rpm',
     tree,
+    file_list: fileList,
     maintainer,
     payload: fast ? 'w1.gzdio' : 'w6T2.xzdio',
     release_version: release.version,
@@ -35,4 +44,20 @@ export async function makeRpm({ binary, arch, release, fast, work, output }: Ord
   const spec = join(root, 'packaging/rpm/nagios-plugins-lvs.spec')
   await pack('rpmbuild', ['-bb', '--target', `${machines[arch]}-linux`, ...defines, spec], release)
   return `${packageName}-${release.version}-1.${machines[arch]}.rpm`
+}
+
+/**
+ * The section %files. rpm refuses two packages that own a folder with different modes, so this package owns only the
+ * folders with its name. All others belong to Nagios, Icinga 2 and the shells.
+ */
+function listFiles(content: Content): string {
+  const isOwn = (path: string): boolean => [docs, licences].some(folder => path.startsWith(`${folder}/`))
+  const others: readonly string[] = [...content.keys()].filter(path => !isOwn(path))
+  return [
+    '%defattr(-,root,root)',
+    ...others.map(path => `${path.startsWith('/etc/') ? '%config(noreplace) ' : ''}"${path}"`),
+    `%doc ${docs}`,
+    `%license ${licences}`,
+    '',
+  ].join('\n')
 }

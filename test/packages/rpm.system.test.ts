@@ -1,14 +1,18 @@
 import { execFile } from 'node:child_process'
-import { appendFileSync, mkdirSync, readFileSync } from 'node:fs'
+import { appendFileSync, mkdirSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { registry } from '../../plugins/index.ts'
 import { enterRoot } from '../support/bare-root.ts'
+import { runBinary, runProgram } from '../support/binary.ts'
 import { need } from '../support/need.ts'
+import { makeNamespace, type Namespace } from '../support/netns.ts'
 import { makePackages } from '../support/packages.ts'
 import { makeFolder, type TemporaryFolder } from '../support/temporary.ts'
 import { expectWorks } from './calls.ts'
+import { copyLibraries, keepalivedConf, layOutDirector, startAgent } from './rpm-agent.ts'
+import { commonSpec, foreignFolders } from './rpm-neighbours.ts'
 
 const run = promisify(execFile)
 const plugins = '/usr/lib64/nagios/plugins'
@@ -48,9 +52,8 @@ need('root', 'packagers')('the package for Red Hat, in an empty root', () => {
     await manage('--install', join(folder.path, 'noarch/nagios-plugins-lvs-0.0.1-1.noarch.rpm'))
     appendFileSync(join(root, config), change)
     await manage('--upgrade', rpm)
-    // The libraries come from this host.
-    const { stdout } = await run('ldd', [join(root, plugins, 'lvs-checks')])
-    await run('cp', ['--parents', '--dereference', ...(stdout.match(/\/\S+/g) ?? []), root])
+    await run('rpmbuild', ['-bb', ...macros, folder.write('common.spec', commonSpec)])
+    await copyLibraries(root, join(root, plugins, 'lvs-checks'))
   }, 300_000)
   afterAll(() => folder[Symbol.dispose]())
 
@@ -74,6 +77,87 @@ need('root', 'packagers')('the package for Red Hat, in an empty root', () => {
 
   test.each(Object.keys(registry))('%s works', async check => {
     await expectWorks(`${plugins}/${check}`, check, enterRoot(root))
+  })
+
+  test.each([
+    ['before', (common: string) => [common, rpm]],
+    ['after', (common: string) => [rpm, common]],
+  ])('installs and uninstalls if nagios-common is installed %s it', async (when, sort) => {
+    const other: string = join(folder.path, when)
+    const manageOther = (...words: string[]) => run('rpm', ['--root', other, '--nodeps', ...words])
+    for (const each of sort(join(folder.path, 'noarch/nagios-common-4-1.noarch.rpm')))
+      await manageOther('--install', each)
+    await manageOther('--erase', 'nagios-plugins-lvs')
+    expect(foreignFolders.filter(path => (statSync(join(other, path)).mode & 0o777) !== 0o775)).toEqual([])
+    const { stdout } = await run('find', ['etc', 'usr', '-name', '*lvs*'], { cwd: other })
+    expect(stdout).toBe('')
+  })
+
+  test('owns only folders with its name', async () => {
+    const format = '[%{FILEMODES:perms} %{FILENAMES}\\n]'
+    const { stdout } = await run('rpm', ['--query', '--package', '--queryformat', format, rpm])
+    const folders: readonly string[] = stdout.split('\n').filter(line => line.startsWith('d'))
+    expect(folders.length).toBeGreaterThan(1)
+    expect(folders.filter(line => !line.includes('/nagios-plugins-lvs'))).toEqual([])
+  })
+
+  test('lvs-checks status runs', async () => {
+    const { stdout, stderr } = await runProgram(['lvs-checks', 'status'], { inside: enterRoot(root) })
+    expect(stdout + stderr).toMatch(/^\S+ is UNKNOWN: this host is neither a director nor a real server/)
+  })
+
+  need(
+    'netns',
+    'nrpe',
+    'ping',
+    'binaries',
+  )('on a director', () => {
+    let director = ''
+    let namespace: Namespace
+    const runThere = (...words: string[]) =>
+      runProgram(words, { inside: ['ip', 'netns', 'exec', namespace.name, ...enterRoot(director)] })
+    const writeSite = (more = ''): string =>
+      folder.write('site.yaml', `directors: [{ name: lvs1, address: 127.0.0.1, config: lvs1.conf }]\n${more}`)
+    const askCluster = (site: string) =>
+      runBinary('lvs-checks', ['status', '--site', site, '-v'], { netns: namespace.name })
+
+    beforeAll(async () => {
+      director = join(folder.path, 'director')
+      await run('cp', ['-al', root, director])
+      await layOutDirector(director)
+      folder.write('lvs1.conf', keepalivedConf)
+      namespace = makeNamespace()
+      namespace.ip('link', 'set', 'lo', 'up')
+      const words = ['objects', 'nrpe', '--site', writeSite(), '-o', join(director, 'etc/nrpe.d')]
+      expect(await runBinary('lvs-checks', words, { netns: namespace.name })).toMatchObject({ exitCode: 0 })
+    })
+    afterAll(() => namespace[Symbol.dispose]())
+
+    test('NRPE runs the files of a site that names no system, and the hints are for Red Hat', async () => {
+      await using _agent = await startAgent(director, namespace)
+      const { stdout } = await askCluster(writeSite())
+      expect(stdout).toContain('keepalived is not running')
+      expect(stdout).toContain('dnf install iproute')
+      expect(stdout).not.toMatch(/NRPE gets no results|apt-get/)
+    })
+
+    test.each([
+      ['', 'systemctl restart nagios-nrpe-server (Debian) or systemctl restart nrpe (Red Hat)'],
+      ['system: debian', 'there: systemctl restart nagios-nrpe-server'],
+      ['system: debian\nsystems: { lvs1: redhat }', 'there: systemctl restart nrpe'],
+    ])('without NRPE and with %j, the hint is %s', async (yaml, hint) => {
+      expect((await askCluster(writeSite(yaml))).stdout).toContain(hint)
+    })
+
+    test('permissions installs with dnf', async () => {
+      const { stdout } = await runThere('lvs-checks', 'permissions')
+      expect(stdout).toMatch(/^dnf install -y .*\biproute\b/m)
+      expect(stdout).toMatch(/^# .*ip is not installed/m)
+    })
+
+    test('the help names the folder of Nagios on this host', async () => {
+      expect((await runThere('lvs-checks', 'objects', '--help')).stdout).toContain('-o /etc/nagios/conf.d ')
+    })
   })
 
   test('an upgrade keeps a changed configuration', () => {
