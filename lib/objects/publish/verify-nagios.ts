@@ -69,7 +69,8 @@ export async function verifyNagios(candidate: Candidate): Promise<Verdict> {
 /** Red Hat's nagios.cfg includes no folder. A folder elsewhere is probably not meant for this Nagios. */
 function adviseInclude(main: string, folder: string): string | undefined {
   if (!folder.startsWith(`${realpathSync(dirname(main))}/`)) return undefined
-  return `Let Nagios read this folder: ${commandLine('echo', `cfg_dir=${folder}`)} >>${commandLine(main)}`
+  // The output cannot contain the character for a redirection.
+  return `Let Nagios read this folder: ${commandLine('sed', '-i', `$a cfg_dir=${folder}`, main)}`
 }
 
 /** True if this user cannot read or write what Nagios needs, and nothing else is wrong. */

@@ -17,7 +17,7 @@ describe('if Nagios does not read the folder', () => {
       verification: {
         kind: 'unverified',
         command: expect.stringContaining(`/bin/true -v ${main}`),
-        hint: `Let Nagios read this folder: echo cfg_dir=${live.folder} >>${main}`,
+        hint: `Let Nagios read this folder: sed -i '$a cfg_dir=${live.folder}' ${main}`,
       },
     })
   })
