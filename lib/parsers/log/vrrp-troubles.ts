@@ -51,7 +51,7 @@ export const vrrpTroubles: readonly TroubleKind[] = [
     ],
     text: (name, other) =>
       `${name} was MASTER here and on ${other === '' ? 'another director' : other} at the same time: adverts do not arrive there, or are rejected`,
-    hint: 'Check that packet filters and switches let VRRP through (IP protocol 112, multicast). Find out who answers now: check_vip_conflict',
+    hint: 'Check that packet filters and switches let VRRP through (IP protocol 112, multicast). Find out who answers now: check_vip_conflict -H VIP',
     // Two directors that start at the same time cause one such line.
     atLeast: 2,
     // This director did not run for a while, and then found the other one as MASTER.

@@ -54,7 +54,7 @@ function reportRole({ facts }: Scene, names: readonly string[], { actual, expect
   const hint =
     expected === 'MASTER'
       ? 'Find out why it lost the election: journalctl -u keepalived -n 50'
-      : 'Check the other director: systemctl status keepalived. If it is MASTER too, run check_vip_conflict on a third host'
+      : 'Check the other director: systemctl status keepalived. If it is MASTER too, run on a third host: check_vip_conflict -H VIP'
   return state('WARNING', `${withVerb(names)} ${actual}, expected ${expected}`, {
     rule: 'role-unexpected',
     hint,

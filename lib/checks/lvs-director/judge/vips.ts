@@ -63,6 +63,6 @@ export function judgeDuplicates({ expected, places }: InstanceScene): Finding[] 
   if (first === undefined) return []
   const device = first.interface ?? 'INTERFACE'
   const text = `another host uses ${nameAddresses(refused)} of ${expected.name}, so the kernel disabled ${refused.length === 1 ? 'it' : 'them'} on ${device} (dadfailed)`
-  const hint = `Find that host: ndisc6 ${first.address} ${quoteWord(device)}. Or run check_vip_conflict on the other director`
+  const hint = `Find that host: ndisc6 ${first.address} ${quoteWord(device)}. Or run on the other director: check_vip_conflict -H ${first.address}`
   return [state('CRITICAL', text, { rule: 'vip-duplicate', hint })]
 }

@@ -77,7 +77,9 @@ export const remoteRemedies = {
       {
         text: 'Check the cable, the switch port, and whether both use the same speed and duplex (ethtool IFACE).',
       },
-      { text: 'An overloaded host loses packets too: run check_lvs_realserver -w 2 on the real server.' },
+      {
+        text: 'An overloaded host loses packets too: run check_lvs_realserver --vip VIP -w 2 on the real server.',
+      },
     ],
   },
   slow: {

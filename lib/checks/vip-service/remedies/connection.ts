@@ -211,7 +211,7 @@ export const connectionRemedies = {
     fix: [
       onDirector,
       {
-        text: 'If check_lvs_director finds nothing, find out who answers for the VIP: check_vip_conflict.',
+        text: 'If check_lvs_director finds nothing, find out who answers for the VIP: check_vip_conflict -H VIP.',
       },
       onRealServer,
       {

@@ -62,6 +62,14 @@ function isSilent({ regulars, cut, servers }: VirtualAnswers): boolean {
   )
 }
 
+/** The check of a real server needs its service. With NAT or a firewall mark, these facts do not contain it. */
+function realServerCommand([first]: readonly VirtualAnswers[]): string {
+  const [, vip = 'VIP', port = 'PORT'] = /^\[?([\da-f.:]+?)\]?:([1-9]\d*)$/.exec(first?.virtual ?? '') ?? []
+  const method = first?.method === 'TUN' ? '--method TUN ' : ''
+  const service = first?.method === 'NAT' ? '--method NAT -p PORT' : `${method}--vip ${vip} -p ${port}`
+  return `check_lvs_realserver --firewall ${service}`
+}
+
 function reportServers(silent: ReadonlyMap<string, readonly VirtualAnswers[]>): Finding[] {
   const [first, ...others] = silent.keys()
   if (first === undefined) return []
@@ -77,7 +85,7 @@ function reportServers(silent: ReadonlyMap<string, readonly VirtualAnswers[]>): 
   const isTunnel = [...silent.values()].flat().every(({ method }) => method === 'TUN')
   const text = `clients of ${names} get no answer${isTunnel ? ' through the tunnel' : ''} from ${subject} ${joinWords([first, ...others])}, but other real servers answer (${count(number, 'connection')})`
   const dropped = isTunnel ? 'packets of the tunnel (IP-in-IP)' : 'its answers from the VIP'
-  const hint = `Run on ${first}: check_lvs_realserver --firewall. If it finds nothing, check whether the switch drops ${dropped}`
+  const hint = `Run on ${first}: ${realServerCommand(silent.get(first) ?? [])}. If it finds nothing, check whether the switch drops ${dropped}`
   const details = lost.map(
     ({ virtual, address, unanswered, clients }) =>
       `${virtual}: ${address} has not answered ${count(unanswered, 'connection')} of ${count(clients, 'client')}`,
@@ -114,6 +122,6 @@ function reportVirtualServers(
   const text = `${isOne ? 'the only client' : 'no client'} of ${names} gets ${isOne ? 'no' : 'an'} answer any more (${count(number, 'connection')})`
   const firewall = packetFilter?.firewall ?? 'not asked'
   const isKnown = firewall !== 'not asked' && firewall.ok
-  const hint = `${isKnown ? '' : `${findRule}. `}Run on a real server: check_lvs_realserver --firewall`
+  const hint = `${isKnown ? '' : `${findRule}. `}Run on a real server: ${realServerCommand(others)}`
   return [state(isOne ? 'WARNING' : 'CRITICAL', text, { rule, hint, details })]
 }

@@ -37,6 +37,6 @@ export function judgeDelays({ facts }: Scene): Finding[] {
     slow.map(({ address }) => address),
     3,
   )}: each ping needs ${first.delayMs} ms or more`
-  const hint = `Run on ${first.address}: check_lvs_realserver. If it finds no cause, check the speed and the load of the switch ports`
+  const hint = `Run on ${first.address}: lvs-checks status. If it finds no cause, check the speed and the load of the switch ports`
   return [state('WARNING', text, { rule: 'packets-delayed', hint })]
 }
