@@ -10,6 +10,7 @@ import { need } from '../support/need.ts'
 import { makePackages } from '../support/packages.ts'
 import { makeFolder, type TemporaryFolder } from '../support/temporary.ts'
 import { expectWorks } from './calls.ts'
+import { expectPrintedCommandsWork, expectStatus } from './printed.ts'
 
 const run = promisify(execFile)
 const config = 'etc/nagios-plugins/config/lvs.cfg'
@@ -78,9 +79,10 @@ need(
     await expectWorks(`/usr/lib/nagios/plugins/${check}`, check, root.inside)
   })
 
-  test('lvs-checks is on the PATH', async () => {
-    expect((await root.run('lvs-checks', 'explain', 'vip-not-bound')).exitCode).toBe(0)
-  })
+  test('lvs-checks status and every printed command work', async () => {
+    await expectStatus(root)
+    await expectPrintedCommandsWork(root)
+  }, 300_000)
 
   test('an upgrade keeps a changed configuration', () => {
     expect(readFileSync(join(root.path, config), 'utf8')).toBe(`# Older.\n${change}`)

@@ -28,6 +28,8 @@ const setupPackages: string[][] = [...read('docs/setup.md').matchAll(/apt instal
  */
 export const bareDownloads: readonly string[] = [
   ourRelations,
+  // The tests of the archive, the .rpm and npm install these without recommendations.
+  ['libatomic1', 'xz-utils', 'nodejs', 'git'],
   [...hostPackages, ...directorPackages],
   ...setupPackages,
   [...hostPackages, ...directorPackages, ...ourRelations, ...setupPackages.flat()],

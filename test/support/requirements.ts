@@ -7,6 +7,7 @@ import { findNode, hasNode } from '../../scripts/build/node-runtime.ts'
 import { buildGuest, isBuilt } from '../lab/machine/build.ts'
 import { isTemplateComplete, makeTemplate } from './bare-root.ts'
 import { downloadHabetsArping, habetsArping } from './habets-arping.ts'
+import { downloadNpm, hasNpmDownloads } from './npm-downloads.ts'
 
 /** Something that the tests of the system and of the lab need, but that not every machine has. */
 export interface Requirement {
@@ -104,6 +105,7 @@ export const requirements = {
     packages: ['rpm', 'lintian', 'rpmlint', 'binutils', 'binutils-aarch64-linux-gnu'],
   },
   bareRoot: { met: isTemplateComplete, packages: ['mmdebstrap'], download: makeTemplate },
+  npm: { met: hasNpmDownloads, packages: ['git'], download: downloadNpm },
   lab: {
     met: () => isBuilt() && ['gcc', 'cc', 'tcc'].some(name => findProgram(name) !== undefined),
     packages: ['tcc'],

@@ -1,0 +1,43 @@
+import { execFile } from 'node:child_process'
+import { createHash } from 'node:crypto'
+import { cpSync, existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { promisify } from 'node:util'
+import { root } from '../../scripts/build/bundle.ts'
+import { buildFolder } from '../lab/machine/build.ts'
+
+const run = promisify(execFile)
+
+/** The versions of npm that must install the project. Debian 12 has the first one. */
+export const npmVersions = ['9.2.0', '10', '11'] as const
+/** Contains a folder for each version of npm, their `cache`, and the name of its `registry`. */
+export const npmFolder: string = join(buildFolder, 'npm')
+const stamp = join(npmFolder, 'ready')
+
+export function hasNpmDownloads(): boolean {
+  return existsSync(stamp) && readFileSync(stamp, 'utf8') === describeInput()
+}
+
+/** Downloads each version of npm, and lets it fill the cache with the packages of the project. */
+export async function downloadNpm(): Promise<void> {
+  rmSync(stamp, { force: true })
+  const project = join(npmFolder, 'project')
+  for (const file of ['package.json', 'package-lock.json', 'lib/package.json'])
+    cpSync(join(root, file), join(project, file))
+  const options = ['--ignore-scripts', '--no-audit', '--no-fund']
+  for (const version of npmVersions) {
+    const folder = join(npmFolder, version)
+    await run('npm', ['install', '--prefix', folder, ...options, `npm@${version}`])
+    const npm = join(folder, 'node_modules/.bin/npm')
+    await run(npm, ['ci', '--prefix', project, '--cache', join(npmFolder, 'cache'), ...options])
+  }
+  rmSync(project, { recursive: true })
+  // The cache knows a package by its URL.
+  writeFileSync(join(npmFolder, 'registry'), (await run('npm', ['config', 'get', 'registry'])).stdout)
+  writeFileSync(stamp, describeInput())
+}
+
+function describeInput(): string {
+  const checksums = readFileSync(join(root, 'package-lock.json'), 'utf8').match(/"integrity".*/g)
+  return createHash('sha256').update(JSON.stringify({ npmVersions, checksums })).digest('hex')
+}
