@@ -11,6 +11,15 @@ export interface Rule {
   readonly silence?: string
   /** What the check must read for it (docs/permissions.md). */
   readonly reads?: readonly SourceId[]
+  /** Its id in an earlier release, which `--state` and `lvs-checks explain` accept too. */
+  readonly formerId?: string
 }
 
 export type Rules = Readonly<Record<string, Rule>>
+
+/** The id of the rule that a user means with this one, which may be a former id. */
+export function findRuleId(rules: Rules, written: string): string | undefined {
+  return Object.hasOwn(rules, written)
+    ? written
+    : Object.keys(rules).find(id => rules[id]?.formerId === written)
+}

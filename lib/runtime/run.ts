@@ -2,6 +2,7 @@ import { type Finding, metricsOf, override, state, statementsOf } from '../core/
 import { advise } from '../core/nearest.ts'
 import { listSamples, renderPrometheus } from '../core/prometheus.ts'
 import { renderJson, renderLine, renderText } from '../core/render.ts'
+import { findRuleId } from '../core/rule.ts'
 import { exitCodes } from '../core/state.ts'
 import { quote, shorten } from '../core/text.ts'
 import type { Probes } from '../probe/probes.ts'
@@ -174,7 +175,7 @@ function hasOption(table: Table, written: string): boolean {
 
 function unknownRule(check: Check, values: Values<typeof commonOptions>): string | undefined {
   const names = Object.keys(check.rules)
-  const stranger = values.state.find(each => !names.includes(each.rule))
+  const stranger = values.state.find(each => findRuleId(check.rules, each.rule) === undefined)
   if (stranger === undefined) return undefined
   const advice = advise(stranger.rule, names, `lvs-checks explain ${check.name} lists them`)
   return `--state: unknown rule ${quote(stranger.rule)}, ${advice}`
@@ -216,7 +217,9 @@ export async function examine(call: Call, signal: Signal, surroundings: Surround
     deadline.stop()
   }
   if (signal.aborted) finding = state('UNKNOWN', `${check.name} was stopped before it finished`)
-  const states = new Map(values.state.map(each => [each.rule, each.state]))
+  const states = new Map(
+    values.state.map(each => [findRuleId(check.rules, each.rule) ?? each.rule, each.state]),
+  )
   return { finding: override(finding, states, values.strict), facts }
 }
 

@@ -13,12 +13,6 @@ interface Entry {
   readonly remedy: Remedy | undefined
 }
 
-/** Ids that a release has published, by the anchor of today's rule. Links to them must keep working. */
-const formerIds: Readonly<Record<string, readonly string[]>> = {
-  'check_keepalived_config-ipvlan-without-source': ['instance-fault'],
-  'check_vip_conflict-no-link-to-vip': ['interface-down'],
-}
-
 /** The explanations of `lvs-checks explain`, by their path in docs/: one page for each word, and rules.md as their index. */
 export async function renderRulePages(checks: readonly Check[]): Promise<Map<string, string>> {
   const entries: Entry[] = (await Promise.all(checks.map(listEntries))).flat()
@@ -78,8 +72,8 @@ function renderIndex(checks: readonly Check[]): string[] {
   ]
 }
 
-function renderIndexLine(check: string, id: string, { when }: Rule): string {
-  const former: readonly string[] = formerIds[anchorOf(check, id)] ?? []
+function renderIndexLine(check: string, id: string, { when, formerId }: Rule): string {
+  const former: readonly string[] = formerId === undefined ? [] : [formerId]
   const anchors: string = [id, ...former].map(each => renderAnchor(anchorOf(check, each))).join('')
   const also: string = former.map(each => ` (also \`${each}\`)`).join('')
   return `- ${anchors}[\`${id}\`](${linkToRule(check, id)})${also}: ${escapeText(when)}`

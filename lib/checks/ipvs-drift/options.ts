@@ -50,10 +50,12 @@ export const driftOptions = {
   'no-health-checks': flag({
     help: 'Do not connect to real servers. By default the check repeats the health checks of those that are down, and of a few others.',
     section: 'Health checks',
+    since: '0.2.0',
   }),
   'run-scripts': flag({
     help: 'Run the programs of MISC_CHECK, too, for real servers that are down.',
     section: 'Health checks',
+    since: '0.2.0',
   }),
   warning: withDefault(range('percent', '100:'), '100:', {
     short: 'w',

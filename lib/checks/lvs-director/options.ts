@@ -39,10 +39,11 @@ export const directorOptions = {
     section: onDirector,
     main: true,
   }),
-  firewall: firewallOption(onDirector),
+  firewall: { ...firewallOption(onDirector), since: '0.2.0' },
   'no-ping': flag({
     help: 'Do not ping real servers that work. These pings find loss, delay and a small MTU.',
     section: onDirector,
+    since: '0.2.0',
   }),
   since: single(duration, {
     help: 'How far back events in the log count. Faults that last are reported until they end. Default: 15m.',
@@ -100,6 +101,7 @@ export const directorOptions = {
   nrpe: flag({
     help: 'An NRPE agent uses this port: ask for its version, so that it does not log an error. Default for port 5666.',
     section: fromMonitor,
+    since: '0.2.0',
   }),
 } as const
 

@@ -88,6 +88,7 @@ export const conflictRules = {
     state: 'UNKNOWN',
     when: 'the interface of this host in the network of the VIP is down',
     reads: ['ip address'],
+    formerId: 'interface-down',
   },
   'nothing-to-ask': {
     state: 'UNKNOWN',

@@ -54,6 +54,7 @@ export const httpOptions = {
   'query-file': single(file, {
     help: 'File with the query of the URL in its first line, such as token=SECRET.',
     section: 'Request',
+    since: '0.2.0',
   }),
   method: single(method, {
     short: 'j',

@@ -19,6 +19,7 @@ export const commonOptions = {
   strict: flag({
     help: 'Report advice as WARNING. Without this option it is shown, but the state is OK.',
     section: 'Common',
+    since: '0.2.0',
   }),
   output: withDefault(choice('text', 'json', 'prometheus'), 'text', {
     help: 'Plugin output for Nagios, the whole result as JSON, or metrics for the textfile collector of node_exporter.',

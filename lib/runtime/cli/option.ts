@@ -21,6 +21,8 @@ interface Described {
   readonly main?: true
   /** The value is a secret: never shown in facts or generated examples. */
   readonly secret?: boolean
+  /** The release that has added it to a released table. It then takes no abbreviation away from an older option. */
+  readonly since?: string
 }
 
 /** Has no value. */

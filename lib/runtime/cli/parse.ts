@@ -21,7 +21,7 @@ class Mistake extends Error {}
 
 /**
  * Parses the words after the program name. Accepted as getopt_long does: `-w 5`, `-w5`, `-vv`, `--warning 5`,
- * `--warning=5`, and any prefix of a long name that fits one option only. A value may begin with `-`.
+ * `--warning=5`, and any prefix of a long name that fits one option only, or only one of the oldest. A value may begin with `-`.
  * @param positional the name of the option that takes words without an option
  */
 export function parseOptions<T extends Table>(
@@ -100,14 +100,21 @@ function findLong(table: Table, written: string): string {
   if (Object.hasOwn(table, written)) return written
   const names = Object.keys(table)
   const fits = written === '' ? [] : names.filter(name => name.startsWith(written))
-  const [only] = fits
-  if (only !== undefined && fits.length === 1) return only
+  const [only, second] = fits.length > 1 ? findOldest(table, fits) : fits
+  if (only !== undefined && second === undefined) return only
   if (fits.length > 1) {
     throw new Mistake(`${quote(`--${written}`)} is ambiguous: ${listSome(fits.map(name => `--${name}`))}`)
   }
   const near = findSynonym(written, names)
   const advice = near === undefined ? 'see --help' : `did you mean --${near}?`
   throw new Mistake(`unknown option ${quote(`--${written}`)}, ${advice}`)
+}
+
+/** The options that were released first: users may have abbreviated one of them before the others existed. */
+function findOldest(table: Table, names: readonly string[]): string[] {
+  const releaseOf = (name: string) => table[name]?.since ?? ''
+  const [first] = names.map(releaseOf).sort((one, other) => one.localeCompare(other, 'en', { numeric: true }))
+  return names.filter(name => releaseOf(name) === first)
 }
 
 function scanShort(table: Table, word: string, words: string[]): Given[] {

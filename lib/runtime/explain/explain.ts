@@ -1,5 +1,6 @@
 import { advise } from '../../core/nearest.ts'
 import { renderLine } from '../../core/render.ts'
+import { findRuleId } from '../../core/rule.ts'
 import { exitCodes } from '../../core/state.ts'
 import { quote } from '../../core/text.ts'
 import type { Check } from '../check.ts'
@@ -21,19 +22,20 @@ export async function explain(words: readonly string[], checks: readonly Check[]
   const order = Object.hasOwn(ordersOfWork, first) ? ordersOfWork[first] : undefined
   if (order !== undefined) return succeed(renderOrder(order))
   if (check !== undefined) return succeed(listRules(check))
-  const having = checks.filter(({ rules }) => Object.hasOwn(rules, first))
+  const having = checks.filter(({ rules }) => findRuleId(rules, first) !== undefined)
   if (having.length === 0) return refuseRule(first, checks)
   const explanations = await Promise.all(having.map(each => describe(each, first)))
   return succeed(explanations.join(`\n${'-'.repeat(79)}\n\n`))
 }
 
 async function explainIn(check: Check, id: string): Promise<Result> {
-  if (Object.hasOwn(check.rules, id)) return succeed(await describe(check, id))
+  if (findRuleId(check.rules, id) !== undefined) return succeed(await describe(check, id))
   const advice = advise(id, Object.keys(check.rules), `lvs-checks explain ${check.name} lists them`)
   return refuse(`${check.name}: unknown rule ${quote(id)}, ${advice}`)
 }
 
-async function describe(check: Check, id: string): Promise<string> {
+async function describe(check: Check, written: string): Promise<string> {
+  const id = findRuleId(check.rules, written) ?? written
   const rule = check.rules[id]
   const remedies = await check.remedies()
   return rule === undefined ? '' : renderRemedy(check.name, id, rule, remedies[id])

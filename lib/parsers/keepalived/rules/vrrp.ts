@@ -92,6 +92,7 @@ export const vrrpRules = {
   'ipvlan-without-source': {
     state: 'CRITICAL',
     when: 'a vrrp_instance stays in FAULT because use_ipvlan has no source address',
+    formerId: 'instance-fault',
   },
   'unicast-fault': {
     state: 'CRITICAL',
