@@ -2,7 +2,7 @@ import type { AnyMode, Check } from '../../runtime/check.ts'
 import { commonOptionsBeside } from '../../runtime/cli/common.ts'
 import { helpOf } from '../../runtime/cli/help.ts'
 import type { Option, Table } from '../../runtime/cli/option.ts'
-import { icingaCommandName, icingaValueVariable, icingaVariable } from './call.ts'
+import { icingaCommandName, icingaValueVariable, icingaVariable, ownCommandName } from './call.ts'
 import { icingaString, macroFree } from './escape.ts'
 import { renderServeTemplate } from './icinga2-serve.ts'
 import { addressOption } from './nagios-commands.ts'
@@ -19,6 +19,23 @@ const serveTemplate = 'lvs_serve'
 export function renderIcingaCommands(checks: readonly Check[], nameOf = (name: string) => name): string {
   const commands = checks.flatMap(check => check.modes.map(mode => renderCommand(check, mode, nameOf)))
   return [renderServeTemplate(nameOf(serveTemplate)), ...commands].join('\n')
+}
+
+/**
+ * The commands that `isNeeded` selects by their usual names, for the end of the generated commands. Each node of Icinga reads
+ * this file, and skips them if its package has defined them.
+ */
+export function renderSomeIcingaCommands(
+  checks: readonly Check[],
+  isNeeded: (name: string) => boolean,
+): string[] {
+  const nameOf = (name: string): string => (name === serveTemplate ? ownCommandName(name) : name)
+  const isUndefined = `!get_templates(CheckCommand).any(each => each.name == ${icingaString(serveTemplate)})`
+  return checks.flatMap(check =>
+    check.modes
+      .filter(mode => isNeeded(icingaCommandName(check, mode.flag)))
+      .map(mode => `if (${isUndefined}) {\n${renderCommand(check, mode, nameOf)}}\n`),
+  )
 }
 
 function renderCommand(check: Check, mode: AnyMode, nameOf: (name: string) => string): string {

@@ -20,13 +20,14 @@ import type { Advice, Plan } from '../plan/plan.ts'
 import { renderFiles } from '../plan/render.ts'
 import type { Site } from '../plan/site.ts'
 import { validatePlan } from '../plan/validate.ts'
+import { readEarlier } from '../publish/earlier.ts'
 import { Refusal } from '../refusal.ts'
 import { adviseAddresses, adviseMonitoring, describeSudoUsers, renderAdvice } from './advice.ts'
 import { inspectFiles, publishFiles } from './describe.ts'
 import { objectsHelp } from './help.ts'
-import { describeUnseenIncludes } from './includes.ts'
 import { type ObjectsOptions, objectsOptions } from './options.ts'
 import { readDirectors, readSiteFile } from './read-cluster.ts'
+import { describeUnreadLines, describeUnseenIncludes } from './unread.ts'
 
 /** What the command needs from the program around it. */
 export interface Program {
@@ -78,19 +79,19 @@ async function makeObjects(
   const { out, check, main, verify, replace } = options
   const site = await readSiteFile(options, program.probes)
   const sources = await readDirectors(site, options, program.probes, deadline)
-  if (!options.anyway)
-    for (const { path, given } of sources) await refuseFaulty(path, given['config-id'], program, deadline)
+  if (!options.anyway) for (const source of sources) await refuseFaulty(source, program, deadline)
   const checks = new Map(program.checks.map(each => [each.name, each]))
-  const plan = makePlan(sources, site, findFiles(options, sources))
+  const earlier = readEarlier({ folder: out, main, cluster: site.cluster, format })
+  const plan = makePlan(sources, site, findFiles(options, sources), earlier.hosts)
   validatePlan(plan, site, checks)
-  const files = renderFiles(format, plan, site, checks)
+  const files = renderFiles(format, plan, site, checks, earlier.needsCommand)
   const publication = { folder: out ?? '', cluster: site.cluster, format, files, main }
   if (check && out === undefined) throw new Refusal('--check requires -o DIR')
   if (check) return show(inspectFiles(publication, plan, { replace }), program)
   const missing = await collectAdvice(format, plan, sources, site, program.probes, deadline)
   const includes = await describeUnseenIncludes(sources, program.probes, deadline)
   const users = format === 'sudoers' ? describeSudoUsers(plan, site) : ''
-  const advice = renderAdvice(missing, site, options.site) + users + includes
+  const advice = renderAdvice(missing, site, options.site) + users + includes + describeUnreadLines(sources)
   if (out === undefined)
     return { exitCode: exitCodes.OK, stdout: files.map(({ text }) => text).join('\n'), stderr: advice }
   const result = show(await publishFiles(publication, plan, { verify, replace }, deadline), program)
@@ -135,13 +136,14 @@ function show(finding: Finding, { colour }: Program): Result {
 
 /** If keepalived does not understand a file as its author meant it, part of the cluster would not be monitored. */
 async function refuseFaulty(
-  path: string,
-  id: string | undefined,
+  { path, given, copyId: id }: DirectorSource,
   program: Program,
   deadline: Deadline,
 ): Promise<void> {
   const words = ['check_keepalived_config', path, '--copy', ...(id === undefined ? [] : ['--config-id', id])]
-  const { exitCode, stdout } = await program.runCheck(words, deadline.signal)
+  // If the user has not named the id, describeUnreadLines() reports that no line is for it.
+  const excuse = given['config-id'] === undefined ? ['--state', 'config-id=ok'] : []
+  const { exitCode, stdout } = await program.runCheck([...words, ...excuse], deadline.signal)
   if (exitCode !== exitCodes.CRITICAL && exitCode !== exitCodes.UNKNOWN) return
   const [line = ''] = stdout.split(/ \||\n/, 1)
   throw new Refusal(

@@ -2,12 +2,12 @@ import { dirname, isAbsolute, join } from 'node:path'
 import { quote } from '../../core/text.ts'
 import type { Deadline } from '../../probe/deadline.ts'
 import type { Probes } from '../../probe/probes.ts'
-import { readModel } from '../../probe/questions/config-model.ts'
 import type { DirectorSource } from '../plan/directors.ts'
 import { readSite } from '../plan/read-site.ts'
 import { clusterName, emptySite, type Site, type SiteDirector } from '../plan/site.ts'
 import { Refusal } from '../refusal.ts'
 import type { DirectorsOptions } from './options.ts'
+import { readCopy } from './read-copy.ts'
 
 const siteLimit = 4_000_000
 
@@ -40,14 +40,13 @@ export async function readDirectors(
   const folder = directors === undefined || site === undefined ? '' : dirname(site)
   const sources: DirectorSource[] = []
   for (const director of given) {
-    const { 'config-id': id } = director
     const path = isAbsolute(director.config) ? director.config : join(folder, director.config)
-    const model = await readModel(path, id, probes, deadline)
-    if (!model.ok) {
+    const copy = await readCopy(path, director, probes, deadline)
+    if (!copy.ok) {
       const hint = directors === undefined ? undefined : 'Paths in a site file are relative to its folder'
-      throw new Refusal(model.text, model.kind === 'missing' ? hint : model.hint)
+      throw new Refusal(copy.text, copy.kind === 'missing' ? hint : copy.hint)
     }
-    sources.push({ given: director, path, model: model.value })
+    sources.push({ given: director, path, ...copy.value })
   }
   return sources
 }

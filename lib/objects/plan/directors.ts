@@ -12,6 +12,10 @@ export interface DirectorSource {
   /** The file that was read. */
   readonly path: string
   readonly model: Model
+  /** The id for which the @ID lines of the file were read: that of `given`, or one that was concluded from its names. */
+  readonly copyId?: string
+  /** The ids that the file has lines for, if none of these lines was read. */
+  readonly unreadIds?: readonly string[]
 }
 
 export interface Director {
@@ -21,15 +25,19 @@ export interface Director {
   readonly configId: string | undefined
   /** A copy of its keepalived.conf on the monitoring host that is kept up to date. */
   readonly copy: string | undefined
+  /** Its id in that copy. On the director itself, keepalived and the checks take the host name unless `configId` is given. */
+  readonly copyId: string | undefined
   readonly model: Model
 }
 
-/** Gives each director a name and an address. */
-export function nameDirectors(sources: readonly DirectorSource[]): Director[] {
-  const names = chooseNames(sources)
-  return sources.map(({ given, model }, at) => {
-    // A file is named after the director, too.
-    const name = objectName(names[at] ?? '').replaceAll(/^\.|[\s/]/g, '_')
+/**
+ * Gives each director a name and an address.
+ * @param earlier the hosts of an earlier run, whose names stay
+ */
+export function nameDirectors(sources: readonly DirectorSource[], earlier: ReadonlySet<string>): Director[] {
+  const names = chooseNames(sources, earlier)
+  return sources.map(({ given, model, copyId }, at) => {
+    const name = toHostName(names[at] ?? '')
     const unicast = model.instances.flatMap(({ unicastSource }) => unicastSource?.value ?? [])
     const [other, ...others] = sources.filter(each => each.model !== model)
     const peers = other?.model.instances.flatMap(each => each.unicastPeers.map(({ value }) => value)) ?? []
@@ -39,35 +47,50 @@ export function nameDirectors(sources: readonly DirectorSource[]): Director[] {
       address: given.address ?? unicast[0] ?? (others.length === 0 ? peers[0] : undefined) ?? name,
       configId: given['config-id'],
       copy: given.copy,
+      copyId: copyId ?? given['config-id'],
       model,
     }
   })
+}
+
+/** A file is named after the director, too. */
+function toHostName(text: string): string {
+  return objectName(text).replaceAll(/^\.|[\s/]/g, '_')
+}
+
+/** The parts of the path of its keepalived.conf, the last one first. One of them is often its name. */
+export function listPathParts({ config }: SiteDirector): string[] {
+  return config
+    .replace(/\.conf$/, '')
+    .split('/')
+    .toReversed()
 }
 
 /**
  * The names of the site file, otherwise each router_id, configuration id or file. Samples have the same router_id for all:
  * then the ids count, or the first part of the paths that differs, as in `lvs1/keepalived.conf`.
  */
-function chooseNames(sources: readonly DirectorSource[]): string[] {
-  const paths = sources.map(({ given }) =>
-    given.config
-      .replace(/\.conf$/, '')
-      .split('/')
-      .toReversed(),
-  )
+function chooseNames(sources: readonly DirectorSource[], earlier: ReadonlySet<string>): string[] {
+  const paths = sources.map(({ given }) => listPathParts(given))
   const ids = sources.map(({ given }) => given['config-id'])
   // The name may become the address, so only a host name is usable.
   const usual = sources.map(
     ({ model }, at) => parseHost(model.global.routerId?.value ?? '') ?? ids[at] ?? paths[at]?.[0],
   )
   const depth = Math.max(...paths.map(({ length }) => length))
+  const complete = (choice: readonly (string | undefined)[]) =>
+    sources.map(({ given }, at) => given.name ?? choice[at] ?? '')
   const choices = [
     usual,
     ids,
     ...Array.from({ length: depth }, (_, part) => paths.map(path => path[part])),
-  ].map(choice => sources.map(({ given }, at) => given.name ?? choice[at] ?? ''))
+  ].map(complete)
+  // Release 0.1.0 took any router_id.
+  const former = complete(sources.map(({ model }, at) => model.global.routerId?.value ?? usual[at]))
   const isDistinct = (names: readonly string[]) => !names.includes('') && new Set(names).size === names.length
-  return choices.find(isDistinct) ?? choices[0] ?? []
+  const isKnown = (names: readonly string[]) =>
+    isDistinct(names) && names.every(name => name.trim() !== '' && earlier.has(toHostName(name)))
+  return [...choices, former].find(isKnown) ?? choices.find(isDistinct) ?? choices[0] ?? []
 }
 
 /**

@@ -26,11 +26,13 @@ export interface VipHost {
 /**
  * Groups addresses of real servers by host. Hosts without a name in the site file are named after their first address, which
  * is that of IPv4 if they have both.
+ * @param earlier the hosts of an earlier run: two of them do not become one
  */
 export function listRealServers(
   directors: readonly Director[],
   services: readonly VirtualService[],
   { cluster, 'real-servers': named }: Site,
+  earlier: ReadonlySet<string>,
 ): RealServerHost[] {
   const names = new Map<string, string>()
   for (const [name, addresses] of Object.entries(named)) {
@@ -50,13 +52,15 @@ export function listRealServers(
   const directorAt = (address: string) =>
     directors.find(director => director.address === address || director.name === names.get(address))
   const nameOf = (address: string) => directorAt(address)?.name ?? names.get(address)
+  const hostOf = (address: string) => nameOf(address) ?? `${cluster}-rs-${address}`
   for (const pair of joinAddresses(services)) {
+    if (pair.every(address => earlier.has(hostOf(address)))) continue
     const name = pair.map(nameOf).find(each => each !== undefined) ?? `${cluster}-rs-${pair[0]}`
     for (const address of pair) if (nameOf(address) === undefined) names.set(address, name)
   }
   const byName = Map.groupBy(
     addresses.toSorted((one, other) => Number(one.includes(':')) - Number(other.includes(':'))),
-    address => nameOf(address) ?? `${cluster}-rs-${address}`,
+    hostOf,
   )
   return [...byName].map(([name, own]) => ({
     name,

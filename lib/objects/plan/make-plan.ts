@@ -20,19 +20,25 @@ import { callService, endpointOf, findPath } from './virtual-services.ts'
 /**
  * Decides what to monitor in a cluster.
  * @param files the options with which check_lvs_cluster finds the cluster; without them, it gets no service
+ * @param earlier the hosts of an earlier run. Their names stay, because history and the user's own objects refer to them
  * @throws Refusal if two hosts have the same name, or the site file names something that the cluster does not have
  */
-export function makePlan(sources: readonly DirectorSource[], site: Site, files?: Call['options']): Plan {
+export function makePlan(
+  sources: readonly DirectorSource[],
+  site: Site,
+  files?: Call['options'],
+  earlier: ReadonlySet<string> = new Set(),
+): Plan {
   if (sources.length === 0)
     throw new Refusal(
       'no keepalived.conf is given',
       'Name the file of each director, such as lvs1=lvs1/keepalived.conf',
     )
-  const directors = nameDirectors(sources)
+  const directors = nameDirectors(sources, earlier)
   const balanced = listVirtualServices(directors)
   const virtualServices = [...balanced, ...listLocalServices(directors, balanced, site)]
   refuseUnknownServices(virtualServices, directors, site)
-  const realServers = listRealServers(directors, virtualServices, site)
+  const realServers = listRealServers(directors, virtualServices, site, earlier)
   const vips = listVips(directors, virtualServices, site)
   const hosts = planHosts(directors, realServers, vips, virtualServices, site)
   const modelsOf = indexModels(directors)
@@ -138,9 +144,9 @@ function servicesOfDirector({ name: host, configId }: Director, hasVirtualServer
 
 /** Compares the copies on the monitoring host: each director with the first. */
 function compareDirectors([first, ...others]: readonly Director[]): PlanService[] {
-  const { name: host = '', copy: config, configId } = first ?? {}
+  const { name: host = '', copy: config, copyId: configId } = first ?? {}
   if (config === undefined) return []
-  return others.flatMap(({ name, copy: peer, configId: peerId }) => {
+  return others.flatMap(({ name, copy: peer, copyId: peerId }) => {
     if (peer === undefined) return []
     const ids = {
       ...(configId === undefined ? {} : { 'config-id': configId }),

@@ -1,7 +1,7 @@
 import type { Check } from '../../runtime/check.ts'
 import { type Checks, ownCommandName } from '../call/call.ts'
-import { renderIcingaCommands } from '../call/icinga2-commands.ts'
-import { renderNagiosCommands } from '../call/nagios-commands.ts'
+import { renderIcingaCommands, renderSomeIcingaCommands } from '../call/icinga2-commands.ts'
+import { renderNagiosCommands, renderSomeNagiosCommands } from '../call/nagios-commands.ts'
 import { renderSudoers } from '../call/sudoers.ts'
 import type { Format, GeneratedFile } from '../files.ts'
 import { listAgentUsers } from './agent-system.ts'
@@ -21,14 +21,27 @@ const remoteChecks = [
   'check_vip_service',
 ]
 
-/** All files of a format. */
-export function renderFiles(format: Format, plan: Plan, site: Site, checks: Checks): GeneratedFile[] {
+/**
+ * All files of a format.
+ * @param needsCommand selects the commands to define with the names of the packages too
+ */
+export function renderFiles(
+  format: Format,
+  plan: Plan,
+  site: Site,
+  checks: Checks,
+  needsCommand: (name: string) => boolean = () => false,
+): GeneratedFile[] {
   const { cluster } = plan
   const all = [...checks.values()]
   const remote = all.filter(({ name }) => remoteChecks.includes(name))
   switch (format) {
     case 'nagios': {
-      const commands = `${renderNagiosCommands(remote, ownCommandName)}\n${nagiosAgentCommands}`
+      const commands = [
+        renderNagiosCommands(remote, ownCommandName),
+        nagiosAgentCommands,
+        ...renderSomeNagiosCommands(all, needsCommand),
+      ].join('\n')
       return [
         { path: 'lvs-commands.cfg', text: commands, isShared: true },
         { path: `lvs-${cluster}.cfg`, text: renderNagios(plan, site, checks) },
@@ -38,9 +51,13 @@ export function renderFiles(format: Format, plan: Plan, site: Site, checks: Chec
       const { icinga2 } = site
       const folderOf = (zone: string | undefined) => (zone === undefined ? '' : `zones.d/${zone}/`)
       const commands = `${folderOf(icinga2?.['commands-zone'])}lvs-commands.conf`
+      const text = [
+        renderIcingaCommands(remote, ownCommandName),
+        ...renderSomeIcingaCommands(all, needsCommand),
+      ].join('\n')
       const zone = renderZone(site)
       return [
-        { path: commands, text: renderIcingaCommands(remote, ownCommandName), isShared: true },
+        { path: commands, text, isShared: true },
         { path: `${folderOf(icinga2?.zone)}lvs-${cluster}.conf`, text: renderIcinga2(plan, site, checks) },
         ...(zone === undefined ? [] : [{ path: `conf.d/lvs-${cluster}-zone.conf`, text: zone }]),
       ]

@@ -1,4 +1,4 @@
-import { readdirSync, realpathSync, statSync } from 'node:fs'
+import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import type { Exchange } from './verification.ts'
 
@@ -19,6 +19,14 @@ export function exchangeFiles(text: string, main: string, exchange: Exchange): s
     return files.map(file => `cfg_file=${file}`)
   })
   return isRead ? lines.join('\n') : undefined
+}
+
+/** The files of objects that Nagios reads for the text of a nagios.cfg. */
+export function listIncluded(text: string, main: string): string[] {
+  return [...text.matchAll(/^[ \t]*cfg_(file|dir)[ \t]*=(.*)$/gm)].flatMap(([, kind, value = '']) => {
+    const path = resolve(dirname(main), value.trim())
+    return kind === 'file' ? path : listConfig(path).files
+  })
 }
 
 /** The value of a variable in nagios.cfg; the last one counts. */
@@ -51,7 +59,7 @@ function listConfig(top: string): { readonly files: string[]; readonly folders: 
     folders.add(real)
     for (const name of namesIn(folder).filter(each => !each.startsWith('.'))) {
       const path = join(folder, name)
-      const stats = statSync(path, { throwIfNoEntry: false })
+      const stats = existsSync(path) ? statSync(path) : undefined
       if (stats?.isDirectory()) visit(path)
       else if (stats === undefined || name.endsWith('.cfg')) files.push(path)
     }

@@ -23,7 +23,7 @@ export interface Change extends Place {
   readonly owner?: { readonly uid: number; readonly gid: number }
 }
 
-const sizeLimit = 64 * 1024 * 1024
+export const sizeLimit = 64 * 1024 * 1024
 
 /** What a run has to do in a folder. */
 export interface Survey {
@@ -152,7 +152,7 @@ function findObsolete(
 }
 
 /** The hosts that a generated file defines, by name, and its VIPs, which belong to one cluster whatever their names are. */
-function listHosts(text: string, format: Format): string[] {
+export function listHosts(text: string, format: Format): string[] {
   const name =
     format === 'icinga2'
       ? /(?<=^object Host ").+(?=" \{$)/gm
@@ -161,7 +161,7 @@ function listHosts(text: string, format: Format): string[] {
 }
 
 /** Generated files are at most two folders deep: `zones.d/ZONE/FILE`. */
-function listFiles(folder: string, depth = 2): string[] {
+export function listFiles(folder: string, depth = 2): string[] {
   return listFolder(folder).flatMap(entry => {
     const path = join(folder, entry.name)
     if (entry.isFile()) return [path]

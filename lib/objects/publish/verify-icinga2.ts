@@ -19,6 +19,7 @@ import {
   type Verdict,
 } from './verification.ts'
 
+export const usualIcingaMain = '/etc/icinga2/icinga2.conf'
 const isRoot = process.getuid?.() === 0
 const dumpLimit = 256 * 1024 * 1024
 
@@ -29,7 +30,7 @@ const dumpLimit = 256 * 1024 * 1024
 export async function verifyIcinga2(candidate: Candidate): Promise<Verdict> {
   const { publication, settings, survey, folder, deadline } = candidate
   const { program = 'icinga2', constants = [] } = settings
-  const { main = '/etc/icinga2/icinga2.conf' } = publication
+  const { main = usualIcingaMain } = publication
   const command = commandLine(program, 'daemon', '-C', '-c', main)
   const unverified = (reason: string) => ({ kind: 'unverified', command, reason }) as const
   if (!isInstalled(program)) return unverified('Icinga 2 is not installed on this host')

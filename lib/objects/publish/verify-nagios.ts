@@ -28,7 +28,7 @@ const mains = [...listSystems().map(({ nagios }) => nagios.main), '/usr/local/na
 export async function verifyNagios(candidate: Candidate): Promise<Verdict> {
   const { publication, settings, survey, folder, deadline } = candidate
   const program = settings.program ?? programs.find(isInstalled)
-  const main = publication.main ?? mains.find(path => existsSync(path))
+  const main = publication.main ?? findNagiosMain()
   const { nagios: usual } = systems[findFamily() ?? 'debian']
   const command = commandLine(program ?? usual.program, '-v', main ?? usual.main)
   const unverified = (reason: string) => ({ kind: 'unverified', command, reason }) as const
@@ -83,4 +83,9 @@ function lacksPermission(output: string): boolean {
 
 function warningsIn(output: string): string[] {
   return output.split('\n').filter(line => /^\s*Warning:/.test(line))
+}
+
+/** The main configuration file of Nagios on this host. */
+export function findNagiosMain(): string | undefined {
+  return mains.find(path => existsSync(path))
 }

@@ -43,7 +43,7 @@ export async function gatherWhole(options: ClusterOptions, context: Context): Pr
 
 /** Files on the command line are compared with each other. A site file says itself which copies are up to date. */
 function asCopies(sources: readonly DirectorSource[], { directors }: Site): readonly DirectorSource[] {
-  const files = new Set(sources.map(({ path, given }) => `${path} ${given['config-id']}`))
+  const files = new Set(sources.map(({ path, copyId }) => `${path} ${copyId}`))
   if (directors !== undefined || files.size < sources.length) return sources
   return sources.map(each => ({ ...each, given: { ...each.given, copy: each.path } }))
 }

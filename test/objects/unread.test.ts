@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { describeUnseenIncludes } from '../../lib/objects/command/includes.ts'
+import { describeUnseenIncludes } from '../../lib/objects/command/unread.ts'
 import { world } from '../../lib/runtime/world.ts'
 import { within } from '../support/deadline.ts'
 import { sourceOf } from '../support/plan.ts'

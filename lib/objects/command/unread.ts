@@ -1,4 +1,4 @@
-import { quote } from '../../core/text.ts'
+import { clean, joinWords, quote } from '../../core/text.ts'
 import type { Deadline } from '../../probe/deadline.ts'
 import type { Probes } from '../../probe/probes.ts'
 import type { DirectorSource } from '../plan/directors.ts'
@@ -13,8 +13,8 @@ export async function describeUnseenIncludes(
   deadline: Deadline,
 ): Promise<string> {
   const lines: string[] = []
-  for (const { path, given } of sources) {
-    const files = await probes.configFiles(path, given['config-id'], deadline, undefined, 'unknown')
+  for (const { path, copyId } of sources) {
+    const files = await probes.configFiles(path, copyId, deadline, undefined, 'unknown')
     const includes = files.ok ? [...files.value.sources.includes] : []
     for (const [key, found] of includes) {
       const pattern = quote(key.slice(key.indexOf('\0') + 1))
@@ -25,4 +25,17 @@ export async function describeUnseenIncludes(
   const advice =
     'If the directors have such files, copy them too. Otherwise nothing monitors what they contain.'
   return `\n${lines.join('\n')}\n${advice}\n`
+}
+
+/** Names the directors that their file has no @ID line for. Nothing would monitor what is in these lines. */
+export function describeUnreadLines(sources: readonly DirectorSource[]): string {
+  const lines = sources.flatMap(({ path, copyId = '', unreadIds = [] }) =>
+    unreadIds.length === 0
+      ? []
+      : clean(`${path} has lines for ${joinWords(unreadIds, 10)}, but none for ${copyId}`),
+  )
+  if (lines.length === 0) return ''
+  const advice =
+    'If some of them are for this director, name its id: config-id in the site file, or --config-id.'
+  return `\n${lines.map(line => `  ${line}\n`).join('')}${advice}\n`
 }
