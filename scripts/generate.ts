@@ -7,6 +7,7 @@ import { renderNrpeCommands } from '../lib/objects/call/nrpe-commands.ts'
 import { renderSudoers } from '../lib/objects/call/sudoers.ts'
 import type { Check } from '../lib/runtime/check.ts'
 import { registry } from '../plugins/index.ts'
+import { renderSurface } from '../test/releases/surface.ts'
 import { renderBenchSummary } from './generate/bench-page.ts'
 import { renderCheckPage } from './generate/check-page.ts'
 import { renderBashCompletion } from './generate/completion-bash.ts'
@@ -32,6 +33,7 @@ export async function generateFiles(): Promise<Map<string, string>> {
   const files = new Map(
     checks.map(check => [`docs/checks/${check.name}.md`, fromTables(renderCheckPage(check))]),
   )
+  files.set('docs/public-surface.txt', await renderSurface())
   files.set('docs/site.schema.json', renderSiteSchema())
   files.set('docs/peers.md', renderPeersPage())
   files.set('docs/keepalived.md', renderKeepalivedPage())

@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process'
-import { readFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { readFirstSection } from './changelog.ts'
 
@@ -16,6 +16,8 @@ export function findObstacles(folder: string): string[] {
       `Use one version: package.json has ${version}, but CHANGELOG.md starts with ${section.version}`,
     !/^\d{4}-\d\d-\d\d$/.test(section.date) &&
       `Write the date of the release into CHANGELOG.md: ## ${version} (${new Date().toISOString().slice(0, 10)})`,
+    !existsSync(join(folder, 'test/fixtures/releases', version)) &&
+      'Keep what this version writes, for the tests of later ones: npm run record-release',
     !git('tag', '--points-at', 'HEAD').split('\n').includes(tag) &&
       `Tag this commit, after everything else is done: git tag ${tag}`,
   ]

@@ -1,4 +1,6 @@
 import { execFileSync } from 'node:child_process'
+import { mkdirSync } from 'node:fs'
+import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { readFirstSection } from '../../scripts/release/changelog.ts'
 import { findObstacles } from '../../scripts/release/obstacles.ts'
@@ -17,6 +19,8 @@ function prepare(
   }
   folder.write('package.json', '{ "version": "1.2.0" }')
   folder.write('CHANGELOG.md', changelog)
+  mkdirSync(join(folder.path, 'test/fixtures/releases/1.2.0'), { recursive: true })
+  folder.write('test/fixtures/releases/1.2.0/public-surface.txt', '')
   git('init', '--quiet')
   git('add', '.')
   git('commit', '--quiet', '--message', 'All')
@@ -34,6 +38,15 @@ test('a clean commit with its tag, version and date is ready', () => {
 })
 
 test.each<[string, Parameters<typeof prepare>[0], RegExp]>([
+  [
+    'a version without fixtures',
+    (_, git) => {
+      git('rm', '-r', '--quiet', 'test')
+      git('commit', '--quiet', '--message', 'Less')
+      git('tag', '--force', 'v1.2.0')
+    },
+    /npm run record-release$/,
+  ],
   ['a changed file', write => write('package.json', '{ "version": "1.2.0"}'), /^Commit your changes/],
   [
     'another version in CHANGELOG.md',

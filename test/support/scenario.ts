@@ -1,12 +1,13 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, test } from 'vitest'
-import { type Finding, levelOf, statementsOf, worstFirst } from '../../lib/core/finding.ts'
+import { type Finding, levelOf, metricsOf, statementsOf, worstFirst } from '../../lib/core/finding.ts'
 import { splitHint } from '../../lib/core/render.ts'
 import type { State } from '../../lib/core/state.ts'
 import type { Probes } from '../../lib/probe/probes.ts'
 import type { Check } from '../../lib/runtime/check.ts'
 import { run } from '../../lib/runtime/run.ts'
+import { describeLabels } from '../releases/labels.ts'
 import { deafProbes } from './probes.ts'
 
 /** A situation, and what a check must report. The sentences themselves are reviewed in wording.txt. */
@@ -68,17 +69,22 @@ export function testScenarios(check: Check, folder: string, scenarios: Scenarios
       expect([...unquoted]).toEqual([])
     })
 
-    test('the wording is that of wording.txt, and every rule has a scenario', async () => {
+    test('the wording is that of wording.txt, the labels are those of perfdata.txt, and every rule has a scenario', async () => {
       const entries: string[] = []
+      const findings: Finding[] = []
       const silent = new Set(Object.keys(check.rules))
       for (const [title, scenario] of Object.entries(scenarios)) {
         const finding = await judge(check, scenario)
+        findings.push(finding)
         const remarks = [...remarksOf(finding), ...notesOf(check, finding)]
         for (const { rule = '' } of remarks) silent.delete(rule)
         const lines = (remarks.length === 0 ? [finding] : remarks).flatMap(describeFinding)
         entries.push([title, ...lines.map(line => `  ${line}`), ''].join('\n'))
       }
       await expect(entries.join('\n')).toMatchFileSnapshot(`${folder}/wording.txt`)
+      await expect(describeLabels(check.name, findings.flatMap(metricsOf))).toMatchFileSnapshot(
+        `${folder}/perfdata.txt`,
+      )
       expect([...silent], 'rules without a scenario').toEqual([])
     })
   })

@@ -43,7 +43,7 @@ const event = z.object({
   subject: text,
 })
 
-const answer = z.object({
+export const answerSchema = z.object({
   problem: z.object({ text, hint: text.optional() }).optional(),
   began: time,
   ended: time,
@@ -69,7 +69,7 @@ const answer = z.object({
     .optional(),
 })
 
-export type Answer = z.output<typeof answer>
+export type Answer = z.output<typeof answerSchema>
 
 /** Reads what writeAnswer() has written on another host. Returns undefined for anything else. */
 export function readAnswer(output: string): Answer | undefined {
@@ -78,7 +78,7 @@ export function readAnswer(output: string): Answer | undefined {
     const sent = JSON.parse(output.trimEnd().split('\n').at(-1) ?? '')
     const unpack = (packed: string) =>
       inflateSync(Buffer.from(packed, 'base64'), { maxOutputLength: 2_000_000 })
-    return answer.safeParse(
+    return answerSchema.safeParse(
       typeof sent.packed === 'string' ? JSON.parse(unpack(sent.packed).toString()) : sent,
     ).data
   } catch {

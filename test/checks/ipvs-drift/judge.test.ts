@@ -603,6 +603,9 @@ const unclear: Scenarios = {
   },
 }
 
+const server = (host: string) => `  -> C00002${host}:0050      Route   1      2          3\n`
+const proc = (...hosts: string[]) => `${titles}TCP  C000020A:0050 rr\n${hosts.map(server).join('')}`
+
 testScenarios(check, import.meta.dirname, {
   ...outages,
   ...services,
@@ -614,6 +617,7 @@ testScenarios(check, import.meta.dirname, {
   ...alike,
   ...unclear,
   ...recorded,
+  '--per-service': { ...withTable(web, proc('0B', '0C'), '--per-service'), state: 'OK' },
 })
 
 test.each(recordedTwice)('%s shows the same problems as ipvsadm -Ln', async (_, table, list) => {
@@ -645,8 +649,6 @@ test('an error that quotes a password is shown without it', async () => {
 describe('performance data', () => {
   const valuesOf = (finding: Finding) =>
     Object.fromEntries(metricsOf(finding).map(({ label, value }) => [label, value]))
-  const server = (host: string) => `  -> C00002${host}:0050      Route   1      2          3\n`
-  const proc = (...hosts: string[]) => `${titles}TCP  C000020A:0050 rr\n${hosts.map(server).join('')}`
 
   test('totals', async () => {
     expect(valuesOf(await judge(check, withTable(withSorry, proc('0B', '0D'))))).toEqual({

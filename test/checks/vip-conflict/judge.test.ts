@@ -21,6 +21,10 @@ testScenarios(check, import.meta.dirname, {
   ...advertScenarios,
   ...otherClusterScenarios,
   ...savedScenarios(check),
+  'an answer with its time': {
+    facts: factsOf({ rounds: [{ ...answeredBy(lvs1), answers: [{ mac: lvs1, time: 0.5 }] }] }),
+    state: 'OK',
+  },
 })
 
 describe('performance data', () => {

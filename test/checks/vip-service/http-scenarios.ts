@@ -23,6 +23,7 @@ const moved = status(301, 'Moved', { headers: [['location', '/a|b']] })
 
 const statuses: Scenarios = {
   '200 OK': ask(page(), [], 'OK', { names: [endpoint, '200 OK', '0.100 s', '74 bytes'] }),
+  '-E: the time of each step': ask(page({ connection: secured(300) }), ['-S', '-E'], 'OK'),
   '404 Not Found': ask(status(404, 'Not Found'), [], 'WARNING', {
     rules: ['status'],
     names: [endpoint, '404 Not Found'],

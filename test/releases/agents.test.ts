@@ -1,0 +1,149 @@
+import { existsSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { inflateSync } from 'node:zlib'
+import { describe, expect, test } from 'vitest'
+import * as z from 'zod'
+import { splitWords } from '../../lib/core/shell-word.ts'
+import { readCall } from '../../lib/objects/call/call.ts'
+import { parseNrpeConfig } from '../../lib/parsers/host/nrpe-config.ts'
+import { listCalls } from '../../lib/runtime/permissions/agent.ts'
+import * as runtime from '../../lib/runtime/run.ts'
+import { writeAnswer } from '../../lib/status/answer.ts'
+import type { ClusterFacts, Report } from '../../lib/status/facts.ts'
+import { readAnswer } from '../../lib/status/gather/read-answer.ts'
+import { makeStatus } from '../../lib/status/output/status.ts'
+import { healthy, recorded, recordings } from '../status/support.ts'
+import { checks } from '../support/plan.ts'
+import { factsOfHost, writeAnswers } from './answers.ts'
+import { fixtures, readFiles, readSurface, releases } from './fixtures.ts'
+import { generate } from './generate.ts'
+
+function unpack(text: string) {
+  const sent = JSON.parse(text)
+  return sent.packed === undefined
+    ? sent
+    : JSON.parse(inflateSync(Buffer.from(sent.packed, 'base64')).toString())
+}
+
+/** The command lines in files of NRPE, with those behind --call. */
+function listCommandLines(files: readonly { text: string }[]): string[][] {
+  return files.flatMap(({ text }) => {
+    const { commands } = parseNrpeConfig(text)
+    const agents = Object.values(commands)
+      .map(splitWords)
+      .filter(words => words.includes('--agent'))
+      .map(words => words.slice(words.indexOf('--agent')))
+    return [
+      ...listCalls(commands, [...checks.keys()]),
+      ...agents.map(words => ['check_lvs_cluster', ...words]),
+      ...agents.flatMap(words => words.filter((_, at) => words[at - 1] === '--call').map(splitWords)),
+    ]
+  })
+}
+
+function checkNamed(name = '') {
+  return checks.get(name) ?? expect.fail(`unknown check ${name}`)
+}
+
+/** The facts of a scene, with what these agents have answered. */
+function withAnswers(facts: ClusterFacts, answers: Record<string, string>): ClusterFacts {
+  const heard = Object.entries(answers).map(([host, text]) => ({
+    host,
+    ...(readAnswer(text) ?? expect.fail(text)),
+  }))
+  const isOther = ({ host }: { host: string }) => !Object.hasOwn(answers, host)
+  return {
+    ...facts,
+    reports: [
+      ...facts.reports.filter(isOther),
+      ...heard.flatMap(({ host, reports }) => reports.map(each => ({ ...each, host }))),
+    ],
+    views: [...facts.views.filter(isOther), ...heard.map(({ host, view }) => ({ ...view, host }))],
+  }
+}
+
+test.each(releases)('this version runs each command in the files of NRPE of %s', release => {
+  const lines = listCommandLines(readFiles(join(fixtures, release, 'nrpe')))
+  expect(lines.length).toBeGreaterThan(20)
+  for (const [name, ...words] of lines)
+    expect(runtime.readCall(checkNamed(name), words)).not.toHaveProperty('stdout')
+})
+
+describe.each(releases.filter(release => existsSync(join(fixtures, release, 'answers'))))('%s', release => {
+  const answers = Object.fromEntries(
+    readFiles(join(fixtures, release, 'answers')).map(({ path, text }) => [path, text]),
+  )
+
+  test.each(Object.entries(answers))('this monitoring host loses nothing of its %s', (_, text) => {
+    const { problem, began, ended, reports, view } = unpack(text)
+    const { host: _host, clock: _clock, ...ownView } = view ?? {}
+    expect(readAnswer(text)).toMatchObject({
+      began,
+      ended,
+      reports: reports.map(({ host: _host, peer: _peer, port: _port, ...report }: Report) => report),
+      ...(problem && { problem }),
+      ...(view && { view: ownView }),
+    })
+  })
+
+  test('this monitoring host finds the cause in the answers of its agents', () => {
+    const killed = { d1: answers['killed-d1.json'] ?? '', d2: answers['killed-d2.json'] ?? '' }
+    const { state, causes } = makeStatus(withAnswers(recorded('keepalived-killed'), killed))
+    expect([state, causes.map(({ cause }) => `${cause.host} ${cause.rule}`)]).toEqual([
+      'CRITICAL',
+      ['d1 vip-bound-without-keepalived'],
+    ])
+    const quiet = {
+      d1: answers['healthy-director.json'] ?? '',
+      r1: answers['healthy-real-server.json'] ?? '',
+    }
+    expect(makeStatus(withAnswers(healthy, quiet)).state).toBe('OK')
+  })
+
+  test('its monitoring host accepts the answers of this agent, in each scene of the lab', () => {
+    const schema = z.fromJSONSchema(
+      JSON.parse(readFileSync(join(fixtures, release, 'answer.schema.json'), 'utf8')),
+    )
+    const ofScenes = Object.values(recordings).flatMap(facts =>
+      facts.views.map(({ host }) => writeAnswer(factsOfHost(facts, host))),
+    )
+    expect(schema.safeParse({ began: 1, ended: 2, reports: [{}] }).success).toBe(false)
+    expect(
+      [...ofScenes, ...writeAnswers().values()].flatMap(text => schema.safeParse(unpack(text)).error ?? []),
+    ).toEqual([])
+  })
+
+  test('its agents know each option that this version writes into the files of NRPE', async () => {
+    const known = new Set(readSurface(release))
+    const lines = listCommandLines([...(await generate('nrpe', 'shop')), ...(await generate('nrpe', 'mail'))])
+    const used = lines.flatMap(([name, ...words]) =>
+      Object.keys(readCall(checkNamed(name), words).options).map(option => `option ${name}: --${option}`),
+    )
+    expect(used).toContain('option check_lvs_cluster: --call')
+    expect(used.filter(line => !known.has(line))).toEqual([])
+  })
+})
+
+test('a later agent may send more keys, checks and rules: its problem is shown', () => {
+  const answer = JSON.parse(writeAnswer(factsOfHost(healthy, 'd1')))
+  const problem = {
+    rule: 'later-rule',
+    state: 'CRITICAL',
+    text: 'something new is wrong',
+    mentions: [],
+    later: 1,
+  }
+  answer.reports.push({
+    check: 'check_later',
+    target: '',
+    state: 'CRITICAL',
+    problems: [problem],
+    metrics: [],
+    later: 1,
+  })
+  const { state, sentence } = makeStatus(
+    withAnswers(healthy, { d1: JSON.stringify({ ...answer, later: 1 }) }),
+  )
+  expect(state).toBe('CRITICAL')
+  expect(sentence).toContain('something new is wrong')
+})

@@ -1,0 +1,28 @@
+import { writeAnswer } from '../../lib/status/answer.ts'
+import type { ClusterFacts } from '../../lib/status/facts.ts'
+import { readRecordings } from '../lab/status/recordings.ts'
+
+/** What the agent of one host has gathered in a scene of the lab. */
+export function factsOfHost(facts: ClusterFacts, name: string): ClusterFacts {
+  return {
+    ...facts,
+    reports: facts.reports.filter(({ host }) => host === name),
+    views: facts.views.filter(({ host }) => host === name),
+  }
+}
+
+/** An answer of each form that today's agent has, by name. */
+export function writeAnswers(): Map<string, string> {
+  const { 'keepalived-killed': killed, reload: healthy } = readRecordings()
+  if (killed === undefined || healthy === undefined) throw new Error('a scene of the lab is not recorded')
+  const director = factsOfHost(healthy, 'd1')
+  const facts: Readonly<Record<string, ClusterFacts>> = {
+    'killed-d1': factsOfHost(killed, 'd1'),
+    'killed-d2': factsOfHost(killed, 'd2'),
+    'healthy-director': director,
+    'healthy-real-server': factsOfHost(healthy, 'r1'),
+    packed: { ...director, reports: Array.from({ length: 200 }, () => director.reports).flat() },
+    problem: { ...factsOfHost(healthy, ''), problem: { text: 'this host has no checks', hint: 'Add some' } },
+  }
+  return new Map(Object.entries(facts).map(([name, each]) => [name, writeAnswer(each)]))
+}

@@ -1,0 +1,35 @@
+import { readdirSync, readFileSync } from 'node:fs'
+import { join, relative } from 'node:path'
+
+/** What each release has written, and the site files of each format. */
+export const fixtures = join(import.meta.dirname, '../fixtures/releases')
+
+/** The clusters that each release has generated files for, by the name of their site file. */
+export const clusters = ['shop', 'mail'] as const
+export const siteOf = (name: string): string => join(fixtures, 'site-1', `${name}.yaml`)
+
+/** The versions, oldest first. */
+export const releases: readonly string[] = readdirSync(fixtures)
+  .filter(name => /^\d/.test(name))
+  .sort(compareVersions)
+
+export function compareVersions(one: string, other: string): number {
+  return one.localeCompare(other, 'en', { numeric: true })
+}
+
+/** The lines of a list of the public surface. */
+export function linesOf(text: string): string[] {
+  return text.split('\n').filter(line => line !== '' && !line.startsWith('#'))
+}
+
+export function readSurface(release: string): string[] {
+  return linesOf(readFileSync(join(fixtures, release, 'public-surface.txt'), 'utf8'))
+}
+
+/** The files below a folder. */
+export function readFiles(folder: string): { path: string; text: string }[] {
+  return readdirSync(folder, { recursive: true, withFileTypes: true })
+    .filter(entry => entry.isFile())
+    .map(({ parentPath, name }) => join(parentPath, name))
+    .map(path => ({ path: relative(folder, path), text: readFileSync(path, 'utf8') }))
+}

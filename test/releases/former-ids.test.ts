@@ -1,0 +1,28 @@
+import { expect, test } from 'vitest'
+import { state } from '../../lib/core/finding.ts'
+import { explain } from '../../lib/runtime/explain/explain.ts'
+import { run } from '../../lib/runtime/run.ts'
+import { checks } from '../support/contract.ts'
+import { deafProbes } from '../support/probes.ts'
+
+const renamed = [
+  ['check_keepalived_config', 'instance-fault', 'ipvlan-without-source', 'keepalived.conf'],
+  ['check_vip_conflict', 'interface-down', 'no-link-to-vip', '192.0.2.10'],
+] as const
+
+test.each(renamed)('%s --state %s changes the state of %s', async (name, former, rule, target) => {
+  const [check] = checks.filter(each => each.name === name)
+  if (check === undefined) throw new Error(name)
+  const mode = { ...check.modes[0], gather: async () => ({}), judge: () => state('CRITICAL', 'x', { rule }) }
+  const words = [target, '--state', `${former}=warning`]
+  const surroundings = { probes: deafProbes, colour: false }
+  const result = await run({ ...check, modes: [mode] }, words, new AbortController().signal, surroundings)
+  expect(result.exitCode).toBe(1)
+})
+
+test.each(renamed)('lvs-checks explain %s %s shows %s', async (name, former, rule) => {
+  expect((await explain([name, former], checks)).stdout).toMatch(new RegExp(`^${rule} of ${name}`))
+  const { stdout } = await explain([former], checks)
+  expect(stdout).toContain(`${rule} of ${name}`)
+  expect(stdout).toContain(`${former} of check_lvs_director`)
+})

@@ -1,0 +1,118 @@
+import { type Finding, metricsOf } from '../../lib/core/finding.ts'
+import type { Metric, Unit } from '../../lib/core/metric.ts'
+import type { Range } from '../../lib/core/range.ts'
+import { commonOptions } from '../../lib/runtime/cli/common.ts'
+import { defaultsOf } from '../../lib/runtime/cli/parse.ts'
+import { run } from '../../lib/runtime/run.ts'
+import { world } from '../../lib/runtime/world.ts'
+import type { Runner } from '../../lib/serve/runner/runner.ts'
+import { describeWork } from '../../lib/serve/status.ts'
+import type { ClusterFacts, History } from '../../lib/status/facts.ts'
+import { judgeCluster } from '../../lib/status/judge/judge.ts'
+import { clusterOptions } from '../../lib/status/options.ts'
+import { renderStatusJson, renderStatusMetrics } from '../../lib/status/output/data.ts'
+import { makeStatus } from '../../lib/status/output/status.ts'
+import { readRecordings } from '../lab/status/recordings.ts'
+import { listKeys } from './keys.ts'
+import { describeLabels } from './labels.ts'
+
+// The compiler demands every key of these types, so the sample cannot fall behind them.
+const range: Required<Range> = { start: 0, end: 1, inside: false, atEnd: true }
+const metric: Required<Metric> = {
+  label: 'x',
+  value: 1,
+  unit: '',
+  warning: range,
+  critical: range,
+  min: 0,
+  max: 1,
+}
+const units: Readonly<Record<Unit, true>> = {
+  '': true,
+  s: true,
+  ms: true,
+  us: true,
+  '%': true,
+  B: true,
+  c: true,
+}
+const sample: Required<Finding> = {
+  kind: 'statement',
+  state: 'WARNING',
+  text: 'x',
+  rule: 'x',
+  variant: 'x',
+  span: { file: 'x', line: 1, column: 1 },
+  advice: true,
+  restated: true,
+  hint: 'x',
+  details: [],
+  metrics: Object.keys(units).map(unit => ({ ...metric, unit: unit as Unit })),
+  children: [],
+}
+
+/** JSON keys and metrics of every check: the real front end renders a finding that has everything. */
+export async function describeCheckOutput(): Promise<string[]> {
+  const render = async (finding: Finding, ...words: string[]): Promise<string> => {
+    const mode = { options: {}, examples: [], gather: async () => ({}), judge: () => finding }
+    const check = {
+      name: 'x',
+      service: 'X',
+      summary: '',
+      rules: {},
+      remedies: async () => ({}),
+      modes: [mode],
+    } as const
+    return (await run(check, words, new AbortController().signal, { probes: world, colour: false })).stdout
+  }
+  const tooLong = { ...sample, details: ['x'.repeat(70_000)] }
+  const texts = await Promise.all([sample, tooLong].map(each => render(each, '--output=json', '-vvv')))
+  return [
+    ...texts.flatMap(text => listKeys(JSON.parse(text))).map(key => `json check: ${key}`),
+    ...listMetrics(await render(sample, '--output=prometheus')).map(line => `metric check: ${line}`),
+  ]
+}
+
+/** The same for `lvs-checks status`, over all scenes that the lab has recorded. */
+export function describeStatusOutput(): string[] {
+  const options = defaultsOf({ ...commonOptions, ...clusterOptions })
+  const scenes = Object.values(readRecordings())
+  const lines = [...scenes, ...scenes.slice(0, 1).flatMap(addRareFacts)].flatMap(facts => {
+    const status = makeStatus(facts, 3600)
+    return [
+      ...[...new Set(listKeys(JSON.parse(renderStatusJson(status))))].map(key => `json status: ${key}`),
+      ...listMetrics(renderStatusMetrics(status)).map(line => `metric status: ${line}`),
+      ...describeLabels('check_lvs_cluster', metricsOf(judgeCluster(facts, options))).split('\n'),
+    ]
+  })
+  return [...new Set(lines)]
+}
+
+/** The recordings lack these parts. */
+function addRareFacts(facts: ClusterFacts): ClusterFacts[] {
+  const history: Required<History> = {
+    events: [{ time: facts.ended - 1000, kind: 'MASTER', subject: 'VI_1' }],
+    begins: facts.ended - 2000,
+    problem: 'x',
+  }
+  const views = facts.views.map(view => ({ ...view, history }))
+  return [
+    { ...facts, views, skipped: 1 },
+    { ...facts, layout: { ...facts.layout, isOneHost: true }, problem: { text: 'x', hint: 'x' } },
+  ]
+}
+
+export function describeServeOutput(): string[] {
+  const turns = { running: 0, waiting: 0 }
+  const idle = { turns, threads: { turns, started: 0 }, counts: { done: 0, crowdedOut: 0, broken: 0 } }
+  return describeLabels('serve', metricsOf(describeWork(idle as unknown as Runner, []))).split('\n')
+}
+
+/** The name of each series, and each of its labels. */
+function listMetrics(text: string): string[] {
+  const lines = [...text.matchAll(/^(\w+)\{(.*)\} /gm)].flatMap(([, name = '', labels = '']) => [
+    name,
+    ...[...labels.matchAll(/(\w+)="(?:[^"\\]|\\.)*"/g)].map(([, label]) => `${name} has the label ${label}`),
+  ])
+  return [...new Set(lines)]
+}

@@ -1,0 +1,49 @@
+/** `npm run record-release` keeps what this version writes, so that the tests can compare each later version with it. */
+
+import { execFileSync } from 'node:child_process'
+import { copyFileSync, cpSync, existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
+import { basename, dirname, join } from 'node:path'
+import * as z from 'zod'
+import { formats } from '../../lib/objects/files.ts'
+import { version } from '../../lib/runtime/version.ts'
+import { answerSchema } from '../../lib/status/gather/read-answer.ts'
+import { writeAnswers } from './answers.ts'
+import { clusters, fixtures, siteOf } from './fixtures.ts'
+
+const root = join(import.meta.dirname, '../..')
+const folder = join(fixtures, version)
+/** The generated files contain the path of the site file, which must not show the folder of this checkout. */
+const sites = '/tmp/lvs-checks-sites'
+
+if (existsSync(folder)) {
+  console.error(`Version ${version} is recorded already. Raise the version in package.json.`)
+  process.exit(2)
+}
+mkdirSync(sites)
+try {
+  cpSync(dirname(siteOf('shop')), sites, { recursive: true })
+  for (const format of Object.keys(formats)) {
+    mkdirSync(join(folder, format), { recursive: true })
+    for (const cluster of clusters) {
+      const site = join(sites, basename(siteOf(cluster)))
+      execFileSync(join(root, 'dist/lvs-checks'), [
+        'objects',
+        format,
+        '--site',
+        site,
+        '-o',
+        join(folder, format),
+      ])
+    }
+  }
+} finally {
+  rmSync(sites, { recursive: true })
+}
+copyFileSync(join(root, 'docs/public-surface.txt'), join(folder, 'public-surface.txt'))
+mkdirSync(join(folder, 'answers'))
+for (const [name, text] of writeAnswers()) writeFileSync(join(folder, 'answers', `${name}.json`), text)
+writeFileSync(
+  join(folder, 'answer.schema.json'),
+  `${JSON.stringify(z.toJSONSchema(answerSchema, { io: 'input' }))}\n`,
+)
+console.log(`Version ${version} is recorded. Commit test/fixtures/releases/${version}.`)

@@ -1,0 +1,47 @@
+import { readFileSync } from 'node:fs'
+import { describe, expect, test } from 'vitest'
+import { textsOf } from '../../lib/runtime/cli/parse.ts'
+import { version } from '../../lib/runtime/version.ts'
+import { compareVersions, linesOf, readSurface, releases } from './fixtures.ts'
+import { renderSurface, tables } from './surface.ts'
+
+const today = linesOf(await renderSurface())
+
+describe.each(releases)('what users wrote for %s', release => {
+  const released = readSurface(release)
+
+  test('no line of its public surface has disappeared', () => {
+    expect(released.length).toBeGreaterThan(1000)
+    expect([...new Set(released).difference(new Set(today))]).toEqual([])
+  })
+
+  test('each abbreviation means the same option', () => {
+    const changed = [...tables].flatMap(([program, [table]]) => {
+      const start = `option ${program}: --`
+      const names = released.flatMap(line => (line.startsWith(start) ? line.slice(start.length) : []))
+      const options = names.filter(name => !name.includes(' '))
+      return options.flatMap(name =>
+        Array.from(name, (_, at) => name.slice(0, at + 1))
+          .filter(prefix => options.every(other => other === name || !other.startsWith(prefix)))
+          .filter(prefix => {
+            const takesWord = ['single', 'many'].includes(table[name]?.type ?? '')
+            const read = textsOf(table, [`--${prefix}`, ...(takesWord ? ['x'] : [])])
+            return !read.ok || read.given[0]?.name !== name
+          })
+          .map(prefix => `${program} --${prefix} meant --${name}`),
+      )
+    })
+    expect(changed, 'give each new option its release, with `since`').toEqual([])
+  })
+
+  test('the version tells this release from a program that offers more', () => {
+    const order = compareVersions(version, release)
+    expect(order).toBeGreaterThanOrEqual(0)
+    if (order === 0) expect(today, 'raise the version in package.json').toEqual(released)
+  })
+})
+
+test('the changelog has one section for each version', () => {
+  const changelog = readFileSync(new URL('../../CHANGELOG.md', import.meta.url), 'utf8')
+  expect(changelog.match(/(?<=^## )\S+/gm)).toEqual([...new Set([...releases, version])].reverse())
+})

@@ -1,0 +1,169 @@
+import { cpSync, mkdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, test } from 'vitest'
+import type { Format } from '../../lib/objects/files.ts'
+import { makePlan } from '../../lib/objects/plan/make-plan.ts'
+import { readEarlier } from '../../lib/objects/publish/earlier.ts'
+import { inspect } from '../../lib/objects/publish/publish.ts'
+import { runBinary } from '../support/binary.ts'
+import { siteOf as parseSite, sourceOf } from '../support/plan.ts'
+import { makeFolder } from '../support/temporary.ts'
+import { clusters, fixtures, readFiles, releases, siteOf } from './fixtures.ts'
+import { generate } from './generate.ts'
+import { listNames } from './object-names.ts'
+
+const allFormats: Format[] = ['nagios', 'icinga2', 'nrpe', 'sudoers']
+
+/** A configuration whose folder conf.d has the files of a release, or none. */
+function prepare(format: Format, release?: string) {
+  const top = makeFolder()
+  const folder = join(top.path, 'conf.d')
+  mkdirSync(folder)
+  if (release !== undefined) cpSync(join(fixtures, release, format), folder, { recursive: true })
+  const main = top.write('main', 'cfg_dir=conf.d\ncfg_file=mine.cfg\n')
+  const upgrade = (cluster: string) =>
+    generate(format, cluster, readEarlier({ folder, main, cluster, format }))
+  return { ...top, folder, upgrade }
+}
+
+describe.each(releases)('the files of %s', release => {
+  test.each(allFormats)('%s: they can be replaced, and every name stays', async format => {
+    using old = prepare(format, release)
+    const kept = new Set<string>()
+    for (const cluster of clusters) {
+      const files = await old.upgrade(cluster)
+      expect(inspect({ folder: old.folder, cluster, format, files })).toMatchObject({
+        refused: [],
+        removed: [],
+      })
+      for (const name of listNames(format, files)) kept.add(name)
+    }
+    expect(listNames(format, readFiles(old.folder)).filter(name => !kept.has(name))).toEqual([])
+  })
+})
+
+describe.each([
+  [
+    'nagios',
+    'mine.cfg',
+    'command check_vip_ping',
+    ' check_command check_vip_ping!-p 9\n',
+    ' command_name check_vip_ping\n',
+  ],
+  [
+    'icinga2',
+    'mine.conf',
+    'CheckCommand vip_ping',
+    'check_command = "vip_ping"\n',
+    'object CheckCommand "vip_ping" {}\n',
+  ],
+] as const)('%s: a command with the name of the package', (format, file, name, use, definition) => {
+  test.each([
+    ['is missing in a new folder, where the package may define it', undefined, '', false],
+    ['is missing after 0.2.0', '0.2.0', '', false],
+    ['stays after 0.1.0', '0.1.0', '', true],
+    ['is defined if an object of the user calls it', undefined, use, true],
+    ['is missing if another file defines it', '0.1.0', use + definition, false],
+  ])('%s', async (_, release, mine, isDefined) => {
+    using old = prepare(format, release)
+    old.write(file, mine)
+    expect(listNames(format, await old.upgrade('shop')).includes(name)).toBe(isDefined)
+  })
+})
+
+test('a director keeps the name that 0.1.0 took from a router_id with a space', () => {
+  const sources = [sourceOf('global_defs {\n router_id "LVS MAIN"\n}\n', { config: 'lvs1.conf' })]
+  const nameAfter = (...earlier: string[]) =>
+    makePlan(sources, parseSite(), undefined, new Set(earlier)).hosts[0]?.name
+  expect([nameAfter(), nameAfter('lvs1'), nameAfter('LVS_MAIN')]).toEqual(['lvs1', 'lvs1', 'LVS_MAIN'])
+})
+
+test('each setting of a site file of format 1 has its effect', async () => {
+  const texts = async (format: Format) =>
+    (await generate(format, 'every-key')).map(({ path, text }) => path + text).join()
+  const expected = {
+    nagios: [
+      'www',
+      '/login',
+      '-w 2',
+      '-p 7',
+      '-t 8',
+      'my-host',
+      'my-service',
+      'on-call',
+      'network',
+      'workhours',
+      '5667!41',
+      'wiki.example.org',
+      '/var/backups/lvs2.conf',
+      'TCP 443',
+    ],
+    icinga2: [
+      'zones.d/dmz/',
+      'zones.d/everywhere/',
+      'satellite1',
+      '5664',
+      'centre',
+      '90s',
+      '30s',
+      'max_check_attempts = 4',
+    ],
+    nrpe: ['/opt/plugins/check_lvs_director -i lvs1', '192.0.2.5'],
+    sudoers: ['monitor ALL='],
+  }
+  for (const format of allFormats) {
+    const text = await texts(format)
+    expect(expected[format].filter(each => !text.includes(each))).toEqual([])
+  }
+  expect(await texts('nagios')).not.toMatch(/TCP 25|--realserver|define host \{\n.*\n +host_name +web1/)
+})
+
+describe('directors that share a file with @ID lines', () => {
+  const shared = readFileSync(join(siteOf('mail'), '../mail.conf'), 'utf8').replace(
+    '@mx2 priority 100',
+    '$&\n@mx2 unicast_src_ip 127.0.0.3\n@mx2 unicast_peer {\n@mx2 127.0.0.2\n@mx2 }',
+  )
+  const objects = async (directors: string) => {
+    using folder = makeFolder()
+    for (const name of ['both', 'mx1', 'mx2']) folder.write(`${name}.conf`, shared)
+    const site = folder.write('site.yaml', `monitoring: [127.0.0.1]\ndirectors: [${directors}]`)
+    return await runBinary('lvs-checks', [
+      'objects',
+      'nagios',
+      '--site',
+      site,
+      '--main',
+      folder.write('main', ''),
+    ])
+  }
+
+  test.each([
+    ['their names', '{ name: mx1, config: both.conf }, { name: mx2, config: both.conf }'],
+    [
+      'their host names',
+      '{ name: mx1.example.org, config: both.conf }, { name: mx2.example.org, config: both.conf }',
+    ],
+    ['the names of their copies', '{ config: mx1.conf }, { config: mx2.conf }'],
+  ])('%s show which lines are for whom', async (_, directors) => {
+    const { exitCode, stdout, stderr } = await objects(directors)
+    expect([exitCode, stderr.includes('has lines for')]).toEqual([0, false])
+    expect(stdout).toMatch(/host_name +mx2.*\n.*\n +address +127\.0\.0\.3/)
+  })
+
+  test('the comparison of the copies gets both ids, but an agent knows its own', async () => {
+    const director = (name: string) => `{ name: ${name}, config: both.conf, copy: /${name} }`
+    expect((await objects(`${director('mx1')}, ${director('mx2')}`)).stdout).toContain('-i mx1 --peer-id mx2')
+    expect((await generate('nrpe', 'mail'))[0]?.text).not.toMatch(/config-id| -i /)
+  })
+
+  test('another name is accepted, with the advice to name the id', async () => {
+    const { exitCode, stderr } = await objects('{ name: left, address: 127.0.0.2, config: both.conf }')
+    expect(exitCode).toBe(0)
+    expect(stderr).toContain('both.conf has lines for mx1 and mx2, but none for left')
+  })
+
+  test('a mistyped id is refused', async () => {
+    const { exitCode, stdout } = await objects('{ name: mx1, config-id: mx3, config: both.conf }')
+    expect([exitCode, stdout]).toEqual([3, expect.stringContaining('but none for mx3')])
+  })
+})
