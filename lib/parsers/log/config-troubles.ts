@@ -1,4 +1,5 @@
 import { quoteWord } from '../../core/shell-word.ts'
+import { entryExists } from './existing-entries.ts'
 import { newConfiguration, newProcess } from './reloads.ts'
 import type { TroubleKind } from './trouble-kind.ts'
 
@@ -195,7 +196,8 @@ export const configTroubles: readonly TroubleKind[] = [
     patterns: [
       // keepalived starts the sync daemon at each reload. When it ends, it also deletes entries that it did not add.
       /^IPVS cmd IP_VS_SO_SET_(?!(?:START|STOP)DAEMON|DEL|TIMEOUT)(\w{1,30})\(\d+\) error: (?!(?:Service|Destination) already exists)(.{1,80}?)\(\d+\)(?: \((.{1,120}?)(?: -> (.{0,80}?))?\))?$/,
-      /^IPVS(?: \(cmd \d+, errno \d+\))? ?: ()(.{1,100})/,
+      // Older versions do not name the command.
+      /^IPVS(?: \(cmd \d+, errno \d+\))? ?: ()(?!(?:Service|Destination) already exists|Daemon has already run|No daemon is running)(.{1,100})/,
     ],
     text: (command, why, service, server) => {
       const whom = service === undefined ? '' : ` for ${service}`
@@ -210,9 +212,7 @@ export const configTroubles: readonly TroubleKind[] = [
     id: 'already-there',
     state: 'warning',
     endedBy: newProcess,
-    patterns: [
-      /^IPVS cmd IP_VS_SO_SET_ADD(?:DEST)?\(\d+\) error: (?:Service|Destination) already exists\(\d+\)(?: \((.{1,120}?)(?: -> .{0,80}?)?\))?$/,
-    ],
+    patterns: [entryExists],
     text: service =>
       `the IPVS table already contained ${service === undefined ? 'a virtual server' : service} when keepalived added it: it was added by hand, configured twice, or left by a killed keepalived`,
     hint: 'Check the table: check_ipvs_drift. Check the configuration: check_keepalived_config',

@@ -1,3 +1,5 @@
+import type { ReadConfig } from '../../../parsers/keepalived/read.ts'
+import type { LogLine } from '../../../parsers/log/event.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
 import { type Outcome, success } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'
@@ -47,7 +49,7 @@ function mayBeEnding({ expected, keepalived, ipvs }: LocalFacts): boolean {
 async function readLocal(options: DirectorOptions, probes: Probes, deadline: Deadline): Promise<LocalFacts> {
   const config = options.config ?? usual.config
   const firewall = await gatherPacketFilter(options.firewall, probes, deadline)
-  const expected = await gatherExpected(config, options, firewall !== 'not asked', probes, deadline)
+  const { expected, read } = await gatherExpected(config, options, firewall !== 'not asked', probes, deadline)
   const known = expected.ok ? expected.value : undefined
   const pidFile = options['pid-file']
   const keepalived = await findKeepalived({ pidFile, config, namespace: known?.netNamespace }, probes)
@@ -60,11 +62,14 @@ async function readLocal(options: DirectorOptions, probes: Probes, deadline: Dea
   const started = findStartTime({ now, uptime, keepalived })
   const daemonPlace = running === undefined ? 'unseen' : table
   const { network, syncDaemons } = await gatherRoles(known, vrrp, daemonPlace, probes, deadline)
+  const selectAdopted = async (lines: readonly LogLine[]) =>
+    read === undefined ? [] : (await import('./adopted.ts')).selectAdopted(lines, read, table, probes)
+  const present = { now, intervals: listIntervals(known) }
   // The log comes after the addresses: it then contains every change of role that the addresses may not show yet.
   const [log, reloaded, rivals] = await Promise.all([
     options['no-log']
       ? undefined
-      : gatherLog(options, { now, intervals: listIntervals(known) }, started, running, probes, deadline),
+      : gatherLog(options, present, started, running, selectAdopted, probes, deadline),
     isNewer(known, started) ? readLastReload('keepalived.service', probes, deadline) : undefined,
     running === undefined ? undefined : findRivals(options, running, probes, deadline),
   ])
@@ -132,17 +137,22 @@ async function findOtherConfig(
   return own.ok && other.ok && own.value.inode !== other.value.inode ? given : undefined
 }
 
+/** The configuration itself is too long for the facts, and contains passwords. */
 async function gatherExpected(
   config: string,
   options: DirectorOptions,
   withServices: boolean,
   probes: Probes,
   deadline: Deadline,
-): Promise<Outcome<ExpectedFacts>> {
+): Promise<{ readonly expected: Outcome<ExpectedFacts>; readonly read?: ReadConfig }> {
   const files = await probes.configFiles(config, options['config-id'], deadline)
-  if (!files.ok) return files
+  if (!files.ok) return { expected: files }
   const read = await readWhole(files.value)
-  return read.ok ? success(await readExpected(files.value, read.value, withServices, probes)) : read
+  if (!read.ok) return { expected: read }
+  return {
+    expected: success(await readExpected(files.value, read.value, withServices, probes)),
+    read: read.value,
+  }
 }
 
 /** Seconds between the adverts of each instance. */

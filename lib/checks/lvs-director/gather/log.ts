@@ -1,5 +1,6 @@
 import type { Present } from '../../../parsers/log/course.ts'
 import type { LogLine, LogReading, ServerChange } from '../../../parsers/log/event.ts'
+import { entryExists } from '../../../parsers/log/existing-entries.ts'
 import { findReloads } from '../../../parsers/log/reloads.ts'
 import { findServerChanges } from '../../../parsers/log/server-changes.ts'
 import { findTransitions } from '../../../parsers/log/transitions.ts'
@@ -22,12 +23,14 @@ const keptServers = 20
  * errors and changes of role only count within --since.
  * @param present the time, and the adverts of the instances
  * @param started start of keepalived, in milliseconds since the epoch
+ * @param selectAdopted selects the harmless ones among the lines about existing IPVS entries
  */
 export async function gatherLog(
   options: DirectorOptions,
   present: Present,
   started: number | undefined,
   running: Keepalived | undefined,
+  selectAdopted: (lines: readonly LogLine[]) => Promise<readonly LogLine[]>,
   probes: Probes,
   deadline: Deadline,
 ): Promise<Outcome<LogFacts>> {
@@ -36,7 +39,11 @@ export async function gatherLog(
   const { log: file } = options
   const reading = await readLog({ since, needed: from, kernel: true, file }, probes, deadline)
   if (!reading.ok) return reading
-  const facts = digest(reading.value, from, started ?? since, present)
+  const existing = reading.value.lines.filter(
+    ({ text, time = from }) => time >= from && entryExists.test(text),
+  )
+  const harmless = new Set(existing.length === 0 ? [] : await selectAdopted(existing))
+  const facts = digest(reading.value, from, started ?? since, present, harmless)
   const silence = await explainSilence(reading.value, running, started, probes, deadline)
   return success(silence === undefined ? facts : { ...forgetStates(facts), silence })
 }
@@ -48,12 +55,18 @@ function forgetStates(facts: LogFacts): LogFacts {
 }
 
 /** Keeps what matters, limited in size. */
-export function digest(reading: LogReading, from: number, started: number, present: Present): LogFacts {
+export function digest(
+  reading: LogReading,
+  from: number,
+  started: number,
+  present: Present,
+  harmless: ReadonlySet<LogLine> = new Set(),
+): LogFacts {
   const lines = reading.lines.filter(line => !isOfNamesake(line, reading))
   // A line without a time belongs to the line before it.
   const first = lines.findIndex(({ time }) => time !== undefined && time >= from)
   const recent = first < 0 ? lines.filter(({ time }) => time === undefined) : lines.slice(first)
-  const troubles = findTroubles(lines, present, new Set(recent))
+  const troubles = findTroubles(lines, present, new Set(recent).difference(harmless))
   return {
     from: reading.from,
     lines: lines.length,
