@@ -1,10 +1,9 @@
 import { execFile } from 'node:child_process'
-import { appendFileSync, copyFileSync, readFileSync, statSync } from 'node:fs'
+import { appendFileSync, copyFileSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { registry } from '../../plugins/index.ts'
-import { largestDeb } from '../../scripts/package/deb.ts'
 import { type BareRoot, makeBareRoot } from '../support/bare-root.ts'
 import { need } from '../support/need.ts'
 import { makePackages } from '../support/packages.ts'
@@ -54,11 +53,6 @@ need(
   afterAll(() => {
     root[Symbol.dispose]()
     folder[Symbol.dispose]()
-  })
-
-  // xz needs two minutes, and leaves 57.5 % of this size. Without --fast, `npm run package` checks the real size.
-  test('is small enough for a release', () => {
-    expect(statSync(deb).size * 0.58).toBeLessThan(largestDeb)
   })
 
   test('depends on the glibc that the program needs', async () => {

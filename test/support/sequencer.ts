@@ -3,7 +3,14 @@ import { BaseSequencer } from 'vitest/node'
 
 /** Files that take longest, according to a run in CI. They come first, so that no worker waits for one of them at the end. */
 const longest = [
-  ...['docs/setup', 'packages/deb', 'peers/peers', 'e2e/build', 'daemons/nagios-cluster'],
+  ...[
+    'docs/setup',
+    'packages/deb-size',
+    'packages/deb',
+    'peers/peers',
+    'e2e/build',
+    'daemons/nagios-cluster',
+  ],
   // It uses the binary for arm64 that e2e/build has built.
   ...['daemons/icinga-cluster', 'oracle/oracle', 'probe/arp', 'packages/arm64', 'e2e/vip-ping'],
   'status/command',
