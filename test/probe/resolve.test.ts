@@ -1,6 +1,14 @@
-import { describe, expect, test } from 'vitest'
+import type { LookupAddress, LookupAllOptions } from 'node:dns'
+import { beforeEach, describe, expect, test, vi } from 'vitest'
 import { resolve } from '../../lib/probe/resolve.ts'
-import { within } from '../support/deadline.ts'
+import { makeManualDeadline, within } from '../support/deadline.ts'
+
+type Answer = (error: { code: string } | null, found?: readonly LookupAddress[]) => void
+
+/** Replaces the resolver of the system, so that no query leaves this machine. Without an answer, it is silent. */
+const lookup = vi.hoisted(() => vi.fn<(host: string, options: LookupAllOptions, answer: Answer) => void>())
+vi.mock('node:dns', () => ({ lookup }))
+beforeEach(() => void lookup.mockReset())
 
 describe('an address needs no name server, and gets its canonical form', () => {
   test.each([
@@ -13,6 +21,7 @@ describe('an address needs no name server, and gets its canonical form', () => {
       ok: true,
       value: addresses,
     })
+    expect(lookup).not.toHaveBeenCalled()
   })
 
   test.each([
@@ -26,30 +35,58 @@ describe('an address needs no name server, and gets its canonical form', () => {
 })
 
 describe('names', () => {
-  test('localhost, of the family asked for', async () => {
-    const outcome = await within(5, deadline => resolve('localhost', 4, deadline))
-    expect(outcome).toEqual({ ok: true, value: ['127.0.0.1'] })
-  })
+  const name = 'vip.example.com'
+  const hint = `Check the name: getent hosts ${name}`
+  const found = [
+    { address: '2001:db8::10', family: 6 },
+    { address: '192.0.2.10', family: 4 },
+  ]
 
-  test('an invalid name (RFC 6761) has no address, and the hint is a command', async () => {
-    const outcome = await within(8, deadline => resolve('vip.invalid', undefined, deadline))
-    expect(outcome).toMatchObject({
-      ok: false,
-      kind: 'unresolved',
-      hint: expect.stringContaining('getent hosts vip.invalid'),
-    })
-  })
-
-  test('a check resolves a name once, however often it needs it', async () => {
-    const [one, two] = await within(5, deadline =>
-      Promise.all([resolve('localhost', 4, deadline), resolve('localhost', 4, deadline)]),
+  test.each([
+    [undefined, ['2001:db8::10', '192.0.2.10']],
+    [4, ['192.0.2.10']],
+    [6, ['2001:db8::10']],
+  ] as const)('family %s: %j, in the order of the resolver', async (family, addresses) => {
+    lookup.mockImplementation((_, asked, answer) =>
+      answer(
+        null,
+        found.filter(each => asked.family === 0 || asked.family === each.family),
+      ),
     )
-    expect(two).toBe(one)
+    expect(await resolve(name, family, makeManualDeadline())).toEqual({ ok: true, value: addresses })
+    expect(lookup.mock.calls).toMatchObject([[name, { all: true, order: 'verbatim' }, expect.any(Function)]])
   })
 
-  test('a check that was stopped does not wait', async () => {
-    const stopped = { signal: AbortSignal.abort(), seconds: 5, elapsed: () => 0, today: () => 0 }
-    const outcome = await resolve('vip.invalid', undefined, stopped)
-    expect(outcome).toMatchObject({ ok: false, kind: 'unresolved', text: expect.stringContaining('5 s') })
+  test.each([
+    ['ENOTFOUND', 'the name has no address (ENOTFOUND)'],
+    ['EAI_AGAIN', 'the name servers do not answer (EAI_AGAIN)'],
+  ])('%s: %s, and the hint is a command', async (code, text) => {
+    lookup.mockImplementation((_, __, answer) => answer({ code }))
+    const outcome = await resolve(name, undefined, makeManualDeadline())
+    expect(outcome).toEqual({ ok: false, kind: 'unresolved', text, hint })
+  })
+
+  test('a check resolves a name once, however often it needs it. The next check asks again', async () => {
+    lookup.mockImplementation((_, __, answer) => answer(null, found))
+    const deadline = makeManualDeadline()
+    await resolve(name, undefined, deadline)
+    await resolve(name, undefined, deadline)
+    expect(lookup).toHaveBeenCalledTimes(1)
+    await resolve(name, undefined, makeManualDeadline())
+    expect(lookup).toHaveBeenCalledTimes(2)
+  })
+
+  const late = { ok: false, kind: 'unresolved', text: 'the name was not resolved within 10 s', hint }
+
+  test('a check does not wait for a silent resolver after its deadline', async () => {
+    const end = new AbortController()
+    lookup.mockImplementation(() => end.abort())
+    expect(await resolve(name, undefined, { ...makeManualDeadline(), signal: end.signal })).toEqual(late)
+  })
+
+  test('a check that was stopped does not ask', async () => {
+    const stopped = { ...makeManualDeadline(), signal: AbortSignal.abort() }
+    expect(await resolve(name, undefined, stopped)).toEqual(late)
+    expect(lookup).not.toHaveBeenCalled()
   })
 })

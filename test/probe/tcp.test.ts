@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Outcome } from '../../lib/probe/outcome.ts'
 import { converse, type TcpReply, type TcpRequest } from '../../lib/probe/tcp.ts'
-import { within } from '../support/deadline.ts'
+import { makeManualDeadline, within } from '../support/deadline.ts'
 import { countResources, leftBehind } from '../support/process.ts'
 import { type Behaviour, behaviours, findRefusingPort, say, startTcp } from '../support/tcp-server.ts'
 
@@ -70,15 +70,32 @@ describe('the answer', () => {
     expect(outcome).toMatchObject({ ok: true, value: { ended: 'closed', received: '220 vip' } })
   })
 
-  test('something else and then silence ends after the pause, not at the deadline', async () => {
-    const outcome = await talkTo(behaviours.banner, { expect: ['421'] }, 20)
+  test('something else and then silence ends after the pause, without a deadline', async () => {
+    await using server = await startTcp(behaviours.banner)
+    const request = { target: { host: '127.0.0.1', port: server.port }, expect: ['421'] }
+    const outcome = await converse(request, makeManualDeadline())
     expect(outcome).toMatchObject({ ok: true, value: { found: [false], ended: 'silent' } })
-    expect(outcome.ok ? outcome.value.totalMs : 0).toBeLessThan(10_000)
   })
 
   test('the delay does not count as time of the server', async () => {
-    const outcome = await talkTo(behaviours.banner, { expect: ['220'], delay: 1 })
-    expect(outcome.ok ? outcome.value.totalMs : 1_000).toBeLessThan(900)
+    let elapsedMs = 0
+    await using server = await startTcp(socket => {
+      socket.once('data', () => {
+        elapsedMs = 280
+        socket.write('220')
+      })
+    })
+    const request = {
+      target: { host: '127.0.0.1', port: server.port },
+      send: 'HELO',
+      expect: ['220'],
+      delay: 0.03,
+    }
+    const outcome = await converse(
+      request,
+      makeManualDeadline(() => elapsedMs),
+    )
+    expect(outcome).toMatchObject({ ok: true, value: { totalMs: 250 } })
   })
 })
 

@@ -1,21 +1,35 @@
-import { expect, test } from 'vitest'
+import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { waitUntilIdle } from '../../lib/status/gather/turns.ts'
-import { keepBusy } from '../support/busy.ts'
-import { within } from '../support/deadline.ts'
+import { makeManualDeadline } from '../support/deadline.ts'
 
 const never = new Promise<object>(() => undefined)
 
-const measure = (seconds: number, idleMs: number) =>
-  within(seconds, async deadline => {
-    await waitUntilIdle(idleMs, never, deadline)
-    return deadline.elapsed()
-  })
-
-test('the head start of services does not count the time in which this process is busy', async () => {
-  setImmediate(keepBusy, 400)
-  expect(await measure(30, 300)).toBeGreaterThan(650)
+beforeEach(() => vi.useFakeTimers({ now: 0, toFake: ['setTimeout', 'clearTimeout', 'Date'] }))
+afterEach(() => {
+  vi.useRealTimers()
+  vi.restoreAllMocks()
 })
 
-test('it leaves most of the time to the agents', async () => {
-  expect(await measure(3, 60_000)).toBeLessThan(3_000)
+/** The milliseconds that the head start takes, if this process is busy for the first `busyMs`. */
+async function measure({ seconds = 30, idleMs = 300, busyMs = 0, work = never }): Promise<number> {
+  vi.spyOn(performance, 'eventLoopUtilization').mockImplementation(() => ({
+    idle: Math.max(0, Date.now() - busyMs),
+    active: 0,
+    utilization: 0,
+  }))
+  const ended = waitUntilIdle(idleMs, work, makeManualDeadline(Date.now, seconds)).then(Date.now)
+  await vi.runAllTimersAsync()
+  return ended
+}
+
+test('the head start of services does not count the time in which this process is busy', async () => {
+  expect(await measure({ idleMs: 300, busyMs: 400 })).toBe(700)
+})
+
+test('it leaves two thirds of the time to the agents', async () => {
+  expect(await measure({ seconds: 3, idleMs: 60_000 })).toBe(1_000)
+})
+
+test('it ends when the services have answered', async () => {
+  expect(await measure({ work: new Promise(resolve => setTimeout(resolve, 120, {})) })).toBe(120)
 })

@@ -10,3 +10,8 @@ export async function within<T>(seconds: number, probe: (deadline: Deadline) => 
     deadline.stop()
   }
 }
+
+/** A deadline that never comes. Its clock shows what `elapsed` returns, so a test decides how long things take. */
+export function makeManualDeadline(elapsed: () => number = () => 0, seconds = 10): Deadline {
+  return { signal: new AbortController().signal, seconds, elapsed, today: () => 0 }
+}
