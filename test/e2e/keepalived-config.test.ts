@@ -100,12 +100,13 @@ describe('a file', () => {
     expect(await checkFile(scripts(`${folder.path}/nosuch.sh`))).toMatchObject({ rules: ['script-missing'] })
   })
 
-  test('critical or unknown: a thousand files include each other', async () => {
+  test('critical: a thousand files include each other', async () => {
     mkdirSync(`${folder.path}/bomb`)
     const path = folder.write('bomb/main.conf', `${goodConfig}include *.inc\n`)
     for (let at = 0; at < 1000; at++) folder.write(`bomb/${at}.inc`, 'include *.inc\n')
-    const { state } = await check([path, '-t', '20'])
-    expect(['CRITICAL', 'UNKNOWN']).toContain(state)
+    const { state, sentence } = await check([path, '-t', '20'])
+    expect(state).toBe('CRITICAL')
+    expect(sentence).toMatch(/0\.inc:1:9: '\*\.inc' includes .*, which keepalived is reading already/)
   })
 })
 
