@@ -6,6 +6,7 @@ import type { Model } from './model.ts'
 import { type Parsed, type ParseOptions, parse } from './parse.ts'
 import type { ConfigFiles, Sources } from './sources.ts'
 import { foldConsequences } from './syntax/consequences.ts'
+import { findRepaired } from './syntax/repair.ts'
 import { newestVersion } from './version.ts'
 import { readVirtualServers } from './virtual-server/virtual-servers.ts'
 import { readVrrp } from './vrrp/vrrp.ts'
@@ -35,6 +36,12 @@ export function readConfigOf(files: ConfigFiles | KnownFiles): ReadConfig {
  * would use, and diagnostics report the rest.
  */
 export function readConfig(sources: Sources, options: ParseOptions): ReadConfig {
+  const { model, diagnostics, parsed } = readWithConsequences(sources, options)
+  const repaired = findRepaired(sources, diagnostics, each => readWithConsequences(each, options).diagnostics)
+  return { model, diagnostics: mergeDiagnostics(foldConsequences(parsed, diagnostics, repaired)), parsed }
+}
+
+function readWithConsequences(sources: Sources, options: ParseOptions): ReadConfig {
   const { version = newestVersion } = options
   const parsed = parse(sources, options)
   const { parent, vrrp, checker, bfd } = parsed.trees
@@ -50,14 +57,13 @@ export function readConfig(sources: Sources, options: ParseOptions): ReadConfig 
       scripts: [...globals.scripts, ...instances.scripts, ...servers.scripts],
       interfaces: instances.interfaces,
     },
-    diagnostics: mergeDiagnostics(
-      foldConsequences(parsed, [
-        ...globals.diagnostics,
-        ...instances.diagnostics,
-        ...servers.diagnostics,
-        ...lintBfd(bfd, version),
-      ]),
-    ),
+    diagnostics: [
+      ...parsed.diagnostics,
+      ...globals.diagnostics,
+      ...instances.diagnostics,
+      ...servers.diagnostics,
+      ...lintBfd(bfd, version),
+    ],
     parsed,
   }
 }

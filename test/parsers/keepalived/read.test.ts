@@ -50,14 +50,20 @@ describe.each(names)('%s', name => {
     }
   })
 
-  test('a missing closing brace rarely causes other diagnostics', () => {
-    const braces = findBraces(lines)
-    const noisy = braces.filter(({ at }) => {
-      const found = read(lines.filter((_, line) => line !== at))
-      return found.some(({ rule }) => rule !== 'missing-brace' && !usual.has(rule))
-    })
-    // An open list of values swallows the next keywords. One of them may look like a separate mistake.
-    expect(noisy.length).toBeLessThanOrEqual(Math.ceil(braces.length / 8))
+  test('a closing brace that is not indented is not a missing one', () => {
+    const others = findBraces(lines).flatMap(({ at }) =>
+      read(lines.with(at, '}')).filter(({ rule }) => !usual.has(rule)),
+    )
+    expect(others).toEqual([])
+  })
+
+  test('a missing closing brace causes no other diagnostic', () => {
+    const others = findBraces(lines).flatMap(({ at }) =>
+      read(lines.filter((_, line) => line !== at))
+        .filter(({ rule }) => rule !== 'missing-brace' && !usual.has(rule))
+        .map(({ text }) => `without line ${at + 1}: ${text}`),
+    )
+    expect(others).toEqual([])
   })
 })
 
@@ -82,6 +88,15 @@ test('reports a separate mistake besides the missing brace', () => {
   const [brace] = findBraces(lines).filter(({ begin }) => lines[begin]?.startsWith('virtual_server'))
   const found = read(lines.filter((_, at) => at !== brace?.at))
   expect(found.map(each => each.rule)).toEqual(expect.arrayContaining(['missing-brace', 'unknown-keyword']))
+})
+
+test('reports a separate mistake far behind the missing brace', () => {
+  const lines = [...linesOf('vrrp'), 'nonsense']
+  const [brace] = findBraces(lines).filter(({ begin }) => lines[begin]?.startsWith('vrrp_script'))
+  const found = read(lines.filter((_, at) => at !== brace?.at))
+  expect(found.filter(({ rule }) => rule === 'unknown-keyword')).toMatchObject([
+    { mark: { line: lines.length - 1 } },
+  ])
 })
 
 test('reads a correct configuration after any change', () => {

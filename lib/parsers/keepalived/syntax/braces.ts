@@ -96,6 +96,9 @@ function findLost(lines: readonly TextLine[], readings: readonly Reading[], root
     const word = /^[^ \t"]+/.exec(line.text)?.[0] ?? ''
     const keyword = Object.hasOwn(root, word) ? root[word] : undefined
     if (keyword === undefined || keyword.shape === undefined) return []
+    // `track_file {` without a name is a part of an instance, which other processes rightly skip.
+    if (line.text === word && Object.values(root).some(({ children = {} }) => Object.hasOwn(children, word)))
+      return []
     const missing = readings.some(
       ({ process, heads, refused }) =>
         keyword.processes.includes(process) && !heads.has(at) && !refused.has(at),

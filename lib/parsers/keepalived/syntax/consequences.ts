@@ -28,19 +28,25 @@ const missingRules: ReadonlySet<string> = new Set([
 /**
  * Attaches the consequences of a missing brace to its diagnostic. keepalived does read the displaced lines in
  * the wrong block, so the consequences are real. But the user has only one mistake to fix.
+ * @param all the diagnostics of the parser and of the model
+ * @param repaired those that disappear with the brace
  */
-export function foldConsequences(parsed: Parsed, diagnostics: readonly Diagnostic[]): Diagnostic[] {
+export function foldConsequences(
+  parsed: Parsed,
+  all: readonly Diagnostic[],
+  repaired: ReadonlySet<Diagnostic>,
+): readonly Diagnostic[] {
   const regions = parsed.diagnostics.flatMap(cause => toRegion(cause, parsed))
   const ofParser = new Set(parsed.diagnostics)
-  const all = [...ofParser, ...diagnostics]
   if (regions.length === 0) return all
   const folded = new Map<Diagnostic, Note[]>(regions.map(({ cause }) => [cause, []]))
   const kept = all.filter(diagnostic => {
     const { mark, text, rule } = diagnostic
     // explainStructure() has already attached the consequences of braces and unknown blocks.
     const isFinal = ofParser.has(diagnostic) && !['unknown-keyword', 'no-effect'].includes(rule)
-    if (mark === undefined || isFinal) return true
-    const region = missingRules.has(rule) ? regions[0] : regions.find(each => isIn(mark, each))
+    if (mark === undefined || (isFinal && !repaired.has(diagnostic))) return true
+    const isAnywhere = missingRules.has(rule) || repaired.has(diagnostic)
+    const region = isAnywhere ? regions[0] : regions.find(each => isIn(mark, each))
     if (region === undefined) return true
     folded.get(region.cause)?.push({ mark, text })
     return false
