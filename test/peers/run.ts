@@ -1,4 +1,5 @@
 import { type Run, runBinary, runProgram } from '../support/binary.ts'
+import { type Host, makeHost } from '../support/host.ts'
 import { type Case, ourCommand, type Peer, splitWords } from './case.ts'
 import { openStage } from './scenes.ts'
 
@@ -14,18 +15,37 @@ export interface Runner extends AsyncDisposable {
 export function openRunner(): Runner {
   const stage = openStage()
   const fill = ({ scene, words }: Case) => Promise.all(splitWords(words).map(word => stage.fill(scene, word)))
+  let isolated: Promise<Host> | undefined
+  const optionsOf = async ({ words }: Case) => {
+    if (!words.includes('.invalid')) return { env: stage.env }
+    isolated ??= makeHostWithoutDns()
+    return { env: stage.env, inside: (await isolated).enter }
+  }
   const known = new Map<string, Promise<Run>>()
   return {
     runPeer: async (peer, each) =>
-      runProgram([`${folder}/${peer}`, ...(await fill(each))], { env: stage.env }),
+      runProgram([`${folder}/${peer}`, ...(await fill(each))], await optionsOf(each)),
     runOurs: (peer, each) => {
       const [name, ...choice] = ourCommand(peer)
       const key = [name, ...choice, each.scene, each.words].join(' ')
       const asked =
-        known.get(key) ?? fill(each).then(argv => runBinary(name, [...choice, ...argv], { env: stage.env }))
+        known.get(key) ??
+        fill(each).then(async argv => runBinary(name, [...choice, ...argv], await optionsOf(each)))
       known.set(key, asked)
       return asked
     },
-    [Symbol.asyncDispose]: () => stage[Symbol.asyncDispose](),
+    [Symbol.asyncDispose]: async () => {
+      await stage[Symbol.asyncDispose]()
+      await (await isolated)?.[Symbol.asyncDispose]()
+    },
   }
+}
+
+/** Its resolver reads only /etc/hosts: an unknown name has no address, and no query is sent. */
+async function makeHostWithoutDns(): Promise<Host> {
+  const host = await makeHost('peers')
+  await host.shell(
+    "echo 'hosts: files' >/run/nsswitch.conf; mount --bind /run/nsswitch.conf /etc/nsswitch.conf",
+  )
+  return host
 }
