@@ -1,41 +1,69 @@
 import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
+import { hideLoad } from '../support/host.ts'
 import { makeLan } from '../support/lan.ts'
 import { need } from '../support/need.ts'
 import { checks } from '../support/plan.ts'
 import { makeFolder } from '../support/temporary.ts'
-import { startPair } from '../support/vrrp.ts'
+import { startSteadyPair } from '../support/vrrp.ts'
 import { startIcinga } from './icinga.ts'
 import { builtChecks, startNagios } from './nagios.ts'
 import { startNrpe } from './nrpe.ts'
 import { linkPlugins } from './plugins.ts'
 
 const read = (path: string) => readFileSync(fileURLToPath(new URL(`../../${path}`, import.meta.url)), 'utf8')
-const pages = [...checks].map(([name, { service }]) => ({ service, page: read(`docs/checks/${name}.md`) }))
+const pages = [...checks.keys()].map(name => read(`docs/checks/${name}.md`))
 const blocksOf = (page: string, kind: string) =>
   [...page.matchAll(new RegExp(`^\`\`\`${kind}\\n([\\s\\S]*?)^\`\`\`$`, 'gm'))].map(([, text = '']) => text)
 
 /** The hosts of the examples, with their addresses in a LAN of the test. */
 const hosts = { 'www-vip': '192.0.2.10', lvs1: '192.0.2.2', web1: '192.0.2.21' }
 
-/** Each example, with its host, its name and the first word that its check prints. */
+/** Each example, with its host and its name. */
 function examplesOf(kind: 'nagios' | 'icinga2') {
-  return pages.flatMap(({ service, page }) =>
+  return pages.flatMap(page =>
     blocksOf(page, kind).map(text => {
       const [, host = ''] = /host_name\s+=?\s*"?([\w-]+)/.exec(text) ?? []
       const [, name = ''] =
         /service_description\s+(.+)|object Service "([^"]+)"/
           .exec(text)
           ?.filter(each => each !== undefined) ?? []
-      return { service, text, host, name }
+      return { text, host, name }
     }),
   )
 }
 
-/** A result of the check itself, not an error about its options. */
-const verdictOf = (service: string) =>
-  new RegExp(`^${service} (?:OK|WARNING|CRITICAL|UNKNOWN) - (?!.*(?:option|internal error))`)
+/** The first line for each example. The cluster of the test has VRRP, but no virtual server and no service. */
+const results: Readonly<Record<string, string>> = {
+  'IPVS DRIFT': 'IPVS DRIFT UNKNOWN - /etc/keepalived/keepalived.conf has no virtual server',
+  'KEEPALIVED CONFIG': 'KEEPALIVED CONFIG OK - /etc/keepalived/keepalived.conf is correct',
+  'LVS DIRECTOR': 'LVS DIRECTOR OK - VI_1 MASTER, VI_2 MASTER',
+  'LVS REALSERVER': 'LVS REALSERVER CRITICAL - nothing listens on ports 80 and 443 of 192.0.2.10',
+  'VIP CONFLICT': 'VIP CONFLICT OK - only lvs1 (00:00:5e:00:53:d1) answers for 192.0.2.10',
+  'VIP PING': 'VIP PING OK - 192.0.2.10 answers',
+  'VIP SERVICE': 'VIP SERVICE CRITICAL - www.example.com at 192.0.2.10:443: connection refused',
+  'VIP SERVICE TCP': 'VIP SERVICE CRITICAL - 192.0.2.10:25: connection refused',
+}
+/** Icinga runs all checks on the director, which has the VIP itself. */
+const resultsOnDirector = {
+  ...results,
+  'VIP CONFLICT': 'VIP CONFLICT OK - only this host (lvs1) holds 192.0.2.10',
+  'VIP PING': 'VIP PING UNKNOWN - this host has 192.0.2.10 itself',
+}
+
+/** Runs all examples. Each output must start with its expected text. */
+async function expectResults(
+  examples: readonly { host: string; name: string }[],
+  daemon: { force(host: string, name: string): Promise<{ readonly output: string }> },
+  expected: Readonly<Record<string, string>>,
+): Promise<void> {
+  const starts = examples.map(async ({ host, name }) => {
+    const { output } = await daemon.force(host, name)
+    return [name, output.slice(0, expected[name]?.length)]
+  })
+  expect(Object.fromEntries(await Promise.all(starts))).toEqual(expected)
+}
 
 need(
   'nagios4',
@@ -48,10 +76,11 @@ need(
 )('the examples of docs/checks', () => {
   test('work in a real Nagios, some of them through a real NRPE', async () => {
     await using lan = await makeLan()
-    await startPair(lan)
+    await startSteadyPair(lan)
+    await hideLoad(lan.r1)
     using folder = makeFolder()
     const plugins = linkPlugins(folder)
-    const commands = pages.flatMap(({ page }) => page.match(/^command\[.*$/gm) ?? []).join('\n')
+    const commands = pages.flatMap(page => page.match(/^command\[.*$/gm) ?? []).join('\n')
     const files = { 'lvs.cfg': `${commands}\n`.replaceAll('/usr/lib/nagios/plugins', builtChecks) }
     const agent = { files, port: 5666, allowed: '192.0.2.100' }
     await using _director = await startNrpe({ ...agent, host: lan.d1, address: hosts.lvs1 })
@@ -74,17 +103,13 @@ need(
       host: lan.m,
       plugins,
     })
-    expect(examples).toHaveLength(8)
-    await Promise.all(
-      examples.map(async ({ host, name, service }) =>
-        expect((await nagios.force(host, name)).output).toMatch(verdictOf(service)),
-      ),
-    )
+    await expectResults(examples, nagios, results)
   }, 120_000)
 
   test('work in a real Icinga 2', async () => {
     await using lan = await makeLan()
-    await startPair(lan)
+    await startSteadyPair(lan)
+    await hideLoad(lan.d1)
     const around = [
       'template Service "generic-service" {\n max_check_attempts = 1\n}',
       ...Object.entries(hosts).map(
@@ -103,10 +128,6 @@ need(
       },
       host: lan.d1,
     })
-    await Promise.all(
-      examples.map(async ({ host, name, service }) =>
-        expect((await icinga.force(host, name)).output).toMatch(verdictOf(service)),
-      ),
-    )
+    await expectResults(examples, icinga, resultsOnDirector)
   }, 120_000)
 })

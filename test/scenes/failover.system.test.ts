@@ -1,3 +1,4 @@
+import { existsSync, writeFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { type Host, until } from '../support/host.ts'
 import { makeLan, vips } from '../support/lan.ts'
@@ -34,6 +35,33 @@ function watch(host: Host, check: string, argv: readonly string[]): Watch {
   }
 }
 
+/** Lets the first `ip address` of a check read the addresses, but holds back its output. */
+const slowIp = `#!/bin/sh
+PATH=/usr/sbin:/usr/bin:/sbin:/bin
+case "$(id -u) $*" in '65534 '*address*) mkdir /run/gate/first 2>/dev/null || exec ip "$@" ;; *) exec ip "$@" ;; esac
+output=$(ip "$@")
+: >/run/gate/reached
+until [ -e /run/gate/open ]; do sleep 0.05; done
+printf '%s\\n' "$output"
+`
+
+/** Runs check_lvs_director so that it reads the addresses before the move, and everything after them when the move is over. */
+async function askAcross(host: Host, move: () => Promise<void>): Promise<Verdict> {
+  await host.shell(
+    'mount -t tmpfs -o mode=755 none /usr/local/sbin; rm -rf /run/gate; mkdir -m 777 /run/gate',
+  )
+  writeFileSync(host.path('/usr/local/sbin/ip'), slowIp, { mode: 0o755 })
+  const asking = ask(host, 'check_lvs_director', ['-t', '80'], { seconds: 85 })
+  await until(
+    'the check to read the addresses',
+    () => existsSync(host.path('/run/gate/reached')) || undefined,
+    30,
+  )
+  await move()
+  writeFileSync(host.path('/run/gate/open'), '')
+  return asking
+}
+
 need(...sceneNeeds)('a clean failover and failback', () => {
   test.concurrent('no false alarm while the VIPs move', async () => {
     await using lan = await makeLan()
@@ -44,6 +72,7 @@ need(...sceneNeeds)('a clean failover and failback', () => {
     const outside = watch(m, 'check_vip_conflict', allOptions)
     const standby = watch(d2, 'check_lvs_director', [])
     const server = watch(r1, 'check_lvs_realserver', service)
+    await untilArping(m)
     await pair.d1.stop()
     await untilBound(true, both, d2)
     await standby.stop()
@@ -69,6 +98,24 @@ need(...sceneNeeds)('a clean failover and failback', () => {
       if (state !== 'OK') expect({ state, rules }, stdout).toEqual({ state: 'UNKNOWN', rules: ['hand-over'] })
     }
     expect(outside.seen.at(-1)?.state, outside.seen.at(-1)?.stdout).toBe('OK')
+  })
+
+  test.concurrent('no false alarm on a director whose role changes in the middle of its check', async () => {
+    await using lan = await makeLan()
+    const { d1, d2 } = lan
+    const pair = await startPair(lan)
+    const rising = await askAcross(d2, async () => {
+      await pair.d1.stop()
+      await untilBound(true, both, d2)
+    })
+    const falling = await askAcross(d2, async () => {
+      await startKeepalived(d1, master)
+      await untilBound(false, both, d2)
+    })
+    for (const { state, stdout } of [rising, falling]) expect(state, stdout).toBe('OK')
+    // The old roles show that the checks had read the addresses before the move.
+    expect(rising.text).toContain('VI_1 BACKUP, VI_2 BACKUP')
+    expect(falling.text).toContain('VI_1 MASTER, VI_2 MASTER')
   })
 
   test.concurrent('keepalived is restarted on the MASTER during a check: the VIPs move to the other director and back', async () => {

@@ -8,10 +8,11 @@ import { parsePlainCall } from '../../lib/parsers/monitoring/plain-call.ts'
 import { builtChecks } from '../daemons/nagios.ts'
 import { startServe } from '../daemons/serve.ts'
 import { examples } from '../support/contract.ts'
+import { hideLoad } from '../support/host.ts'
 import { makeLan } from '../support/lan.ts'
 import { need } from '../support/need.ts'
 import { makeFolder } from '../support/temporary.ts'
-import { startPair } from '../support/vrrp.ts'
+import { startSteadyPair } from '../support/vrrp.ts'
 
 const root = join(import.meta.dirname, '../..')
 
@@ -31,8 +32,12 @@ const lines = [
   ]),
 ]
 
-/** Times, loads and counters differ between any two runs. */
-const withoutMeasures = (text: string) => text.replace(/(?<=[=:]|load )\d[\d.e-]*|[\d.]+(?= m?s\b)/g, 'N')
+/**
+ * Masks measured times, and the number of replies: a check also sees the replies to other checks.
+ * Thresholds and all other numbers must be the same.
+ */
+const withoutMeasures = (text: string) =>
+  text.replace(/(?<==)[\d.]+(?=m?s\b)|[\d.]+(?= m?s\b)|(?<=replies=)\d+/g, 'N')
 
 /** Nagios itself changes what a plugin prints, so this test takes its place. */
 function makeQueryHandler() {
@@ -77,7 +82,10 @@ need(
   test('prints what the executable prints, for every example in the docs', async () => {
     expect(documented.length).toBeGreaterThanOrEqual(examples.length)
     await using lan = await makeLan()
-    await startPair(lan)
+    await startSteadyPair(lan)
+    await hideLoad(lan.d2)
+    // The examples name these hosts. Without them, the error would depend on the state of the neighbour table.
+    await lan.x.shell('ip address add 192.0.2.11/24 dev eth0; ip address add 192.0.2.12/24 dev eth0')
     using folder = makeFolder()
     mkdirSync(join(folder.path, 'rw'))
     const { server, run } = makeQueryHandler()
@@ -88,15 +96,12 @@ need(
       words: ['--max-threads', '50'],
     })
 
-    const runBoth = async (line: string) => {
-      const both = await Promise.all([run(line), lan.d2.run(['sh', '-c', `${builtChecks}/${line}`])])
-      return both.map(({ exitCode, stdout }) => `${line}\n${withoutMeasures(stdout)}exit code ${exitCode}`)
-    }
     const compare = async (line: string) => {
-      let [served, executed] = await runBoth(line)
-      // The load of this machine may cross a threshold between the two.
-      for (let left = 3; left > 0 && served !== executed; left--) [served, executed] = await runBoth(line)
-      expect(served).toBe(executed)
+      const both = await Promise.all([run(line), lan.d2.run(['sh', '-c', `${builtChecks}/${line}`])])
+      const [served, executed] = both.map(
+        ({ exitCode, stdout }) => `${withoutMeasures(stdout)}exit code ${exitCode}`,
+      )
+      expect.soft(served, line).toBe(executed)
     }
     const waiting = lines.values()
     await Promise.all(

@@ -97,6 +97,11 @@ export async function makeHost(name: string): Promise<Host> {
   }
 }
 
+/** The host shows a load of 0, whatever the load of this machine is. */
+export async function hideLoad(host: Host): Promise<void> {
+  await host.shell("echo '0.00 0.00 0.00 1/100 100' >/run/loadavg; mount --bind /run/loadavg /proc/loadavg")
+}
+
 async function readPid(first: ChildProcess, name: string): Promise<number> {
   if (first.stdout === null) throw new Error('no stdout')
   for await (const line of createInterface({ input: first.stdout })) return Number(line)

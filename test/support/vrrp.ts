@@ -127,3 +127,15 @@ export async function startPair(
   await untilBound(false, addresses, lan.d2)
   return { d1, d2 }
 }
+
+/**
+ * Like `startPair`, for tests that must not see a failover, however busy this machine is. The BACKUP waits for 100 adverts.
+ * d1 has priority 255, so it becomes MASTER without waiting.
+ */
+export async function startSteadyPair(lan: Lan): Promise<void> {
+  const slowDown = (config: string) =>
+    config.replaceAll('advert_int 0.2', 'advert_int 1\n  down_timer_adverts 100')
+  await startKeepalived(lan.d1, slowDown(vrrpConfig({ state: 'MASTER', priority: 255 })))
+  await untilBound(true, Object.values(vips), lan.d1)
+  await startKeepalived(lan.d2, slowDown(backup))
+}
