@@ -19,6 +19,7 @@ import {
 } from './bench/report.ts'
 import type { Scale } from './bench/scale.ts'
 import type { Ports } from './bench/servers.ts'
+import { measureStatus } from './bench/status.ts'
 
 const help = `npm run bench [-- OPTIONS]
 
@@ -61,7 +62,15 @@ async function bench(rounds: number): Promise<string> {
     const costs = await launch(commandsOf(plan), rounds)
     const served = findProgram('nagios4') === undefined ? [] : await measureUnderNagios(plan.checks)
     const scale = await promisify(execFile)(process.execPath, ['--expose-gc', script('scale.ts')])
-    return renderPage(plan, costs, served, JSON.parse(scale.stdout) as Scale[], rounds, load)
+    return renderPage(
+      plan,
+      costs,
+      served,
+      JSON.parse(scale.stdout) as Scale[],
+      await measureStatus(),
+      rounds,
+      load,
+    )
   } finally {
     stop()
   }
@@ -80,6 +89,7 @@ function renderPage(
   costs: Costs,
   served: readonly Served[],
   scales: readonly Scale[],
+  status: readonly string[],
   rounds: number,
   load: number,
 ): string {
@@ -124,6 +134,10 @@ function renderPage(
     '"A line" is the time a line takes, over that of the smallest; a reader that is linear stays near 1.',
     '',
     ...renderScale(scales),
+    '',
+    '## lvs-checks status',
+    '',
+    ...status,
     '',
     '## Figures',
     '',

@@ -1,5 +1,6 @@
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
+import { parseCounters } from '../../lib/parsers/host/counters.ts'
 import { builtChecks } from '../daemons/nagios.ts'
 import { need } from '../support/need.ts'
 import { makeLargeSite } from './large-site.ts'
@@ -11,10 +12,10 @@ need(
   'time',
   'binaries',
 )('500 virtual servers with 2,000 real servers', () => {
-  test('take less than 400 MB, and the answer fits a screen', async () => {
+  test('take less than 400 MB and one connection to each real server, and the answer fits a screen', async () => {
     await using large = await makeLargeSite()
     await large.server.shell('ip route add unreachable 203.0.113.7 table local')
-    const { stdout, megabytes, cpuSeconds } = await large.measure([
+    const { stdout, megabytes } = await large.measure([
       join(builtChecks, 'lvs-checks'),
       'status',
       '--site',
@@ -28,7 +29,8 @@ need(
     expect(stdout).toContain('the agents of 1999 real servers were not asked')
     expect(stdout.split('\n').length).toBeLessThanOrEqual(24)
     expect(megabytes).toBeLessThan(400)
-    // Other tests run at the same time, so the wall time says nothing. docs/bench.md has the figures.
-    expect(cpuSeconds).toBeLessThan(10)
+    // Eight through each VIP, and one to each real server that answers. `npm run bench` measures the time.
+    const counters = parseCounters(await large.server.shell('cat /proc/net/snmp'))
+    expect(counters.get('PassiveOpens')).toBe(8 * 500 + 1_999)
   }, 90_000)
 })
