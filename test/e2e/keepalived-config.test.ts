@@ -34,7 +34,8 @@ describe('a file', () => {
     ['CR alone', goodConfig.replaceAll('\n', '\r'), 'UNKNOWN', 'carriage-return'],
     ['a program', Buffer.from('7f454c46020101000000', 'hex'), 'UNKNOWN', 'not-text'],
     ['an empty file', '', 'CRITICAL', 'empty-configuration'],
-    ['a byte order mark', `\ufeff${goodConfig}`, 'CRITICAL', 'byte-order-mark'],
+    // The mark hides the first block. The test must keep dynamic_interfaces, because this host may lack eth0.
+    ['a byte order mark', `\ufeffglobal_defs {\n}\n${goodConfig}`, 'CRITICAL', 'byte-order-mark'],
     ['CR LF', goodConfig.replaceAll('\n', '\r\n'), 'OK', 'crlf'],
   ])('%s: one finding, with a hint', async (_, content, state, rule) => {
     const output = await checkFile(content)
