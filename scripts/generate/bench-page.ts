@@ -53,8 +53,8 @@ Of its targets, ${count('yes')} are reached, ${count('no')} are missed, and ${co
 
 ## A large cluster
 
-These are separate measurements on two processors, with 500 virtual servers and 2,000 real servers. The benchmark does not repeat them.
-\`test/status/large-site.ts\` builds the cluster for \`lvs-checks status\`.
+These are separate measurements on two processors, with 500 virtual servers and 2,000 real servers.
+\`npm run bench\` as root can repeat the time and memory of the first row, with the cluster of \`test/status/large-site.ts\`.
 
 | run | cost |
 |---|---|
