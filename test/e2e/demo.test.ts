@@ -1,4 +1,6 @@
-import { test } from 'vitest'
+import { describe, test } from 'vitest'
 import { expectDemo } from './run-demo.ts'
 
-test('the demo of npm start shows the sentence and the picture of lvs-checks status', () => expectDemo())
+describe('the demo of npm start', () => {
+  test('shows the sentence and the picture of lvs-checks status', () => expectDemo())
+})
