@@ -3,6 +3,10 @@ import { lanes } from './test/lab/pool.ts'
 import { TallyReporter } from './test/support/reporter.ts'
 import { LongestFirst } from './test/support/sequencer.ts'
 
+// The result must not depend on the settings of the user. The workers inherit these.
+process.umask(0o022)
+Object.assign(process.env, { TZ: 'UTC', LC_ALL: 'C.UTF-8' })
+
 // The name of a file gives its tier. The name of a project starts with its tier.
 const system = ['test/**/*.system.test.ts']
 const lab = ['test/**/*.lab.test.ts']
@@ -19,6 +23,7 @@ export default defineConfig({
     hookTimeout: 60_000,
     pool: 'forks',
     allowOnly: false,
+    setupFiles: ['test/support/seed.ts'],
     // More workers than a small machine has processors, because many tests only wait for timeouts, daemons and guests.
     maxWorkers: 3,
     reporters: ['default', new TallyReporter()],

@@ -1,18 +1,23 @@
-import { execFileSync } from 'node:child_process'
-import { existsSync, readFileSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, test } from 'vitest'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
 
-/** Committed files and new ones, but none that git ignores. */
-const files = execFileSync('git', ['ls-files', '-z', '--cached', '--others', '--exclude-standard'], {
-  cwd: root,
-  encoding: 'utf8',
-})
-  .split('\0')
-  .filter(file => file !== '' && existsSync(join(root, file)))
+/** Folders and files that tools make. Git cannot list the others, because a source archive has no .git. */
+const ignored =
+  /(?:^|\/)(?:node_modules$|\.(?!ci$|npmrc$|gitignore$)[^/]*$)|^(?:dist|coverage)$|^(?!test\/fixtures\/).*\.(?:log|tgz)$/
+
+function listFiles(folder: string): string[] {
+  return readdirSync(join(root, folder), { withFileTypes: true }).flatMap(entry => {
+    const path = join(folder, entry.name)
+    if (ignored.test(path) || entry.isSymbolicLink()) return []
+    return entry.isDirectory() ? listFiles(path) : [path]
+  })
+}
+
+const files = listFiles('')
 
 interface Import {
   readonly from: string
@@ -71,7 +76,6 @@ const touchesWorld =
 describe('dependencies point one way', () => {
   test('finds the imports of this file', () => {
     expect(importsOf('test/layers.test.ts').map(({ to }) => to)).toEqual([
-      'node:child_process',
       'node:fs',
       'node:path',
       'node:url',

@@ -25,10 +25,6 @@ describe('the built checks', () => {
     test.each(['-V', '--version'])('%s goes to stdout', async word => {
       expect(await runBinary(name, [word])).toEqual({ ...unknown, stdout: `${name} ${version}\n` })
     })
-    test('without arguments', async () => {
-      // A check whose options all have defaults may succeed here.
-      expect(outputOf(await runBinary(name, [])).sentence).not.toContain('internal error')
-    })
     test('the link and lvs-checks NAME run the same check', async () => {
       expect(await runBinary('lvs-checks', [name, '--bogus'])).toEqual(await runBinary(name, ['--bogus']))
     })

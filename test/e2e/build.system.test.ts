@@ -28,3 +28,13 @@ need('binaries', 'qemu')('the binary for arm64, built on this machine', () => {
     expect(exitCode).toBe(0)
   }, 300_000)
 })
+
+// It needs nothing, but it takes too long for npm test.
+need('binaries')('lvs-checks', () => {
+  test('in hostile environments, each check still exits with 0 to 3 and prints only its result', async () => {
+    const { stdout } = await run(process.execPath, ['scripts/verify-binary.ts'], { cwd: root }).catch(
+      error => error,
+    )
+    expect(stdout).toMatch(/\d+ calls, 0 problems\n$/)
+  }, 300_000)
+})

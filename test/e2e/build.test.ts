@@ -57,12 +57,6 @@ describe('lvs-checks', () => {
   test('SHA256SUMS matches the files', async () => {
     await run('sha256sum', ['--check', '--quiet', 'SHA256SUMS'], { cwd: join(root, 'dist') })
   })
-  test('in hostile environments, each check still exits with 0 to 3 and prints only its result', async () => {
-    const { stdout } = await run(process.execPath, ['scripts/verify-binary.ts'], { cwd: root }).catch(
-      error => error,
-    )
-    expect(stdout).toMatch(/\d+ calls, 0 problems\n$/)
-  }, 300_000)
 })
 
 describe('npm run build', () => {

@@ -93,10 +93,10 @@ describe('a file', () => {
   test('critical: a missing script, and a script with CR LF; ok: a good script', async () => {
     const good = folder.write('good.sh', '#!/bin/sh\nexit 0\n', 0o755)
     const windows = folder.write('windows.sh', '#!/bin/sh\r\nexit 0\r\n', 0o755)
+    // keepalived must not run them as root, because they belong to the user of the tests.
     const scripts = (path: string) =>
-      goodConfig.replace('    state MASTER', `    notify ${path}\n    state MASTER`)
-    const unsafe = (text: string) => text.replace('    enable_script_security\n', '')
-    expect((await checkFile(unsafe(scripts(good)))).all).not.toContain('good.sh')
+      goodConfig.replace('    state MASTER', `    notify ${path} nobody\n    state MASTER`)
+    expect((await checkFile(scripts(good))).all).not.toContain('good.sh')
     expect(await checkFile(scripts(windows))).toMatchObject({ rules: ['script-interpreter'] })
     expect(await checkFile(scripts(`${folder.path}/nosuch.sh`))).toMatchObject({ rules: ['script-missing'] })
   })

@@ -109,7 +109,7 @@ describe('other checks', () => {
       'a program',
       behaviours.silent,
       'MISC_CHECK {\nmisc_path "/bin/sh -c \'exit 3\'"\n}',
-      { text: 'sh exits with 3' },
+      { text: `sh exits with 3${process.getuid?.() === 0 ? '' : ' when this user runs it'}` },
     ],
     [
       'a dynamic one',

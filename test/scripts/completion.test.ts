@@ -21,9 +21,13 @@ describe('completion in bash', () => {
     folder.write('one-table', '')
     const file = folder.write('lvs-checks.bash', renderBashCompletion(checks))
     const lines = cases.map(([typed]) => typed)
-    const { stdout, stderr } = spawnSync('bash', ['-uc', script, 'bash', file, folder.path, ...lines], {
-      encoding: 'utf8',
-    })
+    const { stdout, stderr } = spawnSync(
+      'bash',
+      ['--norc', '-uc', script, 'bash', file, folder.path, ...lines],
+      {
+        encoding: 'utf8',
+      },
+    )
     return { answers: stdout.split('==\n').map(text => text.split('\n').filter(each => each !== '')), stderr }
   }
   const { answers, stderr } = offered()
