@@ -11,6 +11,9 @@ Object.assign(process.env, { TZ: 'UTC', LC_ALL: 'C.UTF-8' })
 const system = ['test/**/*.system.test.ts']
 const lab = ['test/**/*.lab.test.ts']
 
+/** Not every user may make a network namespace, which keeps the queries of the other tiers on this machine. */
+const noResolver = ['test/support/no-resolver.ts']
+
 /** These tests measure durations in guests. Other tests at the same time would distort them. */
 const measured = ['test/lab/matrix.lab.test.ts']
 
@@ -31,11 +34,22 @@ export default defineConfig({
     projects: [
       {
         extends: true,
-        test: { name: 'plain', include: ['test/**/*.test.ts'], exclude: [...system, ...lab, ...pure] },
+        test: {
+          name: 'plain',
+          setupFiles: noResolver,
+          include: ['test/**/*.test.ts'],
+          exclude: [...system, ...lab, ...pure],
+        },
       },
       {
         extends: true,
-        test: { name: 'plain-pure', include: pure, exclude: [...system, ...lab], isolate: false },
+        test: {
+          name: 'plain-pure',
+          setupFiles: noResolver,
+          include: pure,
+          exclude: [...system, ...lab],
+          isolate: false,
+        },
       },
       { extends: true, test: { name: 'system', include: system } },
       { extends: true, test: { name: 'lab', include: lab, exclude: measured } },

@@ -1,4 +1,5 @@
 import { X509Certificate } from 'node:crypto'
+import { existsSync } from 'node:fs'
 import {
   checkServerIdentity,
   connect as connectTls,
@@ -87,8 +88,15 @@ export async function secure(
 
 /** The root certificates of Node and of the system, as one PEM text. */
 export function systemRoots(): string {
-  roots ??= [...getCACertificates('default'), ...getCACertificates('system')].join('\n')
+  roots ??= [...getCACertificates('default'), ...readSystemRoots()].join('\n')
   return roots
+}
+
+/** On a host without certificates, Node would complain on stderr. It looks in the places of OpenSSL. */
+function readSystemRoots(): string[] {
+  const { SSL_CERT_DIR = '/etc/ssl/certs', SSL_CERT_FILE = '/etc/ssl/cert.pem' } = process.env
+  const places: string[] = [...SSL_CERT_DIR.split(':'), SSL_CERT_FILE]
+  return places.some(path => existsSync(path)) ? getCACertificates('system') : []
 }
 
 let roots: string | undefined

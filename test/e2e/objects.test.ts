@@ -11,7 +11,8 @@ const objects = (...words: readonly string[]) => runBinary('lvs-checks', ['objec
 function makePair() {
   const folder = makeFolder()
   for (const name of ['d1', 'd2'] as const) folder.write(`${name}.conf`, directorConfig(name))
-  const pair = ['d1.conf', 'd2.conf'].map(name => join(folder.path, name))
+  // The command would ask a name server for the directors, so their names are addresses.
+  const pair = [`192.0.2.2=${folder.path}/d1.conf`, `192.0.2.3=${folder.path}/d2.conf`]
   const out = join(folder.path, 'out')
   mkdirSync(out)
   return { folder, pair, out, [Symbol.dispose]: () => folder[Symbol.dispose]() }

@@ -1,6 +1,6 @@
 import { appendFileSync, copyFileSync, mkdirSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { renderText } from '../../lib/core/render.ts'
 import { exitCodes, type State } from '../../lib/core/state.ts'
 import { publishFiles } from '../../lib/objects/command/describe.ts'
@@ -11,6 +11,16 @@ import { world } from '../../lib/runtime/world.ts'
 import { within } from '../support/deadline.ts'
 import { checks, pair, planOf } from '../support/plan.ts'
 import { makeFolder, type TemporaryFolder } from '../support/temporary.ts'
+
+// The wording is that on a Debian without a monitoring system, whatever this host has.
+vi.mock(import('../../lib/objects/publish/verification.ts'), async load => {
+  const real = await load()
+  return { ...real, isInstalled: (program: string) => program.includes('/') && real.isInstalled(program) }
+})
+vi.mock(import('../../lib/probe/this-host.ts'), async load => ({
+  ...(await load()),
+  findFamily: () => 'debian' as const,
+}))
 
 /** A call of `lvs-checks objects`, and what it must report. The sentences are reviewed in wording.txt. */
 interface Situation {

@@ -1,12 +1,12 @@
+import { resolve } from 'node:path'
 import { expect, test } from 'vitest'
 import type { Probes } from '../../lib/probe/probes.ts'
 import { askArp } from '../../lib/probe/questions/arp.ts'
-import { world } from '../../lib/runtime/world.ts'
 import { within } from '../support/deadline.ts'
 import { onDebian } from '../support/probes.ts'
 
 const saying = (stderr: string): Pick<Probes, 'command' | 'findProgram' | 'thisHost'> => ({
-  findProgram: world.findProgram,
+  findProgram: name => Promise.resolve({ ok: true, value: resolve('/usr/bin', name) }),
   thisHost: onDebian,
   command: () =>
     Promise.resolve({

@@ -30,10 +30,10 @@ const get = (...lines: string[]) => `HTTP_GET {\nurl {\npath /health?key=hunter2
 
 test('a server is not blamed if another check has kept this process busy', async () => {
   const afterComputing: Behaviour = socket => {
-    keepBusy(700)
+    keepBusy(1700)
     page('404 No')(socket)
   }
-  expect(await repeatAt(afterComputing, get(), 0.5)).toMatchObject({ text: '/health answers 404' })
+  expect(await repeatAt(afterComputing, get(), 1.5)).toMatchObject({ text: '/health answers 404' })
 })
 
 describe('HTTP_GET and SSL_GET', () => {

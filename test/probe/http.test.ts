@@ -267,7 +267,7 @@ describe('bodies', () => {
   })
 
   test('a small answer that unpacks to a hundred megabytes is read to the limit', async () => {
-    const { body, bodyCut } = await replyOf(ask('/gzip-bomb', { maxBody: 200_000 }))
+    const { body, bodyCut } = await replyOf(ask('/gzip-bomb', { maxBody: 200_000 }, site, 25))
     expect({ length: body.length, bodyCut }).toEqual({ length: 200_000, bodyCut: true })
   })
 
