@@ -14,7 +14,7 @@ export const directorsOptions = {
     section: 'Cluster',
   }),
   site: single(file, {
-    help: 'YAML file with names, addresses, URLs and thresholds. Example: lvs-checks docs site-file',
+    help: 'YAML file with names, addresses, URLs and thresholds. `lvs-checks docs site-file` shows an example.',
     section: 'Cluster',
     main: true,
   }),
