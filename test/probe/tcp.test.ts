@@ -147,11 +147,11 @@ describe('no answer', () => {
   })
 
   test('a banner without an end is what it is at the deadline', async () => {
-    const trickle: Behaviour = socket => {
-      const timer = setInterval(() => socket.write('x'), 50)
-      socket.once('close', () => clearInterval(timer))
-    }
-    const outcome = await talkTo(trickle, { expect: ['220'] }, 0.5)
+    await using server = await startTcp(socket => void socket.write('x'))
+    const end = new AbortController()
+    const watch = () => end.abort()
+    const request = { target: { host: '127.0.0.1', port: server.port }, expect: ['220'], toEnd: true, watch }
+    const outcome = await converse(request, { ...makeManualDeadline(), signal: end.signal })
     expect(outcome).toMatchObject({ ok: true, value: { found: [false], ended: 'silent' } })
   })
 

@@ -1,5 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
+import { exitCodes } from '../../../lib/core/state.ts'
 import { failure, success } from '../../../lib/probe/outcome.ts'
 import { run } from '../../../lib/runtime/run.ts'
 import { check } from '../../../plugins/check_keepalived_config.ts'
@@ -404,8 +405,8 @@ const mutilated = fc
 test('whatever is in the files, there is a verdict', async () => {
   await fc.assert(
     fc.asyncProperty(mutilated, mutilated, async (own, peer) => {
-      const { exitCode, sentence } = await call(pair(own, peer), '-vvv')
-      expect([0, 1, 2, 3]).toContain(exitCode)
+      const { exitCode, state, sentence } = await call(pair(own, peer), '-vvv')
+      expect(exitCode).toBe(exitCodes[state])
       expect(sentence).not.toContain('internal error')
     }),
     { numRuns: 200 },
