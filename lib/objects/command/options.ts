@@ -14,7 +14,7 @@ export const directorsOptions = {
     section: 'Cluster',
   }),
   site: single(file, {
-    help: 'YAML file with names, addresses, URLs and thresholds. `lvs-checks docs site-file` shows an example.',
+    help: 'YAML file with names, addresses, URLs and thresholds. Run lvs-checks docs site-file for an example.',
     section: 'Cluster',
     main: true,
   }),
