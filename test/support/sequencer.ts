@@ -14,7 +14,9 @@ const longest = [
   // It uses the binary for arm64 that e2e/build has built.
   ...['daemons/icinga-cluster', 'oracle/oracle', 'probe/arp', 'packages/arm64', 'e2e/vip-ping'],
   'status/command',
-].map(name => `/test/${name}.system.test.ts`)
+]
+  .map(name => `/test/${name}.system.test.ts`)
+  .concat(['contract/binary', 'e2e/vip-service', 'probe/health-check'].map(name => `/test/${name}.test.ts`))
 
 /**
  * The longest files first, and those that share a process last, one after the other. Otherwise the order of Vitest, which knows only
