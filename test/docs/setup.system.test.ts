@@ -61,6 +61,10 @@ async function expectStates(monitor: BootedHost, others: Readonly<Record<string,
   }
 }
 
+const details = String.raw`extinfo\.cgi\?type=\d&host=([\w.-]+)(?:&service=([^'#]+))?'`
+/** In the tables of Nagios, a state belongs to the last link before it: host, service, state. */
+const row = new RegExp(`${details}(?:(?!${details})[^])*?class='status\\w+'>([A-Z]+)<`, 'gi')
+
 /** Opens the address in docs/setup.md as a browser does, and follows the links of its menu. */
 async function expectGreenPage(monitor: BootedHost): Promise<void> {
   const [, path = ''] = /`http:\/\/MONITORING-HOST(\S+)`/.exec(page) ?? []
@@ -74,12 +78,9 @@ async function expectGreenPage(monitor: BootedHost): Promise<void> {
   ]) {
     const [, link = ''] = new RegExp(`href="([^"]+)"[^>]*>${title}<`).exec(menu) ?? []
     const html = await open(link.replaceAll('&amp;', '&'))
-    const rows = html.matchAll(
-      /extinfo\.cgi\?type=\d&host=([\w.-]+)(?:&service=([^'#]+))?'(?:(?!extinfo\.cgi\?type=\d&host=[\w.-]+(?:&service=[^'#]+)?')[\s\S])*?class='status\w+'>([A-Z]+)</gi,
-    )
-    const shown = [...rows]
+    const shown = [...html.matchAll(row)]
       .filter(([, host]) => host !== 'localhost')
-      .map(([, host, service = '', state]) => `${host}!${service.replaceAll('+', ' ')} ${state}`)
+      .map(([, host, service = '', , , state]) => `${host}!${service.replaceAll('+', ' ')} ${state}`)
     const names = Object.keys(expected).filter(name => name.endsWith('!') === (title === 'Hosts'))
     expect(shown.sort(), html.slice(0, 20_000)).toEqual(names.map(name => `${name} ${green}`).sort())
   }
