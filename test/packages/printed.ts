@@ -69,7 +69,7 @@ export async function expectPrintedCommandsWork(root: BareRoot): Promise<void> {
   expect(commands).toEqual(expect.arrayContaining(['check_keepalived_config', 'lvs-checks docs setup']))
   // Some commands run until somebody ends them.
   const script = commands.map(each => `echo '@@@'; timeout 2 ${each} </dev/null 2>&1 || echo "exit $?"`)
-  const lines = ['mount -t tmpfs tmpfs /run', 'cd /run', ...script]
+  const lines = ['mount --no-mtab -t tmpfs tmpfs /run', 'cd /run', ...script]
   const [, ...outputs] = (await mustType(root, lines.join('\n'))).split('@@@\n')
   const failed = commands.flatMap((command, at) => {
     const output = outputs[at] ?? ''
