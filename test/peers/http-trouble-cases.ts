@@ -66,7 +66,7 @@ const times: readonly Case[] = at(
   '-u /slow-first-byte/300 -w 0.1 -c 5',
   '-w 9: -c 5:',
   '-w @0:5',
-  '-w 0.1:0.2',
+  '-w 8.1:8.2',
   '-u /silent -t 1',
   '-u /slow-body -t 1',
   '-u /slow-body -t 1 -N',
