@@ -93,12 +93,13 @@ describe('a file', () => {
   test('critical: a missing script, and a script with CR LF; ok: a good script', async () => {
     const good = folder.write('good.sh', '#!/bin/sh\nexit 0\n', 0o755)
     const windows = folder.write('windows.sh', '#!/bin/sh\r\nexit 0\r\n', 0o755)
-    // keepalived must not run them as root, because they belong to the user of the tests.
-    const scripts = (path: string) =>
-      goodConfig.replace('    state MASTER', `    notify ${path} nobody\n    state MASTER`)
-    expect((await checkFile(scripts(good))).all).not.toContain('good.sh')
-    expect(await checkFile(scripts(windows))).toMatchObject({ rules: ['script-interpreter'] })
-    expect(await checkFile(scripts(`${folder.path}/nosuch.sh`))).toMatchObject({ rules: ['script-missing'] })
+    // The scripts belong to the user of the tests. Unless that is root, the check also reports their owner.
+    const ofOwner: string[] = process.getuid?.() === 0 ? [] : ['script-insecure']
+    const rulesFor = async (path: string) =>
+      (await checkFile(goodConfig.replace('    state MASTER', `    notify ${path}\n$&`))).rules
+    expect(await rulesFor(good)).toEqual(ofOwner)
+    expect(await rulesFor(windows)).toEqual(['script-interpreter', ...ofOwner])
+    expect(await rulesFor(`${folder.path}/nosuch.sh`)).toEqual(['script-missing'])
   })
 
   test('critical: a thousand files include each other', async () => {
