@@ -3,10 +3,11 @@ import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import type { Format } from '../../lib/objects/files.ts'
 import { makePlan } from '../../lib/objects/plan/make-plan.ts'
+import { renderFiles } from '../../lib/objects/plan/render.ts'
 import { readEarlier } from '../../lib/objects/publish/earlier.ts'
 import { inspect } from '../../lib/objects/publish/publish.ts'
 import { runBinary } from '../support/binary.ts'
-import { siteOf as parseSite, sourceOf } from '../support/plan.ts'
+import { checks, pair, siteOf as parseSite, planOf, sourceOf } from '../support/plan.ts'
 import { makeFolder } from '../support/temporary.ts'
 import { clusters, fixtures, readFiles, releases, siteOf } from './fixtures.ts'
 import { generate } from './generate.ts'
@@ -116,6 +117,12 @@ test('each setting of a site file of format 1 has its effect', async () => {
     expect(expected[format].filter(each => !text.includes(each))).toEqual([])
   }
   expect(await texts('nagios')).not.toMatch(/TCP 25|--realserver|define host \{\n.*\n +host_name +web1/)
+})
+
+test('a command that only just fits into a line of NRPE is still accepted', () => {
+  const yaml = `options: { check_lvs_director: { log: /${'x'.repeat(1_960)} } }`
+  const [file] = renderFiles('nrpe', planOf(pair, yaml), parseSite(yaml), checks)
+  expect(file?.text).toContain('command[lvs_director]=/usr/lib/nagios/plugins/check_lvs_director --log /xxx')
 })
 
 describe('directors that share a file with @ID lines', () => {

@@ -87,12 +87,15 @@ function renderCommand(
 ): string {
   if (call === undefined) return ''
   const words = [call.check, ...wordsOf(call, checkOf(call, checks))]
-  const line = `command[${command}]=${nrpeCall(words, folder)}`
+  const render = (plugins: string | undefined) => `command[${command}]=${nrpeCall(words, plugins)}`
+  // Finding the folder takes room. A command that only fits without that has Debian's folder, as in earlier releases.
+  const isShort = Buffer.byteLength(render(folder)) <= nrpeLineBytes
+  const line = render(isShort ? folder : (folder ?? systems.debian.plugins))
   const bytes = Buffer.byteLength(line)
   if (bytes > nrpeLineBytes)
     throw new Refusal(
       `the command for ${name} on ${host} has ${bytes} bytes, but NRPE reads only ${nrpeLineBytes}`,
-      `Use fewer ports or options for this service${folder === undefined ? '. Or name the system in the site file, which shortens the command' : ''}`,
+      'Use fewer ports or options for this service',
     )
   return `${line}\n`
 }
