@@ -8,10 +8,10 @@ export const clusterRemedies = {
     means:
       'The monitoring host gets no results from this host. The host may work, but nobody would notice its faults.',
     confirm: [
-      {
-        run: 'check_nrpe -H HOST -c lvs_status',
-        text: 'Run it on the monitoring host. The answer must be JSON.',
-      },
+      ...onEachSystem(
+        ({ plugins }) => `${plugins}/check_nrpe -H HOST -c lvs_status`,
+        'run it on the monitoring host. The answer must be JSON.',
+      ),
       { run: 'lvs-checks status', text: 'Run it on the host itself, to see the results without NRPE.' },
     ],
     fix: [

@@ -73,12 +73,12 @@ export const placeScenarios: Scenarios = {
   'the VIP is behind a router': {
     ...offLink({}, [lo, eth1], routed),
     names: [vip, '198.51.100.1'],
-    hints: ['check_nrpe'],
+    hints: ['on a director: check_vip_conflict'],
   },
   'there is no route to the VIP': {
     ...offLink({}, [lo, eth1], noRoute),
     names: [vip],
-    hints: ['check_nrpe'],
+    hints: ['on a director: check_vip_conflict'],
   },
   'the route to the VIP is a blackhole': {
     ...offLink({}, [lo, eth1], route({ type: 'blackhole', device: undefined })),
@@ -97,7 +97,7 @@ export const placeScenarios: Scenarios = {
       route({ device: 'tun0' }),
     ),
     names: [vip, 'tun0'],
-    hints: ['check_nrpe'],
+    hints: ['on a director: check_vip_conflict'],
   },
   '--interface names lo': {
     ...offLink({ interface: 'lo' }, [lo, eth0], route({})),

@@ -11,7 +11,7 @@ const confirming: readonly Step[] = [
 ]
 const fixing: readonly Step[] = explainedRules.flatMap(({ remedy }) => remedy?.fix ?? [])
 const commands = commandsOf([...confirming, ...fixing])
-const ourCommands = commands.filter(command => /^check_(?!nrpe)/.test(command))
+const ourCommands = commands.filter(command => command.startsWith('check_'))
 
 describe('remedies', () => {
   test.each(explainedRules)(
@@ -56,7 +56,7 @@ describe('commands that run our checks', () => {
 describe('a command that confirms an alarm', () => {
   /** Programs that change nothing, whatever their arguments. */
   const readOnlyPrograms =
-    /^(cat|coredumpctl (list|info)|curl -s\w*|date$|df|diff|dpkg|ethtool|file|find(mnt)?|free|getcap|getent|getfacl|grep|head|hexdump|hostname$|id|ls|lsmod|lsns|man|modinfo|namei|ndisc6|nstat|openssl (s_client|x509)|ping|ps|readlink|ss|stat|tcpdump|timedatectl status|traceroute|uname|vmstat|xxd|od|wc|check_\w+)( |$)/
+    /^(cat|coredumpctl (list|info)|curl -s\w*|date$|df|diff|dpkg|ethtool|file|find(mnt)?|free|getcap|getent|getfacl|grep|head|hexdump|hostname$|id|ls|lsmod|lsns|man|modinfo|namei|ndisc6|nstat|openssl (s_client|x509)|ping|ps|readlink|ss|stat|tcpdump|timedatectl status|traceroute|uname|vmstat|xxd|od|wc|(\S*\/)?check_\w+)( |$)/
   /** Calls that change nothing, although the program can change something. */
   const readOnlyCalls = [
     /^ip (-\w+ )*(a|addr|address|link|route|neigh|rule)( show| get|$)/,

@@ -50,7 +50,7 @@ export function choosePlace(
   })
 }
 
-const onDirector = 'Run the check on a director: check_nrpe -H DIRECTOR -c check_vip_conflict'
+const onDirector = 'Run the check on a director: check_vip_conflict --config /etc/keepalived/keepalived.conf'
 const withInterface = 'Use -I with the interface in the network of the VIP, for example -I eth0'
 
 function usesArp(each: Interface): boolean {
