@@ -24,7 +24,7 @@ export function showDocs(words: readonly string[], folders = listManualFolders(p
   const folder = folders.find(each => existsSync(join(each, 'site.schema.json')))
   if (folder === undefined) return refuse(`the manual is not installed, expected in ${folders.join(' or ')}`)
   const files = readdirSync(folder, { recursive: true, encoding: 'utf8' })
-    .filter(file => /\.(?:md|json)$/.test(file))
+    .filter(file => /\.(?:md|json|txt)$/.test(file))
     .sort()
   if (word === undefined) return { exitCode: 0, stdout: renderList(folder, files) }
   if (word === '--help' || word === '-h')
@@ -42,7 +42,7 @@ function renderList(folder: string, files: readonly string[]): string {
 }
 
 function nameOf(file: string): string {
-  return file.replace(/\.(?:md|json)$/, '')
+  return file.replace(/\.(?:md|json|txt)$/, '')
 }
 
 function refuse(text: string): Result {

@@ -36,7 +36,7 @@ export function readText(path: string): string {
 
 /** The pages of the manual. They keep their paths, so that the links between them work. */
 export function listPages(): string[] {
-  return globSync(['README*.md', 'docs/**/*.{md,json}'], { cwd: root }).sort()
+  return globSync(['README*.md', 'docs/**/*.{md,json,txt}'], { cwd: root }).sort()
 }
 
 /** The files that each installed package has. */

@@ -10,6 +10,7 @@ test.each([
   ['setup', 'setup.md'],
   ['site-file.md#red-hat', 'site-file.md'],
   ['site.schema', 'site.schema.json'],
+  ['public-surface', 'public-surface.txt'],
   ['rules/vip-not-bound', 'rules/vip-not-bound.md'],
 ])('lvs-checks docs %s prints %s', (word, file) => {
   expect(showDocs([word], [manual])).toEqual({
