@@ -1,9 +1,9 @@
+import { writeAnswer } from '../lib/cluster/answer.ts'
+import { judgeCluster } from '../lib/cluster/judge.ts'
+import { clusterOptions, validateCluster } from '../lib/cluster/options.ts'
+import { clusterRules } from '../lib/cluster/rules.ts'
 import { type Check, defineMode } from '../lib/runtime/check.ts'
 import { mainOf } from '../lib/runtime/main.ts'
-import { writeAnswer } from '../lib/status/answer.ts'
-import { judgeCluster } from '../lib/status/judge/judge.ts'
-import { clusterOptions, validateCluster } from '../lib/status/options.ts'
-import { clusterRules } from '../lib/status/rules.ts'
 import { parts } from './parts.ts'
 
 /** check_lvs_cluster: what is wrong with this cluster? */
@@ -13,7 +13,7 @@ export const check: Check = {
   summary: 'One alarm for a whole cluster: runs all other checks, and names the cause and its fix',
   reads: ['site file', 'connections', 'ping'],
   rules: clusterRules,
-  remedies: async () => (await import('../lib/status/remedies/remedies.ts')).clusterRemedies,
+  remedies: async () => (await import('../lib/cluster/remedies.ts')).clusterRemedies,
   modes: [
     defineMode({
       options: clusterOptions,
@@ -24,7 +24,7 @@ export const check: Check = {
       ],
       validate: validateCluster,
       gather: async (...given) =>
-        (await import('../lib/status/gather/gather.ts')).gatherCluster(parts, ...given),
+        (await import('../lib/cluster/gather/gather.ts')).gatherCluster(parts, ...given),
       judge: judgeCluster,
       answer: (facts, { agent }) => (agent ? writeAnswer(facts) : undefined),
     }),

@@ -1,4 +1,4 @@
-import { judgeDirector } from '../lib/checks/lvs-director/judge/judge.ts'
+import { judgeDirector } from '../lib/checks/lvs-director/judge.ts'
 import { directorOptions, validateDirector } from '../lib/checks/lvs-director/options.ts'
 import { directorRules } from '../lib/checks/lvs-director/rules.ts'
 import { type Check, defineMode } from '../lib/runtime/check.ts'
@@ -10,7 +10,7 @@ export const check: Check = {
   service: 'LVS DIRECTOR',
   summary: 'Health of a director: keepalived, its VIPs, the IPVS table, kernel settings and the log',
   rules: directorRules,
-  remedies: async () => (await import('../lib/checks/lvs-director/remedies/remedies.ts')).directorRemedies,
+  remedies: async () => (await import('../lib/checks/lvs-director/remedies.ts')).directorRemedies,
   modes: [
     defineMode({
       options: directorOptions,
@@ -42,7 +42,7 @@ export const check: Check = {
       validate: validateDirector,
       isLight: ({ hostname, config }) => hostname !== undefined && config === undefined,
       gather: async (...given) =>
-        (await import('../lib/checks/lvs-director/gather/gather.ts')).gatherDirector(...given),
+        (await import('../lib/checks/lvs-director/gather.ts')).gatherDirector(...given),
       judge: judgeDirector,
     }),
   ],

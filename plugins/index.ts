@@ -1,7 +1,7 @@
 import type { Signal } from '../lib/probe/signal.ts'
 import type { Check } from '../lib/runtime/check.ts'
+import { world } from '../lib/runtime/real-probes.ts'
 import { type Result, run, type Surroundings, unknownCheck } from '../lib/runtime/run.ts'
-import { world } from '../lib/runtime/world.ts'
 import { parts } from './parts.ts'
 
 /** All checks by name, loaded on demand. */

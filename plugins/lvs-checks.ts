@@ -1,7 +1,7 @@
 import { basename } from 'node:path'
 import { main, mayColour, ownProcess } from '../lib/runtime/main.ts'
+import { world } from '../lib/runtime/real-probes.ts'
 import { type Result, unknownCheck } from '../lib/runtime/run.ts'
-import { world } from '../lib/runtime/world.ts'
 import { registry, runCheck } from './index.ts'
 import { parts } from './parts.ts'
 
@@ -35,38 +35,38 @@ async function list(word: string | undefined): Promise<Result> {
 }
 
 async function status(words: readonly string[], signal: AbortSignal): Promise<Result> {
-  const { runStatus } = await import('../lib/status/command.ts')
+  const { runStatus } = await import('../lib/commands/status/command.ts')
   return runStatus(words, signal, { ...ownProcess(), checks: parts })
 }
 
 async function explain(words: readonly string[]): Promise<Result> {
-  const { explain } = await import('../lib/runtime/explain/explain.ts')
+  const { explain } = await import('../lib/commands/explain/explain.ts')
   return explain(words, await Promise.all(Object.values(registry).map(load => load())))
 }
 
 async function objects(words: readonly string[], signal: AbortSignal): Promise<Result> {
-  const { runObjects } = await import('../lib/objects/command/objects.ts')
+  const { runObjects } = await import('../lib/commands/objects/objects.ts')
   const checks = await Promise.all(Object.values(registry).map(load => load()))
   return runObjects(words, signal, { checks, runCheck, probes: world, colour: mayColour() })
 }
 
 async function permissions(words: readonly string[], signal: AbortSignal): Promise<Result> {
-  const { runPermissions } = await import('../lib/runtime/permissions/permissions.ts')
+  const { runPermissions } = await import('../lib/commands/permissions/permissions.ts')
   return runPermissions(words, signal, { checks: Object.keys(registry), runCheck, probes: world })
 }
 
 async function serve(words: readonly string[], signal: AbortSignal): Promise<Result> {
-  const { runServe } = await import('../lib/serve/serve.ts')
+  const { runServe } = await import('../lib/commands/serve/serve.ts')
   return runServe(words, signal, registry)
 }
 
 async function install(words: readonly string[]): Promise<Result> {
-  const { installLinks } = await import('../lib/runtime/install.ts')
+  const { installLinks } = await import('../lib/commands/install/install.ts')
   return installLinks(words, Object.keys(registry))
 }
 
 async function docs(words: readonly string[]): Promise<Result> {
-  const { showDocs } = await import('../lib/runtime/docs.ts')
+  const { showDocs } = await import('../lib/commands/docs/docs.ts')
   return showDocs(words)
 }
 

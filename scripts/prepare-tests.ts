@@ -1,7 +1,7 @@
 /** `npm run test:prepare` installs and downloads everything that the tests of the system and of the lab need. */
 
 import { execFileSync, spawnSync } from 'node:child_process'
-import { findProgram } from '../lib/probe/command.ts'
+import { findProgram } from '../lib/probe/programs/command.ts'
 import { type Requirement, requirements } from '../test/support/requirements.ts'
 
 const all: [string, Requirement][] = Object.entries(requirements)

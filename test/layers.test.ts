@@ -49,14 +49,14 @@ const imports = sources.flatMap(importsOf)
 const show = ({ from, to }: Import) => `${from} imports ${to}`
 
 /** The rooms (folders) of lib/, lowest first. A room must not import from a higher one, not even types. */
-const rooms = ['core', 'parsers', 'probe', 'runtime', 'checks', 'serve', 'objects', 'status']
+const rooms = ['core', 'parsers', 'probe', 'runtime', 'checks', 'cluster', 'commands']
 /** The level of a file. plugins/ is above lib/, and scripts/ and test/ are above plugins/. */
 function levelOf(file: string): number {
   const [top, room = ''] = file.split('/')
   return top === 'lib' ? rooms.indexOf(room) : rooms.length + (top === 'plugins' ? 0 : 1)
 }
-/** The part of a check that contains a file, such as `vip-ping/judge`. Undefined for files outside the parts. */
-const partOf = (file: string) => /^lib\/checks\/([^/]+\/(?:gather|judge|remedies))\//.exec(file)?.[1]
+/** The phase of a check that a file belongs to, by its name or its folder. Undefined for files that all phases share. */
+const phaseOf = (file: string) => /^lib\/checks\/.*?\b(gather|judge|remedies)\b/.exec(file)?.[1]
 /** Node.js modules without I/O, and packages that only parse or validate their arguments. */
 const pure = [
   'node:util',
@@ -69,9 +69,9 @@ const pure = [
   'node-netstat/lib/parsers.js',
 ]
 
-/** These files may do I/O. probe/questions may not: it uses the probes, as the checks do. */
+/** These files may do I/O. probe/host may not: it uses the probes, as the checks do. */
 const touchesWorld =
-  /^lib\/(?:probe\/[^/]+|(?:runtime|serve)\/.*|objects\/(?:publish|command)\/.*|status\/command\.ts)$/
+  /^lib\/(?:probe\/(?!host\/)|runtime\/|commands\/(?!objects\/write\/|status\/(?:output|picture)\/))/
 
 describe('dependencies point one way', () => {
   test('finds the imports of this file', () => {
@@ -84,7 +84,7 @@ describe('dependencies point one way', () => {
     expect(imports.length).toBeGreaterThan(100)
   })
 
-  test('lib/ contains the eight rooms and nothing else', () => {
+  test('lib/ contains the seven rooms and nothing else', () => {
     const found = new Set(sources.filter(file => file.startsWith('lib/')).map(file => file.split('/')[1]))
     expect([...found].toSorted()).toEqual(rooms.toSorted())
   })
@@ -100,15 +100,13 @@ describe('dependencies point one way', () => {
 
   test('a check gathers without judging and judges without gathering', () => {
     const across = imports.filter(({ from, to }) => {
-      const [own, other] = [partOf(from), partOf(to)]
-      if (other === undefined || own === other) return false
-      // Both parts need the options, rules and facts, so these are outside the parts.
-      return own === undefined || own.split('/')[0] === other.split('/')[0]
+      // All phases need the options, rules and facts, so these belong to none.
+      return phaseOf(to) !== undefined && phaseOf(from) !== phaseOf(to)
     })
     expect(across.filter(({ from }) => from.startsWith('lib/checks/')).map(show)).toEqual([])
   })
 
-  test('only probe, runtime, serve and the commands objects and status do I/O', () => {
+  test('only probe, runtime and the commands do I/O', () => {
     const others = imports.filter(({ from }) => /^(lib|plugins)\//.test(from) && !touchesWorld.test(from))
     const doing = others.filter(
       ({ to, typeOnly }) => !typeOnly && !isOurs(to) && !pure.includes(to) && to !== 'minimist',

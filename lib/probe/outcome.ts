@@ -1,4 +1,4 @@
-import type { ConnectionFacts } from './connection-facts.ts'
+import type { ConnectionFacts } from './net/connection-facts.ts'
 
 /**
  * Why a probe has no answer. A failure is data: the judge of the check decides what it means.

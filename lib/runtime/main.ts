@@ -1,11 +1,11 @@
 import { fstatSync, writeSync } from 'node:fs'
 import { renderLine } from '../core/render.ts'
 import { exitCodes } from '../core/state.ts'
-import { withGuard } from '../probe/guard.ts'
+import { withGuard } from '../probe/programs/kill-children.ts'
 import type { Check } from './check.ts'
+import { world } from './real-probes.ts'
 import { type Result, run, type Surroundings } from './run.ts'
 import { tuneForOneCheck } from './short-life.ts'
-import { world } from './world.ts'
 
 /** How long a reader of stdout may block us before the rest of the output is dropped, in ms. */
 const patience = 2_000

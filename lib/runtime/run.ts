@@ -13,7 +13,7 @@ import { renderHelp } from './cli/help.ts'
 import type { Table, Values } from './cli/option.ts'
 import { asksFor, type Parsed, parseOptions, textsOf } from './cli/parse.ts'
 import { startDeadline } from './clock.ts'
-import { watchComputing } from './last-resort.ts'
+import { watchComputing } from './cpu-watchdog.ts'
 import { version } from './version.ts'
 
 /** The result of a check. It has no other effect: no print, no exit, no module state. */

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
-import { findProgram } from '../../lib/probe/command.ts'
+import { findProgram } from '../../lib/probe/programs/command.ts'
 import { registry } from '../../plugins/index.ts'
 import type { Command } from './launch.ts'
 import type { Ports } from './servers.ts'

@@ -1,6 +1,6 @@
 import { join } from 'node:path'
+import { makeLargeSite } from '../../test/cluster/large-site.ts'
 import { builtChecks } from '../../test/daemons/nagios.ts'
-import { makeLargeSite } from '../../test/status/large-site.ts'
 import { describeMissing } from '../../test/support/requirements.ts'
 
 /** Measures one run of `lvs-checks status` on a large, healthy cluster, and returns the lines for the results. */

@@ -9,8 +9,7 @@ import type { Plugin } from 'esbuild'
 export const TOOLS = 'tools'
 
 /** Modules in lib/ that few calls need. */
-const tools =
-  /\/(?:command\/objects|explain\/explain|permissions\/permissions|remedies\/remedies|whole-cluster)\.ts$/
+const tools = /\/(?:objects\/objects|explain\/explain|permissions\/permissions|remedies|whole-cluster)\.ts$/
 
 /** Defines `tool` in the first lines of the bundle: it loads the asset and returns the exports of a module. */
 export const toolLoader = `var tools;function tool(path){if(tools===undefined){var made={exports:{}};new(require("node:vm").Script)(asset("${TOOLS}").toString("latin1"),{filename:"lvs-checks-tools.js"}).runInThisContext()(require,made,made.exports,asset);tools=made.exports}return tools[path]()}`

@@ -54,7 +54,7 @@ Of its targets, ${count('yes')} are reached, ${count('no')} are missed, and ${co
 ## A large cluster
 
 These are separate measurements on two processors, with 500 virtual servers and 2,000 real servers.
-\`npm run bench\` as root can repeat the time and memory of the first row, with the cluster of \`test/status/large-site.ts\`.
+\`npm run bench\` as root can repeat the time and memory of the first row, with the cluster of \`test/cluster/large-site.ts\`.
 
 | run | cost |
 |---|---|

@@ -1,11 +1,11 @@
-import { formatSummaries, objectsOptions } from '../../lib/objects/command/options.ts'
+import { statusOptions } from '../../lib/cluster/options.ts'
+import { ordersOfWork } from '../../lib/commands/explain/order-of-work.ts'
+import { formatSummaries, objectsOptions } from '../../lib/commands/objects/options.ts'
+import { permissionsOptions } from '../../lib/commands/permissions/options.ts'
+import { serveOptions } from '../../lib/commands/serve/options.ts'
 import type { Check } from '../../lib/runtime/check.ts'
 import { commonOptionsBeside } from '../../lib/runtime/cli/common.ts'
 import type { Option, Table } from '../../lib/runtime/cli/option.ts'
-import { ordersOfWork } from '../../lib/runtime/explain/order-of-work.ts'
-import { permissionsOptions } from '../../lib/runtime/permissions/options.ts'
-import { serveOptions } from '../../lib/serve/options.ts'
-import { statusOptions } from '../../lib/status/options.ts'
 
 /** How the value of an option is completed. */
 export type Values =

@@ -1,9 +1,9 @@
+import { anchorOf } from '../../lib/cluster/plan/anchor.ts'
+import { type OrderOfWork, ordersOfWork } from '../../lib/commands/explain/order-of-work.ts'
+import { aboutAdvice, stateOf } from '../../lib/commands/explain/render.ts'
 import type { Remedy, Step } from '../../lib/core/remedy.ts'
 import type { Rule } from '../../lib/core/rule.ts'
-import { anchorOf } from '../../lib/objects/call/anchor.ts'
 import type { Check } from '../../lib/runtime/check.ts'
-import { type OrderOfWork, ordersOfWork } from '../../lib/runtime/explain/order-of-work.ts'
-import { aboutAdvice, stateOf } from '../../lib/runtime/explain/render.ts'
 
 /** A rule of one check. Several checks may have a rule with the same id. */
 interface Entry {

@@ -1,4 +1,3 @@
-import { systems } from '../../lib/core/systems.ts'
 import {
   type Call,
   icingaCommandName,
@@ -6,15 +5,16 @@ import {
   nagiosCommandName,
   readCall,
   wordsOf,
-} from '../../lib/objects/call/call.ts'
+} from '../../lib/cluster/plan/call.ts'
 import {
   icingaString,
   macroFree,
   nagiosArgument,
   nagiosText,
   nrpeLine,
-} from '../../lib/objects/call/escape.ts'
-import { addressOption } from '../../lib/objects/call/nagios-commands.ts'
+} from '../../lib/commands/objects/write/escape.ts'
+import { addressOption } from '../../lib/commands/objects/write/nagios-commands.ts'
+import { systems } from '../../lib/core/systems.ts'
 import type { AnyMode, Check } from '../../lib/runtime/check.ts'
 
 /** The VIP of the examples. It is the address of the host, so the service does not name it. */

@@ -1,5 +1,5 @@
 import * as z from 'zod'
-import { siteSchema } from '../../lib/objects/plan/site.ts'
+import { siteSchema } from '../../lib/cluster/plan/site.ts'
 
 /** docs/site.schema.json, with which an editor completes and checks a site file. */
 export function renderSiteSchema(): string {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { checkOf, wordsOf } from '../../lib/objects/call/call.ts'
-import { renderFiles } from '../../lib/objects/plan/render.ts'
+import { checkOf, wordsOf } from '../../lib/cluster/plan/call.ts'
+import { renderFiles } from '../../lib/commands/objects/write/render.ts'
 import { runCheck } from '../../plugins/index.ts'
 import { need } from '../support/need.ts'
 import { checks, pair, planOf, siteOf } from '../support/plan.ts'

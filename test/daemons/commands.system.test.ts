@@ -2,16 +2,16 @@ import { copyFileSync, readFileSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { readAnswer } from '../../lib/cluster/gather/read-answer.ts'
 import {
   type Call,
   icingaCommandName,
   icingaVariables,
   nagiosCommandName,
   wordsOf,
-} from '../../lib/objects/call/call.ts'
-import { icingaString, macroFree, nagiosArgument } from '../../lib/objects/call/escape.ts'
+} from '../../lib/cluster/plan/call.ts'
+import { icingaString, macroFree, nagiosArgument } from '../../lib/commands/objects/write/escape.ts'
 import type { Check } from '../../lib/runtime/check.ts'
-import { readAnswer } from '../../lib/status/gather/read-answer.ts'
 import { registry } from '../../plugins/index.ts'
 import { makeHost } from '../support/host.ts'
 import { type Site, startSite } from '../support/http-server.ts'

@@ -1,6 +1,6 @@
 import { createServer } from 'node:net'
 import { expect, test } from 'vitest'
-import { renderFiles } from '../../lib/objects/plan/render.ts'
+import { renderFiles } from '../../lib/commands/objects/write/render.ts'
 import { until } from '../support/host.ts'
 import { need } from '../support/need.ts'
 import { checks, planOf, siteOf, sourceOf } from '../support/plan.ts'

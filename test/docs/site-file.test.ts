@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
+import { validatePlan } from '../../lib/cluster/plan/validate.ts'
 import { type BySystem, systems } from '../../lib/core/systems.ts'
-import { validatePlan } from '../../lib/objects/plan/validate.ts'
 import { checks, pair, planOf, siteOf } from '../support/plan.ts'
 
 const page: string = readFileSync(new URL('../../docs/site-file.md', import.meta.url), 'utf8')

@@ -1,8 +1,8 @@
 import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
-import { readSite } from '../../lib/objects/plan/read-site.ts'
-import { Refusal } from '../../lib/objects/refusal.ts'
+import { readSite } from '../../lib/cluster/plan/read-site.ts'
+import { Refusal } from '../../lib/cluster/plan/refusal.ts'
 import { host, readFixtures, root, type Target } from './target.ts'
 
 const clock = { now: Date.UTC(2026, 11, 1), offsets: [0] }

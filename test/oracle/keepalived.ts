@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process'
 import { chmodSync, mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { findProgram } from '../../lib/probe/command.ts'
+import { findProgram } from '../../lib/probe/programs/command.ts'
 import { makeNamespace } from '../support/netns.ts'
 import { makeFolder } from '../support/temporary.ts'
 

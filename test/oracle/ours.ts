@@ -2,7 +2,7 @@ import { join } from 'node:path'
 import { rules } from '../../lib/checks/keepalived-config/rules.ts'
 import { lintFiles } from '../../lib/parsers/keepalived/file/lint.ts'
 import { type ReadConfig, readConfig } from '../../lib/parsers/keepalived/read.ts'
-import { readConfigFiles } from '../../lib/probe/config-files.ts'
+import { readConfigFiles } from '../../lib/probe/files/config-files.ts'
 import type { Ours } from './compare.ts'
 import { configId } from './keepalived.ts'
 

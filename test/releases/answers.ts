@@ -1,5 +1,5 @@
-import { writeAnswer } from '../../lib/status/answer.ts'
-import type { ClusterFacts } from '../../lib/status/facts.ts'
+import { writeAnswer } from '../../lib/cluster/answer.ts'
+import type { ClusterFacts } from '../../lib/cluster/facts.ts'
 import { readRecordings } from '../lab/status/recordings.ts'
 
 /** What the agent of one host has gathered in a scene of the lab. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
+import { explain } from '../../lib/commands/explain/explain.ts'
 import { state } from '../../lib/core/finding.ts'
-import { explain } from '../../lib/runtime/explain/explain.ts'
 import { run } from '../../lib/runtime/run.ts'
 import { checks } from '../support/contract.ts'
 import { deafProbes } from '../support/probes.ts'

@@ -3,8 +3,8 @@ import { type TcpGiven, tcpOptions } from '../../lib/checks/vip-service/tcp-opti
 import { success } from '../../lib/probe/outcome.ts'
 import { commonOptions } from '../../lib/runtime/cli/common.ts'
 import { parseOptions } from '../../lib/runtime/cli/parse.ts'
+import { world } from '../../lib/runtime/real-probes.ts'
 import { type Result, run } from '../../lib/runtime/run.ts'
-import { world } from '../../lib/runtime/world.ts'
 import { check } from '../../plugins/check_vip_service.ts'
 import { type Output, parseOutput } from './output.ts'
 

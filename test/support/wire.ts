@@ -1,6 +1,6 @@
 import { execFileSync, spawn } from 'node:child_process'
 import { mkdirSync, rmdirSync, rmSync, writeFileSync } from 'node:fs'
-import { findProgram } from '../../lib/probe/command.ts'
+import { findProgram } from '../../lib/probe/programs/command.ts'
 import { makeNamespace, type Namespace } from './netns.ts'
 
 /** Two connected hosts. One monitors, and the other one is a director, a router or a server. `using` removes both. */

@@ -1,8 +1,8 @@
 import type { Diagnostic } from '../../core/diagnostic.ts'
 import type { TableService } from '../../parsers/ipvs/table.ts'
 import type { GlobalModel, VirtualServer } from '../../parsers/keepalived/model.ts'
+import type { Verdict } from '../../probe/host/health/verdict.ts'
 import type { Outcome } from '../../probe/outcome.ts'
-import type { Verdict } from '../../probe/questions/health/verdict.ts'
 
 /** What was read, as plain JSON without passwords and scripts: the facts of an incident can become a test. */
 export interface DriftFacts {

@@ -4,8 +4,8 @@ import { warnsFirst } from '../../core/range.ts'
 import type { Service } from '../../core/service.ts'
 import type { Given } from '../../runtime/cli/common.ts'
 import { configIdOption } from '../../runtime/cli/config.ts'
-import { address, configFile, file, pidFile, range } from '../../runtime/cli/kind.ts'
 import { flag, type Kind, many, single, withDefault } from '../../runtime/cli/option.ts'
+import { address, configFile, file, pidFile, range } from '../../runtime/cli/option-types.ts'
 
 /** Selects the virtual servers of an address, of an address and a port, or of a firewall mark. */
 export type ServiceFilter = { readonly fwmark: number } | Endpoint

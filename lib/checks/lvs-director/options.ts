@@ -1,10 +1,10 @@
 import { type Range, warnsFirst } from '../../core/range.ts'
 import type { Given } from '../../runtime/cli/common.ts'
 import { configIdOption } from '../../runtime/cli/config.ts'
-import { configFile, duration, file, host, pidFile, port, range } from '../../runtime/cli/kind.ts'
 import { flag, type Kind, many, single } from '../../runtime/cli/option.ts'
+import { configFile, duration, file, host, pidFile, port, range } from '../../runtime/cli/option-types.ts'
 import { firewallOption } from '../packet-filter/option.ts'
-import { expectedRole } from './kind.ts'
+import { expectedRole } from './option-types.ts'
 
 const logFile: Kind<string> = { ...file, example: '/var/log/keepalived.log' }
 const onDirector = 'On the director'

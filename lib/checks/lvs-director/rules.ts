@@ -1,6 +1,6 @@
 import type { Rules } from '../../core/rule.ts'
 import { packetFilterRules } from '../packet-filter/rules.ts'
-import { pathRules } from './path-rules.ts'
+import { pathRules } from './path/rules.ts'
 
 /** What check_lvs_director reports, outages first. */
 export const directorRules = {

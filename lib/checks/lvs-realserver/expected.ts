@@ -3,7 +3,7 @@ import type { Service } from '../../core/service.ts'
 import type { Method, Model, RealServer, VirtualServer } from '../../parsers/keepalived/model.ts'
 import { servicesOf } from '../../parsers/keepalived/services.ts'
 import type { Expected, Target } from './facts.ts'
-import type { ServicePort } from './kind.ts'
+import type { ServicePort } from './option-types.ts'
 
 /** The most services that the check looks at: a short line of keepalived.conf may contain a range of addresses. */
 export const targetLimit = 2_000

@@ -9,7 +9,7 @@ import type { Outcome } from '../../probe/outcome.ts'
 import type { FirewallFacts } from '../packet-filter/gather.ts'
 import type { TargetFacts } from '../vip-ping/facts.ts'
 import type { HttpAttempt, TcpAttempt } from '../vip-service/facts.ts'
-import type { ServicePort } from './kind.ts'
+import type { ServicePort } from './option-types.ts'
 import type { PathFacts } from './path-facts.ts'
 
 /** Everything the check has read, as plain JSON: the facts of an incident are a fixture. They contain no password. */

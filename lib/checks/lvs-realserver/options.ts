@@ -2,11 +2,11 @@ import { parseAddress } from '../../core/address.ts'
 import { warnsFirst } from '../../core/range.ts'
 import { familyOf, type Given } from '../../runtime/cli/common.ts'
 import { checkConfigId, configOptionsFor } from '../../runtime/cli/config.ts'
-import { address, choice, host, integer, interfaceName, text } from '../../runtime/cli/kind.ts'
 import { flag, many, single, withDefault } from '../../runtime/cli/option.ts'
+import { address, choice, host, integer, interfaceName, text } from '../../runtime/cli/option-types.ts'
 import { firewallOption } from '../packet-filter/option.ts'
-import { path, statusTexts } from '../vip-service/kind.ts'
-import { loadRanges, servicePort } from './kind.ts'
+import { path, statusTexts } from '../vip-service/option-types.ts'
+import { loadRanges, servicePort } from './option-types.ts'
 
 const [here, remote] = ['On the real server', 'From the monitoring host'] as const
 

@@ -1,8 +1,8 @@
 import type { Deadline } from '../../probe/deadline.ts'
+import type { FirewallReading } from '../../probe/host/firewall.ts'
 import { type Outcome, success } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
-import type { FirewallReading } from '../../probe/questions/firewall.ts'
-import { type Journey, listPackets } from './journey.ts'
+import { type Journey, listPackets } from './packet-to-follow.ts'
 
 export type FirewallFacts = Outcome<FirewallReading> | 'not asked'
 
@@ -15,7 +15,7 @@ export async function gatherPacketFilter(
   probes: Probes,
   deadline: Deadline,
 ): Promise<FirewallFacts> {
-  const { mayAdminister, readFirewall } = await import('../../probe/questions/firewall.ts')
+  const { mayAdminister, readFirewall } = await import('../../probe/host/firewall.ts')
   return isWanted || (await mayAdminister(probes)) ? readFirewall(probes, deadline) : 'not asked'
 }
 

@@ -3,7 +3,7 @@ import { follow } from '../../parsers/firewall/follow.ts'
 import { matchAll, trace } from '../../parsers/firewall/match.ts'
 import type { Packet } from '../../parsers/firewall/packet.ts'
 import type { Condition, Ruleset } from '../../parsers/firewall/ruleset.ts'
-import { findBlockades, type Journey } from './journey.ts'
+import { findBlockades, type Journey } from './packet-to-follow.ts'
 import { hintToPass, hintToRaise, nameChain, nameRule } from './words.ts'
 
 /** Something that ordinary clients do, and that a rule may punish. */

@@ -1,5 +1,5 @@
 import type { Remedies, Step } from '../../core/remedy.ts'
-import { grantAccess } from '../../runtime/explain/steps.ts'
+import { grantAccess } from '../remedy-steps.ts'
 import type { packetFilterRules } from './rules.ts'
 
 const showRules: readonly Step[] = [

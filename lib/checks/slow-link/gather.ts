@@ -1,7 +1,7 @@
 import type { Deadline } from '../../probe/deadline.ts'
+import { readLink } from '../../probe/host/link.ts'
+import { readShapers, type Shaper } from '../../probe/host/traffic-control.ts'
 import type { Probes } from '../../probe/probes.ts'
-import { readLink } from '../../probe/questions/link.ts'
-import { readShapers, type Shaper } from '../../probe/questions/traffic-control.ts'
 
 /** `halfDuplex` is the speed in Mbit/s. */
 export type SlowLink = Shaper | { readonly name: string; readonly halfDuplex: number }

@@ -1,6 +1,6 @@
 import { type Finding, state } from '../../core/finding.ts'
 import { quoteWord } from '../../core/shell-word.ts'
-import type { Shaper } from '../../probe/questions/traffic-control.ts'
+import type { Shaper } from '../../probe/host/traffic-control.ts'
 import type { SlowLink } from './gather.ts'
 
 export function judgeSlowLink(link: SlowLink): Finding[] {

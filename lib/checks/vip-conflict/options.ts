@@ -3,9 +3,9 @@ import { count } from '../../core/text.ts'
 import type { Given } from '../../runtime/cli/common.ts'
 import { familyOf } from '../../runtime/cli/common.ts'
 import { checkConfigId, configOptionsFor } from '../../runtime/cli/config.ts'
-import { configFile, integer, interfaceName } from '../../runtime/cli/kind.ts'
 import { many, single, withDefault } from '../../runtime/cli/option.ts'
-import { hostName, namedHost, program, vip } from './kind.ts'
+import { configFile, integer, interfaceName } from '../../runtime/cli/option-types.ts'
+import { hostName, namedHost, program, vip } from './option-types.ts'
 import { planRound } from './plan.ts'
 
 export const conflictOptions = {

@@ -1,7 +1,7 @@
+import type { FirstHop } from '../../probe/host/first-hop.ts'
+import type { OwnAddress } from '../../probe/host/own-address.ts'
+import type { PingReply } from '../../probe/net/ping.ts'
 import type { Failure, Outcome } from '../../probe/outcome.ts'
-import type { PingReply } from '../../probe/ping.ts'
-import type { FirstHop } from '../../probe/questions/first-hop.ts'
-import type { OwnAddress } from '../../probe/questions/own-address.ts'
 
 /** The answer of one target. */
 export interface TargetFacts {

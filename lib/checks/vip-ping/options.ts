@@ -2,9 +2,9 @@ import { parseAddress } from '../../core/address.ts'
 import { count } from '../../core/text.ts'
 import { familyOf, type Given } from '../../runtime/cli/common.ts'
 import { checkConfigId, configOptionsFor } from '../../runtime/cli/config.ts'
-import { host, integer } from '../../runtime/cli/kind.ts'
 import { many, single, withDefault } from '../../runtime/cli/option.ts'
-import { interval, limits, source } from './kind.ts'
+import { host, integer } from '../../runtime/cli/option-types.ts'
+import { interval, limits, source } from './option-types.ts'
 import { packetsOf, planFor, usualPackets } from './plan.ts'
 
 const bytes = integer(16, 65_507, 'BYTES', 'a number of data bytes')

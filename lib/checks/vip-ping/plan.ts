@@ -1,4 +1,4 @@
-import type { Limits } from './kind.ts'
+import type { Limits } from './option-types.ts'
 
 /** Packets to each target, unless -p or -n is given. */
 export const usualPackets = 5

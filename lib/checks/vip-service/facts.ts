@@ -1,7 +1,7 @@
-import type { ConnectionFacts } from '../../probe/connection-facts.ts'
+import type { FirstHop } from '../../probe/host/first-hop.ts'
+import type { OwnAddress } from '../../probe/host/own-address.ts'
+import type { ConnectionFacts } from '../../probe/net/connection-facts.ts'
 import type { Failure } from '../../probe/outcome.ts'
-import type { FirstHop } from '../../probe/questions/first-hop.ts'
-import type { OwnAddress } from '../../probe/questions/own-address.ts'
 
 /** The answers of a service: through its VIP, and directly from its real servers. */
 export interface ServiceFacts<Attempt> {

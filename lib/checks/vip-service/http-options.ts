@@ -1,7 +1,7 @@
 import { joinWords } from '../../core/text.ts'
 import type { Given } from '../../runtime/cli/common.ts'
-import { choice, file, host, integer, port, text } from '../../runtime/cli/kind.ts'
 import { flag, many, single, withDefault } from '../../runtime/cli/option.ts'
+import { choice, file, host, integer, port, text } from '../../runtime/cli/option-types.ts'
 import {
   age,
   credentials,
@@ -14,7 +14,7 @@ import {
   redirectMeaning,
   site,
   statusTexts,
-} from './kind.ts'
+} from './option-types.ts'
 import {
   balanceOptions,
   certificateOption,

@@ -1,8 +1,8 @@
 import { type Range, warnsFirst } from '../../core/range.ts'
 import { checkConfigId, configOptionsFor } from '../../runtime/cli/config.ts'
-import { endpoint, file, integer, range } from '../../runtime/cli/kind.ts'
 import { flag, many, maybe, single, withDefault } from '../../runtime/cli/option.ts'
-import { certificateDays, tlsVersion } from './kind.ts'
+import { endpoint, file, integer, range } from '../../runtime/cli/option-types.ts'
+import { certificateDays, tlsVersion } from './option-types.ts'
 
 /** The options that both modes of check_vip_service have. */
 export const thresholdOptions = {

@@ -1,6 +1,6 @@
 import type { Given } from '../../runtime/cli/common.ts'
-import { choice, endpoint, host, integer, port, seconds, text } from '../../runtime/cli/kind.ts'
 import { flag, many, single, withDefault } from '../../runtime/cli/option.ts'
+import { choice, endpoint, host, integer, port, seconds, text } from '../../runtime/cli/option-types.ts'
 import {
   balanceOptions,
   certificateOption,

@@ -1,5 +1,5 @@
-import type { Bundle } from './bundle.ts'
 import type { LogLine } from './event.ts'
+import type { Bundle } from './group-lines.ts'
 import { ofInstance, sender } from './instance-line.ts'
 
 /** With --log-detail a BACKUP logs who sends adverts, even if it rejects them. */

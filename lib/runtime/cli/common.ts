@@ -1,6 +1,6 @@
-import { choice, ruleState, seconds, text } from './kind.ts'
 import type { Table } from './option.ts'
 import { counter, flag, many, maybe, type Values, withDefault } from './option.ts'
+import { choice, ruleState, seconds, text } from './option-types.ts'
 
 /** The options of every check. */
 export const commonOptions = {

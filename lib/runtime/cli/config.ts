@@ -1,5 +1,5 @@
-import { configFile, configId } from './kind.ts'
 import { type Single, single } from './option.ts'
+import { configFile, configId } from './option-types.ts'
 
 /** `--config-id` of every check that reads keepalived.conf. */
 export function configIdOption(section: string, short?: string): Single<string> {

@@ -2,8 +2,8 @@ import { expect, test } from 'vitest'
 import type { Answer } from '../../../lib/checks/ipvs-drift/gather/contradiction.ts'
 import { findOwners } from '../../../lib/checks/ipvs-drift/gather/owners.ts'
 import type { Deadline } from '../../../lib/probe/deadline.ts'
+import { noAnswerText } from '../../../lib/probe/host/health/verdict.ts'
 import { success } from '../../../lib/probe/outcome.ts'
-import { noAnswerText } from '../../../lib/probe/questions/health/verdict.ts'
 import { deafProbes } from '../../support/probes.ts'
 
 const deadline: Deadline = {

@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs'
 import { expect, test } from 'vitest'
+import { world } from '../../../lib/runtime/real-probes.ts'
 import { run } from '../../../lib/runtime/run.ts'
-import { world } from '../../../lib/runtime/world.ts'
 import { check } from '../../../plugins/check_keepalived_config.ts'
 import { need } from '../../support/need.ts'
 import { parseOutput } from '../../support/output.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { lintScripts } from '../../../lib/checks/keepalived-config/gather/host/scripts.ts'
-import type { FileFacts } from '../../../lib/probe/file-facts.ts'
+import type { FileFacts } from '../../../lib/probe/files/file-facts.ts'
 import { failure, type Outcome, success } from '../../../lib/probe/outcome.ts'
 import { goodConfig, modelOf, scriptFacts } from '../../support/keepalived-config.ts'
 

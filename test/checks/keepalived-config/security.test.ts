@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { lintSecurity } from '../../../lib/checks/keepalived-config/gather/host/security.ts'
-import type { FileFacts } from '../../../lib/probe/file-facts.ts'
+import type { FileFacts } from '../../../lib/probe/files/file-facts.ts'
 import { failure, success } from '../../../lib/probe/outcome.ts'
 import { goodConfig, modelOf, scriptFacts } from '../../support/keepalived-config.ts'
 

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { countAnswers } from '../../../lib/checks/lvs-director/gather/path/count-answers.ts'
+import { countAnswers } from '../../../lib/checks/lvs-director/path/gather/count-answers.ts'
 import { type Connection, parseConnections } from '../../../lib/parsers/ipvs/connections.ts'
 
 const recorded = (name: string) =>

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { testCables } from '../../../lib/checks/lvs-director/gather/path/cables.ts'
+import { testCables } from '../../../lib/checks/lvs-director/path/gather/large-pings.ts'
+import type { PingReply, PingRequest } from '../../../lib/probe/net/ping.ts'
 import { success } from '../../../lib/probe/outcome.ts'
-import type { PingReply, PingRequest } from '../../../lib/probe/ping.ts'
 
 const deadline = { signal: new AbortController().signal, seconds: 10, elapsed: () => 0, today: () => 0 }
 const route = { network: '192.0.2.0/24', prefix: 24, device: 'eth0', hasGateway: false }

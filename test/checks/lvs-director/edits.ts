@@ -10,9 +10,9 @@ import type {
   VipElsewhere,
 } from '../../../lib/checks/lvs-director/facts.ts'
 import type { Trouble, VrrpState } from '../../../lib/parsers/log/event.ts'
+import type { KeepalivedChild } from '../../../lib/probe/host/keepalived.ts'
+import type { Launch } from '../../../lib/probe/host/second-keepalived.ts'
 import { type Failure, failure, type Outcome, success } from '../../../lib/probe/outcome.ts'
-import type { KeepalivedChild } from '../../../lib/probe/questions/keepalived.ts'
-import type { Launch } from '../../../lib/probe/questions/keepalived-rivals.ts'
 import { savedFacts } from '../../support/scenario.ts'
 
 /** Facts that a scenario may edit. */

@@ -1,7 +1,10 @@
-import type { BalancedService, PacketFilterFacts } from '../../../lib/checks/lvs-director/packet-facts.ts'
+import type {
+  BalancedService,
+  PacketFilterFacts,
+} from '../../../lib/checks/lvs-director/packet-filter/facts.ts'
 import { parseIptablesSave } from '../../../lib/parsers/firewall/parse-iptables.ts'
+import type { FirewallReading } from '../../../lib/probe/host/firewall.ts'
 import { type Outcome, success } from '../../../lib/probe/outcome.ts'
-import type { FirewallReading } from '../../../lib/probe/questions/firewall.ts'
 import { backup, known, master, vip, vip6 } from './edits.ts'
 
 const direct = [{ address: '192.0.2.21', port: 80, checked: 80, method: 'DR' }] as const

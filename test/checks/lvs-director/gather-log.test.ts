@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { digest } from '../../../lib/checks/lvs-director/gather/log.ts'
+import { digest } from '../../../lib/checks/lvs-director/log/gather.ts'
 import type { LogLine, LogReading } from '../../../lib/parsers/log/event.ts'
 
 const now = 1_700_000_000_000

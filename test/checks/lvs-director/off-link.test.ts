@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { findOffLink } from '../../../lib/checks/lvs-director/gather/path/off-link.ts'
-import { listRealServers } from '../../../lib/checks/lvs-director/gather/path/real-servers.ts'
+import { findOffLink } from '../../../lib/checks/lvs-director/path/gather/off-link.ts'
+import { listRealServers } from '../../../lib/checks/lvs-director/path/gather/real-servers.ts'
 import { parseInterfaces } from '../../../lib/parsers/host/parse-interfaces.ts'
 import { failure, success } from '../../../lib/probe/outcome.ts'
 import type { Probes } from '../../../lib/probe/probes.ts'

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import { askOnce } from '../../../lib/checks/lvs-realserver/gather/ask-once.ts'
+import { readClients } from '../../../lib/probe/host/clients.ts'
+import { readShapers, readTcFilters } from '../../../lib/probe/host/traffic-control.ts'
 import { failure } from '../../../lib/probe/outcome.ts'
 import type { Probes } from '../../../lib/probe/probes.ts'
-import { readClients } from '../../../lib/probe/questions/clients.ts'
-import { readShapers, readTcFilters } from '../../../lib/probe/questions/traffic-control.ts'
 import { startDeadline } from '../../../lib/runtime/clock.ts'
-import { world } from '../../../lib/runtime/world.ts'
+import { world } from '../../../lib/runtime/real-probes.ts'
 
 test('shared commands run once, and all others each time', async () => {
   const started: string[] = []

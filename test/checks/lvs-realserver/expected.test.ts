@@ -6,7 +6,7 @@ import {
   targetsOfOptions,
 } from '../../../lib/checks/lvs-realserver/expected.ts'
 import type { Target } from '../../../lib/checks/lvs-realserver/facts.ts'
-import type { ServicePort } from '../../../lib/checks/lvs-realserver/kind.ts'
+import type { ServicePort } from '../../../lib/checks/lvs-realserver/option-types.ts'
 import { formatEndpoint } from '../../../lib/core/endpoint.ts'
 import { readConfig } from '../../../lib/parsers/keepalived/read.ts'
 import { sourcesOf } from '../../support/config-sources.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { loadRanges, servicePort } from '../../../lib/checks/lvs-realserver/kind.ts'
+import { loadRanges, servicePort } from '../../../lib/checks/lvs-realserver/option-types.ts'
 import { failure } from '../../../lib/probe/outcome.ts'
 import type { Probes } from '../../../lib/probe/probes.ts'
 import { run } from '../../../lib/runtime/run.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { findBlockades, type Journey } from '../../../lib/checks/packet-filter/journey.ts'
 import { judgeLimits } from '../../../lib/checks/packet-filter/limits.ts'
+import { findBlockades, type Journey } from '../../../lib/checks/packet-filter/packet-to-follow.ts'
 import { parseIptablesSave } from '../../../lib/parsers/firewall/parse-iptables.ts'
 
 const dropping = (match: string) =>

@@ -3,7 +3,7 @@ import { askForVip } from '../../../lib/checks/vip-conflict/gather/ask.ts'
 import type { ConflictOptions } from '../../../lib/checks/vip-conflict/options.ts'
 import { success } from '../../../lib/probe/outcome.ts'
 import type { Probes } from '../../../lib/probe/probes.ts'
-import { world } from '../../../lib/runtime/world.ts'
+import { world } from '../../../lib/runtime/real-probes.ts'
 import { within } from '../../support/deadline.ts'
 import { lvs2, onEth0, vip } from './lan.ts'
 

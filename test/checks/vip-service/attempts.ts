@@ -1,5 +1,5 @@
 import type { HttpAttempt, TcpAttempt } from '../../../lib/checks/vip-service/facts.ts'
-import type { ConnectionFacts } from '../../../lib/probe/connection-facts.ts'
+import type { ConnectionFacts } from '../../../lib/probe/net/connection-facts.ts'
 import { type FailureKind, failure } from '../../../lib/probe/outcome.ts'
 
 export const vip = '192.0.2.10'

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { search } from '../../../lib/checks/vip-service/gather/search.ts'
-import { world } from '../../../lib/runtime/world.ts'
+import { world } from '../../../lib/runtime/real-probes.ts'
 import { httpGiven } from '../../support/vip-service.ts'
 
 const body = Buffer.from('Welcome to the Shop\nitems: 7\ngrüße\n')

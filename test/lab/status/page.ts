@@ -1,5 +1,5 @@
-import type { ClusterFacts } from '../../../lib/status/facts.ts'
-import { diagnose } from '../../../lib/status/judge/diagnose.ts'
+import { diagnose } from '../../../lib/cluster/diagnose/diagnose.ts'
+import type { ClusterFacts } from '../../../lib/cluster/facts.ts'
 import { escapeCell } from '../../../scripts/generate/cell.ts'
 import { extrasOf, type StatusScene } from './scenes.ts'
 

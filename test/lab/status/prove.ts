@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
-import { diagnose } from '../../../lib/status/judge/diagnose.ts'
+import { diagnose } from '../../../lib/cluster/diagnose/diagnose.ts'
 import { turns } from '../cluster.ts'
 import { playedKeepalived } from '../machine/keepalived.ts'
 import { makePool } from '../pool.ts'

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { gunzipSync, gzipSync } from 'node:zlib'
-import type { ClusterFacts } from '../../../lib/status/facts.ts'
+import type { ClusterFacts } from '../../../lib/cluster/facts.ts'
 
 const file = new URL('../../fixtures/status/lab.json.gz', import.meta.url)
 

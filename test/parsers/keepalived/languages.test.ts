@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { clean } from '../../../lib/core/text.ts'
 import { conceal } from '../../../lib/parsers/keepalived/file/conceal.ts'
 import { showLine } from '../../../lib/parsers/keepalived/file/lines.ts'
-import { linesOf, readFiles } from '../../../lib/parsers/keepalived/whole.ts'
+import { linesOf, readFiles } from '../../../lib/parsers/keepalived/read-config.ts'
 import { configFiles } from '../../support/keepalived-config.ts'
 
 const config = `vrrp_script проверка {

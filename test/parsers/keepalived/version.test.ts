@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
+import { readFiles } from '../../../lib/parsers/keepalived/read-config.ts'
 import { changesOf, isNewer, newestVersion, unknownVersion } from '../../../lib/parsers/keepalived/version.ts'
-import { readFiles } from '../../../lib/parsers/keepalived/whole.ts'
 import { configFiles, goodConfig, inGlobals, inInstance } from '../../support/keepalived-config.ts'
 
 test.each([

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { readFiles } from '../../../lib/parsers/keepalived/whole.ts'
+import { readFiles } from '../../../lib/parsers/keepalived/read-config.ts'
 import { configFiles, goodConfig } from '../../support/keepalived-config.ts'
 
 function rulesOf(text: string, version?: string): string[] {

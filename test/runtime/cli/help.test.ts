@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { quoteWord } from '../../../lib/core/shell-word.ts'
 import { type Manual, renderHelp, usageOf } from '../../../lib/runtime/cli/help.ts'
-import { choice, integer, text } from '../../../lib/runtime/cli/kind.ts'
 import { counter, flag, many, maybe, single, withDefault } from '../../../lib/runtime/cli/option.ts'
+import { choice, integer, text } from '../../../lib/runtime/cli/option-types.ts'
 
 const manual: Manual = {
   name: 'check_vip_example',

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { choice, integer, port, range, text } from '../../../lib/runtime/cli/kind.ts'
 import { counter, flag, many, maybe, single, withDefault } from '../../../lib/runtime/cli/option.ts'
+import { choice, integer, port, range, text } from '../../../lib/runtime/cli/option-types.ts'
 import { asksFor, parseOptions } from '../../../lib/runtime/cli/parse.ts'
 
 const help = 'Help.'

@@ -1,7 +1,7 @@
 import { conceal } from '../../../parsers/keepalived/file/conceal.ts'
 import type { VirtualServer } from '../../../parsers/keepalived/model.ts'
+import { linesOf, readFiles } from '../../../parsers/keepalived/read-config.ts'
 import type { ConfigFiles } from '../../../parsers/keepalived/sources.ts'
-import { linesOf, readFiles } from '../../../parsers/keepalived/whole.ts'
 import type { ExpectedFacts } from '../facts.ts'
 import { selectHidingErrors } from './hiding-errors.ts'
 

@@ -1,4 +1,4 @@
-import { noAnswerText, type Verdict } from '../../../probe/questions/health/verdict.ts'
+import { noAnswerText, type Verdict } from '../../../probe/host/health/verdict.ts'
 import type { Candidate } from './choose.ts'
 
 /** A health check that was repeated. */

@@ -1,6 +1,6 @@
 import { type Connection, formatPlace } from '../../../parsers/ipvs/connections.ts'
+import { readConnections } from '../../../probe/host/ipvs.ts'
 import type { Probes } from '../../../probe/probes.ts'
-import { readConnections } from '../../../probe/questions/ipvs.ts'
 import type { Candidate } from './choose.ts'
 
 export const none: ReadonlySet<string> = new Set()

@@ -1,7 +1,7 @@
 import type { Deadline } from '../../../probe/deadline.ts'
+import { readLocalAddresses } from '../../../probe/host/local-addresses.ts'
 import { success } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'
-import { readLocalAddresses } from '../../../probe/questions/local-addresses.ts'
 import { readSettled } from '../../../probe/second-look.ts'
 import { compare, isAsConfigured } from '../compare/compare.ts'
 import type { DriftFacts } from '../facts.ts'

@@ -1,10 +1,10 @@
 import { formatService } from '../../../core/service.ts'
 import type { Connection } from '../../../parsers/ipvs/connections.ts'
 import { type Deadline, remaining } from '../../../probe/deadline.ts'
+import type { Verdict } from '../../../probe/host/health/verdict.ts'
+import { readNetwork } from '../../../probe/host/processes.ts'
 import { pause } from '../../../probe/pause.ts'
 import type { Probes } from '../../../probe/probes.ts'
-import type { Verdict } from '../../../probe/questions/health/verdict.ts'
-import { readNetwork } from '../../../probe/questions/processes.ts'
 import { compare, type ServiceDrift } from '../compare/compare.ts'
 import type { DriftFacts, HealthFact } from '../facts.ts'
 import { type DriftOptions, isSelected } from '../options.ts'
@@ -136,7 +136,7 @@ function nameOf({ service, server }: Pick<HealthFact, 'service' | 'server'>): st
 async function ask(candidates: readonly Candidate[], probes: Probes, deadline: Deadline): Promise<Answer[]> {
   const left = (remaining(deadline) - reserve) / 1000
   if (candidates.length === 0 || left <= 0) return []
-  const { repeatCheck } = await import('../../../probe/questions/health/repeat.ts')
+  const { repeatCheck } = await import('../../../probe/host/health/repeat.ts')
   const verdicts = new Map<string, Promise<Verdict>>()
   return Promise.all(
     candidates.map(async candidate => {

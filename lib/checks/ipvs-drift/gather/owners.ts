@@ -1,9 +1,9 @@
 import { joinWords } from '../../../core/text.ts'
 import type { Neighbour } from '../../../parsers/host/neighbour.ts'
 import { type Deadline, remaining } from '../../../probe/deadline.ts'
+import type { Verdict } from '../../../probe/host/health/verdict.ts'
+import { readNeighbours } from '../../../probe/host/neighbours.ts'
 import type { Probes } from '../../../probe/probes.ts'
-import type { Verdict } from '../../../probe/questions/health/verdict.ts'
-import { readNeighbours } from '../../../probe/questions/neighbours.ts'
 import { absentText } from '../facts.ts'
 import { type Answer, isUnreached } from './contradiction.ts'
 
@@ -51,7 +51,7 @@ export async function findOwners(
   // If the address is silent on another interface, a route may lead there.
   const lost = new Set(neighbours.value.flatMap(({ address, mac }) => (mac === undefined ? [address] : [])))
   const known = neighbours.value.filter(({ address }) => doubtful.has(address) && !lost.has(address))
-  const { askWhoAnswers } = await import('../../../probe/questions/first-hop.ts')
+  const { askWhoAnswers } = await import('../../../probe/host/first-hop.ts')
   const canAsk = known.length <= limit && remaining(deadline) > needed
   const asked = (canAsk ? known : []).map(async (neighbour): Promise<[string, Owner][]> => {
     const { address, device } = neighbour

@@ -1,16 +1,16 @@
 import { quoteWord } from '../../../core/shell-word.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
-import { failure, type Outcome, success } from '../../../probe/outcome.ts'
-import type { Probes } from '../../../probe/probes.ts'
 import {
   askIpvsadm,
   type FoundTable,
   readJiffiesRate,
   readProcTable,
   readSavedTable,
-} from '../../../probe/questions/ipvs.ts'
-import { findKeepalived, notFound, processOf } from '../../../probe/questions/keepalived.ts'
-import { isInNamespace } from '../../../probe/questions/processes.ts'
+} from '../../../probe/host/ipvs.ts'
+import { findKeepalived, notFound, processOf } from '../../../probe/host/keepalived.ts'
+import { isInNamespace } from '../../../probe/host/processes.ts'
+import { failure, type Outcome, success } from '../../../probe/outcome.ts'
+import type { Probes } from '../../../probe/probes.ts'
 import type { ExpectedFacts, TableFacts } from '../facts.ts'
 import type { DriftOptions } from '../options.ts'
 

@@ -1,5 +1,5 @@
 import { quoteWord } from '../../../core/shell-word.ts'
-import { noAnswerText } from '../../../probe/questions/health/verdict.ts'
+import { noAnswerText } from '../../../probe/host/health/verdict.ts'
 import type { ServerPair } from '../compare/compare.ts'
 import { isOwnFault, isPassing } from './causes.ts'
 import type { DownServer } from './failed-hosts.ts'

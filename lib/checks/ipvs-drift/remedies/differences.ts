@@ -1,5 +1,5 @@
 import type { Remedies } from '../../../core/remedy.ts'
-import { reload } from '../../../runtime/explain/steps.ts'
+import { reload } from '../../remedy-steps.ts'
 import type { driftRules } from '../rules.ts'
 import {
   listTable,

@@ -1,5 +1,5 @@
 import type { Remedies } from '../../../core/remedy.ts'
-import { keepalivedLog, lintFirst, reload, showTable } from '../../../runtime/explain/steps.ts'
+import { keepalivedLog, lintFirst, reload, showTable } from '../../remedy-steps.ts'
 import type { driftRules } from '../rules.ts'
 import { listTable, loadScheduler, reloadIfChanged, showConfigured, showFileTimes } from './steps.ts'
 

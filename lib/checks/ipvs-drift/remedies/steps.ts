@@ -1,4 +1,4 @@
-import { restart } from '../../../runtime/explain/steps.ts'
+import { restart } from '../../remedy-steps.ts'
 
 /** Steps that several remedies of this check share. */
 

@@ -1,11 +1,5 @@
 import type { Remedies } from '../../../core/remedy.ts'
-import {
-  grantAccess,
-  lintFirst,
-  showAgentGroups,
-  showTable,
-  whoMayRead,
-} from '../../../runtime/explain/steps.ts'
+import { grantAccess, lintFirst, showAgentGroups, showTable, whoMayRead } from '../../remedy-steps.ts'
 import type { driftRules } from '../rules.ts'
 
 /** For a configuration or a table that cannot be compared. */

@@ -1,5 +1,5 @@
 import { posix } from 'node:path'
-import { type Config, filesOf } from '../../../parsers/keepalived/whole.ts'
+import { type Config, filesOf } from '../../../parsers/keepalived/read-config.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
 import { success } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'

@@ -1,5 +1,5 @@
+import { readFiles } from '../../../parsers/keepalived/read-config.ts'
 import { unknownVersion } from '../../../parsers/keepalived/version.ts'
-import { readFiles } from '../../../parsers/keepalived/whole.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
 import { success } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'

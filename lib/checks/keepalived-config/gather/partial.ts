@@ -1,5 +1,5 @@
 import type { Diagnostic } from '../../../core/diagnostic.ts'
-import type { Config } from '../../../parsers/keepalived/whole.ts'
+import type { Config } from '../../../parsers/keepalived/read-config.ts'
 import type { checkRules } from '../rules.ts'
 
 type Rule = keyof typeof checkRules

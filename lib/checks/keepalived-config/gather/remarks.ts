@@ -3,7 +3,7 @@ import { severity } from '../../../core/state.ts'
 import { count } from '../../../core/text.ts'
 import { conceal } from '../../../parsers/keepalived/file/conceal.ts'
 import { type Lines, showLine } from '../../../parsers/keepalived/file/lines.ts'
-import { type Config, filesOf, linesOf } from '../../../parsers/keepalived/whole.ts'
+import { type Config, filesOf, linesOf } from '../../../parsers/keepalived/read-config.ts'
 import type { Reading, Remark } from '../facts.ts'
 import { stateOf } from '../rules.ts'
 

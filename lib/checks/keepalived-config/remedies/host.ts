@@ -1,5 +1,5 @@
 import type { Step } from '../../../core/remedy.ts'
-import { grantAccess } from '../../../runtime/explain/steps.ts'
+import { grantAccess } from '../../remedy-steps.ts'
 import { hostRules } from '../rules.ts'
 import { completeRemedies, log, type Mistake } from './steps.ts'
 

@@ -1,6 +1,6 @@
 import type { Remedies, Remedy, Step } from '../../../core/remedy.ts'
 import { install } from '../../../core/systems.ts'
-import { grantAccess, onEachSystem } from '../../../runtime/explain/steps.ts'
+import { grantAccess, onEachSystem } from '../../remedy-steps.ts'
 import type { checkRules } from '../rules.ts'
 import { fileRemedies } from './file.ts'
 import { bfdRemedies, globalRemedies } from './global.ts'

@@ -1,6 +1,6 @@
 import type { Step } from '../../../core/remedy.ts'
 import { syntaxRules } from '../../../parsers/keepalived/rules/syntax.ts'
-import { grantAccess } from '../../../runtime/explain/steps.ts'
+import { grantAccess } from '../../remedy-steps.ts'
 import { addresses, completeRemedies, keepalivedRuns, log, neverLoad, table } from './steps.ts'
 
 const lost = [

@@ -1,6 +1,6 @@
 import type { Interface } from '../../../parsers/host/interface.ts'
+import { readSysctl } from '../../../probe/host/sysctl.ts'
 import type { Probes } from '../../../probe/probes.ts'
-import { readSysctl } from '../../../probe/questions/sysctl.ts'
 import type { DirectorFacts } from '../facts.ts'
 
 const tableLimit = 64 * 1024 * 1024
@@ -14,7 +14,7 @@ export async function gatherDirector(
   const table = await probes.readFile('/proc/net/ip_vs', tableLimit)
   // Most real servers have an empty table, or none: they do not load the parser.
   if (!table.ok || !/^(?:TCP|UDP|SCTP|FWM) /m.test(table.value.toString('latin1'))) return undefined
-  const { readProcTable } = await import('../../../probe/questions/ipvs.ts')
+  const { readProcTable } = await import('../../../probe/host/ipvs.ts')
   const found = await readProcTable(undefined, probes)
   if (!found.ok || found.value === 'no-module') return undefined
   const services = [...found.value.table.services.values()]

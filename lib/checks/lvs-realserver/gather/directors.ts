@@ -2,9 +2,9 @@ import { isInSubnet } from '../../../core/subnet.ts'
 import type { Ruleset } from '../../../parsers/firewall/ruleset.ts'
 import type { Interface } from '../../../parsers/host/interface.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
+import { askArp, findArping } from '../../../probe/host/arp.ts'
+import { readNeighbours } from '../../../probe/host/neighbours.ts'
 import type { Probes } from '../../../probe/probes.ts'
-import { askArp, findArping } from '../../../probe/questions/arp.ts'
-import { readNeighbours } from '../../../probe/questions/neighbours.ts'
 import type { LocalFacts, Target } from '../facts.ts'
 
 /** More banned neighbours are probably a list of strangers. */

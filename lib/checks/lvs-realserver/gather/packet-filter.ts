@@ -1,8 +1,8 @@
 import type { Interface } from '../../../parsers/host/interface.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
+import { readClients } from '../../../probe/host/clients.ts'
 import type { Outcome } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'
-import { readClients } from '../../../probe/questions/clients.ts'
 import { type FirewallFacts, fewClients, trimPacketFilter } from '../../packet-filter/gather.ts'
 import type { LocalFacts, Target } from '../facts.ts'
 
@@ -22,8 +22,8 @@ export async function selectPacketFilter(
   deadline: Deadline,
 ): Promise<Pick<LocalFacts, 'firewall' | 'directors' | 'clients' | 'redirects'>> {
   if (read === 'not asked' || !read.ok) return { firewall: read }
-  const { listJourneys, placeOf } = await import('../journeys.ts')
-  const { findBlockades } = await import('../../packet-filter/journey.ts')
+  const { listJourneys, placeOf } = await import('../packets-to-follow.ts')
+  const { findBlockades } = await import('../../packet-filter/packet-to-follow.ts')
   const all = about.interfaces.ok ? about.interfaces.value : []
   const { findBannedDirectors } = await import('./directors.ts')
   const { ruleset } = read.value

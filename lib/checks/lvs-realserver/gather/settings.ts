@@ -1,7 +1,7 @@
 import type { InterfaceSetting } from '../../../parsers/host/arp-settings.ts'
+import { readSysctl } from '../../../probe/host/sysctl.ts'
 import { type Outcome, success } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'
-import { readSysctl } from '../../../probe/questions/sysctl.ts'
 
 /** A setting of IPv4 with a value for all interfaces and one for each. */
 export async function readSetting(

@@ -1,10 +1,10 @@
 import { formatEndpoint } from '../../../core/endpoint.ts'
 import { isLoopbackAddress, type Socket, servesAddress } from '../../../parsers/host/socket.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
+import { askIpv6Wildcards, readSockets } from '../../../probe/host/sockets.ts'
 import { type Outcome, success } from '../../../probe/outcome.ts'
 import { pause } from '../../../probe/pause.ts'
 import type { Probes } from '../../../probe/probes.ts'
-import { askIpv6Wildcards, readSockets } from '../../../probe/questions/sockets.ts'
 import { type SocketFacts, servedAddress, type Target, waitingSeconds } from '../facts.ts'
 
 /** How often the check looks for waiting connections during `waitingSeconds`. */

@@ -1,7 +1,7 @@
 import { formatEndpoint } from '../../../core/endpoint.ts'
 import { isLoopbackAddress, isWildcard, type Socket, servesAddress } from '../../../parsers/host/socket.ts'
 import { type SocketFacts, servedAddress, type Target } from '../facts.ts'
-import type { ServicePort } from '../kind.ts'
+import type { ServicePort } from '../option-types.ts'
 
 /** The port of a target: is it open, and where? */
 export interface Listening {

@@ -1,11 +1,11 @@
 import { type Finding, reportUnknown, state } from '../../../core/finding.ts'
 import { joinWords } from '../../../core/text.ts'
-import { type Blockade, findBlockades } from '../../packet-filter/journey.ts'
 import { judgeLimits } from '../../packet-filter/limits.ts'
+import { type Blockade, findBlockades } from '../../packet-filter/packet-to-follow.ts'
 import { describeRule, hintToPass, nameRule } from '../../packet-filter/words.ts'
 import { type LocalFacts, servedAddress, type Target } from '../facts.ts'
-import { listJourneys, placeOf, type ServerJourney } from '../journeys.ts'
 import type { RealServerOptions } from '../options.ts'
+import { listJourneys, placeOf, type ServerJourney } from '../packets-to-follow.ts'
 import { describeEffect, namePorts } from './words.ts'
 
 /** All packets of the service must pass. A filter that cannot be read matters only with --firewall. */

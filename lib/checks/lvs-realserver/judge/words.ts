@@ -1,6 +1,6 @@
 import { quoteWord } from '../../../core/shell-word.ts'
 import { joinWords } from '../../../core/text.ts'
-import type { ServicePort } from '../kind.ts'
+import type { ServicePort } from '../option-types.ts'
 
 /** Each port once: `port 80`, `ports 80 and 443`, `port 53/udp`. */
 export function namePorts(ports: readonly ServicePort[]): string {

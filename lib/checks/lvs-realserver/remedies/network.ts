@@ -1,5 +1,5 @@
 import type { Remedies } from '../../../core/remedy.ts'
-import { showTable } from '../../../runtime/explain/steps.ts'
+import { showTable } from '../../remedy-steps.ts'
 import type { realServerRules } from '../rules.ts'
 
 /** For links, tunnels, routes and the load of the host. */

@@ -1,6 +1,6 @@
 import { isLoopback } from '../../../parsers/host/interface.ts'
+import { listenForAdverts } from '../../../probe/host/adverts.ts'
 import type { Outcome } from '../../../probe/outcome.ts'
-import { listenForAdverts } from '../../../probe/questions/adverts.ts'
 import type { AdvertFacts, Place } from '../facts.ts'
 import { mapSideBySide } from '../plan.ts'
 import type { Context } from './context.ts'

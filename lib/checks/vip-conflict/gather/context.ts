@@ -1,9 +1,9 @@
 import type { Interface } from '../../../parsers/host/interface.ts'
 import type { Neighbour } from '../../../parsers/host/neighbour.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
+import type { Arping } from '../../../probe/host/arp.ts'
 import type { Outcome } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'
-import type { Arping } from '../../../probe/questions/arp.ts'
 import type { InstanceFacts } from '../facts.ts'
 import type { ConflictOptions } from '../options.ts'
 

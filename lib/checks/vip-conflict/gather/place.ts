@@ -1,8 +1,8 @@
 import { isInSubnet } from '../../../core/subnet.ts'
 import { holdingsOf, type Interface, isLoopback, isRunning } from '../../../parsers/host/interface.ts'
 import type { Route } from '../../../parsers/host/route.ts'
+import { readRoute } from '../../../probe/host/iproute.ts'
 import { failure, type Outcome, success } from '../../../probe/outcome.ts'
-import { readRoute } from '../../../probe/questions/iproute.ts'
 import { allVipsOf, type Place } from '../facts.ts'
 import type { Context } from './context.ts'
 

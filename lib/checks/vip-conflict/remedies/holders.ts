@@ -1,5 +1,5 @@
 import type { Remedies } from '../../../core/remedy.ts'
-import { keepalivedLog } from '../../../runtime/explain/steps.ts'
+import { keepalivedLog } from '../../remedy-steps.ts'
 import type { conflictRules } from '../rules.ts'
 import { adverts, announce, answers, byMac, firewall, flush, onDirectors } from './steps.ts'
 

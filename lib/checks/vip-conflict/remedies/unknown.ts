@@ -1,6 +1,6 @@
 import type { Remedies } from '../../../core/remedy.ts'
 import { install } from '../../../core/systems.ts'
-import { grantAccess, onEachSystem, whoMayRead } from '../../../runtime/explain/steps.ts'
+import { grantAccess, onEachSystem, whoMayRead } from '../../remedy-steps.ts'
 import type { conflictRules } from '../rules.ts'
 
 /** The check could not find out which host holds a VIP. */

@@ -1,8 +1,8 @@
 import { parseAddress } from '../../../core/address.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
+import { findOwnAddresses, isOfLoopback } from '../../../probe/host/own-address.ts'
 import { failure } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'
-import { findOwnAddresses, isOfLoopback } from '../../../probe/questions/own-address.ts'
 import { familyOf } from '../../../runtime/cli/common.ts'
 import type { PingFacts, TargetFacts } from '../facts.ts'
 import type { PingOptions } from '../options.ts'
@@ -58,7 +58,7 @@ async function lookAtSilent(
 ): Promise<readonly TargetFacts[]> {
   const silent = targets.filter(each => isSilent(each) && !isOfLoopback(addressOf(each))).slice(0, mostLooks)
   if (silent.length === 0) return targets
-  const { findFirstHop } = await import('../../../probe/questions/first-hop.ts')
+  const { findFirstHop } = await import('../../../probe/host/first-hop.ts')
   const looks = silent.map(
     async each => [each, await findFirstHop(addressOf(each), probes, deadline)] as const,
   )

@@ -2,9 +2,9 @@ import { parseAddress } from '../../../core/address.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { quote } from '../../../core/text.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
+import { readModel } from '../../../probe/host/config-model.ts'
 import { failure, type Outcome, success } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'
-import { readModel } from '../../../probe/questions/config-model.ts'
 import { familyOf } from '../../../runtime/cli/common.ts'
 
 /** The options that name targets. */

@@ -1,6 +1,6 @@
 import { type Extras, type Finding, state } from '../../../core/finding.ts'
 import { joinWords } from '../../../core/text.ts'
-import type { OwnAddress } from '../../../probe/questions/own-address.ts'
+import type { OwnAddress } from '../../../probe/host/own-address.ts'
 
 /**
  * This host has the VIPs that it asked for: the answers do not show what clients get.

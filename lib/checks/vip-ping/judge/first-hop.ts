@@ -2,7 +2,7 @@ import { type Finding, state } from '../../../core/finding.ts'
 import type { Metric } from '../../../core/metric.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { joinWords } from '../../../core/text.ts'
-import type { FirstHop } from '../../../probe/questions/first-hop.ts'
+import type { FirstHop } from '../../../probe/host/first-hop.ts'
 import type { TargetFacts } from '../facts.ts'
 
 interface Explanation {

@@ -1,6 +1,6 @@
 import type { Remedy } from '../../../core/remedy.ts'
 import { install } from '../../../core/systems.ts'
-import { onEachSystem } from '../../../runtime/explain/steps.ts'
+import { onEachSystem } from '../../remedy-steps.ts'
 
 /** This host could not ping: the same in every check that pings. */
 export const monitoringHostRemedies = {

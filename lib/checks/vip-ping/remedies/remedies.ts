@@ -1,5 +1,5 @@
 import type { Remedies } from '../../../core/remedy.ts'
-import { grantAccess } from '../../../runtime/explain/steps.ts'
+import { grantAccess } from '../../remedy-steps.ts'
 import type { pingRules } from '../rules.ts'
 import { askedItself } from './asked-itself.ts'
 import { monitoringHostRemedies } from './monitoring-host.ts'

@@ -1,8 +1,8 @@
 import type { Table } from '../../../parsers/ipvs/table.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
+import { findOwnAddresses } from '../../../probe/host/own-address.ts'
+import { resolve } from '../../../probe/net/resolve.ts'
 import type { Probes } from '../../../probe/probes.ts'
-import { findOwnAddresses } from '../../../probe/questions/own-address.ts'
-import { resolve } from '../../../probe/resolve.ts'
 import type { OwnVip } from '../facts.ts'
 import type { Vip } from './real-servers.ts'
 
@@ -22,7 +22,7 @@ export async function findOwnVip(
   const known = await findOwnAddresses(addresses.value, probes, deadline)
   const [own, ...others] = addresses.value.map(each => known.get(each))
   if (own === undefined || others.includes(undefined)) return undefined
-  const { readProcTable } = await import('../../../probe/questions/ipvs.ts')
+  const { readProcTable } = await import('../../../probe/host/ipvs.ts')
   const found = await readProcTable(undefined, probes)
   const table = found.ok && found.value !== 'no-module' ? found.value.table : undefined
   return { ...own, ipvs: table === undefined ? 'nothing' : findForwarding(own.address, port, table) }

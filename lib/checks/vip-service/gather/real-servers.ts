@@ -1,9 +1,9 @@
 import { type Endpoint, formatEndpoint } from '../../../core/endpoint.ts'
 import { quote } from '../../../core/text.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
+import { readModel } from '../../../probe/host/config-model.ts'
 import { failure, type Outcome, success } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'
-import { readModel } from '../../../probe/questions/config-model.ts'
 
 export interface Vip {
   readonly host: string

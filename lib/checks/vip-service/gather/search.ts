@@ -1,4 +1,4 @@
-import type { HttpReply } from '../../../probe/http.ts'
+import type { HttpReply } from '../../../probe/http/http.ts'
 import type { Probes } from '../../../probe/probes.ts'
 import type { Searched } from '../facts.ts'
 import type { HttpGiven } from '../http-options.ts'

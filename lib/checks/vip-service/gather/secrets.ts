@@ -39,7 +39,7 @@ export async function makeHider(
   const headers = [...secrets.headers, ...options.header]
   const forms = [/\?(.*)/.exec(pathOf(options))?.[1], secrets.query, options.post].flatMap(each => each ?? [])
   if (headers.length + forms.length === 0) return attempt => attempt
-  const { hideEchoes, listSentSecrets } = await import('./echoes.ts')
+  const { hideEchoes, listSentSecrets } = await import('./redact.ts')
   const hide = hideEchoes(listSentSecrets(headers, forms))
   const hideIn = (text: string | undefined) => text && hide(text)
   return attempt => {

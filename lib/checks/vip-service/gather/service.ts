@@ -1,13 +1,13 @@
 import type { Endpoint } from '../../../core/endpoint.ts'
 import { type Deadline, remaining, withinSeconds } from '../../../probe/deadline.ts'
+import type { FirstHop } from '../../../probe/host/first-hop.ts'
+import { isOfLoopback } from '../../../probe/host/own-address.ts'
+import { resolve } from '../../../probe/net/resolve.ts'
 import { waitAtMost } from '../../../probe/pause.ts'
 import type { Probes } from '../../../probe/probes.ts'
-import type { FirstHop } from '../../../probe/questions/first-hop.ts'
-import { isOfLoopback } from '../../../probe/questions/own-address.ts'
-import { resolve } from '../../../probe/resolve.ts'
 import { familyOf } from '../../../runtime/cli/common.ts'
 import type { Conversation, ServiceFacts } from '../facts.ts'
-import { isUnheard } from '../unheard.ts'
+import { isUnheard } from '../no-connection.ts'
 import { findOwnVip } from './own-vip.ts'
 import { listRealServers, type RealServerOptions, type Vip } from './real-servers.ts'
 
@@ -106,6 +106,6 @@ async function lookIfSilent(
   const addresses = await resolve(host, family, deadline)
   const [address] = addresses.ok ? addresses.value : []
   if (address === undefined || isOfLoopback(address)) return undefined
-  const { findFirstHop } = await import('../../../probe/questions/first-hop.ts')
+  const { findFirstHop } = await import('../../../probe/host/first-hop.ts')
   return findFirstHop(address, probes, deadline)
 }

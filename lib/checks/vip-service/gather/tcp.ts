@@ -1,7 +1,7 @@
 import { formatEndpoint } from '../../../core/endpoint.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
+import type { TcpRequest } from '../../../probe/net/tcp.ts'
 import type { Probes } from '../../../probe/probes.ts'
-import type { TcpRequest } from '../../../probe/tcp.ts'
 import { familyOf } from '../../../runtime/cli/common.ts'
 import type { ServiceFacts, TcpAttempt } from '../facts.ts'
 import { usesTls } from '../request.ts'

@@ -1,7 +1,7 @@
 import { quote } from '../../../core/text.ts'
+import type { TlsRequest } from '../../../probe/net/tls.ts'
 import { failure, type Outcome, success } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'
-import type { TlsRequest } from '../../../probe/tls.ts'
 import type { HttpGiven } from '../http-options.ts'
 
 /** The PEM texts of a TLS connection. */

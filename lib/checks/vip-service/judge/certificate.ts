@@ -3,7 +3,7 @@ import { type Finding, group, state } from '../../../core/finding.ts'
 import { judgeMetric, type Metric } from '../../../core/metric.ts'
 import { describeRange, type Range } from '../../../core/range.ts'
 import { quote } from '../../../core/text.ts'
-import type { ConnectionFacts } from '../../../probe/connection-facts.ts'
+import type { ConnectionFacts } from '../../../probe/net/connection-facts.ts'
 import { withoutMetrics } from './verdict.ts'
 
 /** The days that a certificate must still be valid, as -C and -D give them. */

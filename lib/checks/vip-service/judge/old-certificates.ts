@@ -3,7 +3,7 @@ import { parseEndpoint } from '../../../core/endpoint.ts'
 import { type Finding, state } from '../../../core/finding.ts'
 import { worst } from '../../../core/state.ts'
 import { joinWords } from '../../../core/text.ts'
-import type { TlsFacts } from '../../../probe/connection-facts.ts'
+import type { TlsFacts } from '../../../probe/net/connection-facts.ts'
 import type { Verdict } from './verdict.ts'
 
 const rules = ['certificate-expires', 'certificate-untrusted']

@@ -1,7 +1,7 @@
 import { type Extras, type Finding, group, state } from '../../../core/finding.ts'
 import type { Metric } from '../../../core/metric.ts'
 import type { Range } from '../../../core/range.ts'
-import type { TlsFacts } from '../../../probe/connection-facts.ts'
+import type { TlsFacts } from '../../../probe/net/connection-facts.ts'
 import { type Failure, type FailureKind, isPeersFault } from '../../../probe/outcome.ts'
 
 /** The verdict on one attempt. */

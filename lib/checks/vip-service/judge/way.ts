@@ -1,7 +1,7 @@
 import { parseEndpoint } from '../../../core/endpoint.ts'
 import { type Finding, state } from '../../../core/finding.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
-import type { FirstHop } from '../../../probe/questions/first-hop.ts'
+import type { FirstHop } from '../../../probe/host/first-hop.ts'
 import { type blameOwnHost, isUnclaimed, suspectOwnHost } from '../../vip-ping/judge/first-hop.ts'
 import type { Conversation } from '../facts.ts'
 import type { TcpGiven } from '../tcp-options.ts'

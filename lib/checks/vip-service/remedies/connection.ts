@@ -1,5 +1,5 @@
 import type { Remedies } from '../../../core/remedy.ts'
-import { grantAccess } from '../../../runtime/explain/steps.ts'
+import { grantAccess } from '../../remedy-steps.ts'
 import { pingRemedies } from '../../vip-ping/remedies/remedies.ts'
 import type { serviceRules } from '../rules.ts'
 import { compareServers, onRealServer } from './steps.ts'

@@ -1,6 +1,6 @@
 import { nearest } from '../../../core/nearest.ts'
 import { rootKeywords } from '../keywords/root.ts'
-import { indexKeywords } from '../syntax/strangers.ts'
+import { indexKeywords } from '../syntax/misplaced-keywords.ts'
 
 let keywords: ReadonlyMap<string, unknown> | undefined
 

@@ -10,9 +10,9 @@ import type {
   VirtualServerDraft,
 } from '../virtual-server/draft.ts'
 import { closeVirtualServer, family } from '../virtual-server/family.ts'
-import { openVirtualServer, refuseVirtualServer } from '../virtual-server/front.ts'
 import { granularity } from '../virtual-server/granularity.ts'
 import { groupEntries } from '../virtual-server/group.ts'
+import { openVirtualServer, refuseVirtualServer } from '../virtual-server/header.ts'
 import { closeRealServer, openRealServer, refuseRealServer } from '../virtual-server/real-server.ts'
 import { sorryInhibit, sorryMethod, sorryServer } from '../virtual-server/sorry.ts'
 import { openSsl, tlsFile } from '../virtual-server/ssl.ts'

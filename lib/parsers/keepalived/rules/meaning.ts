@@ -1,6 +1,6 @@
 import type { ConfigRules } from '../../../core/config-rule.ts'
 
-/** Settings that cannot have the effect that the administrator expects: lib/parsers/keepalived/meaning.ts. */
+/** Settings that cannot have the effect that the administrator expects: lib/parsers/keepalived/lint-model.ts. */
 export const meaningRules = {
   'empty-configuration': {
     state: 'CRITICAL',

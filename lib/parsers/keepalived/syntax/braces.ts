@@ -3,10 +3,10 @@ import type { Mark } from '../../../core/mark.ts'
 import { count, quote } from '../../../core/text.ts'
 import type { RootKeywords } from '../keyword.ts'
 import { type Cause, titleOf, titleOfStatement } from './cause.ts'
+import { collectStrangers, extraBrace, type Places } from './misplaced-keywords.ts'
 import type { Reading } from './reading.ts'
-import { collectStrangers, extraBrace, type Places } from './strangers.ts'
-import { findUnclosed, type Suspect } from './suspects.ts'
 import { markOf, type TextLine } from './text-line.ts'
+import { findUnclosed, type Suspect } from './unclosed-blocks.ts'
 
 /** Blocks whose keyword is not followed by a brace. */
 export function findUnopenedBlocks({ braces }: Reading): Cause[] {

@@ -3,14 +3,14 @@ import type { RootKeywords } from '../keyword.ts'
 import { keyOf } from '../merge.ts'
 import { describeOddBrace, describeStrayBrace, findUnclosedBlocks, findUnopenedBlocks } from './braces.ts'
 import { addNote, toDiagnostic } from './cause.ts'
-import type { Reading, Stranger } from './reading.ts'
 import {
   collectStrangers,
   describeUnknownBlock,
   describeUnknownKeyword,
   indexKeywords,
   isDisplaced,
-} from './strangers.ts'
+} from './misplaced-keywords.ts'
+import type { Reading, Stranger } from './reading.ts'
 import type { TextLine } from './text-line.ts'
 
 /**

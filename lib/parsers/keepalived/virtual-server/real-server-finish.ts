@@ -1,7 +1,7 @@
 import type { Written } from '../keyword.ts'
 import type { Checker, Method, RealServer } from '../model.ts'
+import { questionOf, sourceOf } from './check-request.ts'
 import type { CheckerDraft, RealServerDraft, ServerDraft, TimingDraft, VirtualServerDraft } from './draft.ts'
-import { questionOf, sourceOf } from './question.ts'
 
 /** Returns the port that a server gets in the kernel; undefined if each service uses its own port. */
 export type PortRule = (server: ServerDraft, method: Method) => number | undefined

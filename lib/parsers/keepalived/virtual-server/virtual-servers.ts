@@ -5,9 +5,9 @@ import type { GlobalModel, RealServer, Script, VirtualServer } from '../model.ts
 import { readLines } from '../reader.ts'
 import { collect, type Report } from '../report.ts'
 import type { Statement, Tree } from '../tree.ts'
-import { reportDoubts } from './doubts.ts'
 import type { CheckerWorld, VirtualServerDraft } from './draft.ts'
 import { finishVirtualServer } from './finish.ts'
+import { reportDoubts } from './lint.ts'
 import { findTargets, isByMark, type MarkPool, stretchOf } from './target.ts'
 
 /** The part of the configuration that keepalived's checker process uses. */

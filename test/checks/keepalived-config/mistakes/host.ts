@@ -1,4 +1,4 @@
-import type { FileFacts } from '../../../../lib/probe/file-facts.ts'
+import type { FileFacts } from '../../../../lib/probe/files/file-facts.ts'
 import { failure, success } from '../../../../lib/probe/outcome.ts'
 import {
   configFiles,

@@ -3,7 +3,7 @@ import {
   findUnreported,
   readMessages,
 } from '../../../../lib/checks/keepalived-config/gather/keepalived-test.ts'
-import { readFiles } from '../../../../lib/parsers/keepalived/whole.ts'
+import { readFiles } from '../../../../lib/parsers/keepalived/read-config.ts'
 import { hmacCases, key, withHmac } from '../../../support/hmac-cases.ts'
 import { configFiles } from '../../../support/keepalived-config.ts'
 

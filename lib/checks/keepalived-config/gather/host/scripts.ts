@@ -3,7 +3,7 @@ import { quoteWord } from '../../../../core/shell-word.ts'
 import { quote } from '../../../../core/text.ts'
 import type { GlobalModel, Model } from '../../../../parsers/keepalived/model.ts'
 import { changesOf } from '../../../../parsers/keepalived/version.ts'
-import type { Changeable, FileFacts } from '../../../../probe/file-facts.ts'
+import type { Changeable, FileFacts } from '../../../../probe/files/file-facts.ts'
 import type { Outcome } from '../../../../probe/outcome.ts'
 import type { hostRules } from '../../rules.ts'
 

@@ -1,7 +1,7 @@
 import type { Diagnostic } from '../../../../core/diagnostic.ts'
 import { quote } from '../../../../core/text.ts'
 import type { Model, Script } from '../../../../parsers/keepalived/model.ts'
-import type { Changeable } from '../../../../probe/file-facts.ts'
+import type { Changeable } from '../../../../probe/files/file-facts.ts'
 import type { hostRules } from '../../rules.ts'
 import { folders, hintFor, type Look } from './scripts.ts'
 

@@ -1,6 +1,6 @@
+import type { Config } from '../../../../parsers/keepalived/read-config.ts'
+import { linesOf, readFiles } from '../../../../parsers/keepalived/read-config.ts'
 import type { ConfigFiles } from '../../../../parsers/keepalived/sources.ts'
-import type { Config } from '../../../../parsers/keepalived/whole.ts'
-import { linesOf, readFiles } from '../../../../parsers/keepalived/whole.ts'
 import type { Deadline } from '../../../../probe/deadline.ts'
 import { success } from '../../../../probe/outcome.ts'
 import type { Probes } from '../../../../probe/probes.ts'

@@ -1,7 +1,7 @@
 import { parseCounters, parseCounters6, parseStatistics } from '../../../../parsers/host/counters.ts'
+import { readSysctl } from '../../../../probe/host/sysctl.ts'
+import { readTextFile } from '../../../../probe/host/text-file.ts'
 import type { Probes } from '../../../../probe/probes.ts'
-import { readSysctl } from '../../../../probe/questions/sysctl.ts'
-import { readTextFile } from '../../../../probe/questions/text-file.ts'
 import type { PathFacts } from '../../path-facts.ts'
 
 type Asking = Pick<Probes, 'readFile'>

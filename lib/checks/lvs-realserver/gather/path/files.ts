@@ -1,6 +1,6 @@
 import type { Deadline } from '../../../../probe/deadline.ts'
+import { readTextFile } from '../../../../probe/host/text-file.ts'
 import type { Probes } from '../../../../probe/probes.ts'
-import { readTextFile } from '../../../../probe/questions/text-file.ts'
 import type { Target } from '../../facts.ts'
 import type { OpenFiles } from '../../path-facts.ts'
 

@@ -1,6 +1,6 @@
 import { holdingsOf, type Interface } from '../../../../parsers/host/interface.ts'
+import { readSysctl } from '../../../../probe/host/sysctl.ts'
 import type { Probes } from '../../../../probe/probes.ts'
-import { readSysctl } from '../../../../probe/questions/sysctl.ts'
 import type { Ipv6Facts } from '../../path-facts.ts'
 
 /** The smallest MTU with which the kernel uses IPv6 on an interface. */

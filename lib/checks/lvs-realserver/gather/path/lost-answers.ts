@@ -1,7 +1,7 @@
 import { type Deadline, remaining } from '../../../../probe/deadline.ts'
+import { readNeighbours } from '../../../../probe/host/neighbours.ts'
 import { pause } from '../../../../probe/pause.ts'
 import type { Probes } from '../../../../probe/probes.ts'
-import { readNeighbours } from '../../../../probe/questions/neighbours.ts'
 import type { LostAnswers } from '../../path-facts.ts'
 import { type Counters, compareCounters, readCounters } from './counters.ts'
 

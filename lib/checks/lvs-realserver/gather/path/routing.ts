@@ -1,7 +1,7 @@
 import { makeRouter, type RouteEntry } from '../../../../parsers/host/route-table.ts'
+import { readRoutes } from '../../../../probe/host/routes.ts'
+import { readTextFile } from '../../../../probe/host/text-file.ts'
 import type { Probes } from '../../../../probe/probes.ts'
-import { readRoutes } from '../../../../probe/questions/routes.ts'
-import { readTextFile } from '../../../../probe/questions/text-file.ts'
 
 /** The main routing tables, read from /proc: they answer most questions without a process for each address. */
 export interface Routing {

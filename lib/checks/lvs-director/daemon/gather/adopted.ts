@@ -1,0 +1,46 @@
+import type { ReadConfig } from '../../../../parsers/keepalived/read.ts'
+import type { LogLine } from '../../../../parsers/log/event.ts'
+import { entryExists, formatLoggedService } from '../../../../parsers/log/existing-entries.ts'
+import { readJiffiesRate, readProcTable } from '../../../../probe/host/ipvs.ts'
+import type { Probes } from '../../../../probe/probes.ts'
+import { compare, countUp, type ServiceDrift } from '../../../ipvs-drift/compare/compare.ts'
+import type { TablePlace } from './namespace.ts'
+
+/** With these mistakes, keepalived itself adds an entry twice. */
+const duplicates = ['duplicate-virtual-server', 'collapsed-real-server']
+
+/**
+ * Selects the lines about existing entries that did no harm, because the virtual server is as configured. keepalived logs
+ * them whenever the table has outlived it: after a kill, with --dont-release-ipvs, or after `ipvsadm --restore`.
+ * If the check cannot compare the table with the configuration, it selects none.
+ */
+export async function selectAdopted(
+  lines: readonly LogLine[],
+  { model, diagnostics }: ReadConfig,
+  place: TablePlace,
+  probes: Probes,
+): Promise<readonly LogLine[]> {
+  if (place === 'unseen' || diagnostics.some(({ rule }) => duplicates.includes(rule))) return []
+  const [found, hz] = await Promise.all([readProcTable(place, probes), readJiffiesRate(probes)])
+  if (!found.ok || found.value === 'no-module') return []
+  const { source, services } = found.value.table
+  const drift = compare(model, { source, services: [...services.values()], hz })
+  const inconsistent = new Set(drift.inconsistentTimeouts)
+  const sound = drift.services.filter(
+    each => hasOwnSettings(each) && !inconsistent.has(each.expected.service),
+  )
+  const names = new Set(sound.map(({ expected }) => formatLoggedService(expected.service)))
+  const areAllSound = sound.length === drift.services.length && !drift.excess
+  return lines.filter(({ text }) => {
+    const name = entryExists.exec(text)?.[1]
+    return name === undefined ? areAllSound : names.has(name)
+  })
+}
+
+/** A missing real server is the work of its health check. But weight 0 and a sorry server may be left from before. */
+function hasOwnSettings(service: ServiceDrift): boolean {
+  const { found, differences, strays, sorry, pairs } = service
+  if (found === undefined || differences.length > 0 || strays.length > 0) return false
+  if ((sorry?.weight ?? 0) > 0 && countUp(service) > 0) return false
+  return pairs.every(pair => pair.found === undefined || pair.differences.length === 0)
+}

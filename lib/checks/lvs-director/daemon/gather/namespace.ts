@@ -1,0 +1,31 @@
+import { type Keepalived, processOf } from '../../../../probe/host/keepalived.ts'
+import { isInNamespace, readNetwork } from '../../../../probe/host/processes.ts'
+import type { Probes } from '../../../../probe/probes.ts'
+
+/**
+ * A process of keepalived whose /proc/PID/net shows its network namespace; undefined if that is the namespace of the
+ * check.
+ */
+export async function findNamespace(
+  role: 'vrrp' | 'checkers',
+  running: Keepalived | undefined,
+  probes: Probes,
+): Promise<number | undefined> {
+  if (running === undefined) return undefined
+  const { pid } = processOf(running, role)
+  const network = pid === running.parent.pid ? running.network : await readNetwork(pid, probes)
+  return network === 'other' ? pid : undefined
+}
+
+/** The same for the IPVS table. `unseen` if no process leads there, so the check would have to run in that namespace. */
+export type TablePlace = number | 'unseen' | undefined
+
+/** @param namespace net_namespace_ipvs: keepalived has only sockets there, no process */
+export async function findTable(
+  namespace: string | undefined,
+  running: Keepalived | undefined,
+  probes: Probes,
+): Promise<TablePlace> {
+  if (namespace === undefined) return findNamespace('checkers', running, probes)
+  return (await isInNamespace(namespace, probes)) ? undefined : 'unseen'
+}

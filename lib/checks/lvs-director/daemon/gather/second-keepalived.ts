@@ -1,0 +1,69 @@
+import type { VrrpInstance } from '../../../../parsers/keepalived/model.ts'
+import type { Deadline } from '../../../../probe/deadline.ts'
+import { readModel } from '../../../../probe/host/config-model.ts'
+import type { Keepalived } from '../../../../probe/host/keepalived.ts'
+import { findOthers, type OtherKeepalived, readLaunch } from '../../../../probe/host/second-keepalived.ts'
+import { type Outcome, success } from '../../../../probe/outcome.ts'
+import type { Probes } from '../../../../probe/probes.ts'
+import type { RivalFacts } from '../../facts.ts'
+import { type DirectorOptions, usual } from '../../options.ts'
+
+type Only = Keepalived['arguments']['only']
+
+/** Finds other keepaliveds in the network namespace of this one, and what both manage. */
+export async function findRivals(
+  options: DirectorOptions,
+  running: Keepalived,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<RivalFacts | undefined> {
+  const others = await findOthers(running, probes)
+  if (others.length === 0) return undefined
+  const readClaims = (path: string | undefined, id: string | undefined, only: Only) =>
+    listClaims(path ?? usual.config, id, only, probes, deadline)
+  const own = await readClaims(options.config, options['config-id'], running.arguments.only)
+  const readShared = async ({
+    arguments: { config, configId, only },
+    contained,
+  }: OtherKeepalived): Promise<Outcome<readonly string[]> | undefined> => {
+    // A container has its own file system: the same path is another file there. A relative path begins in an unknown folder.
+    if (!own.ok || contained || config?.startsWith('/') === false) return undefined
+    const claims = await readClaims(config, configId, only)
+    if (!claims.ok) return claims
+    const shared = claims.value.map((each, kind) => each.filter(name => own.value[kind]?.includes(name)))
+    // One VIP that both have says more than the VRID that comes with it.
+    return success(shared.find(each => each.length > 0) ?? [])
+  }
+  return {
+    own: await readLaunch(running.parent, probes),
+    others: await Promise.all(
+      others.map(async other => ({
+        ...(await readLaunch(other.process, probes)),
+        shared: await readShared(other),
+      })),
+    ),
+  }
+}
+
+/** What only one keepalived of a network namespace can manage: VIPs, virtual servers and VRIDs. */
+async function listClaims(
+  path: string,
+  configId: string | undefined,
+  only: Only,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Outcome<readonly (readonly string[])[]>> {
+  const model = await readModel(path, configId, probes, deadline)
+  if (!model.ok) return model
+  const instances = only === 'checkers' ? [] : model.value.instances
+  const virtualServers = only === 'vrrp' ? [] : model.value.virtualServers
+  return success([
+    [...new Set(instances.flatMap(each => each.vips.map(({ address }) => address)))],
+    virtualServers.map(({ name }) => `virtual server ${name}`),
+    instances.map(nameRouter),
+  ])
+}
+
+function nameRouter({ vips, routerId, interface: device }: VrrpInstance): string {
+  return `VRID ${routerId?.value} on ${device?.value} (IPv${vips[0]?.family ?? 4})`
+}

@@ -1,0 +1,29 @@
+import type { LocalFacts } from '../../facts.ts'
+import { findStartTime } from '../start-time.ts'
+
+/**
+ * Whether keepalived has loaded its configuration files. `soon`: they were changed so recently that the change may wait.
+ * `unknown`: they were changed after keepalived was started, and nothing tells whether it has loaded them since.
+ */
+export type Loaded = 'yes' | 'soon' | 'no' | 'unknown'
+
+/** The start time of a process is exact to a tick, a time in the log to a second. */
+const tolerance = 2_000
+
+/** @param patience seconds that a change may wait */
+export function judgeLoaded(facts: LocalFacts, patience: number): Loaded {
+  const started = findStartTime(facts)
+  const newest = facts.expected.ok ? facts.expected.value.newest : undefined
+  if (started === undefined || newest === undefined) return 'unknown'
+  const { modified } = newest
+  const log = facts.log?.ok === true ? facts.log.value : undefined
+  const loads = [
+    started,
+    ...(log?.reloads ?? []).flatMap(({ kind, time }) => (kind === 'stop' ? [] : (time ?? []))),
+    ...(facts.reloaded?.ok === true ? [facts.reloaded.value ?? 0] : []),
+  ]
+  if (loads.some(time => time + tolerance >= modified)) return 'yes'
+  if (facts.now - modified < patience * 1000) return 'soon'
+  const completeSince = log?.knowsKeepalived === true ? log.completeSince : undefined
+  return completeSince !== undefined && completeSince <= modified ? 'no' : 'unknown'
+}

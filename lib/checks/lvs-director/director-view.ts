@@ -1,0 +1,160 @@
+import { describeAge } from '../../core/days.ts'
+import { type Finding, state } from '../../core/finding.ts'
+import { quoteWord } from '../../core/shell-word.ts'
+import type { Trouble } from '../../parsers/log/event.ts'
+import type { Keepalived } from '../../probe/host/keepalived.ts'
+import { judgeLoaded, type Loaded } from './daemon/judge/loaded.ts'
+import { findStartTime } from './daemon/start-time.ts'
+import type {
+  ExpectedFacts,
+  ExpectedInstance,
+  InstanceLog,
+  Ipv6Loss,
+  LocalFacts,
+  LogFacts,
+  NetworkFacts,
+} from './facts.ts'
+import { type DirectorOptions, usual } from './options.ts'
+import { failedScriptsOf, locateVips, type Role, roleOf, type VipPlace } from './roles/vip-locations.ts'
+import type { LastRole } from './words.ts'
+
+/** The facts, and what several rules conclude from them. */
+export interface Scene {
+  readonly facts: LocalFacts
+  readonly options: DirectorOptions
+  readonly expected: ExpectedFacts | undefined
+  readonly keepalived: Keepalived | undefined
+  /** keepalived does not run: the check could see all processes. */
+  readonly absent: boolean
+  /** Seconds since the start of keepalived. */
+  readonly age: number | undefined
+  /** Start of keepalived, in milliseconds since the epoch. */
+  readonly started: number | undefined
+  readonly loaded: Loaded
+  readonly network: NetworkFacts | undefined
+  readonly instances: readonly InstanceScene[]
+  readonly log: LogFacts | undefined
+}
+
+export interface InstanceScene {
+  readonly expected: ExpectedInstance
+  readonly places: readonly VipPlace[]
+  readonly role: Role
+  /** Interfaces that do not exist, are down or have no carrier, so that the instance is in FAULT state. */
+  readonly downInterfaces: readonly string[]
+  /** Its interface, or one of its sync group, has lost IPv6. */
+  readonly withoutIpv6: Ipv6Loss | undefined
+  readonly log: InstanceLog | undefined
+  /** Its tracked scripts that have failed and not succeeded since. */
+  readonly failedScripts: readonly Trouble[]
+  /** Its role according to the log, if its VIPs must show it by now. */
+  readonly lastRole: LastRole | undefined
+}
+
+export function setScene(facts: LocalFacts, options: DirectorOptions): Scene {
+  const expected = facts.expected.ok ? facts.expected.value : undefined
+  const keepalived = facts.keepalived.ok ? facts.keepalived.value.running : undefined
+  const network = facts.network.ok ? facts.network.value : undefined
+  const log = facts.log?.ok === true ? facts.log.value : undefined
+  const started = findStartTime(facts)
+  return {
+    facts,
+    options,
+    expected,
+    keepalived,
+    absent: facts.keepalived.ok && keepalived === undefined,
+    age: started === undefined ? undefined : (facts.now - started) / 1000,
+    started,
+    loaded: judgeLoaded(facts, options['loaded-within'] ?? usual.loadedWithin),
+    network,
+    instances: (expected?.instances ?? []).map(instance => {
+      const places = network === undefined ? [] : locateVips(instance, network.holdings)
+      const logged = log?.instances.find(each => each.instance === instance.name)
+      return {
+        expected: instance,
+        places,
+        role: roleOf(places),
+        downInterfaces: findDown(membersOf(instance, expected), network),
+        withoutIpv6: findIpv6Loss(membersOf(instance, expected), network),
+        log: logged,
+        failedScripts: log === undefined ? [] : failedScriptsOf(instance, log),
+        lastRole: findLastRole(facts, logged),
+      }
+    }),
+    log,
+  }
+}
+
+/** An instance, and those of its sync group: if one of them is in FAULT state, all are. */
+function membersOf(instance: ExpectedInstance, expected: ExpectedFacts | undefined): ExpectedInstance[] {
+  const group = expected?.groups?.find(({ members }) => members.includes(instance.name))
+  if (group === undefined) return [instance]
+  const names = new Set(group.members)
+  const others = expected?.instances.filter(({ name }) => names.has(name)) ?? []
+  return others.length === 0 ? [instance] : others
+}
+
+function findDown(instances: readonly ExpectedInstance[], network: NetworkFacts | undefined): string[] {
+  if (network === undefined) return []
+  const stateOf = (name: string) => network.interfaces.find(each => each.name === name)?.state
+  const isDown = (name: string) => [undefined, 'down', 'no-carrier'].includes(stateOf(name))
+  const found = instances.flatMap(({ interface: own, ownInterface: vmac, trackedInterfaces = [] }) => {
+    const down = [own, ...trackedInterfaces].filter(name => name !== undefined && isDown(name))
+    // keepalived creates it again if it is missing. Without the interface below, it has no carrier.
+    return vmac !== undefined && stateOf(vmac) === 'down' ? [...down, vmac] : down
+  })
+  return [...new Set(found.flatMap(name => name ?? []))]
+}
+
+function findIpv6Loss(
+  instances: readonly ExpectedInstance[],
+  network: NetworkFacts | undefined,
+): Ipv6Loss | undefined {
+  const devices = instances.flatMap(({ interface: own, vips }) =>
+    vips.flatMap(({ address, device = own }) => (address.includes(':') ? (device ?? []) : [])),
+  )
+  return network?.withoutIpv6?.find(loss => devices.includes(loss.interface))
+}
+
+/** The check reads addresses before the log: the VIPs may not show a change of role that has just happened. */
+const settling = 10
+
+function findLastRole({ now, keepalived }: LocalFacts, log: InstanceLog | undefined): LastRole | undefined {
+  if (log?.last === undefined || !keepalived.ok || keepalived.value.running === undefined) return undefined
+  const seconds = (now - log.last.time) / 1000
+  return seconds > settling ? { role: log.last.to, seconds } : undefined
+}
+
+/** The kernel has no IPVS, although virtual servers are configured. */
+export function isWithoutModule({ facts, expected }: Scene): boolean {
+  return facts.ipvs?.ok === true && facts.ipvs.value.noModule && (expected?.virtualServers ?? 0) > 0
+}
+
+/** The hint that leads to the network namespace of IPVS. */
+export function hintToEnter({ expected, keepalived }: Scene): string {
+  const name = expected?.ipvsNamespace ?? expected?.netNamespace ?? keepalived?.arguments.namespace
+  const enter =
+    name === undefined
+      ? `nsenter -t ${keepalived?.parent.pid ?? 'PID'} -n`
+      : `ip netns exec ${quoteWord(name)}`
+  return `Run the check there: ${enter} check_lvs_director`
+}
+
+/** Seconds that keepalived needs to start. */
+const startUp = 10
+
+/**
+ * Softens a difference between the configuration and this host. While keepalived starts, it is not a problem. If
+ * keepalived may not have loaded the configuration yet, the difference may be the latest change: WARNING is enough.
+ */
+export function soften(scene: Scene, finding: Finding): Finding {
+  const { age, loaded, expected, facts } = scene
+  if (finding.state === 'OK' || scene.keepalived === undefined) return finding
+  if (age !== undefined && age < startUp) {
+    return state('OK', `${finding.text}, but keepalived was started only ${describeAge(age)} ago`)
+  }
+  if (loaded === 'yes' || expected?.newest === undefined) return finding
+  const { path, modified } = expected.newest
+  const changed = `${path} was changed ${describeAge((facts.now - modified) / 1000)} ago`
+  return { ...finding, state: 'WARNING', text: `${finding.text}; ${changed} and may not be loaded` }
+}

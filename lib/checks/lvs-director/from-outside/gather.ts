@@ -1,0 +1,51 @@
+import { type Deadline, remaining, withinSeconds } from '../../../probe/deadline.ts'
+import type { ConnectionFacts } from '../../../probe/net/connection-facts.ts'
+import { askNrpeVersion } from '../../../probe/net/nrpe.ts'
+import type { TcpReply } from '../../../probe/net/tcp.ts'
+import { type Outcome, success } from '../../../probe/outcome.ts'
+import type { Probes } from '../../../probe/probes.ts'
+import { familyOf } from '../../../runtime/cli/common.ts'
+import type { RemoteFacts } from '../facts.ts'
+import { type DirectorOptions, usual } from '../options.ts'
+
+const packets = 3
+const interval = 0.2
+/** A router looks for a host for three seconds before it reports that the host is unreachable. */
+const patience = 4
+
+/** Milliseconds to find out whether a silent host answers ARP. */
+const looking = 1_500
+
+/** Pings a director and connects to a TCP port, at the same time. */
+export async function gatherRemote(
+  options: DirectorOptions,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<RemoteFacts> {
+  const { hostname: target = '', timeout } = options
+  const port = options.port ?? usual.port
+  const family = familyOf(options)
+  const endpoint = { host: target, port, family }
+  const seconds = Math.max(1, Math.min(patience, Math.floor(timeout - 0.5)))
+  const connect = () => {
+    if (!options.nrpe && port !== usual.nrpePort) return probes.tcp({ target: endpoint }, deadline)
+    return probes.tcp(askNrpeVersion(endpoint), withinSeconds(seconds, deadline))
+  }
+  const [ping, tcp] = await Promise.all([
+    probes.ping({ target, family, packets, interval, seconds, size: 56 }, deadline),
+    connect(),
+  ])
+  const facts = { ping, port, connection: connectionOf(tcp) }
+  const address = ping.ok && ping.value.received === 0 ? (ping.value.address ?? target) : undefined
+  const isSilent = !tcp.ok && tcp.connection === undefined && tcp.kind !== 'refused'
+  if (address === undefined || !isSilent || remaining(deadline) < looking) return facts
+  const { findFirstHop } = await import('../../../probe/host/first-hop.ts')
+  return { ...facts, firstHop: await findFirstHop(address, probes, deadline) }
+}
+
+/** The port is open even if the agent does not answer. Its own services report that. */
+function connectionOf(tcp: Outcome<TcpReply>): RemoteFacts['connection'] {
+  const reached = ({ address, connectMs }: ConnectionFacts) => success({ address, connectMs })
+  if (tcp.ok) return reached(tcp.value.connection)
+  return tcp.connection === undefined ? tcp : reached(tcp.connection)
+}

@@ -1,0 +1,18 @@
+import type { Deadline } from '../../probe/deadline.ts'
+import type { Probes } from '../../probe/probes.ts'
+import type { DirectorFacts } from './facts.ts'
+import type { DirectorOptions } from './options.ts'
+
+/** Reads the director itself, or with -H asks it from the monitoring host. */
+export async function gatherDirector(
+  options: DirectorOptions,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<DirectorFacts> {
+  if (options.hostname !== undefined) {
+    const { gatherRemote } = await import('./from-outside/gather.ts')
+    return { remote: await gatherRemote(options, probes, deadline) }
+  }
+  const { gatherLocal } = await import('./gather-local.ts')
+  return { local: await gatherLocal(options, probes, deadline) }
+}

@@ -1,0 +1,82 @@
+import { quoteWord } from '../../../core/shell-word.ts'
+import { findSyncDaemons, type SyncRole } from '../../../parsers/host/sync-sockets.ts'
+import type { Table } from '../../../parsers/ipvs/table.ts'
+import { readProcTable, readStatistics } from '../../../probe/host/ipvs.ts'
+import { readSysctl } from '../../../probe/host/sysctl.ts'
+import { failure, type Outcome, success } from '../../../probe/outcome.ts'
+import type { Probes } from '../../../probe/probes.ts'
+import type { TablePlace } from '../daemon/gather/namespace.ts'
+import type { ExpectedFacts, IpvsFacts, SettingsFacts } from '../facts.ts'
+
+const socketLimit = 64 * 1024 * 1024
+
+/** The table itself is too long for the facts. */
+interface FoundIpvs {
+  readonly ipvs: Outcome<IpvsFacts>
+  readonly table?: Table
+}
+
+export async function gatherTable(
+  place: TablePlace,
+  namespace: string | undefined,
+  probes: Probes,
+): Promise<FoundIpvs> {
+  const pid = place === 'unseen' ? undefined : place
+  const table = await readProcTable(pid, probes)
+  if (!table.ok) return { ipvs: table }
+  if (place === 'unseen' && table.value !== 'no-module') {
+    const text = `it is in the network namespace ${namespace} (net_namespace_ipvs)`
+    const hint = `Run the check there: ip netns exec ${quoteWord(namespace)} check_lvs_director`
+    return { ipvs: failure('denied', text, hint) }
+  }
+  const path = pid === undefined ? '/proc/net/ip_vs' : `/proc/${pid}/net/ip_vs`
+  if (table.value === 'no-module') {
+    return { ipvs: success({ from: path, noModule: true, services: 0, destinations: 0 }) }
+  }
+  const services = [...table.value.table.services.values()]
+  const ipvs = success({
+    from: path,
+    noModule: false,
+    services: services.length,
+    destinations: services.reduce((sum, { servers }) => sum + servers.length, 0),
+    traffic: await readStatistics(pid, probes),
+  })
+  return { ipvs, table: table.value.table }
+}
+
+export async function gatherSyncDaemons(
+  { group = '224.0.0.81', port = 8848 }: NonNullable<ExpectedFacts['syncDaemon']>,
+  pid: number | undefined,
+  probes: Probes,
+): Promise<Outcome<readonly SyncRole[]>> {
+  const net = pid === undefined ? '/proc/net' : `/proc/${pid}/net`
+  const content = await probes.readFile(`${net}/${group.includes(':') ? 'udp6' : 'udp'}`, socketLimit)
+  return content.ok ? success(findSyncDaemons(content.value.toString('latin1'), group, port)) : content
+}
+
+/** Reads only the settings that matter for this configuration. */
+export async function gatherSettings(
+  expected: ExpectedFacts | undefined,
+  place: TablePlace,
+  probes: Probes,
+): Promise<SettingsFacts> {
+  // /proc/sys/net always shows the network namespace of the reader.
+  if (place !== undefined) return { elsewhere: true }
+  const ask = (...words: readonly string[]) => readSysctl(['net', ...words], probes)
+  const askIf = async (number: number | undefined, ...words: readonly string[]) =>
+    (number ?? 0) > 0 ? ask(...words) : undefined
+  const [count, max] = await Promise.all([
+    ask('netfilter', 'nf_conntrack_count'),
+    ask('netfilter', 'nf_conntrack_max'),
+  ])
+  // These files are missing if the kernel does not track connections.
+  const isTracking = count.ok || count.kind !== 'missing'
+  return {
+    forward4: await askIf(expected?.natServers[4], 'ipv4', 'ip_forward'),
+    forward6: await askIf(expected?.natServers[6], 'ipv6', 'conf', 'all', 'forwarding'),
+    expireNodest: await askIf(expected?.virtualServers, 'ipv4', 'vs', 'expire_nodest_conn'),
+    expireQuiescent: await askIf(expected?.lingering?.length, 'ipv4', 'vs', 'expire_quiescent_template'),
+    conntrackCount: isTracking ? count : undefined,
+    conntrackMax: isTracking ? max : undefined,
+  }
+}

@@ -1,0 +1,124 @@
+import { type Finding, reportUnknown, state } from '../../../../core/finding.ts'
+import type { Metric } from '../../../../core/metric.ts'
+import { quoteWord } from '../../../../core/shell-word.ts'
+import { clean, count, joinWords } from '../../../../core/text.ts'
+import type { SyncRole } from '../../../../parsers/host/sync-sockets.ts'
+import { type InstanceScene, type Scene, soften } from '../../director-view.ts'
+import { restartKeepalived } from '../../words.ts'
+
+/** The IPVS table of the kernel, its sync daemon, and the way to the real servers. */
+export function judgeIpvs(scene: Scene): Finding[] {
+  return [
+    ...judgeTable(scene),
+    ...judgeOffLink(scene),
+    ...judgeSyncDaemon(scene),
+    ...judgeSyncSettings(scene),
+  ]
+}
+
+function judgeTable(scene: Scene): Finding[] {
+  const { facts, expected, keepalived, absent } = scene
+  const { ipvs } = facts
+  const configured = expected?.virtualServers ?? 0
+  if (ipvs === undefined || configured === 0) return []
+  if (!ipvs.ok) return [reportUnknown('table-unreadable', ipvs, 'the IPVS table is unknown')]
+  const { noModule, services, destinations, from } = ipvs.value
+  if (noModule) {
+    const text = `the kernel module ip_vs is not loaded, so ${configured === 1 ? 'the virtual server does not work' : `none of the ${configured} virtual servers works`}`
+    const hint = `Run: modprobe ip_vs; systemctl ${absent ? 'start' : 'restart'} keepalived. If modprobe does not find the module after a kernel update, reboot this host`
+    return [state('CRITICAL', text, { rule: 'ip-vs-missing', hint })]
+  }
+  if (services > 0) {
+    const text = `the IPVS table contains ${count(services, 'virtual server')} with ${count(destinations, 'real server')}`
+    return [state('OK', text, { details: [`the table was read from ${from}`] })]
+  }
+  // When keepalived stops, it empties the table.
+  if (absent) return []
+  if (keepalived?.arguments.only === 'vrrp') {
+    // Another keepalived may run the checkers, but then the table is not empty.
+    const text = `keepalived runs without its checkers (option --vrrp), so the IPVS table is empty, expected ${count(configured, 'virtual server')}`
+    const hint = 'Remove the option from its service: systemctl cat keepalived. Then restart it'
+    return [soften(scene, state('CRITICAL', text, { rule: 'table-empty', hint }))]
+  }
+  const text = `the IPVS table is empty, expected ${count(configured, 'virtual server')}`
+  const hint = `Run: ${restartKeepalived}. A reload does not restore the table`
+  const finding = state('CRITICAL', text, { rule: 'table-empty', hint })
+  // keepalived has a checkers process only if it had virtual servers before the last change too.
+  const hasCheckers = keepalived?.children.some(({ role }) => role === 'checkers') === true
+  return [hasCheckers && (scene.age ?? 60) >= 10 ? finding : soften(scene, finding)]
+}
+
+/** Real servers with DR behind a router. Health checks are routed there, but what clients send is not. */
+function judgeOffLink(scene: Scene): Finding[] {
+  const [first, ...others] = scene.network?.offLink ?? []
+  if (first === undefined) return []
+  const more = others.length === 0 ? '' : ` (also ${joinWords(others.map(({ address }) => address))})`
+  const [verb, effect] = first.seen ? ['is', 'get'] : ['seems to be', 'may get']
+  const text = `real server ${first.address} of ${clean(first.of)}${more} uses DR but ${verb} behind the router ${first.gateway}: clients ${effect} no answer, although health checks succeed`
+  const hint = `Check the route: ip route get ${first.address}. Move the real server to a network of both directors, or use lb_kind TUN for it`
+  const finding = state(first.seen ? 'CRITICAL' : 'WARNING', text, { rule: 'real-server-off-link', hint })
+  return [soften(scene, finding)]
+}
+
+/** The daemon changes its role shortly after the addresses have changed. */
+const settling = 10_000
+
+function judgeSyncDaemon(scene: Scene): Finding[] {
+  const { facts, expected, instances } = scene
+  const daemon = expected?.syncDaemon
+  const { syncDaemons } = facts
+  if (daemon === undefined || syncDaemons === undefined || facts.ipvs?.ok !== true) return []
+  if (facts.ipvs.value.noModule || instances.some(({ log }) => facts.now - (log?.last?.time ?? 0) < settling))
+    return []
+  if (!syncDaemons.ok) {
+    return [reportUnknown('sync-daemon-missing', syncDaemons, 'the state of the IPVS sync daemon is unknown')]
+  }
+  const running = syncDaemons.value
+  const leading = instances.find(each => each.expected.name === daemon.instance)
+  // Without an instance both daemons run all the time.
+  const needed = daemon.instance === undefined ? (['master', 'backup'] as const) : daemonsOf(leading)
+  return needed
+    .filter(role => !running.includes(role))
+    .map(role => {
+      const other = leading === undefined ? undefined : running.find(each => each !== role)
+      const problem = other === undefined ? `is not running as ${role}` : `runs as ${other}, expected ${role}`
+      const reason = leading === undefined ? '' : ` (${leading.expected.name} is ${leading.role})`
+      const text = `the IPVS sync daemon ${problem}${reason}: a failover will break open connections`
+      const stop = other === undefined ? '' : `ipvsadm --stop-daemon ${other}; `
+      const hint = `Run: ${stop}ipvsadm --start-daemon ${role} --mcast-interface ${quoteWord(daemon.interface)} --syncid ${daemon.id ?? 'ID'}`
+      return soften(scene, state('WARNING', text, { rule: 'sync-daemon-missing', hint }))
+    })
+}
+
+/** keepalived leaves a daemon alone that somebody has started by hand. A backup with ID 0 accepts all. */
+function judgeSyncSettings(scene: Scene): Finding[] {
+  const { interface: link, id } = scene.expected?.syncDaemon ?? {}
+  const isKnown = id !== undefined && scene.expected?.syncDaemon?.instance !== undefined
+  return (isKnown ? (scene.facts.path?.limits?.daemons ?? []) : []).flatMap(({ role, ...found }) => {
+    if (found.interface === link && (found.id === id || found.id === 0)) return []
+    const text = `the IPVS sync daemon uses sync ID ${found.id} on ${found.interface}, expected ${id} on ${link}: a failover will break open connections`
+    const hint = `Run: ipvsadm --stop-daemon ${role}; ipvsadm --start-daemon ${role} --mcast-interface ${quoteWord(link)} --syncid ${id}`
+    return soften(scene, state('WARNING', text, { rule: 'sync-daemon-missing', hint }))
+  })
+}
+
+/** In FAULT state any daemon may run. */
+function daemonsOf(leading: InstanceScene | undefined): readonly SyncRole[] {
+  if (leading?.role === 'MASTER') return ['master']
+  return leading?.role === 'BACKUP' && leading.log?.last?.to !== 'FAULT' ? ['backup'] : []
+}
+
+/** Counters of IPVS since they were last set to zero. */
+export function trafficMetrics({ facts }: Scene): Metric[] {
+  const traffic = facts.ipvs?.ok === true ? facts.ipvs.value.traffic : undefined
+  if (traffic?.ok !== true) return []
+  const { connections, packetsIn, packetsOut, bytesIn, bytesOut } = traffic.value
+  const counters = {
+    conns: connections,
+    inpkts: packetsIn,
+    outpkts: packetsOut,
+    inbytes: bytesIn,
+    outbytes: bytesOut,
+  }
+  return Object.entries(counters).map(([label, value]) => ({ label, value, unit: 'c' as const }))
+}

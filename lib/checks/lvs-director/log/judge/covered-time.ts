@@ -1,0 +1,39 @@
+import { describeAge } from '../../../../core/days.ts'
+import { type Finding, state } from '../../../../core/finding.ts'
+import type { Scene } from '../../director-view.ts'
+import type { LogFacts } from '../../facts.ts'
+import { usual } from '../../options.ts'
+
+/** --since, or less if the check has not read so far back. */
+export function describeWindow({ options, facts }: Scene, { cutAt }: LogFacts): string {
+  return describeAge(Math.min(options.since ?? usual.since, (facts.now - (cutAt?.keepalived ?? 0)) / 1000))
+}
+
+/** What this log cannot show. */
+export function judgeReach({ options, facts: { now }, started = now }: Scene, log: LogFacts): Finding[] {
+  const { keepalived = 0, kernel = 0 } = log.cutAt ?? {}
+  const seconds = options.since ?? usual.since
+  const needed = now - seconds * 1000
+  const onlySince = (time: number) => `the check has read only the last ${describeAge((now - time) / 1000)}`
+  const found: Finding[] = []
+  if (keepalived > needed) {
+    const text = `too many lines in ${log.from}: ${onlySince(keepalived)}, expected ${describeAge(seconds)}`
+    const action = log.isFile
+      ? 'Let syslog write the lines of keepalived to /var/log/keepalived.log'
+      : 'Find out what fills it: journalctl -u keepalived -n 100'
+    found.push(
+      state('UNKNOWN', text, { rule: 'log-unreadable', hint: `${action}. Or use a shorter --since` }),
+    )
+  } else if (keepalived > started)
+    found.push(state('OK', `${onlySince(keepalived)} of ${log.from}, not the start of keepalived`))
+  // Anybody in the network can fill it through a rule of the packet filter. That is not worth an alarm.
+  if (kernel > needed) found.push(state('OK', `too many lines of the kernel: ${onlySince(kernel)}`))
+  if (log.isFile)
+    found.push(
+      state(
+        'OK',
+        `the check cannot tell who wrote a line of ${log.from}: any local user can add one through syslog`,
+      ),
+    )
+  return found
+}

@@ -1,0 +1,14 @@
+import { type Finding, state } from '../../../../core/finding.ts'
+import type { LogFacts } from '../../facts.ts'
+
+/** Reports a log that nobody writes any more. `no errors` would then contradict it. */
+export function allowForSilence(found: readonly Finding[], { silence }: LogFacts): readonly Finding[] {
+  if (silence === undefined) return found
+  const good = found.filter(each => each.state === 'OK' && each.advice !== true)
+  const metrics = good.flatMap(each => each.metrics).map(each => ({ ...each, value: undefined }))
+  const text = `new messages of keepalived do not reach the log: ${silence.text}`
+  return [
+    ...found.filter(each => !good.includes(each)),
+    state('UNKNOWN', text, { rule: 'log-silent', hint: silence.hint, metrics }),
+  ]
+}

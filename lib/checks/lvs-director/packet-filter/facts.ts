@@ -1,0 +1,55 @@
+import type { Protocol } from '../../../core/service.ts'
+import type { Method } from '../../../parsers/keepalived/model.ts'
+import type { FirewallFacts } from '../../packet-filter/gather.ts'
+
+/** The packet filter, and what decides how its rules see the packets of IPVS. */
+export interface PacketFilterFacts {
+  readonly firewall: FirewallFacts
+  /** net.ipv4.vs.conntrack: IPVS keeps its connections in the table of connection tracking. undefined: unknown. */
+  readonly conntrack?: boolean
+  /** net.netfilter.nf_conntrack_tcp_loose: a connection may begin with any packet. undefined: unknown. */
+  readonly loose?: boolean
+  readonly services: readonly BalancedService[]
+  /** Addresses of this host that rules exclude: no client has them. */
+  readonly own?: readonly string[]
+  /** For each firewall mark that keepalived.conf balances. */
+  readonly marks?: readonly MarkFacts[]
+  /** The interface whose network has the real server. */
+  readonly links: Readonly<Record<string, string>>
+}
+
+/** Which packets get a firewall mark. */
+export interface MarkFacts {
+  readonly family: 4 | 6
+  readonly mark: number
+  /** A rule sets it. */
+  readonly isSet: boolean
+  /** Rules set it only for something that this host does not have: `interface ens192`. */
+  readonly foreign?: string
+  /** A later rule replaces it with another mark. */
+  readonly replaced?: { readonly mark: number; readonly rule: string; readonly removal: string }
+  /** Rules set it only for this port, which real servers refuse, and not for the port of the health checks. */
+  readonly refused?: number
+  /** The port that keepalived checks. */
+  readonly checked?: number
+}
+
+/** An address and port, or a firewall mark, that keepalived.conf balances. */
+export interface BalancedService {
+  readonly family: 4 | 6
+  readonly protocol: Protocol
+  readonly address?: string
+  readonly port?: number
+  readonly mark?: number
+  /** The clients that have had answers lately, if they are few. */
+  readonly clients?: readonly string[]
+  readonly servers: readonly BalancedServer[]
+}
+
+export interface BalancedServer {
+  readonly address: string
+  readonly port: number
+  /** The port that keepalived checks; undefined if it does not connect. */
+  readonly checked?: number
+  readonly method: Method
+}

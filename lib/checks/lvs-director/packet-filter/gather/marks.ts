@@ -1,0 +1,93 @@
+import { findMarkedPorts, findMarkedValues, findOverwriter } from '../../../../parsers/firewall/marks.ts'
+import { type Ruleset, removalOf } from '../../../../parsers/firewall/ruleset.ts'
+import { parseNetDev } from '../../../../parsers/host/parse-net-dev.ts'
+import type { Deadline } from '../../../../probe/deadline.ts'
+import { readLocalAddresses } from '../../../../probe/host/local-addresses.ts'
+import { parseTextFile } from '../../../../probe/host/text-file.ts'
+import type { Probes } from '../../../../probe/probes.ts'
+import type { ExpectedFacts } from '../../facts.ts'
+import type { BalancedService, MarkFacts } from '../facts.ts'
+import { mapArrivals } from '../packets-to-follow.ts'
+
+/** One real server may be down. */
+const limit = 2
+
+/**
+ * Reads which rules set the firewall marks. A rule may name another port than the health checks: then a connection shows
+ * whether the service has this port.
+ */
+export async function findMarks(
+  {
+    services,
+    instances,
+  }: { readonly services: readonly BalancedService[] } & Pick<ExpectedFacts, 'instances'>,
+  ruleset: Ruleset,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<MarkFacts[]> {
+  const marked = services.flatMap(({ mark, ...service }) => (mark === undefined ? [] : { ...service, mark }))
+  const arrivals = mapArrivals(instances)
+  const findLinks = (address: string | undefined) => {
+    const links = address === undefined ? [...arrivals.values()] : [arrivals.get(address)]
+    return links.includes(undefined) || links.length === 0 ? undefined : links.flatMap(each => each ?? [])
+  }
+  return Promise.all(
+    marked.map(async ({ family, mark, servers }) => {
+      const ports = findMarkedPorts(ruleset, family, mark)
+      const checked = servers.find(each => each.checked !== undefined)?.checked
+      const about = {
+        family,
+        mark,
+        isSet: ports === 'any' || ports.length > 0,
+        foreign: await findForeign(on => findMarkedValues(ruleset, family, mark, on), arrivals, probes),
+        replaced: findReplacement(findOverwriter(ruleset, family, mark, findLinks)),
+        ...(checked === undefined ? {} : { checked }),
+      }
+      const [first] = ports === 'any' ? [] : ports
+      const isExpected =
+        ports === 'any' ||
+        ports.some(([from, to]) => checked !== undefined && from <= checked && checked <= to)
+      if (first === undefined || checked === undefined || isExpected) return about
+      const asked = servers.slice(0, limit).map(async ({ address: host }) => {
+        const target = { host, port: first[0] }
+        const answer = await probes.tcp({ target, expect: [], all: false, maxBytes: 1, delay: 0 }, deadline)
+        return !answer.ok && answer.kind === 'refused'
+      })
+      return (await Promise.all(asked)).every(isRefused => isRefused)
+        ? { ...about, refused: first[0] }
+        : about
+    }),
+  )
+}
+
+function findReplacement(end: ReturnType<typeof findOverwriter>): MarkFacts['replaced'] {
+  if (end === undefined) return undefined
+  const { chain, rule } = end
+  return {
+    mark: end.mark,
+    rule: `${chain.table} ${chain.name}: ${rule.text}`,
+    removal: removalOf(chain, rule),
+  }
+}
+
+/** An interface was renamed, or a VIP has changed, but the rule has not. */
+async function findForeign(
+  listValues: (on: 'in' | 'address') => readonly string[],
+  vips: ReadonlyMap<string, unknown>,
+  probes: Probes,
+): Promise<string | undefined> {
+  const links = listValues('in')
+  const devices =
+    links.length === 0 ? undefined : await parseTextFile('/proc/net/dev', 16_000_000, parseNetDev, probes)
+  if (devices?.ok && links.every(name => !name.endsWith('*') && ![...devices.value].includes(name)))
+    return `interface ${links[0]}`
+  const addresses = listValues('address').map(each => each.replace(/\/(?:32|128)$/, ''))
+  if (
+    vips.size === 0 ||
+    addresses.length === 0 ||
+    addresses.some(each => vips.has(each) || /[/-]/.test(each))
+  )
+    return undefined
+  const own = await readLocalAddresses('/proc/net', probes)
+  return own.ok && addresses.every(each => !own.value.includes(each)) ? `address ${addresses[0]}` : undefined
+}

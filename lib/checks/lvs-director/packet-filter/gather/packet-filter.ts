@@ -1,0 +1,155 @@
+import { formatEndpoint } from '../../../../core/endpoint.ts'
+import type { Ruleset } from '../../../../parsers/firewall/ruleset.ts'
+import { makeRouter } from '../../../../parsers/host/route-table.ts'
+import { formatPlace } from '../../../../parsers/ipvs/connections.ts'
+import type { VirtualServer } from '../../../../parsers/keepalived/model.ts'
+import { servicesOf } from '../../../../parsers/keepalived/services.ts'
+import type { Deadline } from '../../../../probe/deadline.ts'
+import { readConnections } from '../../../../probe/host/ipvs.ts'
+import { readLocalAddresses } from '../../../../probe/host/local-addresses.ts'
+import { readAllRoutes } from '../../../../probe/host/routes.ts'
+import { readSysctl } from '../../../../probe/host/sysctl.ts'
+import type { Probes } from '../../../../probe/probes.ts'
+import { type FirewallFacts, fewClients, trimPacketFilter } from '../../../packet-filter/gather.ts'
+import type { ExpectedFacts } from '../../facts.ts'
+import type { BalancedService, PacketFilterFacts } from '../facts.ts'
+
+/** A short line of keepalived.conf may contain thousands of addresses. */
+const limit = 2_000
+
+const overTcp = ['TCP_CHECK', 'HTTP_GET', 'SSL_GET', 'SMTP_CHECK']
+
+/** The services of all virtual servers, and where IPVS forwards them. */
+export function listServices(virtualServers: readonly VirtualServer[]): BalancedService[] {
+  const found: BalancedService[] = []
+  for (const block of virtualServers) {
+    const { protocol, realServers } = block
+    for (const service of servicesOf(block)) {
+      if (found.length >= limit) return found
+      const port = service.kind === 'address' ? service.port : 0
+      const servers = realServers.map(({ address, method, port: own, checkers }) => {
+        const checked = checkers.find(({ type }) => overTcp.includes(type))?.port
+        return { address, method, port: own ?? port, checked }
+      })
+      const { family } = service
+      const about = service.kind === 'fwmark' ? { mark: service.mark } : { address: service.address, port }
+      found.push({ family, protocol, ...about, servers })
+    }
+  }
+  return found
+}
+
+/** Keeps the rules that matter for this configuration. */
+export async function selectPacketFilter(
+  read: FirewallFacts,
+  { services = [], instances, syncDaemon }: Pick<ExpectedFacts, 'services' | 'instances' | 'syncDaemon'>,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<PacketFilterFacts> {
+  if (read === 'not asked' || !read.ok) return { firewall: read, services: [], links: {} }
+  const [conntrack, loose, own] = await Promise.all([
+    readSysctl(['net', 'ipv4', 'vs', 'conntrack'], probes),
+    readSysctl(['net', 'netfilter', 'nf_conntrack_tcp_loose'], probes),
+    findOwnSources(read.value.ruleset, probes),
+  ])
+  const placed = await placeMarks(services, instances, read.value.ruleset)
+  const namesClients = read.value.ruleset.some(({ rules }) =>
+    rules.some(({ conditions }) => conditions.some(({ on }) => on === 'source')),
+  )
+  const facts: PacketFilterFacts = {
+    firewall: read,
+    ...(conntrack.ok ? { conntrack: conntrack.value !== 0 } : {}),
+    ...(loose.ok ? { loose: loose.value !== 0 } : {}),
+    services: namesClients ? await addClients(placed, probes) : placed,
+    ...(own.length === 0 ? {} : { own }),
+    links: await findLinks(services, probes),
+  }
+  const hasMarks = services.some(({ mark }) => mark !== undefined)
+  const marks = hasMarks
+    ? await (await import('./marks.ts')).findMarks(
+        { services, instances },
+        read.value.ruleset,
+        probes,
+        deadline,
+      )
+    : undefined
+  if (read.value.ruleset.reduce((sum, { rules }) => sum + rules.length, 0) < 2 * services.length) {
+    // So few rules are smaller than the services in the facts, and faster to follow than to select.
+    return { ...facts, marks }
+  }
+  const { listAdverts, listCopies, listJourneys } = await import('../packets-to-follow.ts')
+  const journeys = [
+    ...listJourneys(facts, instances),
+    ...listAdverts(instances, 'in'),
+    ...listCopies(syncDaemon),
+  ]
+  return { ...facts, marks, firewall: await trimPacketFilter(read, journeys) }
+}
+
+/** Only the rules that set a firewall mark show the VIP and the port of its service. */
+async function placeMarks(
+  services: readonly BalancedService[],
+  instances: ExpectedFacts['instances'],
+  ruleset: Ruleset,
+): Promise<BalancedService[]> {
+  const { findMarkedPackets } = await import('../../../../parsers/firewall/marks.ts')
+  const vips = new Set(instances.flatMap(each => each.vips.map(({ address }) => address)))
+  return services.map(service => {
+    if (service.mark === undefined) return service
+    const found = findMarkedPackets(ruleset, service.family, service.mark).find(
+      ({ address = '', protocol }) => vips.has(address) && protocol === 'tcp',
+    )
+    return found?.port === undefined
+      ? service
+      : { ...service, protocol: 'TCP', address: found.address, port: found.port }
+  })
+}
+
+async function addClients(services: readonly BalancedService[], probes: Probes): Promise<BalancedService[]> {
+  const connections = await readConnections(undefined, probes)
+  const answered = connections.ok ? connections.value.filter(({ state }) => state !== 'SYN_RECV') : []
+  const groups = [...Map.groupBy(answered, ({ virtual }) => virtual)]
+  const known = new Map(
+    groups.map(([virtual, own]) => [formatPlace(virtual), new Set(own.map(({ client }) => client))]),
+  )
+  return services.map(service => {
+    const clients = known.get(formatEndpoint(service.address ?? '', service.port))
+    if (clients === undefined || clients.size > fewClients || service.protocol !== 'TCP') return service
+    return { ...service, clients: [...clients].map(formatPlace) }
+  })
+}
+
+/**
+ * Addresses of this host that a rule excludes, as in `! -s 192.0.2.2 -j DROP`: such a rule is about all clients. Others do not
+ * matter, and a director may have hundreds.
+ */
+async function findOwnSources(ruleset: Ruleset, probes: Pick<Probes, 'readFile'>): Promise<string[]> {
+  const excluded = new Set(
+    ruleset.flatMap(({ rules }) =>
+      rules.flatMap(({ conditions }) =>
+        conditions.flatMap(each =>
+          each.on === 'source' && each.not === true
+            ? each.values.map(value => value.replace(/\/(?:32|128)$/, ''))
+            : [],
+        ),
+      ),
+    ),
+  )
+  if (excluded.size === 0) return []
+  const own = await readLocalAddresses('/proc/net', probes)
+  return own.ok ? own.value.filter(address => excluded.has(address)) : []
+}
+
+async function findLinks(
+  services: readonly BalancedService[],
+  probes: Pick<Probes, 'readFileStart'>,
+): Promise<PacketFilterFacts['links']> {
+  const servers = [...new Set(services.flatMap(each => each.servers.map(({ address }) => address)))]
+  const findEntry = makeRouter(await readAllRoutes(probes))
+  return Object.fromEntries(
+    servers.flatMap(server => {
+      const device = findEntry(server)?.device
+      return device === undefined ? [] : [[server, device] as const]
+    }),
+  )
+}

@@ -1,0 +1,40 @@
+import type { Remedies } from '../../../core/remedy.ts'
+import { showTable } from '../../remedy-steps.ts'
+import type { directorRules } from '../rules.ts'
+
+/** What only a director can have. */
+export const markRemedies = {
+  'mark-missing': {
+    means:
+      'The virtual server gets only packets with its firewall mark, and no rule sets it. Clients are refused, or get no answer.',
+    confirm: [
+      {
+        run: 'iptables -t mangle -S PREROUTING',
+        text: 'There should be a rule with -j MARK for each VIP and port.',
+      },
+      { run: 'nft list ruleset', text: 'The same with nftables: meta mark set.' },
+      showTable,
+    ],
+    fix: [
+      {
+        run: 'iptables -t mangle -A PREROUTING -d VIP -p tcp --dport PORT -j MARK --set-mark 1',
+        text: 'Use the VIP and port of the service, and the mark from the alarm instead of 1. For IPv6: ip6tables.',
+      },
+      {
+        text: 'Add the rule to the file of the packet filter on both directors: a reload of the firewall removes it.',
+      },
+    ],
+  },
+  'real-server-filtered': {
+    means:
+      'The packet filter of this director drops the health checks of a real server, or the answers to them. keepalived removes the real server, although it is well.',
+    confirm: [
+      { run: 'iptables -S', text: 'It shows the rule in the alarm.' },
+      { run: 'journalctl -u keepalived -n 50', text: 'The health checks of the real server time out.' },
+    ],
+    fix: [
+      { text: 'Run the command from the hint of the alarm.' },
+      { text: 'Change the file of the packet filter too, or the program that manages it.' },
+    ],
+  },
+} as const satisfies Partial<Remedies<typeof directorRules>>

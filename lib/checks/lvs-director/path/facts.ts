@@ -1,0 +1,153 @@
+import type { Neighbour } from '../../../parsers/host/neighbour.ts'
+import type { Route } from '../../../parsers/host/route.ts'
+import type { IpvsLimits } from '../../../probe/host/ipvs-limits.ts'
+import type { Outcome } from '../../../probe/outcome.ts'
+import type { SlowLink } from '../../slow-link/gather.ts'
+
+/** The way of a packet through this director: from the client to the real server, and what comes back. */
+export interface PathFacts {
+  /** How many clients get answers. Only if this host has VIPs. */
+  readonly answers?: Outcome<readonly VirtualAnswers[]>
+  /** Some of the real servers to which a packet may find no way. */
+  readonly ways?: readonly WayFacts[]
+  /** Pings to real servers, if some of them got lost. */
+  readonly losses?: readonly PingLoss[]
+  readonly cables?: readonly Cable[]
+  /** Interfaces to clients and real servers that lose or delay packets. */
+  readonly slow?: readonly SlowLink[]
+  /** Interfaces on which nothing arrives. */
+  readonly silentLinks?: readonly string[]
+  /** Another host that answers ARP for an address of this one. */
+  readonly twin?: { readonly address: string; readonly mac: string }
+  /** VIPs without their local route. */
+  readonly unrouted?: readonly { readonly address: string; readonly interface: string | undefined }[]
+  readonly wayBack?: WayBack
+  readonly settings?: PathSettings
+  /** Only if the check may read more than other users. */
+  readonly limits?: IpvsLimits
+  readonly reversePath?: ReversePathLoss
+}
+
+/** Fewer connections without an answer may be by chance. */
+export const enough = 3
+/** If other real servers have answered the same clients at that time, it is less likely. */
+export const enoughWitnessed = 2
+
+/** The connections of clients to one virtual server. */
+export interface VirtualAnswers {
+  /** `192.0.2.10:80` */
+  readonly virtual: string
+  /** The number of clients without an answer, of those that had one before. 0 shortly after the last answer. */
+  readonly regulars: number
+  /** One such client, even then. */
+  readonly regular?: string
+  /** How IPVS forwards them. */
+  readonly method?: string
+  /** How many of them other virtual servers answer at the same time. */
+  readonly answeredElsewhere: number
+  /** Connections of which IPVS got only the first and the last packet. */
+  readonly cut: number
+  readonly servers: readonly ServerAnswers[]
+}
+
+export interface ServerAnswers {
+  readonly address: string
+  /** Connections of the last half minute without an answer for three seconds, all later than the last one with an answer. */
+  readonly unanswered: number
+  /** How many of them are from clients to whom other real servers of this virtual server answer at the same time. */
+  readonly witnessed: number
+  /** The number of their clients. */
+  readonly clients: number
+  /** The same for connections that may still get an answer. */
+  readonly pending: number
+  /** Clients with an answer in the last minute. */
+  readonly answeredClients: number
+  /** Clients without an answer in the last minute, whenever the last answer was. */
+  readonly lostClients: number
+}
+
+/** What the kernel does with packets to a real server. */
+export interface WayFacts {
+  readonly address: string
+  /** It gets clients: its weight in the IPVS table is above 0. */
+  readonly isUsed: boolean
+  readonly route: Outcome<Route>
+  /** The entry of the main routing table that decides it: `192.0.2.22/32`; undefined if another table does. */
+  readonly entry?: string
+  /** The interface whose network contains it; undefined if it is behind a router. */
+  readonly network?: {
+    readonly interface: string
+    readonly isRunning: boolean
+    /** It sends no ARP requests, although it could. */
+    readonly isWithoutArp: boolean
+  }
+  readonly neighbour?: Neighbour
+  /** It answers ping. Only asked if the neighbour entry is permanent. */
+  readonly isAlive?: boolean
+  /** This host has the address too, but not as its own one. */
+  readonly isHere?: true
+}
+
+/** Settings of the kernel with which a packet gets lost. Each is undefined if it does not matter here, or is unknown. */
+export interface PathSettings {
+  /** net.ipv4.vs.drop_packet: 3 drops new connections all the time, 2 while the memory is low. */
+  readonly dropPacket?: number
+  /** net.ipv4.vs.am_droprate: with 3, one of so many is dropped. */
+  readonly dropRate?: number
+  /** net.ipv4.vs.drop_entry: 3 forgets connections that have just begun all the time, 2 while the memory is low. */
+  readonly dropEntry?: number
+  /** net.ipv4.vs.backup_only: IPVS forwards nothing while the sync daemon runs as backup. */
+  readonly backupOnly?: number
+  /** arp_ignore of the interfaces of instances, if it is not 0. */
+  readonly arpIgnore?: readonly { readonly interface: string; readonly value: number }[]
+  /** net.ipv4.icmp_echo_ignore_all */
+  readonly ignoresPings?: boolean
+  /** The number of ports that this host may use for its own connections. */
+  readonly localPorts?: number
+  /** How many more there would be without net.ipv4.ip_local_reserved_ports. */
+  readonly reservedPorts?: number
+  /** Interfaces to real servers behind NAT that do not forward packets. */
+  readonly notForwarding?: readonly string[]
+}
+
+/** rp_filter drops packets of clients. */
+export interface ReversePathLoss {
+  /** They arrive here. */
+  readonly interface: string
+  /** The route to these clients. */
+  readonly network: string
+  /** The interface of that route. */
+  readonly via: string
+  /** The number of packets in a second. 0 if no client has sent any, but one is known to be there. */
+  readonly dropped: number
+}
+
+export interface PingLoss {
+  readonly address: string
+  readonly sent: number
+  readonly received: number
+}
+
+/** The cables and switches between this host and a real server that answers ping. */
+export interface Cable {
+  readonly address: string
+  /** The interface that leads there, and its MTU. */
+  readonly link: string
+  readonly mtu: number
+  /** Small pings arrive, but none of full size. */
+  readonly losesLarge?: true
+  /** The time of the fastest answer, if all are slow. */
+  readonly delayMs?: number
+  readonly loss?: Omit<PingLoss, 'address'>
+}
+
+/** Where answers of a real server behind NAT end. */
+export interface WayBack {
+  readonly client: string
+  readonly server: string
+  /** The interface on which they should arrive. */
+  readonly link: string
+  readonly end: 'same network' | 'dropped' | 'nobody'
+  /** The router or interface where nobody receives them. */
+  readonly via?: string
+}

@@ -1,0 +1,164 @@
+import { type Connection, formatPlace } from '../../../../parsers/ipvs/connections.ts'
+import type { ServerAnswers, VirtualAnswers } from '../facts.ts'
+
+/**
+ * Seconds for which the kernel keeps a connection after the last packet of its client (tcp_timeouts in ip_vs_proto_tcp.c).
+ * ipvsadm --set changes those of ESTABLISHED and FIN_WAIT.
+ */
+const usualTimes: Readonly<Record<string, number>> = {
+  SYN_RECV: 60,
+  ESTABLISHED: 900,
+  FIN_WAIT: 120,
+  TIME_WAIT: 120,
+  CLOSE_WAIT: 60,
+  LAST_ACK: 30,
+  CLOSE: 10,
+}
+/** A client answers a SYN-ACK at once. After so many seconds it has not got one. */
+const patience = 3
+/** Seconds between two connections of a client that count as the same time. */
+const nearby = 30
+/** The same for different virtual servers, after which the client may have lost its network. */
+const atOnce = 8
+/** Seconds after which a lost connection proves nothing: somebody may have fixed the cause. */
+const recently = 30
+/** Seconds. */
+const lately = 60
+/**
+ * A real server repeats a lost SYN-ACK within so many seconds. After a repair it arrives, and the client resets the old connection.
+ * IPVS keeps SYN_RECV then, but starts its time again: the connection looks newer than the first good ones.
+ */
+const repeatedWithin = 17
+
+interface Attempt {
+  readonly client: string
+  readonly server: string
+  readonly isAnswered: boolean
+  /** It has no answer, and it is too old to get one. */
+  readonly isLost: boolean
+  readonly isCut: boolean
+  /** Seconds since the last packet of the client. */
+  readonly age: number
+}
+
+export function keyOf({ client, port, virtual }: Connection): string {
+  return `${client} ${port} ${virtual}`
+}
+
+/**
+ * Counts for each virtual server and real server how many clients get an answer. With DR and TUN, the director only sees
+ * what clients send: after an answer they send more, and the connection leaves the state SYN_RECV. Without NAT, it becomes
+ * TIME_WAIT only if the packet after that is a FIN (tcp_states in ip_vs_proto_tcp.c): all others have got lost on the way to
+ * IPVS.
+ * @param behindNat the addresses of real servers whose answers pass this director
+ * @param waiting the keys of connections that had no answer a few seconds ago
+ */
+export function countAnswers(
+  connections: readonly Connection[],
+  behindNat: ReadonlySet<string> = new Set(),
+  waiting: ReadonlySet<string> = new Set(),
+): VirtualAnswers[] {
+  const times = findTimes(connections)
+  const places = new Map<string, string>()
+  const nameOf = (place: string) => {
+    const name = places.get(place) ?? formatPlace(place)
+    places.set(place, name)
+    return name
+  }
+  const readAttempt = (connection: Connection): Attempt => {
+    const { client, state, left } = connection
+    const server = nameOf(connection.server)
+    const age = Math.max(0, (times.get(state) ?? left) - left)
+    const isCut = state === 'TIME_WAIT' && !behindNat.has(server)
+    const isAnswered = state !== 'SYN_RECV' && !isCut
+    const isLost = isCut || (!isAnswered && (age >= patience || waiting.has(keyOf(connection))))
+    return { client, server, isAnswered, isLost, isCut, age }
+  }
+  // Most virtual servers answer all their clients.
+  const doubtful = new Set<string>()
+  const waits = new Set<string>()
+  for (const { state, virtual, client } of connections) {
+    if (state !== 'SYN_RECV' && state !== 'TIME_WAIT') continue
+    doubtful.add(virtual)
+    waits.add(client)
+  }
+  const concerned: Connection[] = []
+  const elsewhere = new Map<string, number>()
+  for (const connection of connections) {
+    const { virtual, client } = connection
+    if (doubtful.has(virtual)) concerned.push(connection)
+    else if (waits.has(client))
+      elsewhere.set(client, Math.min(readAttempt(connection).age, elsewhere.get(client) ?? lately))
+  }
+  return [...Map.groupBy(concerned, ({ virtual }) => virtual)]
+    .map(([virtual, own]) => countForOne(nameOf(virtual), own.map(readAttempt), elsewhere))
+    .filter(({ servers }) => servers.some(each => each.unanswered + each.pending > 0))
+}
+
+/** If somebody has changed the times, the youngest connection in each state shows the real one. */
+function findTimes(connections: readonly Connection[]): ReadonlyMap<string, number> {
+  const longest = new Map<string, number>()
+  for (const { state, left } of connections) longest.set(state, Math.max(left, longest.get(state) ?? 0))
+  return new Map(
+    [...longest].map(([state, left]) => {
+      const usual = usualTimes[state] ?? left
+      const isUsual =
+        !['ESTABLISHED', 'FIN_WAIT'].includes(state) ||
+        (left <= usual && left > Math.max(usual / 2, usual - lately))
+      return [state, isUsual ? usual : left]
+    }),
+  )
+}
+
+/** @param elsewhere clients of virtual servers that answer everybody, with the seconds since their last packet */
+function countForOne(
+  virtual: string,
+  attempts: readonly Attempt[],
+  elsewhere: ReadonlyMap<string, number>,
+): VirtualAnswers {
+  const servers = [...Map.groupBy(attempts, ({ server }) => server)].map(([server, all]) => {
+    const answered = all.filter(({ isAnswered }) => isAnswered)
+    const last = answered.reduce((least, { age }) => Math.min(least, age), Number.POSITIVE_INFINITY)
+    const since = all.filter(({ isAnswered, age }) => !isAnswered && age < Math.min(last, recently))
+    return { server, all, answered, since, last }
+  })
+  const known = Map.groupBy(
+    servers.flatMap(({ answered }) => answered),
+    ({ client }) => client,
+  )
+  const well = new Set(servers.flatMap(({ server, since }) => (since.length === 0 ? [server] : [])))
+  const isWitness = ({ client, age }: Attempt) =>
+    known.get(client)?.some(other => well.has(other.server) && other.age <= age + nearby) === true
+  const describe = ({ server, all, answered, since }: (typeof servers)[number]): ServerAnswers => {
+    const lost = since.filter(({ isLost }) => isLost)
+    return {
+      address: server,
+      unanswered: lost.length,
+      witnessed: lost.filter(isWitness).length,
+      clients: countClients(lost),
+      pending: since.length - lost.length,
+      answeredClients: countClients(answered.filter(({ age }) => age <= lately)),
+      lostClients: countClients(all.filter(({ isLost }) => isLost)),
+    }
+  }
+  const lost = servers.flatMap(({ since }) => since.filter(({ isLost }) => isLost))
+  const regular = lost.filter(({ client }) => known.has(client))
+  const lastAnswer = servers.reduce((least, { last }) => Math.min(least, last), Number.POSITIVE_INFINITY)
+  const isNew = lost.some(({ isCut, age }) => isCut || age + repeatedWithin < lastAnswer)
+  return {
+    virtual,
+    cut: lost.filter(({ isCut }) => isCut).length,
+    regulars: isNew ? countClients(regular) : 0,
+    regular: regular[0] && formatPlace(regular[0].client),
+    answeredElsewhere: countClients(
+      regular.filter(
+        ({ client, age }) => (elsewhere.get(client) ?? Number.POSITIVE_INFINITY) <= age + atOnce,
+      ),
+    ),
+    servers: servers.map(describe),
+  }
+}
+
+function countClients(attempts: readonly Attempt[]): number {
+  return new Set(attempts.map(({ client }) => client)).size
+}

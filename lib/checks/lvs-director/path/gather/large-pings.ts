@@ -1,0 +1,83 @@
+import type { RouteEntry } from '../../../../parsers/host/route-table.ts'
+import { type Deadline, remaining } from '../../../../probe/deadline.ts'
+import { readLink } from '../../../../probe/host/link.ts'
+import type { PingReply } from '../../../../probe/net/ping.ts'
+import type { Probes } from '../../../../probe/probes.ts'
+import type { RealServer } from '../../facts.ts'
+import type { Cable } from '../facts.ts'
+
+type Asking = Pick<Probes, 'ping' | 'readFile'>
+
+/** Each ping is a process, and it costs more after a large configuration. In a large cluster, the pings mainly test the switch. */
+const limitFor = (hosts: number) => (hosts > 50 ? 2 : 6)
+/** Milliseconds for which the same real servers are asked: the retries of a monitoring system must find the same problem. */
+const period = 600_000
+/** Bytes in the largest packets of clients. */
+const usual = 1500
+/** Packet filters often limit pings to one a second after the first five. */
+const few = 4
+/** A network that spans two data centres needs a tenth of this. */
+const slowMs = 150
+/** Milliseconds that all pings to one host, and the rest of the check, need. */
+const needed = 6_000
+
+/** Health checks are small, and TCP repeats what gets lost. Pings of full size show what the network does to packets of clients. */
+export async function testCables(
+  servers: readonly RealServer[],
+  findRoute: (address: string) => RouteEntry | undefined,
+  probes: Asking,
+  deadline: Deadline,
+): Promise<Cable[]> {
+  if (remaining(deadline) < needed) return []
+  // Both families use the same cable.
+  const four = servers.filter(({ address }) => !address.includes(':'))
+  const all = [...new Set((four.length > 0 ? four : servers).map(({ address }) => address))]
+  const limit = limitFor(all.length)
+  const from = all.length > limit ? (Math.floor(deadline.today() / period) * limit) % all.length : 0
+  const asked = [...all.slice(from), ...all.slice(0, from)].slice(0, limit).map(async address => {
+    const { device, hasGateway } = findRoute(address) ?? {}
+    // A router tells the sender that a packet is too large.
+    return device === undefined || hasGateway ? [] : testCable(address, device, probes, deadline)
+  })
+  return (await Promise.all(asked)).flat()
+}
+
+async function testCable(
+  address: string,
+  link: string,
+  probes: Asking,
+  deadline: Deadline,
+): Promise<Cable[]> {
+  const read = async (file: string) => Number(await readLink(link, file, probes))
+  const countRefused = async () =>
+    (await read('statistics/rx_dropped')) + (await read('statistics/rx_errors'))
+  const ping = async (
+    bytes: number,
+    packets: number,
+    seconds = 1,
+  ): Promise<Partial<PingReply> | undefined> => {
+    const size = bytes - (address.includes(':') ? 48 : 28)
+    const reply = await probes.ping({ target: address, packets, interval: 0.2, seconds, size }, deadline)
+    // If the driver refuses all packets, ping prints no valid summary.
+    if (!reply.ok) return reply.kind === 'malformed' ? { received: 0 } : undefined
+    return reply.value.notices.length === 0 ? reply.value : undefined
+  }
+  const [mtu, refused] = [await read('mtu'), await countRefused()]
+  const about = { address, link, mtu }
+  const first = await ping(usual, few)
+  if (first === undefined) return []
+  if (first.received === 0) {
+    // The host may be down or ignore pings, or a bad cable may lose any packet.
+    const isSize = (await ping(84, 3))?.received === 3 && (await ping(usual, few))?.received === 0
+    // In a network with a smaller MTU the pings are fragments, which many filters drop. Only answers that this host refuses count.
+    return isSize && (mtu >= usual || (await countRefused()) - refused >= few)
+      ? [{ ...about, losesLarge: true }]
+      : []
+  }
+  if (first.received === first.sent && (first.rtmin ?? 0) < slowMs) return [about]
+  const { sent = 0, received = 0, rtmin = 0, rtmax = 0 } = (await ping(usual, 12, 3)) ?? {}
+  if (rtmin >= slowMs) return [{ ...about, delayMs: Math.round(rtmin) }]
+  // A limit for pings lets only a few pass. Late answers look like lost ones.
+  const isLossy = sent - received >= 2 && received > sent * 0.45 && rtmax < slowMs
+  return [isLossy ? { ...about, loss: { sent, received } } : about]
+}

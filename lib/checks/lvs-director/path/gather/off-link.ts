@@ -1,0 +1,78 @@
+import { isInSubnet, networkOf } from '../../../../core/subnet.ts'
+import type { Interface } from '../../../../parsers/host/interface.ts'
+import { makeRouter } from '../../../../parsers/host/route-table.ts'
+import type { Deadline } from '../../../../probe/deadline.ts'
+import { readRoute } from '../../../../probe/host/iproute.ts'
+import { readAllRoutes } from '../../../../probe/host/routes.ts'
+import type { Probes } from '../../../../probe/probes.ts'
+import type { OffLink, RealServer } from '../../facts.ts'
+
+/** If a whole network is behind a router, a few of its real servers show it. */
+const limit = 8
+
+/**
+ * Finds the real servers behind a router. With DR, the kernel sends packets for the VIP to the MAC address of the next hop
+ * (ip_vs_dr_xmit() in Linux's ip_vs_xmit.c), and a router sends them back. Real servers in the network of an interface are
+ * fine; for the others, the check reads the route.
+ */
+export async function findOffLink(
+  servers: readonly RealServer[],
+  interfaces: readonly Interface[],
+  probes: Probes,
+  deadline: Deadline,
+): Promise<OffLink[]> {
+  const networks = new Set<string | undefined>()
+  const prefixes = new Set<number>()
+  for (const { address, prefix } of interfaces.flatMap(each => each.addresses)) {
+    networks.add(networkOf(address, prefix))
+    prefixes.add(prefix)
+  }
+  const isNear = (address: string) => [...prefixes].some(prefix => networks.has(networkOf(address, prefix)))
+  const direct = servers.filter(({ method }) => method === 'DR')
+  const far = direct.filter(({ address }) => !isNear(address))
+  const others = [...(await findDetours(direct, probes)), ...far].slice(0, limit)
+  const found = await Promise.all(others.map(server => findRouter(server, probes, deadline)))
+  return found.flatMap(each => each ?? []).toSorted((one, other) => Number(other.seen) - Number(one.seen))
+}
+
+const most = 1_000
+
+/** Real servers that are near, but have a route of their own through a router. */
+async function findDetours(servers: readonly RealServer[], probes: Probes): Promise<RealServer[]> {
+  const routes = await readAllRoutes(probes)
+  const near = routes.filter(({ hasGateway, device }) => !hasGateway && device !== undefined)
+  // Hardly any host has a router for a part of one of its networks. A router of the Internet has too many routes to look.
+  if (routes.length > most) return []
+  const suspects = routes.filter(
+    ({ hasGateway, network, prefix }) =>
+      hasGateway &&
+      near.some(
+        each =>
+          each.prefix < prefix &&
+          isInSubnet(network.replace(/\/.*/, ''), each.network.replace(/\/.*/, ''), each.prefix),
+      ),
+  )
+  const findEntry = makeRouter(routes)
+  return suspects.length === 0
+    ? []
+    : servers.filter(({ address }) => suspects.some(each => each === findEntry(address)))
+}
+
+/**
+ * Returns undefined without a router between them. It does so without a route too: the health check then fails, and
+ * check_ipvs_drift reports that.
+ */
+async function findRouter(
+  server: RealServer,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<OffLink | undefined> {
+  const route = await readRoute(server.address, probes, deadline)
+  if (!route.ok || route.value.gateway === undefined) return undefined
+  // With a TTL of 1, a router drops the packet. If the next hop is the real server itself, it answers.
+  const request = { target: server.address, packets: 1, interval: 1, seconds: 1, size: 56, ttl: 1 }
+  const ping = await probes.ping(request, deadline)
+  if (ping.ok && ping.value.received > 0) return undefined
+  const seen = ping.ok && ping.value.notices.some(({ text }) => /exceeded|hop limit/i.test(text))
+  return { address: server.address, of: server.of, gateway: route.value.gateway, seen }
+}

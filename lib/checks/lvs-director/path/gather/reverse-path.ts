@@ -1,0 +1,86 @@
+import { isInSubnet } from '../../../../core/subnet.ts'
+import { parseCounters } from '../../../../parsers/host/counters.ts'
+import type { RouteEntry } from '../../../../parsers/host/route-table.ts'
+import type { Deadline } from '../../../../probe/deadline.ts'
+import { readNeighbours } from '../../../../probe/host/neighbours.ts'
+import { readRoutes } from '../../../../probe/host/routes.ts'
+import { readSysctl } from '../../../../probe/host/sysctl.ts'
+import { readTextFile } from '../../../../probe/host/text-file.ts'
+import { pause } from '../../../../probe/pause.ts'
+import type { Probes } from '../../../../probe/probes.ts'
+import type { Holding } from '../../facts.ts'
+import type { ReversePathLoss } from '../facts.ts'
+
+/** Milliseconds between two looks at the counter. */
+const interval = 1_000
+
+/**
+ * With rp_filter 1, the kernel drops packets that arrive on another interface than the one to which their answers would go.
+ * Strangers send such packets all the time. So the check only looks further if a route leads hosts in the network of a VIP
+ * away from its interface. Either the kernel knows from before that such a host is there, or its counter rises. It does not
+ * count ARP requests, which it drops too.
+ */
+export async function findReversePathLoss(
+  vips: readonly Holding[],
+  probes: Pick<Probes, 'readFile' | 'readFileStart' | 'command' | 'thisHost'>,
+  deadline: Deadline,
+): Promise<ReversePathLoss | undefined> {
+  const names = vips.flatMap(({ address, interface: name }) => (address.includes(':') ? [] : (name ?? [])))
+  const devices = [...new Set(names)]
+  const routes = devices.length === 0 ? undefined : await readRoutes(4, probes)
+  if (routes?.ok !== true) return undefined
+  for (const device of devices) {
+    const detour = findDetour(device, routes.value)
+    if (detour?.device === undefined || !(await isStrict(device, probes))) continue
+    const loss = { interface: device, network: detour.network, via: detour.device }
+    if (detour.prefix > 0 && (await isNeighbourThere(loss, probes, deadline))) return { ...loss, dropped: 0 }
+    const before = await countDrops(probes)
+    if (before === undefined || before === 0) continue
+    await pause(interval, deadline)
+    const dropped = ((await countDrops(probes)) ?? before) - before
+    if (dropped > 0) return { ...loss, dropped }
+  }
+  return undefined
+}
+
+/** A route into the network of the interface, or the default route, that leads through another interface. */
+function findDetour(name: string, routes: readonly RouteEntry[]): RouteEntry | undefined {
+  const own = routes.filter(({ device, hasGateway, prefix }) => device === name && !hasGateway && prefix < 32)
+  const others = routes.filter(({ device }) => device !== undefined && device !== name)
+  const inside = others.find(({ network, prefix }) =>
+    own.some(
+      each =>
+        each.prefix < prefix &&
+        isInSubnet(network.replace(/\/.*/, ''), each.network.replace(/\/.*/, ''), each.prefix),
+    ),
+  )
+  const hasDefault = routes.some(({ prefix, device }) => prefix === 0 && device === name)
+  return inside ?? (hasDefault ? undefined : others.find(({ prefix }) => prefix === 0))
+}
+
+/** Hosts of the route have answered on the interface of the VIP, and not on that of the route, as a container would. */
+async function isNeighbourThere(
+  { interface: name, network, via }: Omit<ReversePathLoss, 'dropped'>,
+  probes: Pick<Probes, 'command' | 'thisHost'>,
+  deadline: Deadline,
+): Promise<boolean> {
+  const neighbours = await readNeighbours(probes, deadline)
+  const [address = '', prefix] = network.split('/')
+  const known = (neighbours.ok ? neighbours.value : []).filter(
+    each => each.mac !== undefined && isInSubnet(each.address, address, Number(prefix)),
+  )
+  return known.some(({ device }) => device === name) && !known.some(({ device }) => device === via)
+}
+
+/** The larger value counts. 2 accepts packets whose sender has any route. */
+async function isStrict(device: string, probes: Pick<Probes, 'readFile'>): Promise<boolean> {
+  const values = await Promise.all(
+    ['all', device].map(name => readSysctl(['net', 'ipv4', 'conf', name, 'rp_filter'], probes)),
+  )
+  return Math.max(...values.map(each => (each.ok ? each.value : 0))) === 1
+}
+
+async function countDrops(probes: Pick<Probes, 'readFile'>): Promise<number | undefined> {
+  const text = await readTextFile('/proc/net/netstat', 65_536, probes)
+  return text.ok ? parseCounters(text.value).get('IPReversePathFilter') : undefined
+}

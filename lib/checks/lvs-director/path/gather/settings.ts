@@ -1,0 +1,71 @@
+import { makeRouter } from '../../../../parsers/host/route-table.ts'
+import { readRoutes } from '../../../../probe/host/routes.ts'
+import { readSysctl } from '../../../../probe/host/sysctl.ts'
+import { readTextFile } from '../../../../probe/host/text-file.ts'
+import type { Probes } from '../../../../probe/probes.ts'
+import type { ExpectedFacts } from '../../facts.ts'
+import type { PathSettings } from '../facts.ts'
+
+export async function readPathSettings(
+  { instances, realServers = [] }: Pick<ExpectedFacts, 'instances' | 'realServers'>,
+  probes: Pick<Probes, 'readFile' | 'readFileStart'>,
+): Promise<PathSettings> {
+  const ask = async (...words: readonly string[]) => {
+    const answer = await readSysctl(['net', 'ipv4', ...words], probes)
+    return answer.ok ? answer.value : undefined
+  }
+  const natServers = realServers.flatMap(({ method, address }) =>
+    method === 'NAT' && !address.includes(':') ? [address] : [],
+  )
+  const devices = await findDevices(natServers, probes)
+  const forwarding = await Promise.all(devices.map(device => ask('conf', device, 'forwarding')))
+  const arriving = [...new Set(instances.flatMap(({ interface: own }) => own ?? []))]
+  const ignored = await Promise.all(
+    ['all', ...arriving].map(async device => (await ask('conf', device, 'arp_ignore')) ?? 0),
+  )
+  const [ignoredByAll = 0, ...ignoredByOne] = ignored
+  const dropPacket = await ask('vs', 'drop_packet')
+  return {
+    dropPacket,
+    dropRate: dropPacket === 3 ? await ask('vs', 'am_droprate') : undefined,
+    dropEntry: await ask('vs', 'drop_entry'),
+    arpIgnore: arriving.flatMap((name, at) => {
+      const value = Math.max(ignoredByAll, ignoredByOne[at] ?? 0)
+      return value === 0 ? [] : [{ interface: name, value }]
+    }),
+    ignoresPings: (await ask('icmp_echo_ignore_all')) === 1,
+    backupOnly: await ask('vs', 'backup_only'),
+    ...(await countLocalPorts(probes)),
+    notForwarding: devices.filter((_, at) => forwarding[at] === 0),
+  }
+}
+
+/** The interfaces that lead to these addresses. */
+async function findDevices(
+  addresses: readonly string[],
+  probes: Pick<Probes, 'readFileStart'>,
+): Promise<string[]> {
+  if (addresses.length === 0) return []
+  const routes = await readRoutes(4, probes)
+  if (!routes.ok) return []
+  const findEntry = makeRouter(routes.value)
+  return [...new Set(addresses.flatMap(address => findEntry(address)?.device ?? []))]
+}
+
+async function countLocalPorts(
+  probes: Pick<Probes, 'readFile'>,
+): Promise<Pick<PathSettings, 'localPorts' | 'reservedPorts'>> {
+  const read = async (name: string) => {
+    const text = await readTextFile(`/proc/sys/net/ipv4/${name}`, 65_536, probes)
+    return text.ok ? text.value.trim() : ''
+  }
+  const [, first, last] = /^(\d+)\s+(\d+)$/.exec(await read('ip_local_port_range')) ?? []
+  if (first === undefined || last === undefined) return {}
+  const [from, to] = [Number(first), Number(last)]
+  // `8080,9000-9100`: the kernel sorts and joins them.
+  const reserved = (await read('ip_local_reserved_ports')).split(',').reduce((sum, text) => {
+    const [low = 0, high = low] = text.split('-').map(Number)
+    return sum + Math.max(0, Math.min(high, to) - Math.max(low, from) + 1)
+  }, 0)
+  return { localPorts: to - from + 1 - reserved, ...(reserved > 0 ? { reservedPorts: reserved } : {}) }
+}

@@ -1,0 +1,147 @@
+import { isInSubnet } from '../../../../core/subnet.ts'
+import { type Interface, isLoopback, isRunning } from '../../../../parsers/host/interface.ts'
+import type { Neighbour } from '../../../../parsers/host/neighbour.ts'
+import { makeRouter, type RouteEntry } from '../../../../parsers/host/route-table.ts'
+import type { Table } from '../../../../parsers/ipvs/table.ts'
+import type { Deadline } from '../../../../probe/deadline.ts'
+import { readInterfaces, readRoute } from '../../../../probe/host/iproute.ts'
+import { readNeighbours } from '../../../../probe/host/neighbours.ts'
+import { readRoutes } from '../../../../probe/host/routes.ts'
+import type { Probes } from '../../../../probe/probes.ts'
+import type { VirtualAnswers, WayFacts } from '../facts.ts'
+import type { Asked } from './request.ts'
+
+/** If a whole network is lost, a few of its real servers show it. */
+const limit = 8
+
+interface Suspect {
+  readonly address: string
+  readonly isUsed: boolean
+  readonly entry: RouteEntry | undefined
+}
+
+/** Reads what the kernel does with packets to real servers that get no clients, or whose clients get no answer. */
+export async function findWays(
+  { expected, table }: Asked,
+  answers: readonly VirtualAnswers[],
+  probes: Probes,
+  deadline: Deadline,
+): Promise<WayFacts[]> {
+  const regular = (expected.realServers ?? []).filter(({ isSorry }) => isSorry !== true)
+  const servers = [...new Set(regular.map(({ address }) => address))]
+  const used = new Set(listUsed(table))
+  const silent = new Set(
+    answers.flatMap(({ servers }) =>
+      servers.flatMap(({ address, unanswered }) => (unanswered > 0 ? [address] : [])),
+    ),
+  )
+  const families = ([4, 6] as const).filter(family =>
+    servers.some(address => address.includes(':') === (family === 6)),
+  )
+  const read = await Promise.all(families.map(family => readRoutes(family, probes)))
+  const routes = read.flatMap(each => (each.ok ? each.value : []))
+  const findEntry = makeRouter(routes)
+  const isDropped = makeDropTest(routes, findEntry)
+  const [dropped, others] = [true, false].map(is => servers.filter(address => isDropped(address) === is)) as [
+    string[],
+    string[],
+  ]
+  const idle = others.filter(address => silent.has(address) || !used.has(address))
+  const suspects = [...dropped, ...idle]
+    .slice(0, limit)
+    .map((address): Suspect => ({ address, isUsed: used.has(address), entry: findEntry(address) }))
+  if (suspects.length === 0) return []
+  const [neighbours, interfaces] = await Promise.all([
+    readNeighbours(probes, deadline),
+    readInterfaces(probes, deadline),
+  ])
+  const about = {
+    neighbours: neighbours.ok ? neighbours.value : [],
+    interfaces: interfaces.ok ? interfaces.value : [],
+  }
+  return Promise.all(suspects.map(each => describe(each, about, probes, deadline)))
+}
+
+/** The addresses of real servers that get clients. */
+export function listUsed(table: Table): string[] {
+  return [...table.services.values()].flatMap(({ servers }) =>
+    servers.flatMap(({ address, weight }) => (weight > 0 ? [address] : [])),
+  )
+}
+
+/** Most hosts have no route that drops packets. Then thousands of real servers need no look at the table. */
+function makeDropTest(
+  routes: readonly RouteEntry[],
+  findEntry: (address: string) => RouteEntry | undefined,
+): (address: string) => boolean {
+  if (routes.every(({ device }) => device !== undefined)) return () => false
+  return address => {
+    const entry = findEntry(address)
+    return entry !== undefined && entry.device === undefined
+  }
+}
+
+async function describe(
+  { address, isUsed, entry }: Suspect,
+  about: { readonly neighbours: readonly Neighbour[]; readonly interfaces: readonly Interface[] },
+  probes: Probes,
+  deadline: Deadline,
+): Promise<WayFacts> {
+  const route = await readRoute(address, probes, deadline)
+  const device = route.ok ? route.value.device : undefined
+  const neighbour = about.neighbours.find(each => each.address === address && each.device === device)
+  const isFixed = neighbour?.state.includes('PERMANENT') === true
+  const isLocal = route.ok && route.value.type === 'local'
+  return {
+    address,
+    isUsed,
+    route,
+    entry: entry?.device === device ? entry?.network : undefined,
+    network: findNetwork(address, findHome(address, device, about.neighbours) ?? device, about.interfaces),
+    neighbour,
+    isAlive: isFixed ? await answersPing(address, probes, deadline) : undefined,
+    isHere: isLocal ? await isStrayHere(address, probes, deadline) : undefined,
+  }
+}
+
+/**
+ * The interface on which the real server has answered, if it is silent on the one that the route uses now. A new network of
+ * containers may overlap that of the real servers.
+ */
+function findHome(
+  address: string,
+  device: string | undefined,
+  neighbours: readonly Neighbour[],
+): string | undefined {
+  const own = neighbours.filter(each => each.address === address && each.mac !== undefined)
+  return own.some(each => each.device === device) ? undefined : own[0]?.device
+}
+
+/** The interface in whose network the address is, whatever more specific routes say. */
+function findNetwork(
+  address: string,
+  device: string | undefined,
+  interfaces: readonly Interface[],
+): WayFacts['network'] {
+  const near = interfaces.filter(
+    each =>
+      !isLoopback(each) &&
+      each.addresses.some(own => own.address !== address && isInSubnet(address, own.address, own.prefix)),
+  )
+  const found = near.find(({ name }) => name === device) ?? near[0]
+  if (found === undefined) return undefined
+  const isWithoutArp = found.flags.includes('NOARP') && found.flags.includes('BROADCAST')
+  return { interface: found.name, isRunning: isRunning(found), isWithoutArp }
+}
+
+async function answersPing(target: string, probes: Probes, deadline: Deadline): Promise<boolean | undefined> {
+  const ping = await probes.ping({ target, packets: 2, interval: 0.3, seconds: 1, size: 56 }, deadline)
+  return ping.ok ? ping.value.received > 0 : undefined
+}
+
+/** A director may be a real server too, but then it has this address as its own one. */
+async function isStrayHere(address: string, probes: Probes, deadline: Deadline): Promise<true | undefined> {
+  const { findOwnAddresses } = await import('../../../../probe/host/own-address.ts')
+  const own = (await findOwnAddresses([address], probes, deadline)).get(address)
+  return own?.ordinary === false ? true : undefined
+}

@@ -1,0 +1,25 @@
+import type { Finding } from '../../../../core/finding.ts'
+import { judgeSlowLink } from '../../../slow-link/judge.ts'
+import type { Scene } from '../../director-view.ts'
+import { judgeAnswers } from './answers.ts'
+import { judgeArrival } from './arrival.ts'
+import { judgeDelays, judgeLargePackets } from './large-pings.ts'
+import { judgeLosses } from './losses.ts'
+import { judgePathSettings } from './settings.ts'
+import { judgeWayBack } from './way-back.ts'
+import { judgeWays } from './ways.ts'
+
+/** Where a packet of a client stops on this host: first the causes, and then what clients notice. */
+export function judgePath(scene: Scene): Finding[] {
+  return [
+    ...judgeArrival(scene),
+    ...judgePathSettings(scene),
+    ...judgeWays(scene),
+    ...(scene.facts.path?.slow ?? []).flatMap(judgeSlowLink),
+    ...judgeLosses(scene),
+    ...judgeLargePackets(scene),
+    ...judgeDelays(scene),
+    ...judgeWayBack(scene),
+    ...judgeAnswers(scene),
+  ]
+}

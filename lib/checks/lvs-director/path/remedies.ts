@@ -1,0 +1,249 @@
+import type { Remedies } from '../../../core/remedy.ts'
+import { networkFolders } from '../../remedy-steps.ts'
+import { slowLinkRemedy } from '../../slow-link/remedy.ts'
+import type { directorRules } from '../rules.ts'
+
+const makeLasting = {
+  text: 'Find the file that sets it, and correct it: grep -rn SETTING /etc/sysctl.conf /etc/sysctl.d.',
+} as const
+
+/** The way of packets through a director. */
+export const pathRemedies = {
+  'interface-without-ipv6': {
+    means:
+      'The kernel has removed all IPv6 addresses of this interface, the VIPs too. Instances with IPv6 VIPs are in FAULT state, and so are all others of their sync group.',
+    confirm: [
+      { run: 'sysctl net.ipv6.conf.IFACE.disable_ipv6', text: '1: IPv6 is switched off.' },
+      { run: 'ip link show IFACE', text: 'The MTU. IPv6 requires at least 1280.' },
+    ],
+    fix: [
+      { run: 'sysctl -w net.ipv6.conf.IFACE.disable_ipv6=0', text: 'Or correct the MTU.' },
+      {
+        text: 'Restore the IPv6 addresses of this host, for example with the tool that manages its network.',
+      },
+      { run: 'systemctl restart keepalived', text: 'The instance leaves the FAULT state.' },
+      { ...makeLasting },
+    ],
+  },
+  'clients-unanswered': {
+    means:
+      'Clients connect to the VIP and wait in vain. The health checks of keepalived do not notice it: they go to the address of the real server.',
+    confirm: [
+      {
+        run: 'ipvsadm -Lcn',
+        text: 'Many connections to this real server are in the state SYN_RECV. Those to other real servers are not.',
+      },
+      {
+        run: 'check_vip_service -H VIP -p PORT --connections 8',
+        text: 'Run it on the monitoring host. Some or all of the connections fail.',
+      },
+    ],
+    fix: [
+      {
+        run: 'check_lvs_realserver --firewall --vip VIP -p PORT',
+        text: 'Run it on the real server: it may lack the VIP, drop packets, or send its answers to a wrong router.',
+      },
+      {
+        run: 'ipvsadm -e -t VIP:PORT -r RIP:PORT -w 0',
+        text: 'Until you have found the cause: new clients go to the other real servers.',
+      },
+      {
+        text: 'If no real server answers, check the packet filter of this director, and the router between the real servers and the clients.',
+      },
+    ],
+  },
+  'vip-without-arp': {
+    means:
+      'Clients and routers of this network cannot find the VIP. Those that know its MAC address still reach it, for some minutes.',
+    confirm: [
+      {
+        run: 'sysctl net.ipv4.conf.all.arp_ignore net.ipv4.conf.IFACE.arp_ignore',
+        text: 'The larger value counts. 0 is right for a director, 1 or 2 for a real server.',
+      },
+      { run: 'arping -c 3 -I IFACE VIP', text: 'Run it on another host of the network: nobody answers.' },
+    ],
+    fix: [
+      { run: 'ip route add local VIP dev IFACE', text: 'Only if the alarm names a missing local route.' },
+      {
+        run: 'sysctl -w net.ipv4.conf.all.arp_ignore=0 net.ipv4.conf.IFACE.arp_ignore=0',
+        text: 'Run it now.',
+      },
+      makeLasting,
+    ],
+  },
+  'pings-ignored': {
+    means: 'The VIPs work, but every check that uses ping reports them as down.',
+    confirm: [{ run: 'sysctl net.ipv4.icmp_echo_ignore_all', text: '1: the kernel ignores all pings.' }],
+    fix: [
+      {
+        run: 'sysctl -w net.ipv4.icmp_echo_ignore_all=0',
+        text: 'Or monitor the VIPs with check_vip_service only.',
+      },
+      makeLasting,
+    ],
+  },
+  'clients-filtered': {
+    means:
+      'With rp_filter 1, the kernel only accepts a packet if its answer would leave through the same interface. These clients reach neither the VIPs nor this host.',
+    confirm: [
+      { run: 'nstat -az TcpExtIPReversePathFilter', text: 'The counter rises with each dropped packet.' },
+      { run: 'ip route get CLIENT', text: 'The interface of the answers.' },
+    ],
+    fix: [
+      { run: 'ip route del NETWORK', text: 'Remove the route that leads to the wrong interface.' },
+      {
+        run: 'sysctl -w net.ipv4.conf.IFACE.rp_filter=2',
+        text: 'If the route is right: the kernel then accepts packets from every address that it can reach.',
+      },
+      makeLasting,
+    ],
+  },
+  'real-server-unroutable': {
+    means:
+      'The director cannot send packets to this real server, so the real server gets no clients. If keepalived cannot even open a connection for its health check, it leaves the real server in the table, and clients fail.',
+    confirm: [
+      { run: 'ip route get RIP', text: 'The interface, or an error.' },
+      { run: 'ip route show match RIP', text: 'All routes that cover the address. The last one counts.' },
+    ],
+    fix: [
+      { run: 'ip route del NETWORK', text: 'Remove the wrong route. The hint of the check contains it.' },
+      {
+        run: `grep -rns RIP ${networkFolders} /etc/fail2ban`,
+        text: 'Find out what added it. Otherwise it comes back.',
+      },
+    ],
+  },
+  'real-server-neighbour': {
+    means:
+      'The kernel does not ask for the MAC address of this real server, because somebody has set it. If the real server has a new network card, its packets reach nobody.',
+    confirm: [
+      { run: 'ip neigh show nud permanent', text: 'The MAC addresses that were set by hand.' },
+      { run: 'ip link', text: 'Run it on the real server, and compare the MAC address.' },
+    ],
+    fix: [
+      { run: 'ip neigh del RIP dev IFACE', text: 'The kernel then asks for the current MAC address.' },
+      { text: 'If the real server still does not answer, it is switched off or has lost its network.' },
+    ],
+  },
+  'slow-link': slowLinkRemedy,
+  'large-packets-lost': {
+    means:
+      'Health checks and short requests pass, but uploads and long requests may hang. A network card or a switch port drops packets that exceed its MTU, and tells nobody.',
+    confirm: [
+      { run: 'ping -c 3 -s 1472 RIP', text: 'It gets no answer, but ping without -s does.' },
+      { run: 'ip link show', text: 'Compare the MTU on the directors and on the real server.' },
+    ],
+    fix: [
+      {
+        run: 'ip link set IFACE mtu 1500',
+        text: 'Use the same MTU on all hosts and switch ports of this network.',
+      },
+      { text: 'If a packet filter drops large pings on purpose, use --state large-packets-lost=OK.' },
+    ],
+  },
+  'packets-delayed': {
+    means:
+      'Packets wait in a queue between this director and a real server. A link is full, has negotiated a low speed, or has a limit.',
+    confirm: [
+      { run: 'ping -c 3 -s 1472 RIP', text: 'Compare the times with those of another real server.' },
+      {
+        run: 'tc -s qdisc show dev IFACE',
+        text: 'Run this on both hosts. It shows the limits.',
+      },
+    ],
+    fix: [{ text: 'Stop the transfer that fills the link, remove the limit, or replace the cable.' }],
+  },
+  'packets-lost': {
+    means:
+      'Some packets arrive and some do not. Health checks fail now and then, so real servers come and go, and clients wait.',
+    confirm: [
+      { run: 'ping -c 50 -i 0.2 RIP', text: 'The share of lost packets.' },
+      { run: 'ip -s link', text: 'Errors and dropped packets of each interface. Run it on both hosts.' },
+      { run: 'ethtool IFACE', text: 'Speed and duplex. Half duplex is always wrong.' },
+    ],
+    fix: [
+      { text: 'Replace the cable, or use another port of the switch.' },
+      { text: 'If the link is full, find out what uses it: iftop, or the graphs of the switch.' },
+    ],
+  },
+  'ipvs-drops': {
+    means:
+      'IPVS can protect itself against floods by dropping connections. Set to 3, it always does that: some clients wait a second or more, others fail.',
+    confirm: [
+      {
+        run: 'sysctl net.ipv4.vs.drop_packet net.ipv4.vs.drop_entry net.ipv4.vs.am_droprate',
+        text: '0 is off. 1 waits until the memory is low, 2 is active because it is low, 3 is always active.',
+      },
+    ],
+    fix: [
+      {
+        run: 'sysctl -w net.ipv4.vs.drop_packet=0 net.ipv4.vs.drop_entry=0',
+        text: 'Use 1 instead of 0 if you want the protection.',
+      },
+      {
+        run: 'sysctl -w net.ipv4.vs.backup_only=0',
+        text: 'Only directors that are real servers too need backup_only.',
+      },
+      makeLasting,
+    ],
+  },
+  'vip-misplaced': {
+    means:
+      'For IPv6, a host answers only on the interface that has the address. Clients look for the VIP in its own network, and get no answer there.',
+    confirm: [
+      { run: 'ip -6 -br address show', text: 'Compare the networks of the interfaces with the VIP.' },
+    ],
+    fix: [
+      {
+        text: 'Write the VIP into virtual_ipaddress with dev and the interface of its network, on both directors.',
+      },
+      { run: 'systemctl reload keepalived', text: 'keepalived then moves the VIP.' },
+    ],
+  },
+  'real-servers-full': {
+    means:
+      'Each real server may have a limit of connections (uthreshold). When all have reached it, IPVS refuses new clients, although the service works.',
+    confirm: [
+      {
+        run: 'ipvsadm -Ln --thresholds',
+        text: 'Compare Uthreshold with the connections of each real server.',
+      },
+    ],
+    fix: [
+      {
+        text: 'Raise uthreshold in the real_server blocks of keepalived.conf on both directors, or remove it.',
+      },
+      {
+        run: 'systemctl restart keepalived',
+        text: 'If keepalived.conf has no uthreshold, somebody has set it with ipvsadm. This removes it.',
+      },
+    ],
+  },
+  'ipvs-timeout': {
+    means:
+      'IPVS keeps a list of the connections of clients. If a client is silent for longer than this time, IPVS forgets its connection, and the next packet of the client gets an error or no answer.',
+    confirm: [
+      { run: 'ipvsadm -L --timeout', text: 'The times in seconds: for TCP, for TCP after a FIN, for UDP.' },
+    ],
+    fix: [
+      { run: 'ipvsadm --set 900 120 300', text: 'These are the defaults of Linux.' },
+      {
+        text: 'Find out who has changed them: lvs_timeouts in keepalived.conf, or a script that runs ipvsadm --set.',
+      },
+    ],
+  },
+  'few-local-ports': {
+    means:
+      'Each connection of this host needs a local port. Without a free one, keepalived cannot check the real servers, and leaves failed ones in its table.',
+    confirm: [
+      {
+        run: 'sysctl net.ipv4.ip_local_port_range net.ipv4.ip_local_reserved_ports',
+        text: 'The first and the last port, and those that are reserved for services.',
+      },
+    ],
+    fix: [
+      { run: 'sysctl -w net.ipv4.ip_local_port_range="32768 60999"', text: 'This is the default of Linux.' },
+      makeLasting,
+    ],
+  },
+} as const satisfies Partial<Remedies<typeof directorRules>>

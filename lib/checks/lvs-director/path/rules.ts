@@ -1,0 +1,91 @@
+import type { Rules } from '../../../core/rule.ts'
+
+/** Where packets stop between the interface of a director and a real server. */
+export const pathRules = {
+  'clients-unanswered': {
+    state: 'CRITICAL',
+    when: 'clients get no answer from a real server although others answer, or from a whole virtual server',
+    silence: 'Health checks go to the address of the real server, not to the VIP.',
+    reads: ['ip_vs connections', 'ip_vs table', 'keepalived.conf'],
+  },
+  'vip-without-arp': {
+    state: 'CRITICAL',
+    when: 'this host has a VIP but does not answer ARP requests for it, because of arp_ignore or a missing local route',
+    reads: ['ip address', 'keepalived.conf', 'sysctls'],
+  },
+  'pings-ignored': {
+    state: 'advice',
+    when: 'net.ipv4.icmp_echo_ignore_all is 1, so VIPs do not answer ping',
+    reads: ['sysctls'],
+  },
+  'clients-filtered': {
+    state: 'CRITICAL',
+    when: 'the kernel drops packets of clients, because the route back to them leads through another interface (rp_filter)',
+    reads: ['ip address', 'routes', 'sysctls'],
+  },
+  'real-server-unroutable': {
+    state: 'CRITICAL',
+    when: 'this host has no route to a real server, or one that drops its packets or leads to the wrong interface',
+    reads: ['keepalived.conf', 'ip_vs table', 'routes', 'ip route get', 'ip neighbour'],
+  },
+  'real-server-neighbour': {
+    state: 'WARNING',
+    when: 'a real server does not answer, and somebody has set its MAC address on this host by hand',
+    reads: ['keepalived.conf', 'ip_vs table', 'ip neighbour', 'ping'],
+  },
+  'slow-link': {
+    state: 'WARNING',
+    when: 'an interface of the service has half duplex, or somebody has limited it with tc',
+    reads: ['ip address', 'link speed'],
+  },
+  'packets-lost': {
+    state: 'WARNING',
+    when: 'some pings to a real server get lost, others arrive: a bad cable or port, or too much traffic',
+    reads: ['ip_vs table', 'ip neighbour', 'ping'],
+  },
+  'link-silent': {
+    state: 'CRITICAL',
+    when: 'an interface has a carrier but receives no packet, although a MASTER or several real servers should send some',
+    reads: ['ip_vs table', 'routes', 'link speed', 'arping'],
+  },
+  'nat-answers-lost': {
+    state: 'CRITICAL',
+    when: 'clients of a virtual server with NAT get no answer any more, and the way back through this director is broken',
+    reads: ['ip_vs connections', 'routes', 'ip route get', 'ip neighbour'],
+  },
+  'packets-delayed': {
+    state: 'WARNING',
+    when: 'all pings to a real server in a network of this host need 150 ms or more',
+    reads: ['ip_vs table', 'routes', 'ping'],
+  },
+  'large-packets-lost': {
+    state: 'WARNING',
+    when: 'a real server answers small pings, but none of 1500 bytes: an MTU on the way is too small',
+    reads: ['ip_vs table', 'routes', 'ping', 'link speed'],
+  },
+  'ipvs-drops': {
+    state: 'WARNING',
+    when: 'IPVS drops connections on purpose, because of net.ipv4.vs.drop_packet, drop_entry or backup_only',
+    reads: ['sysctls'],
+  },
+  'real-servers-full': {
+    state: 'CRITICAL',
+    when: 'all real servers of a virtual server have as many connections as they may have, so IPVS refuses new clients',
+    reads: ['ipvs limits'],
+  },
+  'ipvs-timeout': {
+    state: 'WARNING',
+    when: 'IPVS forgets TCP connections after a few seconds without a packet',
+    reads: ['ipvs limits'],
+  },
+  'few-local-ports': {
+    state: 'CRITICAL',
+    when: 'this host may use so few ports for its own connections that health checks fail',
+    reads: ['sysctls', 'journal', 'log file'],
+  },
+  'director-address-twice': {
+    state: 'CRITICAL',
+    when: 'real servers fail, and another host answers for the address from which this director checks them',
+    reads: ['ip address', 'ip route get', 'ip neighbour', 'arping'],
+  },
+} as const satisfies Rules

@@ -1,0 +1,62 @@
+import { type Finding, state } from '../../../../core/finding.ts'
+import { joinWords } from '../../../../core/text.ts'
+import type { InstanceScene, Scene } from '../../director-view.ts'
+import type { ExpectedRole } from '../../option-types.ts'
+import { withVerb } from '../../words.ts'
+import type { Role } from '../vip-locations.ts'
+import { isExplained } from './faults.ts'
+import { findLostVips } from './other-masters.ts'
+import { isDelayed } from './start-delay.ts'
+
+interface OtherRole {
+  /** undefined if it is unknown. */
+  readonly actual: Role | 'FAULT' | undefined
+  readonly expected: ExpectedRole['role']
+}
+
+/** The role of an instance and the one that --role expects, if they differ and nothing else tells why. */
+export function findOtherRole(scene: Scene, instance: InstanceScene): OtherRole | undefined {
+  const { role, log: logged } = instance
+  const named = scene.options.role.find(each => each.instance === instance.expected.name)
+  const expected = (named ?? scene.options.role.find(each => each.instance === undefined))?.role
+  const actual = role === 'unknown' ? logged?.last?.to : role
+  if (expected === undefined || actual === expected || actual === 'partly') return undefined
+  if (expected === 'MASTER' && isDelayed(scene)) return undefined
+  const isKnown = isExplained(instance) || findLostVips(scene, instance).length > 0
+  return expected === 'MASTER' && isKnown ? undefined : { actual, expected }
+}
+
+/** Compares the roles with --role. Instances that have moved together have one cause, so they are one statement. */
+export function judgeRoles(scene: Scene): Finding[] {
+  const found = scene.instances.flatMap(instance => {
+    const other = findOtherRole(scene, instance)
+    return other === undefined ? [] : [{ name: instance.expected.name, ...other }]
+  })
+  const alike = Map.groupBy(found, ({ actual, expected }) => `${actual} ${expected}`)
+  return [...alike.values()].flatMap(all => {
+    const [first] = all
+    const names = all.map(({ name }) => name)
+    return first === undefined ? [] : [reportRole(scene, names, first)]
+  })
+}
+
+function reportRole({ facts }: Scene, names: readonly string[], { actual, expected }: OtherRole): Finding {
+  if (actual === undefined) {
+    const log = facts.log === undefined ? '--no-log is set' : 'the log does not mention it'
+    const subject =
+      names.length === 1
+        ? `the role of ${names[0]} is unknown: it has`
+        : `the roles of ${joinWords(names)} are unknown: they have`
+    return state('UNKNOWN', `${subject} no VIPs, and ${log}`, {
+      rule: 'no-such-instance',
+    })
+  }
+  const hint =
+    expected === 'MASTER'
+      ? 'Find out why it lost the election: journalctl -u keepalived -n 50'
+      : 'Check the other director: systemctl status keepalived. If it is MASTER too, run on a third host: check_vip_conflict -H VIP'
+  return state('WARNING', `${withVerb(names)} ${actual}, expected ${expected}`, {
+    rule: 'role-unexpected',
+    hint,
+  })
+}

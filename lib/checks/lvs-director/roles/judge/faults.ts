@@ -1,0 +1,97 @@
+import { type Finding, state } from '../../../../core/finding.ts'
+import { quoteWord } from '../../../../core/shell-word.ts'
+import { joinWords } from '../../../../core/text.ts'
+import type { Trouble } from '../../../../parsers/log/event.ts'
+import { type InstanceScene, type Scene, soften } from '../../director-view.ts'
+import { judgeIpv6, judgeMisplaced } from '../../path/judge/ipv6.ts'
+import { describeLastRole, withVerb } from '../../words.ts'
+
+/** The log shows the FAULT state, and no VIP contradicts it. */
+export function isInFault({ role, lastRole }: InstanceScene): boolean {
+  return lastRole?.role === 'FAULT' && role !== 'MASTER'
+}
+
+/** Another statement already names the cause for which it cannot become MASTER. */
+export function isExplained(instance: InstanceScene): boolean {
+  return (
+    instance.downInterfaces.length > 0 ||
+    instance.withoutIpv6 !== undefined ||
+    instance.failedScripts.length > 0 ||
+    isInFault(instance)
+  )
+}
+
+/** `VI_1 and VI_2 are in FAULT state` */
+export function describeFaults(instances: readonly InstanceScene[]): string {
+  return `${withVerb(instances.map(({ expected }) => expected.name))} in FAULT state`
+}
+
+/** Why instances are in FAULT state, each cause once. Tracked scripts have their own statements. */
+export function judgeFaults(scene: Scene): Finding[] {
+  const others = scene.instances.filter(
+    each =>
+      isInFault(each) &&
+      each.failedScripts.length === 0 &&
+      each.downInterfaces.length === 0 &&
+      each.withoutIpv6 === undefined,
+  )
+  const causes = Map.groupBy(others, each => findCause(scene, each))
+  return [
+    ...judgeInterfaces(scene),
+    ...judgeIpv6(scene),
+    ...judgeMisplaced(scene),
+    ...[...causes].map(([cause, users]) => reportFault(cause, users)),
+  ]
+}
+
+function reportFault(cause: Trouble | undefined, users: readonly InstanceScene[]): Finding {
+  const pronoun = users.length === 1 ? 'it' : 'they'
+  const why =
+    cause === undefined ? `, according to the log, so ${pronoun} cannot become MASTER` : `: ${cause.text}`
+  const hint = cause?.hint ?? 'Find the interface or script that failed: journalctl -u keepalived -n 100'
+  const details = users.flatMap(({ expected, lastRole }) =>
+    lastRole === undefined ? [] : [describeLastRole(expected.name, lastRole)],
+  )
+  return state('CRITICAL', `${describeFaults(users)}${why}`, { rule: 'instance-fault', hint, details })
+}
+
+/** The lines are milliseconds apart, but the log is exact to a second. */
+const atOnce = 2_000
+
+/** The cause of an instance or of another one in its sync group. The log does not always name the instance. */
+function findCause(
+  { log, expected }: Scene,
+  { expected: { name }, log: logged }: InstanceScene,
+): Trouble | undefined {
+  const members = expected?.groups?.find(each => each.members.includes(name))?.members ?? [name]
+  const { time: began = 0 } = logged?.last ?? {}
+  return log?.lasting?.find(
+    ({ id, subject = '', time = 0 }) =>
+      (id === 'fault-cause' && members.includes(subject)) ||
+      (id === 'tracking-lost' && Math.abs(time - began) < atOnce),
+  )
+}
+
+function judgeInterfaces(scene: Scene): Finding[] {
+  const uses = scene.instances.flatMap(user =>
+    [...new Set(user.downInterfaces)].map(device => ({ device, user })),
+  )
+  return [...Map.groupBy(uses, ({ device }) => device)].map(([device, alike]) => {
+    const found = scene.network?.interfaces.find(({ name }) => name === device)
+    const users = alike.map(({ user }) => user)
+    // With dont_track_primary, an instance can be MASTER without its interface.
+    const isFault = users.every(({ role }) => role === 'BACKUP')
+    const isLoaded = scene.loaded === 'yes' || users.some(isInFault)
+    const subject =
+      isFault && isLoaded
+        ? `${describeFaults(users)}: interface ${device}`
+        : `interface ${device} of ${joinWords(users.map(({ expected }) => expected.name))}`
+    const report = (problem: string, hint: string) =>
+      state('CRITICAL', `${subject} ${problem}`, { rule: 'interface-down', hint })
+    if (found === undefined)
+      return soften(scene, report('does not exist', 'List the interfaces: ip -br link'))
+    return found.state === 'down'
+      ? report('is down', `Run: ip link set ${quoteWord(device)} up`)
+      : report('has no carrier', `Check the cable and the switch port: ip -br link show ${quoteWord(device)}`)
+  })
+}

@@ -1,0 +1,90 @@
+import { type Finding, reportUnknown, state } from '../../../../core/finding.ts'
+import { joinWords } from '../../../../core/text.ts'
+import { type InstanceScene, type Scene, soften } from '../../director-view.ts'
+import type { DirectorRule } from '../../rules.ts'
+import { describePlace, restartKeepalived, withVerb } from '../../words.ts'
+import { holdingsOf, isSplit } from '../vip-locations.ts'
+import { findOtherRole, judgeRoles } from './expected-roles.ts'
+import { isExplained, judgeFaults } from './faults.ts'
+import { describeDelay } from './start-delay.ts'
+import { judgeDuplicates, judgeVips } from './vips.ts'
+
+/** The role, the VIPs and the interface of each VRRP instance. */
+export function judgeInstances(scene: Scene): Finding[] {
+  const { facts, instances, absent } = scene
+  // Without keepalived there are no roles.
+  if (instances.length === 0 || (absent && facts.network.ok)) return judgeUnknownNames(scene)
+  if (!facts.network.ok) {
+    return [reportUnknown('addresses-unreadable', facts.network, 'the addresses of this host are unknown')]
+  }
+  const found = instances.flatMap(each => judgeInstance(scene, each))
+  const isGroupExplained = found.some(({ rule }) => rule !== undefined && splitsGroup.has(rule))
+  return [
+    ...judgeFaults(scene),
+    ...(isGroupExplained ? [] : judgeGroups(scene)),
+    ...found,
+    ...judgeRoles(scene),
+    ...describeDelay(scene),
+    ...judgeUnknownNames(scene),
+  ]
+}
+
+/** A missing or an extra VIP also makes its sync group look split. */
+const splitsGroup: ReadonlySet<string> = new Set([
+  'vip-partly-bound',
+  'vip-missing-on-master',
+  'vip-bound-on-backup',
+] satisfies DirectorRule[])
+
+function judgeGroups(scene: Scene): Finding[] {
+  return (scene.expected?.groups ?? []).flatMap(({ name, members }) => {
+    const instances = scene.instances.filter(({ expected }) => members.includes(expected.name))
+    if (!isSplit(instances.map(({ role }) => role))) return []
+    const [masters, backups] = (['MASTER', 'BACKUP'] as const).map(expected =>
+      withVerb(instances.filter(({ role }) => role === expected).map(each => each.expected.name)),
+    )
+    const text = `sync group ${name} is split: ${masters} MASTER here, but ${backups} BACKUP`
+    const hint = `On the director that should be BACKUP, run: ${restartKeepalived}. Find the cause: journalctl -u keepalived -n 100`
+    return [soften(scene, state('CRITICAL', text, { rule: 'sync-group-torn', hint }))]
+  })
+}
+
+function judgeInstance(scene: Scene, instance: InstanceScene): Finding[] {
+  const problems = [...judgeVips(scene, instance), ...judgeDuplicates(instance)]
+  const isReported = isExplained(instance) || findOtherRole(scene, instance) !== undefined
+  if (problems.length > 0 || isReported) return problems
+  return [state('OK', describeInstance(instance), { details: instance.places.map(describePlace) })]
+}
+
+/** Names in --role that keepalived.conf does not contain. */
+function judgeUnknownNames({ options, expected, facts }: Scene): Finding[] {
+  if (expected === undefined) return []
+  const known = expected.instances.map(({ name }) => name)
+  const unknown = options.role.flatMap(({ instance }) =>
+    instance === undefined || known.includes(instance) ? [] : [instance],
+  )
+  if (unknown.length === 0) return []
+  const text = `--role names ${joinWords(unknown)}, but ${facts.config} contains ${known.length === 0 ? 'no instance' : `only ${joinWords(known)}`}`
+  return [state('UNKNOWN', text, { rule: 'no-such-instance' })]
+}
+
+/** `VI_1 is MASTER with its 3 VIPs` */
+function describeInstance(instance: InstanceScene): string {
+  const { expected, places, role } = instance
+  const vips = places.length === 1 ? 'its VIP' : `its ${places.length} VIPs`
+  return `${expected.name} is ${nameRole(instance)}${role === 'MASTER' ? ` with ${vips}` : ''}`
+}
+
+/** `VI_1 MASTER`, `VI_2 2 of 3 VIPs`, for the first line. */
+export function summarizeInstance(instance: InstanceScene): string {
+  const { expected, places, role } = instance
+  if (role !== 'partly') return `${expected.name} ${nameRole(instance)}`
+  return `${expected.name} ${holdingsOf(places).length} of ${places.length} VIPs`
+}
+
+function nameRole({ role, downInterfaces, log, failedScripts }: InstanceScene): string {
+  // If a script has failed since the start, the instance is in FAULT state, but the log does not mention it.
+  if (role === 'unknown' || (role === 'BACKUP' && failedScripts.length > 0))
+    return log?.last?.to ?? 'without VIPs'
+  return role === 'BACKUP' && (downInterfaces.length > 0 || log?.last?.to === 'FAULT') ? 'FAULT' : role
+}

@@ -1,0 +1,64 @@
+import { describeAge } from '../../../../core/days.ts'
+import { type Finding, state } from '../../../../core/finding.ts'
+import { quoteWord } from '../../../../core/shell-word.ts'
+import { joinWords } from '../../../../core/text.ts'
+import type { Trouble } from '../../../../parsers/log/event.ts'
+import type { InstanceScene, Scene } from '../../director-view.ts'
+import { findOtherVips } from '../vip-locations.ts'
+import { isExplained } from './faults.ts'
+
+const compare = 'Compare virtual_ipaddress on both directors: check_keepalived_config --peer FILE'
+/** Seconds until the VIPs have moved. An administrator also needs a moment to load a new VIP on both directors. */
+const settling = 10
+
+/**
+ * Since 2.3.3 keepalived obeys any MASTER with its virtual_router_id. If that is another cluster, both directors are BACKUP
+ * and give up their VIPs.
+ */
+export function judgeOtherMasters(scene: Scene): Finding[] {
+  return scene.instances.flatMap(instance => {
+    const trouble = scene.log && findOtherVips(instance.expected, scene.log)
+    if (trouble === undefined) return []
+    const lost = findLostVips(scene, instance)
+    if (lost.length === 0) return adviseComparison(scene, instance, trouble)
+    const { name, interface: device = 'INTERFACE', routerId } = instance.expected
+    const { sender } = trouble
+    if (isAnswered(scene, instance)) {
+      const text = `the MASTER of ${name} does not have ${joinWords(lost)}: no host answers for ${lost.length === 1 ? 'it' : 'them'}`
+      return [state('CRITICAL', text, { rule: 'vrid-taken', hint: compare })]
+    }
+    const vrid = routerId === undefined ? 'the VRID' : `VRID ${routerId}`
+    const text = `${sender ?? 'another host'} has taken over ${vrid} of ${name}, but not its VIPs: no host answers for ${joinWords(lost)}`
+    const hint = `If ${sender ?? 'it'} is not the other director, use a free virtual_router_id on both directors. Show those in use: timeout 10 tcpdump -nni ${quoteWord(device)} vrrp`
+    return [state('CRITICAL', text, { rule: 'vrid-taken', hint })]
+  })
+}
+
+/** keepalived logs it once, and does not log when the MASTER has got the same VIPs. So it may be over. */
+function adviseComparison({ facts }: Scene, { expected, role }: InstanceScene, trouble: Trouble): Finding[] {
+  if (role !== 'BACKUP') return []
+  const { sender = 'another host', since = facts.now } = trouble
+  const age = describeAge((facts.now - since) / 1000)
+  const text = `${expected.name} received adverts with other VIPs from ${sender} ${age} ago`
+  return [state('advice', text, { rule: 'vips-differ', hint: compare })]
+}
+
+/** VIPs for which no host answers, because the MASTER does not have them. */
+export function findLostVips({ facts, log }: Scene, instance: InstanceScene): string[] {
+  const { expected, role } = instance
+  const trouble = log && findOtherVips(expected, log)
+  if (trouble === undefined || role !== 'BACKUP' || isExplained(instance)) return []
+  const isRecent = (facts.now - (trouble.since ?? 0)) / 1000 < settling
+  if (isRecent) return []
+  return expected.vips.flatMap(({ address }) =>
+    facts.elsewhere?.some(each => each.address === address && each.answeredBy === 'nobody') === true
+      ? [address]
+      : [],
+  )
+}
+
+/** Another host has some of the VIPs, so it belongs to this cluster. */
+function isAnswered({ facts }: Scene, { expected }: InstanceScene): boolean {
+  const found = facts.elsewhere?.filter(each => expected.vips.some(({ address }) => address === each.address))
+  return found?.some(({ answeredBy }) => answeredBy === 'another host') === true
+}

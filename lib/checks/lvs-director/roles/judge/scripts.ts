@@ -1,0 +1,92 @@
+import { describeAge } from '../../../../core/days.ts'
+import { type Finding, state } from '../../../../core/finding.ts'
+import { joinWords } from '../../../../core/text.ts'
+import type { Trouble } from '../../../../parsers/log/event.ts'
+import type { InstanceScene, Scene } from '../../director-view.ts'
+import { nameAddresses } from '../../words.ts'
+import { holdingsOf } from '../vip-locations.ts'
+import { describeFaults, isInFault } from './faults.ts'
+
+/**
+ * Tracked scripts that fail. The FAULT state and the missing VIPs of their instances have the same cause, so they are part
+ * of the same finding. Scripts of the same instances mostly test the same service.
+ */
+export function judgeScripts(scene: Scene): Finding[] {
+  const { log, absent, expected, instances } = scene
+  const failed = log?.lasting?.filter(({ id }) => id === 'script-failed') ?? []
+  if (absent) return []
+  const alike = Map.groupBy(failed, script => usersOf(script, instances).map(nameOf).join())
+  return [...alike.values()].flatMap(scripts => {
+    const users = scripts.slice(0, 1).flatMap(script => usersOf(script, instances))
+    // After a reload, the log also mentions scripts that no instance tracks any more.
+    return users.length === 0 && expected !== undefined ? [] : [judgeFailed(scene, scripts, users)]
+  })
+}
+
+/** A line for -v if the log does not show whether the tracked scripts succeed. */
+export function describeScripts({ log, started, instances }: Scene): string[] {
+  const names = [...new Set(instances.flatMap(({ expected }) => expected.scripts ?? []))]
+  if (names.length === 0 || log === undefined || started === undefined) return []
+  // The log is exact to a second.
+  if ((log.completeSince ?? Number.POSITIVE_INFINITY) <= started + 2_000) return []
+  return [
+    `the log begins after the start of keepalived: it may lack an earlier failure of ${joinWords(names)}`,
+  ]
+}
+
+function nameOf({ expected }: InstanceScene): string {
+  return expected.name
+}
+
+function usersOf(script: Trouble, instances: readonly InstanceScene[]): readonly InstanceScene[] {
+  return instances.filter(({ failedScripts }) => failedScripts.includes(script))
+}
+
+/** Seconds that another director may take: with weight, it first waits for three adverts, and a little longer. */
+function timeToTakeOver(users: readonly InstanceScene[]): number {
+  return 5 + 4 * Math.max(0, ...users.map(({ expected }) => expected.advertInterval ?? 1))
+}
+
+/** In FAULT state it should not have its VIPs any more, which is another problem. */
+function isMaster({ role, lastRole }: InstanceScene): boolean {
+  return role === 'MASTER' && (lastRole === undefined || lastRole.role === 'MASTER')
+}
+
+function judgeFailed(scene: Scene, scripts: readonly Trouble[], users: readonly InstanceScene[]): Finding {
+  const { now, elsewhere = [] } = scene.facts
+  const names = scripts.flatMap(({ subject }) => subject ?? [])
+  const seconds = Math.min(...scripts.map(({ since = now }) => (now - since) / 1000))
+  const inFault = users.filter(isInFault)
+  const effect = inFault.length === 0 ? '' : `${describeFaults(inFault)}: `
+  const [only, ...others] = scripts
+  const why =
+    only !== undefined && others.length === 0 ? only.text : `the tracked scripts ${joinWords(names)} fail`
+  const text = `${effect}${why}`
+  const details = scripts.map(each => `${each.text}, for ${describeAge((now - (each.since ?? now)) / 1000)}`)
+  const about = { hint: scripts[0]?.hint, details }
+  const held = users.flatMap(user => (isMaster(user) ? holdingsOf(user.places) : []))
+  const having = (who: (typeof elsewhere)[number]['answeredBy']) =>
+    elsewhere.flatMap(({ address, answeredBy }) =>
+      answeredBy === who &&
+      users.some(
+        user => user.downInterfaces.length === 0 && user.places.some(({ vip }) => vip.address === address),
+      )
+        ? [address]
+        : [],
+    )
+  const [silent, answered] = [having('nobody'), having('another host')]
+  const isFinal = seconds >= timeToTakeOver(users)
+  const rule = 'no-takeover'
+  if (isFinal && silent.length > 0) {
+    const verbs = silent.length === 1 ? 'does not answer' : 'do not answer'
+    return state('CRITICAL', `${text}, and ${joinWords(silent)} ${verbs}`, { rule, ...about })
+  }
+  if (isFinal && held.length > 0) {
+    return state('CRITICAL', `${text}, but no other director has taken over ${nameAddresses(held)}`, {
+      rule,
+      ...about,
+    })
+  }
+  const more = answered.length === 0 ? '' : `, but another host answers for ${joinWords(answered)}`
+  return state('WARNING', text + more, { rule: 'script-failed', ...about })
+}

@@ -1,0 +1,69 @@
+import type { Trouble } from '../../../parsers/log/event.ts'
+import type { ExpectedGroup, ExpectedInstance, ExpectedVip, Holding, LogFacts } from '../facts.ts'
+
+export interface VipPlace {
+  readonly vip: ExpectedVip
+  /** undefined if the VIP is not on this host. */
+  readonly holding: Holding | undefined
+}
+
+/**
+ * The role of an instance according to its VIPs: MASTER if all of them are on this host, BACKUP if none is, `partly` if
+ * some are. `unknown` if it has no VIPs.
+ */
+export type Role = 'MASTER' | 'BACKUP' | 'partly' | 'unknown'
+
+/**
+ * Finds the VIPs of an instance on this host. A director that is also a real server always has them on lo or on a dummy
+ * interface. They count there only if keepalived.conf names that interface.
+ */
+export function locateVips(instance: ExpectedInstance, holdings: readonly Holding[]): readonly VipPlace[] {
+  return instance.vips.map(vip => {
+    const device = vip.device ?? instance.interface
+    const places = holdings.filter(
+      ({ address, quiet, interface: name }) => address === vip.address && (!quiet || name === device),
+    )
+    return { vip, holding: places.find(({ interface: name }) => name === device) ?? places[0] }
+  })
+}
+
+export function holdingsOf(places: readonly VipPlace[]): Holding[] {
+  return places.flatMap(({ holding }) => holding ?? [])
+}
+
+export function roleOf(places: readonly VipPlace[]): Role {
+  const held = holdingsOf(places).length
+  if (places.length === 0) return 'unknown'
+  return held === places.length ? 'MASTER' : held === 0 ? 'BACKUP' : 'partly'
+}
+
+/** The tracked scripts of an instance that have failed and not succeeded since. */
+export function failedScriptsOf(
+  { scripts = [] }: ExpectedInstance,
+  { lasting = [] }: LogFacts,
+): readonly Trouble[] {
+  return lasting.filter(({ id, subject }) => id === 'script-failed' && scripts.includes(subject ?? ''))
+}
+
+/** The trouble of an instance that accepts adverts with other VIPs than its own. */
+export function findOtherVips({ name }: ExpectedInstance, { lasting = [] }: LogFacts): Trouble | undefined {
+  return lasting.find(({ id, subject }) => id === 'other-vips' && subject === name)
+}
+
+/** Some instances of a sync group are MASTER and some are BACKUP. */
+export function isSplit(roles: readonly Role[]): boolean {
+  return roles.includes('MASTER') && roles.includes('BACKUP')
+}
+
+/** A change of role has begun and not ended. */
+export function isChangingRole(
+  instances: readonly ExpectedInstance[],
+  groups: readonly ExpectedGroup[],
+  holdings: readonly Holding[],
+): boolean {
+  const roles = new Map(instances.map(each => [each.name, roleOf(locateVips(each, holdings))]))
+  return (
+    [...roles.values()].includes('partly') ||
+    groups.some(({ members }) => isSplit(members.flatMap(name => roles.get(name) ?? [])))
+  )
+}

@@ -1,0 +1,64 @@
+import { describeAge } from '../../core/days.ts'
+import { quoteWord } from '../../core/shell-word.ts'
+import { joinWords } from '../../core/text.ts'
+import type { VrrpState } from '../../parsers/log/event.ts'
+import type { ExpectedVip, Holding } from './facts.ts'
+import type { VipPlace } from './roles/vip-locations.ts'
+
+export const restartKeepalived = 'systemctl restart keepalived'
+export const readLog = 'journalctl -u keepalived -n 50'
+
+export interface LastRole {
+  readonly role: VrrpState
+  /** How long the instance has had it. */
+  readonly seconds: number
+}
+
+/** `VI_1 has been MASTER for 5 min, according to the log` */
+export function describeLastRole(instance: string, { role, seconds }: LastRole): string {
+  return `${instance} has been ${role === 'FAULT' ? 'in FAULT state' : role} for ${describeAge(seconds)}, according to the log`
+}
+
+/** `192.0.2.10 is`, `192.0.2.10 and 192.0.2.11 are`. */
+export function withVerb(names: readonly string[]): string {
+  return `${joinWords(names)} ${names.length === 1 ? 'is' : 'are'}`
+}
+
+export function nameAddresses(holdings: readonly Holding[]): string {
+  return joinWords(holdings.map(({ address }) => address))
+}
+
+/** `192.0.2.10 is on eth0` */
+export function describePlace({ vip, holding }: VipPlace): string {
+  return holding === undefined
+    ? `${vip.address} is not on this host`
+    : `${vip.address} is on ${holding.interface ?? 'this host'}`
+}
+
+/** `ip addr del 192.0.2.10/24 dev eth0; ip addr del 2001:db8::10/128 dev eth0` */
+export function removalCommand(held: readonly Holding[]): string {
+  return joinCommands(
+    held.map(({ address, prefix, interface: device }) => `ip addr del ${place(address, prefix, device)}`),
+  )
+}
+
+/**
+ * Adds VIPs as keepalived does. With another lifetime, this host would use an IPv6 VIP for its own connections.
+ * @param usual the interface of the instance
+ */
+export function additionCommand(vips: readonly ExpectedVip[], usual: string | undefined): string {
+  return joinCommands(
+    vips.map(({ address, prefix, device = usual }) => {
+      const lifetime = address.includes(':') ? ' nodad preferred_lft 0' : ''
+      return `ip addr add ${place(address, prefix, device)}${lifetime}`
+    }),
+  )
+}
+
+function place(address: string, prefix: number | undefined, device = 'INTERFACE'): string {
+  return `${address}/${prefix ?? (address.includes(':') ? 128 : 32)} dev ${quoteWord(device)}`
+}
+
+function joinCommands(commands: readonly string[]): string {
+  return `${commands.slice(0, 3).join('; ')}${commands.length > 3 ? '; …' : ''}`
+}

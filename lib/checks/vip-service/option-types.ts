@@ -1,0 +1,177 @@
+import { type Endpoint, parseEndpoint, parseHost } from '../../core/endpoint.ts'
+import type { Range } from '../../core/range.ts'
+import { parseRange } from '../../core/range.ts'
+import type { TlsVersion } from '../../probe/net/tls.ts'
+import type { Kind } from '../../runtime/cli/option.ts'
+import { choice } from '../../runtime/cli/option-types.ts'
+import { compilePattern } from './posix-pattern.ts'
+
+/** `30` or `30,14`: the days a certificate must still be valid, for WARNING and CRITICAL. */
+export const certificateDays: Kind<{ readonly warning: Range; readonly critical: Range }> = {
+  placeholder: 'WARN[,CRIT]',
+  expected: 'days such as 30 or 30,14',
+  example: '30,14',
+  parse: text => {
+    const [, first = '', second = '0'] = /^(\d{1,5})(?:,(\d{1,5}))?$/.exec(text) ?? []
+    const warning = parseRange(`${first}:`)
+    const critical = parseRange(`${second}:`)
+    return first === '' || warning === undefined || critical === undefined ? undefined : { warning, critical }
+  },
+}
+
+const versions: ReadonlyMap<string, TlsVersion> = new Map([
+  ['1', 'TLSv1'],
+  ['1.0', 'TLSv1'],
+  ['1.1', 'TLSv1.1'],
+  ['1.2', 'TLSv1.2'],
+  ['1.3', 'TLSv1.3'],
+])
+
+/** `1.2` for only this version, `1.2+` for this version and later ones. */
+export const tlsVersion: Kind<{ readonly min: TlsVersion; readonly max: TlsVersion }> = {
+  placeholder: 'VERSION[+]',
+  expected: 'a TLS version: 1, 1.1, 1.2 or 1.3, with + for later versions too',
+  example: '1.2+',
+  parse: text => {
+    const min = versions.get(text.replace(/\+$/, ''))
+    return min === undefined ? undefined : { min, max: text.endsWith('+') ? 'TLSv1.3' : min }
+  },
+}
+
+/** Headers that the check sets itself, or that would change how the answer comes. */
+const reserved = new Set([
+  'connection',
+  'content-length',
+  'expect',
+  'keep-alive',
+  'transfer-encoding',
+  'upgrade',
+])
+
+/** `Name: value` (RFC 9110, field-line). */
+export const header: Kind<readonly [name: string, value: string]> = {
+  placeholder: 'NAME: VALUE',
+  expected:
+    'a header such as "Accept: text/html" (Connection, Content-Length, Expect, Keep-Alive, Transfer-Encoding and Upgrade are set by the check)',
+  example: 'Accept: text/html',
+  parse: text => {
+    const [, name = '', value = ''] =
+      /^([!#$%&'*+.^_`|~0-9A-Za-z-]+):[ \t]*([\t\x20-\x7e\x80-\xff]*)$/.exec(text) ?? []
+    return name === '' || reserved.has(name.toLowerCase()) ? undefined : [name, value.trim()]
+  },
+}
+
+/** What -H names: a host with an optional port, or a whole URL. */
+export interface Site extends Endpoint {
+  /** True for https:. */
+  readonly secure?: boolean
+  readonly path?: string
+}
+
+/** The host of a URL with an optional port, like -H of check_http, or the URL itself. */
+export const site: Kind<Site> = {
+  placeholder: 'HOST|URL',
+  expected:
+    'a host, an endpoint or a URL such as www.example.com, 192.0.2.10:8080 or https://www.example.com/health',
+  example: 'www.example.com',
+  parse: text => parseEndpoint(text) ?? parseUrl(text),
+  advise: text => (text.includes('@') ? 'use --auth-file for the password' : undefined),
+}
+
+function parseUrl(text: string): Site | undefined {
+  const url = /^https?:\/\//i.test(text) ? URL.parse(text) : null
+  const host = parseHost(url?.hostname ?? '')
+  // Credentials in a URL would appear in the output: they have their own options.
+  if (url === null || host === undefined || url.username !== '' || url.password !== '') return undefined
+  const secure = url.protocol === 'https:'
+  const port = Number(url.port) || (secure ? 443 : 80)
+  return { host, port, secure, path: url.pathname + url.search }
+}
+
+/** The body of a POST, which can be empty. */
+export const postData: Kind<string> = {
+  placeholder: 'DATA',
+  expected: 'a text without NUL',
+  example: 'a=1',
+  parse: text => (text.includes('\0') ? undefined : text),
+}
+
+const meanings = choice('ok', 'warning', 'critical', 'follow', 'sticky', 'stickyport')
+
+/** What to do with a redirect. For check_curl, `curl` means that libcurl follows it. */
+export const redirectMeaning: typeof meanings = {
+  ...meanings,
+  parse: text => (text === 'curl' ? 'follow' : meanings.parse(text)),
+}
+
+/** The path and query of a URL, percent-encoded. */
+export const path: Kind<string> = {
+  placeholder: 'PATH',
+  expected: 'a path that begins with / and is percent-encoded, such as /health?full=1',
+  example: '/health',
+  parse: text => (/^\/[\x21-\x7e]*$/.test(text) ? text : undefined),
+}
+
+/** An HTTP method (RFC 9110, token). */
+export const method: Kind<string> = {
+  placeholder: 'METHOD',
+  expected: 'an HTTP method such as GET, HEAD or POST',
+  example: 'HEAD',
+  // CONNECT would open a tunnel: there is no answer to judge.
+  parse: text =>
+    /^[A-Za-z-]{1,20}$/.test(text) && text.toUpperCase() !== 'CONNECT' ? text.toUpperCase() : undefined,
+}
+
+/** Comma-separated texts: the status line must contain one of them. */
+export const statusTexts: Kind<readonly string[]> = {
+  placeholder: 'TEXT[,TEXT]',
+  expected: 'one or more parts of a status line such as 200 or 200,301',
+  example: '200,301',
+  parse: text => {
+    const parts = text.split(',').map(part => part.trim())
+    return parts.some(part => part === '') ? undefined : parts
+  },
+}
+
+/** `MIN` or `MIN:MAX` bytes, as in check_http. */
+export const pageSize: Kind<Range> = {
+  placeholder: 'MIN[:MAX]',
+  expected: 'bytes such as 1000 (at least) or 1000:50000',
+  example: '1000:50000',
+  parse: text =>
+    /^\d{1,12}$/.test(text)
+      ? parseRange(`${text}:`)
+      : /^\d{1,12}:\d{1,12}$/.test(text)
+        ? parseRange(text)
+        : undefined,
+}
+
+const ageUnits: Readonly<Record<string, number>> = { '': 1, m: 60, h: 3600, d: 86_400 }
+
+/** An age in seconds, or in minutes, hours or days with `m`, `h`, `d`. */
+export const age: Kind<number> = {
+  placeholder: 'SECONDS',
+  expected: 'an age such as 600, 10m, 10h or 10d',
+  example: '10d',
+  parse: text => {
+    const [, digits, unit = ''] = /^(\d{1,9})([mhd]?)$/.exec(text) ?? []
+    return digits === undefined ? undefined : Number(digits) * (ageUnits[unit] ?? 1)
+  },
+}
+
+/** `user:password`. */
+export const credentials: Kind<string> = {
+  placeholder: 'USER:PASSWORD',
+  expected: 'USER:PASSWORD',
+  example: 'user:secret',
+  parse: text => (text.includes(':') && !/[\r\n\0]/.test(text) ? text : undefined),
+}
+
+/** A regular expression. It stays a text because its meaning depends on -l. */
+export const pattern: Kind<string> = {
+  placeholder: 'REGEX',
+  expected: 'a regular expression of at most 1000 characters',
+  example: 'sign(ed)? in',
+  parse: text =>
+    text === '' || text.length > 1_000 || compilePattern(text, {}) === undefined ? undefined : text,
+}

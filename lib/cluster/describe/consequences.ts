@@ -1,0 +1,160 @@
+import { pingFails, serverRemoved, serviceFails } from '../../checks/symptoms.ts'
+import { formatEndpoint } from '../../core/endpoint.ts'
+import { joinWords, shorten } from '../../core/text.ts'
+import type { Scene } from '../diagnose/link-causes.ts'
+import type { Statement } from '../diagnose/statements.ts'
+import type { VirtualService } from '../facts.ts'
+import { describeStatement, hostsOf } from './sentence.ts'
+
+/** Consequences of one kind, in a few words. */
+export interface Brief {
+  readonly text: string
+  readonly statements: readonly Statement[]
+  /** It belongs into the sentence about the cause. */
+  readonly isHeadline: boolean
+}
+
+interface Kind {
+  readonly is: (statement: Statement) => boolean
+  readonly say: (statements: readonly Statement[]) => string
+  readonly isHeadline?: true
+}
+
+const has =
+  (...rules: readonly string[]) =>
+  ({ rule }: Statement) =>
+    rules.includes(rule)
+const failsForClients = ({ place, rule }: Statement) => place === 'service' && serviceFails.includes(rule)
+
+/** The most important ones come first. */
+const kinds: readonly Kind[] = [
+  { is: has('split-brain'), say: ([first]) => first?.text ?? '', isHeadline: true },
+  { is: has('vip-unanswered'), say: all => `no host answers for ${listVips(all)}`, isHeadline: true },
+  {
+    is: has('realserver-answers'),
+    say: all => `a real server answers for ${listVips(all)}`,
+    isHeadline: true,
+  },
+  {
+    is: has('address-conflict', 'duplicate-on-holder'),
+    say: all => `two hosts answer for ${listVips(all)}`,
+    isHeadline: true,
+  },
+  {
+    is: has('no-real-server'),
+    say: all => `${sayOfServices(all, 'has', 'have')} no usable real server on ${listHosts(all)}`,
+    isHeadline: true,
+  },
+  {
+    is: has('quorum-lost'),
+    say: all => `${sayOfServices(all, 'has lost its', 'have lost their')} quorum`,
+    isHeadline: true,
+  },
+  {
+    is: has('sorry-server-active'),
+    say: all => `${sayOfServices(all, 'uses its', 'use their')} sorry server`,
+    isHeadline: true,
+  },
+  {
+    is: each => failsForClients(each) && isOutage(each),
+    say: all => sayOfServices(all, 'fails', 'fail'),
+    isHeadline: true,
+  },
+  {
+    is: failsForClients,
+    say: all => `some connections to ${listServices(all)} fail or are slow`,
+    isHeadline: true,
+  },
+  {
+    is: has(...serverRemoved),
+    say: all => `${sayOf(listServers(all), 'fails', 'fail')} the health checks of ${listHosts(all)}`,
+    isHeadline: true,
+  },
+  {
+    is: each => each.check === 'check_vip_ping' && pingFails.includes(each.rule),
+    say: all => `ping to ${listVips(all)} fails`,
+  },
+  {
+    is: has('realserver-failed'),
+    say: all => `${sayOf(listServers(all), 'fails', 'fail')} a direct request`,
+  },
+  {
+    is: has('virtual-server-missing', 'table-empty'),
+    say: all => `virtual servers are missing on ${listHosts(all)}`,
+  },
+  { is: has('role-unexpected'), say: all => `${sayOf(hostsOf(all), 'has', 'have')} an unexpected role` },
+  { is: has('log-errors'), say: all => `keepalived logs errors on ${listHosts(all)}` },
+  {
+    is: has('clients-unanswered', 'nat-answers-lost'),
+    say: all => `${sayOf(hostsOf(all), 'sees', 'see')} clients without an answer`,
+  },
+  { is: has('config-error'), say: all => `the IPVS table of ${listHosts(all)} cannot be compared` },
+  { is: has('agent-silent'), say: all => `the checks on ${listHosts(all)} have no results` },
+  {
+    is: each => each.place === 'real server' && pingFails.includes(each.rule),
+    say: all => `ping to ${listHosts(all)} fails`,
+  },
+]
+
+/** Folds the consequences of a cause into a few phrases. */
+export function summarizeConsequences(statements: readonly Statement[], scene: Scene): Brief[] {
+  const byKind = Map.groupBy(statements, each => kinds.find(({ is }) => is(each)) ?? each.rule)
+  const rankOf = (kind: Kind | string) => (typeof kind === 'string' ? kinds.length : kinds.indexOf(kind))
+  return [...byKind]
+    .toSorted(([one], [other]) => rankOf(one) - rankOf(other))
+    .map(([kind, own]) => {
+      if (typeof kind !== 'string')
+        return { text: kind.say(own), statements: own, isHeadline: kind.isHeadline === true }
+      const [text = ''] = own.slice(0, 1).map(each => describeStatement(each, scene))
+      return { text: shorten(text, 100), statements: own, isHeadline: false }
+    })
+}
+
+function isOutage({ state, isTotal, text }: Statement): boolean {
+  return state === 'CRITICAL' && (isTotal === true || !/ of \d+ connections/.test(text))
+}
+
+/** `192.0.2.10:80`, `192.0.2.10:53/udp`, `FWM 1` */
+export function nameService({ key, vip, port }: VirtualService): string {
+  const [protocol = '', endpoint = ''] = key.split(' ')
+  if (protocol === 'FWM')
+    return vip === undefined || port === undefined ? key : `${formatEndpoint(vip, port)} (${key})`
+  return protocol === 'TCP' ? endpoint : `${endpoint}/${protocol.toLowerCase()}`
+}
+
+function servicesOf(statements: readonly Statement[]): VirtualService[] {
+  return [...new Set(statements.flatMap(({ services }) => [...services]))]
+}
+
+function listServices(statements: readonly Statement[]): string {
+  const services = servicesOf(statements)
+  // The list of a check may be incomplete.
+  const isCut = statements.some(({ place, text }) => place === 'director' && / \d+ more/.test(text))
+  if (services.length === 0 || isCut) return 'several services'
+  return services.length > 2 ? `${services.length} services` : joinWords(services.map(nameService))
+}
+
+function sayOfServices(statements: readonly Statement[], one: string, several: string): string {
+  const subject = listServices(statements)
+  return `${subject} ${/ services$| and /.test(subject) ? several : one}`
+}
+
+function sayOf(names: readonly string[], one: string, several: string): string {
+  return names.length === 0
+    ? `real servers ${several}`
+    : `${joinWords(names, 3)} ${names.length === 1 ? one : several}`
+}
+
+function listServers(statements: readonly Statement[]): string[] {
+  return [...new Set(statements.flatMap(({ servers }) => [...servers]))]
+}
+
+function listHosts(statements: readonly Statement[]): string {
+  return joinWords(hostsOf(statements), 3)
+}
+
+function listVips(statements: readonly Statement[]): string {
+  const vips = [...new Set(statements.flatMap(each => [...each.vips]))]
+  if (vips.length === 0 || statements.some(({ text }) => / \d+ more/.test(text))) return 'several VIPs'
+  return vips.length > 2 ? `${vips.length} VIPs` : joinWords(vips)
+}

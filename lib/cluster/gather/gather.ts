@@ -1,0 +1,24 @@
+import type { Deadline } from '../../probe/deadline.ts'
+import type { Probes } from '../../probe/probes.ts'
+import type { ClusterFacts } from '../facts.ts'
+import { type ClusterOptions, namesCluster } from '../options.ts'
+import type { Loaders } from './run-check.ts'
+import { shareCommands } from './shared-probes.ts'
+
+/** Runs all checks of a cluster, or those of this host. */
+export async function gatherCluster(
+  checks: Loaders,
+  options: ClusterOptions,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<ClusterFacts> {
+  const began = deadline.today()
+  const gather = namesCluster(options)
+    ? (await import('./whole-cluster.ts')).gatherWhole
+    : (await import('./own-host.ts')).gatherOwnHost
+  return {
+    ...(await gather(options, { checks, probes: shareCommands(probes), deadline })),
+    began,
+    ended: deadline.today(),
+  }
+}

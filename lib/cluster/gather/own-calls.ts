@@ -1,0 +1,66 @@
+import { callsOfDirector, keepalivedFile, listCalls, readNrpe } from '../../commands/permissions/agent.ts'
+import type { Model } from '../../parsers/keepalived/model.ts'
+import { readModel } from '../../probe/host/config-model.ts'
+import { readInterfaces } from '../../probe/host/iproute.ts'
+import { readLocalAddresses } from '../../probe/host/local-addresses.ts'
+import type { Context } from './run-check.ts'
+
+type Calls = readonly (readonly string[])[]
+
+/** The checks of this host: those of its NRPE agent, or else the usual ones for a director or a real server. */
+export async function findOwnCalls(context: Context): Promise<Calls> {
+  const { checks, probes, deadline } = context
+  const { commands } = await readNrpe(probes)
+  // The sample file has commands for all kinds of hosts, under the names of the checks.
+  const own = Object.entries(commands).filter(
+    ([name, line]) => !(Object.hasOwn(checks, name) && isSample(line, name)),
+  )
+  const calls = listCalls(Object.fromEntries(own), Object.keys(checks))
+  if (own.some(([name]) => name.startsWith('lvs_')) && calls.length > 0) return calls
+  const model = await readModel(keepalivedFile, undefined, probes, deadline)
+  const usual = model.ok
+    ? await chooseByConfig(model.value, context)
+    : model.kind === 'missing'
+      ? await chooseByVips(context)
+      : callsOfDirector
+  return [...calls, ...usual.filter(([check]) => !calls.some(([name]) => name === check))]
+}
+
+function isSample(line: string, check: string): boolean {
+  return line.endsWith(`/${check}`) || line.endsWith(`/${check} --config ${keepalivedFile}`)
+}
+
+/** A real server may have a copy of the file, and a director may be its own real server. */
+async function chooseByConfig({ instances, virtualServers }: Model, { probes }: Context): Promise<Calls> {
+  const addresses = await readLocalAddresses('/proc/net', probes)
+  const own = new Set(addresses.ok ? addresses.value : [])
+  const isRealServer = virtualServers.some(({ realServers }) =>
+    realServers.some(({ address }) => own.has(address)),
+  )
+  const asRealServer = isRealServer ? [['check_lvs_realserver', '--config', keepalivedFile]] : []
+  if (isRealServer && !(await probes.findProgram('keepalived')).ok) return asRealServer
+  const needless = [
+    virtualServers.length === 0 && instances.length > 0 && 'check_ipvs_drift',
+    instances.length === 0 && 'check_vip_conflict',
+  ]
+  return [...callsOfDirector.filter(([check = '']) => !needless.includes(check)), ...asRealServer]
+}
+
+/** A real server has its VIPs on lo, on a dummy interface or on a tunnel. */
+async function chooseByVips({ probes, deadline }: Context): Promise<Calls> {
+  const interfaces = await readInterfaces(probes, deadline)
+  return (interfaces.ok ? interfaces.value : []).flatMap(({ name, kind = '', addresses }) => {
+    const isTunnel = ['tunl0', 'ip6tnl0'].includes(name)
+    if (name !== 'lo' && kind !== 'dummy' && !isTunnel) return []
+    const vips = addresses.filter(({ address, scope }) => scope !== 'link' && !/^127\.|^::1$/.test(address))
+    if (vips.length === 0) return []
+    return [
+      [
+        'check_lvs_realserver',
+        '--method',
+        isTunnel ? 'TUN' : 'DR',
+        ...vips.flatMap(each => ['--vip', each.address]),
+      ],
+    ]
+  })
+}

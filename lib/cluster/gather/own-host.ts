@@ -1,0 +1,153 @@
+import type { DriftFacts } from '../../checks/ipvs-drift/facts.ts'
+import type { DirectorFacts, LocalFacts } from '../../checks/lvs-director/facts.ts'
+import { locateVips } from '../../checks/lvs-director/roles/vip-locations.ts'
+import type { RealServerFacts } from '../../checks/lvs-realserver/facts.ts'
+import { formatEndpoint } from '../../core/endpoint.ts'
+import { formatService } from '../../core/service.ts'
+import { splitWords } from '../../core/shell-word.ts'
+import { readLocalAddresses } from '../../probe/host/local-addresses.ts'
+import { readTextFile } from '../../probe/host/text-file.ts'
+import type { Instance, Layout, TableRow, VirtualService } from '../facts.ts'
+import type { ClusterOptions } from '../options.ts'
+import { runInTurns } from './concurrency.ts'
+import { readHistory } from './history.ts'
+import { emptyLayout, listServices } from './layout.ts'
+import { findOwnCalls } from './own-calls.ts'
+import { type Checked, type Context, type Gathered, runCheck } from './run-check.ts'
+
+const nothing = {
+  text: 'this host is neither a director nor a real server: it has no keepalived.conf, no VIP on lo, and no checks in NRPE',
+  hint: 'On the monitoring host, run: lvs-checks status --site FILE. On a real server behind NAT, run: check_lvs_realserver --method NAT -p PORT',
+}
+
+/** Runs all checks of this host. */
+export async function gatherOwnHost(options: ClusterOptions, context: Context): Promise<Gathered> {
+  const name = await readTextFile('/proc/sys/kernel/hostname', 1_000, context.probes)
+  const host = (name.ok ? name.value.trim().split('.', 1)[0] : undefined) || 'localhost'
+  const calls = options.call.length > 0 ? options.call.map(splitWords) : await findOwnCalls(context)
+  if (calls.length === 0) return { problem: nothing, layout: emptyLayout(host), reports: [], views: [] }
+  const checked = await runInTurns(calls, words => runCheck(words, context))
+  const director = factsOf<DirectorFacts>('check_lvs_director', checked).find(({ local }) => local)?.local
+  const [drift] = factsOf<DriftFacts>('check_ipvs_drift', checked)
+  const history =
+    options.since === undefined || director === undefined
+      ? undefined
+      : await readHistory(options.since, director, findLogFile(checked), context)
+  const instances = director && listInstances(director, await findLeft(director, context))
+  const layout =
+    director === undefined
+      ? describeRealServer(host, factsOf<RealServerFacts>('check_lvs_realserver', checked))
+      : describeDirector(host, instances ?? [], drift)
+  return {
+    layout: { ...layout, isOneHost: true },
+    reports: checked.map(({ report }) => ({ host, ...report })),
+    views: [{ host, instances, table: drift && listRows(drift), history }],
+  }
+}
+
+function factsOf<Facts>(check: string, checked: readonly Checked[]): Facts[] {
+  return checked.flatMap(({ report, facts }) =>
+    report.check === check && facts !== undefined ? (facts as Facts) : [],
+  )
+}
+
+function findLogFile(checked: readonly Checked[]): string | undefined {
+  const files = checked.map(({ report, options }) => report.check === 'check_lvs_director' && options?.log)
+  return files.find(each => typeof each === 'string')
+}
+
+/** VIPs that have left this director while its checks ran. Otherwise a failover would look as if both directors had them. */
+async function findLeft(
+  { network, keepalived }: LocalFacts,
+  { probes }: Context,
+): Promise<ReadonlySet<string>> {
+  if (!network.ok || (keepalived.ok && keepalived.value.running?.network === 'other')) return new Set()
+  const held = new Set(network.value.holdings.map(({ address }) => address))
+  const now = await readLocalAddresses('/proc/net', probes)
+  return now.ok ? held.difference(new Set(now.value)) : new Set()
+}
+
+function listInstances(
+  { expected, network, keepalived, log }: LocalFacts,
+  left: ReadonlySet<string>,
+): Instance[] | undefined {
+  if (!expected.ok || !network.ok) return undefined
+  const isStopped = keepalived.ok && keepalived.value.running === undefined
+  const logged = new Map(
+    log?.ok === true ? log.value.instances.map(each => [each.instance, each.last?.to]) : [],
+  )
+  return expected.value.instances.map(instance => {
+    const places = locateVips(instance, network.value.holdings)
+    const [held = [], notHeld = []] = [true, false].map(is =>
+      places.flatMap(({ vip, holding }) =>
+        (holding !== undefined && !left.has(vip.address)) === is ? vip.address : [],
+      ),
+    )
+    const last = logged.get(instance.name)
+    const byVips = held.length > 0 ? 'MASTER' : notHeld.length > 0 ? 'BACKUP' : 'unknown'
+    // The VIPs do not show FAULT, nor the role if only some of them are here.
+    const isLogged =
+      (last === 'FAULT' && held.length === 0) ||
+      byVips === 'unknown' ||
+      (held.length > 0 && notHeld.length > 0)
+    return {
+      name: instance.name,
+      role: isStopped ? 'stopped' : isLogged ? (last ?? byVips) : byVips,
+      held,
+      notHeld,
+    }
+  })
+}
+
+function listRows({ table }: DriftFacts): TableRow[] | undefined {
+  if (!table.ok) return undefined
+  return table.value.services.map(({ service, scheduler, servers }) => ({
+    key: formatService(service),
+    scheduler,
+    servers: servers.map(({ address, port, forward, weight, active = 0, inactive = 0 }) => [
+      address,
+      port,
+      forward,
+      weight,
+      active + inactive,
+    ]),
+  }))
+}
+
+function describeDirector(
+  name: string,
+  instances: readonly Instance[],
+  drift: DriftFacts | undefined,
+): Layout {
+  const services = drift?.expected.ok === true ? listServices([drift.expected.value]) : []
+  const servers = new Set(services.flatMap(each => each.servers.map(({ address }) => address)))
+  const vips = [
+    ...instances.flatMap(each => [...each.held, ...each.notHeld]),
+    ...services.flatMap(({ vip }) => vip ?? []),
+  ]
+  return {
+    name,
+    directors: [{ name, addresses: [] }],
+    realServers: [...servers].map(address => ({ name: address, addresses: [address] })),
+    vips: [...new Set(vips)],
+    services,
+  }
+}
+
+/** A real server knows its own services, but nothing about the directors. */
+function describeRealServer(name: string, facts: readonly RealServerFacts[]): Layout {
+  const targets = facts.flatMap(({ local }) =>
+    local?.expected.ok === true ? local.expected.value.targets : [],
+  )
+  const services = targets.map(({ vip, method, service }): VirtualService => {
+    const { protocol = 'TCP', port = 0 } = service ?? {}
+    const key = `${protocol} ${formatEndpoint(vip ?? name, service?.port)}`
+    return { key, vip, port, servers: [{ address: name, port, method }] }
+  })
+  return {
+    ...emptyLayout(name),
+    realServers: [{ name, addresses: [name] }],
+    vips: [...new Set(targets.flatMap(({ vip }) => vip ?? []))],
+    services: [...new Map(services.map(each => [each.key, each])).values()],
+  }
+}

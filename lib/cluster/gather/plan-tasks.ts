@@ -1,0 +1,96 @@
+import { splitWords } from '../../core/shell-word.ts'
+import type { Layout, Report } from '../facts.ts'
+import type { ClusterOptions } from '../options.ts'
+import { systemOf } from '../plan/agent-system.ts'
+import { type Call, type Checks, checkOf, wordsOf } from '../plan/call.ts'
+import type { Plan, PlanHost } from '../plan/plan.ts'
+import { type Asking, askAgent, type Heard } from './agents.ts'
+import { nameOf } from './plan-layout.ts'
+import { runCheck } from './run-check.ts'
+
+type About = Pick<Report, 'host' | 'peer' | 'port'>
+
+export interface Task {
+  /** undefined for a check of --call. */
+  readonly about?: About
+  run(): Promise<Heard>
+}
+
+/** The work that a plan needs. */
+export interface Tasks {
+  /** The checks of services and files, which run in this process. */
+  readonly here: readonly Task[]
+  /** Ping, and the agent. Each costs a process. */
+  lookAt(host: PlanHost): Promise<Heard>
+}
+
+/** Rules of a host that does not answer at all. */
+const silence = ['host-down', 'host-silent', 'no-reply', 'unreachable']
+
+export async function listTasks(plan: Plan, layout: Layout, asking: Asking): Promise<Tasks> {
+  const { options } = asking
+  const checks: Checks = new Map(
+    await Promise.all(
+      Object.entries(asking.checks).map(async ([name, load]) => [name, await load()] as const),
+    ),
+  )
+  const commandOf = (call: Call) => [call.check, ...wordsOf(call, checkOf(call, checks))]
+  const runHere = async (call: Call, about: About) => {
+    const { report } = await runCheck(commandOf(call), asking)
+    return { reports: [{ ...about, ...report }] }
+  }
+  const servicesOf = Map.groupBy(plan.services, ({ host }) => host)
+  const lookAt = async (host: PlanHost) => {
+    // Without ping, the host check of a VIP repeats one of its services.
+    if (host.call.check === 'check_vip_service') return { reports: [] }
+    const name = nameOf(host)
+    const calls = (servicesOf.get(host.name) ?? []).flatMap(({ call, command }) =>
+      call && command ? [commandOf(call)] : [],
+    )
+    const pinged = runHere(host.kind === 'director' ? askIfUp(host.call, options) : host.call, { host: name })
+    if (calls.length === 0) return pinged
+    const isSilent = pinged.then(({ reports }) =>
+      reports.some(({ problems }) => problems.some(({ rule }) => silence.includes(rule))),
+    )
+    const family = systemOf(host.name, asking.site)
+    const { reports, view } = await askAgent({ ...host, name, family, calls, isSilent }, asking)
+    return { reports: [...reports, ...(await pinged).reports], view }
+  }
+  const planned = plan.hosts.flatMap(host =>
+    (servicesOf.get(host.name) ?? []).flatMap(({ call, command, peer }): Task[] => {
+      if (call === undefined || command !== undefined || call.check === 'check_vip_ping') return []
+      const port = call.check === 'check_vip_service' ? Number(call.options.port) : undefined
+      const about = { host: nameOf(host), peer, port }
+      return [{ about, run: () => runHere(call, about) }]
+    }),
+  )
+  const added = options.call.map(line => ({
+    run: async () => {
+      const { report } = await runCheck(splitWords(line), asking)
+      return { reports: [{ ...locate(report, layout), ...report }] }
+    },
+  }))
+  return { here: [...planned, ...added], lookAt }
+}
+
+/** The port only shows whether a director is up. If it is closed, the call of the agent reports that. */
+function askIfUp({ options: all, ...call }: Call, { ssh }: ClusterOptions): Call {
+  const { port, nrpe, ...withoutNrpe } = all
+  const state = [all.state ?? [], 'port-closed=ok'].flat().map(String)
+  return { ...call, options: { ...(ssh ? withoutNrpe : all), state } }
+}
+
+/** The host that a check of --call is about. */
+function locate(
+  { check, target }: Pick<Report, 'check' | 'target'>,
+  layout: Layout,
+): Pick<Report, 'host' | 'port'> {
+  const [address = '', ...rest] = target.split(' ')
+  const host = [...layout.directors, ...layout.realServers].find(({ addresses }) =>
+    addresses.includes(address),
+  )
+  if (host !== undefined) return { host: host.name }
+  if (check === 'check_vip_conflict' || !layout.vips.includes(address)) return { host: 'the monitoring host' }
+  const port = rest.find(word => /^\d+$/.test(word))
+  return { host: address, port: port === undefined ? undefined : Number(port) }
+}

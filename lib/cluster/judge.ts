@@ -1,0 +1,76 @@
+import { type Finding, state } from '../core/finding.ts'
+import type { Metric } from '../core/metric.ts'
+import { count, shorten } from '../core/text.ts'
+import { describeStatement } from './describe/sentence.ts'
+import type { Step } from './describe/steps.ts'
+import { formatMoment, makeTimeline } from './describe/timeline.ts'
+import { type Cause, type Diagnosis, diagnose } from './diagnose/diagnose.ts'
+import type { ClusterFacts } from './facts.ts'
+import type { ClusterOptions } from './options.ts'
+
+/** The renderer cuts a first line at 400 characters, and half a command must not be pasted. */
+const firstLineLimit = 400
+const mostListed = 20
+
+/** The verdict on a whole cluster. Notifications often show only the first line, so it contains the fix too. */
+export function judgeCluster(facts: ClusterFacts, options: ClusterOptions): Finding {
+  const diagnosis = diagnose(facts, new Map(options.state.map(each => [each.rule, each.state])))
+  const { causes, sentence, remarks } = diagnosis
+  const [first] = causes
+  const metrics = facts.problem === undefined ? metricsOf(facts, diagnosis) : []
+  const history = options.since === undefined ? [] : listHistory(facts, options.since)
+  if (first === undefined)
+    return state('OK', `${facts.layout.name}: ${sentence}`, { metrics, details: remarks, children: history })
+  const more = causes.length > 1 ? ` (and ${count(causes.length - 1, 'more fault')})` : ''
+  const head = shorten(sentence, firstLineLimit - more.length) + more
+  const [step] = first.steps.map(each => `${head}. ${describeStep(each)}`)
+  const main = reportCause(first, diagnosis)
+  const others = causes
+    .slice(1, mostListed)
+    .map((each, at) => reportCause({ ...each, sentence: `fault ${at + 2}: ${each.sentence}` }, diagnosis))
+  return {
+    ...main,
+    state: diagnosis.state,
+    text: step !== undefined && step.length <= firstLineLimit ? step : head,
+    metrics,
+    children: [...others, ...main.children, ...remarks.map(each => state('OK', each)), ...history],
+  }
+}
+
+function reportCause(
+  { cause, state: level, sentence, steps, consequences }: Cause,
+  { scene }: Diagnosis,
+): Finding {
+  const listed = consequences
+    .slice(0, mostListed)
+    .map(each => state(each.state, describeStatement(each, scene), { rule: each.rule }))
+  const rest = consequences.length - listed.length
+  return state(level, sentence, {
+    rule: cause.rule,
+    hint: steps.map(describeStep).join('. ') || undefined,
+    children:
+      rest === 0
+        ? listed
+        : [...listed, state('OK', `lvs-checks status -v lists ${count(rest, 'more consequence')}`)],
+  })
+}
+
+function listHistory(facts: ClusterFacts, seconds: number): Finding[] {
+  const { moments, remarks } = makeTimeline(facts, seconds)
+  const lines = [...moments.slice(-mostListed).map(each => formatMoment(each, facts.ended)), ...remarks]
+  return [state('OK', 'what has happened', { children: lines.map(line => state('OK', line)) })]
+}
+
+function metricsOf({ reports }: ClusterFacts, { causes, alarms }: Diagnosis): Metric[] {
+  return [
+    { label: 'faults', value: causes.length, unit: '', min: 0 },
+    { label: 'alarms', value: alarms, unit: '', min: 0, max: reports.length },
+  ]
+}
+
+/** A step as a sentence of a hint. A label that names no host adds nothing to a whole sentence. */
+function describeStep({ label, text }: Step): string {
+  if (label === 'or') return `Or ${text}`
+  if (/^[A-Z]/.test(text) && ['fix it', 'look next', 'also'].includes(label)) return text
+  return `${label.charAt(0).toUpperCase()}${label.slice(1)}: ${text}`
+}

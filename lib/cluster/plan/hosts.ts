@@ -1,0 +1,179 @@
+import { parseAddress } from '../../core/address.ts'
+import type { Call } from './call.ts'
+import { type Director, serversOf, type VirtualService } from './directors.ts'
+import { joinAddresses } from './dual-stack.ts'
+import type { PlanHost } from './plan.ts'
+import { Refusal, refuseUnknown } from './refusal.ts'
+import type { Site } from './site.ts'
+import { endpointOf } from './virtual-services.ts'
+
+/** A real server, which may have several addresses. */
+export interface RealServerHost {
+  readonly name: string
+  readonly addresses: readonly string[]
+  /** A director that is its own real server has a host and an agent already. */
+  readonly isDirector: boolean
+}
+
+export interface VipHost {
+  readonly name: string
+  readonly address: string
+  readonly answersPing: boolean
+  /** A TCP port for the host check if the VIP does not answer ping. */
+  readonly port: number | undefined
+}
+
+/**
+ * Groups addresses of real servers by host. Hosts without a name in the site file are named after their first address, which
+ * is that of IPv4 if they have both.
+ * @param earlier the hosts of an earlier run: two of them do not become one
+ */
+export function listRealServers(
+  directors: readonly Director[],
+  services: readonly VirtualService[],
+  { cluster, 'real-servers': named }: Site,
+  earlier: ReadonlySet<string>,
+): RealServerHost[] {
+  const names = new Map<string, string>()
+  for (const [name, addresses] of Object.entries(named)) {
+    for (const text of addresses) {
+      const address = parseAddress(text)?.text
+      if (address === undefined) throw new Refusal(`real-servers: ${name}: ${text} is not an address`)
+      const other = names.get(address)
+      if (other !== undefined)
+        throw new Refusal(`real-servers: ${address} belongs to both ${other} and ${name}`)
+      names.set(address, name)
+    }
+  }
+  const all = new Set(services.flatMap(({ block }) => serversOf(block)).map(({ address }) => address))
+  refuseUnknown('real-servers', names.keys(), all)
+  // A sorry server on the loopback is the director itself.
+  const addresses = [...all].filter(address => !/^127\.|^::1$/.test(address))
+  const directorAt = (address: string) =>
+    directors.find(director => director.address === address || director.name === names.get(address))
+  const nameOf = (address: string) => directorAt(address)?.name ?? names.get(address)
+  const hostOf = (address: string) => nameOf(address) ?? `${cluster}-rs-${address}`
+  for (const pair of joinAddresses(services)) {
+    if (pair.every(address => earlier.has(hostOf(address)))) continue
+    const name = pair.map(nameOf).find(each => each !== undefined) ?? `${cluster}-rs-${pair[0]}`
+    for (const address of pair) if (nameOf(address) === undefined) names.set(address, name)
+  }
+  const byName = Map.groupBy(
+    addresses.toSorted((one, other) => Number(one.includes(':')) - Number(other.includes(':'))),
+    hostOf,
+  )
+  return [...byName].map(([name, own]) => ({
+    name,
+    addresses: own,
+    isDirector: own.some(address => directorAt(address) !== undefined),
+  }))
+}
+
+/** The VIPs of all VRRP instances and virtual servers. */
+export function listVips(
+  directors: readonly Director[],
+  services: readonly VirtualService[],
+  site: Site,
+): VipHost[] {
+  const bound = directors.flatMap(({ model }) =>
+    model.instances.flatMap(({ vips }) => vips.map(({ address }) => address)),
+  )
+  const balanced = services.flatMap(({ service }) => (service.kind === 'address' ? service.address : []))
+  const endpoints = services.flatMap(each => endpointOf(each, site.services[each.key]) ?? [])
+  // The first port of a VIP counts.
+  const ports = new Map(endpoints.toReversed().map(({ vip, port }) => [vip, port]))
+  const addresses = new Set([...bound, ...balanced, ...endpoints.map(({ vip }) => vip)])
+  const settings = new Map(
+    Object.entries(site.vips).map(([key, value]) => [parseAddress(key)?.text ?? key, value]),
+  )
+  refuseUnknown('vips', settings.keys(), addresses)
+  return [...addresses]
+    .filter(address => !address.startsWith('fe80:'))
+    .map(address => ({
+      name: settings.get(address)?.name ?? `${site.cluster}-vip-${address}`,
+      address,
+      answersPing: settings.get(address)?.ping ?? true,
+      port: ports.get(address),
+    }))
+}
+
+/**
+ * All hosts of a cluster.
+ * @throws Refusal if two of them have the same name
+ */
+export function planHosts(
+  directors: readonly Director[],
+  realServers: readonly RealServerHost[],
+  vips: readonly VipHost[],
+  services: readonly VirtualService[],
+  site: Site,
+): PlanHost[] {
+  const { cluster, nrpe } = site
+  const host = (
+    kind: PlanHost['kind'],
+    name: string,
+    addresses: readonly string[],
+    parents: readonly string[],
+    call: Call,
+  ): PlanHost => ({
+    kind,
+    name,
+    alias: `${kind} ${kind === 'director' ? name : addresses.join(', ')} of ${cluster}`,
+    address: addresses[0] ?? '',
+    addresses,
+    groups: [cluster, `${cluster}-${kind.toLowerCase().replace(' ', '-')}s`],
+    parents,
+    call,
+    exists: site['existing-hosts'].includes(name),
+  })
+  const parents = directors.map(({ name }) => name)
+  const direct = new Set(
+    services
+      .flatMap(({ block }) => serversOf(block))
+      .flatMap(({ method, address }) => (method === 'NAT' ? [] : address)),
+  )
+  const hosts = [
+    ...directors.map(({ name, address }) =>
+      host('director', name, [address], [], {
+        check: 'check_lvs_director',
+        options: {
+          port: `${nrpe.port}`,
+          ...(nrpe.port === 5666 ? {} : { nrpe: true }),
+          ...site['host-check'],
+          hostname: address,
+        },
+      }),
+    ),
+    ...realServers
+      .filter(({ isDirector }) => !isDirector)
+      .map(({ name, addresses }) =>
+        // With NAT only, a real server is in a network behind the directors.
+        host('real server', name, addresses, addresses.some(each => direct.has(each)) ? [] : parents, {
+          check: 'check_lvs_realserver',
+          options: { ...site['host-check'], hostname: addresses[0] ?? '' },
+        }),
+      ),
+    ...vips.map(({ name, address, answersPing, port }) =>
+      host(
+        'VIP',
+        name,
+        [address],
+        parents,
+        answersPing || port === undefined
+          ? { check: 'check_vip_ping', options: { ...site.options.check_vip_ping, hostname: [address] } }
+          : { check: 'check_vip_service', mode: 'tcp', options: { hostname: address, port: `${port}` } },
+      ),
+    ),
+  ]
+  const byName = Map.groupBy(hosts, ({ name }) => name)
+  for (const [name, [one, other]] of byName)
+    if (one !== undefined && other !== undefined)
+      throw new Refusal(
+        `the ${one.alias} and the ${other.alias} have the same name, ${name}`,
+        one.kind === 'director' && other.kind === 'director'
+          ? 'Name each director: NAME=FILE on the command line, or name: in the site file'
+          : 'Give one of them another name in the site file',
+      )
+  refuseUnknown('existing-hosts', site['existing-hosts'], byName.keys())
+  return hosts
+}

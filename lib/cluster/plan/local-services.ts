@@ -1,0 +1,52 @@
+import { formatEndpoint, parseEndpoint } from '../../core/endpoint.ts'
+import { type Director, type VirtualService, vipsOf } from './directors.ts'
+import { Refusal, refuseUnknown } from './refusal.ts'
+import type { Site } from './site.ts'
+
+/**
+ * The services of the site file that no virtual server balances: keepalived in front of HAProxy, nginx or an API server.
+ * On a VIP with virtual servers, another port is probably a mistake, unless the site file says how to check it.
+ */
+export function listLocalServices(
+  directors: readonly Director[],
+  balanced: readonly VirtualService[],
+  { services }: Site,
+): VirtualService[] {
+  const vips = new Set(directors.flatMap(({ model }) => model.instances.flatMap(vipsOf)))
+  const balancedVips = new Set(balanced.map(({ service }) => service.kind === 'address' && service.address))
+  return Object.entries(services).flatMap(([key, { check }]) => {
+    const { host: address = '', port } = parseEndpoint(key) ?? {}
+    if (port === undefined || !vips.has(address) || balanced.some(each => each.key === key)) return []
+    if (balancedVips.has(address) && check === undefined) return []
+    const family = address.includes(':') ? 6 : 4
+    const service = { kind: 'address', protocol: 'TCP', family, address, port } as const
+    const block = {
+      protocol: 'TCP',
+      realServers: [],
+      sorryServer: undefined,
+      persistence: undefined,
+    } as const
+    return [{ key, service, block }]
+  })
+}
+
+/** Refuses services of the site file that the cluster does not have. */
+export function refuseUnknownServices(
+  known: readonly VirtualService[],
+  directors: readonly Director[],
+  { services }: Site,
+): void {
+  const vips = directors.flatMap(({ model }) => model.instances.flatMap(vipsOf))
+  const names = Object.keys(services)
+  const bare = names.find(name => vips.includes(name))
+  if (bare !== undefined)
+    throw new Refusal(`services: ${bare} has no port`, `Write "${formatEndpoint(bare, 80)}", for example`)
+  const keys = known.map(({ key }) => key)
+  const isLocal = names.some(name => !keys.includes(name) && vips.includes(parseEndpoint(name)?.host ?? ''))
+  refuseUnknown(
+    'services',
+    names,
+    keys.length > 0 ? keys : vips.map(vip => formatEndpoint(vip, 80)),
+    isLocal ? 'If a program on the directors answers there, say how to check it: { check: tcp }' : undefined,
+  )
+}

@@ -1,0 +1,229 @@
+import type { Model } from '../../parsers/keepalived/model.ts'
+import { adviseJoins, adviseOptions, adviseServices } from './advice.ts'
+import { anchorOf } from './anchor.ts'
+import type { Call } from './call.ts'
+import {
+  type Director,
+  type DirectorSource,
+  listVirtualServices,
+  nameDirectors,
+  type VirtualService,
+} from './directors.ts'
+import { listRealServers, listVips, planHosts, type RealServerHost, type VipHost } from './hosts.ts'
+import { listLocalServices, refuseUnknownServices } from './local-services.ts'
+import type { Advice, Plan, PlanGroup, PlanHost, PlanService } from './plan.ts'
+import { callsOf, indexModels } from './real-server-calls.ts'
+import { Refusal } from './refusal.ts'
+import type { Site } from './site.ts'
+import { callService, endpointOf, findPath } from './virtual-services.ts'
+
+/**
+ * Decides what to monitor in a cluster.
+ * @param files the options with which check_lvs_cluster finds the cluster; without them, it gets no service
+ * @param earlier the hosts of an earlier run. Their names stay, because history and the user's own objects refer to them
+ * @throws Refusal if two hosts have the same name, or the site file names something that the cluster does not have
+ */
+export function makePlan(
+  sources: readonly DirectorSource[],
+  site: Site,
+  files?: Call['options'],
+  earlier: ReadonlySet<string> = new Set(),
+): Plan {
+  if (sources.length === 0)
+    throw new Refusal(
+      'no keepalived.conf is given',
+      'Name the file of each director, such as lvs1=lvs1/keepalived.conf',
+    )
+  const directors = nameDirectors(sources, earlier)
+  const balanced = listVirtualServices(directors)
+  const virtualServices = [...balanced, ...listLocalServices(directors, balanced, site)]
+  refuseUnknownServices(virtualServices, directors, site)
+  const realServers = listRealServers(directors, virtualServices, site, earlier)
+  const vips = listVips(directors, virtualServices, site)
+  const hosts = planHosts(directors, realServers, vips, virtualServices, site)
+  const modelsOf = indexModels(directors)
+  const vipNames = new Map(vips.map(({ address, name }) => [address, name]))
+
+  const services = [
+    ...directors.flatMap(director => servicesOfDirector(director, balanced.length > 0)),
+    ...compareDirectors(directors),
+    ...realServers.flatMap(server =>
+      servicesOfRealServer(server, modelsOf(server.addresses), vipNames, site),
+    ),
+    ...vips.filter(({ answersPing }) => answersPing).map(pingVip),
+  ]
+  const unchecked: VirtualService[] = []
+  const incomplete: Advice[] = []
+  for (const virtualService of virtualServices) {
+    const { key, service, block } = virtualService
+    const given = site.services[key]
+    if (given?.check === 'none') continue
+    const endpoint = endpointOf(virtualService, given)
+    const host = endpoint === undefined ? undefined : vipNames.get(endpoint.vip)
+    const isTcp = service.kind === 'fwmark' || block.protocol === 'TCP'
+    if (endpoint === undefined || host === undefined || !isTcp) unchecked.push(virtualService)
+    else {
+      const call = callService(virtualService, endpoint, given, site.options.check_vip_service)
+      const chosen = { ...site.options.check_vip_service, ...given?.options }
+      const name = call.options['no-verify'] !== undefined && chosen['no-verify'] === undefined
+      const isCut = call.options.url !== undefined && call.options.url !== findPath(block)
+      const query = isCut && (chosen.url ?? chosen['query-file']) === undefined
+      incomplete.push(...adviseOptions(key, given, { name, query }))
+      services.push({ host, name: `TCP ${endpoint.port}`, groups: [host], call })
+    }
+  }
+  refuseDuplicates(services)
+  const complete = services.map(service => completeService(service, site))
+  return {
+    cluster: site.cluster,
+    hosts,
+    groups: listGroups(hosts, complete, realServers, vips, site),
+    services: complete,
+    advice: [
+      ...adviseServices(unchecked, virtualServices, directors, site),
+      ...adviseJoins(virtualServices, realServers),
+      ...incomplete,
+    ],
+    whole: files && planWhole(files, hosts, site),
+  }
+}
+
+function planWhole(options: Call['options'], hosts: readonly PlanHost[], site: Site): PlanService {
+  const host = `${site.cluster}-cluster`
+  if (hosts.some(({ name }) => name === host))
+    throw new Refusal(
+      `the name ${host} is reserved for the whole cluster`,
+      'Use another name in the site file',
+    )
+  const call = { check: 'check_lvs_cluster', options }
+  return completeService({ host, name: 'Cluster', groups: [], call }, site)
+}
+
+/** Adds what the site file has for all services, or for every call of a check. */
+function completeService({ call, ...service }: PlanService, site: Site): PlanService {
+  const groups = [site.cluster, ...service.groups]
+  const { attempts } = site.check
+  // Nagios and Icinga must know that an agent is down before they are certain about any service that needs it.
+  if (call === undefined) return { ...service, groups, attempts: Math.max(1, attempts - 1) }
+  const url = site['notes-url']
+  return {
+    ...service,
+    groups,
+    call: { ...call, options: { ...site.options[call.check], ...call.options } },
+    attempts: service.command === undefined ? undefined : attempts + 1,
+    notes: `What an alarm means, and how to fix it: lvs-checks explain ${call.check}`,
+    notesUrl: url === undefined ? undefined : `${url}#${anchorOf(call.check)}`,
+  }
+}
+
+const checkAgent = (host: string, groups: readonly string[] = []): PlanService => ({
+  host,
+  name: 'NRPE',
+  groups,
+})
+
+/** What the agent of a director checks. Without virtual servers, keepalived only moves VIPs. */
+function servicesOfDirector({ name: host, configId }: Director, hasVirtualServers: boolean): PlanService[] {
+  const options: Call['options'] = configId === undefined ? {} : { 'config-id': configId }
+  const config = '/etc/keepalived/keepalived.conf'
+  const service = (name: string, check: string, more: Call['options'] = {}): PlanService => ({
+    host,
+    name,
+    groups: [],
+    call: { check, options: { ...more, ...options } },
+    command: check.replace(/^check_(?:lvs_)?/, 'lvs_'),
+  })
+  return [
+    checkAgent(host),
+    service('Director', 'check_lvs_director'),
+    ...(hasVirtualServers ? [service('IPVS table', 'check_ipvs_drift')] : []),
+    service('keepalived.conf', 'check_keepalived_config'),
+    service('VIP holders', 'check_vip_conflict', { config }),
+  ]
+}
+
+/** Compares the copies on the monitoring host: each director with the first. */
+function compareDirectors([first, ...others]: readonly Director[]): PlanService[] {
+  const { name: host = '', copy: config, copyId: configId } = first ?? {}
+  if (config === undefined) return []
+  return others.flatMap(({ name, copy: peer, copyId: peerId }) => {
+    if (peer === undefined) return []
+    const ids = {
+      ...(configId === undefined ? {} : { 'config-id': configId }),
+      ...(peerId === undefined ? {} : { 'peer-id': peerId }),
+    }
+    const call = { check: 'check_keepalived_config', options: { config, copy: true as const, ...ids, peer } }
+    return [{ host, name: `Pair with ${name}`, groups: [], call, peer: name }]
+  })
+}
+
+/** What the agent of a real server checks. */
+function servicesOfRealServer(
+  { name: host, addresses, isDirector }: RealServerHost,
+  models: readonly Model[],
+  vipNames: ReadonlyMap<string, string>,
+  site: Site,
+): PlanService[] {
+  const groups = [`${site.cluster}-real-servers`, ...(isDirector ? [] : [host])]
+  const markVips = Object.entries(site.services).flatMap(([key, { address }]) =>
+    key.startsWith('fwmark') ? (address ?? []) : [],
+  )
+  return [
+    ...(isDirector ? [] : [checkAgent(host, groups)]),
+    ...callsOf(addresses, models, markVips).map(({ subject, vips, call }) => ({
+      host,
+      name: `Real server ${subject}`,
+      groups: [...groups, ...vips.flatMap(vip => vipNames.get(vip) ?? [])],
+      call,
+      command: `lvs_realserver_${subject.replaceAll(' ', '_')}`,
+    })),
+  ]
+}
+
+function pingVip({ name: host, address }: VipHost): PlanService {
+  const call = { check: 'check_vip_ping', options: { hostname: [address] } }
+  return { host, name: 'Ping', groups: [host], call }
+}
+
+/**
+ * Host groups by kind. Service groups for the cluster, for all real servers, for each real server, and for each VIP with
+ * the real servers behind it.
+ */
+function listGroups(
+  hosts: readonly PlanHost[],
+  services: readonly PlanService[],
+  realServers: readonly RealServerHost[],
+  vips: readonly VipHost[],
+  { cluster }: Site,
+): PlanGroup[] {
+  const group = (kind: PlanGroup['kind'], name: string, members = ''): PlanGroup => ({
+    kind,
+    name,
+    alias: `LVS ${cluster}${members === '' ? '' : `: ${members}`}`,
+  })
+  const hostGroups = new Set(hosts.flatMap(({ groups }) => groups))
+  const used = new Set(services.flatMap(({ groups }) => groups))
+  return [
+    ...[...hostGroups].map(name => group('hosts', name, name.slice(cluster.length + 1).replaceAll('-', ' '))),
+    ...[
+      group('services', cluster),
+      group('services', `${cluster}-real-servers`, 'real servers'),
+      ...realServers.map(({ name, addresses }) =>
+        group('services', name, `real server ${addresses.join(', ')}`),
+      ),
+      ...vips.map(({ name, address }) => group('services', name, `VIP ${address}`)),
+    ].filter(({ name }) => used.has(name)),
+  ]
+}
+
+function refuseDuplicates(services: readonly PlanService[]): void {
+  for (const [host, own] of Map.groupBy(services, service => service.host)) {
+    const names = own.map(({ name }) => name)
+    const duplicate = names.find((name, at) => names.indexOf(name) < at)
+    if (duplicate !== undefined)
+      throw new Refusal(
+        `two services of ${host} have the same name, ${duplicate}`,
+        'Give one of them another address in the site file, or use check: none',
+      )
+  }
+}

@@ -1,0 +1,64 @@
+import type { Call } from './call.ts'
+
+/** What to monitor in a cluster, as plain data. nagios.ts, icinga2.ts and nrpe.ts write it in their own formats. */
+export interface Plan {
+  readonly cluster: string
+  readonly hosts: readonly PlanHost[]
+  readonly groups: readonly PlanGroup[]
+  readonly services: readonly PlanService[]
+  readonly advice: readonly Advice[]
+  /** The service for the whole cluster, on a host of its own that is always up. */
+  readonly whole?: PlanService
+}
+
+/** Lines that the site file lacks, because keepalived.conf does not say what belongs there. */
+export interface Advice {
+  readonly section: 'directors' | 'services' | 'real-servers' | 'monitoring'
+  /** One sentence without a full stop. */
+  readonly why: string
+  /** YAML below the name of the section. */
+  readonly lines: readonly string[]
+}
+
+export interface PlanHost {
+  readonly kind: 'director' | 'real server' | 'VIP'
+  readonly name: string
+  readonly alias: string
+  /** The address that the monitoring host uses, or a name that it can resolve. */
+  readonly address: string
+  /** The same, and the other addresses of a real server. */
+  readonly addresses: readonly string[]
+  /** Names of host groups. */
+  readonly groups: readonly string[]
+  /** The directors that forward packets to this host: at least one must be up. */
+  readonly parents: readonly string[]
+  /** The host check, which the monitoring host runs. */
+  readonly call: Call
+  /** True if the configuration of the monitoring system defines this host already. */
+  readonly exists: boolean
+}
+
+export interface PlanGroup {
+  readonly kind: 'hosts' | 'services'
+  readonly name: string
+  readonly alias: string
+}
+
+export interface PlanService {
+  readonly host: string
+  /** Unique on its host. It depends on nothing else in the configuration, so history and acknowledgements stay. */
+  readonly name: string
+  /** Names of service groups. */
+  readonly groups: readonly string[]
+  /** undefined for the service that checks the NRPE agent itself. */
+  readonly call?: Call
+  /** The NRPE command, if the agent runs the check. Otherwise the monitoring host runs it. */
+  readonly command?: string
+  /** The other director of a comparison. */
+  readonly peer?: string
+  /** Failed checks before an alarm. Default: that of the site file. */
+  readonly attempts?: number
+  /** Where to read about an alarm. */
+  readonly notes?: string
+  readonly notesUrl?: string
+}

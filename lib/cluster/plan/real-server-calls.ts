@@ -1,0 +1,91 @@
+import { targetsOfModel } from '../../checks/lvs-realserver/expected.ts'
+import type { Target } from '../../checks/lvs-realserver/facts.ts'
+import { parseAddress } from '../../core/address.ts'
+import { isInSubnet } from '../../core/subnet.ts'
+import type { Model } from '../../parsers/keepalived/model.ts'
+import type { Call } from './call.ts'
+import { type Director, serversOf } from './directors.ts'
+
+/** A call of check_lvs_realserver on a real server: for one VIP, or for everything that comes by NAT. */
+export interface RealServerCall {
+  /** `DR 192.0.2.10`, `NAT`: part of the name of the service. */
+  readonly subject: string
+  readonly vips: readonly string[]
+  readonly call: Call
+}
+
+/** Returns a function that selects the virtual servers of a real server. A large cluster has thousands of both. */
+export function indexModels(directors: readonly Director[]): (addresses: readonly string[]) => Model[] {
+  const indexes = directors.map(({ model }) => {
+    const places = model.virtualServers.flatMap((block, at) =>
+      serversOf(block).map(({ address }) => ({ address, at })),
+    )
+    return { model, places: Map.groupBy(places, ({ address }) => address) }
+  })
+  return addresses =>
+    indexes.map(({ model, places }) => {
+      const own = new Set(addresses.flatMap(address => places.get(address) ?? []).map(({ at }) => at))
+      const sorted = [...own].toSorted((one, other) => one - other)
+      return { ...model, virtualServers: sorted.flatMap(at => model.virtualServers[at] ?? []) }
+    })
+}
+
+/**
+ * What to check on a real server. Each VIP has a call of its own, because it may serve other ports than the next one.
+ * @param markVips the VIPs that firewall marks stand for
+ */
+export function callsOf(
+  addresses: readonly string[],
+  models: readonly Model[],
+  markVips: readonly string[],
+): RealServerCall[] {
+  const named = { vips: markVips, ports: [], method: 'DR' } as const
+  const targets = models
+    .flatMap(model => targetsOfModel({ ...model, instances: [] }, new Set(addresses), named).targets)
+    .filter(({ rip }) => rip !== undefined)
+  const bySubject = Map.groupBy(targets, ({ method, vip }) => (method === 'NAT' ? 'NAT' : `${method} ${vip}`))
+  return [...bySubject].flatMap(([subject, own]) => {
+    const method = own[0]?.method ?? 'DR'
+    const port = unique(own.flatMap(({ service }) => (service === undefined ? [] : formatPort(service))))
+    const vips = unique(own.flatMap(({ vip }) => vip ?? []))
+    // With NAT, the VIPs are not on the real server.
+    if (method === 'NAT' && port.length === 0) return []
+    const options: Call['options'] =
+      method === 'NAT'
+        ? {
+            method,
+            vip: firstOfEachFamily(vips),
+            port,
+            gateway: gatewaysOf(unique(own.flatMap(({ rip }) => rip ?? [])), models),
+          }
+        : { method, vip: vips, port }
+    return [{ subject, vips, call: { check: 'check_lvs_realserver', options } }]
+  })
+}
+
+/** They stand for the clients, whose answers must find their way back. */
+function firstOfEachFamily(vips: readonly string[]): string[] {
+  return [false, true].flatMap(is6 => vips.find(vip => vip.includes(':') === is6) ?? [])
+}
+
+/** The VIPs in the network of a real server behind NAT: its default route must lead to one of them. */
+function gatewaysOf(rips: readonly string[], models: readonly Model[]): string[] {
+  const vips = models.flatMap(({ instances }) => instances.flatMap(instance => instance.vips))
+  const near = vips.filter(
+    ({ address, prefix, family }) =>
+      // A prefix of a single address says nothing about the network, but networks of IPv6 have 64 bits.
+      (family === 6 || prefix < 32) &&
+      rips.some(
+        rip => parseAddress(rip)?.family === family && isInSubnet(rip, address, prefix === 128 ? 64 : prefix),
+      ),
+  )
+  return unique(near.map(({ address }) => address))
+}
+
+function formatPort({ protocol, port }: NonNullable<Target['service']>): string {
+  return protocol === 'TCP' ? `${port}` : `${port}/${protocol.toLowerCase()}`
+}
+
+function unique(items: readonly string[]): string[] {
+  return [...new Set(items)]
+}

@@ -1,0 +1,45 @@
+import { advise } from '../../core/nearest.ts'
+import { quote } from '../../core/text.ts'
+import { commonOptions, validateCommon } from '../../runtime/cli/common.ts'
+import { parseOptions } from '../../runtime/cli/parse.ts'
+import { type Call, type Checks, checkOf, modeOf, optionWordsOf } from './call.ts'
+import type { Plan } from './plan.ts'
+import { Refusal } from './refusal.ts'
+import type { Site } from './site.ts'
+
+/**
+ * Parses the options of every call as its check would, so that a mistake in the site file is found here.
+ * @throws Refusal that names the host, the service and the option
+ */
+export function validatePlan(
+  { hosts, services, whole }: Plan,
+  { options, systems }: Site,
+  checks: Checks,
+): void {
+  const agents: readonly string[] = hosts.flatMap(({ kind, name }) => (kind === 'VIP' ? [] : name))
+  const stranger = Object.keys(systems).find(name => !agents.includes(name))
+  if (stranger !== undefined)
+    throw new Refusal(`systems: unknown host ${quote(stranger)}, ${advise(stranger, agents)}`)
+  const unknown = Object.keys(options).find(name => !checks.has(name))
+  if (unknown !== undefined)
+    throw new Refusal(`options: unknown check ${unknown}, ${advise(unknown, [...checks.keys()])}`)
+  for (const { name, call } of hosts) validateCall(`host check of ${name}`, call, checks)
+  for (const { name, host, call } of [...services, whole ?? []].flat())
+    if (call !== undefined) validateCall(`${name} on ${host}`, call, checks)
+}
+
+function validateCall(subject: string, call: Call, checks: Checks): void {
+  const check = checkOf(call, checks)
+  const mode = modeOf(check, call.mode)
+  const table = { ...commonOptions, ...mode.options }
+  const unknown = Object.keys(call.options).find(name => !Object.hasOwn(table, name))
+  if (unknown !== undefined)
+    throw new Refusal(
+      `${subject}: ${call.check} has no option ${unknown}, ${advise(unknown, Object.keys(table))}`,
+    )
+  const parsed = parseOptions(table, optionWordsOf(call, check), mode.positional)
+  const problem = parsed.ok
+    ? (validateCommon(parsed.values) ?? mode.validate?.(parsed.values))
+    : parsed.problem
+  if (problem !== undefined) throw new Refusal(`${subject}: ${problem}`)
+}

@@ -1,0 +1,102 @@
+import { parseAddress } from '../../core/address.ts'
+import { formatEndpoint, parseEndpoint } from '../../core/endpoint.ts'
+import type { RealServer } from '../../parsers/keepalived/model.ts'
+import type { Call } from './call.ts'
+import type { VirtualService } from './directors.ts'
+import type { SiteService } from './site.ts'
+
+export interface VipEndpoint {
+  readonly vip: string
+  readonly port: number
+}
+
+/** Where clients connect to. undefined if only the directors know: for a firewall mark, or a VIP with every port. */
+export function endpointOf({ service }: VirtualService, given: SiteService = {}): VipEndpoint | undefined {
+  const vip = service.kind === 'address' ? service.address : given.address
+  const port = service.kind === 'address' && service.port > 0 ? service.port : given.port
+  return vip === undefined || port === undefined ? undefined : { vip, port }
+}
+
+/**
+ * The call of check_vip_service that does what the health checks of the directors do, but from outside.
+ * @param general the options of the site file for every call of this check
+ */
+export function callService(
+  { block }: VirtualService,
+  { vip, port }: VipEndpoint,
+  given: SiteService = {},
+  general: Call['options'] = {},
+): Call {
+  const { realServers, persistence } = block
+  const checkers = realServers.flatMap(server => server.checkers)
+  const has = (type: string) => checkers.some(checker => checker.type === type)
+  const usual = realServers.length > 0 ? 'tcp' : port === 80 ? 'http' : port === 443 ? 'https' : 'tcp'
+  const how = given.check ?? (has('SSL_GET') ? 'https' : has('HTTP_GET') ? 'http' : usual)
+  const asksDirectly = given['ask-real-servers'] ?? areReachable(realServers)
+  const options = {
+    port: `${port}`,
+    // Two for each real server. With persistence, all connections of a client lead to the same one.
+    connections: `${persistence === undefined ? Math.min(20, Math.max(1, 2 * realServers.length)) : 1}`,
+    ...(asksDirectly && realServers.length > 0
+      ? { realserver: realServers.map(server => formatEndpoint(server.address, server.port ?? port)) }
+      : {}),
+  }
+  const check = 'check_vip_service'
+  if (how === 'tcp') return { check, mode: 'tcp', options: { hostname: vip, ...options, ...given.options } }
+  // The query may contain a token, and everybody can read the generated files and the command lines.
+  const url = findPath(block)?.replace(/[?#;].*/s, '')
+  const hostname = checkers.map(each => each.virtualHost).find(isHostName)
+  const own: Call['options'] = {
+    ...(hostname === undefined ? {} : { hostname }),
+    ...general,
+    ...given.options,
+  }
+  const isNamed = own.hostname !== undefined || own['server-name'] !== undefined
+  return {
+    check,
+    options: {
+      'IP-address': vip,
+      ...options,
+      ...(how === 'https' ? tlsOptions(isNamed) : {}),
+      ...(url === undefined ? {} : { url }),
+      ...own,
+    },
+  }
+}
+
+/** The first page that the health checks ask for. */
+export function findPath({ realServers }: VirtualService['block']): string | undefined {
+  const checkers = realServers.flatMap(server => server.checkers)
+  return checkers.find(({ type, subject }) => /^(?:HTTP|SSL)_GET$/.test(type) && subject?.startsWith('/'))
+    ?.subject
+}
+
+/** True for a name that a certificate can have. */
+function isHostName(text: string | undefined): boolean {
+  const host = text === undefined ? undefined : parseEndpoint(text)?.host
+  return host !== undefined && parseAddress(host) === undefined
+}
+
+/**
+ * Watches the certificates of the VIP and of each real server. Their issuers renew them a month before they expire, or
+ * when a third of their time is left. Health checks accept every certificate: without a name, this check does so too.
+ */
+function tlsOptions(isNamed: boolean): Call['options'] {
+  const watch = { ssl: true, certificate: '14,7', 'continue-after-certificate': true } as const
+  return isNamed ? watch : { ...watch, 'no-verify': true }
+}
+
+/**
+ * Whether the monitoring host can check each real server directly. With NAT, they are in a network behind the directors.
+ * If a health check uses another address or port, the service may not be available at its own.
+ */
+function areReachable(servers: readonly RealServer[]): boolean {
+  return (
+    servers.length <= 32 &&
+    servers.every(
+      ({ method, address, port, checkers }) =>
+        method !== 'NAT' &&
+        checkers.every(each => (each.address ?? address) === address && (each.port ?? port) === port),
+    )
+  )
+}

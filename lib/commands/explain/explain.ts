@@ -1,0 +1,92 @@
+import { advise } from '../../core/nearest.ts'
+import { renderLine } from '../../core/render.ts'
+import { findRuleId } from '../../core/rule.ts'
+import { exitCodes } from '../../core/state.ts'
+import { quote } from '../../core/text.ts'
+import type { Check } from '../../runtime/check.ts'
+import { wrap } from '../../runtime/cli/help.ts'
+import type { Result } from '../../runtime/run.ts'
+import { ordersOfWork } from './order-of-work.ts'
+import { renderOrder, renderRemedy, stateOf } from './render.ts'
+
+/**
+ * `lvs-checks explain`: lists the checks, lists the rules of a check, explains a rule, or shows where to look at a
+ * director, a real server, a VIP or a service. Exits with 0 like git, rustc and ruff, or with 3 if it finds nothing.
+ */
+export async function explain(words: readonly string[], checks: readonly Check[]): Promise<Result> {
+  const [first, second, ...rest] = words
+  if (first === undefined || first === '-h' || first === '--help') return succeed(listChecks(checks))
+  if (rest.length > 0) return refuse('use lvs-checks explain RULE, or lvs-checks explain CHECK RULE')
+  const check = checks.find(({ name }) => name === first)
+  if (second !== undefined) return check === undefined ? refuseCheck(first, checks) : explainIn(check, second)
+  const order = Object.hasOwn(ordersOfWork, first) ? ordersOfWork[first] : undefined
+  if (order !== undefined) return succeed(renderOrder(order))
+  if (check !== undefined) return succeed(listRules(check))
+  const having = checks.filter(({ rules }) => findRuleId(rules, first) !== undefined)
+  if (having.length === 0) return refuseRule(first, checks)
+  const explanations = await Promise.all(having.map(each => describe(each, first)))
+  return succeed(explanations.join(`\n${'-'.repeat(79)}\n\n`))
+}
+
+async function explainIn(check: Check, id: string): Promise<Result> {
+  if (findRuleId(check.rules, id) !== undefined) return succeed(await describe(check, id))
+  const advice = advise(id, Object.keys(check.rules), `lvs-checks explain ${check.name} lists them`)
+  return refuse(`${check.name}: unknown rule ${quote(id)}, ${advice}`)
+}
+
+async function describe(check: Check, written: string): Promise<string> {
+  const id = findRuleId(check.rules, written) ?? written
+  const rule = check.rules[id]
+  const remedies = await check.remedies()
+  return rule === undefined ? '' : renderRemedy(check.name, id, rule, remedies[id])
+}
+
+function listChecks(checks: readonly Check[]): string {
+  const lines = [
+    'lvs-checks explain RULE           explains an alarm, and how to fix its cause',
+    'lvs-checks explain CHECK RULE     the same, for one check',
+    'lvs-checks explain CHECK          lists the rules of a check',
+    'lvs-checks explain OBJECT         shows where to look, in which order',
+    '',
+    'Each alarm names its rule in one of the lines below the first.',
+    'To find the cause of several alarms, run: lvs-checks status',
+    '',
+    'Checks',
+    ...checks.map(({ name, rules }) => `  ${name.padEnd(26)}${Object.keys(rules).length} rules`),
+    '',
+    'Objects',
+    ...Object.entries(ordersOfWork).map(([word, { title }]) => `  ${word.padEnd(26)}${title}`),
+  ]
+  return `${lines.join('\n')}\n`
+}
+
+function listRules({ name, summary, rules }: Check): string {
+  const lines = [`${name}: the problems that it reports`, '', ...wrap(`${summary}.`, 79)]
+  for (const [id, rule] of Object.entries(rules)) {
+    const when = wrap(rule.when, 73).map(line => `      ${line}`)
+    lines.push('', `  ${id} (${stateOf(rule)})`, ...when)
+  }
+  return `${lines.join('\n')}\n`
+}
+
+function refuseCheck(word: string, checks: readonly Check[]): Result {
+  const names = checks.map(({ name }) => name)
+  return refuse(`unknown check ${quote(word)}, ${advise(word, names, 'lvs-checks explain lists them')}`)
+}
+
+function refuseRule(word: string, checks: readonly Check[]): Result {
+  const known = [
+    ...checks.flatMap(({ name, rules }) => [name, ...Object.keys(rules)]),
+    ...Object.keys(ordersOfWork),
+  ]
+  const where = 'lvs-checks explain CHECK lists the rules of a check'
+  return refuse(`unknown rule ${quote(word)}, ${advise(word, known, where)}`)
+}
+
+function succeed(stdout: string): Result {
+  return { exitCode: exitCodes.OK, stdout }
+}
+
+function refuse(text: string): Result {
+  return { exitCode: exitCodes.UNKNOWN, stdout: renderLine('LVS', 'UNKNOWN', text) }
+}

@@ -1,0 +1,57 @@
+import type { Remedy, Step } from '../../core/remedy.ts'
+import type { Rule } from '../../core/rule.ts'
+import { wrap } from '../../runtime/cli/help.ts'
+import type { OrderOfWork } from './order-of-work.ts'
+
+const width = 79
+
+const legend = 'Run the commands as root. Replace the words in capitals.'
+
+/** What `advice` means in place of a state. */
+export const aboutAdvice = 'Advice does not change the state, unless you use --strict.'
+
+/** Renders the explanation of a rule for a terminal. */
+export function renderRemedy(check: string, id: string, rule: Rule, remedy: Remedy | undefined): string {
+  const lines = [`${id} of ${check}: ${stateOf(rule)}`, '', 'When', ...indent(rule.when, 2)]
+  if (rule.silence !== undefined) lines.push(...indent(rule.silence, 2))
+  if (rule.state === 'advice') lines.push(...indent(aboutAdvice, 2))
+  if (remedy === undefined) return `${lines.join('\n')}\n`
+  lines.push('', 'What it means', ...indent(remedy.means, 2))
+  lines.push('', 'How to confirm it', ...remedy.confirm.flatMap(step => renderStep(step, '  ')))
+  lines.push('', 'How to fix it', ...numbered(remedy.fix))
+  if (remedy.never !== undefined) lines.push('', 'What not to do', ...indent(remedy.never, 2))
+  lines.push('', legend)
+  return `${lines.join('\n')}\n`
+}
+
+/** Renders an order of work for a terminal. */
+export function renderOrder({ title, about, stages }: OrderOfWork): string {
+  const lines = [`${title}: where to look, in this order`, '', ...wrap(about, width)]
+  for (const [at, { name, steps }] of stages.entries()) {
+    lines.push('', `${at + 1}. ${name}`, ...steps.flatMap(step => renderStep(step, '   ')))
+  }
+  lines.push('', legend)
+  return `${lines.join('\n')}\n`
+}
+
+/** The state of a rule, or `by thresholds`. */
+export function stateOf({ state }: Rule): string {
+  return state === 'range' ? 'by thresholds' : state
+}
+
+function numbered(steps: readonly Step[]): string[] {
+  return steps.flatMap((step, at) => {
+    const [first = '', ...others] = renderStep(step, '     ')
+    return [`  ${at + 1}. ${first.trimStart()}`, ...others]
+  })
+}
+
+/** Renders a command in one line, whatever its length, with its explanation below. */
+function renderStep({ run, text }: Step, margin: string): string[] {
+  if (run === undefined) return indent(text, margin.length)
+  return [margin + run, ...indent(text, margin.length + 4)]
+}
+
+function indent(text: string, columns: number): string[] {
+  return wrap(text, width - columns).map(line => ' '.repeat(columns) + line)
+}

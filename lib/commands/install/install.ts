@@ -1,0 +1,71 @@
+import { lstatSync, readlinkSync, renameSync, statSync, symlinkSync, unlinkSync } from 'node:fs'
+import { basename, join, resolve } from 'node:path'
+import { renderLine } from '../../core/render.ts'
+import { quoteWord } from '../../core/shell-word.ts'
+import { exitCodes } from '../../core/state.ts'
+import { quote } from '../../core/text.ts'
+import type { Result } from '../../runtime/run.ts'
+import { listBarriers } from '../permissions/barrier.ts'
+
+/** `lvs-checks install DIR`: links each check in DIR to this binary. Never replaces a file that is not such a link. */
+export function installLinks(
+  words: readonly string[],
+  names: readonly string[],
+  target = process.execPath,
+): Result {
+  const [folder, ...rest] = words
+  if (folder === undefined || folder.startsWith('-') || rest.length > 0)
+    return refuse('install requires one folder: lvs-checks install DIR')
+  if (basename(target) === 'node') {
+    return refuse('this is not the built binary: run npm run build, then dist/lvs-checks install DIR')
+  }
+  if (!isFolder(folder))
+    return refuse(`${quote(folder)} is not a folder, create it first: mkdir -p ${quoteWord(folder)}`)
+  const taken = names.find(name => !isOurs(join(folder, name), target))
+  if (taken !== undefined) {
+    return refuse(
+      `${quote(join(folder, taken))} already exists and is not a link to lvs-checks: nothing was changed`,
+    )
+  }
+  try {
+    for (const name of names) replaceLink(join(folder, name), target)
+  } catch (error) {
+    return refuse(`cannot create the links: ${error instanceof Error ? error.message : String(error)}`)
+  }
+  const line = renderLine('LVS', 'OK', `created ${names.length} links in ${folder}: ${names.join(', ')}`)
+  return { exitCode: 0, stdout: line + describeBarrier(target) }
+}
+
+/** npm may have installed the program in a home folder. */
+function describeBarrier(target: string): string {
+  const barrier = listBarriers(target, 'see').at(-1)
+  if (barrier === undefined) return ''
+  return `Nagios and NRPE may be unable to run them: the program is in ${quote(barrier.path)}, which is closed to other users.\n`
+}
+
+function refuse(text: string): Result {
+  return { exitCode: exitCodes.UNKNOWN, stdout: renderLine('LVS', 'UNKNOWN', text) }
+}
+
+function isFolder(path: string): boolean {
+  return statSync(path, { throwIfNoEntry: false })?.isDirectory() === true
+}
+
+/** Whether the path is free, or a link to a program of this name: an older version, a moved folder. */
+function isOurs(path: string, target: string): boolean {
+  const about = lstatSync(path, { throwIfNoEntry: false })
+  if (about === undefined) return true
+  return about.isSymbolicLink() && basename(readlinkSync(path)) === basename(target)
+}
+
+/** Replaces a link in one step, so that a check that starts at this moment finds one. */
+function replaceLink(path: string, target: string): void {
+  const temporary = `${path}.${process.pid}.new`
+  symlinkSync(resolve(target), temporary)
+  try {
+    renameSync(temporary, path)
+  } catch (error) {
+    unlinkSync(temporary)
+    throw error
+  }
+}

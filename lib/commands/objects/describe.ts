@@ -1,0 +1,77 @@
+import type { Plan } from '../../cluster/plan/plan.ts'
+import { type Finding, group, state } from '../../core/finding.ts'
+import { count } from '../../core/text.ts'
+import type { Deadline } from '../../probe/deadline.ts'
+import type { Publication, PublishSettings, Report } from './publish/publication.ts'
+import { inspect, publish } from './publish/publish.ts'
+
+/** Checks that the files in the folder are up to date. Nothing is written. */
+export function inspectFiles(publication: Publication, plan: Plan, settings: PublishSettings): Finding {
+  const { written, removed, unchanged, refused } = inspect(publication, settings)
+  const { folder } = publication
+  const hint = 'Run the same command without --check'
+  const problems = [
+    ...refused.map(({ message, hint }) => state('WARNING', message, { hint })),
+    ...written.map(path => state('WARNING', `${folder}/${path} is out of date`, { hint })),
+    ...removed.map(path => state('WARNING', `${folder}/${path} is obsolete`, { hint })),
+  ]
+  if (problems.length > 0) return group(`${folder} is not up to date`, problems)
+  return state('OK', `${describeCurrent(unchanged, folder)}: ${describePlan(plan)}`)
+}
+
+/** Writes the files, and reports what has changed. */
+export async function publishFiles(
+  publication: Publication,
+  plan: Plan,
+  settings: PublishSettings,
+  deadline: Deadline,
+): Promise<Finding> {
+  const report = await publish(publication, deadline, settings)
+  const { written, removed, unchanged, refused, remarks } = report
+  const { folder } = publication
+  const problems = refused.map(({ message, hint, details }) => state('UNKNOWN', message, { hint, details }))
+  const [first, ...others] = problems
+  if (others.length > 0) return group('nothing was written', problems)
+  if (first !== undefined) return { ...first, text: `${first.text}; nothing was written` }
+  const work =
+    written.length + removed.length === 0
+      ? describeCurrent(unchanged, folder)
+      : `${count(written.length, 'file')} written to ${folder}${countOthers({ removed, unchanged })}`
+  return state('OK', `${work}: ${describePlan(plan)}`, {
+    details: [
+      ...written.map(path => `written: ${path}`),
+      ...removed.map(path => `removed: ${path}`),
+      ...describeVerification(report),
+      ...remarks,
+    ],
+  })
+}
+
+function describeCurrent(unchanged: readonly string[], folder: string): string {
+  return `${count(unchanged.length, 'file')} in ${folder} ${unchanged.length === 1 ? 'is' : 'are'} up to date`
+}
+
+/** `, 1 removed, 3 unchanged` */
+function countOthers(others: Readonly<Record<string, readonly string[]>>): string {
+  return Object.entries(others)
+    .map(([what, { length }]) => (length === 0 ? '' : `, ${length} ${what}`))
+    .join('')
+}
+
+function describeVerification({ verification }: Report): string[] {
+  if (verification.kind === 'unasked') return []
+  if (verification.kind === 'verified')
+    return [`verified together with the current configuration: ${verification.command}`]
+  const { reason, command, hint } = verification
+  return [
+    `not verified: ${reason}`,
+    ...(hint === undefined ? [] : [`hint: ${hint}`]),
+    `hint: Verify them yourself: ${command}`,
+  ]
+}
+
+function describePlan({ hosts, services, cluster }: Plan): string {
+  const countOf = (kind: (typeof hosts)[number]['kind']) =>
+    count(hosts.filter(host => host.kind === kind).length, kind)
+  return `${cluster} has ${countOf('director')}, ${countOf('real server')} and ${countOf('VIP')}, with ${count(services.length, 'service')}`
+}

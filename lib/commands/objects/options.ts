@@ -1,0 +1,47 @@
+import { directorsOptions } from '../../cluster/plan/options.ts'
+import { flag, single, type Values, withDefault } from '../../runtime/cli/option.ts'
+import { file, seconds } from '../../runtime/cli/option-types.ts'
+import type { Format } from './files.ts'
+
+/** The options of `lvs-checks objects`. */
+export const objectsOptions = {
+  ...directorsOptions,
+  anyway: flag({
+    help: 'Continue if check_keepalived_config is CRITICAL. Whatever keepalived ignores is then not monitored.',
+    section: 'Cluster',
+  }),
+  out: single(
+    { ...file, placeholder: 'DIR' },
+    {
+      short: 'o',
+      help: 'Write the files to this folder. Default: print them.',
+      section: 'Output',
+    },
+  ),
+  check: flag({
+    help: 'Write nothing, but return WARNING if the files in the folder are out of date.',
+    section: 'Output',
+  }),
+  main: single(file, {
+    help: 'Main configuration file of Nagios or Icinga 2, which verifies the new files together with all others. Default: that of the distribution.',
+    section: 'Output',
+  }),
+  verify: flag({ help: 'Write nothing if the new files cannot be verified.', section: 'Output' }),
+  replace: flag({ help: 'Replace generated files that were changed by hand.', section: 'Output' }),
+  timeout: withDefault(seconds(0.1, 3600), '120', {
+    short: 't',
+    help: 'Stop after this time, in seconds.',
+    section: 'Common',
+  }),
+  help: flag({ short: 'h', help: 'Print this help.', section: 'Common' }),
+} as const
+
+export type ObjectsOptions = Values<typeof objectsOptions>
+
+/** For the help, the man page and shell completion. */
+export const formatSummaries: Readonly<Record<Format, string>> = {
+  nagios: 'hosts, services, groups, dependencies and commands for Nagios Core',
+  icinga2: 'the same for Icinga 2, with a zone for satellites if the site file names some',
+  nrpe: 'commands for the NRPE agents, one file for each director and real server',
+  sudoers: 'a file for /etc/sudoers.d with the commands that the agents run as root',
+}

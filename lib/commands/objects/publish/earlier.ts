@@ -1,0 +1,79 @@
+import { basename, dirname, resolve } from 'node:path'
+import { readFile } from '../../../probe/files/file.ts'
+import { type Format, formats } from '../files.ts'
+import { readHeader } from './header.ts'
+import { listIncluded } from './nagios-main.ts'
+import type { Publication } from './publication.ts'
+import { listFiles, listHosts, sizeLimit } from './survey.ts'
+import { usualIcingaMain } from './verify-icinga2.ts'
+import { findNagiosMain } from './verify-nagios.ts'
+
+/** Names that the new files must keep, because the user's own objects and the history refer to them. */
+export interface Earlier {
+  /** The hosts in the files of this cluster. */
+  readonly hosts: ReadonlySet<string>
+  /** Whether the new files must define a command with the name that the packages use, such as `check_vip_ping`. */
+  needsCommand(name: string): boolean
+}
+
+/** Where the files go. Without a folder, they are printed. */
+type Target = Pick<Publication, 'cluster' | 'format' | 'main'> & { readonly folder: string | undefined }
+
+/** Reads the files of an earlier run, and the configuration around them. It skips files that this user cannot read. */
+export function readEarlier(target: Target): Earlier {
+  const { folder, cluster, format } = target
+  const inFolder = readAll(folder === undefined ? [] : listFiles(folder), format)
+  const hosts = [...inFolder].flatMap(([path, text]) => {
+    const header = readHeader(text)
+    if (header?.cluster !== cluster || header.format !== format) return []
+    return format === 'nrpe' ? basename(path, formats.nrpe.extension) : listHosts(text, format)
+  })
+  if (format !== 'nagios' && format !== 'icinga2') return { hosts: new Set(hosts), needsCommand: () => false }
+  const texts = [...inFolder.values(), ...readAll(listAround(target), format).values()]
+  return { hosts: new Set(hosts), needsCommand: findNeededCommands(texts, format) }
+}
+
+const syntax = {
+  nagios: {
+    definition: /^[ \t]*command_name[ \t]+([\w-]+)/gm,
+    use: /^[ \t]*(?:check_command|event_handler)[ \t]+([\w-]+)/gm,
+    printed: /^[ \t]*command_name[ \t]+lvs_nrpe$/m,
+  },
+  icinga2: {
+    definition: /^[ \t]*object[ \t]+CheckCommand[ \t]+"([\w-]+)"/gm,
+    use: /(?:\bcheck_command[ \t]*=|\bimport)[ \t]*"([\w-]+)"/g,
+    printed: /^template Host "lvs-[\w-]+-host"/m,
+  },
+} as const
+
+/**
+ * Release 0.1.0 generated the commands with the names that the packages define too. Two definitions would keep the
+ * monitoring system from starting. So a name stays if an earlier run defined it or an object uses it, but no other file defines it.
+ */
+function findNeededCommands(texts: readonly string[], format: keyof typeof syntax): Earlier['needsCommand'] {
+  const { definition, use, printed } = syntax[format]
+  const find = (pattern: RegExp, where: readonly string[]): Set<string | undefined> =>
+    new Set(where.flatMap(text => [...text.matchAll(pattern)].map(([, name]) => name)))
+  const { generated = [], others = [] } = Object.groupBy(texts, text =>
+    readHeader(text) !== undefined || printed.test(text) ? 'generated' : 'others',
+  )
+  const needed = find(definition, generated).union(find(use, texts)).difference(find(definition, others))
+  return name => needed.has(name)
+}
+
+/** The files that the monitoring system reads. Those of Icinga 2 are in the folder of its main file. */
+function listAround({ format, main }: Target): string[] {
+  if (format === 'icinga2') return listFiles(dirname(main ?? usualIcingaMain), 8)
+  const path = main ?? findNagiosMain()
+  const content = path === undefined ? undefined : readFile(path, sizeLimit)
+  return path !== undefined && content?.ok ? listIncluded(content.value.toString(), resolve(path)) : []
+}
+
+function readAll(paths: readonly string[], format: Format): Map<string, string> {
+  const texts = new Map<string, string>()
+  for (const path of paths.filter(each => each.endsWith(formats[format].extension))) {
+    const content = readFile(path, sizeLimit)
+    if (content.ok) texts.set(path, content.value.toString())
+  }
+  return texts
+}

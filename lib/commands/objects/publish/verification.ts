@@ -1,0 +1,63 @@
+import { Refusal } from '../../../cluster/plan/refusal.ts'
+import { quoteWord } from '../../../core/shell-word.ts'
+import { clean, shorten } from '../../../core/text.ts'
+import type { Deadline } from '../../../probe/deadline.ts'
+import { type CommandResult, findProgram, runCommand } from '../../../probe/programs/command.ts'
+import type { Publication, PublishSettings, Verification } from './publication.ts'
+import type { Survey } from './survey.ts'
+import { besideOf, nameFinalPaths } from './temporary-files.ts'
+
+/** New files that wait beside their places. */
+export interface Candidate {
+  readonly publication: Publication
+  readonly settings: PublishSettings
+  readonly survey: Survey
+  /** The folder of the publication, absolute and without symbolic links. */
+  readonly folder: string
+  readonly deadline: Deadline
+}
+
+export type Verdict = Verification & { readonly remarks?: readonly string[] }
+
+/** Which files the monitoring system reads instead of the current ones. All paths are absolute. */
+export interface Exchange {
+  /** New files by their final paths. */
+  readonly replaced: ReadonlyMap<string, string>
+  readonly removed: ReadonlySet<string>
+}
+
+export function exchangeOf({ changes, removals }: Survey): Exchange {
+  return {
+    replaced: new Map(changes.map(({ path }) => [path, besideOf(path, 'new')])),
+    removed: new Set(removals.map(({ path }) => path)),
+  }
+}
+
+export function isInstalled(program: string): boolean {
+  return findProgram(program) !== undefined
+}
+
+export function commandLine(...words: readonly string[]): string {
+  return words.map(quoteWord).join(' ')
+}
+
+/** Runs the program that verifies. */
+export async function ask(
+  program: string,
+  argv: readonly string[],
+  deadline: Deadline,
+): Promise<CommandResult> {
+  const outcome = await runCommand(program, argv, deadline)
+  if (outcome.ok) return outcome.value
+  if (outcome.kind === 'timeout')
+    throw new Refusal(`${program} was stopped before it had verified the new files`, 'Use a longer --timeout')
+  throw new Refusal(`the new files cannot be verified: ${outcome.text}`, outcome.hint)
+}
+
+/** What a program reports, from the first line that matches on, with the final paths of the new files. */
+export function linesFrom(text: string, start = /./): string[] {
+  const lines = text.split('\n').filter(line => line.trim() !== '')
+  const first = lines.findIndex(line => start.test(line))
+  const kept = first === -1 ? lines.slice(-12) : lines.slice(first, first + 12)
+  return kept.map(line => shorten(clean(nameFinalPaths(line).trimEnd()), 300))
+}

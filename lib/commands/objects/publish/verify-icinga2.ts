@@ -1,0 +1,117 @@
+import { chownSync, existsSync, mkdirSync, realpathSync, statSync } from 'node:fs'
+import { userInfo } from 'node:os'
+import { basename, dirname, join, relative } from 'node:path'
+import { Refusal, refuseAfter } from '../../../cluster/plan/refusal.ts'
+import { quoteWord } from '../../../core/shell-word.ts'
+import { clean, shorten } from '../../../core/text.ts'
+import type { Deadline } from '../../../probe/deadline.ts'
+import { readFile } from '../../../probe/files/file.ts'
+import { findId } from './account.ts'
+import { isBelow, linkConfig } from './linked-config.ts'
+import { makeScratch } from './scratch.ts'
+import {
+  ask,
+  type Candidate,
+  commandLine,
+  exchangeOf,
+  isInstalled,
+  linesFrom,
+  type Verdict,
+} from './verification.ts'
+
+export const usualIcingaMain = '/etc/icinga2/icinga2.conf'
+const isRoot = process.getuid?.() === 0
+const dumpLimit = 256 * 1024 * 1024
+
+/**
+ * Lets `icinga2 daemon -C` read the configuration as it will be. It reads its certificates and the objects of its API
+ * in their places, and writes its reports to a folder of this run.
+ */
+export async function verifyIcinga2(candidate: Candidate): Promise<Verdict> {
+  const { publication, settings, survey, folder, deadline } = candidate
+  const { program = 'icinga2', constants = [] } = settings
+  const { main = usualIcingaMain } = publication
+  const command = commandLine(program, 'daemon', '-C', '-c', main)
+  const unverified = (reason: string) => ({ kind: 'unverified', command, reason }) as const
+  if (!isInstalled(program)) return unverified('Icinga 2 is not installed on this host')
+  if (publication.main === undefined && !existsSync(main))
+    return unverified('Icinga 2 is not configured on this host')
+  const realMain = findMain(main)
+  const from = dirname(realMain)
+  if (!isBelow(folder, from)) return unverified(`${folder} is not in the configuration folder of ${main}`)
+
+  const defines = constants.flatMap(constant => ['-D', constant])
+  const scratch = await makeRoom(candidate, program, realMain, defines)
+  const [to, cache] = [join(scratch, 'config'), join(scratch, 'cache')]
+  const exchange = exchangeOf(survey)
+  linkConfig(from, to, exchange)
+  // ZonesDir does not follow ConfigDir (2.13.6, measured). Icinga writes a report to LogDir if it crashes.
+  const places = { ConfigDir: to, ZonesDir: join(to, 'zones.d'), CacheDir: cache, LogDir: cache }
+  const argv = [
+    ...['daemon', '-C', '-c', join(to, basename(realMain))],
+    ...defines,
+    ...Object.entries(places).flatMap(([name, path]) => ['-D', `Configuration.${name}=${path}`]),
+    ...(await ownAccount(deadline)),
+  ]
+  const { exitCode, stdout, stderr } = await ask(program, argv, deadline)
+  const report = `${stdout}\n${stderr}`.replaceAll(to, from)
+  if (exitCode !== 0)
+    throw new Refusal('Icinga 2 rejects the new files', undefined, linesFrom(report, /\bcritical\//))
+  const paths = [...exchange.replaced.keys()]
+  const warnings = report
+    .split('\n')
+    .filter(line => /\bwarning\//.test(line) && paths.some(path => line.includes(path)))
+    .map(line => shorten(clean(line.replace(/^\[[^\]]*\] /, '')), 300))
+  // Icinga exits with 0 even if it could not compile a file.
+  const unread = warnings.filter(line => line.includes('Cannot compile file'))
+  if (unread.length > 0)
+    throw new Refusal(
+      'Icinga 2 cannot read the new files',
+      `Check who may read them: ls -l ${quoteWord(folder)}`,
+      unread,
+    )
+  const dump = readFile(join(cache, 'icinga2.debug'), dumpLimit)
+  const unused = paths.filter(path => dump.ok && !dump.value.includes(`"${join(to, relative(from, path))}"`))
+  const remarks = unused.map(
+    path =>
+      `Icinga 2 did not use ${path}: check that its configuration includes this file, by a relative path`,
+  )
+  return { kind: 'verified', command, remarks: [...warnings, ...remarks].slice(0, 5) }
+}
+
+function findMain(main: string): string {
+  try {
+    return realpathSync(main)
+  } catch (error) {
+    throw refuseAfter('read', main, error)
+  }
+}
+
+/** Makes the scratch folder, and in it the folder `cache`, where only the user of Icinga can write. */
+async function makeRoom(
+  { folder, deadline }: Candidate,
+  program: string,
+  main: string,
+  defines: readonly string[],
+): Promise<string> {
+  let { uid, gid } = statSync(main)
+  if (isRoot) {
+    const expression = 'Configuration.RunAsUser + ":" + Configuration.RunAsGroup'
+    const { stdout } = await ask(program, ['console', '-e', expression, ...defines], deadline)
+    const [, user, group] = /^"([^":]+):([^":]+)"/m.exec(stdout) ?? []
+    uid = (await findId('passwd', user, deadline)) ?? uid
+    gid = (await findId('group', group, deadline)) ?? gid
+  }
+  const scratch = makeScratch(folder, gid)
+  const cache = join(scratch, 'cache')
+  mkdirSync(cache, { mode: 0o700 })
+  if (isRoot) chownSync(cache, uid, gid)
+  return scratch
+}
+
+/** Icinga changes to its own user, which only root can do. For anybody else it keeps the user who runs it. */
+async function ownAccount(deadline: Deadline): Promise<string[]> {
+  if (isRoot) return []
+  const group = (await ask('id', ['-gn'], deadline)).stdout.trim()
+  return ['-D', `Configuration.RunAsUser=${userInfo().username}`, '-D', `Configuration.RunAsGroup=${group}`]
+}

@@ -1,0 +1,91 @@
+import { chmodSync, existsSync, realpathSync, writeFileSync } from 'node:fs'
+import { dirname, join, resolve } from 'node:path'
+import { Refusal } from '../../../cluster/plan/refusal.ts'
+import { listSystems, systems } from '../../../core/systems.ts'
+import { readFile } from '../../../probe/files/file.ts'
+import { findFamily } from '../../../probe/this-host.ts'
+import { findId } from './account.ts'
+import { exchangeFiles, readVariable } from './nagios-main.ts'
+import { makeScratch } from './scratch.ts'
+import { nameFinalPaths } from './temporary-files.ts'
+import {
+  ask,
+  type Candidate,
+  commandLine,
+  exchangeOf,
+  isInstalled,
+  linesFrom,
+  type Verdict,
+} from './verification.ts'
+
+const programs = listSystems().map(({ nagios }) => nagios.program)
+const mains = [...listSystems().map(({ nagios }) => nagios.main), '/usr/local/nagios/etc/nagios.cfg']
+
+/**
+ * Lets `nagios -v` read a copy of nagios.cfg that names the new files instead of the old ones. New warnings count as
+ * errors: Nagios only warns about a duplicate service, and then drops it.
+ */
+export async function verifyNagios(candidate: Candidate): Promise<Verdict> {
+  const { publication, settings, survey, folder, deadline } = candidate
+  const program = settings.program ?? programs.find(isInstalled)
+  const main = publication.main ?? findNagiosMain()
+  const { nagios: usual } = systems[findFamily() ?? 'debian']
+  const command = commandLine(program ?? usual.program, '-v', main ?? usual.main)
+  const unverified = (reason: string) => ({ kind: 'unverified', command, reason }) as const
+  if (program === undefined) return unverified('Nagios is not installed on this host')
+  if (main === undefined) return unverified('Nagios is not configured on this host')
+  const content = readFile(main, 4 * 1024 * 1024)
+  if (!content.ok) throw new Refusal(content.text, content.hint)
+  const text = content.value.toString()
+  const exchanged = exchangeFiles(text, resolve(main), exchangeOf(survey))
+  if (exchanged === undefined)
+    return { ...unverified(`${main} does not include ${folder}`), hint: adviseInclude(main, folder) }
+
+  const group = await findId('group', readVariable(text, 'nagios_group'), deadline)
+  const copy = join(makeScratch(folder, group), 'nagios.cfg')
+  writeFileSync(copy, exchanged)
+  // Nagios reads it as its own user, whatever the umask of this process is.
+  chmodSync(copy, 0o644)
+  const after = await ask(program, ['-v', copy], deadline)
+  const before = await ask(program, ['-v', main], deadline)
+  // Behind this mark, Nagios gives general advice.
+  const [report = ''] = after.stdout.replaceAll(copy, main).split('***>', 1)
+  if (after.exitCode !== 0) {
+    const errors = linesFrom(report, /^\s*(?:Error|Warning: Duplicate)/)
+    if (before.exitCode === 0) throw new Refusal('Nagios rejects the new files', undefined, errors)
+    if (lacksPermission(after.stdout)) return unverified('Nagios can only verify as root or as its own user')
+    throw new Refusal('Nagios rejects the new files, and the current ones too', undefined, errors)
+  }
+  const current = new Set(warningsIn(before.stdout))
+  const added = warningsIn(nameFinalPaths(report)).filter(line => !current.has(line))
+  if (added.length === 0) return { kind: 'verified', command }
+  throw new Refusal(
+    'Nagios warns about the new files',
+    'Correct the site file: Nagios drops duplicate definitions, and without contacts it notifies nobody',
+    linesFrom(added.join('\n')),
+  )
+}
+
+/** Red Hat's nagios.cfg includes no folder. A folder elsewhere is probably not meant for this Nagios. */
+function adviseInclude(main: string, folder: string): string | undefined {
+  if (!folder.startsWith(`${realpathSync(dirname(main))}/`)) return undefined
+  // The output cannot contain the character for a redirection.
+  return `Let Nagios read this folder: ${commandLine('sed', '-i', `$a cfg_dir=${folder}`, main)}`
+}
+
+/** True if this user cannot read or write what Nagios needs, and nothing else is wrong. */
+function lacksPermission(output: string): boolean {
+  const errors = output.split('\n').filter(line => /^\s*Error:/.test(line))
+  return (
+    process.getuid?.() !== 0 && errors.length > 0 && errors.every(line => line.includes('Permission denied'))
+  )
+}
+
+function warningsIn(output: string): string[] {
+  return output.split('\n').filter(line => /^\s*Warning:/.test(line))
+}
+
+/** The main configuration file of Nagios on this host. */
+export function findNagiosMain(): string | undefined {
+  return mains.find(path => existsSync(path))
+}

@@ -1,0 +1,198 @@
+import {
+  type Call,
+  type Checks,
+  checkOf,
+  icingaCommandName,
+  icingaVariables,
+  ownCommandName,
+} from '../../../cluster/plan/call.ts'
+import type { Plan, PlanHost, PlanService } from '../../../cluster/plan/plan.ts'
+import type { Site } from '../../../cluster/plan/site.ts'
+import { icingaString, macroFree } from './escape.ts'
+
+/** The objects of a cluster for Icinga 2.12 and later: in older versions, a VIP would keep quiet if one director is down. */
+export function renderIcinga2(plan: Plan, site: Site, checks: Checks): string {
+  const hosts = plan.hosts.filter(({ exists }) => !exists)
+  const byHost = Map.groupBy(plan.services, ({ host }) => host)
+  return [
+    ...renderTemplates(site),
+    ...plan.groups.map(({ kind, name, alias }) =>
+      object(kind === 'hosts' ? 'HostGroup' : 'ServiceGroup', name, [assign('display_name', alias)]),
+    ),
+    ...hosts.map(host => renderHost(host, site, checks)),
+    ...plan.services.map(service => renderService(service, site, checks)),
+    ...hosts.flatMap(host => renderParents(host, byHost.get(host.name) ?? [])),
+    ...[...byHost.values()].flatMap(renderAgentDependencies),
+    ...(plan.whole === undefined ? [] : renderWhole(plan.whole, site, checks)),
+  ].join('\n')
+}
+
+/** Its host is always up, so nothing suppresses the alarms of this service. */
+function renderWhole(service: PlanService, site: Site, checks: Checks): string[] {
+  const { cluster, alarms } = site
+  const host = object('Host', service.host, [
+    `import ${icingaString(`lvs-${cluster}-host`)}`,
+    assign('display_name', `LVS ${cluster}`),
+    assign('check_command', 'dummy'),
+    assign('vars.dummy_text', `The service ${service.name} shows the state of the cluster`),
+  ])
+  return [host, renderService(service, site, checks, [`enable_notifications = ${alarms === 'cluster'}`])]
+}
+
+/** The endpoints and the zone of satellites, for the master and for each satellite. */
+export function renderZone({ icinga2, cluster }: Site): string | undefined {
+  if (icinga2 === undefined || icinga2.satellites.length === 0) return undefined
+  const { zone, parent, satellites } = icinga2
+  const names = satellites.map(({ name }) => name)
+  return `${[
+    ...satellites.map(({ name, address, port }) =>
+      object(
+        'Endpoint',
+        name,
+        address === undefined ? [] : [assign('host', address), assign('port', `${port}`)],
+      ),
+    ),
+    object('Zone', zone, [assign('endpoints', names), assign('parent', parent)]),
+  ].join('\n')}
+// The master has the objects of the cluster ${cluster} in zones.d/${zone}/.
+`
+}
+
+type Value = true | string | number | readonly string[]
+
+function object(type: string, name: string, lines: readonly string[], keyword = 'object'): string {
+  return `${keyword} ${type} ${icingaString(name)} {\n${lines.map(line => `  ${line}\n`).join('')}}\n`
+}
+
+function assign(key: string, value: Value): string {
+  return `${key} = ${literal(value)}`
+}
+
+function literal(value: Value): string {
+  if (typeof value === 'string') return icingaString(value)
+  return typeof value === 'object' ? `[ ${value.map(icingaString).join(', ')} ]` : String(value)
+}
+
+/** A custom variable. Icinga looks for macros in its text. */
+function variable(key: string, value: Value): string {
+  if (typeof value === 'string') return assign(`vars.${key}`, macroFree(value))
+  return assign(`vars.${key}`, typeof value === 'object' ? value.map(macroFree) : value)
+}
+
+function renderTemplates({ check, contacts, templates, cluster, alarms }: Site): string[] {
+  const template = (type: 'Host' | 'Service', own: readonly string[]) =>
+    object(
+      type,
+      `lvs-${cluster}-${type.toLowerCase()}`,
+      [
+        ...own.map(name => `import ${icingaString(name)}`),
+        `check_interval = ${check.interval}s`,
+        `retry_interval = ${check.retry}s`,
+        assign('max_check_attempts', check.attempts),
+        ...(alarms === 'cluster' ? ['enable_notifications = false'] : []),
+        // The notification rules that Debian installs read this variable.
+        'vars.notification["mail"] = {',
+        `  users = ${literal(contacts?.users ?? [])}`,
+        `  groups = ${literal(contacts?.groups ?? ['icingaadmins'])}`,
+        '}',
+      ],
+      'template',
+    )
+  return [template('Host', templates.host), template('Service', templates.service)]
+}
+
+function renderHost(host: PlanHost, { cluster }: Site, checks: Checks): string {
+  return object('Host', host.name, [
+    `import ${icingaString(`lvs-${cluster}-host`)}`,
+    assign('display_name', host.alias),
+    assign(host.address.includes(':') ? 'address6' : 'address', host.address),
+    assign('groups', host.groups),
+    ...renderCall(host.call, checks),
+  ])
+}
+
+function renderService(
+  service: PlanService,
+  { cluster, nrpe }: Site,
+  checks: Checks,
+  more: readonly string[] = [],
+): string {
+  const { host, name, groups, call, command, attempts, notes, notesUrl } = service
+  return object('Service', name, [
+    `import ${icingaString(`lvs-${cluster}-service`)}`,
+    assign('host_name', host),
+    assign('groups', groups),
+    ...(call === undefined || command !== undefined
+      ? renderAgentCall(command, nrpe)
+      : renderCall(call, checks)),
+    ...(attempts === undefined ? [] : [assign('max_check_attempts', attempts)]),
+    ...(notes === undefined ? [] : [assign('notes', notes)]),
+    ...(notesUrl === undefined ? [] : [assign('notes_url', macroFree(notesUrl))]),
+    ...more,
+  ])
+}
+
+function renderCall(call: Call, checks: Checks): string[] {
+  const check = checkOf(call, checks)
+  return [
+    assign('check_command', ownCommandName(icingaCommandName(check, call.mode))),
+    ...Object.entries(icingaVariables(call, check)).map(([key, value]) => variable(key, value)),
+  ]
+}
+
+/** Uses the CheckCommand `nrpe` of Icinga's template library. A timeout is UNKNOWN. */
+function renderAgentCall(command: string | undefined, { port, timeout }: Site['nrpe']): string[] {
+  return [
+    assign('check_command', 'nrpe'),
+    'vars.nrpe_address = "$check_address$"',
+    assign('vars.nrpe_port', `${port}`),
+    assign('vars.nrpe_timeout', `${timeout}:UNKNOWN`),
+    ...(command === undefined ? [] : [variable('nrpe_command', command)]),
+  ]
+}
+
+/** In 2.12 and 2.13, one parent that is up is enough. From 2.14 on, that needs a redundancy group. */
+const needsGroup = 'regex("^[rv]?(2\\\\.(1[4-9]|[2-9][0-9])|[3-9])", ApplicationVersion)'
+
+/** While all directors are down, nobody is notified about a host behind them and its services. */
+function renderParents({ name, parents }: PlanHost, services: readonly PlanService[]): string[] {
+  // A service that the monitoring host checks may be certain before its host is.
+  const remote = services.filter(({ call, command }) => call !== undefined && command === undefined)
+  const children = [[], ...remote.map(service => [assign('child_service_name', service.name)])]
+  return parents.flatMap(parent =>
+    children.map(child =>
+      object('Dependency', `director ${parent}`, [
+        assign('child_host_name', name),
+        ...child,
+        assign('parent_host_name', parent),
+        `if (${needsGroup}) {`,
+        `  ${assign('redundancy_group', 'directors')}`,
+        '}',
+        'states = [ Up ]',
+        ...quiet,
+      ]),
+    ),
+  )
+}
+
+/** A child may reach its hard state before its parent does. */
+const quiet = ['ignore_soft_states = false', 'disable_notifications = true']
+
+/** While the agent of a host does not answer, the services that need it are neither checked nor notified. */
+function renderAgentDependencies(services: readonly PlanService[]): string[] {
+  const agent = services.find(({ call }) => call === undefined)
+  if (agent === undefined) return []
+  return services
+    .filter(({ command }) => command !== undefined)
+    .map(({ host, name }) =>
+      object('Dependency', agent.name, [
+        assign('child_host_name', host),
+        assign('child_service_name', name),
+        assign('parent_host_name', host),
+        assign('parent_service_name', agent.name),
+        'states = [ OK, Warning ]',
+        'disable_checks = true',
+        ...quiet,
+      ]),
+    )
+}

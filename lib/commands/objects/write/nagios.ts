@@ -1,0 +1,155 @@
+import {
+  type Call,
+  type Checks,
+  checkOf,
+  modeOf,
+  nagiosCommandName,
+  optionWordsOf,
+  ownCommandName,
+} from '../../../cluster/plan/call.ts'
+import type { Plan, PlanHost, PlanService } from '../../../cluster/plan/plan.ts'
+import type { Site } from '../../../cluster/plan/site.ts'
+import { macroFree, nagiosArgument, nagiosText } from './escape.ts'
+import { addressOption } from './nagios-commands.ts'
+
+/** The command for NRPE agents, beside those of the checks. */
+export const nagiosAgentCommands = `# Runs a command of an NRPE agent, or asks for its version. A timeout is UNKNOWN.
+define command {
+    command_name    lvs_nrpe
+    command_line    $USER1$/check_nrpe -H '$HOSTADDRESS$' -t '$ARG2$:UNKNOWN' -p '$ARG1$' $ARG3$
+}
+`
+
+/**
+ * The objects of a cluster for Nagios Core 3 and 4.
+ * @throws RangeError for a text that Nagios cannot read
+ */
+export function renderNagios(plan: Plan, site: Site, checks: Checks): string {
+  return [
+    ...renderTemplates(site),
+    ...plan.groups.map(({ kind, name, alias }) => {
+      const type = kind === 'hosts' ? 'hostgroup' : 'servicegroup'
+      return define(type, { [`${type}_name`]: name, alias: nagiosText(alias) })
+    }),
+    ...plan.hosts.filter(({ exists }) => !exists).map(host => renderHost(host, plan.cluster, checks)),
+    ...plan.services.map(service => renderService(service, site, checks)),
+    ...renderDependencies(plan),
+    ...(plan.whole === undefined ? [] : renderWhole(plan.whole, site, checks)),
+  ].join('\n')
+}
+
+/**
+ * Its host is always up, so nothing suppresses the alarms of this service. A host without a check would stay PENDING.
+ * The command is not in the shared file, because an older version may write that file for another cluster.
+ */
+function renderWhole(service: PlanService, site: Site, checks: Checks): string[] {
+  const { cluster, alarms } = site
+  const command = {
+    command_name: `lvs-${cluster}-up`,
+    command_line: `/bin/echo The service ${nagiosText(service.name)} shows the state of the cluster`,
+  }
+  const host = {
+    use: `lvs-${cluster}-host`,
+    host_name: service.host,
+    alias: `LVS ${cluster}`,
+    check_command: command.command_name,
+    notifications_enabled: 0,
+  }
+  return [
+    define('command', command),
+    define('host', host),
+    renderService(service, site, checks, alarms === 'cluster' ? 1 : 0),
+  ]
+}
+
+function define(type: string, directives: Readonly<Record<string, string | number | undefined>>): string {
+  const lines = Object.entries(directives)
+    .filter(([, value]) => value !== undefined && value !== '')
+    .map(([name, value]) => `    ${name.padEnd(30)}  ${value}\n`)
+  return `define ${type} {\n${lines.join('')}}\n`
+}
+
+function renderTemplates({ check, contacts, period, templates, cluster, alarms }: Site): string[] {
+  // Nagios counts in units of interval_length, which is a minute by default.
+  const minutes = (seconds: number) => Number((seconds / 60).toFixed(3))
+  const template = (type: 'host' | 'service', notificationOptions: string) =>
+    define(type, {
+      name: `lvs-${cluster}-${type}`,
+      use: templates[type].map(nagiosText).join(','),
+      register: 0,
+      check_interval: minutes(check.interval),
+      retry_interval: minutes(check.retry),
+      max_check_attempts: check.attempts,
+      check_period: nagiosText(period),
+      notification_period: nagiosText(period),
+      // One notification for an alarm, and one for its end.
+      notification_interval: 0,
+      contacts: contacts?.users.map(nagiosText).join(','),
+      contact_groups: (contacts?.groups ?? ['admins']).map(nagiosText).join(','),
+      notification_options: notificationOptions,
+      notifications_enabled: alarms === 'cluster' ? 0 : undefined,
+    })
+  // No notification for unreachable hosts: their parents have an alarm of their own.
+  return [template('host', 'd,r,f,s'), template('service', 'w,u,c,r,f,s')]
+}
+
+function renderHost(host: PlanHost, cluster: string, checks: Checks): string {
+  return define('host', {
+    use: `lvs-${cluster}-host`,
+    host_name: host.name,
+    alias: nagiosText(host.alias),
+    address: nagiosText(host.address),
+    hostgroups: host.groups.join(','),
+    parents: host.parents.join(','),
+    check_command: renderCall(host.call, checks),
+  })
+}
+
+function renderService(
+  service: PlanService,
+  { cluster, nrpe }: Site,
+  checks: Checks,
+  notifies?: 0 | 1,
+): string {
+  const { call, command, notes, notesUrl } = service
+  const agent = ['lvs_nrpe', nrpe.port, nrpe.timeout]
+  if (command !== undefined) agent.push(`-c ${nagiosArgument(command)}`)
+  return define('service', {
+    use: `lvs-${cluster}-service`,
+    host_name: service.host,
+    service_description: nagiosText(service.name),
+    servicegroups: service.groups.join(','),
+    check_command: call === undefined || command !== undefined ? agent.join('!') : renderCall(call, checks),
+    max_check_attempts: service.attempts,
+    notifications_enabled: notifies,
+    notes: notes === undefined ? undefined : nagiosText(notes),
+    notes_url: notesUrl === undefined ? undefined : nagiosText(macroFree(notesUrl)),
+  })
+}
+
+/** `COMMAND!WORDS`. The address is not among the words, because the command takes that of the host. */
+function renderCall(call: Call, checks: Checks): string {
+  const check = checkOf(call, checks)
+  const { [addressOption(modeOf(check, call.mode).options) ?? '']: _address, ...options } = call.options
+  const words = optionWordsOf({ ...call, options }, check).map(nagiosArgument)
+  const name = ownCommandName(nagiosCommandName(check, call.mode))
+  return words.length === 0 ? name : `${name}!${words.join(' ')}`
+}
+
+/** While an agent does not answer, the services that need it are neither checked nor notified. */
+function renderDependencies({ services }: Plan): string[] {
+  const byHost = Map.groupBy(services, ({ host }) => host)
+  return services.flatMap(({ host, name, call }) => {
+    const dependents =
+      call === undefined ? (byHost.get(host) ?? []).filter(each => each.command !== undefined) : []
+    if (dependents.length === 0) return []
+    return define('servicedependency', {
+      host_name: host,
+      service_description: nagiosText(name),
+      dependent_host_name: host,
+      dependent_service_description: dependents.map(each => nagiosText(each.name)).join(','),
+      execution_failure_criteria: 'u,c',
+      notification_failure_criteria: 'u,c',
+    })
+  })
+}

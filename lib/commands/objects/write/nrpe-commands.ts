@@ -1,0 +1,40 @@
+import { type Call, wordsOf } from '../../../cluster/plan/call.ts'
+import type { Check } from '../../../runtime/check.ts'
+import { aboutPluginFolder, nrpeCall } from './nrpe-call.ts'
+
+const config = '/etc/keepalived/keepalived.conf'
+
+/** Calls that fit every host of a kind. */
+const agents: Readonly<Record<string, readonly Call[]>> = {
+  'On a director.': [
+    { check: 'check_lvs_director', options: {} },
+    { check: 'check_ipvs_drift', options: {} },
+    { check: 'check_keepalived_config', options: {} },
+    { check: 'check_vip_conflict', options: { config } },
+  ],
+  "On a real server. It needs a copy of a director's keepalived.conf, which names its VIPs and ports.": [
+    { check: 'check_lvs_realserver', options: { config } },
+  ],
+}
+
+const status: readonly string[] = ['check_lvs_cluster', '--agent', '-t', '24']
+const allChecks = `# On both: all checks of this host, for lvs-checks status and check_lvs_cluster on the monitoring host.
+
+command[lvs_status]=${nrpeCall(status)}
+command[lvs_history]=${nrpeCall([...status, '--since', '7d'])}
+`
+
+/** NRPE commands without arguments, because Debian's NRPE accepts none. */
+export function renderNrpeCommands(checks: readonly Check[]): string {
+  const renderCall = (call: Call) =>
+    checks
+      .filter(({ name }) => name === call.check)
+      .map(check => {
+        const words = [check.name, ...wordsOf(call, check)]
+        return `# ${check.summary}\ncommand[${check.name}]=${nrpeCall(words)}\n`
+      })
+  const single = Object.entries(agents).map(
+    ([title, calls]) => `# ${title}\n\n${calls.flatMap(renderCall).join('')}`,
+  )
+  return [aboutPluginFolder, ...single, allChecks].join('\n')
+}

@@ -1,0 +1,101 @@
+import { systemOf } from '../../../cluster/plan/agent-system.ts'
+import { type Checks, checkOf, wordsOf } from '../../../cluster/plan/call.ts'
+import type { Plan, PlanService } from '../../../cluster/plan/plan.ts'
+import { Refusal } from '../../../cluster/plan/refusal.ts'
+import type { Site } from '../../../cluster/plan/site.ts'
+import { quoteWord } from '../../../core/shell-word.ts'
+import { type Family, systems } from '../../../core/systems.ts'
+import { nrpeLineBytes } from './escape.ts'
+import { aboutPluginFolder, nrpeCall } from './nrpe-call.ts'
+
+/**
+ * The file of each host's agent, by host. Debian's NRPE takes no arguments, so each call is a command of its own. A line
+ * allowed_hosts adds to the one in nrpe.cfg (4.1.0, measured).
+ */
+export function renderNrpe({ hosts, services }: Plan, site: Site, checks: Checks): Map<string, string> {
+  const allowed = allowedHosts(site)
+  const head = allowed.length === 0 ? '' : `allowed_hosts=${allowed.join(',')}\n`
+  const directors = new Set(hosts.flatMap(({ kind, name }) => (kind === 'director' ? name : [])))
+  const byHost = Map.groupBy(
+    services.filter(({ command }) => command !== undefined),
+    ({ host }) => host,
+  )
+  return new Map(
+    [...byHost].map(([host, own]) => {
+      const folder = findPlugins(host, site)
+      const single = own.map(service => renderCommand(service, folder, checks))
+      const calls = own.flatMap(({ call }) =>
+        call ? [[call.check, ...wordsOf(call, checkOf(call, checks))]] : [],
+      )
+      const status = renderAll(agentCommands.status, calls, folder, site)
+      const history = directors.has(host) ? renderAll(agentCommands.history, calls, folder, site, week) : ''
+      return [
+        host,
+        head + (folder === undefined ? aboutPluginFolder : '') + single.join('') + status + history,
+      ]
+    }),
+  )
+}
+
+/** undefined if the host may belong to either family. */
+function findPlugins(host: string, site: Site): string | undefined {
+  const family: Family | undefined = systemOf(host, site)
+  return site.nrpe.plugins ?? (family && systems[family].plugins)
+}
+
+/** These commands run all checks of a host for `lvs-checks status`. The second one adds the log of a director. */
+export const agentCommands = { status: 'lvs_status', history: 'lvs_history' } as const
+const week = 7 * 86_400
+
+/**
+ * The options of check_lvs_cluster on a director or a real server.
+ * @param since seconds of the log
+ */
+export function agentWords(calls: readonly (readonly string[])[], seconds: number, since?: number): string[] {
+  return [
+    ...['--agent', '-t', `${seconds}`],
+    ...(since === undefined ? [] : ['--since', `${since}`]),
+    ...calls.flatMap(words => ['--call', words.map(quoteWord).join(' ')]),
+  ]
+}
+
+/** If the calls do not fit into a line, the agent finds them in the other commands. */
+function renderAll(
+  command: string,
+  calls: readonly (readonly string[])[],
+  folder: string | undefined,
+  { nrpe }: Site,
+  since?: number,
+): string {
+  // The agent must answer before check_nrpe gives up.
+  const seconds = Math.max(1, Math.floor(nrpe.timeout * 0.8))
+  const render = (named: typeof calls) =>
+    `command[${command}]=${nrpeCall(['check_lvs_cluster', ...agentWords(named, seconds, since)], folder)}`
+  const line = render(calls)
+  return `${Buffer.byteLength(line) > nrpeLineBytes ? render([]) : line}\n`
+}
+
+/** The hosts that run the checks. NRPE refuses all others. */
+export function allowedHosts({ monitoring, icinga2 }: Site): string[] {
+  return [...monitoring, ...(icinga2?.satellites ?? []).flatMap(({ address }) => address ?? [])]
+}
+
+function renderCommand(
+  { host, name, command, call }: PlanService,
+  folder: string | undefined,
+  checks: Checks,
+): string {
+  if (call === undefined) return ''
+  const words = [call.check, ...wordsOf(call, checkOf(call, checks))]
+  const render = (plugins: string | undefined) => `command[${command}]=${nrpeCall(words, plugins)}`
+  // Finding the folder takes room. A command that only fits without that has Debian's folder, as in earlier releases.
+  const isShort = Buffer.byteLength(render(folder)) <= nrpeLineBytes
+  const line = render(isShort ? folder : (folder ?? systems.debian.plugins))
+  const bytes = Buffer.byteLength(line)
+  if (bytes > nrpeLineBytes)
+    throw new Refusal(
+      `the command for ${name} on ${host} has ${bytes} bytes, but NRPE reads only ${nrpeLineBytes}`,
+      'Use fewer ports or options for this service',
+    )
+  return `${line}\n`
+}

@@ -1,0 +1,73 @@
+import { accessSync, constants, realpathSync, type Stats, statSync } from 'node:fs'
+import { listParents } from '../../probe/files/folder.ts'
+import type { Use } from './record.ts'
+
+/** What a user needs to use a file or folder: nothing to see it, if the folders above it are open. */
+export const needed = { config: 'r', log: 'r', read: 'r', list: 'rx', see: '' } as const satisfies Readonly<
+  Record<Use, string>
+>
+
+/** A file or folder that keeps a user out. */
+export interface Barrier {
+  readonly path: string
+  /** The permission that is missing, as for chmod. */
+  readonly lacks: 'r' | 'x' | 'rx'
+  readonly gid: number
+  /** Whether the members of its group have this permission. */
+  readonly isOpenToGroup: boolean
+}
+
+/** The bits of each letter, for all users. */
+const bits = { r: 0o444, x: 0o111, rx: 0o555 } as const
+
+/**
+ * What could keep a user from a file: the file itself and the folders above it. Root looks at them before it becomes the
+ * user, who may not see them.
+ */
+export function listBarriers(path: string, use: Use): readonly Barrier[] {
+  const real = realpathOf(path)
+  const permission = needed[use]
+  const own = permission === '' ? [] : [describe(real, permission)]
+  const folders = new Set([...listParents(path), ...listParents(real)])
+  return [...[...folders].map(folder => describe(folder, 'x')), ...own].filter(each => each !== undefined)
+}
+
+/** Open for everybody: no barrier for anyone. */
+function describe(path: string, lacks: Barrier['lacks']): Barrier | undefined {
+  const about = statOf(path)
+  if (about === undefined || isOpen(about.mode & 0o7, lacks)) return undefined
+  return { path, lacks, gid: about.gid, isOpenToGroup: isOpen((about.mode >> 3) & 0o7, lacks) }
+}
+
+function isOpen(mode: number, lacks: Barrier['lacks']): boolean {
+  const needed = bits[lacks] & 0o7
+  return (mode & needed) === needed
+}
+
+/** Whether this process has a permission, whoever grants it: the mode, a group or an access list. */
+export function hasAccess(path: string, permission: Barrier['lacks'] | ''): boolean {
+  const mode =
+    (permission.includes('r') ? constants.R_OK : 0) | (permission.includes('x') ? constants.X_OK : 0)
+  try {
+    accessSync(path, mode)
+    return true
+  } catch {
+    return false
+  }
+}
+
+function realpathOf(path: string): string {
+  try {
+    return realpathSync(path)
+  } catch {
+    return path
+  }
+}
+
+function statOf(path: string): Stats | undefined {
+  try {
+    return statSync(path)
+  } catch {
+    return undefined
+  }
+}

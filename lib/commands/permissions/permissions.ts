@@ -1,0 +1,79 @@
+import { renderLine } from '../../core/render.ts'
+import { exitCodes } from '../../core/state.ts'
+import { logFiles } from '../../probe/host/log.ts'
+import type { Probes } from '../../probe/probes.ts'
+import type { Signal } from '../../probe/signal.ts'
+import { asksFor, parseOptions } from '../../runtime/cli/parse.ts'
+import { type RunningDeadline, startDeadline } from '../../runtime/clock.ts'
+import type { Result, Surroundings } from '../../runtime/run.ts'
+import { becomeUser, chooseAccount } from './account.ts'
+import { findCalls, readNrpe } from './agent.ts'
+import { listBarriers } from './barrier.ts'
+import { describeHost } from './host.ts'
+import { findLacks } from './lacks.ts'
+import { permissionsHelp, permissionsOptions } from './options.ts'
+import { nothingAsked, recordProbes } from './record.ts'
+import { renderReport } from './report.ts'
+
+/** What the command needs from the program around it. */
+export interface Program {
+  /** Names of all checks. */
+  readonly checks: readonly string[]
+  readonly probes: Probes
+  /** Runs a check by name. */
+  runCheck(argv: readonly string[], signal: Signal, surroundings: Surroundings): Promise<Result>
+}
+
+const seconds = 60
+
+/** `lvs-checks permissions`: what the user of the agent cannot read on this host, and the commands that grant it. */
+export async function runPermissions(
+  words: readonly string[],
+  signal: Signal,
+  program: Program,
+): Promise<Result> {
+  if (asksFor(permissionsOptions, words, 'help'))
+    return { exitCode: exitCodes.UNKNOWN, stdout: permissionsHelp() }
+  const begin = words.findIndex(word => program.checks.includes(word))
+  const call = begin < 0 ? [] : words.slice(begin)
+  const parsed = parseOptions(permissionsOptions, words.slice(0, words.length - call.length))
+  if (!parsed.ok) return refuse(parsed.problem)
+  const deadline = startDeadline(seconds, signal)
+  try {
+    return await testHost(parsed.values.user, call, program, deadline)
+  } finally {
+    deadline.stop()
+  }
+}
+
+/**
+ * Runs the checks of this host as root, and notes what they read. Then it becomes the user of the agent, and tries to read
+ * the same: behind a closed file there may be more.
+ */
+async function testHost(
+  user: string | undefined,
+  call: readonly string[],
+  { checks, probes, runCheck }: Program,
+  deadline: RunningDeadline,
+): Promise<Result> {
+  const nrpe = await readNrpe(probes)
+  const account = await chooseAccount(user, nrpe.user, probes, deadline)
+  if (typeof account === 'string') return refuse(account)
+  const calls = call.length > 0 ? [call] : await findCalls(nrpe.commands, checks, probes)
+  if (calls.length === 0) return refuse(noCalls)
+  const asked = nothingAsked()
+  const surroundings = { probes: recordProbes(probes, asked), colour: false }
+  await Promise.all(calls.map(call => runCheck(call, deadline.signal, surroundings)))
+  const host = await describeHost(account, probes, deadline)
+  const paths = new Map([...logFiles.map(path => [path, 'log'] as const), ...asked.paths])
+  const barriers = new Map([...paths].map(([path, use]) => [path, listBarriers(path, use)]))
+  if (host.isRoot) becomeUser(account)
+  return renderReport(await findLacks(asked, barriers, probes, deadline), host, calls.length)
+}
+
+const noCalls =
+  'found no checks in the configuration of NRPE, and no keepalived: name a check with its options, such as lvs-checks permissions check_vip_ping -H 192.0.2.10'
+
+function refuse(text: string): Result {
+  return { exitCode: exitCodes.UNKNOWN, stdout: `# ${renderLine('LVS PERMISSIONS', 'UNKNOWN', text)}` }
+}

@@ -1,0 +1,54 @@
+import { once } from 'node:events'
+import { createServer } from 'node:net'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { parseLoadControl, pausedLoad } from '../../../parsers/monitoring/load-control.ts'
+import type { Log } from '../log.ts'
+import { ownWords, runAfterDeath } from '../self.ts'
+import { askNagios } from './query-socket.ts'
+
+/**
+ * Makes Nagios start no checks, by its load control. A pause that never ends would stop all monitoring. So if this process
+ * dies, `serve --resume` ends it.
+ * @returns ends the pause
+ */
+export async function pauseNagios(path: string): Promise<AsyncDisposable> {
+  const pause = new AsyncDisposableStack()
+  pause.use(await takeLock())
+  const load = await askLoadControl(path)
+  if (load === undefined) return pause
+  const cancel = runAfterDeath([...ownWords, 'serve', '--resume', path, load.usual])
+  pause.defer(async () => {
+    if (await resumeNagios(path, load.usual)) cancel()
+  })
+  await askNagios(path, `core loadctl ${pausedLoad}`)
+  return pause
+}
+
+/** Nagios keeps its settings during a reload, but cannot be asked then. */
+export async function resumeNagios(path: string, settings: string, tries = 10): Promise<boolean> {
+  if ((await askNagios(path, `core loadctl ${settings}`))?.startsWith('200')) return true
+  return tries > 1 && sleep(500).then(() => resumeNagios(path, settings, tries - 1))
+}
+
+/** Ends a pause whose process was killed together with its guard. */
+export async function endForgottenPause(path: string, log: Log): Promise<void> {
+  if (!(await askLoadControl(path))?.isPaused) return
+  await using _ = await takeLock()
+  const load = await askLoadControl(path)
+  if (load?.isPaused && (await resumeNagios(path, load.usual)))
+    log.event('Nagios was still paused by a process that was killed: it starts checks again')
+}
+
+async function askLoadControl(path: string) {
+  return parseLoadControl((await askNagios(path, 'core loadctl')) ?? '')
+}
+
+/** One process must not end the pause of another. The kernel frees this name at its death. Anybody can take it, so we wait only 5 s. */
+async function takeLock(): Promise<AsyncDisposable | undefined> {
+  for (let tries = 0; tries < 250; tries++) {
+    const lock = createServer(socket => socket.destroy()).listen('\0lvs-checks pauses Nagios')
+    if (await once(lock, 'listening').catch(() => false)) return lock
+    await sleep(20)
+  }
+  return undefined
+}

@@ -1,0 +1,140 @@
+import { failure } from '../../../probe/outcome.ts'
+import type { Probes } from '../../../probe/probes.ts'
+import { type Signal, Switch } from '../../../probe/signal.ts'
+import { codeOf } from '../../../probe/system-error.ts'
+import { graceMs } from '../../../runtime/clock.ts'
+import { world } from '../../../runtime/real-probes.ts'
+import {
+  type Call,
+  type Result,
+  readCall,
+  reportBug,
+  reportUnfinished,
+  runCall,
+  unknownCheck,
+} from '../../../runtime/run.ts'
+import type { Log } from '../log.ts'
+import { Recent } from '../recent.ts'
+import { type Order, type Registry, withVariables } from './order.ts'
+import { Overrun, type StartThread, Threads, threadMegabytes } from './threads.ts'
+import { Turns } from './turns.ts'
+import { rememberFiles } from './unchanged-files.ts'
+
+export interface Limits {
+  readonly checks: number
+  readonly threads: number
+}
+
+/** So long may a regular expression block all other checks. */
+const matchMs = 10
+
+/** Runs the checks of all monitoring systems. Light ones share the main thread, and each other one gets a thread. */
+export class Runner {
+  readonly turns: Turns
+  readonly threads: Threads
+  /** Checks that have ended; of those, the ones that had no turn in time, and the ones that cost a thread. */
+  readonly counts = { done: 0, crowdedOut: 0, broken: 0 }
+  readonly #registry: Registry
+  readonly #log: Log
+  readonly #calls = new Recent<Call>()
+  readonly #probes = rememberFiles({ ...world, match: (...asked) => this.#match(...asked) })
+
+  constructor(registry: Registry, limits: Limits, startThread: StartThread, log: Log) {
+    this.#registry = registry
+    this.#log = log
+    this.turns = new Turns(limits.checks)
+    this.threads = new Threads(limits.threads, startThread)
+  }
+
+  get names(): string[] {
+    return Object.keys(this.#registry)
+  }
+
+  /** Returns what the executable would print. Never throws. */
+  async run(order: Order): Promise<Result> {
+    const key = `${order.name}\0${order.words.join('\0')}`
+    const call = this.#calls.get(key) ?? (await this.#read(order, key))
+    const result = 'exitCode' in call ? call : await this.#runInTurn(call, order)
+    this.counts.done++
+    return result
+  }
+
+  async #read({ name, words }: Order, key: string): Promise<Call | Result> {
+    const load = Object.hasOwn(this.#registry, name) ? this.#registry[name] : undefined
+    if (load === undefined) return unknownCheck(name, this.names)
+    const call = readCall(await load(), words)
+    return 'check' in call ? this.#calls.keep(key, call) : call
+  }
+
+  /** The time in the queue counts for -t. If it is lacking at the end, the service is not to blame: the result is UNKNOWN. */
+  async #runInTurn(call: Call, order: Order): Promise<Result> {
+    const isLight = call.mode.isLight?.(call.values) === true
+    const turns = isLight ? this.turns : this.threads.turns
+    const option = isLight ? '--max-checks' : '--max-threads'
+    const ms = call.values.timeout * 1000
+    const start = (signal: Signal, left: number) =>
+      isLight ? this.#runHere(call, order, signal) : this.#runInThread(call, order, signal, left)
+    if (turns.take()) return start(order.signal, ms)
+
+    const began = performance.now()
+    const hasTurn = await turns.wait(ms)
+    const waited = performance.now() - began
+    if (hasTurn && waited < graceMs) return start(order.signal, ms)
+    if (hasTurn) {
+      const left = Math.max(0, Math.round(ms - waited))
+      const late = Switch.within(left, order.signal)
+      const result = await start(late, left)
+      if (!late.aborted || order.signal.aborted) return result
+    }
+    this.counts.crowdedOut++
+    this.#log.seldom(`checks wait too long for their turn: raise ${option}, which is ${turns.most}`)
+    const reason = `did not finish within ${call.values.timeout} s: it waited ${(waited / 1000).toFixed(1)} s for other checks`
+    return reportUnfinished(call, reason, `Raise ${option} of lvs-checks serve on this host`)
+  }
+
+  async #runHere(call: Call, { variables }: Order, signal: Signal): Promise<Result> {
+    const result = await runCall(call, signal, {
+      probes: withVariables(this.#probes, variables),
+      colour: false,
+    })
+    this.turns.giveBack()
+    return result
+  }
+
+  async #runInThread(
+    call: Call,
+    { name, words, variables }: Order,
+    signal: Signal,
+    ms: number,
+  ): Promise<Result> {
+    try {
+      return await this.threads.use(ms + 3 * graceMs, thread =>
+        thread.call('check', signal, name, words, variables),
+      )
+    } catch (error) {
+      const reason = explainEnd(error, call)
+      this.counts.broken++
+      this.#log.event(`${name} ${reason ?? `has crashed (${error})`}: its thread was ended`)
+      return reason === undefined ? reportBug(call.check, error) : reportUnfinished(call, reason)
+    }
+  }
+
+  /** Most patterns need microseconds. The others start again in a thread. */
+  async #match(pattern: RegExp, text: string, ms: number): ReturnType<Probes['match']> {
+    const quick = await world.match(pattern, text, Math.min(ms, matchMs))
+    if (quick.ok || ms <= matchMs) return quick
+    if (!(await this.threads.turns.wait(ms)))
+      return failure('timeout', 'the pattern is slow, and all threads were busy')
+    const signal = new Switch()
+    return this.threads
+      .use(ms + 3 * graceMs, thread => thread.call('match', signal, pattern, text, ms))
+      .catch(() => quick)
+  }
+}
+
+function explainEnd(error: unknown, { values }: Call): string | undefined {
+  if (error instanceof Overrun) return `did not finish within ${values.timeout} s`
+  return codeOf(error) === 'ERR_WORKER_OUT_OF_MEMORY'
+    ? `needed more than ${threadMegabytes} MB of memory`
+    : undefined
+}

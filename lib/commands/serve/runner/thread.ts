@@ -1,0 +1,57 @@
+import { parentPort } from 'node:worker_threads'
+import type { Deadline } from '../../../probe/deadline.ts'
+import { collectInThread } from '../../../probe/force-gc.ts'
+import type { PingRequest } from '../../../probe/net/ping.ts'
+import type { Probes } from '../../../probe/probes.ts'
+import type { Signal } from '../../../probe/signal.ts'
+import { world } from '../../../runtime/real-probes.ts'
+import { type Result, run } from '../../../runtime/run.ts'
+import { openChannel } from './channel.ts'
+import { type Registry, type Variables, withVariables } from './order.ts'
+import { rememberFiles } from './unchanged-files.ts'
+
+/** The part of a deadline that can travel to another thread: its seconds, and the milliseconds that have passed. */
+type Limit = readonly [seconds: number, elapsed: number]
+
+/** The main thread starts all programs. Those of a thread that was ended would remain as zombies. */
+export const mainOffer = {
+  command: (signal: Signal, program: string, argv: readonly string[], limit: Limit) =>
+    world.command(program, argv, toDeadline(limit, signal)),
+  ping: (signal: Signal, request: PingRequest, limit: Limit) =>
+    world.ping(request, toDeadline(limit, signal)),
+}
+
+export type ThreadOffer = {
+  check(signal: Signal, name: string, words: readonly string[], variables: Variables): Promise<Result>
+  match(signal: Signal, ...asked: Parameters<Probes['match']>): ReturnType<Probes['match']>
+}
+
+/** The life of a thread: it runs what the main thread asks for. */
+export function serveThread(registry: Registry): void {
+  if (parentPort === null) throw new Error('only a thread may call this')
+  collectInThread()
+  const offer: ThreadOffer = {
+    check: async (signal, name, words, variables) => {
+      const check = await registry[name]?.()
+      if (check === undefined) throw new Error(`unknown check ${name}`)
+      return run(check, words, signal, { probes: withVariables(probes, variables), colour: false })
+    },
+    match: (_, ...asked) => world.match(...asked),
+  }
+  const main = openChannel<typeof mainOffer>(parentPort, offer)
+  const probes = rememberFiles({
+    ...world,
+    command: (program, argv, deadline) =>
+      main.call('command', deadline.signal, program, argv, toLimit(deadline)),
+    ping: (request, deadline) => main.call('ping', deadline.signal, request, toLimit(deadline)),
+  })
+}
+
+function toLimit(deadline: Deadline): Limit {
+  return [deadline.seconds, deadline.elapsed()]
+}
+
+function toDeadline([seconds, elapsed]: Limit, signal: Signal): Deadline {
+  const began = performance.now() - elapsed
+  return { signal, seconds, elapsed: () => performance.now() - began, today: Date.now }
+}

@@ -1,0 +1,39 @@
+import { type StdioOptions, spawn } from 'node:child_process'
+import { isSea } from 'node:sea'
+import { setFlagsFromString } from 'node:v8'
+import { Worker } from 'node:worker_threads'
+import { quoteWord } from '../../core/shell-word.ts'
+import type { StartThread } from './runner/threads.ts'
+
+/** The words that run this program: the executable, or Node with the source. */
+export const ownWords = isSea() ? [process.execPath] : process.argv.slice(0, 2)
+
+/** The executable has no file for a thread. Its code is an asset: see scripts/build/sea-main.ts. */
+const runBundle = `const asset = name => Buffer.from(require('node:sea').getRawAsset(name))
+require('node:vm').runInThisContext(asset('bundle').toString('latin1'), 'lvs-checks.js')(require, {}, {}, asset)`
+
+/** Runs `lvs-checks serve --thread` in a thread. */
+export const startThread: StartThread = options => {
+  // These flags of the executable would override the limits of the thread, and give it 48 MB for young objects.
+  setFlagsFromString('--min-semi-space-size=0 --max-semi-space-size=0')
+  return new Worker(ownWords[1] ?? runBundle, { ...options, eval: isSea(), argv: ['serve', '--thread'] })
+}
+
+/**
+ * Runs a program when this process has ended, even by SIGKILL. Until then, a shell waits for the end of its stdin.
+ * @param words are in its environment meanwhile, because every user can see a command line
+ * @param inherited become its file descriptors 3, 4 and so on
+ * @returns cancels it
+ */
+export function runAfterDeath(
+  words: readonly string[],
+  ...inherited: Exclude<StdioOptions, string>
+): () => void {
+  const shell = spawn('/bin/sh', ['-c', 'read -r _; eval "exec $AFTER_DEATH"'], {
+    env: { ...process.env, AFTER_DEATH: words.map(quoteWord).join(' ') },
+    stdio: ['pipe', 'ignore', 'inherit', ...inherited],
+    detached: true,
+  })
+  shell.on('error', () => undefined)
+  return () => void shell.kill('SIGKILL')
+}

@@ -1,0 +1,107 @@
+import { once } from 'node:events'
+import { existsSync, mkdirSync } from 'node:fs'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { isMainThread } from 'node:worker_threads'
+import { type Finding, state } from '../../core/finding.ts'
+import { renderText } from '../../core/render.ts'
+import { exitCodes } from '../../core/state.ts'
+import { quote } from '../../core/text.ts'
+import { Stamps, statOf } from '../../probe/files/file-changes.ts'
+import { collectByGrowth } from '../../probe/force-gc.ts'
+import { codeOf, explainSystemError } from '../../probe/system-error.ts'
+import { asksFor, defaultsOf, parseOptions } from '../../runtime/cli/parse.ts'
+import { mayColour } from '../../runtime/main.ts'
+import type { Result } from '../../runtime/run.ts'
+import { version } from '../../runtime/version.ts'
+import { serveIcinga } from './icinga/icinga.ts'
+import { type Log, openLog } from './log.ts'
+import { inheritJobs, serveNagios } from './nagios/nagios.ts'
+import { resumeNagios } from './nagios/pause.ts'
+import { type ServeOptions, serveHelp, serveOptions } from './options.ts'
+import type { Front } from './receiver.ts'
+import type { Registry } from './runner/order.ts'
+import { Runner } from './runner/runner.ts'
+import { serveThread } from './runner/thread.ts'
+import { startThread } from './self.ts'
+import { askStatus, describeWork, offerStatus } from './status.ts'
+import { reportToSystemd } from './systemd.ts'
+
+const ended: Result = { exitCode: exitCodes.OK, stdout: '' }
+
+/** `lvs-checks serve`. It also calls itself: with `--thread` in each thread, and with `--heir` and `--resume` after its death. */
+export async function runServe(
+  words: readonly string[],
+  signal: AbortSignal,
+  registry: Registry,
+): Promise<Result> {
+  if (!isMainThread) {
+    // An error ends only this thread, and the main thread reports it.
+    process.removeAllListeners('uncaughtException')
+    serveThread(registry)
+    return new Promise(() => undefined)
+  }
+  if (words[0] === '--heir') {
+    await inheritJobs(words.slice(1), ...prepareProcess(defaultsOf(serveOptions), registry))
+    return ended
+  }
+  if (words[0] === '--resume') return resumeNagios(words[1] ?? '', words[2] ?? '', 120).then(() => ended)
+  if (asksFor(serveOptions, words, 'help')) return { exitCode: exitCodes.UNKNOWN, stdout: serveHelp() }
+  const parsed = parseOptions(serveOptions, words)
+  if (!parsed.ok) return present(state('UNKNOWN', parsed.problem))
+  const options = parsed.values
+  return options.status ? present(await askStatus(options.folder)) : serve(options, signal, registry)
+}
+
+async function serve(options: ServeOptions, signal: AbortSignal, registry: Registry): Promise<Result> {
+  if (signal.aborted) return ended
+  const stopped = once(signal, 'abort').then(() => 'stopping')
+  const [runner, log] = prepareProcess(options, registry)
+  const fronts: Front[] = []
+  const describe = () => describeWork(runner, fronts)
+  try {
+    // With `recursive`, Node would try for ever below /proc.
+    if (!existsSync(options.folder)) mkdirSync(options.folder)
+    await using _ = await offerStatus(options.folder, describe)
+    log.event(`lvs-checks serve ${version} has started`)
+    fronts.push(serveIcinga(options, runner, log), serveNagios(options.nagios, options.folder, runner, log))
+    reportToSystemd(() => describe().text)
+    log.event(await Promise.race([stopped, waitForUpgrade()]))
+    await Promise.all(fronts.map(front => front.stop()))
+    log.event(`stopped: ${describe().text}`)
+    return ended
+  } catch (error) {
+    if (codeOf(error) === 'EADDRINUSE')
+      return present(
+        state('UNKNOWN', 'lvs-checks serve is already running', { hint: 'lvs-checks serve --status' }),
+      )
+    const { text } = explainSystemError(`cannot use ${quote(options.folder)}`, error)
+    return present(
+      state('UNKNOWN', text, { hint: 'Create the folder for this user, or use another --folder' }),
+    )
+  }
+}
+
+function prepareProcess(options: ServeOptions, registry: Registry): [Runner, Log] {
+  // By default, two names that no name server answers would block the names of all other checks.
+  process.env.UV_THREADPOOL_SIZE = '128'
+  collectByGrowth()
+  const log = openLog()
+  // The check that has caused the error ends at its deadline.
+  process.removeAllListeners('uncaughtException')
+  process.on('uncaughtException', error => log.seldom(`internal error: ${error.stack ?? error}`))
+  const limits = { checks: options['max-checks'], threads: options['max-threads'] }
+  return [new Runner(registry, limits, startThread, log), log]
+}
+
+/** After an upgrade, this process would answer differently than the executable. systemd starts the new one. */
+async function waitForUpgrade(): Promise<string> {
+  const program = new Stamps()
+  program.stat(process.execPath)
+  while (program.areUnchanged()) await sleep(5_000)
+  return `stopping, because ${process.execPath} was ${statOf(process.execPath) instanceof Error ? 'removed' : 'replaced'}`
+}
+
+function present(finding: Finding): Result {
+  const style = { service: 'LVS SERVE', verbosity: 0, colour: mayColour() }
+  return { exitCode: exitCodes[finding.state], stdout: renderText(finding, style) }
+}

@@ -1,0 +1,81 @@
+import { once } from 'node:events'
+import { rmSync } from 'node:fs'
+import { connect, createServer, type Server } from 'node:net'
+import { join } from 'node:path'
+import { text } from 'node:stream/consumers'
+import { describeAge } from '../../core/days.ts'
+import { type Finding, group, state } from '../../core/finding.ts'
+import type { Metric } from '../../core/metric.ts'
+import { count } from '../../core/text.ts'
+import { codeOf } from '../../probe/system-error.ts'
+import type { Front } from './receiver.ts'
+import type { Runner } from './runner/runner.ts'
+
+const socketIn = (folder: string) => join(folder, 'status')
+
+/** What this process does. It contains no command lines, so everybody may see it. */
+export function describeWork({ turns, threads, counts }: Runner, fronts: readonly Front[]): Finding {
+  const { user, system } = process.cpuUsage()
+  const [cpuSeconds, memory] = [(user + system) / 1e6, process.memoryUsage.rss()]
+  const [running, waiting] = [turns.running + threads.turns.running, turns.waiting + threads.turns.waiting]
+  const metrics: Metric[] = [
+    { label: 'checks', value: counts.done, unit: 'c' },
+    { label: 'running', value: running, unit: '' },
+    { label: 'waiting', value: waiting, unit: '' },
+    { label: 'threads', value: threads.started, unit: '' },
+    { label: 'cpu', value: cpuSeconds, unit: 's' },
+    { label: 'memory', value: memory, unit: 'B' },
+  ]
+  const systems = fronts.flatMap(front => front.describe() ?? [])
+  const hint = 'Use --nagios SOCKET or --icinga DIR'
+  const lost = [
+    [counts.crowdedOut, 'waited too long for a turn'],
+    [counts.broken, 'hung or crashed'],
+  ] as const
+  const now = `${count(running, 'check')} running, ${waiting} waiting, ${count(threads.started, 'thread')}`
+  return group(
+    `process ${process.pid} has run ${count(counts.done, 'check')} in ${describeAge(process.uptime())}`,
+    [
+      ...(systems.length > 0
+        ? systems
+        : [state('WARNING', 'no monitoring system was found on this host', { hint })]),
+      state(
+        'OK',
+        `${now}, ${Math.round(memory / 1e6)} MB of memory, ${cpuSeconds.toFixed(1)} s of CPU so far`,
+      ),
+      ...lost
+        .filter(([number]) => number > 0)
+        .map(([number, what]) => state('advice', `${count(number, 'check')} ${what}`, { hint: readLog })),
+    ],
+    { metrics },
+  )
+}
+
+const readLog = "Read the log: journalctl -u 'lvs-checks@*'"
+
+/** @throws EADDRINUSE if another process works in this folder */
+export async function offerStatus(folder: string, describe: () => Finding): Promise<Server> {
+  if ((await askStatus(folder)).state === 'CRITICAL') rmSync(socketIn(folder), { force: true })
+  const server = createServer(socket => {
+    socket.on('error', () => undefined).end(JSON.stringify(describe()), () => socket.destroy())
+  })
+  await once(server.listen({ path: socketIn(folder), writableAll: true }), 'listening')
+  return server
+}
+
+export async function askStatus(folder: string): Promise<Finding> {
+  try {
+    return JSON.parse(await text(connect({ path: socketIn(folder), signal: AbortSignal.timeout(5_000) })))
+  } catch (error) {
+    if (!['ENOENT', 'ECONNREFUSED'].includes(codeOf(error)))
+      return state(
+        'UNKNOWN',
+        `lvs-checks serve ${codeOf(error) === 'ABORT_ERR' ? 'does not answer within 5 s' : `cannot be asked: ${codeOf(error) || error}`}`,
+        {
+          hint: readLog,
+        },
+      )
+    const hint = 'Start it as the user of the monitoring system: systemctl enable --now lvs-checks@nagios'
+    return state('CRITICAL', 'lvs-checks serve is not running: each check starts a process', { hint })
+  }
+}

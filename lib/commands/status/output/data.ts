@@ -1,0 +1,74 @@
+import { hostsOf } from '../../../cluster/describe/sentence.ts'
+import type { Statement } from '../../../cluster/diagnose/statements.ts'
+import { listSamples, renderPrometheus, type Sample } from '../../../core/prometheus.ts'
+import { renderFacts } from '../../../core/render.ts'
+import { exitCodes } from '../../../core/state.ts'
+import { version } from '../../../runtime/version.ts'
+import type { Status } from './status.ts'
+
+/** Everything as one JSON object. `facts` is enough to reach the same answer again. */
+export function renderStatusJson({
+  facts,
+  state,
+  sentence,
+  causes,
+  alarms,
+  remarks,
+  picture,
+  timeline,
+}: Status): string {
+  const describe = ({ rule, variant, state, host, peer, check, text, hint }: Statement) => ({
+    rule,
+    variant,
+    state,
+    host,
+    peer,
+    check,
+    text,
+    hint,
+  })
+  const whole = {
+    cluster: facts.layout.name,
+    version,
+    time: new Date(facts.ended).toISOString(),
+    state,
+    exitCode: exitCodes[state],
+    sentence,
+    alarms,
+    causes: causes.map(each => ({
+      sentence: each.sentence,
+      state: each.state,
+      rule: each.cause.rule,
+      hosts: hostsOf(each.alike),
+      hurtsUsers: each.hurtsUsers,
+      steps: each.steps,
+      statements: each.alike.map(describe),
+      consequences: each.consequences.map(describe),
+    })),
+    remarks,
+    picture,
+    timeline,
+    facts,
+  }
+  return `${renderFacts(whole)}\n`
+}
+
+export function renderStatusMetrics({ facts, state, causes }: Status): string {
+  const cluster = facts.layout.name
+  const ofCauses = causes.flatMap(({ alike, state: own }) =>
+    alike.map(
+      ({ rule, host }): Sample => ({
+        name: 'lvs_cluster_cause',
+        labels: { cluster, host, rule },
+        value: exitCodes[own],
+      }),
+    ),
+  )
+  return renderPrometheus([
+    { name: 'lvs_cluster_state', labels: { cluster }, value: exitCodes[state] },
+    ...ofCauses,
+    ...facts.reports.flatMap(report =>
+      listSamples(report, { cluster, host: report.host, check: report.check, target: report.target }),
+    ),
+  ])
+}

@@ -1,0 +1,32 @@
+import { describeStatement } from '../../../cluster/describe/sentence.ts'
+import { makeTimeline, type Timeline } from '../../../cluster/describe/timeline.ts'
+import { type Cause, type Diagnosis, diagnose } from '../../../cluster/diagnose/diagnose.ts'
+import type { ClusterFacts } from '../../../cluster/facts.ts'
+import { drawPicture, type Picture } from '../picture/picture.ts'
+
+/** The answer of `lvs-checks status`, for all its formats. */
+export interface Status extends Diagnosis {
+  readonly facts: ClusterFacts
+  /** undefined if nothing was checked, or no part of a cluster is known. */
+  readonly picture: Picture | undefined
+  readonly timeline: Timeline | undefined
+}
+
+/** @param since seconds of the timeline */
+export function makeStatus(facts: ClusterFacts, since?: number): Status {
+  const diagnosis = diagnose(facts)
+  const isChecked = facts.problem === undefined
+  const { directors, vips, services } = facts.layout
+  const hasParts = directors.length + vips.length + services.length > 0
+  return {
+    ...diagnosis,
+    facts,
+    picture: isChecked && hasParts ? drawPicture(facts, diagnosis) : undefined,
+    timeline: isChecked && since !== undefined ? makeTimeline(facts, since) : undefined,
+  }
+}
+
+/** The sentences of the checks behind a cause, each once. */
+export function listEvidence({ alike, consequences }: Cause, { scene }: Diagnosis): string[] {
+  return [...new Set([...alike, ...consequences].map(each => describeStatement(each, scene)))]
+}

@@ -1,0 +1,60 @@
+import { formatMoment } from '../../../cluster/describe/timeline.ts'
+import type { Cause } from '../../../cluster/diagnose/diagnose.ts'
+import { paint } from '../../../core/render.ts'
+import { clean, count } from '../../../core/text.ts'
+import { renderTerminal } from '../picture/terminal.ts'
+import { listEvidence, type Status } from './status.ts'
+
+interface Style {
+  readonly colour: boolean
+  readonly isVerbose: boolean
+}
+
+const most = { causes: 3, follows: 2, moments: 30 }
+
+/** The causes, then the picture, then the timeline. Sentences are not wrapped, so that commands can be pasted. */
+export function renderStatus(status: Status, style: Style): string {
+  const { facts, state, sentence, causes, remarks, picture } = status
+  const shown = style.isVerbose ? causes : causes.slice(0, most.causes)
+  const [first = [], ...others] = shown.map((cause, at) => [
+    ...(at === 0 ? [] : [`fault ${at + 1} is ${paint(cause.state, style)}: ${clean(cause.sentence)}`]),
+    ...renderCause(cause, status, style).map(clean),
+  ])
+  const hidden = causes.length - shown.length
+  const blocks = [
+    [`${clean(facts.layout.name)} is ${paint(state, style)}: ${clean(sentence)}`, ...first],
+    ...others,
+    [...(hidden === 0 ? [] : [`${count(hidden, 'more fault')}: use -v`]), ...remarks.map(clean)],
+    picture === undefined ? [] : renderTerminal(picture, { ...style, faults: causes.length }),
+    renderTimeline(status, style).map(clean),
+  ]
+  return `${blocks.flatMap(lines => (lines.length === 0 ? [] : lines.join('\n'))).join('\n\n')}\n`
+}
+
+function renderCause(cause: Cause, status: Status, { isVerbose }: Style): string[] {
+  const follows = cause.follows.map(({ text }) => text)
+  const rest = follows.length - most.follows
+  const brief = rest > 1 ? [...follows.slice(0, most.follows), `${rest} more`] : follows
+  return [
+    ...cause.steps.map(({ label, text }) => `${label}: ${text}`),
+    `why, and what not to do: lvs-checks explain ${cause.cause.rule}`,
+    ...(isVerbose
+      ? ['the checks report:', ...listEvidence(cause, status).map(each => `  ${each}`)]
+      : brief.length === 0
+        ? []
+        : [`follows from it: ${brief.join(' · ')}`]),
+  ]
+}
+
+function renderTimeline({ timeline, facts }: Status, { isVerbose }: Style): string[] {
+  if (timeline === undefined) return []
+  const { moments, remarks } = timeline
+  const shown = isVerbose ? moments : moments.slice(-most.moments)
+  const hidden = moments.length - shown.length
+  return [
+    moments.length === 0 ? 'no event is known within this time' : 'what has happened:',
+    ...(hidden === 0 ? [] : [`${count(hidden, 'earlier event')}: use -v`]),
+    ...shown.map(each => formatMoment(each, facts.ended)),
+    ...remarks,
+  ]
+}

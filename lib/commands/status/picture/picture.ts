@@ -1,0 +1,210 @@
+import { nameService } from '../../../cluster/describe/consequences.ts'
+import type { Diagnosis } from '../../../cluster/diagnose/diagnose.ts'
+import type { Statement } from '../../../cluster/diagnose/statements.ts'
+import type { ClusterFacts, Server, TableRow, VirtualService } from '../../../cluster/facts.ts'
+import { type State, severity } from '../../../core/state.ts'
+import { joinWords } from '../../../core/text.ts'
+
+/** A cluster as operators sketch it, from the clients to the real servers. */
+export interface Picture {
+  readonly vips: readonly VipGroup[]
+  /** Those with VIPs come first. */
+  readonly directors: readonly DirectorBox[]
+  readonly services: readonly ServiceRow[]
+}
+
+/** Something is wrong here. */
+export interface Mark {
+  readonly state: State
+  /** The number of the fault, from 1. */
+  readonly fault: number
+  /** Otherwise it is a consequence. */
+  readonly isCause: boolean
+}
+
+interface Marked {
+  readonly mark?: Mark | undefined
+}
+
+export interface VipGroup extends Marked {
+  readonly addresses: readonly string[]
+  /** `on lvs1`, `on no director` */
+  readonly holder: string
+}
+
+export interface DirectorBox extends Marked {
+  readonly name: string
+  /** `MASTER`, `MASTER 2, BACKUP 1`, `no answer` */
+  readonly role: string
+}
+
+export interface ServiceRow extends Marked {
+  readonly name: string
+  /** `wlc DR` */
+  readonly settings: string
+  readonly health: 'well' | 'troubled' | 'not checked'
+  readonly servers: readonly ServerRow[]
+}
+
+export interface ServerRow extends Marked {
+  readonly name: string
+  readonly weight: number | undefined
+  /** In the IPVS table. `unused`: its weight is 0. `standby`: a sorry server that is not needed. */
+  readonly state: 'up' | 'unused' | 'missing' | 'standby' | 'sorry server' | 'stray' | 'unknown'
+  /** Percent of the connections of its service; undefined without any. */
+  readonly share: number | undefined
+}
+
+export function drawPicture(facts: ClusterFacts, diagnosis: Diagnosis): Picture {
+  const marks = placeMarks(diagnosis)
+  const { holders } = diagnosis.scene
+  const directors = facts.layout.directors.toSorted(
+    (one, other) => Number(holders.isActive(other.name)) - Number(holders.isActive(one.name)),
+  )
+  const tables = new Map(
+    facts.views.flatMap(({ host, table }) =>
+      table === undefined ? [] : [[host, new Map(table.map(row => [row.key, row]))] as const],
+    ),
+  )
+  const asked = new Set(facts.reports.flatMap(report => diagnosis.scene.atlas.serviceOf(report) ?? []))
+  const services = facts.layout.services.map(service => {
+    // Clients use the table of the director that has the VIP.
+    const names = [...holders.of(service.vip ?? ''), ...directors.map(({ name }) => name)]
+    const table = tables.get(names.find(name => tables.has(name)) ?? '')
+    return drawService(service, table, asked.has(service) || directors.length === 0, marks, diagnosis)
+  })
+  return {
+    vips: groupVips(facts, diagnosis, marks),
+    directors: directors.map(({ name }) => ({
+      name,
+      role: describeRole(name, facts),
+      mark: marks.get(`host ${name}`) ?? marks.get('directors'),
+    })),
+    services,
+  }
+}
+
+type Marks = ReadonlyMap<string, Mark>
+
+/** By `directors`, `host NAME`, `vip ADDRESS`, `service KEY`, `server NAME` and `server NAME KEY`. The first fault wins. */
+function placeMarks({ causes }: Diagnosis): Marks {
+  const marks = new Map<string, Mark>()
+  const add = (statements: readonly Statement[], fault: number, isCause: boolean) => {
+    for (const statement of statements.toSorted((one, other) => severity(one.state) - severity(other.state)))
+      for (const key of listPlaces(statement, isCause))
+        marks.getOrInsert(key, { state: statement.state, fault, isCause })
+  }
+  for (const [at, { alike }] of causes.entries()) add(alike, at + 1, true)
+  for (const [at, { consequences }] of causes.entries()) add(consequences, at + 1, false)
+  return marks
+}
+
+function listPlaces(
+  { place, host, peer, check, vips, services, servers }: Statement,
+  isCause: boolean,
+): string[] {
+  if (place === 'VIP') return [...vips].map(vip => `vip ${vip}`)
+  if (place === 'monitoring host' && check === 'check_keepalived_config') return ['directors']
+  if (place === 'real server') return [`server ${host}`]
+  const keys = [...services].map(({ key }) => key)
+  const ofServers = [...servers].flatMap(name =>
+    keys.length === 0 ? `server ${name}` : keys.map(key => `server ${name} ${key}`),
+  )
+  if (place === 'service') return [...keys.map(key => `service ${key}`), ...(isCause ? ofServers : [])]
+  // A director that reports the fault of another host is not broken.
+  if (!isCause) return []
+  const hosts = [host, peer ?? []].flat().map(name => `host ${name}`)
+  return [...hosts, ...(servers.size > 0 ? ofServers : keys.map(key => `service ${key}`))]
+}
+
+function groupVips({ layout }: ClusterFacts, { scene: { holders } }: Diagnosis, marks: Marks): VipGroup[] {
+  const describe = (vip: string) => {
+    const names = holders.of(vip)
+    if (names.length > 0) return `on ${joinWords(names, 2)}`
+    if (layout.isOneHost) return holders.isManaged(vip) ? 'not on this host' : ''
+    return holders.isCertain(vip) ? 'on no director' : 'holder unknown'
+  }
+  const all = layout.vips.map(vip => ({ vip, holder: describe(vip), mark: marks.get(`vip ${vip}`) }))
+  const groups = Map.groupBy(all, ({ holder, mark }) => `${holder} ${JSON.stringify(mark)}`)
+  return [...groups.values()]
+    .map(own => ({ addresses: own.map(({ vip }) => vip), holder: own[0]?.holder ?? '', mark: own[0]?.mark }))
+    .toSorted((one, other) => Number(other.mark !== undefined) - Number(one.mark !== undefined))
+}
+
+function describeRole(name: string, { views }: ClusterFacts): string {
+  const view = views.find(({ host }) => host === name)
+  if (view === undefined) return 'no answer'
+  // A broken keepalived.conf has no instances either.
+  if (views.every(({ instances = [] }) => instances.length === 0) && view.instances !== undefined)
+    return 'without VRRP'
+  const known = view.instances?.filter(({ role }) => role !== 'unknown') ?? []
+  const roles = [...Map.groupBy(known, ({ role }) => (role === 'stopped' ? 'no keepalived' : role))]
+  return (
+    roles.map(([role, { length }]) => (roles.length === 1 ? role : `${length} ${role}`)).join(', ') ||
+    'role unknown'
+  )
+}
+
+function drawService(
+  service: VirtualService,
+  table: ReadonlyMap<string, TableRow> | undefined,
+  isAsked: boolean,
+  marks: Marks,
+  { scene: { atlas } }: Diagnosis,
+): ServiceRow {
+  const { key, scheduler, vip } = service
+  const row = table?.get(key)
+  const live = new Map(row?.servers.map(each => [`${each[0]} ${each[1]}`, each]))
+  const total = row?.servers.reduce((sum, each) => sum + each[4], 0) ?? 0
+  const configured = new Set(service.servers.map(({ address, port }) => `${address} ${port}`))
+  const strays = [...live].flatMap(([at, [address, port]]) =>
+    configured.has(at) ? [] : { address, port, isStray: true },
+  )
+  const servers = [...service.servers, ...strays].map((server: Drawn): ServerRow => {
+    const [, , , weight, connections = 0] = live.get(`${server.address} ${server.port}`) ?? []
+    const name = atlas.nameOf(server.address)
+    const state = table === undefined ? 'unknown' : stateOf(server, weight)
+    return {
+      name,
+      weight: weight ?? server.weight,
+      state,
+      share: total === 0 || weight === undefined ? undefined : Math.round((100 * connections) / total),
+      mark:
+        marks.get(`server ${name} ${key}`) ?? (state === 'standby' ? undefined : marks.get(`server ${name}`)),
+    }
+  })
+  const methods = new Set(
+    row?.servers.length ? row.servers.map(each => each[2]) : service.servers.map(({ method }) => method),
+  )
+  const isLost = table !== undefined && row === undefined && scheduler !== undefined
+  const mark = marks.get(`service ${key}`)
+  // The table says nothing about a service whose VIP does not work.
+  const isKnown = isAsked || (row !== undefined && !marks.has(`vip ${vip}`))
+  const isTroubled = mark !== undefined || isLost || servers.some(isNoteworthy)
+  return {
+    name: nameService(service),
+    settings: isLost
+      ? 'not in the table'
+      : [row?.scheduler ?? scheduler ?? [], [...methods].join('+')].flat().join(' ').trim(),
+    health: isTroubled ? 'troubled' : isKnown ? 'well' : 'not checked',
+    servers: isLost ? servers.filter(each => each.mark !== undefined) : servers,
+    mark,
+  }
+}
+
+type Drawn = Omit<Server, 'method'> & { readonly isStray?: boolean }
+
+function stateOf(
+  { isSorry, isStray, weight: configured }: Drawn,
+  weight: number | undefined,
+): ServerRow['state'] {
+  if (isStray) return 'stray'
+  if (isSorry) return weight ? 'sorry server' : 'standby'
+  if (weight === undefined) return 'missing'
+  return weight > 0 ? 'up' : configured === 0 ? 'standby' : 'unused'
+}
+
+/** The picture must not fold this real server away. */
+export function isNoteworthy({ state, mark }: ServerRow): boolean {
+  return mark !== undefined || !['up', 'standby', 'unknown'].includes(state)
+}

@@ -1,0 +1,77 @@
+import { isNewer } from '../keepalived/version.ts'
+import type { LogLine, VrrpState } from './event.ts'
+import { type Bundle, longestPause } from './group-lines.ts'
+import { ofInstance } from './instance-line.ts'
+import { findTransitions } from './transitions.ts'
+
+/** What the log does not contain. */
+export interface Present {
+  /** Milliseconds since the epoch. */
+  readonly now: number
+  /** Seconds between the adverts of each instance. Default: 1. */
+  readonly intervals?: ReadonlyMap<string, number>
+}
+
+/** `unsure`: keepalived has logged its beginning, and would not log its end. */
+type Course = 'lasts' | 'unsure' | 'over'
+
+/**
+ * Two directors that are MASTER keep each other from sending: each advert that arrives restarts the timer for the next own
+ * one, even if keepalived rejects it. So one of them may be silent for several intervals.
+ */
+const adverts = 10
+/** After it has accepted one, the other MASTER should be BACKUP. */
+const easedAdverts = 3
+/** Milliseconds that a line may be late. */
+const slack = 2_000
+
+/** Judges for each trouble that is a state whether it still lasts. */
+export function followCourse(lines: readonly LogLine[], present: Present): (bundle: Bundle) => Course {
+  let roles: ReadonlyMap<string, VrrpState> | undefined
+  const version = findVersion(lines)
+  const isSince233 = version === undefined ? undefined : !isNewer('2.3.3', version)
+  return bundle => {
+    const { kind, subject, sender } = bundle
+    const instance = subject.split(' ')[0] ?? ''
+    if (kind.lasts === undefined || kind.lasts === 'until ended') return 'lasts'
+    if (!isSilent(bundle, kind.lasts, instance, present)) return 'lasts'
+    if (kind.lasts !== 'rejected' || !(isSince233 ?? sender !== undefined)) return 'over'
+    // A BACKUP logs it again each time that it becomes BACKUP, and it accepts the adverts of its MASTER.
+    roles ??= new Map(findTransitions(lines).map(({ instance: name, to }) => [name, to]))
+    if (roles.get(instance) === 'MASTER') return 'unsure'
+    // But in a sync group it stays BACKUP even if it accepts none. With --log-detail, keepalived logs each timeout.
+    const time = findTimeout(lines, instance)
+    return isSilent({ ...bundle, time: time ?? bundle.time }, kind.lasts, instance, present)
+      ? 'over'
+      : 'lasts'
+  }
+}
+
+/** keepalived would have logged it again by now if it lasted. A trouble that comes and goes has longer pauses. */
+function isSilent(
+  { time, pause, eased }: Bundle,
+  lasts: 'adverts' | 'rejected' | number,
+  instance: string,
+  { now, intervals }: Present,
+): boolean {
+  if (time === undefined) return false
+  const interval = intervals?.get(instance) ?? 1
+  const usual = (typeof lasts === 'number' ? lasts : adverts * interval) * 1000 + slack
+  if (pause > usual) return now - time > Math.min(longestPause, 3 * pause)
+  return now - time > (eased === true ? easedAdverts * interval * 1000 + slack : usual)
+}
+
+const timeout = ofInstance('Receive advertisement timeout')
+
+/** When an instance last missed the adverts of its MASTER. */
+function findTimeout(lines: readonly LogLine[], instance: string): number | undefined {
+  return lines.findLast(({ text }) => timeout.exec(text)?.[1] === instance)?.time
+}
+
+const started = /^Starting Keepalived v(\d{1,3}\.\d{1,3}\.\d{1,3})/
+
+/** The version of keepalived; undefined if the log does not contain its start. */
+function findVersion(lines: readonly LogLine[]): string | undefined {
+  const start = lines.findLast(({ source, text }) => source === 'keepalived' && started.test(text))
+  return started.exec(start?.text ?? '')?.[1]
+}

@@ -1,0 +1,271 @@
+import { realpathSync, type Stats } from 'node:fs'
+import { hostname, userInfo } from 'node:os'
+import { dirname, resolve } from 'node:path'
+import type { Diagnostic } from '../../core/diagnostic.ts'
+import { quoteWord } from '../../core/shell-word.ts'
+import { quote } from '../../core/text.ts'
+import {
+  type ConfigFiles,
+  type IncludeRequest,
+  includeKey,
+  type SourceFile,
+  type Sources,
+} from '../../parsers/keepalived/sources.ts'
+import { expand } from '../../parsers/keepalived/syntax/expand.ts'
+import { unknownVersion } from '../../parsers/keepalived/version.ts'
+import { type Deadline, remaining } from '../deadline.ts'
+import { type Failure, failure, type Outcome, success } from '../outcome.ts'
+import { keepalivedPrograms, readInstalledVersion } from '../programs/keepalived-version.ts'
+import { codeOf, explainSystemError } from '../system-error.ts'
+import { type Owner, placesOf } from './copied-include.ts'
+import { readFile } from './file.ts'
+import { Stamps, statOf } from './file-changes.ts'
+import { listParents } from './folder.ts'
+import { type GlobBudget, glob } from './glob.ts'
+import { grantAccess } from './grant-access.ts'
+
+/** Bytes of all files together. No configuration of keepalived is longer. */
+export const fileLimit = 16 * 1024 * 1024
+const includedFilesLimit = 20_000
+const namesLimit = 200_000
+/** The depth of nested includes: each round reads the includes of the round before. */
+const roundLimit = 60
+/** How often to read all files if one of them changes meanwhile. */
+const attemptLimit = 3
+
+interface Reading {
+  readonly deadline: Deadline
+  /** By identity: a file is read once, even if it is included several times. */
+  readonly files: Map<string, SourceFile>
+  readonly stamps: Stamps
+  /** For each pattern: does it still match the same files? */
+  readonly searches: (() => boolean)[]
+  readonly budget: GlobBudget
+  bytes: number
+  included: number
+  excess: string | undefined
+  readonly owner: Owner
+}
+
+/**
+ * Reads keepalived.conf and its included files, which it finds like keepalived does. If the main file cannot be read, that
+ * is a failure; if an included file cannot be read, its status tells why.
+ * @param path relative to the working folder; may be a pattern, like -f of keepalived
+ * @param configId keepalived's -i
+ * @param version the keepalived that reads the files; by default that of this host
+ * @param owner in a copy, the included files are next to it
+ */
+export function readConfigFiles(
+  path: string,
+  configId: string | undefined,
+  deadline: Deadline,
+  version?: string,
+  owner?: Owner,
+): Outcome<ConfigFiles> {
+  return watchConfigFiles(path, configId, deadline, version, owner).outcome
+}
+
+/** Like readConfigFiles(). Later, `isCurrent` finds out without reading them whether the files are still the same. */
+export function watchConfigFiles(
+  path: string,
+  configId: string | undefined,
+  deadline: Deadline,
+  version?: string,
+  owner: Owner = 'this host',
+): { readonly outcome: Outcome<ConfigFiles>; isCurrent(): boolean } {
+  const findId = () => configId ?? (hostname().split('.', 1)[0] || 'localhost')
+  const id = findId()
+  for (let attempt = 1; ; attempt++) {
+    const reading: Reading = {
+      deadline,
+      files: new Map(),
+      stamps: new Stamps(),
+      searches: [],
+      budget: { names: namesLimit },
+      bytes: 0,
+      included: 0,
+      excess: undefined,
+      owner,
+    }
+    const { stamps, searches } = reading
+    if (version === undefined) for (const program of keepalivedPrograms) stamps.stat(program)
+    const outcome = readAll(reading, path, id, version ?? readInstalledVersion() ?? unknownVersion)
+    if (outcome.ok && attempt < attemptLimit && !stamps.areUnchanged()) continue
+    const isCurrent = () =>
+      stamps.areOld && stamps.areUnchanged() && searches.every(isSame => isSame()) && findId() === id
+    return { outcome, isCurrent }
+  }
+}
+
+function search({ budget, searches }: Reading, folder: string, pattern: string): string[] {
+  const paths = glob(folder, pattern, budget)
+  searches.push(() => glob(folder, pattern, { names: namesLimit }).join('\0') === paths.join('\0'))
+  return paths
+}
+
+function readAll(reading: Reading, path: string, configId: string, version: string): Outcome<ConfigFiles> {
+  const main = readMain(reading, path)
+  if (!main.ok) return main
+  const includes = new Map<string, readonly SourceFile[]>()
+  const sources: Sources = { main: main.value, includes }
+  const folder = main.value[0]?.folder ?? ''
+  // Definitions can form the word too.
+  const mayInclude = main.value.some(({ text }) => /include|\$/.test(text))
+  for (let round = 0; mayInclude && reading.excess === undefined; round++) {
+    const { wanted: expected } = expand(sources, configId, version)
+    if (expected.length === 0) break
+    if (round === roundLimit) reading.excess = `includes are nested more than ${roundLimit} deep`
+    for (const request of expected) {
+      if (remaining(reading.deadline) === 0) return tooLate(path, reading.deadline)
+      if (reading.excess !== undefined) continue
+      includes.set(includeKey(request), findIncluded(reading, placesOf(request, folder, reading.owner)))
+    }
+  }
+  const { excess } = reading
+  const diagnostics = excess === undefined ? [] : [tooMuch(path, excess)]
+  return success({ sources, configId, version, diagnostics })
+}
+
+/** The files of the first place that has some. */
+function findIncluded(reading: Reading, places: readonly IncludeRequest[]): readonly SourceFile[] {
+  for (const place of places) {
+    const files = readIncluded(reading, place)
+    if (files.length > 0) return files
+  }
+  return []
+}
+
+function readMain(reading: Reading, path: string): Outcome<readonly SourceFile[]> {
+  const folder = resolve('.')
+  // An existing file may have pattern characters in its name.
+  const about = statOf(resolve(path))
+  const paths = about instanceof Error ? search(reading, folder, path) : [path]
+  if (paths.length === 0) return explain(path, about)
+  const files: SourceFile[] = []
+  for (const each of paths) {
+    const problem = findProblem(each, statOf(resolve(each)))
+    if (problem !== undefined) return problem
+    const file = readSource(reading, each, resolve(each))
+    if (file.status === 'unreadable') return explainDenied(each)
+    files.push(file)
+  }
+  return success(files)
+}
+
+function findProblem(path: string, about: Stats | Error): Failure | undefined {
+  if (about instanceof Error) return explain(path, about)
+  const [name, word] = [quote(path), quoteWord(path)]
+  const malformed = (text: string, hint: string) => failure('malformed', `${name} ${text}`, hint)
+  if (about.isDirectory())
+    return malformed(
+      'is a folder, expected a file',
+      `Use --config ${word.replace(/(?<!\/)\/+$/, '')}/keepalived.conf`,
+    )
+  if (!about.isFile()) return malformed('is not a regular file', `Check what it is: ls -l ${word}`)
+  if (about.size <= fileLimit) return undefined
+  const text = `has ${about.size} bytes, expected at most ${fileLimit}`
+  return malformed(text, `Check what it contains: head -c 1000 ${word}`)
+}
+
+function readIncluded(reading: Reading, { folder, pattern }: IncludeRequest): SourceFile[] {
+  const files: SourceFile[] = []
+  for (const path of search(reading, folder, pattern)) {
+    if (++reading.included > includedFilesLimit) {
+      reading.excess = `more than ${includedFilesLimit} files are included`
+      return files
+    }
+    const absolute = resolve(folder, path)
+    const isDangling =
+      reading.stamps.stat(absolute) instanceof Error && !/[*?[]/.test(pattern) && isMissing(absolute)
+    // The full path, because files in several folders may have the same name.
+    if (!isDangling) files.push(readSource(reading, absolute, absolute))
+  }
+  if (reading.budget.names <= 0) reading.excess = 'the folders of the includes contain too many files'
+  return files
+}
+
+/** A file with the name used here, and with the content from the first time it was read. */
+function readSource(reading: Reading, path: string, absolute: string): SourceFile {
+  const identity = tryTo(() => realpathSync.native(absolute)) ?? absolute
+  const known = reading.files.get(identity)
+  const folder = tryTo(() => realpathSync.native(dirname(absolute))) ?? dirname(absolute)
+  if (known !== undefined) return { ...known, path, folder }
+  const about = reading.stamps.stat(absolute)
+  const file = { path, folder, identity, ...readContent(reading, absolute, about) }
+  reading.files.set(identity, file)
+  return file
+}
+
+function readContent(
+  reading: Reading,
+  absolute: string,
+  about: Stats | Error,
+): Pick<SourceFile, 'status' | 'text'> {
+  if (about instanceof Error) return { status: isDenied(about) ? 'unreadable' : 'irregular', text: '' }
+  if (about.isDirectory()) return { status: 'directory', text: '' }
+  if (!about.isFile()) return { status: 'irregular', text: '' }
+  if ((about.mode & 0o111) !== 0) return { status: 'executable', text: '' }
+  const left = fileLimit - reading.bytes
+  if (about.size > left) {
+    reading.excess = `the files have more than ${fileLimit} bytes`
+    return { status: 'unreadable', text: '' }
+  }
+  const content = readFile(absolute, left)
+  if (!content.ok) return { status: 'unreadable', text: '' }
+  reading.bytes += content.value.length
+  return { status: 'read', text: content.value.toString('latin1') }
+}
+
+function isMissing(path: string): boolean {
+  const about = statOf(path)
+  return about instanceof Error && /^(ENOENT|ENOTDIR)$/.test(codeOf(about))
+}
+
+function isDenied(about: Stats | Error): boolean {
+  return about instanceof Error && /^(EACCES|EPERM)$/.test(codeOf(about))
+}
+
+function tryTo<T>(act: () => T): T | undefined {
+  try {
+    return act()
+  } catch {
+    return undefined
+  }
+}
+
+function tooLate(path: string, { seconds }: Deadline): Failure {
+  return failure('timeout', `cannot read ${quote(path)} and its included files within ${seconds} s`)
+}
+
+function tooMuch(path: string, excess: string): Diagnostic {
+  return {
+    rule: 'too-much',
+    text: `${excess}: the rest of ${quote(path)} was not read`,
+    hint: `Check what is included: grep -rn '^[[:space:]]*include' ${quoteWord(dirname(path))}`,
+  }
+}
+
+function explain(path: string, about: Stats | Error): Failure {
+  if (isDenied(about)) return explainDenied(path)
+  const problem = explainSystemError(`cannot read ${quote(path)}`, about)
+  const hint =
+    problem.kind === 'missing'
+      ? 'Check which file keepalived reads: ps -C keepalived -o args=. Then use --config FILE'
+      : `Check what it is: ls -l ${quoteWord(path)}`
+  return { ...problem, hint }
+}
+
+/** Often only root may read keepalived.conf, because it contains passwords. */
+function explainDenied(path: string): Failure {
+  // A user who may not enter a folder cannot see anything in it.
+  const folder = listParents(resolve(path)).find(each => isDenied(statOf(`${each}/.`)))
+  const user = tryTo(() => userInfo().username) ?? String(process.geteuid?.() ?? '')
+  const grant = grantAccess(user, 'r', path)
+  return failure(
+    'denied',
+    `cannot read ${quote(path)} as user ${user}: permission denied`,
+    folder === undefined
+      ? `Give this user access: ${grant}`
+      : `Give this user access to the folder, then to the file: ${grantAccess(user, 'x', folder)}; ${grant}`,
+  )
+}

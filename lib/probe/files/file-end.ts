@@ -1,0 +1,39 @@
+import { readSync } from 'node:fs'
+import { type Outcome, success } from '../outcome.ts'
+import { withFile } from './file.ts'
+
+/** The end of a file. */
+export interface FileEnd {
+  readonly bytes: Buffer
+  /** The position of `bytes` in the file; 0 if they are the whole file. */
+  readonly offset: number
+  /** Milliseconds since the epoch. */
+  readonly modified: number
+  /** Every user may write to it. */
+  readonly isOpenToAll?: true
+}
+
+/** The last bytes of a regular file. */
+export function readFileEnd(path: string, bytes: number): Outcome<FileEnd> {
+  return withFile(path, (descriptor, { size, mtimeMs, mode }) => {
+    const offset = Math.max(0, size - bytes)
+    return success({
+      bytes: readAt(descriptor, offset, size - offset),
+      offset,
+      modified: mtimeMs,
+      isOpenToAll: (mode & 0o002) !== 0 || undefined,
+    })
+  })
+}
+
+/** Ignores what is added meanwhile. The result is shorter if the file was truncated. */
+function readAt(descriptor: number, offset: number, length: number): Buffer {
+  const bytes = Buffer.alloc(length)
+  let done = 0
+  while (done < length) {
+    const read = readSync(descriptor, bytes, done, length - done, offset + done)
+    if (read === 0) break
+    done += read
+  }
+  return bytes.subarray(0, done)
+}

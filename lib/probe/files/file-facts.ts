@@ -1,0 +1,101 @@
+import { existsSync, lstatSync, readlinkSync, readSync, realpathSync, statSync } from 'node:fs'
+import { basename, dirname, join, resolve } from 'node:path'
+import { quoteWord } from '../../core/shell-word.ts'
+import { quote } from '../../core/text.ts'
+import { type Outcome, success } from '../outcome.ts'
+import { explainSystemError } from '../system-error.ts'
+import { withFile } from './file.ts'
+
+/** Type, permissions and age of a file. Plain JSON. */
+export interface FileFacts {
+  readonly type: 'file' | 'directory' | 'other'
+  /** Permission bits, such as 0o755. */
+  readonly mode: number
+  /** The numbers of the user and the group. */
+  readonly owner: number
+  readonly group: number
+  readonly size: number
+  /** Milliseconds since the epoch. */
+  readonly modified: number
+  /** In /proc, it identifies a namespace: see readNetwork(). */
+  readonly inode: number
+  /** In latin1, with its line end, at most 256 bytes; undefined if this user cannot read the file. */
+  readonly firstLine: string | undefined
+  /**
+   * What users other than root can change: the file, or folders on the way to it. keepalived refuses to run such a
+   * script as root (check_security() in its lib/notify.c).
+   */
+  readonly changeable: readonly Changeable[]
+  /** If a folder in the path is a symbolic link: the path without it, such as `/usr/bin/sh` for `/bin/sh`. */
+  readonly direct?: string | undefined
+}
+
+/** A file or folder that users other than root can change. */
+export interface Changeable {
+  readonly path: string
+  /** The number of the group, if only its members can. */
+  readonly group?: number
+}
+
+const firstLineLimit = 256
+
+/** Describes a file; follows links. If this user cannot see the file, the failure is `denied`, not `missing`. */
+export function describeFile(path: string): Outcome<FileFacts> {
+  const absolute = resolve(path)
+  try {
+    const about = statSync(absolute)
+    const direct = join(realpathSync(dirname(absolute)), basename(absolute))
+    const type = about.isFile() ? 'file' : about.isDirectory() ? 'directory' : 'other'
+    return success({
+      type,
+      mode: about.mode & 0o7777,
+      owner: about.uid,
+      group: about.gid,
+      size: about.size,
+      modified: about.mtimeMs,
+      inode: about.ino,
+      firstLine: type === 'file' ? readFirstLine(absolute) : undefined,
+      changeable: [...new Set(placesOn(absolute))].flatMap(findChangeable),
+      direct: direct === absolute ? undefined : direct,
+    })
+  } catch (error) {
+    const hint = `Check the permissions: namei -l ${quoteWord(path)}`
+    return explainSystemError(`cannot access ${quote(path)}`, error, () => hint)
+  }
+}
+
+function readFirstLine(path: string): string | undefined {
+  const beginning = withFile(path, descriptor => {
+    const bytes = Buffer.alloc(firstLineLimit)
+    return success(bytes.toString('latin1', 0, readSync(descriptor, bytes)))
+  })
+  return beginning.ok ? /^[^\n]*\n?/.exec(beginning.value)?.[0] : undefined
+}
+
+const mostLinks = 40
+
+/** All folders in which the kernel looks up a part of the path, also behind links, and the file at its end. */
+function* placesOn(absolute: string): Generator<string> {
+  const names = absolute.split('/').filter(name => name !== '')
+  let place = '/'
+  for (let links = 0, name = names.shift(); name !== undefined; name = names.shift()) {
+    yield place
+    const next = join(place, name)
+    const target = lstatSync(next).isSymbolicLink() ? readlinkSync(next) : undefined
+    // A link of /proc may lead to something that has no path, such as a namespace.
+    if (target === undefined || !existsSync(resolve(place, target)) || ++links > mostLinks) place = next
+    else {
+      names.unshift(...target.split('/').filter(each => each !== ''))
+      if (target.startsWith('/')) place = '/'
+    }
+  }
+  yield place
+}
+
+/** With the sticky bit, users can change only their own files in a folder. */
+function findChangeable(path: string): Changeable[] {
+  const { uid, gid, mode } = statSync(path)
+  const isSticky = (mode & 0o1000) !== 0
+  if (uid !== 0 || ((mode & 0o002) !== 0 && !isSticky)) return [{ path }]
+  return (mode & 0o020) !== 0 && gid !== 0 && !isSticky ? [{ path, group: gid }] : []
+}

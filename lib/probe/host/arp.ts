@@ -1,0 +1,129 @@
+import { quoteWord } from '../../core/shell-word.ts'
+import type { Program } from '../../core/systems.ts'
+import { quote } from '../../core/text.ts'
+import {
+  type ArpingKind,
+  type ArpingRequest,
+  arpingArguments,
+  identifyArping,
+  parseArping,
+} from '../../parsers/arp/arping.ts'
+import { joinRounds, ndiscArguments, parseNdisc } from '../../parsers/arp/ndisc6.ts'
+import type { Round } from '../../parsers/arp/round.ts'
+import { explainTrouble, lacksPermission, type Trouble } from '../../parsers/arp/trouble.ts'
+import type { Deadline } from '../deadline.ts'
+import { type Failure, type FailureKind, failure, type Outcome, success } from '../outcome.ts'
+import type { Probes } from '../probes.ts'
+import type { CommandOutcome } from '../programs/command.ts'
+import { installCommand } from './install-command.ts'
+import { runPrivileged } from './privileged.ts'
+import { explainExit } from './program-output.ts'
+
+type Asking = Pick<Probes, 'command' | 'findProgram' | 'thisHost'>
+
+/** There are three different programs with the name arping. */
+export interface Arping {
+  readonly program: string
+  readonly kind: ArpingKind
+}
+
+/** Finds out which arping this is. Sends nothing. */
+export async function findArping(
+  program: string,
+  probes: Asking,
+  deadline: Deadline,
+): Promise<Outcome<Arping>> {
+  const help = await probes.command(program, ['-h'], deadline)
+  if (!help.ok) return withPackage(help, 'arping', probes)
+  const kind = identifyArping(`${help.value.stdout}\n${help.value.stderr}`)
+  if (kind !== undefined) return success({ program, kind })
+  const output = quote(help.value.stdout || help.value.stderr)
+  return failure(
+    'malformed',
+    `${program} -h printed ${output}, expected the arping of iputils, Thomas Habets or BusyBox`,
+    `Install the arping of iputils: ${await installCommand('arping', probes)}`,
+  )
+}
+
+/** Sends ARP requests for an address and collects all answers. No answer is a result, not a failure. */
+export async function askArp(
+  { program, kind }: Arping,
+  request: ArpingRequest,
+  probes: Asking,
+  deadline: Deadline,
+): Promise<Outcome<Round>> {
+  const answer = await runRaw(program, arpingArguments(kind, request), probes, deadline)
+  return readAnswer(answer, parseArping, program, request.interface)
+}
+
+/** How long to wait for answers to a neighbour solicitation, in milliseconds. */
+export const solicitationWait = 700
+
+/** Sends neighbour solicitations for an address, one after the other, and collects all answers. */
+export async function askNdisc(
+  program: string,
+  request: Omit<ArpingRequest, 'quiet'>,
+  probes: Asking,
+  deadline: Deadline,
+): Promise<Outcome<Round>> {
+  const argv = ndiscArguments(request.address, request.interface, solicitationWait)
+  const rounds: Round[] = []
+  for (let at = 0; at < request.count; at++) {
+    const answer = await runRaw(program, argv, probes, deadline)
+    const round = readAnswer(answer, parseNdisc, program, request.interface)
+    if (!round.ok) return withPackage(round, 'ndisc6', probes)
+    rounds.push(round.value)
+  }
+  return success(joinRounds(rounds))
+}
+
+/** If this user lacks the permission, the hint shows both ways to grant it. */
+async function runRaw(
+  program: string,
+  argv: readonly string[],
+  probes: Asking,
+  deadline: Deadline,
+): Promise<CommandOutcome> {
+  const answer = await runPrivileged(program, argv, probes, deadline, ({ stderr }) => lacksPermission(stderr))
+  if (answer.ok || answer.kind !== 'denied' || answer.hint === undefined) return answer
+  const found = await probes.findProgram(program)
+  const path = found.ok ? found.value : program
+  return {
+    ...answer,
+    hint: `Run: setcap cap_net_raw+ep ${quoteWord(path)}. Or ${answer.hint.replace(/^Add/, 'add')}`,
+  }
+}
+
+const kinds: Readonly<Record<Trouble['kind'], FailureKind>> = {
+  denied: 'denied',
+  down: 'unreachable',
+  'no-interface': 'unreachable',
+  'no-arp': 'unreachable',
+}
+
+function readAnswer(
+  answer: CommandOutcome,
+  parse: (stdout: string) => Round | undefined,
+  program: string,
+  device: string,
+): Outcome<Round> {
+  if (!answer.ok) {
+    // The program was killed at the deadline, but the answers until then count.
+    const heard = answer.said === undefined ? undefined : parse(answer.said.stdout)
+    if (heard !== undefined && heard.replies > 0) return success(heard)
+    const { kind, text, hint } = answer
+    return failure(kind, text, hint)
+  }
+  const { stdout, stderr } = answer.value
+  const heard = parse(stdout)
+  if (heard !== undefined && (heard.replies > 0 || (heard.sent ?? 0) > 0)) return success(heard)
+  const trouble = explainTrouble(`${stderr}\n${stdout}`, device)
+  if (trouble !== undefined) return failure(kinds[trouble.kind], trouble.text)
+  return explainExit(program, answer.value)
+}
+
+/** Adds the package to install if the program is missing. */
+async function withPackage(problem: Failure, program: Program, probes: Asking): Promise<Failure> {
+  if (problem.kind !== 'missing') return problem
+  return { ...problem, hint: `Install it: ${await installCommand(program, probes)}` }
+}

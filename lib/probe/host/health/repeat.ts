@@ -1,0 +1,102 @@
+import type { Checker } from '../../../parsers/keepalived/model.ts'
+import { type Deadline, withinSeconds } from '../../deadline.ts'
+import type { Target } from '../../net/connection.ts'
+import type { Probes } from '../../probes.ts'
+import { failedWith, passed, unknown, type Verdict, wrongAnswer } from './verdict.ts'
+
+type Asking = Pick<Probes, 'tcp' | 'udp' | 'ping' | 'command'>
+
+/**
+ * Repeats a health check of keepalived once, on one connection, and as keepalived does it. Of several pages it asks the first.
+ * @param seconds the longest time, instead of connect_timeout
+ */
+export async function repeatCheck(
+  checker: Checker,
+  seconds: number,
+  probes: Asking,
+  deadline: Deadline,
+): Promise<Verdict> {
+  const verdict = await askServer(checker, seconds, probes, withinSeconds(seconds, deadline))
+  // The address of bindto may be on the other director, as a VIP is.
+  const isElsewhere =
+    checker.source?.address !== undefined && 'code' in verdict && verdict.code === 'EADDRNOTAVAIL'
+  return isElsewhere ? unknown('this host does not have the address of bindto') : verdict
+}
+
+async function askServer(checker: Checker, seconds: number, probes: Asking, own: Deadline): Promise<Verdict> {
+  const { type, address, port, question, source } = checker
+  if (question?.kind === 'script') {
+    const { runScript } = await import('./script.ts')
+    return runScript(question, probes, own)
+  }
+  if (address === undefined || port === undefined) return unknown(`${type} does not connect to a server`)
+  if (source?.interface !== undefined || source?.port !== undefined || (source?.fwmark ?? 0) > 0) {
+    return unknown('keepalived connects in a special way: bind_if, bind_port or fwmark')
+  }
+  const target: Target = { host: address, port, source: source?.address }
+  switch (question?.kind) {
+    case 'http': {
+      const [page] = question.pages
+      if (page === undefined) return unknown('the check has no page')
+      const { askPage } = await import('./http.ts')
+      const tls = type === 'SSL_GET' ? { serverName: page.tlsName ?? address, verify: false } : undefined
+      return askPage(page, question.protocol, { ...target, tls }, probes, own)
+    }
+    case 'smtp':
+      return greet(question.helo, target, probes, own)
+    case 'dns': {
+      const { askDns } = await import('./datagrams.ts')
+      return askDns(question, { address, port, source: source?.address }, probes, own)
+    }
+    case 'udp': {
+      const { askUdp } = await import('./datagrams.ts')
+      return askUdp(question, { address, port, source: source?.address }, probes, own)
+    }
+    default:
+      return type === 'PING_CHECK' ? ping(checker, seconds, probes, own) : connect(target, probes, own)
+  }
+}
+
+async function connect(target: Target, probes: Asking, deadline: Deadline): Promise<Verdict> {
+  const reply = await probes.tcp({ target }, deadline)
+  return reply.ok ? passed : failedWith(reply)
+}
+
+async function ping(checker: Checker, seconds: number, probes: Asking, deadline: Deadline): Promise<Verdict> {
+  const { address = '', source } = checker
+  const wait = Math.max(1, Math.floor(seconds))
+  const request = {
+    target: address,
+    packets: 1,
+    interval: 1,
+    seconds: wait,
+    size: 56,
+    source: source?.address,
+  }
+  const reply = await probes.ping(request, deadline)
+  if (!reply.ok) return isOurFault(reply.kind) ? unknown(reply.text) : failedWith(reply)
+  return reply.value.received > 0 ? passed : { result: 'failed', kind: 'timeout', text: 'no answer to ping' }
+}
+
+/** ping is missing, or this user may not run it. */
+function isOurFault(kind: string): boolean {
+  return kind === 'missing' || kind === 'denied'
+}
+
+/** The conversation of an SMTP_CHECK. keepalived reads only the first line of each answer. */
+async function greet(helo: string, target: Target, probes: Asking, deadline: Deadline): Promise<Verdict> {
+  const reply = await probes.tcp({ target, turns: [`HELO ${helo}\r\n`, 'QUIT\r\n'] }, deadline)
+  if (!reply.ok) return failedWith(reply)
+  const [banner = '', welcome] = reply.value.answers ?? []
+  if (!hasStatus(banner, 220)) return wrongAnswer(`the greeting is ${firstWord(banner)}`, '220')
+  if (welcome === undefined) return wrongAnswer('HELO is not answered')
+  return hasStatus(welcome, 250) ? passed : wrongAnswer(`HELO is answered with ${firstWord(welcome)}`, '250')
+}
+
+function hasStatus(answer: string, status: number): boolean {
+  return new RegExp(`^${status}(?: |\\n)`).test(answer)
+}
+
+function firstWord(answer: string): string {
+  return /^[\x21-\x7e]{1,20}/.exec(answer)?.[0] ?? 'not SMTP'
+}

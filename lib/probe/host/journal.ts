@@ -1,0 +1,176 @@
+import { withTimeout } from '../../core/sudoers-word.ts'
+import type { LogLine, LogReading } from '../../parsers/log/event.ts'
+import {
+  findOldest,
+  type JournalPlace,
+  journalFields,
+  parseJournal,
+} from '../../parsers/log/parse-journal.ts'
+import { type Deadline, remaining } from '../deadline.ts'
+import { permissionsHint } from '../files/grant-access.ts'
+import { failure, type Outcome, success } from '../outcome.ts'
+import type { Probes } from '../probes.ts'
+import type { CommandResult } from '../programs/command.ts'
+import { explainExit } from './program-output.ts'
+
+export interface JournalRequest {
+  readonly since: number
+  readonly needed?: number
+  readonly kernel: boolean
+  readonly unit?: string
+  readonly journal?: string
+}
+
+/** The messages of keepalived and the kernel, oldest first. Some may be older than requested. */
+export interface JournalEnd {
+  readonly keepalived: readonly LogLine[]
+  /** Empty if they were not requested. */
+  readonly kernel: Outcome<readonly LogLine[]>
+  readonly completeSince: number | undefined
+  readonly knowsKeepalived: boolean
+  readonly cutAt: LogReading['cutAt']
+}
+
+type Asking = Pick<Probes, 'command' | 'findProgram'>
+
+/** The lines of one call. With their fields, they fit into the output limit of a command. */
+const lineLimit = 2000
+const callLimit = 10
+
+const identifiers = [
+  'Keepalived',
+  'Keepalived_vrrp',
+  'Keepalived_healthcheckers',
+  'Keepalived_bfd',
+  'keepalived',
+]
+
+export const journalDenied = 'cannot read the journal: permission denied'
+
+/**
+ * Reads the end of the journal with journalctl. The arguments do not depend on the time, so that sudoers can contain them.
+ * `missing` if this host has no journalctl, or if the journal contains none of the requested lines.
+ */
+export async function readJournal(
+  request: JournalRequest,
+  probes: Asking,
+  deadline: Deadline,
+  withSudo = false,
+): Promise<Outcome<JournalEnd>> {
+  const call = (argv: readonly string[]) =>
+    withSudo ? askBySudo(argv, probes, deadline) : readBack(argv, request.needed, probes, deadline)
+  const nothing: Outcome<Lines> = success({ lines: [] })
+  const [keepalived, kernel] = await Promise.all([
+    call(keepalivedArguments(request)),
+    request.kernel ? call(kernelArguments(request)) : nothing,
+  ])
+  if (!keepalived.ok) return keepalived
+  const own = keepalived.value.lines
+  const others = kernel.ok ? kernel.value.lines : []
+  if (own.length === 0 && others.length === 0 && keepalived.value.cut === undefined)
+    return failure('missing', 'the journal shows this user no lines from keepalived or the kernel')
+  return success({
+    keepalived: own,
+    kernel: kernel.ok ? success(others) : kernel,
+    completeSince: findBeginning(keepalived.value, others, request.since),
+    cutAt: { keepalived: keepalived.value.cut?.time, kernel: kernel.ok ? kernel.value.cut?.time : undefined },
+    knowsKeepalived: own.some(({ source }) => source === 'keepalived'),
+  })
+}
+
+/** The arguments that show the lines of keepalived, newest first. */
+export function keepalivedArguments({
+  unit = 'keepalived.service',
+  journal,
+}: JournalRequest): readonly string[] {
+  const own = identifiers.map(identifier => `SYSLOG_IDENTIFIER=${identifier}`)
+  // Any user can choose an identifier, but journald itself sets the fields that begin with _. The last part selects the
+  // messages of systemd about the unit.
+  return argumentsFor(
+    [...own, '_UID=0', '+', `_SYSTEMD_UNIT=${unit}`, '+', `UNIT=${unit}`, '_PID=1'],
+    journal,
+  )
+}
+
+export function kernelArguments({ journal }: JournalRequest): readonly string[] {
+  return argumentsFor(['_TRANSPORT=kernel'], journal)
+}
+
+/**
+ * sudo lets a user join words, so a word with a value can swallow those after it. Therefore the filters come before such options,
+ * and --no-pager comes first: a pager of root has a shell.
+ */
+function argumentsFor(filters: readonly string[], journal: string | undefined): string[] {
+  const where = journal === undefined ? [] : [`--directory=${journal}`]
+  const format = ['--output=json', '--reverse', `--lines=${lineLimit}`, `--output-fields=${journalFields}`]
+  return ['--no-pager', ...filters, ...where, ...format]
+}
+
+interface Lines {
+  readonly lines: readonly LogLine[]
+  /** The oldest entry that was read, if the journal contains older ones. */
+  readonly cut?: JournalPlace
+}
+
+/** Reads older lines too, if a flood has displaced some that are needed. */
+async function readBack(
+  argv: readonly string[],
+  needed: number | undefined,
+  probes: Asking,
+  deadline: Deadline,
+): Promise<Outcome<Lines>> {
+  let read = await ask(argv, probes, deadline)
+  for (let calls = 1; calls < callLimit && read.ok && needed !== undefined; calls++) {
+    const { lines, cut } = read.value
+    if (cut === undefined || cut.time <= needed || remaining(deadline) < deadline.elapsed()) break
+    const older = await ask([...argv, `--after-cursor=${cut.cursor}`], probes, deadline)
+    if (!older.ok) break
+    read = success({ lines: [...older.value.lines, ...lines], cut: older.value.cut })
+  }
+  return read
+}
+
+/** The journal may have contained older lines, which were deleted. */
+function findBeginning(own: Lines, others: readonly LogLine[], since: number): number | undefined {
+  const times = (own.cut !== undefined ? own.lines : [...own.lines, ...others]).flatMap(
+    ({ time }) => time ?? [],
+  )
+  return times.length === 0 ? undefined : Math.max(since, Math.min(...times))
+}
+
+async function ask(argv: readonly string[], probes: Asking, deadline: Deadline): Promise<Outcome<Lines>> {
+  const answer = await probes.command('journalctl', argv, deadline)
+  if (!answer.ok) return answer
+  // systemd before 236 does not know --output-fields, and prints all fields.
+  const isOld = answer.value.exitCode !== 0 && /unrecognized option/.test(answer.value.stderr)
+  const isField = (word: string) => word.startsWith('--output-fields')
+  if (isOld && argv.some(isField))
+    return ask(
+      argv.filter(word => !isField(word)),
+      probes,
+      deadline,
+    )
+  return readAnswer(answer.value)
+}
+
+async function askBySudo(
+  argv: readonly string[],
+  probes: Asking,
+  deadline: Deadline,
+): Promise<Outcome<Lines>> {
+  const found = await probes.findProgram('journalctl')
+  const path = found.ok ? found.value : '/usr/bin/journalctl'
+  const answer = await probes.command('sudo', ['-n', ...withTimeout(path, argv)], deadline)
+  if (answer.ok && answer.value.exitCode === 0) return readAnswer(answer.value)
+  return failure('denied', journalDenied, permissionsHint)
+}
+
+function readAnswer(result: CommandResult): Outcome<Lines> {
+  const { exitCode, stdout, stderr, cut } = result
+  // If only some files of the journal can be read, journalctl succeeds and prints a hint.
+  if (/insufficient permissions|not seeing messages from other users|[Pp]ermission denied/.test(stderr))
+    return failure('denied', journalDenied, permissionsHint)
+  if (exitCode !== 0) return explainExit('journalctl', result)
+  const isPart = cut || stdout.split('\n').length > lineLimit
+  return success({ lines: parseJournal(stdout), cut: isPart ? findOldest(stdout) : undefined })
+}

@@ -1,0 +1,72 @@
+import { sudoersRule, withTimeout } from '../../core/sudoers-word.ts'
+import type { Deadline } from '../deadline.ts'
+import { type Failure, failure, type Outcome } from '../outcome.ts'
+import type { Probes } from '../probes.ts'
+import type { CommandResult } from '../programs/command.ts'
+
+/**
+ * Runs a program that may need root: first as the user of the check, then with `sudo -n`. If both are refused, the hint of
+ * the failure is a line for sudoers that allows exactly this command.
+ * @param isRefusal whether the program failed because the user lacks a permission
+ */
+export async function runPrivileged(
+  program: string,
+  argv: readonly string[],
+  probes: Pick<Probes, 'command' | 'findProgram' | 'thisHost'>,
+  deadline: Deadline,
+  isRefusal: (result: CommandResult) => boolean = reportsRefusal,
+): Promise<Outcome<CommandResult>> {
+  const first = await probes.command(program, argv, deadline)
+  if (!isRefused(first, isRefusal)) return first
+  // sudoers contains full paths.
+  const found = await probes.findProgram(program)
+  const path = found.ok ? found.value : `/usr/sbin/${program}`
+  const second = await probes.command('sudo', ['-n', ...withTimeout(path, argv)], deadline)
+  if (!second.ok && second.kind === 'timeout')
+    return { ...second, text: second.text.replace(/^sudo/, program) }
+  const isAllowed = second.ok && !isRefusedBySudo(second.value)
+  if (isAllowed && !isRefused(second, result => isRefusal(withoutSudo(result)))) return second
+  const isConfined = second.ok && second.value.stderr.includes('"no new privileges"')
+  if (isConfined) return explainRefusal(program, allowSudo)
+  return explainRefusal(program, sudoersHint((await probes.thisHost()).user, path, argv))
+}
+
+/** No line for sudoers would help then. */
+const allowSudo = 'Set NoNewPrivileges=no in the unit that runs this check: systemctl edit UNIT'
+
+export function explainRefusal(program: string, hint: string | undefined): Failure {
+  const text = `cannot run ${program}: permission denied, even with sudo -n`
+  return failure('denied', text, hint)
+}
+
+export function sudoersHint(user: string, path: string, argv: readonly string[]): string {
+  const [program, ...words] = withTimeout(path, argv)
+  return `Add to /etc/sudoers.d/lvs-checks: ${sudoersRule(user, program, words)}`
+}
+
+function isRefused(outcome: Outcome<CommandResult>, isRefusal: (result: CommandResult) => boolean): boolean {
+  return outcome.ok ? outcome.value.exitCode !== 0 && isRefusal(outcome.value) : outcome.kind === 'denied'
+}
+
+function reportsRefusal({ stderr }: CommandResult): boolean {
+  return /permission denied|not permitted|must be root|are you root|requires root/i.test(stderr)
+}
+
+/** Warnings of sudo, after which it runs the program. */
+const warning = /unable to (?:resolve host|send|open log|stat)|setrlimit|RLIMIT/
+
+/** sudo itself refused: it prints a message with its name and ends with 1. */
+function isRefusedBySudo({ exitCode, stderr }: CommandResult): boolean {
+  const own = stderr.split('\n').filter(isOfSudo)
+  return exitCode === 1 && own.some(line => !warning.test(line))
+}
+
+/** The result without the messages of sudo. */
+function withoutSudo(result: CommandResult): CommandResult {
+  const own = result.stderr.split('\n').filter(line => !isOfSudo(line))
+  return { ...result, stderr: own.join('\n') }
+}
+
+function isOfSudo(line: string): boolean {
+  return line.startsWith('sudo: ')
+}

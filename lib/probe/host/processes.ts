@@ -1,0 +1,82 @@
+import {
+  type Process,
+  type ProcessStatus,
+  parseCommandLine,
+  parseProcessStat,
+  parseProcessStatus,
+  parseUptime,
+} from '../../parsers/host/processes.ts'
+import { permissionsHint } from '../files/grant-access.ts'
+import { type Failure, failure, type Outcome } from '../outcome.ts'
+import type { Probes } from '../probes.ts'
+import { parseTextFile, readTextFile } from './text-file.ts'
+
+type Asking = Pick<Probes, 'readFile'>
+
+const fileLimit = 65_536
+
+/** `missing` if the process does not exist, or if /proc hides it: see explainHiding(). */
+export async function readProcess(pid: number, probes: Asking): Promise<Outcome<Process>> {
+  return parseTextFile(`/proc/${pid}/stat`, fileLimit, parseProcessStat, probes)
+}
+
+/** The command line of a process; empty if it cannot be read. */
+export async function readCommandLine(pid: number, probes: Asking): Promise<readonly string[]> {
+  const text = await readTextFile(`/proc/${pid}/cmdline`, 1_000_000, probes)
+  return text.ok ? parseCommandLine(text.value) : []
+}
+
+export async function readProcessStatus(pid: number, probes: Asking): Promise<ProcessStatus> {
+  const text = await readTextFile(`/proc/${pid}/status`, fileLimit, probes)
+  return parseProcessStatus(text.ok ? text.value : '')
+}
+
+/** Seconds since the start of the host. The start times of processes use the same clock. */
+export async function readUptime(probes: Asking): Promise<Outcome<number>> {
+  return parseTextFile('/proc/uptime', 1_000, parseUptime, probes)
+}
+
+/**
+ * A failure if this user cannot see the processes of other users, because a process may then exist unseen. Process 1 always
+ * exists, so it shows whether that is the case.
+ */
+export async function explainHiding(probes: Asking): Promise<Failure | undefined> {
+  const first = await readProcess(1, probes)
+  if (first.ok) return undefined
+  const mounts = await probes.readFile('/proc/mounts', 16 * 1024 * 1024)
+  if (!mounts.ok)
+    return failure(first.kind, `cannot see the processes of this host: ${first.text}`, first.hint)
+  return failure(
+    'denied',
+    '/proc shows this user only its own processes (mount option hidepid)',
+    permissionsHint,
+  )
+}
+
+/**
+ * Whether a process is in our network namespace, or in that of another process. Every user may compare these files, but not
+ * /proc/PID/ns/net.
+ */
+export async function readNetwork(
+  pid: number,
+  probes: Pick<Probes, 'describeFile'>,
+  other: number | 'self' = 'self',
+): Promise<'same' | 'other' | 'unknown'> {
+  const isSame = await isSameFile(`/proc/${pid}/net/dev`, `/proc/${other}/net/dev`, probes)
+  return isSame === undefined ? 'unknown' : isSame ? 'same' : 'other'
+}
+
+/** Whether the check runs in this network namespace of ip-netns(8). */
+export async function isInNamespace(name: string, probes: Pick<Probes, 'describeFile'>): Promise<boolean> {
+  return (await isSameFile(`/run/netns/${name}`, '/proc/self/ns/net', probes)) === true
+}
+
+/** undefined if one of the files cannot be read. */
+async function isSameFile(
+  path: string,
+  other: string,
+  probes: Pick<Probes, 'describeFile'>,
+): Promise<boolean | undefined> {
+  const [one, two] = await Promise.all([probes.describeFile(path), probes.describeFile(other)])
+  return one.ok && two.ok ? one.value.inode === two.value.inode : undefined
+}

@@ -1,0 +1,16 @@
+import { quote } from '../../core/text.ts'
+import { type Failure, failure, type Outcome, success } from '../outcome.ts'
+import type { CommandResult } from '../programs/command.ts'
+
+/** The complete output of a program that has succeeded. */
+export function readOutput(command: string, result: CommandResult): Outcome<string> {
+  if (result.exitCode !== 0) return explainExit(command, result)
+  return result.cut ? failure('malformed', `the output of ${command} is too long`) : success(result.stdout)
+}
+
+/** `nft -j list ruleset ended with exit code 1: 'Could not process rule'`. */
+export function explainExit(command: string, { exitCode, signal, stdout, stderr }: CommandResult): Failure {
+  const message = (stderr.trim() || stdout.trim()).replace(/\s+/g, ' ')
+  const end = `${command} ended with ${signal ?? `exit code ${exitCode}`}`
+  return failure('malformed', message === '' ? end : `${end}: ${quote(message, 200)}`)
+}

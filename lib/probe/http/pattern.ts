@@ -1,0 +1,33 @@
+import { type Context, createContext, Script } from 'node:vm'
+import { countGarbage } from '../force-gc.ts'
+import { failure, type Outcome, success } from '../outcome.ts'
+
+/** Each context needs memory, and a check may search hundreds of pages. */
+let shared: Context | undefined
+
+/**
+ * Whether a regular expression matches, with a time limit. On the wrong text, a pattern such as `(a+)+$` runs for years,
+ * and no timer of this process can stop it.
+ */
+export function matchWithin(pattern: RegExp, text: string, ms: number): Outcome<boolean> {
+  shared ??= createContext()
+  const context = Object.assign(shared, { source: pattern.source, flags: pattern.flags, text })
+  try {
+    const script = new Script('new RegExp(source, flags).test(text)')
+    return success(script.runInContext(context, { timeout: Math.max(1, Math.ceil(ms)) }) === true)
+  } catch (error) {
+    // The error belongs to the other context, so `instanceof Error` does not work.
+    const about = Object(error) as { readonly code?: unknown }
+    if (about.code === 'ERR_SCRIPT_EXECUTION_TIMEOUT') {
+      return failure(
+        'timeout',
+        `the pattern did not finish within ${Math.ceil(ms)} ms`,
+        'Use a pattern without nested repeats',
+      )
+    }
+    return failure('malformed', `the pattern failed: ${String(error)}`)
+  } finally {
+    context.text = ''
+    countGarbage(2 * text.length)
+  }
+}

@@ -1,0 +1,50 @@
+import { parseAddress } from '../../core/address.ts'
+import { quoteWord } from '../../core/shell-word.ts'
+import { type Deadline, raceDeadline } from '../deadline.ts'
+import { failure, type Outcome, success } from '../outcome.ts'
+
+/**
+ * The addresses of a host, in the order of the system's resolver. For an address, that address itself.
+ * @param family only addresses of this family
+ */
+export async function resolve(
+  host: string,
+  family: 4 | 6 | undefined,
+  deadline: Deadline,
+): Promise<Outcome<string[]>> {
+  const literal = parseAddress(host)
+  if (literal !== undefined) {
+    if (family === undefined || literal.family === family) return success([literal.text])
+    return failure('unresolved', `not an IPv${family} address`)
+  }
+  return lookUpOnce(host, family, deadline)
+}
+
+type Addresses = Promise<Outcome<string[]>>
+
+/** A check resolves a name once, however many connections it opens. */
+const asked = new WeakMap<Deadline, Map<string, Addresses>>()
+
+function lookUpOnce(host: string, family: 4 | 6 | undefined, deadline: Deadline): Addresses {
+  const answers = asked.get(deadline) ?? new Map<string, Addresses>()
+  asked.set(deadline, answers)
+  const question = `${host} ${family ?? 'any'}`
+  const answer = answers.get(question) ?? lookUp(host, family, deadline)
+  answers.set(question, answer)
+  return answer
+}
+
+async function lookUp(host: string, family: 4 | 6 | undefined, deadline: Deadline): Addresses {
+  const { lookup } = await import('node:dns')
+  const fail = (text: string) =>
+    failure('unresolved', text, `Check the name: getent hosts ${quoteWord(host)}`)
+  // Nothing can stop the thread of a lookup: lib/runtime/main.ts exits without waiting for it.
+  const expire = () => fail(`the name was not resolved within ${deadline.seconds} s`)
+  return raceDeadline<Outcome<string[]>>(deadline, expire, settle => {
+    lookup(host, { all: true, family: family ?? 0, order: 'verbatim' }, (error, found) => {
+      if (error === null) return settle(success(found.map(each => each.address)))
+      const why = error.code === 'EAI_AGAIN' ? 'the name servers do not answer' : 'the name has no address'
+      settle(fail(`${why} (${error.code})`))
+    })
+  })
+}

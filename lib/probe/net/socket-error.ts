@@ -1,0 +1,45 @@
+import { type Deadline, remaining } from '../deadline.ts'
+import { type Failure, failure } from '../outcome.ts'
+import { codeOf } from '../system-error.ts'
+import type { ConnectionFacts } from './connection-facts.ts'
+
+/** The server did not answer before the deadline. */
+export function noAnswer(deadline: Deadline, connection?: ConnectionFacts): Failure {
+  const stopped = remaining(deadline) > 50
+  const text = stopped ? 'no answer before the check was stopped' : `no answer within ${deadline.seconds} s`
+  return failure('timeout', text, undefined, connection)
+}
+
+const explanations: Readonly<Record<string, readonly [Failure['kind'], string]>> = {
+  ECONNREFUSED: ['refused', 'connection refused'],
+  ECONNRESET: ['closed', 'the server reset the connection'],
+  EPIPE: ['closed', 'the server closed the connection'],
+  EHOSTUNREACH: ['unreachable', 'no route to host'],
+  ENOPROTOOPT: ['unreachable', 'protocol unreachable'],
+  ENETUNREACH: ['unreachable', 'this host has no route to the server (network unreachable)'],
+  EHOSTDOWN: ['unreachable', 'host is down'],
+  EACCES: ['denied', 'this host forbids the connection (packet filter or prohibit route)'],
+  EPERM: ['denied', 'this host forbids the connection (packet filter)'],
+  EADDRNOTAVAIL: ['denied', 'this host has no free address or port for the connection'],
+  EMFILE: ['denied', 'this process has too many open files'],
+  ENFILE: ['denied', 'this host has too many open files'],
+  EINVAL: [
+    'denied',
+    'this host cannot connect to the address (blackhole route, or link-local address without %INTERFACE)',
+  ],
+}
+
+/** A failure from the error of a socket. */
+export function explainSocketError(error: Error, deadline: Deadline, connection?: ConnectionFacts): Failure {
+  if (deadline.signal.aborted) return noAnswer(deadline, connection)
+  const code = codeOf(error)
+  if (code === 'ETIMEDOUT')
+    return failure('timeout', 'no answer (connection timed out)', undefined, connection)
+  if (code.startsWith('ERR_SSL') || code === 'EPROTO') {
+    const reason = 'reason' in error ? String(error.reason) : error.message
+    return failure('refused', `TLS handshake failed (${reason})`, undefined, connection)
+  }
+  const [kind, text] = explanations[code] ?? ['malformed', `connection failed: ${error.message}`]
+  const failed = failure(kind, text, undefined, connection)
+  return kind === 'denied' ? { ...failed, code } : failed
+}

@@ -1,0 +1,190 @@
+import type { Socket } from 'node:net'
+import { type Deadline, raceDeadline } from '../deadline.ts'
+import { countGarbage, release } from '../force-gc.ts'
+import { BoundedBytes } from '../http/bounded-bytes.ts'
+import { Finder } from '../http/stream-search.ts'
+import { type Failure, failure, type Outcome, success } from '../outcome.ts'
+import { pause } from '../pause.ts'
+import { limitWaiting, type Timer } from '../timer.ts'
+import type { Target } from './connection.ts'
+import type { Connection, ConnectionFacts } from './connection-facts.ts'
+import { knock } from './knock.ts'
+import { explainSocketError, noAnswer } from './socket-error.ts'
+
+/** One TCP conversation. */
+export interface TcpRequest {
+  readonly target: Target
+  /** Sent as soon as the connection is open. */
+  readonly send?: string | Buffer
+  /** Reading ends when one of these texts has come, or all of them with `all`. Without any, nothing is read. */
+  readonly expect?: readonly string[]
+  readonly all?: boolean
+  /** Reads until the server closes the connection, and returns the first bytes as `content`. */
+  readonly toEnd?: boolean
+  /** Gets each part of the answer, and must not keep it. */
+  readonly watch?: (part: Buffer) => void
+  /** Sent one after the other, each after a line of the server. Their answers are `answers`. */
+  readonly turns?: readonly string[]
+  /** Sent before the connection is closed. */
+  readonly quit?: string
+  /** Reading ends after this many bytes. */
+  readonly maxBytes?: number
+  /** Seconds to wait between sending and reading. */
+  readonly delay?: number
+}
+
+/** The conversation. Times in ms: connecting and waiting for the server, without `delay` and without our own work. */
+export interface TcpReply {
+  readonly connection: ConnectionFacts
+  /** The beginning of the answer, as UTF-8 with U+FFFD for invalid bytes. */
+  readonly received: string
+  readonly bytes: number
+  /** Which of `expect` were found, in their order. */
+  readonly found: readonly boolean[]
+  /** Why reading ended. `silent`: the server paused for two seconds after it had begun to answer. */
+  readonly ended: 'not read' | 'found' | 'closed' | 'limit' | 'silent'
+  /** The first 16,000 bytes, with `toEnd`. */
+  readonly content?: Buffer
+  /** The answers before and after each of `turns`. */
+  readonly answers?: readonly string[]
+  readonly totalMs: number
+}
+
+/** After a pause of this length the answer counts as complete, as in check_tcp. */
+const pauseMs = 2_000
+const keptCharacters = 4_000
+
+/** Connects, sends, reads until the expected text has come, and closes. */
+export async function converse(request: TcpRequest, deadline: Deadline): Promise<Outcome<TcpReply>> {
+  if (isKnock(request)) {
+    const knocked = await knock(request.target, deadline)
+    return knocked.ok ? reportUnread(knocked.value) : (wasConnected(request, knocked) ?? knocked)
+  }
+  const { connect, disconnect } = await import('./connection.ts')
+  const opened = await connect(request.target, deadline)
+  if (!opened.ok) return wasConnected(request, opened) ?? opened
+  const { socket, facts } = opened.value
+  try {
+    const began = deadline.elapsed() + (request.delay ?? 0) * 1000
+    const heard = await talk(opened.value, request, deadline)
+    if (!heard.ok) return heard
+    const waitedMs = Math.max(0, deadline.elapsed() - began)
+    const totalMs = facts.connectMs + (facts.tlsMs ?? 0) + waitedMs
+    if (request.quit !== undefined && socket.writable) await sayGoodbye(socket, request.quit)
+    const { received, bytes, found, ended, content, answers } = heard.value
+    return success({ connection: facts, received, bytes, found, ended, content, answers, totalMs })
+  } finally {
+    disconnect(socket)
+  }
+}
+
+/**
+ * A reset right after the TCP handshake can be seen before the handshake, and then looks like a failed connection. If
+ * nothing was to be read, the connection was made, which is all that was asked for.
+ */
+function wasConnected(request: TcpRequest, problem: Failure): Outcome<TcpReply> | undefined {
+  const { connection } = problem
+  if (problem.kind !== 'closed' || connection === undefined || connection.tls !== undefined) return undefined
+  if (request.target.tls !== undefined || isReading(request)) return undefined
+  return reportUnread(connection)
+}
+
+function reportUnread(connection: ConnectionFacts): Outcome<TcpReply> {
+  return success({
+    connection,
+    received: '',
+    bytes: 0,
+    found: [],
+    ended: 'not read',
+    totalMs: connection.connectMs,
+  })
+}
+
+/** Only the handshake is needed. */
+function isKnock(request: TcpRequest): boolean {
+  const { target, send, quit, delay } = request
+  return (
+    [target.tls, target.source, send, quit].every(each => each === undefined) && !delay && !isReading(request)
+  )
+}
+
+function isReading({ expect = [], toEnd = false, turns }: TcpRequest): boolean {
+  return expect.length > 0 || toEnd || turns !== undefined
+}
+
+type Heard = Pick<TcpReply, 'received' | 'bytes' | 'found' | 'ended' | 'content' | 'answers'>
+
+async function talk(
+  connection: Connection,
+  request: TcpRequest,
+  deadline: Deadline,
+): Promise<Outcome<Heard>> {
+  const { socket } = connection
+  if (request.send !== undefined) socket.write(request.send)
+  if (request.delay) await pause(request.delay * 1000, deadline)
+  if (request.turns !== undefined) {
+    const { takeTurns } = await import('./tcp-concurrency.ts')
+    const answers = await takeTurns(connection, request.turns, deadline)
+    if (!answers.ok) return answers
+    return success({ received: '', bytes: 0, found: [], ended: 'closed', answers: answers.value })
+  }
+  if (isReading(request)) return listen(connection, request, deadline)
+  if (deadline.signal.aborted) return noAnswer(deadline, connection.facts)
+  return success({ received: '', bytes: 0, found: [], ended: 'not read' })
+}
+
+/** Reads until there is a reason to stop. */
+async function listen(
+  { socket, facts }: Connection,
+  request: TcpRequest,
+  deadline: Deadline,
+): Promise<Outcome<Heard>> {
+  const { expect = [], all = false, toEnd = false, maxBytes = keptCharacters } = request
+  const finder = new Finder(expect)
+  const { found } = finder
+  const kept = new BoundedBytes(4 * keptCharacters)
+  let pausing: Timer | undefined
+  const heard = (ended: Heard['ended']) => {
+    socket.pause()
+    return success({
+      received: kept.bytes.toString('utf8').slice(0, keptCharacters),
+      bytes: kept.total,
+      found,
+      ended,
+      ...(toEnd ? { content: kept.bytes } : {}),
+    })
+  }
+  const expire = () => (kept.total > 0 ? heard('silent') : noAnswer(deadline, facts))
+  const outcome = await raceDeadline<Outcome<Heard>>(deadline, expire, settle => {
+    const fail = (problem: Failure) => settle(kept.total > 0 ? heard('closed') : problem)
+    const close = () =>
+      fail(failure('closed', 'the server closed the connection without sending anything', undefined, facts))
+    socket.on('data', (read: Buffer) => {
+      const part = read.subarray(0, maxBytes - kept.total)
+      kept.add(part)
+      finder.add(part)
+      request.watch?.(part)
+      countGarbage(read.length)
+      release(read)
+      if (!toEnd && (all ? found.every(Boolean) : found.some(Boolean))) return settle(heard('found'))
+      if (kept.total >= maxBytes) return settle(heard('limit'))
+      if (toEnd) return
+      pausing?.stop()
+      pausing = limitWaiting(pauseMs, () => settle(heard('silent')))
+    })
+    socket.once('end', close)
+    socket.once('error', error => fail(explainSocketError(error, deadline, facts)))
+    socket.once('close', close)
+  })
+  pausing?.stop()
+  return outcome
+}
+
+/** Sends the last words, but does not wait for a server that does not read them. */
+function sayGoodbye(socket: Socket, words: string): Promise<void> {
+  const { promise, resolve } = Promise.withResolvers<void>()
+  const timer = setTimeout(resolve, 100)
+  socket.end(words, resolve)
+  socket.once('close', () => resolve())
+  return promise.finally(() => clearTimeout(timer))
+}

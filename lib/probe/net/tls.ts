@@ -1,0 +1,238 @@
+import { X509Certificate } from 'node:crypto'
+import { existsSync } from 'node:fs'
+import {
+  checkServerIdentity,
+  connect as connectTls,
+  createSecureContext,
+  type DetailedPeerCertificate,
+  getCACertificates,
+  type SecureContext,
+  type TLSSocket,
+} from 'node:tls'
+import { parseAddress } from '../../core/address.ts'
+import { describeDays, months } from '../../core/days.ts'
+import { quote } from '../../core/text.ts'
+import { type Deadline, raceDeadline } from '../deadline.ts'
+import { countGarbage } from '../force-gc.ts'
+import { type Failure, failure, type Outcome, success } from '../outcome.ts'
+import { codeOf } from '../system-error.ts'
+import type { Connection, ConnectionFacts, TlsFacts } from './connection-facts.ts'
+import { explainSocketError, noAnswer } from './socket-error.ts'
+
+/** Problems that other root certificates may solve. */
+const issuerProblems = new Set([
+  'UNABLE_TO_GET_ISSUER_CERT_LOCALLY',
+  'UNABLE_TO_VERIFY_LEAF_SIGNATURE',
+  'SELF_SIGNED_CERT_IN_CHAIN',
+  'DEPTH_ZERO_SELF_SIGNED_CERT',
+])
+
+const handshakeBytes = 100_000
+
+/** Prepares keys, roots and versions: this takes time, and it finds out whether our own files are valid. */
+export function prepare(request: TlsRequest): Outcome<SecureContext> {
+  const known = prepared.find(each => settings.every(name => each.request[name] === request[name]))
+  if (known !== undefined) return known.context
+  const context = makeContext(request)
+  prepared = [{ request, context }, ...prepared.slice(0, 7)]
+  return context
+}
+
+const settings = ['minVersion', 'maxVersion', 'ciphers', 'ca', 'certificate', 'key'] as const
+/** Connections share a context, because one with the roots of the system needs 2 MB. */
+let prepared: readonly { request: TlsRequest; context: Outcome<SecureContext> }[] = []
+
+function makeContext(request: TlsRequest): Outcome<SecureContext> {
+  try {
+    // OpenSSL ignores an invalid CA file, and then no server would be trusted.
+    if (request.ca !== undefined) new X509Certificate(request.ca)
+    return success(
+      createSecureContext({
+        minVersion: request.minVersion,
+        maxVersion: request.maxVersion,
+        ciphers: request.ciphers,
+        ca: request.ca,
+        cert: request.certificate,
+        key: request.key,
+      }),
+    )
+  } catch (error) {
+    const reason = error instanceof Error ? error.message : String(error)
+    return failure('denied', `the client certificate or the CA file is invalid: ${quote(reason)}`)
+  }
+}
+
+/**
+ * TLS over an open socket. Node's own root certificates are tried first, because they are in memory. If they do not
+ * include the issuer, the caller must try again with those of the system, which take 100 ms to read.
+ */
+export async function secure(
+  plain: Connection,
+  request: TlsRequest,
+  context: SecureContext,
+  deadline: Deadline,
+): Promise<Outcome<Connection> | 'issuer unknown'> {
+  const began = deadline.elapsed()
+  const opened = await handshake(plain, request, context, deadline)
+  if (!opened.ok) return opened
+  const secured = opened.value
+  const tlsMs = deadline.elapsed() - began
+  const tls = describe(secured, request, deadline)
+  countGarbage(handshakeBytes)
+  const facts: ConnectionFacts = { ...plain.facts, tlsMs, tls }
+  if (tls.problem === undefined || !request.verify) return success({ socket: secured, facts })
+  secured.destroy()
+  if (request.ca === undefined && issuerProblems.has(problemCode(secured))) return 'issuer unknown'
+  return failure('untrusted', tls.problem, tls.hint, facts)
+}
+
+/** The root certificates of Node and of the system, as one PEM text. */
+export function systemRoots(): string {
+  roots ??= [...getCACertificates('default'), ...readSystemRoots()].join('\n')
+  return roots
+}
+
+/** On a host without certificates, Node would complain on stderr. It looks in the places of OpenSSL. */
+function readSystemRoots(): string[] {
+  const { SSL_CERT_DIR = '/etc/ssl/certs', SSL_CERT_FILE = '/etc/ssl/cert.pem' } = process.env
+  const places: string[] = [...SSL_CERT_DIR.split(':'), SSL_CERT_FILE]
+  return places.some(path => existsSync(path)) ? getCACertificates('system') : []
+}
+
+let roots: string | undefined
+
+async function handshake(
+  plain: Connection,
+  request: TlsRequest,
+  context: SecureContext,
+  deadline: Deadline,
+): Promise<Outcome<TLSSocket>> {
+  const secured = connectTls({
+    socket: plain.socket,
+    secureContext: context,
+    // One record of TLS. The types of Node lack this option.
+    ...{ highWaterMark: 16_384 },
+    // secure() verifies the certificate itself, so that it can be shown whatever is wrong with it.
+    rejectUnauthorized: false,
+    checkServerIdentity: (_, certificate) => checkServerIdentity(request.serverName, certificate),
+    servername: parseAddress(request.serverName) === undefined ? request.serverName : undefined,
+    ...(request.protocols === undefined ? {} : { ALPNProtocols: [...request.protocols] }),
+  })
+  const expire = () => noAnswer(deadline, plain.facts)
+  const closed = 'the server closed the connection during the TLS handshake'
+  const outcome = await raceDeadline<Outcome<TLSSocket>>(deadline, expire, settle => {
+    secured.on('error', error => settle(explainTlsError(error, deadline, plain.facts)))
+    secured.once('close', () => settle(failure('closed', closed, undefined, plain.facts)))
+    secured.once('secureConnect', () => settle(success(secured)))
+  })
+  if (!outcome.ok) secured.destroy()
+  return outcome
+}
+
+const notTls = ['ERR_SSL_WRONG_VERSION_NUMBER', 'ERR_SSL_PACKET_LENGTH_TOO_LONG', 'ERR_SSL_HTTP_REQUEST']
+
+function explainTlsError(error: Error, deadline: Deadline, plain: ConnectionFacts): Failure {
+  const code = codeOf(error)
+  if (notTls.includes(code))
+    return failure(
+      'malformed',
+      'the answer is not TLS',
+      'This port does not speak TLS: remove -S, or use http: in the URL',
+      plain,
+    )
+  return explainSocketError(error, deadline, plain)
+}
+
+function problemCode(secured: TLSSocket): string {
+  const problem: unknown = secured.authorizationError
+  if (problem instanceof Error && 'code' in problem) return String(problem.code)
+  return typeof problem === 'string' ? problem : ''
+}
+
+function describe(secured: TLSSocket, request: TlsRequest, deadline: Deadline): TlsFacts {
+  const certificate = secured.getPeerCertificate(true)
+  const expires = Date.parse(certificate.valid_to)
+  const daysLeft = (expires - deadline.today()) / 86_400_000
+  const names = (certificate.subjectaltname ?? '')
+    .split(', ')
+    .filter(name => name !== '')
+    .map(name => name.replace(/^(?:DNS|IP Address):/, ''))
+  const about = {
+    version: secured.getProtocol() ?? '',
+    cipher: secured.getCipher().name,
+    subject: nameOf(certificate.subject),
+    issuer: nameOf(certificate.issuer),
+    names: names.slice(0, 50),
+    validFrom: isoDate(certificate.valid_from),
+    validTo: isoDate(certificate.valid_to),
+    daysLeft,
+  }
+  if (secured.authorized) return about
+  return { ...about, ...explainProblem(problemCode(secured), about, certificate, request) }
+}
+
+function explainProblem(
+  code: string,
+  about: Omit<TlsFacts, 'problem'>,
+  certificate: DetailedPeerCertificate,
+  request: TlsRequest,
+): { problem: string; hint?: string } {
+  const ca = 'Use --ca-cert FILE with the certificate of its issuer, or --no-verify to accept any certificate'
+  switch (code) {
+    case 'CERT_HAS_EXPIRED':
+      if (about.daysLeft > 0)
+        return { problem: `an issuer of certificate ${quote(about.subject)} has expired` }
+      return {
+        problem: `certificate ${quote(about.subject)} expired ${describeDays(-about.daysLeft)} ago, on ${about.validTo}`,
+      }
+    case 'CERT_NOT_YET_VALID':
+      return { problem: `certificate ${quote(about.subject)} is not valid before ${about.validFrom}` }
+    case 'DEPTH_ZERO_SELF_SIGNED_CERT':
+      return { problem: `certificate ${quote(about.subject)} is self-signed`, hint: ca }
+    case 'ERR_TLS_CERT_ALTNAME_INVALID': {
+      const shown = about.names.length === 0 ? about.subject : about.names.slice(0, 3).join(', ')
+      return {
+        problem: `the certificate is for ${quote(shown)}, not for ${request.serverName}`,
+        hint: 'Use the name that clients use: -H NAME -I ADDRESS, or --server-name NAME',
+      }
+    }
+    default:
+      if (certificate.issuer === undefined) return { problem: 'the server has no certificate', hint: ca }
+      return {
+        problem: `certificate ${quote(about.subject)} is signed by ${quote(about.issuer)}, which this host does not trust`,
+        hint: ca,
+      }
+  }
+}
+
+function nameOf(name: DetailedPeerCertificate['subject'] | undefined): string {
+  const shown: unknown = name?.CN ?? name?.O ?? ''
+  return String(Array.isArray(shown) ? shown.join(', ') : shown)
+}
+
+/** Converts OpenSSL's `Jan  2 03:04:05 2026 GMT`. A Date would load the time zones, which cost 1 MB. */
+function isoDate(printed = ''): string {
+  const [name = '', day = '', time = '', year = ''] = printed.split(' ').filter(word => word !== '')
+  const month = months.indexOf(name) + 1
+  if (month === 0) return ''
+  return `${year.padStart(4, '0')}-${`${month}`.padStart(2, '0')}-${day.padStart(2, '0')}T${time.slice(0, 8)}Z`
+}
+
+export interface TlsRequest {
+  /** The name that the certificate must contain. It is sent as SNI unless it is an address. */
+  readonly serverName: string
+  /** False: any certificate is accepted. */
+  readonly verify: boolean
+  readonly minVersion?: TlsVersion
+  readonly maxVersion?: TlsVersion
+  /** In the notation of OpenSSL. */
+  readonly ciphers?: string
+  /** PEM texts. */
+  readonly ca?: string
+  readonly certificate?: string
+  readonly key?: string
+  /** Protocols offered with ALPN. */
+  readonly protocols?: readonly string[]
+}
+
+export type TlsVersion = 'TLSv1' | 'TLSv1.1' | 'TLSv1.2' | 'TLSv1.3'

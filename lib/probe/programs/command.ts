@@ -1,0 +1,163 @@
+import type { ChildProcess } from 'node:child_process'
+import { spawn } from 'node:child_process'
+import { accessSync, constants } from 'node:fs'
+import { quoteWord } from '../../core/shell-word.ts'
+import { type Deadline, raceDeadline, remaining, withinSeconds } from '../deadline.ts'
+import { BoundedBytes } from '../http/bounded-bytes.ts'
+import { type Failure, failure, type Outcome, success } from '../outcome.ts'
+import { explainSystemError } from '../system-error.ts'
+import { startGuarded } from './kill-children.ts'
+
+/** The exit status and the output of a program. Invalid UTF-8 becomes U+FFFD. */
+export interface CommandResult {
+  /** undefined if a signal ended the program. */
+  readonly exitCode: number | undefined
+  readonly signal: string | undefined
+  readonly stdout: string
+  readonly stderr: string
+  /** True if the output was too long and its end is missing. */
+  readonly cut: boolean
+}
+
+/** A result or a failure. If the program was killed at the deadline, the failure contains its output until then. */
+export type CommandOutcome =
+  | { readonly ok: true; readonly value: CommandResult }
+  | (Failure & { readonly said?: Pick<CommandResult, 'stdout' | 'stderr'> })
+
+/** Used instead of the caller's PATH, which is not trusted. */
+const folders: readonly string[] = [
+  '/usr/local/sbin',
+  '/usr/local/bin',
+  '/usr/sbin',
+  '/usr/bin',
+  '/sbin',
+  '/bin',
+]
+const outputLimit = 1_000_000
+
+/** These programs usually answer at once. If one hangs, the check needs time to report what it knows without it. */
+const quick =
+  /(?:^|\/)(?:ip|ss|tc|nft|ip6?tables\S*|ipvsadm|netstat|journalctl|dmesg|systemctl|getent|keepalived)$/
+
+/**
+ * Runs a program without a shell, with the C locale, a clean environment, no stdin and its own process group. At the
+ * deadline, it kills the whole group. A program that only asks this host gets half of the remaining time.
+ * @param program a name in one of the system's folders, or an absolute path
+ */
+export async function runCommand(
+  program: string,
+  argv: readonly string[],
+  deadline: Deadline,
+): Promise<CommandOutcome> {
+  const path = locateProgram(program)
+  if (!path.ok) return path
+  if (deadline.signal.aborted) return explainTimeout(program, deadline)
+  const environment = { PATH: folders.join(':'), LC_ALL: 'C', LANG: 'C' }
+  let child: ChildProcess
+  try {
+    child = startGuarded(
+      () => spawn(path.value, argv, { env: environment, detached: true, stdio: ['ignore', 'pipe', 'pipe'] }),
+      signalFor(program),
+    )
+  } catch (error) {
+    return explainSystemError(`cannot run ${program}`, error)
+  }
+  const runs = (program === 'sudo' ? argv.findLast(word => word.startsWith('/')) : undefined) ?? program
+  const half = Math.max(0.1, Math.round(remaining(deadline) / 200) / 10)
+  const outcome = await collect(child, program, quick.test(runs) ? withinSeconds(half, deadline) : deadline)
+  if (!outcome.ok && outcome.kind === 'timeout') await waitForExit(child, deadline)
+  return outcome
+}
+
+/** A program under sudo needs a moment to end. */
+async function waitForExit(child: ChildProcess, deadline: Deadline): Promise<void> {
+  if (hasEnded(child)) return
+  const moment = withinSeconds(Math.min(0.3, remaining(deadline) / 2000), deadline)
+  await raceDeadline<unknown>(
+    moment,
+    () => undefined,
+    settle => child.once('exit', settle),
+  )
+}
+
+function hasEnded({ exitCode, signalCode }: ChildProcess): boolean {
+  return exitCode !== null || signalCode !== null
+}
+
+/** SIGKILL would only end sudo, and leave its program behind: see withTimeout(). */
+function signalFor(program: string): NodeJS.Signals {
+  return program === 'sudo' ? 'SIGTERM' : 'SIGKILL'
+}
+
+/** The path of a program; undefined if this user cannot run it. */
+export function findProgram(program: string): string | undefined {
+  return listCandidates(program).find(path => hasAccess(path, constants.X_OK))
+}
+
+function listCandidates(program: string): string[] {
+  return program.startsWith('/') ? [program] : folders.map(folder => `${folder}/${program}`)
+}
+
+function hasAccess(path: string, mode: number): boolean {
+  try {
+    accessSync(path, mode)
+    return true
+  } catch {
+    return false
+  }
+}
+
+/** The path of a program, or the reason why this user cannot run it. */
+export function locateProgram(program: string): Outcome<string> {
+  const path = findProgram(program)
+  if (path !== undefined) return success(path)
+  const denied = listCandidates(program).find(each => hasAccess(each, constants.F_OK))
+  if (denied === undefined) return failure('missing', `${program} is not installed`)
+  const hint = `Check who may run it: ls -l ${quoteWord(denied)}`
+  return failure('denied', `cannot run ${program}: permission denied`, hint)
+}
+
+function collect(child: ChildProcess, program: string, deadline: Deadline): Promise<CommandOutcome> {
+  const stdout = new BoundedBytes(outputLimit)
+  const stderr = new BoundedBytes(outputLimit)
+  child.stdout?.on('data', (part: Buffer) => stdout.add(part))
+  child.stderr?.on('data', (part: Buffer) => stderr.add(part))
+  const expire = () => {
+    killGroup(child, program)
+    // A grandchild in its own session survives, and keeps the other ends open.
+    child.stdout?.destroy()
+    child.stderr?.destroy()
+    const said = { stdout: stdout.bytes.toString(), stderr: stderr.bytes.toString() }
+    return { ...explainTimeout(program, deadline), said }
+  }
+  return raceDeadline<CommandOutcome>(deadline, expire, settle => {
+    child.once('error', error => settle(explainSystemError(`cannot run ${program}`, error)))
+    // A grandchild may keep the pipes open after the program has ended.
+    child.once('exit', () => killGroup(child, program))
+    child.once('close', (code, signal) =>
+      settle(
+        success({
+          exitCode: code ?? undefined,
+          signal: signal ?? undefined,
+          stdout: stdout.bytes.toString(),
+          stderr: stderr.bytes.toString(),
+          cut: stdout.isCut || stderr.isCut,
+        }),
+      ),
+    )
+  })
+}
+
+/** The id of the process group is the child's pid, because it was started detached. */
+export function killGroup(child: ChildProcess, program: string): void {
+  if (child.pid === undefined) return
+  try {
+    process.kill(-child.pid, signalFor(program))
+  } catch {
+    // ESRCH: the group has already ended.
+  }
+}
+
+function explainTimeout(program: string, deadline: Deadline): Failure {
+  return failure('timeout', `${program} did not finish within ${deadline.seconds} s and was killed`)
+}

@@ -1,0 +1,31 @@
+import { failure, success } from '../probe/outcome.ts'
+import type { Probes } from '../probe/probes.ts'
+
+/**
+ * The real probes. Each is loaded when it is first asked: start-up is what our users pay for, and a check uses
+ * one or two of them.
+ */
+export const world: Probes = {
+  ping: async (...asked) => (await import('../probe/net/ping.ts')).ping(...asked),
+  tcp: async (...asked) => (await import('../probe/net/tcp.ts')).converse(...asked),
+  udp: async (...asked) => (await import('../probe/net/udp.ts')).askByUdp(...asked),
+  http: async (...asked) => (await import('../probe/http/http.ts')).request(...asked),
+  command: async (...asked) => (await import('../probe/programs/command.ts')).runCommand(...asked),
+  findProgram: async (...asked) => (await import('../probe/programs/command.ts')).locateProgram(...asked),
+  readFile: async (...asked) => (await import('../probe/files/file.ts')).readFile(...asked),
+  readFileStart: async (...asked) => (await import('../probe/files/file.ts')).readFileStart(...asked),
+  readFileEnd: async (...asked) => (await import('../probe/files/file-end.ts')).readFileEnd(...asked),
+  listFolder: async (...asked) => (await import('../probe/files/folder.ts')).listFolder(...asked),
+  configFiles: async (...asked) => (await import('../probe/files/config-files.ts')).readConfigFiles(...asked),
+  describeFile: async (...asked) => (await import('../probe/files/file-facts.ts')).describeFile(...asked),
+  describeSpace: async (...asked) => (await import('../probe/files/disk-space.ts')).describeSpace(...asked),
+  hasReader: async (...asked) => (await import('../probe/files/syslog-socket.ts')).hasReader(...asked),
+  match: async (...asked) => (await import('../probe/http/pattern.ts')).matchWithin(...asked),
+  thisHost: async () => (await import('../probe/this-host.ts')).describeThisHost(),
+  environment: name => {
+    const value = process.env[name]
+    return value === undefined
+      ? failure('missing', `the environment variable ${name} is not set`)
+      : success(value)
+  },
+}

@@ -1,0 +1,58 @@
+import { randomBytes } from 'node:crypto'
+import { deflateSync } from 'node:zlib'
+import { expect, test } from 'vitest'
+import { writeAnswer } from '../../lib/cluster/answer.ts'
+import type { ClusterFacts, TableRow } from '../../lib/cluster/facts.ts'
+import { readAnswer } from '../../lib/cluster/gather/read-answer.ts'
+import { recorded } from './support.ts'
+
+const whole = recorded('keepalived-killed')
+const reports = whole.reports.filter(({ host }) => host === 'd1')
+const withTable = (table: readonly TableRow[]): ClusterFacts => ({
+  ...whole,
+  reports,
+  views: [{ host: 'd1', table }],
+})
+const makeTable = (rows: number, name: (at: number) => string) =>
+  Array.from(
+    { length: rows },
+    (_, at): TableRow => ({
+      key: `TCP 192.0.2.10:${at}`,
+      scheduler: 'wlc',
+      servers: [0, 1, 2, 3].map(each => [name(4 * at + each), 80, 'DR', 1, at]),
+    }),
+  )
+
+test.each([
+  ['a small table is plain JSON', 5, /^\{"version"/],
+  ['2,000 real servers fit the 64 KiB of NRPE', 500, /^\{"packed"/],
+])('%s', (_, rows, form) => {
+  const table = makeTable(rows, at => `2001:db8::${at.toString(16)}`)
+  const text = writeAnswer(withTable(table))
+  expect(text).toMatch(form)
+  expect(text.length).toBeLessThan(62_000)
+  expect(readAnswer(`Welcome to this host\n${text}`)).toMatchObject({
+    view: { table },
+    reports: reports.map(({ check, problems }) => ({ check, problems })),
+  })
+})
+
+test('a table that does not fit is left out, but not the problems', () => {
+  const answer = readAnswer(writeAnswer(withTable(makeTable(5_000, () => randomBytes(8).toString('hex')))))
+  expect(answer?.view?.table).toBeUndefined()
+  expect(answer?.reports.flatMap(({ problems }) => problems)).toEqual(
+    reports.flatMap(({ problems }) => problems),
+  )
+})
+
+const good = writeAnswer(withTable([]))
+test.each([
+  ['nothing', ''],
+  ['null', 'null'],
+  ['half an answer', good.slice(0, 1_000)],
+  ['a rule with a command in it', good.replace('"rule":"', '"rule":"x; reboot ')],
+  ['a time that is not a date', good.replace('"began":', '"began":99999')],
+  ['a bomb', JSON.stringify({ packed: deflateSync(good + ' '.repeat(50_000_000)).toString('base64') })],
+])('%s is not an answer', (_, text) => {
+  expect(readAnswer(text)).toBeUndefined()
+})

@@ -1,0 +1,54 @@
+import { readFileSync } from 'node:fs'
+import { describe, expect, test } from 'vitest'
+import { diagnose } from '../../lib/cluster/diagnose/diagnose.ts'
+import { makeStatus } from '../../lib/commands/status/output/status.ts'
+import { renderTerminal } from '../../lib/commands/status/picture/terminal.ts'
+import { findMismatch } from '../lab/status/expectation.ts'
+import { renderStatusChapters, splitPage } from '../lab/status/page.ts'
+import { listScenes } from '../lab/status/scenes.ts'
+import { versionOfPage } from '../lab/versions.ts'
+import { recorded, recordings, show } from './support.ts'
+
+// The facts are those that `npm run lab -- status --write` has recorded in a real cluster.
+
+const read = (name: string) => readFileSync(new URL(`../../${name}`, import.meta.url), 'utf8')
+const page = read('test/lab/faults.md')
+const scenes = await listScenes(versionOfPage(page))
+
+test('there is a recording for each scene, and for no other one', () => {
+  expect(Object.keys(recordings).toSorted()).toEqual(scenes.map(({ name }) => name).toSorted())
+  expect(scenes.filter(({ faults }) => faults.length === 2).length).toBeGreaterThanOrEqual(30)
+})
+
+describe.each(scenes)('$name', ({ name, faults }) => {
+  test('has one sentence for each fault, which names it', () => {
+    expect(findMismatch(faults, recorded(name))).toBeUndefined()
+  })
+
+  test('has a picture that fits 80 columns and 24 lines, with a mark for each fault', () => {
+    const { picture, causes } = makeStatus(recorded(name))
+    const lines =
+      picture === undefined ? [] : renderTerminal(picture, { colour: false, faults: causes.length })
+    expect(lines.filter(({ length }) => length > 80)).toEqual([])
+    expect(lines.length).toBeLessThanOrEqual(24)
+    const marks = new Set(lines.join('\n').match(/look here|fault \d/g))
+    expect(marks.size).toBe(faults.length)
+  })
+
+  test('does not depend on the order in which the checks end', () => {
+    const facts = recorded(name)
+    const rulesOf = (reports: typeof facts.reports) =>
+      diagnose({ ...facts, reports }).causes.map(({ state }) => state)
+    expect(rulesOf(facts.reports.toReversed()).toSorted()).toEqual(rulesOf(facts.reports).toSorted())
+  })
+})
+
+test('test/lab/faults.md has the sentences of the recordings: npm run lab -- status --write --recorded', () => {
+  expect(splitPage(page)[1]).toBe(renderStatusChapters(scenes, recordings))
+})
+
+test.each(['README.md', 'docs/status.md'])('the example in %s is the answer to a killed keepalived', name => {
+  expect(read(name)).toContain(
+    `\`\`\`\n$ lvs-checks status --site shop.yaml\n${show(recorded('keepalived-killed'))}\`\`\``,
+  )
+})

@@ -1,0 +1,36 @@
+import type { ClusterFacts, Problem, Report } from '../../lib/cluster/facts.ts'
+import { findMentions } from '../../lib/cluster/gather/run-check.ts'
+import { makeStatus } from '../../lib/commands/status/output/status.ts'
+import { renderStatus } from '../../lib/commands/status/output/text.ts'
+import { readRecordings } from '../lab/status/recordings.ts'
+
+export const recordings = readRecordings()
+
+export function recorded(name: string): ClusterFacts {
+  const facts = recordings[name]
+  if (facts === undefined) throw new Error(`no recording: npm run lab -- status --write ${name}`)
+  return facts
+}
+
+/** The cluster of the lab after a quiet day: d1 is MASTER. */
+export const healthy = recorded('reload')
+
+/** The output for a terminal without colours. */
+export function show(facts: ClusterFacts, since?: number): string {
+  return renderStatus(makeStatus(facts, since), { colour: false, isVerbose: false })
+}
+
+/** A check that reports one problem. */
+export function reportOf(
+  about: Pick<Report, 'host' | 'check' | 'port'>,
+  rule: string,
+  text: string,
+  more: Partial<Problem> = {},
+): Report {
+  const problem: Problem = { rule, state: 'CRITICAL', text, mentions: findMentions(text), ...more }
+  return { ...about, target: '', state: problem.state, problems: [problem], metrics: [] }
+}
+
+export function withReports(facts: ClusterFacts, ...reports: readonly Report[]): ClusterFacts {
+  return { ...facts, reports: [...facts.reports, ...reports] }
+}

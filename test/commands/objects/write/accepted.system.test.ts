@@ -1,0 +1,40 @@
+import { expect, test } from 'vitest'
+import { renderIcingaCommands } from '../../../../lib/commands/objects/write/icinga2-commands.ts'
+import { renderNagiosCommands } from '../../../../lib/commands/objects/write/nagios-commands.ts'
+import { renderFiles } from '../../../../lib/commands/objects/write/render.ts'
+import { verifyIcinga } from '../../../daemons/icinga.ts'
+import { verifyNagios } from '../../../daemons/nagios.ts'
+import { need } from '../../../support/need.ts'
+import { checks, pair, planOf, siteOf } from '../../../support/plan.ts'
+
+const yaml = 'cluster: shop\ncontacts: { groups: [admins] }'
+const filesOf = (format: 'nagios' | 'icinga2', folder = '') =>
+  Object.fromEntries(
+    renderFiles(format, planOf(pair, yaml), siteOf(yaml), checks).map(({ path, text }) => [
+      folder + path,
+      text,
+    ]),
+  )
+const all = [...checks.values()]
+
+need('nagios4')('the objects of the lab for Nagios', () => {
+  test.each([
+    ['alone', {}],
+    ['beside the commands that a package installs', { 'installed.cfg': renderNagiosCommands(all) }],
+  ])('are accepted without a warning, %s', async (_, installed) => {
+    const { isGood, complaints, run } = await verifyNagios({ files: { ...filesOf('nagios'), ...installed } })
+    expect({ isGood, complaints }, run.stdout).toEqual({ isGood: true, complaints: [] })
+    expect(run.stdout).toContain('Total Warnings: 0')
+  })
+})
+
+need('icinga2')('the objects of the lab for Icinga 2', () => {
+  test.each([
+    ['alone', {}],
+    ['beside the commands that a package installs', { 'conf.d/installed.conf': renderIcingaCommands(all) }],
+  ])('are accepted without a warning, %s', async (_, installed) => {
+    const files = { ...filesOf('icinga2', 'conf.d/'), ...installed }
+    const { isGood, complaints, run } = await verifyIcinga({ files })
+    expect({ isGood, complaints }, run.stdout).toEqual({ isGood: true, complaints: [] })
+  })
+})

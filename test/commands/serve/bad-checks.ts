@@ -1,0 +1,39 @@
+/** A check that misbehaves as its option --do says. This file is also the thread in which it runs. */
+import { isMainThread } from 'node:worker_threads'
+import { serveThread } from '../../../lib/commands/serve/runner/thread.ts'
+import { state } from '../../../lib/core/finding.ts'
+import { pause } from '../../../lib/probe/pause.ts'
+import { type Check, defineMode } from '../../../lib/runtime/check.ts'
+import { flag, single } from '../../../lib/runtime/cli/option.ts'
+import { text } from '../../../lib/runtime/cli/option-types.ts'
+
+const mode = defineMode({
+  options: { do: single(text('WHAT', 'hang'), { help: '' }), light: flag({ help: '' }) },
+  examples: [],
+  isLight: ({ light }) => light,
+  async gather(options, probes, deadline) {
+    const [what, argument = ''] = options.do?.split('=') ?? []
+    if (what === 'hang') {
+      void probes.command('sh', ['-c', `echo $$ >${argument}; exec sleep 100`], deadline)
+      for (;;);
+    }
+    if (what === 'grow') for (const kept = []; ; ) kept.push(Array(100_000).fill(0.5))
+    if (what === 'throw') await new Promise(() => setImmediate(() => JSON.parse('{')))
+    if (what === 'wait') await pause(Number(argument), deadline)
+    if (what === 'match') return JSON.stringify(await probes.match(/(a+)+$/, `${'a'.repeat(99)}b`, 1_000))
+    return deadline.signal.aborted ? 'no answer' : 'done'
+  },
+  judge: facts => state(facts === 'no answer' ? 'CRITICAL' : 'OK', facts),
+})
+
+const check: Check = {
+  name: 'bad',
+  service: 'BAD',
+  summary: '',
+  rules: {},
+  remedies: async () => ({}),
+  modes: [mode],
+}
+export const registry = { bad: async () => check }
+
+if (!isMainThread) serveThread(registry)

@@ -1,0 +1,158 @@
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
+import { askNagios } from '../../../lib/commands/serve/nagios/query-socket.ts'
+import { parseLoadControl } from '../../../lib/parsers/monitoring/load-control.ts'
+import { type BusyNagios, startBusyNagios } from '../../daemons/busy-nagios.ts'
+import { builtChecks } from '../../daemons/nagios.ts'
+import { startServe } from '../../daemons/serve.ts'
+import { soak } from '../../soak/play.ts'
+import { until } from '../../support/host.ts'
+import { startSite } from '../../support/http-server.ts'
+import { need } from '../../support/need.ts'
+import { behaviours, startTcp } from '../../support/tcp-server.ts'
+import { makeFolder } from '../../support/temporary.ts'
+
+const socketOf = (nagios: BusyNagios) => join(nagios.folder, 'rw/nagios.qh')
+const ask = async (nagios: BusyNagios, question: string) =>
+  (await askNagios(socketOf(nagios), question)) ?? ''
+
+/** Waits until each service has had a new result that matches its pattern, which begins with the state. */
+async function expectResults(nagios: BusyNagios, patterns: readonly RegExp[]): Promise<void> {
+  const outputs = patterns.map(() => '')
+  const isAsExpected = (at: number) => patterns[at]?.test(outputs[at] ?? '') === true
+  nagios.takeResults()
+  const collect = () => {
+    for (const { service, state, output } of nagios.takeResults())
+      if (!isAsExpected(service)) outputs[service] = `${state} ${output}`
+    return patterns.keys().every(isAsExpected) ? true : undefined
+  }
+  await until('the results', collect, 40).catch(() => undefined)
+  expect(outputs).toEqual(patterns.map(pattern => expect.stringMatching(pattern)))
+}
+
+need(
+  'nagios4',
+  'binaries',
+  'ping',
+)('lvs-checks serve under a real Nagios', () => {
+  test('gets all calls of our checks, also after a reload, and Nagios goes on without it', async () => {
+    using folder = makeFolder()
+    await using site = await startSite()
+    await using silent = await startTcp(behaviours.silent)
+    const http = `$USER1$/check_vip_service -H 127.0.0.1 -p ${site.port}`
+    const script = folder.write(
+      'check_vip_ping',
+      '#!/bin/sh\necho "a script for $NAGIOS_HOSTNAME"; exit 1',
+      0o755,
+    )
+    const cases = [
+      [http, /^0 VIP SERVICE OK - /],
+      [`${http} --bearer-env NAGIOS_HOSTNAME`, /^0 VIP SERVICE OK - /],
+      [`${http} | tr A-Z a-z`, /^0 vip service ok - /],
+      [`${script} -H 192.0.2.10`, /^1 a script for h$/],
+      [
+        `$USER1$/check_vip_service -H 127.0.0.1 -p ${silent.port}`,
+        /^2 \(Service check timed out after [\d.]+ seconds\)/,
+      ],
+    ] as const
+    const expected = cases.map(([, pattern]) => pattern)
+    const settings = { service_check_timeout: '3', enable_environment_macros: '1' }
+    await using nagios = await startBusyNagios({
+      commands: cases.map(([line]) => line),
+      interval: 1,
+      settings,
+    })
+    await using serve = await startServe({ nagios })
+
+    await nagios.reload()
+    await until('a new connection', () =>
+      serve.printed().split('working for').length >= 3 ? true : undefined,
+    )
+    await until(
+      'our answer to the slow job',
+      () => /from worker lvs-checks timed out/.exec(nagios.log()) ?? undefined,
+      30,
+    )
+    await expectResults(nagios, expected)
+    const status = await serve.status()
+    expect(status).toMatchObject({
+      exitCode: 0,
+      stdout: expect.stringMatching(/has sent \d+ checks, and \d+ of them needed a process/),
+    })
+
+    await serve.end('SIGTERM')
+    expect(serve.printed()).toMatch(/^stopped: /m)
+    nagios.command('SCHEDULE_FORCED_HOST_SVC_CHECKS;h;0')
+    await expectResults(nagios, expected)
+    expect(await serve.status()).toMatchObject({
+      exitCode: 2,
+      stdout: expect.stringContaining('is not running'),
+    })
+  }, 120_000)
+
+  test('finishes a check that was running when it was killed', async () => {
+    await using slow = await startTcp(socket => setTimeout(() => socket.end('220 hello\n'), 1_500))
+    const commands = [`$USER1$/check_vip_service --tcp -H 127.0.0.1 -p ${slow.port} -e 220`]
+    await using nagios = await startBusyNagios({
+      commands,
+      interval: 600,
+      settings: { execute_service_checks: '0' },
+    })
+    await using serve = await startServe({ nagios })
+    nagios.command('SCHEDULE_FORCED_SVC_CHECK;h;0;0')
+    await until('the connection', () => (slow.connections > 0 ? true : undefined))
+    await serve.end('SIGKILL')
+    await expectResults(nagios, [/^0 VIP SERVICE OK/])
+    expect(serve.printed()).toContain('has died: finishing 1 check')
+  }, 60_000)
+
+  test('leaves a Nagios that always has a job for it, and restores its load control', async () => {
+    await using slow = await startTcp(socket => setTimeout(() => socket.end('220 hello\n'), 100))
+    const commands = Array(20).fill(`$USER1$/check_vip_service --tcp -H 127.0.0.1 -p ${slow.port} -e 220`)
+    // With this interval, each result makes Nagios send the next job at once.
+    await using nagios = await startBusyNagios({ commands, interval: 0.01 })
+    await ask(nagios, 'core loadctl jobs_min=7;jobs_limit=77;enabled=1')
+    await using serve = await startServe({ nagios })
+    await until(
+      'jobs',
+      async () => /has sent \d\d+ checks/.exec((await serve.status()).stdout) ?? undefined,
+      30,
+    )
+    await serve.end('SIGTERM')
+    expect(serve.printed()).not.toContain('just as we left')
+    expect(await ask(nagios, 'core loadctl')).toMatch(/jobs_min=7;.*jobs_limit=77;.*options=1;/)
+    await expectResults(nagios, Array(20).fill(/^0 VIP SERVICE OK/))
+  }, 90_000)
+
+  test('ends a pause of Nagios after the death of the process that has begun it', async () => {
+    await using nagios = await startBusyNagios({ commands: ['/bin/true'], interval: 600 })
+    const isPaused = async () => parseLoadControl(await ask(nagios, 'core loadctl'))?.isPaused
+    const pauseAndDie = `import { pauseNagios } from '${import.meta.dirname}/../../../lib/commands/serve/nagios/pause.ts'
+      import { ownWords } from '${import.meta.dirname}/../../../lib/commands/serve/self.ts'
+      ownWords.splice(0, 2, process.argv[2])
+      await pauseNagios(process.argv[1])
+      process.kill(process.pid, 'SIGKILL')`
+    const die = (guard: string) =>
+      once(
+        spawn(process.execPath, ['--input-type=module', '-e', pauseAndDie, socketOf(nagios), guard]),
+        'exit',
+      )
+
+    await die('/bin/true')
+    expect(await isPaused()).toBe(true)
+    await using serve = await startServe({ nagios })
+    await until('the next process to end it', () => /was still paused/.exec(serve.printed()) ?? undefined, 20)
+    expect(await isPaused()).toBe(false)
+
+    await die(join(builtChecks, 'lvs-checks'))
+    await until('the guard to end it', async () => ((await isPaused()) ? undefined : true), 20)
+  }, 90_000)
+
+  test('loses no result in a short soak', async () => {
+    const soaked = await soak({ checks: 500, perSecond: 25, interval: 8, lifeSeconds: 3 })
+    expect(soaked.problems).toEqual([])
+    expect(soaked.restarts).toBeGreaterThan(0)
+  }, 180_000)
+})

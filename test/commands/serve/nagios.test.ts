@@ -1,0 +1,40 @@
+import { mkdirSync } from 'node:fs'
+import { createServer, type Socket } from 'node:net'
+import { join } from 'node:path'
+import { describe, expect, test } from 'vitest'
+import { startServe } from '../../daemons/serve.ts'
+import { runBinary } from '../../support/binary.ts'
+import { until } from '../../support/host.ts'
+import { makeFolder } from '../../support/temporary.ts'
+
+describe('lvs-checks serve', () => {
+  test('reports a folder that cannot be made', async () => {
+    expect(await runBinary('lvs-checks', ['serve', '--folder', '/proc/lvs-checks'])).toMatchObject({
+      exitCode: 3,
+      stdout: expect.stringContaining("cannot use '/proc/lvs-checks'"),
+    })
+  })
+
+  test('registers again after a reload that leaves its connections open, as that of Naemon may', async () => {
+    using folder = makeFolder()
+    mkdirSync(join(folder.path, 'rw'))
+    const accept = (socket: Socket) =>
+      socket
+        .unref()
+        .on('error', () => undefined)
+        .write('OK\0')
+    // The queue of Naemon is as short.
+    const listen = () =>
+      createServer(accept)
+        .listen({ path: join(folder.path, 'rw/nagios.qh'), backlog: 3 })
+        .unref()
+    const first = listen()
+    await using serve = await startServe({ nagios: { folder: folder.path } })
+    first.close()
+    const second = listen()
+    await until('a new connection', () =>
+      serve.printed().split('working for').length >= 3 ? true : undefined,
+    )
+    second.close()
+  })
+})

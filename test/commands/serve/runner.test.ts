@@ -1,0 +1,70 @@
+import { existsSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { Worker } from 'node:worker_threads'
+import { expect, test } from 'vitest'
+import { Runner } from '../../../lib/commands/serve/runner/runner.ts'
+import { until } from '../../support/host.ts'
+import { makeFolder } from '../../support/temporary.ts'
+import { registry } from './bad-checks.ts'
+
+function makeRunner(most = 2) {
+  const lines: string[] = []
+  const note = (line: string) => void lines.push(line)
+  const file = new URL('./bad-checks.ts', import.meta.url)
+  const start = (options: object) => new Worker(file, { ...options, execArgv: [] })
+  const runner = new Runner(registry, { checks: most, threads: most }, start, { event: note, seldom: note })
+  const run = async (words: string) =>
+    (await runner.run({ name: 'bad', words: words.split(' '), signal: new AbortController().signal })).stdout
+  return { run, lines, runner }
+}
+
+test.concurrent('a check that computes for ever is UNKNOWN at its deadline, its program dies, and others go on', async () => {
+  using folder = makeFolder()
+  const { run, lines } = makeRunner()
+  const pidFile = join(folder.path, 'pid')
+  let hasEnded = false
+  const hanging = run(`--do hang=${pidFile} -t 6`).finally(() => {
+    hasEnded = true
+  })
+  const pid = await until(
+    'the program',
+    () => (existsSync(pidFile) && readFileSync(pidFile, 'utf8').trim()) || undefined,
+  )
+  expect(await run('--light')).toBe('BAD OK - done\n')
+  expect(hasEnded).toBe(false)
+  expect(await hanging).toBe('BAD UNKNOWN - bad did not finish within 6 s\n')
+  expect(lines).toEqual(['bad did not finish within 6 s: its thread was ended'])
+  await until('no process and no zombie', () => (existsSync(`/proc/${pid}`) ? undefined : true))
+})
+
+test.concurrent.each([
+  ['grow', /^BAD UNKNOWN - bad needed more than 640 MB of memory/],
+  ['throw', /^BAD UNKNOWN - internal error: SyntaxError/],
+])('a check that does %s costs only itself', async (what, expected) => {
+  const { run } = makeRunner(1)
+  expect(await run(`--do ${what} -t 25`)).toMatch(expected)
+  expect(await run('-t 25')).toBe('BAD OK - done\n')
+})
+
+test.concurrent('a slow pattern moves to a thread', async () => {
+  const { run, runner } = makeRunner()
+  expect(await run('--light --do match')).toContain('the pattern did not finish within')
+  expect(runner.threads.started).toBe(1)
+})
+
+test.concurrent('checks wait for their turn; those that lack the time then are UNKNOWN, never CRITICAL', async () => {
+  const { run, runner } = makeRunner(1)
+  const results = ['wait=3000', 'wait=1 -t 1', 'wait=5000 -t 6', 'wait=1 -t 20'].map(words =>
+    run(`--light --do ${words}`),
+  )
+  await until('three to wait', () => (runner.turns.waiting === 3 ? true : undefined))
+  expect(await Promise.all(results)).toEqual([
+    'BAD OK - done\n',
+    expect.stringMatching(
+      /^BAD UNKNOWN - bad did not finish within 1 s: it waited .* for other checks\nhint: Raise --max-checks/,
+    ),
+    expect.stringMatching(/^BAD UNKNOWN - bad did not finish within 6 s: it waited/),
+    'BAD OK - done\n',
+  ])
+  expect(runner.turns.running).toBe(0)
+})
