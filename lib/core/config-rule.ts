@@ -1,8 +1,8 @@
-import type { Rule } from './rule.ts'
+import type { Links, Rule } from './rule.ts'
 import type { Level } from './state.ts'
 
 /** A problem in keepalived.conf that a check can report. */
-export interface ConfigRule extends Pick<Rule, 'formerId'> {
+export interface ConfigRule extends Links, Pick<Rule, 'formerId' | 'clients'> {
   readonly state: Level
   /** When it is reported, as a clause. */
   readonly when: string

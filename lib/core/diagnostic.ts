@@ -1,3 +1,4 @@
+import type { Hint } from './action.ts'
 import type { Mark } from './mark.ts'
 
 /** A problem that a parser found in a text. The check that reports it decides its state. */
@@ -8,7 +9,7 @@ export interface Diagnostic {
   readonly text: string
   readonly mark?: Mark
   /** What to write or run. */
-  readonly hint?: string
+  readonly hint?: Hint
   /** Other places that belong to the problem, each with its part in it. */
   readonly related?: readonly { readonly mark: Mark; readonly text: string }[]
   /** Where its effect begins: diagnostics of later lines may be mere consequences. */

@@ -1,5 +1,8 @@
+import { type Action, actionsOf, type Hint } from './action.ts'
 import { judgeMetric, type Metric } from './metric.ts'
+import { type Phrase, say } from './phrase.ts'
 import { describeRange } from './range.ts'
+import type { Impact, Rule, Rules } from './rule.ts'
 import { type Level, type State, severity, worst } from './state.ts'
 
 /** A place in a text file; line and column count from 1. */
@@ -8,6 +11,26 @@ export interface Span {
   readonly line: number
   readonly column: number
 }
+
+/** Everything that a problem is about. Each list is complete, even if the sentence says "and 2 more". */
+export interface About {
+  /** The address that the check has asked, if the problem is not on the host of the check. */
+  readonly host?: string
+  readonly instances?: readonly string[]
+  readonly vips?: readonly string[]
+  /** As formatService() writes them. */
+  readonly services?: readonly string[]
+  /** Their addresses. */
+  readonly realServers?: readonly string[]
+  readonly interfaces?: readonly string[]
+  /** The names of tracked scripts, files and processes. */
+  readonly trackers?: readonly string[]
+}
+
+export const aboutLists = ['instances', 'vips', 'services', 'realServers', 'interfaces', 'trackers'] as const
+
+/** What was measured or found. */
+export type Values = Readonly<Record<string, string | number | boolean | undefined>>
 
 /**
  * One node of the result tree. All output comes from this tree: first line, long output, perfdata, JSON and exit code.
@@ -19,7 +42,7 @@ export interface Finding {
   readonly kind: 'statement' | 'group'
   readonly state: State
   /** One sentence, subject first, no full stop. The text of a group must be true for any state of its children. */
-  readonly text: string
+  readonly text: Phrase
   /** The id of the rule (`no-reply`), for `--state`, the docs and the JSON. */
   readonly rule?: string
   /** Which kind of problem it is, if its rule has several: `passwords-differ` for `log-errors`. */
@@ -29,8 +52,11 @@ export interface Finding {
   readonly advice?: true
   /** `--state` has changed the state; the sentence still describes the problem. */
   readonly restated?: true
-  /** One or two things to do, each a sentence that may end with a command. Shown for problems and advice. */
-  readonly hint?: string
+  readonly about?: About
+  readonly clients?: Impact
+  readonly values?: Values
+  /** One or two things to do. Shown for problems and advice. */
+  readonly actions?: readonly Action[]
   /** More lines, shown with -v. */
   readonly details: readonly string[]
   readonly metrics: readonly Metric[]
@@ -38,30 +64,76 @@ export interface Finding {
 }
 
 /** The optional parts of a statement. */
-export type Extras = Partial<
-  Pick<Finding, 'rule' | 'variant' | 'span' | 'hint' | 'details' | 'metrics' | 'children'>
->
+export type Extras = Partial<Pick<Finding, 'span' | 'details' | 'metrics' | 'children'>> & {
+  readonly actions?: Hint
+}
 
-/** Makes a statement. */
-export function state(level: Level, text: string, extras: Extras = {}): Finding {
+/** Only until all judges use report(). */
+type Legacy = Partial<Pick<Finding, 'rule' | 'variant'>> & { readonly hint?: Hint }
+
+/** Makes a statement without a rule. */
+export function state(
+  level: Level,
+  text: Phrase,
+  { hint, actions = hint, ...extras }: Extras & Legacy = {},
+): Finding {
   const verdict = level === 'advice' ? ({ state: 'OK', advice: true } as const) : { state: level }
-  return { kind: 'statement', ...verdict, text, details: [], metrics: [], children: [], ...extras }
+  const todo = actions === undefined ? {} : { actions: actionsOf(actions) }
+  return { kind: 'statement', ...verdict, text, details: [], metrics: [], children: [], ...extras, ...todo }
+}
+
+/** The facts of a problem. Only a rule with thresholds or an option lets the judge choose the state. */
+export type ProblemFacts<R extends Rule = Rule> = Extras &
+  Pick<Finding, 'variant' | 'about' | 'clients' | 'values'> & {
+    readonly case?: R extends { cases?: infer Cases } ? keyof Cases & string : never
+    readonly state?: R extends { state: 'range' } | { stateOption: string } ? Level : never
+    /** Its thresholds decide the state, as in measure(). */
+    readonly metric?: R extends { state: 'range' } ? Metric : never
+  }
+
+export type Reporter<Table extends Rules> = <Id extends keyof Table & string>(
+  rule: Id,
+  text: Phrase,
+  facts?: ProblemFacts<Table[Id]>,
+) => Finding
+
+/** Returns the function that reports the rules of a table, each in the state that the table gives it. */
+export function makeReporter<Table extends Rules>(table: Table): Reporter<Table> {
+  return (
+    rule,
+    text,
+    { case: name, state: chosen, metric, variant, about = {}, clients, values = {}, ...extras } = {},
+  ) => {
+    const { state: usual, cases, clients: expected = 'nothing yet' } = table[rule] as Rule
+    const level = chosen ?? (name === undefined ? undefined : cases?.[name]) ?? usual
+    const made =
+      metric === undefined
+        ? state(level === 'range' ? 'WARNING' : level, text, extras)
+        : measure(text, metric, extras)
+    const impact =
+      made.state === 'UNKNOWN' ? 'unknown' : made.state === 'OK' ? 'nothing yet' : (clients ?? expected)
+    return { actions: [], ...made, rule, variant, about, clients: impact, values }
+  }
 }
 
 /**
- * Reports a fact that the check could not read.
+ * Only until all judges use report().
  * @param subject comes before the reason: `the load is unknown`
  */
 export function reportUnknown(
   rule: string,
-  { text, hint }: Pick<Finding, 'text' | 'hint'>,
+  { text, hint }: { readonly text: string; readonly hint?: Hint },
   subject?: string,
 ): Finding {
   return state('UNKNOWN', subject === undefined ? text : `${subject}: ${text}`, { rule, hint })
 }
 
 /** Makes a group. The first line shows `text` if all children are OK. */
-export function group(text: string, children: readonly Finding[], extras: Extras = {}): Finding {
+export function group(
+  text: Phrase,
+  children: readonly Finding[],
+  extras: Omit<Extras, 'actions'> = {},
+): Finding {
   return {
     kind: 'group',
     state: worst(children.map(child => child.state)),
@@ -77,11 +149,11 @@ export function group(text: string, children: readonly Finding[], extras: Extras
  * Makes a statement whose state follows from a metric. One call for state and perfdata: no threshold is judged without
  * being plotted. If the value is out of range, the text ends with the expected one.
  */
-export function measure(text: string, metric: Metric, extras: Extras = {}): Finding {
+export function measure(text: Phrase, metric: Metric, extras: Extras & Legacy = {}): Finding {
   const verdict = judgeMetric(metric)
   const broken = verdict === 'CRITICAL' ? metric.critical : verdict === 'WARNING' ? metric.warning : undefined
   const expected = broken === undefined ? '' : `, expected ${describeRange(broken, metric.unit)}`
-  return state(verdict, text + expected, { ...extras, metrics: [metric, ...(extras.metrics ?? [])] })
+  return state(verdict, say`${text}${expected}`, { ...extras, metrics: [metric, ...(extras.metrics ?? [])] })
 }
 
 /** All metrics of a tree, in its order. */
@@ -143,6 +215,16 @@ export function joinAlike(
   const groups = Map.groupBy(findings, each => (each.state === 'OK' ? undefined : keyOf(each)) ?? each)
   return [...groups.values()].flatMap(([first, ...others]) => {
     if (first === undefined || others.length === 0) return first ?? []
-    return withEffects({ ...first, text: `${first.text} (and ${more(others.length)})` }, others)
+    const text = say`${first.text} (and ${more(others.length)})`
+    return withEffects(
+      { ...first, text, about: joinAbout([first, ...others].map(each => each.about)) },
+      others,
+    )
   })
+}
+
+/** Everything that some problems are about. */
+export function joinAbout(all: readonly (About | undefined)[]): About {
+  const lists = aboutLists.map(key => [key, [...new Set(all.flatMap(each => each?.[key] ?? []))]] as const)
+  return { host: all[0]?.host, ...Object.fromEntries(lists.filter(([, list]) => list.length > 0)) }
 }

@@ -1,5 +1,7 @@
-import { type Finding, metricsOf, statementsOf, worstFirst } from './finding.ts'
+import { spellAction, spellHint } from './action.ts'
+import { aboutLists, type Finding, metricsOf, statementsOf, worstFirst } from './finding.ts'
 import { formatMetric } from './metric.ts'
+import { spell } from './phrase.ts'
 import { exitCodes, type State } from './state.ts'
 import { clean, count, shorten } from './text.ts'
 
@@ -61,7 +63,7 @@ export function renderJson(
     exitCode: exitCodes[finding.state],
     text: renderSentence(finding),
     perfdata: metricsOf(finding).map(formatMetric),
-    finding,
+    finding: publish(finding),
     facts,
   }
   const tryWith = (shown: object) => {
@@ -73,24 +75,48 @@ export function renderJson(
   for (let most = 256; text === undefined; most = Math.floor(most * 0.75)) {
     const perfdata = fitting(result.perfdata, most * 400)
     const parts = [...omitted, ...(perfdata.length < result.perfdata.length ? ['perfdata'] : []), 'finding']
-    text = tryWith({ perfdata, finding: prune(finding, { left: most }), facts: undefined, omitted: parts })
+    text = tryWith({
+      perfdata,
+      finding: prune(finding, { left: most }, most),
+      facts: undefined,
+      omitted: parts,
+    })
   }
   return text
 }
 
-/** The worst findings of a tree, without details and metrics. */
-function prune(finding: Finding, room: { left: number }): Finding {
-  const { text, hint, span } = finding
-  const children = worstFirst(finding.children).flatMap(child => (room.left-- > 0 ? prune(child, room) : []))
+/** A finding as `--output json` shows it: with its facts, and with the sentences that are made from them. */
+export interface PublishedFinding extends Omit<Finding, 'text' | 'children'> {
+  readonly text: string
+  readonly hint?: string
+  readonly children: readonly PublishedFinding[]
+}
+
+export function publish(
+  finding: Finding,
+  children = finding.children.map(each => publish(each)),
+): PublishedFinding {
+  return { ...finding, text: spell(finding.text), hint: spellHint(finding.actions), children }
+}
+
+/** The worst findings of a tree, without details and metrics. @param longest of its lists */
+function prune(finding: Finding, room: { left: number }, longest: number): PublishedFinding {
+  const children = worstFirst(finding.children).flatMap(child =>
+    room.left-- > 0 ? prune(child, room, longest) : [],
+  )
+  const { text, hint = '', span, about, ...others } = publish(finding, children)
+  const lists = aboutLists.map(key => [key, about?.[key]?.slice(0, longest)])
   return {
-    ...finding,
+    ...others,
     text: shorten(text, lineLimit),
     // Half a command must not be pasted.
-    hint: hint !== undefined && hint.length <= lineLimit ? hint : undefined,
+    ...(hint.length > lineLimit ? { actions: [] } : { hint: hint || undefined }),
     span: span && { ...span, file: shorten(span.file, lineLimit) },
+    // At the end, even long names and values must go.
+    about: about && longest > 0 ? { ...about, ...Object.fromEntries(lists) } : undefined,
+    values: longest > 0 ? others.values : undefined,
     details: [],
     metrics: [],
-    children,
   }
 }
 
@@ -124,7 +150,7 @@ function renderSentence(finding: Finding): string {
 
 /** `keepalived.conf:5:1: ` before a text about that place. */
 export function placed({ span, text }: Finding): string {
-  return span === undefined ? text : `${span.file}:${span.line}:${span.column}: ${text}`
+  return (span === undefined ? '' : `${span.file}:${span.line}:${span.column}: `) + spell(text)
 }
 
 /**
@@ -144,7 +170,7 @@ function* renderNode(finding: Finding, depth: number, style: Style, isEvidence =
 
 function* renderBelow(finding: Finding, depth: number, style: Style, isEvidence = false): Generator<string> {
   if (finding.state !== 'OK' || finding.advice === true) {
-    for (const hint of splitHint(finding.hint)) yield `${indent(depth)}hint: ${clean(hint)}`
+    for (const action of finding.actions ?? []) yield `${indent(depth)}hint: ${clean(spellAction(action))}`
     if (finding.rule !== undefined && !isEvidence)
       yield `${indent(depth)}more: lvs-checks explain ${clean(finding.rule)}`
   }
@@ -153,11 +179,6 @@ function* renderBelow(finding: Finding, depth: number, style: Style, isEvidence 
   }
   const below = isEvidence || finding.kind === 'statement'
   for (const child of worstFirst(finding.children)) yield* renderNode(child, depth, style, below)
-}
-
-/** Splits a hint into sentences without full stops: a command at the end of a line can be pasted. */
-export function splitHint(hint: string | undefined): readonly string[] {
-  return hint === undefined ? [] : hint.split(/\. (?=[A-Z])/)
 }
 
 function indent(depth: number): string {

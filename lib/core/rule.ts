@@ -1,10 +1,32 @@
+import type { Part } from './part.ts'
 import type { SourceId } from './permissions.ts'
 import type { Level } from './state.ts'
 
+/** What a problem means for the clients of the services that it is about. */
+export type Impact = 'all fail' | 'some fail' | 'slow' | 'nothing yet' | 'unknown'
+
+/** Where a problem lies among the things that depend on each other. Without this, it lies on whatever it is about. */
+export interface Links {
+  /** It is a symptom: it shows that this part fails, but not why. Problems of the part and its dependencies explain it. */
+  readonly shows?: Part
+  /** The parts that fail because of it; by default the one that it shows. An empty list: it cannot explain a symptom. */
+  readonly breaks?: readonly Part[]
+  /** Problems that it explains although no dependency shows that, each as `RULE` or `RULE:VARIANT`. */
+  readonly explains?: readonly string[]
+}
+
 /** A problem that a check can report. Its id is stable: `--state`, the docs and the JSON use it. */
-export interface Rule {
-  /** Its default state; `range` if thresholds decide. */
+export interface Rule extends Links {
+  /** Its usual state; `range` if thresholds decide. */
   readonly state: Level | 'range'
+  /** Its other states, each for a named case such as `'on a standby'`. */
+  readonly cases?: Readonly<Record<string, Level>>
+  /** The option that sets its state, such as `-M`. */
+  readonly stateOption?: string
+  /** Unless a finding knows better. Default: `nothing yet`. */
+  readonly clients?: Impact
+  /** These replace the links of the rule. */
+  readonly variants?: Readonly<Record<string, Links>>
   /** When the check reports it, as a clause: `no packet was answered`. */
   readonly when: string
   /** Why it matters although keepalived itself does not report it, as a sentence for the docs. */

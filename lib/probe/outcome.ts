@@ -1,3 +1,4 @@
+import type { Hint } from '../core/action.ts'
 import type { ConnectionFacts } from './net/connection-facts.ts'
 
 /**
@@ -38,7 +39,7 @@ export interface Failure {
   /** What happened, without the subject: `connection refused`, `no answer within 10 s`. */
   readonly text: string
   /** What to do, with the exact command. */
-  readonly hint?: string
+  readonly hint?: Hint
   /** The connection, if the failure came after it was open. */
   readonly connection?: ConnectionFacts
   /** If this host has not sent any packet: the error of the system, such as `EINVAL`. */
@@ -51,12 +52,7 @@ export function success<T>(value: T): Outcome<T> {
   return { ok: true, value }
 }
 
-export function failure(
-  kind: FailureKind,
-  text: string,
-  hint?: string,
-  connection?: ConnectionFacts,
-): Failure {
+export function failure(kind: FailureKind, text: string, hint?: Hint, connection?: ConnectionFacts): Failure {
   return {
     ok: false,
     kind,

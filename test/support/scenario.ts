@@ -1,8 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, test } from 'vitest'
-import { type Finding, levelOf, metricsOf, statementsOf, worstFirst } from '../../lib/core/finding.ts'
-import { splitHint } from '../../lib/core/render.ts'
+import { spellAction } from '../../lib/core/action.ts'
+import { levelOf, metricsOf, statementsOf, worstFirst } from '../../lib/core/finding.ts'
+import type { PublishedFinding } from '../../lib/core/render.ts'
 import type { State } from '../../lib/core/state.ts'
 import type { Probes } from '../../lib/probe/probes.ts'
 import type { Check } from '../../lib/runtime/check.ts'
@@ -63,15 +64,15 @@ export function testScenarios(check: Check, folder: string, scenarios: Scenarios
           argv,
           facts: JSON.parse(JSON.stringify(facts, rename).replace(/"(eth\d|tunl0)":/g, '"$1$(id)":')),
         })
-        for (const hint of remarksOf(finding).flatMap(each => splitHint(each.hint)))
+        for (const hint of remarksOf(finding).flatMap(each => hintsOf(each)))
           if (hint.replace(/'[^']*'/g, '').includes('$(id)')) unquoted.add(hint)
       }
       expect([...unquoted]).toEqual([])
     })
 
-    test('the wording is that of wording.txt, the labels are those of perfdata.txt, and every rule has a scenario', async () => {
+    test('the results are those of wording.txt and perfdata.txt, and every rule has a scenario', async () => {
       const entries: string[] = []
-      const findings: Finding[] = []
+      const findings: PublishedFinding[] = []
       const silent = new Set(Object.keys(check.rules))
       for (const [title, scenario] of Object.entries(scenarios)) {
         const finding = await judge(check, scenario)
@@ -107,7 +108,7 @@ export function savedScenarios({ name }: Check): Scenarios {
 export async function judge(
   check: Check,
   { argv = [], facts, probes = deafProbes }: Omit<Scenario, 'state'>,
-): Promise<Finding> {
+): Promise<PublishedFinding> {
   const modes = check.modes.map(mode =>
     facts === undefined ? mode : { ...mode, validate: undefined, gather: () => Promise.resolve(facts) },
   ) as unknown as Check['modes']
@@ -120,22 +121,36 @@ export async function judge(
   return JSON.parse(result.stdout).finding
 }
 
-function remarksOf(finding: Finding): Finding[] {
-  return worstFirst(statementsOf(finding)).filter(each => levelOf(each) !== 'OK')
+function remarksOf(finding: PublishedFinding): PublishedFinding[] {
+  return worstFirst(statementsOf(finding)).filter(each => levelOf(each) !== 'OK') as PublishedFinding[]
 }
 
 /** The findings of rules whose state is OK: they are not problems. */
-function notesOf({ rules }: Check, finding: Finding): Finding[] {
-  return statementsOf(finding).filter(({ state, rule = '' }) => state === 'OK' && rules[rule]?.state === 'OK')
+function notesOf({ rules }: Check, finding: PublishedFinding): PublishedFinding[] {
+  return statementsOf(finding).filter(
+    ({ state, rule = '' }) => state === 'OK' && rules[rule]?.state === 'OK',
+  ) as PublishedFinding[]
 }
 
-function describeFinding(finding: Finding): string[] {
-  const { rule, span, text, hint } = finding
+function describeFinding(finding: PublishedFinding): string[] {
+  const { rule, span, text } = finding
   const level = levelOf(finding)
   const place = span === undefined ? '' : `${span.file}:${span.line}:${span.column}: `
   return [
-    rule === undefined ? level : `${level} ${rule}`,
+    rule === undefined ? level : `${level} ${rule} | ${describeFacts(finding)}`,
     `  ${place}${text}`,
-    ...(level === 'OK' ? [] : splitHint(hint).map(each => `  hint: ${each}`)),
+    ...(level === 'OK' ? [] : hintsOf(finding).map(each => `  hint: ${each}`)),
   ]
+}
+
+function hintsOf({ actions = [] }: PublishedFinding): string[] {
+  return actions.map(spellAction)
+}
+
+/** What it means for clients, what it is about, its values, and the kinds of its actions. */
+function describeFacts({ clients, about = {}, values = {}, actions = [] }: PublishedFinding): string {
+  const list = (all: object) =>
+    Object.entries(all).map(([key, value]) => `${key}=${String(value).slice(0, 200)}`)
+  const todo = actions.map(({ kind, isElsewhere }) => (isElsewhere ? `${kind} elsewhere` : kind))
+  return [[clients], list(about), list(values), todo].map(each => each.join(' ') || '-').join(' | ')
 }

@@ -1,6 +1,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { expect, vi } from 'vitest'
-import type { Finding } from '../../lib/core/finding.ts'
+import type { PublishedFinding } from '../../lib/core/render.ts'
 import type { State } from '../../lib/core/state.ts'
 import type { RunOptions } from './binary.ts'
 import type { Host } from './host.ts'
@@ -42,10 +42,10 @@ export function expectProblem(
   { problems, stdout }: Verdict,
   rule: string,
   ...names: readonly string[]
-): Finding {
+): PublishedFinding {
   const found = problems.find(each => each.rule === rule && names.every(name => each.text.includes(name)))
   expect(found, `no problem ${rule} that names ${names.join(', ')}\n${stdout}`).toBeDefined()
-  return found as Finding
+  return found as PublishedFinding
 }
 
 /** Options of check_vip_conflict: both VIPs. */

@@ -1,4 +1,4 @@
-import { type Finding, statementsOf, worstFirst } from '../../lib/core/finding.ts'
+import { type PublishedFinding, statementsOf, worstFirst } from '../../lib/core/finding.ts'
 import type { State } from '../../lib/core/state.ts'
 import type { RunOptions } from './binary.ts'
 import type { Host } from './host.ts'
@@ -10,12 +10,12 @@ export interface Verdict {
   /** The sentence of the first line. */
   readonly text: string
   /** Everything that is not OK, worst first. */
-  readonly problems: readonly Finding[]
+  readonly problems: readonly PublishedFinding[]
   /** Their rules, each once. */
   readonly rules: readonly string[]
   /** The command and its whole output, for the message of a failed test. */
   readonly stdout: string
-  readonly finding: Finding
+  readonly finding: PublishedFinding
   readonly facts: unknown
 }
 
@@ -43,14 +43,14 @@ export async function ask(
 }
 
 /** Everything that is wrong, worst first. */
-export function problemsOf(finding: Finding): Finding[] {
+export function problemsOf(finding: PublishedFinding): PublishedFinding[] {
   return worstFirst(statementsOf(finding)).filter(({ state }) => state !== 'OK')
 }
 
 interface Result {
   readonly state: State
   readonly text: string
-  readonly finding: Finding
+  readonly finding: PublishedFinding
   readonly facts: unknown
 }
 

@@ -1,6 +1,6 @@
 import { pingFails, serviceFails } from '../../checks/symptoms.ts'
 import { hostRules } from '../../checks/vip-ping/rules.ts'
-import { splitHint } from '../../core/render.ts'
+import { actionsOf } from '../../core/action.ts'
 import { joinWords } from '../../core/text.ts'
 import type { Incident } from '../diagnose/incidents.ts'
 import type { Scene } from '../diagnose/link-causes.ts'
@@ -45,7 +45,7 @@ export function listSteps(incident: Incident, scene: Scene): Step[] {
     isAboutItsHost(cause, scene) && cause.peer === undefined && cause.place !== 'monitoring host'
       ? ` on ${joinWords(hosts, 3)}`
       : ''
-  return splitHint(cause.hint ?? adviseSilent(cause, scene)).map((sentence, at) => {
+  return actionsOf(cause.hint ?? adviseSilent(cause, scene)).map(({ text: sentence }, at) => {
     if (at > 0)
       return { label: sentence.startsWith('Or ') ? 'or' : 'also', text: sentence.replace(/^Run: |^Or /, '') }
     const namesPlace = /^(?:On|From|Run on) /.test(sentence)

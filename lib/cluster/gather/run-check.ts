@@ -1,5 +1,7 @@
+import { spellHint } from '../../core/action.ts'
 import { parseAddress } from '../../core/address.ts'
 import { type Finding, metricsOf, statementsOf, worstFirst } from '../../core/finding.ts'
+import { spell } from '../../core/phrase.ts'
 import { placed } from '../../core/render.ts'
 import { quote, shorten } from '../../core/text.ts'
 import { type Deadline, remaining } from '../../probe/deadline.ts'
@@ -97,7 +99,7 @@ function unwrapCertificate(finding: Finding): Finding {
     ...finding,
     rule: first.rule,
     variant: undefined,
-    hint: first.hint,
+    actions: first.actions,
     text: (isEverywhere ? first : finding).text,
   }
 }
@@ -110,7 +112,8 @@ function reasonsOf(finding: Finding): Finding[] {
 }
 
 function toProblem(finding: Finding): Problem {
-  const { rule = 'not-checked', variant, state, hint } = finding
+  const { rule = 'not-checked', variant, state } = finding
+  const hint = spellHint(finding.actions)
   return {
     rule,
     variant,
@@ -126,7 +129,7 @@ function toProblem(finding: Finding): Problem {
 function textsOf({ text, state, children }: Finding): string[] {
   const isPart = (child: Finding) =>
     child.state !== 'OK' && (child.state !== 'UNKNOWN' || state === 'UNKNOWN')
-  return [text, ...children.filter(isPart).flatMap(textsOf)]
+  return [spell(text), ...children.filter(isPart).flatMap(textsOf)]
 }
 
 const mention =

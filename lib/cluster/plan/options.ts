@@ -1,0 +1,26 @@
+import { many, single, type Values } from '../../runtime/cli/option.ts'
+import { configId, file, text } from '../../runtime/cli/option-types.ts'
+
+/** The options that name the directors of a cluster. */
+export const directorsOptions = {
+  config: many(file, {
+    help: "A director's keepalived.conf, or a copy of it. Use NAME=FILE to name the director. --config itself can be omitted.",
+    section: 'Cluster',
+    main: true,
+  }),
+  'config-id': many(configId, {
+    help: 'Value of @ID lines in keepalived.conf, as for keepalived -i: one for each file, in the same order.',
+    section: 'Cluster',
+  }),
+  site: single(file, {
+    help: 'YAML file with names, addresses, URLs and thresholds. Run lvs-checks docs site-file for an example.',
+    section: 'Cluster',
+    main: true,
+  }),
+  cluster: single(text('NAME', 'shop'), {
+    help: 'Name of the cluster. Default: that in the site file, or lvs.',
+    section: 'Cluster',
+  }),
+} as const
+
+export type DirectorsOptions = Values<typeof directorsOptions>
