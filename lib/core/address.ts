@@ -82,3 +82,8 @@ function longestZeroRun(groups: readonly number[]): { from: number; length: numb
   }
   return best
 }
+
+/** The family of a valid address, also of one with a prefix length. */
+export function familyOf(address: string): 4 | 6 {
+  return address.includes(':') ? 6 : 4
+}

@@ -48,9 +48,9 @@ export function quote(text: string, max = 80): string {
 }
 
 /** `1 packet`, `5 packets`, `no packets`. */
-export function count(number: number, noun: string, plural = `${noun}s`): string {
-  if (number === 0) return `no ${plural}`
-  return number === 1 ? `1 ${noun}` : `${number} ${plural}`
+export function count(number: number, noun: string, nouns = `${noun}s`): string {
+  if (number === 0) return `no ${nouns}`
+  return number === 1 ? `1 ${noun}` : `${number} ${nouns}`
 }
 
 /** `a, b, c, d, e and 7 more` */
@@ -63,4 +63,14 @@ export function listSome(items: readonly string[], most = 5): string {
 export function joinWords(words: readonly string[], most = 5): string {
   if (words.length < 2 || words.length > most + 1) return listSome(words, most)
   return `${words.slice(0, -1).join(', ')} and ${words.at(-1)}`
+}
+
+/** The word that agrees with a number: `it` or `them`. */
+export function plural(number: number, one: string, several: string): string {
+  return number === 1 ? one : several
+}
+
+/** `192.0.2.10 is`, `192.0.2.10 and 192.0.2.11 are` */
+export function withVerb(names: readonly string[], one = 'is', several = 'are', most = 5): string {
+  return `${joinWords(names, most)} ${plural(names.length, one, several)}`
 }
