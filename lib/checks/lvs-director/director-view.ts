@@ -3,7 +3,7 @@ import { type Finding, state } from '../../core/finding.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import type { Trouble } from '../../parsers/log/event.ts'
 import type { Keepalived } from '../../probe/host/keepalived.ts'
-import { judgeLoaded, type Loaded } from './daemon/judge/loaded.ts'
+import { findLoaded, type Loaded } from './daemon/config-loaded.ts'
 import { findStartTime } from './daemon/start-time.ts'
 import type {
   ExpectedFacts,
@@ -19,7 +19,7 @@ import { failedScriptsOf, locateVips, type Role, roleOf, type VipPlace } from '.
 import type { LastRole } from './words.ts'
 
 /** The facts, and what several rules conclude from them. */
-export interface Scene {
+export interface DirectorView {
   readonly facts: LocalFacts
   readonly options: DirectorOptions
   readonly expected: ExpectedFacts | undefined
@@ -32,11 +32,11 @@ export interface Scene {
   readonly started: number | undefined
   readonly loaded: Loaded
   readonly network: NetworkFacts | undefined
-  readonly instances: readonly InstanceScene[]
+  readonly instances: readonly InstanceView[]
   readonly log: LogFacts | undefined
 }
 
-export interface InstanceScene {
+export interface InstanceView {
   readonly expected: ExpectedInstance
   readonly places: readonly VipPlace[]
   readonly role: Role
@@ -51,7 +51,7 @@ export interface InstanceScene {
   readonly lastRole: LastRole | undefined
 }
 
-export function setScene(facts: LocalFacts, options: DirectorOptions): Scene {
+export function viewDirector(facts: LocalFacts, options: DirectorOptions): DirectorView {
   const expected = facts.expected.ok ? facts.expected.value : undefined
   const keepalived = facts.keepalived.ok ? facts.keepalived.value.running : undefined
   const network = facts.network.ok ? facts.network.value : undefined
@@ -65,7 +65,7 @@ export function setScene(facts: LocalFacts, options: DirectorOptions): Scene {
     absent: facts.keepalived.ok && keepalived === undefined,
     age: started === undefined ? undefined : (facts.now - started) / 1000,
     started,
-    loaded: judgeLoaded(facts, options['loaded-within'] ?? usual.loadedWithin),
+    loaded: findLoaded(facts, options['loaded-within'] ?? usual.loadedWithin),
     network,
     instances: (expected?.instances ?? []).map(instance => {
       const places = network === undefined ? [] : locateVips(instance, network.holdings)
@@ -126,12 +126,12 @@ function findLastRole({ now, keepalived }: LocalFacts, log: InstanceLog | undefi
 }
 
 /** The kernel has no IPVS, although virtual servers are configured. */
-export function isWithoutModule({ facts, expected }: Scene): boolean {
+export function isWithoutModule({ facts, expected }: DirectorView): boolean {
   return facts.ipvs?.ok === true && facts.ipvs.value.noModule && (expected?.virtualServers ?? 0) > 0
 }
 
 /** The hint that leads to the network namespace of IPVS. */
-export function hintToEnter({ expected, keepalived }: Scene): string {
+export function hintToEnter({ expected, keepalived }: DirectorView): string {
   const name = expected?.ipvsNamespace ?? expected?.netNamespace ?? keepalived?.arguments.namespace
   const enter =
     name === undefined
@@ -147,9 +147,9 @@ const startUp = 10
  * Softens a difference between the configuration and this host. While keepalived starts, it is not a problem. If
  * keepalived may not have loaded the configuration yet, the difference may be the latest change: WARNING is enough.
  */
-export function soften(scene: Scene, finding: Finding): Finding {
-  const { age, loaded, expected, facts } = scene
-  if (finding.state === 'OK' || scene.keepalived === undefined) return finding
+export function soften(view: DirectorView, finding: Finding): Finding {
+  const { age, loaded, expected, facts } = view
+  if (finding.state === 'OK' || view.keepalived === undefined) return finding
   if (age !== undefined && age < startUp) {
     return state('OK', `${finding.text}, but keepalived was started only ${describeAge(age)} ago`)
   }

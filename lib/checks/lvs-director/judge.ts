@@ -4,7 +4,7 @@ import { count } from '../../core/text.ts'
 import { describeConfig, judgeConfig } from './daemon/judge/config.ts'
 import { judgeProcesses } from './daemon/judge/processes.ts'
 import { judgeRivals } from './daemon/judge/second-keepalived.ts'
-import { hintToEnter, isWithoutModule, type Scene, setScene } from './director-view.ts'
+import { type DirectorView, hintToEnter, isWithoutModule, viewDirector } from './director-view.ts'
 import type { DirectorFacts, LocalFacts } from './facts.ts'
 import { judgeRemote } from './from-outside/judge.ts'
 import { judgeKernelSettings } from './ipvs/judge/kernel-settings.ts'
@@ -27,31 +27,31 @@ export function judgeDirector(facts: DirectorFacts, options: DirectorOptions): F
 }
 
 function judgeLocal(facts: LocalFacts, options: DirectorOptions): Finding {
-  const scene = setScene(facts, options)
-  const processes = judgeProcesses(scene)
-  const instances = [...judgeOtherMasters(scene), ...judgeScripts(scene), ...judgeInstances(scene)]
+  const view = viewDirector(facts, options)
+  const processes = judgeProcesses(view)
+  const instances = [...judgeOtherMasters(view), ...judgeScripts(view), ...judgeInstances(view)]
   const ipvs = [
-    ...judgeIpvs(scene),
-    ...judgePacketFilter(scene),
-    ...judgeKernelSettings(scene),
-    ...judgePath(scene),
+    ...judgeIpvs(view),
+    ...judgePacketFilter(view),
+    ...judgeKernelSettings(view),
+    ...judgePath(view),
   ]
   // Without its module keepalived ends, so this is the cause.
-  const own = isWithoutModule(scene)
+  const own = isWithoutModule(view)
     ? [...ipvs, ...processes, ...instances]
     : [...processes, ...instances, ...ipvs]
-  const rivals = judgeRivals(scene)
-  const others = [...own, ...judgeConfig(scene), ...judgeLog(scene, [...rivals, ...own])]
+  const rivals = judgeRivals(view)
+  const others = [...own, ...judgeConfig(view), ...judgeLog(view, [...rivals, ...own])]
   const findings = joinEffects([...rivals, ...others])
-  const details = [...describeConfig(scene), ...describeScripts(scene), ...describeSettings(scene)]
-  return group(summarize(scene), findings, { metrics: metricsOf(scene), details })
+  const details = [...describeConfig(view), ...describeScripts(view), ...describeSettings(view)]
+  return group(summarize(view), findings, { metrics: metricsOf(view), details })
 }
 
 const shownInstances = 6
 
 /** `VI_1 MASTER, VI_2 BACKUP, keepalived is running, 3 virtual servers`: true whatever the problems are. */
-function summarize(scene: Scene): string {
-  const { instances, absent, keepalived, network, facts } = scene
+function summarize(view: DirectorView): string {
+  const { instances, absent, keepalived, network, facts } = view
   const roles = network === undefined || absent ? [] : instances.map(summarizeInstance)
   const shown = roles.length <= shownInstances ? roles : summarizeRoles(instances.map(({ role }) => role))
   if (facts.keepalived.ok) shown.push(`keepalived is ${keepalived === undefined ? 'not ' : ''}running`)
@@ -68,8 +68,8 @@ function summarizeRoles(roles: readonly string[]): string[] {
   })
 }
 
-function metricsOf(scene: Scene): Metric[] {
-  const { instances, network, expected } = scene
+function metricsOf(view: DirectorView): Metric[] {
+  const { instances, network, expected } = view
   const places = instances.flatMap(each => each.places)
   const vips: Metric[] =
     network === undefined || expected === undefined
@@ -78,12 +78,12 @@ function metricsOf(scene: Scene): Metric[] {
           { label: 'vips', value: places.length, unit: '', min: 0 },
           { label: 'vips_bound', value: holdingsOf(places).length, unit: '', min: 0, max: places.length },
         ]
-  return [...vips, ...trafficMetrics(scene), ...errorsMetric(scene)]
+  return [...vips, ...trafficMetrics(view), ...errorsMetric(view)]
 }
 
-function describeSettings(scene: Scene): string[] {
-  if (scene.facts.settings.elsewhere !== true) return []
+function describeSettings(view: DirectorView): string[] {
+  if (view.facts.settings.elsewhere !== true) return []
   return [
-    `kernel settings and connection tracking were not checked: IPVS is in another network namespace. ${hintToEnter(scene)}`,
+    `kernel settings and connection tracking were not checked: IPVS is in another network namespace. ${hintToEnter(view)}`,
   ]
 }

@@ -1,7 +1,18 @@
+import { makeReporter } from '../../../core/finding.ts'
 import type { Rules } from '../../../core/rule.ts'
 
 /** Where packets stop between the interface of a director and a real server. */
 export const pathRules = {
+  'interface-without-ipv6': {
+    state: 'CRITICAL',
+    when: 'an interface that needs IPv6 VIPs has no IPv6: it is switched off, or the MTU is below 1280',
+    reads: ['ip address', 'keepalived.conf', 'sysctls'],
+  },
+  'vip-misplaced': {
+    state: 'CRITICAL',
+    when: 'an IPv6 VIP is on another interface than its network, so clients do not find it',
+    reads: ['ip address', 'keepalived.conf'],
+  },
   'clients-unanswered': {
     state: 'CRITICAL',
     when: 'clients get no answer from a real server although others answer, or from a whole virtual server',
@@ -89,3 +100,5 @@ export const pathRules = {
     reads: ['ip address', 'ip route get', 'ip neighbour', 'arping'],
   },
 } as const satisfies Rules
+
+export const report = makeReporter(pathRules)

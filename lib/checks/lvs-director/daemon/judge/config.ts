@@ -1,10 +1,10 @@
 import { describeAge } from '../../../../core/days.ts'
 import { type Finding, reportUnknown, state } from '../../../../core/finding.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
-import type { Scene } from '../../director-view.ts'
+import type { DirectorView } from '../../director-view.ts'
 
 /** Whether keepalived.conf can be read, contains anything, and is loaded. */
-export function judgeConfig({ facts, expected, loaded, age }: Scene): Finding[] {
+export function judgeConfig({ facts, expected, loaded, age }: DirectorView): Finding[] {
   if (facts.otherConfig !== undefined) {
     const text = `keepalived runs with ${facts.otherConfig}, not with ${facts.config}`
     const hint = `If this is right, run the checks with --config ${quoteWord(facts.otherConfig)}. If not, correct the options of its service: systemctl cat keepalived`
@@ -29,7 +29,7 @@ export function judgeConfig({ facts, expected, loaded, age }: Scene): Finding[] 
 }
 
 /** A line for -v. */
-export function describeConfig({ facts, expected, loaded, keepalived }: Scene): string[] {
+export function describeConfig({ facts, expected, loaded, keepalived }: DirectorView): string[] {
   const newest = expected?.newest
   if (newest === undefined || keepalived === undefined) return []
   const words = {

@@ -3,37 +3,37 @@ import { type Finding, reportUnknown, state } from '../../../../core/finding.ts'
 import { count, joinWords } from '../../../../core/text.ts'
 import { isStopped } from '../../../../parsers/host/processes.ts'
 import type { ChildRole, KeepalivedChild } from '../../../../probe/host/keepalived.ts'
-import { isWithoutModule, type Scene, soften } from '../../director-view.ts'
+import { type DirectorView, isWithoutModule, soften } from '../../director-view.ts'
 import { usual } from '../../options.ts'
 import { judgeLeftVips } from '../../roles/judge/vips.ts'
 import { holdingsOf } from '../../roles/vip-locations.ts'
 import { readLog, restartKeepalived } from '../../words.ts'
 
-export function judgeProcesses(scene: Scene): Finding[] {
-  const { facts, keepalived } = scene
+export function judgeProcesses(view: DirectorView): Finding[] {
+  const { facts, keepalived } = view
   if (!facts.keepalived.ok) {
     return [
       reportUnknown('keepalived-unknown', facts.keepalived, 'cannot tell whether keepalived is running'),
     ]
   }
-  if (keepalived === undefined) return [...judgeLeftVips(scene), reportAbsence(scene)]
-  const problems = [...judgeSuspended(scene), ...judgeMissing(scene), ...judgeRestarted(scene)]
+  if (keepalived === undefined) return [...judgeLeftVips(view), reportAbsence(view)]
+  const problems = [...judgeSuspended(view), ...judgeMissing(view), ...judgeRestarted(view)]
   if (problems.length > 0) return problems
-  return [state('OK', `keepalived is running${describeChildren(scene)}`, { details: describeFound(scene) })]
+  return [state('OK', `keepalived is running${describeChildren(view)}`, { details: describeFound(view) })]
 }
 
-function reportAbsence(scene: Scene): Finding {
-  const { facts, options } = scene
+function reportAbsence(view: DirectorView): Finding {
+  const { facts, options } = view
   const { leftBehind, elsewhere = [] } = facts.keepalived.ok ? facts.keepalived.value : {}
   const file = options['pid-file']
   const according = file === undefined ? '' : `, according to ${file}`
   const how =
     leftBehind === undefined
-      ? describeStop(scene)
+      ? describeStop(view)
       : `: it did not shut down cleanly (stale pid file, process ${leftBehind.pid})`
   return state('CRITICAL', `keepalived is not running${according}${how}`, {
     rule: 'keepalived-not-running',
-    hint: hintToStart(scene, elsewhere[0]),
+    hint: hintToStart(view, elsewhere[0]),
     details: leftBehind === undefined ? [] : [`${leftBehind.file} contains process id ${leftBehind.pid}`],
   })
 }
@@ -42,24 +42,24 @@ function reportAbsence(scene: Scene): Finding {
  * Without the module, or with a broken configuration, keepalived would end again.
  * @param other a keepalived in another network namespace, for example in a container
  */
-function hintToStart(scene: Scene, other: number | undefined): string {
-  if (isWithoutModule(scene)) return 'Run: modprobe ip_vs; systemctl start keepalived'
-  if (hasTrouble(scene, 'gave-up'))
+function hintToStart(view: DirectorView, other: number | undefined): string {
+  if (isWithoutModule(view)) return 'Run: modprobe ip_vs; systemctl start keepalived'
+  if (hasTrouble(view, 'gave-up'))
     return 'Find the error: check_keepalived_config. Fix it, then run: systemctl start keepalived'
   const start = 'Run: systemctl start keepalived'
   if (other === undefined) return `${start}. Find out why it ended: ${readLog}`
   return `${start}. If you mean process ${other} in another network namespace: nsenter -t ${other} -n check_lvs_director`
 }
 
-function hasTrouble({ log }: Scene, expected: string): boolean {
+function hasTrouble({ log }: DirectorView, expected: string): boolean {
   return log?.troubles.some(({ id }) => id === expected) === true
 }
 
 /** How keepalived ended, according to the log. */
-function describeStop(scene: Scene): string {
-  const { facts, log } = scene
-  if (hasTrouble(scene, 'gave-up')) return ': it ended after an error, according to the log'
-  if (hasTrouble(scene, 'ipvs-missing')) return ''
+function describeStop(view: DirectorView): string {
+  const { facts, log } = view
+  if (hasTrouble(view, 'gave-up')) return ': it ended after an error, according to the log'
+  if (hasTrouble(view, 'ipvs-missing')) return ''
   const last = log?.reloads.at(-1)
   if (last?.kind !== 'stop' || last.time === undefined) return ''
   return `: it was stopped ${describeAge((facts.now - last.time) / 1000)} ago, according to the log`
@@ -75,7 +75,7 @@ const withoutChecks = 'health checks do not run, so failed real servers stay in 
 const withoutBfd = 'BFD does not monitor its neighbours'
 
 /** Processes that exist but do nothing, for example after kill -STOP. */
-function judgeSuspended({ keepalived, instances }: Scene): Finding[] {
+function judgeSuspended({ keepalived, instances }: DirectorView): Finding[] {
   if (keepalived === undefined) return []
   const { parent, children } = keepalived
   const holdsVips = instances.some(({ places }) => holdingsOf(places).length > 0)
@@ -109,8 +109,8 @@ function judgeSuspended({ keepalived, instances }: Scene): Finding[] {
 }
 
 /** Processes that the configuration needs. */
-function judgeMissing(scene: Scene): Finding[] {
-  const { keepalived, expected } = scene
+function judgeMissing(view: DirectorView): Finding[] {
+  const { keepalived, expected } = view
   if (keepalived === undefined) return []
   const { children, arguments: given } = keepalived
   const needed: ChildRole[] = []
@@ -122,7 +122,7 @@ function judgeMissing(scene: Scene): Finding[] {
   if (missing.length <= nameless) return []
   const report = (text: string) =>
     soften(
-      scene,
+      view,
       state('CRITICAL', text, {
         rule: 'child-missing',
         hint: `Run: ${restartKeepalived}. Find out why the process ended: ${readLog}`,
@@ -150,7 +150,7 @@ const respawn = 3
 const startUp = 10
 
 /** A process that is much younger than its parent was restarted, unless a reload has started it. */
-function judgeRestarted({ keepalived, facts, options, log }: Scene): Finding[] {
+function judgeRestarted({ keepalived, facts, options, log }: DirectorView): Finding[] {
   if (keepalived === undefined || !facts.uptime.ok) return []
   const uptime = facts.uptime.value
   const { parent, children } = keepalived
@@ -180,12 +180,12 @@ function judgeRestarted({ keepalived, facts, options, log }: Scene): Finding[] {
   })
 }
 
-function describeChildren({ keepalived }: Scene): string {
+function describeChildren({ keepalived }: DirectorView): string {
   const number = keepalived?.children.length ?? 0
   return number === 0 ? '' : ` with ${count(number, 'child process', 'child processes')}`
 }
 
-function describeFound({ keepalived, age }: Scene): string[] {
+function describeFound({ keepalived, age }: DirectorView): string[] {
   if (keepalived === undefined) return []
   const { parent, children, from, others, network, contained } = keepalived
   const since = age === undefined ? '' : `, running for ${describeAge(age)}`

@@ -3,7 +3,7 @@ import { type Finding, reportUnknown, state } from '../../../../core/finding.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
 import { clean, joinWords, shorten } from '../../../../core/text.ts'
 import type { Launch } from '../../../../probe/host/second-keepalived.ts'
-import type { Scene } from '../../director-view.ts'
+import type { DirectorView } from '../../director-view.ts'
 import type { DirectorRule } from '../../rules.ts'
 
 const rule = 'started-twice' satisfies DirectorRule
@@ -11,7 +11,7 @@ const rule = 'started-twice' satisfies DirectorRule
 const restart = 10
 
 /** Reports other keepaliveds that manage the same VIPs or virtual servers. */
-export function judgeRivals({ facts }: Scene): Finding[] {
+export function judgeRivals({ facts }: DirectorView): Finding[] {
   const { own, others = [] } = facts.rivals ?? {}
   if (own === undefined || !facts.uptime.ok) return []
   const uptime = facts.uptime.value

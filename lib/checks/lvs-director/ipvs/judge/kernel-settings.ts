@@ -2,40 +2,35 @@ import { type Finding, measure, reportUnknown, state } from '../../../../core/fi
 import type { Metric } from '../../../../core/metric.ts'
 import { clean, count } from '../../../../core/text.ts'
 import type { Outcome } from '../../../../probe/outcome.ts'
-import { hintToEnter, type Scene } from '../../director-view.ts'
+import { type DirectorView, hintToEnter } from '../../director-view.ts'
 import { judgeRestless } from '../../log/judge/flapping-real-servers.ts'
 import { limitsOf } from '../../options.ts'
 
 /** Settings of the kernel that a director needs, and its connection tracking. */
-export function judgeKernelSettings(scene: Scene): Finding[] {
-  return [
-    ...judgeForwarding(scene),
-    ...judgeRestless(scene),
-    ...judgeLingering(scene),
-    ...judgeConntrack(scene),
-  ]
+export function judgeKernelSettings(view: DirectorView): Finding[] {
+  return [...judgeForwarding(view), ...judgeRestless(view), ...judgeLingering(view), ...judgeConntrack(view)]
 }
 
-function judgeForwarding(scene: Scene): Finding[] {
-  const { settings } = scene.facts
+function judgeForwarding(view: DirectorView): Finding[] {
+  const { settings } = view.facts
   return [
-    ...judgeFamily(scene, 4, 'net.ipv4.ip_forward', settings.forward4),
-    ...judgeFamily(scene, 6, 'net.ipv6.conf.all.forwarding', settings.forward6),
+    ...judgeFamily(view, 4, 'net.ipv4.ip_forward', settings.forward4),
+    ...judgeFamily(view, 6, 'net.ipv6.conf.all.forwarding', settings.forward6),
   ]
 }
 
 function judgeFamily(
-  scene: Scene,
+  view: DirectorView,
   family: 4 | 6,
   name: string,
   setting: Outcome<number> | undefined,
 ): Finding[] {
   const rule = 'ip-forward-off'
-  const servers = scene.expected?.natServers[family] ?? 0
+  const servers = view.expected?.natServers[family] ?? 0
   if (servers === 0) return []
-  if (scene.facts.settings.elsewhere === true) {
+  if (view.facts.settings.elsewhere === true) {
     const text = `${name} is unknown: IPVS is in another network namespace`
-    return [state('UNKNOWN', text, { rule, hint: hintToEnter(scene) })]
+    return [state('UNKNOWN', text, { rule, hint: hintToEnter(view) })]
   }
   if (setting === undefined) return []
   if (!setting.ok) return [reportUnknown(rule, setting, `${name} is unknown`)]
@@ -46,7 +41,7 @@ function judgeFamily(
 }
 
 /** If expire_quiescent_template is 0, the kernel sends persistent clients to their real server even at weight 0. */
-function judgeLingering({ facts, expected }: Scene): Finding[] {
+function judgeLingering({ facts, expected }: DirectorView): Finding[] {
   const setting = facts.settings.expireQuiescent
   const lingering = expected?.lingering ?? []
   const [first, ...others] = lingering
@@ -61,7 +56,7 @@ function judgeLingering({ facts, expected }: Scene): Finding[] {
   return [state('WARNING', text, { rule: 'quiescent-template', hint, details })]
 }
 
-function judgeConntrack({ facts, options }: Scene): Finding[] {
+function judgeConntrack({ facts, options }: DirectorView): Finding[] {
   const { conntrackCount: used, conntrackMax: most } = facts.settings
   if (used === undefined || most === undefined) return []
   const rule = 'conntrack-full'

@@ -3,21 +3,16 @@ import type { Metric } from '../../../../core/metric.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
 import { clean, count, joinWords } from '../../../../core/text.ts'
 import type { SyncRole } from '../../../../parsers/host/sync-sockets.ts'
-import { type InstanceScene, type Scene, soften } from '../../director-view.ts'
+import { type DirectorView, type InstanceView, soften } from '../../director-view.ts'
 import { restartKeepalived } from '../../words.ts'
 
 /** The IPVS table of the kernel, its sync daemon, and the way to the real servers. */
-export function judgeIpvs(scene: Scene): Finding[] {
-  return [
-    ...judgeTable(scene),
-    ...judgeOffLink(scene),
-    ...judgeSyncDaemon(scene),
-    ...judgeSyncSettings(scene),
-  ]
+export function judgeIpvs(view: DirectorView): Finding[] {
+  return [...judgeTable(view), ...judgeOffLink(view), ...judgeSyncDaemon(view), ...judgeSyncSettings(view)]
 }
 
-function judgeTable(scene: Scene): Finding[] {
-  const { facts, expected, keepalived, absent } = scene
+function judgeTable(view: DirectorView): Finding[] {
+  const { facts, expected, keepalived, absent } = view
   const { ipvs } = facts
   const configured = expected?.virtualServers ?? 0
   if (ipvs === undefined || configured === 0) return []
@@ -38,33 +33,33 @@ function judgeTable(scene: Scene): Finding[] {
     // Another keepalived may run the checkers, but then the table is not empty.
     const text = `keepalived runs without its checkers (option --vrrp), so the IPVS table is empty, expected ${count(configured, 'virtual server')}`
     const hint = 'Remove the option from its service: systemctl cat keepalived. Then restart it'
-    return [soften(scene, state('CRITICAL', text, { rule: 'table-empty', hint }))]
+    return [soften(view, state('CRITICAL', text, { rule: 'table-empty', hint }))]
   }
   const text = `the IPVS table is empty, expected ${count(configured, 'virtual server')}`
   const hint = `Run: ${restartKeepalived}. A reload does not restore the table`
   const finding = state('CRITICAL', text, { rule: 'table-empty', hint })
   // keepalived has a checkers process only if it had virtual servers before the last change too.
   const hasCheckers = keepalived?.children.some(({ role }) => role === 'checkers') === true
-  return [hasCheckers && (scene.age ?? 60) >= 10 ? finding : soften(scene, finding)]
+  return [hasCheckers && (view.age ?? 60) >= 10 ? finding : soften(view, finding)]
 }
 
 /** Real servers with DR behind a router. Health checks are routed there, but what clients send is not. */
-function judgeOffLink(scene: Scene): Finding[] {
-  const [first, ...others] = scene.network?.offLink ?? []
+function judgeOffLink(view: DirectorView): Finding[] {
+  const [first, ...others] = view.network?.offLink ?? []
   if (first === undefined) return []
   const more = others.length === 0 ? '' : ` (also ${joinWords(others.map(({ address }) => address))})`
   const [verb, effect] = first.seen ? ['is', 'get'] : ['seems to be', 'may get']
   const text = `real server ${first.address} of ${clean(first.of)}${more} uses DR but ${verb} behind the router ${first.gateway}: clients ${effect} no answer, although health checks succeed`
   const hint = `Check the route: ip route get ${first.address}. Move the real server to a network of both directors, or use lb_kind TUN for it`
   const finding = state(first.seen ? 'CRITICAL' : 'WARNING', text, { rule: 'real-server-off-link', hint })
-  return [soften(scene, finding)]
+  return [soften(view, finding)]
 }
 
 /** The daemon changes its role shortly after the addresses have changed. */
 const settling = 10_000
 
-function judgeSyncDaemon(scene: Scene): Finding[] {
-  const { facts, expected, instances } = scene
+function judgeSyncDaemon(view: DirectorView): Finding[] {
+  const { facts, expected, instances } = view
   const daemon = expected?.syncDaemon
   const { syncDaemons } = facts
   if (daemon === undefined || syncDaemons === undefined || facts.ipvs?.ok !== true) return []
@@ -86,30 +81,30 @@ function judgeSyncDaemon(scene: Scene): Finding[] {
       const text = `the IPVS sync daemon ${problem}${reason}: a failover will break open connections`
       const stop = other === undefined ? '' : `ipvsadm --stop-daemon ${other}; `
       const hint = `Run: ${stop}ipvsadm --start-daemon ${role} --mcast-interface ${quoteWord(daemon.interface)} --syncid ${daemon.id ?? 'ID'}`
-      return soften(scene, state('WARNING', text, { rule: 'sync-daemon-missing', hint }))
+      return soften(view, state('WARNING', text, { rule: 'sync-daemon-missing', hint }))
     })
 }
 
 /** keepalived leaves a daemon alone that somebody has started by hand. A backup with ID 0 accepts all. */
-function judgeSyncSettings(scene: Scene): Finding[] {
-  const { interface: link, id } = scene.expected?.syncDaemon ?? {}
-  const isKnown = id !== undefined && scene.expected?.syncDaemon?.instance !== undefined
-  return (isKnown ? (scene.facts.path?.limits?.daemons ?? []) : []).flatMap(({ role, ...found }) => {
+function judgeSyncSettings(view: DirectorView): Finding[] {
+  const { interface: link, id } = view.expected?.syncDaemon ?? {}
+  const isKnown = id !== undefined && view.expected?.syncDaemon?.instance !== undefined
+  return (isKnown ? (view.facts.path?.limits?.daemons ?? []) : []).flatMap(({ role, ...found }) => {
     if (found.interface === link && (found.id === id || found.id === 0)) return []
     const text = `the IPVS sync daemon uses sync ID ${found.id} on ${found.interface}, expected ${id} on ${link}: a failover will break open connections`
     const hint = `Run: ipvsadm --stop-daemon ${role}; ipvsadm --start-daemon ${role} --mcast-interface ${quoteWord(link)} --syncid ${id}`
-    return soften(scene, state('WARNING', text, { rule: 'sync-daemon-missing', hint }))
+    return soften(view, state('WARNING', text, { rule: 'sync-daemon-missing', hint }))
   })
 }
 
 /** In FAULT state any daemon may run. */
-function daemonsOf(leading: InstanceScene | undefined): readonly SyncRole[] {
+function daemonsOf(leading: InstanceView | undefined): readonly SyncRole[] {
   if (leading?.role === 'MASTER') return ['master']
   return leading?.role === 'BACKUP' && leading.log?.last?.to !== 'FAULT' ? ['backup'] : []
 }
 
 /** Counters of IPVS since they were last set to zero. */
-export function trafficMetrics({ facts }: Scene): Metric[] {
+export function trafficMetrics({ facts }: DirectorView): Metric[] {
   const traffic = facts.ipvs?.ok === true ? facts.ipvs.value.traffic : undefined
   if (traffic?.ok !== true) return []
   const { connections, packetsIn, packetsOut, bytesIn, bytesOut } = traffic.value

@@ -1,16 +1,19 @@
 import { describeAge } from '../../../../core/days.ts'
 import { type Finding, state } from '../../../../core/finding.ts'
-import type { Scene } from '../../director-view.ts'
+import type { DirectorView } from '../../director-view.ts'
 import type { LogFacts } from '../../facts.ts'
 import { usual } from '../../options.ts'
 
 /** --since, or less if the check has not read so far back. */
-export function describeWindow({ options, facts }: Scene, { cutAt }: LogFacts): string {
+export function describeWindow({ options, facts }: DirectorView, { cutAt }: LogFacts): string {
   return describeAge(Math.min(options.since ?? usual.since, (facts.now - (cutAt?.keepalived ?? 0)) / 1000))
 }
 
 /** What this log cannot show. */
-export function judgeReach({ options, facts: { now }, started = now }: Scene, log: LogFacts): Finding[] {
+export function judgeReach(
+  { options, facts: { now }, started = now }: DirectorView,
+  log: LogFacts,
+): Finding[] {
   const { keepalived = 0, kernel = 0 } = log.cutAt ?? {}
   const seconds = options.since ?? usual.since
   const needed = now - seconds * 1000

@@ -2,7 +2,7 @@ import { describeAge } from '../../../../core/days.ts'
 import { type Finding, state } from '../../../../core/finding.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
 import { count, joinWords } from '../../../../core/text.ts'
-import type { Scene } from '../../director-view.ts'
+import type { DirectorView } from '../../director-view.ts'
 import type { RestlessServer } from '../../facts.ts'
 import { usual } from '../../options.ts'
 
@@ -10,8 +10,8 @@ import { usual } from '../../options.ts'
 const fromRemovals = 4
 
 /** Hosts whose health checks fail and succeed in turn. A single look at the service usually finds it well. */
-export function judgeRestless(scene: Scene): Finding[] {
-  const { facts, log, instances, keepalived, options } = scene
+export function judgeRestless(view: DirectorView): Finding[] {
+  const { facts, log, instances, keepalived, options } = view
   // A BACKUP has no connections, and the MASTER reports the same.
   if (keepalived === undefined || (instances.length > 0 && instances.every(({ role }) => role === 'BACKUP')))
     return []

@@ -5,7 +5,7 @@ import { quoteWord } from '../../../../core/shell-word.ts'
 import { worst } from '../../../../core/state.ts'
 import { count } from '../../../../core/text.ts'
 import type { Trouble, Unread } from '../../../../parsers/log/event.ts'
-import type { Scene } from '../../director-view.ts'
+import type { DirectorView } from '../../director-view.ts'
 import type { LogFacts } from '../../facts.ts'
 import { limitsOf } from '../../options.ts'
 import type { DirectorRule } from '../../rules.ts'
@@ -16,13 +16,13 @@ import { allowForSilence } from './silent-log.ts'
  * Errors and changes of role in the log.
  * @param reported problems that the check has found already: the log does not repeat them
  */
-export function judgeLog(scene: Scene, reported: readonly Finding[]): Finding[] {
-  const { facts, log } = scene
+export function judgeLog(view: DirectorView, reported: readonly Finding[]): Finding[] {
+  const { facts, log } = view
   if (facts.log === undefined) return []
   if (!facts.log.ok) return [reportUnread({ what: 'the log', ...facts.log })]
   if (log === undefined) return []
   const rules = new Set(reported.map(({ rule }) => rule))
-  const down = new Set(scene.instances.flatMap(({ downInterfaces }) => downInterfaces))
+  const down = new Set(view.instances.flatMap(({ downInterfaces }) => downInterfaces))
   const isReported = ({ id, state: deserved, subject }: Trouble) =>
     // A process that dies again and again is worse than its last restart.
     (id === 'child-died' && deserved !== 'critical' && rules.has('child-respawning')) ||
@@ -35,20 +35,20 @@ export function judgeLog(scene: Scene, reported: readonly Finding[]): Finding[] 
     (removals.includes(id) && lossOfAddresses.some(rule => rules.has(rule))) ||
     (id === 'link-down' && rules.has('interface-down') && down.has(subject ?? ''))
   const found = [
-    ...judgeLasting(scene, log, isReported),
-    ...judgeTroubles(scene, log, isReported),
-    judgeFlapping(scene, log),
+    ...judgeLasting(view, log, isReported),
+    ...judgeTroubles(view, log, isReported),
+    judgeFlapping(view, log),
   ]
   return [
-    ...allowForSilence(joinInstances(scene, found), log),
+    ...allowForSilence(joinInstances(view, found), log),
     ...log.unread.map(reportUnread),
-    ...judgeOtherLog(scene, log),
-    ...judgeReach(scene, log),
+    ...judgeOtherLog(view, log),
+    ...judgeReach(view, log),
   ]
 }
 
 /** One cause, such as lost adverts, troubles all instances in the same way. */
-function joinInstances({ instances }: Scene, findings: readonly Finding[]): Finding[] {
+function joinInstances({ instances }: DirectorView, findings: readonly Finding[]): Finding[] {
   const names = new Set(instances.map(({ expected }) => expected.name))
   const keyOf = ({ rule, text }: Finding) => {
     const [name = '', ...words] = text.split(' ')
@@ -81,7 +81,7 @@ const causedByRivals = ['already-running', 'already-there', 'ipvs-refused', 'ipv
 const causedByIpv6 = ['vip-removed', 'netlink-error']
 
 /** The number of errors. Its thresholds decide whether they matter; each trouble has its own state. */
-export function errorsMetric({ log, options }: Scene): Metric[] {
+export function errorsMetric({ log, options }: DirectorView): Metric[] {
   if (log === undefined) return []
   const value = log.troubles.reduce((sum, { count: lines }) => sum + lines, 0)
   return [{ label: 'log_errors', value, unit: '', ...limitsOf('errors', options), min: 0 }]
@@ -92,11 +92,11 @@ const reportedElsewhere = ['script-failed', 'other-vips', 'fault-cause', 'tracki
 
 /** Faults that have not ended. Neither --since nor the thresholds concern them. */
 function judgeLasting(
-  scene: Scene,
+  view: DirectorView,
   { lasting = [] }: LogFacts,
   isReported: (trouble: Trouble) => boolean,
 ): Finding[] {
-  const { now, senders = [] } = scene.facts
+  const { now, senders = [] } = view.facts
   return lasting.flatMap(trouble => {
     const { id, subject, sender, state: own, text, since = now, unsure } = trouble
     if (reportedElsewhere.includes(id) || isReported(trouble)) return []
@@ -109,7 +109,7 @@ function judgeLasting(
     // An instance that rejects the adverts of another cluster often loses those of its own.
     const isTroubled = lasting.some(other => other.id === 'two-masters' && isSame(other.subject ?? ''))
     if (unsure !== true || found?.hasVips === true || isTroubled) {
-      return [report(deserved, `for ${age}`, nameInterface(scene, trouble))]
+      return [report(deserved, `for ${age}`, nameInterface(view, trouble))]
     }
     // Other multicast packets may arrive too, so these prove nothing.
     if (found?.hasVips === false && found.sends !== true) return []
@@ -117,10 +117,14 @@ function judgeLasting(
   })
 }
 
-function judgeTroubles(scene: Scene, log: LogFacts, isReported: (trouble: Trouble) => boolean): Finding[] {
-  const { facts, options } = scene
-  const window = describeWindow(scene, log)
-  const [metric] = errorsMetric(scene)
+function judgeTroubles(
+  view: DirectorView,
+  log: LogFacts,
+  isReported: (trouble: Trouble) => boolean,
+): Finding[] {
+  const { facts, options } = view
+  const window = describeWindow(view, log)
+  const [metric] = errorsMetric(view)
   const verdict = metric === undefined ? 'OK' : judgeMetric(metric)
   const details = [`the check has read ${count(log.lines, 'line')} of ${log.from}`]
   if (verdict === 'OK') {
@@ -138,14 +142,14 @@ function judgeTroubles(scene: Scene, log: LogFacts, isReported: (trouble: Troubl
       return state(deserved, text, {
         rule: 'log-errors',
         variant: trouble.id,
-        hint: nameInterface(scene, trouble),
+        hint: nameInterface(view, trouble),
         details,
       })
     })
 }
 
 /** The hint of a trouble, with the name of the interface if it is known. */
-function nameInterface({ instances }: Scene, { subject, hint }: Trouble): string | undefined {
+function nameInterface({ instances }: DirectorView, { subject, hint }: Trouble): string | undefined {
   const all = instances.flatMap(({ expected }) => expected.interface ?? [])
   const own = instances.find(({ expected }) => expected.name === subject?.split(' ')[0])?.expected.interface
   const device = own ?? (new Set(all).size === 1 ? all[0] : undefined)
@@ -160,9 +164,9 @@ function describeTimes({ count: times, time }: Trouble, now: number, window: str
   return `logged ${times} times within ${window}${ago === '' ? '' : `, last${ago}`}`
 }
 
-function judgeFlapping(scene: Scene, log: LogFacts): Finding {
-  const { options, instances } = scene
-  const window = describeWindow(scene, log)
+function judgeFlapping(view: DirectorView, log: LogFacts): Finding {
+  const { options, instances } = view
+  const window = describeWindow(view, log)
   const busiest = log.instances.toSorted((one, other) => other.changes - one.changes)[0]
   const changes = busiest?.changes ?? 0
   const metric: Metric = {
@@ -185,7 +189,7 @@ function judgeFlapping(scene: Scene, log: LogFacts): Finding {
 }
 
 /** If the log goes back to the start of keepalived but does not contain it, keepalived writes to another log. */
-function judgeOtherLog({ started, keepalived }: Scene, log: LogFacts): Finding[] {
+function judgeOtherLog({ started, keepalived }: DirectorView, log: LogFacts): Finding[] {
   if (log.knowsKeepalived || keepalived === undefined || started === undefined) return []
   if (log.completeSince === undefined || log.completeSince > started) return []
   return [

@@ -4,49 +4,46 @@ import { joinWords } from '../../../../core/text.ts'
 import { judgeLimits } from '../../../packet-filter/limits.ts'
 import { type Blockade, findBlockades } from '../../../packet-filter/packet-to-follow.ts'
 import { describePacketFilter, describeRule, hintToPass } from '../../../packet-filter/words.ts'
-import type { Scene } from '../../director-view.ts'
+import type { DirectorView } from '../../director-view.ts'
 import { judgeAdverts, judgeCopies } from '../../roles/judge/adverts.ts'
 import type { BalancedService } from '../facts.ts'
 import { type DirectorJourney, listJourneys } from '../packets-to-follow.ts'
 import { judgeMarks, judgeWideMarks } from './marks.ts'
 
 /** Follows the packets of clients, and those of health checks. Only --firewall demands that the check can read the rules. */
-export function judgePacketFilter(scene: Scene): Finding[] {
-  const { packetFilter, ipvs } = scene.facts
+export function judgePacketFilter(view: DirectorView): Finding[] {
+  const { packetFilter, ipvs } = view.facts
   const firewall = packetFilter?.firewall ?? 'not asked'
   const isWithoutIpvs = ipvs?.ok === true && ipvs.value.noModule
   if (packetFilter === undefined || isWithoutIpvs) return []
   // Nobody has asked for it: a missing permission is not a problem, but this hop is unknown.
-  const isOptional = firewall === 'not asked' || (!firewall.ok && !scene.options.firewall)
+  const isOptional = firewall === 'not asked' || (!firewall.ok && !view.options.firewall)
   if (isOptional) return [state('OK', describePacketFilter(firewall))]
   if (!firewall.ok)
     return [reportUnknown('firewall-unreadable', firewall, 'the packet filter rules are unknown')]
   const { ruleset } = firewall.value
-  const journeys = listJourneys(packetFilter, scene.expected?.instances ?? [])
+  const journeys = listJourneys(packetFilter, view.expected?.instances ?? [])
   const blockades = findBlockades(ruleset, journeys, subjectOf)
   const blocked = new Set(blockades.flatMap(each => each.journeys.map(subjectOf)))
   const others = journeys.filter(
     each => !isCheck(each) && (blocked.size === 0 || !blocked.has(subjectOf(each))),
   )
   const found = [
-    ...blockades.map(each => describeBlockade(each, scene)),
+    ...blockades.map(each => describeBlockade(each, view)),
     ...judgeLimits(ruleset, others, nameServices),
-    ...judgeAdverts(scene, ruleset),
+    ...judgeAdverts(view, ruleset),
     // A rule is missing for clients too: one statement is enough.
-    ...(blockades.some(({ stop }) => stop.isMissing) ? [] : judgeCopies(scene, ruleset)),
-    ...allowForStandby(scene, [
-      ...judgeMarks(packetFilter),
-      ...judgeWideMarks(ruleset, others, packetFilter),
-    ]),
+    ...(blockades.some(({ stop }) => stop.isMissing) ? [] : judgeCopies(view, ruleset)),
+    ...allowForStandby(view, [...judgeMarks(packetFilter), ...judgeWideMarks(ruleset, others, packetFilter)]),
   ]
   const details = [describePacketFilter(firewall)]
   return found.length > 0 ? found : [state('OK', 'the packet filter lets clients pass', { details })]
 }
 
 /** A script may set the marks when this director becomes MASTER. */
-function allowForStandby(scene: Scene, findings: Finding[]): Finding[] {
-  if (holdsVips(scene)) return findings
-  if (scene.expected?.notifies !== false) return []
+function allowForStandby(view: DirectorView, findings: Finding[]): Finding[] {
+  if (holdsVips(view)) return findings
+  if (view.expected?.notifies !== false) return []
   return findings.map(each => ({
     ...each,
     state: 'WARNING',
@@ -65,7 +62,7 @@ function isCheck({ kind }: DirectorJourney): boolean {
   return kind === 'check' || kind === 'reply'
 }
 
-function describeBlockade({ stop, journeys }: Blockade<DirectorJourney>, scene: Scene): Finding {
+function describeBlockade({ stop, journeys }: Blockade<DirectorJourney>, view: DirectorView): Finding {
   const checks = journeys.filter(isCheck)
   // keepalived removes a real server whose health checks fail: its clients do not notice it.
   const removed = new Set(checks.map(({ server }) => server?.address))
@@ -86,7 +83,7 @@ function describeBlockade({ stop, journeys }: Blockade<DirectorJourney>, scene: 
     const text = `the packet filter drops ICMP errors of this host${describeRule(stop)}: clients of ${services} never learn that large packets do not fit into the tunnel`
     return state('WARNING', text, { rule: stop.isMissing ? 'firewall' : 'firewall-refuses', hint })
   }
-  const isActive = clients.some(({ service }) => holdsVips(scene, service.address))
+  const isActive = clients.some(({ service }) => holdsVips(view, service.address))
   const effect = isActive ? 'get no answer' : 'will get no answer after a failover'
   const text = describeStop(stop.how, stop.to, shown, { services, servers, rule: describeRule(stop) })
   const rule = stop.isMissing ? 'firewall' : 'firewall-refuses'
@@ -137,7 +134,7 @@ function nameService({ address, port = 0, protocol }: BalancedService): string {
 }
 
 /** Without VRRP, every director serves. */
-function holdsVips({ network, instances }: Scene, vip?: string): boolean {
+function holdsVips({ network, instances }: DirectorView, vip?: string): boolean {
   if (instances.length === 0 || network === undefined) return true
   return network.holdings.some(({ address, quiet }) => !quiet && (vip === undefined || vip === address))
 }

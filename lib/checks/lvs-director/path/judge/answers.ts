@@ -1,13 +1,13 @@
 import { type Finding, state } from '../../../../core/finding.ts'
 import { count, joinWords } from '../../../../core/text.ts'
-import type { Scene } from '../../director-view.ts'
+import type { DirectorView } from '../../director-view.ts'
 import type { LocalFacts } from '../../facts.ts'
 import { enough, enoughWitnessed, type ServerAnswers, type VirtualAnswers } from '../facts.ts'
 
 const rule = 'clients-unanswered'
 
 /** Health checks go to the address of the real server. Only the connections of clients show whether its VIP works. */
-export function judgeAnswers({ facts }: Scene): Finding[] {
+export function judgeAnswers({ facts }: DirectorView): Finding[] {
   const answers = facts.path?.answers?.ok === true ? facts.path.answers.value : []
   const silent = findSilentServers(answers)
   const reported = new Set(silent.keys())

@@ -2,23 +2,23 @@ import { type Finding, state } from '../../../../core/finding.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
 import { joinWords } from '../../../../core/text.ts'
 import { answersArp, sysctlName } from '../../../../parsers/host/arp-settings.ts'
-import type { Scene } from '../../director-view.ts'
+import type { DirectorView } from '../../director-view.ts'
 import { holdingsOf } from '../../roles/vip-locations.ts'
 import { nameAddresses, removalCommand } from '../../words.ts'
 
 /** Whether packets of clients find this host, and whether it answers pings. */
-export function judgeArrival(scene: Scene): Finding[] {
+export function judgeArrival(view: DirectorView): Finding[] {
   return [
-    ...judgeSilentLinks(scene),
-    ...judgeTwin(scene),
-    ...judgeUnrouted(scene),
-    ...judgeArp(scene),
-    ...judgeLoopback(scene),
-    ...judgePings(scene),
+    ...judgeSilentLinks(view),
+    ...judgeTwin(view),
+    ...judgeUnrouted(view),
+    ...judgeArp(view),
+    ...judgeLoopback(view),
+    ...judgePings(view),
   ]
 }
 
-function judgeSilentLinks({ facts }: Scene): Finding[] {
+function judgeSilentLinks({ facts }: DirectorView): Finding[] {
   return (facts.path?.silentLinks ?? []).map(link => {
     const text = `${link} has a carrier, but receives nothing from any host: its switch port may be blocked or in the wrong VLAN`
     const hint = `Check the cable and the switch port of ${quoteWord(link)}. Watch what arrives: tcpdump -c 10 -eni ${quoteWord(link)}`
@@ -26,7 +26,7 @@ function judgeSilentLinks({ facts }: Scene): Finding[] {
   })
 }
 
-function judgeUnrouted({ facts }: Scene): Finding[] {
+function judgeUnrouted({ facts }: DirectorView): Finding[] {
   return (facts.path?.unrouted ?? []).slice(0, 1).map(({ address, interface: device }) => {
     const text = `VIP ${address} is on ${device}, but its local route is missing: this host does not answer for it`
     return state('CRITICAL', text, {
@@ -36,7 +36,7 @@ function judgeUnrouted({ facts }: Scene): Finding[] {
   })
 }
 
-function judgeTwin({ facts }: Scene): Finding[] {
+function judgeTwin({ facts }: DirectorView): Finding[] {
   const twin = facts.path?.twin
   if (twin === undefined) return []
   const text = `another host (${twin.mac}) has the address ${twin.address} of this director too: it may get the answers to health checks`
@@ -45,7 +45,7 @@ function judgeTwin({ facts }: Scene): Finding[] {
 }
 
 /** The kernel answers ARP for the addresses of all interfaces. A director that is a real server too has its own check for this. */
-function judgeLoopback({ facts, instances, network }: Scene): Finding[] {
+function judgeLoopback({ facts, instances, network }: DirectorView): Finding[] {
   const ignoring = facts.path?.settings?.arpIgnore
   if (ignoring === undefined || network === undefined || network.isRealServer) return []
   const loud = instances.flatMap(({ role, expected }) =>
@@ -61,7 +61,7 @@ function judgeLoopback({ facts, instances, network }: Scene): Finding[] {
 }
 
 /** Real servers must not answer ARP requests for a VIP, but the director must. Somebody may have copied their settings. */
-function judgeArp({ facts, instances }: Scene): Finding[] {
+function judgeArp({ facts, instances }: DirectorView): Finding[] {
   return (facts.path?.settings?.arpIgnore ?? []).flatMap(({ interface: device, value }) => {
     const own = instances.filter(
       ({ expected }) => expected.interface === device && expected.ownInterface === undefined,
@@ -81,7 +81,7 @@ function judgeArp({ facts, instances }: Scene): Finding[] {
 }
 
 /** Many administrators want this. But it explains why check_vip_ping gets no answer. */
-function judgePings({ facts }: Scene): Finding[] {
+function judgePings({ facts }: DirectorView): Finding[] {
   if (facts.path?.settings?.ignoresPings !== true) return []
   const text = 'this host ignores pings, because net.ipv4.icmp_echo_ignore_all is 1: VIPs seem to be down'
   const hint = 'Run: sysctl -w net.ipv4.icmp_echo_ignore_all=0'

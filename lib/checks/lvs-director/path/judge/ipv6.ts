@@ -2,11 +2,11 @@ import { type Finding, state } from '../../../../core/finding.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
 import { joinWords } from '../../../../core/text.ts'
 import { sysctlName } from '../../../../parsers/host/arp-settings.ts'
-import type { Scene } from '../../director-view.ts'
+import type { DirectorView } from '../../director-view.ts'
 import type { Ipv6Loss } from '../../facts.ts'
 
 /** Clients look for the VIP in its own network, and this host is silent there. */
-export function judgeMisplaced({ network }: Scene): Finding[] {
+export function judgeMisplaced({ network }: DirectorView): Finding[] {
   return (network?.misplaced ?? []).map(({ address, interface: device, network: home }) => {
     const text = `VIP ${address} is on ${device}, but its network is on ${home}: clients do not find it`
     const hint = `Write it into virtual_ipaddress with dev ${quoteWord(home)}, then run: systemctl reload keepalived`
@@ -15,7 +15,7 @@ export function judgeMisplaced({ network }: Scene): Finding[] {
 }
 
 /** Interfaces that have lost IPv6: their instances are in FAULT state, and often take others with them. */
-export function judgeIpv6({ instances }: Scene): Finding[] {
+export function judgeIpv6({ instances }: DirectorView): Finding[] {
   const losses = instances.flatMap(({ withoutIpv6: loss, expected }) =>
     loss === undefined ? [] : [{ loss, name: expected.name }],
   )

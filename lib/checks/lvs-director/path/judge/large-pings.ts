@@ -1,10 +1,10 @@
 import { type Finding, state } from '../../../../core/finding.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
 import { joinWords } from '../../../../core/text.ts'
-import type { Scene } from '../../director-view.ts'
+import type { DirectorView } from '../../director-view.ts'
 
 /** Connections open and health checks pass, but uploads and long requests hang. */
-export function judgeLargePackets({ facts }: Scene): Finding[] {
+export function judgeLargePackets({ facts }: DirectorView): Finding[] {
   return [...Map.groupBy(facts.path?.cables ?? [], ({ link }) => link)].flatMap(([link, asked]) => {
     const lost = asked.filter(({ losesLarge }) => losesLarge)
     const [first] = lost
@@ -29,7 +29,7 @@ export function judgeLargePackets({ facts }: Scene): Finding[] {
 }
 
 /** In one network, a ping needs about a millisecond. */
-export function judgeDelays({ facts }: Scene): Finding[] {
+export function judgeDelays({ facts }: DirectorView): Finding[] {
   const slow = (facts.path?.cables ?? []).filter(({ delayMs }) => delayMs !== undefined)
   const [first] = slow
   if (first === undefined) return []

@@ -1,9 +1,9 @@
 import { type Finding, state } from '../../../../core/finding.ts'
 import { joinWords } from '../../../../core/text.ts'
-import type { Scene } from '../../director-view.ts'
+import type { DirectorView } from '../../director-view.ts'
 
 /** Packets that get lost now and then: a bad cable, a bad port, or a link with too much traffic. */
-export function judgeLosses({ facts }: Scene): Finding[] {
+export function judgeLosses({ facts }: DirectorView): Finding[] {
   const { losses = [], cables = [] } = facts.path ?? {}
   const sampled = cables.map(({ address, loss = { sent: 1, received: 1 } }) => ({ address, ...loss }))
   // If a host was asked twice, the worse result counts.

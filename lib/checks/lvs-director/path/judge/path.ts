@@ -1,6 +1,6 @@
 import type { Finding } from '../../../../core/finding.ts'
 import { judgeSlowLink } from '../../../slow-link/judge.ts'
-import type { Scene } from '../../director-view.ts'
+import type { DirectorView } from '../../director-view.ts'
 import { judgeAnswers } from './answers.ts'
 import { judgeArrival } from './arrival.ts'
 import { judgeDelays, judgeLargePackets } from './large-pings.ts'
@@ -10,16 +10,16 @@ import { judgeWayBack } from './way-back.ts'
 import { judgeWays } from './ways.ts'
 
 /** Where a packet of a client stops on this host: first the causes, and then what clients notice. */
-export function judgePath(scene: Scene): Finding[] {
+export function judgePath(view: DirectorView): Finding[] {
   return [
-    ...judgeArrival(scene),
-    ...judgePathSettings(scene),
-    ...judgeWays(scene),
-    ...(scene.facts.path?.slow ?? []).flatMap(judgeSlowLink),
-    ...judgeLosses(scene),
-    ...judgeLargePackets(scene),
-    ...judgeDelays(scene),
-    ...judgeWayBack(scene),
-    ...judgeAnswers(scene),
+    ...judgeArrival(view),
+    ...judgePathSettings(view),
+    ...judgeWays(view),
+    ...(view.facts.path?.slow ?? []).flatMap(judgeSlowLink),
+    ...judgeLosses(view),
+    ...judgeLargePackets(view),
+    ...judgeDelays(view),
+    ...judgeWayBack(view),
+    ...judgeAnswers(view),
   ]
 }

@@ -2,22 +2,22 @@ import { type Finding, state } from '../../../../core/finding.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
 import { count, joinWords } from '../../../../core/text.ts'
 import { sysctlName } from '../../../../parsers/host/arp-settings.ts'
-import type { Scene } from '../../director-view.ts'
+import type { DirectorView } from '../../director-view.ts'
 
 /** Settings with which the kernel drops packets although nothing else is wrong. */
-export function judgePathSettings(scene: Scene): Finding[] {
+export function judgePathSettings(view: DirectorView): Finding[] {
   return [
-    ...judgeReversePath(scene),
-    ...judgeBackupOnly(scene),
-    ...judgeForwarding(scene),
-    ...judgePorts(scene),
-    ...judgeDrops(scene),
-    ...judgeFull(scene),
-    ...judgeTimeout(scene),
+    ...judgeReversePath(view),
+    ...judgeBackupOnly(view),
+    ...judgeForwarding(view),
+    ...judgePorts(view),
+    ...judgeDrops(view),
+    ...judgeFull(view),
+    ...judgeTimeout(view),
   ]
 }
 
-function judgeReversePath({ facts }: Scene): Finding[] {
+function judgeReversePath({ facts }: DirectorView): Finding[] {
   const loss = facts.path?.reversePath
   if (loss === undefined) return []
   const { interface: device, network, via, dropped } = loss
@@ -33,7 +33,7 @@ function judgeReversePath({ facts }: Scene): Finding[] {
 }
 
 /** The defence of IPVS against floods (ip_vs_ctl.c, update_defense_level). */
-function judgeDrops({ facts }: Scene): Finding[] {
+function judgeDrops({ facts }: DirectorView): Finding[] {
   const { dropPacket, dropRate = 10, dropEntry } = facts.path?.settings ?? {}
   const report = (name: string, value: number, effect: string) => {
     const text = `IPVS ${effect}, because net.ipv4.vs.${name} is ${value}${value === 2 ? ' and the memory is low' : ''}`
@@ -50,7 +50,7 @@ function judgeDrops({ facts }: Scene): Finding[] {
   ]
 }
 
-function judgeFull({ facts }: Scene): Finding[] {
+function judgeFull({ facts }: DirectorView): Finding[] {
   const full = facts.path?.limits?.full ?? []
   if (full.length === 0) return []
   const text = `IPVS refuses new clients of ${joinWords(full, 3)}: all real servers have reached their limit of connections`
@@ -62,7 +62,7 @@ function judgeFull({ facts }: Scene): Finding[] {
 /** Browsers and pools keep connections without traffic for longer. The default is 900. */
 const shortestIdle = 20
 
-function judgeTimeout({ facts }: Scene): Finding[] {
+function judgeTimeout({ facts }: DirectorView): Finding[] {
   const seconds = facts.path?.limits?.idleSeconds
   if (seconds === undefined || seconds >= shortestIdle) return []
   const text = `the TCP timeout of IPVS is ${seconds} s: it forgets idle connections, so clients lose them`
@@ -72,7 +72,7 @@ function judgeTimeout({ facts }: Scene): Finding[] {
 }
 
 /** It prevents loops between directors that are real servers too. But both sync daemons may run on one host. */
-function judgeBackupOnly({ facts, instances }: Scene): Finding[] {
+function judgeBackupOnly({ facts, instances }: DirectorView): Finding[] {
   const isBackup = facts.syncDaemons?.ok === true && facts.syncDaemons.value.includes('backup')
   const isMaster = instances.some(({ role }) => role === 'MASTER')
   if (facts.path?.settings?.backupOnly !== 1 || !isBackup || !isMaster) return []
@@ -83,7 +83,7 @@ function judgeBackupOnly({ facts, instances }: Scene): Finding[] {
 }
 
 /** net.ipv4.ip_forward may be 1 although a single interface does not forward. */
-function judgeForwarding({ facts }: Scene): Finding[] {
+function judgeForwarding({ facts }: DirectorView): Finding[] {
   const names = facts.path?.settings?.notForwarding ?? []
   const { forward4 } = facts.settings
   if (names.length === 0 || forward4?.ok !== true || forward4.value === 0) return []
@@ -96,7 +96,7 @@ function judgeForwarding({ facts }: Scene): Finding[] {
 /** Each health check needs a port, and the kernel keeps it for a minute after that. */
 const fewestPorts = 100
 
-function judgePorts({ facts, log }: Scene): Finding[] {
+function judgePorts({ facts, log }: DirectorView): Finding[] {
   const { localPorts: ports, reservedPorts: reserved = 0 } = facts.path?.settings ?? {}
   if (ports === undefined || ports >= fewestPorts) return []
   const isFailing = log?.lasting?.some(({ id }) => id === 'no-sockets') === true

@@ -1,9 +1,9 @@
 import { type Finding, state } from '../../../../core/finding.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
-import type { Scene } from '../../director-view.ts'
+import type { DirectorView } from '../../director-view.ts'
 
 /** Why answers of real servers behind NAT do not reach clients. */
-export function judgeWayBack({ facts }: Scene): Finding[] {
+export function judgeWayBack({ facts }: DirectorView): Finding[] {
   const way = facts.path?.wayBack
   if (way === undefined) return []
   const { client, server, link, end, via } = way

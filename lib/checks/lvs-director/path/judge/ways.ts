@@ -1,7 +1,7 @@
 import { type Finding, state } from '../../../../core/finding.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
 import { joinWords } from '../../../../core/text.ts'
-import { type Scene, soften } from '../../director-view.ts'
+import { type DirectorView, soften } from '../../director-view.ts'
 import type { WayFacts } from '../facts.ts'
 
 interface Problem {
@@ -22,15 +22,15 @@ const searches: readonly ((way: WayFacts, vips: ReadonlySet<string>) => Problem 
 ]
 
 /** Why packets to real servers do not leave this host, or go astray. */
-export function judgeWays(scene: Scene): Finding[] {
-  const reported = new Set(scene.instances.flatMap(({ downInterfaces }) => downInterfaces))
-  const ways = (scene.facts.path?.ways ?? []).filter(
+export function judgeWays(view: DirectorView): Finding[] {
+  const reported = new Set(view.instances.flatMap(({ downInterfaces }) => downInterfaces))
+  const ways = (view.facts.path?.ways ?? []).filter(
     ({ network }) => network === undefined || !reported.has(network.interface),
   )
-  const vips = new Set(scene.instances.flatMap(({ expected }) => expected.vips.map(({ address }) => address)))
+  const vips = new Set(view.instances.flatMap(({ expected }) => expected.vips.map(({ address }) => address)))
   // Real servers behind NAT do not have the VIPs: one of them may be the only address of this host there.
   const behindNat = new Set(
-    scene.expected?.realServers?.flatMap(({ address, method }) => (method === 'NAT' ? [address] : [])),
+    view.expected?.realServers?.flatMap(({ address, method }) => (method === 'NAT' ? [address] : [])),
   )
   const problems = ways.flatMap(way => {
     const [problem] = searches.flatMap(find => find(way, behindNat.has(way.address) ? new Set() : vips) ?? [])
@@ -45,7 +45,7 @@ export function judgeWays(scene: Scene): Finding[] {
     const isUsed = all.some(each => each.way.isUsed)
     const text = `${problem.text(subject)}${isUsed ? ', but IPVS still sends clients there' : ''}`
     return soften(
-      scene,
+      view,
       state(isUsed ? 'CRITICAL' : 'WARNING', text, { rule: problem.rule, hint: problem.hint }),
     )
   })

@@ -3,14 +3,14 @@ import { joinWords } from '../../../../core/text.ts'
 import type { Ruleset } from '../../../../parsers/firewall/ruleset.ts'
 import { findBlockades } from '../../../packet-filter/packet-to-follow.ts'
 import { describeRule, hintToPass } from '../../../packet-filter/words.ts'
-import type { Scene } from '../../director-view.ts'
+import type { DirectorView } from '../../director-view.ts'
 import { listAdverts, listCopies } from '../../packet-filter/packets-to-follow.ts'
 
 /**
  * A BACKUP that sees no adverts becomes MASTER, although the other director serves. On the usual MASTER, a dropped advert does
  * no harm: it may even be the only director.
  */
-export function judgeAdverts({ instances }: Scene, ruleset: Ruleset): Finding[] {
+export function judgeAdverts({ instances }: DirectorView, ruleset: Ruleset): Finding[] {
   const masters = instances.flatMap(({ expected, role }) => (role === 'MASTER' ? expected : []))
   const raised = masters.filter(({ isBackup }) => isBackup)
   const adverts = [...listAdverts(raised, 'in'), ...listAdverts(masters, 'out')]
@@ -24,7 +24,7 @@ export function judgeAdverts({ instances }: Scene, ruleset: Ruleset): Finding[] 
 }
 
 /** Missing copies do no harm until the next failover. */
-export function judgeCopies({ expected }: Scene, ruleset: Ruleset): Finding[] {
+export function judgeCopies({ expected }: DirectorView, ruleset: Ruleset): Finding[] {
   return findBlockades(ruleset, listCopies(expected?.syncDaemon), () => '').map(({ stop, journeys }) => {
     const way = journeys[0].hooks.includes('input') ? 'receives' : 'sends'
     const text = `the packet filter drops the connections that the sync daemon ${way}${describeRule(stop)}: clients will lose them at a failover`

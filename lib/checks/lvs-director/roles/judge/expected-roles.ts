@@ -1,6 +1,6 @@
 import { type Finding, state } from '../../../../core/finding.ts'
 import { joinWords } from '../../../../core/text.ts'
-import type { InstanceScene, Scene } from '../../director-view.ts'
+import type { DirectorView, InstanceView } from '../../director-view.ts'
 import type { ExpectedRole } from '../../option-types.ts'
 import { withVerb } from '../../words.ts'
 import type { Role } from '../vip-locations.ts'
@@ -15,32 +15,36 @@ interface OtherRole {
 }
 
 /** The role of an instance and the one that --role expects, if they differ and nothing else tells why. */
-export function findOtherRole(scene: Scene, instance: InstanceScene): OtherRole | undefined {
+export function findOtherRole(view: DirectorView, instance: InstanceView): OtherRole | undefined {
   const { role, log: logged } = instance
-  const named = scene.options.role.find(each => each.instance === instance.expected.name)
-  const expected = (named ?? scene.options.role.find(each => each.instance === undefined))?.role
+  const named = view.options.role.find(each => each.instance === instance.expected.name)
+  const expected = (named ?? view.options.role.find(each => each.instance === undefined))?.role
   const actual = role === 'unknown' ? logged?.last?.to : role
   if (expected === undefined || actual === expected || actual === 'partly') return undefined
-  if (expected === 'MASTER' && isDelayed(scene)) return undefined
-  const isKnown = isExplained(instance) || findLostVips(scene, instance).length > 0
+  if (expected === 'MASTER' && isDelayed(view)) return undefined
+  const isKnown = isExplained(instance) || findLostVips(view, instance).length > 0
   return expected === 'MASTER' && isKnown ? undefined : { actual, expected }
 }
 
 /** Compares the roles with --role. Instances that have moved together have one cause, so they are one statement. */
-export function judgeRoles(scene: Scene): Finding[] {
-  const found = scene.instances.flatMap(instance => {
-    const other = findOtherRole(scene, instance)
+export function judgeRoles(view: DirectorView): Finding[] {
+  const found = view.instances.flatMap(instance => {
+    const other = findOtherRole(view, instance)
     return other === undefined ? [] : [{ name: instance.expected.name, ...other }]
   })
   const alike = Map.groupBy(found, ({ actual, expected }) => `${actual} ${expected}`)
   return [...alike.values()].flatMap(all => {
     const [first] = all
     const names = all.map(({ name }) => name)
-    return first === undefined ? [] : [reportRole(scene, names, first)]
+    return first === undefined ? [] : [reportRole(view, names, first)]
   })
 }
 
-function reportRole({ facts }: Scene, names: readonly string[], { actual, expected }: OtherRole): Finding {
+function reportRole(
+  { facts }: DirectorView,
+  names: readonly string[],
+  { actual, expected }: OtherRole,
+): Finding {
   if (actual === undefined) {
     const log = facts.log === undefined ? '--no-log is set' : 'the log does not mention it'
     const subject =

@@ -2,17 +2,17 @@ import { type Finding, state } from '../../../../core/finding.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
 import { joinWords } from '../../../../core/text.ts'
 import type { Trouble } from '../../../../parsers/log/event.ts'
-import { type InstanceScene, type Scene, soften } from '../../director-view.ts'
+import { type DirectorView, type InstanceView, soften } from '../../director-view.ts'
 import { judgeIpv6, judgeMisplaced } from '../../path/judge/ipv6.ts'
 import { describeLastRole, withVerb } from '../../words.ts'
 
 /** The log shows the FAULT state, and no VIP contradicts it. */
-export function isInFault({ role, lastRole }: InstanceScene): boolean {
+export function isInFault({ role, lastRole }: InstanceView): boolean {
   return lastRole?.role === 'FAULT' && role !== 'MASTER'
 }
 
 /** Another statement already names the cause for which it cannot become MASTER. */
-export function isExplained(instance: InstanceScene): boolean {
+export function isExplained(instance: InstanceView): boolean {
   return (
     instance.downInterfaces.length > 0 ||
     instance.withoutIpv6 !== undefined ||
@@ -22,29 +22,29 @@ export function isExplained(instance: InstanceScene): boolean {
 }
 
 /** `VI_1 and VI_2 are in FAULT state` */
-export function describeFaults(instances: readonly InstanceScene[]): string {
+export function describeFaults(instances: readonly InstanceView[]): string {
   return `${withVerb(instances.map(({ expected }) => expected.name))} in FAULT state`
 }
 
 /** Why instances are in FAULT state, each cause once. Tracked scripts have their own statements. */
-export function judgeFaults(scene: Scene): Finding[] {
-  const others = scene.instances.filter(
+export function judgeFaults(view: DirectorView): Finding[] {
+  const others = view.instances.filter(
     each =>
       isInFault(each) &&
       each.failedScripts.length === 0 &&
       each.downInterfaces.length === 0 &&
       each.withoutIpv6 === undefined,
   )
-  const causes = Map.groupBy(others, each => findCause(scene, each))
+  const causes = Map.groupBy(others, each => findCause(view, each))
   return [
-    ...judgeInterfaces(scene),
-    ...judgeIpv6(scene),
-    ...judgeMisplaced(scene),
+    ...judgeInterfaces(view),
+    ...judgeIpv6(view),
+    ...judgeMisplaced(view),
     ...[...causes].map(([cause, users]) => reportFault(cause, users)),
   ]
 }
 
-function reportFault(cause: Trouble | undefined, users: readonly InstanceScene[]): Finding {
+function reportFault(cause: Trouble | undefined, users: readonly InstanceView[]): Finding {
   const pronoun = users.length === 1 ? 'it' : 'they'
   const why =
     cause === undefined ? `, according to the log, so ${pronoun} cannot become MASTER` : `: ${cause.text}`
@@ -60,8 +60,8 @@ const atOnce = 2_000
 
 /** The cause of an instance or of another one in its sync group. The log does not always name the instance. */
 function findCause(
-  { log, expected }: Scene,
-  { expected: { name }, log: logged }: InstanceScene,
+  { log, expected }: DirectorView,
+  { expected: { name }, log: logged }: InstanceView,
 ): Trouble | undefined {
   const members = expected?.groups?.find(each => each.members.includes(name))?.members ?? [name]
   const { time: began = 0 } = logged?.last ?? {}
@@ -72,24 +72,23 @@ function findCause(
   )
 }
 
-function judgeInterfaces(scene: Scene): Finding[] {
-  const uses = scene.instances.flatMap(user =>
+function judgeInterfaces(view: DirectorView): Finding[] {
+  const uses = view.instances.flatMap(user =>
     [...new Set(user.downInterfaces)].map(device => ({ device, user })),
   )
   return [...Map.groupBy(uses, ({ device }) => device)].map(([device, alike]) => {
-    const found = scene.network?.interfaces.find(({ name }) => name === device)
+    const found = view.network?.interfaces.find(({ name }) => name === device)
     const users = alike.map(({ user }) => user)
     // With dont_track_primary, an instance can be MASTER without its interface.
     const isFault = users.every(({ role }) => role === 'BACKUP')
-    const isLoaded = scene.loaded === 'yes' || users.some(isInFault)
+    const isLoaded = view.loaded === 'yes' || users.some(isInFault)
     const subject =
       isFault && isLoaded
         ? `${describeFaults(users)}: interface ${device}`
         : `interface ${device} of ${joinWords(users.map(({ expected }) => expected.name))}`
     const report = (problem: string, hint: string) =>
       state('CRITICAL', `${subject} ${problem}`, { rule: 'interface-down', hint })
-    if (found === undefined)
-      return soften(scene, report('does not exist', 'List the interfaces: ip -br link'))
+    if (found === undefined) return soften(view, report('does not exist', 'List the interfaces: ip -br link'))
     return found.state === 'down'
       ? report('is down', `Run: ip link set ${quoteWord(device)} up`)
       : report('has no carrier', `Check the cable and the switch port: ip -br link show ${quoteWord(device)}`)

@@ -1,6 +1,6 @@
 import { type Finding, reportUnknown, state } from '../../../../core/finding.ts'
 import { joinWords } from '../../../../core/text.ts'
-import { type InstanceScene, type Scene, soften } from '../../director-view.ts'
+import { type DirectorView, type InstanceView, soften } from '../../director-view.ts'
 import type { DirectorRule } from '../../rules.ts'
 import { describePlace, restartKeepalived, withVerb } from '../../words.ts'
 import { holdingsOf, isSplit } from '../vip-locations.ts'
@@ -10,22 +10,22 @@ import { describeDelay } from './start-delay.ts'
 import { judgeDuplicates, judgeVips } from './vips.ts'
 
 /** The role, the VIPs and the interface of each VRRP instance. */
-export function judgeInstances(scene: Scene): Finding[] {
-  const { facts, instances, absent } = scene
+export function judgeInstances(view: DirectorView): Finding[] {
+  const { facts, instances, absent } = view
   // Without keepalived there are no roles.
-  if (instances.length === 0 || (absent && facts.network.ok)) return judgeUnknownNames(scene)
+  if (instances.length === 0 || (absent && facts.network.ok)) return judgeUnknownNames(view)
   if (!facts.network.ok) {
     return [reportUnknown('addresses-unreadable', facts.network, 'the addresses of this host are unknown')]
   }
-  const found = instances.flatMap(each => judgeInstance(scene, each))
+  const found = instances.flatMap(each => judgeInstance(view, each))
   const isGroupExplained = found.some(({ rule }) => rule !== undefined && splitsGroup.has(rule))
   return [
-    ...judgeFaults(scene),
-    ...(isGroupExplained ? [] : judgeGroups(scene)),
+    ...judgeFaults(view),
+    ...(isGroupExplained ? [] : judgeGroups(view)),
     ...found,
-    ...judgeRoles(scene),
-    ...describeDelay(scene),
-    ...judgeUnknownNames(scene),
+    ...judgeRoles(view),
+    ...describeDelay(view),
+    ...judgeUnknownNames(view),
   ]
 }
 
@@ -36,28 +36,28 @@ const splitsGroup: ReadonlySet<string> = new Set([
   'vip-bound-on-backup',
 ] satisfies DirectorRule[])
 
-function judgeGroups(scene: Scene): Finding[] {
-  return (scene.expected?.groups ?? []).flatMap(({ name, members }) => {
-    const instances = scene.instances.filter(({ expected }) => members.includes(expected.name))
+function judgeGroups(view: DirectorView): Finding[] {
+  return (view.expected?.groups ?? []).flatMap(({ name, members }) => {
+    const instances = view.instances.filter(({ expected }) => members.includes(expected.name))
     if (!isSplit(instances.map(({ role }) => role))) return []
     const [masters, backups] = (['MASTER', 'BACKUP'] as const).map(expected =>
       withVerb(instances.filter(({ role }) => role === expected).map(each => each.expected.name)),
     )
     const text = `sync group ${name} is split: ${masters} MASTER here, but ${backups} BACKUP`
     const hint = `On the director that should be BACKUP, run: ${restartKeepalived}. Find the cause: journalctl -u keepalived -n 100`
-    return [soften(scene, state('CRITICAL', text, { rule: 'sync-group-torn', hint }))]
+    return [soften(view, state('CRITICAL', text, { rule: 'sync-group-torn', hint }))]
   })
 }
 
-function judgeInstance(scene: Scene, instance: InstanceScene): Finding[] {
-  const problems = [...judgeVips(scene, instance), ...judgeDuplicates(instance)]
-  const isReported = isExplained(instance) || findOtherRole(scene, instance) !== undefined
+function judgeInstance(view: DirectorView, instance: InstanceView): Finding[] {
+  const problems = [...judgeVips(view, instance), ...judgeDuplicates(instance)]
+  const isReported = isExplained(instance) || findOtherRole(view, instance) !== undefined
   if (problems.length > 0 || isReported) return problems
   return [state('OK', describeInstance(instance), { details: instance.places.map(describePlace) })]
 }
 
 /** Names in --role that keepalived.conf does not contain. */
-function judgeUnknownNames({ options, expected, facts }: Scene): Finding[] {
+function judgeUnknownNames({ options, expected, facts }: DirectorView): Finding[] {
   if (expected === undefined) return []
   const known = expected.instances.map(({ name }) => name)
   const unknown = options.role.flatMap(({ instance }) =>
@@ -69,20 +69,20 @@ function judgeUnknownNames({ options, expected, facts }: Scene): Finding[] {
 }
 
 /** `VI_1 is MASTER with its 3 VIPs` */
-function describeInstance(instance: InstanceScene): string {
+function describeInstance(instance: InstanceView): string {
   const { expected, places, role } = instance
   const vips = places.length === 1 ? 'its VIP' : `its ${places.length} VIPs`
   return `${expected.name} is ${nameRole(instance)}${role === 'MASTER' ? ` with ${vips}` : ''}`
 }
 
 /** `VI_1 MASTER`, `VI_2 2 of 3 VIPs`, for the first line. */
-export function summarizeInstance(instance: InstanceScene): string {
+export function summarizeInstance(instance: InstanceView): string {
   const { expected, places, role } = instance
   if (role !== 'partly') return `${expected.name} ${nameRole(instance)}`
   return `${expected.name} ${holdingsOf(places).length} of ${places.length} VIPs`
 }
 
-function nameRole({ role, downInterfaces, log, failedScripts }: InstanceScene): string {
+function nameRole({ role, downInterfaces, log, failedScripts }: InstanceView): string {
   // If a script has failed since the start, the instance is in FAULT state, but the log does not mention it.
   if (role === 'unknown' || (role === 'BACKUP' && failedScripts.length > 0))
     return log?.last?.to ?? 'without VIPs'

@@ -3,7 +3,7 @@ import { type Finding, state } from '../../../../core/finding.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
 import { joinWords } from '../../../../core/text.ts'
 import type { Trouble } from '../../../../parsers/log/event.ts'
-import type { InstanceScene, Scene } from '../../director-view.ts'
+import type { DirectorView, InstanceView } from '../../director-view.ts'
 import { findOtherVips } from '../vip-locations.ts'
 import { isExplained } from './faults.ts'
 
@@ -15,15 +15,15 @@ const settling = 10
  * Since 2.3.3 keepalived obeys any MASTER with its virtual_router_id. If that is another cluster, both directors are BACKUP
  * and give up their VIPs.
  */
-export function judgeOtherMasters(scene: Scene): Finding[] {
-  return scene.instances.flatMap(instance => {
-    const trouble = scene.log && findOtherVips(instance.expected, scene.log)
+export function judgeOtherMasters(view: DirectorView): Finding[] {
+  return view.instances.flatMap(instance => {
+    const trouble = view.log && findOtherVips(instance.expected, view.log)
     if (trouble === undefined) return []
-    const lost = findLostVips(scene, instance)
-    if (lost.length === 0) return adviseComparison(scene, instance, trouble)
+    const lost = findLostVips(view, instance)
+    if (lost.length === 0) return adviseComparison(view, instance, trouble)
     const { name, interface: device = 'INTERFACE', routerId } = instance.expected
     const { sender } = trouble
-    if (isAnswered(scene, instance)) {
+    if (isAnswered(view, instance)) {
       const text = `the MASTER of ${name} does not have ${joinWords(lost)}: no host answers for ${lost.length === 1 ? 'it' : 'them'}`
       return [state('CRITICAL', text, { rule: 'vrid-taken', hint: compare })]
     }
@@ -35,7 +35,11 @@ export function judgeOtherMasters(scene: Scene): Finding[] {
 }
 
 /** keepalived logs it once, and does not log when the MASTER has got the same VIPs. So it may be over. */
-function adviseComparison({ facts }: Scene, { expected, role }: InstanceScene, trouble: Trouble): Finding[] {
+function adviseComparison(
+  { facts }: DirectorView,
+  { expected, role }: InstanceView,
+  trouble: Trouble,
+): Finding[] {
   if (role !== 'BACKUP') return []
   const { sender = 'another host', since = facts.now } = trouble
   const age = describeAge((facts.now - since) / 1000)
@@ -44,7 +48,7 @@ function adviseComparison({ facts }: Scene, { expected, role }: InstanceScene, t
 }
 
 /** VIPs for which no host answers, because the MASTER does not have them. */
-export function findLostVips({ facts, log }: Scene, instance: InstanceScene): string[] {
+export function findLostVips({ facts, log }: DirectorView, instance: InstanceView): string[] {
   const { expected, role } = instance
   const trouble = log && findOtherVips(expected, log)
   if (trouble === undefined || role !== 'BACKUP' || isExplained(instance)) return []
@@ -58,7 +62,7 @@ export function findLostVips({ facts, log }: Scene, instance: InstanceScene): st
 }
 
 /** Another host has some of the VIPs, so it belongs to this cluster. */
-function isAnswered({ facts }: Scene, { expected }: InstanceScene): boolean {
+function isAnswered({ facts }: DirectorView, { expected }: InstanceView): boolean {
   const found = facts.elsewhere?.filter(each => expected.vips.some(({ address }) => address === each.address))
   return found?.some(({ answeredBy }) => answeredBy === 'another host') === true
 }

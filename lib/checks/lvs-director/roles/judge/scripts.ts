@@ -2,7 +2,7 @@ import { describeAge } from '../../../../core/days.ts'
 import { type Finding, state } from '../../../../core/finding.ts'
 import { joinWords } from '../../../../core/text.ts'
 import type { Trouble } from '../../../../parsers/log/event.ts'
-import type { InstanceScene, Scene } from '../../director-view.ts'
+import type { DirectorView, InstanceView } from '../../director-view.ts'
 import { nameAddresses } from '../../words.ts'
 import { holdingsOf } from '../vip-locations.ts'
 import { describeFaults, isInFault } from './faults.ts'
@@ -11,20 +11,20 @@ import { describeFaults, isInFault } from './faults.ts'
  * Tracked scripts that fail. The FAULT state and the missing VIPs of their instances have the same cause, so they are part
  * of the same finding. Scripts of the same instances mostly test the same service.
  */
-export function judgeScripts(scene: Scene): Finding[] {
-  const { log, absent, expected, instances } = scene
+export function judgeScripts(view: DirectorView): Finding[] {
+  const { log, absent, expected, instances } = view
   const failed = log?.lasting?.filter(({ id }) => id === 'script-failed') ?? []
   if (absent) return []
   const alike = Map.groupBy(failed, script => usersOf(script, instances).map(nameOf).join())
   return [...alike.values()].flatMap(scripts => {
     const users = scripts.slice(0, 1).flatMap(script => usersOf(script, instances))
     // After a reload, the log also mentions scripts that no instance tracks any more.
-    return users.length === 0 && expected !== undefined ? [] : [judgeFailed(scene, scripts, users)]
+    return users.length === 0 && expected !== undefined ? [] : [judgeFailed(view, scripts, users)]
   })
 }
 
 /** A line for -v if the log does not show whether the tracked scripts succeed. */
-export function describeScripts({ log, started, instances }: Scene): string[] {
+export function describeScripts({ log, started, instances }: DirectorView): string[] {
   const names = [...new Set(instances.flatMap(({ expected }) => expected.scripts ?? []))]
   if (names.length === 0 || log === undefined || started === undefined) return []
   // The log is exact to a second.
@@ -34,26 +34,30 @@ export function describeScripts({ log, started, instances }: Scene): string[] {
   ]
 }
 
-function nameOf({ expected }: InstanceScene): string {
+function nameOf({ expected }: InstanceView): string {
   return expected.name
 }
 
-function usersOf(script: Trouble, instances: readonly InstanceScene[]): readonly InstanceScene[] {
+function usersOf(script: Trouble, instances: readonly InstanceView[]): readonly InstanceView[] {
   return instances.filter(({ failedScripts }) => failedScripts.includes(script))
 }
 
 /** Seconds that another director may take: with weight, it first waits for three adverts, and a little longer. */
-function timeToTakeOver(users: readonly InstanceScene[]): number {
+function timeToTakeOver(users: readonly InstanceView[]): number {
   return 5 + 4 * Math.max(0, ...users.map(({ expected }) => expected.advertInterval ?? 1))
 }
 
 /** In FAULT state it should not have its VIPs any more, which is another problem. */
-function isMaster({ role, lastRole }: InstanceScene): boolean {
+function isMaster({ role, lastRole }: InstanceView): boolean {
   return role === 'MASTER' && (lastRole === undefined || lastRole.role === 'MASTER')
 }
 
-function judgeFailed(scene: Scene, scripts: readonly Trouble[], users: readonly InstanceScene[]): Finding {
-  const { now, elsewhere = [] } = scene.facts
+function judgeFailed(
+  view: DirectorView,
+  scripts: readonly Trouble[],
+  users: readonly InstanceView[],
+): Finding {
+  const { now, elsewhere = [] } = view.facts
   const names = scripts.flatMap(({ subject }) => subject ?? [])
   const seconds = Math.min(...scripts.map(({ since = now }) => (now - since) / 1000))
   const inFault = users.filter(isInFault)

@@ -1,12 +1,12 @@
 import { describeAge } from '../../../../core/days.ts'
 import { type Finding, state } from '../../../../core/finding.ts'
-import type { Scene } from '../../director-view.ts'
+import type { DirectorView } from '../../director-view.ts'
 
 /** Seconds that an election takes after the delay. */
 const election = 10
 
 /** Seconds until the delay ends; undefined if no instance waits any more. Negative during the election after it. */
-function findRemaining({ expected, age, facts }: Scene): number | undefined {
+function findRemaining({ expected, age, facts }: DirectorView): number | undefined {
   const { startup = 0, afterBoot = 0 } = expected?.delays ?? {}
   if (age === undefined || !facts.uptime.ok || (startup === 0 && afterBoot === 0)) return undefined
   // keepalived compares the time since the boot only when it starts.
@@ -15,12 +15,12 @@ function findRemaining({ expected, age, facts }: Scene): number | undefined {
 }
 
 /** vrrp_startup_delay or vrrp_delay_after_boot still keeps all instances from becoming MASTER. */
-export function isDelayed(scene: Scene): boolean {
-  return findRemaining(scene) !== undefined
+export function isDelayed(view: DirectorView): boolean {
+  return findRemaining(view) !== undefined
 }
 
-export function describeDelay(scene: Scene): Finding[] {
-  const remaining = findRemaining(scene)
+export function describeDelay(view: DirectorView): Finding[] {
+  const remaining = findRemaining(view)
   if (remaining === undefined || remaining <= 0) return []
   const text = `keepalived waits another ${describeAge(remaining)} before an instance can become MASTER, as configured`
   return [state('OK', text)]

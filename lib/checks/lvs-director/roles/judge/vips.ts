@@ -1,6 +1,6 @@
 import { type Finding, state } from '../../../../core/finding.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
-import { type InstanceScene, type Scene, soften } from '../../director-view.ts'
+import { type DirectorView, type InstanceView, soften } from '../../director-view.ts'
 import {
   additionCommand,
   describeLastRole,
@@ -14,7 +14,7 @@ import { holdingsOf } from '../vip-locations.ts'
 const findRemover = 'Find out what removed it: journalctl -u systemd-networkd -u NetworkManager -n 50'
 
 /** A killed keepalived leaves its VIPs on this host, and the other director takes them too. */
-export function judgeLeftVips({ instances }: Scene): Finding[] {
+export function judgeLeftVips({ instances }: DirectorView): Finding[] {
   const places = instances.flatMap(each => each.places)
   const left = holdingsOf(places)
   if (left.length === 0) return []
@@ -28,7 +28,7 @@ export function judgeLeftVips({ instances }: Scene): Finding[] {
 }
 
 /** Compares the VIPs on this host with the role that the instance has according to the log. */
-export function judgeVips(scene: Scene, instance: InstanceScene): Finding[] {
+export function judgeVips(view: DirectorView, instance: InstanceView): Finding[] {
   const { expected, places, role, lastRole } = instance
   const held = holdingsOf(places)
   const missing = places.flatMap(({ vip, holding }) => (holding === undefined ? [vip] : []))
@@ -47,7 +47,7 @@ export function judgeVips(scene: Scene, instance: InstanceScene): Finding[] {
       lastRole === undefined
         ? `If this director is MASTER (journalctl -u keepalived -g STATE), run: ${add}. If it is BACKUP, run: ${removalCommand(held)}`
         : `Run: ${add}. ${findRemover}`
-    return [soften(scene, state('CRITICAL', text, { rule: 'vip-partly-bound', hint, details }))]
+    return [soften(view, state('CRITICAL', text, { rule: 'vip-partly-bound', hint, details }))]
   }
   if (role === 'BACKUP' && lastRole !== undefined && instance.downInterfaces.length === 0) {
     const text = `${describeLastRole(expected.name, lastRole)}, but ${withVerb(addresses)} missing from this host`
@@ -57,7 +57,7 @@ export function judgeVips(scene: Scene, instance: InstanceScene): Finding[] {
   return []
 }
 
-export function judgeDuplicates({ expected, places }: InstanceScene): Finding[] {
+export function judgeDuplicates({ expected, places }: InstanceView): Finding[] {
   const refused = holdingsOf(places).filter(({ dadFailed }) => dadFailed)
   const [first] = refused
   if (first === undefined) return []

@@ -1,5 +1,5 @@
-import type { LocalFacts } from '../../facts.ts'
-import { findStartTime } from '../start-time.ts'
+import type { LocalFacts } from '../facts.ts'
+import { findStartTime } from './start-time.ts'
 
 /**
  * Whether keepalived has loaded its configuration files. `soon`: they were changed so recently that the change may wait.
@@ -11,7 +11,7 @@ export type Loaded = 'yes' | 'soon' | 'no' | 'unknown'
 const tolerance = 2_000
 
 /** @param patience seconds that a change may wait */
-export function judgeLoaded(facts: LocalFacts, patience: number): Loaded {
+export function findLoaded(facts: LocalFacts, patience: number): Loaded {
   const started = findStartTime(facts)
   const newest = facts.expected.ok ? facts.expected.value.newest : undefined
   if (started === undefined || newest === undefined) return 'unknown'

@@ -1,0 +1,58 @@
+import { makeReporter } from '../../../core/finding.ts'
+import type { Rules } from '../../../core/rule.ts'
+
+/** Whether keepalived is running, once, and with this file. */
+export const daemonRules = {
+  'keepalived-not-running': {
+    state: 'CRITICAL',
+    when: 'keepalived is not running: neither its pid files nor the processes of this host show it',
+    reads: ['processes'],
+  },
+  'keepalived-unknown': {
+    state: 'UNKNOWN',
+    when: 'the check cannot see the processes of this host, so it cannot tell whether keepalived is running',
+    reads: ['processes'],
+  },
+  'keepalived-stopped': {
+    state: 'CRITICAL',
+    when: 'a process of keepalived is suspended by a signal: it exists but does nothing',
+    reads: ['processes'],
+  },
+  'started-twice': {
+    state: 'WARNING',
+    when: 'two keepaliveds in one network namespace manage the same VIPs or virtual servers',
+    reads: ['processes', 'keepalived.conf'],
+  },
+  'child-missing': {
+    state: 'CRITICAL',
+    when: 'virtual servers are configured but keepalived has no checkers process, or instances but no VRRP process',
+    reads: ['processes', 'keepalived.conf'],
+  },
+  'child-respawning': {
+    state: 'WARNING',
+    when: 'keepalived restarted one of its processes within the time of --since',
+    reads: ['processes', 'journal', 'log file'],
+  },
+  'config-unreadable': {
+    state: 'UNKNOWN',
+    when: 'the check cannot read keepalived.conf',
+    reads: ['keepalived.conf'],
+  },
+  'nothing-configured': {
+    state: 'UNKNOWN',
+    when: 'keepalived.conf contains neither an instance nor a virtual server',
+    reads: ['keepalived.conf'],
+  },
+  'config-elsewhere': {
+    state: 'WARNING',
+    when: 'keepalived runs with another file than the one that the check reads',
+    reads: ['keepalived.conf', 'processes'],
+  },
+  'config-not-loaded': {
+    state: 'WARNING',
+    when: 'keepalived.conf or an included file was changed, but keepalived has not loaded it within --loaded-within',
+    reads: ['keepalived.conf', 'processes', 'journal', 'log file', 'systemctl show'],
+  },
+} as const satisfies Rules
+
+export const report = makeReporter(daemonRules)

@@ -1,0 +1,33 @@
+import { makeReporter } from '../../../core/finding.ts'
+import type { Rules } from '../../../core/rule.ts'
+
+/** What the monitoring host sees of a director, with -H. */
+export const fromOutsideRules = {
+  'host-down': {
+    state: 'CRITICAL',
+    when: 'with -H: the host answers neither ping nor the TCP port',
+    reads: ['ping', 'connections'],
+  },
+  'host-silent': {
+    state: 'CRITICAL',
+    when: 'with -H: the host answers ARP, but neither ping nor the TCP port',
+    reads: ['ping', 'connections', 'arping'],
+  },
+  'no-ping-reply': {
+    state: 'WARNING',
+    when: 'with -H: the host answers on the TCP port but not ping',
+    reads: ['ping', 'connections'],
+  },
+  'port-closed': {
+    state: 'WARNING',
+    when: 'with -H: the host answers ping but not on the TCP port',
+    reads: ['ping', 'connections'],
+  },
+  'cannot-ask': {
+    state: 'UNKNOWN',
+    when: 'with -H: the name has no address, or this host has no route or cannot run ping',
+    reads: ['ping', 'connections'],
+  },
+} as const satisfies Rules
+
+export const report = makeReporter(fromOutsideRules)

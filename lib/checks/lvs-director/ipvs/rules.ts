@@ -1,0 +1,48 @@
+import { makeReporter } from '../../../core/finding.ts'
+import type { Rules } from '../../../core/rule.ts'
+
+/** The IPVS table, the sync daemon and the settings of the kernel. */
+export const ipvsRules = {
+  'ip-vs-missing': {
+    state: 'CRITICAL',
+    when: 'virtual servers are configured, but the kernel module ip_vs is not loaded',
+    reads: ['ip_vs table', 'keepalived.conf'],
+  },
+  'table-empty': {
+    state: 'CRITICAL',
+    when: 'virtual servers are configured, but the IPVS table is empty',
+    reads: ['ip_vs table', 'keepalived.conf'],
+  },
+  'table-unreadable': {
+    state: 'UNKNOWN',
+    when: 'the check cannot read the IPVS table',
+    reads: ['ip_vs table'],
+  },
+  'real-server-off-link': {
+    state: 'CRITICAL',
+    when: 'a real server with DR is behind a router: its clients get no answer, although its health checks succeed',
+    reads: ['keepalived.conf', 'ip address', 'ip route get'],
+  },
+  'ip-forward-off': {
+    state: 'CRITICAL',
+    when: 'real servers use NAT, but the kernel does not forward packets of their address family',
+    reads: ['sysctls', 'keepalived.conf'],
+  },
+  'sync-daemon-missing': {
+    state: 'WARNING',
+    when: 'lvs_sync_daemon is configured, but the IPVS sync daemon does not run in the expected role, or has another interface or ID',
+    reads: ['udp sockets', 'ip address', 'keepalived.conf'],
+  },
+  'quiescent-template': {
+    state: 'WARNING',
+    when: 'a virtual server uses persistence and inhibit_on_failure, but net.ipv4.vs.expire_quiescent_template is 0: clients stay on a failed real server',
+    reads: ['keepalived.conf', 'sysctls'],
+  },
+  'conntrack-full': {
+    state: 'range',
+    when: 'the connection tracking table of the kernel is nearly full',
+    reads: ['sysctls'],
+  },
+} as const satisfies Rules
+
+export const report = makeReporter(ipvsRules)

@@ -1,0 +1,83 @@
+import { makeReporter } from '../../../core/finding.ts'
+import type { Rules } from '../../../core/rule.ts'
+
+/** Instances, their VIPs and their tracked scripts. */
+export const rolesRules = {
+  'vip-bound-without-keepalived': {
+    state: 'CRITICAL',
+    when: 'keepalived is not running, but this host still has a VIP, which the other director takes too',
+    reads: ['processes', 'keepalived.conf', 'ip address'],
+  },
+  'interface-down': {
+    state: 'CRITICAL',
+    when: 'an interface that an instance uses or tracks does not exist, is down or has no carrier',
+    reads: ['ip address', 'keepalived.conf'],
+  },
+  'vip-partly-bound': {
+    state: 'CRITICAL',
+    when: 'this host has only some of the VIPs of an instance',
+    reads: ['ip address', 'keepalived.conf'],
+  },
+  'sync-group-torn': {
+    state: 'CRITICAL',
+    when: 'some instances of a vrrp_sync_group are MASTER here and others are BACKUP',
+    reads: ['ip address', 'keepalived.conf'],
+  },
+  'vip-missing-on-master': {
+    state: 'CRITICAL',
+    when: 'an instance is MASTER according to the log, but all of its VIPs are missing',
+    reads: ['ip address', 'keepalived.conf', 'journal', 'log file'],
+  },
+  'vip-bound-on-backup': {
+    state: 'CRITICAL',
+    when: 'an instance is not MASTER according to the log, but this host still has some of its VIPs',
+    reads: ['ip address', 'keepalived.conf', 'journal', 'log file'],
+  },
+  'vip-duplicate': {
+    state: 'CRITICAL',
+    when: 'the kernel has disabled an IPv6 VIP, because another host uses it',
+    reads: ['ip address', 'keepalived.conf'],
+  },
+  'vrid-taken': {
+    state: 'CRITICAL',
+    when: 'another host is MASTER with the virtual_router_id of an instance, but no host answers for its VIPs',
+    reads: ['journal', 'log file', 'keepalived.conf', 'ip address', 'ping'],
+  },
+  'vips-differ': {
+    state: 'advice',
+    when: 'the MASTER of an instance has sent adverts with other VIPs than this director has, but no VIP is known to be lost',
+    reads: ['journal', 'log file', 'keepalived.conf', 'ip address', 'ping'],
+  },
+  'no-takeover': {
+    state: 'CRITICAL',
+    when: 'a tracked script fails here, but no other director has taken over: either the VIPs are still here, or they do not answer',
+    reads: ['journal', 'log file', 'keepalived.conf', 'ip address', 'ping'],
+  },
+  'script-failed': {
+    state: 'WARNING',
+    when: 'a tracked script has failed and not succeeded since',
+    reads: ['journal', 'log file', 'keepalived.conf', 'ip address', 'ping'],
+  },
+  'instance-fault': {
+    state: 'CRITICAL',
+    when: 'an instance is in FAULT state according to the log, and neither an interface nor a tracked script is the cause',
+    reads: ['journal', 'log file', 'ip address', 'keepalived.conf'],
+  },
+  'addresses-unreadable': {
+    state: 'UNKNOWN',
+    when: 'the check cannot read the addresses of this host',
+    reads: ['ip address'],
+  },
+  'role-unexpected': {
+    state: 'WARNING',
+    when: 'an instance has a different role than --role expects, according to its VIPs',
+    reads: ['ip address', 'keepalived.conf'],
+  },
+  'no-such-instance': {
+    state: 'UNKNOWN',
+    when: '--role names an instance that is not configured, or one without VIPs whose role is unknown',
+    reads: ['keepalived.conf'],
+  },
+} as const satisfies Rules
+
+export const report = makeReporter(rolesRules)
