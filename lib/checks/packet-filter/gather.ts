@@ -1,10 +1,8 @@
 import type { Deadline } from '../../probe/deadline.ts'
-import type { FirewallReading } from '../../probe/host/firewall.ts'
-import { type Outcome, success } from '../../probe/outcome.ts'
+import { success } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
+import type { FirewallFacts } from './facts.ts'
 import { type Journey, listPackets } from './packet-to-follow.ts'
-
-export type FirewallFacts = Outcome<FirewallReading> | 'not asked'
 
 /** The packets of so many clients are followed one by one. More clients are not behind a few proxies. */
 export const fewClients = 10

@@ -1,13 +1,17 @@
-import { type Finding, state } from '../../core/finding.ts'
+import { type Finding, makeReporter } from '../../core/finding.ts'
 import { follow } from '../../parsers/firewall/follow.ts'
 import { matchAll, trace } from '../../parsers/firewall/match.ts'
 import type { Packet } from '../../parsers/firewall/packet.ts'
 import type { Condition, Ruleset } from '../../parsers/firewall/ruleset.ts'
 import { findBlockades, type Journey } from './packet-to-follow.ts'
+import { packetFilterRules } from './rules.ts'
 import { hintToPass, hintToRaise, nameChain, nameRule } from './words.ts'
+
+const report = makeReporter(packetFilterRules)
 
 /** Something that ordinary clients do, and that a rule may punish. */
 interface Strain {
+  readonly limit: 'rate' | 'connections' | 'bytes' | 'chance' | 'length'
   readonly isMetBy: (condition: Condition) => boolean
   readonly concerns: (packet: Packet) => boolean
   readonly change: Partial<Packet>
@@ -29,6 +33,7 @@ const mayBeWeb = ({ port = 0 }: Packet) => port === 80 || port === 443 || (port 
 
 const strains: readonly Strain[] = [
   {
+    limit: 'rate',
     isMetBy: each => each.on === 'limit' && each.perSecond <= fewPerSecond,
     concerns: isFirst,
     change: { rate: fewPerSecond },
@@ -36,6 +41,7 @@ const strains: readonly Strain[] = [
       `lets in hardly any new connection to ${services}, because a rule of ${chain} has a low limit`,
   },
   {
+    limit: 'connections',
     isMetBy: each => each.on === 'connections' && each.above < connections[each.isShared ? 'all' : 'own'],
     concerns: packet => isFirst(packet) && mayBeWeb(packet),
     change: { connections },
@@ -43,18 +49,21 @@ const strains: readonly Strain[] = [
       `limits connections to ${services} to fewer than browsers need (${rule})`,
   },
   {
+    limit: 'bytes',
     isMetBy: each => each.on === 'bytes' && each.perSecond < bytes,
     concerns: ({ protocol }) => protocol === 'tcp',
     change: { bytes },
     describe: (services, { rule }) => `limits the traffic of ${services} to less than 1 Mbit/s (${rule})`,
   },
   {
+    limit: 'chance',
     isMetBy: ({ on }) => on === 'chance',
     concerns: () => true,
     change: { isUnlucky: true },
     describe: (services, { rule }) => `drops some of the packets for ${services} by chance (${rule})`,
   },
   {
+    limit: 'length',
     isMetBy: ({ on }) => on === 'length',
     concerns: ({ flags }) => flags?.join() === 'ack',
     change: { length: 1500 },
@@ -62,13 +71,17 @@ const strains: readonly Strain[] = [
   },
 ]
 
-/** Rules that let some packets of ordinary clients pass, but not all. */
+/**
+ * Rules that let some packets of ordinary clients pass, but not all.
+ * @param factsOf what these packets belong to, and whether clients use this host
+ */
 export function judgeLimits<J extends Journey>(
   ruleset: Ruleset,
   journeys: readonly J[],
   nameServices: (journeys: readonly J[]) => string,
+  factsOf: (journeys: readonly J[]) => Pick<Finding, 'about' | 'clients'> = () => ({}),
 ): Finding[] {
-  return strains.flatMap(({ isMetBy, concerns, change, describe }) => {
+  return strains.flatMap(({ limit: kind, isMetBy, concerns, change, describe }) => {
     const limits = ruleset.flatMap(chain =>
       chain.rules.filter(({ conditions }) => conditions.some(isMetBy)).map(rule => ({ chain, rule })),
     )
@@ -84,10 +97,16 @@ export function judgeLimits<J extends Journey>(
         limits.find(({ rule }) => matchAll(rule.conditions, trace(packet)) !== 'no')
       if (limit === undefined || stop.how !== 'dropped') return []
       const cause = { ...stop, ...limit, isMissing: false }
-      const services = nameServices(stopped.map(({ journey }) => journey))
+      const limited = stopped.map(({ journey }) => journey)
+      const services = nameServices(limited)
       const text = `the packet filter ${describe(services, { chain: nameChain(cause), rule: nameRule(cause) })}`
-      const hint = change.isUnlucky ? hintToPass(cause, [packet]) : hintToRaise(limit)
-      return state('WARNING', text, { rule: 'firewall-limit', hint })
+      const { about, clients = kind === 'bytes' ? 'slow' : undefined } = factsOf(limited)
+      return report('firewall-limit', text, {
+        about,
+        clients,
+        values: { limit: kind, filterRule: nameRule(cause) },
+        actions: change.isUnlucky ? hintToPass(cause, [packet]) : hintToRaise(limit),
+      })
     })
   })
 }

@@ -1,19 +1,22 @@
 import type { Rules } from '../../core/rule.ts'
 
-/** What check_lvs_director and check_lvs_realserver report about the packet filter. */
+/** What check_lvs_director and check_lvs_realserver report about the packet filter. Their tables add the links. */
 export const packetFilterRules = {
   'firewall-refuses': {
     state: 'CRITICAL',
+    clients: 'all fail',
     when: 'a rule of the packet filter drops packets of the service, or sends them elsewhere',
     reads: ['packet filter'],
   },
   firewall: {
     state: 'CRITICAL',
+    clients: 'all fail',
     when: 'the packet filter drops everything that no rule allows, and has no rule for packets of the service',
     reads: ['packet filter'],
   },
   'firewall-limit': {
     state: 'WARNING',
+    clients: 'some fail',
     when: 'the packet filter drops a part of what ordinary clients send: because of a low limit, the size of packets, or by chance',
     reads: ['packet filter'],
   },

@@ -1,10 +1,12 @@
+import { type Action, fix, runCommand } from '../../core/action.ts'
+import type { Values } from '../../core/finding.ts'
 import { quoteWord } from '../../core/shell-word.ts'
-import { joinWords, shorten } from '../../core/text.ts'
+import { joinWords, plural, shorten } from '../../core/text.ts'
 import { describeRule as summarizeRule } from '../../parsers/firewall/describe-rule.ts'
 import type { Stop } from '../../parsers/firewall/follow.ts'
 import type { Packet } from '../../parsers/firewall/packet.ts'
 import { type Chain, programIn, type Rule, removalOf } from '../../parsers/firewall/ruleset.ts'
-import type { FirewallFacts } from './gather.ts'
+import type { FirewallFacts } from './facts.ts'
 
 /** The rule that decides, or only its chain if that is a policy: `iptables INPUT -p tcp --dport 80 -j DROP`. */
 export function nameRule(stop: Stop): string {
@@ -16,13 +18,23 @@ export function nameRule(stop: Stop): string {
 /** The rule in parentheses. If one is missing, the chain that should have it. */
 export function describeRule(stop: Stop): string {
   const { clients = [] } = stop
-  const who = `${clients.length === 1 ? 'the only recent client' : 'all recent clients'}, ${joinWords(clients, 2)}`
+  const who = `${plural(clients.length, 'the only recent client', 'all recent clients')}, ${joinWords(clients, 2)}`
   const rule = stop.isMissing ? `, which no rule of ${nameChain(stop)} allows` : ` (${nameRule(stop)})`
   return clients.length === 0 ? rule : ` for ${who}${rule}`
 }
 
-export function hintToRaise({ chain, rule }: { readonly chain: Chain; readonly rule: Rule }): string {
-  return `Raise the limit of this rule: ${nameContent(chain, rule)}`
+/** The values of a finding about a stop. */
+export function valuesOfStop(stop: Stop): Values {
+  return { [stop.isMissing ? 'chain' : 'filterRule']: nameRule(stop), how: stop.how, to: stop.to }
+}
+
+/** The id of the rule that reports a stop. */
+export function ruleOfStop({ isMissing }: Stop): 'firewall' | 'firewall-refuses' {
+  return isMissing ? 'firewall' : 'firewall-refuses'
+}
+
+export function hintToRaise({ chain, rule }: { readonly chain: Chain; readonly rule: Rule }): Action[] {
+  return [fix(`Raise the limit of this rule: ${nameContent(chain, rule)}`)]
 }
 
 /** nft and tc change a rule by its number. */
@@ -37,22 +49,26 @@ export function nameChain({ chain: { table, name } }: Pick<Stop, 'chain'>): stri
 }
 
 /** The action that lets these packets pass: remove the rule that drops them, or add the one that is missing. */
-export function hintToPass(stop: Stop, packets: readonly [Packet, ...Packet[]]): string {
+export function hintToPass(stop: Stop, packets: readonly [Packet, ...Packet[]]): Action[] {
   const { chain, rule, isMissing } = stop
-  if (!isMissing && rule !== undefined) return `Remove the rule: ${removalOf(chain, rule)}`
+  if (!isMissing && rule !== undefined) return [fix('Remove the rule', removalOf(chain, rule))]
+  return [runCommand(commandToAllow(chain, packets))]
+}
+
+function commandToAllow(chain: Chain, packets: readonly [Packet, ...Packet[]]): string {
   const [{ protocol, port }] = packets
   const ports = [...new Set(packets.flatMap(each => (each.protocol === protocol ? (each.port ?? []) : [])))]
   const [program = '', ...names] = chain.table.split(' ').map(quoteWord)
   // Programs that manage the rules would remove one that they do not know.
   const manager = port === undefined ? undefined : findManager(chain)
-  if (manager === 'ufw') return `Run: ufw allow ${ports.join(',')}/${protocol}`
+  if (manager === 'ufw') return `ufw allow ${ports.join(',')}/${protocol}`
   if (manager === 'firewalld')
-    return `Run: firewall-cmd ${ports.map(each => `--add-port=${each}/${protocol}`).join(' ')}; firewall-cmd --runtime-to-permanent`
+    return `firewall-cmd ${ports.map(each => `--add-port=${each}/${protocol}`).join(' ')}; firewall-cmd --runtime-to-permanent`
   const [packet] = packets
   const sources = [...new Set(packets.flatMap(({ source }) => source ?? []))]
   return program === 'nft'
-    ? `Run: nft insert rule ${names.join(' ')} ${quoteWord(chain.name)} ${describeForNft(packet, ports, sources)} accept`
-    : `Run: ${programIn(program, names)} -I ${quoteWord(chain.name)} ${describeForIptables(packet, ports, sources)} -j ACCEPT`
+    ? `nft insert rule ${names.join(' ')} ${quoteWord(chain.name)} ${describeForNft(packet, ports, sources)} accept`
+    : `${programIn(program, names)} -I ${quoteWord(chain.name)} ${describeForIptables(packet, ports, sources)} -j ACCEPT`
 }
 
 /** The program that manages the rules for incoming packets. */

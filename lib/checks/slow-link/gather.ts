@@ -1,10 +1,8 @@
 import type { Deadline } from '../../probe/deadline.ts'
 import { readLink } from '../../probe/host/link.ts'
-import { readShapers, type Shaper } from '../../probe/host/traffic-control.ts'
+import { readShapers } from '../../probe/host/traffic-control.ts'
 import type { Probes } from '../../probe/probes.ts'
-
-/** `halfDuplex` is the speed in Mbit/s. */
-export type SlowLink = Shaper | { readonly name: string; readonly halfDuplex: number }
+import type { SlowLink } from './facts.ts'
 
 /** Finds settings of these interfaces that lose or delay packets. */
 export async function findSlowLinks(

@@ -1,22 +1,29 @@
-import { type Finding, state } from '../../core/finding.ts'
+import { fix } from '../../core/action.ts'
+import { type Finding, makeReporter } from '../../core/finding.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import type { Shaper } from '../../probe/host/traffic-control.ts'
-import type { SlowLink } from './gather.ts'
+import type { SlowLink } from './facts.ts'
+import { slowLinkRules } from './rules.ts'
+
+const report = makeReporter(slowLinkRules)
 
 export function judgeSlowLink(link: SlowLink): Finding[] {
-  const report = (text: string, hint: string) => [
-    state('WARNING', `${link.name} ${text}`, { rule: 'slow-link', hint }),
-  ]
+  const { name } = link
+  const about = { interfaces: [name] }
   if ('halfDuplex' in link) {
-    return report(
-      `has negotiated half duplex at ${link.halfDuplex} Mbit/s: it loses packets under load`,
-      `Use autonegotiation on this host and on the switch port: ethtool -s ${quoteWord(link.name)} autoneg on`,
-    )
+    const text = `${name} has negotiated half duplex at ${link.halfDuplex} Mbit/s: it loses packets under load`
+    const negotiate = `ethtool -s ${quoteWord(name)} autoneg on`
+    const actions = [fix('Use autonegotiation on this host and on the switch port', negotiate)]
+    return [
+      report('slow-link', text, { about, values: { duplex: 'half', megabits: link.halfDuplex }, actions }),
+    ]
   }
   const harm = describeHarm(link)
-  return harm === undefined
-    ? []
-    : report(`${harm} (${link.kind})`, `If this test is over, remove it: ${link.removal}`)
+  if (harm === undefined) return []
+  const { kind, loss, delay, rate, removal } = link
+  const values = { qdisc: kind, lossShare: loss, delaySeconds: delay, bytesPerSecond: rate }
+  const actions = [fix('If this test is over, remove it', removal)]
+  return [report('slow-link', `${name} ${harm} (${kind})`, { about, values, actions })]
 }
 
 /** A limit below this, in bytes per second, is not meant for a service: 10 Mbit/s. */

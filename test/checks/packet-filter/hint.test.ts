@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { hintToPass } from '../../../lib/checks/packet-filter/words.ts'
+import { runCommand } from '../../../lib/core/action.ts'
 import type { Chain } from '../../../lib/parsers/firewall/ruleset.ts'
 
 const input: Chain = {
@@ -27,5 +28,5 @@ test.each([
   ],
 ])('a missing rule is added with the program that manages them: %s', (_, chain, command) => {
   const stop = { how: 'dropped', chain, isMissing: true } as const
-  expect(hintToPass(stop, [packet, { ...packet, port: 443 }])).toBe(`Run: ${command}`)
+  expect(hintToPass(stop, [packet, { ...packet, port: 443 }])).toEqual([runCommand(command)])
 })

@@ -1,6 +1,6 @@
 import type { Protocol } from '../../../core/service.ts'
 import type { Method } from '../../../parsers/keepalived/model.ts'
-import type { FirewallFacts } from '../../packet-filter/gather.ts'
+import type { FirewallFacts } from '../../packet-filter/facts.ts'
 
 /** The packet filter, and what decides how its rules see the packets of IPVS. */
 export interface PacketFilterFacts {

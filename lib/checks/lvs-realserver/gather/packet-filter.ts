@@ -3,7 +3,8 @@ import type { Deadline } from '../../../probe/deadline.ts'
 import { readClients } from '../../../probe/host/clients.ts'
 import type { Outcome } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'
-import { type FirewallFacts, fewClients, trimPacketFilter } from '../../packet-filter/gather.ts'
+import type { FirewallFacts } from '../../packet-filter/facts.ts'
+import { fewClients, trimPacketFilter } from '../../packet-filter/gather.ts'
 import type { LocalFacts, Target } from '../facts.ts'
 
 /** A few ports that lead to other places show what is wrong. */
