@@ -217,10 +217,15 @@ export async function examine(call: Call, signal: Signal, surroundings: Surround
     deadline.stop()
   }
   if (signal.aborted) finding = state('UNKNOWN', `${check.name} was stopped before it finished`)
+  return { finding: applyStates(call, finding), facts }
+}
+
+/** Applies --state and --strict. */
+export function applyStates({ check, values }: Call, finding: Finding): Finding {
   const states = new Map(
     values.state.map(each => [findRuleId(check.rules, each.rule) ?? each.rule, each.state]),
   )
-  return { finding: override(finding, states, values.strict), facts }
+  return override(finding, states, values.strict)
 }
 
 /** These options tell one call of a check from the others. */

@@ -5,18 +5,19 @@ import { makeStatus } from '../../lib/commands/status/output/status.ts'
 import { renderTerminal } from '../../lib/commands/status/picture/terminal.ts'
 import { findMismatch } from '../lab/status/expectation.ts'
 import { renderStatusChapters, splitPage } from '../lab/status/page.ts'
+import { listRecorded, recorded } from '../lab/status/recordings.ts'
 import { listScenes } from '../lab/status/scenes.ts'
 import { versionOfPage } from '../lab/versions.ts'
-import { recorded, recordings, show } from './support.ts'
+import { show } from './support.ts'
 
-// The facts are those that `npm run lab -- status --write` has recorded in a real cluster.
+// The facts are those that `npm run lab -- status --write` has recorded in a real cluster. Today's checks judge them.
 
 const read = (name: string) => readFileSync(new URL(`../../${name}`, import.meta.url), 'utf8')
 const page = read('test/lab/faults.md')
 const scenes = await listScenes(versionOfPage(page))
 
 test('there is a recording for each scene, and for no other one', () => {
-  expect(Object.keys(recordings).toSorted()).toEqual(scenes.map(({ name }) => name).toSorted())
+  expect(listRecorded().toSorted()).toEqual(scenes.map(({ name }) => name).toSorted())
   expect(scenes.filter(({ faults }) => faults.length === 2).length).toBeGreaterThanOrEqual(30)
 })
 
@@ -44,7 +45,7 @@ describe.each(scenes)('$name', ({ name, faults }) => {
 })
 
 test('test/lab/faults.md has the sentences of the recordings: npm run lab -- status --write --recorded', () => {
-  expect(splitPage(page)[1]).toBe(renderStatusChapters(scenes, recordings))
+  expect(splitPage(page)[1]).toBe(renderStatusChapters(scenes))
 })
 
 test.each(['README.md', 'docs/status.md'])('the example in %s is the answer to a killed keepalived', name => {

@@ -2,15 +2,9 @@ import type { ClusterFacts, Problem, Report } from '../../lib/cluster/facts.ts'
 import { findMentions } from '../../lib/cluster/gather/run-check.ts'
 import { makeStatus } from '../../lib/commands/status/output/status.ts'
 import { renderStatus } from '../../lib/commands/status/output/text.ts'
-import { readRecordings } from '../lab/status/recordings.ts'
+import { recorded } from '../lab/status/recordings.ts'
 
-export const recordings = readRecordings()
-
-export function recorded(name: string): ClusterFacts {
-  const facts = recordings[name]
-  if (facts === undefined) throw new Error(`no recording: npm run lab -- status --write ${name}`)
-  return facts
-}
+export { recorded }
 
 /** The cluster of the lab after a quiet day: d1 is MASTER. */
 export const healthy = recorded('reload')

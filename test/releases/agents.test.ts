@@ -12,7 +12,8 @@ import { makeStatus } from '../../lib/commands/status/output/status.ts'
 import { splitWords } from '../../lib/core/shell-word.ts'
 import { parseNrpeConfig } from '../../lib/parsers/host/nrpe-config.ts'
 import * as runtime from '../../lib/runtime/run.ts'
-import { healthy, recorded, recordings } from '../cluster/support.ts'
+import { healthy } from '../cluster/support.ts'
+import { listRecorded, recorded } from '../lab/status/recordings.ts'
 import { checks } from '../support/plan.ts'
 import { factsOfHost, writeAnswers } from './answers.ts'
 import { fixtures, readFiles, readSurface, releases } from './fixtures.ts'
@@ -104,9 +105,9 @@ describe.each(releases.filter(release => existsSync(join(fixtures, release, 'ans
     const schema = z.fromJSONSchema(
       JSON.parse(readFileSync(join(fixtures, release, 'answer.schema.json'), 'utf8')),
     )
-    const ofScenes = Object.values(recordings).flatMap(facts =>
-      facts.views.map(({ host }) => writeAnswer(factsOfHost(facts, host))),
-    )
+    const ofScenes = listRecorded()
+      .map(recorded)
+      .flatMap(facts => facts.views.map(({ host }) => writeAnswer(factsOfHost(facts, host))))
     expect(schema.safeParse({ began: 1, ended: 2, reports: [{}] }).success).toBe(false)
     expect(
       [...ofScenes, ...writeAnswers().values()].flatMap(text => schema.safeParse(unpack(text)).error ?? []),

@@ -1,6 +1,6 @@
 import { writeAnswer } from '../../lib/cluster/answer.ts'
 import type { ClusterFacts } from '../../lib/cluster/facts.ts'
-import { readRecordings } from '../lab/status/recordings.ts'
+import { recorded } from '../lab/status/recordings.ts'
 
 /** What the agent of one host has gathered in a scene of the lab. */
 export function factsOfHost(facts: ClusterFacts, name: string): ClusterFacts {
@@ -13,8 +13,8 @@ export function factsOfHost(facts: ClusterFacts, name: string): ClusterFacts {
 
 /** An answer of each form that today's agent has, by name. */
 export function writeAnswers(): Map<string, string> {
-  const { 'keepalived-killed': killed, reload: healthy } = readRecordings()
-  if (killed === undefined || healthy === undefined) throw new Error('a scene of the lab is not recorded')
+  const killed = recorded('keepalived-killed')
+  const healthy = recorded('reload')
   const director = factsOfHost(healthy, 'd1')
   const facts: Readonly<Record<string, ClusterFacts>> = {
     'killed-d1': factsOfHost(killed, 'd1'),

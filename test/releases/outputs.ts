@@ -12,7 +12,7 @@ import { commonOptions } from '../../lib/runtime/cli/common.ts'
 import { defaultsOf } from '../../lib/runtime/cli/parse.ts'
 import { world } from '../../lib/runtime/real-probes.ts'
 import { run } from '../../lib/runtime/run.ts'
-import { readRecordings } from '../lab/status/recordings.ts'
+import { listRecorded, recorded } from '../lab/status/recordings.ts'
 import { listKeys } from './keys.ts'
 import { describeLabels } from './labels.ts'
 
@@ -76,7 +76,7 @@ export async function describeCheckOutput(): Promise<string[]> {
 /** The same for `lvs-checks status`, over all scenes that the lab has recorded. */
 export function describeStatusOutput(): string[] {
   const options = defaultsOf({ ...commonOptions, ...clusterOptions })
-  const scenes = Object.values(readRecordings())
+  const scenes = listRecorded().map(recorded)
   const lines = [...scenes, ...scenes.slice(0, 1).flatMap(addRareFacts)].flatMap(facts => {
     const status = makeStatus(facts, 3600)
     return [

@@ -2,7 +2,7 @@ import type { Deadline } from '../../probe/deadline.ts'
 import type { Probes } from '../../probe/probes.ts'
 import type { ClusterFacts } from '../facts.ts'
 import { type ClusterOptions, namesCluster } from '../options.ts'
-import type { Loaders } from './run-check.ts'
+import type { Context, Loaders } from './run-check.ts'
 import { shareCommands } from './shared-probes.ts'
 
 /** Runs all checks of a cluster, or those of this host. */
@@ -11,13 +11,14 @@ export async function gatherCluster(
   options: ClusterOptions,
   probes: Probes,
   deadline: Deadline,
+  listen?: Context['listen'],
 ): Promise<ClusterFacts> {
   const began = deadline.today()
   const gather = namesCluster(options)
     ? (await import('./whole-cluster.ts')).gatherWhole
     : (await import('./own-host.ts')).gatherOwnHost
   return {
-    ...(await gather(options, { checks, probes: shareCommands(probes), deadline })),
+    ...(await gather(options, { checks, probes: shareCommands(probes), deadline, listen })),
     began,
     ended: deadline.today(),
   }

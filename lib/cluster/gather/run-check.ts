@@ -19,6 +19,8 @@ export interface Context {
   readonly checks: Loaders
   readonly probes: Probes
   readonly deadline: Deadline
+  /** Is told about each check that has run. The lab records its scenes with it. */
+  readonly listen?: ((words: readonly string[], checked: Checked) => void) | undefined
 }
 
 export type Gathered = Omit<ClusterFacts, 'began' | 'ended'>
@@ -59,7 +61,9 @@ export async function runCheck([name = '', ...words]: readonly string[], context
   const values = { ...call.values, timeout: Math.min(call.values.timeout, left) }
   try {
     const { finding, facts } = await examine({ ...call, values }, deadline.signal, { probes, colour: false })
-    return { report: { check: name, target, ...summarize(finding) }, options: values, facts }
+    const checked = { report: { check: name, target, ...summarize(finding) }, options: values, facts }
+    context.listen?.([name, ...words], checked)
+    return checked
   } catch (error) {
     return notChecked(name, target, sentenceOf(reportBug(check, error)))
   }

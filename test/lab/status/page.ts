@@ -1,6 +1,6 @@
 import { diagnose } from '../../../lib/cluster/diagnose/diagnose.ts'
-import type { ClusterFacts } from '../../../lib/cluster/facts.ts'
 import { escapeCell } from '../../../scripts/generate/cell.ts'
+import { listRecorded, recorded } from './recordings.ts'
 import { extrasOf, type StatusScene } from './scenes.ts'
 
 const heading = '\n## One sentence for each fault\n'
@@ -11,15 +11,12 @@ export function splitPage(page: string): [matrix: string, status: string] {
   return at < 0 ? [page, ''] : [page.slice(0, at), page.slice(at)]
 }
 
-export function renderStatusChapters(
-  scenes: readonly StatusScene[],
-  recordings: Readonly<Record<string, ClusterFacts>>,
-): string {
+export function renderStatusChapters(scenes: readonly StatusScene[]): string {
+  const names = listRecorded()
   const renderRows = (size: number) =>
     scenes.flatMap(({ name, faults, day }) => {
-      const facts = recordings[name]
-      if (facts === undefined || faults.length !== size) return []
-      const { state, sentence, causes, alarms } = diagnose(facts)
+      if (!names.includes(name) || faults.length !== size) return []
+      const { state, sentence, causes, alarms } = diagnose(recorded(name))
       const { watches, privileged } = extrasOf(faults)
       const notes = [
         ...watches.map(({ check }) => `one more call of ${check}`),

@@ -5,7 +5,7 @@ import { turns } from '../cluster.ts'
 import { playedKeepalived } from '../machine/keepalived.ts'
 import { makePool } from '../pool.ts'
 import { renderStatusChapters, splitPage } from './page.ts'
-import { readRecordings, record } from './recordings.ts'
+import { addRecording, packRecordings } from './recordings.ts'
 import { listScenes, playScene, type StatusScene } from './scenes.ts'
 
 const faultsPage = new URL('../faults.md', import.meta.url)
@@ -21,19 +21,22 @@ export async function proveStatus(words: readonly string[], say: (text: string) 
     : all.filter(({ name }) => names.length === 0 || names.includes(name))
   const as = words.includes('--binary') ? 'binary' : 'agent'
   const isWriting = words.includes('--write')
+  if (isWriting && as === 'binary')
+    throw new Error('status: --binary records nothing, use it without --write')
   await using pool = makePool(say, 1)
   const play = async (scene: StatusScene) => {
-    const { facts, runs, mismatch, first, ...played } = await pool
+    const { last, runs, mismatch, first, ...played } = await pool
       .use(cluster => playScene(cluster, scene, as), as === 'agent')
       .catch(error => ({
-        facts: undefined,
+        last: undefined,
         runs: 0,
         mismatch: undefined,
         first: undefined,
         problems: [String(error)],
       }))
     const problems = [...played.problems, mismatch ?? []].flat()
-    if (isWriting && facts !== undefined) record(scene.name, facts)
+    const { facts, recording } = last ?? {}
+    if (isWriting && recording !== undefined) addRecording(scene.name, recording)
     const said =
       facts && `run ${runs}, ${Math.round((facts.ended - facts.began) / 1000)} s: ${diagnose(facts).sentence}`
     say(`${problems.length === 0 ? 'ok  ' : 'FAIL'} ${scene.name}, ${said}`)
@@ -46,8 +49,9 @@ export async function proveStatus(words: readonly string[], say: (text: string) 
   const passed = (await Promise.all(chosen.map(scene => turn(() => play(scene))))).filter(Boolean).length
   say(`${passed} of ${chosen.length} as declared`)
   if (isWriting) {
+    packRecordings()
     const [matrix] = splitPage(readFileSync(faultsPage, 'utf8'))
-    writeFileSync(faultsPage, matrix + renderStatusChapters(all, readRecordings()))
+    writeFileSync(faultsPage, matrix + renderStatusChapters(all))
     say('wrote test/lab/faults.md')
   }
   return passed === chosen.length ? 0 : 2

@@ -1,23 +1,48 @@
-import { existsSync, readFileSync, writeFileSync } from 'node:fs'
-import { gunzipSync, gzipSync } from 'node:zlib'
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { basename, join } from 'node:path'
+import { constants, zstdCompressSync, zstdDecompressSync } from 'node:zlib'
 import type { ClusterFacts } from '../../../lib/cluster/facts.ts'
+import { buildFolder } from '../machine/build.ts'
+import { type Recording, replay } from './replay.ts'
 
-const file = new URL('../../fixtures/status/lab.json.gz', import.meta.url)
+/** Each line has the name of a scene, a space, and its recording as JSON. */
+const file = new URL('../../fixtures/status/lab.txt.zst', import.meta.url)
+/** Compressing takes long, so new recordings wait here until all scenes are played. */
+const waiting = join(buildFolder, 'recordings')
 
-/** The facts that `lvs-checks status` has gathered in the lab, by the name of the scene. */
-export function readRecordings(): Record<string, ClusterFacts> {
-  return existsSync(file) ? JSON.parse(gunzipSync(readFileSync(file)).toString()) : {}
+const texts = readTexts()
+const replayed = new Map<string, ClusterFacts>()
+
+function readTexts(): Map<string, string> {
+  const lines = zstdDecompressSync(readFileSync(file)).toString().split('\n')
+  return new Map(lines.map(line => [line.slice(0, line.indexOf(' ')), line.slice(line.indexOf(' ') + 1)]))
 }
 
-/** Of the performance data, the judge only reads the share of failed connections. */
-export function record(name: string, facts: ClusterFacts): void {
-  const reports = facts.reports.map(each => ({
-    ...each,
-    metrics: each.metrics.filter(({ label }) => label === 'failed'),
-  }))
-  const all = Object.entries({ ...readRecordings(), [name]: { ...facts, reports } })
-  writeFileSync(
-    file,
-    gzipSync(JSON.stringify(Object.fromEntries(all.toSorted(([one], [other]) => (one < other ? -1 : 1))))),
-  )
+export function listRecorded(): string[] {
+  return [...texts.keys()]
+}
+
+/** What today's checks report about the facts that the lab has recorded in a scene. */
+export function recorded(name: string): ClusterFacts {
+  const text = texts.get(name)
+  if (text === undefined) throw new Error(`no recording: npm run lab -- status --write ${name}`)
+  return replayed.getOrInsertComputed(name, () => replay(JSON.parse(text)))
+}
+
+export function addRecording(name: string, recording: Recording): void {
+  mkdirSync(waiting, { recursive: true })
+  writeFileSync(join(waiting, `${name}.json`), JSON.stringify(recording))
+}
+
+/** Moves the new recordings into the fixture, those of an interrupted run too. */
+export function packRecordings(): void {
+  if (!existsSync(waiting)) return
+  for (const each of readdirSync(waiting))
+    texts.set(basename(each, '.json'), readFileSync(join(waiting, each), 'utf8'))
+  replayed.clear()
+  const lines = [...texts].map(each => each.join(' ')).toSorted()
+  // The scenes are much alike, so the window spans all of them.
+  const params = { [constants.ZSTD_c_compressionLevel]: 19, [constants.ZSTD_c_windowLog]: 25 }
+  writeFileSync(file, zstdCompressSync(lines.join('\n'), { params }))
+  rmSync(waiting, { recursive: true })
 }

@@ -1,6 +1,5 @@
 import { availableParallelism } from 'node:os'
 import { diagnose } from '../../../lib/cluster/diagnose/diagnose.ts'
-import type { ClusterFacts } from '../../../lib/cluster/facts.ts'
 import { isNewer } from '../../../lib/parsers/keepalived/version.ts'
 import { type Cluster, turns } from '../cluster.ts'
 import type { Day } from '../day.ts'
@@ -10,7 +9,7 @@ import type { Done } from '../pool.ts'
 import { dayNames, faultNames, loadDay, loadFault } from '../registry.ts'
 import { findMismatch, watchOf } from './expectation.ts'
 import { pairs } from './pairs.ts'
-import { type As, askStatus, type Extras, setUp } from './site.ts'
+import { type As, type Asked, askStatus, type Extras, setUp } from './site.ts'
 
 /** One fault, a pair of faults, or a quiet day. */
 export interface StatusScene {
@@ -21,8 +20,7 @@ export interface StatusScene {
 }
 
 export interface Answered extends Done {
-  /** Of the last run. */
-  readonly facts: ClusterFacts | undefined
+  readonly last: Asked | undefined
   readonly runs: number
   /** The answer is not as declared. Unlike other problems, this leaves the cluster intact. */
   readonly mismatch?: string | undefined
@@ -72,14 +70,14 @@ export async function playScene(cluster: Cluster, { faults, day }: StatusScene, 
   await setUp(cluster, extras, as)
   const ask = () => turn(() => askStatus(cluster, extras, as))
   if (day !== undefined) return liveDay(cluster, day, ask)
-  let facts: ClusterFacts | undefined
+  let last: Asked | undefined
   let mismatch: string | undefined
   let first: string | undefined
   let runs = 0
   const examine = async () => {
     for (;;) {
-      facts = await ask()
-      mismatch = findMismatch(faults, facts)
+      last = await ask()
+      mismatch = findMismatch(faults, last.facts)
       if (++runs === mostRuns || mismatch === undefined) return
       first = mismatch
     }
@@ -89,7 +87,7 @@ export async function playScene(cluster: Cluster, { faults, day }: StatusScene, 
     examine,
     confirmed: new Set(fault.seen.map(({ by }) => by)),
   })
-  return { facts, runs, problems, mismatch, first }
+  return { last, runs, problems, mismatch, first }
 }
 
 /** Several faults as one. Beside another fault, only the watch that detects a fault reports it as declared. */
@@ -110,11 +108,11 @@ function join(faults: readonly Fault[]): Fault {
 }
 
 /** Asks whenever the plan waits. It may only name what the day allows, and nothing at the end. */
-async function liveDay(cluster: Cluster, day: Day, ask: () => Promise<ClusterFacts>): Promise<Answered> {
+async function liveDay(cluster: Cluster, day: Day, ask: () => Promise<Asked>): Promise<Answered> {
   const problems: string[] = []
   let runs = 0
   const round = async () => {
-    const facts = await ask()
+    const { facts } = await ask()
     runs++
     const isAllowed = diagnose(facts).causes.every(({ cause }) =>
       day.transients.some(({ rule }) => rule === cause.rule),
@@ -125,7 +123,7 @@ async function liveDay(cluster: Cluster, day: Day, ask: () => Promise<ClusterFac
   await perform(cluster, clearLogs)
   const wait = async (seconds: number) => void (await Promise.all([round(), pause(seconds)]))
   await day.plan(cluster, { round, wait, problem: text => problems.push(text) })
-  const facts = await ask()
+  const last = await ask()
   await day.restore?.(cluster)
-  return { facts, runs: runs + 1, problems: [...problems, findMismatch([], facts) ?? []].flat() }
+  return { last, runs: runs + 1, problems: [...problems, findMismatch([], last.facts) ?? []].flat() }
 }

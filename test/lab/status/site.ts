@@ -3,12 +3,15 @@ import { nrpeLine } from '../../../lib/commands/objects/write/escape.ts'
 import { renderNrpe } from '../../../lib/commands/objects/write/nrpe.ts'
 import { quoteWord, splitWords } from '../../../lib/core/shell-word.ts'
 import { parseNrpeConfig } from '../../../lib/parsers/host/nrpe-config.ts'
+import type { Run } from '../../support/binary.ts'
 import { checks, planOf, siteOf, sourceOf } from '../../support/plan.ts'
 import { type Cluster, shell, write } from '../cluster.ts'
 import { directorConfig } from '../config.ts'
+import type { HostRecord } from '../guest/record.ts'
 import { plugins } from '../machine/guest.ts'
 import { addressOf, directors, type HostName, markPort, vips } from '../network.ts'
 import type { Watch } from '../watches.ts'
+import type { Recording } from './replay.ts'
 
 const realServers = ['r1', 'r2', 'r3', 'r4', 'n1'] as const
 const page =
@@ -110,38 +113,60 @@ function callsOn(host: string, watches: readonly Watch[]): string[] {
   )
 }
 
-/** Runs `lvs-checks status` for the whole cluster, as nobody on the monitoring host. */
-export async function askStatus(
-  cluster: Cluster,
-  extras: Extras,
-  as: As,
-  more: readonly string[] = [],
-): Promise<ClusterFacts> {
-  const { m } = cluster.hosts
-  const words = [
-    '--site',
-    '/run/site/shop.yaml',
-    '-t',
-    '70',
-    '--output',
-    'json',
-    ...callsOn('m', extras.watches),
-    ...more,
-  ]
-  if (as === 'agent') await prepareAnswers(cluster, extras)
-  const [nice = '', ...rest] = gently
-  const { stdout, stderr } = await (as === 'agent'
-    ? m.agent.check('status', words)
-    : m.check(nice, [...rest, `${plugins}/lvs-checks`, 'status', ...words]))
-  if (!stdout.startsWith('{')) throw new Error(`lvs-checks status: ${stdout}${stderr}`)
-  return JSON.parse(stdout).facts
+/** One run for the whole cluster. */
+export interface Asked {
+  readonly facts: ClusterFacts
+  /** undefined for the built program, which does not show the facts of its checks. */
+  readonly recording?: Recording
 }
 
-async function prepareAnswers({ guest, hosts }: Cluster, extras: Extras): Promise<void> {
-  const ask = async (name: HostName) => {
-    const host = extras.privileged.includes(name) ? hosts[name].root : hosts[name].agent
-    const { stdout } = await host.check('check_lvs_cluster', commandOf(name, extras).slice(1))
-    return `printf %s ${quoteWord(stdout)} >/lab/${name}.answer\n`
+/** Gathers like `lvs-checks status` for the whole cluster, as nobody on the monitoring host. */
+export async function askStatus(cluster: Cluster, extras: Extras, as: As): Promise<Asked> {
+  const { m } = cluster.hosts
+  const words = ['--site', '/run/site/shop.yaml', '-t', '70', ...callsOn('m', extras.watches)]
+  if (as === 'binary') {
+    const [nice = '', ...rest] = gently
+    const run = await m.check(nice, [
+      ...rest,
+      `${plugins}/lvs-checks`,
+      'status',
+      '--output',
+      'json',
+      ...words,
+    ])
+    return { facts: readRecord(run).facts }
   }
-  await shell(guest, 'lab', (await Promise.all(withAgent.map(ask))).join(''))
+  const agents = await prepareAnswers(cluster, extras)
+  const { facts, ran } = readRecord(await m.agent.check('record', words))
+  const reports = facts.reports.map((report, index) => {
+    const { host, peer, port, check } = report
+    const here = ran[index]
+    if (here) return { host, peer, port, ...here }
+    // The reports of an agent arrive in its order, unless it is silent.
+    const agent = agents.get(host)
+    const at = index - facts.reports.findIndex(each => each.host === host)
+    const there = agent?.facts.reports[at]?.check === check ? agent.ran[at] : undefined
+    return there ? { host, ...there, byAgent: true as const } : report
+  })
+  return { facts, recording: { ...facts, reports } }
+}
+
+/** Runs the checks of each host, and leaves their answer for its NRPE. */
+async function prepareAnswers({ guest, hosts }: Cluster, extras: Extras): Promise<Map<string, HostRecord>> {
+  const ask = async (name: HostName) => {
+    const words = commandOf(name, extras).slice(1)
+    const run = extras.privileged.includes(name)
+      ? hosts[name].root.check('/lab/node', ['/share/agent.js', 'record', ...words])
+      : hosts[name].agent.check('record', words)
+    return [name, readRecord(await run)] as const
+  }
+  const all = await Promise.all(withAgent.map(ask))
+  const lines = all.map(([name, { answer = '' }]) => `printf %s ${quoteWord(answer)} >/lab/${name}.answer\n`)
+  await shell(guest, 'lab', lines.join(''))
+  return new Map(all)
+}
+
+function readRecord({ stdout, stderr }: Run): HostRecord {
+  if (!stdout.startsWith('{')) throw new Error(`lvs-checks status: ${stdout}${stderr}`)
+  return JSON.parse(stdout)
 }
