@@ -7,7 +7,7 @@ import { commonOptions } from '../../../lib/runtime/cli/common.ts'
 import { parseOptions } from '../../../lib/runtime/cli/parse.ts'
 import { startDeadline } from '../../../lib/runtime/clock.ts'
 import type { Result } from '../../../lib/runtime/run.ts'
-import { world } from '../../../lib/runtime/world.ts'
+import { world } from '../../../lib/runtime/real-probes.ts'
 import { parts } from '../../../plugins/parts.ts'
 import type { RecordedCheck } from '../status/replay.ts'
 
