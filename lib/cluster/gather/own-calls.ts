@@ -1,8 +1,8 @@
-import { callsOfDirector, keepalivedFile, listCalls, readNrpe } from '../../commands/permissions/agent.ts'
 import type { Model } from '../../parsers/keepalived/model.ts'
 import { readModel } from '../../probe/host/config-model.ts'
 import { readInterfaces } from '../../probe/host/iproute.ts'
 import { readLocalAddresses } from '../../probe/host/local-addresses.ts'
+import { callsOfDirector, keepalivedFile, listCalls, readNrpe } from './nrpe-calls.ts'
 import type { Context } from './run-check.ts'
 
 type Calls = readonly (readonly string[])[]

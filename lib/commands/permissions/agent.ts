@@ -1,6 +1,3 @@
-import { basename, join } from 'node:path'
-import { splitWords } from '../../core/shell-word.ts'
-import { type NrpeConfig, parseNrpeConfig } from '../../parsers/host/nrpe-config.ts'
 import { readProcess, readProcessStatus } from '../../probe/host/processes.ts'
 import { readTextFile } from '../../probe/host/text-file.ts'
 import type { Probes } from '../../probe/probes.ts'
@@ -17,63 +14,7 @@ export interface Agent {
 
 const fileLimit = 4_000_000
 const nameLimit = 200_000
-const mainFile = '/etc/nagios/nrpe.cfg'
 const daemons = ['nrpe', 'icinga2']
-export const keepalivedFile = '/etc/keepalived/keepalived.conf'
-
-/** What a director runs if the agent has no commands of its own: Icinga 2 sends them with each call. */
-export const callsOfDirector: readonly (readonly string[])[] = [
-  ['check_lvs_director'],
-  ['check_ipvs_drift'],
-  ['check_keepalived_config'],
-  ['check_vip_conflict', '--config', keepalivedFile],
-]
-
-/** The files of NRPE, with those that they include. A command of a later file replaces one with the same name. */
-export async function readNrpe(probes: Probes): Promise<Pick<NrpeConfig, 'commands' | 'user'>> {
-  const seen = new Set<string>()
-  const read = async (path: string): Promise<Pick<NrpeConfig, 'commands' | 'user'>> => {
-    const text = seen.has(path) ? undefined : await readTextFile(path, fileLimit, probes)
-    seen.add(path)
-    if (text?.ok !== true) return { commands: {}, user: undefined }
-    const { commands, user, files, folders } = parseNrpeConfig(text.value)
-    const found = { commands: { ...commands }, user }
-    for (const each of [...files, ...(await Promise.all(folders.map(folder => list(folder, probes)))).flat()])
-      Object.assign(found.commands, (await read(each)).commands)
-    return found
-  }
-  return read(mainFile)
-}
-
-async function list(folder: string, probes: Probes): Promise<string[]> {
-  const names = await probes.listFolder(folder, nameLimit)
-  if (!names.ok) return []
-  const entries = names.value.map(name => join(folder, name))
-  const inFolders = entries.filter(path => !path.endsWith('.cfg')).map(path => list(path, probes))
-  return [...entries.filter(path => path.endsWith('.cfg')), ...(await Promise.all(inFolders)).flat()]
-}
-
-/** The checks in some commands of NRPE, each as the words of its command line. The command for all checks only repeats them. */
-export function listCalls(commands: NrpeConfig['commands'], checks: readonly string[]): string[][] {
-  return Object.values(commands).flatMap(line => {
-    const words = splitWords(line)
-    const at = words.findIndex(word => checks.includes(basename(word)))
-    if (at < 0 || line.includes('$ARG') || words.includes('--agent')) return []
-    return [[basename(words[at] ?? ''), ...words.slice(at + 1)]]
-  })
-}
-
-/** The checks that the agent runs on this host. None if that is unknown. */
-export async function findCalls(
-  commands: NrpeConfig['commands'],
-  checks: readonly string[],
-  probes: Probes,
-): Promise<readonly (readonly string[])[]> {
-  const calls = listCalls(commands, checks)
-  if (calls.length > 0) return calls
-  const config = await probes.describeFile(keepalivedFile)
-  return config.ok || config.kind === 'denied' ? callsOfDirector : []
-}
 
 /** The running agents of a user. */
 export async function findAgents(account: Account, probes: Probes): Promise<readonly Agent[]> {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
+import { callsOfDirector, findCalls, readNrpe } from '../../../lib/cluster/gather/nrpe-calls.ts'
 import { nrpeCall } from '../../../lib/commands/objects/write/nrpe-call.ts'
 import { renderNrpeCommands } from '../../../lib/commands/objects/write/nrpe-commands.ts'
-import { callsOfDirector, findCalls, readNrpe } from '../../../lib/commands/permissions/agent.ts'
 import { parseNrpeConfig } from '../../../lib/parsers/host/nrpe-config.ts'
 import { failure, type Outcome, success } from '../../../lib/probe/outcome.ts'
 import { checks } from '../../support/contract.ts'

@@ -1,9 +1,9 @@
+import { agentCommands, agentWords } from '../../../cluster/plan/agent-commands.ts'
 import { systemOf } from '../../../cluster/plan/agent-system.ts'
 import { type Checks, checkOf, wordsOf } from '../../../cluster/plan/call.ts'
 import type { Plan, PlanService } from '../../../cluster/plan/plan.ts'
 import { Refusal } from '../../../cluster/plan/refusal.ts'
 import type { Site } from '../../../cluster/plan/site.ts'
-import { quoteWord } from '../../../core/shell-word.ts'
 import { type Family, systems } from '../../../core/systems.ts'
 import { nrpeLineBytes } from './escape.ts'
 import { aboutPluginFolder, nrpeCall } from './nrpe-call.ts'
@@ -43,21 +43,7 @@ function findPlugins(host: string, site: Site): string | undefined {
   return site.nrpe.plugins ?? (family && systems[family].plugins)
 }
 
-/** These commands run all checks of a host for `lvs-checks status`. The second one adds the log of a director. */
-export const agentCommands = { status: 'lvs_status', history: 'lvs_history' } as const
 const week = 7 * 86_400
-
-/**
- * The options of check_lvs_cluster on a director or a real server.
- * @param since seconds of the log
- */
-export function agentWords(calls: readonly (readonly string[])[], seconds: number, since?: number): string[] {
-  return [
-    ...['--agent', '-t', `${seconds}`],
-    ...(since === undefined ? [] : ['--since', `${since}`]),
-    ...calls.flatMap(words => ['--call', words.map(quoteWord).join(' ')]),
-  ]
-}
 
 /** If the calls do not fit into a line, the agent finds them in the other commands. */
 function renderAll(
