@@ -1,5 +1,7 @@
+import { type Action, look } from '../../core/action.ts'
 import { describeAge } from '../../core/days.ts'
-import { type Finding, state } from '../../core/finding.ts'
+import { type Finding, state, type Values } from '../../core/finding.ts'
+import { type Phrase, say } from '../../core/phrase.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import type { Trouble } from '../../parsers/log/event.ts'
 import type { Keepalived } from '../../probe/host/keepalived.ts'
@@ -16,6 +18,7 @@ import type {
 } from './facts.ts'
 import { type DirectorOptions, usual } from './options.ts'
 import { failedScriptsOf, locateVips, type Role, roleOf, type VipPlace } from './roles/vip-locations.ts'
+import type { softerCases } from './softer-cases.ts'
 import type { LastRole } from './words.ts'
 
 /** The facts, and what several rules conclude from them. */
@@ -131,13 +134,13 @@ export function isWithoutModule({ facts, expected }: DirectorView): boolean {
 }
 
 /** The hint that leads to the network namespace of IPVS. */
-export function hintToEnter({ expected, keepalived }: DirectorView): string {
+export function hintToEnter({ expected, keepalived }: DirectorView): Action[] {
   const name = expected?.ipvsNamespace ?? expected?.netNamespace ?? keepalived?.arguments.namespace
   const enter =
     name === undefined
       ? `nsenter -t ${keepalived?.parent.pid ?? 'PID'} -n`
       : `ip netns exec ${quoteWord(name)}`
-  return `Run the check there: ${enter} check_lvs_director`
+  return [look('Run the check there', `${enter} check_lvs_director`)]
 }
 
 /** Seconds that keepalived needs to start. */
@@ -146,7 +149,29 @@ const startUp = 10
 /**
  * Softens a difference between the configuration and this host. While keepalived starts, it is not a problem. If
  * keepalived may not have loaded the configuration yet, the difference may be the latest change: WARNING is enough.
+ * The rule needs `cases: softerCases`. Usage: `report('table-empty', ...allowForChange(view, text, facts))`.
  */
+export function allowForChange<const Facts extends { readonly values?: Values; readonly case?: string }>(
+  { age, loaded, expected, facts: { now }, keepalived }: DirectorView,
+  text: Phrase,
+  facts: Facts,
+): [Phrase, Facts | (Omit<Facts, 'case'> & { readonly case: keyof typeof softerCases })] {
+  if (keepalived === undefined) return [text, facts]
+  if (age !== undefined && age < startUp) {
+    return [
+      say`${text}, but keepalived was started only ${describeAge(age)} ago`,
+      { ...facts, actions: [], case: 'while keepalived starts' },
+    ]
+  }
+  if (loaded === 'yes' || expected?.newest === undefined) return [text, facts]
+  const { path, modified } = expected.newest
+  return [
+    say`${text}; ${path} was changed ${describeAge((now - modified) / 1000)} ago and may not be loaded`,
+    { ...facts, values: { ...facts.values, changedFile: path }, case: 'if a change may not be loaded' },
+  ]
+}
+
+/** Use allowForChange(). */
 export function soften(view: DirectorView, finding: Finding): Finding {
   const { age, loaded, expected, facts } = view
   if (finding.state === 'OK' || view.keepalived === undefined) return finding

@@ -1,3 +1,4 @@
+import { spellHint } from '../../core/action.ts'
 import { type Finding, group, state } from '../../core/finding.ts'
 import type { Metric } from '../../core/metric.ts'
 import { count } from '../../core/text.ts'
@@ -84,6 +85,6 @@ function metricsOf(view: DirectorView): Metric[] {
 function describeSettings(view: DirectorView): string[] {
   if (view.facts.settings.elsewhere !== true) return []
   return [
-    `kernel settings and connection tracking were not checked: IPVS is in another network namespace. ${hintToEnter(view)}`,
+    `kernel settings and connection tracking were not checked: IPVS is in another network namespace. ${spellHint(hintToEnter(view))}`,
   ]
 }
