@@ -123,7 +123,7 @@ async function talk(
   if (request.send !== undefined) socket.write(request.send)
   if (request.delay) await pause(request.delay * 1000, deadline)
   if (request.turns !== undefined) {
-    const { takeTurns } = await import('./tcp-concurrency.ts')
+    const { takeTurns } = await import('./tcp-dialogue.ts')
     const answers = await takeTurns(connection, request.turns, deadline)
     if (!answers.ok) return answers
     return success({ received: '', bytes: 0, found: [], ended: 'closed', answers: answers.value })
