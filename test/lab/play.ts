@@ -1,5 +1,4 @@
-import type { Finding } from '../../lib/core/finding.ts'
-import { renderText } from '../../lib/core/render.ts'
+import { type PublishedFinding, renderText } from '../../lib/core/render.ts'
 import { ask, type Verdict } from '../support/verdict.ts'
 import { type Cluster, settle, shell, waitForDirector } from './cluster.ts'
 import { servicesByVip } from './failover.ts'
@@ -225,7 +224,7 @@ function findMissing({ by, names, advice }: Seen, verdict: Verdict): string | un
   return `the hint of ${by} does not contain ${advice}: ${show(verdict)}`
 }
 
-function hintsOf({ hint, children }: Finding): string[] {
+function hintsOf({ hint, children }: PublishedFinding): string[] {
   return [...(hint === undefined ? [] : [hint]), ...children.flatMap(hintsOf)]
 }
 
