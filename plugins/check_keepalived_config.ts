@@ -1,4 +1,4 @@
-import { judgeConfig } from '../lib/checks/keepalived-config/judge/judge.ts'
+import { judgeConfig } from '../lib/checks/keepalived-config/judge.ts'
 import { configOptions, validateConfig } from '../lib/checks/keepalived-config/options.ts'
 import { rules } from '../lib/checks/keepalived-config/rules.ts'
 import { type Check, defineMode } from '../lib/runtime/check.ts'
@@ -11,7 +11,7 @@ export const check: Check = {
   summary: 'Mistakes in keepalived.conf, also those that keepalived does not report',
   reads: ['keepalived.conf'],
   rules,
-  remedies: async () => (await import('../lib/checks/keepalived-config/remedies/remedies.ts')).configRemedies,
+  remedies: async () => (await import('../lib/checks/keepalived-config/remedies.ts')).configRemedies,
   modes: [
     defineMode({
       options: configOptions,
@@ -42,7 +42,7 @@ export const check: Check = {
       ],
       validate: validateConfig,
       gather: async (...given) =>
-        (await import('../lib/checks/keepalived-config/gather/gather.ts')).gatherConfig(...given),
+        (await import('../lib/checks/keepalived-config/gather.ts')).gatherConfig(...given),
       judge: judgeConfig,
     }),
   ],

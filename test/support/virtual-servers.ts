@@ -1,4 +1,4 @@
-import type { Diagnostic } from '../../lib/core/diagnostic.ts'
+import type { Diagnostic } from '../../lib/parsers/keepalived/diagnostic.ts'
 import { parse } from '../../lib/parsers/keepalived/parse.ts'
 import {
   readVirtualServers,

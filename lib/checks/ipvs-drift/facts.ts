@@ -1,5 +1,5 @@
-import type { Diagnostic } from '../../core/diagnostic.ts'
 import type { TableService } from '../../parsers/ipvs/table.ts'
+import type { Diagnostic } from '../../parsers/keepalived/diagnostic.ts'
 import type { GlobalModel, VirtualServer } from '../../parsers/keepalived/model.ts'
 import type { Verdict } from '../../probe/host/health/verdict.ts'
 import type { Outcome } from '../../probe/outcome.ts'

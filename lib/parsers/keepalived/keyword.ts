@@ -1,5 +1,5 @@
-import type { Diagnostic } from '../../core/diagnostic.ts'
 import type { Mark } from '../../core/mark.ts'
+import type { Diagnostic } from './diagnostic.ts'
 import type { Report } from './report.ts'
 import type { Process, Statement } from './tree.ts'
 

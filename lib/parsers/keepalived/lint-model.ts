@@ -1,7 +1,7 @@
-import type { Diagnostic } from '../../core/diagnostic.ts'
 import { formatEndpoint } from '../../core/endpoint.ts'
 import type { Mark } from '../../core/mark.ts'
 import { quoteWord } from '../../core/shell-word.ts'
+import type { Diagnostic } from './diagnostic.ts'
 import type { Model, Target, VirtualServer } from './model.ts'
 import { nameOf } from './report.ts'
 import type { meaningRules } from './rules/meaning.ts'

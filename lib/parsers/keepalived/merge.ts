@@ -1,4 +1,4 @@
-import type { Diagnostic } from '../../core/diagnostic.ts'
+import type { Diagnostic } from './diagnostic.ts'
 
 /** Two diagnostics with the same key report the same problem: several processes of keepalived found it. */
 export function keyOf({ rule, mark, text }: Diagnostic): string {

@@ -1,4 +1,4 @@
-import type { Diagnostic } from '../../core/diagnostic.ts'
+import type { Diagnostic } from './diagnostic.ts'
 import type { RootKeywords } from './keyword.ts'
 import { rootKeywords } from './keywords/root.ts'
 import { mergeDiagnostics } from './merge.ts'

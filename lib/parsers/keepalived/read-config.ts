@@ -1,4 +1,4 @@
-import type { Diagnostic } from '../../core/diagnostic.ts'
+import type { Diagnostic } from './diagnostic.ts'
 import { createLines, type Lines } from './file/lines.ts'
 import { lintFiles, unreadableFiles } from './file/lint.ts'
 import { emptyConfiguration, lintModel } from './lint-model.ts'

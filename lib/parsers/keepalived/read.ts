@@ -1,5 +1,5 @@
-import type { Diagnostic } from '../../core/diagnostic.ts'
 import { lintBfd } from './bfd/bfd.ts'
+import type { Diagnostic } from './diagnostic.ts'
 import { readGlobals } from './global/globals.ts'
 import { mergeDiagnostics } from './merge.ts'
 import type { Model } from './model.ts'

@@ -1,6 +1,6 @@
-import type { Diagnostic } from '../../core/diagnostic.ts'
 import type { Mark } from '../../core/mark.ts'
 import { clean, shorten } from '../../core/text.ts'
+import type { Diagnostic } from './diagnostic.ts'
 import type { bfdRules } from './rules/bfd.ts'
 import type { globalRules } from './rules/global.ts'
 import type { harmlessRules } from './rules/harmless.ts'

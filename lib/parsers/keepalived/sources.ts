@@ -1,4 +1,4 @@
-import type { Diagnostic } from '../../core/diagnostic.ts'
+import type { Diagnostic } from './diagnostic.ts'
 /** A path that an include or the command line names, and what the disk contains there. */
 export interface SourceFile {
   /** The path for messages: the main file as it was given, an included file with its absolute path. */

@@ -1,9 +1,9 @@
 import { realpathSync, type Stats } from 'node:fs'
 import { hostname, userInfo } from 'node:os'
 import { dirname, resolve } from 'node:path'
-import type { Diagnostic } from '../../core/diagnostic.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { quote } from '../../core/text.ts'
+import type { Diagnostic } from '../../parsers/keepalived/diagnostic.ts'
 import {
   type ConfigFiles,
   type IncludeRequest,

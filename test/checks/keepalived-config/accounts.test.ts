@@ -3,7 +3,7 @@ import {
   accountsOf,
   type HasAccount,
   lintAccounts,
-} from '../../../lib/checks/keepalived-config/gather/host/accounts.ts'
+} from '../../../lib/checks/keepalived-config/host/gather/accounts.ts'
 import { failure, type Outcome, success } from '../../../lib/probe/outcome.ts'
 import type { Probes } from '../../../lib/probe/probes.ts'
 import { within } from '../../support/deadline.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { backupPathOf, compareBackup } from '../../../lib/checks/keepalived-config/gather/backup.ts'
+import { backupPathOf, compareBackup } from '../../../lib/checks/keepalived-config/backup/gather.ts'
 
 const text = 'global_defs {\n    router_id lvs1\n}\n'
 

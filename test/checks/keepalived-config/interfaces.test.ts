@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { lintInterfaces } from '../../../lib/checks/keepalived-config/gather/host/interfaces.ts'
+import { lintInterfaces } from '../../../lib/checks/keepalived-config/host/gather/interfaces.ts'
 import { parseNetDev } from '../../../lib/parsers/host/parse-net-dev.ts'
 import { failure, success } from '../../../lib/probe/outcome.ts'
 import { goodConfig, modelOf } from '../../support/keepalived-config.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { findUnreported, readMessages } from '../../../lib/checks/keepalived-config/gather/keepalived-test.ts'
-import type { Diagnostic } from '../../../lib/core/diagnostic.ts'
+import { findUnreported, readMessages } from '../../../lib/checks/keepalived-config/keepalived-test/gather.ts'
+import type { Diagnostic } from '../../../lib/parsers/keepalived/diagnostic.ts'
 
 const path = '/etc/keepalived/keepalived.conf'
 

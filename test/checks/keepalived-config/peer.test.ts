@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { compareModels } from '../../../lib/checks/keepalived-config/gather/peer/compare.ts'
+import { compareModels } from '../../../lib/checks/keepalived-config/pair/gather/compare.ts'
 import { key } from '../../support/hmac-cases.ts'
 import { edit, goodConfig, inInstance, modelOf, peerConfig, signed } from '../../support/keepalived-config.ts'
 

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process'
 import { readFileSync, statSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { configRemedies } from '../../../lib/checks/keepalived-config/remedies/remedies.ts'
+import { configRemedies } from '../../../lib/checks/keepalived-config/remedies.ts'
 import { checkRules, rules } from '../../../lib/checks/keepalived-config/rules.ts'
 import { readFiles } from '../../../lib/parsers/keepalived/read-config.ts'
 import type { fileRules } from '../../../lib/parsers/keepalived/rules/file.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { lintScripts } from '../../../lib/checks/keepalived-config/gather/host/scripts.ts'
+import { lintScripts } from '../../../lib/checks/keepalived-config/host/gather/scripts.ts'
 import type { FileFacts } from '../../../lib/probe/files/file-facts.ts'
 import { failure, type Outcome, success } from '../../../lib/probe/outcome.ts'
 import { goodConfig, modelOf, scriptFacts } from '../../support/keepalived-config.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { lintSecurity } from '../../../lib/checks/keepalived-config/gather/host/security.ts'
+import { lintSecurity } from '../../../lib/checks/keepalived-config/host/gather/security.ts'
 import type { FileFacts } from '../../../lib/probe/files/file-facts.ts'
 import { failure, success } from '../../../lib/probe/outcome.ts'
 import { goodConfig, modelOf, scriptFacts } from '../../support/keepalived-config.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { hasUnicast, lintUnicast } from '../../../lib/checks/keepalived-config/gather/host/unicast.ts'
+import { hasUnicast, lintUnicast } from '../../../lib/checks/keepalived-config/host/gather/unicast.ts'
 import { parseInterfaces } from '../../../lib/parsers/host/parse-interfaces.ts'
 import { failure, success } from '../../../lib/probe/outcome.ts'
 import { goodConfig, modelOf } from '../../support/keepalived-config.ts'

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import type { Diagnostic } from '../../../lib/core/diagnostic.ts'
+import type { Diagnostic } from '../../../lib/parsers/keepalived/diagnostic.ts'
 import { readConfig } from '../../../lib/parsers/keepalived/read.ts'
 import { sourcesOf } from '../../support/config-sources.ts'
 

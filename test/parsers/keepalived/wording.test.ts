@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import type { Diagnostic } from '../../../lib/core/diagnostic.ts'
+import type { Diagnostic } from '../../../lib/parsers/keepalived/diagnostic.ts'
 import { readFiles } from '../../../lib/parsers/keepalived/read-config.ts'
 import { bfdRules } from '../../../lib/parsers/keepalived/rules/bfd.ts'
 import { fileRules } from '../../../lib/parsers/keepalived/rules/file.ts'

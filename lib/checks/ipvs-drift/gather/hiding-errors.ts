@@ -1,5 +1,5 @@
-import type { Diagnostic } from '../../../core/diagnostic.ts'
 import type { Mark } from '../../../core/mark.ts'
+import type { Diagnostic } from '../../../parsers/keepalived/diagnostic.ts'
 import type { Process, Statement, Tree } from '../../../parsers/keepalived/tree.ts'
 
 /** Errors that may hide any virtual server, wherever in the file they are. */

@@ -1,4 +1,4 @@
-import type { Diagnostic } from '../../../core/diagnostic.ts'
+import type { Diagnostic } from '../diagnostic.ts'
 import { bfdKeywords } from '../keywords/bfd.ts'
 import { readLines } from '../reader.ts'
 import { collect } from '../report.ts'

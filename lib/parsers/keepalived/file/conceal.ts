@@ -1,5 +1,5 @@
-import type { Diagnostic } from '../../../core/diagnostic.ts'
 import { clean } from '../../../core/text.ts'
+import type { Diagnostic } from '../diagnostic.ts'
 import type { Line, Lines } from './lines.ts'
 import { hidden } from './secrets.ts'
 

@@ -1,4 +1,4 @@
-import type { Diagnostic } from '../../../core/diagnostic.ts'
+import type { Diagnostic } from '../diagnostic.ts'
 import { globalKeywords } from '../keywords/global.ts'
 import type { GlobalModel, Script } from '../model.ts'
 import { readLines } from '../reader.ts'

@@ -1,4 +1,4 @@
-import type { ConfigRules } from '../../../core/config-rule.ts'
+import type { ConfigRules } from '../config-rule.ts'
 
 /** Problems of a bfd_instance: lib/parsers/keepalived/bfd. */
 export const bfdRules = {

@@ -1,4 +1,4 @@
-import type { ConfigRules } from '../../../core/config-rule.ts'
+import type { ConfigRules } from '../config-rule.ts'
 
 const takenForLetter = 'keepalived reads it as a letter: the word is not the one that you see on the screen.'
 

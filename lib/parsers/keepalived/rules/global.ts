@@ -1,4 +1,4 @@
-import type { ConfigRules } from '../../../core/config-rule.ts'
+import type { ConfigRules } from '../config-rule.ts'
 
 /** Problems of global_defs and of the keywords outside of all blocks: lib/parsers/keepalived/global. */
 export const globalRules = {

@@ -1,4 +1,4 @@
-import type { ConfigRules } from '../../../core/config-rule.ts'
+import type { ConfigRules } from '../config-rule.ts'
 
 /** Lines of any block that keepalived does not use as written, although the result is the same. */
 export const harmlessRules = {

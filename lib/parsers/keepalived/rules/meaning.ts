@@ -1,4 +1,4 @@
-import type { ConfigRules } from '../../../core/config-rule.ts'
+import type { ConfigRules } from '../config-rule.ts'
 
 /** Settings that cannot have the effect that the administrator expects: lib/parsers/keepalived/lint-model.ts. */
 export const meaningRules = {

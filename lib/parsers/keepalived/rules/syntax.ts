@@ -1,4 +1,4 @@
-import type { ConfigRules } from '../../../core/config-rule.ts'
+import type { ConfigRules } from '../config-rule.ts'
 
 const silentInclude =
   'keepalived only logs it, and -t exits with 0: the content of the file is missing from the running configuration.'

@@ -1,4 +1,4 @@
-import type { ConfigRules } from '../../../core/config-rule.ts'
+import type { ConfigRules } from '../config-rule.ts'
 
 const atRunTime = 'keepalived reports it in its log when it runs, but not with -t.'
 const asIs = 'keepalived accepts it and does not report it.'

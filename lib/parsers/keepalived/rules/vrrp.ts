@@ -1,4 +1,4 @@
-import type { ConfigRules } from '../../../core/config-rule.ts'
+import type { ConfigRules } from '../config-rule.ts'
 
 /** Problems of the blocks of the VRRP process: lib/parsers/keepalived/vrrp. */
 export const vrrpRules = {

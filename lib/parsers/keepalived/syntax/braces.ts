@@ -1,6 +1,6 @@
-import type { Diagnostic } from '../../../core/diagnostic.ts'
 import type { Mark } from '../../../core/mark.ts'
 import { count, quote } from '../../../core/text.ts'
+import type { Diagnostic } from '../diagnostic.ts'
 import type { RootKeywords } from '../keyword.ts'
 import { type Cause, titleOf, titleOfStatement } from './cause.ts'
 import { collectStrangers, extraBrace, type Places } from './misplaced-keywords.ts'

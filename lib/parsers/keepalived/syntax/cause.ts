@@ -1,6 +1,6 @@
-import type { Diagnostic } from '../../../core/diagnostic.ts'
 import type { Mark } from '../../../core/mark.ts'
 import { quote } from '../../../core/text.ts'
+import type { Diagnostic } from '../diagnostic.ts'
 import { maskSecrets } from '../file/secrets.ts'
 import type { Statement } from '../tree.ts'
 

@@ -1,5 +1,5 @@
-import type { Diagnostic } from '../../../core/diagnostic.ts'
 import { quote } from '../../../core/text.ts'
+import type { Diagnostic } from '../diagnostic.ts'
 import { costOfReading } from './budget.ts'
 import { isBlank, markOf, replaceIn, type TextLine } from './text-line.ts'
 

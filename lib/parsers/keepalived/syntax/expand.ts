@@ -1,4 +1,4 @@
-import type { Diagnostic } from '../../../core/diagnostic.ts'
+import type { Diagnostic } from '../diagnostic.ts'
 import { type IncludeRequest, includeKey, type Sources } from '../sources.ts'
 import { changesOf, newestVersion } from '../version.ts'
 import { budgetFor, costOfKeeping, costOfReading } from './budget.ts'

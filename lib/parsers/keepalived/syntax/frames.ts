@@ -1,4 +1,4 @@
-import type { Diagnostic } from '../../../core/diagnostic.ts'
+import type { Diagnostic } from '../diagnostic.ts'
 import type { IncludeRequest, SourceFile, Sources } from '../sources.ts'
 import type { Changes } from '../version.ts'
 import { costOfReading } from './budget.ts'

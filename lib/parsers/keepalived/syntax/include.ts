@@ -1,8 +1,8 @@
 import { expandBraces } from '../../../core/brace-list.ts'
-import type { Diagnostic } from '../../../core/diagnostic.ts'
 import type { Mark } from '../../../core/mark.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { quote } from '../../../core/text.ts'
+import type { Diagnostic } from '../diagnostic.ts'
 import type { SourceFile } from '../sources.ts'
 import { markOf, type TextLine } from './text-line.ts'
 

@@ -1,4 +1,4 @@
-import type { Diagnostic } from '../../../core/diagnostic.ts'
+import type { Diagnostic } from '../diagnostic.ts'
 import type { Word } from '../tree.ts'
 import type { Changes } from '../version.ts'
 import { isBlank, markOf, replaceIn, sliceLine, type TextLine, trimEnd } from './text-line.ts'

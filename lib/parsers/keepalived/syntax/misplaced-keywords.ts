@@ -1,6 +1,6 @@
-import type { Diagnostic } from '../../../core/diagnostic.ts'
 import { nearest } from '../../../core/nearest.ts'
 import { quote } from '../../../core/text.ts'
+import type { Diagnostic } from '../diagnostic.ts'
 import type { Keywords } from '../keyword.ts'
 import { adviseForeign, isHarmless } from '../keywords/foreign.ts'
 import { isNewer, newestVersion } from '../version.ts'

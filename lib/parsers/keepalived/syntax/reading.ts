@@ -1,6 +1,6 @@
-import type { Diagnostic } from '../../../core/diagnostic.ts'
 import type { Mark } from '../../../core/mark.ts'
 import { quote } from '../../../core/text.ts'
+import type { Diagnostic } from '../diagnostic.ts'
 import type { Keyword, Keywords, RootKeywords } from '../keyword.ts'
 import type { Block, Process, Statement, Word } from '../tree.ts'
 import { isNewer } from '../version.ts'

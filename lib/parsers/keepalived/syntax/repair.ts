@@ -1,4 +1,4 @@
-import type { Diagnostic } from '../../../core/diagnostic.ts'
+import type { Diagnostic } from '../diagnostic.ts'
 import type { SourceFile, Sources } from '../sources.ts'
 
 /**

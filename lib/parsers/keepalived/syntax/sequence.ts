@@ -1,5 +1,5 @@
-import type { Diagnostic } from '../../../core/diagnostic.ts'
 import { quote } from '../../../core/text.ts'
+import type { Diagnostic } from '../diagnostic.ts'
 import { markOf, sliceLine, type TextLine, trimStart } from './text-line.ts'
 
 /** A line that keepalived repeats with different values: `~SEQ(i,1,3) …` and `~LST(name,a,b) …`. */

@@ -1,6 +1,6 @@
-import type { Diagnostic } from '../../../core/diagnostic.ts'
 import type { Mark } from '../../../core/mark.ts'
 import { quote } from '../../../core/text.ts'
+import type { Diagnostic } from '../diagnostic.ts'
 import type { Statement } from '../tree.ts'
 import { inBlock, takeNumber, unsignedMax } from '../value.ts'
 import { readPlace } from '../values/address.ts'

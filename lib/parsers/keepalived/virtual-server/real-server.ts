@@ -1,5 +1,5 @@
-import type { Diagnostic } from '../../../core/diagnostic.ts'
 import { quote } from '../../../core/text.ts'
+import type { Diagnostic } from '../diagnostic.ts'
 import type { Statement } from '../tree.ts'
 import { readPlace } from '../values/address.ts'
 import type { RealServerDraft, VirtualServerDraft } from './draft.ts'

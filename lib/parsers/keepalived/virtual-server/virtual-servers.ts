@@ -1,4 +1,4 @@
-import type { Diagnostic } from '../../../core/diagnostic.ts'
+import type { Diagnostic } from '../diagnostic.ts'
 import type { Keywords, Value } from '../keyword.ts'
 import { virtualServerKeywords } from '../keywords/virtual-server.ts'
 import type { GlobalModel, RealServer, Script, VirtualServer } from '../model.ts'

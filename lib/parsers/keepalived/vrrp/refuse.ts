@@ -1,4 +1,4 @@
-import type { Diagnostic } from '../../../core/diagnostic.ts'
+import type { Diagnostic } from '../diagnostic.ts'
 import type { Keyword } from '../keyword.ts'
 import { nameOf } from '../report.ts'
 import type { vrrpRules } from '../rules/vrrp.ts'

@@ -1,4 +1,4 @@
-import type { Diagnostic } from '../../../core/diagnostic.ts'
+import type { Diagnostic } from '../diagnostic.ts'
 import type { Keywords } from '../keyword.ts'
 import { trackFileKeywords } from '../keywords/track-file.ts'
 import { vrrpKeywords } from '../keywords/vrrp.ts'

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import type { ConfigRule } from '../../../../lib/core/config-rule.ts'
+import type { ConfigRule } from '../../../../lib/parsers/keepalived/config-rule.ts'
 import { virtualServerKeywords } from '../../../../lib/parsers/keepalived/keywords/virtual-server.ts'
 import { virtualServerRules } from '../../../../lib/parsers/keepalived/rules/virtual-server.ts'
 import { servicesOf } from '../../../../lib/parsers/keepalived/services.ts'

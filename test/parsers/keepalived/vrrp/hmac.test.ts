@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import {
   findUnreported,
   readMessages,
-} from '../../../../lib/checks/keepalived-config/gather/keepalived-test.ts'
+} from '../../../../lib/checks/keepalived-config/keepalived-test/gather.ts'
 import { readFiles } from '../../../../lib/parsers/keepalived/read-config.ts'
 import { hmacCases, key, withHmac } from '../../../support/hmac-cases.ts'
 import { configFiles } from '../../../support/keepalived-config.ts'

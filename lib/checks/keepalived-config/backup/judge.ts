@@ -1,0 +1,57 @@
+import { describeDays } from '../../../core/days.ts'
+import { type Finding, measure, state } from '../../../core/finding.ts'
+import type { Metric } from '../../../core/metric.ts'
+import { alerts, describeRange } from '../../../core/range.ts'
+import { quoteWord } from '../../../core/shell-word.ts'
+import type { Failure } from '../../../probe/outcome.ts'
+import type { BackupFact, ConfigFacts } from '../facts.ts'
+import { report } from '../file/judge.ts'
+import { type AgeRange, type ConfigGiven, toSeconds } from '../options.ts'
+
+export function judgeBackup(
+  backup: ConfigFacts['backup'],
+  { backup: path = '', 'backup-age': age }: ConfigGiven,
+): Finding[] {
+  if (backup === undefined) return []
+  if ('ok' in backup) return [judgeFailure(path, backup)]
+  return [...backup.map(judgeCopy), ...judgeAge(backup, age)]
+}
+
+function judgeFailure(path: string, { kind, text, hint }: Failure): Finding {
+  if (kind === 'missing') {
+    return report('backup-missing', `backup ${path} does not exist`, 'Check the job that writes this backup')
+  }
+  return report('backup-unreadable', `the backup is unknown: ${text}`, hint)
+}
+
+function judgeCopy({ path, backup, answer }: BackupFact): Finding {
+  if (!answer.ok) return judgeFailure(backup, answer)
+  const { verdict, line } = answer.value
+  const subject = `backup ${backup}`
+  if (verdict === 'equal') return state('OK', `${subject} is identical to ${path}`)
+  if (verdict === 'line ends') {
+    const text = `${subject} has other line ends or a byte order mark: an editor on another system has changed it`
+    return report(
+      'backup-line-ends',
+      text,
+      `Copy the file again: cp -p ${quoteWord(path)} ${quoteWord(backup)}`,
+    )
+  }
+  const text = `${subject} differs from the file in use, from line ${line} on`
+  return report('backup-differs', text, `diff ${quoteWord(backup)} ${quoteWord(path)}`)
+}
+
+/** Judges the oldest backup. */
+function judgeAge(backups: readonly BackupFact[], expected: AgeRange | undefined): Finding[] {
+  const ages = backups.flatMap(({ answer }) => (answer.ok ? [answer.value.age] : []))
+  if (ages.length === 0) return []
+  const age = Math.max(...ages)
+  const range = expected && toSeconds(expected)
+  const metric: Metric = { label: 'backup_age', value: age, unit: 's', warning: range, min: 0 }
+  const subject =
+    age < 0 ? 'the backup has a date in the future' : `the backup is ${describeDays(age / 86_400)} old`
+  if (expected === undefined || range === undefined || !alerts(range, age))
+    return [measure(subject, metric, { rule: 'backup-age' })]
+  const text = `${subject}, expected ${describeRange(expected.range, expected.unit)}`
+  return [state('WARNING', text, { rule: 'backup-age', metrics: [metric] })]
+}

@@ -1,0 +1,59 @@
+import { severity } from '../../../../core/state.ts'
+import { count } from '../../../../core/text.ts'
+import type { Diagnostic } from '../../../../parsers/keepalived/diagnostic.ts'
+import { conceal } from '../../../../parsers/keepalived/file/conceal.ts'
+import { type Lines, showLine } from '../../../../parsers/keepalived/file/lines.ts'
+import { type Config, filesOf, linesOf } from '../../../../parsers/keepalived/read-config.ts'
+import type { Reading, Remark } from '../../facts.ts'
+import { stateOf } from '../../rules.ts'
+
+/** Nobody reads more. The others are counted. */
+const remarkLimit = 300
+/** A lost brace has as many places as the lines that it swallows. */
+const placeLimit = 6
+
+/** The facts of a configuration. `more` are problems that the file alone does not show. */
+export function toReading({ files, read, diagnostics }: Config, more: readonly Diagnostic[]): Reading {
+  const { model, parsed } = read
+  return {
+    configId: files.configId,
+    conditions: Object.fromEntries(parsed.conditions),
+    files: filesOf(files.sources).length,
+    lines: parsed.lines,
+    instances: model.instances.length,
+    virtualServers: model.virtualServers.length,
+    realServers: model.virtualServers.reduce((sum, each) => sum + each.realServers.length, 0),
+    ...toRemarks([...diagnostics, ...more], linesOf([{ files, read }])),
+  }
+}
+
+/** The worst problems with their lines, in the order they were found; the others by their number. */
+export function toRemarks(
+  diagnostics: readonly Diagnostic[],
+  lines: Lines,
+): Pick<Reading, 'remarks' | 'omitted'> {
+  const ordered = diagnostics.toSorted((a, b) => severity(stateOf(a.rule)) - severity(stateOf(b.rule)))
+  const omitted: Record<string, number> = {}
+  for (const { rule } of ordered.slice(remarkLimit)) omitted[rule] = (omitted[rule] ?? 0) + 1
+  return { remarks: ordered.slice(0, remarkLimit).map(each => toRemark(each, lines)), omitted }
+}
+
+/** A problem with the lines it is about, without secrets. */
+export function toRemark(diagnostic: Diagnostic, lines: Lines): Remark {
+  const { rule, text, mark, hint, related = [] } = conceal(diagnostic, lines)
+  const more = related.length - placeLimit
+  return {
+    rule,
+    text,
+    mark,
+    hint,
+    details: [
+      ...(mark === undefined ? [] : showLine(mark, lines)),
+      ...related.slice(0, placeLimit).flatMap(each => {
+        const { file, line, column } = each.mark
+        return [`${file}:${line}:${column}: ${each.text}`, ...showLine(each.mark, lines)]
+      }),
+      ...(more > 0 ? [`… and ${count(more, 'more place')}`] : []),
+    ],
+  }
+}

@@ -1,0 +1,79 @@
+import type { Diagnostic } from '../../../../parsers/keepalived/diagnostic.ts'
+import type { Config } from '../../../../parsers/keepalived/read-config.ts'
+import type { checkRules } from '../../rules.ts'
+
+type Rule = keyof typeof checkRules
+
+/** The content of a file is unknown: anything may be defined there. */
+const ofUnknownFiles: ReadonlySet<string> = new Set([
+  'include-unreadable',
+  'include-not-copied',
+  'include-not-seen',
+  'too-much',
+])
+
+/** Problems with something that is missing. It may be in a file that the check does not know. */
+const ofAbsence: ReadonlySet<string> = new Set([
+  'empty-configuration',
+  'empty-group',
+  'no-forwarding',
+  'no-protocol',
+  'no-real-servers',
+  'no-scheduler',
+  'no-vip',
+  'priority-missing',
+  'router-id-missing',
+  'script-unused',
+  'sync-daemon-instance',
+  'sync-group-empty',
+  'sync-group-single',
+  'sync-member-unknown',
+  'track-unknown',
+  'unchecked',
+  'undefined-definition',
+  'unicast-source-missing',
+  'unknown-group',
+  'vip-in-no-instance',
+  'vrrp-stops',
+])
+
+/** Whether a part of the configuration is unknown, so that nothing in it is certainly missing. */
+export function isPartial({ diagnostics }: Pick<Config, 'diagnostics'>): boolean {
+  return diagnostics.some(({ rule }) => ofUnknownFiles.has(rule))
+}
+
+/**
+ * Removes what only follows from unknown files.
+ * @param isCopy the configuration belongs to another host, which may have included files that were not copied
+ */
+export function allowForUnknownFiles(config: Config, isCopy: boolean): Config {
+  const diagnostics = isCopy ? config.diagnostics.map(toCopy) : config.diagnostics
+  return isPartial({ diagnostics })
+    ? { ...config, diagnostics: withoutCutBlock(diagnostics).filter(({ rule }) => !ofAbsence.has(rule)) }
+    : { ...config, diagnostics }
+}
+
+/** If the check stops reading inside a block, this block only seems to lack its brace and its other lines. */
+function withoutCutBlock(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
+  if (!diagnostics.some(({ rule }) => rule === 'too-much')) return diagnostics
+  const open = diagnostics.flatMap(({ rule, mark }) => (rule === 'missing-brace' && mark ? [mark] : []))
+  return diagnostics.filter(
+    ({ rule, mark }) =>
+      rule === 'too-much' || !open.some(({ file, line }) => mark?.file === file && mark.line >= line),
+  )
+}
+
+function toCopy(found: Diagnostic): Diagnostic {
+  // The text of both has one quoted word: the path.
+  const path = found.text.slice(found.text.indexOf("'"), found.text.lastIndexOf("'") + 1)
+  const hint = 'Copy the included files too, with their folders'
+  if (found.rule === 'include-missing') {
+    const text = `the copy lacks the included file ${path}: its content is unknown`
+    return { ...found, rule: 'include-not-copied' satisfies Rule, text, hint }
+  }
+  if (found.rule === 'include-no-match') {
+    const text = `no file next to this copy matches ${path}: the director may have some`
+    return { ...found, rule: 'include-not-seen' satisfies Rule, text, hint }
+  }
+  return found
+}

@@ -1,0 +1,157 @@
+import { quote } from '../../../../core/text.ts'
+import type { Diagnostic } from '../../../../parsers/keepalived/diagnostic.ts'
+import type { Account, Model, Script } from '../../../../parsers/keepalived/model.ts'
+import type { Deadline } from '../../../../probe/deadline.ts'
+import { failure, type Outcome, success } from '../../../../probe/outcome.ts'
+import type { Probes } from '../../../../probe/probes.ts'
+import type { hostRules } from '../../rules.ts'
+
+type Rule = keyof typeof hostRules
+type Table = 'passwd' | 'group'
+
+/** Whether a user or group exists, as getpwnam(3) and getgrnam(3) answer. */
+export type HasAccount = (table: Table, name: string) => Promise<Outcome<boolean>>
+
+/** The default user of scripts. If it does not exist, they run as root, or with script security not at all. */
+const usualUser = 'keepalived_script'
+
+/** The user that a script runs as: set_script_params_array() of keepalived's notify.c. */
+function accountOf({ account }: Script, { global }: Model): Account {
+  return account ?? global.scriptUser ?? { user: usualUser }
+}
+
+/**
+ * Whether a script runs as root, without enable_script_security. keepalived then uses root if keepalived_script does not
+ * exist.
+ */
+export async function runsAsRoot(script: Script, model: Model, has: HasAccount): Promise<boolean> {
+  const { user } = accountOf(script, model)
+  if (script.account !== undefined || model.global.scriptUser !== undefined) return user === 'root'
+  const found = await has('passwd', user)
+  return !found.ok || !found.value
+}
+
+/** The first user besides root that a script runs as. */
+export function otherUserOf(model: Model): string | undefined {
+  return model.scripts.map(script => accountOf(script, model).user).find(user => user !== 'root')
+}
+
+/**
+ * Users and groups that do not exist. keepalived runs none of their scripts: it removes a vrrp_script and a
+ * MISC_CHECK, and ignores a notify script. Each name is reported once.
+ */
+export async function lintAccounts(model: Model, has: HasAccount): Promise<Diagnostic[]> {
+  const { global } = model
+  const hasUsual = global.scriptUser !== undefined || global.scriptSecurity
+  const uses = model.scripts
+    .filter(({ account }) => account !== undefined || hasUsual)
+    .flatMap(script => {
+      const account = accountOf(script, model)
+      const user: Use = { table: 'passwd', name: account.user, account, script }
+      return account.group === undefined
+        ? [user]
+        : [user, { ...user, table: 'group', name: account.group } as const]
+    })
+  const groups = Map.groupBy(uses, ({ table, name }) => `${table} ${name}`)
+  return (await Promise.all([...groups.values()].map(each => lintAccount(each, has)))).flat()
+}
+
+interface Use {
+  readonly table: Table
+  readonly name: string
+  readonly account: Account
+  readonly script: Script
+}
+
+async function lintAccount(uses: readonly Use[], has: HasAccount): Promise<Diagnostic[]> {
+  const [first] = uses
+  if (first === undefined) return []
+  const { table, name, account, script } = first
+  const subject = `${table === 'passwd' ? 'user' : 'group'} ${quote(name)}`
+  const found = await has(table, name)
+  const mark = account.mark ?? script.mark
+  if (!found.ok) {
+    const text = `cannot find out whether ${subject} exists: ${found.text}`
+    return [{ rule: 'script-user-unseen' satisfies Rule, text, mark }]
+  }
+  if (found.value) return []
+  const program = quote(script.words[0] ?? '')
+  const scripts =
+    uses.length === 1 ? `the script ${program}` : `${uses.length} scripts (${program} and others)`
+  const related = uses
+    .filter(each => each.script.mark !== mark)
+    .slice(0, 5)
+    .map(each => ({ mark: each.script.mark, text: 'keepalived does not run this script' }))
+  const text = `${subject} does not exist: keepalived does not run ${scripts}`
+  return [{ rule: 'script-user-missing' satisfies Rule, text, mark, hint: hintFor(table, name), related }]
+}
+
+function hintFor(table: Table, name: string): string {
+  const [noun, command] =
+    table === 'group'
+      ? ['group', 'groupadd --system']
+      : ['user', 'useradd --system --no-create-home --shell /usr/sbin/nologin']
+  const correct =
+    name === usualUser
+      ? 'Write script_user with an existing user into global_defs'
+      : `Write an existing ${noun}`
+  return isName(name) ? `${correct}, or create it: ${command} ${name}` : correct
+}
+
+/** Names that are safe in a command. */
+function isName(name: string): boolean {
+  return /^[A-Za-z_][\w.@-]*\$?$/.test(name)
+}
+
+const fileLimit = 64 * 1024 * 1024
+
+/**
+ * Looks into /etc/passwd and /etc/group first. Only if a name is in neither, it asks getent(1), which also knows the
+ * accounts of a directory.
+ */
+export function accountsOf(probes: Probes, deadline: Deadline): HasAccount {
+  const files = new Map<Table, Promise<Outcome<ReadonlySet<string>>>>()
+  return async (table, name) => {
+    const reading = files.get(table) ?? readNames(table, probes)
+    files.set(table, reading)
+    const file = await reading
+    if (file.ok && file.value.has(name)) return success(true)
+    // getent takes a number for an id, but keepalived does not.
+    if (!isName(name)) return file.ok ? success(false) : file
+    const answer = await probes.command('getent', [table, name], deadline)
+    if (!answer.ok) return answer.kind === 'missing' && file.ok ? success(false) : answer
+    const { exitCode, signal } = answer.value
+    // getent(1): 0 if all names exist, 2 if one does not.
+    if (exitCode === 0 || exitCode === 2) return success(exitCode === 0)
+    return failure('malformed', `getent ${table} ended with ${exitCode ?? signal}`)
+  }
+}
+
+async function readNames(table: Table, probes: Probes): Promise<Outcome<ReadonlySet<string>>> {
+  const rows = await readRows(table, probes)
+  return rows.ok ? success(new Set(rows.value.flatMap(([name = '']) => (name === '' ? [] : name)))) : rows
+}
+
+/** passwd(5), group(5): a line for each, with colons between its fields. */
+async function readRows(table: Table, probes: Probes): Promise<Outcome<readonly (readonly string[])[]>> {
+  const file = await probes.readFile(`/etc/${table}`, fileLimit)
+  if (!file.ok) return file
+  return success(
+    file.value
+      .toString()
+      .split('\n')
+      .map(line => line.split(':')),
+  )
+}
+
+/**
+ * Whether a user other than root is in a group. The group staff of Debian may write to /usr/local, but usually has no
+ * member. The members of a group that is not in /etc/group are unknown: it may have some.
+ */
+export async function hasMembers(group: number, probes: Probes): Promise<boolean> {
+  const [groups, users] = await Promise.all([readRows('group', probes), readRows('passwd', probes)])
+  if (!groups.ok || !users.ok) return true
+  const row = groups.value.find(([, , id]) => id === String(group))
+  const members = row?.[3]?.split(',').filter(name => name !== '' && name !== 'root')
+  return members === undefined || members.length > 0 || users.value.some(([, , , id]) => id === String(group))
+}

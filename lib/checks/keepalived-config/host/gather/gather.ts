@@ -1,0 +1,58 @@
+import { parseNetDev } from '../../../../parsers/host/parse-net-dev.ts'
+import type { Diagnostic } from '../../../../parsers/keepalived/diagnostic.ts'
+import type { Model, Script } from '../../../../parsers/keepalived/model.ts'
+import type { Deadline } from '../../../../probe/deadline.ts'
+import type { FileFacts } from '../../../../probe/files/file-facts.ts'
+import { readInterfaces } from '../../../../probe/host/iproute.ts'
+import { type Outcome, success } from '../../../../probe/outcome.ts'
+import type { Probes } from '../../../../probe/probes.ts'
+import type { ConfigGiven } from '../../options.ts'
+import { accountsOf, hasMembers, lintAccounts, runsAsRoot } from './accounts.ts'
+import { lintSources, listForeignSources } from './bind-addresses.ts'
+import { lintInterfaces } from './interfaces.ts'
+import { lintKeyFiles } from './key-files.ts'
+import { type Look, lintScripts } from './scripts.ts'
+import { lintSecurity } from './security.ts'
+import { hasUnicast, lintUnicast } from './unicast.ts'
+
+/** A line of an interface has 130 bytes. */
+const interfacesLimit = 16 * 1024 * 1024
+
+/** What the configuration names, but this host does not have. With --copy it belongs to another host. */
+export async function lintHost(
+  model: Model,
+  { copy }: ConfigGiven,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Diagnostic[]> {
+  if (copy) return lintInterfaces(model, undefined)
+  const file = await probes.readFile('/proc/self/net/dev', interfacesLimit)
+  const look = createLook(probes)
+  const has = accountsOf(probes, deadline)
+  const powers = {
+    runsAsRoot: (script: Script) => runsAsRoot(script, model, has),
+    hasMembers: (group: number) => hasMembers(group, probes),
+  }
+  const bound = listForeignSources(model)
+  const needsAddresses = hasUnicast(model) || bound.length > 0
+  const addresses = needsAddresses ? await readInterfaces(probes, deadline) : undefined
+  const interfaces = file.ok ? success(parseNetDev(file.value.toString('latin1'))) : file
+  return [
+    ...lintInterfaces(model, interfaces),
+    ...(addresses === undefined ? [] : [...lintUnicast(model, addresses), ...lintSources(bound, addresses)]),
+    ...(await lintKeyFiles(model, look)),
+    ...(await lintScripts(model, look)),
+    ...(await lintSecurity(model, look, powers)),
+    ...(await lintAccounts(model, has)),
+  ]
+}
+
+/** Asks for each file once. */
+function createLook(probes: Probes): Look {
+  const known = new Map<string, Promise<Outcome<FileFacts>>>()
+  return path => {
+    const asked = known.get(path) ?? probes.describeFile(path)
+    known.set(path, asked)
+    return asked
+  }
+}

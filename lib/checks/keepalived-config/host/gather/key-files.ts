@@ -1,0 +1,47 @@
+import type { Diagnostic } from '../../../../parsers/keepalived/diagnostic.ts'
+import type { HmacKey, Model } from '../../../../parsers/keepalived/model.ts'
+import { nameOf } from '../../../../parsers/keepalived/report.ts'
+import type { hostRules } from '../../rules.ts'
+import type { Look } from './scripts.ts'
+
+/** The sizes in bytes of files that keepalived can read a key from: 32 characters, or `hex:` and 128 digits. */
+const [smallest, largest] = [32, 138]
+
+/**
+ * Files with keys of auth_hmac that keepalived cannot use. Only their attributes matter here. If this user may not see
+ * a file, that is as it should be. No message contains a path: somebody may have written the key there.
+ */
+export async function lintKeyFiles({ instances }: Model, look: Look): Promise<Diagnostic[]> {
+  const found = instances.flatMap(({ name, hmac }) =>
+    (hmac?.keys ?? []).map(key => lintKeyFile(key, nameOf(name), hmac?.activeKey === key.id, look)),
+  )
+  return (await Promise.all(found)).flat()
+}
+
+async function lintKeyFile(
+  { id, file, mark }: HmacKey,
+  owner: string,
+  isActive: boolean,
+  look: Look,
+): Promise<Diagnostic[]> {
+  // systemd creates the file of a credential when keepalived starts.
+  if (file === undefined || !file.startsWith('/') || file.startsWith('/run/credentials/')) return []
+  const about = await look(file)
+  const subject = `the file of key ${id}`
+  const unusable = (problem: string) => {
+    const effect = isActive ? 'auth_hmac and does not sign its adverts' : 'this key'
+    const text = `${subject} ${problem}: keepalived ignores ${effect} (${owner})`
+    return [report('hmac-key-missing', text, mark, 'Check the path after file: on this line')]
+  }
+  if (!about.ok) return about.kind === 'missing' ? unusable('does not exist') : []
+  const { type, mode, size } = about.value
+  if (type !== 'file') return unusable('is not a regular file')
+  if (size < smallest || size > largest) return unusable(`has ${size} bytes, which cannot be a key`)
+  if ((mode & 0o077) === 0) return []
+  const text = `other users may access ${subject} (mode ${mode.toString(8).padStart(4, '0')}, ${owner})`
+  return [report('hmac-key-readable', text, mark, 'Allow only root to read it: chmod 600 FILE')]
+}
+
+function report(rule: keyof typeof hostRules, text: string, mark: HmacKey['mark'], hint: string): Diagnostic {
+  return { rule, text, mark, hint }
+}

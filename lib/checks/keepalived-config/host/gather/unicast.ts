@@ -1,0 +1,64 @@
+import { listSome } from '../../../../core/text.ts'
+import { holdingsOf, type Interface } from '../../../../parsers/host/interface.ts'
+import type { Diagnostic } from '../../../../parsers/keepalived/diagnostic.ts'
+import type { Model, VrrpInstance } from '../../../../parsers/keepalived/model.ts'
+import type { Outcome } from '../../../../probe/outcome.ts'
+import type { hostRules } from '../../rules.ts'
+
+type Rule = keyof typeof hostRules
+
+/** Instances that send adverts to unicast peers: only they need the addresses of the host. */
+export function hasUnicast({ instances, global }: Model): boolean {
+  return global.netNamespace === undefined && instances.some(({ unicastPeers }) => unicastPeers.length > 0)
+}
+
+/**
+ * Unicast addresses that do not fit this host, as in a file copied from the other director. keepalived loads them.
+ * Without its source address an instance stays in FAULT until 2.3.2. Since 2.3.3 it runs (IP_FREEBIND in vrrp.c) and becomes
+ * MASTER, because no advert arrives there. If it is its own only peer, it never hears another director.
+ */
+export function lintUnicast({ instances }: Model, here: Outcome<readonly Interface[]>): Diagnostic[] {
+  if (!here.ok) {
+    const text = `the addresses of this host are unknown: ${here.text}`
+    return [{ rule: 'interface-unseen' satisfies Rule, text }]
+  }
+  return instances
+    .filter(({ unicastPeers }) => unicastPeers.length > 0)
+    .flatMap(each => lintInstance(each, here.value))
+}
+
+function lintInstance(
+  { name, unicastSource, unicastPeers }: VrrpInstance,
+  here: readonly Interface[],
+): Diagnostic[] {
+  const isHere = (address: string) => holdingsOf(address, here).length > 0
+  const found: Diagnostic[] = []
+  const hint = `Write an address of this host (${listAddresses(here)}) into unicast_src_ip, and that of the other director into unicast_peer. For a file of another host, use --copy`
+  if (unicastSource !== undefined && !isHere(unicastSource.value)) {
+    const text = `unicast_src_ip ${unicastSource.value} of ${name} is not an address of this host: ${name} receives no adverts`
+    found.push({ rule: 'unicast-source-elsewhere' satisfies Rule, text, mark: unicastSource.mark, hint })
+  }
+  const [first, ...others] = unicastPeers
+  if (first !== undefined && unicastPeers.every(({ value }) => isHere(value))) {
+    found.push({
+      rule: 'unicast-peer-here' satisfies Rule,
+      text: `unicast_peer ${first.value} of ${name} is this host itself: both directors become MASTER`,
+      mark: first.mark,
+      hint,
+      related: others
+        .slice(0, 5)
+        .flatMap(({ mark }) => (mark === undefined ? [] : [{ mark, text: 'this host too' }])),
+    })
+  }
+  return found
+}
+
+/** Addresses from which a director can send adverts. */
+function listAddresses(here: readonly Interface[]): string {
+  const all = here
+    .filter(({ flags }) => !flags.includes('LOOPBACK'))
+    .flatMap(({ name, addresses }) =>
+      addresses.filter(({ scope }) => scope === 'global').map(({ address }) => `${address} on ${name}`),
+    )
+  return all.length === 0 ? 'it has none' : listSome(all, 4)
+}

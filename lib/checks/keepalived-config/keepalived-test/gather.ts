@@ -1,0 +1,155 @@
+import { posix } from 'node:path'
+import { parseAddress } from '../../../core/address.ts'
+import { clean, shorten } from '../../../core/text.ts'
+import type { Diagnostic } from '../../../parsers/keepalived/diagnostic.ts'
+import { maskMessage } from '../../../parsers/keepalived/file/messages.ts'
+import type { Model } from '../../../parsers/keepalived/model.ts'
+import { type Config, linesOf } from '../../../parsers/keepalived/read-config.ts'
+import type { Deadline } from '../../../probe/deadline.ts'
+import { installCommand } from '../../../probe/host/install-command.ts'
+import { type Outcome, success } from '../../../probe/outcome.ts'
+import type { Probes } from '../../../probe/probes.ts'
+import type { TestFacts } from '../facts.ts'
+import { toRemarks } from '../file/gather/remarks.ts'
+import { otherUserOf } from '../host/gather/accounts.ts'
+import type { ConfigGiven } from '../options.ts'
+
+/** Runs `keepalived -t`, and keeps what no rule of this check reports. */
+export async function runTest(
+  config: Config,
+  ofHost: readonly Diagnostic[],
+  { config: path, copy }: ConfigGiven,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Outcome<TestFacts>> {
+  const outcome = await probes.command(
+    'keepalived',
+    ['-t', '-f', path, '-i', config.files.configId],
+    deadline,
+  )
+  if (!outcome.ok) {
+    if (outcome.kind !== 'missing') return outcome
+    return {
+      ...outcome,
+      hint: `Install keepalived: ${await installCommand('keepalived', probes)}. Otherwise remove --keepalived-test`,
+    }
+  }
+  const { exitCode, signal, stdout, stderr } = outcome.value
+  const { model } = config.read
+  const messages = readMessages(`${stdout}\n${stderr}`, path)
+  const unreported = findUnreported(messages, [...config.diagnostics, ...ofHost], path, namesOf(model), copy)
+  return success({
+    exitCode,
+    signal,
+    messages: messages.length,
+    remarks: toRemarks(unreported, linesOf([config])).remarks,
+    scriptUser: otherUserOf(model),
+  })
+}
+
+/** Names that keepalived uses in messages without a line. */
+function namesOf({ scripts, instances, syncGroups }: Model): string[] {
+  return [...instances, ...syncGroups, ...scripts].flatMap(({ name }) => name ?? [])
+}
+
+/** A message of `keepalived -t`, without its prefix. */
+export interface Message {
+  /** undefined if it names no line. */
+  readonly line: number | undefined
+  /** As keepalived names it; undefined for the main file, which its parent process does not name. */
+  readonly file: string | undefined
+  readonly text: string
+}
+
+/**
+ * Reads the messages of `keepalived -t`. Each of its processes reads the file and reports the same: the parent
+ * `(Line 3) …`, its children `(keepalived.conf: Line 3) …`. Each message is returned once.
+ */
+export function readMessages(output: string, main: string): Message[] {
+  const known = new Map<string, Message>()
+  for (const each of output.split('\n')) {
+    const whole = each.trim()
+    if (whole === '') continue
+    const [, file, line, text = whole] = /^\((?:(.{1,4096}?): )?Line (\d{1,9})\) (.*)$/.exec(whole) ?? []
+    const message = {
+      line: line === undefined ? undefined : Number(line),
+      file: file === undefined || posix.basename(file) === posix.basename(main) ? undefined : file,
+      text,
+    }
+    const key = `${message.file} ${message.line} ${text}`
+    if (!known.has(key)) known.set(key, message)
+  }
+  return [...known.values()]
+}
+
+/** About the kernel of this host, not about the configuration. */
+const ofThisKernel = /IPVS: Can't initialize|ip_vs|Protocol not available|modprobe/i
+/** An unprivileged keepalived takes all scripts for insecure. Our own rules test who can change them. */
+const ofScripts = /^Disabling .*script .* due to insecure|SECURITY VIOLATION|script_security/
+/** About things that only this host has or lacks: no mistake in the file of another host. */
+const ofThisHost =
+  /interface .* doesn't exist|Unknown interface|Non-existent interface|not found\/accessible|Unable to access script|script_user|default user|uid\/gid|track script \S+ not found/i
+
+/** Messages without a line, and the rules that report the same. */
+const equivalents: readonly (readonly [message: RegExp, rule: RegExp])[] = [
+  [/(missing|extra) '[{}]'|^Unexpected '\{'|^Extra '\}'|^Unknown keyword '\}'/, /brace|^unknown-block$/],
+  [/not found\/accessible|Unable to access script/, /^script-/],
+  [/default user|uid\/gid|track script \S+ not found|Invalid startup script/, /^script-user-missing$/],
+  [/Non-existent interface/, /^interface-(missing|made-later)$/],
+  [/not a regular non-executable file/, /^(main-executable|include-skipped)$/],
+  [/Unable to (open|find) .*file|No such file/, /^include-/],
+]
+
+/** If the bytes of a file are wrong, all messages about its lines follow from that. */
+const wrongBytes = /^(utf-16|not-text|byte-order-mark(-alone)?|carriage-return|long-line)$/
+
+/**
+ * Messages that no rule of this check reports. A message counts as reported if a diagnostic is about its line, or about
+ * the same name or address.
+ * @param names of instances, groups and scripts
+ * @param isCopy the file belongs to another host
+ */
+export function findUnreported(
+  messages: readonly Message[],
+  diagnostics: readonly Diagnostic[],
+  path: string,
+  names: readonly string[],
+  isCopy: boolean,
+): Diagnostic[] {
+  if (diagnostics.some(({ rule }) => wrongBytes.test(rule))) return []
+  const known = new Set(names)
+  const marks = diagnostics.flatMap(({ mark, related = [] }) => [mark, ...related.map(each => each.mark)])
+  const places = new Set(marks.map(mark => mark && `${posix.basename(mark.file)}:${mark.line}`))
+  const rules = [...new Set(diagnostics.map(({ rule }) => rule))]
+  const words = new Set(diagnostics.flatMap(({ text }) => namesIn(text, known)))
+  const isReported = ({ line, file, text }: Message) =>
+    (line !== undefined && places.has(`${posix.basename(file ?? path)}:${line}`)) ||
+    equivalents.some(([message, rule]) => message.test(text) && rules.some(each => rule.test(each))) ||
+    namesIn(text, known).some(name => words.has(name))
+  const isForeign = ({ text }: Message) =>
+    ofThisKernel.test(text) || ofScripts.test(text) || (isCopy && ofThisHost.test(text))
+  return messages
+    .filter(message => !isForeign(message) && !isReported(message))
+    .map(message => toDiagnostic(message, path))
+}
+
+/** Addresses, firewall marks, known names, and words in brackets or quotes. */
+function namesIn(text: string, known: ReadonlySet<string>): string[] {
+  const marks = text.matchAll(/\b(?:FWM|fwmark) (\d{1,10})/g)
+  const words = text.match(/[\w.:-]+/g) ?? []
+  const quoted = text.matchAll(/[('"]([\w.-]{3,64})[)'"]/g)
+  return [
+    ...[...marks].map(([, number]) => `fwmark ${number}`),
+    ...words.filter(word => known.has(word) || parseAddress(word) !== undefined),
+    ...[...quoted].map(([, name = '']) => name),
+  ]
+}
+
+function toDiagnostic({ line, file, text }: Message, path: string): Diagnostic {
+  const shown = shorten(clean(maskMessage(text.slice(0, 2000))), 200)
+  return {
+    rule: 'keepalived-says',
+    text: `keepalived -t reports: ${shown}`,
+    mark: line ? { file: file ?? path, line, column: 1, length: 1 } : undefined,
+  }
+}

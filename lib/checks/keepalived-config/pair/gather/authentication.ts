@@ -1,0 +1,41 @@
+import type { Diagnostic } from '../../../../parsers/keepalived/diagnostic.ts'
+import type { VrrpInstance } from '../../../../parsers/keepalived/model.ts'
+import { describe, difference, nameOf } from './difference.ts'
+import { compareHmac } from './hmac.ts'
+
+/** An advert contains this many characters of auth_pass. */
+const passwordLength = 8
+
+/** Compares how two directors authenticate their adverts. */
+export function compareAuthentication(own: VrrpInstance, peer: VrrpInstance): Diagnostic[] {
+  // Another rule reports an auth_hmac block that keepalived ignores.
+  if ([own, peer].some(({ hmac, hmacSecrets }) => hmac === undefined && hmacSecrets !== undefined)) return []
+  if (own.hmac !== undefined && peer.hmac !== undefined) return compareHmac(own, peer, own.hmac, peer.hmac)
+  const [here, there] = [own.authentication, peer.authentication]
+  const [kind, otherKind] = [own, peer].map(nameKind)
+  const [password, otherPassword] = [here, there].map(each => each?.password.slice(0, passwordLength))
+  const signing = own.hmac ?? peer.hmac
+  // A director without auth_hmac accepts unsigned adverts only. This is the first step of a rollout.
+  const isRollout = signing?.mode === 'receive-only' && here === there
+  if (isRollout || (kind === otherKind && password === otherPassword)) return []
+  const marks = [own, peer].map(
+    ({ hmac, authentication, mark }) => hmac?.mark ?? authentication?.mark ?? mark,
+  )
+  if (signing !== undefined) {
+    const text = describe(own, peer, `${kind}`, `${otherKind}`)
+    const hint =
+      'Copy the auth_hmac block from one director to the other, and remove its authentication block'
+    return [difference('pair-hmac', text, hint, marks[0], marks[1])]
+  }
+  const text =
+    kind === otherKind
+      ? `auth_pass of ${nameOf(own, peer)} differs between the two directors`
+      : describe(own, peer, `${kind}`, `${otherKind}`)
+  const hint = 'Copy the authentication block from one director to the other'
+  return [difference('pair-authentication', text, hint, marks[0], marks[1])]
+}
+
+function nameKind({ hmac, authentication }: VrrpInstance): string {
+  if (hmac !== undefined) return `auth_hmac with mode ${hmac.mode}`
+  return authentication === undefined ? 'no authentication' : `auth_type ${authentication.type}`
+}

@@ -1,0 +1,69 @@
+import type { Diagnostic } from '../../../../parsers/keepalived/diagnostic.ts'
+import type { GlobalModel, Model, SyncDaemon, VrrpInstance } from '../../../../parsers/keepalived/model.ts'
+import { difference, directors, missing } from './difference.ts'
+import { compareGroups } from './groups.ts'
+import { compareInstances } from './instances.ts'
+import { matchInstances } from './match.ts'
+import { compareServers } from './servers.ts'
+
+/** Where the configurations of two directors do not fit together. Compares passwords, but never shows them. */
+export function compareModels(own: Model, peer: Model): Diagnostic[] {
+  const { pairs, ownOnly, peerOnly } = matchInstances(own.instances, peer.instances)
+  return [
+    ...compareRouterIds(own.global, peer.global),
+    ...compareSyncDaemons(own.global, peer.global, pairs),
+    ...ownOnly.map(each => reportMissing(each, 'own')),
+    ...peerOnly.map(each => reportMissing(each, 'peer')),
+    ...pairs.flatMap(([here, there]) => compareInstances(here, there)),
+    ...compareGroups(own, peer, pairs),
+    ...compareServers(own, peer),
+  ]
+}
+
+function reportMissing({ name, routerId, mark }: VrrpInstance, has: 'own' | 'peer'): Diagnostic {
+  const subject = routerId === undefined ? name : `${name} (virtual_router_id ${routerId.value})`
+  return missing('pair-instance', subject, { has, mark }, ': nobody takes over its VIPs')
+}
+
+function compareRouterIds({ routerId: own }: GlobalModel, { routerId: peer }: GlobalModel): Diagnostic[] {
+  if (own === undefined || own.value !== peer?.value) return []
+  const text = `router_id is ${own.value} on both directors`
+  return [
+    difference('pair-host-name', text, 'Write the name of its host on each director', own.mark, peer.mark),
+  ]
+}
+
+function compareSyncDaemons(
+  { syncDaemon: own }: GlobalModel,
+  { syncDaemon: peer }: GlobalModel,
+  pairs: readonly (readonly [VrrpInstance, VrrpInstance])[],
+): Diagnostic[] {
+  const rule = 'pair-sync-daemon'
+  if (own === undefined || peer === undefined) {
+    if (own === peer) return []
+    const has = own === undefined ? 'peer' : 'own'
+    return [missing(rule, 'lvs_sync_daemon', { has, mark: (own ?? peer)?.mark })]
+  }
+  const report = (here: string, there: string, hint: string) => [
+    difference(
+      rule,
+      `lvs_sync_daemon has ${here} on ${directors.own}, but ${there} on the other`,
+      hint,
+      own.mark,
+      peer.mark,
+    ),
+  ]
+  const describeId = ({ id }: SyncDaemon) => (id === undefined ? 'no id' : `id ${id}`)
+  const describePlace = ({ group = '224.0.0.81', port = 8848 }: SyncDaemon) => `group ${group} port ${port}`
+  if (own.value.id !== peer.value.id)
+    return report(describeId(own.value), describeId(peer.value), 'Use the same id on both directors')
+  const [here, there] = [describePlace(own.value), describePlace(peer.value)]
+  if (here !== there) return report(here, there, 'Use the same group and port on both directors')
+  // The same network may have another interface on the other host. The instances show which one.
+  const [network, other] = [own.value.interface, peer.value.interface]
+  const same = pairs.flatMap(([a, b]) => (a.interface?.value === network ? (b.interface?.value ?? []) : []))
+  const isKnown = pairs.some(([, b]) => b.interface?.value === other)
+  if (same.length === 0 || !isKnown || same.includes(other)) return []
+  const text = `lvs_sync_daemon uses ${network} on ${directors.own}, but ${other} on the other: these are two networks`
+  return [difference(rule, text, `Use ${same[0]} on ${directors.peer}`, own.mark, peer.mark)]
+}

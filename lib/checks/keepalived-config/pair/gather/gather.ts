@@ -1,0 +1,63 @@
+import type { Config } from '../../../../parsers/keepalived/read-config.ts'
+import { linesOf, readFiles } from '../../../../parsers/keepalived/read-config.ts'
+import type { ConfigFiles } from '../../../../parsers/keepalived/sources.ts'
+import type { Deadline } from '../../../../probe/deadline.ts'
+import { success } from '../../../../probe/outcome.ts'
+import type { Probes } from '../../../../probe/probes.ts'
+import type { PeerFacts } from '../../facts.ts'
+import { toReading, toRemarks } from '../../file/gather/remarks.ts'
+import { allowForUnknownFiles, isPartial } from '../../file/gather/unknown-files.ts'
+import type { ConfigGiven } from '../../options.ts'
+import type { pairRules } from '../../rules.ts'
+import { compareModels } from './compare.ts'
+
+/** Reads the configuration of the other director, and compares it with that of this one. */
+export async function gatherPeer(
+  own: Config,
+  path: string,
+  { 'peer-id': id }: ConfigGiven,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<PeerFacts> {
+  const { version } = own.files
+  const read = (files: ConfigFiles) => allowForUnknownFiles(readFiles(files), true)
+  const ask = (configId: string | undefined) =>
+    probes.configFiles(path, configId, deadline, version, 'another host')
+  const first = await ask(id)
+  if (!first.ok) return { path, reading: first }
+  let peer = read(first.value)
+  if (id === undefined && peer.read.parsed.conditions.size > 0) {
+    const ids = listOtherIds(own.files.configId, peer)
+    if (ids.length > 1) return { path, reading: success(toReading(peer, [])), ids }
+    const again = await ask(ids[0] ?? `peer-of-${own.files.configId}`)
+    if (!again.ok) return { path, reading: again }
+    peer = read(again.value)
+  }
+  const reading = success(toReading(peer, []))
+  if (isSame(own, peer)) return { path, reading, same: true }
+  if (!own.readable || !peer.readable) return { path, reading }
+  const all = compareModels(own.read.model, peer.read.model)
+  // A file that the check does not know may contain what only the other director seems to have.
+  const differences = isPartial(own) || isPartial(peer) ? all.filter(({ rule }) => !ofOneSide.has(rule)) : all
+  return { path, reading, differences: toRemarks(differences, linesOf([own, peer])).remarks }
+}
+
+const ofOneSide: ReadonlySet<string> = new Set([
+  'pair-instance',
+  'pair-vips',
+  'pair-sync-group',
+  'pair-sync-daemon',
+  'pair-virtual-server',
+  'pair-real-server',
+] satisfies (keyof typeof pairRules)[])
+
+/** Ids in @ lines besides that of this director: one of them is that of the other director. */
+function listOtherIds(id: string, { read }: Config): string[] {
+  const ids = [...read.parsed.conditions.keys()].map(each => each.replace(/^@\^?/, ''))
+  return [...new Set(ids)].filter(each => each !== id)
+}
+
+function isSame({ files: a }: Config, { files: b }: Config): boolean {
+  const [own, peer] = [a, b].map(({ sources }) => sources.main.map(({ identity }) => identity).join('\0'))
+  return own === peer && a.configId === b.configId
+}

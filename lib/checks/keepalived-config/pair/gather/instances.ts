@@ -1,0 +1,109 @@
+import type { Mark } from '../../../../core/mark.ts'
+import type { Diagnostic } from '../../../../parsers/keepalived/diagnostic.ts'
+import type { Sourced, VrrpInstance } from '../../../../parsers/keepalived/model.ts'
+import { compareAuthentication } from './authentication.ts'
+import { describe, difference, directors, missing, nameOf, pairUp, type Rule } from './difference.ts'
+
+/** Compares the two halves of one VRRP instance. */
+export function compareInstances(own: VrrpInstance, peer: VrrpInstance): Diagnostic[] {
+  const advertRule =
+    own.version.value === 3 && peer.version.value === 3 ? 'pair-advert-interval-v3' : 'pair-advert-interval'
+  return [
+    ...compareValue('pair-vrid', 'virtual_router_id', own, peer, each => each.routerId),
+    ...compareValue('pair-version', 'version', own, peer, each => each.version),
+    ...compareValue(advertRule, 'advert_int', own, peer, each => each.advertInterval),
+    ...compareAuthentication(own, peer),
+    ...compareVips(own, peer),
+    ...compareUnicast(own, peer),
+    ...compareRoles(own, peer),
+  ]
+}
+
+function compareValue(
+  rule: Rule,
+  keyword: string,
+  own: VrrpInstance,
+  peer: VrrpInstance,
+  read: (instance: VrrpInstance) => Sourced<number> | undefined,
+): Diagnostic[] {
+  const [here, there] = [read(own), read(peer)]
+  if (here?.value === there?.value) return []
+  const value = here === undefined ? `no ${keyword}` : `${keyword} ${here.value}`
+  const text = describe(own, peer, value, `${there?.value ?? 'none'}`)
+  const hint = `Give both directors the same ${keyword}`
+  return [difference(rule, text, hint, here?.mark ?? own.mark, there?.mark ?? peer.mark)]
+}
+
+function compareVips(own: VrrpInstance, peer: VrrpInstance): Diagnostic[] {
+  const { both, surplus } = pairUp(own.vips, peer.vips, ({ address }) => address)
+  const name = nameOf(own, peer)
+  return [
+    ...both.flatMap(([here, there]) => {
+      const [list, otherList] = [here, there].map(
+        each => `virtual_ipaddress${each.excluded ? '_excluded' : ''}`,
+      )
+      if (list !== otherList) {
+        const text = `VIP ${here.address} of ${name} is in ${list} on ${directors.own}, but in ${otherList} on the other`
+        return [difference('pair-vips', text, 'Use the same list on both directors', here.mark, there.mark)]
+      }
+      if (here.prefix === there.prefix) return []
+      const text = `VIP ${here.address} of ${name} has /${here.prefix} on ${directors.own}, but /${there.prefix} on the other`
+      const hint = 'Use the same prefix length on both directors'
+      return [difference('pair-vip-prefix', text, hint, here.mark, there.mark)]
+    }),
+    ...surplus.map(({ item: { address, mark }, has }) =>
+      missing('pair-vips', `VIP ${address} of ${name}`, { has, mark, within: { own, peer } }),
+    ),
+  ]
+}
+
+function compareUnicast(own: VrrpInstance, peer: VrrpInstance): Diagnostic[] {
+  const [here, there] = [own, peer].map(({ unicastPeers, multicastGroup }) =>
+    unicastPeers.length > 0 ? 'unicast peers' : `the multicast group ${multicastGroup}`,
+  )
+  if (here === there) return [...findStrangeSource(own, peer, true), ...findStrangeSource(peer, own, false)]
+  const text = `${nameOf(own, peer)} sends adverts to ${here} on ${directors.own}, but to ${there} on the other`
+  const hint = 'Use unicast_peer on both directors, or the same multicast group'
+  return [difference('pair-unicast', text, hint, placeOfPeers(own), placeOfPeers(peer))]
+}
+
+function placeOfPeers({ unicastPeers: [first], mark }: VrrpInstance): Mark {
+  return first?.mark ?? mark
+}
+
+/** The address that one director sends from has to be a unicast peer of the other. */
+function findStrangeSource(from: VrrpInstance, to: VrrpInstance, isOwn: boolean): Diagnostic[] {
+  const source = from.unicastSource
+  const isKnown = to.unicastPeers.some(({ value }) => value === source?.value)
+  if (source === undefined || to.unicastPeers.length === 0 || isKnown) return []
+  const [sender, receiver] = isOwn ? [directors.own, directors.peer] : [directors.peer, directors.own]
+  const text = `${from.name} sends adverts from ${source.value} on ${sender}, but this is not a unicast_peer on ${receiver}`
+  const marks = isOwn ? [source.mark, placeOfPeers(to)] : [placeOfPeers(to), source.mark]
+  return [
+    difference(
+      'pair-unicast',
+      text,
+      `Add ${source.value} to unicast_peer on ${receiver}`,
+      marks[0],
+      marks[1],
+    ),
+  ]
+}
+
+function compareRoles(own: VrrpInstance, peer: VrrpInstance): Diagnostic[] {
+  const found: Diagnostic[] = []
+  const name = nameOf(own, peer)
+  if (own.priority.value === peer.priority.value) {
+    const text = `${name} has priority ${own.priority.value} on both directors`
+    const hint = 'Give the director that should be MASTER a higher priority'
+    const marks = [own.priority.mark ?? own.mark, peer.priority.mark ?? peer.mark] as const
+    found.push(difference('pair-priority', text, hint, ...marks))
+  }
+  if (own.state.value === 'MASTER' && peer.state.value === 'MASTER') {
+    const text = `${name} has state MASTER on both directors`
+    const hint = 'Write state BACKUP on the director with the lower priority'
+    const marks = [own.state.mark ?? own.mark, peer.state.mark ?? peer.mark] as const
+    found.push(difference('pair-master', text, hint, ...marks))
+  }
+  return found
+}

@@ -1,0 +1,97 @@
+import { formatEndpoint } from '../../../../core/endpoint.ts'
+import type { Diagnostic } from '../../../../parsers/keepalived/diagnostic.ts'
+import type { Model, RealServer, Target, VirtualServer } from '../../../../parsers/keepalived/model.ts'
+import { difference, directors, missing, pairUp, type Rule } from './difference.ts'
+
+/** A service of a director: one target of a virtual server. */
+interface Service {
+  readonly name: string
+  readonly server: VirtualServer
+  readonly target: Target
+}
+
+/** Compares virtual servers service by service: one director may have them in a group, the other one by one. */
+export function compareServers(own: Model, peer: Model): Diagnostic[] {
+  const { both, surplus } = pairUp(listServices(own), listServices(peer), ({ name }) => name)
+  // Each pair of virtual servers is compared once, however many services they share.
+  const seen = new Map<VirtualServer, Set<VirtualServer>>()
+  const pairs = both.filter(([a, b]) => {
+    const others = seen.get(a.server) ?? new Set()
+    seen.set(a.server, others)
+    return !others.has(b.server) && others.add(b.server)
+  })
+  return [
+    ...pairs.flatMap(([a, b]) => [
+      ...compareSettings(a.name, a.server, b.server),
+      ...compareRealServers(a.name, a.server, b.server),
+    ]),
+    ...surplus.map(({ item: { name, target }, has }) =>
+      missing('pair-virtual-server', `virtual server ${name}`, { has, mark: target.mark }),
+    ),
+  ]
+}
+
+function listServices({ virtualServers }: Model): Service[] {
+  return virtualServers.flatMap(server =>
+    server.targets.map(target => ({ name: nameOf(server, target), server, target })),
+  )
+}
+
+function nameOf({ protocol }: VirtualServer, target: Target): string {
+  if (target.kind === 'fwmark') return `fwmark ${target.fwmark}${target.family === 6 ? ' (IPv6)' : ''}`
+  const { first, last, port } = target
+  return `${protocol} ${formatEndpoint(first, port)}${first === last ? '' : ` to ${last}`}`
+}
+
+function compareSettings(name: string, own: VirtualServer, peer: VirtualServer): Diagnostic[] {
+  const [here, there] = [settingsOf(own), settingsOf(peer)]
+  return Object.entries(here).flatMap(([setting, value]) => {
+    const other = there[setting]
+    if (value === other) return []
+    const text = `${setting} of virtual server ${name} is ${value} on ${directors.own}, but ${other} on the other`
+    return [difference('pair-setting', text, 'Use the same setting on both directors', own.mark, peer.mark)]
+  })
+}
+
+/** Everything that decides how a virtual server balances, as sentences name it. */
+function settingsOf(server: VirtualServer): Readonly<Record<string, string>> {
+  const { scheduler, flags, persistence, quorum, hysteresis, onePacket, haSuspend, sorryServer } = server
+  const { timeout, granularity, engine = '' } = persistence ?? {}
+  return {
+    lb_algo: [scheduler, ...flags].join(' '),
+    persistence:
+      persistence === undefined ? 'off' : `${timeout} s with granularity ${granularity} ${engine}`.trimEnd(),
+    quorum: `${quorum} with hysteresis ${hysteresis}`,
+    ops: onePacket ? 'on' : 'off',
+    ha_suspend: haSuspend ? 'on' : 'off',
+    sorry_server:
+      sorryServer === undefined
+        ? 'missing'
+        : `${formatEndpoint(sorryServer.address, sorryServer.port)} with ${sorryServer.method}`,
+  }
+}
+
+function compareRealServers(service: string, own: VirtualServer, peer: VirtualServer): Diagnostic[] {
+  const { both, surplus } = pairUp(own.realServers, peer.realServers, endpointOf)
+  const describe = (server: RealServer) => `real server ${endpointOf(server)} of ${service}`
+  return [
+    ...both.flatMap(([here, there]) => {
+      const compare = (rule: Rule, setting: string, value: string | number, other: string | number) => {
+        if (value === other) return []
+        const text = `${describe(here)} has ${setting} ${value} on ${directors.own}, but ${other} on the other`
+        return [difference(rule, text, `Use the same ${setting} on both directors`, here.mark, there.mark)]
+      }
+      return [
+        ...compare('pair-forwarding', 'forwarding method', here.method, there.method),
+        ...compare('pair-setting', 'weight', here.weight, there.weight),
+      ]
+    }),
+    ...surplus.map(({ item, has }) =>
+      missing('pair-real-server', describe(item), { has, mark: item.mark, within: { own, peer } }),
+    ),
+  ]
+}
+
+function endpointOf({ address, port }: RealServer): string {
+  return port === undefined ? address : formatEndpoint(address, port)
+}

@@ -1,0 +1,12 @@
+import type { Links, Rule } from '../../core/rule.ts'
+import type { Level } from '../../core/state.ts'
+
+/** A problem in keepalived.conf that a check can report. */
+export interface ConfigRule extends Links, Pick<Rule, 'formerId' | 'clients'> {
+  readonly state: Level
+  /** When it is reported, as a clause. */
+  readonly when: string
+  /** Why it matters that `keepalived -t` does not report it, as a sentence; undefined if it does. */
+  readonly silence?: string
+}
+export type ConfigRules = Readonly<Record<string, ConfigRule>>
