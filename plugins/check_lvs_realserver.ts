@@ -1,4 +1,4 @@
-import { judgeRealServer } from '../lib/checks/lvs-realserver/judge/judge.ts'
+import { judgeRealServer } from '../lib/checks/lvs-realserver/judge.ts'
 import { realServerOptions, validateRealServer } from '../lib/checks/lvs-realserver/options.ts'
 import { realServerRules } from '../lib/checks/lvs-realserver/rules.ts'
 import { type Check, defineMode } from '../lib/runtime/check.ts'
@@ -11,8 +11,7 @@ export const check: Check = {
   summary: 'A real server serves its VIPs, does not answer ARP for them, and is not overloaded',
   reads: ['ping', 'connections'],
   rules: realServerRules,
-  remedies: async () =>
-    (await import('../lib/checks/lvs-realserver/remedies/remedies.ts')).realServerRemedies,
+  remedies: async () => (await import('../lib/checks/lvs-realserver/remedies.ts')).realServerRemedies,
   modes: [
     defineMode({
       options: realServerOptions,
@@ -46,7 +45,7 @@ export const check: Check = {
       validate: validateRealServer,
       isLight: ({ hostname, config }) => hostname !== undefined && config === undefined,
       gather: async (...given) =>
-        (await import('../lib/checks/lvs-realserver/gather/gather.ts')).gatherRealServer(...given),
+        (await import('../lib/checks/lvs-realserver/gather.ts')).gatherRealServer(...given),
       judge: judgeRealServer,
     }),
   ],

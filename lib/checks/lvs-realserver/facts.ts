@@ -10,7 +10,7 @@ import type { FirewallFacts } from '../packet-filter/facts.ts'
 import type { TargetFacts } from '../vip-ping/facts.ts'
 import type { HttpAttempt, TcpAttempt } from '../vip-service/facts.ts'
 import type { ServicePort } from './option-types.ts'
-import type { PathFacts } from './path-facts.ts'
+import type { PathFacts } from './path/facts.ts'
 
 /** Everything the check has read, as plain JSON: the facts of an incident are a fixture. They contain no password. */
 export type RealServerFacts =

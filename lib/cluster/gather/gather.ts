@@ -1,9 +1,9 @@
 import type { Deadline } from '../../probe/deadline.ts'
 import type { Probes } from '../../probe/probes.ts'
+import { shareCommands } from '../../probe/programs/share-commands.ts'
 import type { ClusterFacts } from '../facts.ts'
 import { type ClusterOptions, namesCluster } from '../options.ts'
 import type { Context, Loaders } from './run-check.ts'
-import { shareCommands } from './shared-probes.ts'
 
 /** Runs all checks of a cluster, or those of this host. */
 export async function gatherCluster(

@@ -1,4 +1,4 @@
-import { targetsOfModel } from '../../checks/lvs-realserver/expected.ts'
+import { targetsOfModel } from '../../checks/lvs-realserver/expected/targets.ts'
 import type { Target } from '../../checks/lvs-realserver/facts.ts'
 import { parseAddress } from '../../core/address.ts'
 import { isInSubnet } from '../../core/subnet.ts'

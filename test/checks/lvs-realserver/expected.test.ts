@@ -4,7 +4,7 @@ import {
   targetLimit,
   targetsOfModel,
   targetsOfOptions,
-} from '../../../lib/checks/lvs-realserver/expected.ts'
+} from '../../../lib/checks/lvs-realserver/expected/targets.ts'
 import type { Target } from '../../../lib/checks/lvs-realserver/facts.ts'
 import type { ServicePort } from '../../../lib/checks/lvs-realserver/option-types.ts'
 import { formatEndpoint } from '../../../lib/core/endpoint.ts'

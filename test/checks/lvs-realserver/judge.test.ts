@@ -3,10 +3,10 @@ import { metricsOf } from '../../../lib/core/finding.ts'
 import { failure } from '../../../lib/probe/outcome.ts'
 import { check } from '../../../plugins/check_lvs_realserver.ts'
 import { judge, savedScenarios, testScenarios } from '../../support/scenario.ts'
+import { replace, scene, vip, vip6 } from './edit-facts.ts'
 import { pathScenarios } from './path-scenarios.ts'
 import { remoteScenarios } from './remote-scenarios.ts'
 import { arpScenarios, networkScenarios, unknownScenarios, vipScenarios } from './scenarios.ts'
-import { replace, scene, vip, vip6 } from './scenes.ts'
 
 testScenarios(check, import.meta.dirname, {
   ...vipScenarios,

@@ -1,4 +1,4 @@
-import type { PathFacts, Way } from '../../../lib/checks/lvs-realserver/path-facts.ts'
+import type { PathFacts, Way } from '../../../lib/checks/lvs-realserver/path/facts.ts'
 import { failure, success } from '../../../lib/probe/outcome.ts'
 import type { Scenarios } from '../../support/scenario.ts'
 import {
@@ -11,7 +11,7 @@ import {
   scene,
   vip,
   vip6,
-} from './scenes.ts'
+} from './edit-facts.ts'
 
 // The ways are what -vvv printed on hosts in network namespaces, with these faults.
 

@@ -15,7 +15,7 @@ import {
   unplug,
   vip,
   vip6,
-} from './scenes.ts'
+} from './edit-facts.ts'
 
 const unreadable = failure('denied', 'cannot read /proc/net/tcp: permission denied')
 const noFilter = failure('denied', 'cannot run nft: permission denied, even with sudo -n')

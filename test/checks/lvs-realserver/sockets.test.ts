@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { gatherSockets } from '../../../lib/checks/lvs-realserver/gather/sockets.ts'
+import { gatherSockets } from '../../../lib/checks/lvs-realserver/service/gather.ts'
 import { failure, success } from '../../../lib/probe/outcome.ts'
 import type { Probes } from '../../../lib/probe/probes.ts'
 import { within } from '../../support/deadline.ts'

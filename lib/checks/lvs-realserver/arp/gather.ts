@@ -1,0 +1,30 @@
+import { parseAddress } from '../../../core/address.ts'
+import type { ArpSettings } from '../../../parsers/host/arp-settings.ts'
+import { type Interface, isLoopback } from '../../../parsers/host/interface.ts'
+import { success } from '../../../probe/outcome.ts'
+import type { Probes } from '../../../probe/probes.ts'
+import type { LocalFacts } from '../facts.ts'
+import { readSetting } from '../settings/gather.ts'
+
+/** Of the interfaces to the directors and of lo. IPv6 has no such settings. */
+export async function readArpSettings(
+  vips: readonly string[],
+  facing: LocalFacts['facing'],
+  interfaces: readonly Interface[],
+  probes: Probes,
+): Promise<LocalFacts['arp']> {
+  const asked = vips.filter(each => parseAddress(each)?.family === 4).flatMap(each => facing[each] ?? [])
+  if (asked.length === 0) return undefined
+  const loopbacks = interfaces.filter(isLoopback).map(({ name }) => name)
+  const settings: ArpSettings[] = []
+  for (const name of new Set([...asked, ...loopbacks])) {
+    const [ignore, announce] = await Promise.all([
+      readSetting(name, 'arp_ignore', probes),
+      readSetting(name, 'arp_announce', probes),
+    ])
+    if (!ignore.ok) return ignore
+    if (!announce.ok) return announce
+    settings.push({ interface: name, ignore: ignore.value, announce: announce.value })
+  }
+  return success(settings)
+}

@@ -1,0 +1,153 @@
+import { type Finding, state } from '../../../core/finding.ts'
+import { isInSubnet } from '../../../core/subnet.ts'
+import {
+  type ArpSettings,
+  announcesArp,
+  answersArp,
+  effective,
+  type InterfaceSetting,
+  sysctlName,
+} from '../../../parsers/host/arp-settings.ts'
+import { isLoopback } from '../../../parsers/host/interface.ts'
+import type { LocalFacts } from '../facts.ts'
+import { moveToLoopback } from '../vips/judge.ts'
+import { familyOf, fullLength, groupByProblem, isInUse, type Vip } from '../vips/vip-state.ts'
+import { agree, nameVips, setSysctls } from '../words.ts'
+
+interface ArpProblem {
+  readonly name: string
+  /** Prefix length of the VIP if it is on this interface itself: no setting keeps it quiet there. */
+  readonly prefix?: number
+  readonly answers: boolean
+  readonly announces: boolean
+}
+
+/**
+ * Only the director may answer ARP for a VIP. Judged as the kernel decides, for each interface that leads to the
+ * directors.
+ */
+export function judgeArp(vips: readonly Vip[], facts: LocalFacts): Finding[] {
+  const settings = facts.arp?.ok === true ? facts.arp.value : []
+  const found = vips
+    .filter(vip => isInUse(vip) && !isKeptQuiet(vip, facts))
+    .flatMap(vip =>
+      (facts.facing[vip.address] ?? []).flatMap(name => {
+        const problem = findProblem(vip, name, settings, facts)
+        return problem === undefined ? [] : { address: vip.address, problem }
+      }),
+    )
+  const silent = settings.filter(each => each.interface !== 'lo' && effective(each.ignore) === 8)
+  return [
+    ...groupByProblem(found).map(({ addresses, problem }) => report(addresses, problem, settings, facts)),
+    ...silent.map(reportSilence),
+  ]
+}
+
+/** Packet filter rules for ARP can replace the settings. */
+function isKeptQuiet({ address }: Vip, { firewall }: LocalFacts): boolean {
+  return firewall !== 'not asked' && firewall.ok && firewall.value.arpAddresses.includes(address)
+}
+
+function findProblem(
+  { address: vip, holdings }: Vip,
+  name: string,
+  settings: readonly ArpSettings[],
+  { director, interfaces }: LocalFacts,
+): ArpProblem | undefined {
+  const here = holdings.find(each => each.interface.name === name)?.address
+  // An active director that is a real server too has the VIP there.
+  if (here !== undefined && (director?.vips.includes(vip) === true || director?.marks === true))
+    return undefined
+  // IPv6 answers only for addresses of the interface itself, and has no settings for it.
+  if (familyOf(vip) === 6)
+    return here === undefined || here.dadFailed
+      ? undefined
+      : { name, prefix: here.prefix, answers: true, announces: false }
+  const setting = settings.find(each => each.interface === name)
+  if (setting === undefined) return undefined
+  const scopes = holdings.map(({ address }) => address.scope)
+  const scope = scopes.find(each => each !== 'host') ?? scopes[0]
+  const answers = answersArp(effective(setting.ignore), { onInterface: here !== undefined, scope })
+  const own = interfaces.ok ? interfaces.value.find(each => each.name === name) : undefined
+  const isInNetwork = own?.addresses.some(({ address, prefix }) => isInSubnet(vip, address, prefix)) ?? false
+  const announces = here === undefined && announcesArp(effective(setting.announce), isInNetwork)
+  return answers || announces ? { name, prefix: here?.prefix, answers, announces } : undefined
+}
+
+function report(
+  vips: readonly string[],
+  { name, prefix, answers, announces }: ArpProblem,
+  settings: readonly ArpSettings[],
+  facts: LocalFacts,
+): Finding {
+  const protocol = familyOf(vips[0] ?? '') === 6 ? 'NDP' : 'ARP'
+  const does = answers
+    ? `answers ${protocol} for ${nameVips(vips)}`
+    : `announces ${nameVips(vips)} in ARP requests`
+  const text = `${name} ${does}, so clients may bypass the director`
+  const setting = settings.find(each => each.interface === name)
+  if (prefix !== undefined || setting === undefined) {
+    const where = `the ${agree(vips.length, 'VIP is', 'VIPs are')} on ${name}, expected on lo`
+    const moves = vips.slice(0, 3).map(vip => moveToLoopback(vip, prefix ?? fullLength(vip), name))
+    const hint = moves.join(' && ')
+    return state('CRITICAL', `${text}: ${where}`, { rule: 'arp-answers', hint })
+  }
+  const reasons = [
+    ...(answers ? [`arp_ignore is ${describe(setting.ignore, name)}, expected 1`] : []),
+    ...(announces ? [`arp_announce is ${describe(setting.announce, name)}, expected 2`] : []),
+  ]
+  const mistake = isSetForLoopback(settings, facts) ? ' (the values of lo have no effect)' : ''
+  const hint = setSysctls([
+    ...(answers ? change(name, 'arp_ignore', 1, setting.ignore, [1, 2]) : []),
+    ...(announces ? change(name, 'arp_announce', 2, setting.announce, [2]) : []),
+  ])
+  return state('CRITICAL', `${text}: ${reasons.join(', ')}${mistake}`, { rule: 'arp-answers', hint })
+}
+
+/** `0 (all 0, eth0 0)`: the larger one counts. */
+function describe(setting: InterfaceSetting, name: string): string {
+  return `${effective(setting)} (all ${setting.all}, ${name} ${setting.own})`
+}
+
+/** A common mistake: no request for the VIP ever arrives on lo. */
+function isSetForLoopback(settings: readonly ArpSettings[], { interfaces }: LocalFacts): boolean {
+  const names = (interfaces.ok ? interfaces.value : []).filter(isLoopback).map(({ name }) => name)
+  return settings.some(
+    each => names.includes(each.interface) && (each.ignore.own > 0 || each.announce.own > 0),
+  )
+}
+
+/** The assignments that make `value` the effective one: the larger of all and own counts. */
+function change(
+  name: string,
+  setting: string,
+  value: number,
+  { all, own }: InterfaceSetting,
+  good: readonly number[],
+): string[] {
+  const isAllGood = all === value || (good.includes(all) && all > own)
+  return [
+    ...(isAllGood ? [] : [`${sysctlName(4, 'all', setting)}=${value}`]),
+    ...(own > value && !good.includes(own) ? [`${sysctlName(4, name, setting)}=${value}`] : []),
+  ]
+}
+
+function reportSilence({ interface: name, ignore }: ArpSettings): Finding {
+  const text = `${name} does not answer ARP, not even for its own address: arp_ignore is ${describe(ignore, name)}, expected 1`
+  return state('WARNING', text, {
+    rule: 'arp-silent',
+    hint: setSysctls(change(name, 'arp_ignore', 1, ignore, [1, 2])),
+  })
+}
+
+/** The command that keeps ARP quiet before a VIP is added; empty if all interfaces are quiet already. */
+export function quietArpCommand({ arp, facing }: LocalFacts): string {
+  const names = Object.values(facing).flat()
+  const settings = arp?.ok === true ? arp.value.filter(each => names.includes(each.interface)) : []
+  const isQuiet = settings.every(
+    ({ ignore, announce }) =>
+      !answersArp(effective(ignore), { onInterface: false, scope: 'global' }) &&
+      !announcesArp(effective(announce), true),
+  )
+  return isQuiet ? '' : 'sysctl -w net.ipv4.conf.all.arp_ignore=1 net.ipv4.conf.all.arp_announce=2'
+}

@@ -1,0 +1,27 @@
+import { makeReporter } from '../../../core/finding.ts'
+import type { Rules } from '../../../core/rule.ts'
+
+export const expectedRules = {
+  'no-entry': {
+    state: 'UNKNOWN',
+    when: 'keepalived.conf has no real server with an address of this host',
+    reads: ['keepalived.conf', 'ip address'],
+  },
+  'mark-without-vip': {
+    state: 'UNKNOWN',
+    when: 'keepalived.conf uses a firewall mark for this host, and --vip does not name its VIPs',
+    reads: ['keepalived.conf'],
+  },
+  'too-many': {
+    state: 'UNKNOWN',
+    when: 'there are more services than the check looks at',
+    reads: ['keepalived.conf'],
+  },
+  'config-unreadable': {
+    state: 'UNKNOWN',
+    when: 'the check cannot read keepalived.conf',
+    reads: ['keepalived.conf'],
+  },
+} as const satisfies Rules
+
+export const report = makeReporter(expectedRules)

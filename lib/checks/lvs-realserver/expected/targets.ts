@@ -1,0 +1,141 @@
+import { parseAddress } from '../../../core/address.ts'
+import type { Service } from '../../../core/service.ts'
+import type { Method, Model, RealServer, VirtualServer } from '../../../parsers/keepalived/model.ts'
+import { servicesOf } from '../../../parsers/keepalived/services.ts'
+import type { Expected, Target } from '../facts.ts'
+import type { ServicePort } from '../option-types.ts'
+
+/** The most services that the check looks at: a short line of keepalived.conf may contain a range of addresses. */
+export const targetLimit = 2_000
+/** The same for all services, including those of other hosts or of the other family. */
+const serviceLimit = 20_000
+
+/** The services that options name. */
+export interface Named {
+  readonly vips: readonly string[]
+  readonly ports: readonly ServicePort[]
+  readonly method: Method
+  /** Skip the other family. */
+  readonly family?: 4 | 6
+}
+
+/** Each VIP with each port. Behind NAT a port is enough. */
+export function targetsOfOptions({ vips, ports, method }: Named): Target[] {
+  const addresses = vips.length === 0 ? [undefined] : vips
+  const services = ports.length === 0 ? [undefined] : ports
+  return addresses.flatMap(vip => services.map(service => ({ method, vip, rip: undefined, service })))
+}
+
+/**
+ * The services that keepalived.conf forwards to one of these addresses.
+ * @param named the VIPs and ports of firewall marks, which the file does not contain
+ */
+export function targetsOfModel(model: Model, own: ReadonlySet<string>, named: Named): Expected {
+  const targets = new Map<string, Target>()
+  const marks = new Set<number>()
+  let [excess, hasNamedMark] = [false, false]
+  let seen = 0
+  const add = (target: Target) => {
+    if (targets.size >= targetLimit) excess = true
+    else targets.set(JSON.stringify(target), target)
+  }
+  for (const block of model.virtualServers) {
+    const servers = serversHere(block, own)
+    if (servers.length === 0) continue
+    for (const service of servicesOf(block)) {
+      excess ||= ++seen > serviceLimit
+      if (excess) break
+      if (named.family !== undefined && named.family !== service.family) continue
+      const isMark = service.kind === 'fwmark'
+      const vips = isMark
+        ? named.vips.filter(each => parseAddress(each)?.family === service.family)
+        : [service.address]
+      hasNamedMark ||= isMark && vips.length > 0
+      for (const { address: rip, method, ...server } of servers) {
+        if (isMark && vips.length === 0 && method !== 'NAT') marks.add(service.mark)
+        const places = vips.length === 0 && method === 'NAT' ? [undefined] : vips
+        for (const port of portsOf(block, { method, ...server }, service, named.ports))
+          for (const vip of places) add({ method, vip, rip, service: port })
+      }
+    }
+  }
+  // VIPs that do not belong to a firewall mark are services of their own.
+  if (named.vips.length > 0 && !hasNamedMark) for (const each of targetsOfOptions(named)) add(each)
+  // A VIP of this host itself cannot be its gateway.
+  const here = new Set([...targets.values()].flatMap(({ method, vip }) => (method === 'NAT' ? [] : vip)))
+  const vips = model.instances.flatMap(instance => instance.vips.map(({ address }) => address))
+  const gateways = [...new Set(vips.filter(each => !here.has(each)))]
+  const directors = new Set(
+    model.instances
+      .flatMap(({ unicastSource, unicastPeers }) => [unicastSource, ...unicastPeers])
+      .flatMap(each => each?.value ?? [])
+      .filter(address => !own.has(address)),
+  )
+  return {
+    targets: [...targets.values()],
+    gateways,
+    marks: [...marks],
+    excess,
+    ...(directors.size > 0 && { directors: [...directors] }),
+  }
+}
+
+/**
+ * IPv6 VIPs that this host probably serves, although no real server there has an address of this host: the same service for
+ * IPv4 has this host, and as many real servers.
+ */
+export function listLikely(model: Model, own: ReadonlySet<string>, named: readonly string[]): string[] {
+  const all = model.virtualServers
+    .values()
+    .flatMap(block => {
+      const isHere = serversHere(block, own).some(({ method }) => method !== 'NAT')
+      return servicesOf(block).map(service => {
+        const port = service.kind === 'address' ? service.port : 'mark'
+        return { service, isHere, key: `${port} ${block.protocol} ${block.realServers.length}` }
+      })
+    })
+    .take(serviceLimit)
+    .toArray()
+  const here = new Set(all.flatMap(({ service, isHere, key }) => (isHere && service.family === 4 ? key : [])))
+  const lost = all.filter(({ service, isHere, key }) => service.family === 6 && !isHere && here.has(key))
+  const vips = lost.flatMap(({ service }) =>
+    service.kind === 'address' ? service.address : named.filter(each => each.includes(':')),
+  )
+  return [...new Set(vips)]
+}
+
+type Server = Pick<RealServer, 'address' | 'port' | 'method'> & Partial<Pick<RealServer, 'checkers'>>
+
+/** A sorry server must serve too. */
+function serversHere({ realServers, sorryServer }: VirtualServer, own: ReadonlySet<string>): Server[] {
+  const all: readonly Server[] = sorryServer === undefined ? realServers : [...realServers, sorryServer]
+  return all.filter(({ address }) => own.has(address))
+}
+
+const protocolOfChecker: Readonly<Record<string, ServicePort['protocol']>> = {
+  TCP_CHECK: 'TCP',
+  HTTP_GET: 'TCP',
+  SSL_GET: 'TCP',
+  SMTP_CHECK: 'TCP',
+  UDP_CHECK: 'UDP',
+  DNS_CHECK: 'UDP',
+}
+
+/** The port that must be open. If the kernel balances every port, those of the options or of the health checks. */
+function portsOf(
+  { protocol }: VirtualServer,
+  { method, port: own, checkers = [] }: Omit<Server, 'address'>,
+  service: Service,
+  named: readonly ServicePort[],
+): readonly (ServicePort | undefined)[] {
+  if (service.kind === 'address') {
+    const port = method === 'NAT' ? (own ?? service.port) : service.port
+    if (port > 0) return [{ protocol, port }]
+  }
+  if (named.length > 0) return named
+  const checked = checkers.flatMap(({ type, port = 0 }) => {
+    const checkedProtocol = protocolOfChecker[type]
+    return checkedProtocol === undefined || port === 0 ? [] : { protocol: checkedProtocol, port }
+  })
+  return checked.length === 0 ? [undefined] : checked
+}

@@ -1,0 +1,39 @@
+import type { Deadline } from '../../../probe/deadline.ts'
+import type { Probes } from '../../../probe/probes.ts'
+import { familyOf } from '../../../runtime/cli/common.ts'
+import { planFor } from '../../vip-ping/plan.ts'
+import { gatherHttp } from '../../vip-service/gather/http.ts'
+import { askTcp } from '../../vip-service/gather/tcp.ts'
+import type { RemoteFacts } from '../facts.ts'
+import type { RealServerOptions } from '../options.ts'
+import { httpOptionsOf, pagePort, pingOptionsOf } from './options.ts'
+
+/** Asks a real server itself, not through the directors: ping, TCP ports and a page, all at once. */
+export async function gatherRemote(
+  options: RealServerOptions,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<RemoteFacts> {
+  const { hostname: target = '', packets, url } = options
+  const family = familyOf(options)
+  const ping = async () => {
+    const asked = pingOptionsOf(options)
+    const { interval, size } = asked
+    const request = { target, family, packets, interval, size, seconds: planFor(asked, 1).seconds }
+    return { target, answer: await probes.ping(request, deadline) }
+  }
+  const connect = (port: number) => askTcp({ target: { host: target, port, family } }, probes, deadline)
+  const getPage = async () => (await gatherHttp(httpOptionsOf(options), probes, deadline)).vip[0]
+  const [reply, ports, page] = await Promise.all([
+    packets === 0 ? undefined : ping(),
+    Promise.all(portsToAsk(options).map(connect)),
+    url === undefined ? undefined : getPage(),
+  ])
+  return { ping: reply, ports, page }
+}
+
+/** A page needs a connection as well: its port is not asked twice. */
+function portsToAsk(options: RealServerOptions): number[] {
+  const ports = [...new Set(options.port.map(({ port }) => port))]
+  return options.url === undefined ? ports : ports.filter(port => port !== pagePort(options))
+}

@@ -1,0 +1,44 @@
+import { type Finding, group } from '../../../core/finding.ts'
+import { joinWords } from '../../../core/text.ts'
+import { judgePings } from '../../vip-ping/judge/judge.ts'
+import { judgeHttp } from '../../vip-service/judge/http.ts'
+import { judgeTcp } from '../../vip-service/judge/tcp.ts'
+import type { RemoteFacts } from '../facts.ts'
+import type { RealServerOptions } from '../options.ts'
+import { agree } from '../words.ts'
+import { httpOptionsOf, pingOptionsOf, tcpOptionsOf } from './options.ts'
+
+/** The verdict on a real server as the monitoring host sees it. */
+export function judgeRemote(facts: RemoteFacts, options: RealServerOptions): Finding {
+  const host = facts.ping && judgePings([facts.ping], pingOptionsOf(options))
+  const ports = facts.ports.map(attempt => {
+    const port = Number(attempt.endpoint.split(':').at(-1))
+    return { port, finding: label(judgeTcp(attempt, tcpOptionsOf(options)).finding, `port${port}_`) }
+  })
+  const page = facts.page && label(judgeHttp(facts.page, httpOptionsOf(options)).finding, 'http_')
+  const services = [...ports.map(({ finding }) => finding), ...(page === undefined ? [] : [page])]
+  const isAlive = [...facts.ports, ...(facts.page === undefined ? [] : [facts.page])].some(
+    ({ trouble }) => trouble === undefined || trouble.kind === 'refused',
+  )
+  // If the host is down or cannot be asked, its services are no problems of their own.
+  if ((host?.state === 'CRITICAL' || host?.rule === 'own-network') && services.length > 0 && !isAlive) {
+    const metrics = [host, ...services].flatMap(each => each.metrics)
+    const children = services.map(each => ({ ...each, metrics: [] }))
+    return { ...host, metrics, children: [...host.children, ...children] }
+  }
+  const all = [...(host === undefined ? [] : [host]), ...services]
+  const [only] = all
+  if (only !== undefined && all.length === 1) return only
+  const open = ports.filter(({ finding }) => finding.state === 'OK').map(({ port }) => String(port))
+  const words = [
+    ...(host?.state === 'OK' ? [host.text] : []),
+    ...(open.length === 0 ? [] : [`${agree(open.length, 'port', 'ports')} ${joinWords(open)} open`]),
+    ...(page?.state === 'OK' ? [page.text] : []),
+  ]
+  return group(words.join(', ') || `${options.hostname} does not answer`, all)
+}
+
+/** Several services have the same metrics: each gets its own labels. */
+function label(finding: Finding, prefix: string): Finding {
+  return { ...finding, metrics: finding.metrics.map(each => ({ ...each, label: prefix + each.label })) }
+}

@@ -1,0 +1,36 @@
+import { defaultsOf } from '../../../runtime/cli/parse.ts'
+import { type PingOptions, pingOptions } from '../../vip-ping/options.ts'
+import { type HttpGiven, httpOptions } from '../../vip-service/http-options.ts'
+import { type TcpGiven, tcpOptions } from '../../vip-service/tcp-options.ts'
+import type { RealServerOptions } from '../options.ts'
+
+// From the monitoring host a real server is asked as check_vip_ping and check_vip_service ask a VIP, with these options.
+
+export function pingOptionsOf(options: RealServerOptions): PingOptions {
+  const { hostname = '', packets } = options
+  return { ...options, ...defaultsOf(pingOptions), hostname: [hostname], packets }
+}
+
+export function tcpOptionsOf(options: RealServerOptions): TcpGiven {
+  return { ...options, ...defaultsOf(tcpOptions) }
+}
+
+export function httpOptionsOf(options: RealServerOptions): HttpGiven {
+  const { hostname = '', vhost = hostname, url = '/', expect, string, ssl } = options
+  return {
+    ...options,
+    ...defaultsOf(httpOptions),
+    'IP-address': hostname,
+    hostname: { host: vhost, port: undefined },
+    port: pagePort(options),
+    url,
+    expect,
+    string,
+    ssl: ssl ? true : undefined,
+    'no-verify': options['no-verify'],
+  }
+}
+
+export function pagePort({ port, ssl }: RealServerOptions): number {
+  return port[0]?.port ?? (ssl ? 443 : 80)
+}

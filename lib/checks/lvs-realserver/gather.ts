@@ -1,0 +1,98 @@
+import { parseAddress } from '../../core/address.ts'
+import { localRouteOf } from '../../parsers/host/local-route.ts'
+import type { Deadline } from '../../probe/deadline.ts'
+import { readInterfaces } from '../../probe/host/iproute.ts'
+import { success } from '../../probe/outcome.ts'
+import type { Probes } from '../../probe/probes.ts'
+import { shareCommands } from '../../probe/programs/share-commands.ts'
+import { gatherPacketFilter } from '../packet-filter/gather.ts'
+import { gatherDirector } from './also-director/gather.ts'
+import { readArpSettings } from './arp/gather.ts'
+import { listExpected } from './expected/gather.ts'
+import type { LocalFacts, RealServerFacts } from './facts.ts'
+import { readGateways } from './gateway/gather.ts'
+import { findFacing } from './interfaces/director-links.ts'
+import { trimInterfaces } from './interfaces/gather.ts'
+import { readLoad } from './load/gather.ts'
+import type { RealServerOptions } from './options.ts'
+import { selectPacketFilter } from './packet-filter/gather/gather.ts'
+import { gatherPath } from './path/gather/gather.ts'
+import { gatherSockets } from './service/gather.ts'
+import { readRpFilter } from './tunnel/gather.ts'
+import { readLocalRoutes } from './vips/gather.ts'
+
+/** Both the packet filter and the path of packets need the output of these commands. */
+export const askedTwice: readonly string[] = [
+  'tc qdisc show',
+  'ss -Hton state syn-recv',
+  'ip tcp_metrics show',
+]
+
+/** Reads the facts on the real server itself, or with -H from the monitoring host. */
+export async function gatherRealServer(
+  options: RealServerOptions,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<RealServerFacts> {
+  if (options.hostname === undefined)
+    return { local: await gatherLocal(options, shareCommands(probes, askedTwice), deadline) }
+  const { gatherRemote } = await import('./from-outside/gather.ts')
+  return { remote: await gatherRemote(options, probes, deadline) }
+}
+
+async function gatherLocal(
+  options: RealServerOptions,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<LocalFacts> {
+  const [interfaces, load, firewall] = await Promise.all([
+    readInterfaces(probes, deadline),
+    readLoad(probes),
+    gatherPacketFilter(options.firewall, probes, deadline),
+  ])
+  const expected = await listExpected(options, interfaces, probes, deadline)
+  const from = options.config ?? 'the options'
+  const targets = expected.ok ? expected.value.targets : []
+  if (targets.length === 0) return { from, expected, interfaces, facing: {}, routes: {}, load, firewall }
+  const all = interfaces.ok ? interfaces.value : []
+  const vips = [...new Set(targets.flatMap(({ vip }) => vip ?? []))]
+  const ripsOf = (vip: string) => targets.flatMap(each => (each.vip === vip ? (each.rip ?? []) : []))
+  const facing = Object.fromEntries(
+    vips.map(vip => [
+      vip,
+      options.interface.length > 0 ? options.interface : findFacing(vip, ripsOf(vip), all),
+    ]),
+  )
+  const routes = await readLocalRoutes(vips, probes, deadline)
+  const isLocal = (vip: string) => {
+    const local = routes[parseAddress(vip)?.family ?? 4]
+    return local?.ok === true && localRouteOf(vip, local.value) !== undefined
+  }
+  const asked = gatherSockets(targets, isLocal, probes, deadline)
+  const { likely = [], gateways = [], directors = [] } = expected.ok ? expected.value : {}
+  const request = { targets, likely, gateways, interfaces: all, facing, isLocal, sockets: asked }
+  const [sockets, path, arp, rpFilter, defaultRoutes, director, filter] = await Promise.all([
+    asked,
+    gatherPath(request, probes, deadline),
+    readArpSettings(vips, facing, all, probes),
+    readRpFilter(targets, all, probes),
+    readGateways(targets, probes, deadline),
+    gatherDirector(vips, all, probes),
+    selectPacketFilter(firewall, targets, { facing, interfaces, directors }, probes, deadline),
+  ])
+  return {
+    from,
+    expected,
+    interfaces: interfaces.ok ? success(trimInterfaces(all, targets, facing)) : interfaces,
+    facing,
+    routes,
+    sockets,
+    path,
+    load,
+    ...filter,
+    arp,
+    rpFilter,
+    defaultRoutes,
+    director,
+  }
+}

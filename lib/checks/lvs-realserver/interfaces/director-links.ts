@@ -1,0 +1,58 @@
+import { parseAddress } from '../../../core/address.ts'
+import { isInSubnet } from '../../../core/subnet.ts'
+import { type Interface, isLoopback, isRunning } from '../../../parsers/host/interface.ts'
+
+/** Interfaces that unpack packets, as iproute2 names their kinds. */
+const tunnelKinds = ['ipip', 'ip6tnl', 'sit', 'gre', 'ip6gre', 'vti', 'vti6']
+
+export function isTunnel({ kind }: Pick<Interface, 'kind'>): boolean {
+  return kind !== undefined && tunnelKinds.includes(kind)
+}
+
+/** The interface uses ARP, or neighbour discovery. */
+function hasNeighbours(each: Interface): boolean {
+  return !isLoopback(each) && !each.flags.includes('NOARP') && !isTunnel(each)
+}
+
+function isInNetwork(address: string, { addresses }: Interface): boolean {
+  return addresses.some(each => isInSubnet(address, each.address, each.prefix))
+}
+
+/**
+ * The interfaces that lead to the directors, if none of them works: those with the address of the real server, or in the
+ * network of the VIP if that address is unknown.
+ */
+export function findDeadLinks(
+  vip: string | undefined,
+  rip: string | undefined,
+  interfaces: readonly Interface[],
+): readonly Interface[] {
+  const links = interfaces.filter(
+    each =>
+      hasNeighbours(each) &&
+      (rip === undefined
+        ? vip !== undefined && isInNetwork(vip, each)
+        : each.addresses.some(({ address }) => address === rip)),
+  )
+  return links.some(isRunning) ? [] : links
+}
+
+/**
+ * Names of the interfaces on which other hosts may ask for a VIP: those in its network or with the address of the real
+ * server. Without such an interface: all that have a global address of its family.
+ */
+export function findFacing(
+  vip: string,
+  rips: readonly string[],
+  interfaces: readonly Interface[],
+): readonly string[] {
+  const links = interfaces.filter(each => isRunning(each) && hasNeighbours(each))
+  const near = links.filter(
+    each => isInNetwork(vip, each) || each.addresses.some(({ address }) => rips.includes(address)),
+  )
+  const family = parseAddress(vip)?.family
+  const global = links.filter(({ addresses }) =>
+    addresses.some(each => each.family === family && each.scope === 'global'),
+  )
+  return (near.length > 0 ? near : global).map(({ name }) => name)
+}

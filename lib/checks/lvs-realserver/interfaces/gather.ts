@@ -1,0 +1,23 @@
+import { type Interface, isLoopback } from '../../../parsers/host/interface.ts'
+import type { LocalFacts, Target } from '../facts.ts'
+import { findDeadLinks, isTunnel } from './director-links.ts'
+
+/** Only the interfaces that matter: a host may have thousands. */
+export function trimInterfaces(
+  interfaces: readonly Interface[],
+  targets: readonly Target[],
+  facing: LocalFacts['facing'],
+): Interface[] {
+  const names = new Set(Object.values(facing).flat())
+  const addresses = new Set(targets.flatMap(({ vip, rip }) => [vip, rip]))
+  const dead = targets.flatMap(({ vip, rip }) => findDeadLinks(vip, rip, interfaces))
+  const usesTunnels = targets.some(({ method }) => method === 'TUN')
+  return interfaces.filter(
+    each =>
+      isLoopback(each) ||
+      names.has(each.name) ||
+      dead.includes(each) ||
+      (usesTunnels && isTunnel(each)) ||
+      each.addresses.some(({ address }) => addresses.has(address)),
+  )
+}

@@ -1,0 +1,22 @@
+import { makeReporter } from '../../../core/finding.ts'
+import type { Rules } from '../../../core/rule.ts'
+
+export const interfaceRules = {
+  'link-down': {
+    state: 'CRITICAL',
+    when: 'the interface to the directors is down or has no link or no ARP, or lo is down',
+    reads: ['ip address'],
+  },
+  'address-twice': {
+    state: 'CRITICAL',
+    when: 'another host has the IPv6 address of this real server too',
+    reads: ['ip address'],
+  },
+  'addresses-unreadable': {
+    state: 'UNKNOWN',
+    when: 'the check cannot read the addresses or routes of this host',
+    reads: ['ip address', 'ip route'],
+  },
+} as const satisfies Rules
+
+export const report = makeReporter(interfaceRules)

@@ -1,0 +1,17 @@
+import { makeReporter } from '../../../core/finding.ts'
+import type { Rules } from '../../../core/rule.ts'
+
+export const loadRules = {
+  load: {
+    state: 'range',
+    when: 'the load average per core is outside the range of -w or -c',
+    reads: ['load'],
+  },
+  'load-unreadable': {
+    state: 'UNKNOWN',
+    when: 'with -w or -c: the check cannot read the load',
+    reads: ['load'],
+  },
+} as const satisfies Rules
+
+export const report = makeReporter(loadRules)

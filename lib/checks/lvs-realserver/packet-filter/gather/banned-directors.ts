@@ -1,0 +1,59 @@
+import { isInSubnet } from '../../../../core/subnet.ts'
+import type { Ruleset } from '../../../../parsers/firewall/ruleset.ts'
+import type { Interface } from '../../../../parsers/host/interface.ts'
+import type { Deadline } from '../../../../probe/deadline.ts'
+import { askArp, findArping } from '../../../../probe/host/arp.ts'
+import { readNeighbours } from '../../../../probe/host/neighbours.ts'
+import type { Probes } from '../../../../probe/probes.ts'
+import type { LocalFacts, Target } from '../../facts.ts'
+
+/** More banned neighbours are probably a list of strangers. */
+const limit = 20
+
+/**
+ * If the packet filter drops packets of single neighbours, one of them may be the active director. That is the host which
+ * answers for a VIP.
+ */
+export async function findBannedDirectors(
+  ruleset: Ruleset,
+  targets: readonly Target[],
+  facing: LocalFacts['facing'],
+  interfaces: readonly Interface[],
+  probes: Probes,
+  deadline: Deadline,
+): Promise<string[]> {
+  const target = targets.find(({ method, vip }) => method !== 'NAT' && vip?.includes(':') === false)
+  const vip = target?.vip ?? ''
+  const link = interfaces.find(({ name }) => name === facing[vip]?.[0])
+  if (link === undefined) return []
+  const banned = listBanned(ruleset).filter(
+    source =>
+      link.addresses.some(({ address, prefix }) => isInSubnet(source, address, prefix)) &&
+      !link.addresses.some(({ address }) => address === source),
+  )
+  if (banned.length === 0 || banned.length > limit) return []
+  const arping = await findArping('arping', probes, deadline)
+  if (!arping.ok) return []
+  // This host has the VIP too: it must not announce it.
+  const request = { address: vip, interface: link.name, count: 1, quiet: true }
+  const holders = await askArp(arping.value, request, probes, deadline)
+  const neighbours = await readNeighbours(probes, deadline)
+  if (!holders.ok || !neighbours.ok) return []
+  const macs = new Set(holders.value.answers.map(({ mac }) => mac))
+  return banned.filter(source =>
+    neighbours.value.some(({ address, mac }) => address === source && mac !== undefined && macs.has(mac)),
+  )
+}
+
+/** Single IPv4 addresses whose packets a rule drops. */
+function listBanned(ruleset: Ruleset): string[] {
+  const dropping = ruleset.flatMap(({ rules }) =>
+    rules.filter(({ actions }) => actions.some(each => each.do === 'drop')),
+  )
+  const sources = dropping.flatMap(({ conditions }) =>
+    conditions.flatMap(each => (each.on === 'source' && each.not !== true ? each.values : [])),
+  )
+  return [...new Set(sources.map(value => value.replace(/\/32$/, '')))].filter(value =>
+    /^[\d.]+$/.test(value),
+  )
+}

@@ -1,0 +1,58 @@
+import type { Interface } from '../../../../parsers/host/interface.ts'
+import type { Deadline } from '../../../../probe/deadline.ts'
+import { readClients } from '../../../../probe/host/clients.ts'
+import type { Outcome } from '../../../../probe/outcome.ts'
+import type { Probes } from '../../../../probe/probes.ts'
+import type { FirewallFacts } from '../../../packet-filter/facts.ts'
+import { fewClients, trimPacketFilter } from '../../../packet-filter/gather.ts'
+import type { LocalFacts, Target } from '../../facts.ts'
+
+/** A few ports that lead to other places show what is wrong. */
+const limit = 5
+
+/** Keeps the rules that matter for the service. If they send clients elsewhere, one connection shows whether it answers. */
+export async function selectPacketFilter(
+  read: FirewallFacts,
+  targets: readonly Target[],
+  about: {
+    readonly facing: LocalFacts['facing']
+    readonly interfaces: Outcome<readonly Interface[]>
+    readonly directors: readonly string[]
+  },
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Pick<LocalFacts, 'firewall' | 'directors' | 'clients' | 'redirects'>> {
+  if (read === 'not asked' || !read.ok) return { firewall: read }
+  const { listJourneys, placeOf } = await import('../packets-to-follow.ts')
+  const { findBlockades } = await import('../../../packet-filter/packet-to-follow.ts')
+  const all = about.interfaces.ok ? about.interfaces.value : []
+  const { findBannedDirectors } = await import('./banned-directors.ts')
+  const { ruleset } = read.value
+  const banned = await findBannedDirectors(ruleset, targets, about.facing, all, probes, deadline)
+  const directors = [...new Set([...about.directors, ...banned])]
+  const clients = await findFewClients(probes, deadline)
+  const journeys = listJourneys(targets, { ...about, directors, clients })
+  const firewall = await trimPacketFilter(read, journeys)
+  if (firewall === 'not asked' || !firewall.ok) return { firewall }
+  const found = findBlockades(firewall.value.ruleset, journeys, ({ packet }) => JSON.stringify(packet))
+  const places = found.flatMap(({ stop, journeys: own }) =>
+    stop.how === 'redirected' ? own.flatMap(each => placeOf(stop.to, each) ?? []) : [],
+  )
+  const asked = [...new Map(places.map(place => [place.name, place])).values()].slice(0, limit)
+  const answers = await Promise.all(
+    asked.map(async ({ name, host, port }) => {
+      const target = { host, port }
+      const outcome = await probes.tcp({ target, expect: [], all: false, maxBytes: 1, delay: 0 }, deadline)
+      return [name, outcome.ok ? 'answers' : outcome.kind === 'refused' ? 'refuses' : 'no answer'] as const
+    }),
+  )
+  return { firewall, directors, clients, redirects: Object.fromEntries(answers) }
+}
+
+async function findFewClients(probes: Probes, deadline: Deadline): Promise<LocalFacts['clients']> {
+  const others = (await readClients(probes, deadline)).filter(({ address, served }) => address !== served)
+  const known = [...Map.groupBy(others, ({ served }) => served)].map(
+    ([served, own]) => [served, [...new Set(own.map(({ address }) => address))]] as const,
+  )
+  return Object.fromEntries(known.filter(([, clients]) => clients.length <= fewClients))
+}

@@ -1,0 +1,120 @@
+import { parseAddress } from '../../../core/address.ts'
+import { formatEndpoint } from '../../../core/endpoint.ts'
+import { networkOf } from '../../../core/subnet.ts'
+import { contains, spanOf } from '../../../parsers/firewall/span.ts'
+import type { Interface } from '../../../parsers/host/interface.ts'
+import type { Journey } from '../../packet-filter/packet-to-follow.ts'
+import { type LocalFacts, servedAddress, type Target } from '../facts.ts'
+import { isTunnel } from '../interfaces/director-links.ts'
+
+/** A packet of the service, and whose it is. */
+export interface ServerJourney extends Journey {
+  readonly kind: 'request' | 'answer' | 'tunnel' | 'discovery' | 'health check'
+  readonly target: Target
+}
+
+/**
+ * The packets that must pass: those of clients, the answers to them, and the health checks. With DR and TUN, the answers come
+ * from the VIP. With TUN, the requests arrive in packets of the director.
+ */
+export function listJourneys(
+  targets: readonly Target[],
+  {
+    facing,
+    interfaces,
+    directors = [],
+    clients = {},
+  }: Pick<LocalFacts, 'facing' | 'interfaces' | 'directors' | 'clients'>,
+): ServerJourney[] {
+  const all = interfaces.ok ? interfaces.value : []
+  const tunnels = all.filter(isTunnel).map(({ name }) => name)
+  return targets.flatMap(target => {
+    const { method, rip, vip = '', service } = target
+    const address = servedAddress(target)
+    if (service === undefined || (address === undefined && method !== 'NAT')) return []
+    const links = facing[vip]?.length === 0 ? undefined : facing[vip]
+    const [protocol, family] = [service.protocol.toLowerCase(), parseAddress(address ?? vip)?.family ?? 4]
+    const isTcp = protocol === 'tcp'
+    const outside = method === 'NAT' ? listNetworks(all, address ?? '') : listCheckers(target, clients)
+    const known = clients[address ?? '']?.filter(
+      client => !outside.some(each => contains(spanOf(each), spanOf(client))),
+    )
+    const incoming = { family, protocol, address, place: 'local', port: service.port, mark: 0 } as const
+    const arrival = { in: method === 'TUN' ? tunnels : links, outside, isUnpacked: method === 'TUN' }
+    const into = { kind: 'request', target, hooks: ['prerouting', 'input'] } as const
+    const journeys: ServerJourney[] = [
+      {
+        ...into,
+        clients: known,
+        mayHaveOthers: true,
+        packet: { ...incoming, ...arrival, states: ['new'], flags: isTcp ? ['syn'] : undefined },
+      },
+    ]
+    if (isTcp) {
+      const next = { ...incoming, ...arrival, states: ['established'], flags: ['ack'] }
+      journeys.push({ ...into, packet: next })
+    }
+    const answer = { family, protocol, source: address, sourcePort: service.port, mark: 0, out: links }
+    const flags = isTcp ? ['syn', 'ack'] : undefined
+    journeys.push({
+      kind: 'answer',
+      clients: known,
+      target,
+      hooks: ['output', 'postrouting'],
+      packet: { ...answer, states: ['established'], flags },
+    })
+    if (method === 'TUN' && rip !== undefined) {
+      const outer = { family, protocol: family === 4 ? 'ipencap' : 'ipv6', address: rip, place: 'local' }
+      journeys.push({
+        ...into,
+        kind: 'tunnel',
+        packet: { ...outer, family, in: links, states: ['new'], mark: 0 },
+      })
+    }
+    if (family === 6) {
+      // Connection tracking ignores neighbour discovery. Its packets have other addresses.
+      const about = { family, protocol: 'icmpv6', type: '135', states: ['untracked'], in: links, mark: 0 }
+      journeys.push({ ...into, kind: 'discovery', packet: about })
+    }
+    if (rip !== undefined) {
+      const check = {
+        ...incoming,
+        address: rip,
+        in: links,
+        states: ['new'],
+        flags: isTcp ? ['syn'] : undefined,
+      }
+      // With NAT, they meet the same rules as clients.
+      if (rip !== address) journeys.push({ ...into, kind: 'health check', packet: check })
+      for (const source of directors.filter(each => each.includes(':') === rip.includes(':')))
+        journeys.push({ ...into, kind: 'health check', packet: { ...check, source } })
+    }
+    return journeys
+  })
+}
+
+/** Hosts that use the address of the real server, but not the VIP: directors, not clients. */
+function listCheckers({ vip = '', rip = '' }: Target, clients: NonNullable<LocalFacts['clients']>): string[] {
+  return (clients[rip] ?? []).filter(each => clients[vip]?.includes(each) === false)
+}
+
+/**
+ * Behind NAT, clients are never in the network of the real server: the answers would not return through the director.
+ */
+function listNetworks(interfaces: readonly Interface[], rip: string): string[] {
+  const own = interfaces.filter(({ addresses }) => addresses.some(({ address }) => address === rip))
+  return own.flatMap(({ addresses }) =>
+    addresses.flatMap(({ address, prefix }) => (address === rip ? (networkOf(address, prefix) ?? []) : [])),
+  )
+}
+
+/** Where a rule sends clients: `192.0.2.30:8080`, `port 3128`. undefined if the check cannot connect to it. */
+export function placeOf(
+  to: string | undefined,
+  { target, packet }: ServerJourney,
+): { readonly name: string; readonly host: string; readonly port: number } | undefined {
+  const [, host = target.rip ?? packet.address, port = packet.port] =
+    /^(?:port |\[?([\d.]{1,15}|[\da-f:]+(?=\]|$))?\]?:?)(\d+)?$/.exec(to ?? '') ?? []
+  if (host === undefined || port === undefined || target.service?.protocol !== 'TCP') return undefined
+  return { name: formatEndpoint(host, Number(port)), host, port: Number(port) }
+}

@@ -1,0 +1,96 @@
+import type { InterfaceSetting } from '../../../parsers/host/arp-settings.ts'
+import type { Neighbour } from '../../../parsers/host/neighbour.ts'
+import type { Route } from '../../../parsers/host/route.ts'
+import type { Outcome } from '../../../probe/outcome.ts'
+import type { SlowLink } from '../../slow-link/facts.ts'
+
+/** The way of packets through this host, between the directors and the clients. Plain JSON. */
+export interface PathFacts {
+  readonly ways: readonly Way[]
+  /** Interfaces to the directors by which answers to other networks do not leave. */
+  readonly beyond: readonly Beyond[]
+  /** The connection tracking table, if it is more than half full. */
+  readonly conntrack?: { readonly count: number; readonly max: number }
+  /** Counters of the kernel that rose between two looks. Missing if nothing gave a reason to look twice. */
+  readonly rises?: Readonly<Record<string, number>>
+  /** Interfaces to the directors that lose or delay packets. */
+  readonly slow?: readonly SlowLink[]
+  /** Processes of the service that use nearly all file descriptors they may have. */
+  readonly files?: readonly OpenFiles[]
+  /** Why this host has no IPv6, although services need it. */
+  readonly ipv6?: Ipv6Facts
+  /** Behind NAT: neighbours whose MAC address somebody has set by hand. */
+  readonly pinned?: readonly Neighbour[]
+  readonly lost?: LostAnswers
+  /** How many routers packets of this host may pass, if it is too few (net.ipv4.ip_default_ttl). */
+  readonly ttl?: number
+}
+
+/** Connections that the kernel dropped while the check looked, because nobody answers ARP for the next hop of the answer. */
+export interface LostAnswers {
+  readonly neighbour: string
+  readonly link: string
+  readonly connections: number
+}
+
+export interface OpenFiles {
+  readonly pid: number
+  readonly name: string
+  readonly open: number
+  readonly most: number
+}
+
+/** How packets of one client arrive here, and how the answers leave. */
+export interface Way {
+  readonly client: string
+  /** The client is known from its connections. Otherwise it stands for others on the same way. */
+  readonly isKnown: boolean
+  /** The port of a connection that has remained half open: the answer does not reach the client, or its reply not us. */
+  readonly waitsFor?: number
+  /** All earlier clients of `served` have several such connections. */
+  readonly allWait?: true
+  /** Answers must return through the director. */
+  readonly isBehindNat?: true
+  /** The address of this host that it uses. */
+  readonly served: string
+  /** The interface to the directors, on which its packets arrive. */
+  readonly link: string
+  /** The client is in a network of this interface. */
+  readonly isNear: boolean
+  /** Its packets arrive through a tunnel. */
+  readonly isTunnelled?: true
+  /** The entry of the main routing table that covers the client, if it does not lead to `link`: `192.0.2.100/32`. */
+  readonly special?: string
+  /** Known clients on this way, and all known clients of `served`. */
+  readonly clients: number
+  readonly all: number
+  /** What the kernel does with its packets. Only asked if a setting may drop them. */
+  readonly arrival?: Outcome<Route>
+  readonly rpFilter?: InterfaceSetting
+  /** `link` belongs to this VRF. */
+  readonly vrf?: string
+  readonly answer: Outcome<Route>
+  /** The state of the next hop of the answer in the neighbour table. `PERMANENT`: it does not answer ping either. */
+  readonly nextHop?: string
+  /** The answer leaves by an interface without a link, or by one that leads nowhere. */
+  readonly isDead?: true
+}
+
+export interface Beyond {
+  readonly family: 4 | 6
+  readonly link: string
+  /** The interface of the default route; undefined if there is no default route. */
+  readonly leaves?: string
+  readonly rpFilter?: InterfaceSetting
+}
+
+export interface Ipv6Facts {
+  /** The VIPs that need it. */
+  readonly vips: readonly string[]
+  /** disable_ipv6 of lo and of the interfaces to the directors; undefined if an interface has no IPv6 at all. */
+  readonly disabled: Readonly<Record<string, number | undefined>>
+  /** Interfaces to the directors with an MTU below 1280. */
+  readonly narrow: Readonly<Record<string, number>>
+  /** IPv6 is on, but these interfaces to the directors have no IPv6 address. */
+  readonly lacking?: readonly string[]
+}

@@ -1,0 +1,71 @@
+import { isInSubnet } from '../../../../core/subnet.ts'
+import type { Client } from '../../../../parsers/host/clients.ts'
+import type { Interface } from '../../../../parsers/host/interface.ts'
+import type { RouteEntry } from '../../../../parsers/host/route-table.ts'
+import type { Way } from '../facts.ts'
+
+/** An address of this host that clients use, and the interface on which their packets arrive. */
+export interface Served {
+  readonly address: string
+  readonly link: Interface
+  /** Only clients in the network of the interface belong to the service: this host's own connections have the same address. */
+  readonly onlyNear?: true
+  /** Packets for this address arrive through a tunnel. */
+  readonly isTunnelled?: true
+}
+
+/** A client whose way the kernel must show. */
+export type Question = Omit<Way, 'answer'>
+
+/** The most ways that the check asks for. */
+const limit = 8
+
+/**
+ * Chooses clients that stand for all: for each served address one in the network of the interface and one beyond it, and one
+ * for each route that leads elsewhere. Clients that wait come first.
+ */
+export function chooseClients(
+  clients: readonly Client[],
+  served: readonly Served[],
+  findRoute: (address: string) => RouteEntry | undefined,
+): readonly Question[] {
+  const places = new Map(served.map(each => [each.address, each]))
+  const groups = new Map<string, Question & { readonly members: Set<string> }>()
+  const totals = new Map(served.map(({ address }) => [address, new Set<string>()]))
+  for (const { address, served: used, waitsFor } of clients) {
+    const place = places.get(used)
+    if (place === undefined || places.has(address)) continue
+    const { link, isTunnelled } = place
+    const isNear = link.addresses.some(each => isInSubnet(address, each.address, each.prefix))
+    if (place.onlyNear === true && !isNear) continue
+    const route = findRoute(address)
+    // A client in the network of the interface needs no router.
+    const isDetour = route?.device !== link.name || (isNear && route.hasGateway)
+    const special = route !== undefined && route.prefix > 0 && isDetour ? route.network : undefined
+    const key = special ?? `${used} ${isNear}`
+    totals.get(used)?.add(address)
+    const group = groups.get(key)
+    group?.members.add(address)
+    if (group !== undefined) continue
+    const about = {
+      isTunnelled,
+      client: address,
+      isKnown: true,
+      waitsFor,
+      served: used,
+      link: link.name,
+      isNear,
+      special,
+    }
+    groups.set(key, { ...about, clients: 0, all: 0, members: new Set([address]) })
+  }
+  // Routes that lead elsewhere say the most.
+  const sorted = [...groups.values()].toSorted((one, other) => rank(one) - rank(other))
+  return sorted.slice(0, limit).map(({ members, ...question }) => {
+    return { ...question, clients: members.size, all: totals.get(question.served)?.size ?? 0 }
+  })
+}
+
+function rank({ waitsFor, special }: Question): number {
+  return waitsFor !== undefined ? 0 : special !== undefined ? 1 : 2
+}

@@ -1,0 +1,170 @@
+import { parseAddress } from '../../../../core/address.ts'
+import { isInSubnet } from '../../../../core/subnet.ts'
+import type { Interface } from '../../../../parsers/host/interface.ts'
+import { type Deadline, withinSeconds } from '../../../../probe/deadline.ts'
+import { readNeighbours } from '../../../../probe/host/neighbours.ts'
+import { readSysctl } from '../../../../probe/host/sysctl.ts'
+import type { Outcome } from '../../../../probe/outcome.ts'
+import { pause } from '../../../../probe/pause.ts'
+import type { Probes } from '../../../../probe/probes.ts'
+import { findSlowLinks } from '../../../slow-link/gather.ts'
+import type { SocketFacts, Target } from '../../facts.ts'
+import { readSetting } from '../../settings/gather.ts'
+import type { Beyond, PathFacts } from '../facts.ts'
+import type { Served } from './choose-clients.ts'
+import { type Counters, compareCounters, readConntrack, readCounters } from './counters.ts'
+import { findMissingIpv6 } from './ipv6.ts'
+import { findLostAnswers } from './lost-answers.ts'
+import { findBusyProcesses } from './open-files.ts'
+import { type Routing, readRouting } from './routing.ts'
+import { type BehindNat, gatherWays } from './ways.ts'
+
+export interface PathRequest {
+  readonly targets: readonly Target[]
+  /** IPv6 VIPs that this host probably serves too. */
+  readonly likely: readonly string[]
+  /** Where the default route may lead, behind NAT. */
+  readonly gateways: readonly string[]
+  readonly interfaces: readonly Interface[]
+  /** Names of the interfaces to the directors, by VIP. */
+  readonly facing: Readonly<Record<string, readonly string[]>>
+  /** The kernel accepts packets for the VIP. */
+  readonly isLocal: (vip: string) => boolean
+  /** What the check finds out about the sockets in the meantime: it may look for `waitingSeconds`. */
+  readonly sockets: Promise<Outcome<SocketFacts>>
+}
+
+/** Follows packets from the interface to the socket, and the answers back to clients. */
+export async function gatherPath(request: PathRequest, probes: Probes, whole: Deadline): Promise<PathFacts> {
+  // Without the answers to these questions, the check still reports everything else.
+  const deadline = withinSeconds(Math.max(5, whole.seconds / 2), whole)
+  const { targets, likely, interfaces, facing, isLocal } = request
+  const began = deadline.elapsed()
+  const first = await readCounters(probes)
+  const findLink = (names: readonly string[]) => interfaces.find(({ name }) => names.includes(name))
+  const vips = [...new Set(targets.flatMap(({ method, vip }) => (method === 'NAT' ? [] : (vip ?? []))))]
+  const served = vips.filter(isLocal).flatMap((address): Served[] => {
+    const link = findLink(facing[address] ?? [])
+    const isTunnelled = targets.every(({ vip, method }) => vip !== address || method === 'TUN') || undefined
+    return link === undefined ? [] : [{ address, link, isTunnelled }]
+  })
+  // Health checks of the directors use the address of the real server.
+  const rips = new Set(targets.flatMap(({ method, rip }) => (method === 'NAT' ? [] : (rip ?? []))))
+  const checked = [...rips].flatMap((address): Served[] => {
+    const link = interfaces.find(each => each.addresses.some(held => held.address === address))
+    return link === undefined ? [] : [{ address, link, onlyNear: true }]
+  })
+  const missing = vips.filter(vip => vip.includes(':') && !isLocal(vip))
+  const behindNat = listBehindNat(request)
+  const links = new Set([
+    ...vips.flatMap(vip => findLink(facing[vip] ?? []) ?? []),
+    ...behindNat.map(({ link }) => link),
+  ])
+  const names = [...links].map(({ name }) => name)
+  const routing = await readRouting(probes)
+  const [ways, beyond, conntrack, ipv6, files, slow, lost, ttl, neighbours, sockets] = await Promise.all([
+    gatherWays(
+      {
+        served: [...served, ...checked],
+        behindNat,
+        interfaces,
+        routing,
+      },
+      probes,
+      deadline,
+    ),
+    findBeyond(
+      served.filter(({ isTunnelled }) => isTunnelled !== true),
+      routing,
+      probes,
+    ),
+    readConntrack(probes),
+    findMissingIpv6({ missing, likely, interfaces, links: [...links] }, probes),
+    findBusyProcesses(targets, probes, deadline),
+    findSlowLinks(names, probes, deadline),
+    findLostAnswers(names, first, probes, whole),
+    readSysctl(['net', 'ipv4', 'ip_default_ttl'], probes),
+    behindNat.length === 0 ? undefined : readNeighbours(probes, deadline),
+    request.sockets,
+  ])
+  const facts = {
+    ways,
+    beyond,
+    conntrack,
+    ipv6,
+    files: unlessEmpty(files),
+    slow: unlessEmpty(slow),
+    lost,
+    pinned: neighbours?.ok
+      ? unlessEmpty(neighbours.value.filter(({ state }) => state === 'PERMANENT'))
+      : undefined,
+    ...(ttl.ok && ttl.value < shortestTtl ? { ttl: ttl.value } : {}),
+  }
+  const waits = sockets.ok && sockets.value.sockets.some(({ waiting }) => waiting !== undefined)
+  const isSuspicious = (first.get('TCPReqQFullDrop') ?? 0) > 0 || beyond.some(each => mayDrop(each, first))
+  if (!waits && !isSuspicious && conntrack === undefined) return facts
+  // The check has often taken this time already.
+  if (isSuspicious) await pause(Math.max(0, lookingMs - (deadline.elapsed() - began)), deadline)
+  return { ...facts, rises: compareCounters(first, await readCounters(probes)) }
+}
+
+/** Routers between two hosts of the internet. The default is 64. */
+const shortestTtl = 30
+
+function unlessEmpty<T>(list: readonly T[]): readonly T[] | undefined {
+  return list.length > 0 ? list : undefined
+}
+
+/** The time between two looks at the counters. */
+const lookingMs = 1000
+
+/** The setting may drop packets, and such packets have been dropped since the start of the host: worth a second look. */
+function mayDrop({ family, leaves }: Beyond, counters: Counters): boolean {
+  const names =
+    leaves !== undefined
+      ? ['IPReversePathFilter']
+      : ['ListenDrops', family === 4 ? 'OutNoRoutes' : 'Ip6OutNoRoutes']
+  return names.every(name => (counters.get(name) ?? 0) > 0)
+}
+
+/** The addresses of this real server behind NAT, each once, with a VIP of its family. */
+function listBehindNat({ targets, gateways, interfaces }: PathRequest): BehindNat[] {
+  // Options do not name the address of this host: it is that in the network of the gateway.
+  const near = interfaces.flatMap(({ addresses }) =>
+    addresses.filter(
+      ({ address, prefix, scope }) =>
+        scope === 'global' && gateways.some(each => isInSubnet(each, address, prefix)),
+    ),
+  )
+  const found = new Map<string, BehindNat>()
+  for (const { method, vip, rip: named } of targets) {
+    const rip = named ?? near.find(({ family }) => family === parseAddress(vip ?? '')?.family)?.address
+    if (method !== 'NAT' || rip === undefined || found.has(rip)) continue
+    const link = interfaces.find(each => each.addresses.some(({ address }) => address === rip))
+    const isSame = parseAddress(vip ?? '')?.family === parseAddress(rip)?.family
+    if (link !== undefined) found.set(rip, { address: rip, link, vip: isSame ? vip : undefined })
+  }
+  return [...found.values()]
+}
+
+/** Interfaces that clients of other networks may use in vain: the default route is missing, or rp_filter expects them elsewhere. */
+async function findBeyond(
+  served: readonly Served[],
+  { find, refusing, hasPolicies }: Routing,
+  probes: Probes,
+): Promise<Beyond[]> {
+  const links = new Map(
+    served.map(({ address, link }) => [`${link.name} ${address.includes(':')}`, { address, link }]),
+  )
+  const found = [...links.values()].map(async ({ address, link: { name: link } }): Promise<Beyond[]> => {
+    const family = address.includes(':') ? 6 : 4
+    const leaves = find(family === 4 ? '0.0.0.0' : '::')?.device
+    // Then the counters may show answers to banned hosts, or another table has the default route.
+    if (leaves === undefined) return refusing.has(family) || hasPolicies ? [] : [{ family, link }]
+    if (leaves === link || family === 6) return []
+    const rpFilter = await readSetting(link, 'rp_filter', probes)
+    const isStrict = rpFilter.ok && Math.max(rpFilter.value.all, rpFilter.value.own) === 1
+    return isStrict ? [{ family, link, leaves, rpFilter: rpFilter.value }] : []
+  })
+  return (await Promise.all(found)).flat()
+}

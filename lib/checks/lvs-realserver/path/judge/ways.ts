@@ -1,0 +1,159 @@
+import { type Finding, state } from '../../../../core/finding.ts'
+import { quoteWord } from '../../../../core/shell-word.ts'
+import type { Level } from '../../../../core/state.ts'
+import { count } from '../../../../core/text.ts'
+import { effective, sysctlName } from '../../../../parsers/host/arp-settings.ts'
+import type { realServerRules } from '../../rules.ts'
+import { setSysctls } from '../../words.ts'
+import type { Way } from '../facts.ts'
+
+interface Problem {
+  readonly rule: keyof typeof realServerRules
+  readonly text: string
+  readonly hint: string
+  /** The cause: problems with the same one are reported once. */
+  readonly cause: string
+}
+
+/** Reports where packets of clients stop on this host, with DR and TUN. */
+export function judgeWays(ways: readonly Way[]): Finding[] {
+  const found = ways.flatMap(way => {
+    const problem = isBan(way) ? undefined : (judgeArrival(way) ?? judgeAnswer(way))
+    return problem === undefined ? [] : { way, problem }
+  })
+  return [...Map.groupBy(found, ({ problem }) => problem.cause).values()].flatMap(same => {
+    const isMost = same.some(({ way }) => way.clients * 2 >= way.all)
+    const level: Level = isMost ? 'CRITICAL' : 'WARNING'
+    return same
+      .slice(0, 1)
+      .map(({ problem: { rule, text, hint } }) =>
+        state(level, text, { rule, hint, details: listOthers(same) }),
+      )
+  })
+}
+
+/** Nothing on this host stops the answers, but no client confirms them. */
+export function judgeHalfOpen(ways: readonly Way[] = []): Finding[] {
+  const way = ways.find(({ allWait, isBehindNat }) => allWait && !isBehindNat)
+  if (way === undefined) return []
+  const text = `answers from ${way.served} leave this host, but no client confirms them: a filter elsewhere, such as anti-spoofing, drops packets`
+  const hint = `If other real servers report this too, run on the director: check_lvs_director --firewall. Otherwise allow the source ${way.served} on the switch port or in the hypervisor`
+  return [state('WARNING', text, { rule: 'no-route-back', hint })]
+}
+
+function listOthers(same: readonly { readonly problem: Problem }[]): string[] {
+  return same.slice(1).map(({ problem }) => problem.text)
+}
+
+/** Somebody has blocked a few clients from elsewhere: this is done on purpose. */
+function isBan({ answer, isNear, special, clients, all, isBehindNat, waitsFor }: Way): boolean {
+  if (isBehindNat) return waitsFor !== undefined
+  return !answer.ok && special !== undefined && !isNear && clients * 2 < Math.max(all, 4)
+}
+
+/** The kernel drops packets of the client before the service sees them. */
+function judgeArrival(way: Way): Problem | undefined {
+  const { arrival, answer, link, served, vrf, rpFilter } = way
+  if (arrival === undefined || (arrival.ok && arrival.value.type === 'local')) return undefined
+  if (vrf !== undefined)
+    return {
+      rule: 'vrf',
+      cause: `vrf ${link}`,
+      text: `${link} belongs to the VRF ${vrf}, but ${served} does not: this host drops packets from the directors`,
+      hint: `Remove the interface from the VRF: ip link set ${quoteWord(link)} nomaster`,
+    }
+  if (rpFilter === undefined || !answer.ok || !leadsAway(way)) return undefined
+  const { device } = answer.value
+  const fix = removeRoute(way)
+  return {
+    rule: 'rp-filter',
+    cause: `device ${device}`,
+    text: `${link} drops packets from ${nameClients(way)}: rp_filter is ${effective(rpFilter)}, and the way back leads to ${device}`,
+    hint:
+      way.isNear && fix !== undefined
+        ? `Remove the route, because ${way.client} is in the network of ${quoteWord(link)}: ${fix}`
+        : setSysctls([`${sysctlName(4, link, 'rp_filter')}=2`]),
+  }
+}
+
+/**
+ * The answer leaves by another interface than the one on which the packet has arrived. Containers of this host are clients
+ * too: they are at the other interface, and when they have ended, nobody is.
+ */
+function leadsAway(way: Way): boolean {
+  const { answer, link, isNear, waitsFor } = way
+  if (!answer.ok || answer.value.type === 'local' || answer.value.device === link) return false
+  return answer.value.gateway !== undefined || (isLost(way) && (isNear || waitsFor !== undefined))
+}
+
+/** Nobody receives the answer. */
+function isLost({ nextHop, isDead }: Way): boolean {
+  return isDead === true || nextHop === 'FAILED' || nextHop === 'INCOMPLETE'
+}
+
+/** What ip(8) prints if the kernel refuses, and the type of route that causes it (fib_props in net/ipv4/fib_semantics.c). */
+const refusals = [
+  ['Invalid argument', 'blackhole'],
+  ['No route to host', 'unreachable'],
+  ['Permission denied', 'prohibit'],
+] as const
+
+/** The answers do not leave this host, or leave it for nowhere. */
+function judgeAnswer(way: Way): Problem | undefined {
+  const { answer, client, served, link, nextHop, isDead, special } = way
+  const [rule, who] = ['no-route-back', nameClients(way)] as const
+  const find = `Find out which rule or route leads there: ip rule; ip route get ${client} from ${served}`
+  if (!answer.ok) {
+    if (answer.kind !== 'unreachable') return undefined
+    const [, type] = refusals.find(([text]) => answer.text.includes(text)) ?? []
+    if (type === undefined) {
+      const text = `this host has no route to ${who}: answers from ${served} do not leave`
+      const ip = client.includes(':') ? 'ip -6' : 'ip'
+      return { rule, cause: 'no route', text, hint: `${ip} route add default via GATEWAY` }
+    }
+    const text = `${type === 'unreachable' ? 'an' : 'a'} ${type} route drops all answers to ${who}`
+    const hint = special === undefined ? find : `ip route del ${type} ${special}`
+    return { rule, cause: `${type} ${special}`, text, hint }
+  }
+  const { type, device = 'nowhere', gateway } = answer.value
+  // The VIP has the prefix length of a network: judgeNetmasks() reports this.
+  if (type === 'local') return undefined
+  // Without the client that waits, nothing proves that the entry is wrong: many hosts ignore ping.
+  if (nextHop === 'PERMANENT' && way.waitsFor !== undefined) {
+    const hop = gateway ?? client
+    const text = `answers to ${who} get lost: the MAC address of ${hop} was entered by hand, and ${hop} does not answer`
+    return { rule, cause: `permanent ${hop}`, text, hint: `ip neigh del ${hop} dev ${quoteWord(device)}` }
+  }
+  const fix = removeRoute(way)
+  if (way.isNear && way.waitsFor !== undefined && gateway !== undefined && !isLost(way)) {
+    const text = `answers to ${who} leave through ${gateway}, although ${client} is in the network of ${link}, and do not arrive`
+    return {
+      rule,
+      cause: `detour ${gateway}`,
+      text,
+      hint: fix === undefined ? find : `Remove the route: ${fix}`,
+    }
+  }
+  if (!isLost(way)) return undefined
+  const hint = fix === undefined ? find : `Remove the route: ${fix}`
+  if (gateway !== undefined && isDead !== true) {
+    const text = `answers to ${who} leave through ${gateway}, but no host has this address`
+    return { rule, cause: `gateway ${gateway}`, text, hint }
+  }
+  // A client that does not answer any more is not this host's problem.
+  if (!leadsAway(way)) return undefined
+  const text = `answers to ${who} leave by ${device} instead of ${link}, and nobody receives them there`
+  return { rule, cause: `device ${device}`, text, hint }
+}
+
+function nameClients({ client, clients }: Way): string {
+  return clients > 1 ? `${client} and ${count(clients - 1, 'more client')}` : client
+}
+
+/** The command that removes the entry of the routing table which leads elsewhere. */
+function removeRoute({ special, answer }: Way): string | undefined {
+  if (special === undefined || !answer.ok) return undefined
+  const { gateway, device } = answer.value
+  const ip = special.includes(':') ? 'ip -6' : 'ip'
+  return `${ip} route del ${special}${gateway === undefined ? '' : ` via ${gateway}`} dev ${quoteWord(device)}`
+}

@@ -1,0 +1,47 @@
+import { makeReporter } from '../../../core/finding.ts'
+import type { Rules } from '../../../core/rule.ts'
+
+export const pathRules = {
+  'rp-filter': {
+    state: 'CRITICAL',
+    when: 'rp_filter drops packets from clients, because the route to them leads to another interface (TUN: because they come from the tunnel)',
+    reads: ['ip address', 'sysctls', 'routes', 'ip route get', 'clients'],
+  },
+  'short-ttl': {
+    state: 'CRITICAL',
+    when: 'packets of this host may pass so few routers that clients get no answer',
+    reads: ['sysctls'],
+  },
+  'no-route-back': {
+    state: 'CRITICAL',
+    when: 'DR, TUN: answers do not reach clients, because a route, a rule or a gateway leads nowhere (WARNING if this only concerns some of them)',
+    reads: ['routes', 'ip route get', 'ip neighbour', 'clients', 'counters'],
+  },
+  vrf: {
+    state: 'CRITICAL',
+    when: 'the interface to the directors belongs to a VRF, but the VIP does not',
+    reads: ['ip address', 'ip route get', 'clients'],
+  },
+  'ipv6-off': {
+    state: 'CRITICAL',
+    when: 'IPv6 is disabled on this host, or the MTU is too small for it, but services need it',
+    reads: ['keepalived.conf', 'ip address', 'sysctls'],
+  },
+  'slow-link': {
+    state: 'WARNING',
+    when: 'an interface of the service has half duplex, or somebody has limited it with tc',
+    reads: ['ip address', 'link speed'],
+  },
+  'no-files': {
+    state: 'CRITICAL',
+    when: 'a process of the service has no free file descriptor (WARNING: fewer than 10 % are free); only root can see this',
+    reads: ['open files'],
+  },
+  'conntrack-full': {
+    state: 'range',
+    when: 'the connection tracking table of the kernel is fuller than 80 % (95 %: CRITICAL)',
+    reads: ['sysctls', 'counters'],
+  },
+} as const satisfies Rules
+
+export const report = makeReporter(pathRules)

@@ -1,0 +1,27 @@
+import { makeReporter } from '../../../core/finding.ts'
+import type { Rules } from '../../../core/rule.ts'
+
+export const serviceRules = {
+  'service-down': {
+    state: 'CRITICAL',
+    when: 'nothing listens on a port of the service',
+    reads: ['sockets'],
+  },
+  'not-accepted': {
+    state: 'WARNING',
+    when: 'connections to the service wait for two seconds or longer because it hangs or is overloaded, or half-open ones fill its backlog',
+    reads: ['sockets'],
+  },
+  'service-not-on-vip': {
+    state: 'CRITICAL',
+    when: 'the service listens on other addresses, but not on the VIP (NAT: not on the address of the real server)',
+    reads: ['sockets'],
+  },
+  'sockets-unreadable': {
+    state: 'UNKNOWN',
+    when: 'the check cannot read which ports are open',
+    reads: ['sockets'],
+  },
+} as const satisfies Rules
+
+export const report = makeReporter(serviceRules)

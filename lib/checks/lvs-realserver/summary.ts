@@ -1,0 +1,92 @@
+import { formatEndpoint } from '../../core/endpoint.ts'
+import { type Finding, group, state } from '../../core/finding.ts'
+import type { Metric } from '../../core/metric.ts'
+import { count, joinWords } from '../../core/text.ts'
+import { describePacketFilter } from '../packet-filter/words.ts'
+import type { LocalFacts, Target } from './facts.ts'
+import type { Listening } from './service/listening.ts'
+import { describePlace, familyOf, isInUse, type Vip } from './vips/vip-state.ts'
+import { agree, namePorts } from './words.ts'
+
+interface Judged {
+  readonly facts: LocalFacts
+  readonly targets: readonly Target[]
+  /** Those that belong on this host. */
+  readonly vips: readonly Vip[]
+  readonly ports: readonly Listening[]
+  readonly load: readonly Metric[]
+  /** Words for the first line if all is well, and details for -v. */
+  readonly notes: { readonly words: readonly string[]; readonly details: readonly string[] }
+  readonly problems: readonly Finding[]
+}
+
+/** The whole verdict: problems, or one sentence if all is well; with metrics and details. */
+export function summarize({ facts, targets, vips, ports, load, notes, problems }: Judged): Finding {
+  const hasRoutes = vips.every(({ route }) => route !== 'unknown')
+  const sockets = facts.sockets?.ok === true ? facts.sockets.value : undefined
+  const active = vips.filter(isInUse).length
+  const open = ports.filter(({ isOpen }) => isOpen).length
+  const services = targets.filter(({ service }) => service !== undefined).length
+  const metrics = [
+    ...load,
+    countMetric('vips', vips.length),
+    countMetric('vips_bound', hasRoutes ? active : undefined),
+    countMetric('services', services),
+    countMetric('services_listening', sockets && open),
+  ]
+  const details = [
+    ...vips.map(vip => describeVip(vip, ports)),
+    ...(sockets === undefined ? [] : [`open ports according to ${sockets.from}`]),
+    ...notes.details,
+    describePacketFilter(facts.firewall),
+  ]
+  const average = load[0]?.value
+  const shownLoad = average === undefined ? [] : [`load ${Math.round(average * 100) / 100} per core`]
+  if (problems.length > 0) {
+    const words = [
+      ...(vips.length > 0 && hasRoutes ? [`${active} of ${count(vips.length, 'VIP')} in use`] : []),
+      ...(ports.length > 0 ? [`${open} of ${count(services, 'port')} open`] : []),
+      ...shownLoad,
+    ]
+    return group(words.join(', ') || 'this real server', problems, { metrics, details })
+  }
+  const words = [
+    ...describePlaces(vips),
+    ...(ports.length > 0 ? [`${namePorts(ports.map(({ port }) => port))} open`] : []),
+    ...describeQuiet(vips, facts),
+    ...notes.words,
+    ...shownLoad,
+  ]
+  return state('OK', words.join(', '), { metrics, details })
+}
+
+function countMetric(label: string, value: number | undefined): Metric {
+  return { label, value, unit: '', min: 0 }
+}
+
+function describeVip(vip: Vip, ports: readonly Listening[]): string {
+  const methods = [...new Set(vip.targets.map(({ method }) => method))].join(' and ')
+  const own = ports
+    .filter(({ target }) => target.method !== 'NAT' && vip.targets.includes(target))
+    .map(
+      ({ port: { port, protocol }, isOpen }) =>
+        `${formatEndpoint(vip.address, port)} ${protocol} ${isOpen ? 'open' : 'closed'}`,
+    )
+  return [`${vip.address} (${methods}) is ${describePlace(vip)}`, ...own].join(', ')
+}
+
+/** VIPs in the same place are named together. */
+function describePlaces(vips: readonly Vip[]): string[] {
+  return [...Map.groupBy(vips, describePlace)].map(
+    ([place, same]) =>
+      `${joinWords(same.map(({ address }) => address))} ${agree(same.length, 'is', 'are')} ${place}`,
+  )
+}
+
+function describeQuiet(vips: readonly Vip[], { facing, director }: LocalFacts): string[] {
+  const names = [...new Set(vips.flatMap(({ address }) => facing[address] ?? []))]
+  // An active director does answer.
+  if (names.length === 0 || director !== undefined) return []
+  const protocols = new Set(vips.map(({ address }) => (familyOf(address) === 4 ? 'ARP' : 'NDP')))
+  return [`no ${[...protocols].toSorted().join(' or ')} answers on ${joinWords(names)}`]
+}

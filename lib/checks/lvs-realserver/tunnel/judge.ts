@@ -1,0 +1,114 @@
+import { type Finding, reportUnknown, state } from '../../../core/finding.ts'
+import { quoteWord } from '../../../core/shell-word.ts'
+import { joinWords } from '../../../core/text.ts'
+import { effective, sysctlName } from '../../../parsers/host/arp-settings.ts'
+import type { Interface } from '../../../parsers/host/interface.ts'
+import type { LocalFacts, Target } from '../facts.ts'
+import { familyOf } from '../vips/vip-state.ts'
+import { setSysctls } from '../words.ts'
+
+/** The interface that unpacks packets of one family from packets of another, as the kernel makes it for all peers. */
+interface Tunnel {
+  readonly kind: 'ipip' | 'sit' | 'ip6tnl'
+  readonly module: string
+  readonly name: string
+  /** Bytes of the outer header. */
+  readonly header: number
+}
+
+function tunnelFor(inner: 4 | 6, outer: 4 | 6): Tunnel {
+  if (outer === 6) return { kind: 'ip6tnl', module: 'ip6_tunnel', name: 'ip6tnl0', header: 40 }
+  if (inner === 6) return { kind: 'sit', module: 'sit', name: 'sit0', header: 20 }
+  return { kind: 'ipip', module: 'ipip', name: 'tunl0', header: 20 }
+}
+
+/** TUN needs an interface that unpacks, and no setting that drops the unpacked packets. */
+export function judgeTunnels(targets: readonly Target[], facts: LocalFacts): Finding[] {
+  const tunnelled = targets.flatMap(({ method, vip, rip }) => {
+    if (method !== 'TUN' || vip === undefined) return []
+    const inner = familyOf(vip)
+    return { vip, inner, tunnel: tunnelFor(inner, familyOf(rip ?? vip)) }
+  })
+  const groups = Map.groupBy(tunnelled, ({ inner, tunnel }) => `${tunnel.kind} ${inner}`)
+  return [...groups.values()].flatMap(same => {
+    const vips = [...new Set(same.map(({ vip }) => vip))]
+    return same.slice(0, 1).flatMap(({ tunnel }) => judgeTunnel(tunnel, vips, facts))
+  })
+}
+
+function judgeTunnel(tunnel: Tunnel, vips: readonly string[], facts: LocalFacts): Finding[] {
+  if (!facts.interfaces.ok) return []
+  // A director may also use GRE, or UDP packets that end in the same interface.
+  const kinds: readonly (string | undefined)[] = [tunnel.kind, 'gre', 'ip6gre']
+  const all = facts.interfaces.value.filter(({ kind }) => kinds.includes(kind))
+  const up = all.filter(({ flags }) => flags.includes('UP'))
+  if (up.length === 0) {
+    const [down] = all
+    const name = down?.name ?? tunnel.name
+    const problem = down === undefined ? `the ${tunnel.kind} interface ${name} is missing` : `${name} is down`
+    const text = `${problem}: this host drops all packets for ${joinWords(vips)}`
+    const hint = `${down === undefined ? `modprobe ${tunnel.module} && ` : ''}ip link set ${quoteWord(name)} up`
+    return [state('CRITICAL', text, { rule: 'tunnel-down', hint })]
+  }
+  const family = familyOf(vips[0] ?? '')
+  if (up.every(({ carries = family }) => carries !== family)) {
+    const text = `the mode of ${up[0]?.name} does not allow IPv${family}: this host drops all tunnel packets for ${joinWords(vips)}`
+    return [
+      state('CRITICAL', text, {
+        rule: 'tunnel-down',
+        hint: `ip -6 tunnel change ${quoteWord(up[0]?.name)} mode any`,
+      }),
+    ]
+  }
+  return up.flatMap(each => [...judgeRpFilter(each, vips, facts), ...judgeMtu(each, tunnel, vips, facts)])
+}
+
+/**
+ * Unpacked packets have the client as their source, and the route to the client uses another interface: rp_filter 1 drops
+ * them. On an interface without an address, 2 does too (fib_validate_source() in the kernel's net/ipv4/fib_frontend.c).
+ */
+function judgeRpFilter(
+  { name, addresses }: Interface,
+  vips: readonly string[],
+  facts: LocalFacts,
+): Finding[] {
+  const setting = facts.rpFilter?.[name]
+  // IPv6 has no rp_filter.
+  if (setting === undefined || familyOf(vips[0] ?? '') === 6) return []
+  if (!setting.ok) return [reportUnknown('settings-unreadable', setting, `rp_filter of ${name} is unknown`)]
+  const value = effective(setting.value)
+  const hasAddress = addresses.some(({ family }) => family === 4)
+  if (value === 0 || (value !== 1 && hasAddress)) return []
+  const expected = hasAddress ? '0 or 2' : `0, or 2 and an address on ${name}`
+  const text = `${name} drops packets for ${joinWords(vips)}: rp_filter is ${value} (all ${setting.value.all}, ${name} ${setting.value.own}), expected ${expected}`
+  const first = hasAddress ? '' : `ip address add ${vips[0]}/32 dev ${quoteWord(name)} && `
+  const hint = setSysctls([`${sysctlName(4, name, 'rp_filter')}=2`], first)
+  return [state('CRITICAL', text, { rule: 'rp-filter', hint })]
+}
+
+function judgeMtu(
+  { name, mtu }: Interface,
+  { header }: Tunnel,
+  vips: readonly string[],
+  { facing, interfaces, path }: LocalFacts,
+): Finding[] {
+  const names = vips.flatMap(vip => facing[vip] ?? [])
+  const outer = (interfaces.ok ? interfaces.value : []).filter(
+    each => names.includes(each.name) && each.mtu > 0,
+  )
+  const [narrowest] = outer.toSorted((one, other) => one.mtu - other.mtu)
+  // If the outer interface is too narrow even for IPv6, this is the problem.
+  const isNarrow = Object.keys(path?.ipv6?.narrow ?? {}).includes(narrowest?.name ?? '')
+  if (narrowest === undefined || isNarrow || mtu <= narrowest.mtu - header) return []
+  const expected = narrowest.mtu - header
+  const text = `${name} has an MTU of ${mtu}, expected at most ${expected}: ${narrowest.name} has ${narrowest.mtu}, and the tunnel header needs ${header} bytes`
+  return [state('WARNING', text, { rule: 'mtu', hint: `ip link set ${quoteWord(name)} mtu ${expected}` })]
+}
+
+/** This host cannot see whether packets from clients become too large for the tunnel. */
+export function adviseOnTunnels(targets: readonly Target[]): string[] {
+  if (!targets.some(({ method }) => method === 'TUN')) return []
+  return [
+    'TUN adds a header to each packet from clients. To avoid fragments, announce a smaller segment size: ip route change default via GATEWAY advmss 1440',
+  ]
+}

@@ -1,0 +1,92 @@
+import { type Finding, state } from '../../../core/finding.ts'
+import { quoteWord } from '../../../core/shell-word.ts'
+import { isInSubnet, networkOf } from '../../../core/subnet.ts'
+import { isLoopback, isRunning } from '../../../parsers/host/interface.ts'
+import { isTunnel } from '../interfaces/director-links.ts'
+import type { Way } from '../path/facts.ts'
+import type { Listening } from '../service/listening.ts'
+import { agree, describeEffect, namePorts, nameVips } from '../words.ts'
+import { belongsHere, describePlace, fullLength, groupByProblem, type Vip } from './vip-state.ts'
+
+/**
+ * Without its VIP the host drops what the directors send. If the service is stopped too, they send nothing any more: this
+ * is the right way to remove a real server, first the service, then the VIP.
+ * @param quietArp the command that keeps ARP quiet before a VIP is added; empty if it is quiet already
+ */
+export function judgeMissingVips(
+  vips: readonly Vip[],
+  ports: readonly Listening[],
+  quietArp: string,
+): Finding[] {
+  const missing = vips.filter(
+    each => belongsHere(each) && each.route === 'missing' && !isOnDeadLoopback(each),
+  )
+  const found = missing.map(vip => {
+    const own = ports.filter(({ target }) => target.method !== 'NAT' && vip.targets.includes(target))
+    const active = own.filter(({ isOpen, checksPass }) => isOpen || checksPass)
+    const closed = active.length === 0 ? own.map(({ port }) => port) : []
+    const checksPass = active.length === 0 ? undefined : active.some(each => each.checksPass)
+    return { address: vip.address, problem: { place: describePlace(vip), closed, checksPass } }
+  })
+  return groupByProblem(found).map(({ addresses, problem: { place, closed, checksPass } }) => {
+    const where = `${nameVips(addresses)} ${agree(addresses.length, 'is', 'are')} ${place}`
+    const needsQuiet = quietArp !== '' && addresses.some(address => fullLength(address) === 32)
+    const activating = missing.filter(({ address }) => addresses.includes(address)).map(activateVip)
+    const command = [...new Set([...(needsQuiet ? [quietArp] : []), ...activating.slice(0, 5)])].join(' && ')
+    if (closed.length > 0) {
+      const text = `this real server is drained: nothing listens on ${namePorts(closed)}, and ${where}`
+      const hint = `Use --state drained=ok if this is planned. Otherwise run this, then start the service: ${command}`
+      return state('WARNING', text, { rule: 'drained', hint })
+    }
+    const hint = `Restore the VIP, or stop the service if you are removing this real server: ${command}`
+    const text = `${where}: ${describeEffect('get no answer', checksPass)}`
+    return state('CRITICAL', text, { rule: 'vip-not-bound', hint })
+  })
+}
+
+/** Then lo is the problem, which judgeLinks() reports with all its VIPs. */
+function isOnDeadLoopback({ holdings }: Vip): boolean {
+  return holdings.length > 0 && holdings.every(({ interface: own }) => isLoopback(own) && !isRunning(own))
+}
+
+/** The command after which the kernel accepts packets for the VIP. */
+function activateVip({ address, holdings }: Vip): string {
+  const [holding] = holdings
+  if (holding === undefined) return `ip address add ${address}/${fullLength(address)} dev lo`
+  const { name } = holding.interface
+  const isRightPlace = isLoopback(holding.interface) || isTunnel(holding.interface)
+  if (isRightPlace && isRunning(holding.interface)) {
+    // The kernel adds the local route together with the address.
+    const place = `${address}/${holding.address.prefix} dev ${quoteWord(name)}`
+    return `ip address del ${place} && ip address add ${place}`
+  }
+  return isRightPlace
+    ? `ip link set ${quoteWord(name)} up`
+    : moveToLoopback(address, holding.address.prefix, name)
+}
+
+/** On other interfaces than lo this host would answer ARP for the VIP. */
+export function moveToLoopback(vip: string, prefix: number, name: string): string {
+  return `ip address del ${vip}/${prefix} dev ${quoteWord(name)} && ip address add ${vip}/${fullLength(vip)} dev lo`
+}
+
+/** On lo, an address with a shorter prefix makes its whole network local. */
+export function judgeNetmasks(vips: readonly Vip[], ways: readonly Way[] = []): Finding[] {
+  return vips.filter(belongsHere).flatMap(({ address: vip, holdings }) => {
+    const full = fullLength(vip)
+    const wide = holdings.filter(each => isLoopback(each.interface) && each.address.prefix < full)
+    return wide.map(({ interface: { name }, address: { prefix } }) => {
+      const network = networkOf(vip, prefix) ?? `${vip}/${prefix}`
+      const lost = ways.find(
+        ({ client, answer }) => answer.ok && answer.value.type === 'local' && isInSubnet(client, vip, prefix),
+      )
+      const shown = lost === undefined ? '' : ` such as ${lost.client}`
+      const text = `VIP ${vip} has the prefix length ${prefix} on ${name}, expected ${full}: this host cannot reach other hosts in ${network}${shown}`
+      const steps = [`add ${vip}/${full}`, `del ${vip}/${prefix}`]
+      // An interface has an IPv6 address only once, whatever its prefix: the old one must go first.
+      if (full === 128) steps.reverse()
+      const hint = steps.map(step => `ip address ${step} dev ${quoteWord(name)}`).join(' && ')
+      return state(lost === undefined ? 'WARNING' : 'CRITICAL', text, { rule: 'vip-netmask', hint })
+    })
+  })
+}

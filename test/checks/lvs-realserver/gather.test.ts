@@ -1,0 +1,27 @@
+import { expect, test } from 'vitest'
+import { askedTwice } from '../../../lib/checks/lvs-realserver/gather.ts'
+import { readClients } from '../../../lib/probe/host/clients.ts'
+import { readShapers, readTcFilters } from '../../../lib/probe/host/traffic-control.ts'
+import { failure } from '../../../lib/probe/outcome.ts'
+import type { Probes } from '../../../lib/probe/probes.ts'
+import { shareCommands } from '../../../lib/probe/programs/share-commands.ts'
+import { startDeadline } from '../../../lib/runtime/clock.ts'
+import { world } from '../../../lib/runtime/real-probes.ts'
+
+test('shared commands run once, and all others each time', async () => {
+  const started: string[] = []
+  const command: Probes['command'] = async program => {
+    started.push(program)
+    return failure('missing', `${program} is not installed`)
+  }
+  const probes = shareCommands({ ...world, command }, askedTwice)
+  const deadline = startDeadline(5, new AbortController().signal)
+  for (const _ of ['first', 'second']) {
+    await readTcFilters(probes, deadline)
+    await readShapers(['eth0'], probes, deadline)
+    await readClients(probes, deadline)
+    await probes.command('netstat', [], deadline)
+  }
+  deadline.stop()
+  expect(started).toEqual(['tc', 'ss', 'ip', 'netstat', 'netstat'])
+})
