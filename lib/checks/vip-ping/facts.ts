@@ -1,3 +1,4 @@
+import { parseAddress } from '../../core/address.ts'
 import type { FirstHop } from '../../probe/host/first-hop.ts'
 import type { OwnAddress } from '../../probe/host/own-address.ts'
 import type { PingReply } from '../../probe/net/ping.ts'
@@ -18,4 +19,10 @@ export interface PingFacts {
   /** Why the targets are unknown, or too many: no packet was sent then. */
   readonly problem?: Failure
   readonly targets: readonly TargetFacts[]
+}
+
+/** The address that was pinged, or the name if it has none. */
+export function addressOf({ target, answer }: TargetFacts): string {
+  const resolved = (answer.ok ? answer.value.address : undefined) ?? target
+  return (parseAddress(target) ?? parseAddress(resolved))?.text ?? resolved
 }

@@ -1,3 +1,4 @@
+import { makeReporter } from '../../core/finding.ts'
 import type { Rules } from '../../core/rule.ts'
 
 /** What a ping of any host can show: check_lvs_realserver has these rules too. */
@@ -28,11 +29,22 @@ export const ownNetworkRule = {
   state: 'UNKNOWN',
   when: 'the VIP does not answer, because of this host: its route, its router, its neighbour entry or its packet filter',
   reads: ['connections', 'ping', 'ip route get', 'ip address', 'ip neighbour', 'arping', 'ndisc6'],
+  shows: 'holder',
+  breaks: [],
+  explains: ['agent-silent', 'cannot-ask'],
 } as const satisfies Rules[string]
+
+/** Ping is not the service, so it explains no failing service. */
+const ofVip = { shows: 'VIP', breaks: [] } as const
 
 /** All rules of check_vip_ping. */
 export const pingRules = {
   ...hostRules,
+  'no-reply': { ...hostRules['no-reply'], ...ofVip },
+  unreachable: { ...hostRules.unreachable, ...ofVip },
+  loss: { ...hostRules.loss, ...ofVip },
+  slow: { ...hostRules.slow, ...ofVip },
+  duplicates: { ...hostRules.duplicates, ...ofVip },
   'asked-itself': {
     state: 'UNKNOWN',
     when: 'this host has the VIP itself, so the ping did not leave it',
@@ -45,3 +57,5 @@ export const pingRules = {
     reads: ['keepalived.conf'],
   },
 } as const satisfies Rules
+
+export const report = makeReporter(pingRules)

@@ -1,4 +1,5 @@
 import type { HttpAttempt, OwnVip } from '../../../lib/checks/vip-service/facts.ts'
+import { look } from '../../../lib/core/action.ts'
 import type { FirstHop } from '../../../lib/probe/host/first-hop.ts'
 import type { TlsFacts } from '../../../lib/probe/net/connection-facts.ts'
 import { failure } from '../../../lib/probe/outcome.ts'
@@ -14,7 +15,7 @@ const slow = page({ totalMs: 1_500 })
 const unresolved: HttpAttempt = {
   endpoint,
   hops: [],
-  trouble: failure('unresolved', 'the name has no address', 'Check the name: getent hosts x'),
+  trouble: failure('unresolved', 'the name has no address', [look('Check the name', 'getent hosts x')]),
 }
 const times = (number: number, attempt: HttpAttempt) => Array.from({ length: number }, () => attempt)
 
@@ -90,6 +91,16 @@ const [one, two] = ['192.0.2.11:80', '192.0.2.12:80']
 const failed = { rules: ['vip-failed'] }
 
 const realServers: Scenarios = {
+  'seven of nine real servers fail, and one cannot be asked': compare(
+    [refused, page()],
+    [...times(7, refused), page(), unresolved],
+    'CRITICAL',
+    { rules: ['vip-failed', 'cannot-ask'], names: ['7 of 8', 'and 2 more'] },
+  ),
+  'a real server is slow, and so are some connections': compare([slow, page()], [slow, page()], 'WARNING', {
+    argv: ['-w', '1'],
+    rules: ['vip-failed'],
+  }),
   'the VIP and both real servers answer': compare([page()], [page(), page()], 'OK', { names: [endpoint] }),
   'the VIP and its only real server answer': compare([page()], [page()], 'OK'),
   'one of three real servers fails': compare([page()], [page(), refused, page()], 'WARNING', {

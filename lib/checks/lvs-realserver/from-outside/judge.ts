@@ -1,6 +1,6 @@
 import { type Finding, group } from '../../../core/finding.ts'
 import { joinWords } from '../../../core/text.ts'
-import { judgePings } from '../../vip-ping/judge/judge.ts'
+import { judgeTarget } from '../../vip-ping/judge/judge.ts'
 import { judgeHttp } from '../../vip-service/judge/http.ts'
 import { judgeTcp } from '../../vip-service/judge/tcp.ts'
 import type { RemoteFacts } from '../facts.ts'
@@ -10,12 +10,13 @@ import { httpOptionsOf, pingOptionsOf, tcpOptionsOf } from './options.ts'
 
 /** The verdict on a real server as the monitoring host sees it. */
 export function judgeRemote(facts: RemoteFacts, options: RealServerOptions): Finding {
-  const host = facts.ping && judgePings([facts.ping], pingOptionsOf(options))
+  const about = { host: options.hostname }
+  const host = facts.ping && judgeTarget(facts.ping, pingOptionsOf(options), about)
   const ports = facts.ports.map(attempt => {
     const port = Number(attempt.endpoint.split(':').at(-1))
-    return { port, finding: label(judgeTcp(attempt, tcpOptionsOf(options)).finding, `port${port}_`) }
+    return { port, finding: label(judgeTcp(attempt, tcpOptionsOf(options), about).finding, `port${port}_`) }
   })
-  const page = facts.page && label(judgeHttp(facts.page, httpOptionsOf(options)).finding, 'http_')
+  const page = facts.page && label(judgeHttp(facts.page, httpOptionsOf(options), about).finding, 'http_')
   const services = [...ports.map(({ finding }) => finding), ...(page === undefined ? [] : [page])]
   const isAlive = [...facts.ports, ...(facts.page === undefined ? [] : [facts.page])].some(
     ({ trouble }) => trouble === undefined || trouble.kind === 'refused',

@@ -1,10 +1,11 @@
+import { fix } from '../../../core/action.ts'
 import { parseAddress } from '../../../core/address.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
 import { findOwnAddresses, isOfLoopback } from '../../../probe/host/own-address.ts'
 import { failure } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'
 import { familyOf } from '../../../runtime/cli/common.ts'
-import type { PingFacts, TargetFacts } from '../facts.ts'
+import { addressOf, type PingFacts, type TargetFacts } from '../facts.ts'
 import type { PingOptions } from '../options.ts'
 import { packetsOf, planFor, sideBySide } from '../plan.ts'
 import { listTargets } from './targets.ts'
@@ -22,7 +23,7 @@ export async function gatherPing(
   const { enough, needed, seconds } = planFor(options, names.length)
   if (!enough) {
     const text = `${options.timeout} s is too short for ${names.length} targets`
-    return { problem: failure('timeout', text, `Use -t ${needed}`), targets: [] }
+    return { problem: failure('timeout', text, [fix(`Use -t ${needed}`)]), targets: [] }
   }
   const { interval, size, source, ttl } = options
   const request = {
@@ -86,9 +87,4 @@ async function markOwn(
     const isVip = found !== undefined && !(found.ordinary && hostname.includes(each.target))
     return isVip ? { ...each, own: found } : each
   })
-}
-
-function addressOf({ target, answer }: TargetFacts): string {
-  const address = (answer.ok ? answer.value.address : undefined) ?? target
-  return parseAddress(address)?.text ?? address
 }

@@ -1,3 +1,4 @@
+import { look } from '../../../core/action.ts'
 import { parseAddress } from '../../../core/address.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { quote } from '../../../core/text.ts'
@@ -34,7 +35,7 @@ export async function listTargets(
   const selected = vips.filter(each => family === undefined || parseAddress(each)?.family === family)
   if (selected.length === 0) {
     const kind = family === undefined ? 'VIP' : `IPv${family} VIP`
-    const hint = `Check the file: check_keepalived_config --copy ${quoteWord(config)}`
+    const hint = [look('Check the file', `check_keepalived_config --copy ${quoteWord(config)}`)]
     return failure('missing', `${quote(config)} contains no ${kind}`, hint)
   }
   return success([...new Set([...hostname, ...selected])])

@@ -1,51 +1,53 @@
-import { type Finding, state } from '../../../core/finding.ts'
+import { type Action, elsewhere, fix, look } from '../../../core/action.ts'
+import { familyOf } from '../../../core/address.ts'
+import type { Finding } from '../../../core/finding.ts'
 import type { Metric } from '../../../core/metric.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { joinWords } from '../../../core/text.ts'
 import type { FirstHop } from '../../../probe/host/first-hop.ts'
-import type { TargetFacts } from '../facts.ts'
+import { addressOf, type TargetFacts } from '../facts.ts'
+import { report } from '../rules.ts'
 
-interface Explanation {
+/** A fault of the host that asks. */
+export interface OwnFault {
   readonly text: string
-  readonly hint: string
+  readonly hint: readonly Action[]
 }
 
 /** Why the packets of this host never reach the VIP, whatever the cluster does. undefined without a proof. */
-export function blameOwnHost(hop: FirstHop | undefined): Explanation | undefined {
+export function blameOwnHost(hop: FirstHop | undefined): OwnFault | undefined {
   if (hop === undefined) return undefined
   const { address, lack, route, neighbour, ownLink } = hop
   const ip = ipFor(address)
   if (lack !== undefined) {
     const what = lack === 'no route' ? 'no route' : `a route of type ${lack}`
     const text = `this monitoring host has ${what} to ${address}, so it cannot ask`
-    return { text, hint: `Run on this host: ${ip} route show match ${address}` }
+    return { text, hint: [elsewhere(look('Run on this host', `${ip} route show match ${address}`))] }
   }
   if (hop.answersDirectly === true && route?.gateway !== undefined) {
     const text = `this monitoring host sends packets for ${address} to the router ${route.gateway}, but ${address} answers directly on ${ownLink}`
-    const hint = `Remove the route: ${ip} route del ${route.destination} via ${route.gateway} dev ${quoteWord(route.device)}`
-    return { text, hint }
+    const removal = `${ip} route del ${route.destination} via ${route.gateway} dev ${quoteWord(route.device)}`
+    return { text, hint: [fix('Remove the route', removal)] }
   }
   if (hop.isHeld === true) {
     const text = `this monitoring host drops its own packets for ${address}: they do not reach ${route?.device}`
     return {
       text,
-      hint: 'Look for outgoing packets in its packet filter: nft list ruleset; iptables -S OUTPUT',
+      hint: [look('Look for outgoing packets in its packet filter', 'nft list ruleset; iptables -S OUTPUT')],
     }
   }
   if (neighbour === undefined) return undefined
   if (route?.gateway !== undefined && isSilent(hop)) {
     const text = `this monitoring host gets no answer from its router ${neighbour.address} on ${neighbour.device}, so it cannot ask ${address}`
-    return {
-      text,
-      hint: `Check the router, and the link of this host: ip -s link show ${quoteWord(neighbour.device)}`,
-    }
+    const command = `ip -s link show ${quoteWord(neighbour.device)}`
+    return { text, hint: [elsewhere(look('Check the router, and the link of this host', command))] }
   }
   const [mac] = hop.macs ?? []
   if (mac === undefined || neighbour.mac === undefined || hop.macs?.includes(neighbour.mac)) return undefined
   const text = `this monitoring host has a permanent neighbour entry for ${neighbour.address} with ${neighbour.mac}, but ${mac} answers`
   return {
     text,
-    hint: `Remove the entry: ip neigh del ${neighbour.address} dev ${quoteWord(neighbour.device)}`,
+    hint: [fix('Remove the entry', `ip neigh del ${neighbour.address} dev ${quoteWord(neighbour.device)}`)],
   }
 }
 
@@ -60,11 +62,12 @@ function isSilent({ neighbour }: FirstHop): boolean {
 }
 
 /** What to look at on this host if its route or its neighbour entry is strange, but nothing proves it wrong. */
-export function suspectOwnHost(hop: FirstHop | undefined): string | undefined {
+export function suspectOwnHost(hop: FirstHop | undefined): Action | undefined {
   if (hop?.ownLink !== undefined)
-    return `Check the route of this host: ${ipFor(hop.address)} route get ${hop.address}`
+    return elsewhere(look('Check the route of this host', `${ipFor(hop.address)} route get ${hop.address}`))
   if (hop?.neighbour?.state.includes('PERMANENT') !== true || hop.macs !== undefined) return undefined
-  return `Check the permanent neighbour entry of this host: ip neigh show to ${hop.neighbour.address}`
+  const command = `ip neigh show to ${hop.neighbour.address}`
+  return elsewhere(look('Check the permanent neighbour entry of this host', command))
 }
 
 /** One statement for all targets behind the same wrong route, router or entry. */
@@ -81,24 +84,21 @@ export function reportOwnNetwork(
     if (blame === undefined) return []
     const more = others.length === 0 ? '' : ` (also for ${joinWords(others.map(({ target }) => target))})`
     const metrics = alike.flatMap(measure)
-    return [state('UNKNOWN', blame.text + more, { rule: 'own-network', hint: blame.hint, metrics })]
+    const about = { vips: alike.map(addressOf) }
+    return [report('own-network', blame.text + more, { about, actions: blame.hint, metrics })]
   })
 }
 
-const nextSteps: Readonly<Record<string, string>> = {
-  'no-reply': 'Run on both directors: check_lvs_director',
-  unreachable: 'Run on both directors: check_lvs_director',
-}
+export const checkBothDirectors = elsewhere(look('Run on both directors', 'check_lvs_director'))
 
 /** What to do about a VIP that does not answer. */
 export function adviseNext(finding: Finding, targets: readonly TargetFacts[]): Finding {
-  const children = finding.children.map(each => adviseNext(each, targets))
-  const suspicion = targets.map(({ firstHop }) => suspectOwnHost(firstHop)).find(each => each !== undefined)
-  const next = nextSteps[finding.rule ?? '']
-  if (next === undefined || finding.hint !== undefined) return { ...finding, children }
-  return { ...finding, children, hint: suspicion === undefined ? next : `${suspicion}. ${next}` }
+  const isUnanswered = finding.rule === 'no-reply' || finding.rule === 'unreachable'
+  if (!isUnanswered || finding.actions?.length !== 0) return finding
+  const suspicions = targets.flatMap(({ firstHop }) => suspectOwnHost(firstHop) ?? [])
+  return { ...finding, actions: [...suspicions.slice(0, 1), checkBothDirectors] }
 }
 
 function ipFor(address: string): string {
-  return address.includes(':') ? 'ip -6' : 'ip'
+  return familyOf(address) === 6 ? 'ip -6' : 'ip'
 }

@@ -1,13 +1,16 @@
+import { elsewhere, look } from '../../../core/action.ts'
 import { parseAddress } from '../../../core/address.ts'
-import { type Extras, type Finding, group, measure, reportUnknown, state } from '../../../core/finding.ts'
+import { type About, type Extras, type Finding, group, state } from '../../../core/finding.ts'
 import type { Metric } from '../../../core/metric.ts'
+import { hostAt, type Phrase, say } from '../../../core/phrase.ts'
 import { atLeast, formatNumber } from '../../../core/range.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { count } from '../../../core/text.ts'
 import type { PingReply } from '../../../probe/net/ping.ts'
 import { type Failure, type FailureKind, failure, type Outcome } from '../../../probe/outcome.ts'
-import type { PingFacts, TargetFacts } from '../facts.ts'
+import { addressOf, type PingFacts, type TargetFacts } from '../facts.ts'
 import type { Limits } from '../option-types.ts'
+import { type pingRules, report } from '../rules.ts'
 import { reportAskedItself } from './asked-itself.ts'
 import { adviseNext, blameOwnHost, reportOwnNetwork } from './first-hop.ts'
 
@@ -17,6 +20,8 @@ export interface Thresholds {
   readonly critical: Limits
 }
 
+type Facts = Extras & { readonly about: About }
+
 interface Metrics {
   readonly rta: Metric
   readonly pl: Metric
@@ -25,36 +30,29 @@ interface Metrics {
 }
 
 export function judgePing({ problem, targets }: PingFacts, thresholds: Thresholds): Finding {
-  if (problem !== undefined) return reportUnknown('no-targets', problem)
+  if (problem !== undefined) return report('no-targets', problem.text, { actions: problem.hint })
   const own = targets.filter(each => each.own !== undefined)
   const unreached = targets.filter(({ firstHop }) => blameOwnHost(firstHop) !== undefined)
   const others = targets.filter(each => !own.includes(each) && !unreached.includes(each))
-  if (others.length === targets.length) return adviseNext(judgePings(targets, thresholds), targets)
   const prefixOf = ({ target }: TargetFacts) => (targets.length === 1 ? '' : `${target}_`)
   const leaveOut = (each: TargetFacts) => Object.values(measureAnswer(unmeasured, thresholds, prefixOf(each)))
   const itself = reportAskedItself(
     own.flatMap(each => each.own ?? []),
     'the ping did not leave it',
-    { metrics: own.flatMap(leaveOut) },
+    { about: { vips: own.map(addressOf) }, metrics: own.flatMap(leaveOut) },
   )
   const findings = [
     ...(own.length === 0 ? [] : [itself]),
     ...reportOwnNetwork(unreached, leaveOut),
-    ...others.map(each => adviseNext(judgeTarget(each, thresholds, prefixOf(each)), targets)),
+    ...others.map(each =>
+      adviseNext(judgeTarget(each, thresholds, { vips: [addressOf(each)] }, prefixOf(each)), targets),
+    ),
   ]
   const [only] = findings
   return only !== undefined && findings.length === 1 ? only : group(describeTargets(others), findings)
 }
 
 const unmeasured = failure('missing', 'not asked')
-
-/** The verdict on all targets: on the only one, or a group with a finding for each. */
-export function judgePings(targets: readonly TargetFacts[], thresholds: Thresholds): Finding {
-  const [only] = targets
-  if (only !== undefined && targets.length === 1) return judgeTarget(only, thresholds, '')
-  const findings = targets.map(each => judgeTarget(each, thresholds, `${each.target}_`))
-  return group(describeTargets(targets), findings)
-}
 
 /** `2 of 3 targets answer within 0.2 ms, loss at most 0 %` */
 function describeTargets(targets: readonly TargetFacts[]): string {
@@ -68,28 +66,42 @@ function describeTargets(targets: readonly TargetFacts[]): string {
   return `${replies.length}${share} targets answer within ${formatMs(slowest)}, loss at most ${formatPercent(loss)}`
 }
 
-/** @param prefix of the labels in the performance data */
-function judgeTarget(
+/**
+ * The verdict on the pings of one target.
+ * @param about has `host` if the target is a director or a real server, not a VIP
+ * @param prefix of the labels in the performance data
+ */
+export function judgeTarget(
   { target, answer, firstHop }: TargetFacts,
   thresholds: Thresholds,
-  prefix: string,
+  about: About,
+  prefix = '',
 ): Finding {
   const { rta, pl, rtmin, rtmax } = measureAnswer(answer, thresholds, prefix)
   const metrics = [rta, pl, rtmin, rtmax]
-  if (!answer.ok) return judgeFailure(target, answer, metrics)
+  const name = about.host === undefined ? target : hostAt(about.host, target)
+  if (!answer.ok) return judgeFailure(name, target, answer, { about, metrics })
   const reply = answer.value
-  const subject = describeSubject(target, reply)
+  // A name can have several addresses.
+  const subject =
+    reply.address === undefined || reply.address === target ? name : say`${name} (${reply.address})`
   const extras = { details: describeDetails(reply), metrics }
-  if (reply.received === 0) return judgeSilence(subject, reply, firstHop?.answersArp === true, extras)
-  const time = `${subject} answers in ${formatMs(rta.value)}`
+  if (reply.received === 0)
+    return judgeSilence(subject, reply, firstHop?.answersArp === true, { about, ...extras })
+  const time = say`${subject} answers in ${formatMs(rta.value)}`
+  const { sent, received } = reply
   const problems = [
-    reply.sent === undefined
-      ? judgeUnfinished(subject, reply)
-      : measure(`${subject}: ${formatPercent(pl.value)} packet loss`, pl, { rule: 'loss' }),
-    measure(time, rta, { rule: 'slow' }),
-    ...judgeDuplicates(subject, target, reply),
+    sent === undefined
+      ? judgeUnfinished(subject, reply, about)
+      : report('loss', say`${subject}: ${formatPercent(pl.value)} packet loss`, {
+          about,
+          values: { sent, received },
+          metric: pl,
+        }),
+    report('slow', time, { about, values: { roundTripMs: rta.value }, metric: rta }),
+    ...judgeDuplicates(subject, target, reply, about),
   ].filter(each => each.state !== 'OK')
-  const text = `${time}, loss ${formatPercent(pl.value)}`
+  const text = say`${time}, loss ${formatPercent(pl.value)}`
   const [first = state('OK', text)] = problems
   if (problems.length < 2) return { ...first, ...extras }
   return group(
@@ -97,11 +109,6 @@ function judgeTarget(
     problems.map(each => ({ ...each, metrics: [] })),
     extras,
   )
-}
-
-/** A name with the address that was pinged, because a name can have several. */
-function describeSubject(target: string, { address }: PingReply): string {
-  return address === undefined || address === target ? target : `${target} (${address})`
 }
 
 /** A value that was not measured stays undefined. If no packet was answered, only the loss is known. */
@@ -141,45 +148,52 @@ function lossOf({ sent, received }: PingReply): number | undefined {
 
 /** No packet was answered. If a router has reported why, the target is unreachable. */
 function judgeSilence(
-  subject: string,
+  subject: Phrase,
   { sent, notices }: PingReply,
   answersArp: boolean,
-  extras: Extras,
+  facts: Facts,
 ): Finding {
-  if (sent === 0)
-    return state('UNKNOWN', `${subject} was not pinged: ping sent no packet`, {
-      rule: 'ping-failed',
-      ...extras,
-    })
+  if (sent === 0) return report('ping-failed', say`${subject} was not pinged: ping sent no packet`, facts)
   const [notice] = notices
   if (notice !== undefined) {
-    const text = `${subject} is unreachable: ${notice.from} reports ${notice.text}`
-    return state('CRITICAL', text, { rule: 'unreachable', ...extras })
+    const text = say`${subject} is unreachable: ${notice.from} reports ${notice.text}`
+    return report('unreachable', text, { ...facts, values: { reportedBy: notice.from } })
   }
   const silence =
     sent === undefined
       ? 'did not answer ping before the deadline'
       : `does not answer ping (${count(sent, 'packet')} sent)`
-  if (!answersArp) return state('CRITICAL', `${subject} ${silence}`, { rule: 'no-reply', ...extras })
+  if (!answersArp) return report('no-reply', say`${subject} ${silence}`, { ...facts, values: { sent } })
   // The host is up, and the network between the two works.
-  const hint = 'On the active director, find what drops packets from here: check_lvs_director --firewall'
-  return state('CRITICAL', `${subject} ${silence}, but it answers ARP`, { rule: 'no-reply', hint, ...extras })
+  const search = look(
+    'On the active director, find what drops packets from here',
+    'check_lvs_director --firewall',
+  )
+  return report('no-reply', say`${subject} ${silence}, but it answers ARP`, {
+    ...facts,
+    values: { sent, answersArp },
+    actions: [elsewhere(search)],
+  })
 }
 
-function judgeUnfinished(subject: string, { received }: PingReply): Finding {
-  const text = `${subject} answered ${count(received, 'packet')}, but ping did not end before the deadline: the packet loss is unknown`
-  return state('UNKNOWN', text, { rule: 'ping-hung' })
+function judgeUnfinished(subject: Phrase, { received }: PingReply, about: About): Finding {
+  const text = say`${subject} answered ${count(received, 'packet')}, but ping did not end before the deadline: the packet loss is unknown`
+  return report('ping-hung', text, { about, values: { received } })
 }
 
-function judgeDuplicates(subject: string, target: string, { duplicates }: PingReply): Finding[] {
+function judgeDuplicates(
+  subject: Phrase,
+  target: string,
+  { duplicates }: PingReply,
+  about: About,
+): Finding[] {
   if (duplicates === 0) return []
-  const text = `${subject} sent ${count(duplicates, 'duplicate answer')}: probably two hosts have this address`
-  return [
-    state('WARNING', text, { rule: 'duplicates', hint: `Run check_vip_conflict -H ${quoteWord(target)}` }),
-  ]
+  const text = say`${subject} sent ${count(duplicates, 'duplicate answer')}: probably two hosts have this address`
+  const actions = [look('Run', `check_vip_conflict -H ${quoteWord(target)}`)]
+  return [report('duplicates', text, { about, values: { duplicates }, actions })]
 }
 
-const ruleOf: Readonly<Record<FailureKind, string>> = {
+const ruleOf: Readonly<Record<FailureKind, keyof typeof pingRules>> = {
   missing: 'no-ping',
   denied: 'not-permitted',
   unresolved: 'name-not-resolved',
@@ -192,13 +206,12 @@ const ruleOf: Readonly<Record<FailureKind, string>> = {
 }
 
 /** Ping could not do its work. That proves nothing about the target. */
-function judgeFailure(target: string, { kind, text, hint }: Failure, metrics: readonly Metric[]): Finding {
+function judgeFailure(name: Phrase, target: string, { kind, text, hint }: Failure, facts: Facts): Finding {
   // Ping waits for the name server and prints nothing.
   const isName = kind === 'timeout' && parseAddress(target) === undefined
-  return state('UNKNOWN', `${target} could not be pinged: ${text}`, {
-    rule: ruleOf[kind],
-    metrics,
-    hint: isName ? `Check the name: getent hosts ${quoteWord(target)}` : hint,
+  return report(ruleOf[kind], say`${name} could not be pinged: ${text}`, {
+    ...facts,
+    actions: isName ? [look('Check the name', `getent hosts ${quoteWord(target)}`)] : hint,
   })
 }
 

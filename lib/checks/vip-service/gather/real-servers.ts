@@ -1,3 +1,4 @@
+import { fix } from '../../../core/action.ts'
 import { type Endpoint, formatEndpoint } from '../../../core/endpoint.ts'
 import { quote } from '../../../core/text.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
@@ -35,7 +36,9 @@ export async function listRealServers(
   const behind = model.value.virtualServers.filter(each => servesTcp(each, vip.host, vip.port))
   if (behind.length === 0) {
     const text = `${quote(config)} contains no virtual server ${formatEndpoint(vip.host, vip.port)} over TCP`
-    return failure('missing', text, 'Use the address and the port of the virtual server, or remove --config')
+    return failure('missing', text, [
+      fix('Use the address and the port of the virtual server, or remove --config'),
+    ])
   }
   const found = behind.flatMap(each =>
     each.realServers.map(({ address, port }) => ({ host: address, port: port || undefined })),

@@ -1,3 +1,4 @@
+import { type Action, actionsOf } from '../../../core/action.ts'
 import { failure, type Outcome, success } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'
 import type { HttpAttempt } from '../facts.ts'
@@ -42,6 +43,11 @@ export async function makeHider(
   const { hideEchoes, listSentSecrets } = await import('./redact.ts')
   const hide = hideEchoes(listSentSecrets(headers, forms))
   const hideIn = (text: string | undefined) => text && hide(text)
+  const hideInAction = (action: Action) => ({
+    ...action,
+    text: hide(action.text),
+    command: hideIn(action.command),
+  })
   return attempt => {
     const { statusLine, hops, trouble } = attempt
     return {
@@ -58,7 +64,11 @@ export async function makeHider(
       decodeProblem: hideIn(attempt.decodeProblem),
       trouble:
         trouble && hops.length > 0
-          ? { ...trouble, text: hide(trouble.text), hint: hideIn(trouble.hint) }
+          ? {
+              ...trouble,
+              text: hide(trouble.text),
+              hint: trouble.hint && actionsOf(trouble.hint).map(hideInAction),
+            }
           : trouble,
     }
   }

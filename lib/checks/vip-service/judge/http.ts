@@ -1,8 +1,9 @@
+import { fix } from '../../../core/action.ts'
 import { parseAddress } from '../../../core/address.ts'
-import { type Extras, type Finding, measure, state } from '../../../core/finding.ts'
+import { type About, type Finding, state } from '../../../core/finding.ts'
 import type { Metric } from '../../../core/metric.ts'
+import { type Phrase, say } from '../../../core/phrase.ts'
 import { alerts, describeRange, formatNumber } from '../../../core/range.ts'
-import type { State } from '../../../core/state.ts'
 import { count, quote, shorten } from '../../../core/text.ts'
 import type { HttpAttempt } from '../facts.ts'
 import type { HttpGiven } from '../http-options.ts'
@@ -11,12 +12,14 @@ import { addCertificate, judgeCertificate } from './certificate.ts'
 import { adviseTls } from './tls-advice.ts'
 import {
   combineProblems,
+  describeServer,
+  findReason,
   formatSeconds,
   judgeFailure,
   measureTime,
+  type Server,
   type TimeLimits,
   type Verdict,
-  withoutSubject,
 } from './verdict.ts'
 
 /** What is expected of an answer. */
@@ -38,96 +41,115 @@ export type HttpExpectations = TimeLimits &
     | 'show-body'
   >
 
-/** Judges one request. */
-export function judgeHttp(attempt: HttpAttempt, options: HttpExpectations): Verdict {
-  const subject = describeSubject(attempt, options)
+/** Judges one request. @param about has `host` if the server is not a VIP */
+export function judgeHttp(attempt: HttpAttempt, options: HttpExpectations, about: About): Verdict {
+  const server = describeVirtualHost(attempt, options, about)
   const { trouble, firstConnection, connection } = attempt
-  const certificate = judgeCertificate(subject, firstConnection ?? connection, options.certificate)
+  const { finding: certificate, reason: expiry = '' } =
+    judgeCertificate(server, firstConnection ?? connection, options.certificate) ?? {}
   if (trouble !== undefined) {
-    const hint = adviseTls(attempt, options) ?? trouble.hint
-    const failed = judgeFailure(subject, trouble, { hint, metrics: [measureTime(options, undefined)] })
+    const actions = adviseTls(attempt, options) ?? trouble.hint
+    const failed = judgeFailure(server, trouble, { actions, metrics: [measureTime(options, undefined)] })
     const expired = firstConnection === undefined && (connection?.tls?.daysLeft ?? 0) < 0
     const finding = addCertificate(failed, certificate, expired)
     return { finding, reason: trouble.text, seconds: undefined }
   }
   const seconds = secondsOf(attempt)
-  if (!asksForPage(options) && certificate !== undefined) {
-    return { finding: certificate, reason: withoutSubject(subject, certificate.text), seconds }
-  }
-  const time = measure(`${subject} answers in ${formatSeconds(seconds)}`, measureTime(options, seconds), {
-    rule: 'slow',
+  if (!asksForPage(options) && certificate !== undefined)
+    return { finding: certificate, reason: expiry, seconds }
+  const time = server.report('slow', say`${server.name} answers in ${formatSeconds(seconds)}`, {
+    metric: measureTime(options, seconds),
+    values: { seconds },
   })
-  const problems = judgeAnswer(subject, attempt, options)
+  const size = describeWrongSize(attempt, options)
+  const age = describeWrongAge(attempt, options)
+  const problems = [
+    ...judgeStatus(server, attempt, options),
+    ...judgeRedirect(server, attempt, options),
+    ...judgeContent(server, attempt, options),
+    ...(size === undefined
+      ? []
+      : [server.report('size', say`${server.name}: ${size}`, { values: { bytes: attempt.bodyBytes } })]),
+    ...(age === undefined ? [] : [server.report('document-age', say`${server.name}: ${age}`)]),
+  ]
     .concat(time, certificate ?? [])
     .filter(each => each.state !== 'OK')
   const metrics = time.metrics.concat(certificate?.metrics ?? [], measureAnswer(attempt, options))
-  const well = state('OK', describeAnswer(subject, attempt))
+  const well = state('OK', describeAnswer(server.name, attempt))
   const finding = combineProblems(well, problems, { metrics, details: listDetails(attempt, options) })
-  const reason = problems[0] === undefined ? '' : shortenReason(subject, problems[0], attempt)
+  if (problems.length === 0) return { finding, reason: '', seconds }
+  const reason = findReason(problems, {
+    status: describeStatus(attempt),
+    redirect: attempt.redirectProblem ?? 'unexpected redirect',
+    content: [301, 302, 303, 307, 308].includes(attempt.status ?? 0)
+      ? `redirect: ${describeStatus(attempt)}`
+      : 'wrong page',
+    size,
+    'document-age': age,
+    slow: 'too slow',
+    'certificate-expires': expiry,
+  })
   return { finding, reason, seconds }
 }
 
 /** `www.example.com at 192.0.2.10:80`, or the endpoint alone if the request names no other host. */
-function describeSubject({ endpoint }: HttpAttempt, options: HttpExpectations): string {
+function describeVirtualHost({ endpoint }: HttpAttempt, options: HttpExpectations, about: About): Server {
+  const server = describeServer(endpoint, about)
   const name = virtualHostOf(options)
   const isKnown = parseAddress(name) !== undefined || endpoint.startsWith(`${name}:`)
-  return isKnown ? endpoint : `${name} at ${endpoint}`
+  return isKnown ? server : { ...server, name: say`${name} at ${server.name}` }
 }
 
-/** A finding for each thing that is wrong with the answer. */
-function judgeAnswer(subject: string, attempt: HttpAttempt, options: HttpExpectations): Finding[] {
-  return [
-    ...judgeStatus(subject, attempt, options),
-    ...judgeRedirect(subject, attempt, options),
-    ...judgeContent(subject, attempt, options),
-    ...judgeSize(subject, attempt, options),
-    ...judgeAge(subject, attempt, options),
-  ]
-}
-
-function judgeStatus(subject: string, attempt: HttpAttempt, options: HttpExpectations): Finding[] {
+function judgeStatus({ name, report }: Server, attempt: HttpAttempt, options: HttpExpectations): Finding[] {
   const { status = 0, statusLine = '' } = attempt
   const { expect } = options
-  const fail = (verdict: State, expected: string) => [
-    state(verdict, `${subject} answers ${describeStatus(attempt)}, expected ${expected}`, {
-      rule: 'status',
-      hint: adviseTls(attempt, options),
+  const fail = (expected: string, isClientError = false) => [
+    report('status', say`${name} answers ${describeStatus(attempt)}, expected ${expected}`, {
+      case: isClientError ? 'for 4xx' : undefined,
+      values: { status },
+      actions: adviseTls(attempt, options),
     }),
   ]
   if (expect !== undefined) {
     if (attempt.isExpected ?? expect.some(text => statusLine.includes(text))) return []
-    return fail('CRITICAL', expect.map(text => quote(text)).join(' or '))
+    return fail(expect.map(text => quote(text)).join(' or '))
   }
   if (status >= 100 && status < 400) return []
-  return fail(status >= 400 && status < 500 ? 'WARNING' : 'CRITICAL', 'a status below 400')
+  return fail('a status below 400', status >= 400 && status < 500)
 }
 
-function judgeRedirect(subject: string, attempt: HttpAttempt, options: HttpExpectations): Finding[] {
+function judgeRedirect({ name, report }: Server, attempt: HttpAttempt, options: HttpExpectations): Finding[] {
   const { status = 0, redirectProblem, headers } = attempt
-  const fail = (verdict: State, text: string) => [state(verdict, `${subject} ${text}`, { rule: 'redirect' })]
-  if (redirectProblem !== undefined) return fail('CRITICAL', redirectProblem)
+  const fail = (text: string, state?: 'WARNING') => [
+    report('redirect', say`${name} ${text}`, { state, values: { status } }),
+  ]
+  if (redirectProblem !== undefined) return fail(redirectProblem)
   if (!isRedirect(status) || options.expect !== undefined) return []
-  const location = headers?.find(([name]) => name === 'location')?.[1]
+  const location = headers?.find(([header]) => header === 'location')?.[1]
   if (location === undefined && followsRedirects(options))
-    return fail('CRITICAL', `answers ${describeStatus(attempt)} without a Location header`)
+    return fail(`answers ${describeStatus(attempt)} without a Location header`)
   if (options.onredirect !== 'warning' && options.onredirect !== 'critical') return []
   const to = location === undefined ? '' : ` to ${quote(location)}`
   return fail(
-    options.onredirect === 'warning' ? 'WARNING' : 'CRITICAL',
     `redirects${to}, expected no redirect`,
+    options.onredirect === 'warning' ? 'WARNING' : undefined,
   )
 }
 
-function judgeContent(subject: string, attempt: HttpAttempt, options: HttpExpectations): Finding[] {
-  const fail = (text: string, verdict: State = 'CRITICAL', extras: Extras = {}) =>
-    state(verdict, `${subject}: ${text}`, { rule: 'content', ...extras })
+function judgeContent({ name, report }: Server, attempt: HttpAttempt, options: HttpExpectations): Finding[] {
+  const fail = (text: string) => report('content', say`${name}: ${text}`)
+  const doubt = (text: string, advice: string) =>
+    report('content', say`${name}: ${text}`, {
+      case: 'if a part of the page was not searched',
+      actions: [fix(advice)],
+    })
   // The rest of the page may contain what is missing from the part that was read.
   const isPart = attempt.bodyCut === true
   const page = isPart
     ? `the first ${attempt.searchedBytes ?? options['max-body']} bytes of the page`
     : 'the page'
   const failMissing = (text: string) =>
-    isPart ? fail(text, 'UNKNOWN', { hint: 'Read more of the page: --max-body BYTES' }) : fail(text)
+    isPart ? doubt(text, 'Read more of the page: --max-body BYTES') : fail(text)
   const { headers = [], strings = [], notStrings = [], pattern } = attempt.searched ?? {}
   const findings = headers
     .filter(({ found }) => !found)
@@ -140,8 +162,9 @@ function judgeContent(subject: string, attempt: HttpAttempt, options: HttpExpect
   for (const { text, found } of notStrings)
     if (found) findings.push(fail(`the page contains the unexpected text ${quote(text)}`))
   if (pattern?.problem !== undefined) {
-    const hint = 'Use a pattern without nested repeats'
-    findings.push(fail(`the page was not searched: ${pattern.problem}`, 'UNKNOWN', { hint }))
+    findings.push(
+      doubt(`the page was not searched: ${pattern.problem}`, 'Use a pattern without nested repeats'),
+    )
   } else if (pattern !== undefined && pattern.found === options['invert-regex']) {
     if (pattern.found) findings.push(fail(`the page matches ${quote(pattern.text)}, expected no match`))
     else findings.push(failMissing(`${page} ${isPart ? 'do' : 'does'} not match ${quote(pattern.text)}`))
@@ -149,43 +172,32 @@ function judgeContent(subject: string, attempt: HttpAttempt, options: HttpExpect
   return findings
 }
 
-function judgeSize(subject: string, { bodyBytes }: HttpAttempt, { pagesize }: HttpExpectations): Finding[] {
-  if (pagesize === undefined || bodyBytes === undefined || !alerts(pagesize, bodyBytes)) return []
-  const text = `${subject}: the page has ${count(bodyBytes, 'byte')}, expected ${describeRange(pagesize, 'bytes')}`
-  return [state('WARNING', text, { rule: 'size' })]
+function describeWrongSize({ bodyBytes }: HttpAttempt, { pagesize }: HttpExpectations): string | undefined {
+  if (pagesize === undefined || bodyBytes === undefined || !alerts(pagesize, bodyBytes)) return undefined
+  return `the page has ${count(bodyBytes, 'byte')}, expected ${describeRange(pagesize, 'bytes')}`
 }
 
-function judgeAge(subject: string, attempt: HttpAttempt, { 'max-age': limit }: HttpExpectations): Finding[] {
-  if (limit === undefined) return []
+function describeWrongAge(attempt: HttpAttempt, { 'max-age': limit }: HttpExpectations): string | undefined {
+  if (limit === undefined) return undefined
   const dateOf = (header: string) => Date.parse(attempt.headers?.find(([name]) => name === header)?.[1] ?? '')
   const [modified, now] = [dateOf('last-modified'), dateOf('date')]
   const age = (now - modified) / 1000
-  const fail = (text: string) => [state('CRITICAL', `${subject}: ${text}`, { rule: 'document-age' })]
   if (Number.isNaN(age)) {
     const header = Number.isNaN(modified) ? 'Last-Modified' : 'Date'
-    return fail(`the age of the page is unknown: the ${header} header is missing or invalid`)
+    return `the age of the page is unknown: the ${header} header is missing or invalid`
   }
   // Clocks may differ by half a minute.
-  if (age < -30) return fail(`the page was modified ${formatNumber(-age)} s in the future`)
-  return age > limit ? fail(`the page is ${formatNumber(age)} s old, expected at most ${limit} s`) : []
+  if (age < -30) return `the page was modified ${formatNumber(-age)} s in the future`
+  return age > limit ? `the page is ${formatNumber(age)} s old, expected at most ${limit} s` : undefined
 }
 
-function describeAnswer(subject: string, attempt: HttpAttempt): string {
+function describeAnswer(subject: Phrase, attempt: HttpAttempt): Phrase {
   const { bodyBytes, bodyCut, hops } = attempt
   const size = bodyBytes === undefined ? '' : `, ${bodyCut ? 'more than ' : ''}${count(bodyBytes, 'byte')}`
   const last = hops.at(-1)
   const path =
     last === undefined ? '' : `, after ${count(hops.length, 'redirect')} to ${shorten(last.to, 80)}`
-  return `${subject} answers ${describeStatus(attempt)} in ${formatSeconds(secondsOf(attempt))}${size}${path}`
-}
-
-function shortenReason(subject: string, { rule, text }: Finding, attempt: HttpAttempt): string {
-  if (rule === 'status') return describeStatus(attempt)
-  if (rule === 'slow') return 'too slow'
-  if (rule === 'content')
-    return /^30[12378]/.test(describeStatus(attempt)) ? `redirect: ${describeStatus(attempt)}` : 'wrong page'
-  if (rule === 'redirect') return attempt.redirectProblem ?? 'unexpected redirect'
-  return withoutSubject(subject, text)
+  return say`${subject} answers ${describeStatus(attempt)} in ${formatSeconds(secondsOf(attempt))}${size}${path}`
 }
 
 function secondsOf({ totalMs }: HttpAttempt): number | undefined {

@@ -1,4 +1,4 @@
-import type { Finding } from '../../../core/finding.ts'
+import type { About, Finding } from '../../../core/finding.ts'
 import { reportAskedItself } from '../../vip-ping/judge/asked-itself.ts'
 import type { OwnVip } from '../facts.ts'
 import { type Verdict, withoutMetrics } from './verdict.ts'
@@ -17,9 +17,15 @@ function isMisleading({ quiet, ipvs }: OwnVip, vip: Finding, realServers: readon
 }
 
 /** Replaces the verdict on a VIP if this host has only asked itself. */
-export function judgeOwnVip(own: OwnVip | undefined, vip: Finding, realServers: readonly Verdict[]): Finding {
+export function judgeOwnVip(
+  own: OwnVip | undefined,
+  vip: Finding,
+  realServers: readonly Verdict[],
+  about: About,
+): Finding {
   if (own === undefined || !isMisleading(own, vip, realServers)) return vip
   return reportAskedItself([own], 'its own connections do not show what clients get', {
+    about,
     metrics: vip.metrics.map(each => ({ ...each, value: undefined })),
     children: [withoutMetrics(vip)],
   })

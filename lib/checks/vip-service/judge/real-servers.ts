@@ -1,23 +1,27 @@
+import { type Action, elsewhere, fix, look } from '../../../core/action.ts'
 import { parseEndpoint } from '../../../core/endpoint.ts'
-import { type Finding, group, state, statementsOf, worstFirst } from '../../../core/finding.ts'
+import { type About, type Finding, group, state, statementsOf, worstFirst } from '../../../core/finding.ts'
+import { hostAt, listPhrases, type Phrase, say } from '../../../core/phrase.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
-import { count, joinWords } from '../../../core/text.ts'
-import { describeFailures } from './connections.ts'
+import { count, joinWords, plural } from '../../../core/text.ts'
+import { report } from '../rules.ts'
+import { describeFailures, sumUp, type VirtualService } from './connections.ts'
 import { judgeCertificates } from './old-certificates.ts'
-import { formatSeconds, measureTime, type TimeLimits, type Verdict, withoutMetrics } from './verdict.ts'
+import {
+  formatSeconds,
+  hasFailed,
+  measureTime,
+  type RealServerVerdict,
+  type TimeLimits,
+  type Verdict,
+  withoutMetrics,
+} from './verdict.ts'
 import { adviseWalk, type Way } from './way.ts'
 
 /** The verdict on all connections through the VIP, and on each of them. */
-interface VipVerdict extends Way {
-  /** `192.0.2.10:80` */
-  readonly name: string
+interface VipVerdict extends Way, VirtualService {
   readonly finding: Finding
   readonly verdicts: readonly Verdict[]
-}
-
-interface RealServerVerdict extends Verdict {
-  /** `192.0.2.11:80` */
-  readonly name: string
 }
 
 /** Compares the VIP with its real servers, asked directly: is the director at fault, or a real server? */
@@ -28,12 +32,12 @@ export function judgeRealServers(
   skipped = 0,
 ): Finding {
   const unasked = realServers.filter(({ finding }) => finding.state === 'UNKNOWN')
-  const failing = realServers.filter(({ finding }) => !['OK', 'UNKNOWN'].includes(finding.state))
+  const failing = realServers.filter(({ finding }) => hasFailed(finding))
   // A slow real server does not explain why connections are refused.
   const explains =
     vip.finding.state !== 'CRITICAL' || failing.some(({ finding }) => finding.state === 'CRITICAL')
   const verdict = {
-    ...(judgeCertificates(vip.verdicts, realServers) ??
+    ...(judgeCertificates(vip.verdicts, realServers, vip.about) ??
       compare(vip, explains ? failing : [], realServers.length - unasked.length, skipped)),
     children: [
       vip.finding,
@@ -44,37 +48,39 @@ export function judgeRealServers(
     ],
   }
   const others = [
-    ...reportUnasked(unasked),
-    ...reportSkipped(skipped),
+    ...reportUnasked(unasked, vip.about),
+    ...reportSkipped(skipped, vip.about),
     // Nothing else names them if the VIP is unknown.
-    ...(vip.finding.state === 'UNKNOWN' ? reportFailing(failing) : []),
+    ...(vip.finding.state === 'UNKNOWN' ? reportFailing(failing, vip.about) : []),
   ]
   return others.length === 0 ? verdict : group(verdict.text, [verdict, ...others])
 }
 
-function reportUnasked(unasked: readonly RealServerVerdict[]): Finding[] {
+function reportUnasked(unasked: readonly RealServerVerdict[], about: About): Finding[] {
   const [first] = unasked
   if (first === undefined) return []
-  const text = `${joinWords(unasked.map(({ name }) => name))} could not be asked: ${first.reason}`
-  return [state('UNKNOWN', text, { rule: 'cannot-ask', hint: first.finding.hint })]
-}
-
-function reportSkipped(skipped: number): Finding[] {
-  if (skipped === 0) return []
-  const text = `the check had no time to ask ${count(skipped, 'more real server')}`
+  const text = say`${listPhrases(unasked.map(({ address, name }) => hostAt(address, name)))} could not be asked: ${first.reason}`
   return [
-    state('UNKNOWN', text, {
-      rule: 'cannot-ask',
-      hint: 'Use a larger -t, or name fewer real servers with --realserver',
-    }),
+    report('cannot-ask', text, { about: addRealServers(about, unasked), actions: first.finding.actions }),
   ]
 }
 
-function reportFailing(failing: readonly RealServerVerdict[]): Finding[] {
+function reportSkipped(skipped: number, about: About): Finding[] {
+  if (skipped === 0) return []
+  const text = `the check had no time to ask ${count(skipped, 'more real server')}`
+  const actions = [fix('Use a larger -t, or name fewer real servers with --realserver')]
+  return [report('cannot-ask', text, { about, values: { skipped }, actions })]
+}
+
+function reportFailing(failing: readonly RealServerVerdict[], about: About): Finding[] {
   if (failing.length === 0) return []
-  const names = joinWords(failing.map(({ name }) => name))
-  const text = `${count(failing.length, 'real server')} ${failing.length === 1 ? 'fails' : 'fail'}: ${joinWords(failing.map(describe))}`
-  return [state('WARNING', text, { rule: 'realserver-failed', hint: `Check the service on ${names}` })]
+  return [
+    report('realserver-failed', say`${count(failing.length, 'real server')} ${describeFailing(failing)}`, {
+      about: addRealServers(about, failing),
+      values: { reason: sumUp(failing).values?.reason },
+      actions: [checkService(failing)],
+    }),
+  ]
 }
 
 /** One sentence about both, and where to look. */
@@ -85,51 +91,74 @@ function compare(
   skipped: number,
 ): Finding {
   const verdict = vip.finding.state
-  const { text, hint, rule: cause = 'cannot-ask' } = worstFirst(statementsOf(vip.finding))[0] ?? vip.finding
-  if (verdict === 'UNKNOWN') return state(verdict, text, { rule: cause, hint })
+  const [cause = vip.finding] = worstFirst(statementsOf(vip.finding))
+  if (verdict === 'UNKNOWN') return { ...cause, metrics: [], details: [] }
   const every =
     asked === 1
       ? 'the real server'
       : asked === 2
         ? 'both real servers'
         : `${skipped > 0 ? 'the first' : 'all'} ${asked} real servers`
-  const answers = `${every} ${asked === 1 ? 'answers' : 'answer'} directly`
+  const answers = `${every} ${plural(asked, 'answers', 'answer')} directly`
   const some = failing.length === asked ? every : `${failing.length} of ${count(asked, 'real server')}`
-  const fails = `${some} ${failing.length === 1 ? 'fails' : 'fail'}: ${joinWords(failing.map(describe))}`
-  const checkThem = `Check the service on ${joinWords(failing.map(({ name }) => name))}`
+  const fails = say`${some} ${describeFailing(failing)}`
+  const about = addRealServers(vip.about, failing)
   if (verdict === 'OK') {
     if (asked === 0) return state(verdict, vip.finding.text)
-    if (failing.length === 0) return state(verdict, `${vip.finding.text}, and ${answers}`)
-    return state('WARNING', `${vip.name} answers, but ${fails}`, {
-      rule: 'realserver-failed',
-      hint: `${checkThem}. Check whether the director still uses it: ipvsadm -Ln`,
+    if (failing.length === 0) return state(verdict, say`${vip.finding.text}, and ${answers}`)
+    return report('realserver-failed', say`${vip.name} answers, but ${fails}`, {
+      about,
+      values: { reason: sumUp(failing).values?.reason },
+      actions: [
+        checkService(failing),
+        elsewhere(look('Check whether the director still uses it', 'ipvsadm -Ln')),
+      ],
     })
   }
-  const rule = 'vip-failed'
-  if (asked === 0) return state(verdict, text, { rule })
   const { name, verdicts } = vip
-  const problem = verdicts.length === 1 ? text : describeFailures(name, verdicts)
+  const facts = {
+    case: verdict === 'WARNING' ? 'if the connections only cause a warning' : undefined,
+    about,
+    ...sumUp(verdicts),
+  } as const
+  if (asked === 0) return report('vip-failed', cause.text, facts)
+  const problem = verdicts.length === 1 ? cause.text : describeFailures(name, verdicts)
   const isPartly = verdicts.some(each => each.finding.state === 'OK')
   if (failing.length === 0) {
-    const advice = isPartly ? adviseEachServer(name) : adviseWalk(name, vip)
-    return state(verdict, `${problem}, but ${answers}`, { rule, hint: advice })
+    const actions = isPartly ? adviseEachServer(name) : adviseWalk(name, vip)
+    return report('vip-failed', say`${problem}, but ${answers}`, { ...facts, actions })
   }
-  const advice =
+  const actions =
     failing.length === asked || verdicts.length === 1
-      ? `${checkThem} first`
+      ? [checkService(failing, ' first')]
       : isPartly
-        ? `${checkThem} and its health check: the director still sends clients there`
+        ? [checkService(failing, ' and its health check: the director still sends clients there')]
         : adviseWalk(name, vip)
-  return state(verdict, `${problem}, and ${fails}`, { rule, variant: 'real-servers', hint: advice })
+  return report('vip-failed', say`${problem}, and ${fails}`, { ...facts, variant: 'real-servers', actions })
 }
 
-/** `192.0.2.11:80 (connection refused)` */
-function describe({ name, finding, reason, seconds }: RealServerVerdict): string {
-  return `${name} (${finding.rule === 'slow' ? `${reason}, ${formatSeconds(seconds)}` : reason})`
+function addRealServers(about: About, servers: readonly RealServerVerdict[]): About {
+  return servers.length === 0
+    ? about
+    : { ...about, realServers: [...new Set(servers.map(({ address }) => address))] }
+}
+
+/** `fails: 192.0.2.11:80 (connection refused)` */
+function describeFailing(failing: readonly RealServerVerdict[]): Phrase {
+  const describe = ({ address, name, finding, reason, seconds }: RealServerVerdict) =>
+    say`${hostAt(address, name)} (${finding.rule === 'slow' ? `${reason}, ${formatSeconds(seconds)}` : reason})`
+  return say`${plural(failing.length, 'fails', 'fail')}: ${listPhrases(failing.map(describe))}`
+}
+
+function checkService(failing: readonly RealServerVerdict[], ending = ''): Action {
+  return elsewhere(look(`Check the service on ${joinWords(failing.map(({ name }) => name))}${ending}`))
 }
 
 /** One of them answers at its own address, where health checks ask, but not at the VIP. */
-function adviseEachServer(vip: string): string {
+function adviseEachServer(vip: string): Action[] {
   const { host, port } = parseEndpoint(vip) ?? { host: vip }
-  return `Run on each real server: check_lvs_realserver --firewall --vip ${quoteWord(host)} -p ${port}. Run on the director: check_ipvs_drift`
+  return [
+    look('Run on each real server', `check_lvs_realserver --firewall --vip ${quoteWord(host)} -p ${port}`),
+    look('Run on the director', 'check_ipvs_drift'),
+  ].map(elsewhere)
 }

@@ -1,28 +1,31 @@
-import { type Finding, state } from '../../../core/finding.ts'
+import { look } from '../../../core/action.ts'
+import { type About, type Finding, state } from '../../../core/finding.ts'
 import { severity } from '../../../core/state.ts'
 import type { Conversation } from '../facts.ts'
 import { addCertificate, type CertificateLimits, judgeCertificate } from './certificate.ts'
-import { type ConnectionLimits, judgeShare } from './connections.ts'
-import { countCertificates, hasBadCertificate } from './old-certificates.ts'
-import { judgeFailure, type Verdict, withoutMetrics, withoutSubject } from './verdict.ts'
+import { type ConnectionLimits, judgeShare, sumUp, type VirtualService } from './connections.ts'
+import { countCertificates, hasBadCertificate, reportCertificates } from './old-certificates.ts'
+import { describeServer, hasFailed, judgeFailure, type Verdict, withoutMetrics } from './verdict.ts'
 
 /** The verdict on a connection that has only read the certificate. */
 export function judgeSample(
   { endpoint, connection, trouble }: Conversation,
   { certificate: limits }: { readonly certificate: CertificateLimits | undefined },
+  about: About,
 ): Verdict {
-  const certificate = judgeCertificate(endpoint, connection, limits)
-  const failed = trouble && judgeFailure(endpoint, trouble)
+  const server = describeServer(endpoint, about)
+  const { finding: certificate, reason = '' } = judgeCertificate(server, connection, limits) ?? {}
+  const failed = trouble && judgeFailure(server, trouble)
   const isExpired = (connection?.tls?.daysLeft ?? 0) < 0
   const finding = failed ? addCertificate(failed, certificate, isExpired) : certificate
   return {
     finding: finding ?? state('OK', endpoint),
-    reason: trouble?.text ?? (finding === undefined ? '' : withoutSubject(endpoint, finding.text)),
+    reason: trouble?.text ?? reason,
     seconds: undefined,
   }
 }
 
-const advice = 'Add --realserver RIP for each real server, or --config FILE, to see which one it is'
+const advice = [look('Add --realserver RIP for each real server, or --config FILE, to see which one it is')]
 
 /**
  * Adds what further connections through the VIP have seen. A single connection meets the one real server that has an old
@@ -30,7 +33,7 @@ const advice = 'Add --realserver RIP for each real server, or --config FILE, to 
  * @param answered the verdict without them
  */
 export function judgeSamples(
-  vip: string,
+  vip: VirtualService,
   answered: Finding,
   asked: readonly Verdict[],
   samples: readonly Verdict[],
@@ -44,15 +47,16 @@ export function judgeSamples(
     .toSorted((one, other) => severity(one.finding.state) - severity(other.finding.state))
   const children = [withoutMetrics(answered)]
   if (text !== undefined && worstOne !== undefined) {
-    const { state: verdict, rule, metrics } = worstOne.finding
-    return state(verdict, `${vip}: ${text}`, {
-      rule,
-      hint: advice,
+    const { metrics } = worstOne.finding
+    return reportCertificates([worstOne], `${vip.name}: ${text}`, {
+      about: vip.about,
+      ...sumUp(all),
+      actions: advice,
       metrics: answered.metrics.map(each => metrics.find(({ label }) => label === each.label) ?? each),
       children,
     })
   }
-  const isBroken = samples.some(({ finding }) => !['OK', 'UNKNOWN'].includes(finding.state))
+  const isBroken = samples.some(({ finding }) => hasFailed(finding))
   if (answered.state !== 'OK' || !isBroken) return answered
   return { ...judgeShare(vip, all, limits, advice), metrics: answered.metrics }
 }

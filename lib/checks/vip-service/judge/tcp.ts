@@ -1,4 +1,5 @@
-import { type Finding, measure, state } from '../../../core/finding.ts'
+import type { About, Finding } from '../../../core/finding.ts'
+import { say } from '../../../core/phrase.ts'
 import { quote } from '../../../core/text.ts'
 import type { TcpAttempt } from '../facts.ts'
 import type { TcpGiven } from '../tcp-options.ts'
@@ -6,12 +7,14 @@ import { addCertificate, judgeCertificate } from './certificate.ts'
 import { adviseTls } from './tls-advice.ts'
 import {
   combineProblems,
+  describeServer,
+  findReason,
   formatSeconds,
   judgeFailure,
   measureTime,
+  type Server,
   type TimeLimits,
   type Verdict,
-  withoutSubject,
 } from './verdict.ts'
 
 /** What is expected of a conversation. */
@@ -20,42 +23,49 @@ export type TcpExpectations = TimeLimits &
 
 const chosenStates = { ok: 'OK', warn: 'WARNING', crit: 'CRITICAL' } as const
 
-/** Judges one conversation. */
-export function judgeTcp(attempt: TcpAttempt, expected: TcpExpectations): Verdict {
-  const { endpoint: subject, trouble, connection } = attempt
-  const certificate = judgeCertificate(subject, connection, expected.certificate)
+/** Judges one conversation. @param about has `host` if the server is not a VIP */
+export function judgeTcp(attempt: TcpAttempt, expected: TcpExpectations, about: About): Verdict {
+  const { endpoint, trouble, connection } = attempt
+  const server = describeServer(endpoint, about)
+  const { finding: certificate, reason: expiry = '' } =
+    judgeCertificate(server, connection, expected.certificate) ?? {}
   if (trouble !== undefined) {
-    const hint = adviseTls(attempt, expected) ?? trouble.hint
-    const failed = judgeFailure(subject, trouble, { hint, metrics: [measureTime(expected, undefined)] })
-    const isRefused = trouble.kind === 'refused' && connection === undefined
-    const chosen = isRefused ? { ...failed, state: chosenStates[expected.refuse] } : failed
-    const finding = addCertificate(chosen, certificate, (connection?.tls?.daysLeft ?? 0) < 0)
+    const actions = adviseTls(attempt, expected) ?? trouble.hint
+    const extras = { actions, metrics: [measureTime(expected, undefined)] }
+    const failed =
+      trouble.kind === 'refused' && connection === undefined
+        ? server.report('refused', say`${server.name}: ${trouble.text}`, {
+            ...extras,
+            state: chosenStates[expected.refuse],
+          })
+        : judgeFailure(server, trouble, extras)
+    const finding = addCertificate(failed, certificate, (connection?.tls?.daysLeft ?? 0) < 0)
     return { finding, reason: trouble.text, seconds: undefined }
   }
   const seconds = attempt.totalMs === undefined ? undefined : attempt.totalMs / 1000
   const received = (attempt.received ?? '').trim()
   const answer = received === '' || expected.jail ? 'answers' : `answers ${quote(received)}`
-  const text = `${subject} ${attempt.bytes === 0 ? 'accepts a connection' : answer} in ${formatSeconds(seconds)}`
-  const slow = measure(text, measureTime(expected, seconds), { rule: 'slow' })
-  const problems = [judgeWords(attempt, expected), certificate, slow]
+  const text = say`${server.name} ${attempt.bytes === 0 ? 'accepts a connection' : answer} in ${formatSeconds(seconds)}`
+  const slow = server.report('slow', text, { metric: measureTime(expected, seconds), values: { seconds } })
+  const problems = [judgeWords(server, attempt, expected), certificate, slow]
     .filter(each => each !== undefined)
     .filter(each => each.state !== 'OK')
   const metrics = [...slow.metrics, ...(certificate?.metrics ?? [])]
   const finding = combineProblems(slow, problems, { metrics, details: [] })
-  return { finding, reason: problems[0] === undefined ? '' : shortenReason(subject, problems[0]), seconds }
+  const reasons = { mismatch: 'unexpected answer', 'certificate-expires': expiry, slow: 'too slow' }
+  return { finding, reason: findReason(problems, reasons), seconds }
 }
 
-function shortenReason(subject: string, { rule, text }: Finding): string {
-  if (rule === 'slow') return 'too slow'
-  return rule === 'mismatch' ? 'unexpected answer' : withoutSubject(subject, text)
-}
-
-function judgeWords(attempt: TcpAttempt, expected: TcpExpectations) {
+function judgeWords(
+  { name, report }: Server,
+  attempt: TcpAttempt,
+  expected: TcpExpectations,
+): Finding | undefined {
   const { all, expect, jail, mismatch } = expected
-  const { endpoint, received = '', bytes, found = [] } = attempt
+  const { received = '', bytes, found = [] } = attempt
   if (found.length === 0 || (all ? found.every(Boolean) : found.some(Boolean))) return undefined
   const missing = expect.filter((_, at) => found[at] !== true).map(each => quote(each, 40))
   const answer = jail ? `${bytes} bytes` : quote(received.trim())
-  const text = `${endpoint} answers ${answer}, expected ${missing.join(all ? ' and ' : ' or ')}`
-  return state(chosenStates[mismatch], text, { rule: 'mismatch', hint: adviseTls(attempt, expected) })
+  const text = say`${name} answers ${answer}, expected ${missing.join(all ? ' and ' : ' or ')}`
+  return report('mismatch', text, { state: chosenStates[mismatch], actions: adviseTls(attempt, expected) })
 }

@@ -1,3 +1,4 @@
+import { type Action, fix } from '../../../core/action.ts'
 import { parseEndpoint } from '../../../core/endpoint.ts'
 import type { HttpAttempt, TcpAttempt } from '../facts.ts'
 import type { HttpGiven } from '../http-options.ts'
@@ -17,12 +18,12 @@ const tlsAlert = '\x15\x03'
 export function adviseTls(
   attempt: Partial<HttpAttempt> & TcpAttempt,
   options: Pick<HttpGiven, 'hostname' | 'ssl' | 'certificate'>,
-): string | undefined {
+): Action[] | undefined {
   const { endpoint, trouble, connection, excerpt, received, hops = [] } = attempt
   if (usesTls(options) || hops.length > 0) return undefined
   if (complaint.test(excerpt ?? received ?? '') || received?.startsWith(tlsAlert))
-    return 'This port speaks TLS: add -S'
+    return [fix('This port speaks TLS: add -S')]
   const port = parseEndpoint(endpoint)?.port
   const isCut = trouble !== undefined && connection !== undefined
-  return isCut && tlsPorts.test(`${port}`) ? `Port ${port} usually speaks TLS: add -S` : undefined
+  return isCut && tlsPorts.test(`${port}`) ? [fix(`Port ${port} usually speaks TLS: add -S`)] : undefined
 }

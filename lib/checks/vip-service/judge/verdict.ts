@@ -1,8 +1,11 @@
-import { type Extras, type Finding, group, state } from '../../../core/finding.ts'
+import { parseEndpoint } from '../../../core/endpoint.ts'
+import { type About, type Extras, type Finding, group, type Reporter } from '../../../core/finding.ts'
 import type { Metric } from '../../../core/metric.ts'
+import { hostAt, type Phrase, say } from '../../../core/phrase.ts'
 import type { Range } from '../../../core/range.ts'
 import type { TlsFacts } from '../../../probe/net/connection-facts.ts'
-import { type Failure, type FailureKind, isPeersFault } from '../../../probe/outcome.ts'
+import type { Failure, FailureKind } from '../../../probe/outcome.ts'
+import { report, type serverRules, type serviceRules } from '../rules.ts'
 
 /** The verdict on one attempt. */
 export interface Verdict {
@@ -13,6 +16,33 @@ export interface Verdict {
   readonly seconds: number | undefined
   /** The certificate at the VIP or at the real server, if one was seen. */
   readonly tls?: TlsFacts
+}
+
+/** The verdict on a real server that was asked directly. */
+export interface RealServerVerdict extends Verdict {
+  /** `192.0.2.11:80` */
+  readonly name: string
+  readonly address: string
+}
+
+/** The server that one attempt has asked. */
+export interface Server {
+  /** It begins each sentence. */
+  readonly name: Phrase
+  /** Adds what the finding is about. */
+  readonly report: Reporter<typeof serviceRules>
+}
+
+/** @param about has `host` if a real server was asked directly: that does not show what clients get */
+export function describeServer(endpoint: string, about: About): Server {
+  if (about.host === undefined)
+    return { name: endpoint, report: (rule, text, facts) => report(rule, text, { ...facts, about }) }
+  const port = parseEndpoint(endpoint)?.port
+  return {
+    name: hostAt(about.host, endpoint),
+    report: (rule, text, facts) =>
+      report(rule, text, { ...facts, about, clients: 'nothing yet', values: { port, ...facts?.values } }),
+  }
 }
 
 /** The thresholds for the time of an answer. */
@@ -33,7 +63,7 @@ export function formatSeconds(seconds: number | undefined): string {
   return seconds === undefined ? 'unknown time' : `${seconds.toFixed(3)} s`
 }
 
-const ruleOfFailure: Readonly<Record<FailureKind, string>> = {
+const ruleOfFailure: Readonly<Record<FailureKind, keyof typeof serverRules>> = {
   timeout: 'no-answer',
   refused: 'refused',
   unreachable: 'unreachable',
@@ -46,11 +76,10 @@ const ruleOfFailure: Readonly<Record<FailureKind, string>> = {
 }
 
 /** No usable answer: CRITICAL if the server is at fault, UNKNOWN if this host could not ask. */
-export function judgeFailure(subject: string, failure: Failure, extras: Extras = {}): Finding {
+export function judgeFailure({ name, report }: Server, failure: Failure, extras: Extras = {}): Finding {
   const { kind, text, hint, code } = failure
-  const isAsked = isPeersFault(kind) && code === undefined
-  const rule = isAsked ? ruleOfFailure[kind] : 'cannot-ask'
-  return state(isAsked ? 'CRITICAL' : 'UNKNOWN', `${subject}: ${text}`, { rule, hint, ...extras })
+  const rule = code === undefined ? ruleOfFailure[kind] : 'cannot-ask'
+  return report(rule, say`${name}: ${text}`, { actions: hint, ...extras })
 }
 
 /** One finding with these metrics: the only problem, or a group of all problems, or `well`. */
@@ -69,7 +98,15 @@ export function withoutMetrics(finding: Finding): Finding {
   return { ...finding, metrics: [], children: finding.children.map(withoutMetrics) }
 }
 
-/** `no answer within 10 s` from `192.0.2.10:80: no answer within 10 s`. */
-export function withoutSubject(subject: string, text: string): string {
-  return text.slice(subject.length).replace(/^:? /, '')
+/** The reason of the first problem, or '' if there is none. */
+export function findReason(
+  [first]: readonly Finding[],
+  reasons: Readonly<Partial<Record<string, string>>>,
+): string {
+  return reasons[first?.rule ?? ''] ?? ''
+}
+
+/** The server was asked, and something is wrong. */
+export function hasFailed({ state }: Finding): boolean {
+  return state === 'WARNING' || state === 'CRITICAL'
 }

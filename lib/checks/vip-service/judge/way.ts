@@ -1,9 +1,16 @@
+import { type Action, elsewhere, look } from '../../../core/action.ts'
 import { parseEndpoint } from '../../../core/endpoint.ts'
-import { type Finding, state } from '../../../core/finding.ts'
+import type { About, Finding } from '../../../core/finding.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import type { FirstHop } from '../../../probe/host/first-hop.ts'
-import { type blameOwnHost, isUnclaimed, suspectOwnHost } from '../../vip-ping/judge/first-hop.ts'
+import {
+  checkBothDirectors,
+  isUnclaimed,
+  type OwnFault,
+  suspectOwnHost,
+} from '../../vip-ping/judge/first-hop.ts'
 import type { Conversation } from '../facts.ts'
+import { report } from '../rules.ts'
 import type { TcpGiven } from '../tcp-options.ts'
 import { type Verdict, withoutMetrics } from './verdict.ts'
 
@@ -29,12 +36,13 @@ export function nameCause<Attempt extends Conversation>(
 
 /** The packets stop at this host: neither the VIP nor a real server is at fault. */
 export function reportOwnNetwork(
-  { text, hint }: NonNullable<ReturnType<typeof blameOwnHost>>,
+  { text, hint }: OwnFault,
   vip: Finding,
   realServers: readonly Verdict[],
+  about: About,
 ): Finding {
   const children = [vip, ...realServers.map(({ finding }) => finding)].map(withoutMetrics)
-  return state('UNKNOWN', text, { rule: 'own-network', hint, metrics: vip.metrics, children })
+  return report('own-network', text, { about, actions: hint, metrics: vip.metrics, children })
 }
 
 /** What to do next if the VIP fails and the real servers were not asked. */
@@ -43,35 +51,39 @@ export function adviseNext(
   verdicts: readonly Verdict[],
   way: Way,
   { realserver, config }: Pick<TcpGiven, 'realserver' | 'config'>,
-): string | undefined {
+): Action[] | undefined {
   if (way.isUnheard) return adviseWalk(vip, way)
   if (realserver.length > 0 || config !== undefined) return undefined
   const failed = verdicts.filter(({ finding }) => finding.state !== 'OK')
   if (failed.length === 0) return undefined
   const add = 'Add --realserver RIP for each real server, or --config FILE, to see'
   if (failed.some(({ finding }) => finding.rule === 'certificate-expires'))
-    return `${add} which of them has this certificate`
+    return [look(`${add} which of them has this certificate`)]
   // A single wrong page explains itself.
   if (verdicts.length === 1 && !failed.some(({ finding }) => isCut.includes(finding.rule ?? '')))
     return undefined
-  return `${add} ${failed.length < verdicts.length ? 'which real server fails' : 'whether all real servers fail'}`
+  const question =
+    failed.length < verdicts.length ? 'which real server fails' : 'whether all real servers fail'
+  return [look(`${add} ${question}`)]
 }
 
 /** The service accepts connections, but its answer does not arrive. */
 const isCut = ['no-answer', 'broken-off']
 
 /** Leads to the hop where the packets stop. */
-export function adviseWalk(vip: string, { firstHop, isRefused }: Way): string {
-  if (isUnclaimed(firstHop)) return 'Run on both directors: check_lvs_director'
+export function adviseWalk(vip: string, { firstHop, isRefused }: Way): Action[] {
+  if (isUnclaimed(firstHop)) return [checkBothDirectors]
   if (isRefused === true)
-    return 'Run on the active director: check_ipvs_drift. If it finds nothing, run there: check_lvs_director --firewall'
+    return [
+      elsewhere(look('Run on the active director', 'check_ipvs_drift')),
+      elsewhere(look('If it finds nothing, run there', 'check_lvs_director --firewall')),
+    ]
   const suspicion = suspectOwnHost(firstHop)
-  const walk = 'Run on the active director: check_lvs_director --firewall'
-  if (suspicion !== undefined) return `${suspicion}. ${walk}`
+  const walk = elsewhere(look('Run on the active director', 'check_lvs_director --firewall'))
+  if (suspicion !== undefined) return [suspicion, walk]
   // Another host in the network of the VIP may answer for it.
   const isNear = firstHop?.route !== undefined && firstHop.route.gateway === undefined
   const { host } = parseEndpoint(vip) ?? { host: vip }
-  return isNear
-    ? `${walk}. If it finds nothing, run on this host: check_vip_conflict -H ${quoteWord(host)}`
-    : walk
+  const conflict = look('If it finds nothing, run on this host', `check_vip_conflict -H ${quoteWord(host)}`)
+  return isNear ? [walk, elsewhere(conflict)] : [walk]
 }
