@@ -1,5 +1,4 @@
 import type { Rules } from '../../core/rule.ts'
-import { packetFilterRules } from '../packet-filter/rules.ts'
 import { alsoDirectorRules } from './also-director/rules.ts'
 import { arpRules } from './arp/rules.ts'
 import { expectedRules } from './expected/rules.ts'
@@ -7,6 +6,7 @@ import { remoteRules } from './from-outside/rules.ts'
 import { gatewayRules } from './gateway/rules.ts'
 import { interfaceRules } from './interfaces/rules.ts'
 import { loadRules } from './load/rules.ts'
+import { filterRules } from './packet-filter/rules.ts'
 import { pathRules } from './path/rules.ts'
 import { serviceRules } from './service/rules.ts'
 import { settingsRules } from './settings/rules.ts'
@@ -23,7 +23,7 @@ export const realServerRules = {
   ...pathRules,
   ...gatewayRules,
   ...alsoDirectorRules,
-  ...packetFilterRules,
+  ...filterRules,
   ...loadRules,
   ...expectedRules,
   ...settingsRules,

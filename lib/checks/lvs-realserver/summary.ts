@@ -1,12 +1,15 @@
+import { familyOf } from '../../core/address.ts'
 import { formatEndpoint } from '../../core/endpoint.ts'
 import { type Finding, group, state } from '../../core/finding.ts'
 import type { Metric } from '../../core/metric.ts'
-import { count, joinWords } from '../../core/text.ts'
+import type { Phrase } from '../../core/phrase.ts'
+import { joinPhrases, say, spell } from '../../core/phrase.ts'
+import { count, joinWords, withVerb } from '../../core/text.ts'
 import { describePacketFilter } from '../packet-filter/words.ts'
 import type { LocalFacts, Target } from './facts.ts'
 import type { Listening } from './service/listening.ts'
-import { describePlace, familyOf, isInUse, type Vip } from './vips/vip-state.ts'
-import { agree, namePorts } from './words.ts'
+import { describeLocation, groupByProblem, isInUse, locateVip, type Vip } from './vips/vip-state.ts'
+import { namePorts } from './words.ts'
 
 interface Judged {
   readonly facts: LocalFacts
@@ -51,13 +54,13 @@ export function summarize({ facts, targets, vips, ports, load, notes, problems }
     return group(words.join(', ') || 'this real server', problems, { metrics, details })
   }
   const words = [
-    ...describePlaces(vips),
+    ...describeLocations(vips),
     ...(ports.length > 0 ? [`${namePorts(ports.map(({ port }) => port))} open`] : []),
     ...describeQuiet(vips, facts),
     ...notes.words,
     ...shownLoad,
   ]
-  return state('OK', words.join(', '), { metrics, details })
+  return state('OK', joinPhrases(words, ', '), { metrics, details })
 }
 
 function countMetric(label: string, value: number | undefined): Metric {
@@ -72,14 +75,13 @@ function describeVip(vip: Vip, ports: readonly Listening[]): string {
       ({ port: { port, protocol }, isOpen }) =>
         `${formatEndpoint(vip.address, port)} ${protocol} ${isOpen ? 'open' : 'closed'}`,
     )
-  return [`${vip.address} (${methods}) is ${describePlace(vip)}`, ...own].join(', ')
+  return [`${vip.address} (${methods}) is ${spell(describeLocation(locateVip(vip)))}`, ...own].join(', ')
 }
 
 /** VIPs in the same place are named together. */
-function describePlaces(vips: readonly Vip[]): string[] {
-  return [...Map.groupBy(vips, describePlace)].map(
-    ([place, same]) =>
-      `${joinWords(same.map(({ address }) => address))} ${agree(same.length, 'is', 'are')} ${place}`,
+function describeLocations(vips: readonly Vip[]): Phrase[] {
+  return groupByProblem(vips.map(vip => ({ thing: vip.address, problem: locateVip(vip) }))).map(
+    ({ things, problem }) => say`${withVerb(things)} ${describeLocation(problem)}`,
   )
 }
 

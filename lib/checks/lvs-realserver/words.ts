@@ -1,41 +1,50 @@
+import type { Action } from '../../core/action.ts'
+import { fix } from '../../core/action.ts'
+import { familyOf } from '../../core/address.ts'
+import type { Phrase } from '../../core/phrase.ts'
+import { placeholder } from '../../core/phrase.ts'
 import { quoteWord } from '../../core/shell-word.ts'
-import { joinWords } from '../../core/text.ts'
+import { joinWords, plural } from '../../core/text.ts'
 import type { ServicePort } from './option-types.ts'
 
-/** Each port once: `port 80`, `ports 80 and 443`, `port 53/udp`. */
-export function namePorts(ports: readonly ServicePort[]): string {
+/** Each port once: `80`, `53/udp`. */
+export function listPorts(ports: readonly ServicePort[]): string[] {
   const names = ports.map(({ protocol, port }) =>
     protocol === 'TCP' ? String(port) : `${port}/${protocol.toLowerCase()}`,
   )
-  const unique = [...new Set(names)]
-  return `${agree(unique.length, 'port', 'ports')} ${joinWords(unique)}`
+  return [...new Set(names)]
+}
+
+/** `port 80`, `ports 80 and 443`. */
+export function namePorts(ports: readonly ServicePort[]): string {
+  const names = listPorts(ports)
+  return `${plural(names.length, 'port', 'ports')} ${joinWords(names)}`
 }
 
 /** `VIP 192.0.2.10`, `VIPs 192.0.2.10 and 192.0.2.11`. */
 export function nameVips(vips: readonly string[]): string {
-  return `${agree(vips.length, 'VIP', 'VIPs')} ${joinWords(vips)}`
-}
-
-/** The form of a word that fits the number. */
-export function agree(number: number, one: string, many: string): string {
-  return number === 1 ? one : many
+  return `${plural(vips.length, 'VIP', 'VIPs')} ${joinWords(vips)}`
 }
 
 /**
- * What the problem means for clients.
+ * The end of a sentence: what the problem means for clients.
  * @param checksPass whether health checks of the directors still succeed; undefined if that is unknown
  */
-export function describeEffect(effect: string, checksPass: boolean | undefined): string {
-  if (checksPass === undefined) return `clients ${effect}`
-  return checksPass
-    ? `clients ${effect}, but health checks pass`
-    : `clients ${effect} until the directors stop sending them here`
+export function forecast(effect: string, checksPass?: boolean): Phrase {
+  const checks = checksPass ? ', but health checks pass' : ' until the directors stop sending them here'
+  return placeholder('forecast', `: clients ${effect}${checksPass === undefined ? '' : checks}`)
 }
 
 /**
- * The hint to change settings of the kernel, `NAME=VALUE`.
+ * Changes settings of the kernel, each as `NAME=VALUE`.
  * @param first a command that must come before, with `&&`
  */
-export function setSysctls(assignments: readonly string[], first = ''): string {
-  return `Run this, and add the settings to /etc/sysctl.d: ${first}sysctl -w ${assignments.map(quoteWord).join(' ')}`
+export function setSysctls(assignments: readonly string[], first = ''): Action {
+  const command = `${first}sysctl -w ${assignments.map(quoteWord).join(' ')}`
+  return fix('Run this, and add the settings to /etc/sysctl.d', command)
+}
+
+/** The program for the routes to an address. */
+export function ipFor(address: string): string {
+  return familyOf(address) === 6 ? 'ip -6' : 'ip'
 }

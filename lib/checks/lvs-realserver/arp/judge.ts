@@ -1,5 +1,8 @@
-import { type Finding, state } from '../../../core/finding.ts'
+import { runCommand } from '../../../core/action.ts'
+import { familyOf } from '../../../core/address.ts'
+import type { Finding } from '../../../core/finding.ts'
 import { isInSubnet } from '../../../core/subnet.ts'
+import { plural } from '../../../core/text.ts'
 import {
   type ArpSettings,
   announcesArp,
@@ -10,9 +13,11 @@ import {
 } from '../../../parsers/host/arp-settings.ts'
 import { isLoopback } from '../../../parsers/host/interface.ts'
 import type { LocalFacts } from '../facts.ts'
+import { reportUnreadableSetting } from '../settings/judge.ts'
 import { moveToLoopback } from '../vips/judge.ts'
-import { familyOf, fullLength, groupByProblem, isInUse, type Vip } from '../vips/vip-state.ts'
-import { agree, nameVips, setSysctls } from '../words.ts'
+import { aboutVips, fullLength, groupByProblem, isInUse, type Vip } from '../vips/vip-state.ts'
+import { nameVips, setSysctls } from '../words.ts'
+import { report } from './rules.ts'
 
 interface ArpProblem {
   readonly name: string
@@ -33,13 +38,14 @@ export function judgeArp(vips: readonly Vip[], facts: LocalFacts): Finding[] {
     .flatMap(vip =>
       (facts.facing[vip.address] ?? []).flatMap(name => {
         const problem = findProblem(vip, name, settings, facts)
-        return problem === undefined ? [] : { address: vip.address, problem }
+        return problem === undefined ? [] : { thing: vip, problem }
       }),
     )
   const silent = settings.filter(each => each.interface !== 'lo' && effective(each.ignore) === 8)
   return [
-    ...groupByProblem(found).map(({ addresses, problem }) => report(addresses, problem, settings, facts)),
+    ...groupByProblem(found).map(({ things, problem }) => reportAnswers(things, problem, settings, facts)),
     ...silent.map(reportSilence),
+    ...(facts.arp?.ok === false ? [reportUnreadableSetting('the ARP settings are unknown', facts.arp)] : []),
   ]
 }
 
@@ -74,12 +80,15 @@ function findProblem(
   return answers || announces ? { name, prefix: here?.prefix, answers, announces } : undefined
 }
 
-function report(
-  vips: readonly string[],
+function reportAnswers(
+  found: readonly Vip[],
   { name, prefix, answers, announces }: ArpProblem,
   settings: readonly ArpSettings[],
   facts: LocalFacts,
 ): Finding {
+  const vips = found.map(({ address }) => address)
+  const about = aboutVips(found)
+  const values = { interface: name, answers, announces }
   const protocol = familyOf(vips[0] ?? '') === 6 ? 'NDP' : 'ARP'
   const does = answers
     ? `answers ${protocol} for ${nameVips(vips)}`
@@ -87,21 +96,25 @@ function report(
   const text = `${name} ${does}, so clients may bypass the director`
   const setting = settings.find(each => each.interface === name)
   if (prefix !== undefined || setting === undefined) {
-    const where = `the ${agree(vips.length, 'VIP is', 'VIPs are')} on ${name}, expected on lo`
+    const where = `the ${plural(vips.length, 'VIP is', 'VIPs are')} on ${name}, expected on lo`
     const moves = vips.slice(0, 3).map(vip => moveToLoopback(vip, prefix ?? fullLength(vip), name))
-    const hint = moves.join(' && ')
-    return state('CRITICAL', `${text}: ${where}`, { rule: 'arp-answers', hint })
+    const actions = [runCommand(moves.join(' && '))]
+    return report('arp-answers', `${text}: ${where}`, { about, values, actions })
   }
   const reasons = [
     ...(answers ? [`arp_ignore is ${describe(setting.ignore, name)}, expected 1`] : []),
     ...(announces ? [`arp_announce is ${describe(setting.announce, name)}, expected 2`] : []),
   ]
   const mistake = isSetForLoopback(settings, facts) ? ' (the values of lo have no effect)' : ''
-  const hint = setSysctls([
+  const action = setSysctls([
     ...(answers ? change(name, 'arp_ignore', 1, setting.ignore, [1, 2]) : []),
     ...(announces ? change(name, 'arp_announce', 2, setting.announce, [2]) : []),
   ])
-  return state('CRITICAL', `${text}: ${reasons.join(', ')}${mistake}`, { rule: 'arp-answers', hint })
+  return report('arp-answers', `${text}: ${reasons.join(', ')}${mistake}`, {
+    about,
+    values: { ...values, arpIgnore: effective(setting.ignore), arpAnnounce: effective(setting.announce) },
+    actions: [action],
+  })
 }
 
 /** `0 (all 0, eth0 0)`: the larger one counts. */
@@ -134,9 +147,9 @@ function change(
 
 function reportSilence({ interface: name, ignore }: ArpSettings): Finding {
   const text = `${name} does not answer ARP, not even for its own address: arp_ignore is ${describe(ignore, name)}, expected 1`
-  return state('WARNING', text, {
-    rule: 'arp-silent',
-    hint: setSysctls(change(name, 'arp_ignore', 1, ignore, [1, 2])),
+  return report('arp-silent', text, {
+    values: { interface: name, arpIgnore: effective(ignore) },
+    actions: [setSysctls(change(name, 'arp_ignore', 1, ignore, [1, 2]))],
   })
 }
 

@@ -1,4 +1,4 @@
-import { parseAddress } from '../../../core/address.ts'
+import { familyOf, parseAddress } from '../../../core/address.ts'
 import type { Service } from '../../../core/service.ts'
 import type { Method, Model, RealServer, VirtualServer } from '../../../parsers/keepalived/model.ts'
 import { servicesOf } from '../../../parsers/keepalived/services.ts'
@@ -99,7 +99,7 @@ export function listLikely(model: Model, own: ReadonlySet<string>, named: readon
   const here = new Set(all.flatMap(({ service, isHere, key }) => (isHere && service.family === 4 ? key : [])))
   const lost = all.filter(({ service, isHere, key }) => service.family === 6 && !isHere && here.has(key))
   const vips = lost.flatMap(({ service }) =>
-    service.kind === 'address' ? service.address : named.filter(each => each.includes(':')),
+    service.kind === 'address' ? service.address : named.filter(each => familyOf(each) === 6),
   )
   return [...new Set(vips)]
 }

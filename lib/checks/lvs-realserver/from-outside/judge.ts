@@ -1,16 +1,19 @@
+import { parseAddress } from '../../../core/address.ts'
 import { type Finding, group } from '../../../core/finding.ts'
-import { joinWords } from '../../../core/text.ts'
+import { joinPhrases } from '../../../core/phrase.ts'
+import { joinWords, plural } from '../../../core/text.ts'
 import { judgeTarget } from '../../vip-ping/judge/judge.ts'
 import { judgeHttp } from '../../vip-service/judge/http.ts'
 import { judgeTcp } from '../../vip-service/judge/tcp.ts'
 import type { RemoteFacts } from '../facts.ts'
 import type { RealServerOptions } from '../options.ts'
-import { agree } from '../words.ts'
 import { httpOptionsOf, pingOptionsOf, tcpOptionsOf } from './options.ts'
 
 /** The verdict on a real server as the monitoring host sees it. */
 export function judgeRemote(facts: RemoteFacts, options: RealServerOptions): Finding {
-  const about = { host: options.hostname }
+  const { hostname = '' } = options
+  const address = parseAddress(hostname)?.text
+  const about = { host: address ?? hostname, realServers: address === undefined ? undefined : [address] }
   const host = facts.ping && judgeTarget(facts.ping, pingOptionsOf(options), about)
   const ports = facts.ports.map(attempt => {
     const port = Number(attempt.endpoint.split(':').at(-1))
@@ -33,10 +36,10 @@ export function judgeRemote(facts: RemoteFacts, options: RealServerOptions): Fin
   const open = ports.filter(({ finding }) => finding.state === 'OK').map(({ port }) => String(port))
   const words = [
     ...(host?.state === 'OK' ? [host.text] : []),
-    ...(open.length === 0 ? [] : [`${agree(open.length, 'port', 'ports')} ${joinWords(open)} open`]),
+    ...(open.length === 0 ? [] : [`${plural(open.length, 'port', 'ports')} ${joinWords(open)} open`]),
     ...(page?.state === 'OK' ? [page.text] : []),
   ]
-  return group(words.join(', ') || `${options.hostname} does not answer`, all)
+  return group(joinPhrases(words, ', ') || `${hostname} does not answer`, all)
 }
 
 /** Several services have the same metrics: each gets its own labels. */

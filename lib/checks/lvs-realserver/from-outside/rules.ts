@@ -2,11 +2,37 @@ import type { Rules } from '../../../core/rule.ts'
 import { hostRules } from '../../vip-ping/rules.ts'
 import { serverRules } from '../../vip-service/rules.ts'
 
-/** From the monitoring host: the rules of check_vip_ping and check_vip_service for a single host. */
+const shared = { ...hostRules, ...serverRules } as const
+
+/** A real server that fails its health checks gets no clients. */
+const ofHost = { clients: 'nothing yet', shows: 'reach', breaks: ['host'] } as const
+const ofPackets = { shows: 'reach', breaks: [] } as const
+const ofPort = { clients: 'nothing yet', shows: 'program', breaks: ['program'] } as const
+const ofAnswer = { clients: 'nothing yet', shows: undefined, breaks: ['program'] } as const
+
+/** From the monitoring host: the rules of check_vip_ping and check_vip_service, with the links of a real server. */
 export const remoteRules = {
-  ...hostRules,
-  ...serverRules,
-  'own-network': { state: 'UNKNOWN', when: 'this host has no route to the real server' },
-  loss: { state: 'range', when: '40 % of the packets are lost (80 %: CRITICAL)' },
-  slow: { state: 'range', when: 'the average round trip time is 200 ms or more (500 ms: CRITICAL)' },
+  ...shared,
+  'no-reply': { ...shared['no-reply'], ...ofHost },
+  unreachable: { ...shared.unreachable, ...ofHost },
+  loss: { state: 'range', ...ofHost, when: '40 % of the packets are lost (80 %: CRITICAL)' },
+  slow: {
+    state: 'range',
+    ...ofPackets,
+    when: 'the average round trip time is 200 ms or more (500 ms: CRITICAL)',
+  },
+  duplicates: { ...shared.duplicates, ...ofPackets },
+  'no-answer': { ...shared['no-answer'], ...ofPort },
+  refused: { ...shared.refused, ...ofPort },
+  'broken-off': { ...shared['broken-off'], ...ofPort },
+  status: { ...shared.status, ...ofAnswer },
+  content: { ...shared.content, ...ofAnswer },
+  malformed: { ...shared.malformed, ...ofAnswer },
+  'certificate-untrusted': { ...shared['certificate-untrusted'], ...ofAnswer, breaks: [] },
+  'own-network': {
+    state: 'UNKNOWN',
+    breaks: ['reach'],
+    explains: ['cannot-ask'],
+    when: 'this host has no route to the real server',
+  },
 } as const satisfies Rules

@@ -1,10 +1,17 @@
-import { type Finding, reportUnknown, state } from '../../../core/finding.ts'
+import { fix, look, runCommand } from '../../../core/action.ts'
+import { familyOf } from '../../../core/address.ts'
+import type { About, Finding } from '../../../core/finding.ts'
+import type { Phrase } from '../../../core/phrase.ts'
+import { say, thisHost } from '../../../core/phrase.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { isInSubnet } from '../../../core/subnet.ts'
 import { joinWords } from '../../../core/text.ts'
 import type { DefaultRoute } from '../../../parsers/host/route.ts'
+import { aboutTargets } from '../about.ts'
 import type { LocalFacts, Target } from '../facts.ts'
-import { familyOf } from '../vips/vip-state.ts'
+import { reportUnreadableSetting } from '../settings/judge.ts'
+import { forecast, ipFor } from '../words.ts'
+import { report } from './rules.ts'
 
 /** The verdict on the way back: problems, or words for the first line, or a detail for -v. */
 export interface GatewayVerdict {
@@ -12,6 +19,8 @@ export interface GatewayVerdict {
   readonly words: readonly string[]
   readonly details: readonly string[]
 }
+
+const bypassed = forecast('drop answers that bypass it')
 
 /** Behind NAT, answers must return through the director: clients drop those from any other address. */
 export function judgeGateways(
@@ -25,17 +34,20 @@ export function judgeGateways(
     if (routes === undefined) return {}
     if (!routes.ok)
       return {
-        findings: [reportUnknown('settings-unreadable', routes, `the IPv${family} default route is unknown`)],
+        findings: [reportUnreadableSetting(`the IPv${family} default route is unknown`, routes)],
       }
     const own = rips.filter(rip => familyOf(rip) === family)
     const expected = gateways.filter(each => familyOf(each) === family && isReachable(each, own, facts))
+    const served = targets.filter(
+      ({ method, vip = '', rip = vip }) => method === 'NAT' && familyOf(rip) === family,
+    )
     // A routing rule may send the answers to the director, whatever the main table says.
     const ruled = facts.path?.ways.flatMap(({ isBehindNat, special, answer }) =>
       isBehindNat && special === undefined && answer.ok && expected.includes(answer.value.gateway ?? '')
         ? answer.value
         : [],
     )
-    return judgeRoute(family, ruled?.[0] ?? routes.value[0], expected)
+    return judgeRoute(family, ruled?.[0] ?? routes.value[0], expected, aboutTargets(served))
   })
   // If the default route is wrong, this is the problem.
   const isRight = verdicts.every(({ findings = [] }) => findings.length === 0)
@@ -60,7 +72,11 @@ function judgePinned(gateways: readonly string[], { path }: LocalFacts): Finding
   const { address, mac, device } = pinned
   const text = `a permanent neighbour entry binds the gateway ${address} to ${mac}: answers do not follow a failover`
   return [
-    state('WARNING', text, { rule: 'gateway', hint: `ip neigh del ${address} dev ${quoteWord(device)}` }),
+    report('gateway', text, {
+      clients: 'nothing yet',
+      values: { gateway: address, mac },
+      actions: [runCommand(`ip neigh del ${address} dev ${quoteWord(device)}`)],
+    }),
   ]
 }
 
@@ -75,13 +91,15 @@ function judgeDetours(gateways: readonly string[], rips: readonly string[], fact
     const { gateway, device = 'nowhere' } = answer.value
     if (gateway !== undefined && expected.includes(gateway)) return []
     const who = isKnown ? client : special === undefined ? 'clients' : `clients in the network of ${client}`
-    const text = `answers to ${who} leave through ${gateway ?? device}, expected the director at ${joinWords(expected)}: clients drop answers that bypass it`
-    const ip = served.includes(':') ? 'ip -6' : 'ip'
-    const hint =
+    const text = say`answers to ${who} leave through ${gateway ?? device}, expected the director at ${joinWords(expected)}${bypassed}`
+    const ip = ipFor(served)
+    const via = gateway === undefined ? '' : ` via ${gateway}`
+    const action =
       special === undefined
-        ? `Find the rule that leads there: ${ip} rule; ${ip} route get ${client} from ${served}`
-        : `Remove the route: ${ip} route del ${special}${gateway === undefined ? '' : ` via ${gateway}`} dev ${quoteWord(device)}`
-    return { place: gateway ?? device, finding: state('WARNING', text, { rule: 'gateway', hint }) }
+        ? look('Find the rule that leads there', `${ip} rule; ${ip} route get ${client} from ${served}`)
+        : fix('Remove the route', `${ip} route del ${special}${via} dev ${quoteWord(device)}`)
+    const values = { client, gateway, interface: device }
+    return { place: gateway ?? device, finding: report('gateway', text, { values, actions: [action] }) }
   })
   return [...new Map(found.toReversed().map(({ place, finding }) => [place, finding])).values()]
 }
@@ -99,16 +117,18 @@ function judgeRoute(
   family: 4 | 6,
   route: Omit<DefaultRoute, 'metric'> | undefined,
   expected: readonly string[],
+  about: About,
 ): Partial<GatewayVerdict> {
   const [first = 'DIRECTOR'] = expected
   const ip = family === 6 ? 'ip -6' : 'ip'
   const director = expected.length === 0 ? 'the director' : `the director at ${joinWords(expected)}`
-  const report = (text: string, hint: string) => ({
-    findings: [state('WARNING', text, { rule: 'gateway', hint })],
+  const values = { family, gateway: route?.gateway, interface: route?.device }
+  const reportRoute = (text: Phrase, command: string) => ({
+    findings: [report('gateway', text, { about, values, actions: [runCommand(command)] })],
   })
   if (route === undefined)
-    return report(
-      `this host has no IPv${family} default route, expected ${director}: its answers do not reach clients`,
+    return reportRoute(
+      say`${thisHost} has no IPv${family} default route, expected ${director}: its answers do not reach clients`,
       `${ip} route add default via ${first}`,
     )
   const { gateway, device } = route
@@ -121,8 +141,8 @@ function judgeRoute(
     }
   if (gateway !== undefined && expected.includes(gateway)) return { words: [`default route to ${gateway}`] }
   const through = gateway === undefined || device === undefined ? '' : ` (${device})`
-  return report(
-    `the default route leads to ${place}${through}, expected ${director}: clients drop answers that bypass it`,
+  return reportRoute(
+    say`the default route leads to ${place}${through}, expected ${director}${bypassed}`,
     `${ip} route replace default via ${first}`,
   )
 }

@@ -4,6 +4,8 @@ import type { Rules } from '../../../core/rule.ts'
 export const gatewayRules = {
   gateway: {
     state: 'WARNING',
+    clients: 'some fail',
+    breaks: ['gateway', 'reach'],
     when: 'NAT: the default route does not lead to the director, or does not follow a failover',
     reads: ['ip route', 'ip neighbour'],
   },

@@ -4,11 +4,13 @@ import type { Rules } from '../../../core/rule.ts'
 export const interfaceRules = {
   'link-down': {
     state: 'CRITICAL',
+    breaks: ['host'],
     when: 'the interface to the directors is down or has no link or no ARP, or lo is down',
     reads: ['ip address'],
   },
   'address-twice': {
     state: 'CRITICAL',
+    breaks: ['host'],
     when: 'another host has the IPv6 address of this real server too',
     reads: ['ip address'],
   },

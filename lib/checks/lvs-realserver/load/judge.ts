@@ -1,16 +1,21 @@
-import { type Finding, measure, reportUnknown, worstFirst } from '../../../core/finding.ts'
+import { look } from '../../../core/action.ts'
+import { type Finding, worstFirst } from '../../../core/finding.ts'
 import type { Metric } from '../../../core/metric.ts'
 import { formatNumber } from '../../../core/range.ts'
 import { count } from '../../../core/text.ts'
 import type { LocalFacts } from '../facts.ts'
 import type { RealServerOptions } from '../options.ts'
+import { report } from './rules.ts'
+
+/** Minutes. */
+const periods = [1, 5, 15]
 
 /** The load averages per core, with their thresholds. */
 export function loadMetrics(
   { load }: LocalFacts,
   { warning, critical }: Pick<RealServerOptions, 'warning' | 'critical'>,
 ): readonly Metric[] {
-  return [1, 5, 15].map((minutes, at) => ({
+  return periods.map((minutes, at) => ({
     label: `load${minutes}`,
     value: load.ok
       ? Math.round(((load.value.averages[at] ?? 0) / load.value.cores) * 1000) / 1000
@@ -26,14 +31,17 @@ export function loadMetrics(
 export function judgeLoad({ load }: LocalFacts, metrics: readonly Metric[]): Finding[] {
   if (!load.ok) {
     const hasThresholds = metrics.some(({ warning, critical }) => (warning ?? critical) !== undefined)
-    return hasThresholds ? [reportUnknown('load-unreadable', load, 'the load is unknown')] : []
+    return hasThresholds
+      ? [report('load-unreadable', `the load is unknown: ${load.text}`, { actions: load.hint })]
+      : []
   }
-  const hint = 'Find the busy processes: ps -eo pcpu,stat,comm --sort=-pcpu'
-  const found = metrics.map(metric => {
-    const minutes = metric.label.slice('load'.length)
+  const actions = [look('Find the busy processes', 'ps -eo pcpu,stat,comm --sort=-pcpu')]
+  const found = metrics.map((metric, at) => {
+    const minutes = periods[at]
     const text = `the load per core is ${formatNumber(metric.value ?? 0)} over ${minutes} min (${count(load.value.cores, 'core')})`
+    const values = { loadPerCore: metric.value, minutes, cores: load.value.cores }
     // The summary has the performance data.
-    return { ...measure(text, metric, { rule: 'load', hint }), metrics: [] }
+    return { ...report('load', text, { metric, values, actions }), metrics: [] }
   })
   return worstFirst(found)
     .filter(each => each.state !== 'OK')

@@ -1,12 +1,15 @@
-import { type Finding, reportUnknown, state } from '../../../core/finding.ts'
+import type { Finding } from '../../../core/finding.ts'
+import { say, thisHost } from '../../../core/phrase.ts'
 import { joinWords } from '../../../core/text.ts'
 import { judgeLimits } from '../../packet-filter/limits.ts'
 import { type Blockade, findBlockades } from '../../packet-filter/packet-to-follow.ts'
 import { describeRule, hintToPass, nameRule } from '../../packet-filter/words.ts'
+import { aboutTargets, impactOf } from '../about.ts'
 import { type LocalFacts, servedAddress, type Target } from '../facts.ts'
 import type { RealServerOptions } from '../options.ts'
-import { describeEffect, namePorts } from '../words.ts'
+import { forecast, namePorts } from '../words.ts'
 import { listJourneys, placeOf, type ServerJourney } from './packets-to-follow.ts'
+import { report } from './rules.ts'
 
 /** All packets of the service must pass. A filter that cannot be read matters only with --firewall. */
 export function judgePacketFilter(
@@ -18,7 +21,11 @@ export function judgePacketFilter(
   if (firewall === 'not asked') return []
   if (!firewall.ok)
     return options.firewall
-      ? [reportUnknown('firewall-unreadable', firewall, 'the packet filter rules are unknown')]
+      ? [
+          report('firewall-unreadable', `the packet filter rules are unknown: ${firewall.text}`, {
+            actions: firewall.hint,
+          }),
+        ]
       : []
   const journeys = listJourneys(targets, facts)
   const blockades = findBlockades(firewall.value.ruleset, journeys, subjectOf)
@@ -53,18 +60,21 @@ function describeBlockade(
   const [first] = clients.length === 0 ? journeys : clients
   if (first === undefined) return undefined
   const place = namePlace(clients.length === 0 ? journeys : clients)
-  const hint = hintToPass(stop, [first.packet, ...journeys.map(({ packet }) => packet)])
+  const actions = hintToPass(stop, [first.packet, ...journeys.map(({ packet }) => packet)])
+  const about = aboutTargets(journeys.map(({ target }) => target))
+  const values = { blocks: first.kind, filterRule: nameRule(stop) }
+  const rule = stop.isMissing ? 'firewall' : 'firewall-refuses'
   if (stop.how === 'redirected') {
     const to = placeOf(stop.to, first)
     const answer = to && facts.redirects?.[to.name]
     if (to === undefined || answer === undefined || answer === 'answers') return undefined
     const problem = answer === 'refuses' ? 'refuses connections' : 'does not answer'
     const text = `the packet filter sends ${place} to ${to.name}, which ${problem} (${nameRule(stop)})`
-    return state('CRITICAL', text, { rule: 'firewall-refuses', hint })
+    return report('firewall-refuses', text, { about, values: { ...values, sendsTo: to.name }, actions })
   }
   if (first.kind === 'discovery') {
-    const text = `the packet filter blocks neighbour discovery${describeRule(stop)}: the directors cannot find this host by IPv6`
-    return state('CRITICAL', text, { rule: stop.isMissing ? 'firewall' : 'firewall-refuses', hint })
+    const text = say`the packet filter blocks neighbour discovery${describeRule(stop)}: the directors cannot find ${thisHost} by IPv6`
+    return report(rule, text, { about, clients: 'nothing yet', values, actions })
   }
   const what = {
     request: '',
@@ -75,14 +85,19 @@ function describeBlockade(
   const director = clients.length === 0 ? first.packet.source : undefined
   const subject = director === undefined ? `${what}${place}` : `the director ${director}`
   const problem = `the packet filter blocks ${subject}${describeRule(stop)}`
-  const rule = stop.isMissing ? 'firewall' : 'firewall-refuses'
-  return state('CRITICAL', `${problem}: ${describeLoss(clients, journeys)}`, { rule, hint })
-}
-
-function describeLoss(clients: readonly ServerJourney[], all: readonly ServerJourney[]): string {
-  if (clients.length === 0) return 'health checks fail, so clients are sent to other real servers'
   const hasOwnChecks = clients.some(
     ({ target }) => target.rip !== undefined && target.rip !== servedAddress(target),
   )
-  return describeEffect('do not reach the service', hasOwnChecks ? all.length === clients.length : undefined)
+  const checksPass =
+    clients.length === 0 ? false : hasOwnChecks ? journeys.length === clients.length : undefined
+  const effect =
+    clients.length === 0
+      ? ': health checks fail, so clients are sent to other real servers'
+      : forecast('do not reach the service', checksPass)
+  return report(rule, say`${problem}${effect}`, {
+    about,
+    clients: impactOf(checksPass),
+    values: { ...values, checksPass },
+    actions,
+  })
 }

@@ -1,4 +1,4 @@
-import { parseAddress } from '../../../core/address.ts'
+import { familyOf, parseAddress } from '../../../core/address.ts'
 import { formatEndpoint } from '../../../core/endpoint.ts'
 import { networkOf } from '../../../core/subnet.ts'
 import { contains, spanOf } from '../../../parsers/firewall/span.ts'
@@ -86,7 +86,7 @@ export function listJourneys(
       }
       // With NAT, they meet the same rules as clients.
       if (rip !== address) journeys.push({ ...into, kind: 'health check', packet: check })
-      for (const source of directors.filter(each => each.includes(':') === rip.includes(':')))
+      for (const source of directors.filter(each => familyOf(each) === familyOf(rip)))
         journeys.push({ ...into, kind: 'health check', packet: { ...check, source } })
     }
     return journeys

@@ -1,50 +1,96 @@
-import { type Finding, state } from '../../../core/finding.ts'
-import { count, joinWords } from '../../../core/text.ts'
+import { fix, look } from '../../../core/action.ts'
+import { familyOf } from '../../../core/address.ts'
+import type { Finding } from '../../../core/finding.ts'
+import { say, thisHost } from '../../../core/phrase.ts'
+import { count, joinWords, plural } from '../../../core/text.ts'
+import { isWildcard } from '../../../parsers/host/socket.ts'
+import { aboutTargets, impactOf } from '../about.ts'
+import type { LocalFacts, Target } from '../facts.ts'
 import { type SocketFacts, servedAddress, waitingSeconds } from '../facts.ts'
 import type { PathFacts } from '../path/facts.ts'
 import { groupByProblem } from '../vips/vip-state.ts'
-import { agree, describeEffect, namePorts } from '../words.ts'
+import { forecast, listPorts, namePorts, setSysctls } from '../words.ts'
 import type { Listening } from './listening.ts'
+import { report } from './rules.ts'
 
 /** Closed ports at addresses that this host has: it refuses the clients. */
 export function judgeClosedPorts(ports: readonly Listening[]): Finding[] {
   const closed = ports.filter(({ isOpen }) => !isOpen)
   const byPlace = Map.groupBy(closed, ({ target, openOn }) => JSON.stringify([servedAddress(target), openOn]))
   const found = [...byPlace.values()].flatMap(same =>
-    same.slice(0, 1).map(({ target, openOn }) => {
+    same.slice(0, 1).map(({ openOn }) => {
       const checksPass = same.some(each => each.checksPass)
-      return {
-        address: servedAddress(target) ?? '',
-        problem: { ports: namePorts(same.map(({ port }) => port)), openOn, checksPass },
-      }
+      return { thing: same, problem: { ports: listPorts(same.map(({ port }) => port)), openOn, checksPass } }
     }),
   )
-  return groupByProblem(found).map(({ addresses, problem }) => {
-    const place = joinWords(addresses)
-    const effect = describeEffect('are refused', problem.checksPass)
-    if (problem.openOn.length === 0) {
-      const text = `nothing listens on ${problem.ports}${place === '' ? '' : ` of ${place}`}: ${effect}`
-      const hint = 'Start the service. Check whether it has failed: systemctl --failed'
-      return state('CRITICAL', text, { rule: 'service-down', hint })
-    }
-    const expected = place === '' ? 'an address that the directors reach' : place
-    const text = `the service listens on ${problem.ports} of ${joinWords(problem.openOn)}, expected ${expected}: ${effect}`
-    const hint = 'Configure the service to listen on all addresses, then restart it'
-    return state('CRITICAL', text, { rule: 'service-not-on-vip', hint })
+  return groupByProblem(found).map(({ things, problem: { ports, openOn, checksPass } }) => {
+    const targets = things.flat().map(({ target }) => target)
+    const place = joinWords([...new Set(targets.flatMap(target => servedAddress(target) ?? []))])
+    const names = namePorts(things.flat().map(({ port }) => port))
+    const effect = forecast('are refused', checksPass)
+    const facts = { about: aboutTargets(targets), clients: impactOf(checksPass) }
+    const values = { ports: ports.join(' '), checksPass }
+    if (openOn.length === 0)
+      return report('service-down', say`nothing listens on ${names}${place && ` of ${place}`}${effect}`, {
+        ...facts,
+        values,
+        actions: [fix('Start the service'), look('Check whether it has failed', 'systemctl --failed')],
+      })
+    const open = openOn.map(address =>
+      isWildcard({ address }) ? `all IPv${familyOf(address)} addresses` : address,
+    )
+    const expected = place || 'an address that the directors reach'
+    const text = say`the service listens on ${names} of ${joinWords(open)}, expected ${expected}${effect}`
+    return report('service-not-on-vip', text, {
+      ...facts,
+      values: { ...values, listensOn: openOn.join(' ') },
+      actions: [fix('Configure the service to listen on all addresses, then restart it')],
+    })
   })
 }
 
 /** The kernel accepts connections for a service that hangs, so a TCP_CHECK of the directors passes. */
-export function judgeQueues({ sockets }: SocketFacts, rises: PathFacts['rises'] = {}): Finding[] {
+export function judgeQueues(
+  targets: readonly Target[],
+  { sockets }: SocketFacts,
+  rises: PathFacts['rises'] = {},
+): Finding[] {
   const full = sockets.filter(({ waiting }) => waiting !== undefined)
   if (full.length === 0) return []
   const number = full.reduce((sum, { waiting = 0 }) => sum + waiting, 0)
-  const waiting = `${count(number, 'connection')} ${agree(number, 'has', 'have')} been waiting`
-  const refused = rises.ListenOverflows ?? 0
+  const waiting = `${count(number, 'connection')} ${plural(number, 'has', 'have')} been waiting`
+  const dropped = rises.ListenOverflows ?? 0
   // When the queue is full, the kernel ignores new connections.
-  const effect = refused > 0 ? `and the kernel dropped ${refused} more` : 'but a TCP_CHECK passes'
+  const effect = dropped > 0 ? `and the kernel dropped ${dropped} more` : 'but a TCP_CHECK passes'
   const text = `${waiting} on ${namePorts(full)} for ${waitingSeconds} s: the service hangs or is overloaded, ${effect}`
   const filter = [...new Set(full.map(({ port }) => `sport = :${port}`))].join(' or ')
-  const hint = `Find the process: sudo ss -lntp '${filter}'. Check whether it is stopped (T) or waits for a disk (D): ps -o pid,stat,wchan,cmd -p PID`
-  return [state('WARNING', text, { rule: 'not-accepted', hint })]
+  const isHung = ({ service }: Target) =>
+    full.some(({ protocol, port }) => protocol === service?.protocol && port === service.port)
+  return [
+    report('not-accepted', text, {
+      about: aboutTargets(targets.filter(isHung)),
+      clients: dropped > 0 ? 'some fail' : undefined,
+      values: { ports: listPorts(full).join(' '), waiting: number, dropped },
+      actions: [
+        look('Find the process', `sudo ss -lntp '${filter}'`),
+        look('Check whether it is stopped (T) or waits for a disk (D)', 'ps -o pid,stat,wchan,cmd -p PID'),
+      ],
+    }),
+  ]
+}
+
+/** The kernel counts these drops only without SYN cookies. */
+export function judgeBacklog(rises: PathFacts['rises']): Finding[] {
+  const dropped = rises?.TCPReqQFullDrop ?? 0
+  if (dropped === 0) return []
+  const text = say`half-open connections fill the backlog of a port, and SYN cookies are off: ${thisHost} dropped ${count(dropped, 'new connection')} just now`
+  const actions = [setSysctls(['net.ipv4.tcp_syncookies=1'])]
+  return [report('not-accepted', text, { clients: 'some fail', values: { dropped }, actions })]
+}
+
+export function judgeUnreadableSockets({ sockets }: LocalFacts): Finding[] {
+  if (sockets?.ok !== false) return []
+  return [
+    report('sockets-unreadable', `the open ports are unknown: ${sockets.text}`, { actions: sockets.hint }),
+  ]
 }

@@ -40,6 +40,6 @@ function findPort(target: Target, port: ServicePort, facts: SocketFacts): Listen
   const isLikeVip = (each: Socket) => !isWildcard(each) || address === undefined || isOpen
   const checksPass =
     rip === undefined ? outward.some(each => each.address !== address && isLikeVip(each)) : isOpenAt(rip)
-  const openOn = sockets.map(each => (isWildcard(each) ? `all IPv${each.family} addresses` : each.address))
+  const openOn = sockets.map(each => each.address)
   return { target, port, isOpen, checksPass, openOn: [...new Set(openOn)] }
 }

@@ -4,16 +4,21 @@ import type { Rules } from '../../../core/rule.ts'
 export const serviceRules = {
   'service-down': {
     state: 'CRITICAL',
+    breaks: ['program'],
     when: 'nothing listens on a port of the service',
     reads: ['sockets'],
   },
   'not-accepted': {
     state: 'WARNING',
+    clients: 'slow',
+    breaks: ['program'],
     when: 'connections to the service wait for two seconds or longer because it hangs or is overloaded, or half-open ones fill its backlog',
     reads: ['sockets'],
   },
   'service-not-on-vip': {
     state: 'CRITICAL',
+    clients: 'some fail',
+    breaks: ['program'],
     when: 'the service listens on other addresses, but not on the VIP (NAT: not on the address of the real server)',
     reads: ['sockets'],
   },

@@ -1,11 +1,17 @@
-import { type Finding, reportUnknown, state } from '../../../core/finding.ts'
+import { runCommand } from '../../../core/action.ts'
+import { familyOf } from '../../../core/address.ts'
+import type { About, Finding } from '../../../core/finding.ts'
+import { say, thisHost } from '../../../core/phrase.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { joinWords } from '../../../core/text.ts'
 import { effective, sysctlName } from '../../../parsers/host/arp-settings.ts'
 import type { Interface } from '../../../parsers/host/interface.ts'
+import { aboutTargets } from '../about.ts'
 import type { LocalFacts, Target } from '../facts.ts'
-import { familyOf } from '../vips/vip-state.ts'
+import { report as reportPath } from '../path/rules.ts'
+import { reportUnreadableSetting } from '../settings/judge.ts'
 import { setSysctls } from '../words.ts'
+import { report } from './rules.ts'
 
 /** The interface that unpacks packets of one family from packets of another, as the kernel makes it for all peers. */
 interface Tunnel {
@@ -24,19 +30,28 @@ function tunnelFor(inner: 4 | 6, outer: 4 | 6): Tunnel {
 
 /** TUN needs an interface that unpacks, and no setting that drops the unpacked packets. */
 export function judgeTunnels(targets: readonly Target[], facts: LocalFacts): Finding[] {
-  const tunnelled = targets.flatMap(({ method, vip, rip }) => {
+  const tunnelled = targets.flatMap(target => {
+    const { method, vip, rip } = target
     if (method !== 'TUN' || vip === undefined) return []
     const inner = familyOf(vip)
-    return { vip, inner, tunnel: tunnelFor(inner, familyOf(rip ?? vip)) }
+    return { target, vip, inner, tunnel: tunnelFor(inner, familyOf(rip ?? vip)) }
   })
   const groups = Map.groupBy(tunnelled, ({ inner, tunnel }) => `${tunnel.kind} ${inner}`)
   return [...groups.values()].flatMap(same => {
     const vips = [...new Set(same.map(({ vip }) => vip))]
-    return same.slice(0, 1).flatMap(({ tunnel }) => judgeTunnel(tunnel, vips, facts))
+    const about = aboutTargets(same.map(({ target }) => target))
+    return same.slice(0, 1).flatMap(({ tunnel }) => judgeTunnel(tunnel, { vips, about }, facts))
   })
 }
 
-function judgeTunnel(tunnel: Tunnel, vips: readonly string[], facts: LocalFacts): Finding[] {
+/** The VIPs that one tunnel serves. */
+interface Tunnelled {
+  readonly vips: readonly string[]
+  readonly about: About
+}
+
+function judgeTunnel(tunnel: Tunnel, tunnelled: Tunnelled, facts: LocalFacts): Finding[] {
+  const { vips, about } = tunnelled
   if (!facts.interfaces.ok) return []
   // A director may also use GRE, or UDP packets that end in the same interface.
   const kinds: readonly (string | undefined)[] = [tunnel.kind, 'gre', 'ip6gre']
@@ -46,21 +61,24 @@ function judgeTunnel(tunnel: Tunnel, vips: readonly string[], facts: LocalFacts)
     const [down] = all
     const name = down?.name ?? tunnel.name
     const problem = down === undefined ? `the ${tunnel.kind} interface ${name} is missing` : `${name} is down`
-    const text = `${problem}: this host drops all packets for ${joinWords(vips)}`
-    const hint = `${down === undefined ? `modprobe ${tunnel.module} && ` : ''}ip link set ${quoteWord(name)} up`
-    return [state('CRITICAL', text, { rule: 'tunnel-down', hint })]
+    const command = `${down === undefined ? `modprobe ${tunnel.module} && ` : ''}ip link set ${quoteWord(name)} up`
+    const text = say`${problem}: ${thisHost} drops all packets for ${joinWords(vips)}`
+    const values = { interface: name, status: down === undefined ? 'missing' : 'down' }
+    return [report('tunnel-down', text, { about, values, actions: [runCommand(command)] })]
   }
   const family = familyOf(vips[0] ?? '')
   if (up.every(({ carries = family }) => carries !== family)) {
-    const text = `the mode of ${up[0]?.name} does not allow IPv${family}: this host drops all tunnel packets for ${joinWords(vips)}`
+    const name = up[0]?.name ?? tunnel.name
+    const text = say`the mode of ${name} does not allow IPv${family}: ${thisHost} drops all tunnel packets for ${joinWords(vips)}`
+    const actions = [runCommand(`ip -6 tunnel change ${quoteWord(name)} mode any`)]
     return [
-      state('CRITICAL', text, {
-        rule: 'tunnel-down',
-        hint: `ip -6 tunnel change ${quoteWord(up[0]?.name)} mode any`,
-      }),
+      report('tunnel-down', text, { about, values: { interface: name, status: 'wrong mode' }, actions }),
     ]
   }
-  return up.flatMap(each => [...judgeRpFilter(each, vips, facts), ...judgeMtu(each, tunnel, vips, facts)])
+  return up.flatMap(each => [
+    ...judgeRpFilter(each, tunnelled, facts),
+    ...judgeMtu(each, tunnel, tunnelled, facts),
+  ])
 }
 
 /**
@@ -69,27 +87,27 @@ function judgeTunnel(tunnel: Tunnel, vips: readonly string[], facts: LocalFacts)
  */
 function judgeRpFilter(
   { name, addresses }: Interface,
-  vips: readonly string[],
+  { vips, about }: Tunnelled,
   facts: LocalFacts,
 ): Finding[] {
   const setting = facts.rpFilter?.[name]
   // IPv6 has no rp_filter.
   if (setting === undefined || familyOf(vips[0] ?? '') === 6) return []
-  if (!setting.ok) return [reportUnknown('settings-unreadable', setting, `rp_filter of ${name} is unknown`)]
+  if (!setting.ok) return [reportUnreadableSetting(`rp_filter of ${name} is unknown`, setting)]
   const value = effective(setting.value)
   const hasAddress = addresses.some(({ family }) => family === 4)
   if (value === 0 || (value !== 1 && hasAddress)) return []
   const expected = hasAddress ? '0 or 2' : `0, or 2 and an address on ${name}`
   const text = `${name} drops packets for ${joinWords(vips)}: rp_filter is ${value} (all ${setting.value.all}, ${name} ${setting.value.own}), expected ${expected}`
   const first = hasAddress ? '' : `ip address add ${vips[0]}/32 dev ${quoteWord(name)} && `
-  const hint = setSysctls([`${sysctlName(4, name, 'rp_filter')}=2`], first)
-  return [state('CRITICAL', text, { rule: 'rp-filter', hint })]
+  const actions = [setSysctls([`${sysctlName(4, name, 'rp_filter')}=2`], first)]
+  return [reportPath('rp-filter', text, { about, values: { interface: name, rpFilter: value }, actions })]
 }
 
 function judgeMtu(
   { name, mtu }: Interface,
   { header }: Tunnel,
-  vips: readonly string[],
+  { vips, about }: Tunnelled,
   { facing, interfaces, path }: LocalFacts,
 ): Finding[] {
   const names = vips.flatMap(vip => facing[vip] ?? [])
@@ -102,7 +120,8 @@ function judgeMtu(
   if (narrowest === undefined || isNarrow || mtu <= narrowest.mtu - header) return []
   const expected = narrowest.mtu - header
   const text = `${name} has an MTU of ${mtu}, expected at most ${expected}: ${narrowest.name} has ${narrowest.mtu}, and the tunnel header needs ${header} bytes`
-  return [state('WARNING', text, { rule: 'mtu', hint: `ip link set ${quoteWord(name)} mtu ${expected}` })]
+  const actions = [runCommand(`ip link set ${quoteWord(name)} mtu ${expected}`)]
+  return [report('mtu', text, { about, values: { interface: name, mtu, expected }, actions })]
 }
 
 /** This host cannot see whether packets from clients become too large for the tunnel. */

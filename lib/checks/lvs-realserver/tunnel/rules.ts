@@ -4,6 +4,8 @@ import type { Rules } from '../../../core/rule.ts'
 export const tunnelRules = {
   'tunnel-down': {
     state: 'CRITICAL',
+    clients: 'some fail',
+    breaks: ['tunnel'],
     when: 'TUN: the tunnel interface is missing or down, or has the wrong mode',
     reads: ['ip address'],
   },

@@ -1,12 +1,25 @@
-import { type Finding, state } from '../../../core/finding.ts'
+import { fix, runCommand } from '../../../core/action.ts'
+import type { Finding } from '../../../core/finding.ts'
+import { placeholder, say, thisHost } from '../../../core/phrase.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { isInSubnet, networkOf } from '../../../core/subnet.ts'
+import { plural } from '../../../core/text.ts'
 import { isLoopback, isRunning } from '../../../parsers/host/interface.ts'
+import { impactOf } from '../about.ts'
 import { isTunnel } from '../interfaces/director-links.ts'
 import type { Way } from '../path/facts.ts'
 import type { Listening } from '../service/listening.ts'
-import { agree, describeEffect, namePorts, nameVips } from '../words.ts'
-import { belongsHere, describePlace, fullLength, groupByProblem, type Vip } from './vip-state.ts'
+import { forecast, namePorts, nameVips } from '../words.ts'
+import { report } from './rules.ts'
+import {
+  aboutVips,
+  belongsHere,
+  describeLocation,
+  fullLength,
+  groupByProblem,
+  locateVip,
+  type Vip,
+} from './vip-state.ts'
 
 /**
  * Without its VIP the host drops what the directors send. If the service is stopped too, they send nothing any more: this
@@ -26,21 +39,30 @@ export function judgeMissingVips(
     const active = own.filter(({ isOpen, checksPass }) => isOpen || checksPass)
     const closed = active.length === 0 ? own.map(({ port }) => port) : []
     const checksPass = active.length === 0 ? undefined : active.some(each => each.checksPass)
-    return { address: vip.address, problem: { place: describePlace(vip), closed, checksPass } }
+    return { thing: vip, problem: { location: locateVip(vip), closed, checksPass } }
   })
-  return groupByProblem(found).map(({ addresses, problem: { place, closed, checksPass } }) => {
-    const where = `${nameVips(addresses)} ${agree(addresses.length, 'is', 'are')} ${place}`
+  return groupByProblem(found).map(({ things, problem: { location, closed, checksPass } }) => {
+    const addresses = things.map(({ address }) => address)
+    const where = say`${nameVips(addresses)} ${plural(addresses.length, 'is', 'are')} ${describeLocation(location)}`
+    const about = aboutVips(things)
+    const values = { status: location.status, interface: location.interfaces[0] }
     const needsQuiet = quietArp !== '' && addresses.some(address => fullLength(address) === 32)
-    const activating = missing.filter(({ address }) => addresses.includes(address)).map(activateVip)
+    const activating = things.map(activateVip)
     const command = [...new Set([...(needsQuiet ? [quietArp] : []), ...activating.slice(0, 5)])].join(' && ')
     if (closed.length > 0) {
-      const text = `this real server is drained: nothing listens on ${namePorts(closed)}, and ${where}`
-      const hint = `Use --state drained=ok if this is planned. Otherwise run this, then start the service: ${command}`
-      return state('WARNING', text, { rule: 'drained', hint })
+      const text = say`${placeholder('host', 'this real server')} is drained: nothing listens on ${namePorts(closed)}, and ${where}`
+      const actions = [
+        fix('Use --state drained=ok if this is planned'),
+        fix('Otherwise run this, then start the service', command),
+      ]
+      return report('drained', text, { about, values, actions })
     }
-    const hint = `Restore the VIP, or stop the service if you are removing this real server: ${command}`
-    const text = `${where}: ${describeEffect('get no answer', checksPass)}`
-    return state('CRITICAL', text, { rule: 'vip-not-bound', hint })
+    return report('vip-not-bound', say`${where}${forecast('get no answer', checksPass)}`, {
+      about,
+      clients: impactOf(checksPass),
+      values: { ...values, checksPass },
+      actions: [fix('Restore the VIP, or stop the service if you are removing this real server', command)],
+    })
   })
 }
 
@@ -81,12 +103,16 @@ export function judgeNetmasks(vips: readonly Vip[], ways: readonly Way[] = []): 
         ({ client, answer }) => answer.ok && answer.value.type === 'local' && isInSubnet(client, vip, prefix),
       )
       const shown = lost === undefined ? '' : ` such as ${lost.client}`
-      const text = `VIP ${vip} has the prefix length ${prefix} on ${name}, expected ${full}: this host cannot reach other hosts in ${network}${shown}`
+      const text = say`VIP ${vip} has the prefix length ${prefix} on ${name}, expected ${full}: ${thisHost} cannot reach other hosts in ${network}${shown}`
       const steps = [`add ${vip}/${full}`, `del ${vip}/${prefix}`]
       // An interface has an IPv6 address only once, whatever its prefix: the old one must go first.
       if (full === 128) steps.reverse()
-      const hint = steps.map(step => `ip address ${step} dev ${quoteWord(name)}`).join(' && ')
-      return state(lost === undefined ? 'WARNING' : 'CRITICAL', text, { rule: 'vip-netmask', hint })
+      // It concerns all services: this host may lose their clients, and the directors.
+      return report('vip-netmask', text, {
+        ...(lost && { case: 'if answers get lost', clients: 'some fail' }),
+        values: { vip, prefix, interface: name, client: lost?.client },
+        actions: [runCommand(steps.map(step => `ip address ${step} dev ${quoteWord(name)}`).join(' && '))],
+      })
     })
   })
 }

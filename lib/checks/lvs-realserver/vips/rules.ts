@@ -4,16 +4,22 @@ import type { Rules } from '../../../core/rule.ts'
 export const vipRules = {
   'vip-not-bound': {
     state: 'CRITICAL',
+    clients: 'some fail',
+    breaks: ['delivery'],
     when: 'DR, TUN: the VIP is missing from this host, but the service runs or its port is unknown',
     reads: ['ip address', 'ip route', 'sockets'],
   },
   drained: {
     state: 'WARNING',
+    breaks: ['program'],
+    explains: ['service-down'],
     when: 'DR, TUN: the service is stopped and the VIP is missing, as after a planned removal',
     reads: ['ip address', 'ip route', 'sockets'],
   },
   'vip-netmask': {
     state: 'WARNING',
+    cases: { 'if answers get lost': 'CRITICAL' },
+    breaks: ['host'],
     when: 'the VIP on lo has a prefix length below 32 (IPv6: 128); CRITICAL if this host therefore cannot answer clients or directors',
     reads: ['ip address', 'ip route get', 'clients'],
   },

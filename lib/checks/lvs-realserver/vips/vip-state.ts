@@ -1,7 +1,11 @@
-import { parseAddress } from '../../../core/address.ts'
+import { familyOf } from '../../../core/address.ts'
+import type { About } from '../../../core/finding.ts'
+import type { Phrase } from '../../../core/phrase.ts'
+import { say, thisHost } from '../../../core/phrase.ts'
 import { joinWords } from '../../../core/text.ts'
 import { type Holding, holdingsOf, isRunning } from '../../../parsers/host/interface.ts'
 import { type LocalRoute, localRouteOf } from '../../../parsers/host/local-route.ts'
+import { aboutTargets } from '../about.ts'
 import type { LocalFacts, Target } from '../facts.ts'
 
 /** A VIP of the expected services, and its state on this host. */
@@ -12,10 +16,6 @@ export interface Vip {
   readonly holdings: readonly Holding[]
   /** The route by which the kernel accepts packets for it; `missing`: it does not accept them. */
   readonly route: LocalRoute | 'missing' | 'unknown'
-}
-
-export function familyOf(address: string): 4 | 6 {
-  return parseAddress(address)?.family ?? 4
 }
 
 /** The prefix length of a single address. */
@@ -48,31 +48,56 @@ export function belongsHere({ targets }: Pick<Vip, 'targets'>): boolean {
   return targets.some(({ method }) => method !== 'NAT')
 }
 
-/** Where a VIP is, or why it is not in use there: `on lo`, `missing from this host`. */
-export function describePlace({ holdings, route }: Vip): string {
-  const names = joinWords([...new Set(holdings.map(each => each.interface.name))])
-  if (route === 'unknown') return `on ${names || 'no interface'}, but the local routes are unknown`
-  if (names === '')
-    return route === 'missing'
-      ? 'missing from this host'
-      : `covered by the local route ${route.address}/${route.prefix}`
-  if (route !== 'missing') return `on ${names}`
-  const reason = holdings.some(({ address }) => address.dadFailed)
-    ? 'another host has it too (dadfailed)'
-    : holdings.some(each => each.address.tentative && isRunning(each.interface))
-      ? 'duplicate address detection has not finished (tentative)'
-      : holdings.some(each => isRunning(each.interface))
-        ? 'its local route is missing'
-        : `${names} is down`
+/** Where a VIP is, or why it is not in use there. VIPs with the same location are named together. */
+export interface VipLocation {
+  readonly status: 'in use' | 'missing' | 'unknown' | 'dadfailed' | 'tentative' | 'no local route' | 'down'
+  readonly interfaces: readonly string[]
+  /** The local route that covers a VIP which no interface has. */
+  readonly network?: string
+}
+
+export function locateVip({ holdings, route }: Vip): VipLocation {
+  const interfaces = [...new Set(holdings.map(each => each.interface.name))]
+  if (route === 'unknown') return { status: route, interfaces }
+  if (route !== 'missing') {
+    const network = holdings.length === 0 ? `${route.address}/${route.prefix}` : undefined
+    return { status: 'in use', interfaces, network }
+  }
+  if (holdings.length === 0) return { status: 'missing', interfaces }
+  if (holdings.some(({ address }) => address.dadFailed)) return { status: 'dadfailed', interfaces }
+  const running = holdings.filter(each => isRunning(each.interface))
+  if (running.some(({ address }) => address.tentative)) return { status: 'tentative', interfaces }
+  return { status: running.length > 0 ? 'no local route' : 'down', interfaces }
+}
+
+/** `on lo`, `missing from this host`. */
+export function describeLocation({ status, interfaces, network }: VipLocation): Phrase {
+  const names = joinWords(interfaces)
+  if (status === 'unknown') return `on ${names || 'no interface'}, but the local routes are unknown`
+  if (status === 'missing') return say`missing from ${thisHost}`
+  if (status === 'in use')
+    return network === undefined ? `on ${names}` : `covered by the local route ${network}`
+  const reason = {
+    dadfailed: 'another host has it too (dadfailed)',
+    tentative: 'duplicate address detection has not finished (tentative)',
+    'no local route': 'its local route is missing',
+    down: `${names} is down`,
+  }[status]
   return `on ${names} but not in use, because ${reason}`
 }
 
-/** Groups addresses with the same problem: it is reported once, with all of them. */
-export function groupByProblem<T>(
-  found: readonly { readonly address: string; readonly problem: T }[],
-): { readonly addresses: readonly string[]; readonly problem: T }[] {
-  return [...Map.groupBy(found, ({ problem }) => JSON.stringify(problem)).values()].flatMap(same => {
-    const addresses = [...new Set(same.map(({ address }) => address))]
-    return same.slice(0, 1).map(({ problem }) => ({ addresses, problem }))
-  })
+/** Groups things with the same problem: it is reported once, with all of them. */
+export function groupByProblem<Thing, T>(
+  found: readonly { readonly thing: Thing; readonly problem: T }[],
+): { readonly things: readonly Thing[]; readonly problem: T }[] {
+  return [...Map.groupBy(found, ({ problem }) => JSON.stringify(problem)).values()].flatMap(same =>
+    same
+      .slice(0, 1)
+      .map(({ problem }) => ({ things: [...new Set(same.map(({ thing }) => thing))], problem })),
+  )
+}
+
+/** Behind NAT, packets for a VIP never reach this host. */
+export function aboutVips(vips: readonly Vip[]): About {
+  return aboutTargets(vips.flatMap(({ targets }) => targets.filter(({ method }) => method !== 'NAT')))
 }

@@ -1,3 +1,4 @@
+import { familyOf } from '../../../../core/address.ts'
 import { isInSubnet } from '../../../../core/subnet.ts'
 import type { Ruleset } from '../../../../parsers/firewall/ruleset.ts'
 import type { Interface } from '../../../../parsers/host/interface.ts'
@@ -22,7 +23,9 @@ export async function findBannedDirectors(
   probes: Probes,
   deadline: Deadline,
 ): Promise<string[]> {
-  const target = targets.find(({ method, vip }) => method !== 'NAT' && vip?.includes(':') === false)
+  const target = targets.find(
+    ({ method, vip }) => method !== 'NAT' && vip !== undefined && familyOf(vip) === 4,
+  )
   const vip = target?.vip ?? ''
   const link = interfaces.find(({ name }) => name === facing[vip]?.[0])
   if (link === undefined) return []

@@ -1,3 +1,4 @@
+import { familyOf } from '../../../../core/address.ts'
 import { effective } from '../../../../parsers/host/arp-settings.ts'
 import { type Interface, isRunning } from '../../../../parsers/host/interface.ts'
 import { parseRouteGet, type Route } from '../../../../parsers/host/route.ts'
@@ -46,7 +47,7 @@ export function makeAsker(
   return async question => {
     const { client, served, link, isKnown, isTunnelled, waitsFor } = question
     const vrf = interfaces.find(({ name }) => name === link)?.vrf
-    const setting = served.includes(':') ? undefined : await readSetting(link, 'rp_filter', probes)
+    const setting = familyOf(served) === 6 ? undefined : await readSetting(link, 'rp_filter', probes)
     const rpFilter = setting?.ok === true && effective(setting.value) > 0 ? setting.value : undefined
     const isAsked = isKnown && isTunnelled !== true && (vrf !== undefined || rpFilter !== undefined)
     const [answer, arrival] = await Promise.all([

@@ -1,4 +1,4 @@
-import { parseAddress } from '../../../../core/address.ts'
+import { familyOf, parseAddress } from '../../../../core/address.ts'
 import { isInSubnet } from '../../../../core/subnet.ts'
 import type { Interface } from '../../../../parsers/host/interface.ts'
 import { type Deadline, withinSeconds } from '../../../../probe/deadline.ts'
@@ -54,7 +54,7 @@ export async function gatherPath(request: PathRequest, probes: Probes, whole: De
     const link = interfaces.find(each => each.addresses.some(held => held.address === address))
     return link === undefined ? [] : [{ address, link, onlyNear: true }]
   })
-  const missing = vips.filter(vip => vip.includes(':') && !isLocal(vip))
+  const missing = vips.filter(vip => familyOf(vip) === 6 && !isLocal(vip))
   const behindNat = listBehindNat(request)
   const links = new Set([
     ...vips.flatMap(vip => findLink(facing[vip] ?? []) ?? []),
@@ -154,10 +154,10 @@ async function findBeyond(
   probes: Probes,
 ): Promise<Beyond[]> {
   const links = new Map(
-    served.map(({ address, link }) => [`${link.name} ${address.includes(':')}`, { address, link }]),
+    served.map(({ address, link }) => [`${link.name} ${familyOf(address)}`, { address, link }]),
   )
   const found = [...links.values()].map(async ({ address, link: { name: link } }): Promise<Beyond[]> => {
-    const family = address.includes(':') ? 6 : 4
+    const family = familyOf(address)
     const leaves = find(family === 4 ? '0.0.0.0' : '::')?.device
     // Then the counters may show answers to banned hosts, or another table has the default route.
     if (leaves === undefined) return refusing.has(family) || hasPolicies ? [] : [{ family, link }]

@@ -1,17 +1,21 @@
-import { type Finding, state } from '../../../../core/finding.ts'
+import type { Action } from '../../../../core/action.ts'
+import { elsewhere, fix, look, runCommand } from '../../../../core/action.ts'
+import type { Finding } from '../../../../core/finding.ts'
+import type { Phrase } from '../../../../core/phrase.ts'
+import { say, spell, thisHost } from '../../../../core/phrase.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
-import type { Level } from '../../../../core/state.ts'
 import { count } from '../../../../core/text.ts'
 import { effective, sysctlName } from '../../../../parsers/host/arp-settings.ts'
-import type { realServerRules } from '../../rules.ts'
-import { setSysctls } from '../../words.ts'
+import { ipFor, setSysctls } from '../../words.ts'
 import type { Way } from '../facts.ts'
+import { report } from '../rules.ts'
 
-interface Problem {
-  readonly rule: keyof typeof realServerRules
-  readonly text: string
-  readonly hint: string
-  /** The cause: problems with the same one are reported once. */
+/** Why packets of a client stop. */
+interface Obstacle {
+  readonly rule: 'vrf' | 'rp-filter' | 'no-route-back'
+  readonly text: Phrase
+  readonly action: Action
+  /** Obstacles with the same cause are reported once: `gateway 192.0.2.1`. */
   readonly cause: string
 }
 
@@ -23,12 +27,15 @@ export function judgeWays(ways: readonly Way[]): Finding[] {
   })
   return [...Map.groupBy(found, ({ problem }) => problem.cause).values()].flatMap(same => {
     const isMost = same.some(({ way }) => way.clients * 2 >= way.all)
-    const level: Level = isMost ? 'CRITICAL' : 'WARNING'
-    return same
-      .slice(0, 1)
-      .map(({ problem: { rule, text, hint } }) =>
-        state(level, text, { rule, hint, details: listOthers(same) }),
-      )
+    const details = same.slice(1).map(({ problem }) => spell(problem.text))
+    return same.slice(0, 1).map(({ way, problem: { rule, text, action, cause } }) =>
+      report(rule, text, {
+        case: isMost ? undefined : 'for a few clients',
+        values: { cause, client: way.client, clients: way.clients, address: way.served, interface: way.link },
+        actions: [action],
+        details,
+      }),
+    )
   })
 }
 
@@ -36,13 +43,16 @@ export function judgeWays(ways: readonly Way[]): Finding[] {
 export function judgeHalfOpen(ways: readonly Way[] = []): Finding[] {
   const way = ways.find(({ allWait, isBehindNat }) => allWait && !isBehindNat)
   if (way === undefined) return []
-  const text = `answers from ${way.served} leave this host, but no client confirms them: a filter elsewhere, such as anti-spoofing, drops packets`
-  const hint = `If other real servers report this too, run on the director: check_lvs_director --firewall. Otherwise allow the source ${way.served} on the switch port or in the hypervisor`
-  return [state('WARNING', text, { rule: 'no-route-back', hint })]
-}
-
-function listOthers(same: readonly { readonly problem: Problem }[]): string[] {
-  return same.slice(1).map(({ problem }) => problem.text)
+  const text = say`answers from ${way.served} leave ${thisHost}, but no client confirms them: a filter elsewhere, such as anti-spoofing, drops packets`
+  const actions = [
+    elsewhere(
+      look('If other real servers report this too, run on the director', 'check_lvs_director --firewall'),
+    ),
+    fix(`Otherwise allow the source ${way.served} on the switch port or in the hypervisor`),
+  ]
+  return [
+    report('no-route-back', text, { case: 'behind this host', values: { address: way.served }, actions }),
+  ]
 }
 
 /** Somebody has blocked a few clients from elsewhere: this is done on purpose. */
@@ -52,26 +62,26 @@ function isBan({ answer, isNear, special, clients, all, isBehindNat, waitsFor }:
 }
 
 /** The kernel drops packets of the client before the service sees them. */
-function judgeArrival(way: Way): Problem | undefined {
+function judgeArrival(way: Way): Obstacle | undefined {
   const { arrival, answer, link, served, vrf, rpFilter } = way
   if (arrival === undefined || (arrival.ok && arrival.value.type === 'local')) return undefined
   if (vrf !== undefined)
     return {
       rule: 'vrf',
       cause: `vrf ${link}`,
-      text: `${link} belongs to the VRF ${vrf}, but ${served} does not: this host drops packets from the directors`,
-      hint: `Remove the interface from the VRF: ip link set ${quoteWord(link)} nomaster`,
+      text: say`${link} belongs to the VRF ${vrf}, but ${served} does not: ${thisHost} drops packets from the directors`,
+      action: fix('Remove the interface from the VRF', `ip link set ${quoteWord(link)} nomaster`),
     }
   if (rpFilter === undefined || !answer.ok || !leadsAway(way)) return undefined
   const { device } = answer.value
-  const fix = removeRoute(way)
+  const removal = removeRoute(way)
   return {
     rule: 'rp-filter',
     cause: `device ${device}`,
     text: `${link} drops packets from ${nameClients(way)}: rp_filter is ${effective(rpFilter)}, and the way back leads to ${device}`,
-    hint:
-      way.isNear && fix !== undefined
-        ? `Remove the route, because ${way.client} is in the network of ${quoteWord(link)}: ${fix}`
+    action:
+      way.isNear && removal !== undefined
+        ? fix(`Remove the route, because ${way.client} is in the network of ${quoteWord(link)}`, removal)
         : setSysctls([`${sysctlName(4, link, 'rp_filter')}=2`]),
   }
 }
@@ -99,21 +109,28 @@ const refusals = [
 ] as const
 
 /** The answers do not leave this host, or leave it for nowhere. */
-function judgeAnswer(way: Way): Problem | undefined {
+function judgeAnswer(way: Way): Obstacle | undefined {
   const { answer, client, served, link, nextHop, isDead, special } = way
   const [rule, who] = ['no-route-back', nameClients(way)] as const
-  const find = `Find out which rule or route leads there: ip rule; ip route get ${client} from ${served}`
+  const find = look(
+    'Find out which rule or route leads there',
+    `ip rule; ip route get ${client} from ${served}`,
+  )
   if (!answer.ok) {
     if (answer.kind !== 'unreachable') return undefined
     const [, type] = refusals.find(([text]) => answer.text.includes(text)) ?? []
     if (type === undefined) {
-      const text = `this host has no route to ${who}: answers from ${served} do not leave`
-      const ip = client.includes(':') ? 'ip -6' : 'ip'
-      return { rule, cause: 'no route', text, hint: `${ip} route add default via GATEWAY` }
+      const text = say`${thisHost} has no route to ${who}: answers from ${served} do not leave`
+      return {
+        rule,
+        cause: 'no route',
+        text,
+        action: runCommand(`${ipFor(client)} route add default via GATEWAY`),
+      }
     }
     const text = `${type === 'unreachable' ? 'an' : 'a'} ${type} route drops all answers to ${who}`
-    const hint = special === undefined ? find : `ip route del ${type} ${special}`
-    return { rule, cause: `${type} ${special}`, text, hint }
+    const action = special === undefined ? find : runCommand(`ip route del ${type} ${special}`)
+    return { rule, cause: `${type} ${special ?? 'rule'}`, text, action }
   }
   const { type, device = 'nowhere', gateway } = answer.value
   // The VIP has the prefix length of a network: judgeNetmasks() reports this.
@@ -122,28 +139,28 @@ function judgeAnswer(way: Way): Problem | undefined {
   if (nextHop === 'PERMANENT' && way.waitsFor !== undefined) {
     const hop = gateway ?? client
     const text = `answers to ${who} get lost: the MAC address of ${hop} was entered by hand, and ${hop} does not answer`
-    return { rule, cause: `permanent ${hop}`, text, hint: `ip neigh del ${hop} dev ${quoteWord(device)}` }
-  }
-  const fix = removeRoute(way)
-  if (way.isNear && way.waitsFor !== undefined && gateway !== undefined && !isLost(way)) {
-    const text = `answers to ${who} leave through ${gateway}, although ${client} is in the network of ${link}, and do not arrive`
     return {
       rule,
-      cause: `detour ${gateway}`,
+      cause: `permanent ${hop}`,
       text,
-      hint: fix === undefined ? find : `Remove the route: ${fix}`,
+      action: runCommand(`ip neigh del ${hop} dev ${quoteWord(device)}`),
     }
   }
+  const removal = removeRoute(way)
+  const action = removal === undefined ? find : fix('Remove the route', removal)
+  if (way.isNear && way.waitsFor !== undefined && gateway !== undefined && !isLost(way)) {
+    const text = `answers to ${who} leave through ${gateway}, although ${client} is in the network of ${link}, and do not arrive`
+    return { rule, cause: `detour ${gateway}`, text, action }
+  }
   if (!isLost(way)) return undefined
-  const hint = fix === undefined ? find : `Remove the route: ${fix}`
   if (gateway !== undefined && isDead !== true) {
     const text = `answers to ${who} leave through ${gateway}, but no host has this address`
-    return { rule, cause: `gateway ${gateway}`, text, hint }
+    return { rule, cause: `gateway ${gateway}`, text, action }
   }
   // A client that does not answer any more is not this host's problem.
   if (!leadsAway(way)) return undefined
   const text = `answers to ${who} leave by ${device} instead of ${link}, and nobody receives them there`
-  return { rule, cause: `device ${device}`, text, hint }
+  return { rule, cause: `device ${device}`, text, action }
 }
 
 function nameClients({ client, clients }: Way): string {
@@ -154,6 +171,5 @@ function nameClients({ client, clients }: Way): string {
 function removeRoute({ special, answer }: Way): string | undefined {
   if (special === undefined || !answer.ok) return undefined
   const { gateway, device } = answer.value
-  const ip = special.includes(':') ? 'ip -6' : 'ip'
-  return `${ip} route del ${special}${gateway === undefined ? '' : ` via ${gateway}`} dev ${quoteWord(device)}`
+  return `${ipFor(special)} route del ${special}${gateway === undefined ? '' : ` via ${gateway}`} dev ${quoteWord(device)}`
 }

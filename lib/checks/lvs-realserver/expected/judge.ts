@@ -1,0 +1,39 @@
+import { fix } from '../../../core/action.ts'
+import type { Finding } from '../../../core/finding.ts'
+import { say, thisHost } from '../../../core/phrase.ts'
+import { count, joinWords, plural, withVerb } from '../../../core/text.ts'
+import type { Failure } from '../../../probe/outcome.ts'
+import type { Expected, LocalFacts } from '../facts.ts'
+import { report as reportInterface } from '../interfaces/rules.ts'
+import { report } from './rules.ts'
+
+/** The check does not know what to expect. The addresses of this host decide which real server of the file it is. */
+export function reportUnreadable({ text, hint }: Failure, { interfaces }: LocalFacts): Finding {
+  return interfaces.ok
+    ? report('config-unreadable', text, { actions: hint })
+    : reportInterface('addresses-unreadable', text, { actions: hint })
+}
+
+/** Services that are configured but not checked. */
+export function reportLimits({ from }: LocalFacts, { marks, excess, targets }: Expected): Finding[] {
+  const actions = [fix('Name the VIPs and ports: --vip VIP -p PORT')]
+  const unnamed = `firewall ${plural(marks.length, 'mark', 'marks')} ${withVerb(marks.map(String))} not checked: ${from} does not contain the VIPs`
+  const tooMany = say`${from} has more than ${count(targets.length, 'service')} for ${thisHost}: the others are not checked`
+  return [
+    ...(marks.length > 0
+      ? [report('mark-without-vip', unnamed, { values: { marks: marks.join(' ') }, actions })]
+      : []),
+    ...(excess ? [report('too-many', tooMany, { values: { checked: targets.length }, actions })] : []),
+  ]
+}
+
+export function reportNoEntry({ from, interfaces }: LocalFacts): Finding {
+  const own = (interfaces.ok ? interfaces.value : [])
+    .flatMap(each => each.addresses)
+    .flatMap(({ scope, address }) => (scope === 'global' ? [address] : []))
+  const shown = own.length === 0 ? '' : ` (${joinWords(own)})`
+  return report('no-entry', say`${from} has no real server with an address of ${thisHost}${shown}`, {
+    values: { file: from, addresses: own.slice(0, 20).join(' ') },
+    actions: [fix('Use the file of this cluster, or name the service: --vip VIP -p PORT')],
+  })
+}
