@@ -1,15 +1,20 @@
-import type { Layout, Problem, Report, VirtualService } from './facts.ts'
+import { formatEndpoint } from '../core/endpoint.ts'
+import type { About } from '../core/finding.ts'
+import type { Layout, Report, VirtualService } from './facts.ts'
 
-/** The parts of a cluster that a problem concerns. */
+/** The parts of a cluster that a problem is about. undefined: it names none, so it may concern all of them. */
 export interface Subjects {
+  readonly vips?: ReadonlySet<string>
+  readonly services?: ReadonlySet<VirtualService>
   /** Names of real servers. */
-  readonly servers: ReadonlySet<string>
-  readonly services: ReadonlySet<VirtualService>
-  readonly vips: ReadonlySet<string>
+  readonly servers?: ReadonlySet<string>
+  readonly instances?: ReadonlySet<string>
+  readonly interfaces?: ReadonlySet<string>
+  readonly trackers?: ReadonlySet<string>
 }
 
 /** Finds the parts of a cluster by their addresses. */
-export class Atlas {
+export class AddressIndex {
   readonly #names: ReadonlyMap<string, string>
   readonly #vips: ReadonlySet<string>
   readonly #services = new Map<string, VirtualService[]>()
@@ -23,14 +28,22 @@ export class Atlas {
     ]
     this.#names = new Map(hosts.flatMap(({ name, addresses }) => addresses.map(address => [address, name])))
     this.#vips = new Set(vips)
-    for (const service of services)
-      for (const key of [service.key, `${service.vip} ${service.port}`])
-        this.#services.getOrInsert(key, []).push(service)
+    for (const service of services) {
+      const { key, vip, port } = service
+      // Clients and real servers know a firewall mark only by its address and port.
+      const isMark = key.startsWith('FWM') && vip !== undefined
+      for (const each of isMark ? [key, `TCP ${formatEndpoint(vip, port)}`] : [key])
+        this.#services.getOrInsert(each, []).push(service)
+    }
   }
 
   /** The name of the real server with this address, or else the address. */
   nameOf(address: string): string {
     return this.#names.get(address) ?? address
+  }
+
+  isRealServer(address: string): boolean {
+    return this.#names.has(address)
   }
 
   isVip(address: string): boolean {
@@ -42,25 +55,31 @@ export class Atlas {
     return servers.flatMap(({ address, isSorry }) => (isSorry ? [] : this.nameOf(address)))
   }
 
-  /** The service that a check has connected to. */
-  serviceOf({ host, port }: Pick<Report, 'host' | 'port'>): VirtualService | undefined {
-    return this.#services.get(`${host} ${port}`)?.find(({ key }) => !/^(?:UDP|SCTP) /.test(key))
+  findServices(key: string): readonly VirtualService[] {
+    return this.#services.get(key) ?? []
   }
 
-  findSubjects(report: Report, { mentions }: Problem): Subjects {
-    const addresses = mentions.map(each => each.split(' ', 1)[0] ?? '')
-    const servers = new Set(addresses.flatMap(address => this.#names.get(address) ?? []))
-    if (this.isVip(report.host))
-      return {
-        servers,
-        services: new Set([this.serviceOf(report) ?? []].flat()),
-        vips: new Set([report.host]),
-      }
-    const services = new Set(mentions.flatMap(each => this.#services.get(each) ?? []))
-    const vips = [
-      ...addresses.filter(each => this.isVip(each)),
-      ...[...services].flatMap(({ vip }) => vip ?? []),
-    ]
-    return { servers, services, vips: new Set(vips) }
+  /** The service that a check has connected to. */
+  serviceOf({ host, port }: Pick<Report, 'host' | 'port'>): VirtualService | undefined {
+    return port === undefined ? undefined : this.findServices(`TCP ${formatEndpoint(host, port)}`)[0]
   }
+
+  findSubjects(report: Pick<Report, 'host' | 'port'>, about: About): Subjects {
+    const named = {
+      servers: setOf(about.realServers?.map(address => this.nameOf(address))),
+      instances: setOf(about.instances),
+      interfaces: setOf(about.interfaces),
+      trackers: setOf(about.trackers),
+    }
+    if (this.isVip(report.host))
+      return { ...named, vips: new Set([report.host]), services: new Set([this.serviceOf(report) ?? []].flat()) }
+    const services = about.services?.flatMap(key => this.findServices(key))
+    const vips = setOf(about.vips) ?? setOf(services?.flatMap(({ vip }) => vip ?? []))
+    // A service that the cluster does not have concerns none of its services.
+    return { ...named, vips, services: about.services?.length ? new Set(services) : undefined }
+  }
+}
+
+function setOf<T>(list: readonly T[] | undefined): Set<T> | undefined {
+  return list === undefined || list.length === 0 ? undefined : new Set(list)
 }

@@ -1,3 +1,4 @@
+import { cutLists } from '../core/finding.ts'
 import { renderFacts } from '../core/render.ts'
 import { version } from '../runtime/version.ts'
 import type { ClusterFacts } from './facts.ts'
@@ -7,20 +8,21 @@ const limit = 60_000
 
 /**
  * What an agent tells the monitoring host: one line of JSON. A long answer is compressed. If that is not enough, it loses
- * its table, then its performance data and the less important problems. gather/read-answer.ts reads it.
+ * its table, then its performance data, the ends of long lists and the less important problems.
+ * gather/read-answer.ts reads it.
  */
 export function writeAnswer({ problem, began, ended, reports, views: [view] }: ClusterFacts): string {
   const whole = { version, problem, began, ended, reports, view }
   const plain = renderFacts(whole)
   if (Buffer.byteLength(plain) < limit) return `${plain}\n`
   const withoutTable = { ...whole, view: { ...view, table: undefined } }
-  const brief = (most: number) => ({
+  const brief = (most: number, longest: number) => ({
     ...withoutTable,
-    reports: reports.map(each => ({ ...each, problems: each.problems.slice(0, most), metrics: [] })),
+    reports: reports.map(each => ({ ...each, problems: each.problems.slice(0, most).map(one => ({ ...one, about: one.about && cutLists(one.about, longest) })), metrics: [] })),
   })
   // Not imported: few answers need it, and it would slow down each start.
   const { deflateSync } = process.getBuiltinModule('node:zlib')
-  const packed = [whole, withoutTable, brief(20), brief(1)]
+  const packed = [whole, withoutTable, brief(20, 20_000), brief(20, 200), brief(1, 20)]
     .values()
     .map(each => deflateSync(JSON.stringify(each)).toString('base64'))
     .find(({ length }) => length < limit)

@@ -1,12 +1,15 @@
+import type { Action } from '../core/action.ts'
+import type { About, Values } from '../core/finding.ts'
+import type { Phrase } from '../core/phrase.ts'
+import type { Impact } from '../core/rule.ts'
 import type { Measured } from '../core/prometheus.ts'
 import type { State } from '../core/state.ts'
 import type { Method } from '../parsers/keepalived/model.ts'
-import type { Failure } from '../probe/outcome.ts'
 
 /** Everything that is known about a cluster at one moment, as plain JSON without passwords. */
 export interface ClusterFacts {
   /** Nothing was checked. */
-  readonly problem?: Pick<Failure, 'text' | 'hint'>
+  readonly problem?: Pick<Problem, 'text' | 'hint' | 'actions'>
   readonly layout: Layout
   /** When the checks began and ended, in milliseconds since the epoch. */
   readonly began: number
@@ -27,6 +30,15 @@ export interface Layout {
   readonly realServers: readonly Host[]
   readonly vips: readonly string[]
   readonly services: readonly VirtualService[]
+  readonly instances?: readonly ConfiguredInstance[]
+}
+
+/** A VRRP instance of one director. It needs the interfaces and trackers of its whole sync group. */
+export interface ConfiguredInstance {
+  readonly name: string
+  readonly vips: readonly string[]
+  readonly interfaces?: readonly string[]
+  readonly trackers?: readonly string[]
 }
 
 export interface Host {
@@ -71,13 +83,26 @@ export interface Report {
   readonly metrics: Measured['metrics']
 }
 
-export interface Problem {
+/** The facts of a problem. The diagnosis uses nothing else but its rule and its state. */
+export interface ProblemData {
+  readonly about: About
+  readonly clients: Impact
+  readonly values: Values
+  readonly actions: readonly Action[]
+}
+
+/** A finding that is not OK. Agents before 0.4.0 send no ProblemData. */
+export interface Problem extends Partial<ProblemData> {
   readonly rule: string
   readonly variant?: string
   readonly state: State
+  /** The sentence as the check prints it. */
   readonly text: string
+  /** The same with its placeholders, if it has any. */
+  readonly phrase?: Phrase
+  /** The actions in one line. */
   readonly hint?: string
-  /** What the statement and its evidence name: `192.0.2.21`, `192.0.2.10 80`, `FWM 1`. */
+  /** For monitoring hosts before 0.4.0, which do not know `about`: `192.0.2.21`, `192.0.2.10 80`, `FWM 1`. */
   readonly mentions: readonly string[]
 }
 

@@ -1,6 +1,6 @@
 import type { ClusterFacts, Instance } from './facts.ts'
 
-interface Place {
+interface Claim {
   readonly host: string
   readonly instance: Instance
   readonly isHeld: boolean
@@ -8,7 +8,7 @@ interface Place {
 
 /** Which directors have a VIP, according to their agents. An agent only knows the VIPs in its keepalived.conf. */
 export class Holders {
-  readonly #places = new Map<string, Place[]>()
+  readonly #claims = new Map<string, Claim[]>()
   readonly #active: ReadonlySet<string>
   /** Directors that are not down; undefined if only one of them was asked. */
   readonly #alive: readonly string[] | undefined
@@ -17,7 +17,7 @@ export class Holders {
     for (const { host, instances = [] } of views) {
       for (const instance of instances) {
         const add = (vip: string, isHeld: boolean) =>
-          this.#places.getOrInsert(vip, []).push({ host, instance, isHeld })
+          this.#claims.getOrInsert(vip, []).push({ host, instance, isHeld })
         for (const vip of instance.held) add(vip, true)
         for (const vip of instance.notHeld) add(vip, false)
       }
@@ -33,7 +33,7 @@ export class Holders {
   }
 
   of(vip: string): string[] {
-    return [...new Set(this.#placesOf(vip).flatMap(({ host, isHeld }) => (isHeld ? host : [])))]
+    return [...new Set(this.#claimsOf(vip).flatMap(({ host, isHeld }) => (isHeld ? host : [])))]
   }
 
   /** The director has a VIP, or it does not use VRRP. */
@@ -43,12 +43,12 @@ export class Holders {
 
   /** False if no instance moves this VIP, as far as the agents know. */
   isManaged(vip: string): boolean {
-    return this.#places.has(vip)
+    return this.#claims.has(vip)
   }
 
   /** Each director has said whether it has this VIP, or is down. */
   isCertain(vip: string): boolean {
-    return this.#alive?.every(name => this.#placesOf(vip).some(({ host }) => host === name)) === true
+    return this.#alive?.every(name => this.#claimsOf(vip).some(({ host }) => host === name)) === true
   }
 
   /** This director has the VIP, or nobody is known to have it and this director cannot tell. */
@@ -56,15 +56,15 @@ export class Holders {
     const holders = this.of(vip)
     return holders.length > 0
       ? holders.includes(director)
-      : !this.#placesOf(vip).some(({ host }) => host === director)
+      : !this.#claimsOf(vip).some(({ host }) => host === director)
   }
 
   /** No director has it, nor another VIP of its instance. */
   hasNoMaster(vip: string): boolean {
-    return this.isCertain(vip) && this.#placesOf(vip).every(({ instance }) => instance.held.length === 0)
+    return this.isCertain(vip) && this.#claimsOf(vip).every(({ instance }) => instance.held.length === 0)
   }
 
-  #placesOf(vip: string): readonly Place[] {
-    return this.#places.get(vip) ?? []
+  #claimsOf(vip: string): readonly Claim[] {
+    return this.#claims.get(vip) ?? []
   }
 }

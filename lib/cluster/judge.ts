@@ -1,10 +1,11 @@
-import { type Finding, state } from '../core/finding.ts'
+import { spellAction } from '../core/action.ts'
+import { type Finding, joinAbout, state } from '../core/finding.ts'
 import type { Metric } from '../core/metric.ts'
 import { count, shorten } from '../core/text.ts'
 import { describeStatement } from './describe/sentence.ts'
-import type { Step } from './describe/steps.ts'
 import { formatMoment, makeTimeline } from './describe/timeline.ts'
 import { type Cause, type Diagnosis, diagnose } from './diagnose/diagnose.ts'
+import { aboutOf, type Statement } from './diagnose/statements.ts'
 import type { ClusterFacts } from './facts.ts'
 import type { ClusterOptions } from './options.ts'
 
@@ -23,7 +24,7 @@ export function judgeCluster(facts: ClusterFacts, options: ClusterOptions): Find
     return state('OK', `${facts.layout.name}: ${sentence}`, { metrics, details: remarks, children: history })
   const more = causes.length > 1 ? ` (and ${count(causes.length - 1, 'more fault')})` : ''
   const head = shorten(sentence, firstLineLimit - more.length) + more
-  const [step] = first.steps.map(each => `${head}. ${describeStep(each)}`)
+  const [step] = first.steps.map(each => `${head}. ${spellAction(each.action)}`)
   const main = reportCause(first, diagnosis)
   const others = causes
     .slice(1, mostListed)
@@ -37,22 +38,23 @@ export function judgeCluster(facts: ClusterFacts, options: ClusterOptions): Find
   }
 }
 
-function reportCause(
-  { cause, state: level, sentence, steps, consequences }: Cause,
-  { scene }: Diagnosis,
-): Finding {
-  const listed = consequences
-    .slice(0, mostListed)
-    .map(each => state(each.state, describeStatement(each, scene), { rule: each.rule }))
+function reportCause({ cause, alike, state: level, clients, sentence, steps, consequences }: Cause, { graph }: Diagnosis): Finding {
+  const listed = consequences.slice(0, mostListed).map(each => reportStatement(each, describeStatement(each, graph)))
   const rest = consequences.length - listed.length
-  return state(level, sentence, {
-    rule: cause.rule,
-    hint: steps.map(describeStep).join('. ') || undefined,
-    children:
-      rest === 0
-        ? listed
-        : [...listed, state('OK', `lvs-checks status -v lists ${count(rest, 'more consequence')}`)],
-  })
+  const more = rest === 0 ? [] : [state('OK', `lvs-checks status -v lists ${count(rest, 'more consequence')}`)]
+  return {
+    ...reportStatement(cause, sentence),
+    state: level,
+    about: joinAbout(alike.map(aboutOf)),
+    clients,
+    actions: steps.map(({ action }) => action),
+    children: [...listed, ...more],
+  }
+}
+
+function reportStatement(statement: Statement, text: string): Finding {
+  const { rule, clients, values } = statement
+  return { ...state(statement.state, text), rule, about: aboutOf(statement), clients, values, actions: [] }
 }
 
 function listHistory(facts: ClusterFacts, seconds: number): Finding[] {
@@ -66,11 +68,4 @@ function metricsOf({ reports }: ClusterFacts, { causes, alarms }: Diagnosis): Me
     { label: 'faults', value: causes.length, unit: '', min: 0 },
     { label: 'alarms', value: alarms, unit: '', min: 0, max: reports.length },
   ]
-}
-
-/** A step as a sentence of a hint. A label that names no host adds nothing to a whole sentence. */
-function describeStep({ label, text }: Step): string {
-  if (label === 'or') return `Or ${text}`
-  if (/^[A-Z]/.test(text) && ['fix it', 'look next', 'also'].includes(label)) return text
-  return `${label.charAt(0).toUpperCase()}${label.slice(1)}: ${text}`
 }

@@ -1,3 +1,4 @@
+import { makeReporter } from '../core/finding.ts'
 import type { Rules } from '../core/rule.ts'
 
 /** What check_lvs_cluster itself reports. All other rules in its output are those of the checks that it runs. */
@@ -5,6 +6,8 @@ export const clusterRules = {
   'agent-silent': {
     state: 'UNKNOWN',
     when: 'a director or a real server does not answer by NRPE or ssh, or its answer is invalid',
+    shows: 'agent',
+    breaks: [],
   },
   'not-checked': {
     state: 'UNKNOWN',
@@ -15,3 +18,5 @@ export const clusterRules = {
     when: 'the check cannot read the site file or a keepalived.conf, or it finds nothing to check on this host',
   },
 } as const satisfies Rules
+
+export const report = makeReporter(clusterRules)

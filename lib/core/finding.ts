@@ -27,7 +27,7 @@ export interface About {
   readonly trackers?: readonly string[]
 }
 
-export const aboutLists = ['instances', 'vips', 'services', 'realServers', 'interfaces', 'trackers'] as const
+const aboutLists = ['instances', 'vips', 'services', 'realServers', 'interfaces', 'trackers'] as const
 
 /** What was measured or found. */
 export type Values = Readonly<Record<string, string | number | boolean | undefined>>
@@ -227,4 +227,9 @@ export function joinAlike(
 export function joinAbout(all: readonly (About | undefined)[]): About {
   const lists = aboutLists.map(key => [key, [...new Set(all.flatMap(each => each?.[key] ?? []))]] as const)
   return { host: all[0]?.host, ...Object.fromEntries(lists.filter(([, list]) => list.length > 0)) }
+}
+
+/** For output whose size is limited. */
+export function cutLists(about: About, longest: number): About {
+  return { ...about, ...Object.fromEntries(aboutLists.map(key => [key, about[key]?.slice(0, longest)])) }
 }

@@ -1,7 +1,7 @@
 import { spellAction, spellHint } from './action.ts'
-import { aboutLists, type Finding, metricsOf, statementsOf, worstFirst } from './finding.ts'
+import { cutLists, type Finding, metricsOf, statementsOf, worstFirst } from './finding.ts'
 import { formatMetric } from './metric.ts'
-import { spell } from './phrase.ts'
+import { type Phrase, say, spell } from './phrase.ts'
 import { exitCodes, type State } from './state.ts'
 import { clean, count, shorten } from './text.ts'
 
@@ -105,7 +105,6 @@ function prune(finding: Finding, room: { left: number }, longest: number): Publi
     room.left-- > 0 ? prune(child, room, longest) : [],
   )
   const { text, hint = '', span, about, ...others } = publish(finding, children)
-  const lists = aboutLists.map(key => [key, about?.[key]?.slice(0, longest)])
   return {
     ...others,
     text: shorten(text, lineLimit),
@@ -113,7 +112,7 @@ function prune(finding: Finding, room: { left: number }, longest: number): Publi
     ...(hint.length > lineLimit ? { actions: [] } : { hint: hint || undefined }),
     span: span && { ...span, file: shorten(span.file, lineLimit) },
     // At the end, even long names and values must go.
-    about: about && longest > 0 ? { ...about, ...Object.fromEntries(lists) } : undefined,
+    about: about && longest > 0 ? cutLists(about, longest) : undefined,
     values: longest > 0 ? others.values : undefined,
     details: [],
     metrics: [],
@@ -141,16 +140,16 @@ function renderSentence(finding: Finding): string {
     const excused = statements.find(each => each.restated === true) ?? finding
     const advice = statements.filter(each => each.advice === true).length
     const more = advice === 0 ? '' : ` (${count(advice, 'piece of advice', 'pieces of advice')})`
-    return shorten(clean(placed(excused)).trimStart(), sentenceLimit) + more
+    return shorten(clean(spell(placed(excused))).trimStart(), sentenceLimit) + more
   }
   const wrong = worstFirst(statements).filter(each => each.state !== 'OK')
   const more = wrong.length > 1 ? ` (and ${wrong.length - 1} more)` : ''
-  return shorten(clean(placed(wrong[0] ?? finding)).trimStart(), sentenceLimit) + more
+  return shorten(clean(spell(placed(wrong[0] ?? finding))).trimStart(), sentenceLimit) + more
 }
 
 /** `keepalived.conf:5:1: ` before a text about that place. */
-export function placed({ span, text }: Finding): string {
-  return (span === undefined ? '' : `${span.file}:${span.line}:${span.column}: `) + spell(text)
+export function placed({ span, text }: Finding): Phrase {
+  return span === undefined ? text : say`${span.file}:${span.line}:${span.column}: ${text}`
 }
 
 /**
@@ -163,7 +162,7 @@ function* renderTree(root: Finding, style: Style): Generator<string> {
 }
 
 function* renderNode(finding: Finding, depth: number, style: Style, isEvidence = false): Generator<string> {
-  const text = shorten(clean(placed(finding)), lineLimit)
+  const text = shorten(clean(spell(placed(finding))), lineLimit)
   yield `${indent(depth)}\\_ [${paint(finding.advice === true ? 'ADVICE' : finding.state, style)}] ${text}`
   yield* renderBelow(finding, depth + 1, style, isEvidence)
 }

@@ -1,3 +1,4 @@
+import type { Hint } from '../core/action.ts'
 import { type Finding, metricsOf, override, state, statementsOf } from '../core/finding.ts'
 import { advise } from '../core/nearest.ts'
 import { listSamples, renderPrometheus } from '../core/prometheus.ts'
@@ -88,8 +89,8 @@ export function runCall(call: Call, signal: Signal, surroundings: Surroundings):
 }
 
 /** The result of a call that has not come to its end. */
-export function reportUnfinished(call: Call, reason: string, hint?: string): Result {
-  return present(call, { finding: state('UNKNOWN', `${call.check.name} ${reason}`, { hint }) })
+export function reportUnfinished(call: Call, reason: string, hint?: Hint): Result {
+  return present(call, { finding: state('UNKNOWN', `${call.check.name} ${reason}`, { actions: hint }) })
 }
 
 export function reportBug(check: Check, error: unknown): Result {

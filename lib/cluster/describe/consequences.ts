@@ -1,10 +1,9 @@
-import { pingFails, serverRemoved, serviceFails } from '../../checks/symptoms.ts'
 import { formatEndpoint } from '../../core/endpoint.ts'
-import { joinWords, shorten } from '../../core/text.ts'
-import type { Scene } from '../diagnose/link-causes.ts'
-import type { Statement } from '../diagnose/statements.ts'
+import { joinWords, plural, shorten, withVerb } from '../../core/text.ts'
+import type { Graph } from '../diagnose/graph.ts'
+import { hostsOf, type Statement } from '../diagnose/statements.ts'
 import type { VirtualService } from '../facts.ts'
-import { describeStatement, hostsOf } from './sentence.ts'
+import { describeStatement } from './sentence.ts'
 
 /** Consequences of one kind, in a few words. */
 export interface Brief {
@@ -16,7 +15,7 @@ export interface Brief {
 
 interface Kind {
   readonly is: (statement: Statement) => boolean
-  readonly say: (statements: readonly Statement[]) => string
+  readonly say: (statements: readonly Statement[], graph: Graph) => string
   readonly isHeadline?: true
 }
 
@@ -24,11 +23,10 @@ const has =
   (...rules: readonly string[]) =>
   ({ rule }: Statement) =>
     rules.includes(rule)
-const failsForClients = ({ place, rule }: Statement) => place === 'service' && serviceFails.includes(rule)
 
 /** The most important ones come first. */
 const kinds: readonly Kind[] = [
-  { is: has('split-brain'), say: ([first]) => first?.text ?? '', isHeadline: true },
+  { is: has('split-brain'), say: ([first], graph) => (first === undefined ? '' : describeStatement(first, graph, true)), isHeadline: true },
   { is: has('vip-unanswered'), say: all => `no host answers for ${listVips(all)}`, isHeadline: true },
   {
     is: has('realserver-answers'),
@@ -56,23 +54,29 @@ const kinds: readonly Kind[] = [
     isHeadline: true,
   },
   {
-    is: each => failsForClients(each) && isOutage(each),
+    is: ({ shows, clients }) => shows === 'service' && clients === 'all fail',
     say: all => sayOfServices(all, 'fails', 'fail'),
     isHeadline: true,
   },
   {
-    is: failsForClients,
+    is: ({ shows }) => shows === 'service',
     say: all => `some connections to ${listServices(all)} fail or are slow`,
     isHeadline: true,
   },
   {
-    is: has(...serverRemoved),
+    is: ({ shows }) => shows === 'content',
+    say: all => sayOfServices(all, 'gives wrong answers', 'give wrong answers'),
+    isHeadline: true,
+  },
+  {
+    is: ({ shows }) => shows === 'member',
     say: all => `${sayOf(listServers(all), 'fails', 'fail')} the health checks of ${listHosts(all)}`,
     isHeadline: true,
   },
   {
-    is: each => each.check === 'check_vip_ping' && pingFails.includes(each.rule),
+    is: ({ shows }) => shows === 'VIP',
     say: all => `ping to ${listVips(all)} fails`,
+    isHeadline: true,
   },
   {
     is: has('realserver-failed'),
@@ -91,27 +95,23 @@ const kinds: readonly Kind[] = [
   { is: has('config-error'), say: all => `the IPVS table of ${listHosts(all)} cannot be compared` },
   { is: has('agent-silent'), say: all => `the checks on ${listHosts(all)} have no results` },
   {
-    is: each => each.place === 'real server' && pingFails.includes(each.rule),
+    is: ({ shows, place }) => shows === 'reach' && place === 'real server',
     say: all => `ping to ${listHosts(all)} fails`,
   },
 ]
 
 /** Folds the consequences of a cause into a few phrases. */
-export function summarizeConsequences(statements: readonly Statement[], scene: Scene): Brief[] {
+export function summarizeConsequences(statements: readonly Statement[], graph: Graph): Brief[] {
   const byKind = Map.groupBy(statements, each => kinds.find(({ is }) => is(each)) ?? each.rule)
   const rankOf = (kind: Kind | string) => (typeof kind === 'string' ? kinds.length : kinds.indexOf(kind))
   return [...byKind]
     .toSorted(([one], [other]) => rankOf(one) - rankOf(other))
     .map(([kind, own]) => {
       if (typeof kind !== 'string')
-        return { text: kind.say(own), statements: own, isHeadline: kind.isHeadline === true }
-      const [text = ''] = own.slice(0, 1).map(each => describeStatement(each, scene))
+        return { text: kind.say(own, graph), statements: own, isHeadline: kind.isHeadline === true }
+      const [text = ''] = own.slice(0, 1).map(each => describeStatement(each, graph))
       return { text: shorten(text, 100), statements: own, isHeadline: false }
     })
-}
-
-function isOutage({ state, isTotal, text }: Statement): boolean {
-  return state === 'CRITICAL' && (isTotal === true || !/ of \d+ connections/.test(text))
 }
 
 /** `192.0.2.10:80`, `192.0.2.10:53/udp`, `FWM 1` */
@@ -123,30 +123,25 @@ export function nameService({ key, vip, port }: VirtualService): string {
 }
 
 function servicesOf(statements: readonly Statement[]): VirtualService[] {
-  return [...new Set(statements.flatMap(({ services }) => [...services]))]
+  return [...new Set(statements.flatMap(({ services = [] }) => [...services]))]
 }
 
 function listServices(statements: readonly Statement[]): string {
   const services = servicesOf(statements)
-  // The list of a check may be incomplete.
-  const isCut = statements.some(({ place, text }) => place === 'director' && / \d+ more/.test(text))
-  if (services.length === 0 || isCut) return 'several services'
+  if (services.length === 0) return 'several services'
   return services.length > 2 ? `${services.length} services` : joinWords(services.map(nameService))
 }
 
 function sayOfServices(statements: readonly Statement[], one: string, several: string): string {
-  const subject = listServices(statements)
-  return `${subject} ${/ services$| and /.test(subject) ? several : one}`
+  return `${listServices(statements)} ${plural(servicesOf(statements).length, one, several)}`
 }
 
 function sayOf(names: readonly string[], one: string, several: string): string {
-  return names.length === 0
-    ? `real servers ${several}`
-    : `${joinWords(names, 3)} ${names.length === 1 ? one : several}`
+  return names.length === 0 ? `real servers ${several}` : withVerb(names, one, several, 3)
 }
 
 function listServers(statements: readonly Statement[]): string[] {
-  return [...new Set(statements.flatMap(({ servers }) => [...servers]))]
+  return [...new Set(statements.flatMap(({ servers = [] }) => [...servers]))]
 }
 
 function listHosts(statements: readonly Statement[]): string {
@@ -154,7 +149,7 @@ function listHosts(statements: readonly Statement[]): string {
 }
 
 function listVips(statements: readonly Statement[]): string {
-  const vips = [...new Set(statements.flatMap(each => [...each.vips]))]
-  if (vips.length === 0 || statements.some(({ text }) => / \d+ more/.test(text))) return 'several VIPs'
+  const vips = [...new Set(statements.flatMap(({ vips = [] }) => [...vips]))]
+  if (vips.length === 0) return 'several VIPs'
   return vips.length > 2 ? `${vips.length} VIPs` : joinWords(vips)
 }

@@ -1,91 +1,82 @@
-import { formatEndpoint } from '../../core/endpoint.ts'
+import { describeAge } from '../../core/days.ts'
+import { type Placeholder, partsOf, spell } from '../../core/phrase.ts'
 import { count, joinWords } from '../../core/text.ts'
-import type { Incident } from '../diagnose/incidents.ts'
-import type { Scene } from '../diagnose/link-causes.ts'
-import type { Statement } from '../diagnose/statements.ts'
+import type { Graph } from '../diagnose/graph.ts'
+import { type Incident, isUnexplained } from '../diagnose/incidents.ts'
+import { hostsOf, type Statement } from '../diagnose/statements.ts'
 
 /** Short forms of the most frequent causes. They fit any number of hosts. */
-const shortForms: Readonly<Record<string, (hosts: string, texts: readonly string[]) => string>> = {
-  'vip-bound-without-keepalived': hosts => `keepalived on ${hosts} has ended and left its VIPs behind`,
-  'keepalived-not-running': (hosts, texts) => `keepalived on ${hosts} ${describeEnd(texts)}`,
-  'agent-silent': (hosts, [text = '']) => text.replace('this host', () => hosts),
+const shortForms: ReadonlyMap<string, (hosts: string, alike: readonly Statement[]) => string> = new Map([
+  ['vip-bound-without-keepalived', hosts => `keepalived on ${hosts} has ended and left its VIPs behind`],
+  ['keepalived-not-running', (hosts, alike) => `keepalived on ${hosts} ${describeEnd(alike)}`],
+])
+
+function describeEnd(alike: readonly Statement[]): string {
+  const isEach = (ending: string) => alike.every(({ values }) => values.ending === ending)
+  const seconds = alike.length === 1 ? alike[0]?.values.seconds : undefined
+  if (isEach('stopped')) return typeof seconds === 'number' ? `was stopped ${describeAge(seconds)} ago` : 'was stopped'
+  return isEach('unclean') ? 'was killed or has crashed' : 'is not running'
 }
 
-function describeEnd(texts: readonly string[]): string {
-  const ages = texts.map(text => /it was stopped (.+?) ago/.exec(text)?.[1])
-  if (!ages.includes(undefined)) return ages.length === 1 ? `was stopped ${ages[0]} ago` : 'was stopped'
-  return texts.every(text => text.includes('not shut down cleanly'))
-    ? 'was killed or has crashed'
-    : 'is not running'
+/** The cause of an incident, and its main consequence. */
+export function describeIncident(
+  incident: Incident,
+  headline: { readonly text: string; readonly statements: readonly Statement[] } | undefined,
+  graph: Graph,
+): string {
+  const { cause, alike, uncertain, hasOthersOnItsWay } = incident
+  const short = shortForms.get(cause.rule)?.(joinWords(hostsOf(alike), 3), alike)
+  // A check says what clients would get. The headline says what they do get.
+  const text = short ?? describeCause(incident, graph, headline !== undefined)
+  const doubt = hasOthersOnItsWay ? 'The other faults do not explain this' : 'No check has found the cause'
+  if (headline === undefined) return isUnexplained(cause) ? `${text}. ${doubt}` : text
+  if (headline.statements.every(each => uncertain.has(each))) return `${text}. This may be why ${headline.text}`
+  return `${text}${short === undefined ? '. As a result, ' : ', so '}${headline.text}`
 }
 
-/** The cause of an incident, with the hosts that it is on. */
-export function describeCause({ cause, alike }: Incident, scene: Scene): string {
+function describeCause({ cause, alike }: Incident, graph: Graph, isShort: boolean): string {
   const hosts = hostsOf(alike)
-  const isSame = alike.every(({ text }) => withoutAges(text) === withoutAges(cause.text))
-  const short = Object.hasOwn(shortForms, cause.rule) ? shortForms[cause.rule] : undefined
-  if (short !== undefined)
-    return short(
-      joinWords(hosts, 3),
-      alike.map(({ text }) => text),
-    )
+  const text = describeStatement(cause, graph, isShort)
   if (cause.place === 'service' || cause.place === 'VIP') {
     const others =
       cause.check === 'check_vip_conflict' ? 0 : alike.filter(({ place }) => place === cause.place).length - 1
-    const more = others === 0 ? '' : ` (and the same for ${count(others, `more ${cause.place}`)})`
-    return describeStatement(cause, scene) + more
+    return others === 0 ? text : `${text} (and the same for ${count(others, `more ${cause.place}`)})`
   }
-  if (hosts.length === 1) return describeStatement(cause, scene)
-  if (isSame && !thisHost.test(cause.text)) return `on ${joinWords(hosts, 3)}, ${nameServers(cause, scene)}`
-  return `${describeStatement(cause, scene)} (and the same on ${joinWords(hosts.slice(1), 3)})`
+  if (hosts.length === 1) return text
+  const all = { ...cause, host: joinWords(hosts, 3) }
+  const factsOf = ({ about, values }: Statement) => JSON.stringify([about, { ...values, seconds: 0 }])
+  const isSame = alike.every(each => factsOf(each) === factsOf(cause))
+  if (cause.rule === 'agent-silent' || (isSame && !namesHost(cause, graph))) return describeStatement(all, graph, isShort)
+  return `${text} (and the same on ${joinWords(hosts.slice(1), 3)})`
 }
-
-export function hostsOf(statements: readonly Statement[]): string[] {
-  return [...new Set(statements.map(({ host }) => host))]
-}
-
-function withoutAges(text: string): string {
-  return text.replace(/\d+ (?:s|min|h)\b/g, '')
-}
-
-const thisHost = /\bthis (?:host|real server|backup director|director)\b/
 
 /** The sentence of a check, for a reader who does not know where it ran. */
-export function describeStatement(statement: Statement, scene: Scene): string {
-  const { host, peer, place } = statement
-  const text = nameServers(statement, scene)
-  const replaceHost = (name: string) =>
-    text.replace(new RegExp(`${thisHost.source}(?: \\([\\w.-]+\\))?`, 'g'), () => name)
-  if (peer !== undefined)
-    return replaceHost(host)
-      .replace(/the two directors|both directors/g, () => `${host} and ${peer}`)
-      .replace(/the other(?: director)?/g, () => peer)
-  if (scene.atlas.isVip(host) || place === 'monitoring host') return replaceHost('the monitoring host')
-  const hosts = [...scene.layout.directors, ...scene.layout.realServers]
-  const address = hosts.find(({ name }) => name === host)?.addresses.find(each => beginsWith(text, each))
-  // A host check begins with the address. There, this host is the monitoring host.
-  if (address !== undefined)
-    return `${address === host ? '' : `${host} at `}${replaceHost('the monitoring host')}`
-  if (thisHost.test(text)) return replaceHost(host)
-  return place === 'VIP' || scene.layout.isOneHost ? text : `on ${host}, ${text}`
-}
-
-function beginsWith(text: string, address: string): boolean {
-  return text.startsWith(`${address} `) || text.startsWith(`${formatEndpoint(address, 0).slice(0, -1)}`)
-}
-
-/** `web1 at 192.0.2.21:80`, where a check names a real server for the first time. */
-function nameServers({ text, place, check }: Statement, { atlas }: Scene): string {
-  if (place === 'real server' || check === 'check_keepalived_config') return text
+export function describeStatement(statement: Statement, graph: Graph, isShort = false): string {
+  const { host, peer, place, phrase } = statement
+  const { index, layout } = graph
+  const isOnHost = !index.isVip(host) && place !== 'monitoring host'
   const named = new Set<string>()
-  return text.replace(
-    /(?<![\w.:])(?:\d{1,3}(?:\.\d{1,3}){3}|\[?(?:[\da-f]{0,4}:){2,7}[\da-f]{1,4})/g,
-    written => {
-      const address = written.replace('[', '')
-      const name = atlas.nameOf(address)
-      if (name === address || named.has(name)) return written
-      named.add(name)
-      return `${name} at ${written}`
-    },
-  )
+  const text = spell(phrase, ({ of, text, address = '' }) => {
+    if (of === 'host') return isOnHost ? host : 'the monitoring host'
+    if (of === 'asker') return 'the monitoring host'
+    if (of === 'peer') return peer ?? text
+    if (of === 'pair') return peer === undefined ? text : `${host} and ${peer}`
+    if (of === 'forecast') return isShort ? '' : text
+    const name = isOwnAddress(address, statement, graph) ? host : index.nameOf(address)
+    if (of !== 'address' || name === address || named.has(name)) return text
+    named.add(name)
+    return `${name} at ${text}`
+  })
+  const isClear = !isOnHost || peer !== undefined || place === 'VIP' || layout.isOneHost || namesHost(statement, graph)
+  return isClear ? text : `on ${host}, ${text}`
+}
+
+function namesHost(statement: Statement, graph: Graph): boolean {
+  const isHost = ({ of, address }: Placeholder) => of === 'host' || isOwnAddress(address, statement, graph)
+  return partsOf(statement.phrase).some(part => typeof part !== 'string' && isHost(part))
+}
+
+/** The check has asked this address from outside. */
+function isOwnAddress(address: string | undefined, { about, host }: Statement, { index }: Graph): boolean {
+  return address !== undefined && address === about.host && !index.isVip(host)
 }

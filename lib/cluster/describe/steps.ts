@@ -1,77 +1,68 @@
-import { pingFails, serviceFails } from '../../checks/symptoms.ts'
-import { hostRules } from '../../checks/vip-ping/rules.ts'
-import { actionsOf } from '../../core/action.ts'
+import { type Action, look, spellAction } from '../../core/action.ts'
 import { joinWords } from '../../core/text.ts'
-import type { Incident } from '../diagnose/incidents.ts'
-import type { Scene } from '../diagnose/link-causes.ts'
-import type { Statement } from '../diagnose/statements.ts'
-import { hostsOf } from './sentence.ts'
+import type { Graph } from '../diagnose/graph.ts'
+import { type Incident, isUnexplained } from '../diagnose/incidents.ts'
+import { hostsOf, type Statement } from '../diagnose/statements.ts'
 
-/** One thing to do. */
-export interface Step {
+/** An action, for a reader who does not know where the check ran. */
+export interface NextStep extends Pick<Action, 'kind' | 'command'> {
   /** `fix it on lvs1`, `look next` */
   readonly label: string
   /** A command, or a sentence that may end with one. */
   readonly text: string
+  /** The same as an action of check_lvs_cluster. */
+  readonly action: Action
 }
 
-/** True if the checks only know what clients get, but not why. */
-export function isUnexplained({ place, check, rule, variant, state }: Statement): boolean {
-  if (state === 'UNKNOWN') return false
-  if (place === 'service') return serviceFails.includes(rule) && variant === undefined
-  return check === 'check_vip_ping' && pingFails.includes(rule)
-}
-
-/** These problems are seen from outside their host. */
-const fromOutside = [
-  ...['host-down', 'host-silent', 'no-ping-reply', 'port-closed'],
-  ...['agent-silent', 'not-checked', 'own-network'],
-  ...Object.keys(hostRules),
-]
-
-/** The hint must be followed on the host that the statement is about. */
-function isAboutItsHost({ place, host, rule, check }: Statement, { atlas }: Scene): boolean {
-  if (place === 'service' || atlas.isVip(host)) return false
-  // Of the checks that run on a host, only this one asks others.
-  return rule === 'cannot-ask' ? check === 'check_vip_conflict' : !fromOutside.includes(rule)
-}
-
-export function listSteps(incident: Incident, scene: Scene): Step[] {
-  const { cause, alike } = incident
-  if (isUnexplained(cause) && scene.layout.isOneHost !== true) return listPlacesToLook(incident, scene)
+export function listSteps(incident: Incident, graph: Graph): NextStep[] {
+  const { cause, alike, consequences, uncertain } = incident
+  const { isOneHost } = graph.layout
+  if (isUnexplained(cause) && !isOneHost) return listPlacesToLook(alike, graph)
   // A command for one host may be wrong for another one.
-  const hosts = hostsOf(alike.filter(({ hint }) => hint === cause.hint))
-  const where =
-    isAboutItsHost(cause, scene) && cause.peer === undefined && cause.place !== 'monitoring host'
-      ? ` on ${joinWords(hosts, 3)}`
-      : ''
-  return actionsOf(cause.hint ?? adviseSilent(cause, scene)).map(({ text: sentence }, at) => {
-    if (at > 0)
-      return { label: sentence.startsWith('Or ') ? 'or' : 'also', text: sentence.replace(/^Run: |^Or /, '') }
-    const namesPlace = /^(?:On|From|Run on) /.test(sentence)
-    const isLook =
-      /^(?:On|From) |^diff |: check_/.test(sentence) ||
-      /^(?:Check|Find|Read|Look|Ask|See|Compare|Show|List|Watch|To find) /.test(sentence)
-    const label = `${isLook ? 'look next' : 'fix it'}${namesPlace ? '' : where}`
-    return { label, text: sentence.replace(/^Run: |^(?:Start|Restart|Reload) keepalived: /, '') }
+  const commandsOf = ({ actions }: Statement) => actions.map(({ command }) => command).join()
+  const hosts = hostsOf(alike.filter(each => commandsOf(each) === commandsOf(cause)))
+  const where = isOnItsHost(cause, graph) ? ` on ${joinWords(hosts, 3)}` : ''
+  const actions = cause.actions.length > 0 ? cause.actions : adviseSilent(cause, graph)
+  const steps = actions.map((action, at) => {
+    if (at > 0) return makeStep(action.isAlternative ? 'or' : 'also', action, false)
+    const place = action.isElsewhere ? '' : where
+    return makeStep(`${action.kind === 'look' ? 'look next' : 'fix it'}${place}`, action, place !== '')
   })
+  const open = consequences.filter(each => uncertain.has(each))
+  return [...steps, ...(open.length === 0 || isOneHost ? [] : listPlacesToLook(open, graph, 'if that does not help,').slice(0, 1))]
+}
+
+/** @param namesHost otherwise the label adds nothing to a whole sentence */
+function makeStep(label: string, action: Action, namesHost: boolean): NextStep {
+  const { kind, command, isSelfEvident, isAlternative } = action
+  const words = isAlternative ? `${action.text.charAt(0).toLowerCase()}${action.text.slice(1)}` : action.text
+  const text = isSelfEvident && command !== undefined ? command : spellAction({ kind, text: words, command })
+  const start = `${label.charAt(0).toUpperCase()}${label.slice(1)}`
+  const labelled = { kind, text: isSelfEvident ? start : `${start}: ${words}`, command }
+  return { label, text, kind, command, action: namesHost || (isSelfEvident && !isAlternative) ? labelled : action }
+}
+
+/** The check has found the problem on the host itself, not from outside. */
+function isOnItsHost({ place, host, peer, about, check }: Statement, { index }: Graph): boolean {
+  const isOutside = place === 'service' || place === 'monitoring host' || check === 'check_lvs_cluster'
+  return !isOutside && !index.isVip(host) && peer === undefined && about.host === undefined
 }
 
 /** Ping has no hint if a host is behind a router. */
-function adviseSilent({ place, rule, host }: Statement, { layout }: Scene): string | undefined {
-  if (place !== 'real server' || !['no-reply', 'unreachable'].includes(rule)) return undefined
+function adviseSilent({ place, rule, host }: Statement, { layout }: Graph): Action[] {
+  if (place !== 'real server' || (rule !== 'no-reply' && rule !== 'unreachable')) return []
   const address = layout.realServers.find(({ name }) => name === host)?.addresses[0] ?? host
-  return `Check whether ${host} is running, and whether a director reaches it: ping ${address}`
+  return [look(`Check whether ${host} is running, and whether a director reaches it`, `ping ${address}`)]
 }
 
 /** In the order of work: director, real server, VIP, service. */
-function listPlacesToLook({ cause, alike }: Incident, { layout, atlas, holders }: Scene): Step[] {
-  const [vip = cause.host] = cause.vips
-  const [service] = cause.services
+function listPlacesToLook(failing: readonly Statement[], { layout, index, holders }: Graph, first = 'look next'): NextStep[] {
+  const [vip = failing[0]?.host ?? ''] = failing[0]?.vips ?? []
+  const [service] = failing[0]?.services ?? []
   const holding = holders.of(vip)
   const directors = holding.length > 0 ? holding : layout.directors.map(({ name }) => name)
   const servers = [
-    ...new Set(alike.flatMap(({ services }) => [...services].flatMap(each => atlas.serversOf(each)))),
+    ...new Set(failing.flatMap(({ services = [] }) => [...services].flatMap(each => index.serversOf(each)))),
   ]
   const steps = [
     [`on ${joinWords(directors, 3)}, as root`, 'lvs-checks status'],
@@ -83,8 +74,7 @@ function listPlacesToLook({ cause, alike }: Incident, { layout, atlas, holders }
           ['on a client', `lvs-checks check_vip_service --tcp -H ${vip} -p ${service.port} --connections 10`],
         ]),
   ]
-  return steps.map(([place, text = ''], at) => ({
-    label: `${at === 0 ? 'look next' : 'then'} ${place}`,
-    text,
-  }))
+  return steps.map(([place, command], at) =>
+    makeStep(`${at === 0 ? first : 'then'} ${place}`, { ...look('Run', command), isSelfEvident: true }, true),
+  )
 }

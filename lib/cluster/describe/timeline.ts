@@ -1,6 +1,6 @@
 import { describeAge } from '../../core/days.ts'
 import { joinWords } from '../../core/text.ts'
-import { Atlas } from '../address-index.ts'
+import { AddressIndex } from '../address-index.ts'
 import type { ClusterFacts, LogEvent, View } from '../facts.ts'
 
 /** What has happened, oldest first. Times are those of this host's clock. */
@@ -30,7 +30,7 @@ const atOnce = { note: 2_000, role: 2_000, server: 10_000 }
 /** Puts the events of all directors within so many seconds in order. */
 export function makeTimeline({ layout, views, began }: ClusterFacts, seconds: number): Timeline {
   const since = began - seconds * 1000
-  const atlas = new Atlas(layout)
+  const index = new AddressIndex(layout)
   const events = views
     .flatMap(view =>
       (view.history?.events ?? []).map(each => ({
@@ -53,7 +53,7 @@ export function makeTimeline({ layout, views, began }: ClusterFacts, seconds: nu
     if (!fits) bursts.push(burst)
     open.set(key, burst)
     burst.hosts.add(host)
-    burst.subjects.add(isServer ? atlas.nameOf(subject) : subject)
+    burst.subjects.add(isServer ? index.nameOf(subject) : subject)
   }
   const masters = new Map<string, string>()
   const moments = bursts.map(burst => ({

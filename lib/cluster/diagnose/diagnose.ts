@@ -1,15 +1,13 @@
 import { type State, worst } from '../../core/state.ts'
-import { count, joinWords } from '../../core/text.ts'
-import { Atlas } from '../address-index.ts'
+import { count, joinWords, plural } from '../../core/text.ts'
 import { type Brief, summarizeConsequences } from '../describe/consequences.ts'
-import { describeCause } from '../describe/sentence.ts'
-import { isUnexplained, listSteps, type Step } from '../describe/steps.ts'
+import { describeIncident } from '../describe/sentence.ts'
+import { listSteps, type NextStep } from '../describe/steps.ts'
 import type { ClusterFacts } from '../facts.ts'
-import { Holders } from '../holders.ts'
+import { Graph } from './graph.ts'
 import { findIncidents, type Incident } from './incidents.ts'
-import type { Scene } from './link-causes.ts'
 import { listStatements, type Statement } from './statements.ts'
-import { conclude } from './vip-ownership.ts'
+import { addOwnership } from './vip-ownership.ts'
 
 /** What is wrong with a cluster. */
 export interface Diagnosis {
@@ -21,7 +19,7 @@ export interface Diagnosis {
   readonly alarms: number
   /** What else the reader should know, each a sentence. */
   readonly remarks: readonly string[]
-  readonly scene: Scene
+  readonly graph: Graph
 }
 
 export interface Cause extends Incident {
@@ -30,7 +28,7 @@ export interface Cause extends Incident {
   readonly headline: Brief | undefined
   /** All other consequences. */
   readonly follows: readonly Brief[]
-  readonly steps: readonly Step[]
+  readonly steps: readonly NextStep[]
 }
 
 /**
@@ -39,49 +37,41 @@ export interface Cause extends Incident {
  */
 export function diagnose(facts: ClusterFacts, states: ReadonlyMap<string, State> = new Map()): Diagnosis {
   const { layout, reports, problem } = facts
-  const scene = { layout, atlas: new Atlas(layout), holders: new Holders(facts) }
+  const graph = new Graph(facts)
   const statements =
     problem === undefined
-      ? conclude(listStatements(facts, scene.atlas, states), layout.vips, scene.holders)
+      ? addOwnership(listStatements(facts, graph.index, states), layout.vips, graph.holders)
       : [reportUnreadable(problem)]
-  const causes = findIncidents(statements, scene).map(each => explain(each, scene))
+  const causes = findIncidents(statements, graph).map(each => explain(each, graph))
   return {
     state: worst(['OK', ...causes.map(({ state }) => state)]),
-    sentence: causes[0]?.sentence ?? describeHealthy(facts, scene),
+    sentence: causes[0]?.sentence ?? describeHealthy(facts, graph),
     causes,
     alarms: reports.filter(({ state }) => state !== 'OK').length,
     remarks: [...describeServices(facts, causes), ...describeSkipped(facts)],
-    scene,
+    graph,
   }
 }
 
-function reportUnreadable({ text, hint }: NonNullable<ClusterFacts['problem']>): Statement {
-  const subjects = { servers: new Set<never>(), services: new Set<never>(), vips: new Set<never>() }
+function reportUnreadable({ text, actions = [] }: NonNullable<ClusterFacts['problem']>): Statement {
   const place = { host: '', check: 'check_lvs_cluster', place: 'monitoring host' } as const
-  return { rule: 'cluster-unreadable', state: 'UNKNOWN', text, hint, ...place, ...subjects }
+  return { rule: 'cluster-unreadable', state: 'UNKNOWN', phrase: text, about: {}, clients: 'unknown', values: {}, actions, ...place }
 }
 
-function explain(incident: Incident, scene: Scene): Cause {
-  const { cause: first } = incident
-  const briefs = summarizeConsequences(incident.consequences, scene)
+function explain(incident: Incident, graph: Graph): Cause {
+  const briefs = summarizeConsequences(incident.consequences, graph)
   // The sentence about a service already says what clients get.
-  const headline = first.place === 'service' ? undefined : briefs.find(({ isHeadline }) => isHeadline)
-  const whole = first.host === '' ? first.text : describeCause(incident, scene)
-  // A check says what clients would get. The headline says what they do get.
-  const cause = headline === undefined ? whole : whole.replace(/: (?:clients|the kernel drops) [^()]*$/, '')
-  // After a colon or a "so", another "so" would belong to the wrong part.
-  const joint = /: |, so |, but |\)$/.test(cause) ? '. As a result, ' : ', so '
-  const doubt = isUnexplained(first) ? '. No check has found the cause' : ''
+  const headline = incident.cause.place === 'service' ? undefined : briefs.find(({ isHeadline }) => isHeadline)
   return {
     ...incident,
-    sentence: (headline === undefined ? cause : cause + joint + headline.text) + doubt,
+    sentence: describeIncident(incident, headline, graph),
     headline,
     follows: briefs.filter(each => each !== headline),
-    steps: listSteps(incident, scene),
+    steps: listSteps(incident, graph),
   }
 }
 
-function describeHealthy({ layout, views, reports }: ClusterFacts, { holders }: Scene): string {
+function describeHealthy({ layout, views, reports }: ClusterFacts, { holders }: Graph): string {
   const { vips, services, realServers, directors, isOneHost } = layout
   const active = directors
     .filter(({ name }) => vips.some(vip => holders.of(vip).includes(name)))
@@ -94,10 +84,10 @@ function describeHealthy({ layout, views, reports }: ClusterFacts, { holders }: 
     ...(isStandby ? ['it is BACKUP'] : []),
     ...(active.length === 0
       ? []
-      : [`${isOneHost ? 'it' : joinWords(active)} ${active.length === 1 ? 'holds' : 'hold'} ${held}`]),
+      : [`${isOneHost ? 'it' : joinWords(active)} ${plural(active.length, 'holds', 'hold')} ${held}`]),
     ...(services.length === 0
       ? []
-      : [`${count(services.length, 'service')} ${services.length === 1 ? 'runs' : 'run'}${behind}`]),
+      : [`${count(services.length, 'service')} ${plural(services.length, 'runs', 'run')}${behind}`]),
   ]
   return parts.join(', and ') || `${count(reports.length, 'check')} found no problem`
 }

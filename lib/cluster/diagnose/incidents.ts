@@ -1,8 +1,7 @@
-import { serviceFails } from '../../checks/symptoms.ts'
+import type { Impact } from '../../core/rule.ts'
 import { type State, severity, worst } from '../../core/state.ts'
-import type { Holders } from '../holders.ts'
-import type { Scene } from './link-causes.ts'
-import { places, type Statement } from './statements.ts'
+import type { Graph } from './graph.ts'
+import { doClientsNotice, isOutage, places, type Statement } from './statements.ts'
 import { traceOrigins } from './trace.ts'
 
 /** One fault, with everything that the checks report about it. */
@@ -11,28 +10,36 @@ export interface Incident {
   /** The cause itself, and the same statement of other hosts or checks. */
   readonly alike: readonly Statement[]
   readonly consequences: readonly Statement[]
+  /** The consequences that it may explain, but need not. */
+  readonly uncertain: ReadonlySet<Statement>
+  /** Other problems lie on the way of its service, but do not explain it. */
+  readonly hasOthersOnItsWay: boolean
   readonly state: State
+  /** The worst that its statements mean for clients. */
+  readonly clients: Impact
   readonly hurtsUsers: boolean
 }
 
 /** One incident for each independent fault. Those that hurt users come first, and what could not be checked comes last. */
-export function findIncidents(statements: readonly Statement[], scene: Scene): Incident[] {
-  const origins = traceOrigins(statements, scene)
-  const causes = statements.filter(each => origins.get(each)?.has(each))
-  const explained = statements.filter(each => !origins.get(each)?.has(each))
+export function findIncidents(statements: readonly Statement[], graph: Graph): Incident[] {
+  const origins = traceOrigins(statements, graph)
+  const { causes = [], explained = [] } = Object.groupBy(statements, each => origins.get(each)?.causes.has(each) ? 'causes' : 'explained')
+  const uncertain = new Set(explained.filter(each => origins.get(each)?.isCertain === false))
   const ranked = groupAlike(causes.toSorted(byState))
     .flatMap((alike): Incident[] => {
       const [cause] = alike
+      if (cause === undefined) return []
       const own = new Set(alike)
-      const consequences = explained.filter(each => origins.get(each)?.isDisjointFrom(own) === false)
-      const hurtsUsers = [...alike, ...consequences].some(each => doesHurt(each, scene.holders))
-      return cause === undefined
-        ? []
-        : [{ cause, alike, consequences, state: stateOf(cause, consequences), hurtsUsers }]
+      const consequences = explained.filter(each => origins.get(each)?.causes.isDisjointFrom(own) === false)
+      const hurting = [...alike, ...consequences].filter(each => doesHurt(each, graph))
+      const hurtsUsers = hurting.length > 0
+      const clients = findImpact(hurting) ?? (cause.clients === 'unknown' ? 'unknown' : 'nothing yet')
+      const hasOthersOnItsWay = alike.some(each => origins.get(each)?.hasOthersOnItsWay)
+      return [{ cause, alike, consequences, uncertain, hasOthersOnItsWay, state: stateOf(cause, consequences), clients, hurtsUsers }]
     })
     .toSorted(
       (one, other) =>
-        rankOf(one, scene) - rankOf(other, scene) ||
+        rankOf(one, graph) - rankOf(other, graph) ||
         countFailing(other) - countFailing(one) ||
         places.indexOf(one.cause.place) - places.indexOf(other.cause.place),
     )
@@ -54,10 +61,6 @@ function groupAlike(causes: readonly Statement[]): Statement[][] {
   return [...Map.groupBy(causes, each => keyOf(standsFor(each))).values()]
 }
 
-function isOutage({ place, rule, isTotal }: Statement): boolean {
-  return place === 'service' && isTotal === true && serviceFails.includes(rule)
-}
-
 function byState(one: Statement, other: Statement): number {
   // A service says more about clients than a ping.
   return (
@@ -71,41 +74,25 @@ function stateOf(cause: Statement, consequences: readonly Statement[]): State {
 }
 
 function keyOf(statement: Statement): string {
-  const { rule, variant, place, servers, text, check } = statement
-  if (rule === 'agent-silent' || rule === 'not-checked') return `${rule} ${text.replace(/ for \w+/, '')}`
+  const { rule, variant, place, shows, servers = [], values, check } = statement
+  if (rule === 'agent-silent' || rule === 'not-checked') return `${rule} ${values.reason}`
   if (place === 'real server') return `${place} ${rule}`
   const about = [...servers].toSorted().join()
-  if (place === 'service' && serviceFails.includes(rule))
-    return `${place} ${about === '' || isOutage(statement) ? reasonOf(text) : about}`
+  if (shows === 'service') return `${place} ${about === '' || isOutage(statement) ? (values.reason ?? rule) : about}`
   // Two errors of a kind in one file are two places to correct, but one piece of work.
   return check === 'check_keepalived_config' ? rule : `${place} ${rule} ${variant} ${about}`
 }
 
-/** `connection refused`, from the sentence about one connection or about several. Addresses and times do not count. */
-function reasonOf(text: string): string {
-  const [, ofSeveral] = /failed \(([^()]*)/.exec(text) ?? []
-  const [, ofOne = ''] = /: ([^,]*)/.exec(text) ?? []
-  return (ofSeveral ?? ofOne).replace(/\S*\d\S*/g, '')
+/** Clients do not use a standby. */
+function doesHurt(statement: Statement, { holders }: Graph): boolean {
+  return doClientsNotice(statement) && (statement.place !== 'director' || holders.isActive(statement.host))
 }
 
-const forEverybody = [
-  'split-brain',
-  'vip-unanswered',
-  'address-conflict',
-  'realserver-answers',
-  'duplicate-on-holder',
-]
-const ofRealServers = ['vip-not-bound', 'tunnel-down', 'rp-filter', 'no-route-back']
-const ofHolders = [
-  ...['virtual-server-missing', 'no-real-server', 'sorry-server-active', 'clients-refused', 'table-empty'],
-  ...['clients-unanswered', 'nat-answers-lost', 'vip-partly-bound', 'ip-forward-off', 'mark-missing'],
-]
-
-function doesHurt({ rule, state, place, host, text }: Statement, holders: Holders): boolean {
-  if (state === 'UNKNOWN' || rule === 'realserver-failed') return false
-  if (place === 'service') return rule !== 'certificate-expires' || /expired/.test(text)
-  if (place === 'director') return ofHolders.includes(rule) && holders.isActive(host)
-  return [...forEverybody, ...ofRealServers].includes(rule)
+/** What the checks of services have seen counts more than what other checks expect. */
+function findImpact(hurting: readonly Statement[]): Impact | undefined {
+  const seen = hurting.filter(({ place }) => place === 'service')
+  const impacts = (seen.length > 0 ? seen : hurting).map(({ clients }) => clients)
+  return (['all fail', 'some fail', 'slow'] as const).find(each => impacts.includes(each))
 }
 
 function countFailing({ alike, consequences }: Incident): number {
@@ -113,9 +100,14 @@ function countFailing({ alike, consequences }: Incident): number {
     .length
 }
 
-function rankOf({ alike, state, hurtsUsers }: Incident, { holders }: Scene): number {
+function rankOf({ alike, state, hurtsUsers }: Incident, { holders }: Graph): number {
   const isIdle =
     !hurtsUsers && alike.every(({ place, host }) => place === 'director' && !holders.isActive(host))
   const digits = [Number(!hurtsUsers), ['CRITICAL', 'WARNING', 'UNKNOWN'].indexOf(state), Number(isIdle)]
   return Number(digits.join(''))
+}
+
+/** True if the checks only know what clients get, but not why. */
+export function isUnexplained({ shows, variant, state }: Statement): boolean {
+  return state !== 'UNKNOWN' && ((shows === 'service' && variant === undefined) || shows === 'VIP')
 }

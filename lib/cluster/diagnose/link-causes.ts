@@ -1,98 +1,122 @@
-import { serversLacking } from '../../checks/symptoms.ts'
-import type { Effect } from '../../core/effect.ts'
-import type { Atlas } from '../address-index.ts'
-import type { Layout } from '../facts.ts'
-import type { Holders } from '../holders.ts'
-import { isAmong } from './rule-index.ts'
-import type { Statement } from './statements.ts'
+import { isNamed } from '../../checks/dependencies.ts'
+import type { Part } from '../../core/part.ts'
+import type { Subjects } from '../address-index.ts'
+import { doOverlap, type Graph, isShared, type Node } from './graph.ts'
+import { isMistakeInFile } from './rule-index.ts'
+import { doClientsNotice, isOutage, type Statement } from './statements.ts'
 
-/** The cluster in which causes have their effects. */
-export interface Scene {
-  readonly layout: Layout
-  readonly atlas: Atlas
-  readonly holders: Holders
-}
-
-/** A cause of a statement. */
+/** A problem on something that a symptom depends on. */
 export interface Link {
   readonly cause: Statement
-  /** It only explains what the statement says about these real servers. */
+  /** `none`: its rule says that it cannot be the cause. */
+  readonly certainty: 'certain' | 'possible' | 'none'
+  /** It only explains the share of these real servers. */
   readonly servers?: ReadonlySet<string>
 }
 
-/** Returns undefined if this effect of a cause cannot be the statement. */
-export function link(cause: Statement, effect: Effect, statement: Statement, scene: Scene): Link | undefined {
-  if (cause === statement || !isAmong(statement, effect.rules) || !isThere(cause, effect, statement, scene))
-    return undefined
-  if (!isSame(cause, effect, statement) || !isOnTheWay(cause, effect, statement, scene)) return undefined
-  if (!isAboutServers(cause, effect, statement)) return { cause }
-  const concerned = statement.servers.size > 0 ? statement.servers : listBehind(statement, scene)
-  return concerned.isDisjointFrom(cause.servers) ? undefined : { cause, servers: cause.servers }
+/** A statement has a gap for each of its services or VIPs. It is explained if causes fill all of them. */
+export interface Gap {
+  readonly links: readonly Link[]
+  /** Each of these real servers needs a cause, unless one cause concerns them all. */
+  readonly servers: ReadonlySet<string>
 }
 
-/** A statement about several real servers needs a cause for each of them. */
-export function isExplained(statement: Statement, links: readonly Link[], scene: Scene): boolean {
-  if (links.length === 0) return false
-  if (links.some(({ servers }) => servers === undefined)) return true
-  const explained = new Set(links.flatMap(({ servers = [] }) => [...servers]))
-  if (!statement.servers.isSubsetOf(explained)) return false
-  // A scheduler that hashes sends all connections of one client to the same real server.
-  const isSpread = [...statement.services].every(({ scheduler = '' }) => !/^[smd]h$|^lblc/.test(scheduler))
-  const needsAll =
-    (statement.isTotal === true && isSpread) ||
-    (statement.servers.size === 0 && serversLacking.includes(statement.rule))
-  return !needsAll || listBehind(statement, scene).isSubsetOf(explained)
-}
+/** A problem of these parts only hurts the real servers that it names. */
+const ofSomeServers: readonly Part[] = [
+  ...(['host', 'program', 'delivery', 'tunnel', 'gateway'] as const),
+  ...(['way', 'health check', 'member', 'answers', 'other'] as const),
+]
+/** What clients get deserves even an uncertain cause. */
+const ofClients: readonly (Part | undefined)[] = ['service', 'content', 'VIP']
 
-function listBehind({ services }: Statement, { atlas }: Scene): Set<string> {
-  return new Set([...services].flatMap(service => atlas.serversOf(service)))
-}
+/** Finds the possible causes of each statement. */
+export function linkCauses(statements: readonly Statement[], graph: Graph): Map<Statement, Gap[]> {
+  const located = new Map<string, Statement[]>()
+  const keyOf = (part: Part, host: string | undefined) => (host === undefined ? part : `${part}/${host}`)
+  for (const each of statements)
+    for (const part of listBroken(each))
+      for (const host of isShared(part) ? [undefined] : [each.host, each.peer ?? []].flat())
+        located.getOrInsert(keyOf(part, host), []).push(each)
+  const findAt = ({ part, hosts = [] }: Node) =>
+    (isShared(part) ? [undefined] : hosts).flatMap(host => located.get(keyOf(part, host)) ?? [])
+  const naming = statements.filter(({ explains }) => explains !== undefined)
 
-function isThere(cause: Statement, { on }: Effect, { host, place }: Statement, { layout }: Scene): boolean {
-  switch (on) {
-    case 'this host':
-      return host === cause.host
-    case 'directors':
-      return place === 'director'
-    case 'services':
-      return place === 'service'
-    case 'VIPs':
-      return place === 'service' || place === 'VIP'
-    case 'hosts behind NAT':
-      return (
-        place === 'real server' &&
-        layout.realServers.some(({ name, isBehindNat }) => isBehindNat && name === host)
-      )
+  const findGaps = (symptom: Statement): Gap[] => {
+    const named = naming.filter(cause => cause !== symptom && isNamed(cause, symptom))
+    if (symptom.shows === undefined && named.length === 0) return []
+    return listShares(symptom).map(share => {
+      const subjects = graph.complete(share)
+      const start = findStart(symptom, subjects)
+      const nodes = start === undefined ? [] : [...graph.walk(start)]
+      const links = [
+        ...nodes.flatMap(node => findAt(node).flatMap(cause => linkAt(node, cause, symptom) ?? [])),
+        ...named.flatMap(cause => linkByName(cause, symptom, subjects) ?? []),
+      ]
+      return { links, servers: listNeeded(symptom, subjects, graph) }
+    })
   }
+  return new Map(statements.map(each => [each, findGaps(each)]))
 }
 
-function isSame(cause: Statement, { same = [], method }: Effect, { vips, services }: Statement): boolean {
-  if (
-    method !== undefined &&
-    ![...services].some(({ servers }) => servers.some(each => each.method === method))
-  )
-    return false
-  // Its list is incomplete.
-  if (/ \d+ more(?! instance| like)/.test(cause.text) && cause.place !== 'real server') return true
-  if (same.includes('service') && cause.services.size > 0 && services.isDisjointFrom(cause.services))
-    return false
-  return !same.includes('VIP') || cause.vips.size === 0 || vips.size === 0 || !vips.isDisjointFrom(cause.vips)
+function listBroken({ breaks, state, check, rule, peer, place }: Statement): Part[] {
+  const file = peer === undefined && isMistakeInFile(check, rule) ? (['file'] as const) : []
+  if (state === 'UNKNOWN' || place === 'service') return [...(breaks ?? []), ...file]
+  return [...(breaks ?? (place === 'VIP' ? ['VIP' as const] : [])), ...file, ...(place === 'VIP' ? [] : ['other' as const])]
 }
 
-function isOnTheWay(
-  { host }: Statement,
-  effect: Effect,
-  { vips: own }: Statement,
-  { layout, holders }: Scene,
-): boolean {
-  if (effect.if === undefined) return true
-  const vips = own.size > 0 && effect.on !== 'hosts behind NAT' ? [...own] : layout.vips
-  if (effect.if === 'no director is MASTER') return vips.some(vip => holders.hasNoMaster(vip))
-  return vips.some(vip => holders.mayHold(host, vip))
+/** A statement about real servers is explained server by server, and any other one by service or by VIP. */
+function listShares(symptom: Statement): Subjects[] {
+  const { servers, services, vips } = symptom
+  if (servers !== undefined) return [symptom]
+  if (services?.size)
+    return [...services].map(service => ({
+      ...symptom,
+      services: new Set([service]),
+      vips: service.vip === undefined ? vips : new Set([service.vip]),
+    }))
+  return vips === undefined ? [symptom] : [...vips].map(vip => ({ ...symptom, vips: new Set([vip]) }))
 }
 
-function isAboutServers(cause: Statement, { on, same }: Effect, statement: Statement): boolean {
-  if (cause.place !== 'real server') return same?.includes('real server') === true && cause.servers.size > 0
-  // A real server that takes a VIP disturbs all services, whether it serves them or not.
-  return on === 'VIPs' ? statement.place === 'VIP' && statement.servers.size > 0 : on !== 'this host'
+function findStart({ shows: part, host, place }: Statement, subjects: Subjects): Node | undefined {
+  if (part === undefined) return undefined
+  const hosts = place === 'service' ? [...(subjects.servers ?? [])] : [host]
+  return { part, hosts, subjects, isCertain: true }
+}
+
+function linkAt({ part, subjects, isCertain }: Node, cause: Statement, symptom: Statement): Link | undefined {
+  // Two symptoms of one part do not explain each other.
+  if (cause.shows === symptom.shows || isNamed(symptom, cause)) return undefined
+  const isPartial = ofSomeServers.includes(part)
+  // The instances of a problem already tell which VIPs need its interface or tracker.
+  const tracked = cause.instances !== undefined && isShared(symptom.shows) ? [] : (['interfaces', 'trackers'] as const)
+  const kinds = [
+    ...(['vips', 'services'] as const),
+    ...(isPartial ? (['servers'] as const) : []),
+    ...(part === 'way' || part === 'health check' || part === 'reach' ? [] : (['instances'] as const)),
+    ...(part === 'interface' || part === 'tracker' || (part === 'other' && cause.place === 'director') ? tracked : []),
+  ]
+  if (part !== 'file' && !doOverlap(cause, subjects, kinds)) return undefined
+  const servers = isPartial ? cause.servers : undefined
+  if (part === 'other' && cause.breaks !== undefined) return { cause, certainty: 'none' }
+  if (isCertain || (part === 'other' && doClientsNotice(cause) && ofClients.includes(symptom.shows))) return { cause, certainty: 'certain', servers }
+  // A real server that fails when it is asked directly needs no guess about the director.
+  const isUseful = ofClients.includes(symptom.shows) && (symptom.servers === undefined || servers !== undefined)
+  return { cause, certainty: isUseful ? 'possible' : 'none', servers }
+}
+
+/** For the effects that a rule names itself. */
+function linkByName(cause: Statement, effect: Statement, subjects: Subjects): Link | undefined {
+  const isAboutServers = cause.servers !== undefined && subjects.servers !== undefined && effect.place !== 'VIP'
+  const isOfHost = ({ place, peer }: Statement) => (place === 'director' || place === 'real server') && peer === undefined
+  const staysOnHost = effect.place === 'real server' || (isOfHost(cause) && isOfHost(effect) && !isShared(effect.shows) && !isAboutServers)
+  if (staysOnHost && cause.host !== effect.host) return undefined
+  if (!doOverlap(cause, subjects, isAboutServers ? ['servers'] : ['vips', 'instances'])) return undefined
+  return { cause, certainty: 'certain', servers: isAboutServers ? cause.servers : undefined }
+}
+
+function listNeeded(symptom: Statement, { services = new Set(), servers = new Set() }: Subjects, { index }: Graph): ReadonlySet<string> {
+  // A scheduler that hashes sends all connections of one client to the same real server.
+  const isSpread = [...services].every(({ scheduler = '' }) => !/^[smd]h$|^lblc/.test(scheduler))
+  if (isOutage(symptom) && isSpread) return new Set([...services].flatMap(each => index.serversOf(each)))
+  return symptom.servers ?? (symptom.shows === 'pool' ? servers : new Set())
 }

@@ -1,28 +1,37 @@
-import { driftEffects } from '../../checks/ipvs-drift/effects.ts'
-import { configEffects } from '../../checks/keepalived-config/effects.ts'
-import { directorEffects } from '../../checks/lvs-director/effects.ts'
-import { realServerEffects } from '../../checks/lvs-realserver/effects.ts'
-import { conflictEffects } from '../../checks/vip-conflict/effects.ts'
-import { serviceEffects } from '../../checks/vip-service/effects.ts'
-import type { Effect, Effects } from '../../core/effect.ts'
-import type { Statement } from './statements.ts'
+import { linksOf } from '../../checks/dependencies.ts'
+import { driftRules } from '../../checks/ipvs-drift/rules.ts'
+import { checkRules, rules as configRules } from '../../checks/keepalived-config/rules.ts'
+import { directorRules } from '../../checks/lvs-director/rules.ts'
+import { realServerRules } from '../../checks/lvs-realserver/rules.ts'
+import { conflictRules } from '../../checks/vip-conflict/rules.ts'
+import { pingRules } from '../../checks/vip-ping/rules.ts'
+import { serviceRules } from '../../checks/vip-service/rules.ts'
+import type { Links, Rule, Rules } from '../../core/rule.ts'
+import type { Problem } from '../facts.ts'
+import { clusterRules } from '../rules.ts'
 
-/** What the rules of each check explain. */
-export const knowledge: Readonly<Record<string, Effects>> = {
-  check_keepalived_config: configEffects,
-  check_ipvs_drift: driftEffects,
-  check_lvs_director: directorEffects,
-  check_lvs_realserver: realServerEffects,
-  check_vip_conflict: conflictEffects,
-  check_vip_service: serviceEffects,
+const tables: ReadonlyMap<string, Rules> = new Map<string, Rules>([
+  ['check_ipvs_drift', driftRules],
+  ['check_keepalived_config', configRules],
+  ['check_lvs_cluster', clusterRules],
+  ['check_lvs_director', directorRules],
+  ['check_lvs_realserver', realServerRules],
+  ['check_vip_conflict', conflictRules],
+  ['check_vip_ping', pingRules],
+  ['check_vip_service', serviceRules],
+])
+
+/** undefined for a rule that only a later agent knows. */
+export function findRule(check: string, id: string): Rule | undefined {
+  const table = tables.get(check) ?? {}
+  return Object.hasOwn(table, id) ? table[id] : undefined
 }
 
-export function effectsOf(statement: Statement): readonly Effect[] {
-  const known = Object.hasOwn(knowledge, statement.check) ? knowledge[statement.check] : undefined
-  return (known ?? []).flatMap(({ causes, explain }) => (isAmong(statement, causes) ? explain : []))
+export function findLinks(check: string, { rule, variant }: Pick<Problem, 'rule' | 'variant'>): Links {
+  return linksOf(findRule(check, rule), variant)
 }
 
-/** @param rules each as `RULE` or `RULE:VARIANT` */
-export function isAmong({ rule, variant }: Statement, rules: readonly string[]): boolean {
-  return rules.includes(rule) || (variant !== undefined && rules.includes(`${rule}:${variant}`))
+/** Any mistake in keepalived.conf can keep keepalived and the other checks from understanding the file. */
+export function isMistakeInFile(check: string, rule: string): boolean {
+  return check === 'check_keepalived_config' && (!(rule in checkRules) || ['config-missing', 'config-unreadable'].includes(rule))
 }

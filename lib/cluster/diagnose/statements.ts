@@ -1,6 +1,11 @@
+import type { About } from '../../core/finding.ts'
+import type { Phrase } from '../../core/phrase.ts'
+import type { Links } from '../../core/rule.ts'
 import type { State } from '../../core/state.ts'
-import type { Atlas, Subjects } from '../address-index.ts'
-import type { ClusterFacts, Problem, Report } from '../facts.ts'
+import type { AddressIndex, Subjects } from '../address-index.ts'
+import type { ClusterFacts, Problem, ProblemData, Report } from '../facts.ts'
+import { adaptOlder } from './older-agents.ts'
+import { findLinks } from './rule-index.ts'
 
 /** In the order in which an operator looks for a fault. */
 export const places = ['monitoring host', 'director', 'real server', 'VIP', 'service'] as const
@@ -8,24 +13,26 @@ export type Place = (typeof places)[number]
 
 /** A problem, with its place in the cluster. */
 export interface Statement
-  extends Omit<Problem, 'mentions'>,
+  extends Pick<Problem, 'rule' | 'variant' | 'state'>,
+    ProblemData,
     Subjects,
+    Links,
     Pick<Report, 'host' | 'check' | 'peer'> {
   readonly place: Place
-  /** Several connections were tried, and all have failed. */
-  readonly isTotal?: boolean
+  /** Only lib/cluster/describe/ uses it. */
+  readonly phrase: Phrase
 }
 
 /** A broken agent must not keep the judge busy. */
 const mostOfHost = 200
 
 /**
- * The problems of all checks.
+ * The problems of all checks, in the order of the configuration: that of the answers must not matter.
  * @param states from --state
  */
 export function listStatements(
   { layout, reports }: ClusterFacts,
-  atlas: Atlas,
+  index: AddressIndex,
   states: ReadonlyMap<string, State>,
 ): Statement[] {
   const kinds = new Map<string, Place>([
@@ -37,23 +44,48 @@ export function listStatements(
     if (check === 'check_vip_ping' || (check === 'check_vip_conflict' && state !== 'UNKNOWN')) return 'VIP'
     return check === 'check_lvs_realserver' ? 'real server' : (kinds.get(host) ?? 'monitoring host')
   }
-  const all = reports.flatMap(report =>
+  const hosts = [...layout.directors, ...layout.realServers].map(({ name }) => name)
+  const ranks = new Map([...hosts, ...layout.vips, ...layout.services].map((each, at) => [each, at]))
+  const rankOf = (report: Report) => ranks.get(index.serviceOf(report) ?? report.host) ?? -1
+  const nameOf = ({ check, target }: Report) => `${check} ${target}`
+  const ordered = reports
+    .filter(({ problems }) => problems.length > 0)
+    .toSorted((one, other) => rankOf(one) - rankOf(other) || (nameOf(one) < nameOf(other) ? -1 : 1))
+  const all = ordered.flatMap(report =>
     report.problems.flatMap((problem): Statement[] => {
-      const { mentions: _, ...said } = problem
       const { host, check, peer } = report
-      const state = states.get(problem.rule) ?? problem.state
+      const { rule, variant, text, phrase = text } = problem
+      const state = states.get(rule) ?? problem.state
       if (state === 'OK') return []
       const place = placeOf(report, problem)
-      const subjects = atlas.findSubjects(report, problem)
+      const data = readData(problem, check, index)
+      const subjects = index.findSubjects(report, data.about)
       const servers = place === 'real server' ? new Set([host]) : subjects.servers
-      return [
-        { ...said, ...subjects, servers, state, host, check, peer, place, isTotal: hasAllFailed(report) },
-      ]
+      return [{ rule, variant, state, phrase, host, check, peer, place, ...data, ...subjects, servers, ...findLinks(check, problem) }]
     }),
   )
   return [...Map.groupBy(all, ({ host }) => host).values()].flatMap(own => own.slice(0, mostOfHost))
 }
 
-function hasAllFailed({ metrics }: Report): boolean {
-  return metrics.some(({ label, value }) => label === 'failed' && value === 100)
+export function readData(problem: Problem, check: string, index: AddressIndex): ProblemData {
+  const { about, clients = 'unknown', values = {}, actions = [] } = problem
+  return about === undefined ? adaptOlder(problem, check, index) : { about, clients, values, actions }
+}
+
+/** Several connections to a service were tried, and all have failed. */
+export function isOutage({ shows, clients, values }: Statement): boolean {
+  return shows === 'service' && clients === 'all fail' && Number(values.connections) > 1
+}
+
+export function hostsOf(statements: readonly Statement[]): string[] {
+  return [...new Set(statements.map(({ host }) => host))]
+}
+
+export function doClientsNotice({ clients }: Statement): boolean {
+  return clients !== 'nothing yet' && clients !== 'unknown'
+}
+
+/** What a statement is about, with the name of its director or real server. */
+export function aboutOf({ about, host }: Statement): About {
+  return { ...about, host: host || undefined }
 }

@@ -1,48 +1,64 @@
-import { isExplained, type Link, link, type Scene } from './link-causes.ts'
-import { effectsOf } from './rule-index.ts'
-import type { Statement } from './statements.ts'
+import type { Graph } from './graph.ts'
+import { type Gap, type Link, linkCauses } from './link-causes.ts'
+import { places, type Statement } from './statements.ts'
 
-/** Follows each statement back to the causes that nothing else explains. Such a cause is its own origin. */
-export function traceOrigins(
-  statements: readonly Statement[],
-  scene: Scene,
-): Map<Statement, ReadonlySet<Statement>> {
-  const links = linkAll(statements, scene)
-  const linksOf = (statement: Statement) => links.get(statement) ?? []
-  const origins = new Map<Statement, ReadonlySet<Statement>>()
-  const begin = (statement: Statement) => origins.set(statement, new Set([statement]))
-  for (const each of statements) if (!isExplained(each, linksOf(each), scene)) begin(each)
+/** Where a statement comes from. */
+export interface Origin {
+  /** The problems that nothing else explains. Such a problem is its own cause. */
+  readonly causes: ReadonlySet<Statement>
+  /** Otherwise they are only possible causes. */
+  readonly isCertain: boolean
+  /** Problems on its way that do not explain it. */
+  readonly hasOthersOnItsWay?: boolean
+}
+
+/** Follows each statement back to its causes. */
+export function traceOrigins(statements: readonly Statement[], graph: Graph): Map<Statement, Origin> {
+  const gaps = linkCauses(statements, graph)
+  const gapsOf = (statement: Statement) => gaps.get(statement) ?? []
+  // A possible cause only counts if there is no certain one.
+  const certainties = new Map(
+    statements.map(each => [each, [isCertain, isPossible].find(counts => fill(gapsOf(each), counts) !== undefined)]),
+  )
+  const origins = new Map<Statement, Origin>()
+  const begin = (statement: Statement) => {
+    const hasOthersOnItsWay = gapsOf(statement).some(({ links }) => links.length > 0)
+    origins.set(statement, { causes: new Set([statement]), isCertain: true, hasOthersOnItsWay })
+  }
+  const settle = (statement: Statement): Origin | undefined => {
+    const links = fill(gapsOf(statement), link => origins.has(link.cause) && certainties.get(statement)?.(link) === true)
+    const before = links?.flatMap(({ cause }) => origins.get(cause) ?? []) ?? []
+    const causes = new Set([...new Set(before)].flatMap(each => [...each.causes]))
+    return links && { causes, isCertain: links.every(isCertain) && before.every(each => each.isCertain) }
+  }
+  for (const each of statements) if (certainties.get(each) === undefined) begin(each)
   while (origins.size < statements.length) {
     const open = statements.filter(each => !origins.has(each))
-    const settled = open.flatMap(each => {
-      const known = linksOf(each).filter(({ cause }) => origins.has(cause))
-      // If no packet gets as far as the real servers, their faults are not the cause.
-      const whole = known.filter(({ servers }) => servers === undefined)
-      const found = () =>
-        new Set((whole.length > 0 ? whole : known).flatMap(({ cause }) => [...(origins.get(cause) ?? [])]))
-      return isExplained(each, known, scene) ? [[each, found()] as const] : []
-    })
-    for (const [statement, found] of settled) origins.set(statement, found)
-    if (settled.length > 0) continue
+    const settled = open.map(each => [each, settle(each)] as const)
+    for (const [statement, origin] of settled) if (origin !== undefined) origins.set(statement, origin)
+    if (settled.some(([, origin]) => origin !== undefined)) continue
     // These explain each other, as two services with the same broken real server do. One of them stands for all.
-    const isMutual = (each: Statement) =>
-      linksOf(each).some(({ cause }) => linksOf(cause).some(back => back.cause === each))
-    for (const each of [open.find(isMutual) ?? open.slice(0, 1)].flat()) begin(each)
+    const causesOf = (each: Statement) => gapsOf(each).flatMap(({ links }) => links.filter(isPossible).map(({ cause }) => cause))
+    const ranked = open.toSorted((one, other) => places.indexOf(other.place) - places.indexOf(one.place))
+    const mutual = ranked.find(each => causesOf(each).some(cause => causesOf(cause).includes(each)))
+    for (const each of [mutual ?? open.slice(0, 1)].flat()) begin(each)
   }
   return origins
 }
 
-function linkAll(statements: readonly Statement[], scene: Scene): Map<Statement, Link[]> {
-  const byRule = Map.groupBy(statements, ({ rule }) => rule)
-  const links = new Map<Statement, Link[]>()
-  for (const cause of statements) {
-    for (const effect of effectsOf(cause)) {
-      const rules = new Set(effect.rules.map(rule => rule.split(':', 1)[0] ?? ''))
-      for (const statement of [...rules].flatMap(rule => byRule.get(rule) ?? [])) {
-        const found = link(cause, effect, statement, scene)
-        if (found !== undefined) links.getOrInsert(statement, []).push(found)
-      }
-    }
+const isCertain = ({ certainty }: Link): boolean => certainty === 'certain'
+const isPossible = ({ certainty }: Link): boolean => certainty !== 'none'
+
+/** The links that fill all gaps; undefined if one stays open. */
+function fill(gaps: readonly Gap[], counts: (link: Link) => boolean): Link[] | undefined {
+  const used: Link[][] = []
+  for (const gap of gaps) {
+    const links = gap.links.filter(counts)
+    // If no packet gets as far as the real servers, their faults are not the cause.
+    const whole = links.filter(({ servers }) => servers === undefined)
+    const covered = () => new Set(links.flatMap(({ servers = [] }) => [...servers]))
+    if (links.length === 0 || (whole.length === 0 && !gap.servers.isSubsetOf(covered()))) return undefined
+    used.push(whole.length > 0 ? whole : links)
   }
-  return links
+  return gaps.length === 0 ? undefined : used.flat()
 }

@@ -1,5 +1,7 @@
+import { type Action, elsewhere, look } from '../../core/action.ts'
 import { joinWords } from '../../core/text.ts'
 import type { Holders } from '../holders.ts'
+import { findLinks } from './rule-index.ts'
 import type { Statement } from './statements.ts'
 
 const check = 'check_vip_conflict'
@@ -8,36 +10,36 @@ const check = 'check_vip_conflict'
  * What only the whole cluster shows. Each director hears who answers for a VIP, but it cannot tell the other director from
  * a stranger. Their agents know which of them has the VIP.
  */
-export function conclude(
+export function addOwnership(
   statements: readonly Statement[],
   vips: readonly string[],
   holders: Holders,
 ): Statement[] {
   const doubled = vips.filter(vip => holders.of(vip).length > 1)
-  const isDoubled = ({ vips: own }: Statement) => [...own].some(vip => holders.of(vip).length > 1)
+  const isDoubled = ({ vips: own = new Set() }: Statement) => [...own].some(vip => holders.of(vip).length > 1)
   const isDuplicate = ({ rule }: Statement) => rule === 'split-brain' || rule === 'duplicate-on-holder'
   const kept = statements.flatMap(each => {
     if (each.rule === 'address-conflict' && isAboutHolder(each, statements, holders)) return []
     if (!isDuplicate(each)) return each
     if (isDoubled(each)) return []
-    const [vip = ''] = each.vips
+    const [vip = ''] = each.vips ?? []
     const [holder] = holders.of(vip)
     if (!holders.isCertain(vip) || holder === undefined) return each
-    const rule = each.servers.size > 0 ? 'realserver-answers' : 'address-conflict'
+    const rule = each.servers !== undefined ? 'realserver-answers' : 'address-conflict'
     // The holder describes it best: to the others, it is one of two unknown hosts.
     const isToldBetter = statements.some(
-      other => other.host === holder && isDuplicate(other) && other.vips.has(vip),
+      other => other.host === holder && isDuplicate(other) && other.vips?.has(vip),
     )
-    return each.host !== holder && isToldBetter
-      ? []
-      : { ...each, rule, hint: each.hint?.replace(/\. If it is the other director.*/, '') }
+    if (each.host !== holder && isToldBetter) return []
+    // The further actions are for two directors.
+    return { ...each, rule, ...findLinks(check, { rule }), actions: each.actions.slice(0, 1) }
   })
   return [...kept, ...reportDoubled(doubled, holders), ...reportOrphans(statements, holders)]
 }
 
 /** A BACKUP may not know the MASTER on a second network. If the MASTER hears no other host, it is the unknown one itself. */
 function isAboutHolder(
-  { host, vips }: Statement,
+  { host, vips = new Set() }: Statement,
   statements: readonly Statement[],
   holders: Holders,
 ): boolean {
@@ -50,27 +52,27 @@ function reportDoubled(vips: readonly string[], holders: Holders): Statement[] {
   return [...Map.groupBy(vips, vip => joinWords(holders.of(vip)))].map(([names, own]) => {
     const hosts = holders.of(own[0] ?? '')
     const text = `${names} ${hosts.length === 2 ? 'both' : 'all'} answer for ${joinWords(own, 2)}`
-    const hint =
-      'On each director, check that the adverts of the other one arrive: tcpdump -c 20 -ni any vrrp'
-    return report('split-brain', text, hint, hosts[0] ?? '', own)
+    const action = look('On each director, check that the adverts of the other one arrive', 'tcpdump -c 20 -ni any vrrp')
+    return report('split-brain', text, action, hosts[0] ?? '', own)
   })
 }
 
 /** For directors that cannot send ARP requests. */
 function reportOrphans(statements: readonly Statement[], holders: Holders): Statement[] {
   if (statements.some(({ rule }) => rule === 'vip-unanswered')) return []
-  const failing = statements.flatMap(({ place, state, vips }) =>
+  const failing = statements.flatMap(({ place, state, vips = [] }) =>
     (place === 'VIP' || place === 'service') && state === 'CRITICAL' ? [...vips] : [],
   )
   const orphans = [...new Set(failing)].filter(vip => holders.isManaged(vip) && holders.hasNoMaster(vip))
   if (orphans.length === 0) return []
-  const hint = 'On each director, run: systemctl status keepalived'
+  const action = look('On each director, run', 'systemctl status keepalived')
   return [
-    report('vip-unanswered', `no director has ${joinWords(orphans, 2)}`, hint, orphans[0] ?? '', orphans),
+    report('vip-unanswered', `no director has ${joinWords(orphans, 2)}`, action, orphans[0] ?? '', orphans),
   ]
 }
 
-function report(rule: string, text: string, hint: string, host: string, vips: readonly string[]): Statement {
-  const subjects = { vips: new Set(vips), servers: new Set<string>(), services: new Set<never>() }
-  return { rule, state: 'CRITICAL', text, hint, host, check, place: 'VIP', ...subjects }
+function report(rule: 'split-brain' | 'vip-unanswered', phrase: string, action: Action, host: string, vips: readonly string[]): Statement {
+  const clients = rule === 'split-brain' ? 'some fail' : 'all fail'
+  const data = { about: { vips }, clients, values: {}, actions: [elsewhere(action)] } as const
+  return { rule, state: 'CRITICAL', phrase, host, check, place: 'VIP', vips: new Set(vips), ...data, ...findLinks(check, { rule }) }
 }

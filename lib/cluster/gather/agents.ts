@@ -1,3 +1,8 @@
+import { fix, type Hint } from '../../core/action.ts'
+import { say, thisHost } from '../../core/phrase.ts'
+import { splitOlderHint } from '../diagnose/older-agents.ts'
+import { report } from '../rules.ts'
+import { summarize } from './summarize.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { type Family, listSystems, writeFor } from '../../core/systems.ts'
 import { quote } from '../../core/text.ts'
@@ -53,8 +58,9 @@ export async function askAgent(agent: Agent, asking: Asking): Promise<Heard> {
   const answer = readAnswer(run.value.stdout)
   if (answer === undefined) return reportSilence(host, explainOutput(run.value, agent, options), options)
   const { problem, began, ended, reports, view } = answer
-  if (problem !== undefined || reports.length === 0)
-    return reportSilence(host, problem ?? { text: 'its answer contains no check' }, options)
+  if (problem !== undefined)
+    return reportSilence(host, { text: problem.text, hint: problem.actions ?? splitOlderHint(problem.hint) }, options)
+  if (reports.length === 0) return reportSilence(host, { text: 'its answer contains no check' }, options)
   // As in NTP: the agent has worked somewhere within our own wait.
   const ahead = (began + ended - asked - answered) / 2
   const error = Math.max(0, answered - asked - (ended - began)) / 2
@@ -64,14 +70,10 @@ export async function askAgent(agent: Agent, asking: Asking): Promise<Heard> {
   }
 }
 
-function reportSilence(host: string, reason: Pick<Failure, 'text' | 'hint'>, { ssh }: ClusterOptions): Heard {
-  const text = `${ssh ? 'ssh' : 'NRPE'} gets no results from this host: ${reason.text}`
-  const problem = { rule: 'agent-silent', state: 'UNKNOWN', text, hint: reason.hint, mentions: [] } as const
-  return {
-    reports: [
-      { host, check: 'check_lvs_cluster', target: '', state: 'UNKNOWN', problems: [problem], metrics: [] },
-    ],
-  }
+function reportSilence(host: string, { text: reason, hint }: Pick<Failure, 'text' | 'hint'>, { ssh }: ClusterOptions): Heard {
+  const text = say`${ssh ? 'ssh' : 'NRPE'} gets no results from ${thisHost}: ${reason}`
+  const finding = report('agent-silent', text, { values: { reason }, actions: hint })
+  return { reports: [{ host, check: 'check_lvs_cluster', target: '', ...summarize(finding) }] }
 }
 
 async function runNrpe({ kind, address }: Agent, asking: Asking): Promise<Outcome<CommandResult>> {
@@ -91,7 +93,7 @@ async function findCheckNrpe({ site, options, probes }: Asking): Promise<Outcome
     const found = await probes.findProgram(path)
     if (found.ok) return found
   }
-  const hint = `Use --ssh, or install it here: ${await installCommand('check_nrpe', probes)}`
+  const hint = [fix('Use --ssh, or install it here', await installCommand('check_nrpe', probes))]
   return failure('missing', 'check_nrpe is not installed on the monitoring host', hint)
 }
 
@@ -128,42 +130,32 @@ function familyWords(options: ClusterOptions): string[] {
   return family === undefined ? [] : [`-${family}`]
 }
 
-/** A hint about a host. Some depend on its system. */
-type Hint = string | ((family: Family | undefined) => string)
+/** What to do about a host. It may depend on its system. */
+type Advice = (family: Family | undefined) => Hint
 
-const startNrpe: Hint = family =>
-  `Start NRPE there: ${writeFor(family, ({ nrpe }) => `systemctl restart ${nrpe.unit}`)}. Without NRPE, use --ssh`
-const startSsh: Hint = family =>
-  `Start its ssh server: ${writeFor(family, ({ sshUnit }) => `systemctl start ${sshUnit}`)}`
-const copyCommands: Hint = family =>
-  `Copy its file from lvs-checks objects nrpe to ${writeFor(family, ({ nrpe }) => nrpe.folder)} there, and restart NRPE`
-const install = 'Install the current package nagios-plugins-lvs there'
+const always = (text: string): Advice => () => [fix(text)]
+const startNrpe: Advice = family => [
+  fix('Start NRPE there', writeFor(family, ({ nrpe }) => `systemctl restart ${nrpe.unit}`)),
+  fix('Without NRPE, use --ssh'),
+]
+const startSsh: Advice = family => [fix('Start its ssh server', writeFor(family, ({ sshUnit }) => `systemctl start ${sshUnit}`))]
+const copyCommands: Advice = family => [
+  fix(`Copy its file from lvs-checks objects nrpe to ${writeFor(family, ({ nrpe }) => nrpe.folder)} there, and restart NRPE`),
+]
+const install = always('Install the current package nagios-plugins-lvs there')
+const addAddress = always('Add its address to the site file')
 
 /** Messages of check_nrpe and ssh, in plain words. */
-const messages: readonly (readonly [pattern: RegExp, text: string, byNrpe?: Hint, bySsh?: Hint])[] = [
+const messages: readonly (readonly [pattern: RegExp, text: string, byNrpe?: Advice, bySsh?: Advice])[] = [
   [/Connection refused/, 'connection refused', startNrpe, startSsh],
   [/No route to host|Network is unreachable/, 'no route to host'],
   [/timed out|Socket timeout/i, 'no answer in time'],
   [/not defined/, 'it does not know the command for all checks', copyCommands],
-  [
-    /SSL handshake|Connection reset/,
-    'it closes the connection',
-    'Add the monitoring host to allowed_hosts of its NRPE',
-  ],
+  [/SSL handshake|Connection reset/, 'it closes the connection', always('Add the monitoring host to allowed_hosts of its NRPE')],
   [/Unable to read output|No such file|not found/, 'it cannot run check_lvs_cluster', install, install],
-  [/Permission denied \(/, 'the login is refused', '', 'Add your key for ssh, or use --ssh-option User=NAME'],
-  [
-    /Host key verification failed/,
-    'its host key is unknown or has changed',
-    '',
-    'Log in once with ssh, by its address',
-  ],
-  [
-    /resolve hostname|getaddrinfo|not known/,
-    'its name has no address',
-    'Add its address to the site file',
-    'Add its address to the site file',
-  ],
+  [/Permission denied \(/, 'the login is refused', undefined, always('Add your key for ssh, or use --ssh-option User=NAME')],
+  [/Host key verification failed/, 'its host key is unknown or has changed', undefined, always('Log in once with ssh, by its address')],
+  [/resolve hostname|getaddrinfo|not known/, 'its name has no address', addAddress, addAddress],
 ]
 
 function explainOutput(
@@ -174,12 +166,11 @@ function explainOutput(
   const output = `${stderr.slice(0, 2_000)}\n${stdout.slice(0, 2_000)}`.trim()
   const [, text, byNrpe, bySsh] =
     (!output.startsWith('{') && messages.find(([pattern]) => pattern.test(output))) || []
-  const hint: Hint | undefined = ssh ? bySsh : byNrpe
-  if (text !== undefined) return { text, hint: typeof hint === 'function' ? hint(family) : hint || undefined }
+  if (text !== undefined) return { text, hint: (ssh ? bySsh : byNrpe)?.(family) }
   if (output.startsWith('{'))
     return {
       text: 'its answer is invalid or cut off',
-      hint: 'Use NRPE 3 or later, and the same version of this package on all hosts',
+      hint: [fix('Use NRPE 3 or later, and the same version of this package on all hosts')],
     }
   return { text: output === '' ? 'its answer is empty' : `it answers ${quote(output, 160)}` }
 }

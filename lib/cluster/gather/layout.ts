@@ -1,7 +1,7 @@
 import { formatService } from '../../core/service.ts'
 import type { Model, VirtualServer } from '../../parsers/keepalived/model.ts'
 import { servicesOf } from '../../parsers/keepalived/services.ts'
-import type { Layout, Server, VirtualService } from '../facts.ts'
+import type { ConfiguredInstance, Layout, Server, VirtualService } from '../facts.ts'
 
 const serviceLimit = 20_000
 
@@ -42,4 +42,25 @@ function listServers({ realServers, sorryServer: sorry }: VirtualServer, usual: 
     ...servers,
     { address: sorry.address, port: sorry.port ?? usual, method: sorry.method, isSorry: true },
   ]
+}
+
+/** The instances of a director, each with all that can put it into FAULT state. */
+export function listConfiguredInstances({ instances, syncGroups }: Model): ConfiguredInstance[] {
+  const byName = new Map(instances.map(each => [each.name, each]))
+  const groups = new Map(syncGroups.flatMap(group => group.members.map(({ value }) => [value, group] as const)))
+  return instances.map(instance => {
+    const group = groups.get(instance.name)
+    const together = group?.members.flatMap(({ value }) => byName.get(value) ?? []) ?? [instance]
+    const tracking = [...together, group ?? []].flat()
+    const interfaces = [
+      ...together.flatMap(each => [each.interface?.value ?? [], each.ownInterface ?? [], each.vips.flatMap(({ device }) => device ?? [])].flat()),
+      ...tracking.flatMap(({ trackInterfaces }) => trackInterfaces.map(({ value }) => value)),
+    ]
+    return {
+      name: instance.name,
+      vips: instance.vips.map(({ address }) => address),
+      interfaces: [...new Set(interfaces)],
+      trackers: [...new Set(tracking.flatMap(({ trackScripts }) => trackScripts.map(({ value }) => value)))],
+    }
+  })
 }

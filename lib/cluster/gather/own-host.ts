@@ -1,3 +1,5 @@
+import { elsewhere, look } from '../../core/action.ts'
+import { describeFailure } from './summarize.ts'
 import type { DriftFacts } from '../../checks/ipvs-drift/facts.ts'
 import type { DirectorFacts, LocalFacts } from '../../checks/lvs-director/facts.ts'
 import { locateVips } from '../../checks/lvs-director/roles/vip-locations.ts'
@@ -15,10 +17,13 @@ import { emptyLayout, listServices } from './layout.ts'
 import { findOwnCalls } from './own-calls.ts'
 import { type Checked, type Context, type Gathered, runCheck } from './run-check.ts'
 
-const nothing = {
-  text: 'this host is neither a director nor a real server: it has no keepalived.conf, no VIP on lo, and no checks in NRPE',
-  hint: 'On the monitoring host, run: lvs-checks status --site FILE. On a real server behind NAT, run: check_lvs_realserver --method NAT -p PORT',
-}
+const nothing = describeFailure(
+  'this host is neither a director nor a real server: it has no keepalived.conf, no VIP on lo, and no checks in NRPE',
+  [
+    elsewhere(look('On the monitoring host, run', 'lvs-checks status --site FILE')),
+    elsewhere(look('On a real server behind NAT, run', 'check_lvs_realserver --method NAT -p PORT')),
+  ],
+)
 
 /** Runs all checks of this host. */
 export async function gatherOwnHost(options: ClusterOptions, context: Context): Promise<Gathered> {

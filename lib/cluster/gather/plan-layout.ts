@@ -3,7 +3,7 @@ import type { Layout, VirtualService } from '../facts.ts'
 import type { DirectorSource } from '../plan/directors.ts'
 import type { Plan, PlanHost } from '../plan/plan.ts'
 import type { Site } from '../plan/site.ts'
-import { listServices } from './layout.ts'
+import { listConfiguredInstances, listServices } from './layout.ts'
 
 /** People know a VIP by its address, and also a real server that has no name in the site file. */
 export function nameOf({ kind, name, address }: PlanHost): string {
@@ -30,6 +30,7 @@ export function describeCluster(plan: Plan, sources: readonly DirectorSource[], 
     })),
     vips: vips.map(({ address }) => address),
     services: [...balanced, ...listPrograms(plan, vips, balanced)],
+    instances: sources.flatMap(({ model }) => listConfiguredInstances(model)),
   }
 }
 

@@ -1,5 +1,6 @@
 import { inflateSync } from 'node:zlib'
 import * as z from 'zod'
+import { spell } from '../../core/phrase.ts'
 
 const text = z.string().max(2_000)
 const name = z.string().max(300)
@@ -9,6 +10,38 @@ const state = z.enum(['OK', 'WARNING', 'CRITICAL', 'UNKNOWN'])
 const time = z.number().min(0).max(1e13)
 const addresses = z.array(name).max(20_000)
 
+const actions = z
+  .array(
+    z.object({
+      kind: z.enum(['fix', 'look']).catch('look'),
+      text,
+      command: text.optional(),
+      isSelfEvident: z.literal(true).optional(),
+      isAlternative: z.literal(true).optional(),
+      isElsewhere: z.literal(true).optional(),
+    }),
+  )
+  .max(10)
+
+const placeholder = z.object({
+  of: z.enum(['host', 'asker', 'peer', 'pair', 'address', 'forecast']),
+  text,
+  address: name.optional(),
+})
+
+const about = z.object({
+  host: name.optional(),
+  instances: addresses.optional(),
+  vips: addresses.optional(),
+  services: addresses.optional(),
+  realServers: addresses.optional(),
+  interfaces: addresses.optional(),
+  trackers: addresses.optional(),
+})
+
+const phrase = z.object({ parts: z.array(z.union([text, placeholder])).max(200) }).refine(each => spell(each).length <= 2_000)
+const values = z.record(id, z.union([text, z.number(), z.boolean()])).refine(each => Object.keys(each).length <= 30)
+
 const problem = z.object({
   rule: id,
   variant: id.optional(),
@@ -16,6 +49,12 @@ const problem = z.object({
   text,
   hint: text.optional(),
   mentions: z.array(name).max(200),
+  // A value that only a later agent knows must not spoil its whole answer.
+  phrase: phrase.optional().catch(undefined),
+  about: about.optional().catch(undefined),
+  clients: z.enum(['all fail', 'some fail', 'slow', 'nothing yet', 'unknown']).optional().catch('unknown'),
+  values: values.optional().catch(undefined),
+  actions: actions.optional().catch(undefined),
 })
 
 const metric = z.object({
@@ -44,7 +83,7 @@ const event = z.object({
 })
 
 export const answerSchema = z.object({
-  problem: z.object({ text, hint: text.optional() }).optional(),
+  problem: z.object({ text, hint: text.optional(), actions: actions.optional().catch(undefined) }).optional(),
   began: time,
   ended: time,
   reports: z

@@ -1,5 +1,7 @@
+import { actionsOf, look } from '../../core/action.ts'
+import { describeFailure } from './summarize.ts'
 import { waitAtMost } from '../../probe/pause.ts'
-import { Atlas } from '../address-index.ts'
+import { AddressIndex } from '../address-index.ts'
 import type { Layout, Report } from '../facts.ts'
 import type { ClusterOptions } from '../options.ts'
 import type { DirectorSource } from '../plan/directors.ts'
@@ -30,13 +32,13 @@ export async function gatherWhole(options: ClusterOptions, context: Context): Pr
     if (layout.vips.length + layout.services.length === 0)
       throw new Refusal(
         `${sources[0]?.path} contains no VIP and no virtual server`,
-        'Check the file: check_keepalived_config --copy FILE',
+        [look('Check the file', 'check_keepalived_config --copy FILE')],
       )
     const probes = shareRoutes(context.probes, context.deadline)
     return await runPlan(plan, layout, { ...context, probes, site, options })
   } catch (error) {
     if (!(error instanceof Refusal || error instanceof RangeError)) throw error
-    const problem = { text: error.message, hint: error instanceof Refusal ? error.hint : undefined }
+    const problem = describeFailure(error.message, error instanceof Refusal ? actionsOf(error.hint) : undefined)
     return { problem, layout: emptyLayout(options.cluster ?? 'lvs'), reports: [], views: [] }
   }
 }
@@ -57,7 +59,7 @@ async function runPlan(plan: Plan, layout: Layout, asking: Asking): Promise<Gath
     VIP: layout.vips.length <= most,
   }
   const { few = [], many = [] } = Object.groupBy(plan.hosts, ({ kind }) => (isFew[kind] ? 'few' : 'many'))
-  const atlas = new Atlas(layout)
+  const index = new AddressIndex(layout)
   const waiting = new Map(many.map(host => [nameOf(host), host]))
   const select = (names: readonly string[]) => names.flatMap(name => waiting.get(name) ?? [])
   const mayStartPrograms = Promise.withResolvers<void>()
@@ -70,9 +72,9 @@ async function runPlan(plan: Plan, layout: Layout, asking: Asking): Promise<Gath
   }
   const follow = async (running: Promise<Heard>, about?: Task['about']) => {
     if (about !== undefined && (await waitAtMost(patience, running)) === undefined)
-      lookEarly(listHosts(atlas.serviceOf(about), atlas))
+      lookEarly(listHosts(index.serviceOf(about), index))
     const heard = await running
-    lookEarly(findSuspects(heard.reports, atlas))
+    lookEarly(findSuspects(heard.reports, index))
     return heard
   }
 
@@ -81,7 +83,7 @@ async function runPlan(plan: Plan, layout: Layout, asking: Asking): Promise<Gath
   await waitUntilIdle(patience, connecting, asking.deadline)
   mayStartPrograms.resolve()
   const first = (await Promise.all([runInTurns(few, host => follow(lookAt(host))), connecting])).flat()
-  const chosen = select(findSuspects(reportsOf(first), atlas)).slice(0, most)
+  const chosen = select(findSuspects(reportsOf(first), index)).slice(0, most)
   const heard = [...first, ...(await runInTurns(chosen, lookOnce))]
   return {
     layout,

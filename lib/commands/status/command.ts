@@ -1,3 +1,5 @@
+import { fix } from '../../core/action.ts'
+import { describeFailure } from '../../cluster/gather/summarize.ts'
 import { renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { ClusterFacts } from '../../cluster/facts.ts'
@@ -76,7 +78,7 @@ async function gather(
   const began = deadline.today()
   try {
     const facts = await Promise.race([gatherCluster(checks, options, probes, deadline), deadline.overdue])
-    const problem = { text: `the checks did not finish within ${options.timeout} s`, hint: 'Use a larger -t' }
+    const problem = describeFailure(`the checks did not finish within ${options.timeout} s`, [fix('Use a larger -t')])
     return (
       facts ?? {
         problem,

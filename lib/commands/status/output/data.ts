@@ -1,5 +1,6 @@
-import { hostsOf } from '../../../cluster/describe/sentence.ts'
-import type { Statement } from '../../../cluster/diagnose/statements.ts'
+import { spellHint } from '../../../core/action.ts'
+import { spell } from '../../../core/phrase.ts'
+import { aboutOf, hostsOf, type Statement } from '../../../cluster/diagnose/statements.ts'
 import { listSamples, renderPrometheus, type Sample } from '../../../core/prometheus.ts'
 import { renderFacts } from '../../../core/render.ts'
 import { exitCodes } from '../../../core/state.ts'
@@ -17,16 +18,11 @@ export function renderStatusJson({
   picture,
   timeline,
 }: Status): string {
-  const describe = ({ rule, variant, state, host, peer, check, text, hint }: Statement) => ({
-    rule,
-    variant,
-    state,
-    host,
-    peer,
-    check,
-    text,
-    hint,
-  })
+  const describe = (statement: Statement) => {
+    const { rule, variant, state, host, peer, check, phrase, clients, values, actions } = statement
+    const words = { text: spell(phrase), hint: spellHint(actions) }
+    return { rule, variant, state, host, peer, check, ...words, about: aboutOf(statement), clients, values, actions }
+  }
   const whole = {
     cluster: facts.layout.name,
     version,
@@ -41,9 +37,10 @@ export function renderStatusJson({
       rule: each.cause.rule,
       hosts: hostsOf(each.alike),
       hurtsUsers: each.hurtsUsers,
-      steps: each.steps,
+      clients: each.clients,
+      steps: each.steps.map(({ label, text, kind, command }) => ({ label, text, kind, command })),
       statements: each.alike.map(describe),
-      consequences: each.consequences.map(describe),
+      consequences: each.consequences.map(one => ({ ...describe(one), isCertain: !each.uncertain.has(one) })),
     })),
     remarks,
     picture,

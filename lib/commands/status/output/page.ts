@@ -1,3 +1,4 @@
+import type { NextStep } from '../../../cluster/describe/steps.ts'
 import { formatTime } from '../../../cluster/describe/timeline.ts'
 import type { Cause } from '../../../cluster/diagnose/diagnose.ts'
 import { count } from '../../../core/text.ts'
@@ -58,16 +59,15 @@ function renderCause(cause: Cause, status: Status): Markup {
   const rest = evidence.length - most.evidence
   const listed = rest > 0 ? [...evidence.slice(0, most.evidence), `${rest} more`] : evidence
   return html`
-${steps.map(({ label, text }) => html`<p><span>${label}:</span> ${markCommand(text)}</p>`)}
+${steps.map(renderStep)}
 <p><span>why, and what not to do:</span> <code>lvs-checks explain ${cause.cause.rule}</code></p>
 ${follows.length > 0 && html`<p><span>follows from it:</span> ${follows.map(({ text }) => text).join(' · ')}</p>`}
 ${evidence.length > 1 && html`<details><summary>what the checks report</summary><ul>${listed.map(each => html`<li>${each}</li>`)}</ul></details>`}`
 }
 
-/** A step is a command, or a sentence that may end with one. */
-function markCommand(text: string): Markup {
-  const [, words = text, command] = /^((?:[A-Z].*?: )?)([a-z].*)$/s.exec(text) ?? []
-  return html`${words}${command !== undefined && html`<code>${command}</code>`}`
+function renderStep({ label, text, command = '' }: NextStep): Markup {
+  const words = text.slice(0, text.length - command.length)
+  return html`<p><span>${label}:</span> ${words}${command !== '' && html`<code>${command}</code>`}</p>`
 }
 
 function renderTimeline({ timeline, facts }: Status): Markup | undefined {

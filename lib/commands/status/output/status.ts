@@ -27,6 +27,6 @@ export function makeStatus(facts: ClusterFacts, since?: number): Status {
 }
 
 /** The sentences of the checks behind a cause, each once. */
-export function listEvidence({ alike, consequences }: Cause, { scene }: Diagnosis): string[] {
-  return [...new Set([...alike, ...consequences].map(each => describeStatement(each, scene)))]
+export function listEvidence({ alike, consequences }: Cause, { graph }: Diagnosis): string[] {
+  return [...new Set([...alike, ...consequences].map(each => describeStatement(each, graph)))]
 }

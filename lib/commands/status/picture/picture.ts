@@ -57,7 +57,7 @@ export interface ServerRow extends Marked {
 
 export function drawPicture(facts: ClusterFacts, diagnosis: Diagnosis): Picture {
   const marks = placeMarks(diagnosis)
-  const { holders } = diagnosis.scene
+  const { holders } = diagnosis.graph
   const directors = facts.layout.directors.toSorted(
     (one, other) => Number(holders.isActive(other.name)) - Number(holders.isActive(one.name)),
   )
@@ -66,7 +66,7 @@ export function drawPicture(facts: ClusterFacts, diagnosis: Diagnosis): Picture 
       table === undefined ? [] : [[host, new Map(table.map(row => [row.key, row]))] as const],
     ),
   )
-  const asked = new Set(facts.reports.flatMap(report => diagnosis.scene.atlas.serviceOf(report) ?? []))
+  const asked = new Set(facts.reports.flatMap(report => diagnosis.graph.index.serviceOf(report) ?? []))
   const services = facts.layout.services.map(service => {
     // Clients use the table of the director that has the VIP.
     const names = [...holders.of(service.vip ?? ''), ...directors.map(({ name }) => name)]
@@ -100,7 +100,7 @@ function placeMarks({ causes }: Diagnosis): Marks {
 }
 
 function listPlaces(
-  { place, host, peer, check, vips, services, servers }: Statement,
+  { place, host, peer, check, vips = new Set(), services = new Set(), servers = new Set() }: Statement,
   isCause: boolean,
 ): string[] {
   if (place === 'VIP') return [...vips].map(vip => `vip ${vip}`)
@@ -117,7 +117,7 @@ function listPlaces(
   return [...hosts, ...(servers.size > 0 ? ofServers : keys.map(key => `service ${key}`))]
 }
 
-function groupVips({ layout }: ClusterFacts, { scene: { holders } }: Diagnosis, marks: Marks): VipGroup[] {
+function groupVips({ layout }: ClusterFacts, { graph: { holders } }: Diagnosis, marks: Marks): VipGroup[] {
   const describe = (vip: string) => {
     const names = holders.of(vip)
     if (names.length > 0) return `on ${joinWords(names, 2)}`
@@ -150,7 +150,7 @@ function drawService(
   table: ReadonlyMap<string, TableRow> | undefined,
   isAsked: boolean,
   marks: Marks,
-  { scene: { atlas } }: Diagnosis,
+  { graph: { index } }: Diagnosis,
 ): ServiceRow {
   const { key, scheduler, vip } = service
   const row = table?.get(key)
@@ -162,7 +162,7 @@ function drawService(
   )
   const servers = [...service.servers, ...strays].map((server: Drawn): ServerRow => {
     const [, , , weight, connections = 0] = live.get(`${server.address} ${server.port}`) ?? []
-    const name = atlas.nameOf(server.address)
+    const name = index.nameOf(server.address)
     const state = table === undefined ? 'unknown' : stateOf(server, weight)
     return {
       name,

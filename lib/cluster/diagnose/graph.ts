@@ -1,0 +1,125 @@
+import { type Dependency, dependencies } from '../../checks/dependencies.ts'
+import type { Part } from '../../core/part.ts'
+import { AddressIndex, type Subjects } from '../address-index.ts'
+import type { ClusterFacts, ConfiguredInstance, Layout } from '../facts.ts'
+import { Holders } from '../holders.ts'
+
+/** One part of a cluster on some hosts, as far as some subjects need it. */
+export interface Node {
+  readonly part: Part
+  /** undefined: on any host. */
+  readonly hosts: readonly string[] | undefined
+  readonly subjects: Subjects
+  /** All dependencies on the way to it are certain. */
+  readonly isCertain: boolean
+}
+
+/** These parts belong to a VIP or a service, whichever host reports their problems. */
+const shared: readonly Part[] = ['service', 'content', 'VIP', 'holder', 'sole holder', 'address', 'roles', 'adverts']
+
+export function isShared(part: Part | undefined): boolean {
+  return part !== undefined && shared.includes(part)
+}
+
+/** What depends on what in one cluster, according to its configuration and to who has each VIP. */
+export class Graph {
+  readonly layout: Layout
+  readonly index: AddressIndex
+  readonly holders: Holders
+  readonly #instances = new Map<string, ConfiguredInstance[]>()
+  readonly #vips = new Map<string, string[]>()
+  readonly #behindNat: ReadonlySet<string>
+
+  constructor(facts: ClusterFacts) {
+    const { layout, views } = facts
+    this.layout = layout
+    this.index = new AddressIndex(layout)
+    this.holders = new Holders(facts)
+    this.#behindNat = new Set(layout.realServers.flatMap(({ name, isBehindNat }) => (isBehindNat ? name : [])))
+    // A director may run with another file than the one that the monitoring host has.
+    const reported = views.flatMap(({ instances = [] }) => instances.map(({ name, held, notHeld }) => ({ name, vips: [...held, ...notHeld] })))
+    for (const instance of [...(layout.instances ?? []), ...reported]) {
+      for (const vip of instance.vips) {
+        this.#instances.getOrInsert(vip, []).push(instance)
+        this.#vips.getOrInsert(instance.name, []).push(vip)
+      }
+    }
+  }
+
+  /** Adds what the subjects stand on: the real servers of a service, and the instances of a VIP with all that they track. */
+  complete(subjects: Subjects): Subjects {
+    const known = <T>(list: readonly T[]) => (list.length === 0 ? undefined : new Set(list))
+    const { services } = subjects
+    const vips = subjects.vips ?? known([...(subjects.instances ?? [])].flatMap(name => this.#vips.get(name) ?? []))
+    const own = [...new Set([...(vips ?? [])].flatMap(vip => this.#instances.get(vip) ?? []))]
+    const tracked = (key: 'interfaces' | 'trackers') =>
+      subjects[key] ?? (own.some(each => each[key] !== undefined) ? new Set(own.flatMap(each => each[key] ?? [])) : undefined)
+    return {
+      vips,
+      services,
+      servers: subjects.servers ?? (services?.size ? new Set([...services].flatMap(each => this.index.serversOf(each))) : undefined),
+      instances: subjects.instances ?? known(own.map(({ name }) => name)),
+      interfaces: tracked('interfaces'),
+      trackers: tracked('trackers'),
+    }
+  }
+
+  /** A part, and everything that it depends on. */
+  *walk(node: Node): Generator<Node> {
+    yield node
+    for (const dependency of dependencies[node.part] ?? []) {
+      const next = this.#follow(node, dependency)
+      if (next !== undefined && next.hosts?.length !== 0) yield* this.walk(next)
+    }
+  }
+
+  #follow(node: Node, dependency: Dependency): Node | undefined {
+    const subjects = this.#narrow(node, dependency)
+    if (subjects === undefined) return undefined
+    const isCertain = node.isCertain && dependency.isUncertain !== true
+    return { part: dependency.on, hosts: this.#locate(node, dependency, subjects), subjects, isCertain }
+  }
+
+  /** The subjects that need a dependency; undefined if none does. */
+  #narrow({ part, hosts = [], subjects }: Node, { on, if: condition }: Dependency): Subjects | undefined {
+    switch (condition) {
+      case undefined:
+        // A health check may use another port than its service.
+        return part === 'health check' && on === 'program' ? { ...subjects, services: undefined } : subjects
+      case 'no director is MASTER':
+        return this.#listVips(subjects).some(vip => this.holders.hasNoMaster(vip)) ? subjects : undefined
+      case 'behind NAT':
+        return hosts.some(name => this.#behindNat.has(name)) ? { services: new Set() } : undefined
+      default: {
+        const servers = [...(subjects.services ?? this.layout.services)].flatMap(each => each.servers)
+        const names = new Set(servers.flatMap(({ address, method }) => (method === condition ? this.index.nameOf(address) : [])))
+        return names.size === 0 ? undefined : { ...subjects, servers: subjects.servers?.intersection(names) ?? names }
+      }
+    }
+  }
+
+  #locate({ hosts }: Node, { at }: Dependency, subjects: Subjects): readonly string[] | undefined {
+    const directors = this.layout.directors.map(({ name }) => name)
+    switch (at) {
+      case undefined:
+        return hosts
+      case 'anywhere':
+        return undefined
+      case 'each director':
+        return directors
+      case 'holder':
+        return directors.filter(name => this.#listVips(subjects).some(vip => this.holders.mayHold(name, vip)))
+      case 'each real server':
+        return [...(subjects.servers ?? this.layout.realServers.map(({ name }) => name))]
+    }
+  }
+
+  #listVips({ vips }: Subjects): readonly string[] {
+    return vips === undefined ? this.layout.vips : [...vips]
+  }
+}
+
+/** True unless they name different things of the same kind. */
+export function doOverlap(one: Subjects, other: Subjects, kinds: readonly (keyof Subjects)[]): boolean {
+  return kinds.every(kind => other[kind] === undefined || one[kind]?.isDisjointFrom(other[kind]) !== true)
+}

@@ -1,0 +1,79 @@
+import { type Action, spellHint } from '../../core/action.ts'
+import { parseEndpoint } from '../../core/endpoint.ts'
+import { type About, type Finding, metricsOf, statementsOf, worstFirst } from '../../core/finding.ts'
+import { spell } from '../../core/phrase.ts'
+import { placed } from '../../core/render.ts'
+import { shorten } from '../../core/text.ts'
+import type { ClusterFacts, Problem, Report } from '../facts.ts'
+
+const mostProblems = 50
+const mostMentions = 200
+const longestText = 1_000
+
+/** The part of a result that matters for the whole cluster. */
+export function summarize(finding: Finding): Pick<Report, 'state' | 'problems' | 'metrics'> {
+  const problems = worstFirst(statementsOf(finding).filter(({ state }) => state !== 'OK'))
+  return {
+    state: finding.state,
+    problems: problems.slice(0, mostProblems).map(each => toProblem(unwrapCertificate(each))),
+    metrics: metricsOf(finding).map(({ label, value, unit }) => ({
+      label: shorten(label, 200),
+      value: Number.isFinite(value) ? value : undefined,
+      unit,
+    })),
+  }
+}
+
+/** The reason why nothing was checked. */
+export function describeFailure(text: string, actions: readonly Action[] = []): NonNullable<ClusterFacts['problem']> {
+  return { text, hint: spellHint(actions), actions }
+}
+
+/** If connections only fail because of a certificate, the certificate is the problem. */
+function unwrapCertificate(finding: Finding): Finding {
+  if (finding.rule !== 'connections-failed' && finding.rule !== 'vip-failed') return finding
+  const [first, ...others] = reasonsOf(finding)
+  if (first === undefined || !isAboutCertificate(first) || others.some(({ rule }) => rule !== first.rule)) return finding
+  const isEverywhere = finding.clients === 'all fail'
+  const clients = first.clients === 'nothing yet' ? first.clients : finding.clients
+  const { rule, actions } = first
+  return { ...finding, rule, variant: undefined, actions, clients, text: (isEverywhere ? first : finding).text }
+}
+
+function isAboutCertificate({ rule }: Finding): boolean {
+  return rule === 'certificate-expires' || rule === 'certificate-untrusted'
+}
+
+function reasonsOf(finding: Finding): Finding[] {
+  const failed = finding.children.filter(({ state }) => state !== 'OK')
+  return failed.length === 0 || isAboutCertificate(finding) ? [finding] : failed.flatMap(reasonsOf)
+}
+
+function toProblem(finding: Finding): Problem {
+  const { rule = 'not-checked', variant, state, span, about = {}, clients = 'unknown', actions = [] } = finding
+  const phrase = placed(finding)
+  const text = spell(phrase)
+  // Half a command must not be pasted.
+  const whole = (spellHint(actions)?.length ?? 0) > longestText ? [] : actions
+  return {
+    rule,
+    variant,
+    state,
+    text: shorten(text, longestText),
+    phrase: typeof phrase === 'string' || text.length > longestText ? undefined : phrase,
+    hint: spellHint(whole),
+    mentions: listMentions(about),
+    about,
+    clients,
+    values: { ...finding.values, ...(span && { file: span.file, line: span.line }) },
+    actions: whole,
+  }
+}
+
+function listMentions({ realServers = [], vips = [], services = [] }: About): string[] {
+  const endpoints = services.slice(0, mostMentions).map(key => {
+    const endpoint = key.startsWith('FWM') ? undefined : parseEndpoint(key.slice(key.indexOf(' ') + 1))
+    return endpoint === undefined ? key : `${endpoint.host} ${endpoint.port ?? 0}`
+  })
+  return [...new Set([...realServers, ...vips, ...endpoints])].slice(0, mostMentions).map(each => shorten(each, 300))
+}
