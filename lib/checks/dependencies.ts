@@ -12,9 +12,11 @@ export interface Dependency {
   readonly isUncertain?: true
 }
 
-const at = (place: Dependency['at'], ...parts: readonly Part[]): Dependency[] => parts.map(on => ({ on, at: place }))
+const at = (place: Dependency['at'], ...parts: readonly Part[]): Dependency[] =>
+  parts.map(on => ({ on, at: place }))
 const here = (...parts: readonly Part[]): Dependency[] => at(undefined, ...parts)
-const perhaps = (all: readonly Dependency[]): Dependency[] => all.map(each => ({ ...each, isUncertain: true }))
+const perhaps = (all: readonly Dependency[]): Dependency[] =>
+  all.map(each => ({ ...each, isUncertain: true }))
 
 const realServers: readonly Dependency[] = [
   ...at('each real server', 'program', 'delivery'),
@@ -28,14 +30,31 @@ const realServers: readonly Dependency[] = [
  * failure on. So a wrong password explains a failing service only if two directors really answer for its VIP.
  */
 export const dependencies: Readonly<Partial<Record<Part, readonly Dependency[]>>> = {
-  service: [...at('anywhere', 'VIP'), ...at('holder', 'answers'), ...realServers, ...perhaps(at('holder', 'member'))],
-  content: [...at('holder', 'choice'), ...perhaps([...at('holder', 'instance', 'other'), ...at('each real server', 'program', 'other')])],
-  VIP: [...at('anywhere', 'holder'), ...at('holder', 'arrival'), ...perhaps(at('holder', 'instance', 'other'))],
+  service: [
+    ...at('anywhere', 'VIP'),
+    ...at('holder', 'answers'),
+    ...realServers,
+    ...perhaps(at('holder', 'member')),
+  ],
+  content: [
+    ...at('holder', 'choice'),
+    ...perhaps([...at('holder', 'instance', 'other'), ...at('each real server', 'program', 'other')]),
+  ],
+  VIP: [
+    ...at('anywhere', 'holder'),
+    ...at('holder', 'arrival'),
+    ...perhaps(at('holder', 'instance', 'other')),
+  ],
   holder: [{ on: 'instance', at: 'each director', if: 'no director is MASTER' }],
   'sole holder': at('anywhere', 'adverts'),
   roles: [...at('each director', 'instance'), ...at('anywhere', 'sole holder')],
 
-  answers: [...here('arrival', 'forwarding', 'choice', 'way'), { on: 'NAT', if: 'NAT' }, ...at('anywhere', 'VIP'), ...realServers],
+  answers: [
+    ...here('arrival', 'forwarding', 'choice', 'way'),
+    { on: 'NAT', if: 'NAT' },
+    ...at('anywhere', 'VIP'),
+    ...realServers,
+  ],
   pool: here('health check'),
   member: here('health check'),
   'health check': [...here('way'), ...at('each real server', 'program')],
@@ -46,18 +65,28 @@ export const dependencies: Readonly<Partial<Record<Part, readonly Dependency[]>>
 
   program: here('host'),
   agent: here('reach'),
-  reach: [...here('host'), { on: 'VIP', at: 'anywhere', if: 'behind NAT' }, { on: 'NAT', at: 'holder', if: 'behind NAT' }],
+  reach: [
+    ...here('host'),
+    { on: 'VIP', at: 'anywhere', if: 'behind NAT' },
+    { on: 'NAT', at: 'holder', if: 'behind NAT' },
+  ],
 }
 
 /** The links of a problem. An unknown rule has none. */
 export function linksOf(rule: Rule | undefined, variant: string | undefined): Links {
   const { variants = {} } = rule ?? {}
-  const { shows, breaks = shows && [shows], explains } =
-    (variant !== undefined && Object.hasOwn(variants, variant) ? variants[variant] : rule) ?? {}
+  const {
+    shows,
+    breaks = shows && [shows],
+    explains,
+  } = (variant !== undefined && Object.hasOwn(variants, variant) ? variants[variant] : rule) ?? {}
   return { shows, breaks, explains }
 }
 
 /** The rule names this problem as one that it explains. */
-export function isNamed({ explains = [] }: Links, { rule = '', variant }: { rule?: string; variant?: string }): boolean {
+export function isNamed(
+  { explains = [] }: Links,
+  { rule = '', variant }: { rule?: string; variant?: string },
+): boolean {
   return explains.includes(rule) || explains.includes(`${rule}:${variant}`)
 }

@@ -72,7 +72,11 @@ export class AddressIndex {
       trackers: setOf(about.trackers),
     }
     if (this.isVip(report.host))
-      return { ...named, vips: new Set([report.host]), services: new Set([this.serviceOf(report) ?? []].flat()) }
+      return {
+        ...named,
+        vips: new Set([report.host]),
+        services: new Set([this.serviceOf(report) ?? []].flat()),
+      }
     const services = about.services?.flatMap(key => this.findServices(key))
     const vips = setOf(about.vips) ?? setOf(services?.flatMap(({ vip }) => vip ?? []))
     // A service that the cluster does not have concerns none of its services.

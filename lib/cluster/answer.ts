@@ -18,7 +18,13 @@ export function writeAnswer({ problem, began, ended, reports, views: [view] }: C
   const withoutTable = { ...whole, view: { ...view, table: undefined } }
   const brief = (most: number, longest: number) => ({
     ...withoutTable,
-    reports: reports.map(each => ({ ...each, problems: each.problems.slice(0, most).map(one => ({ ...one, about: one.about && cutLists(one.about, longest) })), metrics: [] })),
+    reports: reports.map(each => ({
+      ...each,
+      problems: each.problems
+        .slice(0, most)
+        .map(one => ({ ...one, about: one.about && cutLists(one.about, longest) })),
+      metrics: [],
+    })),
   })
   // Not imported: few answers need it, and it would slow down each start.
   const { deflateSync } = process.getBuiltinModule('node:zlib')

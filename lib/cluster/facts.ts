@@ -1,8 +1,8 @@
 import type { Action } from '../core/action.ts'
 import type { About, Values } from '../core/finding.ts'
 import type { Phrase } from '../core/phrase.ts'
-import type { Impact } from '../core/rule.ts'
 import type { Measured } from '../core/prometheus.ts'
+import type { Impact } from '../core/rule.ts'
 import type { State } from '../core/state.ts'
 import type { Method } from '../parsers/keepalived/model.ts'
 

@@ -38,10 +38,16 @@ export function judgeCluster(facts: ClusterFacts, options: ClusterOptions): Find
   }
 }
 
-function reportCause({ cause, alike, state: level, clients, sentence, steps, consequences }: Cause, { graph }: Diagnosis): Finding {
-  const listed = consequences.slice(0, mostListed).map(each => reportStatement(each, describeStatement(each, graph)))
+function reportCause(
+  { cause, alike, state: level, clients, sentence, steps, consequences }: Cause,
+  { graph }: Diagnosis,
+): Finding {
+  const listed = consequences
+    .slice(0, mostListed)
+    .map(each => reportStatement(each, describeStatement(each, graph)))
   const rest = consequences.length - listed.length
-  const more = rest === 0 ? [] : [state('OK', `lvs-checks status -v lists ${count(rest, 'more consequence')}`)]
+  const more =
+    rest === 0 ? [] : [state('OK', `lvs-checks status -v lists ${count(rest, 'more consequence')}`)]
   return {
     ...reportStatement(cause, sentence),
     state: level,

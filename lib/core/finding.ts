@@ -199,7 +199,15 @@ export function override(finding: Finding, states: ReadonlyMap<string, State>, i
 /** One cause, one statement: its effects become evidence, but it is as bad as the worst of them. */
 export function withEffects(cause: Finding, effects: readonly Finding[]): Finding {
   const level = worst([cause, ...effects].map(each => each.state))
-  return { ...cause, state: level, children: [...cause.children, ...effects] }
+  const clients = worstImpact([cause, ...effects]) ?? cause.clients
+  return { ...cause, state: level, clients, children: [...cause.children, ...effects] }
+}
+
+/** undefined if clients notice none of these problems. */
+export function worstImpact(problems: readonly Pick<Finding, 'clients'>[]): Impact | undefined {
+  return (['all fail', 'some fail', 'slow'] as const).find(each =>
+    problems.some(({ clients }) => clients === each),
+  )
 }
 
 /**

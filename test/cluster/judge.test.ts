@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { diagnose } from '../../lib/cluster/diagnose/diagnose.ts'
-import type { ClusterFacts, Report } from '../../lib/cluster/facts.ts'
-import { findMentions } from '../../lib/cluster/gather/run-check.ts'
+import type { ClusterFacts, Problem, Report } from '../../lib/cluster/facts.ts'
+import { say, thisHost } from '../../lib/core/phrase.ts'
 import { check } from '../../plugins/check_lvs_cluster.ts'
 import { judge } from '../support/scenario.ts'
 import { healthy, recorded, reportOf, show, withReports } from './support.ts'
@@ -17,7 +17,7 @@ const silent = (host: string) =>
     { host, check: 'check_lvs_cluster' },
     'agent-silent',
     'NRPE gets no results from this host: connection refused',
-    { state: 'UNKNOWN' },
+    { state: 'UNKNOWN', phrase: say`NRPE gets no results from ${thisHost}: connection refused` },
   )
 
 const causesOf = (facts: ClusterFacts) =>
@@ -36,6 +36,7 @@ describe('a cause explains only what it can cause', () => {
       drift('d1'),
       'virtual-server-missing',
       '192.0.2.10:8080 TCP is missing from the IPVS table',
+      { about: { services: ['TCP 192.0.2.10:8080'] } },
     )
     expect(causesWith(missing, refused(8080), refused(80))).toEqual([
       'd1 virtual-server-missing',
@@ -49,12 +50,19 @@ describe('a cause explains only what it can cause', () => {
   })
 
   test('one of four real servers does not explain why all connections fail', () => {
-    const metrics = [{ label: 'failed', value: 100, unit: '%' }] as const
-    expect(causesWith(serviceDown('r4'), { ...refused(80), metrics })).toHaveLength(2)
+    const outage = reportOf(service(80), 'connections-failed', 'all fail', {
+      clients: 'all fail',
+      values: { connections: 8 },
+    })
+    expect(
+      diagnose(withReports(healthy, serviceDown('r4'), outage)).causes.map(({ sentence }) => sentence),
+    ).toEqual(['all fail. The other faults do not explain this', 'on r4, nothing listens on port 80'])
   })
 
   test('a statement about two real servers needs a cause for each', () => {
-    const missing = reportOf(drift('d1'), 'real-server-missing', '192.0.2.21 and 192.0.2.22 are down')
+    const missing = reportOf(drift('d1'), 'real-server-missing', '192.0.2.21 and 192.0.2.22 are down', {
+      about: { realServers: ['192.0.2.21', '192.0.2.22'] },
+    })
     expect(causesWith(missing, serviceDown('r1'))).toEqual(['d1 real-server-missing', 'r1 service-down'])
     expect(causesWith(missing, serviceDown('r1'), serviceDown('r2'))).toEqual(['r1 service-down'])
   })
@@ -150,11 +158,69 @@ describe('check_lvs_cluster', () => {
   })
 })
 
-test.each([
-  ['192.0.2.21:80 is missing from [2001:db8::10]:8080 TCP', ['192.0.2.21 80', '2001:db8::10 8080']],
-  ['virtual server 192.0.2.10 80, fwmark 1 and FWM 2 IPv6', ['192.0.2.10 80', 'FWM 1', 'FWM 2 IPv6']],
-  ['for 2001:db8::10: d1 (00:00:5e:00:53:d1) at 03:12:04', ['2001:db8::10']],
-  ['192.0.2.21 192.0.2.22, keepalived 2.2.7', ['192.0.2.21', '192.0.2.22']],
-])('mentions in "%s"', (text, expected) => {
-  expect(findMentions(text)).toEqual(expected)
+describe('a rule that says nothing about its links', () => {
+  const later = (host: string, more: Partial<Problem>, check = 'check_lvs_director') =>
+    reportOf({ host, check }, 'later-rule', 'something is odd', { state: 'WARNING', ...more })
+  const sentencesWith = (...reports: readonly Report[]) =>
+    diagnose(withReports(healthy, ...reports)).causes.map(({ sentence }) => sentence)
+
+  test.each([
+    ['the holder', later('d1', {})],
+    ['its VIP', later('d1', { about: { vips: ['192.0.2.10'] } })],
+    ['its instance', later('d1', { about: { instances: ['VI_WEB'] } })],
+    ['its interface', later('d1', { about: { interfaces: ['eth0'] } })],
+    ['its virtual server', later('d1', { about: { services: ['TCP 192.0.2.10:8080'] } })],
+    ['the way to its real server', later('d1', { about: { realServers: ['192.0.2.21'] } })],
+    ['its real server', later('r1', {}, 'check_lvs_realserver')],
+  ])('may explain a service if it is about %s', (_, report) => {
+    expect(sentencesWith(refused(8080), report)).toEqual([
+      `on ${report.host}, something is odd. This may be why 192.0.2.10:8080 fails`,
+    ])
+  })
+
+  test.each([
+    ['the standby', later('d2', {})],
+    ['another VIP', later('d1', { about: { vips: ['192.0.2.11'] } })],
+    ['another instance', later('d1', { about: { instances: ['VI_WEB6'] } })],
+    ['another virtual server', later('d1', { about: { services: ['TCP 192.0.2.10:80'] } })],
+    ['the way to another real server', later('d1', { about: { realServers: ['192.0.2.24'] } })],
+    ['another real server', later('r4', {}, 'check_lvs_realserver')],
+  ])('stays a second fault if it is about %s', (_, report) => {
+    expect(sentencesWith(refused(8080), report)).toEqual([
+      '192.0.2.10:8080: connection refused. No check has found the cause',
+      `on ${report.host}, something is odd`,
+    ])
+  })
+
+  test('is the cause if it says that clients fail', () => {
+    expect(sentencesWith(refused(8080), later('d1', { clients: 'all fail' }))).toEqual([
+      'on d1, something is odd. As a result, 192.0.2.10:8080 fails',
+    ])
+  })
+
+  test('stays a second fault beside a certain cause', () => {
+    expect(causesWith(refused(8080), later('d1', {}), serviceDown('r1'))).toEqual([
+      'r1 service-down',
+      'd1 later-rule',
+    ])
+  })
+})
+
+test('the sentence of an older agent explains what it names, and its hint becomes steps', () => {
+  const older = reportOf(
+    drift('d1'),
+    'virtual-server-missing',
+    '192.0.2.10:8080 TCP and 9 more are missing',
+    {
+      about: undefined,
+      mentions: ['192.0.2.10 8080'],
+      hint: 'Reload keepalived: systemctl reload keepalived. On the other director, run: ipvsadm -Ln',
+    },
+  )
+  const { causes } = diagnose(withReports(healthy, older, refused(8080), refused(80)))
+  expect(causes.map(({ cause }) => cause.rule)).toEqual(['virtual-server-missing', 'refused'])
+  expect(causes[0]?.steps.map(({ label, kind }) => [label, kind])).toEqual([
+    ['fix it on d1', 'fix'],
+    ['also', 'look'],
+  ])
 })

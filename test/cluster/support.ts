@@ -1,5 +1,5 @@
+import { findRule } from '../../lib/cluster/diagnose/rule-index.ts'
 import type { ClusterFacts, Problem, Report } from '../../lib/cluster/facts.ts'
-import { findMentions } from '../../lib/cluster/gather/run-check.ts'
 import { makeStatus } from '../../lib/commands/status/output/status.ts'
 import { renderStatus } from '../../lib/commands/status/output/text.ts'
 import { recorded } from '../lab/status/recordings.ts'
@@ -21,7 +21,8 @@ export function reportOf(
   text: string,
   more: Partial<Problem> = {},
 ): Report {
-  const problem: Problem = { rule, state: 'CRITICAL', text, mentions: findMentions(text), ...more }
+  const clients = findRule(about.check, rule)?.clients ?? 'nothing yet'
+  const problem: Problem = { rule, state: 'CRITICAL', text, mentions: [], about: {}, clients, ...more }
   return { ...about, target: '', state: problem.state, problems: [problem], metrics: [] }
 }
 

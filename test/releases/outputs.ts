@@ -5,7 +5,8 @@ import type { Runner } from '../../lib/commands/serve/runner/runner.ts'
 import { describeWork } from '../../lib/commands/serve/status.ts'
 import { renderStatusJson, renderStatusMetrics } from '../../lib/commands/status/output/data.ts'
 import { makeStatus } from '../../lib/commands/status/output/status.ts'
-import { type Finding, metricsOf } from '../../lib/core/finding.ts'
+import type { Action } from '../../lib/core/action.ts'
+import { type About, type Finding, metricsOf } from '../../lib/core/finding.ts'
 import type { Metric, Unit } from '../../lib/core/metric.ts'
 import type { Range } from '../../lib/core/range.ts'
 import { commonOptions } from '../../lib/runtime/cli/common.ts'
@@ -36,6 +37,23 @@ const units: Readonly<Record<Unit, true>> = {
   B: true,
   c: true,
 }
+const about: Required<About> = {
+  host: 'x',
+  instances: [],
+  vips: [],
+  services: [],
+  realServers: [],
+  interfaces: [],
+  trackers: [],
+}
+const action: Required<Action> = {
+  kind: 'fix',
+  text: 'x',
+  command: 'x',
+  isSelfEvident: true,
+  isAlternative: true,
+  isElsewhere: true,
+}
 const sample: Required<Finding> = {
   kind: 'statement',
   state: 'WARNING',
@@ -45,7 +63,10 @@ const sample: Required<Finding> = {
   span: { file: 'x', line: 1, column: 1 },
   advice: true,
   restated: true,
-  hint: 'x',
+  about,
+  clients: 'slow',
+  values: {},
+  actions: [action],
   details: [],
   metrics: Object.keys(units).map(unit => ({ ...metric, unit: unit as Unit })),
   children: [],

@@ -10,7 +10,7 @@ import type { DirectorFacts, LocalFacts } from './facts.ts'
 import { judgeRemote } from './from-outside/judge.ts'
 import { judgeKernelSettings } from './ipvs/judge/kernel-settings.ts'
 import { judgeIpvs, trafficMetrics } from './ipvs/judge/table.ts'
-import { joinEffects } from './judge/causes.ts'
+import { joinEffects } from './join-effects.ts'
 import { errorsMetric, judgeLog } from './log/judge/log.ts'
 import type { DirectorOptions } from './options.ts'
 import { judgePacketFilter } from './packet-filter/judge/packet-filter.ts'
@@ -43,7 +43,10 @@ function judgeLocal(facts: LocalFacts, options: DirectorOptions): Finding {
     : [...processes, ...instances, ...ipvs]
   const rivals = judgeRivals(view)
   const others = [...own, ...judgeConfig(view), ...judgeLog(view, [...rivals, ...own])]
-  const findings = joinEffects([...rivals, ...others])
+  const findings = joinEffects(
+    [...rivals, ...others],
+    options.state.map(({ rule }) => rule),
+  )
   const details = [...describeConfig(view), ...describeScripts(view), ...describeSettings(view)]
   return group(summarize(view), findings, { metrics: metricsOf(view), details })
 }

@@ -26,7 +26,11 @@ const has =
 
 /** The most important ones come first. */
 const kinds: readonly Kind[] = [
-  { is: has('split-brain'), say: ([first], graph) => (first === undefined ? '' : describeStatement(first, graph, true)), isHeadline: true },
+  {
+    is: has('split-brain'),
+    say: ([first], graph) => (first === undefined ? '' : describeStatement(first, graph, true)),
+    isHeadline: true,
+  },
   { is: has('vip-unanswered'), say: all => `no host answers for ${listVips(all)}`, isHeadline: true },
   {
     is: has('realserver-answers'),

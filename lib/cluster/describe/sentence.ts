@@ -14,7 +14,8 @@ const shortForms: ReadonlyMap<string, (hosts: string, alike: readonly Statement[
 function describeEnd(alike: readonly Statement[]): string {
   const isEach = (ending: string) => alike.every(({ values }) => values.ending === ending)
   const seconds = alike.length === 1 ? alike[0]?.values.seconds : undefined
-  if (isEach('stopped')) return typeof seconds === 'number' ? `was stopped ${describeAge(seconds)} ago` : 'was stopped'
+  if (isEach('stopped'))
+    return typeof seconds === 'number' ? `was stopped ${describeAge(seconds)} ago` : 'was stopped'
   return isEach('unclean') ? 'was killed or has crashed' : 'is not running'
 }
 
@@ -30,7 +31,8 @@ export function describeIncident(
   const text = short ?? describeCause(incident, graph, headline !== undefined)
   const doubt = hasOthersOnItsWay ? 'The other faults do not explain this' : 'No check has found the cause'
   if (headline === undefined) return isUnexplained(cause) ? `${text}. ${doubt}` : text
-  if (headline.statements.every(each => uncertain.has(each))) return `${text}. This may be why ${headline.text}`
+  if (headline.statements.every(each => uncertain.has(each)))
+    return `${text}. This may be why ${headline.text}`
   return `${text}${short === undefined ? '. As a result, ' : ', so '}${headline.text}`
 }
 
@@ -46,7 +48,8 @@ function describeCause({ cause, alike }: Incident, graph: Graph, isShort: boolea
   const all = { ...cause, host: joinWords(hosts, 3) }
   const factsOf = ({ about, values }: Statement) => JSON.stringify([about, { ...values, seconds: 0 }])
   const isSame = alike.every(each => factsOf(each) === factsOf(cause))
-  if (cause.rule === 'agent-silent' || (isSame && !namesHost(cause, graph))) return describeStatement(all, graph, isShort)
+  if (cause.rule === 'agent-silent' || (isSame && !namesHost(cause, graph)))
+    return describeStatement(all, graph, isShort)
   return `${text} (and the same on ${joinWords(hosts.slice(1), 3)})`
 }
 
@@ -67,7 +70,8 @@ export function describeStatement(statement: Statement, graph: Graph, isShort = 
     named.add(name)
     return `${name} at ${text}`
   })
-  const isClear = !isOnHost || peer !== undefined || place === 'VIP' || layout.isOneHost || namesHost(statement, graph)
+  const isClear =
+    !isOnHost || peer !== undefined || place === 'VIP' || layout.isOneHost || namesHost(statement, graph)
   return isClear ? text : `on ${host}, ${text}`
 }
 

@@ -29,7 +29,12 @@ export function listSteps(incident: Incident, graph: Graph): NextStep[] {
     return makeStep(`${action.kind === 'look' ? 'look next' : 'fix it'}${place}`, action, place !== '')
   })
   const open = consequences.filter(each => uncertain.has(each))
-  return [...steps, ...(open.length === 0 || isOneHost ? [] : listPlacesToLook(open, graph, 'if that does not help,').slice(0, 1))]
+  return [
+    ...steps,
+    ...(open.length === 0 || isOneHost
+      ? []
+      : listPlacesToLook(open, graph, 'if that does not help,').slice(0, 1)),
+  ]
 }
 
 /** @param namesHost otherwise the label adds nothing to a whole sentence */
@@ -39,7 +44,13 @@ function makeStep(label: string, action: Action, namesHost: boolean): NextStep {
   const text = isSelfEvident && command !== undefined ? command : spellAction({ kind, text: words, command })
   const start = `${label.charAt(0).toUpperCase()}${label.slice(1)}`
   const labelled = { kind, text: isSelfEvident ? start : `${start}: ${words}`, command }
-  return { label, text, kind, command, action: namesHost || (isSelfEvident && !isAlternative) ? labelled : action }
+  return {
+    label,
+    text,
+    kind,
+    command,
+    action: namesHost || (isSelfEvident && !isAlternative) ? labelled : action,
+  }
 }
 
 /** The check has found the problem on the host itself, not from outside. */
@@ -56,7 +67,11 @@ function adviseSilent({ place, rule, host }: Statement, { layout }: Graph): Acti
 }
 
 /** In the order of work: director, real server, VIP, service. */
-function listPlacesToLook(failing: readonly Statement[], { layout, index, holders }: Graph, first = 'look next'): NextStep[] {
+function listPlacesToLook(
+  failing: readonly Statement[],
+  { layout, index, holders }: Graph,
+  first = 'look next',
+): NextStep[] {
   const [vip = failing[0]?.host ?? ''] = failing[0]?.vips ?? []
   const [service] = failing[0]?.services ?? []
   const holding = holders.of(vip)

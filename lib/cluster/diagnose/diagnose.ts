@@ -55,13 +55,23 @@ export function diagnose(facts: ClusterFacts, states: ReadonlyMap<string, State>
 
 function reportUnreadable({ text, actions = [] }: NonNullable<ClusterFacts['problem']>): Statement {
   const place = { host: '', check: 'check_lvs_cluster', place: 'monitoring host' } as const
-  return { rule: 'cluster-unreadable', state: 'UNKNOWN', phrase: text, about: {}, clients: 'unknown', values: {}, actions, ...place }
+  return {
+    rule: 'cluster-unreadable',
+    state: 'UNKNOWN',
+    phrase: text,
+    about: {},
+    clients: 'unknown',
+    values: {},
+    actions,
+    ...place,
+  }
 }
 
 function explain(incident: Incident, graph: Graph): Cause {
   const briefs = summarizeConsequences(incident.consequences, graph)
   // The sentence about a service already says what clients get.
-  const headline = incident.cause.place === 'service' ? undefined : briefs.find(({ isHeadline }) => isHeadline)
+  const headline =
+    incident.cause.place === 'service' ? undefined : briefs.find(({ isHeadline }) => isHeadline)
   return {
     ...incident,
     sentence: describeIncident(incident, headline, graph),

@@ -15,7 +15,16 @@ export interface Node {
 }
 
 /** These parts belong to a VIP or a service, whichever host reports their problems. */
-const shared: readonly Part[] = ['service', 'content', 'VIP', 'holder', 'sole holder', 'address', 'roles', 'adverts']
+const shared: readonly Part[] = [
+  'service',
+  'content',
+  'VIP',
+  'holder',
+  'sole holder',
+  'address',
+  'roles',
+  'adverts',
+]
 
 export function isShared(part: Part | undefined): boolean {
   return part !== undefined && shared.includes(part)
@@ -35,9 +44,13 @@ export class Graph {
     this.layout = layout
     this.index = new AddressIndex(layout)
     this.holders = new Holders(facts)
-    this.#behindNat = new Set(layout.realServers.flatMap(({ name, isBehindNat }) => (isBehindNat ? name : [])))
+    this.#behindNat = new Set(
+      layout.realServers.flatMap(({ name, isBehindNat }) => (isBehindNat ? name : [])),
+    )
     // A director may run with another file than the one that the monitoring host has.
-    const reported = views.flatMap(({ instances = [] }) => instances.map(({ name, held, notHeld }) => ({ name, vips: [...held, ...notHeld] })))
+    const reported = views.flatMap(({ instances = [] }) =>
+      instances.map(({ name, held, notHeld }) => ({ name, vips: [...held, ...notHeld] })),
+    )
     for (const instance of [...(layout.instances ?? []), ...reported]) {
       for (const vip of instance.vips) {
         this.#instances.getOrInsert(vip, []).push(instance)
@@ -50,14 +63,18 @@ export class Graph {
   complete(subjects: Subjects): Subjects {
     const known = <T>(list: readonly T[]) => (list.length === 0 ? undefined : new Set(list))
     const { services } = subjects
-    const vips = subjects.vips ?? known([...(subjects.instances ?? [])].flatMap(name => this.#vips.get(name) ?? []))
+    const vips =
+      subjects.vips ?? known([...(subjects.instances ?? [])].flatMap(name => this.#vips.get(name) ?? []))
     const own = [...new Set([...(vips ?? [])].flatMap(vip => this.#instances.get(vip) ?? []))]
     const tracked = (key: 'interfaces' | 'trackers') =>
-      subjects[key] ?? (own.some(each => each[key] !== undefined) ? new Set(own.flatMap(each => each[key] ?? [])) : undefined)
+      subjects[key] ??
+      (own.some(each => each[key] !== undefined) ? new Set(own.flatMap(each => each[key] ?? [])) : undefined)
     return {
       vips,
       services,
-      servers: subjects.servers ?? (services?.size ? new Set([...services].flatMap(each => this.index.serversOf(each))) : undefined),
+      servers:
+        subjects.servers ??
+        (services?.size ? new Set([...services].flatMap(each => this.index.serversOf(each))) : undefined),
       instances: subjects.instances ?? known(own.map(({ name }) => name)),
       interfaces: tracked('interfaces'),
       trackers: tracked('trackers'),
@@ -92,8 +109,12 @@ export class Graph {
         return hosts.some(name => this.#behindNat.has(name)) ? { services: new Set() } : undefined
       default: {
         const servers = [...(subjects.services ?? this.layout.services)].flatMap(each => each.servers)
-        const names = new Set(servers.flatMap(({ address, method }) => (method === condition ? this.index.nameOf(address) : [])))
-        return names.size === 0 ? undefined : { ...subjects, servers: subjects.servers?.intersection(names) ?? names }
+        const names = new Set(
+          servers.flatMap(({ address, method }) => (method === condition ? this.index.nameOf(address) : [])),
+        )
+        return names.size === 0
+          ? undefined
+          : { ...subjects, servers: subjects.servers?.intersection(names) ?? names }
       }
     }
   }

@@ -1,3 +1,4 @@
+import { worstImpact } from '../../core/finding.ts'
 import type { Impact } from '../../core/rule.ts'
 import { type State, severity, worst } from '../../core/state.ts'
 import type { Graph } from './graph.ts'
@@ -23,7 +24,9 @@ export interface Incident {
 /** One incident for each independent fault. Those that hurt users come first, and what could not be checked comes last. */
 export function findIncidents(statements: readonly Statement[], graph: Graph): Incident[] {
   const origins = traceOrigins(statements, graph)
-  const { causes = [], explained = [] } = Object.groupBy(statements, each => origins.get(each)?.causes.has(each) ? 'causes' : 'explained')
+  const { causes = [], explained = [] } = Object.groupBy(statements, each =>
+    origins.get(each)?.causes.has(each) ? 'causes' : 'explained',
+  )
   const uncertain = new Set(explained.filter(each => origins.get(each)?.isCertain === false))
   const ranked = groupAlike(causes.toSorted(byState))
     .flatMap((alike): Incident[] => {
@@ -35,7 +38,18 @@ export function findIncidents(statements: readonly Statement[], graph: Graph): I
       const hurtsUsers = hurting.length > 0
       const clients = findImpact(hurting) ?? (cause.clients === 'unknown' ? 'unknown' : 'nothing yet')
       const hasOthersOnItsWay = alike.some(each => origins.get(each)?.hasOthersOnItsWay)
-      return [{ cause, alike, consequences, uncertain, hasOthersOnItsWay, state: stateOf(cause, consequences), clients, hurtsUsers }]
+      return [
+        {
+          cause,
+          alike,
+          consequences,
+          uncertain,
+          hasOthersOnItsWay,
+          state: stateOf(cause, consequences),
+          clients,
+          hurtsUsers,
+        },
+      ]
     })
     .toSorted(
       (one, other) =>
@@ -78,7 +92,8 @@ function keyOf(statement: Statement): string {
   if (rule === 'agent-silent' || rule === 'not-checked') return `${rule} ${values.reason}`
   if (place === 'real server') return `${place} ${rule}`
   const about = [...servers].toSorted().join()
-  if (shows === 'service') return `${place} ${about === '' || isOutage(statement) ? (values.reason ?? rule) : about}`
+  if (shows === 'service')
+    return `${place} ${about === '' || isOutage(statement) ? (values.reason ?? rule) : about}`
   // Two errors of a kind in one file are two places to correct, but one piece of work.
   return check === 'check_keepalived_config' ? rule : `${place} ${rule} ${variant} ${about}`
 }
@@ -91,8 +106,7 @@ function doesHurt(statement: Statement, { holders }: Graph): boolean {
 /** What the checks of services have seen counts more than what other checks expect. */
 function findImpact(hurting: readonly Statement[]): Impact | undefined {
   const seen = hurting.filter(({ place }) => place === 'service')
-  const impacts = (seen.length > 0 ? seen : hurting).map(({ clients }) => clients)
-  return (['all fail', 'some fail', 'slow'] as const).find(each => impacts.includes(each))
+  return worstImpact(seen.length > 0 ? seen : hurting)
 }
 
 function countFailing({ alike, consequences }: Incident): number {

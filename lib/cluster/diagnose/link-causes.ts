@@ -61,7 +61,11 @@ export function linkCauses(statements: readonly Statement[], graph: Graph): Map<
 function listBroken({ breaks, state, check, rule, peer, place }: Statement): Part[] {
   const file = peer === undefined && isMistakeInFile(check, rule) ? (['file'] as const) : []
   if (state === 'UNKNOWN' || place === 'service') return [...(breaks ?? []), ...file]
-  return [...(breaks ?? (place === 'VIP' ? ['VIP' as const] : [])), ...file, ...(place === 'VIP' ? [] : ['other' as const])]
+  return [
+    ...(breaks ?? (place === 'VIP' ? ['VIP' as const] : [])),
+    ...file,
+    ...(place === 'VIP' ? [] : ['other' as const]),
+  ]
 }
 
 /** A statement about real servers is explained server by server, and any other one by service or by VIP. */
@@ -88,33 +92,46 @@ function linkAt({ part, subjects, isCertain }: Node, cause: Statement, symptom: 
   if (cause.shows === symptom.shows || isNamed(symptom, cause)) return undefined
   const isPartial = ofSomeServers.includes(part)
   // The instances of a problem already tell which VIPs need its interface or tracker.
-  const tracked = cause.instances !== undefined && isShared(symptom.shows) ? [] : (['interfaces', 'trackers'] as const)
+  const tracked =
+    cause.instances !== undefined && isShared(symptom.shows) ? [] : (['interfaces', 'trackers'] as const)
   const kinds = [
     ...(['vips', 'services'] as const),
     ...(isPartial ? (['servers'] as const) : []),
     ...(part === 'way' || part === 'health check' || part === 'reach' ? [] : (['instances'] as const)),
-    ...(part === 'interface' || part === 'tracker' || (part === 'other' && cause.place === 'director') ? tracked : []),
+    ...(part === 'interface' || part === 'tracker' || (part === 'other' && cause.place === 'director')
+      ? tracked
+      : []),
   ]
   if (part !== 'file' && !doOverlap(cause, subjects, kinds)) return undefined
   const servers = isPartial ? cause.servers : undefined
   if (part === 'other' && cause.breaks !== undefined) return { cause, certainty: 'none' }
-  if (isCertain || (part === 'other' && doClientsNotice(cause) && ofClients.includes(symptom.shows))) return { cause, certainty: 'certain', servers }
+  if (isCertain || (part === 'other' && doClientsNotice(cause) && ofClients.includes(symptom.shows)))
+    return { cause, certainty: 'certain', servers }
   // A real server that fails when it is asked directly needs no guess about the director.
-  const isUseful = ofClients.includes(symptom.shows) && (symptom.servers === undefined || servers !== undefined)
+  const isUseful =
+    ofClients.includes(symptom.shows) && (symptom.servers === undefined || servers !== undefined)
   return { cause, certainty: isUseful ? 'possible' : 'none', servers }
 }
 
 /** For the effects that a rule names itself. */
 function linkByName(cause: Statement, effect: Statement, subjects: Subjects): Link | undefined {
-  const isAboutServers = cause.servers !== undefined && subjects.servers !== undefined && effect.place !== 'VIP'
-  const isOfHost = ({ place, peer }: Statement) => (place === 'director' || place === 'real server') && peer === undefined
-  const staysOnHost = effect.place === 'real server' || (isOfHost(cause) && isOfHost(effect) && !isShared(effect.shows) && !isAboutServers)
+  const isAboutServers =
+    cause.servers !== undefined && subjects.servers !== undefined && effect.place !== 'VIP'
+  const isOfHost = ({ place, peer }: Statement) =>
+    (place === 'director' || place === 'real server') && peer === undefined
+  const staysOnHost =
+    effect.place === 'real server' ||
+    (isOfHost(cause) && isOfHost(effect) && !isShared(effect.shows) && !isAboutServers)
   if (staysOnHost && cause.host !== effect.host) return undefined
   if (!doOverlap(cause, subjects, isAboutServers ? ['servers'] : ['vips', 'instances'])) return undefined
   return { cause, certainty: 'certain', servers: isAboutServers ? cause.servers : undefined }
 }
 
-function listNeeded(symptom: Statement, { services = new Set(), servers = new Set() }: Subjects, { index }: Graph): ReadonlySet<string> {
+function listNeeded(
+  symptom: Statement,
+  { services = new Set(), servers = new Set() }: Subjects,
+  { index }: Graph,
+): ReadonlySet<string> {
   // A scheduler that hashes sends all connections of one client to the same real server.
   const isSpread = [...services].every(({ scheduler = '' }) => !/^[smd]h$|^lblc/.test(scheduler))
   if (isOutage(symptom) && isSpread) return new Set([...services].flatMap(each => index.serversOf(each)))

@@ -8,11 +8,19 @@ import { findRule } from './rule-index.ts'
  * Agents before 0.4.0 send sentences, and the addresses in them. A list that ends with "and 2 more" stays incomplete, so
  * such a problem may explain too little, but never too much.
  */
-export function adaptOlder({ rule, state, hint, mentions }: Problem, check: string, index: AddressIndex): ProblemData {
+export function adaptOlder(
+  { rule, state, hint, mentions }: Problem,
+  check: string,
+  index: AddressIndex,
+): ProblemData {
   const endpoints = mentions.map(each => each.split(' '))
   const addresses = endpoints.map(([address = '']) => address)
   const keys = endpoints.flatMap(([address = '', port], at) =>
-    address === 'FWM' ? mentions.slice(at, at + 1) : port === undefined ? [] : ['TCP', 'UDP', 'SCTP'].map(protocol => `${protocol} ${formatEndpoint(address, Number(port))}`),
+    address === 'FWM'
+      ? mentions.slice(at, at + 1)
+      : port === undefined
+        ? []
+        : ['TCP', 'UDP', 'SCTP'].map(protocol => `${protocol} ${formatEndpoint(address, Number(port))}`),
   )
   return {
     about: {

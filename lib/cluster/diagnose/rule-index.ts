@@ -33,5 +33,8 @@ export function findLinks(check: string, { rule, variant }: Pick<Problem, 'rule'
 
 /** Any mistake in keepalived.conf can keep keepalived and the other checks from understanding the file. */
 export function isMistakeInFile(check: string, rule: string): boolean {
-  return check === 'check_keepalived_config' && (!(rule in checkRules) || ['config-missing', 'config-unreadable'].includes(rule))
+  return (
+    check === 'check_keepalived_config' &&
+    (!(rule in checkRules) || ['config-missing', 'config-unreadable'].includes(rule))
+  )
 }

@@ -61,7 +61,22 @@ export function listStatements(
       const data = readData(problem, check, index)
       const subjects = index.findSubjects(report, data.about)
       const servers = place === 'real server' ? new Set([host]) : subjects.servers
-      return [{ rule, variant, state, phrase, host, check, peer, place, ...data, ...subjects, servers, ...findLinks(check, problem) }]
+      return [
+        {
+          rule,
+          variant,
+          state,
+          phrase,
+          host,
+          check,
+          peer,
+          place,
+          ...data,
+          ...subjects,
+          servers,
+          ...findLinks(check, problem),
+        },
+      ]
     }),
   )
   return [...Map.groupBy(all, ({ host }) => host).values()].flatMap(own => own.slice(0, mostOfHost))

@@ -18,7 +18,10 @@ export function traceOrigins(statements: readonly Statement[], graph: Graph): Ma
   const gapsOf = (statement: Statement) => gaps.get(statement) ?? []
   // A possible cause only counts if there is no certain one.
   const certainties = new Map(
-    statements.map(each => [each, [isCertain, isPossible].find(counts => fill(gapsOf(each), counts) !== undefined)]),
+    statements.map(each => [
+      each,
+      [isCertain, isPossible].find(counts => fill(gapsOf(each), counts) !== undefined),
+    ]),
   )
   const origins = new Map<Statement, Origin>()
   const begin = (statement: Statement) => {
@@ -26,7 +29,10 @@ export function traceOrigins(statements: readonly Statement[], graph: Graph): Ma
     origins.set(statement, { causes: new Set([statement]), isCertain: true, hasOthersOnItsWay })
   }
   const settle = (statement: Statement): Origin | undefined => {
-    const links = fill(gapsOf(statement), link => origins.has(link.cause) && certainties.get(statement)?.(link) === true)
+    const links = fill(
+      gapsOf(statement),
+      link => origins.has(link.cause) && certainties.get(statement)?.(link) === true,
+    )
     const before = links?.flatMap(({ cause }) => origins.get(cause) ?? []) ?? []
     const causes = new Set([...new Set(before)].flatMap(each => [...each.causes]))
     return links && { causes, isCertain: links.every(isCertain) && before.every(each => each.isCertain) }
@@ -38,7 +44,8 @@ export function traceOrigins(statements: readonly Statement[], graph: Graph): Ma
     for (const [statement, origin] of settled) if (origin !== undefined) origins.set(statement, origin)
     if (settled.some(([, origin]) => origin !== undefined)) continue
     // These explain each other, as two services with the same broken real server do. One of them stands for all.
-    const causesOf = (each: Statement) => gapsOf(each).flatMap(({ links }) => links.filter(isPossible).map(({ cause }) => cause))
+    const causesOf = (each: Statement) =>
+      gapsOf(each).flatMap(({ links }) => links.filter(isPossible).map(({ cause }) => cause))
     const ranked = open.toSorted((one, other) => places.indexOf(other.place) - places.indexOf(one.place))
     const mutual = ranked.find(each => causesOf(each).some(cause => causesOf(cause).includes(each)))
     for (const each of [mutual ?? open.slice(0, 1)].flat()) begin(each)

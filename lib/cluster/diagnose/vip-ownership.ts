@@ -52,7 +52,10 @@ function reportDoubled(vips: readonly string[], holders: Holders): Statement[] {
   return [...Map.groupBy(vips, vip => joinWords(holders.of(vip)))].map(([names, own]) => {
     const hosts = holders.of(own[0] ?? '')
     const text = `${names} ${hosts.length === 2 ? 'both' : 'all'} answer for ${joinWords(own, 2)}`
-    const action = look('On each director, check that the adverts of the other one arrive', 'tcpdump -c 20 -ni any vrrp')
+    const action = look(
+      'On each director, check that the adverts of the other one arrive',
+      'tcpdump -c 20 -ni any vrrp',
+    )
     return report('split-brain', text, action, hosts[0] ?? '', own)
   })
 }
@@ -71,8 +74,24 @@ function reportOrphans(statements: readonly Statement[], holders: Holders): Stat
   ]
 }
 
-function report(rule: 'split-brain' | 'vip-unanswered', phrase: string, action: Action, host: string, vips: readonly string[]): Statement {
+function report(
+  rule: 'split-brain' | 'vip-unanswered',
+  phrase: string,
+  action: Action,
+  host: string,
+  vips: readonly string[],
+): Statement {
   const clients = rule === 'split-brain' ? 'some fail' : 'all fail'
   const data = { about: { vips }, clients, values: {}, actions: [elsewhere(action)] } as const
-  return { rule, state: 'CRITICAL', phrase, host, check, place: 'VIP', vips: new Set(vips), ...data, ...findLinks(check, { rule }) }
+  return {
+    rule,
+    state: 'CRITICAL',
+    phrase,
+    host,
+    check,
+    place: 'VIP',
+    vips: new Set(vips),
+    ...data,
+    ...findLinks(check, { rule }),
+  }
 }

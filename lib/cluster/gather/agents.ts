@@ -1,8 +1,5 @@
 import { fix, type Hint } from '../../core/action.ts'
 import { say, thisHost } from '../../core/phrase.ts'
-import { splitOlderHint } from '../diagnose/older-agents.ts'
-import { report } from '../rules.ts'
-import { summarize } from './summarize.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { type Family, listSystems, writeFor } from '../../core/systems.ts'
 import { quote } from '../../core/text.ts'
@@ -11,13 +8,16 @@ import { type Failure, failure, type Outcome } from '../../probe/outcome.ts'
 import { waitAtMost } from '../../probe/pause.ts'
 import type { CommandResult } from '../../probe/programs/command.ts'
 import { familyOf } from '../../runtime/cli/common.ts'
+import { splitOlderHint } from '../diagnose/older-agents.ts'
 import type { Report, View } from '../facts.ts'
 import type { ClusterOptions } from '../options.ts'
 import { agentCommands, agentWords } from '../plan/agent-commands.ts'
 import type { PlanHost } from '../plan/plan.ts'
 import type { Site } from '../plan/site.ts'
+import { report } from '../rules.ts'
 import { readAnswer } from './read-answer.ts'
 import { type Context, secondsLeft } from './run-check.ts'
+import { summarize } from './summarize.ts'
 
 /** A host with the command lines of its checks. */
 export interface Agent extends Pick<PlanHost, 'kind' | 'address'> {
@@ -59,7 +59,11 @@ export async function askAgent(agent: Agent, asking: Asking): Promise<Heard> {
   if (answer === undefined) return reportSilence(host, explainOutput(run.value, agent, options), options)
   const { problem, began, ended, reports, view } = answer
   if (problem !== undefined)
-    return reportSilence(host, { text: problem.text, hint: problem.actions ?? splitOlderHint(problem.hint) }, options)
+    return reportSilence(
+      host,
+      { text: problem.text, hint: problem.actions ?? splitOlderHint(problem.hint) },
+      options,
+    )
   if (reports.length === 0) return reportSilence(host, { text: 'its answer contains no check' }, options)
   // As in NTP: the agent has worked somewhere within our own wait.
   const ahead = (began + ended - asked - answered) / 2
@@ -70,7 +74,11 @@ export async function askAgent(agent: Agent, asking: Asking): Promise<Heard> {
   }
 }
 
-function reportSilence(host: string, { text: reason, hint }: Pick<Failure, 'text' | 'hint'>, { ssh }: ClusterOptions): Heard {
+function reportSilence(
+  host: string,
+  { text: reason, hint }: Pick<Failure, 'text' | 'hint'>,
+  { ssh }: ClusterOptions,
+): Heard {
   const text = say`${ssh ? 'ssh' : 'NRPE'} gets no results from ${thisHost}: ${reason}`
   const finding = report('agent-silent', text, { values: { reason }, actions: hint })
   return { reports: [{ host, check: 'check_lvs_cluster', target: '', ...summarize(finding) }] }
@@ -133,14 +141,26 @@ function familyWords(options: ClusterOptions): string[] {
 /** What to do about a host. It may depend on its system. */
 type Advice = (family: Family | undefined) => Hint
 
-const always = (text: string): Advice => () => [fix(text)]
+const always =
+  (text: string): Advice =>
+  () => [fix(text)]
 const startNrpe: Advice = family => [
-  fix('Start NRPE there', writeFor(family, ({ nrpe }) => `systemctl restart ${nrpe.unit}`)),
+  fix(
+    'Start NRPE there',
+    writeFor(family, ({ nrpe }) => `systemctl restart ${nrpe.unit}`),
+  ),
   fix('Without NRPE, use --ssh'),
 ]
-const startSsh: Advice = family => [fix('Start its ssh server', writeFor(family, ({ sshUnit }) => `systemctl start ${sshUnit}`))]
+const startSsh: Advice = family => [
+  fix(
+    'Start its ssh server',
+    writeFor(family, ({ sshUnit }) => `systemctl start ${sshUnit}`),
+  ),
+]
 const copyCommands: Advice = family => [
-  fix(`Copy its file from lvs-checks objects nrpe to ${writeFor(family, ({ nrpe }) => nrpe.folder)} there, and restart NRPE`),
+  fix(
+    `Copy its file from lvs-checks objects nrpe to ${writeFor(family, ({ nrpe }) => nrpe.folder)} there, and restart NRPE`,
+  ),
 ]
 const install = always('Install the current package nagios-plugins-lvs there')
 const addAddress = always('Add its address to the site file')
@@ -151,10 +171,24 @@ const messages: readonly (readonly [pattern: RegExp, text: string, byNrpe?: Advi
   [/No route to host|Network is unreachable/, 'no route to host'],
   [/timed out|Socket timeout/i, 'no answer in time'],
   [/not defined/, 'it does not know the command for all checks', copyCommands],
-  [/SSL handshake|Connection reset/, 'it closes the connection', always('Add the monitoring host to allowed_hosts of its NRPE')],
+  [
+    /SSL handshake|Connection reset/,
+    'it closes the connection',
+    always('Add the monitoring host to allowed_hosts of its NRPE'),
+  ],
   [/Unable to read output|No such file|not found/, 'it cannot run check_lvs_cluster', install, install],
-  [/Permission denied \(/, 'the login is refused', undefined, always('Add your key for ssh, or use --ssh-option User=NAME')],
-  [/Host key verification failed/, 'its host key is unknown or has changed', undefined, always('Log in once with ssh, by its address')],
+  [
+    /Permission denied \(/,
+    'the login is refused',
+    undefined,
+    always('Add your key for ssh, or use --ssh-option User=NAME'),
+  ],
+  [
+    /Host key verification failed/,
+    'its host key is unknown or has changed',
+    undefined,
+    always('Log in once with ssh, by its address'),
+  ],
   [/resolve hostname|getaddrinfo|not known/, 'its name has no address', addAddress, addAddress],
 ]
 

@@ -47,13 +47,21 @@ function listServers({ realServers, sorryServer: sorry }: VirtualServer, usual: 
 /** The instances of a director, each with all that can put it into FAULT state. */
 export function listConfiguredInstances({ instances, syncGroups }: Model): ConfiguredInstance[] {
   const byName = new Map(instances.map(each => [each.name, each]))
-  const groups = new Map(syncGroups.flatMap(group => group.members.map(({ value }) => [value, group] as const)))
+  const groups = new Map(
+    syncGroups.flatMap(group => group.members.map(({ value }) => [value, group] as const)),
+  )
   return instances.map(instance => {
     const group = groups.get(instance.name)
     const together = group?.members.flatMap(({ value }) => byName.get(value) ?? []) ?? [instance]
     const tracking = [...together, group ?? []].flat()
     const interfaces = [
-      ...together.flatMap(each => [each.interface?.value ?? [], each.ownInterface ?? [], each.vips.flatMap(({ device }) => device ?? [])].flat()),
+      ...together.flatMap(each =>
+        [
+          each.interface?.value ?? [],
+          each.ownInterface ?? [],
+          each.vips.flatMap(({ device }) => device ?? []),
+        ].flat(),
+      ),
       ...tracking.flatMap(({ trackInterfaces }) => trackInterfaces.map(({ value }) => value)),
     ]
     return {

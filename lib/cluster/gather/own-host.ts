@@ -1,9 +1,8 @@
-import { elsewhere, look } from '../../core/action.ts'
-import { describeFailure } from './summarize.ts'
 import type { DriftFacts } from '../../checks/ipvs-drift/facts.ts'
 import type { DirectorFacts, LocalFacts } from '../../checks/lvs-director/facts.ts'
 import { locateVips } from '../../checks/lvs-director/roles/vip-locations.ts'
 import type { RealServerFacts } from '../../checks/lvs-realserver/facts.ts'
+import { elsewhere, look } from '../../core/action.ts'
 import { formatEndpoint } from '../../core/endpoint.ts'
 import { formatService } from '../../core/service.ts'
 import { splitWords } from '../../core/shell-word.ts'
@@ -16,6 +15,7 @@ import { readHistory } from './history.ts'
 import { emptyLayout, listServices } from './layout.ts'
 import { findOwnCalls } from './own-calls.ts'
 import { type Checked, type Context, type Gathered, runCheck } from './run-check.ts'
+import { describeFailure } from './summarize.ts'
 
 const nothing = describeFailure(
   'this host is neither a director nor a real server: it has no keepalived.conf, no VIP on lo, and no checks in NRPE',

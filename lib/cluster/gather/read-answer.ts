@@ -39,8 +39,12 @@ const about = z.object({
   trackers: addresses.optional(),
 })
 
-const phrase = z.object({ parts: z.array(z.union([text, placeholder])).max(200) }).refine(each => spell(each).length <= 2_000)
-const values = z.record(id, z.union([text, z.number(), z.boolean()])).refine(each => Object.keys(each).length <= 30)
+const phrase = z
+  .object({ parts: z.array(z.union([text, placeholder])).max(200) })
+  .refine(each => spell(each).length <= 2_000)
+const values = z
+  .record(id, z.union([text, z.number(), z.boolean()]))
+  .refine(each => Object.keys(each).length <= 30)
 
 const problem = z.object({
   rule: id,

@@ -48,13 +48,9 @@ export async function runCheck([name = '', ...words]: readonly string[], context
   const target = describeTarget(call)
   const left = secondsLeft(deadline)
   if (left < Math.min(leastSeconds, call.values.timeout))
-    return notChecked(
-      name,
-      target,
-      `no time was left for ${name} within ${deadline.seconds} s`,
-      'timeout',
-      [fix('Use a larger -t')],
-    )
+    return notChecked(name, target, `no time was left for ${name} within ${deadline.seconds} s`, 'timeout', [
+      fix('Use a larger -t'),
+    ])
   const values = { ...call.values, timeout: Math.min(call.values.timeout, left) }
   try {
     const { finding, facts } = await examine({ ...call, values }, deadline.signal, { probes, colour: false })
@@ -67,8 +63,16 @@ export async function runCheck([name = '', ...words]: readonly string[], context
 }
 
 /** @param reason checks with the same one are one fault */
-function notChecked(check: string, target: string, text: string, reason = text, actions: readonly Action[] = []): Checked {
-  return { report: { check, target, ...summarize(report('not-checked', text, { values: { reason }, actions })) } }
+function notChecked(
+  check: string,
+  target: string,
+  text: string,
+  reason = text,
+  actions: readonly Action[] = [],
+): Checked {
+  return {
+    report: { check, target, ...summarize(report('not-checked', text, { values: { reason }, actions })) },
+  }
 }
 
 /** The only line of a result, without the words that Nagios needs. */

@@ -25,7 +25,10 @@ export function summarize(finding: Finding): Pick<Report, 'state' | 'problems' |
 }
 
 /** The reason why nothing was checked. */
-export function describeFailure(text: string, actions: readonly Action[] = []): NonNullable<ClusterFacts['problem']> {
+export function describeFailure(
+  text: string,
+  actions: readonly Action[] = [],
+): NonNullable<ClusterFacts['problem']> {
   return { text, hint: spellHint(actions), actions }
 }
 
@@ -33,11 +36,19 @@ export function describeFailure(text: string, actions: readonly Action[] = []): 
 function unwrapCertificate(finding: Finding): Finding {
   if (finding.rule !== 'connections-failed' && finding.rule !== 'vip-failed') return finding
   const [first, ...others] = reasonsOf(finding)
-  if (first === undefined || !isAboutCertificate(first) || others.some(({ rule }) => rule !== first.rule)) return finding
+  if (first === undefined || !isAboutCertificate(first) || others.some(({ rule }) => rule !== first.rule))
+    return finding
   const isEverywhere = finding.clients === 'all fail'
   const clients = first.clients === 'nothing yet' ? first.clients : finding.clients
   const { rule, actions } = first
-  return { ...finding, rule, variant: undefined, actions, clients, text: (isEverywhere ? first : finding).text }
+  return {
+    ...finding,
+    rule,
+    variant: undefined,
+    actions,
+    clients,
+    text: (isEverywhere ? first : finding).text,
+  }
 }
 
 function isAboutCertificate({ rule }: Finding): boolean {
@@ -50,7 +61,15 @@ function reasonsOf(finding: Finding): Finding[] {
 }
 
 function toProblem(finding: Finding): Problem {
-  const { rule = 'not-checked', variant, state, span, about = {}, clients = 'unknown', actions = [] } = finding
+  const {
+    rule = 'not-checked',
+    variant,
+    state,
+    span,
+    about = {},
+    clients = 'unknown',
+    actions = [],
+  } = finding
   const phrase = placed(finding)
   const text = spell(phrase)
   // Half a command must not be pasted.
@@ -75,5 +94,7 @@ function listMentions({ realServers = [], vips = [], services = [] }: About): st
     const endpoint = key.startsWith('FWM') ? undefined : parseEndpoint(key.slice(key.indexOf(' ') + 1))
     return endpoint === undefined ? key : `${endpoint.host} ${endpoint.port ?? 0}`
   })
-  return [...new Set([...realServers, ...vips, ...endpoints])].slice(0, mostMentions).map(each => shorten(each, 300))
+  return [...new Set([...realServers, ...vips, ...endpoints])]
+    .slice(0, mostMentions)
+    .map(each => shorten(each, 300))
 }

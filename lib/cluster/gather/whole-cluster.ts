@@ -1,5 +1,4 @@
 import { actionsOf, look } from '../../core/action.ts'
-import { describeFailure } from './summarize.ts'
 import { waitAtMost } from '../../probe/pause.ts'
 import { AddressIndex } from '../address-index.ts'
 import type { Layout, Report } from '../facts.ts'
@@ -17,6 +16,7 @@ import { describeCluster, nameOf } from './plan-layout.ts'
 import { listTasks, type Task } from './plan-tasks.ts'
 import type { Context, Gathered } from './run-check.ts'
 import { shareRoutes } from './shared-probes.ts'
+import { describeFailure } from './summarize.ts'
 import { findSuspects, listHosts } from './suspects.ts'
 
 /** Milliseconds in which a healthy service answers. */
@@ -30,15 +30,17 @@ export async function gatherWhole(options: ClusterOptions, context: Context): Pr
     const plan = makePlan(sources, site)
     const layout = describeCluster(plan, sources, site)
     if (layout.vips.length + layout.services.length === 0)
-      throw new Refusal(
-        `${sources[0]?.path} contains no VIP and no virtual server`,
-        [look('Check the file', 'check_keepalived_config --copy FILE')],
-      )
+      throw new Refusal(`${sources[0]?.path} contains no VIP and no virtual server`, [
+        look('Check the file', 'check_keepalived_config --copy FILE'),
+      ])
     const probes = shareRoutes(context.probes, context.deadline)
     return await runPlan(plan, layout, { ...context, probes, site, options })
   } catch (error) {
     if (!(error instanceof Refusal || error instanceof RangeError)) throw error
-    const problem = describeFailure(error.message, error instanceof Refusal ? actionsOf(error.hint) : undefined)
+    const problem = describeFailure(
+      error.message,
+      error instanceof Refusal ? actionsOf(error.hint) : undefined,
+    )
     return { problem, layout: emptyLayout(options.cluster ?? 'lvs'), reports: [], views: [] }
   }
 }

@@ -1,17 +1,17 @@
-import { fix } from '../../core/action.ts'
-import { describeFailure } from '../../cluster/gather/summarize.ts'
 import { renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { ClusterFacts } from '../../cluster/facts.ts'
 import { gatherCluster } from '../../cluster/gather/gather.ts'
 import { emptyLayout } from '../../cluster/gather/layout.ts'
 import type { Loaders } from '../../cluster/gather/run-check.ts'
+import { describeFailure } from '../../cluster/gather/summarize.ts'
 import {
   type ClusterOptions,
   type StatusOptions,
   statusOptions,
   validateCluster,
 } from '../../cluster/options.ts'
+import { fix } from '../../core/action.ts'
 import { renderLine } from '../../core/render.ts'
 import { exitCodes } from '../../core/state.ts'
 import { quote } from '../../core/text.ts'
@@ -78,7 +78,9 @@ async function gather(
   const began = deadline.today()
   try {
     const facts = await Promise.race([gatherCluster(checks, options, probes, deadline), deadline.overdue])
-    const problem = describeFailure(`the checks did not finish within ${options.timeout} s`, [fix('Use a larger -t')])
+    const problem = describeFailure(`the checks did not finish within ${options.timeout} s`, [
+      fix('Use a larger -t'),
+    ])
     return (
       facts ?? {
         problem,

@@ -1,7 +1,7 @@
 import { writeAnswer } from '../../../lib/cluster/answer.ts'
 import type { ClusterFacts, Report } from '../../../lib/cluster/facts.ts'
 import { readAnswer } from '../../../lib/cluster/gather/read-answer.ts'
-import { summarize } from '../../../lib/cluster/gather/run-check.ts'
+import { summarize } from '../../../lib/cluster/gather/summarize.ts'
 import { applyStates, describeTarget, readCall } from '../../../lib/runtime/run.ts'
 import { checks } from '../../support/plan.ts'
 

@@ -1,6 +1,6 @@
+import { aboutOf, hostsOf, type Statement } from '../../../cluster/diagnose/statements.ts'
 import { spellHint } from '../../../core/action.ts'
 import { spell } from '../../../core/phrase.ts'
-import { aboutOf, hostsOf, type Statement } from '../../../cluster/diagnose/statements.ts'
 import { listSamples, renderPrometheus, type Sample } from '../../../core/prometheus.ts'
 import { renderFacts } from '../../../core/render.ts'
 import { exitCodes } from '../../../core/state.ts'
@@ -21,7 +21,19 @@ export function renderStatusJson({
   const describe = (statement: Statement) => {
     const { rule, variant, state, host, peer, check, phrase, clients, values, actions } = statement
     const words = { text: spell(phrase), hint: spellHint(actions) }
-    return { rule, variant, state, host, peer, check, ...words, about: aboutOf(statement), clients, values, actions }
+    return {
+      rule,
+      variant,
+      state,
+      host,
+      peer,
+      check,
+      ...words,
+      about: aboutOf(statement),
+      clients,
+      values,
+      actions,
+    }
   }
   const whole = {
     cluster: facts.layout.name,

@@ -1,0 +1,24 @@
+import { expect, test } from 'vitest'
+import { dependencies, linksOf } from '../../lib/checks/dependencies.ts'
+import type { Part } from '../../lib/core/part.ts'
+import { troubleKinds } from '../../lib/parsers/log/troubles.ts'
+import { checks } from '../support/contract.ts'
+
+const rules = checks.flatMap(check => Object.entries(check.rules))
+const links = rules.flatMap(([, rule]) =>
+  [undefined, ...Object.keys(rule.variants ?? {})].map(each => linksOf(rule, each)),
+)
+
+test('rules explain only rules that exist', () => {
+  const known = new Set([...rules.map(([id]) => id), ...troubleKinds.map(({ id }) => `log-errors:${id}`)])
+  expect(links.flatMap(({ explains = [] }) => explains).filter(id => !known.has(id))).toEqual([])
+})
+
+test('no part depends on itself, and some symptom depends on each part that a rule breaks', () => {
+  const reach = (part: Part, way: readonly Part[] = []): Part[] => {
+    expect(way).not.toContain(part)
+    return [part, ...(dependencies[part] ?? []).flatMap(({ on }) => reach(on, [...way, part]))]
+  }
+  const needed = new Set([...new Set(links.flatMap(({ shows }) => shows ?? []))].flatMap(part => reach(part)))
+  expect(links.flatMap(({ breaks = [] }) => breaks).filter(part => !needed.has(part))).toEqual([])
+})
