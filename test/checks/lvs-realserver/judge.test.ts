@@ -3,17 +3,34 @@ import { metricsOf } from '../../../lib/core/finding.ts'
 import { failure } from '../../../lib/probe/outcome.ts'
 import { check } from '../../../plugins/check_lvs_realserver.ts'
 import { judge, savedScenarios, testScenarios } from '../../support/scenario.ts'
+import { alsoDirectorScenarios } from './also-director-scenarios.ts'
+import { arpScenarios } from './arp-scenarios.ts'
 import { replace, scene, vip, vip6 } from './edit-facts.ts'
+import { expectedScenarios } from './expected-scenarios.ts'
+import { remoteScenarios } from './from-outside-scenarios.ts'
+import { gatewayScenarios } from './gateway-scenarios.ts'
+import { interfaceScenarios } from './interfaces-scenarios.ts'
+import { loadScenarios } from './load-scenarios.ts'
+import { packetFilterScenarios } from './packet-filter-scenarios.ts'
 import { pathScenarios } from './path-scenarios.ts'
-import { remoteScenarios } from './remote-scenarios.ts'
-import { arpScenarios, networkScenarios, unknownScenarios, vipScenarios } from './scenarios.ts'
+import { serviceScenarios } from './service-scenarios.ts'
+import { settingsScenarios } from './settings-scenarios.ts'
+import { tunnelScenarios } from './tunnel-scenarios.ts'
+import { vipScenarios } from './vips-scenarios.ts'
 
 testScenarios(check, import.meta.dirname, {
   ...vipScenarios,
+  ...serviceScenarios,
+  ...interfaceScenarios,
   ...arpScenarios,
-  ...networkScenarios,
+  ...alsoDirectorScenarios,
+  ...tunnelScenarios,
+  ...packetFilterScenarios,
+  ...gatewayScenarios,
+  ...loadScenarios,
+  ...settingsScenarios,
+  ...expectedScenarios,
   ...pathScenarios,
-  ...unknownScenarios,
   ...remoteScenarios,
   ...savedScenarios(check),
 })

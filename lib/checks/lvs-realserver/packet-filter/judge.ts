@@ -32,7 +32,9 @@ export function judgePacketFilter(
   const found = blockades.flatMap(each => describeBlockade(each, facts) ?? [])
   if (found.length > 0) return found
   const clients = journeys.filter(({ kind }) => kind !== 'health check')
-  return judgeLimits(firewall.value.ruleset, clients, namePlace)
+  return judgeLimits(firewall.value.ruleset, clients, namePlace, limited => ({
+    about: aboutTargets(limited.map(({ target }) => target)),
+  }))
 }
 
 /**

@@ -1,0 +1,81 @@
+import { failure } from '../../../lib/probe/outcome.ts'
+import type { Scenarios } from '../../support/scenario.ts'
+import { connections, expectOnly, known, listenOn, replace, scene, vip, vip6 } from './edit-facts.ts'
+
+const unreadable = failure('denied', 'cannot read /proc/net/tcp: permission denied')
+
+export const serviceScenarios: Scenarios = {
+  // Clients saw nothing of it.
+  'the service is stopped': {
+    facts: scene('dr-service-down'),
+    state: 'CRITICAL',
+    rules: ['service-down'],
+    names: ['80', vip, vip6],
+    hints: ['systemctl --failed'],
+  },
+  'the service listens on the address of the real server only': {
+    facts: scene('dr-well', listenOn('10.99.0.21', '::'), connections({ [`${vip}:80`]: 'refuses' })),
+    state: 'CRITICAL',
+    rules: ['service-not-on-vip'],
+    names: ['80', '10.99.0.21', 'IPv6', vip],
+  },
+  'the service listens on the loopback only': {
+    facts: scene(
+      'dr-well',
+      expectOnly(vip),
+      listenOn('127.0.0.1'),
+      connections({ [`${vip}:80`]: 'refuses' }),
+    ),
+    state: 'CRITICAL',
+    rules: ['service-not-on-vip'],
+    names: ['80', '127.0.0.1', vip],
+  },
+  'the service listens on the VIP only': {
+    facts: scene('dr-well', expectOnly(vip), listenOn(vip)),
+    state: 'OK',
+    names: ['80'],
+  },
+  'an IPv6 socket that may accept IPv4': {
+    facts: scene('dr-well', listenOn('::')),
+    state: 'OK',
+    names: ['80'],
+  },
+  'no socket, but the packet filter forwards the port': {
+    facts: scene('dr-well', expectOnly(vip), listenOn(), connections({ [`${vip}:80`]: 'answers' })),
+    state: 'OK',
+    names: ['80'],
+  },
+  'nobody accepts connections': {
+    facts: scene('dr-well', ({ sockets }) => {
+      const [socket] = known(sockets).sockets
+      if (socket !== undefined) socket.waiting = 12
+    }),
+    state: 'WARNING',
+    rules: ['not-accepted'],
+    names: ['12', '80', '2 s'],
+    hints: ["ss -lntp 'sport = :80'", 'ps -o pid,stat,wchan,cmd -p PID'],
+  },
+  'NAT: the service is stopped': {
+    facts: scene('nat-well', ({ sockets }) => {
+      known(sockets).sockets = []
+    }),
+    state: 'CRITICAL',
+    rules: ['service-down'],
+    names: ['8080'],
+    hints: ['systemctl --failed'],
+  },
+  'NAT: the service listens on the loopback only': {
+    facts: scene('nat-well', ({ sockets }) => {
+      known(sockets).sockets = [{ protocol: 'TCP', family: 4, address: '127.0.0.1', port: 8080 }]
+    }),
+    state: 'CRITICAL',
+    rules: ['service-not-on-vip'],
+    names: ['8080', '127.0.0.1'],
+  },
+  'the sockets cannot be read': {
+    facts: scene('dr-well', replace({ sockets: unreadable })),
+    state: 'UNKNOWN',
+    rules: ['sockets-unreadable'],
+    names: ['/proc/net/tcp'],
+  },
+}
