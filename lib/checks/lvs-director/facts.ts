@@ -105,7 +105,11 @@ export interface ExpectedFacts {
   /** Number of virtual_server blocks that keepalived accepts. */
   readonly virtualServers: number
   /** Virtual servers with persistence and inhibit_on_failure, with the seconds of persistence. */
-  readonly lingering?: readonly { readonly name: string; readonly seconds: number }[]
+  readonly lingering?: readonly {
+    readonly name: string
+    readonly seconds: number
+    readonly services?: readonly string[]
+  }[]
   /** Only if the check may read the packet filter. */
   readonly services?: readonly BalancedService[]
   readonly realServers?: readonly RealServer[]
@@ -177,6 +181,8 @@ export interface OffLink extends Pick<RealServer, 'address' | 'of'> {
   readonly gateway: string
   /** The gateway has answered as a router. Otherwise it may be the real server itself. */
   readonly seen: boolean
+  /** Real servers with the same route, which the check has not asked. */
+  readonly alike?: readonly string[]
 }
 
 export interface Ipv6Loss {

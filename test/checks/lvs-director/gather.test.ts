@@ -278,7 +278,7 @@ describe('in another network namespace', () => {
     expect(unseen.facts.ipvs).toMatchObject({
       ok: false,
       kind: 'denied',
-      hint: 'Run the check there: ip netns exec red check_lvs_director',
+      hint: [{ command: 'ip netns exec red check_lvs_director' }],
     })
     expect(unseen.facts).not.toHaveProperty('syncDaemons')
     const within = await gatherOn({

@@ -1,11 +1,15 @@
-import { type Finding, group, reportUnknown, state } from '../../../core/finding.ts'
+import { elsewhere, fix, look } from '../../../core/action.ts'
+import { parseAddress } from '../../../core/address.ts'
+import { type About, type Finding, group, state } from '../../../core/finding.ts'
 import type { Metric } from '../../../core/metric.ts'
+import { hostAt, type Phrase, say } from '../../../core/phrase.ts'
 import { formatNumber } from '../../../core/range.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { type Failure, isPeersFault } from '../../../probe/outcome.ts'
 import { blameOwnHost } from '../../vip-ping/judge/first-hop.ts'
 import type { RemoteFacts } from '../facts.ts'
 import type { DirectorOptions } from '../options.ts'
+import { report } from './rules.ts'
 
 /** The verdict of a host check: any answer shows that the host is up, even a refused connection. */
 export function judgeRemote(
@@ -14,39 +18,50 @@ export function judgeRemote(
 ): Finding {
   const { ping, connection, port, firstHop } = facts
   const metrics = metricsOf(facts)
+  const about = { host: parseAddress(host)?.text ?? host }
+  const name = hostAt(about.host, host)
   const answersPing = ping.ok && ping.value.received > 0
   const refuses = !connection.ok && connection.kind === 'refused'
-  const notAsked = [ping, connection].flatMap(each => (each.ok || isPeersFault(each.kind) ? [] : [each]))
+  const notAsked = [ping, connection].flatMap(each =>
+    each.ok || isPeersFault(each.kind)
+      ? []
+      : report('cannot-ask', say`cannot check ${name}: ${each.text}`, {
+          about,
+          values: { reason: each.kind },
+          actions: each.hint,
+        }),
+  )
   if (!answersPing && !connection.ok && !refuses) {
-    const [reason] = notAsked
-    if (reason !== undefined)
-      return { ...reportUnknown('cannot-ask', reason, `cannot check ${host}`), metrics }
+    if (notAsked[0] !== undefined) return { ...notAsked[0], metrics }
     const blame =
       !ping.ok && ping.kind === 'unreachable'
-        ? { text: `${host} could not be pinged: ${ping.text}`, hint: ping.hint }
+        ? { text: say`${name} could not be pinged: ${ping.text}`, hint: ping.hint }
         : blameOwnHost(firstHop)
     if (blame !== undefined)
-      return state('UNKNOWN', blame.text, {
-        rule: 'cannot-ask',
-        variant: 'own-network',
-        hint: blame.hint,
-        metrics,
-      })
+      return report('cannot-ask', blame.text, { variant: 'own-network', about, actions: blame.hint, metrics })
+    const silence = { about, values: { port, reason: connection.kind }, metrics }
     if (firstHop?.answersArp === true) {
-      const text = `${host} answers ARP, but neither ping nor port ${port} (${connection.text})`
-      const hint = 'On its console, find what drops packets from here: check_lvs_director --firewall'
-      return state('CRITICAL', text, { rule: 'host-silent', hint, metrics })
+      const text = say`${name} answers ARP, but neither ping nor port ${port} (${connection.text})`
+      const actions = [
+        elsewhere(look('On its console, find what drops packets from here', 'check_lvs_director --firewall')),
+      ]
+      return report('host-silent', text, { ...silence, actions })
     }
-    const text = `${host} is down or cut off: it answers neither ping nor port ${port} (${connection.text})`
-    const hint = `From a host of its network, run: ping ${quoteWord(host)}; arping ${quoteWord(host)}. Check its console and its power`
-    return state('CRITICAL', text, { rule: 'host-down', hint, metrics })
+    const text = say`${name} is down or cut off: it answers neither ping nor port ${port} (${connection.text})`
+    const actions = [
+      elsewhere(
+        look('From a host of its network, run', `ping ${quoteWord(host)}; arping ${quoteWord(host)}`),
+      ),
+      elsewhere(look('Check its console and its power')),
+    ]
+    return report('host-down', text, { ...silence, actions })
   }
   const problems = [
     ...(answersPing || (!ping.ok && !isPeersFault(ping.kind))
       ? []
-      : [reportSilence(host, port, refuses, ping)]),
-    ...(connection.ok || !isPeersFault(connection.kind) ? [] : [reportPort(host, port, connection)]),
-    ...notAsked.map(each => reportUnknown('cannot-ask', each, `cannot check ${host}`)),
+      : [reportSilence(name, about, facts, refuses)]),
+    ...(connection.ok || !isPeersFault(connection.kind) ? [] : [reportPort(name, about, port, connection)]),
+    ...notAsked,
   ]
   const rta = ping.ok && ping.value.rta !== undefined ? ` (${formatNumber(ping.value.rta)} ms)` : ''
   const [first, ...others] = problems
@@ -54,22 +69,30 @@ export function judgeRemote(
   return others.length === 0 ? { ...first, metrics } : group(`${host} is up`, problems, { metrics })
 }
 
-function reportSilence(host: string, port: number, refuses: boolean, ping: RemoteFacts['ping']): Finding {
+const checkFilter = elsewhere(look('On the director, check the packet filter', 'nft list ruleset'))
+
+function reportSilence(name: Phrase, about: About, { ping, port }: RemoteFacts, refuses: boolean): Finding {
   const answer = refuses ? `refuses connections to port ${port}, so it is up` : `port ${port} is open`
-  return state('WARNING', `${host} does not answer ping${ping.ok ? '' : ` (${ping.text})`}, but ${answer}`, {
-    rule: 'no-ping-reply',
-    hint: 'On the director, check the packet filter: nft list ruleset. Check the kernel: sysctl net.ipv4.icmp_echo_ignore_all',
-  })
+  return report(
+    'no-ping-reply',
+    say`${name} does not answer ping${ping.ok ? '' : ` (${ping.text})`}, but ${answer}`,
+    {
+      about,
+      values: { port },
+      actions: [checkFilter, look('Check the kernel', 'sysctl net.ipv4.icmp_echo_ignore_all')],
+    },
+  )
 }
 
-function reportPort(host: string, port: number, { kind, text }: Failure): Finding {
-  const hint =
-    kind === 'refused'
-      ? `On the director, check what listens: ss -ltn sport = :${port}`
-      : 'On the director, check the packet filter: nft list ruleset'
-  return state('WARNING', `${host} is up, but port ${port} is not open: ${text}`, {
-    rule: 'port-closed',
-    hint: `${hint}. For another port, use -p PORT`,
+function reportPort(name: Phrase, about: About, port: number, { kind, text }: Failure): Finding {
+  const checkListeners = elsewhere(look('On the director, check what listens', `ss -ltn sport = :${port}`))
+  return report('port-closed', say`${name} is up, but port ${port} is not open: ${text}`, {
+    about,
+    values: { port, reason: kind },
+    actions: [
+      kind === 'refused' ? checkListeners : checkFilter,
+      elsewhere(fix('For another port, use -p PORT')),
+    ],
   })
 }
 

@@ -5,26 +5,33 @@ import type { Rules } from '../../../core/rule.ts'
 export const fromOutsideRules = {
   'host-down': {
     state: 'CRITICAL',
+    shows: 'reach',
+    breaks: ['host'],
     when: 'with -H: the host answers neither ping nor the TCP port',
     reads: ['ping', 'connections'],
   },
   'host-silent': {
     state: 'CRITICAL',
+    shows: 'reach',
+    breaks: ['host'],
     when: 'with -H: the host answers ARP, but neither ping nor the TCP port',
     reads: ['ping', 'connections', 'arping'],
   },
   'no-ping-reply': {
     state: 'WARNING',
+    breaks: [],
     when: 'with -H: the host answers on the TCP port but not ping',
     reads: ['ping', 'connections'],
   },
   'port-closed': {
     state: 'WARNING',
+    breaks: [],
     when: 'with -H: the host answers ping but not on the TCP port',
     reads: ['ping', 'connections'],
   },
   'cannot-ask': {
     state: 'UNKNOWN',
+    variants: { 'own-network': { breaks: ['reach'] } },
     when: 'with -H: the name has no address, or this host has no route or cannot run ping',
     reads: ['ping', 'connections'],
   },

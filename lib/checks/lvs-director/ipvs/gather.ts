@@ -1,3 +1,5 @@
+import { look } from '../../../core/action.ts'
+import { familyOf } from '../../../core/address.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { findSyncDaemons, type SyncRole } from '../../../parsers/host/sync-sockets.ts'
 import type { Table } from '../../../parsers/ipvs/table.ts'
@@ -26,7 +28,7 @@ export async function gatherTable(
   if (!table.ok) return { ipvs: table }
   if (place === 'unseen' && table.value !== 'no-module') {
     const text = `it is in the network namespace ${namespace} (net_namespace_ipvs)`
-    const hint = `Run the check there: ip netns exec ${quoteWord(namespace)} check_lvs_director`
+    const hint = [look('Run the check there', `ip netns exec ${quoteWord(namespace)} check_lvs_director`)]
     return { ipvs: failure('denied', text, hint) }
   }
   const path = pid === undefined ? '/proc/net/ip_vs' : `/proc/${pid}/net/ip_vs`
@@ -50,7 +52,7 @@ export async function gatherSyncDaemons(
   probes: Probes,
 ): Promise<Outcome<readonly SyncRole[]>> {
   const net = pid === undefined ? '/proc/net' : `/proc/${pid}/net`
-  const content = await probes.readFile(`${net}/${group.includes(':') ? 'udp6' : 'udp'}`, socketLimit)
+  const content = await probes.readFile(`${net}/${familyOf(group) === 6 ? 'udp6' : 'udp'}`, socketLimit)
   return content.ok ? success(findSyncDaemons(content.value.toString('latin1'), group, port)) : content
 }
 

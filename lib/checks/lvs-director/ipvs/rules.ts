@@ -1,15 +1,22 @@
 import { makeReporter } from '../../../core/finding.ts'
 import type { Rules } from '../../../core/rule.ts'
+import { softerCases } from '../softer-cases.ts'
 
 /** The IPVS table, the sync daemon and the settings of the kernel. */
 export const ipvsRules = {
   'ip-vs-missing': {
     state: 'CRITICAL',
+    clients: 'all fail',
+    breaks: ['keepalived', 'table', 'forwarding'],
     when: 'virtual servers are configured, but the kernel module ip_vs is not loaded',
     reads: ['ip_vs table', 'keepalived.conf'],
   },
   'table-empty': {
     state: 'CRITICAL',
+    cases: softerCases,
+    clients: 'all fail',
+    shows: 'table',
+    breaks: ['table', 'forwarding'],
     when: 'virtual servers are configured, but the IPVS table is empty',
     reads: ['ip_vs table', 'keepalived.conf'],
   },
@@ -20,16 +27,24 @@ export const ipvsRules = {
   },
   'real-server-off-link': {
     state: 'CRITICAL',
+    cases: { 'if the router has not answered': 'WARNING', ...softerCases },
+    clients: 'some fail',
+    breaks: ['way'],
     when: 'a real server with DR is behind a router: its clients get no answer, although its health checks succeed',
     reads: ['keepalived.conf', 'ip address', 'ip route get'],
   },
   'ip-forward-off': {
     state: 'CRITICAL',
+    cases: { 'if it is unreadable': 'UNKNOWN' },
+    clients: 'all fail',
+    breaks: ['NAT'],
     when: 'real servers use NAT, but the kernel does not forward packets of their address family',
     reads: ['sysctls', 'keepalived.conf'],
   },
   'sync-daemon-missing': {
     state: 'WARNING',
+    cases: { 'if it is unreadable': 'UNKNOWN', ...softerCases },
+    breaks: [],
     when: 'lvs_sync_daemon is configured, but the IPVS sync daemon does not run in the expected role, or has another interface or ID',
     reads: ['udp sockets', 'ip address', 'keepalived.conf'],
   },
@@ -40,6 +55,8 @@ export const ipvsRules = {
   },
   'conntrack-full': {
     state: 'range',
+    cases: { 'if it is unreadable': 'UNKNOWN' },
+    breaks: ['forwarding'],
     when: 'the connection tracking table of the kernel is nearly full',
     reads: ['sysctls'],
   },

@@ -2,16 +2,29 @@ import { makeReporter } from '../../../core/finding.ts'
 import type { Rules } from '../../../core/rule.ts'
 import { packetFilterRules } from '../../packet-filter/rules.ts'
 
+const blocking = {
+  cases: { 'on a standby': 'WARNING', 'for ICMP errors': 'WARNING', 'for the sync daemon': 'WARNING' },
+  breaks: ['arrival'],
+  variants: { adverts: { breaks: ['adverts'] }, 'sync-daemon': { breaks: [] } },
+} as const
+
 /** What the packet filter of a director does to clients and health checks. */
 export const filterRules = {
   ...packetFilterRules,
+  'firewall-refuses': { ...packetFilterRules['firewall-refuses'], ...blocking },
+  firewall: { ...packetFilterRules.firewall, ...blocking },
+  'firewall-limit': { ...packetFilterRules['firewall-limit'], breaks: ['arrival'] },
   'mark-missing': {
     state: 'CRITICAL',
+    cases: { 'on a standby': 'WARNING' },
+    clients: 'all fail',
+    breaks: ['forwarding'],
     when: 'no rule of the packet filter sets the firewall mark of a virtual server, or only for a wrong interface, address or port',
     reads: ['packet filter', 'keepalived.conf'],
   },
   'real-server-filtered': {
     state: 'WARNING',
+    breaks: ['health check'],
     when: 'the packet filter drops the health checks of a real server',
     reads: ['packet filter', 'keepalived.conf'],
   },

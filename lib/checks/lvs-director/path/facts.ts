@@ -86,6 +86,8 @@ export interface WayFacts {
   readonly isAlive?: boolean
   /** This host has the address too, but not as its own one. */
   readonly isHere?: true
+  /** Real servers with the same route that fail too, but which the check has not asked about. */
+  readonly alike?: readonly string[]
 }
 
 /** Settings of the kernel with which a packet gets lost. Each is undefined if it does not matter here, or is unknown. */

@@ -1,5 +1,7 @@
+import { formatService } from '../../../../core/service.ts'
 import type { Model, SyncGroup, VirtualServer, VrrpInstance } from '../../../../parsers/keepalived/model.ts'
 import type { ReadConfig } from '../../../../parsers/keepalived/read.ts'
+import { servicesOf } from '../../../../parsers/keepalived/services.ts'
 import type { ConfigFiles } from '../../../../parsers/keepalived/sources.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import type { ExpectedFacts } from '../../facts.ts'
@@ -93,9 +95,14 @@ function readSyncDaemon({ global, instances }: Model): ExpectedFacts['syncDaemon
 }
 
 /** With inhibit_on_failure, a failed real server stays in the table with weight 0, and keeps its persistent clients. */
-function listLingering({ name, persistence, realServers }: VirtualServer) {
+function listLingering(block: VirtualServer) {
+  const { name, persistence, realServers } = block
   const isLingering = persistence !== undefined && realServers.some(each => each.inhibitOnFailure)
-  return isLingering ? [{ name, seconds: persistence.timeout }] : []
+  if (!isLingering) return []
+  const hasRange = block.targets.some(each => each.kind !== 'fwmark' && each.first !== each.last)
+  // A range may contain thousands of services.
+  const services = hasRange ? undefined : Array.from(servicesOf(block), formatService)
+  return [{ name, seconds: persistence.timeout, services }]
 }
 
 function countNat(servers: readonly VirtualServer[], family: 4 | 6): number {

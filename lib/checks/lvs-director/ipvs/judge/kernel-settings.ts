@@ -1,10 +1,15 @@
-import { type Finding, measure, reportUnknown, state } from '../../../../core/finding.ts'
+import { elsewhere, fix, type Hint, look, orElse, runCommand } from '../../../../core/action.ts'
+import { familyOf } from '../../../../core/address.ts'
+import { type Finding, joinAbout } from '../../../../core/finding.ts'
 import type { Metric } from '../../../../core/metric.ts'
+import { placeholder, say } from '../../../../core/phrase.ts'
 import { clean, count } from '../../../../core/text.ts'
 import type { Outcome } from '../../../../probe/outcome.ts'
 import { type DirectorView, hintToEnter } from '../../director-view.ts'
+import { ifServing } from '../../impact.ts'
 import { judgeRestless } from '../../log/judge/flapping-real-servers.ts'
 import { limitsOf } from '../../options.ts'
+import { report } from '../rules.ts'
 
 /** Settings of the kernel that a director needs, and its connection tracking. */
 export function judgeKernelSettings(view: DirectorView): Finding[] {
@@ -25,19 +30,35 @@ function judgeFamily(
   name: string,
   setting: Outcome<number> | undefined,
 ): Finding[] {
-  const rule = 'ip-forward-off'
   const servers = view.expected?.natServers[family] ?? 0
   if (servers === 0) return []
-  if (view.facts.settings.elsewhere === true) {
-    const text = `${name} is unknown: IPVS is in another network namespace`
-    return [state('UNKNOWN', text, { rule, hint: hintToEnter(view) })]
-  }
+  const unknown = (reason: string, actions: Hint | undefined) => [
+    report('ip-forward-off', `${name} is unknown: ${reason}`, {
+      case: 'if it is unreadable',
+      values: { setting: name },
+      actions,
+    }),
+  ]
+  if (view.facts.settings.elsewhere === true)
+    return unknown('IPVS is in another network namespace', hintToEnter(view))
   if (setting === undefined) return []
-  if (!setting.ok) return [reportUnknown(rule, setting, `${name} is unknown`)]
+  if (!setting.ok) return unknown(setting.text, setting.hint)
   if (setting.value !== 0) return []
-  const text = `${name} is 0, expected 1: the kernel drops packets of ${count(servers, 'real server')} behind NAT`
-  const hint = `Run: sysctl -w ${name}=1. Add ${name}=1 to /etc/sysctl.d/lvs.conf`
-  return [state('CRITICAL', text, { rule, hint })]
+  const forecast = placeholder(
+    'forecast',
+    `: the kernel drops packets of ${count(servers, 'real server')} behind NAT`,
+  )
+  const realServers = view.expected?.realServers?.flatMap(({ address, method }) =>
+    method === 'NAT' && familyOf(address) === family ? address : [],
+  )
+  return [
+    report('ip-forward-off', say`${name} is 0, expected 1${forecast}`, {
+      about: joinAbout([{ realServers }]),
+      clients: ifServing(view, 'all fail'),
+      values: { setting: name },
+      actions: [runCommand(`sysctl -w ${name}=1`), fix(`Add ${name}=1 to /etc/sysctl.d/lvs.conf`)],
+    }),
+  ]
 }
 
 /** If expire_quiescent_template is 0, the kernel sends persistent clients to their real server even at weight 0. */
@@ -48,20 +69,36 @@ function judgeLingering({ facts, expected }: DirectorView): Finding[] {
   if (first === undefined || setting?.ok !== true || setting.value !== 0) return []
   const more = others.length === 0 ? '' : ` (and ${count(others.length, 'other virtual server')})`
   const text = `persistent clients of ${clean(first.name)}${more} stay on a failed real server, because net.ipv4.vs.expire_quiescent_template is 0`
-  const hint =
-    'Run on both directors: sysctl -w net.ipv4.vs.expire_quiescent_template=1. Or remove inhibit_on_failure from keepalived.conf'
+  const actions = [
+    elsewhere(fix('Run on both directors', 'sysctl -w net.ipv4.vs.expire_quiescent_template=1')),
+    orElse(fix('Remove inhibit_on_failure from keepalived.conf')),
+  ]
   const details = lingering.map(
     ({ name, seconds }) => `clients of ${clean(name)} stay until they have sent nothing for ${seconds} s`,
   )
-  return [state('WARNING', text, { rule: 'quiescent-template', hint, details })]
+  const about = lingering.every(({ services }) => services !== undefined) ? joinAbout(lingering) : {}
+  return [
+    report('quiescent-template', text, {
+      about,
+      values: { virtualServers: lingering.length },
+      actions,
+      details,
+    }),
+  ]
 }
 
-function judgeConntrack({ facts, options }: DirectorView): Finding[] {
+function judgeConntrack(view: DirectorView): Finding[] {
+  const { facts, options } = view
   const { conntrackCount: used, conntrackMax: most } = facts.settings
   if (used === undefined || most === undefined) return []
-  const rule = 'conntrack-full'
   const failed = used.ok ? most : used
-  if (!failed.ok) return [reportUnknown(rule, failed, 'the use of connection tracking is unknown')]
+  if (!failed.ok)
+    return [
+      report('conntrack-full', `the use of connection tracking is unknown: ${failed.text}`, {
+        case: 'if it is unreadable',
+        actions: failed.hint,
+      }),
+    ]
   if (!used.ok || !most.ok || most.value <= 0) return []
   const share = (used.value / most.value) * 100
   const metric: Metric = {
@@ -73,6 +110,15 @@ function judgeConntrack({ facts, options }: DirectorView): Finding[] {
     max: 100,
   }
   const text = `the connection tracking table contains ${used.value} of ${most.value} entries, ${share.toFixed(share < 1 ? 2 : 0)} %`
-  const hint = `Run: sysctl -w net.netfilter.nf_conntrack_max=${most.value * 2}. Find out what fills it: conntrack -L`
-  return [measure(text, metric, { rule, hint })]
+  return [
+    report('conntrack-full', text, {
+      metric,
+      clients: used.value < most.value ? 'nothing yet' : ifServing(view, 'some fail'),
+      values: { entries: used.value, limit: most.value },
+      actions: [
+        runCommand(`sysctl -w net.netfilter.nf_conntrack_max=${most.value * 2}`),
+        look('Find out what fills it', 'conntrack -L'),
+      ],
+    }),
+  ]
 }

@@ -1,10 +1,14 @@
-import { type Finding, reportUnknown, state } from '../../../../core/finding.ts'
+import { fix, look, runCommand } from '../../../../core/action.ts'
+import { type Finding, state } from '../../../../core/finding.ts'
 import type { Metric } from '../../../../core/metric.ts'
+import { hostAt, listPhrases, placeholder, say } from '../../../../core/phrase.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
-import { clean, count, joinWords } from '../../../../core/text.ts'
+import { clean, count, plural } from '../../../../core/text.ts'
 import type { SyncRole } from '../../../../parsers/host/sync-sockets.ts'
-import { type DirectorView, type InstanceView, soften } from '../../director-view.ts'
+import { allowForChange, type DirectorView, type InstanceView } from '../../director-view.ts'
+import { ifServing } from '../../impact.ts'
 import { restartKeepalived } from '../../words.ts'
+import { report } from '../rules.ts'
 
 /** The IPVS table of the kernel, its sync daemon, and the way to the real servers. */
 export function judgeIpvs(view: DirectorView): Finding[] {
@@ -16,12 +20,22 @@ function judgeTable(view: DirectorView): Finding[] {
   const { ipvs } = facts
   const configured = expected?.virtualServers ?? 0
   if (ipvs === undefined || configured === 0) return []
-  if (!ipvs.ok) return [reportUnknown('table-unreadable', ipvs, 'the IPVS table is unknown')]
+  if (!ipvs.ok)
+    return [
+      report('table-unreadable', `the IPVS table is unknown: ${ipvs.text}`, {
+        values: { reason: ipvs.kind },
+        actions: ipvs.hint,
+      }),
+    ]
   const { noModule, services, destinations, from } = ipvs.value
+  const outage = { clients: ifServing(view, 'all fail'), values: { configured } }
   if (noModule) {
-    const text = `the kernel module ip_vs is not loaded, so ${configured === 1 ? 'the virtual server does not work' : `none of the ${configured} virtual servers works`}`
-    const hint = `Run: modprobe ip_vs; systemctl ${absent ? 'start' : 'restart'} keepalived. If modprobe does not find the module after a kernel update, reboot this host`
-    return [state('CRITICAL', text, { rule: 'ip-vs-missing', hint })]
+    const text = `the kernel module ip_vs is not loaded, so ${plural(configured, 'the virtual server does not work', `none of the ${configured} virtual servers works`)}`
+    const actions = [
+      runCommand(`modprobe ip_vs; systemctl ${absent ? 'start' : 'restart'} keepalived`),
+      fix('If modprobe does not find the module after a kernel update, reboot this host'),
+    ]
+    return [report('ip-vs-missing', text, { ...outage, actions })]
   }
   if (services > 0) {
     const text = `the IPVS table contains ${count(services, 'virtual server')} with ${count(destinations, 'real server')}`
@@ -32,27 +46,45 @@ function judgeTable(view: DirectorView): Finding[] {
   if (keepalived?.arguments.only === 'vrrp') {
     // Another keepalived may run the checkers, but then the table is not empty.
     const text = `keepalived runs without its checkers (option --vrrp), so the IPVS table is empty, expected ${count(configured, 'virtual server')}`
-    const hint = 'Remove the option from its service: systemctl cat keepalived. Then restart it'
-    return [soften(view, state('CRITICAL', text, { rule: 'table-empty', hint }))]
+    const actions = [
+      fix('Remove the option from its service', 'systemctl cat keepalived'),
+      fix('Then restart it'),
+    ]
+    const values = { configured, option: '--vrrp' }
+    return [report('table-empty', ...allowForChange(view, text, { ...outage, values, actions }))]
   }
   const text = `the IPVS table is empty, expected ${count(configured, 'virtual server')}`
-  const hint = `Run: ${restartKeepalived}. A reload does not restore the table`
-  const finding = state('CRITICAL', text, { rule: 'table-empty', hint })
+  const empty = {
+    ...outage,
+    actions: [runCommand(restartKeepalived), fix('A reload does not restore the table')],
+  }
   // keepalived has a checkers process only if it had virtual servers before the last change too.
   const hasCheckers = keepalived?.children.some(({ role }) => role === 'checkers') === true
-  return [hasCheckers && (view.age ?? 60) >= 10 ? finding : soften(view, finding)]
+  if (hasCheckers && (view.age ?? 60) >= 10) return [report('table-empty', text, empty)]
+  return [report('table-empty', ...allowForChange(view, text, empty))]
 }
 
 /** Real servers with DR behind a router. Health checks are routed there, but what clients send is not. */
 function judgeOffLink(view: DirectorView): Finding[] {
-  const [first, ...others] = view.network?.offLink ?? []
+  const all = view.network?.offLink ?? []
+  const [first, ...others] = all
   if (first === undefined) return []
-  const more = others.length === 0 ? '' : ` (also ${joinWords(others.map(({ address }) => address))})`
+  const more =
+    others.length === 0 ? '' : say` (also ${listPhrases(others.map(({ address }) => hostAt(address)))})`
   const [verb, effect] = first.seen ? ['is', 'get'] : ['seems to be', 'may get']
-  const text = `real server ${first.address} of ${clean(first.of)}${more} uses DR but ${verb} behind the router ${first.gateway}: clients ${effect} no answer, although health checks succeed`
-  const hint = `Check the route: ip route get ${first.address}. Move the real server to a network of both directors, or use lb_kind TUN for it`
-  const finding = state(first.seen ? 'CRITICAL' : 'WARNING', text, { rule: 'real-server-off-link', hint })
-  return [soften(view, finding)]
+  const forecast = placeholder('forecast', `: clients ${effect} no answer, although health checks succeed`)
+  const text = say`real server ${hostAt(first.address)} of ${clean(first.of)}${more} uses DR but ${verb} behind the router ${first.gateway}${forecast}`
+  const facts = {
+    about: { realServers: all.flatMap(({ address, alike = [] }) => [address, ...alike]) },
+    case: first.seen ? undefined : 'if the router has not answered',
+    clients: first.seen ? ifServing(view, 'some fail') : 'nothing yet',
+    values: { gateway: first.gateway, isRouter: first.seen },
+    actions: [
+      look('Check the route', `ip route get ${first.address}`),
+      fix('Move the real server to a network of both directors, or use lb_kind TUN for it'),
+    ],
+  } as const
+  return [report('real-server-off-link', ...allowForChange(view, text, facts))]
 }
 
 /** The daemon changes its role shortly after the addresses have changed. */
@@ -66,7 +98,8 @@ function judgeSyncDaemon(view: DirectorView): Finding[] {
   if (facts.ipvs.value.noModule || instances.some(({ log }) => facts.now - (log?.last?.time ?? 0) < settling))
     return []
   if (!syncDaemons.ok) {
-    return [reportUnknown('sync-daemon-missing', syncDaemons, 'the state of the IPVS sync daemon is unknown')]
+    const text = `the state of the IPVS sync daemon is unknown: ${syncDaemons.text}`
+    return [report('sync-daemon-missing', text, { case: 'if it is unreadable', actions: syncDaemons.hint })]
   }
   const running = syncDaemons.value
   const leading = instances.find(each => each.expected.name === daemon.instance)
@@ -80,8 +113,10 @@ function judgeSyncDaemon(view: DirectorView): Finding[] {
       const reason = leading === undefined ? '' : ` (${leading.expected.name} is ${leading.role})`
       const text = `the IPVS sync daemon ${problem}${reason}: a failover will break open connections`
       const stop = other === undefined ? '' : `ipvsadm --stop-daemon ${other}; `
-      const hint = `Run: ${stop}ipvsadm --start-daemon ${role} --mcast-interface ${quoteWord(daemon.interface)} --syncid ${daemon.id ?? 'ID'}`
-      return soften(view, state('WARNING', text, { rule: 'sync-daemon-missing', hint }))
+      const start = `${stop}ipvsadm --start-daemon ${role} --mcast-interface ${quoteWord(daemon.interface)} --syncid ${daemon.id ?? 'ID'}`
+      const about = { instances: leading && [leading.expected.name] }
+      const facts = { about, values: { expected: role, running: other }, actions: [runCommand(start)] }
+      return report('sync-daemon-missing', ...allowForChange(view, text, facts))
     })
 }
 
@@ -92,8 +127,12 @@ function judgeSyncSettings(view: DirectorView): Finding[] {
   return (isKnown ? (view.facts.path?.limits?.daemons ?? []) : []).flatMap(({ role, ...found }) => {
     if (found.interface === link && (found.id === id || found.id === 0)) return []
     const text = `the IPVS sync daemon uses sync ID ${found.id} on ${found.interface}, expected ${id} on ${link}: a failover will break open connections`
-    const hint = `Run: ipvsadm --stop-daemon ${role}; ipvsadm --start-daemon ${role} --mcast-interface ${quoteWord(link)} --syncid ${id}`
-    return soften(view, state('WARNING', text, { rule: 'sync-daemon-missing', hint }))
+    const restart = `ipvsadm --stop-daemon ${role}; ipvsadm --start-daemon ${role} --mcast-interface ${quoteWord(link)} --syncid ${id}`
+    const values = { syncId: found.id, interface: found.interface, expectedId: id, expectedInterface: link }
+    return report(
+      'sync-daemon-missing',
+      ...allowForChange(view, text, { values, actions: [runCommand(restart)] }),
+    )
   })
 }
 

@@ -1,45 +1,85 @@
+import { type Action, fix } from '../../../../core/action.ts'
 import { formatEndpoint } from '../../../../core/endpoint.ts'
-import { type Finding, state } from '../../../../core/finding.ts'
-import { joinWords } from '../../../../core/text.ts'
+import { type About, type Finding, joinAbout, type Values } from '../../../../core/finding.ts'
+import { type Phrase, say, thisHost } from '../../../../core/phrase.ts'
+import { formatService } from '../../../../core/service.ts'
+import { joinWords, plural, withVerb } from '../../../../core/text.ts'
 import { followMark } from '../../../../parsers/firewall/follow.ts'
 import { type Ruleset, removalOf } from '../../../../parsers/firewall/ruleset.ts'
+import type { DirectorView } from '../../director-view.ts'
+import { holdsVips } from '../../impact.ts'
 import type { MarkFacts, PacketFilterFacts } from '../facts.ts'
 import type { DirectorJourney } from '../packets-to-follow.ts'
+import { report } from '../rules.ts'
+import { aboutService } from '../services.ts'
+
+interface WrongMark {
+  readonly rule: 'mark-missing' | 'firewall-refuses'
+  readonly text: Phrase
+  readonly about: About
+  readonly values: Values
+  readonly actions: readonly Action[]
+}
+
+/** @param journeys those of clients that pass the filter */
+export function judgeMarks(
+  view: DirectorView,
+  ruleset: Ruleset,
+  journeys: readonly DirectorJourney[],
+  filter: PacketFilterFacts,
+): Finding[] {
+  const isServing = holdsVips(view)
+  // A script may set the marks when this director becomes MASTER.
+  if (!isServing && view.expected?.notifies !== false) return []
+  return [...findMissing(filter), ...findWide(ruleset, journeys, filter)].map(({ rule, text, ...facts }) =>
+    isServing
+      ? report(rule, text, facts)
+      : report(rule, say`${text}; clients will notice it after a failover`, {
+          ...facts,
+          case: 'on a standby',
+          clients: 'nothing yet',
+        }),
+  )
+}
 
 /** Some rule must set the mark of a virtual server, before the packets reach IPVS. */
-export function judgeMarks({ marks = [] }: PacketFilterFacts): Finding[] {
-  const missing = marks.filter(({ isSet }) => !isSet)
-  const [first] = missing
-  const replaced = marks.flatMap(({ mark, replaced: end }) => {
+function findMissing({ marks = [] }: PacketFilterFacts): WrongMark[] {
+  const describe = (all: readonly MarkFacts[], text: Phrase, values: Values, action: Action): WrongMark => {
+    const services = all.map(({ family, mark }) => formatService({ kind: 'fwmark', family, mark }))
+    return { rule: 'mark-missing', text, about: { services }, values, actions: [action] }
+  }
+  const replaced = marks.flatMap(each => {
+    const { mark, replaced: end } = each
     if (end === undefined) return []
     const text = `a rule of the packet filter replaces mark ${mark} with ${end.mark}: virtual server fwmark ${mark} gets no packets (${end.rule})`
-    const hint = `Give this rule a mask or another place, or remove it: ${end.removal}`
-    return [state('CRITICAL', text, { rule: 'mark-missing', hint })]
+    const action = fix('Give this rule a mask or another place, or remove it', end.removal)
+    return describe([each], text, { replacedWith: end.mark, filterRule: end.rule }, action)
   })
-  const refused = marks.flatMap(each => {
-    if (each.foreign !== undefined) {
-      const text = `the packet filter sets mark ${each.mark} only for the ${each.foreign}, which this host does not have`
-      return [state('CRITICAL', text, { rule: 'mark-missing', hint: hintToMark(each) })]
+  const misplaced = marks.flatMap(each => {
+    const { mark, foreign, refused, checked } = each
+    if (foreign !== undefined) {
+      const text = say`the packet filter sets mark ${mark} only for the ${foreign}, which ${thisHost} does not have`
+      return describe([each], text, { onlyFor: foreign }, hintToMark(each))
     }
-    if (each.refused === undefined) return []
-    const text = `the packet filter sets mark ${each.mark} for port ${each.refused}, which real servers refuse, but health checks use port ${each.checked}`
-    return [state('CRITICAL', text, { rule: 'mark-missing', hint: hintToMark(each) })]
+    if (refused === undefined) return []
+    const text = `the packet filter sets mark ${mark} for port ${refused}, which real servers refuse, but health checks use port ${checked}`
+    return describe([each], text, { port: refused, checkedPort: checked }, hintToMark(each))
   })
-  if (first === undefined) return [...replaced, ...refused]
+  const missing = marks.filter(({ isSet }) => !isSet)
+  const [first] = missing
+  if (first === undefined) return [...replaced, ...misplaced]
   const names = missing.map(({ mark, family }) => `fwmark ${mark}${family === 6 ? ' (IPv6)' : ''}`)
-  const shown = joinWords([...new Set(missing.map(({ mark }) => String(mark)))])
-  const [servers, get] = missing.length === 1 ? ['server', 'gets'] : ['servers', 'get']
-  const marksWord = new Set(missing.map(({ mark }) => mark)).size === 1 ? 'mark' : 'marks'
-  const text = `no rule of the packet filter sets ${marksWord} ${shown}: virtual ${servers} ${joinWords(names)} ${get} no packets`
-  return [state('CRITICAL', text, { rule: 'mark-missing', hint: hintToMark(first) }), ...replaced, ...refused]
+  const numbers = [...new Set(missing.map(({ mark }) => String(mark)))]
+  const text = `no rule of the packet filter sets ${plural(numbers.length, 'mark', 'marks')} ${joinWords(numbers)}: virtual ${plural(names.length, 'server', 'servers')} ${withVerb(names, 'gets', 'get')} no packets`
+  return [describe(missing, text, {}, hintToMark(first)), ...replaced, ...misplaced]
 }
 
 /** IPVS prefers the virtual server of a mark to that of an address and port. */
-export function judgeWideMarks(
+function findWide(
   ruleset: Ruleset,
   journeys: readonly DirectorJourney[],
   { services }: PacketFilterFacts,
-): Finding[] {
+): WrongMark[] {
   const marked = services.filter(({ mark }) => mark !== undefined)
   if (marked.length === 0) return []
   const taken = journeys.flatMap(({ kind, service, hooks, packet }) => {
@@ -49,24 +89,28 @@ export function judgeWideMarks(
     const isForeign = other?.servers.some(({ address }) =>
       service.servers.every(own => own.address !== address),
     )
-    return end !== undefined && isForeign
-      ? { ...end, name: formatEndpoint(service.address ?? '', service.port) }
-      : []
+    return end !== undefined && isForeign ? { ...end, service } : []
   })
   return taken.slice(0, 1).map(({ mark, chain, rule }) => {
+    const own = taken.flatMap(each => (each.rule === rule ? each.service : []))
     const names = joinWords(
-      taken.flatMap(each => (each.rule === rule ? each.name : [])),
+      own.map(({ address = '', port }) => formatEndpoint(address, port)),
       3,
     )
-    const text = `the packet filter also sets mark ${mark} for ${names}, so IPVS sends these clients to the real servers of fwmark ${mark}`
-    return state('CRITICAL', text, {
+    return {
       rule: 'firewall-refuses',
-      hint: `Replace this rule with a narrower one: ${removalOf(chain, rule)}`,
-    })
+      text: `the packet filter also sets mark ${mark} for ${names}, so IPVS sends these clients to the real servers of fwmark ${mark}`,
+      about: joinAbout(own.map(aboutService)),
+      values: { mark },
+      actions: [fix('Replace this rule with a narrower one', removalOf(chain, rule))],
+    }
   })
 }
 
-function hintToMark({ family, mark, checked }: MarkFacts): string {
+function hintToMark({ family, mark, checked }: MarkFacts): Action {
   const program = family === 6 ? 'ip6tables' : 'iptables'
-  return `Run, with the VIP: ${program} -t mangle -A PREROUTING -d VIP -p tcp --dport ${checked ?? 'PORT'} -j MARK --set-mark ${mark}`
+  return fix(
+    'Run, with the VIP',
+    `${program} -t mangle -A PREROUTING -d VIP -p tcp --dport ${checked ?? 'PORT'} -j MARK --set-mark ${mark}`,
+  )
 }

@@ -1,14 +1,24 @@
 import { formatEndpoint } from '../../../../core/endpoint.ts'
-import { type Finding, reportUnknown, state } from '../../../../core/finding.ts'
+import { type About, type Finding, joinAbout, state } from '../../../../core/finding.ts'
+import { hostAt, listPhrases, type Phrase, placeholder, say, thisHost } from '../../../../core/phrase.ts'
 import { joinWords } from '../../../../core/text.ts'
 import { judgeLimits } from '../../../packet-filter/limits.ts'
 import { type Blockade, findBlockades } from '../../../packet-filter/packet-to-follow.ts'
-import { describePacketFilter, describeRule, hintToPass } from '../../../packet-filter/words.ts'
+import {
+  describePacketFilter,
+  describeRule,
+  hintToPass,
+  ruleOfStop,
+  valuesOfStop,
+} from '../../../packet-filter/words.ts'
 import type { DirectorView } from '../../director-view.ts'
-import { judgeAdverts, judgeCopies } from '../../roles/judge/adverts.ts'
+import { holdsVips } from '../../impact.ts'
 import type { BalancedService } from '../facts.ts'
 import { type DirectorJourney, listJourneys } from '../packets-to-follow.ts'
-import { judgeMarks, judgeWideMarks } from './marks.ts'
+import { report } from '../rules.ts'
+import { aboutService } from '../services.ts'
+import { judgeAdverts, judgeCopies } from './adverts.ts'
+import { judgeMarks } from './marks.ts'
 
 /** Follows the packets of clients, and those of health checks. Only --firewall demands that the check can read the rules. */
 export function judgePacketFilter(view: DirectorView): Finding[] {
@@ -20,7 +30,11 @@ export function judgePacketFilter(view: DirectorView): Finding[] {
   const isOptional = firewall === 'not asked' || (!firewall.ok && !view.options.firewall)
   if (isOptional) return [state('OK', describePacketFilter(firewall))]
   if (!firewall.ok)
-    return [reportUnknown('firewall-unreadable', firewall, 'the packet filter rules are unknown')]
+    return [
+      report('firewall-unreadable', `the packet filter rules are unknown: ${firewall.text}`, {
+        actions: firewall.hint,
+      }),
+    ]
   const { ruleset } = firewall.value
   const journeys = listJourneys(packetFilter, view.expected?.instances ?? [])
   const blockades = findBlockades(ruleset, journeys, subjectOf)
@@ -30,25 +44,17 @@ export function judgePacketFilter(view: DirectorView): Finding[] {
   )
   const found = [
     ...blockades.map(each => describeBlockade(each, view)),
-    ...judgeLimits(ruleset, others, nameServices),
+    ...judgeLimits(ruleset, others, nameServices, limited => ({
+      about: aboutClients(limited),
+      clients: isActive(limited, view) ? undefined : 'nothing yet',
+    })),
     ...judgeAdverts(view, ruleset),
     // A rule is missing for clients too: one statement is enough.
     ...(blockades.some(({ stop }) => stop.isMissing) ? [] : judgeCopies(view, ruleset)),
-    ...allowForStandby(view, [...judgeMarks(packetFilter), ...judgeWideMarks(ruleset, others, packetFilter)]),
+    ...judgeMarks(view, ruleset, others, packetFilter),
   ]
   const details = [describePacketFilter(firewall)]
   return found.length > 0 ? found : [state('OK', 'the packet filter lets clients pass', { details })]
-}
-
-/** A script may set the marks when this director becomes MASTER. */
-function allowForStandby(view: DirectorView, findings: Finding[]): Finding[] {
-  if (holdsVips(view)) return findings
-  if (view.expected?.notifies !== false) return []
-  return findings.map(each => ({
-    ...each,
-    state: 'WARNING',
-    text: `${each.text}; clients will notice it after a failover`,
-  }))
 }
 
 /** One stop of a service is enough. Each real server has its own. */
@@ -71,32 +77,70 @@ function describeBlockade({ stop, journeys }: Blockade<DirectorJourney>, view: D
   )
   const [first] = clients.length === 0 ? checks : clients
   const shown = first ?? journeys[0]
-  const hint = hintToPass(stop, [shown.packet, ...journeys.map(({ packet }) => packet)])
-  const servers = joinWords([...new Set(journeys.flatMap(({ server }) => server?.address ?? []))])
+  const facts = {
+    values: { ...valuesOfStop(stop), packets: shown.kind },
+    actions: hintToPass(stop, [shown.packet, ...journeys.map(({ packet }) => packet)]),
+  }
+  const realServers = [...new Set(journeys.flatMap(({ server }) => server?.address ?? []))]
+  const servers = listPhrases(realServers.map(each => hostAt(each)))
   if (clients.length === 0) {
     const direction = shown.kind === 'check' ? 'to' : 'from'
-    const text = `the packet filter drops ${shown.packet.protocol === 'icmpv6' ? 'neighbour discovery' : 'packets'} ${direction} ${servers}${describeRule(stop)}: health checks fail`
-    return state('WARNING', text, { rule: 'real-server-filtered', hint })
+    const text = say`the packet filter drops ${shown.packet.protocol === 'icmpv6' ? 'neighbour discovery' : 'packets'} ${direction} ${servers}${describeRule(stop)}: health checks fail`
+    return report('real-server-filtered', text, { ...facts, about: { realServers } })
   }
   const services = nameServices(clients)
+  const about = aboutClients(clients)
+  const isServing = isActive(clients, view)
   if (shown.kind === 'error') {
-    const text = `the packet filter drops ICMP errors of this host${describeRule(stop)}: clients of ${services} never learn that large packets do not fit into the tunnel`
-    return state('WARNING', text, { rule: stop.isMissing ? 'firewall' : 'firewall-refuses', hint })
+    const forecast = placeholder(
+      'forecast',
+      `: clients of ${services} never learn that large packets do not fit into the tunnel`,
+    )
+    const text = say`the packet filter drops ICMP errors of ${thisHost}${describeRule(stop)}${forecast}`
+    return report(ruleOfStop(stop), text, {
+      ...facts,
+      about,
+      case: 'for ICMP errors',
+      clients: isServing ? 'some fail' : 'nothing yet',
+    })
   }
-  const isActive = clients.some(({ service }) => holdsVips(view, service.address))
-  const effect = isActive ? 'get no answer' : 'will get no answer after a failover'
+  const effect = isServing ? 'get no answer' : 'will get no answer after a failover'
   const text = describeStop(stop.how, stop.to, shown, { services, servers, rule: describeRule(stop) })
-  const rule = stop.isMissing ? 'firewall' : 'firewall-refuses'
-  return state(
-    isActive ? 'CRITICAL' : 'WARNING',
-    stop.how === 'redirected' ? text : `${text}: they ${effect}`,
-    { rule, hint },
+  const impact = stopsAll(clients, view) ? 'all fail' : 'some fail'
+  return report(ruleOfStop(stop), stop.how === 'redirected' ? text : say`${text}: they ${effect}`, {
+    ...facts,
+    about,
+    case: isServing ? undefined : 'on a standby',
+    clients: isServing ? impact : 'nothing yet',
+  })
+}
+
+function isActive(journeys: readonly DirectorJourney[], view: DirectorView): boolean {
+  return journeys.some(({ service }) => holdsVips(view, service.address))
+}
+
+/** No real server of these services is left. With DR, the packet for one interface stands for the real servers there. */
+function stopsAll(journeys: readonly DirectorJourney[], { facts }: DirectorView): boolean {
+  return [...Map.groupBy(journeys, ({ service }) => service)].every(([{ servers }, own]) =>
+    servers.every(each =>
+      own.some(({ kind, server, packet }) =>
+        server === undefined
+          ? kind !== 'forwarded' || packet.out?.[0] === facts.packetFilter?.links[each.address]
+          : server === each,
+      ),
+    ),
   )
+}
+
+function aboutClients(journeys: readonly DirectorJourney[]): About {
+  const isForAllServers = journeys.some(({ server }) => server === undefined)
+  const realServers = isForAllServers ? [] : journeys.flatMap(({ server }) => server?.address ?? [])
+  return joinAbout([...journeys.map(({ service }) => aboutService(service)), { realServers }])
 }
 
 interface Names {
   readonly services: string
-  readonly servers: string
+  readonly servers: Phrase
   readonly rule: string
 }
 
@@ -105,7 +149,7 @@ function describeStop(
   to: string | undefined,
   { kind }: DirectorJourney,
   { services, servers, rule }: Names,
-): string {
+): Phrase {
   if (how === 'redirected')
     return `the packet filter sends clients of ${services} to ${to}, not to IPVS${rule}`
   if (how === 'masked')
@@ -116,7 +160,7 @@ function describeStop(
     case 'forwarded':
       return `the packet filter drops what IPVS forwards for clients of ${services}${rule}`
     case 'answer':
-      return `the packet filter drops answers of ${servers} to clients of ${services}${rule}`
+      return say`the packet filter drops answers of ${servers} to clients of ${services}${rule}`
     case 'discovery':
       return `the packet filter drops neighbour discovery for clients of ${services}${rule}`
     default:
@@ -131,10 +175,4 @@ function nameServices(journeys: readonly DirectorJourney[]): string {
 function nameService({ address, port = 0, protocol }: BalancedService): string {
   const name = formatEndpoint(address ?? '', port)
   return protocol === 'TCP' ? name : `${name}/${protocol.toLowerCase()}`
-}
-
-/** Without VRRP, every director serves. */
-function holdsVips({ network, instances }: DirectorView, vip?: string): boolean {
-  if (instances.length === 0 || network === undefined) return true
-  return network.holdings.some(({ address, quiet }) => !quiet && (vip === undefined || vip === address))
 }

@@ -1,11 +1,12 @@
 import { isInSubnet, networkOf } from '../../../../core/subnet.ts'
 import type { Interface } from '../../../../parsers/host/interface.ts'
-import { makeRouter } from '../../../../parsers/host/route-table.ts'
+import { makeRouter, type RouteEntry } from '../../../../parsers/host/route-table.ts'
 import type { Deadline } from '../../../../probe/deadline.ts'
 import { readRoute } from '../../../../probe/host/iproute.ts'
 import { readAllRoutes } from '../../../../probe/host/routes.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import type { OffLink, RealServer } from '../../facts.ts'
+import { addAlike } from './same-route.ts'
 
 /** If a whole network is behind a router, a few of its real servers show it. */
 const limit = 8
@@ -30,16 +31,22 @@ export async function findOffLink(
   const isNear = (address: string) => [...prefixes].some(prefix => networks.has(networkOf(address, prefix)))
   const direct = servers.filter(({ method }) => method === 'DR')
   const far = direct.filter(({ address }) => !isNear(address))
-  const others = [...(await findDetours(direct, probes)), ...far].slice(0, limit)
-  const found = await Promise.all(others.map(server => findRouter(server, probes, deadline)))
-  return found.flatMap(each => each ?? []).toSorted((one, other) => Number(other.seen) - Number(one.seen))
+  const routes = await readAllRoutes(probes)
+  const suspects = [...findDetours(direct, routes), ...far]
+  const asked = await Promise.all(
+    suspects.slice(0, limit).map(server => findRouter(server, probes, deadline)),
+  )
+  const found = asked.flatMap(each => each ?? [])
+  const rest = suspects.slice(limit).map(({ address }) => address)
+  return addAlike(found, rest, makeRouter(routes)).toSorted(
+    (one, other) => Number(other.seen) - Number(one.seen),
+  )
 }
 
 const most = 1_000
 
 /** Real servers that are near, but have a route of their own through a router. */
-async function findDetours(servers: readonly RealServer[], probes: Probes): Promise<RealServer[]> {
-  const routes = await readAllRoutes(probes)
+function findDetours(servers: readonly RealServer[], routes: readonly RouteEntry[]): RealServer[] {
   const near = routes.filter(({ hasGateway, device }) => !hasGateway && device !== undefined)
   // Hardly any host has a router for a part of one of its networks. A router of the Internet has too many routes to look.
   if (routes.length > most) return []

@@ -1,3 +1,4 @@
+import { familyOf } from '../../../../core/address.ts'
 import { isInSubnet } from '../../../../core/subnet.ts'
 import { type Interface, isLoopback, isRunning } from '../../../../parsers/host/interface.ts'
 import type { Neighbour } from '../../../../parsers/host/neighbour.ts'
@@ -10,6 +11,7 @@ import { readRoutes } from '../../../../probe/host/routes.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import type { VirtualAnswers, WayFacts } from '../facts.ts'
 import type { Asked } from './request.ts'
+import { addAlike } from './same-route.ts'
 
 /** If a whole network is lost, a few of its real servers show it. */
 const limit = 8
@@ -35,9 +37,7 @@ export async function findWays(
       servers.flatMap(({ address, unanswered }) => (unanswered > 0 ? [address] : [])),
     ),
   )
-  const families = ([4, 6] as const).filter(family =>
-    servers.some(address => address.includes(':') === (family === 6)),
-  )
+  const families = ([4, 6] as const).filter(family => servers.some(address => familyOf(address) === family))
   const read = await Promise.all(families.map(family => readRoutes(family, probes)))
   const routes = read.flatMap(each => (each.ok ? each.value : []))
   const findEntry = makeRouter(routes)
@@ -47,7 +47,8 @@ export async function findWays(
     string[],
   ]
   const idle = others.filter(address => silent.has(address) || !used.has(address))
-  const suspects = [...dropped, ...idle]
+  const all = [...dropped, ...idle]
+  const suspects = all
     .slice(0, limit)
     .map((address): Suspect => ({ address, isUsed: used.has(address), entry: findEntry(address) }))
   if (suspects.length === 0) return []
@@ -59,7 +60,11 @@ export async function findWays(
     neighbours: neighbours.ok ? neighbours.value : [],
     interfaces: interfaces.ok ? interfaces.value : [],
   }
-  return Promise.all(suspects.map(each => describe(each, about, probes, deadline)))
+  const ways = await Promise.all(suspects.map(each => describe(each, about, probes, deadline)))
+  // The default route also leads to the network of an interface that is down.
+  const routeOf = (address: string) =>
+    `${findEntry(address)?.network} ${findNetwork(address, undefined, about.interfaces)?.interface}`
+  return addAlike(ways, all.slice(limit), routeOf)
 }
 
 /** The addresses of real servers that get clients. */

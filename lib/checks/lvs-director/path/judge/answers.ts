@@ -1,10 +1,12 @@
-import { type Finding, state } from '../../../../core/finding.ts'
-import { count, joinWords } from '../../../../core/text.ts'
+import { elsewhere, look, orElse } from '../../../../core/action.ts'
+import { parseEndpoint } from '../../../../core/endpoint.ts'
+import { type About, type Finding, joinAbout } from '../../../../core/finding.ts'
+import { hostAt, listPhrases, say, thisHost } from '../../../../core/phrase.ts'
+import { count, joinWords, plural } from '../../../../core/text.ts'
 import type { DirectorView } from '../../director-view.ts'
 import type { LocalFacts } from '../../facts.ts'
 import { enough, enoughWitnessed, type ServerAnswers, type VirtualAnswers } from '../facts.ts'
-
-const rule = 'clients-unanswered'
+import { report } from '../rules.ts'
 
 /** Health checks go to the address of the real server. Only the connections of clients show whether its VIP works. */
 export function judgeAnswers({ facts }: DirectorView): Finding[] {
@@ -64,14 +66,22 @@ function isSilent({ regulars, cut, servers }: VirtualAnswers): boolean {
 
 /** The check of a real server needs its service. With NAT or a firewall mark, these facts do not contain it. */
 function realServerCommand([first]: readonly VirtualAnswers[]): string {
-  const [, vip = 'VIP', port = 'PORT'] = /^\[?([\da-f.:]+?)\]?:([1-9]\d*)$/.exec(first?.virtual ?? '') ?? []
+  const { host: vip = 'VIP', port = 'PORT' } = parseEndpoint(first?.virtual ?? '') ?? {}
   const method = first?.method === 'TUN' ? '--method TUN ' : ''
   const service = first?.method === 'NAT' ? '--method NAT -p PORT' : `${method}--vip ${vip} -p ${port}`
   return `check_lvs_realserver --firewall ${service}`
 }
 
+/** Without a method, the table has no virtual server with this address: a firewall mark selects its packets. */
+function aboutVirtuals(virtuals: readonly VirtualAnswers[]): About {
+  const isMarked = virtuals.some(({ method }) => method === undefined)
+  const vips = virtuals.flatMap(({ virtual }) => parseEndpoint(virtual)?.host ?? [])
+  return joinAbout([{ vips, services: isMarked ? [] : virtuals.map(({ virtual }) => `TCP ${virtual}`) }])
+}
+
 function reportServers(silent: ReadonlyMap<string, readonly VirtualAnswers[]>): Finding[] {
-  const [first, ...others] = silent.keys()
+  const realServers = [...silent.keys()]
+  const [first] = realServers
   if (first === undefined) return []
   const lost = [...silent].flatMap(([address, virtuals]) =>
     virtuals.flatMap(({ virtual, servers }) =>
@@ -80,21 +90,26 @@ function reportServers(silent: ReadonlyMap<string, readonly VirtualAnswers[]>): 
   )
   const busiest = lost.toSorted((one, other) => other.unanswered - one.unanswered)
   const names = joinWords([...new Set(busiest.map(({ virtual }) => virtual))], 2)
-  const subject = others.length === 0 ? 'real server' : 'real servers'
+  const subject = plural(realServers.length, 'real server', 'real servers')
   const number = sum(lost, each => each.unanswered)
-  const isTunnel = [...silent.values()].flat().every(({ method }) => method === 'TUN')
-  const text = `clients of ${names} get no answer${isTunnel ? ' through the tunnel' : ''} from ${subject} ${joinWords([first, ...others])}, but other real servers answer (${count(number, 'connection')})`
+  const virtuals = [...silent.values()].flat()
+  const isTunnel = virtuals.every(({ method }) => method === 'TUN')
+  const text = say`clients of ${names} get no answer${isTunnel ? ' through the tunnel' : ''} from ${subject} ${listPhrases(realServers.map(each => hostAt(each)))}, but other real servers answer (${count(number, 'connection')})`
   const dropped = isTunnel ? 'packets of the tunnel (IP-in-IP)' : 'its answers from the VIP'
-  const hint = `Run on ${first}: ${realServerCommand(silent.get(first) ?? [])}. If it finds nothing, check whether the switch drops ${dropped}`
+  const actions = [
+    elsewhere(look(`Run on ${first}`, realServerCommand(silent.get(first) ?? []))),
+    elsewhere(look(`If it finds nothing, check whether the switch drops ${dropped}`)),
+  ]
   const details = lost.map(
     ({ virtual, address, unanswered, clients }) =>
       `${virtual}: ${address} has not answered ${count(unanswered, 'connection')} of ${count(clients, 'client')}`,
   )
-  return [state('CRITICAL', text, { rule, hint, details })]
+  const about = { ...aboutVirtuals(virtuals), realServers }
+  return [report('clients-unanswered', text, { about, values: { connections: number }, actions, details })]
 }
 
 /** The packet filter is the most frequent cause, but only root may read it. */
-const findRule = 'Run as root: check_lvs_director --firewall'
+const findRule = look('Run as root', 'check_lvs_director --firewall')
 
 function reportVirtualServers(
   silent: readonly VirtualAnswers[],
@@ -112,16 +127,31 @@ function reportVirtualServers(
     ({ virtual, servers }) =>
       `${virtual}: no answer from ${joinWords(servers.map(({ address }) => address))}`,
   )
+  const facts = { about: aboutVirtuals(others), details }
   if (others.some(({ cut }) => cut >= enough)) {
-    const text = `this host drops packets of clients to ${names}: IPVS gets only the first one of each connection`
-    const hint = `${findRule}. Or look for rules with NEW or INVALID: iptables-save; nft list ruleset`
-    return [state('CRITICAL', text, { rule, hint, details })]
+    const text = say`${thisHost} drops packets of clients to ${names}: IPVS gets only the first one of each connection`
+    const actions = [
+      findRule,
+      orElse(look('Look for rules with NEW or INVALID', 'iptables-save; nft list ruleset')),
+    ]
+    const values = { connections: number, onlyFirstPacket: true }
+    return [report('clients-unanswered', text, { ...facts, clients: 'all fail', values, actions })]
   }
   // A single client may have lost its own network.
   const isOne = others.every(each => each.regulars === 1 && each.answeredElsewhere === 0)
   const text = `${isOne ? 'the only client' : 'no client'} of ${names} gets ${isOne ? 'no' : 'an'} answer any more (${count(number, 'connection')})`
   const firewall = packetFilter?.firewall ?? 'not asked'
   const isKnown = firewall !== 'not asked' && firewall.ok
-  const hint = `${isKnown ? '' : `${findRule}. `}Run on a real server: ${realServerCommand(others)}`
-  return [state(isOne ? 'WARNING' : 'CRITICAL', text, { rule, hint, details })]
+  return [
+    report('clients-unanswered', text, {
+      ...facts,
+      case: isOne ? 'for a single client' : undefined,
+      clients: isOne ? 'some fail' : 'all fail',
+      values: { connections: number },
+      actions: [
+        ...(isKnown ? [] : [findRule]),
+        elsewhere(look('Run on a real server', realServerCommand(others))),
+      ],
+    }),
+  ]
 }

@@ -1,47 +1,57 @@
-import { type Finding, state } from '../../../../core/finding.ts'
+import { elsewhere, fix, look, runCommand } from '../../../../core/action.ts'
+import { familyOf } from '../../../../core/address.ts'
+import type { Finding } from '../../../../core/finding.ts'
+import { placeholder, say, thisHost } from '../../../../core/phrase.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
 import { joinWords } from '../../../../core/text.ts'
 import { answersArp, sysctlName } from '../../../../parsers/host/arp-settings.ts'
 import type { DirectorView } from '../../director-view.ts'
+import { report as reportRole } from '../../roles/rules.ts'
 import { holdingsOf } from '../../roles/vip-locations.ts'
 import { nameAddresses, removalCommand } from '../../words.ts'
+import { report } from '../rules.ts'
 
 /** Whether packets of clients find this host, and whether it answers pings. */
 export function judgeArrival(view: DirectorView): Finding[] {
   return [
     ...judgeSilentLinks(view),
-    ...judgeTwin(view),
+    ...judgeDuplicateAddress(view),
     ...judgeUnrouted(view),
     ...judgeArp(view),
     ...judgeLoopback(view),
-    ...judgePings(view),
+    ...judgeIgnoredPings(view),
   ]
 }
 
-function judgeSilentLinks({ facts }: DirectorView): Finding[] {
-  return (facts.path?.silentLinks ?? []).map(link => {
+function judgeSilentLinks(view: DirectorView): Finding[] {
+  return (view.facts.path?.silentLinks ?? []).map(link => {
     const text = `${link} has a carrier, but receives nothing from any host: its switch port may be blocked or in the wrong VLAN`
-    const hint = `Check the cable and the switch port of ${quoteWord(link)}. Watch what arrives: tcpdump -c 10 -eni ${quoteWord(link)}`
-    return state('CRITICAL', text, { rule: 'link-silent', hint })
+    const actions = [
+      look(`Check the cable and the switch port of ${quoteWord(link)}`),
+      look('Watch what arrives', `tcpdump -c 10 -eni ${quoteWord(link)}`),
+    ]
+    return report('link-silent', text, { about: { interfaces: [link] }, actions })
   })
 }
 
 function judgeUnrouted({ facts }: DirectorView): Finding[] {
-  return (facts.path?.unrouted ?? []).slice(0, 1).map(({ address, interface: device }) => {
-    const text = `VIP ${address} is on ${device}, but its local route is missing: this host does not answer for it`
-    return state('CRITICAL', text, {
-      rule: 'vip-without-arp',
-      hint: `Run: ip route add local ${address} dev ${quoteWord(device)}`,
+  const unrouted = facts.path?.unrouted ?? []
+  return unrouted.slice(0, 1).map(({ address, interface: device }) => {
+    const text = say`VIP ${address} is on ${device ?? 'an interface'}, but its local route is missing: ${thisHost} does not answer for it`
+    return report('vip-without-arp', text, {
+      about: { vips: unrouted.map(each => each.address) },
+      values: { cause: 'local route', interface: device },
+      actions: [runCommand(`ip route add local ${address} dev ${quoteWord(device)}`)],
     })
   })
 }
 
-function judgeTwin({ facts }: DirectorView): Finding[] {
-  const twin = facts.path?.twin
-  if (twin === undefined) return []
-  const text = `another host (${twin.mac}) has the address ${twin.address} of this director too: it may get the answers to health checks`
-  const hint = `Find this host, such as a cloned machine, and remove ${twin.address} there`
-  return [state('CRITICAL', text, { rule: 'director-address-twice', hint })]
+function judgeDuplicateAddress({ facts }: DirectorView): Finding[] {
+  if (facts.path?.twin === undefined) return []
+  const { address, mac } = facts.path.twin
+  const text = say`another host (${mac}) has the address ${address} of ${placeholder('host', 'this director')} too: it may get the answers to health checks`
+  const actions = [elsewhere(fix(`Find this host, such as a cloned machine, and remove ${address} there`))]
+  return [report('director-address-twice', text, { values: { address, mac }, actions })]
 }
 
 /** The kernel answers ARP for the addresses of all interfaces. A director that is a real server too has its own check for this. */
@@ -52,12 +62,16 @@ function judgeLoopback({ facts, instances, network }: DirectorView): Finding[] {
     role !== 'BACKUP' || ignoring.some(each => each.interface === expected.interface)
       ? []
       : network.holdings.filter(
-          ({ address }) => !address.includes(':') && expected.vips.some(vip => vip.address === address),
+          ({ address }) => familyOf(address) === 4 && expected.vips.some(vip => vip.address === address),
         ),
   )
   if (loud.length === 0) return []
   const text = `this BACKUP has ${nameAddresses(loud)} on ${loud[0]?.interface}, and answers ARP for it like the MASTER`
-  return [state('CRITICAL', text, { rule: 'vip-bound-on-backup', hint: `Run: ${removalCommand(loud)}` })]
+  const about = { vips: loud.map(({ address }) => address) }
+  const values = { interface: loud[0]?.interface }
+  return [
+    reportRole('vip-bound-on-backup', text, { about, values, actions: [runCommand(removalCommand(loud))] }),
+  ]
 }
 
 /** Real servers must not answer ARP requests for a VIP, but the director must. Somebody may have copied their settings. */
@@ -70,20 +84,23 @@ function judgeArp({ facts, instances }: DirectorView): Finding[] {
       .flatMap(({ places }) => holdingsOf(places))
       .filter(
         ({ address, interface: name }) =>
-          !address.includes(':') && !answersArp(value, { onInterface: name === device, scope: 'global' }),
+          familyOf(address) === 4 && !answersArp(value, { onInterface: name === device, scope: 'global' }),
       )
     if (silent.length === 0) return []
     const name = sysctlName(4, device, 'arp_ignore')
-    const text = `this host does not answer ARP requests for ${joinWords(silent.map(({ address }) => address))} on ${device}, because arp_ignore is ${value}`
-    const hint = `Run: sysctl -w net.ipv4.conf.all.arp_ignore=0 ${quoteWord(name)}=0`
-    return [state('CRITICAL', text, { rule: 'vip-without-arp', hint })]
+    const vips = silent.map(({ address }) => address)
+    const text = say`${thisHost} does not answer ARP requests for ${joinWords(vips)} on ${device}, because arp_ignore is ${value}`
+    const actions = [runCommand(`sysctl -w net.ipv4.conf.all.arp_ignore=0 ${quoteWord(name)}=0`)]
+    const values = { cause: 'arp_ignore', interface: device, arpIgnore: value }
+    return [report('vip-without-arp', text, { about: { vips }, values, actions })]
   })
 }
 
 /** Many administrators want this. But it explains why check_vip_ping gets no answer. */
-function judgePings({ facts }: DirectorView): Finding[] {
+function judgeIgnoredPings({ facts }: DirectorView): Finding[] {
   if (facts.path?.settings?.ignoresPings !== true) return []
-  const text = 'this host ignores pings, because net.ipv4.icmp_echo_ignore_all is 1: VIPs seem to be down'
-  const hint = 'Run: sysctl -w net.ipv4.icmp_echo_ignore_all=0'
-  return [state('advice', text, { rule: 'pings-ignored', hint })]
+  const text = say`${thisHost} ignores pings, because net.ipv4.icmp_echo_ignore_all is 1: VIPs seem to be down`
+  return [
+    report('pings-ignored', text, { actions: [runCommand('sysctl -w net.ipv4.icmp_echo_ignore_all=0')] }),
+  ]
 }

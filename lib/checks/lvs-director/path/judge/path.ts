@@ -1,10 +1,10 @@
 import type { Finding } from '../../../../core/finding.ts'
 import { judgeSlowLink } from '../../../slow-link/judge.ts'
 import type { DirectorView } from '../../director-view.ts'
+import { ifServing } from '../../impact.ts'
 import { judgeAnswers } from './answers.ts'
 import { judgeArrival } from './arrival.ts'
-import { judgeDelays, judgeLargePackets } from './large-pings.ts'
-import { judgeLosses } from './losses.ts'
+import { judgePings } from './pings.ts'
 import { judgePathSettings } from './settings.ts'
 import { judgeWayBack } from './way-back.ts'
 import { judgeWays } from './ways.ts'
@@ -15,10 +15,10 @@ export function judgePath(view: DirectorView): Finding[] {
     ...judgeArrival(view),
     ...judgePathSettings(view),
     ...judgeWays(view),
-    ...(view.facts.path?.slow ?? []).flatMap(judgeSlowLink),
-    ...judgeLosses(view),
-    ...judgeLargePackets(view),
-    ...judgeDelays(view),
+    ...(view.facts.path?.slow ?? [])
+      .flatMap(judgeSlowLink)
+      .map(each => ({ ...each, clients: ifServing(view, 'slow') })),
+    ...judgePings(view),
     ...judgeWayBack(view),
     ...judgeAnswers(view),
   ]

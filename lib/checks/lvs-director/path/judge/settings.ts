@@ -1,8 +1,15 @@
-import { type Finding, state } from '../../../../core/finding.ts'
+import { fix, look, runCommand } from '../../../../core/action.ts'
+import { formatEndpoint } from '../../../../core/endpoint.ts'
+import { type Finding, joinAbout } from '../../../../core/finding.ts'
+import { say, thisHost } from '../../../../core/phrase.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
 import { count, joinWords } from '../../../../core/text.ts'
 import { sysctlName } from '../../../../parsers/host/arp-settings.ts'
 import type { DirectorView } from '../../director-view.ts'
+import { ifServing, listVips } from '../../impact.ts'
+import { report as reportIpvs } from '../../ipvs/rules.ts'
+import { aboutService } from '../../packet-filter/services.ts'
+import { report } from '../rules.ts'
 
 /** Settings with which the kernel drops packets although nothing else is wrong. */
 export function judgePathSettings(view: DirectorView): Finding[] {
@@ -17,58 +24,97 @@ export function judgePathSettings(view: DirectorView): Finding[] {
   ]
 }
 
-function judgeReversePath({ facts }: DirectorView): Finding[] {
-  const loss = facts.path?.reversePath
+function judgeReversePath(view: DirectorView): Finding[] {
+  const loss = view.facts.path?.reversePath
   if (loss === undefined) return []
   const { interface: device, network, via, dropped } = loss
-  const clients = network.endsWith('/0') ? 'clients' : `clients of ${network.replace(/\/32$/, '')}`
+  const isDefault = network.endsWith('/0')
+  const clients = isDefault ? 'clients' : `clients of ${network.replace(/\/32$/, '')}`
   const number = dropped === 0 ? '' : `, ${count(dropped, 'packet')} in a second`
   const text = `the kernel drops packets of ${clients} on ${device}, because their route leads through ${via} (rp_filter${number})`
   const accept = `sysctl -w ${quoteWord(sysctlName(4, device, 'rp_filter'))}=2`
   // Nobody should remove a default route in a hurry.
-  const hint = network.endsWith('/0')
-    ? `Run: ${accept}`
-    : `If the route is wrong, run: ip route del ${network} dev ${quoteWord(via)}. If it is right, run: ${accept}`
-  return [state('CRITICAL', text, { rule: 'clients-filtered', hint })]
+  const actions = isDefault
+    ? [runCommand(accept)]
+    : [
+        fix('If the route is wrong, run', `ip route del ${network} dev ${quoteWord(via)}`),
+        fix('If it is right, run', accept),
+      ]
+  return [
+    report('clients-filtered', text, {
+      about: { vips: listVips(view, 4), interfaces: [device] },
+      clients: isDefault ? 'all fail' : 'some fail',
+      values: { network, via, packetsPerSecond: dropped },
+      actions,
+    }),
+  ]
 }
 
 /** The defence of IPVS against floods (ip_vs_ctl.c, update_defense_level). */
-function judgeDrops({ facts }: DirectorView): Finding[] {
-  const { dropPacket, dropRate = 10, dropEntry } = facts.path?.settings ?? {}
-  const report = (name: string, value: number, effect: string) => {
-    const text = `IPVS ${effect}, because net.ipv4.vs.${name} is ${value}${value === 2 ? ' and the memory is low' : ''}`
-    const hint =
-      value === 2 ? 'Find out what uses the memory: free -m' : `Run: sysctl -w net.ipv4.vs.${name}=0`
-    return state('WARNING', text, { rule: 'ipvs-drops', hint })
+function judgeDrops(view: DirectorView): Finding[] {
+  const { dropPacket, dropRate = 10, dropEntry } = view.facts.path?.settings ?? {}
+  const reportDrops = (name: string, value: number, effect: string) => {
+    const setting = `net.ipv4.vs.${name}`
+    const text = `IPVS ${effect}, because ${setting} is ${value}${value === 2 ? ' and the memory is low' : ''}`
+    return report('ipvs-drops', text, {
+      clients: ifServing(view, 'some fail'),
+      values: { setting, value, dropRate: name === 'drop_packet' && value === 3 ? dropRate : undefined },
+      actions: [
+        value === 2 ? look('Find out what uses the memory', 'free -m') : runCommand(`sysctl -w ${setting}=0`),
+      ],
+    })
   }
   return [
-    ...(dropPacket === 3 ? [report('drop_packet', 3, `drops one of ${dropRate} new connections`)] : []),
-    ...(dropPacket === 2 ? [report('drop_packet', 2, 'drops some of the new connections')] : []),
+    ...(dropPacket === 3 ? [reportDrops('drop_packet', 3, `drops one of ${dropRate} new connections`)] : []),
+    ...(dropPacket === 2 ? [reportDrops('drop_packet', 2, 'drops some of the new connections')] : []),
     ...(dropEntry === 3 || dropEntry === 2
-      ? [report('drop_entry', dropEntry, 'forgets connections that have just begun')]
+      ? [reportDrops('drop_entry', dropEntry, 'forgets connections that have just begun')]
       : []),
   ]
 }
 
-function judgeFull({ facts }: DirectorView): Finding[] {
-  const full = facts.path?.limits?.full ?? []
+function judgeFull(view: DirectorView): Finding[] {
+  const full = view.facts.path?.limits?.full ?? []
   if (full.length === 0) return []
   const text = `IPVS refuses new clients of ${joinWords(full, 3)}: all real servers have reached their limit of connections`
-  const hint =
-    'See the limits: ipvsadm -Ln --thresholds. Raise uthreshold in keepalived.conf, or if somebody set them with ipvsadm, restart keepalived'
-  return [state('CRITICAL', text, { rule: 'real-servers-full', hint })]
+  // These names have no protocol.
+  const configured = Map.groupBy(view.expected?.services ?? [], ({ address = '', port, mark }) =>
+    mark === undefined ? formatEndpoint(address, port) : `fwmark ${mark}`,
+  )
+  const services = full.every(name => configured.has(name))
+    ? full.flatMap(name => configured.get(name) ?? [])
+    : []
+  return [
+    report('real-servers-full', text, {
+      about: joinAbout(services.map(aboutService)),
+      clients: ifServing(view, 'some fail'),
+      values: { virtualServers: full.length },
+      actions: [
+        look('See the limits', 'ipvsadm -Ln --thresholds'),
+        fix('Raise uthreshold in keepalived.conf, or if somebody set them with ipvsadm, restart keepalived'),
+      ],
+    }),
+  ]
 }
 
 /** Browsers and pools keep connections without traffic for longer. The default is 900. */
 const shortestIdle = 20
 
-function judgeTimeout({ facts }: DirectorView): Finding[] {
-  const seconds = facts.path?.limits?.idleSeconds
+function judgeTimeout(view: DirectorView): Finding[] {
+  const seconds = view.facts.path?.limits?.idleSeconds
   if (seconds === undefined || seconds >= shortestIdle) return []
   const text = `the TCP timeout of IPVS is ${seconds} s: it forgets idle connections, so clients lose them`
-  const hint =
-    'Run: ipvsadm --set 900 120 300. If keepalived.conf has lvs_timeouts, change the times there too'
-  return [state('WARNING', text, { rule: 'ipvs-timeout', hint })]
+  const actions = [
+    runCommand('ipvsadm --set 900 120 300'),
+    fix('If keepalived.conf has lvs_timeouts, change the times there too'),
+  ]
+  return [
+    report('ipvs-timeout', text, {
+      clients: ifServing(view, 'some fail'),
+      values: { idleSeconds: seconds },
+      actions,
+    }),
+  ]
 }
 
 /** It prevents loops between directors that are real servers too. But both sync daemons may run on one host. */
@@ -78,19 +124,31 @@ function judgeBackupOnly({ facts, instances }: DirectorView): Finding[] {
   if (facts.path?.settings?.backupOnly !== 1 || !isBackup || !isMaster) return []
   const text =
     'IPVS forwards nothing, because net.ipv4.vs.backup_only is 1 and the sync daemon runs as backup on this MASTER'
-  const hint = 'Run: sysctl -w net.ipv4.vs.backup_only=0'
-  return [state('CRITICAL', text, { rule: 'ipvs-drops', hint })]
+  return [
+    report('ipvs-drops', text, {
+      case: 'with backup_only',
+      clients: 'all fail',
+      values: { setting: 'net.ipv4.vs.backup_only', value: 1 },
+      actions: [runCommand('sysctl -w net.ipv4.vs.backup_only=0')],
+    }),
+  ]
 }
 
 /** net.ipv4.ip_forward may be 1 although a single interface does not forward. */
-function judgeForwarding({ facts }: DirectorView): Finding[] {
+function judgeForwarding(view: DirectorView): Finding[] {
+  const { facts } = view
   const names = facts.path?.settings?.notForwarding ?? []
   const { forward4 } = facts.settings
   if (names.length === 0 || forward4?.ok !== true || forward4.value === 0) return []
   const settings = names.map(name => sysctlName(4, name, 'forwarding'))
   const text = `${joinWords(names)} does not forward packets: answers of real servers behind NAT do not reach clients`
-  const hint = `Run: sysctl -w ${settings.map(each => quoteWord(`${each}=1`)).join(' ')}`
-  return [state('CRITICAL', text, { rule: 'ip-forward-off', hint })]
+  return [
+    reportIpvs('ip-forward-off', text, {
+      about: { vips: listVips(view, 4), interfaces: names },
+      clients: ifServing(view, 'all fail'),
+      actions: [runCommand(`sysctl -w ${settings.map(each => quoteWord(`${each}=1`)).join(' ')}`)],
+    }),
+  ]
 }
 
 /** Each health check needs a port, and the kernel keeps it for a minute after that. */
@@ -103,9 +161,13 @@ function judgePorts({ facts, log }: DirectorView): Finding[] {
   const isReserved = ports + reserved >= fewestPorts
   const few = ports === 0 ? 'no port' : `only ${count(ports, 'port')}`
   const cause = isReserved ? ' (net.ipv4.ip_local_reserved_ports)' : ''
-  const text = `this host may use ${few} for its own connections${cause}, so health checks ${isFailing ? '' : 'may '}fail`
-  const hint = isReserved
-    ? 'Run: sysctl -w net.ipv4.ip_local_reserved_ports=""'
-    : 'Run: sysctl -w net.ipv4.ip_local_port_range="32768 60999"'
-  return [state(isFailing ? 'CRITICAL' : 'WARNING', text, { rule: 'few-local-ports', hint })]
+  const text = say`${thisHost} may use ${few} for its own connections${cause}, so health checks ${isFailing ? '' : 'may '}fail`
+  const setting = isReserved ? 'ip_local_reserved_ports=""' : 'ip_local_port_range="32768 60999"'
+  return [
+    report('few-local-ports', text, {
+      case: isFailing ? undefined : 'until a health check fails',
+      values: { ports, reserved, isFailing },
+      actions: [runCommand(`sysctl -w net.ipv4.${setting}`)],
+    }),
+  ]
 }

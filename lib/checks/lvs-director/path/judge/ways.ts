@@ -1,17 +1,24 @@
-import { type Finding, state } from '../../../../core/finding.ts'
+import { type Action, fix, look, runCommand } from '../../../../core/action.ts'
+import type { Finding, Values } from '../../../../core/finding.ts'
+import { hostAt, listPhrases, type Phrase, say, thisHost } from '../../../../core/phrase.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
-import { joinWords } from '../../../../core/text.ts'
-import { type DirectorView, soften } from '../../director-view.ts'
+import { plural } from '../../../../core/text.ts'
+import { allowForChange, type DirectorView } from '../../director-view.ts'
+import { ifServing } from '../../impact.ts'
 import type { WayFacts } from '../facts.ts'
+import { report } from '../rules.ts'
 
-interface Problem {
+/** Why packets do not reach a real server. Those with equal values are one problem. */
+interface Obstacle {
   readonly rule: 'real-server-unroutable' | 'real-server-neighbour'
-  readonly text: (subject: string) => string
-  readonly hint: string
+  /** With `address`, it concerns only this real server. */
+  readonly values: Values & { readonly cause: string; readonly address?: string }
+  readonly text: (subject: Phrase) => Phrase
+  readonly actions: readonly Action[]
 }
 
 /** In the order in which the kernel decides. */
-const searches: readonly ((way: WayFacts, vips: ReadonlySet<string>) => Problem | undefined)[] = [
+const searches: readonly ((way: WayFacts, vips: ReadonlySet<string>) => Obstacle | undefined)[] = [
   findOwnAddress,
   findDownInterface,
   findDrop,
@@ -36,38 +43,52 @@ export function judgeWays(view: DirectorView): Finding[] {
     const [problem] = searches.flatMap(find => find(way, behindNat.has(way.address) ? new Set() : vips) ?? [])
     return problem === undefined ? [] : [{ way, problem }]
   })
-  const bySolution = Map.groupBy(problems, ({ problem }) => problem.hint)
-  return [...bySolution.values()].map(all => {
-    const addresses = all.map(({ way }) => way.address)
+  const byCause = Map.groupBy(problems, ({ problem }) => JSON.stringify(problem.values))
+  return [...byCause.values()].map(all => {
     const [{ problem }] = all as [(typeof all)[number]]
-    const subject = `${addresses.length === 1 ? 'real server' : 'real servers'} ${joinWords(addresses)}`
+    const { rule, values, actions } = problem
+    const names = all.map(({ way }) => hostAt(way.address))
+    const subject = say`${plural(all.length, 'real server', 'real servers')} ${listPhrases(names)}`
     // keepalived removes a real server if its health check fails. Then clients notice nothing.
     const isUsed = all.some(each => each.way.isUsed)
-    const text = `${problem.text(subject)}${isUsed ? ', but IPVS still sends clients there' : ''}`
-    return soften(
-      view,
-      state(isUsed ? 'CRITICAL' : 'WARNING', text, { rule: problem.rule, hint: problem.hint }),
-    )
+    const text = say`${problem.text(subject)}${isUsed ? ', but IPVS still sends clients there' : ''}`
+    const realServers = all.flatMap(({ way }) => [
+      way.address,
+      ...(values.address === undefined ? (way.alike ?? []) : []),
+    ])
+    const facts = {
+      about: { realServers },
+      case: isUsed ? 'if it gets clients' : 'if it gets no clients',
+      clients: isUsed ? ifServing(view, 'some fail') : 'nothing yet',
+      values: { ...values, isUsed },
+      actions,
+    } as const
+    return report(rule, ...allowForChange(view, text, facts))
   })
 }
 
 const unroutable = 'real-server-unroutable'
 
-function findOwnAddress({ address, isHere }: WayFacts): Problem | undefined {
+function findOwnAddress({ address, isHere }: WayFacts): Obstacle | undefined {
   if (isHere !== true) return undefined
   return {
     rule: unroutable,
-    text: subject => `this host has the address of ${subject} itself, so packets never leave it`,
-    hint: `Find the interface, and remove the address there: ip address show to ${address}`,
+    text: subject => say`${thisHost} has the address of ${subject} itself, so packets never leave it`,
+    values: { cause: 'own address', address },
+    actions: [look('Find the interface, and remove the address there', `ip address show to ${address}`)],
   }
 }
 
-function findDownInterface({ network }: WayFacts): Problem | undefined {
+function findDownInterface({ network }: WayFacts): Obstacle | undefined {
   if (network === undefined || network.isRunning) return undefined
   return {
     rule: unroutable,
-    text: subject => `${network.interface} is down or has no carrier: it leads to ${subject}`,
-    hint: `Run: ip link set ${quoteWord(network.interface)} up. Then check its cable: ip link show ${quoteWord(network.interface)}`,
+    text: subject => say`${network.interface} is down or has no carrier: it leads to ${subject}`,
+    values: { cause: 'interface down', interface: network.interface },
+    actions: [
+      runCommand(`ip link set ${quoteWord(network.interface)} up`),
+      look('Then check its cable', `ip link show ${quoteWord(network.interface)}`),
+    ],
   }
 }
 
@@ -78,27 +99,33 @@ const types: readonly (readonly [RegExp, string])[] = [
   [/No route to host/, 'unreachable'],
 ]
 
-function findDrop({ route, entry }: WayFacts): Problem | undefined {
+function findDrop({ route, entry }: WayFacts): Obstacle | undefined {
   if (route.ok ? !types.some(([, type]) => type === route.value.type) : route.kind !== 'unreachable')
     return undefined
   const type = route.ok ? route.value.type : types.find(([pattern]) => pattern.test(route.text))?.[1]
   if (type === undefined) {
-    const hint = 'Compare the routes with those of the other director: ip route; ip -6 route'
-    return { rule: unroutable, text: subject => `this host has no route to ${subject}`, hint }
+    const actions = [look('Compare the routes with those of the other director', 'ip route; ip -6 route')]
+    return {
+      rule: unroutable,
+      text: subject => say`${thisHost} has no route to ${subject}`,
+      values: { cause: 'no route' },
+      actions,
+    }
   }
-  const hint =
+  const action =
     entry === undefined
-      ? `Find it in the other routing tables: ip rule; ip route show table all type ${type}`
-      : `Run: ip route del ${type} ${entry}`
+      ? look('Find it in the other routing tables', `ip rule; ip route show table all type ${type}`)
+      : runCommand(`ip route del ${type} ${entry}`)
   return {
     rule: unroutable,
-    text: subject => `a route of type ${type} drops all packets to ${subject}`,
-    hint,
+    text: subject => say`a route of type ${type} drops all packets to ${subject}`,
+    values: { cause: type, route: entry },
+    actions: [action],
   }
 }
 
 /** A route to another interface is fine if the real server answers there, such as a container. */
-function findDetour({ address, route, entry, network, neighbour }: WayFacts): Problem | undefined {
+function findDetour({ address, route, entry, network, neighbour }: WayFacts): Obstacle | undefined {
   const isResolved = neighbour?.mac !== undefined && !/FAILED|INCOMPLETE/.test(neighbour.state)
   if (!route.ok || network === undefined || route.value.gateway !== undefined || isResolved) return undefined
   const { device, type } = route.value
@@ -106,41 +133,61 @@ function findDetour({ address, route, entry, network, neighbour }: WayFacts): Pr
   return {
     rule: unroutable,
     text: subject =>
-      `packets to ${subject} leave through ${device}, where nobody answers: its network is on ${network.interface}`,
-    hint:
+      say`packets to ${subject} leave through ${device}, where nobody answers: its network is on ${network.interface}`,
+    values: {
+      cause: 'wrong interface',
+      interface: device,
+      ...(entry === undefined ? { address } : { route: entry }),
+    },
+    actions: [
       entry === undefined
-        ? `Find the rule that leads there: ip rule; ip route get ${address}`
-        : `Run: ip route del ${entry} dev ${quoteWord(device)}`,
+        ? look('Find the rule that leads there', `ip rule; ip route get ${address}`)
+        : runCommand(`ip route del ${entry} dev ${quoteWord(device)}`),
+    ],
   }
 }
 
 /** Real servers with DR have the VIP too: they drop packets that seem to come from themselves. */
-function findSource({ route }: WayFacts, vips: ReadonlySet<string>): Problem | undefined {
+function findSource({ route }: WayFacts, vips: ReadonlySet<string>): Obstacle | undefined {
   const source = route.ok && route.value.type === 'unicast' ? route.value.source : undefined
   if (source === undefined || !vips.has(source)) return undefined
   return {
     rule: unroutable,
     text: subject =>
-      `health checks of ${subject} leave with the VIP ${source} as their source, and real servers drop them`,
-    hint: 'Find the route with this source, and give it the own address of this host: ip route show table all',
+      say`health checks of ${subject} leave with the VIP ${source} as their source, and real servers drop them`,
+    values: { cause: 'VIP as source', source },
+    actions: [
+      look(
+        'Find the route with this source, and give it the own address of this host',
+        'ip route show table all',
+      ),
+    ],
   }
 }
 
-function findMissingArp({ network }: WayFacts): Problem | undefined {
+function findMissingArp({ network }: WayFacts): Obstacle | undefined {
   if (network?.isWithoutArp !== true) return undefined
   return {
     rule: 'real-server-neighbour',
-    text: subject => `ARP is switched off on ${network.interface}, so this host cannot find ${subject}`,
-    hint: `Run: ip link set ${quoteWord(network.interface)} arp on`,
+    text: subject => say`ARP is switched off on ${network.interface}, so ${thisHost} cannot find ${subject}`,
+    values: { cause: 'ARP off', interface: network.interface },
+    actions: [runCommand(`ip link set ${quoteWord(network.interface)} arp on`)],
   }
 }
 
-function findFixedNeighbour({ address, neighbour, isAlive }: WayFacts): Problem | undefined {
+function findFixedNeighbour({ address, neighbour, isAlive }: WayFacts): Obstacle | undefined {
   if (isAlive !== false || neighbour === undefined) return undefined
-  const { mac, device } = neighbour
+  const { mac = 'no address', device } = neighbour
   return {
     rule: 'real-server-neighbour',
-    text: subject => `${subject} does not answer at ${mac}, the MAC address in a permanent neighbour entry`,
-    hint: `Remove it, so that the kernel looks for the current one: ip neigh del ${address} dev ${quoteWord(device)}`,
+    text: subject =>
+      say`${subject} does not answer at ${mac}, the MAC address in a permanent neighbour entry`,
+    values: { cause: 'permanent entry', address, mac },
+    actions: [
+      fix(
+        'Remove it, so that the kernel looks for the current one',
+        `ip neigh del ${address} dev ${quoteWord(device)}`,
+      ),
+    ],
   }
 }
