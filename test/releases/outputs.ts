@@ -94,14 +94,16 @@ export async function describeCheckOutput(): Promise<string[]> {
   ]
 }
 
-/** The same for `lvs-checks status`, over all scenes that the lab has recorded. */
+/** The same for `lvs-checks status`, over all scenes that the lab has recorded. The facts of a problem have the keys of a check. */
 export function describeStatusOutput(): string[] {
   const options = defaultsOf({ ...commonOptions, ...clusterOptions })
   const scenes = listRecorded().map(recorded)
   const lines = [...scenes, ...scenes.slice(0, 1).flatMap(addRareFacts)].flatMap(facts => {
     const status = makeStatus(facts, 3600)
     return [
-      ...[...new Set(listKeys(JSON.parse(renderStatusJson(status))))].map(key => `json status: ${key}`),
+      ...[...new Set(listKeys(JSON.parse(renderStatusJson(status))))]
+        .filter(key => !/\.(?:about|values|actions\[\]|phrase)\./.test(key))
+        .map(key => `json status: ${key}`),
       ...listMetrics(renderStatusMetrics(status)).map(line => `metric status: ${line}`),
       ...describeLabels('check_lvs_cluster', metricsOf(judgeCluster(facts, options))).split('\n'),
     ]
