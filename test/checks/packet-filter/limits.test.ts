@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { judgeLimits } from '../../../lib/checks/packet-filter/limits.ts'
+import { judgeLimits } from '../../../lib/checks/packet-filter/judge.ts'
 import { findBlockades, type Journey } from '../../../lib/checks/packet-filter/packet-to-follow.ts'
 import { parseIptablesSave } from '../../../lib/parsers/firewall/parse-iptables.ts'
 

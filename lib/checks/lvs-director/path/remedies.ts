@@ -1,6 +1,6 @@
 import type { Remedies } from '../../../core/remedy.ts'
+import { slowLinkRemedy } from '../../kernel/remedies.ts'
 import { networkFolders } from '../../remedy-steps.ts'
-import { slowLinkRemedy } from '../../slow-link/remedy.ts'
 import type { directorRules } from '../rules.ts'
 
 const makeLasting = {

@@ -1,6 +1,6 @@
 import { makeReporter } from '../../../core/finding.ts'
 import type { Rules } from '../../../core/rule.ts'
-import { slowLinkRules } from '../../slow-link/rules.ts'
+import { slowLinkRules } from '../../kernel/rules.ts'
 import { softerCases } from '../softer-cases.ts'
 
 /** Where packets stop between the interface of a director and a real server. */

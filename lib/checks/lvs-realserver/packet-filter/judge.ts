@@ -1,7 +1,7 @@
 import type { Finding } from '../../../core/finding.ts'
 import { say, thisHost } from '../../../core/phrase.ts'
 import { joinWords } from '../../../core/text.ts'
-import { judgeLimits } from '../../packet-filter/limits.ts'
+import { judgeLimits } from '../../packet-filter/judge.ts'
 import { type Blockade, findBlockades } from '../../packet-filter/packet-to-follow.ts'
 import { describeRule, hintToPass, nameRule } from '../../packet-filter/words.ts'
 import { aboutTargets, impactOf } from '../about.ts'

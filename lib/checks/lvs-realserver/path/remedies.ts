@@ -1,6 +1,6 @@
 import type { Remedies } from '../../../core/remedy.ts'
+import { slowLinkRemedy } from '../../kernel/remedies.ts'
 import { conntrackRemedy } from '../../packet-filter/conntrack-remedy.ts'
-import { slowLinkRemedy } from '../../slow-link/remedy.ts'
 import type { pathRules } from './rules.ts'
 
 export const pathRemedies = {

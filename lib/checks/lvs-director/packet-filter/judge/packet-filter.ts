@@ -2,7 +2,7 @@ import { formatEndpoint } from '../../../../core/endpoint.ts'
 import { type About, type Finding, joinAbout, state } from '../../../../core/finding.ts'
 import { hostAt, listPhrases, type Phrase, placeholder, say, thisHost } from '../../../../core/phrase.ts'
 import { joinWords } from '../../../../core/text.ts'
-import { judgeLimits } from '../../../packet-filter/limits.ts'
+import { judgeLimits } from '../../../packet-filter/judge.ts'
 import { type Blockade, findBlockades } from '../../../packet-filter/packet-to-follow.ts'
 import {
   describePacketFilter,

@@ -1,5 +1,5 @@
 import type { Finding } from '../../../../core/finding.ts'
-import { judgeSlowLink } from '../../../slow-link/judge.ts'
+import { judgeSlowLink } from '../../../kernel/judge.ts'
 import type { DirectorView } from '../../director-view.ts'
 import { ifServing } from '../../impact.ts'
 import { judgeAnswers } from './answers.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { testCables } from '../../../lib/checks/lvs-director/path/gather/large-pings.ts'
+import { testCables } from '../../../lib/checks/lvs-director/path/gather/pings.ts'
 import type { PingReply, PingRequest } from '../../../lib/probe/net/ping.ts'
 import { success } from '../../../lib/probe/outcome.ts'
 
