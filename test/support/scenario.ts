@@ -57,7 +57,7 @@ export function testScenarios(check: Check, folder: string, scenarios: Scenarios
       for (const { argv, facts } of Object.values(scenarios).filter(each => each.facts !== undefined)) {
         // Some facts contain a finished command.
         const rename = (key: string, value: unknown) =>
-          typeof value === 'string' && !['hint', 'removal'].includes(key)
+          typeof value === 'string' && !['command', 'hint', 'removal'].includes(key)
             ? value.replace(usualNames, '$&$(id)')
             : value
         const finding = await judge(check, {

@@ -1,6 +1,7 @@
 import { type Action, look } from '../../core/action.ts'
+import { familyOf } from '../../core/address.ts'
 import { describeAge } from '../../core/days.ts'
-import { type Finding, state, type Values } from '../../core/finding.ts'
+import { type About, joinAbout, type Values } from '../../core/finding.ts'
 import { type Phrase, say } from '../../core/phrase.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import type { Trouble } from '../../parsers/log/event.ts'
@@ -19,7 +20,7 @@ import type {
 import { type DirectorOptions, usual } from './options.ts'
 import { failedScriptsOf, locateVips, type Role, roleOf, type VipPlace } from './roles/vip-locations.ts'
 import type { softerCases } from './softer-cases.ts'
-import type { LastRole } from './words.ts'
+import { addressesOf, type LastRole } from './words.ts'
 
 /** The facts, and what several rules conclude from them. */
 export interface DirectorView {
@@ -114,7 +115,7 @@ function findIpv6Loss(
   network: NetworkFacts | undefined,
 ): Ipv6Loss | undefined {
   const devices = instances.flatMap(({ interface: own, vips }) =>
-    vips.flatMap(({ address, device = own }) => (address.includes(':') ? (device ?? []) : [])),
+    vips.flatMap(({ address, device = own }) => (familyOf(address) === 6 ? (device ?? []) : [])),
   )
   return network?.withoutIpv6?.find(loss => devices.includes(loss.interface))
 }
@@ -126,6 +127,17 @@ function findLastRole({ now, keepalived }: LocalFacts, log: InstanceLog | undefi
   if (log?.last === undefined || !keepalived.ok || keepalived.value.running === undefined) return undefined
   const seconds = (now - log.last.time) / 1000
   return seconds > settling ? { role: log.last.to, seconds } : undefined
+}
+
+export function namesOf(instances: readonly InstanceView[]): string[] {
+  return instances.map(({ expected }) => expected.name)
+}
+
+/** A problem of whole instances concerns all their VIPs. */
+export function aboutInstances(instances: readonly InstanceView[]): About {
+  return joinAbout(
+    instances.map(({ expected }) => ({ instances: [expected.name], vips: addressesOf(expected.vips) })),
+  )
 }
 
 /** The kernel has no IPVS, although virtual servers are configured. */
@@ -169,17 +181,4 @@ export function allowForChange<const Facts extends { readonly values?: Values; r
     say`${text}; ${path} was changed ${describeAge((now - modified) / 1000)} ago and may not be loaded`,
     { ...facts, values: { ...facts.values, changedFile: path }, case: 'if a change may not be loaded' },
   ]
-}
-
-/** Use allowForChange(). */
-export function soften(view: DirectorView, finding: Finding): Finding {
-  const { age, loaded, expected, facts } = view
-  if (finding.state === 'OK' || view.keepalived === undefined) return finding
-  if (age !== undefined && age < startUp) {
-    return state('OK', `${finding.text}, but keepalived was started only ${describeAge(age)} ago`)
-  }
-  if (loaded === 'yes' || expected?.newest === undefined) return finding
-  const { path, modified } = expected.newest
-  const changed = `${path} was changed ${describeAge((facts.now - modified) / 1000)} ago`
-  return { ...finding, state: 'WARNING', text: `${finding.text}; ${changed} and may not be loaded` }
 }

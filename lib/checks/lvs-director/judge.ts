@@ -1,5 +1,5 @@
 import { spellHint } from '../../core/action.ts'
-import { type Finding, group, state } from '../../core/finding.ts'
+import { type Finding, group } from '../../core/finding.ts'
 import type { Metric } from '../../core/metric.ts'
 import { count } from '../../core/text.ts'
 import { describeConfig, judgeConfig } from './daemon/judge/config.ts'
@@ -8,6 +8,7 @@ import { judgeRivals } from './daemon/judge/second-keepalived.ts'
 import { type DirectorView, hintToEnter, isWithoutModule, viewDirector } from './director-view.ts'
 import type { DirectorFacts, LocalFacts } from './facts.ts'
 import { judgeRemote } from './from-outside/judge.ts'
+import { report } from './from-outside/rules.ts'
 import { judgeKernelSettings } from './ipvs/judge/kernel-settings.ts'
 import { judgeIpvs, trafficMetrics } from './ipvs/judge/table.ts'
 import { joinEffects } from './join-effects.ts'
@@ -24,7 +25,7 @@ import { holdingsOf } from './roles/vip-locations.ts'
 export function judgeDirector(facts: DirectorFacts, options: DirectorOptions): Finding {
   if (facts.remote !== undefined) return judgeRemote(facts.remote, options)
   if (facts.local !== undefined) return judgeLocal(facts.local, options)
-  return state('UNKNOWN', 'the check has read nothing', { rule: 'cannot-ask' })
+  return report('cannot-ask', 'the check has read nothing')
 }
 
 function judgeLocal(facts: LocalFacts, options: DirectorOptions): Finding {

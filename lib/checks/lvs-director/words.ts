@@ -1,3 +1,4 @@
+import { familyOf } from '../../core/address.ts'
 import { describeAge } from '../../core/days.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { joinWords } from '../../core/text.ts'
@@ -6,6 +7,7 @@ import type { ExpectedVip, Holding } from './facts.ts'
 import type { VipPlace } from './roles/vip-locations.ts'
 
 export const restartKeepalived = 'systemctl restart keepalived'
+export const startKeepalived = 'systemctl start keepalived'
 export const readLog = 'journalctl -u keepalived -n 50'
 
 export interface LastRole {
@@ -19,13 +21,12 @@ export function describeLastRole(instance: string, { role, seconds }: LastRole):
   return `${instance} has been ${role === 'FAULT' ? 'in FAULT state' : role} for ${describeAge(seconds)}, according to the log`
 }
 
-/** `192.0.2.10 is`, `192.0.2.10 and 192.0.2.11 are`. */
-export function withVerb(names: readonly string[]): string {
-  return `${joinWords(names)} ${names.length === 1 ? 'is' : 'are'}`
+export function addressesOf(all: readonly { readonly address: string }[]): string[] {
+  return all.map(({ address }) => address)
 }
 
 export function nameAddresses(holdings: readonly Holding[]): string {
-  return joinWords(holdings.map(({ address }) => address))
+  return joinWords(addressesOf(holdings))
 }
 
 /** `192.0.2.10 is on eth0` */
@@ -49,14 +50,14 @@ export function removalCommand(held: readonly Holding[]): string {
 export function additionCommand(vips: readonly ExpectedVip[], usual: string | undefined): string {
   return joinCommands(
     vips.map(({ address, prefix, device = usual }) => {
-      const lifetime = address.includes(':') ? ' nodad preferred_lft 0' : ''
+      const lifetime = familyOf(address) === 6 ? ' nodad preferred_lft 0' : ''
       return `ip addr add ${place(address, prefix, device)}${lifetime}`
     }),
   )
 }
 
 function place(address: string, prefix: number | undefined, device = 'INTERFACE'): string {
-  return `${address}/${prefix ?? (address.includes(':') ? 128 : 32)} dev ${quoteWord(device)}`
+  return `${address}/${prefix ?? (familyOf(address) === 6 ? 128 : 32)} dev ${quoteWord(device)}`
 }
 
 function joinCommands(commands: readonly string[]): string {

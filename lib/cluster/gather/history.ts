@@ -1,5 +1,6 @@
 import type { LocalFacts } from '../../checks/lvs-director/facts.ts'
 import { isOfNamesake } from '../../checks/lvs-director/log/gather.ts'
+import { spell } from '../../core/phrase.ts'
 import { shorten } from '../../core/text.ts'
 import type { LogLine, Reload } from '../../parsers/log/event.ts'
 import { findReloads } from '../../parsers/log/reloads.ts'
@@ -57,7 +58,7 @@ export function listLogged(lines: readonly LogLine[]): LogEvent[] {
   )
   return [
     ...withoutRepeats(findReloads(lines).flatMap(({ time, kind }) => note(time, reloads[kind]))),
-    ...listOutbreaks(lines).flatMap(({ time, text }) => note(time, text)),
+    ...listOutbreaks(lines).flatMap(({ time, text }) => note(time, spell(text))),
     ...roles,
     ...withoutRepeats(lines.flatMap(listChanges)),
   ]

@@ -1,9 +1,12 @@
+import { fix, look } from '../../core/action.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { entryExists } from './existing-entries.ts'
 import { newConfiguration, newProcess } from './reloads.ts'
+import { aboutService, aboutTracker } from './subjects.ts'
 import type { TroubleKind } from './trouble-kind.ts'
 
-const check = 'Check the configuration: check_keepalived_config'
+const check = look('Check the configuration', 'check_keepalived_config')
+const restart = 'systemctl restart keepalived'
 
 /** Seconds within which keepalived runs almost any script again. */
 const longInterval = 60
@@ -39,8 +42,11 @@ export const configTroubles: readonly TroubleKind[] = [
         : `keepalived ignores ${path}: this file is missing or executable`,
     hint: path =>
       path?.startsWith('/') === true
-        ? `Check the file: ls -l ${quoteWord(path)}. If it is executable: chmod a-x ${quoteWord(path)}`
-        : 'Check the file: ls -l /etc/keepalived',
+        ? [
+            look('Check the file', `ls -l ${quoteWord(path)}`),
+            fix('If it is executable', `chmod a-x ${quoteWord(path)}`),
+          ]
+        : [look('Check the file', 'ls -l /etc/keepalived')],
     subject: () => '',
     keepsFirst: true,
   },
@@ -55,7 +61,7 @@ export const configTroubles: readonly TroubleKind[] = [
     ],
     text: line =>
       `the loaded configuration has a missing or extra brace${line === undefined ? '' : ` (line ${line})`}, so keepalived ignores whole blocks`,
-    hint: check,
+    hint: [check],
     subject: () => '',
     identity: line => line ?? '',
     keepsFirst: true,
@@ -74,7 +80,7 @@ export const configTroubles: readonly TroubleKind[] = [
       const file = path === undefined || path === '' ? 'its configuration' : path
       return `keepalived reports an error in ${file}${line === '' ? '' : `, line ${line}`}: ${what}`
     },
-    hint: check,
+    hint: [check],
     subject: () => '',
     identity: (_, line, what) => `${line} ${what}`,
     keepsFirst: true,
@@ -98,8 +104,11 @@ export const configTroubles: readonly TroubleKind[] = [
       `keepalived does not run the script ${script}: it is missing, not executable or has unsafe permissions`,
     hint: script =>
       script?.startsWith('/') === true
-        ? `Check the script: ls -l ${quoteWord(script)}. Let script_user run it, and only root write to it and its folders`
-        : check,
+        ? [
+            look('Check the script', `ls -l ${quoteWord(script)}`),
+            fix('Let script_user run it, and only root write to it and its folders'),
+          ]
+        : [check],
   },
   {
     id: 'script-user-missing',
@@ -109,8 +118,10 @@ export const configTroubles: readonly TroubleKind[] = [
     // Without script security keepalived runs scripts as root if the user keepalived_script does not exist.
     patterns: [/^Script (user|group) '(?!keepalived_script')([^']{1,120})' does not exist/],
     text: (noun, name) => `keepalived cannot run scripts as ${noun} ${name}: this ${noun} does not exist`,
-    hint: (noun, name) =>
-      `Add the ${noun} ${quoteWord(name)}, or use another one in keepalived.conf. ${check}`,
+    hint: (noun, name) => [
+      fix(`Add the ${noun} ${quoteWord(name)}, or use another one in keepalived.conf`),
+      check,
+    ],
     subject: (_, name) => name ?? '',
   },
   {
@@ -120,7 +131,7 @@ export const configTroubles: readonly TroubleKind[] = [
     endedBy: newConfiguration,
     patterns: [/^Disabling (?:track|misc) script (\S{1,200}) (?:since|due)/],
     text: script => `keepalived does not run the script ${script}: it is missing or has unsafe permissions`,
-    hint: check,
+    hint: [check],
     // The message of script-disabled names the file.
     explainedBy: { 'script-disabled': '*' },
   },
@@ -134,12 +145,16 @@ export const configTroubles: readonly TroubleKind[] = [
       `the script ${script} cannot start (${why}), but keepalived treats its check as successful`,
     hint: script =>
       script?.startsWith('/') === true
-        ? `Check its first line: head -n 1 ${quoteWord(script)}. The program there must exist, and the line must not end with CR`
-        : check,
+        ? [
+            look('Check its first line', `head -n 1 ${quoteWord(script)}`),
+            fix('The program there must exist, and the line must not end with CR'),
+          ]
+        : [check],
   },
   {
     id: 'script-failed',
     state: 'warning',
+    about: aboutTracker,
     lasts: 'until ended',
     endedBy:
       /^(?:VRRP_Script\(([^()]{1,200})\) (?:succeeded|considered successful on reload)|Starting Keepalived v)/,
@@ -154,23 +169,30 @@ export const configTroubles: readonly TroubleKind[] = [
     },
     hint: (script = '', slow) =>
       slow === undefined
-        ? `Find the service that it checks, and start it: grep -r -A 5 ${quoteWord(`vrrp_script ${script}`)} /etc/keepalived`
-        : 'Find out why it is slow, or increase timeout and interval in its vrrp_script',
+        ? [
+            look(
+              'Find the service that it checks, and start it',
+              `grep -r -A 5 ${quoteWord(`vrrp_script ${script}`)} /etc/keepalived`,
+            ),
+          ]
+        : [look('Find out why it is slow, or increase timeout and interval in its vrrp_script')],
     keepsFirst: true,
   },
   {
     id: 'script-slow',
     state: 'warning',
+    about: aboutTracker,
     lasts: longInterval,
     endedBy: newConfiguration,
     patterns: [/^Track script (\S{1,200}) is (?:already running|being timed out)[^-]{0,40} - skipping run/],
     text: script => `the tracked script ${script} takes longer than its interval, so keepalived skips runs`,
-    hint: 'Find out why it is slow, or increase interval in its vrrp_script',
+    hint: [look('Find out why it is slow, or increase interval in its vrrp_script')],
     explainedBy: { 'script-failed': 'same' },
   },
   {
     id: 'scheduler-missing',
     state: 'critical',
+    about: aboutService,
     endedBy: newProcess,
     patterns: [
       /^IPVS cmd \S{1,60} error: Scheduler or persistence engine not found\(\d+\)(?: \((.{1,120}?)(?: -> .{0,80})?\))?$/,
@@ -178,7 +200,7 @@ export const configTroubles: readonly TroubleKind[] = [
     ],
     text: service =>
       `${service === undefined || service === '' ? 'a virtual server' : `the virtual server ${service}`} is missing from the IPVS table: the kernel cannot load its scheduler`,
-    hint: 'Load the module for its lb_algo: modprobe ip_vs_SCHEDULER. Then run: systemctl restart keepalived',
+    hint: [fix('Load the module for its lb_algo', 'modprobe ip_vs_SCHEDULER'), fix('Then run', restart)],
   },
   {
     id: 'ipvs-missing',
@@ -186,12 +208,13 @@ export const configTroubles: readonly TroubleKind[] = [
     endedBy: newProcess,
     patterns: [/^IPVS ?: Can't initialize ipvs: (.{1,80})/],
     text: why => `keepalived cannot use IPVS: ${why}`,
-    hint: 'Load the module, for a container on its host: modprobe ip_vs. Then run: systemctl restart keepalived',
+    hint: [fix('Load the module, for a container on its host', 'modprobe ip_vs'), fix('Then run', restart)],
     subject: () => '',
   },
   {
     id: 'ipvs-refused',
     state: 'critical',
+    about: aboutService,
     endedBy: newProcess,
     patterns: [
       // keepalived starts the sync daemon at each reload. When it ends, it also deletes entries that it did not add.
@@ -204,7 +227,7 @@ export const configTroubles: readonly TroubleKind[] = [
       const whose = server === undefined ? '' : `, real server ${server}`
       return `IPVS rejected ${command === '' ? 'a command of keepalived' : command}${whom}${whose}: ${why}`
     },
-    hint: 'Find what is missing from the table: check_ipvs_drift. To restore it: systemctl restart keepalived',
+    hint: [look('Find what is missing from the table', 'check_ipvs_drift'), fix('To restore it', restart)],
     subject: (_, why, service) => service ?? why ?? '',
     explainedBy: { 'scheduler-missing': 'same', 'ipvs-missing': '*' },
   },
@@ -215,7 +238,7 @@ export const configTroubles: readonly TroubleKind[] = [
     patterns: [entryExists],
     text: service =>
       `the IPVS table already contained ${service === undefined ? 'a virtual server' : service} when keepalived added it: it was added by hand, configured twice, or left by a killed keepalived`,
-    hint: 'Check the table: check_ipvs_drift. Check the configuration: check_keepalived_config',
+    hint: [look('Check the table', 'check_ipvs_drift'), check],
     subject: () => '',
     explainedBy: { 'unclean-end': '*', 'child-died': '*' },
   },
@@ -227,7 +250,10 @@ export const configTroubles: readonly TroubleKind[] = [
       /^IPVS cmd IP_VS_SO_SET_STARTDAEMON\(\d+\) error: (?!Daemon has already run)(.{1,80}?)\(\d+\)/,
     ],
     text: why => `the kernel did not start the IPVS sync daemon: ${why}`,
-    hint: 'Check the interface of lvs_sync_daemon in global_defs. Show what runs: ipvsadm -L --daemon',
+    hint: [
+      look('Check the interface of lvs_sync_daemon in global_defs'),
+      look('Show what runs', 'ipvsadm -L --daemon'),
+    ],
     subject: () => '',
   },
 ]

@@ -1,3 +1,6 @@
+import type { Action, Hint } from '../../core/action.ts'
+import type { Phrase } from '../../core/phrase.ts'
+
 export type LogChild = 'vrrp' | 'checkers' | 'bfd'
 
 /** A line that keepalived, the kernel or systemd has logged, from a journal or a file. */
@@ -20,14 +23,16 @@ export interface Unread {
   /** `the kernel's log`. */
   readonly what: string
   /** The reason, as in a Failure. */
+  readonly kind?: string
   readonly text: string
-  readonly hint?: string
+  readonly hint?: Hint
 }
 
 /** Why new messages of keepalived do not reach the log: then it only shows the past. */
 export interface Silence {
+  readonly cause: 'read-only' | 'full' | 'no syslog' | 'no messages'
   readonly text: string
-  readonly hint: string
+  readonly hint: readonly Action[]
 }
 
 export interface LogReading {
@@ -80,14 +85,16 @@ export interface ServerChange {
 export interface Trouble {
   /** `vrid-taken`, `passwords-differ`, `child-died`. */
   readonly id: string
-  /** The instance, interface or script concerned. */
+  /** The instance, interface or script concerned: see aboutTrouble(). */
   readonly subject?: string
   readonly state: 'warning' | 'critical'
   /** The address of the host that it concerns, if the line contains it. */
   readonly sender?: string
   /** A sentence with its subject. */
-  readonly text: string
-  readonly hint?: string
+  readonly text: Phrase
+  /** What else its line contains, apart from the subject and the sender. */
+  readonly logged?: readonly string[]
+  readonly hint?: readonly Action[]
   readonly count: number
   /** It is a state that has not ended, not an event. */
   readonly lasts?: true

@@ -1,11 +1,15 @@
+import { type Action, fix, look } from '../../core/action.ts'
+import type { About } from '../../core/finding.ts'
+import { type Phrase, say, thisHost } from '../../core/phrase.ts'
 import { quoteWord } from '../../core/shell-word.ts'
+import type { Trouble } from './event.ts'
 import { ofInstance } from './instance-line.ts'
 import { newProcess } from './reloads.ts'
+import { aboutInterface, aboutTracker } from './subjects.ts'
 import type { TroubleKind } from './trouble-kind.ts'
 
 /** An instance leaves the FAULT state, or keepalived starts again. */
 const ending = new RegExp(`${ofInstance('Entering (?:MASTER|BACKUP) STATE').source}|${newProcess.source}`)
-const findProcess = (name: string) => `Find out why it does not run: ps -C ${quoteWord(name)}`
 
 /**
  * Why an instance is in FAULT state, if that is neither a tracked script nor visible on this host. keepalived logs it when
@@ -29,7 +33,7 @@ export const faultTroubles: readonly TroubleKind[] = [
       ofInstance('Cannot use unicast without any (peers)'),
     ],
     text: (_, kind = '', name = '') => texts[kind]?.(name) ?? `its interface has no ${kind} address`,
-    hint: (_, kind = '', name = '') => hints[kind]?.(name) ?? 'Check the addresses: ip -br address',
+    hint: (_, kind = '', name = '') => hints[kind]?.(name) ?? [look('Check the addresses', 'ip -br address')],
   },
   {
     // These lines do not name the instances.
@@ -44,26 +48,41 @@ export const faultTroubles: readonly TroubleKind[] = [
       /^Received (BFD) event: instance (\S{1,200}) is in state Down/,
     ],
     text: (kind = '', name = '') => texts[kind]?.(name) ?? '',
-    hint: (kind = '', name = '') => hints[kind]?.(name) ?? '',
+    hint: (kind = '', name = '') => hints[kind]?.(name) ?? [],
     subject: (_, name = '') => name,
   },
 ]
 
-const texts: Readonly<Record<string, (name: string) => string>> = {
+const texts: Readonly<Record<string, (name: string) => Phrase>> = {
   'tracked file': name => `the tracked file ${name} reports a fault`,
   'tracked process': name => `the tracked process ${name} does not run as expected`,
   BFD: name => `the tracked BFD session ${name} is down`,
   interface: name => `interface ${name} was down`,
-  src: () => 'its source address is not on this host',
+  src: () => say`its source address is not on ${thisHost}`,
   peers: () => 'it has no unicast peers',
 }
-const hints: Readonly<Record<string, (name: string) => string>> = {
-  'tracked file': name =>
-    `Find the file and who writes it: grep -rn -A 3 ${quoteWord(`track_file ${name}`)} /etc/keepalived`,
-  'tracked process': findProcess,
-  BFD: () => 'Check whether the neighbour answers: grep -rn -A 5 bfd_instance /etc/keepalived',
-  interface: name =>
-    `Check whether it is up now: ip -br link show ${quoteWord(name)}. If it is, run: systemctl restart keepalived`,
-  src: () => 'Compare unicast_src_ip or mcast_src_ip with the addresses of this host: ip -br address',
-  peers: () => 'Add the other directors to unicast_peer',
+const hints: Readonly<Record<string, (name: string) => Action[]>> = {
+  'tracked file': name => [
+    look(
+      'Find the file and who writes it',
+      `grep -rn -A 3 ${quoteWord(`track_file ${name}`)} /etc/keepalived`,
+    ),
+  ],
+  'tracked process': name => [look('Find out why it does not run', `ps -C ${quoteWord(name)}`)],
+  BFD: () => [look('Check whether the neighbour answers', 'grep -rn -A 5 bfd_instance /etc/keepalived')],
+  interface: name => [
+    look('Check whether it is up now', `ip -br link show ${quoteWord(name)}`),
+    fix('If it is, run', 'systemctl restart keepalived'),
+  ],
+  src: () => [
+    look('Compare unicast_src_ip or mcast_src_ip with the addresses of this host', 'ip -br address'),
+  ],
+  peers: () => [fix('Add the other directors to unicast_peer')],
+}
+
+/** What the line of such a trouble names as the cause. */
+export function aboutFaultCause({ id, subject, logged: [kind = '', name] = [] }: Trouble): About {
+  if (id === 'tracking-lost') return aboutTracker(subject ?? '')
+  if (name === undefined) return {}
+  return kind === 'interface' ? aboutInterface(name) : aboutTracker(name)
 }

@@ -83,12 +83,15 @@ function isAtOnce(bundle: Bundle, other: Bundle): boolean {
 }
 
 export function describe({ kind, subject, groups, sender, count, since, time }: Bundle): Trouble {
+  const named = [subject, ...subject.split(' '), sender]
+  const logged = groups.flatMap(each => (each && !named.includes(each) ? [each] : []))
   return {
     id: kind.id,
     subject: subject === '' ? undefined : subject,
     sender,
     state: count >= (kind.criticalFrom ?? Number.POSITIVE_INFINITY) ? 'critical' : kind.state,
     text: kind.text(...groups),
+    logged: logged.length === 0 ? undefined : logged,
     hint: typeof kind.hint === 'function' ? kind.hint(...groups) : kind.hint,
     count,
     lasts: kind.lasts === undefined ? undefined : true,

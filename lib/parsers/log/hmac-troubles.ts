@@ -1,11 +1,17 @@
-import { from, ofInstance, sender } from './instance-line.ts'
-import { accepted, findSender, orOtherCluster, rejectsAdverts } from './rejection-troubles.ts'
+import { elsewhere, fix, look } from '../../core/action.ts'
+import { hostAt, say } from '../../core/phrase.ts'
+import { from, ofInstance, sender, thisDirector } from './instance-line.ts'
+import { accepted, compareFiles, findSender, orOtherCluster, rejectsAdverts } from './rejection-troubles.ts'
 import { newConfiguration } from './reloads.ts'
 import type { TroubleKind } from './trouble-kind.ts'
 
-const compare = 'Compare auth_hmac of both directors: check_keepalived_config --peer FILE'
-const compareClocks =
-  'Compare the clocks of both directors: chronyc tracking. Without chrony, use timedatectl'
+const check = look('Check auth_hmac', 'check_keepalived_config')
+const compare = look('Compare auth_hmac of both directors', compareFiles)
+const compareClocks = [
+  look('Compare the clocks of both directors', 'chronyc tracking'),
+  look('Without chrony, use timedatectl'),
+]
+
 /** Whether an advert is longer than expected by the length of a signature. */
 function isSigned([length, expected]: readonly (string | undefined)[]): boolean {
   return Number(length) - Number(expected) === 28
@@ -21,7 +27,7 @@ export const hmacTroubles: readonly TroubleKind[] = [
     patterns: [ofInstance(String.raw`auth_hmac active_key (\d+) is not defined, disabling extension`)],
     text: (name, key) =>
       `${name} does not sign its adverts: active_key ${key === '0' ? 'is missing' : `${key} has no valid key`}`,
-    hint: 'Check auth_hmac: check_keepalived_config',
+    hint: [check],
   },
   {
     id: 'signing-key-refused',
@@ -30,7 +36,7 @@ export const hmacTroubles: readonly TroubleKind[] = [
     endedBy: newConfiguration,
     patterns: [/^\((?:.{1,200}: )?Line (\d+)\) \(([^()\s]{1,200})\) auth_hmac (.{1,200})/],
     text: (line, name, what) => `keepalived reports an error in auth_hmac of ${name}, line ${line}: ${what}`,
-    hint: 'Check auth_hmac: check_keepalived_config',
+    hint: [check],
     subject: (_, name = '') => name,
     keepsFirst: true,
     explainedBy: { 'signing-off': 'same' },
@@ -41,8 +47,8 @@ export const hmacTroubles: readonly TroubleKind[] = [
     lasts: 'rejected',
     endedBy: accepted,
     patterns: [ofInstance(`missing authentication trailer from ${sender}`)],
-    text: (name, address) => `${rejectsAdverts(name, address)}: they are not signed with auth_hmac`,
-    hint: (_, address) => `${compare}. ${orOtherCluster(address)}`,
+    text: (name, address) => say`${rejectsAdverts(name, address)}: they are not signed with auth_hmac`,
+    hint: (_, address) => [compare, orOtherCluster(address)],
   },
   {
     id: 'advert-too-long',
@@ -52,10 +58,10 @@ export const hmacTroubles: readonly TroubleKind[] = [
     patterns: [ofInstance(String.raw`vrrp packet${from} too long, length (\d+) and expect (\d+)`)],
     text: (name, address, ...lengths) =>
       isSigned(lengths)
-        ? `${rejectsAdverts(name, address)}: they are signed with auth_hmac, but this director does not use it`
-        : `${rejectsAdverts(name, address)}: they are too long`,
+        ? say`${rejectsAdverts(name, address)}: they are signed with auth_hmac, but ${thisDirector} does not use it`
+        : say`${rejectsAdverts(name, address)}: they are too long`,
     hint: (_, address, ...lengths) =>
-      isSigned(lengths) ? `${compare}. ${orOtherCluster(address)}` : findSender(address),
+      isSigned(lengths) ? [compare, orOtherCluster(address)] : findSender(address),
     explainedBy: { 'signing-off': 'same' },
   },
   {
@@ -68,8 +74,8 @@ export const hmacTroubles: readonly TroubleKind[] = [
       ofInstance(`malformed authentication trailer from ${sender}`),
     ],
     text: (name, address) =>
-      `${rejectsAdverts(name, address)}: the key of auth_hmac differs, or the version of keepalived`,
-    hint: `${compare}. Versions before 2.4.2 do not understand later ones: keepalived --version`,
+      say`${rejectsAdverts(name, address)}: the key of auth_hmac differs, or the version of keepalived`,
+    hint: [compare, look('Versions before 2.4.2 do not understand later ones', 'keepalived --version')],
   },
   {
     id: 'signing-key-unknown',
@@ -77,9 +83,9 @@ export const hmacTroubles: readonly TroubleKind[] = [
     lasts: 'rejected',
     endedBy: accepted,
     patterns: [ofInstance(String.raw`unknown authentication key id (\d+) from ${sender}`)],
-    text: (name, key, address) =>
-      `${rejectsAdverts(name, address)}: they are signed with key ${key}, which is missing from auth_hmac here`,
-    hint: (_, key) => `Add key ${key} to auth_hmac on this director. ${compare}`,
+    text: (name, key = '', address) =>
+      say`${rejectsAdverts(name, address)}: they are signed with key ${key}, which is missing from auth_hmac here`,
+    hint: (_, key) => [fix(`Add key ${key} to auth_hmac on this director`), compare],
   },
   {
     id: 'clocks-differ',
@@ -91,10 +97,13 @@ export const hmacTroubles: readonly TroubleKind[] = [
         String.raw`stale authentication trailer from ${sender}, clock skew -?(\d+) sec exceeds window (\d+) sec`,
       ),
     ],
-    text: (name, address, skew, window) =>
-      `${rejectsAdverts(name, address)}: the clocks differ by ${skew} s, but auth_hmac allows ${window} s`,
+    text: (name, address, skew = '', window = '') =>
+      say`${rejectsAdverts(name, address)}: the clocks differ by ${skew} s, but auth_hmac allows ${window} s`,
     // The sender may still use the time from before the correction.
-    hint: (_, address) => `${compareClocks}. If they agree, reload keepalived on ${address}`,
+    hint: (_, address) => [
+      ...compareClocks,
+      elsewhere(fix(`If they agree, reload keepalived on ${address}`)),
+    ],
   },
   {
     id: 'clocks-drift',
@@ -104,8 +113,8 @@ export const hmacTroubles: readonly TroubleKind[] = [
         String.raw`authentication clock skew -?(\d+) sec from ${sender} approaching window (\d+) sec`,
       ),
     ],
-    text: (name, skew, address, window) =>
-      `the clock of ${address} differs by ${skew} s: above ${window} s, ${name} rejects its adverts`,
+    text: (name = '', skew = '', address = '', window = '') =>
+      say`the clock of ${hostAt(address)} differs by ${skew} s: above ${window} s, ${name} rejects its adverts`,
     hint: compareClocks,
     explainedBy: { 'clocks-differ': 'same' },
   },
@@ -116,8 +125,11 @@ export const hmacTroubles: readonly TroubleKind[] = [
     endedBy: accepted,
     patterns: [ofInstance(`replayed authentication trailer from ${sender}`)],
     text: (name, address) =>
-      `${rejectsAdverts(name, address)}: its clock was set back, or somebody repeats old adverts`,
+      say`${rejectsAdverts(name, address)}: its clock was set back, or somebody repeats old adverts`,
     // This director forgets the newest advert that it has seen.
-    hint: 'Reload keepalived on this director: systemctl reload keepalived. Use the same anti_replay on both directors',
+    hint: [
+      fix('Reload keepalived on this director', 'systemctl reload keepalived'),
+      elsewhere(fix('Use the same anti_replay on both directors')),
+    ],
   },
 ]

@@ -1,5 +1,8 @@
+import { fix, look, runCommand } from '../../core/action.ts'
+import { say, thisHost } from '../../core/phrase.ts'
 import { quoteWord } from '../../core/shell-word.ts'
-import { findMemory, linkDown, updateKeepalived } from './process-troubles.ts'
+import { findMemory, findMemoryUser, linkDown, updateKeepalived } from './process-troubles.ts'
+import { aboutInterface, aboutService, aboutVip } from './subjects.ts'
 import type { TroubleKind } from './trouble-kind.ts'
 
 const source = 'kernel'
@@ -12,7 +15,10 @@ export const kernelTroubles: readonly TroubleKind[] = [
     source,
     patterns: [/nf_conntrack: (?:nf_conntrack: )?table full, dropping packet/, /ip_conntrack: table full/],
     text: () => 'the connection tracking table is full, so the kernel drops packets',
-    hint: 'Check the limit: sysctl net.netfilter.nf_conntrack_count net.netfilter.nf_conntrack_max. Increase it, or use notrack for VIPs with DR or TUN',
+    hint: [
+      look('Check the limit', 'sysctl net.netfilter.nf_conntrack_count net.netfilter.nf_conntrack_max'),
+      fix('Increase it, or use notrack for VIPs with DR or TUN'),
+    ],
   },
   {
     id: 'out-of-memory',
@@ -29,7 +35,7 @@ export const kernelTroubles: readonly TroubleKind[] = [
     source,
     patterns: [/[Oo]ut of memory.{0,40}?: Kill(?:ed)? process (\d+) \(([^()]{1,40})\)/],
     text: (pid, name) => `the kernel ran out of memory and killed process ${pid} (${name})`,
-    hint: 'Find what uses the memory: ps -eo rss,pid,args --sort=-rss',
+    hint: [findMemoryUser],
     subject: () => '',
   },
   {
@@ -48,8 +54,11 @@ export const kernelTroubles: readonly TroubleKind[] = [
     source,
     patterns: [/(?:neighbour: )?(arp_cache|ndisc_cache|[Nn]eighbou?r): (?:neighbor )?table overflow/],
     text: which =>
-      `the neighbour table of the kernel (${which}) is full, so this host cannot reach some of its neighbours`,
-    hint: 'Check the limits: sysctl net.ipv4.neigh.default.gc_thresh3 net.ipv6.neigh.default.gc_thresh3. Increase the one that is too low',
+      say`the neighbour table of the kernel (${which ?? ''}) is full, so ${thisHost} cannot reach some of its neighbours`,
+    hint: [
+      look('Check the limits', 'sysctl net.ipv4.neigh.default.gc_thresh3 net.ipv6.neigh.default.gc_thresh3'),
+      fix('Increase the one that is too low'),
+    ],
   },
   {
     ...linkDown,
@@ -69,8 +78,14 @@ export const kernelTroubles: readonly TroubleKind[] = [
     patterns: [/^IPv6: (\S{1,20}): IPv6 duplicate address (\S{1,50})(?: used by (\S{1,20}))? detected/],
     text: (device, address, mac) =>
       `another host${mac === undefined ? '' : ` (${mac})`} uses ${address}, so the kernel disabled this address on ${device}`,
-    hint: (device, address) => `Find the other host: ndisc6 -m ${quoteWord(address)} ${quoteWord(device)}`,
+    hint: (device, address) => [
+      look('Find the other host', `ndisc6 -m ${quoteWord(address)} ${quoteWord(device)}`),
+    ],
     subject: (device, address) => `${device} ${address}`,
+    about: subject => {
+      const [device = '', address = ''] = subject.split(' ')
+      return { ...aboutVip(address), ...aboutInterface(device) }
+    },
   },
   {
     id: 'scheduler-missing',
@@ -79,17 +94,18 @@ export const kernelTroubles: readonly TroubleKind[] = [
     patterns: [/^IPVS: Scheduler module (ip_vs_\w{1,30}) not found/],
     text: module =>
       `the kernel cannot load ${module}, so virtual servers with this scheduler are missing from the IPVS table`,
-    hint: module => `Run: modprobe ${quoteWord(module)}; systemctl restart keepalived`,
+    hint: module => [runCommand(`modprobe ${quoteWord(module)}; systemctl restart keepalived`)],
   },
   {
     id: 'no-destination',
     state: 'warning',
+    about: aboutService,
     source,
     patterns: [
       /^IPVS: (\w{1,10}): (\S{1,10} \S{1,60}|FWM \d+)(?: 0x[0-9A-F]{1,8})? - (?:no destination available|all destinations overloaded)/,
     ],
     text: (_, service) => `IPVS rejected connections to ${service}: no real server was usable`,
-    hint: 'Check the real servers: check_ipvs_drift; ipvsadm -Ln',
+    hint: [look('Check the real servers', 'check_ipvs_drift; ipvsadm -Ln')],
     subject: (_, service = '') => service,
   },
   {
@@ -103,10 +119,11 @@ export const kernelTroubles: readonly TroubleKind[] = [
   {
     id: 'nic-stalled',
     state: 'warning',
+    about: aboutInterface,
     source,
     patterns: [/NETDEV WATCHDOG: (?:CPU: \d+: )?(\S{1,20}) .{0,60}transmit queue \d+ timed out/],
     text: device => `the network card of ${device} hung and was reset`,
-    hint: device => `Check its driver and firmware: ethtool -i ${quoteWord(device)}; dmesg -T`,
+    hint: device => [look('Check its driver and firmware', `ethtool -i ${quoteWord(device)}; dmesg -T`)],
   },
   {
     id: 'host-stalled',
@@ -119,8 +136,8 @@ export const kernelTroubles: readonly TroubleKind[] = [
       /task \S{1,40} blocked for more than (\d+) seconds/,
     ],
     text: seconds =>
-      `this host hung${seconds === undefined ? '' : ` for ${seconds} s`}, so adverts and health checks may have been late`,
-    hint: 'Check whether it was overloaded, paused or migrated, or whether a disk hung: dmesg -T',
+      say`${thisHost} hung${seconds === undefined ? '' : ` for ${seconds} s`}, so adverts and health checks may have been late`,
+    hint: [look('Check whether it was overloaded, paused or migrated, or whether a disk hung', 'dmesg -T')],
     subject: () => '',
   },
 ]

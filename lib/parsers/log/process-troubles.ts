@@ -1,27 +1,37 @@
+import { fix, look, runCommand } from '../../core/action.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { newProcess } from './reloads.ts'
+import { aboutInterface } from './subjects.ts'
 import type { TroubleKind } from './trouble-kind.ts'
 
 /** From the names in keepalived's log to ours. */
 const childNames: Readonly<Record<string, string>> = { Healthcheck: 'checkers', VRRP: 'VRRP', BFD: 'BFD' }
 
 const readLog = 'journalctl -u keepalived -n 100 --no-pager'
-const findStall = 'Check whether this host was overloaded, paused or migrated: uptime; vmstat 1 5'
+const findStall = look('Check whether this host was overloaded, paused or migrated', 'uptime; vmstat 1 5')
+const findCause = look('Find the cause', `${readLog}; dmesg -T`)
 
-export const findMemory =
-  'Find what uses the memory: ps -eo rss,pid,args --sort=-rss. To protect keepalived, set OOMScoreAdjust=-900 in a drop-in of keepalived.service'
-export const updateKeepalived =
-  'Update keepalived: it crashed because of a bug. Show the crash: coredumpctl info keepalived'
+export const findMemoryUser = look('Find what uses the memory', 'ps -eo rss,pid,args --sort=-rss')
+export const findMemory = [
+  findMemoryUser,
+  fix('To protect keepalived, set OOMScoreAdjust=-900 in a drop-in of keepalived.service'),
+]
+export const updateKeepalived = [
+  fix('Update keepalived: it crashed because of a bug'),
+  look('Show the crash', 'coredumpctl info keepalived'),
+]
 
 /** Both keepalived and the kernel log it. */
 export const linkDown = {
   id: 'link-down',
   state: 'warning',
+  about: aboutInterface,
   endedBy:
     /(?:^Netlink reports (?=\S{1,40} up)|ADDRCONF\(NETDEV_CHANGE\): (?=\S{1,40}: link becomes ready))([\w.@-]{1,40})/,
   text: (device: string | undefined) => `interface ${device} went down`,
-  hint: (device: string | undefined) =>
-    `Check the link: ip -s link show ${quoteWord(device)}; ethtool ${quoteWord(device)}`,
+  hint: (device: string | undefined) => [
+    look('Check the link', `ip -s link show ${quoteWord(device)}; ethtool ${quoteWord(device)}`),
+  ],
 } as const
 
 /** Problems with the processes of keepalived on this host. */
@@ -47,7 +57,7 @@ export const processTroubles: readonly TroubleKind[] = [
       /(entered failed state)/,
     ],
     text: what => `keepalived.service has failed (${what})`,
-    hint: `Run: systemctl status keepalived. Read the log: ${readLog}`,
+    hint: [look('Run', 'systemctl status keepalived'), look('Read the log', readLog)],
     subject: () => '',
     keepsFirst: true,
   },
@@ -59,7 +69,7 @@ export const processTroubles: readonly TroubleKind[] = [
     explainedBy: { 'ipvs-missing': '*' },
     patterns: [/exited with permanent error (\w{1,20})\. Terminating/],
     text: why => `keepalived ended because of a permanent error (${why})`,
-    hint: `Find the error in the lines before: ${readLog}`,
+    hint: [look('Find the error in the lines before', readLog)],
   },
   {
     id: 'child-died',
@@ -74,9 +84,14 @@ export const processTroubles: readonly TroubleKind[] = [
       return `the ${name} process ${pid} of keepalived died${how === '' ? '' : ` (${how.replace(/ \((.{0,200})\)/, ', $1')})`}`
     },
     hint: (_, __, how = '') => {
-      if (how === '') return `Find the cause: ${readLog}; dmesg -T`
+      if (how === '') return [findCause]
       return how.includes('Killed')
-        ? `Find out who killed it (the kernel when memory ran out, rlimit_rttime or a person): ${readLog}; dmesg -T`
+        ? [
+            look(
+              'Find out who killed it (the kernel when memory ran out, rlimit_rttime or a person)',
+              `${readLog}; dmesg -T`,
+            ),
+          ]
         : updateKeepalived
     },
     subject: () => '',
@@ -90,14 +105,14 @@ export const processTroubles: readonly TroubleKind[] = [
     state: 'warning',
     patterns: [/^daemon is already running/],
     text: () => 'keepalived did not start a second time: one of its processes was still running',
-    hint: 'List the processes: ps -o pid,ppid,lstart,args -C keepalived',
+    hint: [look('List the processes', 'ps -o pid,ppid,lstart,args -C keepalived')],
   },
   {
     id: 'unclean-end',
     state: 'warning',
     patterns: [/^Remove a zombie pid file/],
     text: () => 'keepalived did not shut down cleanly before its last start: it was killed or crashed',
-    hint: `Find the cause: ${readLog}; dmesg -T`,
+    hint: [findCause],
     subject: () => '',
     identity: () => '',
   },
@@ -110,7 +125,7 @@ export const processTroubles: readonly TroubleKind[] = [
     patterns: [/^A thread timer expired ((?:[6-9]|\d{2,10})\.\d{1,20}) seconds ago/],
     text: seconds =>
       `keepalived's health checks did not run for ${Number(seconds).toFixed(1)} s, so real servers that failed stayed in the IPVS table`,
-    hint: `${findStall}. Real servers that go away during their check also cause this, 5 s each`,
+    hint: [findStall, look('Real servers that go away during their check also cause this, 5 s each')],
     subject: () => '',
     explainedBy: { 'timer-late': 'at once' },
   },
@@ -121,7 +136,7 @@ export const processTroubles: readonly TroubleKind[] = [
     patterns: [/^A thread timer expired ([\d.]{1,30}) seconds ago/],
     text: seconds =>
       `keepalived did not run for ${Number(seconds).toFixed(1)} s: its adverts were late, so the other director may have become MASTER`,
-    hint: `${findStall}. For realtime priority, set max_auto_priority in global_defs`,
+    hint: [findStall, fix('For realtime priority, set max_auto_priority in global_defs')],
     subject: () => '',
   },
   {
@@ -129,14 +144,19 @@ export const processTroubles: readonly TroubleKind[] = [
     state: 'critical',
     patterns: [/^Keepalived [xz]?alloc\(\) error/, /^Memory allocation problem/, /^OOM error/],
     text: () => 'keepalived cannot allocate memory',
-    hint: 'Check the free memory and the limit: free -m; systemctl show keepalived -p MemoryMax',
+    hint: [look('Check the free memory and the limit', 'free -m; systemctl show keepalived -p MemoryMax')],
   },
   {
     id: 'netlink-overrun',
     state: 'warning',
     patterns: [/^Netlink: Receive buffer overrun on (.{1,40}?) socket/],
     text: socket => `keepalived missed changes of interfaces or addresses: its ${socket} socket was full`,
-    hint: 'Run: systemctl reload keepalived. If it happens again, increase vrrp_netlink_monitor_rcv_bufs and lvs_netlink_monitor_rcv_bufs in global_defs',
+    hint: [
+      runCommand('systemctl reload keepalived'),
+      fix(
+        'If it happens again, increase vrrp_netlink_monitor_rcv_bufs and lvs_netlink_monitor_rcv_bufs in global_defs',
+      ),
+    ],
   },
   {
     id: 'netlink-error',
@@ -147,7 +167,12 @@ export const processTroubles: readonly TroubleKind[] = [
       /^Netlink: ((?:recvmsg|sendmsg|sendto|Cannot|Sender|Wrong).{1,120})/,
     ],
     text: what => `the kernel rejected an address or route of keepalived: ${what}`,
-    hint: 'Check whether it exists already, and whether the interface is up: ip address; ip route; ip rule',
+    hint: [
+      look(
+        'Check whether it exists already, and whether the interface is up',
+        'ip address; ip route; ip rule',
+      ),
+    ],
     subject: (what = '') => what.replace(/\d+/g, ''),
   },
   {
@@ -162,7 +187,10 @@ export const processTroubles: readonly TroubleKind[] = [
     ],
     text: bind =>
       `keepalived cannot open sockets, so it does not check the real servers${bind === undefined ? ': it has probably reached its limit of open files' : ''}`,
-    hint: 'Check the limit: grep files /proc/$(cat /run/keepalived.pid)/limits. Increase LimitNOFILE in a drop-in of keepalived.service',
+    hint: [
+      look('Check the limit', 'grep files /proc/$(cat /run/keepalived.pid)/limits'),
+      fix('Increase LimitNOFILE in a drop-in of keepalived.service'),
+    ],
     subject: () => '',
   },
   {
@@ -173,7 +201,7 @@ export const processTroubles: readonly TroubleKind[] = [
       /^Error processing \w{1,20} cmd on SMTP server (\S{1,80}?)\. /,
     ],
     text: server => `keepalived cannot send mail through ${server}`,
-    hint: 'Check smtp_server in global_defs',
+    hint: [look('Check smtp_server in global_defs')],
   },
   { ...linkDown, patterns: [/^Netlink reports (\S{1,40}) down/] },
 ]

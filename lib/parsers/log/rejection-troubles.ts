@@ -1,28 +1,36 @@
+import { type Action, elsewhere, fix, look } from '../../core/action.ts'
+import { hostAt, type Phrase, say } from '../../core/phrase.ts'
 import { from, instanceName, ofInstance, sender } from './instance-line.ts'
 import { newConfiguration } from './reloads.ts'
+import { aboutInstance, aboutInterface } from './subjects.ts'
 import type { TroubleKind } from './trouble-kind.ts'
 
 const listen = 'tcpdump -nn -v -c 20 -i INTERFACE ip proto 112 or ip6 proto 112'
-const compare = 'Compare both directors: check_keepalived_config --peer FILE'
+export const compareFiles = 'check_keepalived_config --peer FILE'
 
 /** keepalived reports only the first difference. Adverts of another cluster can differ before their VIPs are compared. */
-export function orOtherCluster(address: string | undefined): string {
+export function orOtherCluster(address: string | undefined): Action {
   return address === undefined
-    ? `If they agree, find the other cluster with this virtual_router_id: ${listen}`
-    : `If ${address} is not the other director, find out who uses this virtual_router_id: ${listen}`
+    ? look('If they agree, find the other cluster with this virtual_router_id', listen)
+    : look(`If ${address} is not the other director, find out who uses this virtual_router_id`, listen)
 }
 
-export function compareOrFind(address: string | undefined): string {
-  return `${compare}. ${orOtherCluster(address)}`
+export function compareOrFind(address: string | undefined): Action[] {
+  return [look('Compare both directors', compareFiles), orOtherCluster(address)]
 }
 
-export function findSender(address: string | undefined): string {
-  return `${address === undefined ? 'Find the sender' : `Look at the packets of ${address}`}: ${listen}`
+export function findSender(address: string | undefined): Action[] {
+  return [look(address === undefined ? 'Find the sender' : `Look at the packets of ${address}`, listen)]
+}
+
+/** ` from 192.0.2.3`, if the line contains the sender. */
+export function fromSender(address: string | undefined): Phrase {
+  return address === undefined ? '' : say` from ${hostAt(address)}`
 }
 
 /** `VI_1 rejects adverts from 192.0.2.3`. Some lines contain neither the name of the instance nor the sender. */
-export function rejectsAdverts(name: string | undefined, address: string | undefined): string {
-  return `${owner(name)} rejects adverts${address === undefined ? '' : ` from ${address}`}`
+export function rejectsAdverts(name: string | undefined, address: string | undefined): Phrase {
+  return say`${owner(name)} rejects adverts${fromSender(address)}`
 }
 
 /**
@@ -47,7 +55,7 @@ export const rejectionTroubles: readonly TroubleKind[] = [
       /^()(?:receive an invalid ip number count|ip address associated with VRID|one or more VIP associated with VRID)/,
     ],
     text: name =>
-      `${rejectsAdverts(name, undefined)} with its VRID but other VIPs: another cluster uses this virtual_router_id, or virtual_ipaddress differs between the directors`,
+      say`${rejectsAdverts(name, undefined)} with its VRID but other VIPs: another cluster uses this virtual_router_id, or virtual_ipaddress differs between the directors`,
     hint: compareOrFind(undefined),
   },
   {
@@ -60,9 +68,11 @@ export const rejectionTroubles: readonly TroubleKind[] = [
       ofInstance('IPSEC-AH : invalid IPSEC HMAC-MD5 value'),
       /^()receive an invalid passwd/,
     ],
-    text: (name, address) => `${rejectsAdverts(name, address)}: auth_pass differs`,
-    hint: (_, address) =>
-      `Use the same auth_pass on both directors, at most 8 characters. ${orOtherCluster(address)}`,
+    text: (name, address) => say`${rejectsAdverts(name, address)}: auth_pass differs`,
+    hint: (_, address) => [
+      elsewhere(fix('Use the same auth_pass on both directors, at most 8 characters')),
+      orOtherCluster(address),
+    ],
   },
   {
     id: 'authentication-differs',
@@ -77,8 +87,8 @@ export const rejectionTroubles: readonly TroubleKind[] = [
     ],
     text: (name, received, address, expected) =>
       received === undefined || expected === undefined
-        ? `${rejectsAdverts(name, address)}: auth_type differs`
-        : `${rejectsAdverts(name, address)}: auth_type ${authentication[received] ?? received}, expected ${authentication[expected] ?? expected}`,
+        ? say`${rejectsAdverts(name, address)}: auth_type differs`
+        : say`${rejectsAdverts(name, address)}: auth_type ${authentication[received] ?? received}, expected ${authentication[expected] ?? expected}`,
     hint: (_, __, address) => compareOrFind(address),
   },
   {
@@ -91,8 +101,8 @@ export const rejectionTroubles: readonly TroubleKind[] = [
         String.raw`advertisement interval mismatch(?: with ${sender})? mine ?= ?(\d+)(?: sec)? (?:rcv'd|rcved) ?= ?(\d+)`,
       ),
     ],
-    text: (name, address, expected, received) =>
-      `${rejectsAdverts(name, address)}: advert_int ${received}, expected ${expected}`,
+    text: (name, address, expected = '', received = '') =>
+      say`${rejectsAdverts(name, address)}: advert_int ${received}, expected ${expected}`,
     hint: (_, address) => compareOrFind(address),
   },
   {
@@ -104,8 +114,8 @@ export const rejectionTroubles: readonly TroubleKind[] = [
       ofInstance(String.raw`(?:wrong|invalid) (?:VRRP )?version${from}\. Received (\d+) and expect (\d+)`),
       /^()invalid version()\. (\d+) and expect (\d+)/,
     ],
-    text: (name, address, received, expected) =>
-      `${rejectsAdverts(name, address)}: VRRP version ${received}, expected version ${expected}`,
+    text: (name, address, received = '', expected = '') =>
+      say`${rejectsAdverts(name, address)}: VRRP version ${received}, expected version ${expected}`,
     hint: (_, address) => compareOrFind(address),
   },
   {
@@ -137,8 +147,8 @@ export const rejectionTroubles: readonly TroubleKind[] = [
     lasts: 'rejected',
     endedBy: accepted,
     patterns: [ofInstance(`unicast source address ${sender} not a unicast peer`)],
-    text: (name, address) => `${rejectsAdverts(name, address)}: this address is missing from unicast_peer`,
-    hint: 'Add the unicast_src_ip of the other director to unicast_peer',
+    text: (name, address) => say`${rejectsAdverts(name, address)}: this address is missing from unicast_peer`,
+    hint: [fix('Add the unicast_src_ip of the other director to unicast_peer')],
     subject: (name, address) => `${name} ${address}`,
   },
   {
@@ -149,9 +159,9 @@ export const rejectionTroubles: readonly TroubleKind[] = [
     patterns: [
       ofInstance(String.raw`Expected (\w{2,5})icast packet but received (\w{2,5})icast packet${from}`),
     ],
-    text: (name, expected, received, address) =>
-      `${rejectsAdverts(name, address)}: ${received}icast, expected ${expected}icast`,
-    hint: 'Use unicast_peer on both directors or on neither',
+    text: (name, expected = '', received = '', address) =>
+      say`${rejectsAdverts(name, address)}: ${received}icast, expected ${expected}icast`,
+    hint: [elsewhere(fix('Use unicast_peer on both directors or on neither'))],
   },
   {
     id: 'advert-refused',
@@ -170,7 +180,13 @@ export const rejectionTroubles: readonly TroubleKind[] = [
       what === undefined
         ? `keepalived rejects VRRP packets on ${one}`
         : `${one === '' ? 'keepalived' : one} rejects VRRP packets: ${what}`,
-    hint: `Find the sender: ${listen}`,
+    hint: findSender(undefined),
+    // The name of an instance contains no blank.
+    subject: (one = '', what) => (what === undefined ? `interface ${one}` : one),
+    about: subject => {
+      const [, device] = subject.split(' ')
+      return device === undefined ? aboutInstance(subject) : aboutInterface(device)
+    },
     explainedBy: Object.fromEntries(
       [
         'vrid-taken',
@@ -192,8 +208,8 @@ function owner(name: string | undefined): string {
 function describeTtl(
   name: string | undefined,
   address: string | undefined,
-  received: string | undefined,
-  expected: string | undefined,
-): string {
-  return `${rejectsAdverts(name, address)}: TTL ${received}, expected ${expected}. A router or firewall has probably changed it`
+  received = '',
+  expected = '',
+): Phrase {
+  return say`${rejectsAdverts(name, address)}: TTL ${received}, expected ${expected}. A router or firewall has probably changed it`
 }

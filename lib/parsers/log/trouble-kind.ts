@@ -1,7 +1,10 @@
+import type { Action } from '../../core/action.ts'
+import type { About } from '../../core/finding.ts'
+import type { Phrase } from '../../core/phrase.ts'
 import type { LogChild, LogLine } from './event.ts'
 
-/** Makes a text from the groups of a pattern. They are safe and short enough for the output. */
-type Describe = (...groups: (string | undefined)[]) => string
+/** Makes a value from the groups of a pattern. They are safe and short enough for the output. */
+type Describe<T = string> = (...groups: (string | undefined)[]) => T
 
 /** How to recognize a trouble in the log, and how to report it. */
 export interface TroubleKind {
@@ -13,10 +16,12 @@ export interface TroubleKind {
   readonly child?: LogChild
   /** A line must match one of them. Anchored or limited in length, so that each runs in linear time. */
   readonly patterns: readonly RegExp[]
-  readonly text: Describe
-  readonly hint?: string | Describe
+  readonly text: Describe<Phrase>
+  readonly hint?: readonly Action[] | Describe<readonly Action[]>
   /** The instance, interface or script concerned: each subject is its own trouble. Default: the first group. */
   readonly subject?: Describe
+  /** What its subject names. Without this, the trouble concerns the whole director. */
+  readonly about?: (subject: string) => About
   /** Lines with the same identity count once and complete each other, for example two lines about the end of a process. */
   readonly identity?: Describe
   /** Fewer lines than this are not reported. */

@@ -1,3 +1,5 @@
+import { look } from '../../core/action.ts'
+import type { About } from '../../core/finding.ts'
 import { clean, shorten } from '../../core/text.ts'
 import { maskMessage } from '../keepalived/file/messages.ts'
 import { configTroubles } from './config-troubles.ts'
@@ -10,6 +12,7 @@ import { kernelTroubles } from './kernel-troubles.ts'
 import { findMaster, refresh } from './masters.ts'
 import { processTroubles } from './process-troubles.ts'
 import { rejectionTroubles } from './rejection-troubles.ts'
+import { aboutInstance } from './subjects.ts'
 import type { TroubleKind } from './trouble-kind.ts'
 import { vrrpTroubles } from './vrrp-troubles.ts'
 
@@ -19,19 +22,25 @@ const other: TroubleKind = {
   state: 'warning',
   patterns: [/^(.{1,200})/],
   text: what => `keepalived reports an error: ${what}`,
-  hint: 'Read the log: journalctl -u keepalived -n 100 --no-pager',
+  hint: [look('Read the log', 'journalctl -u keepalived -n 100 --no-pager')],
   subject: (what = '') => what.replace(/\d+/g, ''),
 }
 
 export const troubleKinds: readonly TroubleKind[] = [
-  ...hmacTroubles,
-  ...rejectionTroubles,
-  ...vrrpTroubles,
+  ...[...hmacTroubles, ...rejectionTroubles, ...vrrpTroubles].map(kind => ({
+    about: aboutInstance,
+    ...kind,
+  })),
   ...configTroubles,
   ...processTroubles,
   ...faultTroubles,
   ...kernelTroubles,
 ]
+
+/** What the log names of a trouble. */
+export function aboutTrouble({ id, subject }: Pick<Trouble, 'id' | 'subject'>): About {
+  return subject === undefined ? {} : (troubleKinds.find(kind => kind.id === id)?.about?.(subject) ?? {})
+}
 
 const kindsOf: Readonly<Record<LogLine['source'], readonly TroubleKind[]>> = {
   keepalived: troubleKinds.filter(({ source }) => (source ?? 'keepalived') === 'keepalived'),

@@ -1,6 +1,9 @@
-import { from, instanceName, ofInstance, sender } from './instance-line.ts'
-import { compareOrFind } from './rejection-troubles.ts'
+import { elsewhere, fix, look } from '../../core/action.ts'
+import { hostAt, type Phrase, say } from '../../core/phrase.ts'
+import { from, instanceName, ofInstance, sender, thisDirector } from './instance-line.ts'
+import { compareOrFind, fromSender } from './rejection-troubles.ts'
 import { newConfiguration } from './reloads.ts'
+import { aboutVip } from './subjects.ts'
 import type { TroubleKind } from './trouble-kind.ts'
 
 const otherMaster = new RegExp(
@@ -22,8 +25,7 @@ export const vrrpTroubles: readonly TroubleKind[] = [
       ofInstance(String.raw`ip address associated with VRID \d+ not present in advert${from}`),
       ofInstance(String.raw`expected \d+ VIPs but received \d+`),
     ],
-    text: (name, address) =>
-      `${name} accepts adverts with other VIPs${address === undefined ? '' : ` from ${address}`}`,
+    text: (name = '', address) => say`${name} accepts adverts with other VIPs${fromSender(address)}`,
     hint: (_, address) => compareOrFind(address),
   },
   {
@@ -36,7 +38,7 @@ export const vrrpTroubles: readonly TroubleKind[] = [
     ],
     text: (name, own, received) =>
       `${name} uses the advert_int of the MASTER: ${received} ms instead of ${own} ms`,
-    hint: 'Use the same advert_int on both directors',
+    hint: [elsewhere(fix('Use the same advert_int on both directors'))],
   },
   {
     id: 'two-masters',
@@ -49,9 +51,12 @@ export const vrrpTroubles: readonly TroubleKind[] = [
       ),
       ofInstance('Received lower prio(?:rity)? advert(), forcing new election'),
     ],
-    text: (name, other) =>
-      `${name} was MASTER here and on ${other === '' ? 'another director' : other} at the same time: adverts do not arrive there, or are rejected`,
-    hint: 'Check that packet filters and switches let VRRP through (IP protocol 112, multicast). Find out who answers now: check_vip_conflict -H VIP',
+    text: (name = '', other) =>
+      say`${name} was MASTER here and on ${nameOther(other)} at the same time: adverts do not arrive there, or are rejected`,
+    hint: [
+      look('Check that packet filters and switches let VRRP through (IP protocol 112, multicast)'),
+      look('Find out who answers now', 'check_vip_conflict -H VIP'),
+    ],
     // Two directors that start at the same time cause one such line.
     atLeast: 2,
     // This director did not run for a while, and then found the other one as MASTER.
@@ -66,9 +71,9 @@ export const vrrpTroubles: readonly TroubleKind[] = [
         String.raw`Master received advert from ${sender} with same priority (\d+) but higher IP address than ours`,
       ),
     ],
-    text: (name, other, priority) =>
-      `${name} has priority ${priority} here and on ${other}: the director with the higher address becomes MASTER`,
-    hint: 'Use a different priority on each director',
+    text: (name = '', other, priority = '') =>
+      say`${name} has priority ${priority} here and on ${nameOther(other)}: the director with the higher address becomes MASTER`,
+    hint: [elsewhere(fix('Use a different priority on each director'))],
     explainedBy: { 'two-owners': 'same' },
   },
   {
@@ -77,9 +82,12 @@ export const vrrpTroubles: readonly TroubleKind[] = [
     lasts: 'adverts',
     endedBy: newConfiguration,
     patterns: [ofInstance('WARNING - equal priority advert received from remote host with our IP address')],
-    text: name =>
-      `${name} receives adverts from the address of this director: another host uses it, or unicast_peer contains it`,
-    hint: 'Check unicast_peer: check_keepalived_config. Find the other host: arping -D -c 3 -I INTERFACE ADDRESS',
+    text: (name = '') =>
+      say`${name} receives adverts from the address of ${thisDirector}: another host uses it, or unicast_peer contains it`,
+    hint: [
+      look('Check unicast_peer', 'check_keepalived_config'),
+      look('Find the other host', 'arping -D -c 3 -I INTERFACE ADDRESS'),
+    ],
   },
   {
     id: 'two-owners',
@@ -92,9 +100,9 @@ export const vrrpTroubles: readonly TroubleKind[] = [
       ),
       ofInstance(`${sender} is still advertising as address owner`),
     ],
-    text: (name, address) =>
-      `${name} has priority 255 here and on ${address ?? 'another director'}, so both want to be MASTER`,
-    hint: 'Use priority 255 on one director at most',
+    text: (name = '', address) =>
+      say`${name} has priority 255 here and on ${nameOther(address)}, so both want to be MASTER`,
+    hint: [elsewhere(fix('Use priority 255 on one director at most'))],
   },
   {
     id: 'advert-not-sent',
@@ -108,19 +116,27 @@ export const vrrpTroubles: readonly TroubleKind[] = [
     text: (name, why) => `${name} cannot send its adverts: ${why}`,
     hint: (_, why = '') =>
       why.includes('permitted')
-        ? 'Check the packet filter of this host: nft list ruleset; iptables -S OUTPUT'
-        : 'Check the network of this host: ip address; ip route',
+        ? [look('Check the packet filter of this host', 'nft list ruleset; iptables -S OUTPUT')]
+        : [look('Check the network of this host', 'ip address; ip route')],
     // An interface that goes down causes one or two such lines before the instance is in FAULT state.
     atLeast: 3,
   },
   {
     id: 'vip-removed',
     state: 'warning',
+    about: aboutVip,
     // With --address-monitoring keepalived logs this for every address, but only the loss of a VIP ends the MASTER role.
     confirmedBy: ofInstance('Entering BACKUP STATE'),
     patterns: [/^Netlink reflector reports IP (\S{1,60}) removed(?: from (\S{1,40}))?/],
     text: (address, device) =>
       `the VIP ${address} was removed${device === undefined ? '' : ` from ${device}`}, but not by keepalived`,
-    hint: 'Find out who removed it: journalctl -u systemd-networkd -u NetworkManager -n 50. For systemd-networkd, set KeepConfiguration=yes',
+    hint: [
+      look('Find out who removed it', 'journalctl -u systemd-networkd -u NetworkManager -n 50'),
+      fix('For systemd-networkd, set KeepConfiguration=yes'),
+    ],
   },
 ]
+
+function nameOther(address: string | undefined): Phrase {
+  return address ? hostAt(address) : 'another director'
+}

@@ -1,4 +1,5 @@
 import { dirname } from 'node:path'
+import { fix, look } from '../../core/action.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import type { LogReading, Silence } from '../../parsers/log/event.ts'
 import type { Space } from '../files/disk-space.ts'
@@ -16,15 +17,17 @@ export async function explainDisk({ file }: LogReading, probes: Asking): Promise
   const folder = dirname(file.path)
   if (await isReadOnly(folder, probes)) {
     return {
+      cause: 'read-only',
       text: `the file system of ${folder} is read-only, perhaps after a disk error`,
-      hint: 'Find the error: dmesg -T. Then repair the file system, and mount it again',
+      hint: [look('Find the error', 'dmesg -T'), fix('Then repair the file system, and mount it again')],
     }
   }
   const [space, about] = await Promise.all([probes.describeSpace(folder), probes.describeFile(file.path)])
   if (!space.ok || !isFullFor(space.value, about.ok && about.value.owner !== 0)) return undefined
   return {
+    cause: 'full',
     text: `the file system of ${folder} is full`,
-    hint: `Find out what fills it: df -h ${quoteWord(folder)}; du -xh --threshold=100M /var`,
+    hint: [look('Find out what fills it', `df -h ${quoteWord(folder)}; du -xh --threshold=100M /var`)],
   }
 }
 

@@ -1,3 +1,4 @@
+import { fix, look } from '../../core/action.ts'
 import type { LogReading, Silence } from '../../parsers/log/event.ts'
 import type { Deadline } from '../deadline.ts'
 import type { Probes } from '../probes.ts'
@@ -35,13 +36,14 @@ async function findDeadDaemon(
   probes: Asking,
   deadline: Deadline,
 ): Promise<Silence | undefined> {
-  const hint = 'Start the syslog daemon: systemctl restart rsyslog'
-  if (await isUnread(probes, deadline)) return { text: `no program reads ${syslogSocket}`, hint }
+  const hint = [fix('Start the syslog daemon', 'systemctl restart rsyslog')]
+  if (await isUnread(probes, deadline))
+    return { cause: 'no syslog', text: `no program reads ${syslogSocket}`, hint }
   // With systemd, journald reads the socket, and passes the messages to the syslog daemon, which writes the files.
   if (file === undefined || deadline.today() - file.modified < startTime) return undefined
   const daemon = await readServiceState('syslog.service', probes, deadline)
   if (!daemon.ok || !['failed', 'inactive'].includes(daemon.value)) return undefined
-  return { text: `the syslog daemon, which writes ${file.path}, is not running`, hint }
+  return { cause: 'no syslog', text: `the syslog daemon, which writes ${file.path}, is not running`, hint }
 }
 
 /** rsyslogd removes its socket when it ends. But a container of the monitoring agent never had it, as it has no kernel log. */
@@ -66,7 +68,11 @@ function findMissingStart(
   const own = [running.parent, ...running.children].map(({ pid }) => pid)
   if (own.some(pid => pids.includes(pid))) return undefined
   return {
+    cause: 'no messages',
     text: `${from} contains messages of an earlier keepalived, but none of the running one`,
-    hint: 'Check the syslog daemon: systemctl status rsyslog. For another log, use --log FILE',
+    hint: [
+      look('Check the syslog daemon', 'systemctl status rsyslog'),
+      fix('For another log, use --log FILE'),
+    ],
   }
 }

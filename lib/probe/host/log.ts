@@ -147,8 +147,8 @@ function isOfKernel({ source }: LogLine): boolean {
   return source === 'kernel'
 }
 
-function unreadKernel({ text, hint }: Failure): Unread {
-  return { what: "the kernel's log", text, hint }
+function unreadKernel({ kind, text, hint }: Failure): Unread {
+  return { what: "the kernel's log", kind, text, hint }
 }
 
 /** The lines since a time, oldest first. */

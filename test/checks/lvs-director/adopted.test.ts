@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { LocalFacts } from '../../../lib/checks/lvs-director/facts.ts'
+import { spell } from '../../../lib/core/phrase.ts'
 import { failure, success } from '../../../lib/probe/outcome.ts'
 import { commonOptions } from '../../../lib/runtime/cli/common.ts'
 import { parseOptions } from '../../../lib/runtime/cli/parse.ts'
@@ -90,7 +91,7 @@ async function findErrors(messages: readonly string[], host: { config?: string; 
   )) as { local: LocalFacts }
   if (local.log?.ok !== true) throw new Error('the check has not read the log')
   expect(local.log.value.lines).toBe(messages.length)
-  return local.log.value.troubles.map(({ id, text }) => `${id}: ${text.split(' when ')[0]}`)
+  return local.log.value.troubles.map(({ id, text }) => `${id}: ${spell(text).split(' when ')[0]}`)
 }
 
 describe('entries that exist already are not an error if they are as configured', () => {

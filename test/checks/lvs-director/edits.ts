@@ -9,14 +9,17 @@ import type {
   SettingsFacts,
   VipElsewhere,
 } from '../../../lib/checks/lvs-director/facts.ts'
+import { look } from '../../../lib/core/action.ts'
 import type { Trouble, VrrpState } from '../../../lib/parsers/log/event.ts'
+import { findTroubles } from '../../../lib/parsers/log/troubles.ts'
 import type { KeepalivedChild } from '../../../lib/probe/host/keepalived.ts'
 import type { Launch } from '../../../lib/probe/host/second-keepalived.ts'
 import { type Failure, failure, type Outcome, success } from '../../../lib/probe/outcome.ts'
+import { line } from '../../parsers/log/support.ts'
 import { savedFacts } from '../../support/scenario.ts'
 
 /** Facts that a scenario may edit. */
-type Editable<T> = T extends Failure
+type Editable<T> = T extends Failure | Trouble
   ? T
   : T extends object
     ? { -readonly [Key in keyof T]: Editable<T[Key]> }
@@ -86,6 +89,18 @@ export function troubled(about: Partial<Trouble>, secondsAgo = 60): Edit {
   }
 }
 
+/** keepalived or IPVS has just logged these lines. */
+export function inLog(...texts: readonly string[]): Edit {
+  return facts => {
+    const found = findTroubles(
+      texts.map(text =>
+        line(text, { time: facts.now, source: text.startsWith('IPVS:') ? 'kernel' : 'keepalived' }),
+      ),
+    )
+    logged({ troubles: found.filter(each => !each.lasts), lasting: found.filter(each => each.lasts) })(facts)
+  }
+}
+
 /** According to the log, VI_1 has had this role for some seconds. */
 export function loggedRole(to: VrrpState, seconds: number): Edit {
   return facts =>
@@ -120,7 +135,7 @@ export function withFailedScript(
         since: time,
         time,
       },
-      hint: `grep -r ${name} /etc/keepalived`,
+      hint: [look('Find the script', `grep -r ${name} /etc/keepalived`)],
     })
     if (facts.expected.ok) {
       const [first] = facts.expected.value.instances
@@ -191,9 +206,10 @@ export function withFaultCause(id: 'fault-cause' | 'tracking-lost', subject: str
   return facts => {
     const time = facts.now - seconds * 1000
     const text = 'the tracked process nginx does not run as expected'
+    const logged = ['tracked process', 'nginx'].filter(each => each !== subject)
     const about = { state: 'critical', lasts: true, count: 1, since: time, time } as const
     const log = known(facts.log)
-    log.lasting = [{ id, subject, text, hint: 'ps -C nginx', ...about }]
+    log.lasting = [{ id, subject, text, logged, hint: [look('Find the process', 'ps -C nginx')], ...about }]
   }
 }
 

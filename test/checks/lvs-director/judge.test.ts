@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { look } from '../../../lib/core/action.ts'
 import { metricsOf } from '../../../lib/core/finding.ts'
 import { formatMetric } from '../../../lib/core/metric.ts'
 import type { GlobalModel } from '../../../lib/parsers/keepalived/model.ts'
@@ -96,7 +97,11 @@ testScenarios(check, import.meta.dirname, {
 })
 
 test('a log that nobody writes: nothing is said about the errors in it', async () => {
-  const silence = { text: 'the file system of /var/log is full', hint: 'df -h /var/log' }
+  const silence = {
+    cause: 'full' as const,
+    text: 'the file system of /var/log is full',
+    hint: [look('Find out what fills it', 'df -h /var/log')],
+  }
   const finding = await judge(check, { facts: master(logged({ silence })) })
   const texts = finding.children.map(({ text }) => text).join('\n')
   expect(texts).toContain('/var/log is full')

@@ -1,5 +1,6 @@
 import type { DirectorFacts, RemoteFacts } from '../../../lib/checks/lvs-director/facts.ts'
 import { type DirectorRule, directorRules } from '../../../lib/checks/lvs-director/rules.ts'
+import { fix, look } from '../../../lib/core/action.ts'
 import type { State } from '../../../lib/core/state.ts'
 import { failure, success } from '../../../lib/probe/outcome.ts'
 import type { Scenario, Scenarios } from '../../support/scenario.ts'
@@ -11,6 +12,7 @@ import {
   changedLately,
   day,
   grouped,
+  inLog,
   known,
   lasting,
   lingering,
@@ -58,7 +60,11 @@ export interface Problem extends Pick<Scenario, 'argv' | 'names' | 'hints'> {
   readonly also?: readonly DirectorRule[]
 }
 
-const died = { id: 'child-died', text: 'child process 30 died', hint: 'dmesg -T' } as const
+const died = {
+  id: 'child-died',
+  text: 'child process 30 died',
+  hint: [look('Find the cause', 'dmesg -T')],
+} as const
 const missing = ['VI_1', '1 of', vip6]
 const addition = `ip addr add ${vip6}/128 dev eth0 nodad preferred_lft 0`
 const removal = `ip addr del ${vip}/24 dev eth0`
@@ -312,6 +318,16 @@ const problems: Readonly<Record<DirectorRule, Readonly<Record<string, Problem>>>
     'the changed configuration was loaded': {
       facts: master(withoutVips(vip6), runningFor(day), changedConfig(120), reloaded('reload', 60)),
     },
+    'seven of nine': {
+      facts: master(loggedRole('MASTER', 600), facts => {
+        const more = Array.from({ length: 7 }, (_, at) => ({
+          address: `10.99.0.${101 + at}`,
+          device: 'eth0',
+        }))
+        known(facts.expected).instances[0]?.vips.push(...more)
+      }),
+      names: ['2 of its 9', 'and 2 more'],
+    },
     'this splits a sync group': { facts: master(withSecond(), grouped, withoutVips(vip6)) },
   },
   'sync-group-torn': {
@@ -436,7 +452,9 @@ const problems: Readonly<Record<DirectorRule, Readonly<Record<string, Problem>>>
   'addresses-unreadable': {
     'ip is not installed': {
       facts: master(facts => {
-        facts.network = failure('missing', 'ip is not installed', 'Install it: apt-get install iproute2')
+        facts.network = failure('missing', 'ip is not installed', [
+          fix('Install it', 'apt-get install iproute2'),
+        ])
       }),
       names: ['ip is not installed'],
       hints: ['apt-get install iproute2'],
@@ -542,7 +560,7 @@ const problems: Readonly<Record<DirectorRule, Readonly<Record<string, Problem>>>
     'the log tells why': {
       facts: master(runningFor(3 * day), withNewChild(40), troubled(died, 40)),
       names: ['40 s ago', died.text],
-      hints: [died.hint],
+      hints: ['dmesg -T'],
     },
     'soon after the start of keepalived': {
       facts: master(runningFor(12), withNewChild(5), troubled(died, 5)),
@@ -594,6 +612,7 @@ const problems: Readonly<Record<DirectorRule, Readonly<Record<string, Problem>>>
       facts: master(restless(6), withSetting('expireNodest', 1)),
       names: ['10.99.0.22', '6 times within 15 min'],
     },
+    'those of seven hosts do': { facts: master(restless(9, 8, 7, 6, 5, 4, 4)), names: ['and 2 more'] },
     'the services of two hosts do, and their clients hang': {
       facts: master(restless(6, 4, 2)),
       names: ['10.99.0.22 and 10.99.0.23', '6 times'],
@@ -668,6 +687,26 @@ const problems: Readonly<Record<DirectorRule, Readonly<Record<string, Problem>>>
       state: 'WARNING',
       names: [vip, 'eth0', '7 s ago'],
     },
+    'two instances reject adverts for the same reason, and a third one for another': {
+      facts: master(
+        withSecond(),
+        withSecond({ name: 'VI_3', vips: [] }),
+        inLog(
+          '(VI_1) received a 2 auth from 10.99.0.12, expecting 1!',
+          '(VI_2) received a 2 auth from 10.99.0.13, expecting 1!',
+          '(VI_3) received a 0 auth from 10.99.0.12, expecting 1!',
+        ),
+      ),
+      state: 'CRITICAL',
+      also: ['log-errors'],
+      names: ['VI_1', 'the same for 1 more instance'],
+    },
+    'the kernel finds no real server': {
+      facts: master(
+        inLog('IPVS: wlc: TCP [fd99:0000:0000:0000:0000:0000:0000:0100]:80 - no destination available'),
+      ),
+      state: 'WARNING',
+    },
     'the line has no time': {
       facts: master(troubled({ time: undefined })),
       state: 'WARNING',
@@ -679,7 +718,9 @@ const problems: Readonly<Record<DirectorRule, Readonly<Record<string, Problem>>>
       names: [...refused, '4 times', '15 min', '60 s ago'],
     },
     'the hint contains the interface of the instance': {
-      facts: master(troubled({ subject: 'VI_1', hint: 'tcpdump -nn -i INTERFACE' })),
+      facts: master(
+        troubled({ subject: 'VI_1', hint: [look('Find the sender', 'tcpdump -nn -i INTERFACE')] }),
+      ),
       state: 'WARNING',
       hints: ['tcpdump -nn -i eth0'],
     },
@@ -728,8 +769,9 @@ const problems: Readonly<Record<DirectorRule, Readonly<Record<string, Problem>>>
       facts: master(
         logged({
           silence: {
+            cause: 'full',
             text: 'the file system of /var/log is full',
-            hint: 'Find out what fills it: df -h /var/log; du -xah /var | sort -h | tail',
+            hint: [look('Find out what fills it', 'df -h /var/log; du -xah /var | sort -h | tail')],
           },
         }),
       ),
@@ -740,7 +782,7 @@ const problems: Readonly<Record<DirectorRule, Readonly<Record<string, Problem>>>
   'log-unreadable': {
     'the journal': {
       facts: master(facts => {
-        const hint = 'Run as root: lvs-checks permissions'
+        const hint = [fix('Run as root', 'lvs-checks permissions')]
         facts.log = failure('denied', 'cannot read the journal: permission denied', hint)
       }),
       names: ['journal'],

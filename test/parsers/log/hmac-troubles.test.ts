@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest'
-import { findTroubles } from '../../../lib/parsers/log/troubles.ts'
 import { linesOf } from '../../versions/logs.ts'
 import { hmacLines } from './hmac-lines.ts'
-import { line } from './support.ts'
+import { findTroubles, line } from './support.ts'
 
 test.each(hmacLines)('%s', (text, id) => {
   const [trouble, ...others] = findTroubles([line(text)])

@@ -1,8 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
-import { findTroubles } from '../../../lib/parsers/log/troubles.ts'
-import { line } from './support.ts'
+import { findTroubles, line } from './support.ts'
 
 /** The lines of `test/fixtures/log/SCENARIO/dmesg`, logged by the kernel of a director. */
 function kernelLines(scenario: string) {

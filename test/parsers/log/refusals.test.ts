@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { findTroubles } from '../../../lib/parsers/log/troubles.ts'
-import { line } from './support.ts'
+import { findTroubles, line } from './support.ts'
 
 type Case = readonly [text: string, id: string]
 

@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { findTroubles } from '../../../lib/parsers/log/troubles.ts'
 import { linesOf, versions } from '../../versions/logs.ts'
-import { line } from './support.ts'
+import { findTroubles, line } from './support.ts'
 
 const hour = 3600
 

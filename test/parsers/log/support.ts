@@ -1,7 +1,10 @@
 import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
+import { spellHint } from '../../../lib/core/action.ts'
+import { spell } from '../../../lib/core/phrase.ts'
 import type { LogLine } from '../../../lib/parsers/log/event.ts'
 import { parseText } from '../../../lib/parsers/log/parse-text.ts'
+import { findTroubles as find } from '../../../lib/parsers/log/troubles.ts'
 
 export const clock = { now: Date.parse('2026-11-30T00:00:00Z'), offsets: [0] }
 
@@ -9,6 +12,11 @@ export const clock = { now: Date.parse('2026-11-30T00:00:00Z'), offsets: [0] }
 export function linesOf(scenario: string, director = 'd1'): readonly LogLine[] {
   const path = new URL(`../../fixtures/log/${scenario}/${director}.log`, import.meta.url)
   return parseText(readFileSync(fileURLToPath(path), 'utf8'), clock).lines
+}
+
+/** The troubles as the check prints them. */
+export function findTroubles(...given: Parameters<typeof find>) {
+  return find(...given).map(each => ({ ...each, text: spell(each.text), hint: spellHint(each.hint) }))
 }
 
 /** A log line with this text. */

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
 import type { LogLine, Trouble } from '../../../lib/parsers/log/event.ts'
-import { findTroubles, troubleKinds } from '../../../lib/parsers/log/troubles.ts'
+import { aboutTrouble, troubleKinds } from '../../../lib/parsers/log/troubles.ts'
 import { hmacLines } from './hmac-lines.ts'
-import { line, linesOf } from './support.ts'
+import { findTroubles, line, linesOf } from './support.ts'
 
-const brief = ({ state, id, count }: Trouble) => `${state} ${id} ${count}`
+const brief = ({ state, id, count }: Pick<Trouble, 'state' | 'id' | 'count'>) => `${state} ${id} ${count}`
 
 describe('no trouble', () => {
   test.each([
@@ -529,6 +529,23 @@ test('a VIP that a second keepalived removes is not a trouble of its own', () =>
   expect(findTroubles([{ ...other, time: (first.time ?? 0) - 60_000 }, first, last])).toHaveLength(1)
 })
 
+test.each([
+  ['bogus VRRP packet received on eth0 !!!', { interfaces: ['eth0'] }],
+  ['(VI_1) Invalid packet type. 2 and expect 1', { instances: ['VI_1'] }],
+  ['(VI_1) unicast source address 192.0.2.3 not a unicast peer', { instances: ['VI_1'] }],
+  ['receive an invalid passwd!', {}],
+  [
+    'IPVS cmd IP_VS_SO_SET_ADD(1154) error: Invalid argument(22) (2001:db8::10:udp:53)',
+    { services: ['UDP [2001:db8::10]:53'] },
+  ],
+  ['IPVS cmd IP_VS_SO_SET_ADD(1154) error: Invalid argument(22) (Fwm 2 inet6)', { services: ['FWM 2 IPv6'] }],
+  ['IPVS cmd IP_VS_SO_SET_ADD(1154) error: Invalid argument(22)', {}],
+  ['IPVS: rr: FWM 2 0x00000002 - no destination available', { services: ['FWM 2', 'FWM 2 IPv6'] }],
+])('what it is about: %s', (text, about) => {
+  const found = findTroubles([line(text, { source: text.startsWith('IPVS:') ? 'kernel' : 'keepalived' })])
+  expect(found.map(aboutTrouble)).toEqual([about])
+})
+
 test('each instance has its own trouble', () => {
   const lines = ['VI_1', 'VI_2', 'VI_1'].map(name => line(`(${name}) received an invalid passwd!`))
   expect(findTroubles(lines).map(({ text, count }) => [text.slice(0, 4), count])).toEqual([
@@ -578,11 +595,18 @@ test('the wording of every trouble', async () => {
     [line('lost 7 packets', { priority: 3 })],
     ...hmacLines.map(([text]) => [line(text)]),
   ]
-  for (const { id, state, text, hint } of samples.flatMap(lines => findTroubles(lines))) {
+  for (const { text, hint, ...trouble } of samples.flatMap(lines => findTroubles(lines))) {
+    const { id, state } = trouble
+    const about = Object.entries(aboutTrouble(trouble)).map(each => `    ${each.join(': ')}\n`)
     expect(`${text}${hint ?? ''}`, 'characters that the output replaces').not.toMatch(/[|<>]|undefined/)
     const kind = text.replace(/[\d.]+/g, '')
     if (!wording.get(id)?.has(kind))
-      wording.get(id)?.set(kind, `  ${state}: ${text}\n${hint === undefined ? '' : `    hint: ${hint}\n`}`)
+      wording
+        .get(id)
+        ?.set(
+          kind,
+          `  ${state}: ${text}\n${about.join('')}${hint === undefined ? '' : `    hint: ${hint}\n`}`,
+        )
   }
   const entries = [...wording].map(([id, texts]) => `${id}\n${[...texts.values()].join('')}`)
   await expect(entries.join('\n')).toMatchFileSnapshot('./wording.txt')

@@ -1,10 +1,12 @@
 import { makeReporter } from '../../../core/finding.ts'
 import type { Rules } from '../../../core/rule.ts'
+import { softerCases } from '../softer-cases.ts'
 
 /** Whether keepalived is running, once, and with this file. */
 export const daemonRules = {
   'keepalived-not-running': {
     state: 'CRITICAL',
+    shows: 'keepalived',
     when: 'keepalived is not running: neither its pid files nor the processes of this host show it',
     reads: ['processes'],
   },
@@ -15,41 +17,64 @@ export const daemonRules = {
   },
   'keepalived-stopped': {
     state: 'CRITICAL',
+    breaks: ['keepalived', 'adverts'],
+    explains: ['failed-server-used'],
     when: 'a process of keepalived is suspended by a signal: it exists but does nothing',
     reads: ['processes'],
   },
   'started-twice': {
     state: 'WARNING',
+    cases: { 'during a restart': 'OK', 'if the file of the other is unreadable': 'UNKNOWN' },
+    breaks: ['keepalived', 'adverts'],
+    explains: [
+      'vip-partly-bound',
+      'vip-missing-on-master',
+      'vip-bound-on-backup',
+      'sync-daemon-missing',
+      'failed-server-used',
+    ],
     when: 'two keepaliveds in one network namespace manage the same VIPs or virtual servers',
     reads: ['processes', 'keepalived.conf'],
   },
   'child-missing': {
     state: 'CRITICAL',
+    cases: softerCases,
+    shows: 'keepalived',
+    breaks: ['keepalived', 'adverts'],
+    explains: ['failed-server-used'],
     when: 'virtual servers are configured but keepalived has no checkers process, or instances but no VRRP process',
     reads: ['processes', 'keepalived.conf'],
   },
   'child-respawning': {
     state: 'WARNING',
+    shows: 'keepalived',
+    explains: ['log-errors:two-masters'],
     when: 'keepalived restarted one of its processes within the time of --since',
     reads: ['processes', 'journal', 'log file'],
   },
   'config-unreadable': {
     state: 'UNKNOWN',
+    shows: 'file',
+    breaks: [],
     when: 'the check cannot read keepalived.conf',
     reads: ['keepalived.conf'],
   },
   'nothing-configured': {
     state: 'UNKNOWN',
+    shows: 'file',
+    breaks: [],
     when: 'keepalived.conf contains neither an instance nor a virtual server',
     reads: ['keepalived.conf'],
   },
   'config-elsewhere': {
     state: 'WARNING',
+    breaks: ['loaded file'],
     when: 'keepalived runs with another file than the one that the check reads',
     reads: ['keepalived.conf', 'processes'],
   },
   'config-not-loaded': {
     state: 'WARNING',
+    breaks: ['loaded file'],
     when: 'keepalived.conf or an included file was changed, but keepalived has not loaded it within --loaded-within',
     reads: ['keepalived.conf', 'processes', 'journal', 'log file', 'systemctl show'],
   },

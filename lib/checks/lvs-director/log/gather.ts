@@ -16,7 +16,8 @@ import { type DirectorOptions, usual } from '../options.ts'
 
 const keptTroubles = 50
 const keptReloads = 20
-const keptServers = 20
+/** A finding names all of them. Only a forged log has more. */
+const keptServers = 1_000
 
 /**
  * Reads the log since the start of keepalived, to find the last role of each instance and the troubles that last. Other

@@ -1,25 +1,100 @@
 import { makeReporter } from '../../../core/finding.ts'
-import type { Rules } from '../../../core/rule.ts'
+import type { Links, Rules } from '../../../core/rule.ts'
+
+function linkAll(links: Links, ...ids: readonly string[]): Record<string, Links> {
+  return Object.fromEntries(ids.map(id => [id, links]))
+}
+
+/** By the id of the trouble. Errors of any kind, such as `other-error`, lie on the whole director. */
+const troubleLinks: Readonly<Record<string, Links>> = {
+  ...linkAll(
+    { shows: 'adverts' },
+    ...['vrid-taken', 'passwords-differ', 'authentication-differs', 'advert-int-differs', 'version-differs'],
+    ...['advert-ttl', 'peer-unknown', 'cast-differs', 'advert-refused', 'other-vips', 'advert-int-changed'],
+    ...[
+      'signature-missing',
+      'signature-invalid',
+      'signing-key-unknown',
+      'advert-too-long',
+      'advert-not-sent',
+    ],
+  ),
+  ...linkAll(
+    { breaks: ['adverts'] },
+    'signing-off',
+    'signing-key-refused',
+    'clocks-differ',
+    'advert-repeated',
+    'own-address',
+    'timer-late',
+  ),
+  ...linkAll({ shows: 'sole holder', breaks: [] }, 'two-masters', 'equal-priority', 'two-owners'),
+  ...linkAll({ shows: 'file', breaks: [] }, 'config-error', 'config-missing'),
+  'config-braces': { shows: 'file', breaks: ['holder'] },
+  ...linkAll({ shows: 'file', breaks: ['keepalived'] }, 'gave-up', 'service-failed'),
+  ...linkAll({ breaks: ['keepalived'] }, 'out-of-memory', 'no-memory'),
+  ...linkAll({ shows: 'keepalived' }, 'child-died', 'crashed'),
+  'vip-removed': { breaks: ['roles'], explains: ['vip-partly-bound', 'vip-missing-on-master'] },
+  'duplicate-address': { breaks: ['holder'] },
+  'no-destination': { shows: 'pool', breaks: [] },
+  ...linkAll(
+    { shows: 'tracker', breaks: [] },
+    'script-disabled',
+    'script-user-missing',
+    'script-unused',
+    'script-not-started',
+  ),
+  'ipvs-missing': { breaks: ['keepalived', 'table', 'forwarding'] },
+  ...linkAll({ breaks: ['entry', 'forwarding'] }, 'scheduler-missing', 'ipvs-refused'),
+  'conntrack-full': { shows: 'forwarding' },
+  'neighbours-full': { breaks: ['way'] },
+  'no-sockets': { breaks: ['health check'] },
+  'sync-daemon-failed': { breaks: [], explains: ['sync-daemon-missing'] },
+  // These are over, and may have moved the VIPs.
+  ...linkAll({ shows: 'interface', breaks: ['roles'] }, 'link-down', 'nic-stalled'),
+  'host-stalled': { breaks: ['roles'] },
+  ...linkAll(
+    { breaks: [] },
+    ...['clocks-drift', 'script-slow', 'already-there', 'already-running', 'unclean-end', 'checks-late'],
+    ...['netlink-overrun', 'mail-failed', 'memory-short'],
+  ),
+}
 
 /** What only the log of keepalived and the kernel shows. */
 export const logRules = {
   'real-server-restless': {
     state: 'WARNING',
+    clients: 'some fail',
+    shows: 'member',
+    explains: ['real-server-missing', 'real-server-inhibited'],
     when: 'a real server was removed from the table at least four times within the time of --since, and came back in between',
     reads: ['journal', 'log file'],
   },
   'nodest-blackhole': {
     state: 'WARNING',
+    clients: 'some fail',
+    shows: 'health check',
+    breaks: [],
     when: 'real servers come and go, and their clients hang because net.ipv4.vs.expire_nodest_conn is 0',
     reads: ['sysctls', 'journal', 'log file'],
   },
   'log-errors': {
     state: 'range',
+    variants: troubleLinks,
     when: 'the log contains errors of keepalived or the kernel: events within the time of --since, and faults that last, however old they are',
     reads: ['journal', 'log file', 'kernel log'],
   },
   flapping: {
     state: 'range',
+    shows: 'roles',
+    breaks: [],
+    explains: [
+      'role-unexpected',
+      'log-errors:two-masters',
+      'log-errors:equal-priority',
+      'hand-over',
+      'stale-neighbour',
+    ],
     when: 'an instance changes its role again and again within the time of --since',
     reads: ['journal', 'log file'],
   },

@@ -1,45 +1,68 @@
 import { makeReporter } from '../../../core/finding.ts'
 import type { Rules } from '../../../core/rule.ts'
+import { softerCases } from '../softer-cases.ts'
 
 /** Instances, their VIPs and their tracked scripts. */
 export const rolesRules = {
   'vip-bound-without-keepalived': {
     state: 'CRITICAL',
+    clients: 'unknown',
+    breaks: ['keepalived', 'adverts', 'sole holder'],
+    explains: ['failed-server-used'],
     when: 'keepalived is not running, but this host still has a VIP, which the other director takes too',
     reads: ['processes', 'keepalived.conf', 'ip address'],
   },
   'interface-down': {
     state: 'CRITICAL',
+    cases: softerCases,
+    shows: 'interface',
+    breaks: ['interface', 'way', 'reach'],
+    explains: ['no-link-to-vip', 'off-link'],
     when: 'an interface that an instance uses or tracks does not exist, is down or has no carrier',
     reads: ['ip address', 'keepalived.conf'],
   },
   'vip-partly-bound': {
     state: 'CRITICAL',
+    cases: softerCases,
+    clients: 'all fail',
+    breaks: ['holder'],
     when: 'this host has only some of the VIPs of an instance',
     reads: ['ip address', 'keepalived.conf'],
   },
   'sync-group-torn': {
     state: 'CRITICAL',
+    cases: softerCases,
+    shows: 'roles',
+    breaks: ['NAT'],
     when: 'some instances of a vrrp_sync_group are MASTER here and others are BACKUP',
     reads: ['ip address', 'keepalived.conf'],
   },
   'vip-missing-on-master': {
     state: 'CRITICAL',
+    clients: 'all fail',
+    breaks: ['holder'],
     when: 'an instance is MASTER according to the log, but all of its VIPs are missing',
     reads: ['ip address', 'keepalived.conf', 'journal', 'log file'],
   },
   'vip-bound-on-backup': {
     state: 'CRITICAL',
+    clients: 'unknown',
+    breaks: ['sole holder', 'health check'],
+    explains: ['real-server-unroutable'],
     when: 'an instance is not MASTER according to the log, but this host still has some of its VIPs',
     reads: ['ip address', 'keepalived.conf', 'journal', 'log file'],
   },
   'vip-duplicate': {
     state: 'CRITICAL',
+    clients: 'all fail',
+    breaks: ['holder'],
     when: 'the kernel has disabled an IPv6 VIP, because another host uses it',
     reads: ['ip address', 'keepalived.conf'],
   },
   'vrid-taken': {
     state: 'CRITICAL',
+    clients: 'all fail',
+    breaks: ['instance'],
     when: 'another host is MASTER with the virtual_router_id of an instance, but no host answers for its VIPs',
     reads: ['journal', 'log file', 'keepalived.conf', 'ip address', 'ping'],
   },
@@ -50,16 +73,20 @@ export const rolesRules = {
   },
   'no-takeover': {
     state: 'CRITICAL',
+    clients: 'all fail',
+    shows: 'tracker',
     when: 'a tracked script fails here, but no other director has taken over: either the VIPs are still here, or they do not answer',
     reads: ['journal', 'log file', 'keepalived.conf', 'ip address', 'ping'],
   },
   'script-failed': {
     state: 'WARNING',
+    shows: 'tracker',
     when: 'a tracked script has failed and not succeeded since',
     reads: ['journal', 'log file', 'keepalived.conf', 'ip address', 'ping'],
   },
   'instance-fault': {
     state: 'CRITICAL',
+    shows: 'instance',
     when: 'an instance is in FAULT state according to the log, and neither an interface nor a tracked script is the cause',
     reads: ['journal', 'log file', 'ip address', 'keepalived.conf'],
   },
@@ -70,6 +97,8 @@ export const rolesRules = {
   },
   'role-unexpected': {
     state: 'WARNING',
+    shows: 'roles',
+    breaks: [],
     when: 'an instance has a different role than --role expects, according to its VIPs',
     reads: ['ip address', 'keepalived.conf'],
   },

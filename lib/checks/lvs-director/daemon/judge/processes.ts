@@ -1,19 +1,26 @@
+import { type Action, fix, look, runCommand } from '../../../../core/action.ts'
 import { describeAge } from '../../../../core/days.ts'
-import { type Finding, reportUnknown, state } from '../../../../core/finding.ts'
+import { type Finding, state, type Values } from '../../../../core/finding.ts'
+import { type Phrase, say, thisHost } from '../../../../core/phrase.ts'
 import { count, joinWords } from '../../../../core/text.ts'
 import { isStopped } from '../../../../parsers/host/processes.ts'
 import type { ChildRole, KeepalivedChild } from '../../../../probe/host/keepalived.ts'
-import { type DirectorView, isWithoutModule, soften } from '../../director-view.ts'
+import { allowForChange, type DirectorView, isWithoutModule } from '../../director-view.ts'
 import { usual } from '../../options.ts'
 import { judgeLeftVips } from '../../roles/judge/vips.ts'
 import { holdingsOf } from '../../roles/vip-locations.ts'
-import { readLog, restartKeepalived } from '../../words.ts'
+import { readLog, restartKeepalived, startKeepalived } from '../../words.ts'
+import { report } from '../rules.ts'
 
 export function judgeProcesses(view: DirectorView): Finding[] {
   const { facts, keepalived } = view
   if (!facts.keepalived.ok) {
+    const { text, hint, kind } = facts.keepalived
     return [
-      reportUnknown('keepalived-unknown', facts.keepalived, 'cannot tell whether keepalived is running'),
+      report('keepalived-unknown', `cannot tell whether keepalived is running: ${text}`, {
+        values: { failure: kind },
+        actions: hint,
+      }),
     ]
   }
   if (keepalived === undefined) return [...judgeLeftVips(view), reportAbsence(view)]
@@ -24,16 +31,13 @@ export function judgeProcesses(view: DirectorView): Finding[] {
 
 function reportAbsence(view: DirectorView): Finding {
   const { facts, options } = view
-  const { leftBehind, elsewhere = [] } = facts.keepalived.ok ? facts.keepalived.value : {}
+  const { leftBehind, elsewhere: [other] = [] } = facts.keepalived.ok ? facts.keepalived.value : {}
   const file = options['pid-file']
   const according = file === undefined ? '' : `, according to ${file}`
-  const how =
-    leftBehind === undefined
-      ? describeStop(view)
-      : `: it did not shut down cleanly (stale pid file, process ${leftBehind.pid})`
-  return state('CRITICAL', `keepalived is not running${according}${how}`, {
-    rule: 'keepalived-not-running',
-    hint: hintToStart(view, elsewhere[0]),
+  const { how, ...values } = describeEnding(view, leftBehind?.pid)
+  return report('keepalived-not-running', `keepalived is not running${according}${how}`, {
+    values: { ...values, pidFile: file },
+    actions: hintToStart(view, other),
     details: leftBehind === undefined ? [] : [`${leftBehind.file} contains process id ${leftBehind.pid}`],
   })
 }
@@ -42,27 +46,49 @@ function reportAbsence(view: DirectorView): Finding {
  * Without the module, or with a broken configuration, keepalived would end again.
  * @param other a keepalived in another network namespace, for example in a container
  */
-function hintToStart(view: DirectorView, other: number | undefined): string {
-  if (isWithoutModule(view)) return 'Run: modprobe ip_vs; systemctl start keepalived'
+function hintToStart(view: DirectorView, other: number | undefined): Action[] {
+  if (isWithoutModule(view)) return [runCommand(`modprobe ip_vs; ${startKeepalived}`)]
   if (hasTrouble(view, 'gave-up'))
-    return 'Find the error: check_keepalived_config. Fix it, then run: systemctl start keepalived'
-  const start = 'Run: systemctl start keepalived'
-  if (other === undefined) return `${start}. Find out why it ended: ${readLog}`
-  return `${start}. If you mean process ${other} in another network namespace: nsenter -t ${other} -n check_lvs_director`
+    return [look('Find the error', 'check_keepalived_config'), fix('Fix it, then run', startKeepalived)]
+  return [
+    runCommand(startKeepalived),
+    other === undefined
+      ? look('Find out why it ended', readLog)
+      : look(
+          `If you mean process ${other} in another network namespace`,
+          `nsenter -t ${other} -n check_lvs_director`,
+        ),
+  ]
 }
 
 function hasTrouble({ log }: DirectorView, expected: string): boolean {
   return log?.troubles.some(({ id }) => id === expected) === true
 }
 
-/** How keepalived ended, according to the log. */
-function describeStop(view: DirectorView): string {
+interface Ending {
+  readonly ending: 'stopped' | 'unclean' | 'unknown'
+  /** Since it was stopped. */
+  readonly seconds?: number
+  /** The end of the sentence. */
+  readonly how: string
+}
+
+/** @param stale the process id in a pid file that keepalived has left behind */
+function describeEnding(view: DirectorView, stale: number | undefined): Ending {
   const { facts, log } = view
-  if (hasTrouble(view, 'gave-up')) return ': it ended after an error, according to the log'
-  if (hasTrouble(view, 'ipvs-missing')) return ''
+  if (stale !== undefined)
+    return { ending: 'unclean', how: `: it did not shut down cleanly (stale pid file, process ${stale})` }
+  if (hasTrouble(view, 'gave-up'))
+    return { ending: 'unknown', how: ': it ended after an error, according to the log' }
   const last = log?.reloads.at(-1)
-  if (last?.kind !== 'stop' || last.time === undefined) return ''
-  return `: it was stopped ${describeAge((facts.now - last.time) / 1000)} ago, according to the log`
+  if (hasTrouble(view, 'ipvs-missing') || last?.kind !== 'stop' || last.time === undefined)
+    return { ending: 'unknown', how: '' }
+  const seconds = (facts.now - last.time) / 1000
+  return {
+    ending: 'stopped',
+    seconds: Math.round(seconds),
+    how: `: it was stopped ${describeAge(seconds)} ago, according to the log`,
+  }
 }
 
 const names: Readonly<Record<ChildRole, string>> = { vrrp: 'VRRP', checkers: 'checkers', bfd: 'BFD' }
@@ -87,23 +113,25 @@ function judgeSuspended({ keepalived, instances }: DirectorView): Finding[] {
     checkers: withoutChecks,
     bfd: withoutBfd,
   }
-  const report = (pid: number, name: string, effect: string) =>
-    state('CRITICAL', `${name} is suspended: ${effect}`, {
-      rule: 'keepalived-stopped',
-      hint: `Resume it: kill -CONT ${pid}`,
+  const reportOne = (pid: number, process: string, name: string, effect: string) =>
+    report('keepalived-stopped', `${name} is suspended: ${effect}`, {
+      clients: process === 'vrrp' && holdsVips ? 'unknown' : undefined,
+      values: { process, pid },
+      actions: [fix('Resume it', `kill -CONT ${pid}`)],
     })
   return [
     ...children
       .filter(isStopped)
       .map(child =>
-        report(
+        reportOne(
           child.pid,
+          child.role ?? 'child',
           nameChild(child),
           child.role ? effects[child.role] : 'a part of keepalived does not work',
         ),
       ),
     ...(isStopped(parent)
-      ? [report(parent.pid, `the parent process ${parent.pid} of keepalived`, withoutParent)]
+      ? [reportOne(parent.pid, 'parent', `the parent process ${parent.pid} of keepalived`, withoutParent)]
       : []),
   ]
 }
@@ -120,28 +148,26 @@ function judgeMissing(view: DirectorView): Finding[] {
   // A process without a pid file may be any of them.
   const nameless = children.filter(({ role }) => role === undefined).length
   if (missing.length <= nameless) return []
-  const report = (text: string) =>
-    soften(
-      view,
-      state('CRITICAL', text, {
-        rule: 'child-missing',
-        hint: `Run: ${restartKeepalived}. Find out why the process ended: ${readLog}`,
-      }),
-    )
+  const actions = [runCommand(restartKeepalived), look('Find out why the process ended', readLog)]
+  const reportOne = (text: Phrase, values: Values) =>
+    report('child-missing', ...allowForChange(view, text, { values, actions }))
   if (nameless > 0) {
     const list = joinWords(needed.map(role => names[role]))
     return [
-      report(
+      reportOne(
         `keepalived has ${count(children.length, 'child process', 'child processes')}, expected ${needed.length} (${list})`,
+        { children: children.length, expected: needed.length },
       ),
     ]
   }
   const effects = {
-    vrrp: 'this host neither takes nor releases VIPs',
+    vrrp: say`${thisHost} neither takes nor releases VIPs`,
     checkers: withoutChecks,
     bfd: withoutBfd,
   }
-  return missing.map(role => report(`the ${names[role]} process of keepalived is missing: ${effects[role]}`))
+  return missing.map(role =>
+    reportOne(say`the ${names[role]} process of keepalived is missing: ${effects[role]}`, { process: role }),
+  )
 }
 
 /** Seconds from the end of a child to its next start; the log is exact to a second. */
@@ -166,11 +192,15 @@ function judgeRestarted({ keepalived, facts, options, log }: DirectorView): Find
     if (age > (options.since ?? usual.since)) return []
     if (died === undefined && log?.reloads.some(({ time }) => isNear(time, startUp)) === true) return []
     const name = child.role === undefined ? 'a child' : `its ${names[child.role]}`
-    const reason = died === undefined ? '' : `: ${died.text}`
+    const reason = died === undefined ? '' : say`: ${died.text}`
     return [
-      state('WARNING', `keepalived restarted ${name} process ${describeAge(age)} ago${reason}`, {
-        rule: 'child-respawning',
-        hint: died?.hint ?? `Find out why it ended: ${readLog}; coredumpctl list keepalived`,
+      report('child-respawning', say`keepalived restarted ${name} process ${describeAge(age)} ago${reason}`, {
+        values: {
+          process: child.role ?? 'child',
+          seconds: Math.round(age),
+          logged: died?.logged?.join(', '),
+        },
+        actions: died?.hint ?? [look('Find out why it ended', `${readLog}; coredumpctl list keepalived`)],
         details: [
           `its process id is ${child.pid}`,
           `keepalived has been running for ${describeAge(uptime - parent.started)}`,

@@ -1,12 +1,13 @@
+import { type Action, fix, runCommand } from '../../../../core/action.ts'
 import { describeAge } from '../../../../core/days.ts'
-import { type Finding, reportUnknown, state } from '../../../../core/finding.ts'
+import type { Finding } from '../../../../core/finding.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
 import { clean, joinWords, shorten } from '../../../../core/text.ts'
 import type { Launch } from '../../../../probe/host/second-keepalived.ts'
 import type { DirectorView } from '../../director-view.ts'
-import type { DirectorRule } from '../../rules.ts'
+import { startKeepalived } from '../../words.ts'
+import { report } from '../rules.ts'
 
-const rule = 'started-twice' satisfies DirectorRule
 /** Seconds that a restart may take: the old keepalived ends while the new one starts. */
 const restart = 10
 
@@ -17,7 +18,13 @@ export function judgeRivals({ facts }: DirectorView): Finding[] {
   const uptime = facts.uptime.value
   const unknown = others.flatMap(({ pid, shared }) => {
     if (shared === undefined || shared.ok) return []
-    return [reportUnknown(rule, shared, `the VIPs of another keepalived, process ${pid}, are unknown`)]
+    return [
+      report('started-twice', `the VIPs of another keepalived, process ${pid}, are unknown: ${shared.text}`, {
+        case: 'if the file of the other is unreadable',
+        values: { pids: String(pid) },
+        actions: shared.hint,
+      }),
+    ]
   })
   const same = others.filter(({ shared }) => shared?.ok === true && shared.value.length > 0)
   const claims = new Set(same.flatMap(({ shared }) => (shared?.ok === true ? shared.value : [])))
@@ -26,7 +33,7 @@ export function judgeRivals({ facts }: DirectorView): Finding[] {
   const youngest = Math.min(...all.map(({ started }) => uptime - started))
   if (youngest < restart) {
     const text = `another keepalived runs, but one of them was started only ${describeAge(youngest)} ago`
-    return [state('OK', text, { rule }), ...unknown]
+    return [report('started-twice', text, { case: 'during a restart' }), ...unknown]
   }
   const [often, together] = all.length === 2 ? ['twice', 'both'] : [`${all.length} times`, 'all']
   const text = `keepalived runs ${often}: ${joinWords(all.map(describe))} ${together} manage ${clean(joinWords([...claims], 2))}`
@@ -34,7 +41,9 @@ export function judgeRivals({ facts }: DirectorView): Finding[] {
     ({ pid, started, command }) =>
       `process ${pid} was started ${describeAge(uptime - started)} ago: ${clean(command)}`,
   )
-  return [state('WARNING', text, { rule, hint: hintToStop(all), details }), ...unknown]
+  // It has no `about`: the facts contain only the first kind of thing that both manage.
+  const values = { pids: all.map(({ pid }) => pid).join(' ') }
+  return [report('started-twice', text, { values, actions: hintToStop(all), details }), ...unknown]
 }
 
 /** The keepalived of its service should stay, then the oldest one. */
@@ -54,10 +63,13 @@ function describe({ pid, startedBy, command }: Launch): string {
 }
 
 /** When one of them ends, it removes the VIPs and virtual servers of the other, so that one needs a restart. */
-function hintToStop([kept, ...extra]: readonly Launch[]): string {
+function hintToStop([kept, ...extra]: readonly Launch[]): Action[] {
   if (!isService(kept?.startedBy)) {
     const pids = [kept, ...extra].map(each => each?.pid)
-    return `Stop all of them: kill ${pids.join(' ')}. When they have ended, run: systemctl start keepalived`
+    return [
+      fix('Stop all of them', `kill ${pids.join(' ')}`),
+      fix('When they have ended, run', startKeepalived),
+    ]
   }
   const services = extra.flatMap(({ startedBy }) => (isService(startedBy) ? [startedBy] : []))
   const pids = extra.flatMap(({ pid, startedBy }) => (isService(startedBy) ? [] : [pid]))
@@ -65,5 +77,6 @@ function hintToStop([kept, ...extra]: readonly Launch[]): string {
     ...(services.length === 0 ? [] : [`systemctl stop ${services.map(quoteWord).join(' ')}`]),
     ...(pids.length === 0 ? [] : [`kill ${pids.join(' ')}`]),
   ]
-  return `Run: ${stop.join('; ')}. When it has ended, run: systemctl restart ${quoteWord(kept?.startedBy.replace(/\.service$/, ''))}`
+  const service = quoteWord(kept?.startedBy.replace(/\.service$/, ''))
+  return [runCommand(stop.join('; ')), fix('When it has ended, run', `systemctl restart ${service}`)]
 }

@@ -1,8 +1,10 @@
+import { fix, look, orElse } from '../../../../core/action.ts'
 import { describeAge } from '../../../../core/days.ts'
 import { type Finding, state } from '../../../../core/finding.ts'
 import type { DirectorView } from '../../director-view.ts'
 import type { LogFacts } from '../../facts.ts'
 import { usual } from '../../options.ts'
+import { report } from '../rules.ts'
 
 /** --since, or less if the check has not read so far back. */
 export function describeWindow({ options, facts }: DirectorView, { cutAt }: LogFacts): string {
@@ -22,10 +24,13 @@ export function judgeReach(
   if (keepalived > needed) {
     const text = `too many lines in ${log.from}: ${onlySince(keepalived)}, expected ${describeAge(seconds)}`
     const action = log.isFile
-      ? 'Let syslog write the lines of keepalived to /var/log/keepalived.log'
-      : 'Find out what fills it: journalctl -u keepalived -n 100'
+      ? fix('Let syslog write the lines of keepalived to /var/log/keepalived.log')
+      : look('Find out what fills it', 'journalctl -u keepalived -n 100')
     found.push(
-      state('UNKNOWN', text, { rule: 'log-unreadable', hint: `${action}. Or use a shorter --since` }),
+      report('log-unreadable', text, {
+        values: { log: log.from, seconds: Math.round((now - keepalived) / 1000) },
+        actions: [action, orElse(fix('Use a shorter --since'))],
+      }),
     )
   } else if (keepalived > started)
     found.push(state('OK', `${onlySince(keepalived)} of ${log.from}, not the start of keepalived`))

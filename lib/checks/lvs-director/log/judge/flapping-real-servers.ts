@@ -1,13 +1,19 @@
+import { elsewhere, fix, look } from '../../../../core/action.ts'
 import { describeAge } from '../../../../core/days.ts'
-import { type Finding, state } from '../../../../core/finding.ts'
+import { type About, type Finding, joinAbout } from '../../../../core/finding.ts'
+import { hostAt, listPhrases, type Phrase, say, spell } from '../../../../core/phrase.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
-import { count, joinWords } from '../../../../core/text.ts'
+import { count, plural } from '../../../../core/text.ts'
+import { aboutService } from '../../../../parsers/log/subjects.ts'
 import type { DirectorView } from '../../director-view.ts'
 import type { RestlessServer } from '../../facts.ts'
 import { usual } from '../../options.ts'
+import { addressesOf } from '../../words.ts'
+import { report } from '../rules.ts'
 
 /** A restart is one removal. During an upgrade, a service is often restarted twice or three times. */
 const fromRemovals = 4
+const shownServers = 20
 
 /** Hosts whose health checks fail and succeed in turn. A single look at the service usually finds it well. */
 export function judgeRestless(view: DirectorView): Finding[] {
@@ -22,28 +28,47 @@ export function judgeRestless(view: DirectorView): Finding[] {
   const often = restless.filter(({ removals }) => removals >= fromRemovals)
   const [first] = often
   if (first === undefined) return isHanging ? restless.slice(0, 1).map(reportHanging) : []
-  const names = joinWords(often.map(({ address }) => address))
-  const [subject, most] =
-    often.length === 1
-      ? [`real server ${names} comes and goes`, '']
-      : [`real servers ${names} come and go`, 'up to ']
-  const text = `${subject}: keepalived removed ${often.length === 1 ? 'it' : 'them'} ${most}${first.removals} times within ${window}`
-  const hint = `Look for a service that restarts on ${quoteWord(first.address)}: journalctl -n 50. Then look at its health checks here: journalctl -u keepalived -g ${quoteWord(first.address)} -n 20`
-  const details = often.map(describe)
-  const children = isHanging ? [reportHanging(first)] : []
-  return [state('WARNING', text, { rule: 'real-server-restless', hint, details, children })]
+  const number = often.length
+  const names = listPhrases(often.map(({ address }) => hostAt(address)))
+  const text = say`${plural(number, 'real server', 'real servers')} ${names} ${plural(number, 'comes and goes', 'come and go')}: keepalived removed ${plural(number, 'it', 'them up to')} ${first.removals} times within ${window}`
+  const address = quoteWord(first.address)
+  return [
+    report('real-server-restless', text, {
+      about: aboutServers(often),
+      values: { removals: first.removals },
+      actions: [
+        elsewhere(look(`Look for a service that restarts on ${address}`, 'journalctl -n 50')),
+        look('Then look at its health checks here', `journalctl -u keepalived -g ${address} -n 20`),
+      ],
+      details: often.slice(0, shownServers).map(each => spell(describe(each))),
+      children: isHanging ? [reportHanging(first)] : [],
+    }),
+  ]
+}
+
+function aboutServers(servers: readonly RestlessServer[]): About {
+  const names = new Set(servers.flatMap(({ virtualServers }) => virtualServers))
+  const services = [...names].map(aboutService)
+  // The log names a virtual_server_group instead of its services. Then the list would be too short.
+  const areKnown = services.every(each => each.services !== undefined)
+  return joinAbout([{ realServers: addressesOf(servers) }, ...(areKnown ? services : [])])
 }
 
 /** If expire_nodest_conn is 0, clients of a removed real server wait until their connections time out. */
 function reportHanging(server: RestlessServer): Finding {
-  const text = `${describe(server)}: its clients hang, because net.ipv4.vs.expire_nodest_conn is 0`
-  const hint =
-    'Find out why it fails: journalctl -u keepalived -g Removing -n 20. To disconnect its clients at once: sysctl -w net.ipv4.vs.expire_nodest_conn=1'
-  return state('WARNING', text, { rule: 'nodest-blackhole', hint })
+  const text = say`${describe(server)}: its clients hang, because net.ipv4.vs.expire_nodest_conn is 0`
+  return report('nodest-blackhole', text, {
+    about: aboutServers([server]),
+    values: { removals: server.removals },
+    actions: [
+      look('Find out why it fails', 'journalctl -u keepalived -g Removing -n 20'),
+      fix('To disconnect its clients at once', 'sysctl -w net.ipv4.vs.expire_nodest_conn=1'),
+    ],
+  })
 }
 
 /** `real server 192.0.2.21 was removed 3 times from [192.0.2.10]:tcp:80 and 2 other virtual servers` */
-function describe({ address, removals, virtualServers: [first, ...others] }: RestlessServer): string {
+function describe({ address, removals, virtualServers: [first = '', ...others] }: RestlessServer): Phrase {
   const more = others.length === 0 ? '' : ` and ${count(others.length, 'other virtual server')}`
-  return `real server ${address} was removed ${removals} times from ${first}${more}`
+  return say`real server ${hostAt(address)} was removed ${removals} times from ${first}${more}`
 }

@@ -1,14 +1,18 @@
+import { type Action, actionsOf, fix, look } from '../../../../core/action.ts'
 import { describeAge } from '../../../../core/days.ts'
-import { type Finding, joinAlike, measure, state } from '../../../../core/finding.ts'
+import { type Finding, joinAbout, joinAlike, type ProblemFacts, state } from '../../../../core/finding.ts'
 import { judgeMetric, type Metric } from '../../../../core/metric.ts'
+import { say, spell } from '../../../../core/phrase.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
 import { worst } from '../../../../core/state.ts'
 import { count } from '../../../../core/text.ts'
 import type { Trouble, Unread } from '../../../../parsers/log/event.ts'
-import type { DirectorView } from '../../director-view.ts'
+import { aboutTrouble } from '../../../../parsers/log/troubles.ts'
+import { aboutInstances, type DirectorView, type InstanceView } from '../../director-view.ts'
 import type { LogFacts } from '../../facts.ts'
 import { limitsOf } from '../../options.ts'
 import type { DirectorRule } from '../../rules.ts'
+import { type logRules, report } from '../rules.ts'
 import { describeWindow, judgeReach } from './covered-time.ts'
 import { allowForSilence } from './silent-log.ts'
 
@@ -40,7 +44,7 @@ export function judgeLog(view: DirectorView, reported: readonly Finding[]): Find
     judgeFlapping(view, log),
   ]
   return [
-    ...allowForSilence(joinInstances(view, found), log),
+    ...allowForSilence(joinInstances(found), log),
     ...log.unread.map(reportUnread),
     ...judgeOtherLog(view, log),
     ...judgeReach(view, log),
@@ -48,28 +52,36 @@ export function judgeLog(view: DirectorView, reported: readonly Finding[]): Find
 }
 
 /** One cause, such as lost adverts, troubles all instances in the same way. */
-function joinInstances({ instances }: DirectorView, findings: readonly Finding[]): Finding[] {
-  const names = new Set(instances.map(({ expected }) => expected.name))
-  const keyOf = ({ rule, text }: Finding) => {
-    const [name = '', ...words] = text.split(' ')
-    // Addresses and times differ.
-    return rule === 'log-errors' && names.has(name)
-      ? words.filter(word => !/\d/.test(word)).join(' ')
-      : undefined
+function joinInstances(findings: readonly Finding[]): Finding[] {
+  const keyOf = ({ rule, variant, about, values = {} }: Finding) => {
+    if (rule !== 'log-errors' || about?.instances === undefined) return undefined
+    // Priorities and times differ for each instance. But keepalived logs auth_type as a number too.
+    const logged = String(values.logged ?? '')
+    return JSON.stringify([
+      variant,
+      variant === 'authentication-differs' ? logged : logged.replace(/\S*\d\S*/g, ''),
+      values.lasts,
+    ])
   }
   return joinAlike(findings, keyOf, number => `the same for ${count(number, 'more instance')}`)
 }
 
-function reportUnread({ what, text, hint = 'For another log, use --log FILE' }: Unread): Finding {
-  return state('UNKNOWN', `${what} was not checked: ${text}`, {
-    rule: 'log-unreadable',
-    hint: `${hint}. To ignore the log, use --no-log`,
+function reportUnread({
+  what,
+  kind,
+  text,
+  hint = [fix('For another log, use --log FILE')],
+}: Unread): Finding {
+  return report('log-unreadable', `${what} was not checked: ${text}`, {
+    values: { log: what, failure: kind },
+    actions: [...actionsOf(hint), fix('To ignore the log, use --no-log')],
   })
 }
 
 /** keepalived then forgets what it has logged. */
-const findOut =
-  'To find out whether it lasts, run: systemctl reload keepalived. keepalived then logs it again'
+const findOut = [
+  fix('To find out whether it lasts, make keepalived log it again', 'systemctl reload keepalived'),
+]
 
 const removals = ['vip-removed', 'netlink-error']
 const lossOfAddresses: readonly DirectorRule[] = ['interface-down', 'interface-without-ipv6']
@@ -98,22 +110,32 @@ function judgeLasting(
 ): Finding[] {
   const { now, senders = [] } = view.facts
   return lasting.flatMap(trouble => {
-    const { id, subject, sender, state: own, text, since = now, unsure } = trouble
+    const { id, subject, sender, state: own, since = now, unsure } = trouble
     if (reportedElsewhere.includes(id) || isReported(trouble)) return []
-    const report = (level: 'CRITICAL' | 'WARNING', more: string, hint?: string) =>
-      state(level, `${text} (${more})`, { rule: 'log-errors', variant: id, hint })
-    const age = describeAge((now - since) / 1000)
+    const seconds = (now - since) / 1000
+    const age = describeAge(seconds)
     const deserved = own === 'critical' ? 'CRITICAL' : 'WARNING'
     const isSame = (name: string) => name === subject?.split(' ')[0]
     const found = senders.find(({ instance, address }) => isSame(instance) && address === sender)
     // An instance that rejects the adverts of another cluster often loses those of its own.
     const isTroubled = lasting.some(other => other.id === 'two-masters' && isSame(other.subject ?? ''))
     if (unsure !== true || found?.hasVips === true || isTroubled) {
-      return [report(deserved, `for ${age}`, nameInterface(view, trouble))]
+      return [
+        reportTrouble(view, trouble, `for ${age}`, {
+          state: deserved,
+          values: { seconds: Math.round(seconds), lasts: 'yes' },
+        }),
+      ]
     }
     // Other multicast packets may arrive too, so these prove nothing.
     if (found?.hasVips === false && found.sends !== true) return []
-    return [report('WARNING', `logged ${age} ago, it may be over`, findOut)]
+    return [
+      reportTrouble(view, trouble, `logged ${age} ago, it may be over`, {
+        state: 'WARNING',
+        values: { seconds: Math.round(seconds), lasts: 'maybe' },
+        actions: findOut,
+      }),
+    ]
   })
 }
 
@@ -130,7 +152,7 @@ function judgeTroubles(
   if (verdict === 'OK') {
     const noun = (log.lasting ?? []).length > 0 ? 'other error' : 'error'
     const text = `${count(metric?.value ?? 0, noun)} in ${log.from} within ${window}`
-    return [state('OK', text, { details: [...details, ...log.troubles.map(({ text }) => text)] })]
+    return [state('OK', text, { details: [...details, ...log.troubles.map(({ text }) => spell(text))] })]
   }
   return log.troubles
     .filter(trouble => !isReported(trouble))
@@ -138,23 +160,46 @@ function judgeTroubles(
       const own = trouble.state === 'critical' ? 'CRITICAL' : 'WARNING'
       // --errors-critical applies to all of them. Without it, a trouble may be CRITICAL by itself.
       const deserved = options['errors-critical'] === undefined ? worst([own, verdict]) : verdict
-      const text = `${trouble.text} (${describeTimes(trouble, facts.now, window)})`
-      return state(deserved, text, {
-        rule: 'log-errors',
-        variant: trouble.id,
-        hint: nameInterface(view, trouble),
+      const { count: times, time } = trouble
+      const values = { times, seconds: time && Math.round((facts.now - time) / 1000) }
+      return reportTrouble(view, trouble, describeTimes(trouble, facts.now, window), {
+        state: deserved,
+        values,
         details,
       })
     })
 }
 
-/** The hint of a trouble, with the name of the interface if it is known. */
-function nameInterface({ instances }: DirectorView, { subject, hint }: Trouble): string | undefined {
-  const all = instances.flatMap(({ expected }) => expected.interface ?? [])
-  const own = instances.find(({ expected }) => expected.name === subject?.split(' ')[0])?.expected.interface
-  const device = own ?? (new Set(all).size === 1 ? all[0] : undefined)
+/** @param when the words in parentheses */
+function reportTrouble(
+  view: DirectorView,
+  trouble: Trouble,
+  when: string,
+  facts: ProblemFacts<(typeof logRules)['log-errors']>,
+): Finding {
+  const { id, text, subject, sender, logged } = trouble
+  const named = aboutTrouble(trouble)
+  const instances = view.instances.filter(({ expected }) => named.instances?.includes(expected.name))
+  // The lines that name an instance are about its adverts, and so about all its VIPs.
+  const about = joinAbout([named, aboutInstances(instances)])
+  const isNamed = Object.keys(named).length > 0
+  return report('log-errors', say`${text} (${when})`, {
+    variant: id,
+    // The log shows the error, but not whether clients fail now.
+    clients: trouble.state === 'critical' || id === 'no-destination' ? 'unknown' : undefined,
+    about,
+    actions: nameInterface(instances.length > 0 ? instances : view.instances, actionsOf(trouble.hint)),
+    ...facts,
+    values: { subject: isNamed ? undefined : subject, sender, logged: logged?.join(', '), ...facts.values },
+  })
+}
+
+/** The log does not name the interface, so commands contain the word INTERFACE. It is known if all instances use the same. */
+function nameInterface(instances: readonly InstanceView[], actions: readonly Action[]): readonly Action[] {
+  const [device, ...others] = new Set(instances.flatMap(({ expected }) => expected.interface ?? []))
   // The word may be inside quotes, which other quotes would end.
-  return device === undefined || quoteWord(device) !== device ? hint : hint?.replaceAll('INTERFACE', device)
+  if (device === undefined || others.length > 0 || quoteWord(device) !== device) return actions
+  return actions.map(each => ({ ...each, command: each.command?.replaceAll('INTERFACE', device) }))
 }
 
 /** `logged 4 times within 15 min, last 60 s ago`, `logged 60 s ago`, or `logged` if the lines have no time. */
@@ -181,11 +226,28 @@ function judgeFlapping(view: DirectorView, log: LogFacts): Finding {
       ? `no instance changed its role within ${window}`
       : `${busiest.instance} changed its role ${changes === 1 ? 'once' : `${changes} times`} within ${window}`
   const device = instances.find(({ expected }) => expected.name === busiest?.instance)?.expected.interface
-  const hint = `Find the cause in the log: journalctl -u keepalived -n 100. Check that adverts arrive: tcpdump -c 20 -ni ${quoteWord(device ?? 'INTERFACE')} vrrp`
+  const actions = [
+    look('Find the cause in the log', 'journalctl -u keepalived -n 100'),
+    look('Check that adverts arrive', `tcpdump -c 20 -ni ${quoteWord(device ?? 'INTERFACE')} vrrp`),
+  ]
+  // The sentence names the worst one.
+  const names = log.instances.flatMap(each =>
+    judgeMetric({ ...metric, value: each.changes }) === 'OK' ? [] : each.instance,
+  )
+  const about = joinAbout([
+    { instances: names },
+    aboutInstances(instances.filter(({ expected }) => names.includes(expected.name))),
+  ])
   const details = log.instances
     .filter(each => each.changes > 0)
     .map(({ instance, changes }) => `${instance}: ${changes}`)
-  return measure(text, metric, { rule: 'flapping', hint, details })
+  return report('flapping', text, {
+    metric,
+    about,
+    values: { instance: busiest?.instance, changes },
+    actions,
+    details,
+  })
 }
 
 /** If the log goes back to the start of keepalived but does not contain it, keepalived writes to another log. */

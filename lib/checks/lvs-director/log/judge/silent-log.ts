@@ -1,5 +1,6 @@
-import { type Finding, state } from '../../../../core/finding.ts'
+import type { Finding } from '../../../../core/finding.ts'
 import type { LogFacts } from '../../facts.ts'
+import { report } from '../rules.ts'
 
 /** Reports a log that nobody writes any more. `no errors` would then contradict it. */
 export function allowForSilence(found: readonly Finding[], { silence }: LogFacts): readonly Finding[] {
@@ -9,6 +10,6 @@ export function allowForSilence(found: readonly Finding[], { silence }: LogFacts
   const text = `new messages of keepalived do not reach the log: ${silence.text}`
   return [
     ...found.filter(each => !good.includes(each)),
-    state('UNKNOWN', text, { rule: 'log-silent', hint: silence.hint, metrics }),
+    report('log-silent', text, { values: { cause: silence.cause }, actions: silence.hint, metrics }),
   ]
 }

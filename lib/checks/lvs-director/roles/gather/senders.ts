@@ -1,3 +1,4 @@
+import { familyOf } from '../../../../core/address.ts'
 import { parseMulticasts } from '../../../../parsers/host/multicasts.ts'
 import { type Deadline, remaining } from '../../../../probe/deadline.ts'
 import { pause } from '../../../../probe/pause.ts'
@@ -35,7 +36,7 @@ export async function askSenders(
       // A BACKUP receives the adverts of its MASTER.
       const isQuiet = instances.every(each => roleOf(locateVips(each, network.holdings)) === 'MASTER')
       const sends =
-        hasVips === false && isQuiet && !address.includes(':')
+        hasVips === false && isQuiet && familyOf(address) === 4
           ? await hearAdverts(instance.advertInterval ?? 1, probes, deadline)
           : undefined
       return { instance: instance.name, address, hasVips, sends }

@@ -1,8 +1,10 @@
-import { type Finding, state } from '../../../../core/finding.ts'
-import { joinWords } from '../../../../core/text.ts'
-import type { DirectorView, InstanceView } from '../../director-view.ts'
+import { elsewhere, look } from '../../../../core/action.ts'
+import type { Finding } from '../../../../core/finding.ts'
+import { joinWords, withVerb } from '../../../../core/text.ts'
+import { aboutInstances, type DirectorView, type InstanceView, namesOf } from '../../director-view.ts'
 import type { ExpectedRole } from '../../option-types.ts'
-import { withVerb } from '../../words.ts'
+import { readLog } from '../../words.ts'
+import { report } from '../rules.ts'
 import type { Role } from '../vip-locations.ts'
 import { isExplained } from './faults.ts'
 import { findLostVips } from './other-masters.ts'
@@ -30,37 +32,48 @@ export function findOtherRole(view: DirectorView, instance: InstanceView): Other
 export function judgeRoles(view: DirectorView): Finding[] {
   const found = view.instances.flatMap(instance => {
     const other = findOtherRole(view, instance)
-    return other === undefined ? [] : [{ name: instance.expected.name, ...other }]
+    return other === undefined ? [] : [{ instance, ...other }]
   })
   const alike = Map.groupBy(found, ({ actual, expected }) => `${actual} ${expected}`)
   return [...alike.values()].flatMap(all => {
     const [first] = all
-    const names = all.map(({ name }) => name)
-    return first === undefined ? [] : [reportRole(view, names, first)]
+    return first === undefined
+      ? []
+      : [
+          reportRole(
+            view,
+            all.map(({ instance }) => instance),
+            first,
+          ),
+        ]
   })
 }
 
 function reportRole(
   { facts }: DirectorView,
-  names: readonly string[],
+  instances: readonly InstanceView[],
   { actual, expected }: OtherRole,
 ): Finding {
+  const names = namesOf(instances)
+  const about = aboutInstances(instances)
   if (actual === undefined) {
     const log = facts.log === undefined ? '--no-log is set' : 'the log does not mention it'
     const subject =
       names.length === 1
         ? `the role of ${names[0]} is unknown: it has`
         : `the roles of ${joinWords(names)} are unknown: they have`
-    return state('UNKNOWN', `${subject} no VIPs, and ${log}`, {
-      rule: 'no-such-instance',
-    })
+    return report('no-such-instance', `${subject} no VIPs, and ${log}`, { about })
   }
-  const hint =
+  const actions =
     expected === 'MASTER'
-      ? 'Find out why it lost the election: journalctl -u keepalived -n 50'
-      : 'Check the other director: systemctl status keepalived. If it is MASTER too, run on a third host: check_vip_conflict -H VIP'
-  return state('WARNING', `${withVerb(names)} ${actual}, expected ${expected}`, {
-    rule: 'role-unexpected',
-    hint,
+      ? [look('Find out why it lost the election', readLog)]
+      : [
+          elsewhere(look('Check the other director', 'systemctl status keepalived')),
+          elsewhere(look('If it is MASTER too, run on a third host', 'check_vip_conflict -H VIP')),
+        ]
+  return report('role-unexpected', `${withVerb(names)} ${actual}, expected ${expected}`, {
+    about,
+    values: { role: actual, expected },
+    actions,
   })
 }

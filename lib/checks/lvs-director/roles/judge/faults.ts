@@ -1,10 +1,20 @@
-import { type Finding, state } from '../../../../core/finding.ts'
+import { look, runCommand } from '../../../../core/action.ts'
+import type { Finding } from '../../../../core/finding.ts'
+import { say } from '../../../../core/phrase.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
-import { joinWords } from '../../../../core/text.ts'
+import { joinWords, plural, withVerb } from '../../../../core/text.ts'
 import type { Trouble } from '../../../../parsers/log/event.ts'
-import { type DirectorView, type InstanceView, soften } from '../../director-view.ts'
+import { aboutFaultCause } from '../../../../parsers/log/fault-troubles.ts'
+import {
+  aboutInstances,
+  allowForChange,
+  type DirectorView,
+  type InstanceView,
+  namesOf,
+} from '../../director-view.ts'
 import { judgeIpv6, judgeMisplaced } from '../../path/judge/ipv6.ts'
-import { describeLastRole, withVerb } from '../../words.ts'
+import { describeLastRole } from '../../words.ts'
+import { report } from '../rules.ts'
 
 /** The log shows the FAULT state, and no VIP contradicts it. */
 export function isInFault({ role, lastRole }: InstanceView): boolean {
@@ -23,7 +33,7 @@ export function isExplained(instance: InstanceView): boolean {
 
 /** `VI_1 and VI_2 are in FAULT state` */
 export function describeFaults(instances: readonly InstanceView[]): string {
-  return `${withVerb(instances.map(({ expected }) => expected.name))} in FAULT state`
+  return `${withVerb(namesOf(instances))} in FAULT state`
 }
 
 /** Why instances are in FAULT state, each cause once. Tracked scripts have their own statements. */
@@ -45,14 +55,22 @@ export function judgeFaults(view: DirectorView): Finding[] {
 }
 
 function reportFault(cause: Trouble | undefined, users: readonly InstanceView[]): Finding {
-  const pronoun = users.length === 1 ? 'it' : 'they'
+  const pronoun = plural(users.length, 'it', 'they')
   const why =
-    cause === undefined ? `, according to the log, so ${pronoun} cannot become MASTER` : `: ${cause.text}`
-  const hint = cause?.hint ?? 'Find the interface or script that failed: journalctl -u keepalived -n 100'
+    cause === undefined ? `, according to the log, so ${pronoun} cannot become MASTER` : say`: ${cause.text}`
+  const actions = cause?.hint ?? [
+    look('Find the interface or script that failed', 'journalctl -u keepalived -n 100'),
+  ]
   const details = users.flatMap(({ expected, lastRole }) =>
     lastRole === undefined ? [] : [describeLastRole(expected.name, lastRole)],
   )
-  return state('CRITICAL', `${describeFaults(users)}${why}`, { rule: 'instance-fault', hint, details })
+  const about = { ...aboutInstances(users), ...(cause && aboutFaultCause(cause)) }
+  return report('instance-fault', say`${describeFaults(users)}${why}`, {
+    about,
+    values: { cause: cause?.logged?.[0] },
+    actions,
+    details,
+  })
 }
 
 /** The lines are milliseconds apart, but the log is exact to a second. */
@@ -85,12 +103,25 @@ function judgeInterfaces(view: DirectorView): Finding[] {
     const subject =
       isFault && isLoaded
         ? `${describeFaults(users)}: interface ${device}`
-        : `interface ${device} of ${joinWords(users.map(({ expected }) => expected.name))}`
-    const report = (problem: string, hint: string) =>
-      state('CRITICAL', `${subject} ${problem}`, { rule: 'interface-down', hint })
-    if (found === undefined) return soften(view, report('does not exist', 'List the interfaces: ip -br link'))
-    return found.state === 'down'
-      ? report('is down', `Run: ip link set ${quoteWord(device)} up`)
-      : report('has no carrier', `Check the cable and the switch port: ip -br link show ${quoteWord(device)}`)
+        : `interface ${device} of ${joinWords(namesOf(users))}`
+    const facts = {
+      about: { ...aboutInstances(users), interfaces: [device] },
+      values: { link: found?.state ?? 'missing', isFault: isFault && isLoaded },
+    }
+    if (found === undefined) {
+      const actions = [look('List the interfaces', 'ip -br link')]
+      return report(
+        'interface-down',
+        ...allowForChange(view, `${subject} does not exist`, { ...facts, actions }),
+      )
+    }
+    const [problem, action] =
+      found.state === 'down'
+        ? ['is down', runCommand(`ip link set ${quoteWord(device)} up`)]
+        : [
+            'has no carrier',
+            look('Check the cable and the switch port', `ip -br link show ${quoteWord(device)}`),
+          ]
+    return report('interface-down', `${subject} ${problem}`, { ...facts, actions: [action] })
   })
 }

@@ -1,9 +1,18 @@
-import { type Finding, reportUnknown, state } from '../../../../core/finding.ts'
-import { joinWords } from '../../../../core/text.ts'
-import { type DirectorView, type InstanceView, soften } from '../../director-view.ts'
+import { elsewhere, fix, look } from '../../../../core/action.ts'
+import { type Finding, state } from '../../../../core/finding.ts'
+import { say, thisHost } from '../../../../core/phrase.ts'
+import { joinWords, withVerb } from '../../../../core/text.ts'
+import {
+  aboutInstances,
+  allowForChange,
+  type DirectorView,
+  type InstanceView,
+  namesOf,
+} from '../../director-view.ts'
 import type { DirectorRule } from '../../rules.ts'
-import { describePlace, restartKeepalived, withVerb } from '../../words.ts'
-import { holdingsOf, isSplit } from '../vip-locations.ts'
+import { describePlace, restartKeepalived } from '../../words.ts'
+import { report } from '../rules.ts'
+import { holdingsOf, isSplit, type Role } from '../vip-locations.ts'
 import { findOtherRole, judgeRoles } from './expected-roles.ts'
 import { isExplained, judgeFaults } from './faults.ts'
 import { describeDelay } from './start-delay.ts'
@@ -15,7 +24,13 @@ export function judgeInstances(view: DirectorView): Finding[] {
   // Without keepalived there are no roles.
   if (instances.length === 0 || (absent && facts.network.ok)) return judgeUnknownNames(view)
   if (!facts.network.ok) {
-    return [reportUnknown('addresses-unreadable', facts.network, 'the addresses of this host are unknown')]
+    const { text, hint, kind } = facts.network
+    return [
+      report('addresses-unreadable', say`the addresses of ${thisHost} are unknown: ${text}`, {
+        values: { failure: kind },
+        actions: hint,
+      }),
+    ]
   }
   const found = instances.flatMap(each => judgeInstance(view, each))
   const isGroupExplained = found.some(({ rule }) => rule !== undefined && splitsGroup.has(rule))
@@ -40,12 +55,19 @@ function judgeGroups(view: DirectorView): Finding[] {
   return (view.expected?.groups ?? []).flatMap(({ name, members }) => {
     const instances = view.instances.filter(({ expected }) => members.includes(expected.name))
     if (!isSplit(instances.map(({ role }) => role))) return []
-    const [masters, backups] = (['MASTER', 'BACKUP'] as const).map(expected =>
-      withVerb(instances.filter(({ role }) => role === expected).map(each => each.expected.name)),
-    )
-    const text = `sync group ${name} is split: ${masters} MASTER here, but ${backups} BACKUP`
-    const hint = `On the director that should be BACKUP, run: ${restartKeepalived}. Find the cause: journalctl -u keepalived -n 100`
-    return [soften(view, state('CRITICAL', text, { rule: 'sync-group-torn', hint }))]
+    const having = (expected: Role) => namesOf(instances.filter(({ role }) => role === expected))
+    const text = `sync group ${name} is split: ${withVerb(having('MASTER'))} MASTER here, but ${withVerb(having('BACKUP'))} BACKUP`
+    const actions = [
+      elsewhere(fix('On the director that should be BACKUP, run', restartKeepalived)),
+      look('Find the cause', 'journalctl -u keepalived -n 100'),
+    ]
+    const values = { group: name, masters: joinWords(having('MASTER')) }
+    return [
+      report(
+        'sync-group-torn',
+        ...allowForChange(view, text, { about: aboutInstances(instances), values, actions }),
+      ),
+    ]
   })
 }
 
@@ -65,7 +87,7 @@ function judgeUnknownNames({ options, expected, facts }: DirectorView): Finding[
   )
   if (unknown.length === 0) return []
   const text = `--role names ${joinWords(unknown)}, but ${facts.config} contains ${known.length === 0 ? 'no instance' : `only ${joinWords(known)}`}`
-  return [state('UNKNOWN', text, { rule: 'no-such-instance' })]
+  return [report('no-such-instance', text, { about: { instances: unknown }, values: { file: facts.config } })]
 }
 
 /** `VI_1 is MASTER with its 3 VIPs` */

@@ -1,13 +1,16 @@
+import { elsewhere, fix, look } from '../../../../core/action.ts'
 import { describeAge } from '../../../../core/days.ts'
-import { type Finding, state } from '../../../../core/finding.ts'
+import type { Finding } from '../../../../core/finding.ts'
+import { hostAt, type Phrase, say } from '../../../../core/phrase.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
-import { joinWords } from '../../../../core/text.ts'
+import { joinWords, plural } from '../../../../core/text.ts'
 import type { Trouble } from '../../../../parsers/log/event.ts'
-import type { DirectorView, InstanceView } from '../../director-view.ts'
+import { aboutInstances, type DirectorView, type InstanceView } from '../../director-view.ts'
+import { report } from '../rules.ts'
 import { findOtherVips } from '../vip-locations.ts'
 import { isExplained } from './faults.ts'
 
-const compare = 'Compare virtual_ipaddress on both directors: check_keepalived_config --peer FILE'
+const compare = look('Compare virtual_ipaddress on both directors', 'check_keepalived_config --peer FILE')
 /** Seconds until the VIPs have moved. An administrator also needs a moment to load a new VIP on both directors. */
 const settling = 10
 
@@ -23,28 +26,35 @@ export function judgeOtherMasters(view: DirectorView): Finding[] {
     if (lost.length === 0) return adviseComparison(view, instance, trouble)
     const { name, interface: device = 'INTERFACE', routerId } = instance.expected
     const { sender } = trouble
+    const about = { instances: [name], vips: lost }
     if (isAnswered(view, instance)) {
-      const text = `the MASTER of ${name} does not have ${joinWords(lost)}: no host answers for ${lost.length === 1 ? 'it' : 'them'}`
-      return [state('CRITICAL', text, { rule: 'vrid-taken', hint: compare })]
+      const text = `the MASTER of ${name} does not have ${joinWords(lost)}: no host answers for ${plural(lost.length, 'it', 'them')}`
+      return [report('vrid-taken', text, { about, actions: [compare] })]
     }
     const vrid = routerId === undefined ? 'the VRID' : `VRID ${routerId}`
-    const text = `${sender ?? 'another host'} has taken over ${vrid} of ${name}, but not its VIPs: no host answers for ${joinWords(lost)}`
-    const hint = `If ${sender ?? 'it'} is not the other director, use a free virtual_router_id on both directors. Show those in use: timeout 10 tcpdump -nni ${quoteWord(device)} vrrp`
-    return [state('CRITICAL', text, { rule: 'vrid-taken', hint })]
+    const text = say`${nameSender(trouble)} has taken over ${vrid} of ${name}, but not its VIPs: no host answers for ${joinWords(lost)}`
+    const actions = [
+      elsewhere(
+        fix(`If ${sender ?? 'it'} is not the other director, use a free virtual_router_id on both directors`),
+      ),
+      look('Show those in use', `timeout 10 tcpdump -nni ${quoteWord(device)} vrrp`),
+    ]
+    return [report('vrid-taken', text, { about, values: { sender, routerId }, actions })]
   })
 }
 
+function nameSender({ sender }: Trouble): Phrase {
+  return sender === undefined ? 'another host' : hostAt(sender)
+}
+
 /** keepalived logs it once, and does not log when the MASTER has got the same VIPs. So it may be over. */
-function adviseComparison(
-  { facts }: DirectorView,
-  { expected, role }: InstanceView,
-  trouble: Trouble,
-): Finding[] {
-  if (role !== 'BACKUP') return []
-  const { sender = 'another host', since = facts.now } = trouble
-  const age = describeAge((facts.now - since) / 1000)
-  const text = `${expected.name} received adverts with other VIPs from ${sender} ${age} ago`
-  return [state('advice', text, { rule: 'vips-differ', hint: compare })]
+function adviseComparison({ facts }: DirectorView, instance: InstanceView, trouble: Trouble): Finding[] {
+  if (instance.role !== 'BACKUP') return []
+  const { sender, since = facts.now } = trouble
+  const seconds = (facts.now - since) / 1000
+  const text = say`${instance.expected.name} received adverts with other VIPs from ${nameSender(trouble)} ${describeAge(seconds)} ago`
+  const values = { sender, seconds: Math.round(seconds) }
+  return [report('vips-differ', text, { about: aboutInstances([instance]), values, actions: [compare] })]
 }
 
 /** VIPs for which no host answers, because the MASTER does not have them. */

@@ -1,9 +1,11 @@
 import { describeAge } from '../../../../core/days.ts'
-import { type Finding, state } from '../../../../core/finding.ts'
-import { joinWords } from '../../../../core/text.ts'
+import type { Finding } from '../../../../core/finding.ts'
+import { say, spell } from '../../../../core/phrase.ts'
+import { joinWords, withVerb } from '../../../../core/text.ts'
 import type { Trouble } from '../../../../parsers/log/event.ts'
-import type { DirectorView, InstanceView } from '../../director-view.ts'
-import { nameAddresses } from '../../words.ts'
+import { aboutInstances, type DirectorView, type InstanceView, namesOf } from '../../director-view.ts'
+import { addressesOf, nameAddresses } from '../../words.ts'
+import { report } from '../rules.ts'
 import { holdingsOf } from '../vip-locations.ts'
 import { describeFaults, isInFault } from './faults.ts'
 
@@ -15,7 +17,7 @@ export function judgeScripts(view: DirectorView): Finding[] {
   const { log, absent, expected, instances } = view
   const failed = log?.lasting?.filter(({ id }) => id === 'script-failed') ?? []
   if (absent) return []
-  const alike = Map.groupBy(failed, script => usersOf(script, instances).map(nameOf).join())
+  const alike = Map.groupBy(failed, script => namesOf(usersOf(script, instances)).join())
   return [...alike.values()].flatMap(scripts => {
     const users = scripts.slice(0, 1).flatMap(script => usersOf(script, instances))
     // After a reload, the log also mentions scripts that no instance tracks any more.
@@ -32,10 +34,6 @@ export function describeScripts({ log, started, instances }: DirectorView): stri
   return [
     `the log begins after the start of keepalived: it may lack an earlier failure of ${joinWords(names)}`,
   ]
-}
-
-function nameOf({ expected }: InstanceView): string {
-  return expected.name
 }
 
 function usersOf(script: Trouble, instances: readonly InstanceView[]): readonly InstanceView[] {
@@ -65,9 +63,17 @@ function judgeFailed(
   const [only, ...others] = scripts
   const why =
     only !== undefined && others.length === 0 ? only.text : `the tracked scripts ${joinWords(names)} fail`
-  const text = `${effect}${why}`
-  const details = scripts.map(each => `${each.text}, for ${describeAge((now - (each.since ?? now)) / 1000)}`)
-  const about = { hint: scripts[0]?.hint, details }
+  const text = say`${effect}${why}`
+  const details = scripts.map(
+    each => `${spell(each.text)}, for ${describeAge((now - (each.since ?? now)) / 1000)}`,
+  )
+  const about = { ...aboutInstances(users), trackers: names }
+  const values = {
+    seconds: Math.round(seconds),
+    isFault: inFault.length > 0,
+    logged: only?.logged?.join(', '),
+  }
+  const facts = { about, values, actions: only?.hint, details }
   const held = users.flatMap(user => (isMaster(user) ? holdingsOf(user.places) : []))
   const having = (who: (typeof elsewhere)[number]['answeredBy']) =>
     elsewhere.flatMap(({ address, answeredBy }) =>
@@ -80,17 +86,25 @@ function judgeFailed(
     )
   const [silent, answered] = [having('nobody'), having('another host')]
   const isFinal = seconds >= timeToTakeOver(users)
-  const rule = 'no-takeover'
   if (isFinal && silent.length > 0) {
-    const verbs = silent.length === 1 ? 'does not answer' : 'do not answer'
-    return state('CRITICAL', `${text}, and ${joinWords(silent)} ${verbs}`, { rule, ...about })
-  }
-  if (isFinal && held.length > 0) {
-    return state('CRITICAL', `${text}, but no other director has taken over ${nameAddresses(held)}`, {
-      rule,
-      ...about,
+    return report('no-takeover', say`${text}, and ${withVerb(silent, 'does not answer', 'do not answer')}`, {
+      ...facts,
+      about: { ...about, vips: silent },
+      values: { ...values, holder: 'nobody' },
     })
   }
-  const more = answered.length === 0 ? '' : `, but another host answers for ${joinWords(answered)}`
-  return state('WARNING', text + more, { rule: 'script-failed', ...about })
+  if (isFinal && held.length > 0) {
+    // Only the script knows whether the service that it checks still works.
+    return report('no-takeover', say`${text}, but no other director has taken over ${nameAddresses(held)}`, {
+      ...facts,
+      about: { ...about, vips: addressesOf(held) },
+      clients: 'unknown',
+      values: { ...values, holder: 'this host' },
+    })
+  }
+  if (answered.length === 0) return report('script-failed', text, facts)
+  return report('script-failed', say`${text}, but another host answers for ${joinWords(answered)}`, {
+    ...facts,
+    values: { ...values, holder: 'another host' },
+  })
 }

@@ -1,17 +1,22 @@
-import { type Finding, state } from '../../../../core/finding.ts'
+import { elsewhere, fix, look, orElse, runCommand } from '../../../../core/action.ts'
+import type { Finding } from '../../../../core/finding.ts'
+import { say, thisHost } from '../../../../core/phrase.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
-import { type DirectorView, type InstanceView, soften } from '../../director-view.ts'
+import { plural, withVerb } from '../../../../core/text.ts'
+import { allowForChange, type DirectorView, type InstanceView, namesOf } from '../../director-view.ts'
 import {
   additionCommand,
+  addressesOf,
   describeLastRole,
   describePlace,
   nameAddresses,
   removalCommand,
-  withVerb,
+  startKeepalived,
 } from '../../words.ts'
+import { report } from '../rules.ts'
 import { holdingsOf } from '../vip-locations.ts'
 
-const findRemover = 'Find out what removed it: journalctl -u systemd-networkd -u NetworkManager -n 50'
+const findRemover = look('Find out what removed it', 'journalctl -u systemd-networkd -u NetworkManager -n 50')
 
 /** A killed keepalived leaves its VIPs on this host, and the other director takes them too. */
 export function judgeLeftVips({ instances }: DirectorView): Finding[] {
@@ -19,11 +24,21 @@ export function judgeLeftVips({ instances }: DirectorView): Finding[] {
   const left = holdingsOf(places)
   if (left.length === 0) return []
   return [
-    state('CRITICAL', `keepalived is not running, but this host still answers for ${nameAddresses(left)}`, {
-      rule: 'vip-bound-without-keepalived',
-      hint: `Start keepalived: systemctl start keepalived. Or remove the VIPs: ${removalCommand(left)}`,
-      details: places.map(describePlace),
-    }),
+    report(
+      'vip-bound-without-keepalived',
+      say`keepalived is not running, but ${thisHost} still answers for ${nameAddresses(left)}`,
+      {
+        about: {
+          instances: namesOf(instances.filter(each => holdingsOf(each.places).length > 0)),
+          vips: addressesOf(left),
+        },
+        actions: [
+          runCommand(startKeepalived, 'Start keepalived'),
+          orElse(fix('Remove the VIPs', removalCommand(left))),
+        ],
+        details: places.map(describePlace),
+      },
+    ),
   ]
 }
 
@@ -34,25 +49,42 @@ export function judgeVips(view: DirectorView, instance: InstanceView): Finding[]
   const missing = places.flatMap(({ vip, holding }) => (holding === undefined ? [vip] : []))
   const add = additionCommand(missing, expected.interface)
   const details = places.map(describePlace)
+  const instances = [expected.name]
+  const logged = lastRole && { role: lastRole.role, seconds: Math.round(lastRole.seconds) }
   if (lastRole !== undefined && lastRole.role !== 'MASTER') {
     if (held.length === 0) return []
-    const text = `${describeLastRole(expected.name, lastRole)}, but this host still answers for ${nameAddresses(held)}`
-    const hint = `Run: ${removalCommand(held)}`
-    return [state('CRITICAL', text, { rule: 'vip-bound-on-backup', hint, details })]
+    const text = say`${describeLastRole(expected.name, lastRole)}, but ${thisHost} still answers for ${nameAddresses(held)}`
+    const actions = [runCommand(removalCommand(held))]
+    return [
+      report('vip-bound-on-backup', text, {
+        about: { instances, vips: addressesOf(held) },
+        values: logged,
+        actions,
+        details,
+      }),
+    ]
   }
-  const addresses = missing.map(({ address }) => address)
+  const about = { instances, vips: addressesOf(missing) }
+  const restore = [runCommand(add), findRemover]
   if (role === 'partly') {
-    const text = `${expected.name} has only ${held.length} of its ${places.length} VIPs: ${withVerb(addresses)} missing`
-    const hint =
+    const text = `${expected.name} has only ${held.length} of its ${places.length} VIPs: ${withVerb(about.vips)} missing`
+    const values = { held: held.length, configured: places.length }
+    const actions =
       lastRole === undefined
-        ? `If this director is MASTER (journalctl -u keepalived -g STATE), run: ${add}. If it is BACKUP, run: ${removalCommand(held)}`
-        : `Run: ${add}. ${findRemover}`
-    return [soften(view, state('CRITICAL', text, { rule: 'vip-partly-bound', hint, details }))]
+        ? [
+            fix('If this director is MASTER (journalctl -u keepalived -g STATE), run', add),
+            fix('If it is BACKUP, run', removalCommand(held)),
+          ]
+        : restore
+    // If this director is BACKUP, the MASTER has the missing VIPs.
+    const clients = lastRole === undefined ? 'unknown' : undefined
+    return [
+      report('vip-partly-bound', ...allowForChange(view, text, { about, clients, values, actions, details })),
+    ]
   }
   if (role === 'BACKUP' && lastRole !== undefined && instance.downInterfaces.length === 0) {
-    const text = `${describeLastRole(expected.name, lastRole)}, but ${withVerb(addresses)} missing from this host`
-    const hint = `Run: ${add}. ${findRemover}`
-    return [state('CRITICAL', text, { rule: 'vip-missing-on-master', hint })]
+    const text = say`${describeLastRole(expected.name, lastRole)}, but ${withVerb(about.vips)} missing from ${thisHost}`
+    return [report('vip-missing-on-master', text, { about, values: logged, actions: restore })]
   }
   return []
 }
@@ -62,7 +94,18 @@ export function judgeDuplicates({ expected, places }: InstanceView): Finding[] {
   const [first] = refused
   if (first === undefined) return []
   const device = first.interface ?? 'INTERFACE'
-  const text = `another host uses ${nameAddresses(refused)} of ${expected.name}, so the kernel disabled ${refused.length === 1 ? 'it' : 'them'} on ${device} (dadfailed)`
-  const hint = `Find that host: ndisc6 ${first.address} ${quoteWord(device)}. Or run on the other director: check_vip_conflict -H ${first.address}`
-  return [state('CRITICAL', text, { rule: 'vip-duplicate', hint })]
+  const text = `another host uses ${nameAddresses(refused)} of ${expected.name}, so the kernel disabled ${plural(refused.length, 'it', 'them')} on ${device} (dadfailed)`
+  return [
+    report('vip-duplicate', text, {
+      about: {
+        instances: [expected.name],
+        vips: addressesOf(refused),
+        interfaces: [...new Set(refused.map(each => each.interface ?? device))],
+      },
+      actions: [
+        look('Find that host', `ndisc6 ${first.address} ${quoteWord(device)}`),
+        orElse(elsewhere(look('Run on the other director', `check_vip_conflict -H ${first.address}`))),
+      ],
+    }),
+  ]
 }
