@@ -44,6 +44,8 @@ export interface Failure {
   readonly connection?: ConnectionFacts
   /** If this host has not sent any packet: the error of the system, such as `EINVAL`. */
   readonly code?: string
+  /** For callers that describe these failures in their own words. */
+  readonly cause?: 'own-drops' | 'no-own-route' | 'no-route-at-router'
 }
 
 export type Outcome<T> = { readonly ok: true; readonly value: T } | Failure

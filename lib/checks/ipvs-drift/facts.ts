@@ -75,6 +75,3 @@ export interface TableFacts {
   /** The kernel has no IPVS table, because ip_vs is not loaded. */
   readonly noModule?: true
 }
-
-/** The cause if a real server does not even answer ARP. */
-export const absentText = 'no host answers ARP or NDP: switched off, or not in this VLAN'

@@ -1,3 +1,4 @@
+import { fix } from '../../core/action.ts'
 import { parseAddress } from '../../core/address.ts'
 import { quote } from '../../core/text.ts'
 import { TableError } from './table-error.ts'
@@ -56,7 +57,7 @@ export function readEndpoint(word: string, defaultPort?: number): NumericEndpoin
   if ((isAddress || isName(plain)) && (port !== undefined || isName(digits ?? ''))) {
     throw new TableError(
       `the table contains names such as ${quote(word)}`,
-      'Save it with numbers: ipvsadm -Sn',
+      fix('Save it with numbers', 'ipvsadm -Sn'),
     )
   }
   throw new TableError(`invalid address ${quote(word)}, expected 192.0.2.1:80 or [2001:db8::1]:80`)

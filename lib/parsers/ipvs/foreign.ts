@@ -1,24 +1,25 @@
+import { type Action, fix, runCommand } from '../../core/action.ts'
 import { TableError } from './table-error.ts'
 
-const saveIt = 'Save the table: ipvsadm -Sn'
+const saveIt = fix('Save the table', 'ipvsadm -Sn')
 const listing = /^ +Total Incoming Outgoing|^Timeout \(tcp|^(?:master|backup) sync daemon/m
 
 /** Texts that people save by mistake: a pattern for the beginning, a description, and what to do. */
-const shapes: readonly (readonly [RegExp, string, string])[] = [
+const shapes: readonly (readonly [RegExp, string, Action])[] = [
   [
     /Can't initialize ipvs: Permission denied|you must be root/,
     'only root can read the table with ipvsadm',
-    'Copy /proc/net/ip_vs, which every user may read, or run: sudo ipvsadm -Sn',
+    fix('Copy /proc/net/ip_vs, which every user may read, or run', 'sudo ipvsadm -Sn'),
   ],
   [
     /Can't initialize ipvs|ip_vs: No such file or directory/,
     'the kernel has no IPVS table: the module ip_vs is not loaded',
-    'Run modprobe ip_vs',
+    runCommand('modprobe ip_vs'),
   ],
   [
     /^(?:[^\n]{0,100}: )?ipvsadm: (?:command )?not found/m,
     'ipvsadm is not installed there',
-    'Copy /proc/net/ip_vs',
+    fix('Copy /proc/net/ip_vs'),
   ],
   [/^No such service$/m, 'ipvsadm could not find the virtual server that it was asked for', saveIt],
   [/^(?:ipvsadm v\d|Usage:|Try `ipvsadm)/m, 'this is the help of ipvsadm, not an IPVS table', saveIt],

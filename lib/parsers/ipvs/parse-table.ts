@@ -1,3 +1,4 @@
+import { fix, type Hint, runCommand } from '../../core/action.ts'
 import { quote } from '../../core/text.ts'
 import { finishDrafts } from './drafts.ts'
 import { refuseForeign } from './foreign.ts'
@@ -14,7 +15,7 @@ export interface TableProblem {
   readonly text: string
   /** Counted from 1; undefined if it is about the whole text. */
   readonly line?: number
-  readonly hint?: string
+  readonly hint?: Hint
 }
 
 /** A whole table, or its first problem. Half a table would be misleading. */
@@ -54,7 +55,7 @@ function readTable(text: string, expected: Table['source'] | undefined, position
     position.line = text.split('\n').length
     throw new TableError(
       'the table ends in the middle of a line: the rest is missing',
-      'Save the table again',
+      fix('Save the table again'),
     )
   }
   const lines = eachLine(text, position)
@@ -75,7 +76,7 @@ function recogniseSource(text: string): Table['source'] {
   if (isCommand(word)) return 'save'
   throw new TableError(
     `this text begins with ${quote(text.trimStart().slice(0, 80).split('\n')[0] ?? '')}, expected an IPVS table`,
-    'Save the table: ipvsadm -Sn',
+    fix('Save the table', 'ipvsadm -Sn'),
   )
 }
 
@@ -90,7 +91,10 @@ function readTitles(lines: Iterator<string>): boolean {
   const found = titles.map(title => {
     const line = lines.next().value ?? ''
     if (title.test(line)) return line
-    throw new TableError(`unexpected title ${quote(line)}: this is not the whole table`, 'Run ipvsadm -Ln')
+    throw new TableError(
+      `unexpected title ${quote(line)}: this is not the whole table`,
+      runCommand('ipvsadm -Ln'),
+    )
   })
   return found.join().includes('TunnelInfo')
 }

@@ -1,3 +1,4 @@
+import { fix } from '../../core/action.ts'
 import { listSenders, parseAdverts, type Sender, tcpdumpArguments } from '../../parsers/arp/advert.ts'
 import { lacksPermission } from '../../parsers/arp/trouble.ts'
 import type { Deadline } from '../deadline.ts'
@@ -22,7 +23,7 @@ export async function listenForAdverts(
 ): Promise<Outcome<readonly Sender[]>> {
   const tcpdump = await probes.findProgram('tcpdump')
   if (!tcpdump.ok)
-    return { ...tcpdump, hint: tcpdump.hint ?? `Install it: ${await installCommand('tcpdump', probes)}` }
+    return { ...tcpdump, hint: tcpdump.hint ?? [fix('Install it', await installCommand('tcpdump', probes))] }
   const argv = [String(seconds), tcpdump.value, ...tcpdumpArguments(device)]
   const answer = await runPrivileged('timeout', argv, probes, deadline, result =>
     lacksPermission(result.stderr),

@@ -1,3 +1,4 @@
+import { fix, orElse, runCommand } from '../../core/action.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import type { Program } from '../../core/systems.ts'
 import { quote } from '../../core/text.ts'
@@ -41,7 +42,7 @@ export async function findArping(
   return failure(
     'malformed',
     `${program} -h printed ${output}, expected the arping of iputils, Thomas Habets or BusyBox`,
-    `Install the arping of iputils: ${await installCommand('arping', probes)}`,
+    [fix('Install the arping of iputils', await installCommand('arping', probes))],
   )
 }
 
@@ -85,12 +86,12 @@ async function runRaw(
   deadline: Deadline,
 ): Promise<CommandOutcome> {
   const answer = await runPrivileged(program, argv, probes, deadline, ({ stderr }) => lacksPermission(stderr))
-  if (answer.ok || answer.kind !== 'denied' || answer.hint === undefined) return answer
+  if (answer.ok || answer.kind !== 'denied' || typeof answer.hint !== 'object') return answer
   const found = await probes.findProgram(program)
   const path = found.ok ? found.value : program
   return {
     ...answer,
-    hint: `Run: setcap cap_net_raw+ep ${quoteWord(path)}. Or ${answer.hint.replace(/^Add/, 'add')}`,
+    hint: [runCommand(`setcap cap_net_raw+ep ${quoteWord(path)}`), ...answer.hint.map(orElse)],
   }
 }
 
@@ -125,5 +126,5 @@ function readAnswer(
 /** Adds the package to install if the program is missing. */
 async function withPackage(problem: Failure, program: Program, probes: Asking): Promise<Failure> {
   if (problem.kind !== 'missing') return problem
-  return { ...problem, hint: `Install it: ${await installCommand(program, probes)}` }
+  return { ...problem, hint: [fix('Install it', await installCommand(program, probes))] }
 }

@@ -1,3 +1,4 @@
+import { fix, type Hint } from '../../core/action.ts'
 import { sudoersRule, withTimeout } from '../../core/sudoers-word.ts'
 import type { Deadline } from '../deadline.ts'
 import { type Failure, failure, type Outcome } from '../outcome.ts'
@@ -32,16 +33,16 @@ export async function runPrivileged(
 }
 
 /** No line for sudoers would help then. */
-const allowSudo = 'Set NoNewPrivileges=no in the unit that runs this check: systemctl edit UNIT'
+const allowSudo = [fix('Set NoNewPrivileges=no in the unit that runs this check', 'systemctl edit UNIT')]
 
-export function explainRefusal(program: string, hint: string | undefined): Failure {
+export function explainRefusal(program: string, hint: Hint | undefined): Failure {
   const text = `cannot run ${program}: permission denied, even with sudo -n`
   return failure('denied', text, hint)
 }
 
-export function sudoersHint(user: string, path: string, argv: readonly string[]): string {
+export function sudoersHint(user: string, path: string, argv: readonly string[]): Hint {
   const [program, ...words] = withTimeout(path, argv)
-  return `Add to /etc/sudoers.d/lvs-checks: ${sudoersRule(user, program, words)}`
+  return [fix('Add to /etc/sudoers.d/lvs-checks', `${sudoersRule(user, program, words)}`)]
 }
 
 function isRefused(outcome: Outcome<CommandResult>, isRefusal: (result: CommandResult) => boolean): boolean {

@@ -45,7 +45,8 @@ export async function awaitHandshake(
     began = deadline.elapsed()
   })
   const drops = watchOwnDrops()
-  const expire = () => (drops.seen ? explainOwnDrops(deadline) : noAnswer(deadline))
+  const expire = (): Failure =>
+    drops.seen ? { ...explainOwnDrops(deadline), cause: 'own-drops' } : noAnswer(deadline)
   const outcome = await raceDeadline<Outcome<ConnectionFacts>>(deadline, expire, settle =>
     start(problem => {
       const facts = { address, port, connectMs: deadline.elapsed() - began }
@@ -76,7 +77,8 @@ function explainConnectError(
   if (failed.kind === 'closed') return { ...failed, connection: reached }
   if (code === 'EACCES' && !isLocal)
     return failure('unreachable', 'a router or firewall on the way forbids the connection')
-  if (code === 'ENETUNREACH' && !isLocal) return failure('unreachable', 'a router has no route to the server')
+  if (code === 'ENETUNREACH' && !isLocal)
+    return { ...failure('unreachable', 'a router has no route to the server'), cause: 'no-route-at-router' }
   if (failed.kind !== 'unreachable') return failed
   const { address } = reached
   if (isLocal) return { ...failed, code, hint: `Run on this host: ip route get ${address}` }

@@ -41,5 +41,6 @@ export function explainSocketError(error: Error, deadline: Deadline, connection?
   }
   const [kind, text] = explanations[code] ?? ['malformed', `connection failed: ${error.message}`]
   const failed = failure(kind, text, undefined, connection)
+  if (code === 'ENETUNREACH') return { ...failed, cause: 'no-own-route' }
   return kind === 'denied' ? { ...failed, code } : failed
 }

@@ -27,7 +27,20 @@ const table = (servers: Readonly<Record<string, string>>, scheduler = 'rr') => {
 }
 const up = '-g -w 1'
 
+const eight = [1, 2, 3, 4, 5, 6, 7, 8]
+
 const failures: Scenarios = {
+  'eight hosts are down behind eight virtual servers': {
+    ...onDirector(
+      eight
+        .map(port => virtual(`192.0.2.10 ${port}`, ...eight.map(host => real(`192.0.2.2${host} ${port}`))))
+        .join(''),
+      eight.map(port => kernel(`-t 192.0.2.10:${port} -s rr`)).join(''),
+    ),
+    state: 'CRITICAL',
+    rules: ['no-real-server'],
+    names: ['8 virtual servers', 'and 3 more are down'],
+  },
   'a host is down behind six virtual servers': {
     ...onDirector(six([first, second]), table({ [first]: up })),
     state: 'WARNING',

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { look } from '../../../lib/core/action.ts'
 import { failure } from '../../../lib/probe/outcome.ts'
 import { check } from '../../../plugins/check_ipvs_drift.ts'
 import { gatherOn, type Host, makeHost } from '../../support/drift.ts'
@@ -215,9 +216,15 @@ describe('no table', () => {
   })
 
   test('the user may not read it', async () => {
-    const denied = failure('denied', 'cannot read /proc/net/ip_vs: permission denied', 'ls -l')
+    const denied = failure('denied', 'cannot read /proc/net/ip_vs: permission denied', [
+      look('Show its permissions', 'ls -l'),
+    ])
     const { finding } = await lookAt({ files: { '/proc/net/ip_vs': denied, '/proc/net/dev': 'x' } })
-    expect(finding).toMatchObject({ state: 'UNKNOWN', rule: 'table-unreadable', hint: 'ls -l' })
+    expect(finding).toMatchObject({
+      state: 'UNKNOWN',
+      rule: 'table-unreadable',
+      hint: 'Show its permissions: ls -l',
+    })
   })
 
   test.each([

@@ -103,6 +103,19 @@ export const health: Scenarios = {
     names: ['no answer from all 4 real servers, although the other director reaches them'],
     hints: ['packet filter', '192.0.2.11'],
   },
+  'this host lacks the routes to two real servers, and a router to the others': {
+    ...ask(shop(), kernel(vip), {
+      ...allOf({ ...failure('unreachable', 'no route'), cause: 'no-route-at-router' }),
+      ...Object.fromEntries(
+        places
+          .slice(0, 2)
+          .map(place => [place, { ...failure('unreachable', 'no route'), cause: 'no-own-route' }]),
+      ),
+    }),
+    state: 'CRITICAL',
+    rules: ['no-real-server'],
+    names: ['this host has no route to 192.0.2.11:80 and', 'a router has no route to 192.0.2.13:80 and'],
+  },
   'the hosts answer ARP, but no ping': {
     ...ask(shop(), kernel(vip), allOf(silent), [''], { ...nearby, ...unpinged }),
     state: 'CRITICAL',

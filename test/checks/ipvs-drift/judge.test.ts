@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { runCommand } from '../../../lib/core/action.ts'
 import { type Finding, metricsOf } from '../../../lib/core/finding.ts'
 import { failure } from '../../../lib/probe/outcome.ts'
 import { run } from '../../../lib/runtime/run.ts'
@@ -496,7 +497,9 @@ const haSuspend: Scenarios = {
 const saved = { '/table': webUp }
 const ofSources = (sources: ReturnType<typeof sourcesOf>) =>
   onHost({ sources, files: saved }, '--table', '/table')
-const denied = failure('denied', 'cannot read keepalived.conf: permission denied', 'setfacl -m u:nagios:r')
+const denied = failure('denied', 'cannot read keepalived.conf: permission denied', [
+  runCommand('setfacl -m u:nagios:r'),
+])
 
 const unclear: Scenarios = {
   'no virtual server is configured': {

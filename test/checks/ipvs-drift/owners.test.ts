@@ -2,7 +2,6 @@ import { expect, test } from 'vitest'
 import type { Answer } from '../../../lib/checks/ipvs-drift/gather/contradiction.ts'
 import { findOwners } from '../../../lib/checks/ipvs-drift/gather/owners.ts'
 import type { Deadline } from '../../../lib/probe/deadline.ts'
-import { noAnswerText } from '../../../lib/probe/host/health/verdict.ts'
 import { success } from '../../../lib/probe/outcome.ts'
 import { deafProbes } from '../../support/probes.ts'
 
@@ -14,7 +13,7 @@ const deadline: Deadline = {
 }
 const silent = {
   candidate: { checker: { address: '192.0.2.22' } },
-  verdict: { result: 'failed', kind: 'timeout', text: noAnswerText },
+  verdict: { result: 'failed', kind: 'timeout', cause: 'silent', text: 'no answer' },
 } as Answer
 
 const absent = { dst: '192.0.2.22', dev: 'eth0', state: ['FAILED'] }

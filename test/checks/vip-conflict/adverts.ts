@@ -1,4 +1,5 @@
 import type { ConflictFacts, VipFacts } from '../../../lib/checks/vip-conflict/facts.ts'
+import { fix } from '../../../lib/core/action.ts'
 import type { Sender } from '../../../lib/parsers/arp/advert.ts'
 import { failure, type Outcome, success } from '../../../lib/probe/outcome.ts'
 import type { Scenarios } from '../../support/scenario.ts'
@@ -143,7 +144,9 @@ export const advertScenarios: Scenarios = {
     names: ['eth0', 'tcpdump'],
   },
   'tcpdump is not installed': {
-    facts: heard(failure('missing', 'tcpdump is not installed', 'Install it: apt-get install tcpdump')),
+    facts: heard(
+      failure('missing', 'tcpdump is not installed', [fix('Install it', 'apt-get install tcpdump')]),
+    ),
     state: 'UNKNOWN',
     rules: ['no-program'],
     names: ['eth0', 'tcpdump'],

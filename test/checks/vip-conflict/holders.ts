@@ -253,6 +253,22 @@ export const holderScenarios: Scenarios = {
     state: 'OK',
     names: ['2 VIPs', 'lvs1', 'lvs2'],
   },
+  'a real server answers for eight VIPs, and a stranger for a ninth': {
+    facts: factsOf(
+      {},
+      {
+        vips: [0, 1, 2, 3, 4, 5, 6, 7, 8].map(at => ({
+          vip: `192.0.2.1${at}`,
+          family: 4,
+          place: success(onEth0),
+          rounds: [answeredBy(lvs1, at < 8 ? web1 : stranger)],
+        })),
+      },
+    ),
+    state: 'CRITICAL',
+    rules: ['realserver-answers', 'address-conflict'],
+    names: ['and 4 more'],
+  },
   'keepalived.conf has no VIP': {
     argv: ['--config', '/etc/keepalived/keepalived.conf'],
     probes: withConfig([]),

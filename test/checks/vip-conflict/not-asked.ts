@@ -1,13 +1,12 @@
 import type { VipFacts } from '../../../lib/checks/vip-conflict/facts.ts'
+import { fix, runCommand } from '../../../lib/core/action.ts'
 import { failure, success } from '../../../lib/probe/outcome.ts'
 import type { Scenarios } from '../../support/scenario.ts'
 import { entryOf, factsOf, lvs1, onEth0, stranger, vip, web1 } from './lan.ts'
 
-const denied = failure(
-  'denied',
-  'cannot run arping: permission denied, even with sudo -n',
-  'Run: setcap cap_net_raw+ep /usr/bin/arping',
-)
+const denied = failure('denied', 'cannot run arping: permission denied, even with sudo -n', [
+  runCommand('setcap cap_net_raw+ep /usr/bin/arping'),
+])
 
 /** This user may not send requests; what the kernel found out by itself is known. */
 const closed = (byKernel?: VipFacts['byKernel']) => factsOf({ problem: denied, byKernel })
@@ -23,7 +22,9 @@ export const notAskedScenarios: Scenarios = {
   },
   'arping is not installed': {
     facts: factsOf({
-      problem: failure('missing', 'arping is not installed', 'Install it: apt-get install iputils-arping'),
+      problem: failure('missing', 'arping is not installed', [
+        fix('Install it', 'apt-get install iputils-arping'),
+      ]),
     }),
     state: 'UNKNOWN',
     rules: ['no-program'],

@@ -1,4 +1,5 @@
 import type { InstanceFacts } from '../../../lib/checks/vip-conflict/facts.ts'
+import { runCommand } from '../../../lib/core/action.ts'
 import { failure, success } from '../../../lib/probe/outcome.ts'
 import type { Scenarios } from '../../support/scenario.ts'
 import { answeredBy, factsOf, instanceOf, lvs1, vip } from './lan.ts'
@@ -11,11 +12,9 @@ function besides(about: Partial<InstanceFacts>) {
   const otherClusters = [{ file, instances: success([other]) }]
   return factsOf({ rounds: [answeredBy(lvs1)] }, { instances: [instanceOf()], otherClusters })
 }
-const unreadable = failure(
-  'denied',
-  `cannot read ${file}: permission denied`,
-  `setfacl -m u:nagios:r ${file}`,
-)
+const unreadable = failure('denied', `cannot read ${file}: permission denied`, [
+  runCommand(`setfacl -m u:nagios:r ${file}`),
+])
 
 /** What the files of --neighbour and --peer contribute. */
 export const otherClusterScenarios: Scenarios = {

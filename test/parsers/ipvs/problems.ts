@@ -1,3 +1,4 @@
+import { spellHint } from '../../../lib/core/action.ts'
 import type { TableProblem } from '../../../lib/parsers/ipvs/parse-table.ts'
 
 /** Formats problems with invalid tables for a snapshot, with the text that users see. */
@@ -5,7 +6,7 @@ export function describeProblems(problems: readonly (readonly [string, TableProb
   return problems
     .map(([title, problem]) => {
       const place = problem?.line === undefined ? '' : `line ${problem.line}: `
-      const hint = problem?.hint === undefined ? '' : `\n  hint: ${problem.hint}`
+      const hint = problem?.hint === undefined ? '' : `\n  hint: ${spellHint(problem.hint)}`
       return `${title}\n  ${place}${problem?.text}${hint}\n`
     })
     .join('\n')

@@ -23,9 +23,15 @@ test('without permission, the hint shows both commands that grant it', async () 
   expect(answer).toMatchObject({
     ok: false,
     kind: 'denied',
-    hint: expect.stringMatching(
-      /setcap cap_net_raw\+ep \/usr\/bin\/arping\. .* NOPASSWD: \S+timeout -k 0.1 60 \/usr\/bin\/arping -b -c 3 -I eth0 192\.0\.2\.10$/,
-    ),
+    hint: [
+      { command: 'setcap cap_net_raw+ep /usr/bin/arping' },
+      {
+        isAlternative: true,
+        command: expect.stringMatching(
+          / NOPASSWD: \S+timeout -k 0.1 60 \/usr\/bin\/arping -b -c 3 -I eth0 192\.0\.2\.10$/,
+        ),
+      },
+    ],
   })
 })
 

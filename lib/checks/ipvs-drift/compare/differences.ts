@@ -5,12 +5,17 @@ import type { DriftRule } from '../rules.ts'
 import type { ExpectedServer, ExpectedService } from './expected.ts'
 import { fitsUsualRate } from './jiffies.ts'
 
-/** Something that the kernel has in another way than configured. */
+/** A setting that differs between the kernel and the configuration. */
 export interface Difference {
-  readonly rule: DriftRule
-  /** What the kernel has. Of a virtual server `scheduler is rr`, of a real server `has weight 7`. */
-  readonly text: string
-  readonly expected?: string
+  readonly rule: Extract<
+    DriftRule,
+    `${string}-differ${'s' | ''}` | 'real-server-missing' | 'real-server-inhibited'
+  >
+  /** `weight`, `persistence engine`. Absent: the real server is missing. */
+  readonly setting?: string
+  readonly found?: string | number
+  /** Absent if the real server is missing or has weight 0. */
+  readonly expected?: string | number
 }
 
 /**
@@ -31,24 +36,29 @@ export function compareServer(
   found: TableServer | undefined,
   status: ServerStatus,
 ): Difference[] {
-  if (found === undefined) return [{ rule: 'real-server-missing', text: 'is missing' }]
+  if (found === undefined) return [{ rule: 'real-server-missing' }]
   const differences: Difference[] = []
   if (found.port !== port) {
-    differences.push({ rule: 'port-differs', text: 'has the wrong port', expected: `${port}` })
+    differences.push({ rule: 'port-differs', setting: 'port', expected: port })
   }
   // `Local` is a real server that is the director itself, whatever method is configured.
   if (found.forward !== 'Local' && found.forward !== real.method) {
     differences.push({
       rule: 'forward-differs',
-      text: `has forwarding method ${found.forward}`,
+      setting: 'forwarding method',
+      found: found.forward,
       expected: real.method,
     })
   }
-  if (status === 'inhibited') differences.push({ rule: 'real-server-inhibited', text: 'has weight 0' })
-  else if (status === 'weightless') differences.push({ rule: 'weight-differs', text: 'has weight 0' })
+  if (status === 'inhibited') differences.push({ rule: 'real-server-inhibited', setting: 'weight', found: 0 })
+  else if (status === 'weightless') differences.push({ rule: 'weight-differs', setting: 'weight', found: 0 })
   else if (!real.dynamicWeight && found.weight !== real.weight) {
-    const text = `has weight ${found.weight}`
-    differences.push({ rule: 'weight-differs', text, expected: `${real.weight}` })
+    differences.push({
+      rule: 'weight-differs',
+      setting: 'weight',
+      found: found.weight,
+      expected: real.weight,
+    })
   }
   return differences
 }
@@ -63,32 +73,36 @@ export function compareService(
   rate: number | undefined,
 ): Difference[] {
   const differences: Difference[] = []
-  const compare = (rule: DriftRule, text: string, value: string, expected: string) => {
-    if (value !== expected) differences.push({ rule, text: `${text} ${value}`, expected })
+  const compare = (rule: Difference['rule'], setting: string, value: string, expected: string) => {
+    if (value !== expected) differences.push({ rule, setting, found: value, expected })
   }
-  compare('scheduler-differs', 'scheduler is', found.scheduler, block.scheduler)
+  compare('scheduler-differs', 'scheduler', found.scheduler, block.scheduler)
   const [expected, there] = [block.persistence, found.persistence]
   if (!isSameTimeout(expected?.timeout, there, rate)) {
     const timeout = expected === undefined ? 'off' : `${expected.timeout} s`
-    compare('persistence-differs', 'persistence is', describeTimeout(there, rate), timeout)
+    compare('persistence-differs', 'persistence', describeTimeout(there, rate), timeout)
   }
   if (expected !== undefined && there !== undefined) {
     if (found.flags !== undefined) {
       const engine = expected.engine ?? 'none'
-      compare('persistence-differs', 'persistence engine is', there.engine ?? 'none', engine)
+      compare('persistence-differs', 'persistence engine', there.engine ?? 'none', engine)
     }
     const showMask = (bits: number) => (service.family === 6 ? `/${bits}` : formatMask(bits, 4))
     const mask = showMask(granularityOf(block, service))
-    compare('netmask-differs', 'persistence netmask is', showMask(there.granularity), mask)
+    compare('netmask-differs', 'persistence netmask', showMask(there.granularity), mask)
   }
-  if (found.onePacket !== undefined && found.onePacket !== block.onePacket) {
-    const text = found.onePacket ? 'is on but not configured' : 'is configured but off'
-    differences.push({ rule: 'flags-differ', text: `one-packet scheduling ${text}` })
+  if (found.onePacket !== undefined) {
+    compare(
+      'flags-differ',
+      'one-packet scheduling',
+      found.onePacket ? 'on' : 'off',
+      block.onePacket ? 'on' : 'off',
+    )
   }
   // Another scheduler has other flags.
   if (found.flags !== undefined && found.scheduler === block.scheduler) {
     const showFlags = (flags: readonly string[]) => flags.toSorted().join(',') || 'none'
-    compare('flags-differ', 'scheduler flags are', showFlags(found.flags), showFlags(block.flags))
+    compare('flags-differ', 'scheduler flags', showFlags(found.flags), showFlags(block.flags))
   }
   return differences
 }

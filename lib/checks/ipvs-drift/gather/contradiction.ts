@@ -1,4 +1,4 @@
-import { noAnswerText, type Verdict } from '../../../probe/host/health/verdict.ts'
+import type { Verdict } from '../../../probe/host/health/verdict.ts'
 import type { Candidate } from './choose.ts'
 
 /** A health check that was repeated. */
@@ -31,7 +31,7 @@ export function isUnconnected(answer: Answer): boolean {
 
 /** Not even a connection was possible: the network may be at fault, not the service. */
 export function isUnreached({ verdict }: Answer): boolean {
-  return verdict.result === 'failed' && verdict.kind === 'timeout' && verdict.text === noAnswerText
+  return verdict.result === 'failed' && verdict.cause === 'silent'
 }
 
 /** keepalived uses a real server that fails, or does not use one that passes. */

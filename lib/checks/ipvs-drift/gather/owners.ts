@@ -1,10 +1,11 @@
+import { elsewhere, fix, look } from '../../../core/action.ts'
+import { familyOf } from '../../../core/address.ts'
 import { joinWords } from '../../../core/text.ts'
 import type { Neighbour } from '../../../parsers/host/neighbour.ts'
 import { type Deadline, remaining } from '../../../probe/deadline.ts'
 import type { Verdict } from '../../../probe/host/health/verdict.ts'
 import { readNeighbours } from '../../../probe/host/neighbours.ts'
 import type { Probes } from '../../../probe/probes.ts'
-import { absentText } from '../facts.ts'
 import { type Answer, isUnreached } from './contradiction.ts'
 
 /** Who answers for the address of a real server that fails. */
@@ -39,7 +40,7 @@ export async function findOwners(
   const neighbours = doubtful.size === 0 ? undefined : await readNeighbours(probes, deadline)
   if (neighbours?.ok !== true) return new Map()
   // If nobody else answers on an interface in this family either, this director may be at fault.
-  const linkOf = (device: string, address: string) => `${device} ${address.includes(':')}`
+  const linkOf = (device: string, address: string) => `${device} ${familyOf(address)}`
   const others = neighbours.value.filter(
     ({ address, state }) => state === 'REACHABLE' && !silent.has(address),
   )
@@ -79,7 +80,7 @@ async function missesUnicast(
   probes: Probes,
   deadline: Deadline,
 ): Promise<boolean> {
-  if (address.includes(':')) return false
+  if (familyOf(address) === 6) return false
   const answer = await probes.command('arping', ['-c', '3', '-I', device, address], deadline)
   return answer.ok && /^Sent 3 probe\S* \(1 broadcast.*\nReceived 1 /m.test(answer.value.stdout)
 }
@@ -106,15 +107,28 @@ export function reportOwners(verdict: Verdict, address: string, { macs, isMisdel
     const text = `only broadcasts reach ${macs[0]}: another host or switch port may have this MAC address`
     return {
       ...verdict,
+      cause: 'misdelivered',
       text,
-      hint: `Look up ${macs[0]} in the switch: a cloned machine may have it, or port security`,
+      hint: [look(`Look up ${macs[0]} in the switch: a cloned machine may have it, or port security`)],
     }
   }
   if (macs.length === 1) return verdict
   if (macs.length === 0) {
-    const hint = `Check whether ${address} is switched on, its network settings, and its cable or VLAN`
-    return { ...verdict, text: absentText, hint }
+    const hint = [
+      look(`Check whether ${address} is switched on, its network settings, and its cable or VLAN`),
+    ]
+    return {
+      ...verdict,
+      cause: 'no-host',
+      text: 'no host answers ARP or NDP: switched off, or not in this VLAN',
+      hint,
+    }
   }
   const text = `${macs.length} hosts have this address: ${joinWords([...macs])}`
-  return { ...verdict, text, hint: `Find the host that should not have ${address}, and remove it there` }
+  return {
+    ...verdict,
+    cause: 'several-hosts',
+    text,
+    hint: [elsewhere(fix(`Find the host that should not have ${address}, and remove it there`))],
+  }
 }

@@ -1,3 +1,4 @@
+import { fix, orElse } from '../../../core/action.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
 import {
@@ -70,7 +71,7 @@ async function findPlace(
   const missing = reading.ok ? notFound(request, reading.value) : reading
   if (pidFile !== undefined) return missing
   const text = `cannot find the IPVS table in the network namespace ${namespace}: ${missing.text}`
-  return failure('missing', text, 'Name the pid file of its checkers process: --pid-file FILE')
+  return failure('missing', text, [fix('Name the pid file of its checkers process: --pid-file FILE')])
 }
 
 /**
@@ -81,7 +82,10 @@ async function findApart(namespace: string, options: DriftOptions, probes: Probe
   if (await isInNamespace(namespace, probes)) return success({ isElsewhere: false })
   if (options.ipvsadm) return success({ namespace, isElsewhere: false })
   const text = `cannot read the IPVS table: it is in the network namespace ${namespace}`
-  const hint = `Run the check there: ip netns exec ${quoteWord(namespace)} check_ipvs_drift, or use --ipvsadm`
+  const hint = [
+    fix('Run the check there', `ip netns exec ${quoteWord(namespace)} check_ipvs_drift`),
+    orElse(fix('Use --ipvsadm')),
+  ]
   return failure('denied', text, hint)
 }
 

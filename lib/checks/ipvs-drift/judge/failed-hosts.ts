@@ -1,4 +1,6 @@
+import type { About } from '../../../core/finding.ts'
 import type { ServerPair, ServiceDrift } from '../compare/compare.ts'
+import { aboutServices, hostOf } from './names.ts'
 
 /** A real server, and the virtual server that lacks it. */
 export interface DownServer {
@@ -19,10 +21,6 @@ export interface FailedHost {
 }
 
 export type FailedHosts = ReadonlyMap<string, FailedHost>
-
-export function hostOf({ expected }: ServerPair): string {
-  return expected.real.address
-}
 
 /** Its health check has probably failed. */
 export function isFailed({ status }: ServerPair): boolean {
@@ -48,4 +46,11 @@ export function findFailedHosts(services: readonly ServiceDrift[]): FailedHosts 
 
 export function countServices(servers: readonly DownServer[]): number {
   return new Set(servers.map(({ drift }) => drift)).size
+}
+
+export function aboutServers(servers: readonly DownServer[]): About {
+  return aboutServices(
+    servers.map(({ drift }) => drift),
+    servers.map(({ pair }) => hostOf(pair)),
+  )
 }

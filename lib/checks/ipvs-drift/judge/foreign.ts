@@ -1,10 +1,12 @@
-import { type Finding, state } from '../../../core/finding.ts'
+import { elsewhere, look } from '../../../core/action.ts'
+import type { Finding } from '../../../core/finding.ts'
 import type { Service } from '../../../core/service.ts'
 import { count } from '../../../core/text.ts'
 import type { TableService } from '../../../parsers/ipvs/table.ts'
 import type { ServiceDrift } from '../compare/compare.ts'
 import type { TableFacts } from '../facts.ts'
-import { nameService } from './sentences.ts'
+import { report } from '../rules.ts'
+import { aboutServices, nameService } from './names.ts'
 
 /**
  * Recognizes the table of another cluster: most virtual servers of the file are missing, and most of the table is on
@@ -26,11 +28,19 @@ export function judgeForeign(
   const what = common === 0 ? 'no virtual server' : `only ${common} of ${count(all, 'virtual server')}`
   const whose = saved === true ? 'this table' : 'this file'
   const text = `${what} in the IPVS table ${common > 1 ? 'are' : 'is'} in ${config}: is ${whose} another director's?`
-  const hint =
+  const action =
     saved === true
-      ? 'Run the check on the director with this file: check_ipvs_drift'
-      : 'Compare them before you reload keepalived: ipvsadm -Ln; grep -r virtual_server /etc/keepalived'
-  return state('CRITICAL', text, { rule: 'virtual-server-missing', hint })
+      ? elsewhere(look('Run the check on the director with this file', 'check_ipvs_drift'))
+      : look(
+          'Compare them before you reload keepalived',
+          'ipvsadm -Ln; grep -r virtual_server /etc/keepalived',
+        )
+  return report('virtual-server-missing', text, {
+    about: aboutServices(services.filter(({ found }) => found === undefined)),
+    clients: saved === true ? 'unknown' : undefined,
+    values: { inTable: all, inBoth: common, config },
+    actions: [action],
+  })
 }
 
 function targetOf(service: Service): string {

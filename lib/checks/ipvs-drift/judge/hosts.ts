@@ -1,14 +1,22 @@
-import { type Finding, state } from '../../../core/finding.ts'
+import type { Finding } from '../../../core/finding.ts'
 import { judgeMetric } from '../../../core/metric.ts'
+import { hostAt, listPhrases, say } from '../../../core/phrase.ts'
 import { worst } from '../../../core/state.ts'
-import { count, joinWords, listSome } from '../../../core/text.ts'
+import { count, listSome } from '../../../core/text.ts'
 import type { ServiceDrift } from '../compare/compare.ts'
+import { report } from '../rules.ts'
 import { groupAlike } from './alike.ts'
-import { isPassing, listCauses } from './causes.ts'
-import { countServices, type DownServer, type FailedHost, type FailedHosts, hostOf } from './failed-hosts.ts'
+import { isPassing, listReasons, valuesOf } from './causes.ts'
+import {
+  aboutServers,
+  countServices,
+  type DownServer,
+  type FailedHost,
+  type FailedHosts,
+} from './failed-hosts.ts'
 import { adviseDown } from './hints.ts'
 import { shareOf, type Thresholds } from './metrics.ts'
-import { describeServers, nameService } from './sentences.ts'
+import { hostOf, nameService, serversWithVerb } from './names.ts'
 
 /**
  * Judges the hosts that have failed in several virtual servers. All hosts that are down are one finding: they often have the
@@ -17,7 +25,7 @@ import { describeServers, nameService } from './sentences.ts'
  */
 export function judgeHosts(
   hosts: FailedHosts,
-  outages: ReadonlyMap<ServiceDrift, Finding>,
+  outages: ReadonlyMap<ServiceDrift, unknown>,
   thresholds: Thresholds,
   canRepair: boolean,
 ): Finding[] {
@@ -28,26 +36,28 @@ export function judgeHosts(
   })
   return groupAlike(open, placesOf).map(same => {
     const [first] = same
-    const names = describeServers(
-      same.map(({ address }) => address),
-      'is down',
-    )
+    const names = same.map(({ address }) => hostAt(address))
     const failures = same.flatMap(host => host.failures)
-    const causes = listCauses(failures.map(({ pair }) => pair))
-    const reason = causes.length === 0 ? '' : ` (${listSome(causes, 2)})`
-    const isPassed = failures.every(({ pair }) => isPassing(pair))
-    const text = isPassed
-      ? `${joinWords(same.map(({ address }) => address))}: ${describeFailures(failures)} although all health checks pass`
+    const pairs = failures.map(({ pair }) => pair)
+    const reasons = listReasons(pairs)
+    const reason = reasons === undefined ? '' : say` (${reasons})`
+    const text = pairs.every(isPassing)
+      ? say`${listPhrases(names)}: ${describeFailures(failures)} although all health checks pass`
       : first.isDown
-        ? `${names}${reason}: ${describeFailures(failures)}`
-        : `${names} in ${describePlaces(first)}${reason}`
+        ? say`${serversWithVerb(names)} down${reason}: ${describeFailures(failures)}`
+        : say`${serversWithVerb(names)} down in ${describePlaces(first)}${reason}`
     const verdict = worst(
       failures.map(({ drift }) => (outages.has(drift) ? 'OK' : judgeMetric(shareOf(drift, thresholds)))),
     )
     const isMissing = failures.some(({ pair }) => pair.status === 'missing')
     const rule = isMissing ? 'real-server-missing' : 'real-server-inhibited'
-    const details = servicesOf(failures)
-    return state(verdict, text, { rule, hint: adviseDown(failures, canRepair), details })
+    return report(rule, text, {
+      state: verdict,
+      about: aboutServers(failures),
+      values: valuesOf(pairs),
+      actions: adviseDown(failures, canRepair),
+      details: servicesOf(failures),
+    })
   })
 }
 

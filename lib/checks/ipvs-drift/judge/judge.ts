@@ -1,37 +1,46 @@
-import { type Finding, group, reportUnknown, state } from '../../../core/finding.ts'
+import { type Action, fix, look, runCommand } from '../../../core/action.ts'
+import { type Finding, group, state } from '../../../core/finding.ts'
 import { count } from '../../../core/text.ts'
 import { compare, countUp, type Drift, isAsConfigured, type ServiceDrift } from '../compare/compare.ts'
 import type { DriftFacts, ExpectedFacts, TableFacts } from '../facts.ts'
 import { type DriftOptions, isSelected } from '../options.ts'
-import { driftRules } from '../rules.ts'
+import { driftRules, report } from '../rules.ts'
 import { attachHealth } from './causes.ts'
 import { judgeSettings, judgeStrayServers, judgeStrays, judgeTimeouts } from './differences.ts'
 import { judgeErrors } from './errors.ts'
-import { type FailedHosts, findFailedHosts, hostOf, isFailed } from './failed-hosts.ts'
+import { type FailedHosts, findFailedHosts, isFailed } from './failed-hosts.ts'
 import { judgeForeign } from './foreign.ts'
 import { judgeHosts } from './hosts.ts'
 import { judgeIgnored } from './ignored.ts'
-import { joinOutages } from './join-outages.ts'
+import { judgeOutages } from './join-outages.ts'
 import { metricsOf, sum } from './metrics.ts'
-import { judgeOutage } from './outages.ts'
+import { aboutServices, hostOf, nameService, placeOf } from './names.ts'
+import { findOutage } from './outages.ts'
 import { judgeRefusals } from './refusals.ts'
-import { describeService, nameService, placeOf } from './sentences.ts'
+import { describeService } from './sentences.ts'
 import { judgeServers } from './servers.ts'
 
 /** Judges whether the kernel's IPVS table is as configured. */
 export function judgeDrift(facts: DriftFacts, options: DriftOptions): Finding {
   const { config, expected, table, addresses } = facts
-  if (!expected.ok) return reportUnknown('config-unreadable', expected)
+  if (!expected.ok)
+    return report('config-unreadable', expected.text, {
+      values: { config, failure: expected.kind },
+      actions: expected.hint,
+    })
   const errors = judgeErrors(expected.value, config)
   if (!table.ok) {
-    const failed = reportUnknown('table-unreadable', table)
+    const failed = report('table-unreadable', table.text, {
+      values: { failure: table.kind },
+      actions: table.hint,
+    })
     return errors.length === 0 ? failed : group(`${config} and the IPVS table`, [failed, ...errors])
   }
   // Those that are not selected are compared, too: they help to find out how long a jiffy is.
   const all = compare(expected.value, table.value, addresses)
   if (all.excess) {
     const text = `${config} has too many virtual servers: only the first ${all.services.length} were compared`
-    errors.push(state('UNKNOWN', text, { rule: 'config-error' }))
+    errors.push(report('config-error', text, { values: { compared: all.services.length } }))
   }
   const drift = select({ ...all, services: attachHealth(all.services, facts.health) }, options)
   const findings = [...judgeTable(drift, table.value, config, options, errors.length > 0), ...errors]
@@ -65,15 +74,14 @@ function judgeTable(
   if (foreign !== undefined) return [foreign]
   const canRepair = table.saved !== true && !hasErrors
   const hosts = findFailedHosts(services)
-  const about = { hosts, canRepair }
   const outages = new Map(
     services.flatMap(each => {
-      const outage = judgeOutage(each, about)
+      const outage = findOutage(each)
       return outage === undefined ? [] : [[each, outage]]
     }),
   )
   const findings = [
-    ...joinOutages(outages, about),
+    ...judgeOutages(outages, hosts, canRepair),
     ...judgeRefusals(services),
     ...judgeIgnored(services),
     ...judgeHosts(hosts, outages, options, canRepair),
@@ -114,15 +122,21 @@ function judgeEmpty(services: readonly ServiceDrift[], table: TableFacts, config
     ? `${nameService(service)} (${placeOf(block.mark)})`
     : `${count(services.length, 'virtual server')} from ${config}`
   const reason = table.noModule === true ? 'the kernel module ip_vs is not loaded' : 'the IPVS table is empty'
-  const hint = table.saved === true ? undefined : adviseStart(table)
-  return state('CRITICAL', `${reason}, expected ${expected}`, { rule: 'virtual-server-missing', hint })
+  return report('virtual-server-missing', `${reason}, expected ${expected}`, {
+    about: aboutServices(services),
+    values: { inTable: 0, noModule: table.noModule },
+    actions: table.saved === true ? [] : [adviseStart(table)],
+  })
 }
 
-function adviseStart({ noModule, pid }: TableFacts): string {
+function adviseStart({ noModule, pid }: TableFacts): Action {
   if (noModule === true)
-    return 'Load the module, then restart keepalived: modprobe ip_vs; systemctl restart keepalived'
-  if (pid === undefined) return 'Start keepalived: systemctl start keepalived'
-  return 'Restart keepalived, because a reload does not restore the table: systemctl restart keepalived'
+    return fix('Load the module, then restart keepalived', 'modprobe ip_vs; systemctl restart keepalived')
+  if (pid === undefined) return runCommand('systemctl start keepalived', 'Start keepalived')
+  return fix(
+    'Restart keepalived, because a reload does not restore the table',
+    'systemctl restart keepalived',
+  )
 }
 
 function judgeNothing(
@@ -132,8 +146,8 @@ function judgeNothing(
 ): Finding {
   const isFiltered = options['virtual-server'].length > 0 || options.ignore.length > 0
   const text = `${config} has no virtual server${isFiltered ? ' that --virtual-server and --ignore select' : ''}`
-  const hint = conditional ? `Check --config-id: lines with @ID were read for ${configId}` : undefined
-  return state('UNKNOWN', text, { rule: 'nothing-configured', hint })
+  const actions = conditional ? [look(`Check --config-id: lines with @ID were read for ${configId}`)] : []
+  return report('nothing-configured', text, { values: { config, isFiltered }, actions })
 }
 
 function describeSource({ pid, source, from }: TableFacts): string {

@@ -2,7 +2,7 @@ import type { Metric } from '../../../core/metric.ts'
 import { countUp, type Drift, type ServiceDrift } from '../compare/compare.ts'
 import type { TableFacts } from '../facts.ts'
 import type { DriftOptions } from '../options.ts'
-import { nameService } from './sentences.ts'
+import { nameService } from './names.ts'
 
 /** The totals, and with --per-service the values of each virtual server. */
 export function metricsOf({ services, strays }: Drift, table: TableFacts, options: DriftOptions): Metric[] {

@@ -1,10 +1,13 @@
-import { type Finding, state } from '../../../core/finding.ts'
-import { count, joinWords, listSome } from '../../../core/text.ts'
+import { elsewhere, fix } from '../../../core/action.ts'
+import type { Finding } from '../../../core/finding.ts'
+import { hostAt, listPhrases, say } from '../../../core/phrase.ts'
+import { count, listSome, plural } from '../../../core/text.ts'
 import type { TableServer } from '../../../parsers/ipvs/table.ts'
 import { nameOf, type ServiceDrift } from '../compare/compare.ts'
+import { report } from '../rules.ts'
 import { groupAlike } from './alike.ts'
+import { aboutServices, nameService, placeOf } from './names.ts'
 import { isSuspended } from './outages.ts'
-import { nameService, placeOf } from './sentences.ts'
 
 /** The flag that makes a scheduler skip real servers of weight 0. */
 const fallbackOf: Readonly<Record<string, string>> = { sh: 'sh-fallback', mh: 'mh-fallback' }
@@ -30,15 +33,24 @@ export function judgeRefusals(services: readonly ServiceDrift[]): Finding[] {
     const subject = isOne
       ? `${nameService(service)} refuses`
       : `${count(same.length, 'virtual server')} refuse`
-    const names = refusing.map(isOne ? nameOf : ({ address }) => address)
-    const verb = refusing.length === 1 ? 'has' : 'have'
+    const names = refusing.map(each => hostAt(each.address, isOne ? nameOf(each) : undefined))
     const list = isOne ? '' : `: ${listSome(same.map(each => nameService(each.drift.expected.service)))}`
-    const text = `${subject} some clients: ${scheduler} sends them to ${joinWords(names)}, which ${verb} weight 0, because ${fallback} is not set${list}`
+    const text = say`${subject} some clients: ${scheduler} sends them to ${listPhrases(names)}, which ${plural(names.length, 'has', 'have')} weight 0, because ${fallback} is not set${list}`
     // Another scheduler or a missing flag is a difference, with its own hint.
     const isWritten = block.scheduler !== scheduler || block.flags.includes(fallback)
     const where = isOne ? `the virtual server at ${placeOf(block.mark)}` : 'these virtual servers'
-    const hint = `Add ${fallback} to ${where} on both directors, then run: systemctl reload keepalived`
-    return state('CRITICAL', text, { rule: 'clients-refused', hint: isWritten ? undefined : hint })
+    const addFlag = fix(
+      `Add ${fallback} to ${where} on both directors, then run`,
+      'systemctl reload keepalived',
+    )
+    return report('clients-refused', text, {
+      about: aboutServices(
+        same.map(each => each.drift),
+        refusing.map(({ address }) => address),
+      ),
+      values: { scheduler },
+      actions: isWritten ? [] : [elsewhere(addFlag)],
+    })
   })
 }
 

@@ -1,33 +1,9 @@
-import { formatEndpoint } from '../../../core/endpoint.ts'
-import type { Mark } from '../../../core/mark.ts'
-import type { Service } from '../../../core/service.ts'
-import { count, joinWords } from '../../../core/text.ts'
+import { joinPhrases, type Phrase, say } from '../../../core/phrase.ts'
+import { count } from '../../../core/text.ts'
 import { countUp, type ServerPair, type ServiceDrift } from '../compare/compare.ts'
-import { describeCauses, explainFailure, isPassing } from './causes.ts'
-import { type FailedHosts, hostOf } from './failed-hosts.ts'
-
-/** `192.0.2.10:80 TCP`, `FWM 5`, `FWM 5 IPv6`. The address comes first, because readers search for it. */
-export function nameService(service: Service): string {
-  if (service.kind === 'fwmark') return `FWM ${service.mark}${service.family === 6 ? ' IPv6' : ''}`
-  return `${formatEndpoint(service.address, service.port)} ${service.protocol}`
-}
-
-/** `192.0.2.11:80`, with the port that the kernel has; for a firewall mark, the address alone. */
-export function nameServer({ expected, found }: ServerPair): string {
-  const port = found?.port ?? expected.port
-  return port === 0 ? expected.real.address : formatEndpoint(expected.real.address, port)
-}
-
-/** `/etc/keepalived/keepalived.conf:42` */
-export function placeOf({ file, line }: Mark): string {
-  return `${file}:${line}`
-}
-
-/** `192.0.2.11:80 is missing`, `192.0.2.11:80 and 192.0.2.12:80 are missing` */
-export function describeServers(names: readonly string[], text: string): string {
-  const verbs = names.length === 1 ? text : text.replace(/^is /, 'are ').replace(/^has /, 'have ')
-  return `${joinWords(names)} ${verbs}`
-}
+import { describeCauses, failureOf, isPassing } from './causes.ts'
+import type { FailedHosts } from './failed-hosts.ts'
+import { hostOf, nameServers, nameService, placeOf, serversWithVerb } from './names.ts'
 
 /**
  * `/health answers 404 on all 4 real servers, expected 200`, or what the table shows if the cause is unknown:
@@ -40,31 +16,35 @@ export function describeDown(
   hosts: FailedHosts,
   all: number,
   isJoined = false,
-): string {
-  const nameOf = isJoined ? hostOf : nameServer
-  const { true: explained = [], false: others = [] } = Object.groupBy(
-    pairs,
-    pair => `${explainFailure(pair) !== undefined}` as const,
-  )
-  const causes = describeCauses(explained, nameOf, all)
+): Phrase {
+  const causes = describeCauses(pairs.filter(failureOf), all, isJoined)
+  const others = pairs.filter(pair => failureOf(pair) === undefined)
   const states = others.length === 0 ? [] : [describeStates(others, hosts, isJoined)]
-  return [...causes, ...states].join('; ')
+  return joinPhrases([...causes, ...states], '; ')
 }
 
-function describeStates(pairs: readonly ServerPair[], hosts: FailedHosts, isJoined: boolean): string {
-  const alike = Map.groupBy(pairs, pair => {
+const states = {
+  missing: ['is', 'are', 'missing'],
+  missingButPassing: ['is', 'are', 'missing although the health check passes'],
+  down: ['is', 'are', 'down'],
+  weightless: ['has', 'have', 'weight 0'],
+  weightlessButPassing: ['has', 'have', 'weight 0 although the health check passes'],
+  drained: ['has', 'have', 'weight 0 as configured'],
+} as const
+
+function describeStates(pairs: readonly ServerPair[], hosts: FailedHosts, isJoined: boolean): Phrase {
+  const alike = Map.groupBy(pairs, (pair): keyof typeof states => {
     const { isDown = false, isSpread = false } = hosts.get(hostOf(pair)) ?? {}
-    const state = pair.status === 'missing' ? 'is missing' : 'has weight 0'
-    if (isPassing(pair)) return `${state} although the health check passes`
-    if (isDown && (isSpread || isJoined)) return 'is down'
-    return pair.status === 'drained' ? 'has weight 0 as configured' : state
+    const state = pair.status === 'missing' ? 'missing' : 'weightless'
+    if (isPassing(pair)) return `${state}ButPassing`
+    if (isDown && (isSpread || isJoined)) return 'down'
+    return pair.status === 'drained' ? 'drained' : state
   })
-  return [...alike]
-    .map(([text, same]) => {
-      const names = same.map(isJoined || text === 'is down' ? hostOf : nameServer)
-      return describeServers([...new Set(names)], text)
-    })
-    .join(', ')
+  const parts = [...alike].map(([state, same]) => {
+    const [one, several, rest] = states[state]
+    return say`${serversWithVerb(nameServers(same, isJoined || state === 'down'), one, several)} ${rest}`
+  })
+  return joinPhrases(parts, ', ')
 }
 
 const descriptions: Readonly<Record<ServerPair['status'], string>> = {

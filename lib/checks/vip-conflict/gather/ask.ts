@@ -1,4 +1,4 @@
-import { parseAddress } from '../../../core/address.ts'
+import { familyOf } from '../../../core/address.ts'
 import { macsOf, type Round } from '../../../parsers/arp/round.ts'
 import { remaining } from '../../../probe/deadline.ts'
 import { askArp, askNdisc } from '../../../probe/host/arp.ts'
@@ -12,7 +12,7 @@ import { findPlace } from './place.ts'
 
 /** Asks which hosts hold a VIP: a second time unless exactly one does, because the VIP may be moving. */
 export async function askForVip(vip: string, place: Outcome<Place>, context: Context): Promise<VipFacts> {
-  const facts = { vip, family: parseAddress(vip)?.family ?? 4, place }
+  const facts = { vip, family: familyOf(vip), place }
   if (!place.ok || !place.value.running) return facts
   const { interface: device, held, onLoopback } = place.value
   const oldEntry = context.neighbours.find(each => each.address === vip && each.device === device)
@@ -65,7 +65,7 @@ function sendRequests(vip: string, place: Place, context: Context): Promise<Outc
     count: options.count,
     quiet: place.held || place.onLoopback || !hasIpv4,
   }
-  if (vip.includes(':') || arping === undefined) return askNdisc(options.ndisc6, request, probes, deadline)
+  if (familyOf(vip) === 6 || arping === undefined) return askNdisc(options.ndisc6, request, probes, deadline)
   return arping.ok ? askArp(arping.value, request, probes, deadline) : Promise.resolve(arping)
 }
 

@@ -1,4 +1,5 @@
-import { parseAddress } from '../../../core/address.ts'
+import { fix, look } from '../../../core/action.ts'
+import { familyOf } from '../../../core/address.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { quote } from '../../../core/text.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
@@ -7,7 +8,7 @@ import { readInterfaces } from '../../../probe/host/iproute.ts'
 import { readNeighbours } from '../../../probe/host/neighbours.ts'
 import { type Failure, failure } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'
-import { familyOf } from '../../../runtime/cli/common.ts'
+import { familyOf as chosenFamily } from '../../../runtime/cli/common.ts'
 import { allVipsOf, type ConflictFacts, type InstanceFacts } from '../facts.ts'
 import type { ConflictOptions } from '../options.ts'
 import { mapSideBySide, planRound } from '../plan.ts'
@@ -38,7 +39,7 @@ export async function gatherConflict(
     vip,
     place: await findPlace(vip, beforeRequests),
   }))
-  const hasIpv4 = vips.some(vip => !vip.includes(':'))
+  const hasIpv4 = vips.some(vip => familyOf(vip) === 4)
   const arping = hasIpv4 ? await findArping(options.arping, probes, deadline) : undefined
   // Right before the first request: an answer corrects a wrong entry, and a VIP may move at any time.
   const table = await readNeighbours(probes, deadline)
@@ -60,21 +61,23 @@ export async function gatherConflict(
 
 /** The VIPs of the command line, then those of --config, each once. */
 function listVips(options: ConflictOptions, instances: readonly InstanceFacts[]): string[] {
-  const family = familyOf(options)
+  const family = chosenFamily(options)
   const all = new Set([...options.hostname, ...instances.flatMap(allVipsOf)])
-  return [...all].filter(each => family === undefined || parseAddress(each)?.family === family)
+  return [...all].filter(each => family === undefined || familyOf(each) === family)
 }
 
 /** Why the check cannot ask for these VIPs; undefined if it can. */
 function explainVips(options: ConflictOptions, vips: readonly string[]): Failure | undefined {
   const { config = '', count, timeout } = options
   if (vips.length === 0) {
-    const family = familyOf(options)
+    const family = chosenFamily(options)
     const text = `${quote(config)} contains no ${family === undefined ? '' : `IPv${family} `}VIP`
-    return failure('missing', text, `Check the file: check_keepalived_config --copy ${quoteWord(config)}`)
+    return failure('missing', text, [
+      look('Check the file', `check_keepalived_config --copy ${quoteWord(config)}`),
+    ])
   }
   const { enough, needed } = planRound(vips.length, count, timeout)
   if (enough) return undefined
   const text = `${timeout} s is too short for ${vips.length} VIPs with ${count} requests each`
-  return failure('timeout', text, `Use -t ${needed}`)
+  return failure('timeout', text, [fix(`Use -t ${needed}`)])
 }

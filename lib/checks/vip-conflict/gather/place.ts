@@ -1,3 +1,4 @@
+import { elsewhere, fix, look } from '../../../core/action.ts'
 import { isInSubnet } from '../../../core/subnet.ts'
 import { holdingsOf, type Interface, isLoopback, isRunning } from '../../../parsers/host/interface.ts'
 import type { Route } from '../../../parsers/host/route.ts'
@@ -39,7 +40,9 @@ export function choosePlace(
   if (chosen === undefined) return explainRoute(vip, route)
   const found = interfaces.find(({ name }) => name === chosen)
   if (found === undefined)
-    return failure('missing', `this host has no interface ${chosen}`, 'Run: ip -br link')
+    return failure('missing', `this host has no interface ${chosen}`, [
+      { ...look('Run', 'ip -br link'), isSelfEvident: true },
+    ])
   if (!usesArp(found)) return failure('unreachable', `${chosen} does not support ARP`, onDirector)
   return success({
     interface: chosen,
@@ -50,8 +53,12 @@ export function choosePlace(
   })
 }
 
-const onDirector = 'Run the check on a director: check_vip_conflict --config /etc/keepalived/keepalived.conf'
-const withInterface = 'Use -I with the interface in the network of the VIP, for example -I eth0'
+const onDirector = [
+  elsewhere(
+    look('Run the check on a director', 'check_vip_conflict --config /etc/keepalived/keepalived.conf'),
+  ),
+]
+const withInterface = [fix('Use -I with the interface in the network of the VIP, for example -I eth0')]
 
 function usesArp(each: Interface): boolean {
   return !isLoopback(each) && !each.flags.includes('NOARP')

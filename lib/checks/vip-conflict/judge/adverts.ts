@@ -1,11 +1,13 @@
-import { type Finding, state } from '../../../core/finding.ts'
+import { fix, look } from '../../../core/action.ts'
+import { type About, type Finding, joinAbout, state } from '../../../core/finding.ts'
+import { hostAt, type Phrase, say, spell } from '../../../core/phrase.ts'
 import { clean, joinWords } from '../../../core/text.ts'
 import { type Sender, sendAtOnce } from '../../../parsers/arp/advert.ts'
-import type { AdvertFacts, ConflictFacts, VipFacts } from '../facts.ts'
+import { type AdvertFacts, allVipsOf, type ConflictFacts, type VipFacts } from '../facts.ts'
+import { report } from '../rules.ts'
 import { directorAt, findOwner } from './mac-owner.ts'
 import { rulesOfPrograms } from './not-asked.ts'
-import { hintForVrid } from './other-clusters.ts'
-import { report } from './report.ts'
+import { adviseVrid } from './other-clusters.ts'
 import { instanceOf } from './virtual-router.ts'
 
 /** What is wrong with the adverts that --listen heard on one interface. */
@@ -17,7 +19,7 @@ export function judgeAdverts(heard: AdvertFacts, facts: ConflictFacts): Finding[
       report(
         rulesOfPrograms[kind] ?? 'cannot-ask',
         `the VRRP adverts on ${device} were not checked: ${text}`,
-        hint,
+        { values: { interface: device, failure: kind }, actions: hint },
       ),
     ]
   }
@@ -31,7 +33,7 @@ export function judgeAdverts(heard: AdvertFacts, facts: ConflictFacts): Finding[
     ...judgeSilence(heard, senders, facts),
   ]
   if (problems.length > 0 || ours.length === 0) return problems
-  const details = ours.map(each => `virtual router ${each.vrid}: ${describeSender(each, facts)}`)
+  const details = ours.map(each => `virtual router ${each.vrid}: ${spell(describeSender(each, facts))}`)
   return [state('OK', `one director sends the VRRP adverts on ${device}`, { details })]
 }
 
@@ -65,15 +67,40 @@ function isCluster(one: Sender, other: Sender): boolean {
 
 function explainPair(one: Sender, other: Sender, device: string, facts: ConflictFacts): Finding {
   const show = (each: Sender) => describeSender(each, facts)
+  const values = { vrid: one.vrid, interface: device, senders: `${one.source},${other.source}` }
   if (isCluster(one, other)) {
-    const text = `two directors send VRRP adverts for virtual router ${one.vrid} on ${device}: ${show(one)} and ${show(other)}, expected one MASTER`
-    const hint =
-      'Compare both configurations: check_keepalived_config --peer FILE. Check VRRP (protocol 112) between the directors: nft list ruleset'
-    return report('split-brain', text, hint)
+    const text = say`two directors send VRRP adverts for virtual router ${one.vrid} on ${device}: ${show(one)} and ${show(other)}, expected one MASTER`
+    const actions = [
+      look('Compare both configurations', 'check_keepalived_config --peer FILE'),
+      look('Check VRRP (protocol 112) between the directors', 'nft list ruleset'),
+    ]
+    return report('split-brain', text, {
+      about: aboutRouter(one, [...one.addresses, ...other.addresses], facts),
+      values,
+      actions,
+    })
   }
-  const withVips = (each: Sender) => `${show(each)} for ${each.addresses.join(', ')}`
-  const text = `two clusters use VRID ${one.vrid} on ${device}: ${withVips(one)}, and ${withVips(other)}, expected one`
-  return report('vrid-twice', text, hintForVrid(device))
+  const withVips = (each: Sender) => say`${show(each)} for ${each.addresses.join(', ')}`
+  const text = say`two clusters use VRID ${one.vrid} on ${device}: ${withVips(one)}, and ${withVips(other)}, expected one`
+  const ours = [one, other].filter(({ addresses }) => facts.vips.some(({ vip }) => addresses.includes(vip)))
+  const about = aboutRouter(
+    one,
+    ours.flatMap(({ addresses }) => addresses),
+    facts,
+  )
+  return report('vrid-twice', text, { about, values, actions: adviseVrid(device) })
+}
+
+/** These VIPs, and the instances of --config that have the VRID of a sender. Adverts do not contain their excluded VIPs. */
+function aboutRouter({ vrid, family }: Sender, advertised: readonly string[], facts: ConflictFacts): About {
+  const same = facts.instances.filter(each => each.vrid === vrid && each.family === family)
+  // Instances in different networks may have the same VRID.
+  const heard = same.filter(({ vips }) => vips.some(vip => advertised.includes(vip)))
+  const instances = heard.length > 0 ? heard : same
+  return joinAbout([
+    { vips: advertised },
+    ...instances.map(each => ({ instances: [each.name], vips: allVipsOf(each) })),
+  ])
 }
 
 /** Another cluster can silence ours: each drops the adverts of the other, and the lower priority gives up. */
@@ -83,16 +110,23 @@ function judgeForeign(sender: Sender, device: string, facts: ConflictFacts): Fin
   const [first] = instances
   const isKnown = instances.some(({ vips }) => vips.some(vip => addresses.includes(vip)))
   if (first === undefined || isKnown || addresses.length === 0) return []
-  const text = `another cluster uses VRID ${vrid} of ${clean(first.name)} on ${device}: ${describeSender(sender, facts)} for ${addresses.join(', ')}, expected a different VRID`
-  return [report('vrid-twice', text, hintForVrid(device))]
+  const text = say`another cluster uses VRID ${vrid} of ${clean(first.name)} on ${device}: ${describeSender(sender, facts)} for ${addresses.join(', ')}, expected a different VRID`
+  const values = { vrid, interface: device, senders: sender.source }
+  return [
+    report('vrid-twice', text, {
+      about: aboutRouter(sender, [], facts),
+      values,
+      actions: adviseVrid(device),
+    }),
+  ]
 }
 
 /** `lvs1 (192.0.2.1, priority 150)` */
-function describeSender({ mac, source, priority }: Sender, facts: ConflictFacts): string {
+function describeSender({ mac, source, priority }: Sender, facts: ConflictFacts): Phrase {
   const owner = findOwner(mac, facts)
   const name = directorAt(source, facts) ?? (owner.kind === 'director' ? owner.name : source)
   return name === source
-    ? `${source} (priority ${priority})`
+    ? say`${hostAt(source)} (priority ${priority})`
     : `${clean(name)} (${source}, priority ${priority})`
 }
 
@@ -109,20 +143,21 @@ function judgeSilence(
     return isHeld && !isAdvertised(vip, senders, facts)
   })
   if (silent.length === 0) return []
-  const names = joinWords(
-    silent.map(({ vip }) => vip),
-    4,
-  )
+  const about = { vips: silent.map(({ vip }) => vip) }
+  const names = joinWords(about.vips, 4)
   const interval = Math.max(...silent.map(({ vip }) => instanceOf(vip, facts)?.interval ?? 1))
   const needed = Math.ceil(3 * interval + 1)
+  const values = { interface: device, listened: seconds, interval }
   if (seconds < needed) {
     const text = `${seconds} s is too short to hear adverts for ${names} on ${device}, expected one every ${interval} s`
-    return [report('cannot-ask', text, `Use --listen ${needed}`)]
+    return [report('cannot-ask', text, { about, values, actions: [fix(`Use --listen ${needed}`)] })]
   }
   const text = `no VRRP adverts for ${names} on ${device} within ${seconds} s, expected one every ${interval} s`
-  const hint =
-    'Check whether the switch drops multicast (IGMP snooping). If the directors use unicast_peer, only they receive adverts: remove --listen'
-  return [report('no-adverts', text, hint)]
+  const actions = [
+    look('Check whether the switch drops multicast (IGMP snooping)'),
+    fix('If the directors use unicast_peer, only they receive adverts: remove --listen'),
+  ]
+  return [report('no-adverts', text, { about, values, actions })]
 }
 
 /** Only the directors receive unicast adverts: then silence proves nothing. */

@@ -1,10 +1,20 @@
-import { quoteWord } from '../../../core/shell-word.ts'
-import { clean, count } from '../../../core/text.ts'
+import { type Action, elsewhere, fix, look } from '../../../core/action.ts'
+import { type Phrase, say } from '../../../core/phrase.ts'
+import { clean, count, plural } from '../../../core/text.ts'
 import { mayHaveMoved } from '../../../parsers/arp/round.ts'
+import { checkRealServer, findByMac, showAdverts } from './actions.ts'
 import type { AskedVip } from './asked-vip.ts'
 import { judgeDirectors } from './directors.ts'
 import { judgeHeldHere } from './held-here.ts'
-import { directorsWithoutMac, isRealServer, knowsDirectors, listOwners, type MacOwner } from './mac-owner.ts'
+import {
+  aboutRealServers,
+  directorsWithoutMac,
+  isRealServer,
+  knowsDirectors,
+  listMacs,
+  listOwners,
+  type MacOwner,
+} from './mac-owner.ts'
 import { judgeNeighbourEntry } from './neighbour-entry.ts'
 import type { VipProblem } from './report.ts'
 import { instanceOf } from './virtual-router.ts'
@@ -27,22 +37,30 @@ function explainSilence({ vip, place }: AskedVip): VipProblem {
   const sent = vip.rounds?.reduce((sum, round) => sum + (round.sent ?? 0), 0) ?? 0
   return {
     rule: 'vip-unanswered',
+    values: { interface: place.interface, requests: sent },
     explain: vips => ({
       text: `no host answers for ${vips} on ${place.interface} after ${count(sent, 'request')}, expected one director`,
-      hint: 'Run on both directors: systemctl status keepalived; check_lvs_director',
+      actions: [elsewhere(look('Run on both directors', 'systemctl status keepalived; check_lvs_director'))],
     }),
   }
 }
 
 function explainMove({ vip, owners, options }: AskedVip): VipProblem {
-  const isSecondRound = (vip.rounds?.length ?? 1) > 1
+  const rounds = vip.rounds?.length ?? 1
   return {
     rule: 'hand-over',
+    values: { macs: listMacs(owners), rounds },
     explain: vips => ({
-      text: `${listOwners(owners)} answered for ${vips} one after the other: a failover, or two MASTERs`,
-      hint: isSecondRound
-        ? 'Run the check again. If the result is the same, run on both directors: journalctl -u keepalived -n 50'
-        : `Use -t ${2 * options.count + 4}, so that the check can ask twice`,
+      text: say`${listOwners(owners)} answered for ${vips} one after the other: a failover, or two MASTERs`,
+      actions:
+        rounds > 1
+          ? [
+              look('Run the check again'),
+              elsewhere(
+                look('If the result is the same, run on both directors', 'journalctl -u keepalived -n 50'),
+              ),
+            ]
+          : [fix(`Use -t ${2 * options.count + 4}, so that the check can ask twice`)],
     }),
   }
 }
@@ -51,20 +69,31 @@ function judgeRealServers({ vip, owners, facts }: AskedVip): VipProblem[] {
   const servers = owners.filter(isRealServer)
   const [server] = servers
   if (server === undefined) return []
-  const fix =
-    vip.family === 4
-      ? 'Run on the real server: sysctl -w net.ipv4.conf.all.arp_ignore=1 net.ipv4.conf.all.arp_announce=2. If it still answers'
-      : 'Move the VIP to lo on the real server. For the commands'
   const isTold = facts.hosts.some(({ role }) => role === 'director')
-  const both = isTold ? '' : `. If this host is also a director, use --director NAME=${server.mac}`
+  const both = isTold ? [] : [fix(`If this host is also a director, use --director NAME=${server.mac}`)]
   return [
     {
       rule: 'realserver-answers',
+      about: aboutRealServers(servers),
+      values: { macs: listMacs(owners), family: vip.family },
       explain: (vips, [first]) => ({
         text: describeWrong(vips, servers, owners),
-        hint: `${fix}, run there: check_lvs_realserver --vip ${first}${both}`,
+        actions: [...adviseRealServer(first, vip.family), ...both],
       }),
     },
+  ]
+}
+
+function adviseRealServer(vip: string | undefined, family: 4 | 6): Action[] {
+  if (family === 6)
+    return [
+      elsewhere(fix('Move the VIP to lo on the real server')),
+      checkRealServer(vip, 'For the commands, run there'),
+    ]
+  const command = 'sysctl -w net.ipv4.conf.all.arp_ignore=1 net.ipv4.conf.all.arp_announce=2'
+  return [
+    elsewhere(fix('Run on the real server', command)),
+    checkRealServer(vip, 'If it still answers, run there'),
   ]
 }
 
@@ -80,47 +109,51 @@ function judgeStrangers(asked: AskedVip): VipProblem[] {
     return strangers.length === 1 ? judgeUnnamed(first, asked) : [explainTwoHosts(asked, strangers)]
   const hidden = directorsWithoutMac(facts)
   if (strangers.length === 1 && owners.length === 1 && hidden.length > 0) {
-    const whose = hidden.length === 1 ? 'whose MAC is' : 'whose MACs are'
     return [
-      {
-        rule: 'director-unknown',
-        explain: vips => ({
-          text: `${first.shown} answers for ${vips}: perhaps ${hidden.join(' or ')}, ${whose} unknown`,
-          hint: `Run on the directors: ip -br link. If one of them has this MAC, use --director NAME=${first.mac}`,
-        }),
-      },
+      explainUnknown(first, `${hidden.join(' or ')}, whose ${plural(hidden.length, 'MAC is', 'MACs are')}`),
     ]
   }
   const own = foreign.length === 0 ? undefined : instanceOf(vip.vip, facts)
   const expected = own === undefined ? undefined : `virtual router ${own.vrid} of ${clean(own.name)}`
-  const name =
-    first.kind === 'virtual'
-      ? ''
-      : `. If it belongs to the cluster, use --director NAME=${first.mac} or --realserver NAME=${first.mac}`
+  const { mac, kind, address } = first
+  const naming = fix(`If it belongs to the cluster, use --director NAME=${mac} or --realserver NAME=${mac}`)
   return [
     {
       rule: 'address-conflict',
+      values: {
+        macs: listMacs(owners),
+        address,
+        interface: place.interface,
+        expectedVrid: own?.vrid,
+      },
       explain: vips => ({
         text: describeWrong(vips, wrong, owners, expected),
-        hint: `Find the host by its MAC: tcpdump -nei ${quoteWord(place.interface)} ether host ${first.mac}${name}`,
+        actions: [findByMac(place.interface, mac), ...(kind === 'virtual' ? [] : [naming])],
       }),
     },
   ]
 }
 
 /** One host answers, and it may be any director. */
-function judgeUnnamed({ mac, shown }: MacOwner, { place, facts, options }: AskedVip): VipProblem[] {
+function judgeUnnamed(host: MacOwner, { place, facts, options }: AskedVip): VipProblem[] {
   const owner = facts.hosts.find(({ name, seenOn }) => name === options.owner && seenOn !== undefined)?.name
   if (owner === undefined) return []
-  return [
-    {
-      rule: 'director-unknown',
-      explain: vips => ({
-        text: `${shown} answers for ${vips}: perhaps ${clean(owner)}, whose MAC on ${place.interface} is unknown`,
-        hint: `Run on the directors: ip -br link. If one of them has this MAC, use --director NAME=${mac}`,
-      }),
-    },
-  ]
+  return [explainUnknown(host, `${clean(owner)}, whose MAC on ${place.interface} is`, place.interface)]
+}
+
+/** @param guess the directors that it may be: `lvs1, whose MAC is` */
+function explainUnknown({ mac, shown }: MacOwner, guess: string, device?: string): VipProblem {
+  return {
+    rule: 'director-unknown',
+    values: { macs: mac, interface: device },
+    explain: vips => ({
+      text: say`${shown} answers for ${vips}: perhaps ${guess} unknown`,
+      actions: [
+        elsewhere(look('Run on the directors', 'ip -br link')),
+        fix(`If one of them has this MAC, use --director NAME=${mac}`),
+      ],
+    }),
+  }
 }
 
 /** `A answers for VIP, expected a director`, `A and B answer for VIP, expected only a director`. */
@@ -129,19 +162,23 @@ function describeWrong(
   wrong: readonly MacOwner[],
   owners: readonly MacOwner[],
   expected = 'a director',
-): string {
+): Phrase {
   const right = owners.filter(each => !wrong.includes(each))
-  const verb = owners.length === 1 ? 'answers' : 'answer'
+  const verb = plural(owners.length, 'answers', 'answer')
   const only = right.length === 0 ? '' : 'only '
-  return `${listOwners([...wrong, ...right])} ${verb} for ${vips}, expected ${only}${expected}`
+  return say`${listOwners([...wrong, ...right])} ${verb} for ${vips}, expected ${only}${expected}`
 }
 
 function explainTwoHosts({ place }: AskedVip, hosts: readonly MacOwner[]): VipProblem {
   return {
     rule: 'split-brain',
+    values: { macs: listMacs(hosts), interface: place.interface },
     explain: vips => ({
-      text: `${hosts.length === 2 ? 'two' : hosts.length} hosts answer for ${vips}: ${listOwners(hosts)}, expected one`,
-      hint: `Use --director NAME=MAC and --realserver NAME=MAC: then the check can name the wrong host. If both are directors: tcpdump -ni ${quoteWord(place.interface)} vrrp`,
+      text: say`${hosts.length === 2 ? 'two' : hosts.length} hosts answer for ${vips}: ${listOwners(hosts)}, expected one`,
+      actions: [
+        fix('Use --director NAME=MAC and --realserver NAME=MAC: then the check can name the wrong host'),
+        look('If both are directors', showAdverts(place.interface)),
+      ],
     }),
   }
 }

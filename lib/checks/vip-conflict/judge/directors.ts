@@ -1,8 +1,10 @@
-import { quoteWord } from '../../../core/shell-word.ts'
+import { elsewhere, look, orElse } from '../../../core/action.ts'
+import { type Phrase, say } from '../../../core/phrase.ts'
 import { isAnsweredTwice } from '../../../parsers/arp/round.ts'
 import type { ConflictFacts } from '../facts.ts'
+import { adviseSplitBrain } from './actions.ts'
 import type { AskedVip } from './asked-vip.ts'
-import { directorAt, listOwners, type MacOwner } from './mac-owner.ts'
+import { directorAt, listMacs, listOwners, type MacOwner } from './mac-owner.ts'
 import type { VipProblem } from './report.ts'
 import { mergeRouters } from './virtual-router.ts'
 
@@ -20,19 +22,20 @@ export function judgeDirectors(asked: AskedVip): VipProblem[] {
   return [
     {
       rule: 'split-brain',
+      values: {
+        macs: listMacs(doubled === undefined ? [holder, ...others] : [doubled]),
+        interface: place.interface,
+        requests: doubled && round.sent,
+      },
       explain: vips => ({
         text:
           doubled === undefined
-            ? `${number} directors answer for ${vips}: ${listOwners([holder, ...others])}, expected one`
-            : `two directors answer for ${vips} with the MAC of ${doubled.shown}: ${round.sent} requests got two answers each, expected one`,
-        hint: hintForSplitBrain(place.interface),
+            ? say`${number} directors answer for ${vips}: ${listOwners([holder, ...others])}, expected one`
+            : say`two directors answer for ${vips} with the MAC of ${doubled.shown}: ${round.sent ?? 0} requests got two answers each, expected one`,
+        actions: adviseSplitBrain(place.interface),
       }),
     },
   ]
-}
-
-export function hintForSplitBrain(device: string): string {
-  return `Run on both directors: check_lvs_director. If both are MASTER, check VRRP (protocol 112) between them: tcpdump -ni ${quoteWord(device)} vrrp; nft list ruleset`
 }
 
 function judgeExpected(holder: MacOwner, { facts, options }: AskedVip): VipProblem[] {
@@ -44,20 +47,25 @@ function judgeExpected(holder: MacOwner, { facts, options }: AskedVip): VipProbl
   return [
     {
       rule: 'director-unknown',
+      values: { macs: holder.mac, expected: owner },
       explain: vips => ({
-        text: `the holder of ${vips} is unknown, expected ${owner}: all directors use the MAC of ${holder.shown}`,
-        hint: `Use --listen 4: adverts show their sender. Or run on ${owner}: check_lvs_director --role master`,
+        text: say`the holder of ${vips} is unknown, expected ${owner}: all directors use the MAC of ${holder.shown}`,
+        actions: [
+          look('Use --listen 4: adverts show their sender'),
+          orElse(elsewhere(look(`Run on ${owner}`, 'check_lvs_director --role master'))),
+        ],
       }),
     },
   ]
 }
 
-export function explainUnexpected(holder: string, owner: string): VipProblem {
+export function explainUnexpected(holder: string, owner: string, shown: Phrase = holder): VipProblem {
   return {
     rule: 'unexpected-owner',
+    values: { holder, expected: owner },
     explain: vips => ({
-      text: `${holder} holds ${vips}, expected ${owner}`,
-      hint: `Run on ${owner}: check_lvs_director; journalctl -u keepalived -n 50`,
+      text: say`${shown} holds ${vips}, expected ${owner}`,
+      actions: [elsewhere(look(`Run on ${owner}`, 'check_lvs_director; journalctl -u keepalived -n 50'))],
     }),
   }
 }

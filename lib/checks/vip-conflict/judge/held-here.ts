@@ -1,9 +1,12 @@
+import { fix, look } from '../../../core/action.ts'
+import { type Phrase, placeholder, say, thisHost } from '../../../core/phrase.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
-import { clean } from '../../../core/text.ts'
+import { clean, plural } from '../../../core/text.ts'
 import type { ConflictFacts } from '../facts.ts'
+import { adviseSplitBrain, checkRealServer, findByMac, showAdverts } from './actions.ts'
 import type { AskedVip } from './asked-vip.ts'
-import { explainUnexpected, hintForSplitBrain } from './directors.ts'
-import { isRealServer, listOwners, type MacOwner } from './mac-owner.ts'
+import { explainUnexpected } from './directors.ts'
+import { aboutRealServers, isRealServer, listMacs, listOwners, type MacOwner } from './mac-owner.ts'
 import type { VipProblem } from './report.ts'
 
 /** This host holds the VIP itself, so no other host should answer. */
@@ -15,14 +18,14 @@ export function judgeHeldHere({ place, owners, facts, options }: AskedVip): VipP
   return [
     ...(others.length > 0 ? [explainDuplicate(others, place.interface, facts)] : []),
     ...(others.length === 0 && place.dadFailed ? [explainDadFailed(place.interface, facts)] : []),
-    ...(isUnexpected ? [explainUnexpected(showThisHost(facts), owner)] : []),
+    ...(isUnexpected ? [explainUnexpected(name, owner, showThisHost(facts))] : []),
   ]
 }
 
 /** `this host (lvs1)` */
-export function showThisHost(facts: ConflictFacts): string {
+export function showThisHost(facts: ConflictFacts): Phrase {
   const name = nameOfThisHost(facts)
-  return name === undefined ? 'this host' : `this host (${clean(name)})`
+  return name === undefined ? thisHost : placeholder('host', `this host (${clean(name)})`)
 }
 
 function nameOfThisHost({ hosts }: ConflictFacts): string | undefined {
@@ -30,18 +33,27 @@ function nameOfThisHost({ hosts }: ConflictFacts): string | undefined {
 }
 
 function explainDuplicate(others: readonly MacOwner[], device: string, facts: ConflictFacts): VipProblem {
-  const verb = others.length === 1 ? 'answers' : 'answer'
+  const verb = plural(others.length, 'answers', 'answer')
   const isDirector = others.some(({ kind }) => kind === 'director' || kind === 'virtual')
-  const byMac = `tcpdump -nei ${quoteWord(device)} ether host ${others[0]?.mac}`
+  const isServer = others.some(isRealServer)
+  const [other] = others
   return {
     rule: 'duplicate-on-holder',
+    about: aboutRealServers(others),
+    values: {
+      macs: listMacs(others),
+      address: other?.address,
+      interface: device,
+      isRealServer: isServer,
+    },
     explain: (vips, [first]) => ({
-      text: `${showThisHost(facts)} holds ${vips}, but ${listOwners(others)} ${verb} too, expected only this host`,
-      hint: others.some(isRealServer)
-        ? `Run on the real server: check_lvs_realserver --vip ${first}`
+      text: say`${showThisHost(facts)} holds ${vips}, but ${listOwners(others)} ${verb} too, expected only ${thisHost}`,
+      // `lvs-checks status` keeps only the first action if it knows that the other director does not have the VIP.
+      actions: isServer
+        ? [checkRealServer(first)]
         : isDirector
-          ? hintForSplitBrain(device)
-          : `Find the host by its MAC: ${byMac}. If it is the other director: tcpdump -ni ${quoteWord(device)} vrrp`,
+          ? adviseSplitBrain(device)
+          : [findByMac(device, other?.mac), look('If it is the other director', showAdverts(device))],
     }),
   }
 }
@@ -50,9 +62,16 @@ function explainDuplicate(others: readonly MacOwner[], device: string, facts: Co
 function explainDadFailed(device: string, facts: ConflictFacts): VipProblem {
   return {
     rule: 'duplicate-on-holder',
+    values: { interface: device, dadFailed: true },
     explain: (vips, each) => ({
-      text: `${showThisHost(facts)} does not use ${vips} on ${device}: the kernel found a duplicate on another host`,
-      hint: `Find the MAC of the other host with dmesg. Then run: ${each.map(vip => `ip -6 address del ${vip} dev ${quoteWord(device)}`).join('; ')}; systemctl reload keepalived`,
+      text: say`${showThisHost(facts)} does not use ${vips} on ${device}: the kernel found a duplicate on another host`,
+      actions: [
+        look('Find the MAC of the other host with dmesg'),
+        fix(
+          'Then run',
+          `${each.map(vip => `ip -6 address del ${vip} dev ${quoteWord(device)}`).join('; ')}; systemctl reload keepalived`,
+        ),
+      ],
     }),
   }
 }

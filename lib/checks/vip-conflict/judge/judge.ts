@@ -1,21 +1,28 @@
+import { fix } from '../../../core/action.ts'
 import { type Finding, group, state } from '../../../core/finding.ts'
 import type { Metric } from '../../../core/metric.ts'
+import { type Phrase, say, spell } from '../../../core/phrase.ts'
 import { count } from '../../../core/text.ts'
 import { macsOf } from '../../../parsers/arp/round.ts'
 import type { ConflictFacts, VipFacts } from '../facts.ts'
 import type { ConflictOptions } from '../options.ts'
+import { report } from '../rules.ts'
 import { judgeAdverts } from './adverts.ts'
 import { judgeAnswers } from './answers.ts'
 import { type AskedVip, countHolders, describeAnswers } from './asked-vip.ts'
 import { showThisHost } from './held-here.ts'
 import { judgeNotAsked } from './not-asked.ts'
 import { judgeOtherClusters } from './other-clusters.ts'
-import { report, reportVips } from './report.ts'
+import { reportVips } from './report.ts'
 
 /** Decides whether one director, and no other host, holds each VIP. */
 export function judgeConflict(facts: ConflictFacts, options: ConflictOptions): Finding {
   const { problem, peerProblem, vips } = facts
-  if (problem !== undefined) return report('nothing-to-ask', problem.text, problem.hint)
+  if (problem !== undefined)
+    return report('nothing-to-ask', problem.text, {
+      values: { failure: problem.kind },
+      actions: problem.hint,
+    })
   const asked = vips.flatMap(vip => describeAnswers(vip, facts, options) ?? [])
   const judged = asked.map(each => ({ each, problems: judgeAnswers(each) }))
   const findings = [
@@ -29,7 +36,12 @@ export function judgeConflict(facts: ConflictFacts, options: ConflictOptions): F
     ...judgeOtherClusters(facts),
     ...(peerProblem === undefined
       ? []
-      : [report('file-unreadable', `--peer: ${peerProblem.text}`, peerProblem.hint)]),
+      : [
+          report('file-unreadable', `--peer: ${peerProblem.text}`, {
+            values: { file: options.peer, failure: peerProblem.kind },
+            actions: peerProblem.hint,
+          }),
+        ]),
   ]
   const metrics = vips.flatMap(vip =>
     metricsFor(
@@ -55,19 +67,19 @@ function describeHolder({ vip, place, round, owners, facts }: AskedVip): Finding
   const now = macsOf(round)
   const hasMoved = vip.rounds?.some(each => macsOf(each).some(mac => !now.includes(mac))) === true
   const text = place.held
-    ? `only ${showThisHost(facts)} holds ${vip.vip}`
-    : `only ${owner?.kind === 'unknown' ? owner.mac : owner?.shown} answers for ${vip.vip}`
+    ? say`only ${showThisHost(facts)} holds ${vip.vip}`
+    : say`only ${owner?.kind === 'unknown' ? owner.mac : (owner?.shown ?? '')} answers for ${vip.vip}`
   return state('OK', text, {
     details: [
       `${count(round.replies, 'answer')}${requests} on ${place.interface}`,
-      ...others.map(({ shown }) => `${shown} answers too: it is another interface of the same host`),
+      ...others.map(({ shown }) => `${spell(shown)} answers too: it is another interface of the same host`),
       ...(hasMoved ? ['the VIP moved during the check'] : []),
     ],
   })
 }
 
 /** All VIPs, if none has a problem. */
-function describeHolders(asked: readonly AskedVip[]): string {
+function describeHolders(asked: readonly AskedVip[]): Phrase {
   const [only] = asked
   if (only !== undefined && asked.length === 1) return describeHolder(only).text
   const names = new Set(asked.map(({ place, owners }) => (place.held ? 'this host' : `${owners[0]?.name}`)))
@@ -81,7 +93,12 @@ function judgeOwner({ hosts }: ConflictFacts, { owner }: ConflictOptions): Findi
   if (owner === undefined || directors.includes(owner)) return []
   const known = directors.length === 0 ? '' : `, expected ${directors.join(' or ')}`
   const text = `--owner names the unknown director ${owner}${known}`
-  return [report('no-such-director', text, `Use --director ${owner}=ADDRESS too`)]
+  return [
+    report('no-such-director', text, {
+      values: { owner },
+      actions: [fix(`Use --director ${owner}=ADDRESS too`)],
+    }),
+  ]
 }
 
 function metricsFor({ rounds }: VipFacts, asked: AskedVip | undefined, prefix: string): Metric[] {

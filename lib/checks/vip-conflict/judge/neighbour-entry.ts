@@ -1,8 +1,11 @@
+import { type Action, elsewhere, fix } from '../../../core/action.ts'
+import { say, thisHost } from '../../../core/phrase.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { macsOf, mayHaveMoved } from '../../../parsers/arp/round.ts'
 import type { VipFacts } from '../facts.ts'
+import { checkRealServer, findByMac } from './actions.ts'
 import type { AskedVip } from './asked-vip.ts'
-import { findOwner, isRealServer, knowsDirectors } from './mac-owner.ts'
+import { aboutRealServers, findOwner, isRealServer, knowsDirectors } from './mac-owner.ts'
 import type { VipProblem } from './report.ts'
 import { mergeRouters } from './virtual-router.ts'
 
@@ -18,34 +21,40 @@ export function judgeNeighbourEntry({ vip, place, owners, facts }: AskedVip): Vi
 
   const former = findOwner(mac, facts)
   const { interface: device } = place
+  const explainStale = (entry: string, explain: VipProblem['explain']): VipProblem[] => {
+    const values = { entry, oldMac: mac, macs: owner.mac, interface: device }
+    return [{ rule: 'stale-neighbour', about: aboutRealServers([former]), values, explain }]
+  }
   if (oldEntry?.state.includes('PERMANENT')) {
-    return explainStale((vips, each) => ({
-      text: `this host has a permanent neighbour entry for ${vips} with the MAC of ${former.shown}, but ${owner.shown} answers`,
-      hint: `Remove the entry: ${each.map(address => `ip neigh del ${address} dev ${quoteWord(device)}`).join('; ')}`,
+    return explainStale('permanent', (vips, each) => ({
+      text: say`${thisHost} has a permanent neighbour entry for ${vips} with the MAC of ${former.shown}, but ${owner.shown} answers`,
+      actions: [
+        fix(
+          'Remove the entry',
+          each.map(address => `ip neigh del ${address} dev ${quoteWord(device)}`).join('; '),
+        ),
+      ],
     }))
   }
-  const elsewhere = (each: readonly string[]) =>
-    `Remove the old entry on routers and other hosts: ${each.map(address => `ip neigh flush to ${address}`).join('; ')}`
   if (knowsDirectors(facts, device) && (former.kind === 'unknown' || isRealServer(former))) {
-    return explainStale((vips, each) => {
-      const find = isRealServer(former)
-        ? `Run on the real server: check_lvs_realserver --vip ${each[0]}`
-        : `Find the host by its MAC: tcpdump -nei ${quoteWord(device)} ether host ${mac}`
-      return {
-        text: `${former.shown} answered for ${vips} before this check, but now only ${owner.shown} answers`,
-        hint: `${find}. ${elsewhere(each)}`,
-      }
-    })
+    return explainStale('wrong host', (vips, each) => ({
+      text: say`${former.shown} answered for ${vips} before this check, but now only ${owner.shown} answers`,
+      actions: [isRealServer(former) ? checkRealServer(each[0]) : findByMac(device, mac), flushEntries(each)],
+    }))
   }
   if (facts.vips.some(hasMoved)) return []
-  return explainStale((vips, each) => ({
-    text: `this host missed a failover: it still sent packets for ${vips} to ${former.shown}, but ${owner.shown} answers`,
-    hint: `Add vrrp_garp_master_refresh 60 to global_defs on both directors. ${elsewhere(each)}`,
+  return explainStale('former holder', (vips, each) => ({
+    text: say`${thisHost} missed a failover: it still sent packets for ${vips} to ${former.shown}, but ${owner.shown} answers`,
+    actions: [
+      elsewhere(fix('Add vrrp_garp_master_refresh 60 to global_defs on both directors')),
+      flushEntries(each),
+    ],
   }))
 }
 
-function explainStale(explain: VipProblem['explain']): VipProblem[] {
-  return [{ rule: 'stale-neighbour', explain }]
+function flushEntries(vips: readonly string[]): Action {
+  const command = vips.map(vip => `ip neigh flush to ${vip}`).join('; ')
+  return elsewhere(fix('Remove the old entry on routers and other hosts', command))
 }
 
 /** The neighbour table is older than the first request: if one VIP moved in between, others may have moved too. */

@@ -1,13 +1,18 @@
+import { type Action, elsewhere, fix, look } from '../../../core/action.ts'
 import type { Finding } from '../../../core/finding.ts'
-import { quoteWord } from '../../../core/shell-word.ts'
 import { clean, quote } from '../../../core/text.ts'
 import { allVipsOf, type ConflictFacts, type InstanceFacts } from '../facts.ts'
-import { report } from './report.ts'
+import { report } from '../rules.ts'
+import { showAdverts } from './actions.ts'
 
 /** VRIDs that this cluster and one of --neighbour both use. */
 export function judgeOtherClusters({ instances, otherClusters }: ConflictFacts): Finding[] {
   return otherClusters.flatMap(({ file, instances: read }) => {
-    if (!read.ok) return report('file-unreadable', `--neighbour: ${read.text}`, read.hint)
+    if (!read.ok)
+      return report('file-unreadable', `--neighbour: ${read.text}`, {
+        values: { file, failure: read.kind },
+        actions: read.hint,
+      })
     return instances.flatMap(own =>
       read.value.filter(other => conflicts(own, other)).map(other => explainConflict(own, other, file)),
     )
@@ -26,9 +31,16 @@ function explainConflict(own: InstanceFacts, other: InstanceFacts, file: string)
   const show = (each: InstanceFacts) => `${clean(each.name)} (${allVipsOf(each)[0] ?? 'no VIP'})`
   const network = own.interface === undefined ? 'in one network' : `on ${clean(own.interface)}`
   const text = `${show(own)} and ${show(other)} of ${quote(file)} both use VRID ${own.vrid} ${network}, expected different VRIDs`
-  return report('vrid-twice', text, hintForVrid(own.interface ?? 'eth0'))
+  return report('vrid-twice', text, {
+    about: { instances: [own.name], vips: allVipsOf(own) },
+    values: { vrid: own.vrid, file, otherInstance: other.name },
+    actions: adviseVrid(own.interface ?? 'eth0'),
+  })
 }
 
-export function hintForVrid(device: string): string {
-  return `Change virtual_router_id on both directors of one cluster. VRIDs in use: tcpdump -ni ${quoteWord(device)} vrrp`
+export function adviseVrid(device: string): Action[] {
+  return [
+    elsewhere(fix('Change virtual_router_id on both directors of one cluster')),
+    look('VRIDs in use', showAdverts(device)),
+  ]
 }

@@ -46,7 +46,7 @@ async function judgePage(
   if (!reply.ok) {
     // The connection was open: the page is at fault, not the host.
     if (reply.kind === 'timeout' && reply.connection !== undefined) {
-      return { result: 'failed', kind: 'timeout', text: `${path} does not answer` }
+      return { result: 'failed', kind: 'timeout', cause: 'page', text: `${path} does not answer` }
     }
     return failedWith(reply)
   }
@@ -55,13 +55,14 @@ async function judgePage(
   if (status === undefined) return wrongAnswer(`${path} has no valid HTTP answer`)
   const code = Number(status)
   if (!page.status.some(([first, last]) => first <= code && code <= last)) {
-    return wrongAnswer(`${path} answers ${code}`, describeStatus(page.status))
+    return { ...wrongAnswer(`${path} answers ${code}`, describeStatus(page.status)), status: code }
   }
   // keepalived reads until the server closes the connection.
   if (ended === 'silent') {
     return {
       result: 'failed',
       kind: 'malformed',
+      cause: 'page',
       text: `${path} answers, but the server does not close the connection`,
     }
   }

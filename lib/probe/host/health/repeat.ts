@@ -75,7 +75,9 @@ async function ping(checker: Checker, seconds: number, probes: Asking, deadline:
   }
   const reply = await probes.ping(request, deadline)
   if (!reply.ok) return isOurFault(reply.kind) ? unknown(reply.text) : failedWith(reply)
-  return reply.value.received > 0 ? passed : { result: 'failed', kind: 'timeout', text: 'no answer to ping' }
+  return reply.value.received > 0
+    ? passed
+    : { result: 'failed', kind: 'timeout', cause: 'no-ping', text: 'no answer to ping' }
 }
 
 /** ping is missing, or this user may not run it. */
