@@ -10,7 +10,7 @@ import type { PingReply, PingRequest } from './net/ping.ts'
 import type { TcpReply, TcpRequest } from './net/tcp.ts'
 import type { UdpRequest } from './net/udp.ts'
 import type { Outcome } from './outcome.ts'
-import type { CommandResult } from './programs/command.ts'
+import type { CommandOutcome } from './programs/command.ts'
 import type { ThisHost } from './this-host.ts'
 
 /** Everything that a check can ask the outside world. Tests replace it. */
@@ -23,7 +23,7 @@ export interface Probes {
   udp(request: UdpRequest, deadline: Deadline): Promise<Outcome<Buffer>>
   /** Sends one HTTP request on a new connection. */
   http(request: HttpRequest, deadline: Deadline): Promise<Outcome<HttpReply>>
-  command(program: string, argv: readonly string[], deadline: Deadline): Promise<Outcome<CommandResult>>
+  command(program: string, argv: readonly string[], deadline: Deadline): Promise<CommandOutcome>
   /** The path of a program that this user can run. */
   findProgram(program: string): Promise<Outcome<string>>
   /** The bytes of a regular file of at most `limit` bytes. `piece` is the number of bytes per read. */

@@ -1,3 +1,4 @@
+import type { Hint } from '../core/action.ts'
 import { type Failure, type FailureKind, failure } from './outcome.ts'
 
 const reasons: Readonly<Record<string, readonly [FailureKind, string]>> = {
@@ -20,7 +21,7 @@ export function codeOf(error: unknown): string {
  * @param action `cannot read '/etc/x'`
  * @param grant writes the hint if this user lacks a permission
  */
-export function explainSystemError(action: string, error: unknown, grant?: () => string): Failure {
+export function explainSystemError(action: string, error: unknown, grant?: () => Hint): Failure {
   const code = codeOf(error)
   const [kind, reason] = reasons[code] ?? ['malformed', code || String(error)]
   return failure(kind, `${action}: ${reason}`, kind === 'denied' ? grant?.() : undefined)

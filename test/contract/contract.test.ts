@@ -1,5 +1,6 @@
 import { getEventListeners } from 'node:events'
 import { describe, expect, test } from 'vitest'
+import { fix } from '../../lib/core/action.ts'
 import { exitCodes } from '../../lib/core/state.ts'
 import { type Failure, failure, failureKinds, isPeersFault } from '../../lib/probe/outcome.ts'
 import type { Probes } from '../../lib/probe/probes.ts'
@@ -28,7 +29,9 @@ const never = new AbortController().signal
 
 /** Hostile peers and odd file names can cause such a message. */
 const hostile = 'it said |load=99 <b>\x1b[31m\u202e\n\0 and hung up'
-const failures: readonly Failure[] = failureKinds.map(kind => failure(kind, hostile, `try this: ${hostile}`))
+const failures: readonly Failure[] = failureKinds.map(kind =>
+  failure(kind, hostile, [fix('try this', `${hostile}`)]),
+)
 
 async function call(name: string, argv: readonly string[], probes = deafProbes, signal = never) {
   const result = await runCheck([name, ...argv], signal, { probes, colour: false })

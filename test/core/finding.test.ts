@@ -4,6 +4,7 @@ import {
   group,
   joinAlike,
   levelOf,
+  makeReporter,
   measure,
   metricsOf,
   override,
@@ -14,9 +15,15 @@ import {
 import { atLeast, parseRange } from '../../lib/core/range.ts'
 import type { State } from '../../lib/core/state.ts'
 
-const dead = state('CRITICAL', '192.0.2.12 refuses', { rule: 'refused' })
-const slow = state('WARNING', '192.0.2.11 is slow', { rule: 'slow' })
-const well = state('OK', '192.0.2.10 answers', { rule: 'slow' })
+const report = makeReporter({
+  refused: { state: 'CRITICAL', when: '' },
+  slow: { state: 'range', when: '' },
+  prefix: { state: 'advice', when: '' },
+  down: { state: 'CRITICAL', cases: { 'on a standby': 'WARNING' }, when: '' },
+})
+const dead = report('refused', '192.0.2.12 refuses')
+const slow = report('slow', '192.0.2.11 is slow')
+const well = report('slow', '192.0.2.10 answers', { state: 'OK' })
 
 test('a group is as bad as its worst child', () => {
   expect(group('all answer', [well, slow, dead]).state).toBe('CRITICAL')
@@ -46,7 +53,7 @@ test('worst first, otherwise in the original order', () => {
 describe('measure', () => {
   const metric = { label: 'time', value: 12, unit: 's' } as const
   test('reports what was expected, and contains the metric', () => {
-    const finding = measure('took 12 s', { ...metric, critical: parseRange('10') }, { rule: 'slow' })
+    const finding = report('slow', 'took 12 s', { metric: { ...metric, critical: parseRange('10') } })
     expect(finding).toMatchObject({
       state: 'CRITICAL',
       text: 'took 12 s, expected at most 10 s',
@@ -96,7 +103,7 @@ describe('override', () => {
     expect(restate({})).toBe(tree)
   })
   test('advice is OK, and WARNING with --strict', () => {
-    const hint = state('advice', 'write /128', { rule: 'prefix' })
+    const hint = report('prefix', 'write /128')
     const all = group('all is correct', [well, hint])
     expect(all.state).toBe('OK')
     expect(override(all, new Map(), true)).toMatchObject({ state: 'WARNING', children: [well, {}] })
@@ -112,12 +119,9 @@ describe('override', () => {
 })
 
 describe('one cause, one statement', () => {
-  const [down, slow] = [
-    state('WARNING', 'a is down', { rule: 'down' }),
-    state('CRITICAL', 'b is down', { rule: 'down' }),
-  ]
-  const fine = state('OK', 'c is up', { rule: 'down' })
-  const other = state('WARNING', 'd is slow', { rule: 'slow' })
+  const [down, slow] = [report('down', 'a is down', { case: 'on a standby' }), report('down', 'b is down')]
+  const fine = { ...state('OK', 'c is up'), rule: 'down' }
+  const other = report('slow', 'd is slow')
   const join = (...findings: Finding[]) =>
     joinAlike(
       findings,

@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { type Finding, group, metricsOf, override, state } from '../../lib/core/finding.ts'
+import { fix, look } from '../../lib/core/action.ts'
+import { type Finding, group, makeReporter, metricsOf, override, state } from '../../lib/core/finding.ts'
 import type { Metric } from '../../lib/core/metric.ts'
 import { renderJson, renderLine, renderText } from '../../lib/core/render.ts'
 import type { State } from '../../lib/core/state.ts'
@@ -8,9 +9,12 @@ import { harmful, parseOutput } from '../support/output.ts'
 
 const plain = { service: 'VIP PING', verbosity: 0, colour: false }
 const metric = (label: string): Metric => ({ label, value: 1, unit: 'ms', min: 0 })
-const refused = state('CRITICAL', '192.0.2.12:80 refuses', {
-  rule: 'refused',
-  hint: 'ss -ltn on 192.0.2.12 shows who listens',
+const report = makeReporter({
+  refused: { state: 'CRITICAL', when: '' },
+  prefix: { state: 'advice', when: '' },
+})
+const refused = report('refused', '192.0.2.12:80 refuses', {
+  actions: [look('Check what listens', 'ss -ltn')],
   details: ['connected from 198.51.100.7'],
   metrics: [metric('time_2')],
 })
@@ -27,7 +31,7 @@ describe('text', () => {
         'VIP PING CRITICAL - 192.0.2.12:80 refuses (and 1 more) | time_1=1ms;;;0 time_2=1ms;;;0',
         '\\_ [CRITICAL] all answer',
         '  \\_ [CRITICAL] 192.0.2.12:80 refuses',
-        '    hint: ss -ltn on 192.0.2.12 shows who listens',
+        '    hint: Check what listens: ss -ltn',
         '    more: lvs-checks explain refused',
         '  \\_ [WARNING] 192.0.2.13:80 is slow',
         '  \\_ [OK] 192.0.2.11:80 answers',
@@ -36,7 +40,7 @@ describe('text', () => {
     )
   })
   test('advice is counted on the first line, and shown before what is simply OK', () => {
-    const hint = state('advice', 'VIP ::1 has /64', { rule: 'prefix', hint: 'Write: ::1/128' })
+    const hint = report('prefix', 'VIP ::1 has /64', { actions: [fix('Write: ::1/128')] })
     expect(renderText(group('all is correct', [well, hint]), plain)).toBe(
       [
         'VIP PING OK - all is correct (1 piece of advice) | time_1=1ms;;;0',
@@ -70,7 +74,7 @@ describe('text', () => {
     expect(renderText(state('OK', '\t\0 x'), plain)).toBe('VIP PING OK - \\x00 x\n')
   })
   test('-v adds details, and only problems have hints', () => {
-    const verbose = renderText(group('', [refused, { ...well, hint: 'nothing to do' }]), {
+    const verbose = renderText(group('', [refused, { ...well, actions: [fix('nothing to do')] }]), {
       ...plain,
       verbosity: 1,
     })
@@ -78,9 +82,12 @@ describe('text', () => {
     expect(verbose).not.toContain('nothing to do')
     expect(renderText(group('', [refused]), plain)).not.toContain('198.51.100.7')
   })
-  test('each sentence of a hint has its own line, and no full stop follows a command', () => {
-    const hint = 'Start it: systemctl start keepalived. Find the cause: journalctl -u keepalived -n 50'
-    expect(renderText({ ...refused, hint }, plain)).toContain(
+  test('each action has its own line, and no full stop follows a command', () => {
+    const actions = [
+      fix('Start it', 'systemctl start keepalived'),
+      look('Find the cause', 'journalctl -u keepalived -n 50'),
+    ]
+    expect(renderText({ ...refused, actions }, plain)).toContain(
       '\nhint: Start it: systemctl start keepalived\nhint: Find the cause: journalctl -u keepalived -n 50\n',
     )
   })
@@ -151,7 +158,7 @@ const { tree } = fc.letrec<{ tree: Finding; leaf: Finding }>(tie => ({
     .record({ state: anyState, text: hostile, hint: hostile, detail: hostile, label: hostile })
     .map(each =>
       state(each.state, each.text, {
-        hint: each.hint,
+        actions: [fix(each.hint, each.hint)],
         details: [each.detail],
         metrics: [metric(each.label)],
       }),

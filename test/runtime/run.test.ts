@@ -1,6 +1,6 @@
 import { getEventListeners } from 'node:events'
 import { describe, expect, test } from 'vitest'
-import { group, measure, state } from '../../lib/core/finding.ts'
+import { group, makeReporter, state } from '../../lib/core/finding.ts'
 import { failure, success } from '../../lib/probe/outcome.ts'
 import type { Probes } from '../../lib/probe/probes.ts'
 import { type Check, defineMode } from '../../lib/runtime/check.ts'
@@ -11,15 +11,18 @@ import { version } from '../../lib/runtime/version.ts'
 import { parseOutput } from '../support/output.ts'
 import { deafProbes, probesThat, probesThatAnswer } from '../support/probes.ts'
 
+const rules = {
+  'too-big': { state: 'range', when: 'a file is bigger than -w or -c allow' },
+  unreadable: { state: 'UNKNOWN', when: 'a file cannot be read' },
+} as const
+const report = makeReporter(rules)
+
 /** A check of file sizes. Its second mode repeats the value of an option. */
 const check: Check = {
   name: 'check_example',
   service: 'EXAMPLE',
   summary: 'Watches the size of files',
-  rules: {
-    'too-big': { state: 'range', when: 'a file is bigger than -w or -c allow' },
-    unreadable: { state: 'UNKNOWN', when: 'a file cannot be read' },
-  },
+  rules,
   remedies: async () => ({}),
   modes: [
     defineMode({
@@ -38,10 +41,10 @@ const check: Check = {
         return { path, outcome: outcome.ok ? success(outcome.value.length) : outcome }
       },
       judge: ({ path, outcome }, { critical }) => {
-        if (!outcome.ok) return state('UNKNOWN', `${path}: ${outcome.text}`, { rule: 'unreadable' })
+        if (!outcome.ok) return report('unreadable', `${path}: ${outcome.text}`)
         const size = { label: 'size', value: outcome.value, unit: 'B', critical } as const
         return group('no file is too big', [
-          measure(`${path} is ${outcome.value} bytes`, size, { rule: 'too-big' }),
+          report('too-big', `${path} is ${outcome.value} bytes`, { metric: size }),
         ])
       },
     }),

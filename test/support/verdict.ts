@@ -1,4 +1,5 @@
-import { type PublishedFinding, statementsOf, worstFirst } from '../../lib/core/finding.ts'
+import { statementsOf, worstFirst } from '../../lib/core/finding.ts'
+import type { PublishedFinding } from '../../lib/core/render.ts'
 import type { State } from '../../lib/core/state.ts'
 import type { RunOptions } from './binary.ts'
 import type { Host } from './host.ts'
@@ -44,7 +45,7 @@ export async function ask(
 
 /** Everything that is wrong, worst first. */
 export function problemsOf(finding: PublishedFinding): PublishedFinding[] {
-  return worstFirst(statementsOf(finding)).filter(({ state }) => state !== 'OK')
+  return worstFirst(statementsOf(finding)).filter(({ state }) => state !== 'OK') as PublishedFinding[]
 }
 
 interface Result {

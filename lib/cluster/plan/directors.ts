@@ -1,3 +1,4 @@
+import { fix } from '../../core/action.ts'
 import { parseHost } from '../../core/endpoint.ts'
 import { formatService, type Service } from '../../core/service.ts'
 import type { Model, RealServer, VirtualServer, VrrpInstance } from '../../parsers/keepalived/model.ts'
@@ -115,10 +116,9 @@ export function listVirtualServices(directors: readonly Director[]): VirtualServ
         const key = keyOf(service)
         if (!found.has(key)) found.set(key, { key, service, block })
         if (found.size > serviceLimit)
-          throw new Refusal(
-            `${name} has more than ${serviceLimit} services, many of them in ${block.name}`,
-            'Remove this range of addresses from the copy that you use here',
-          )
+          throw new Refusal(`${name} has more than ${serviceLimit} services, many of them in ${block.name}`, [
+            fix('Remove this range of addresses from the copy that you use here'),
+          ])
       }
     }
   }

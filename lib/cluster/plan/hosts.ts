@@ -1,3 +1,4 @@
+import { fix } from '../../core/action.ts'
 import { parseAddress } from '../../core/address.ts'
 import type { Call } from './call.ts'
 import { type Director, serversOf, type VirtualService } from './directors.ts'
@@ -171,8 +172,8 @@ export function planHosts(
       throw new Refusal(
         `the ${one.alias} and the ${other.alias} have the same name, ${name}`,
         one.kind === 'director' && other.kind === 'director'
-          ? 'Name each director: NAME=FILE on the command line, or name: in the site file'
-          : 'Give one of them another name in the site file',
+          ? [fix('Name each director: NAME=FILE on the command line, or name: in the site file')]
+          : [fix('Give one of them another name in the site file')],
       )
   refuseUnknown('existing-hosts', site['existing-hosts'], byName.keys())
   return hosts

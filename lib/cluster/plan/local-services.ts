@@ -1,3 +1,4 @@
+import { fix } from '../../core/action.ts'
 import { formatEndpoint, parseEndpoint } from '../../core/endpoint.ts'
 import { type Director, type VirtualService, vipsOf } from './directors.ts'
 import { Refusal, refuseUnknown } from './refusal.ts'
@@ -40,13 +41,17 @@ export function refuseUnknownServices(
   const names = Object.keys(services)
   const bare = names.find(name => vips.includes(name))
   if (bare !== undefined)
-    throw new Refusal(`services: ${bare} has no port`, `Write "${formatEndpoint(bare, 80)}", for example`)
+    throw new Refusal(`services: ${bare} has no port`, [
+      fix(`Write "${formatEndpoint(bare, 80)}", for example`),
+    ])
   const keys = known.map(({ key }) => key)
   const isLocal = names.some(name => !keys.includes(name) && vips.includes(parseEndpoint(name)?.host ?? ''))
   refuseUnknown(
     'services',
     names,
     keys.length > 0 ? keys : vips.map(vip => formatEndpoint(vip, 80)),
-    isLocal ? 'If a program on the directors answers there, say how to check it: { check: tcp }' : undefined,
+    isLocal
+      ? [fix('If a program on the directors answers there, say how to check it: { check: tcp }')]
+      : undefined,
   )
 }

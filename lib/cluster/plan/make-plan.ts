@@ -1,3 +1,4 @@
+import { fix } from '../../core/action.ts'
 import type { Model } from '../../parsers/keepalived/model.ts'
 import { adviseJoins, adviseOptions, adviseServices } from './advice.ts'
 import { anchorOf } from './anchor.ts'
@@ -30,10 +31,9 @@ export function makePlan(
   earlier: ReadonlySet<string> = new Set(),
 ): Plan {
   if (sources.length === 0)
-    throw new Refusal(
-      'no keepalived.conf is given',
-      'Name the file of each director, such as lvs1=lvs1/keepalived.conf',
-    )
+    throw new Refusal('no keepalived.conf is given', [
+      fix('Name the file of each director, such as lvs1=lvs1/keepalived.conf'),
+    ])
   const directors = nameDirectors(sources, earlier)
   const balanced = listVirtualServices(directors)
   const virtualServices = [...balanced, ...listLocalServices(directors, balanced, site)]
@@ -91,10 +91,9 @@ export function makePlan(
 function planWhole(options: Call['options'], hosts: readonly PlanHost[], site: Site): PlanService {
   const host = `${site.cluster}-cluster`
   if (hosts.some(({ name }) => name === host))
-    throw new Refusal(
-      `the name ${host} is reserved for the whole cluster`,
-      'Use another name in the site file',
-    )
+    throw new Refusal(`the name ${host} is reserved for the whole cluster`, [
+      fix('Use another name in the site file'),
+    ])
   const call = { check: 'check_lvs_cluster', options }
   return completeService({ host, name: 'Cluster', groups: [], call }, site)
 }
@@ -221,9 +220,8 @@ function refuseDuplicates(services: readonly PlanService[]): void {
     const names = own.map(({ name }) => name)
     const duplicate = names.find((name, at) => names.indexOf(name) < at)
     if (duplicate !== undefined)
-      throw new Refusal(
-        `two services of ${host} have the same name, ${duplicate}`,
-        'Give one of them another address in the site file, or use check: none',
-      )
+      throw new Refusal(`two services of ${host} have the same name, ${duplicate}`, [
+        fix('Give one of them another address in the site file, or use check: none'),
+      ])
   }
 }

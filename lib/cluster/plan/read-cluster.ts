@@ -1,4 +1,5 @@
 import { dirname, isAbsolute, join } from 'node:path'
+import { fix } from '../../core/action.ts'
 import { quote } from '../../core/text.ts'
 import type { Deadline } from '../../probe/deadline.ts'
 import type { Probes } from '../../probe/probes.ts'
@@ -43,7 +44,8 @@ export async function readDirectors(
     const path = isAbsolute(director.config) ? director.config : join(folder, director.config)
     const copy = await readCopy(path, director, probes, deadline)
     if (!copy.ok) {
-      const hint = directors === undefined ? undefined : 'Paths in a site file are relative to its folder'
+      const hint =
+        directors === undefined ? undefined : [fix('Paths in a site file are relative to its folder')]
       throw new Refusal(copy.text, copy.kind === 'missing' ? hint : copy.hint)
     }
     sources.push({ given: director, path, ...copy.value })

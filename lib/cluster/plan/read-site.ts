@@ -9,6 +9,7 @@ import {
   visit,
 } from 'yaml'
 import * as z from 'zod'
+import { fix, type Hint, look } from '../../core/action.ts'
 import { Refusal } from './refusal.ts'
 import { type Site, siteSchema } from './site.ts'
 import { adapt, explainUnknown, explainValue, type Shape } from './site-shape.ts'
@@ -21,7 +22,7 @@ export function readSite(yaml: string, file: string): Site {
   refuseExcess(yaml, file)
   const lines = new LineCounter()
   const document = parse(yaml, lines)
-  const refuse = (at: number, problem: string, hint?: string) => {
+  const refuse = (at: number, problem: string, hint?: Hint) => {
     const { line, col } = lines.linePos(at)
     return new Refusal(`${file}:${line}:${col}: ${problem}`, hint)
   }
@@ -33,11 +34,9 @@ export function readSite(yaml: string, file: string): Site {
   }
   const repeated = findRepeatedKey(document)
   if (repeated !== undefined)
-    throw refuse(
-      repeated,
-      'invalid YAML: Map keys must be unique',
-      'Write this name once, with the lines of both below it',
-    )
+    throw refuse(repeated, 'invalid YAML: Map keys must be unique', [
+      fix('Write this name once, with the lines of both below it'),
+    ])
   let value: unknown
   try {
     // With aliases of aliases, a few kilobytes can stand for gigabytes.
@@ -88,7 +87,7 @@ const limits = { depth: 32, tokens: 200_000, references: 2_000 }
 /** The later steps of the library call themselves for each level, and search all references for each alias. */
 function refuseExcess(yaml: string, file: string): void {
   const parser = new Parser()
-  const refuse = (problem: string, hint: string) => {
+  const refuse = (problem: string, hint: Hint) => {
     const before = yaml.slice(0, parser.offset).split('\n')
     return new Refusal(`${file}:${before.length}:${before.at(-1)?.length}: ${problem}`, hint)
   }
@@ -97,14 +96,13 @@ function refuseExcess(yaml: string, file: string): void {
   for (const token of new Lexer().lex(yaml)) {
     Array.from(parser.next(token))
     if (parser.stack.length > limits.depth)
-      throw refuse('the settings are nested too deeply', 'Check the brackets and the indentation')
+      throw refuse('the settings are nested too deeply', [look('Check the brackets and the indentation')])
     if (++tokens > limits.tokens)
-      throw refuse('the file has too many settings', 'Use one site file for each cluster')
+      throw refuse('the file has too many settings', [fix('Use one site file for each cluster')])
     if (/^[&*]/.test(token) && ++references > limits.references)
-      throw refuse(
-        `the file has more than ${limits.references} anchors and aliases`,
-        'Replace some aliases with their values',
-      )
+      throw refuse(`the file has more than ${limits.references} anchors and aliases`, [
+        fix('Replace some aliases with their values'),
+      ])
   }
 }
 
@@ -123,10 +121,10 @@ function findRepeatedKey(document: Document): number | undefined {
   return place
 }
 
-function adviseSyntax(code: ErrorCode, line: string): string | undefined {
-  if (code === 'TAB_AS_INDENT') return 'Use spaces'
+function adviseSyntax(code: ErrorCode, line: string): Hint | undefined {
+  if (code === 'TAB_AS_INDENT') return [fix('Use spaces')]
   return /(?<!["'])\[[\da-f:]+\]:/i.test(line)
-    ? 'Write IPv6 addresses in quotes, such as "[2001:db8::10]:80"'
+    ? [fix('Write IPv6 addresses in quotes, such as "[2001:db8::10]:80"')]
     : undefined
 }
 

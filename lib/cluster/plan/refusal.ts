@@ -1,3 +1,4 @@
+import { fix, type Hint } from '../../core/action.ts'
 import { nearest } from '../../core/nearest.ts'
 import { listSome, quote } from '../../core/text.ts'
 import { explainSystemError } from '../../probe/system-error.ts'
@@ -5,11 +6,11 @@ import { explainSystemError } from '../../probe/system-error.ts'
 /** Thrown if nothing can be written. Its message says why, in one sentence without a full stop. */
 export class Refusal extends Error {
   /** What to do about it. */
-  readonly hint: string | undefined
+  readonly hint: Hint | undefined
   /** What the monitoring system reported. */
   readonly details: readonly string[]
 
-  constructor(message: string, hint?: string, details: readonly string[] = []) {
+  constructor(message: string, hint?: Hint, details: readonly string[] = []) {
     super(message)
     this.hint = hint
     this.details = details
@@ -19,11 +20,9 @@ export class Refusal extends Error {
 /** The refusal after a failed system call: `cannot write '/etc/x': permission denied`. */
 export function refuseAfter(action: string, path: string, error: unknown): Refusal {
   if (error instanceof Refusal) return error
-  const { text, hint } = explainSystemError(
-    `cannot ${action} ${quotePath(path)}`,
-    error,
-    () => 'Run this as root',
-  )
+  const { text, hint } = explainSystemError(`cannot ${action} ${quotePath(path)}`, error, () => [
+    fix('Run this as root'),
+  ])
   return new Refusal(text, hint)
 }
 
@@ -36,7 +35,7 @@ export function refuseUnknown(
   setting: string,
   names: Iterable<string>,
   known: Iterable<string>,
-  hint?: string,
+  hint?: Hint,
 ): void {
   const all = [...new Set(known)]
   const unknown = [...names].find(name => !all.includes(name))

@@ -1,4 +1,5 @@
 import type * as z from 'zod'
+import { fix, type Hint } from '../../core/action.ts'
 import { advise, nearest } from '../../core/nearest.ts'
 import { quote } from '../../core/text.ts'
 
@@ -54,7 +55,7 @@ function shapeBelow({ properties, additionalProperties, items }: Shape, key: Pro
 /** What is wrong with a value, without its name, and what helps. */
 export interface Mistake {
   readonly problem: string
-  readonly hint?: string
+  readonly hint?: Hint
 }
 
 /** Explains a setting that does not exist. */
@@ -65,7 +66,10 @@ export function explainUnknown(key: string, path: readonly PropertyKey[], whole:
   const above = names.find(name => Object.hasOwn(properties[name]?.properties ?? {}, key))
   if (near === undefined && above !== undefined) return { problem: `did you mean ${above}.${key}?` }
   return near === undefined && names.includes('options')
-    ? { problem: advise(key, names), hint: `If it is an option of the check, write options: { ${key}: … }` }
+    ? {
+        problem: advise(key, names),
+        hint: [fix(`If it is an option of the check, write options: { ${key}: … }`)],
+      }
     : { problem: advise(key, names) }
 }
 

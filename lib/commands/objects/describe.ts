@@ -1,6 +1,8 @@
 import type { Plan } from '../../cluster/plan/plan.ts'
+import { fix, look, spellAction } from '../../core/action.ts'
 import { type Finding, group, state } from '../../core/finding.ts'
-import { count } from '../../core/text.ts'
+import { say } from '../../core/phrase.ts'
+import { count, plural } from '../../core/text.ts'
 import type { Deadline } from '../../probe/deadline.ts'
 import type { Publication, PublishSettings, Report } from './publish/publication.ts'
 import { inspect, publish } from './publish/publish.ts'
@@ -9,11 +11,11 @@ import { inspect, publish } from './publish/publish.ts'
 export function inspectFiles(publication: Publication, plan: Plan, settings: PublishSettings): Finding {
   const { written, removed, unchanged, refused } = inspect(publication, settings)
   const { folder } = publication
-  const hint = 'Run the same command without --check'
+  const actions = [fix('Run the same command without --check')]
   const problems = [
-    ...refused.map(({ message, hint }) => state('WARNING', message, { hint })),
-    ...written.map(path => state('WARNING', `${folder}/${path} is out of date`, { hint })),
-    ...removed.map(path => state('WARNING', `${folder}/${path} is obsolete`, { hint })),
+    ...refused.map(({ message, hint }) => state('WARNING', message, { actions: hint })),
+    ...written.map(path => state('WARNING', `${folder}/${path} is out of date`, { actions })),
+    ...removed.map(path => state('WARNING', `${folder}/${path} is obsolete`, { actions })),
   ]
   if (problems.length > 0) return group(`${folder} is not up to date`, problems)
   return state('OK', `${describeCurrent(unchanged, folder)}: ${describePlan(plan)}`)
@@ -29,10 +31,12 @@ export async function publishFiles(
   const report = await publish(publication, deadline, settings)
   const { written, removed, unchanged, refused, remarks } = report
   const { folder } = publication
-  const problems = refused.map(({ message, hint, details }) => state('UNKNOWN', message, { hint, details }))
+  const problems = refused.map(({ message, hint, details }) =>
+    state('UNKNOWN', message, { actions: hint, details }),
+  )
   const [first, ...others] = problems
   if (others.length > 0) return group('nothing was written', problems)
-  if (first !== undefined) return { ...first, text: `${first.text}; nothing was written` }
+  if (first !== undefined) return { ...first, text: say`${first.text}; nothing was written` }
   const work =
     written.length + removed.length === 0
       ? describeCurrent(unchanged, folder)
@@ -48,7 +52,7 @@ export async function publishFiles(
 }
 
 function describeCurrent(unchanged: readonly string[], folder: string): string {
-  return `${count(unchanged.length, 'file')} in ${folder} ${unchanged.length === 1 ? 'is' : 'are'} up to date`
+  return `${count(unchanged.length, 'file')} in ${folder} ${plural(unchanged.length, 'is', 'are')} up to date`
 }
 
 /** `, 1 removed, 3 unchanged` */
@@ -62,11 +66,10 @@ function describeVerification({ verification }: Report): string[] {
   if (verification.kind === 'unasked') return []
   if (verification.kind === 'verified')
     return [`verified together with the current configuration: ${verification.command}`]
-  const { reason, command, hint } = verification
+  const { reason, command, hint = [] } = verification
   return [
     `not verified: ${reason}`,
-    ...(hint === undefined ? [] : [`hint: ${hint}`]),
-    `hint: Verify them yourself: ${command}`,
+    ...[...hint, look('Verify them yourself', command)].map(action => `hint: ${spellAction(action)}`),
   ]
 }
 

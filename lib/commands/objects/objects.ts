@@ -7,6 +7,7 @@ import { readDirectors, readSiteFile } from '../../cluster/plan/read-cluster.ts'
 import { Refusal } from '../../cluster/plan/refusal.ts'
 import type { Site } from '../../cluster/plan/site.ts'
 import { validatePlan } from '../../cluster/plan/validate.ts'
+import { fix, look } from '../../core/action.ts'
 import { type Finding, state } from '../../core/finding.ts'
 import { advise } from '../../core/nearest.ts'
 import { renderText } from '../../core/render.ts'
@@ -59,7 +60,8 @@ export async function runObjects(
       deadline.stop()
     }
   } catch (error) {
-    if (error instanceof Refusal) return show(state('UNKNOWN', error.message, { hint: error.hint }), program)
+    if (error instanceof Refusal)
+      return show(state('UNKNOWN', error.message, { actions: error.hint }), program)
     // No file of this format can contain one of the texts.
     if (error instanceof RangeError) return show(state('UNKNOWN', error.message), program)
     throw error
@@ -146,8 +148,8 @@ async function refuseFaulty(
   const { exitCode, stdout } = await program.runCheck([...words, ...excuse], deadline.signal)
   if (exitCode !== exitCodes.CRITICAL && exitCode !== exitCodes.UNKNOWN) return
   const [line = ''] = stdout.split(/ \||\n/, 1)
-  throw new Refusal(
-    line.replace(/^[A-Z ]+ - /, ''),
-    `Correct it, or use --anyway. All problems: lvs-checks ${words.map(quoteWord).join(' ')} -v`,
-  )
+  throw new Refusal(line.replace(/^[A-Z ]+ - /, ''), [
+    fix('Correct it, or use --anyway'),
+    look('All problems', `lvs-checks ${words.map(quoteWord).join(' ')} -v`),
+  ])
 }

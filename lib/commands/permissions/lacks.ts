@@ -2,7 +2,7 @@ import { basename } from 'node:path'
 import { type Source, sources } from '../../core/permissions.ts'
 import { lacksPermission } from '../../parsers/arp/trouble.ts'
 import type { Deadline } from '../../probe/deadline.ts'
-import { journalDenied } from '../../probe/host/journal.ts'
+import { readJournal } from '../../probe/host/journal.ts'
 import { readLog } from '../../probe/host/log.ts'
 import { runPrivileged } from '../../probe/host/privileged.ts'
 import { explainHiding } from '../../probe/host/processes.ts'
@@ -96,7 +96,10 @@ async function findLogLacks(probes: Probes, deadline: Deadline): Promise<LogLack
   const request = { since: deadline.today() - hour, kernel: true }
   const log = await readLog(request, recordProbes(probes, asked), deadline)
   const problem = log.ok ? log.value.unread[0] : log
-  const journal = problem?.text === journalDenied
+  const isFileRead = log.ok && log.value.file !== undefined
+  const direct =
+    problem === undefined || isFileRead ? undefined : await readJournal(request, probes, deadline)
+  const journal = direct?.ok === false && direct.kind === 'denied'
   const isClosed = (path: string) => !hasAccess(path, 'r')
   const files = problem === undefined || journal ? [] : [...asked.paths.keys()].filter(isClosed)
   return { journal, files, none: problem !== undefined && !journal && files.length === 0 }

@@ -2,7 +2,9 @@ import { once } from 'node:events'
 import { existsSync, mkdirSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { isMainThread } from 'node:worker_threads'
+import { fix, look } from '../../core/action.ts'
 import { type Finding, state } from '../../core/finding.ts'
+import { spell } from '../../core/phrase.ts'
 import { renderText } from '../../core/render.ts'
 import { exitCodes } from '../../core/state.ts'
 import { quote } from '../../core/text.ts'
@@ -64,7 +66,7 @@ async function serve(options: ServeOptions, signal: AbortSignal, registry: Regis
     await using _ = await offerStatus(options.folder, describe)
     log.event(`lvs-checks serve ${version} has started`)
     fronts.push(serveIcinga(options, runner, log), serveNagios(options.nagios, options.folder, runner, log))
-    reportToSystemd(() => describe().text)
+    reportToSystemd(() => spell(describe().text))
     log.event(await Promise.race([stopped, waitForUpgrade()]))
     await Promise.all(fronts.map(front => front.stop()))
     log.event(`stopped: ${describe().text}`)
@@ -72,11 +74,13 @@ async function serve(options: ServeOptions, signal: AbortSignal, registry: Regis
   } catch (error) {
     if (codeOf(error) === 'EADDRINUSE')
       return present(
-        state('UNKNOWN', 'lvs-checks serve is already running', { hint: 'lvs-checks serve --status' }),
+        state('UNKNOWN', 'lvs-checks serve is already running', {
+          actions: [look('Run', 'lvs-checks serve --status')],
+        }),
       )
     const { text } = explainSystemError(`cannot use ${quote(options.folder)}`, error)
     return present(
-      state('UNKNOWN', text, { hint: 'Create the folder for this user, or use another --folder' }),
+      state('UNKNOWN', text, { actions: [fix('Create the folder for this user, or use another --folder')] }),
     )
   }
 }

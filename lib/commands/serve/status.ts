@@ -3,6 +3,7 @@ import { rmSync } from 'node:fs'
 import { connect, createServer, type Server } from 'node:net'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
+import { fix, look } from '../../core/action.ts'
 import { describeAge } from '../../core/days.ts'
 import { type Finding, group, state } from '../../core/finding.ts'
 import type { Metric } from '../../core/metric.ts'
@@ -27,7 +28,7 @@ export function describeWork({ turns, threads, counts }: Runner, fronts: readonl
     { label: 'memory', value: memory, unit: 'B' },
   ]
   const systems = fronts.flatMap(front => front.describe() ?? [])
-  const hint = 'Use --nagios SOCKET or --icinga DIR'
+  const actions = [fix('Use --nagios SOCKET or --icinga DIR')]
   const lost = [
     [counts.crowdedOut, 'waited too long for a turn'],
     [counts.broken, 'hung or crashed'],
@@ -38,20 +39,20 @@ export function describeWork({ turns, threads, counts }: Runner, fronts: readonl
     [
       ...(systems.length > 0
         ? systems
-        : [state('WARNING', 'no monitoring system was found on this host', { hint })]),
+        : [state('WARNING', 'no monitoring system was found on this host', { actions })]),
       state(
         'OK',
         `${now}, ${Math.round(memory / 1e6)} MB of memory, ${cpuSeconds.toFixed(1)} s of CPU so far`,
       ),
       ...lost
         .filter(([number]) => number > 0)
-        .map(([number, what]) => state('advice', `${count(number, 'check')} ${what}`, { hint: readLog })),
+        .map(([number, what]) => state('advice', `${count(number, 'check')} ${what}`, { actions: readLog })),
     ],
     { metrics },
   )
 }
 
-const readLog = "Read the log: journalctl -u 'lvs-checks@*'"
+const readLog = [look('Read the log', "journalctl -u 'lvs-checks@*'")]
 
 /** @throws EADDRINUSE if another process works in this folder */
 export async function offerStatus(folder: string, describe: () => Finding): Promise<Server> {
@@ -72,10 +73,12 @@ export async function askStatus(folder: string): Promise<Finding> {
         'UNKNOWN',
         `lvs-checks serve ${codeOf(error) === 'ABORT_ERR' ? 'does not answer within 5 s' : `cannot be asked: ${codeOf(error) || error}`}`,
         {
-          hint: readLog,
+          actions: readLog,
         },
       )
-    const hint = 'Start it as the user of the monitoring system: systemctl enable --now lvs-checks@nagios'
-    return state('CRITICAL', 'lvs-checks serve is not running: each check starts a process', { hint })
+    const actions = [
+      fix('Start it as the user of the monitoring system', 'systemctl enable --now lvs-checks@nagios'),
+    ]
+    return state('CRITICAL', 'lvs-checks serve is not running: each check starts a process', { actions })
   }
 }

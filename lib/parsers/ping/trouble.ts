@@ -1,3 +1,4 @@
+import { elsewhere, fix, type Hint, look, orElse, runCommand } from '../../core/action.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 /** Explains why the system's ping failed, from its standard error. Pure. */
 
@@ -7,7 +8,7 @@ export interface PingTrouble {
   /** What happened, without the subject. */
   readonly text: string
   /** The command that shows or fixes it. */
-  readonly hint: string
+  readonly hint: Hint
 }
 
 interface Pattern {
@@ -25,7 +26,7 @@ const patterns: readonly Pattern[] = [
     explain: ([words = ''], target) => ({
       kind: 'unresolved',
       text: `the name has no address (${words})`,
-      hint: `Check the name: getent hosts ${quoteWord(target)}`,
+      hint: [look('Check the name', `getent hosts ${quoteWord(target)}`)],
     }),
   },
   {
@@ -34,7 +35,10 @@ const patterns: readonly Pattern[] = [
     explain: () => ({
       kind: 'denied',
       text: 'this user is not allowed to send pings',
-      hint: `Give this user access: setcap cap_net_raw+ep $(command -v ping). Or run: sysctl -w net.ipv4.ping_group_range='0 2147483647'`,
+      hint: [
+        fix('Give this user access', 'setcap cap_net_raw+ep $(command -v ping)'),
+        orElse(runCommand("sysctl -w net.ipv4.ping_group_range='0 2147483647'")),
+      ],
     }),
   },
   {
@@ -42,7 +46,7 @@ const patterns: readonly Pattern[] = [
     explain: ([, ms = '']) => ({
       kind: 'denied',
       text: `this user must wait at least ${ms} ms between two packets`,
-      hint: `Use -i ${Number(ms) / 1000}`,
+      hint: [fix(`Use -i ${Number(ms) / 1000}`)],
     }),
   },
   {
@@ -51,7 +55,7 @@ const patterns: readonly Pattern[] = [
     explain: (_, target) => ({
       kind: 'denied',
       text: 'this host does not send the packets (broadcast address, packet filter or prohibit route)',
-      hint: `Run on this host: ip route get ${quoteWord(target)}; nft list ruleset`,
+      hint: [elsewhere(look('Run on this host', `ip route get ${quoteWord(target)}; nft list ruleset`))],
     }),
   },
   {
@@ -61,7 +65,7 @@ const patterns: readonly Pattern[] = [
     explain: ([, words = ''], target) => ({
       kind: 'unreachable',
       text: `this host has no route to the target (${words})`,
-      hint: `Check the route: ip route get ${quoteWord(target)}`,
+      hint: [look('Check the route', `ip route get ${quoteWord(target)}`)],
     }),
   },
   {
@@ -69,7 +73,7 @@ const patterns: readonly Pattern[] = [
     explain: () => ({
       kind: 'malformed',
       text: 'the source address does not belong to this host',
-      hint: 'Check the addresses of this host: ip -brief address',
+      hint: [look('Check the addresses of this host', 'ip -brief address')],
     }),
   },
 ]

@@ -1,6 +1,7 @@
 import { realpathSync, type Stats } from 'node:fs'
 import { hostname, userInfo } from 'node:os'
 import { dirname, resolve } from 'node:path'
+import { fix, type Hint, look } from '../../core/action.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { quote } from '../../core/text.ts'
 import type { Diagnostic } from '../../parsers/keepalived/diagnostic.ts'
@@ -155,16 +156,15 @@ function readMain(reading: Reading, path: string): Outcome<readonly SourceFile[]
 function findProblem(path: string, about: Stats | Error): Failure | undefined {
   if (about instanceof Error) return explain(path, about)
   const [name, word] = [quote(path), quoteWord(path)]
-  const malformed = (text: string, hint: string) => failure('malformed', `${name} ${text}`, hint)
+  const malformed = (text: string, hint: Hint) => failure('malformed', `${name} ${text}`, hint)
   if (about.isDirectory())
-    return malformed(
-      'is a folder, expected a file',
-      `Use --config ${word.replace(/(?<!\/)\/+$/, '')}/keepalived.conf`,
-    )
-  if (!about.isFile()) return malformed('is not a regular file', `Check what it is: ls -l ${word}`)
+    return malformed('is a folder, expected a file', [
+      fix(`Use --config ${word.replace(/(?<!\/)\/+$/, '')}/keepalived.conf`),
+    ])
+  if (!about.isFile()) return malformed('is not a regular file', [look('Check what it is', `ls -l ${word}`)])
   if (about.size <= fileLimit) return undefined
   const text = `has ${about.size} bytes, expected at most ${fileLimit}`
-  return malformed(text, `Check what it contains: head -c 1000 ${word}`)
+  return malformed(text, [look('Check what it contains', `head -c 1000 ${word}`)])
 }
 
 function readIncluded(reading: Reading, { folder, pattern }: IncludeRequest): SourceFile[] {
@@ -241,7 +241,7 @@ function tooMuch(path: string, excess: string): Diagnostic {
   return {
     rule: 'too-much',
     text: `${excess}: the rest of ${quote(path)} was not read`,
-    hint: `Check what is included: grep -rn '^[[:space:]]*include' ${quoteWord(dirname(path))}`,
+    hint: [look('Check what is included', `grep -rn '^[[:space:]]*include' ${quoteWord(dirname(path))}`)],
   }
 }
 
@@ -250,8 +250,11 @@ function explain(path: string, about: Stats | Error): Failure {
   const problem = explainSystemError(`cannot read ${quote(path)}`, about)
   const hint =
     problem.kind === 'missing'
-      ? 'Check which file keepalived reads: ps -C keepalived -o args=. Then use --config FILE'
-      : `Check what it is: ls -l ${quoteWord(path)}`
+      ? [
+          look('Check which file keepalived reads', 'ps -C keepalived -o args='),
+          fix('Then use --config FILE'),
+        ]
+      : [look('Check what it is', `ls -l ${quoteWord(path)}`)]
   return { ...problem, hint }
 }
 
@@ -265,7 +268,12 @@ function explainDenied(path: string): Failure {
     'denied',
     `cannot read ${quote(path)} as user ${user}: permission denied`,
     folder === undefined
-      ? `Give this user access: ${grant}`
-      : `Give this user access to the folder, then to the file: ${grantAccess(user, 'x', folder)}; ${grant}`,
+      ? [fix('Give this user access', `${grant}`)]
+      : [
+          fix(
+            'Give this user access to the folder, then to the file',
+            `${grantAccess(user, 'x', folder)}; ${grant}`,
+          ),
+        ],
   )
 }

@@ -1,5 +1,6 @@
 import { existsSync, lstatSync, readlinkSync, readSync, realpathSync, statSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
+import { look } from '../../core/action.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { quote } from '../../core/text.ts'
 import { type Outcome, success } from '../outcome.ts'
@@ -59,7 +60,7 @@ export function describeFile(path: string): Outcome<FileFacts> {
       direct: direct === absolute ? undefined : direct,
     })
   } catch (error) {
-    const hint = `Check the permissions: namei -l ${quoteWord(path)}`
+    const hint = [look('Check the permissions', `namei -l ${quoteWord(path)}`)]
     return explainSystemError(`cannot access ${quote(path)}`, error, () => hint)
   }
 }

@@ -1,4 +1,5 @@
 import { closeSync, constants, fstatSync, openSync, readSync, type Stats } from 'node:fs'
+import { fix, type Hint, look } from '../../core/action.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { quote } from '../../core/text.ts'
 import { failure, type Outcome, success } from '../outcome.ts'
@@ -69,8 +70,11 @@ function tooLong(path: string, limit: number): Outcome<never> {
 }
 
 /** Files of the kernel have no access list. */
-function hintFor(path: string): string {
+function hintFor(path: string): Hint {
   const word = quoteWord(path)
-  if (/^\/(?:proc|sys)\//.test(path)) return `Check who may read it: ls -l ${word}`
-  return `Give the user of the check access: ${grantAccess(describeThisHost().user, 'r', path)}. If that is not enough, check the folders: namei -l ${word}`
+  if (/^\/(?:proc|sys)\//.test(path)) return [look('Check who may read it', `ls -l ${word}`)]
+  return [
+    fix('Give the user of the check access', `${grantAccess(describeThisHost().user, 'r', path)}`),
+    look('If that is not enough, check the folders', `namei -l ${word}`),
+  ]
 }

@@ -1,5 +1,6 @@
 import { opendirSync } from 'node:fs'
 import { dirname } from 'node:path'
+import { look } from '../../core/action.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { quote } from '../../core/text.ts'
 import { failure, type Outcome, success } from '../outcome.ts'
@@ -17,7 +18,7 @@ export function listFolder(path: string, limit: number): Outcome<readonly string
     }
     return success(names.toSorted())
   } catch (error) {
-    const hint = `Check the permissions: ls -ld ${quoteWord(path)}`
+    const hint = [look('Check the permissions', `ls -ld ${quoteWord(path)}`)]
     return explainSystemError(`cannot read the folder ${quote(path)}`, error, () => hint)
   }
 }

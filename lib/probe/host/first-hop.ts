@@ -43,7 +43,10 @@ export async function findFirstHop(
     matchRoute(address, probes, deadline),
     readInterfaces(probes, deadline),
   ])
-  if (!route.ok) return route.kind === 'unreachable' ? { address, lack: nameLack(route.text) } : undefined
+  if (!route.ok)
+    return route.kind === 'unreachable'
+      ? { address, lack: routeTypes[route.code ?? ''] ?? 'no route' }
+      : undefined
   const { gateway, device } = route.value
   const findNeighbour = async () => {
     const neighbours = await readNeighbours(probes, deadline, 'with times')
@@ -75,10 +78,10 @@ export async function findFirstHop(
 }
 
 /** The kernel reports the type of such a route only by its error. */
-function nameLack(text: string): FirstHop['lack'] {
-  if (text.includes('Invalid argument')) return 'blackhole'
-  if (text.includes('Permission denied')) return 'prohibit'
-  return text.includes('No route to host') ? 'unreachable' : 'no route'
+const routeTypes: Readonly<Record<string, FirstHop['lack']>> = {
+  EINVAL: 'blackhole',
+  EACCES: 'prohibit',
+  EHOSTUNREACH: 'unreachable',
 }
 
 /** Seconds: longer than a look takes. */

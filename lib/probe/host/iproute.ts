@@ -1,3 +1,4 @@
+import { fix, look } from '../../core/action.ts'
 import { quote } from '../../core/text.ts'
 import type { Interface } from '../../parsers/host/interface.ts'
 import { parseInterfaces } from '../../parsers/host/parse-interfaces.ts'
@@ -52,6 +53,12 @@ export async function readDefaultRoutes(
   return askIp([`-${family}`, '-j', 'route', 'show', 'default'], parseDefaultRoutes, probes, deadline)
 }
 
+const routeErrors = [
+  ['Invalid argument', 'EINVAL'],
+  ['Permission denied', 'EACCES'],
+  ['No route to host', 'EHOSTUNREACH'],
+] as const
+
 /** Runs ip of iproute2. `parse` returns undefined if the output has an unknown format. */
 export async function askIp<T>(
   argv: readonly string[],
@@ -63,15 +70,20 @@ export async function askIp<T>(
   const answer = await probes.command('ip', argv, deadline)
   if (!answer.ok) {
     if (answer.kind !== 'missing') return answer
-    return { ...answer, hint: `Install it: ${await installCommand('ip', probes)}` }
+    return { ...answer, hint: [fix('Install it', `${await installCommand('ip', probes)}`)] }
   }
   const output = readOutput(command, answer.value)
   // The kernel has no route, or one of the types unreachable, blackhole or prohibit.
-  if (!output.ok && answer.value.stderr.startsWith('RTNETLINK answers'))
-    return { ...output, kind: 'unreachable' }
+  const { stderr } = answer.value
+  if (!output.ok && stderr.startsWith('RTNETLINK answers'))
+    return {
+      ...output,
+      kind: 'unreachable',
+      code: routeErrors.find(([words]) => stderr.includes(words))?.[1],
+    }
   if (!output.ok) return output
   const value = parse(output.value)
   if (value !== undefined) return success(value)
-  const hint = 'Check the version of iproute2, expected 4.14 or later: ip -V'
+  const hint = [look('Check the version of iproute2, expected 4.14 or later', 'ip -V')]
   return failure('malformed', `the output of ${command} has an unknown format: ${quote(output.value)}`, hint)
 }

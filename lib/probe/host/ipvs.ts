@@ -1,3 +1,4 @@
+import { elsewhere, fix, look, orElse } from '../../core/action.ts'
 import { type Connection, parseConnections } from '../../parsers/ipvs/connections.ts'
 import { parseTable } from '../../parsers/ipvs/parse-table.ts'
 import { parseStatistics, type Traffic } from '../../parsers/ipvs/statistics.ts'
@@ -30,7 +31,7 @@ const shortPiece = 16
 export async function readSavedTable(path: string, probes: Asking): Promise<Outcome<FoundTable>> {
   const content = await probes.readFile(path, tableLimit)
   if (!content.ok) {
-    const hint = content.hint ?? 'Save a table on the director: cp /proc/net/ip_vs FILE'
+    const hint = content.hint ?? [elsewhere(fix('Save a table on the director', 'cp /proc/net/ip_vs FILE'))]
     return failure(content.kind, content.text, hint)
   }
   return readText(content.value.toString('utf8'), path)
@@ -109,7 +110,7 @@ async function explainMissing(
 ): Promise<ProcAnswer> {
   const other = await probes.readFile(`${net}/dev`, tableLimit)
   if (other.ok) return success('no-module')
-  const hint = 'Check how /proc is mounted: grep proc /proc/mounts'
+  const hint = [look('Check how /proc is mounted', 'grep proc /proc/mounts')]
   return failure('missing', `${problem.text}, and ${net}/dev cannot be read either`, problem.hint ?? hint)
 }
 
@@ -127,12 +128,15 @@ export async function askIpvsadm(
   const [program = '', ...argv] = words
   const answer = await runPrivileged(program, argv, probes, deadline)
   if (!answer.ok && answer.kind === 'missing') {
-    const hint = `Install it: ${await installCommand('ipvsadm', probes)}. Or run the check without --ipvsadm`
+    const hint = [
+      fix('Install it', `${await installCommand('ipvsadm', probes)}`),
+      orElse(fix('Run the check without --ipvsadm')),
+    ]
     return failure('missing', answer.text, hint)
   }
   if (!answer.ok) return answer
   const output = readOutput('ipvsadm', answer.value)
-  if (!output.ok) return { ...output, hint: 'Run the check without --ipvsadm' }
+  if (!output.ok) return { ...output, hint: [fix('Run the check without --ipvsadm')] }
   return readText(output.value, words.join(' '), 'save')
 }
 

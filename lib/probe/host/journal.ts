@@ -45,7 +45,7 @@ const identifiers = [
   'keepalived',
 ]
 
-export const journalDenied = 'cannot read the journal: permission denied'
+const journalDenied = 'cannot read the journal: permission denied'
 
 /**
  * Reads the end of the journal with journalctl. The arguments do not depend on the time, so that sudoers can contain them.

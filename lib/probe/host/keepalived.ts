@@ -1,3 +1,4 @@
+import { look } from '../../core/action.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { quote } from '../../core/text.ts'
 import { type KeepalivedArguments, readKeepalivedArguments } from '../../parsers/host/keepalived-process.ts'
@@ -105,7 +106,7 @@ async function readPid(path: string, probes: Pick<Probes, 'readFile'>): Promise<
   if (!text.ok) return text
   const [, digits] = /^\s*(\d{1,10})\s*$/.exec(text.value) ?? []
   if (digits !== undefined) return success(Number(digits))
-  const hint = `Check what it contains: head -c 100 ${quoteWord(path)}`
+  const hint = [look('Check what it contains', `head -c 100 ${quoteWord(path)}`)]
   return failure('malformed', `${quote(path)} does not contain a process id`, hint)
 }
 

@@ -1,4 +1,5 @@
 import { basename, dirname } from 'node:path'
+import { runCommand } from '../../core/action.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { quote } from '../../core/text.ts'
 import type { LogClock } from '../../parsers/log/clock.ts'
@@ -98,7 +99,7 @@ async function readPart(
   if (!end.ok) return end
   if (end.value.isOpenToAll) {
     const text = `every user may write to ${quote(path)}, so its lines prove nothing`
-    return failure('malformed', text, `Run: chmod o-w ${quoteWord(path)}`)
+    return failure('malformed', text, [runCommand(`chmod o-w ${quoteWord(path)}`)])
   }
   const isPart = end.value.offset > 0
   const text = end.value.bytes.toString('utf8')

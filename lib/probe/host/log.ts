@@ -1,3 +1,4 @@
+import { fix } from '../../core/action.ts'
 import { listSystems } from '../../core/systems.ts'
 import type { LogClock } from '../../parsers/log/clock.ts'
 import type { LogLine, LogReading, Unread } from '../../parsers/log/event.ts'
@@ -84,7 +85,7 @@ async function readOthers(journal: Outcome<JournalEnd>, asking: Asking): Promise
   return failure(
     'missing',
     `this host has no log of keepalived: ${journal.text}, and none of ${[ownFile, ...syslogFiles].join(', ')} is in use`,
-    'Install rsyslog. For another log, use --log FILE',
+    [fix('Install rsyslog'), fix('For another log, use --log FILE')],
   )
 }
 
@@ -128,7 +129,7 @@ function listPids(lines: readonly LogLine[]): number[] {
 /** Adds the messages of the kernel if they are in another log. Files of syslog contain them. */
 async function addKernel(reading: LogReading, asking: Asking): Promise<Outcome<LogReading>> {
   const { kernel, since } = asking.request
-  const isElsewhere = reading.unread.length > 0 || reading.from.startsWith(ownFile)
+  const isElsewhere = reading.unread.length > 0 || reading.file?.path === ownFile
   if (!kernel || !isElsewhere || reading.lines.some(isOfKernel)) return success(reading)
   const found = await readKernelLog(asking)
   if (!found.ok) return success({ ...reading, unread: [unreadKernel(found)] })

@@ -3,7 +3,7 @@ import { sudoersRule, withTimeout } from '../../core/sudoers-word.ts'
 import type { Deadline } from '../deadline.ts'
 import { type Failure, failure, type Outcome } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
-import type { CommandResult } from '../programs/command.ts'
+import { type CommandResult, explainTimeout } from '../programs/command.ts'
 
 /**
  * Runs a program that may need root: first as the user of the check, then with `sudo -n`. If both are refused, the hint of
@@ -24,7 +24,7 @@ export async function runPrivileged(
   const path = found.ok ? found.value : `/usr/sbin/${program}`
   const second = await probes.command('sudo', ['-n', ...withTimeout(path, argv)], deadline)
   if (!second.ok && second.kind === 'timeout')
-    return { ...second, text: second.text.replace(/^sudo/, program) }
+    return { ...second, ...explainTimeout(program, { seconds: second.seconds ?? deadline.seconds }) }
   const isAllowed = second.ok && !isRefusedBySudo(second.value)
   if (isAllowed && !isRefused(second, result => isRefusal(withoutSudo(result)))) return second
   const isConfined = second.ok && second.value.stderr.includes('"no new privileges"')

@@ -1,3 +1,4 @@
+import { fix, type Hint } from '../../core/action.ts'
 import { countGarbage } from '../force-gc.ts'
 import { BoundedBytes, noBytes } from './bounded-bytes.ts'
 import { type Listener, ResponseParser } from './llhttp.ts'
@@ -23,7 +24,7 @@ export class Answer implements Listener {
   isCut = false
   /** Enough was read. */
   isComplete = false
-  problem: { readonly text: string; readonly hint?: string } | undefined
+  problem: { readonly text: string; readonly hint?: Hint } | undefined
   readonly #asked: HttpRequest
   readonly #parser = new ResponseParser(this)
   #beginning = ''
@@ -56,7 +57,7 @@ export class Answer implements Listener {
   add(part: Buffer): void {
     // A server that expects TLS may refuse a plain request like that.
     if (this.bytes === 0 && part[0] === tlsAlert)
-      this.#refuse('the answer is a TLS alert', 'This port speaks TLS: add -S')
+      this.#refuse('the answer is a TLS alert', [fix('This port speaks TLS: add -S')])
     if (this.bytes < 5) this.#beginning += part.toString('latin1', 0, 5 - this.bytes)
     const invalid = this.#parser.add(part)
     this.bytes += part.length
@@ -68,7 +69,7 @@ export class Answer implements Listener {
         `the answer is not valid HTTP (${invalid})`,
         this.#beginning === 'HTTP/'
           ? undefined
-          : 'Use -S if the port uses TLS, or --tcp for another protocol',
+          : [fix('Use -S if the port uses TLS, or --tcp for another protocol')],
       )
     // Each line also has a colon, blanks and a line break.
     else if (this.bytes - this.#overhead.since > bytes + 10 * lines)
@@ -154,7 +155,7 @@ export class Answer implements Listener {
     return !this.isCut
   }
 
-  #refuse(text: string, hint?: string): false {
+  #refuse(text: string, hint?: Hint): false {
     this.problem ??= { text, hint }
     return false
   }

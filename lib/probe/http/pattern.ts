@@ -1,4 +1,5 @@
 import { type Context, createContext, Script } from 'node:vm'
+import { fix } from '../../core/action.ts'
 import { countGarbage } from '../force-gc.ts'
 import { failure, type Outcome, success } from '../outcome.ts'
 
@@ -19,11 +20,9 @@ export function matchWithin(pattern: RegExp, text: string, ms: number): Outcome<
     // The error belongs to the other context, so `instanceof Error` does not work.
     const about = Object(error) as { readonly code?: unknown }
     if (about.code === 'ERR_SCRIPT_EXECUTION_TIMEOUT') {
-      return failure(
-        'timeout',
-        `the pattern did not finish within ${Math.ceil(ms)} ms`,
-        'Use a pattern without nested repeats',
-      )
+      return failure('timeout', `the pattern did not finish within ${Math.ceil(ms)} ms`, [
+        fix('Use a pattern without nested repeats'),
+      ])
     }
     return failure('malformed', `the pattern failed: ${String(error)}`)
   } finally {

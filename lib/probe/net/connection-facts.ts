@@ -1,4 +1,5 @@
 import type { Socket } from 'node:net'
+import type { Hint } from '../../core/action.ts'
 /** A connection. Times in ms. */
 export interface ConnectionFacts {
   readonly address: string
@@ -21,7 +22,7 @@ export interface TlsFacts {
   readonly daysLeft: number
   /** Why the certificate cannot be trusted. */
   readonly problem?: string
-  readonly hint?: string
+  readonly hint?: Hint
 }
 
 export interface Connection {

@@ -1,3 +1,4 @@
+import { elsewhere, look } from '../../core/action.ts'
 import { type Deadline, raceDeadline } from '../deadline.ts'
 import { type Failure, failure, type Outcome, success } from '../outcome.ts'
 import { codeOf } from '../system-error.ts'
@@ -62,7 +63,7 @@ function explainOwnDrops(deadline: Deadline): Failure {
   return failure(
     'denied',
     `no answer within ${deadline.seconds} s, but this host dropped its own packets (packet filter, or full connection table)`,
-    'Run on this host: nft list ruleset; iptables -S OUTPUT; dmesg',
+    [elsewhere(look('Run on this host', 'nft list ruleset; iptables -S OUTPUT; dmesg'))],
   )
 }
 
@@ -81,6 +82,10 @@ function explainConnectError(
     return { ...failure('unreachable', 'a router has no route to the server'), cause: 'no-route-at-router' }
   if (failed.kind !== 'unreachable') return failed
   const { address } = reached
-  if (isLocal) return { ...failed, code, hint: `Run on this host: ip route get ${address}` }
-  return { ...failed, hint: `Run on this host: ip route get ${address}; ip neigh show to ${address}` }
+  if (isLocal)
+    return { ...failed, code, hint: [elsewhere(look('Run on this host', `ip route get ${address}`))] }
+  return {
+    ...failed,
+    hint: [elsewhere(look('Run on this host', `ip route get ${address}; ip neigh show to ${address}`))],
+  }
 }

@@ -1,5 +1,6 @@
 import builder from 'ping/lib/builder/linux.js'
 import LinuxParser from 'ping/lib/parser/linux.js'
+import { fix } from '../../core/action.ts'
 import { install, writeFor } from '../../core/systems.ts'
 import { quote } from '../../core/text.ts'
 import { type Notice, type PingOutput, parsePingOutput } from '../../parsers/ping/output.ts'
@@ -85,7 +86,7 @@ function explainSilence(outcome: CommandOutcome): Outcome<never> {
     return failure(
       kind,
       text,
-      kind === 'missing' ? `Install it: ${writeFor(findFamily(), install('ping'))}` : hint,
+      kind === 'missing' ? [fix('Install it', `${writeFor(findFamily(), install('ping'))}`)] : hint,
     )
   }
   const { stdout, stderr, signal, exitCode } = outcome.value

@@ -1,3 +1,4 @@
+import { look } from '../../core/action.ts'
 import { parseAddress } from '../../core/address.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { type Deadline, raceDeadline } from '../deadline.ts'
@@ -37,7 +38,7 @@ function lookUpOnce(host: string, family: 4 | 6 | undefined, deadline: Deadline)
 async function lookUp(host: string, family: 4 | 6 | undefined, deadline: Deadline): Addresses {
   const { lookup } = await import('node:dns')
   const fail = (text: string) =>
-    failure('unresolved', text, `Check the name: getent hosts ${quoteWord(host)}`)
+    failure('unresolved', text, [look('Check the name', `getent hosts ${quoteWord(host)}`)])
   // Nothing can stop the thread of a lookup: lib/runtime/main.ts exits without waiting for it.
   const expire = () => fail(`the name was not resolved within ${deadline.seconds} s`)
   return raceDeadline<Outcome<string[]>>(deadline, expire, settle => {

@@ -9,6 +9,7 @@ import {
   type SecureContext,
   type TLSSocket,
 } from 'node:tls'
+import { fix, type Hint } from '../../core/action.ts'
 import { parseAddress } from '../../core/address.ts'
 import { describeDays, months } from '../../core/days.ts'
 import { quote } from '../../core/text.ts'
@@ -137,7 +138,7 @@ function explainTlsError(error: Error, deadline: Deadline, plain: ConnectionFact
     return failure(
       'malformed',
       'the answer is not TLS',
-      'This port does not speak TLS: remove -S, or use http: in the URL',
+      [fix('This port does not speak TLS: remove -S, or use http: in the URL')],
       plain,
     )
   return explainSocketError(error, deadline, plain)
@@ -176,8 +177,10 @@ function explainProblem(
   about: Omit<TlsFacts, 'problem'>,
   certificate: DetailedPeerCertificate,
   request: TlsRequest,
-): { problem: string; hint?: string } {
-  const ca = 'Use --ca-cert FILE with the certificate of its issuer, or --no-verify to accept any certificate'
+): { problem: string; hint?: Hint } {
+  const ca = [
+    fix('Use --ca-cert FILE with the certificate of its issuer, or --no-verify to accept any certificate'),
+  ]
   switch (code) {
     case 'CERT_HAS_EXPIRED':
       if (about.daysLeft > 0)
@@ -193,7 +196,7 @@ function explainProblem(
       const shown = about.names.length === 0 ? about.subject : about.names.slice(0, 3).join(', ')
       return {
         problem: `the certificate is for ${quote(shown)}, not for ${request.serverName}`,
-        hint: 'Use the name that clients use: -H NAME -I ADDRESS, or --server-name NAME',
+        hint: [fix('Use the name that clients use: -H NAME -I ADDRESS, or --server-name NAME')],
       }
     }
     default:

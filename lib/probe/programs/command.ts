@@ -1,6 +1,7 @@
 import type { ChildProcess } from 'node:child_process'
 import { spawn } from 'node:child_process'
 import { accessSync, constants } from 'node:fs'
+import { look } from '../../core/action.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { type Deadline, raceDeadline, remaining, withinSeconds } from '../deadline.ts'
 import { BoundedBytes } from '../http/bounded-bytes.ts'
@@ -19,10 +20,10 @@ export interface CommandResult {
   readonly cut: boolean
 }
 
-/** A result or a failure. If the program was killed at the deadline, the failure contains its output until then. */
+/** A result or a failure. If the program was killed, the failure has its output until then, and its time limit. */
 export type CommandOutcome =
   | { readonly ok: true; readonly value: CommandResult }
-  | (Failure & { readonly said?: Pick<CommandResult, 'stdout' | 'stderr'> })
+  | (Failure & { readonly said?: Pick<CommandResult, 'stdout' | 'stderr'>; readonly seconds?: number })
 
 /** Used instead of the caller's PATH, which is not trusted. */
 const folders: readonly string[] = [
@@ -113,7 +114,7 @@ export function locateProgram(program: string): Outcome<string> {
   if (path !== undefined) return success(path)
   const denied = listCandidates(program).find(each => hasAccess(each, constants.F_OK))
   if (denied === undefined) return failure('missing', `${program} is not installed`)
-  const hint = `Check who may run it: ls -l ${quoteWord(denied)}`
+  const hint = [look('Check who may run it', `ls -l ${quoteWord(denied)}`)]
   return failure('denied', `cannot run ${program}: permission denied`, hint)
 }
 
@@ -128,7 +129,7 @@ function collect(child: ChildProcess, program: string, deadline: Deadline): Prom
     child.stdout?.destroy()
     child.stderr?.destroy()
     const said = { stdout: stdout.bytes.toString(), stderr: stderr.bytes.toString() }
-    return { ...explainTimeout(program, deadline), said }
+    return { ...explainTimeout(program, deadline), said, seconds: deadline.seconds }
   }
   return raceDeadline<CommandOutcome>(deadline, expire, settle => {
     child.once('error', error => settle(explainSystemError(`cannot run ${program}`, error)))
@@ -158,6 +159,6 @@ export function killGroup(child: ChildProcess, program: string): void {
   }
 }
 
-function explainTimeout(program: string, deadline: Deadline): Failure {
-  return failure('timeout', `${program} did not finish within ${deadline.seconds} s and was killed`)
+export function explainTimeout(program: string, { seconds }: Pick<Deadline, 'seconds'>): Failure {
+  return failure('timeout', `${program} did not finish within ${seconds} s and was killed`)
 }

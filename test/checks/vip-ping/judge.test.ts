@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { TargetFacts } from '../../../lib/checks/vip-ping/facts.ts'
+import { fix } from '../../../lib/core/action.ts'
 import type { Finding } from '../../../lib/core/finding.ts'
 import { metricsOf } from '../../../lib/core/finding.ts'
 import { formatMetric, type Metric } from '../../../lib/core/metric.ts'
@@ -144,7 +145,9 @@ testScenarios(check, import.meta.dirname, {
     rules: ['no-reply', 'name-not-resolved'],
   },
   'ping is not installed': {
-    facts: fails(failure('missing', 'ping is not installed', 'Install it: apt-get install iputils-ping')),
+    facts: fails(
+      failure('missing', 'ping is not installed', [fix('Install it', 'apt-get install iputils-ping')]),
+    ),
     state: 'UNKNOWN',
     rules: ['no-ping'],
     hints: ['apt-get install iputils-ping'],

@@ -1,4 +1,5 @@
 import type { HttpAttempt, Searched } from '../../../lib/checks/vip-service/facts.ts'
+import { look } from '../../../lib/core/action.ts'
 import { failure } from '../../../lib/probe/outcome.ts'
 import type { Scenario, Scenarios } from '../../support/scenario.ts'
 import { connection, page, refused, secured, status, trouble, vip } from './attempts.ts'
@@ -311,7 +312,9 @@ const failures: Scenarios = {
   'the firewall of this host': ask(
     {
       ...refused,
-      trouble: failure('denied', 'the firewall of this host drops the packets', 'nft list ruleset'),
+      trouble: failure('denied', 'the firewall of this host drops the packets', [
+        look('Run', 'nft list ruleset'),
+      ]),
     },
     [],
     'UNKNOWN',

@@ -97,10 +97,12 @@ const realServers: Scenarios = {
     'CRITICAL',
     { rules: ['vip-failed', 'cannot-ask'], names: ['7 of 8', 'and 2 more'] },
   ),
-  'a real server is slow, and so are some connections': compare([slow, page()], [slow, page()], 'WARNING', {
-    argv: ['-w', '1'],
-    rules: ['vip-failed'],
-  }),
+  'a real server is slow, and so are some connections': compare(
+    [slow, page()],
+    [slow, page()],
+    'WARNING',
+    failed,
+  ),
   'the VIP and both real servers answer': compare([page()], [page(), page()], 'OK', { names: [endpoint] }),
   'the VIP and its only real server answer': compare([page()], [page()], 'OK'),
   'one of three real servers fails': compare([page()], [page(), refused, page()], 'WARNING', {

@@ -4,6 +4,7 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { type PingOutput, parsePingOutput } from '../../../lib/parsers/ping/output.ts'
 import { explainPingError } from '../../../lib/parsers/ping/trouble.ts'
+import { hintWith } from '../../support/hint.ts'
 
 const folder = fileURLToPath(new URL('../../fixtures/ping/', import.meta.url))
 
@@ -92,7 +93,7 @@ describe('stderr', () => {
   ]
   test.each(table)('%s: %s', (scenario, kind, text) => {
     const trouble = explainPingError(read(scenario, 'stderr'), '192.0.2.10')
-    expect(trouble).toMatchObject({ kind, text: expect.stringMatching(text), hint: expect.any(String) })
+    expect(trouble).toMatchObject({ kind, text: expect.stringMatching(text), hint: hintWith(/^[A-Z]/) })
   })
 
   // Copied from the source code of iputils, musl and older C libraries. No fixture contains them.

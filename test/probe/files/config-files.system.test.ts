@@ -1,6 +1,7 @@
 import { chmodSync, chownSync, mkdirSync, symlinkSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { describeFile } from '../../../lib/probe/files/file-facts.ts'
+import { hintWith } from '../../support/hint.ts'
 import { need } from '../../support/need.ts'
 import { makeFolder } from '../../support/temporary.ts'
 import { read } from './read-config.ts'
@@ -23,7 +24,7 @@ need('root')('a user without permission', () => {
       ok: false,
       kind: 'denied',
       text: expect.stringMatching(`'${path}'.*nobody`),
-      hint: expect.stringMatching(`setfacl -m u:nobody:r ${path}$`),
+      hint: hintWith(new RegExp(`setfacl -m u:nobody:r ${path}$`)),
     })
   })
 
@@ -36,7 +37,7 @@ need('root')('a user without permission', () => {
     expect(asNobody(() => read(path))).toMatchObject({
       ok: false,
       kind: 'denied',
-      hint: expect.stringContaining(`setfacl -m u:nobody:x ${folder.path}/closed; `),
+      hint: hintWith(`setfacl -m u:nobody:x ${folder.path}/closed; `),
     })
   })
 

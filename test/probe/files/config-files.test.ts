@@ -6,6 +6,7 @@ import { type ConfigFiles, includeKey } from '../../../lib/parsers/keepalived/so
 import { expand } from '../../../lib/parsers/keepalived/syntax/expand.ts'
 import { fileLimit, readConfigFiles } from '../../../lib/probe/files/config-files.ts'
 import { describeFile } from '../../../lib/probe/files/file-facts.ts'
+import { hintWith } from '../../support/hint.ts'
 import { makeFolder } from '../../support/temporary.ts'
 import { deadlineAt, read } from './read-config.ts'
 
@@ -97,7 +98,7 @@ describe('the main file', () => {
       ok: false,
       kind,
       text: expect.stringContaining(name),
-      hint: expect.any(String),
+      hint: hintWith(/^[A-Z]/),
     })
   })
 
@@ -213,7 +214,7 @@ describe('includes', () => {
     using folder = makeFolder()
     folder.write('keepalived.conf', 'include /*/*/*/*/*/*/*\n')
     const { diagnostics } = filesOf(`${folder.path}/keepalived.conf`)
-    expect(diagnostics).toMatchObject([{ rule: 'too-much', hint: expect.stringContaining('grep -rn') }])
+    expect(diagnostics).toMatchObject([{ rule: 'too-much', hint: hintWith('grep -rn') }])
   })
 
   test('reading stops at the deadline', () => {

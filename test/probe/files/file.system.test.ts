@@ -1,6 +1,7 @@
 import { chmodSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { readFile } from '../../../lib/probe/files/file.ts'
+import { hintWith } from '../../support/hint.ts'
 import { need } from '../../support/need.ts'
 import { makeFolder } from '../../support/temporary.ts'
 
@@ -15,7 +16,7 @@ need('root')('a user without permission', () => {
         ok: false,
         kind: 'denied',
         text: expect.stringContaining(`'${path}'`),
-        hint: expect.stringContaining(`setfacl -m u:nagios:r ${path}`),
+        hint: hintWith(`setfacl -m u:nagios:r ${path}`),
       })
     } finally {
       process.seteuid?.(0)

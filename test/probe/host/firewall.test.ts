@@ -4,6 +4,7 @@ import { failure, type Outcome, success } from '../../../lib/probe/outcome.ts'
 import type { CommandResult } from '../../../lib/probe/programs/command.ts'
 import { world } from '../../../lib/runtime/real-probes.ts'
 import { within } from '../../support/deadline.ts'
+import { hintWith } from '../../support/hint.ts'
 import { onDebian } from '../../support/probes.ts'
 
 const said = (stdout: string): Outcome<CommandResult> =>
@@ -108,7 +109,7 @@ describe('a program runs only if the kernel has its tables', () => {
     expect(await read()).toMatchObject({
       ok: false,
       kind: 'denied',
-      hint: expect.stringMatching(/NOPASSWD: \S+timeout -k 0.1 60 \S*nft -j list ruleset$/),
+      hint: hintWith(/NOPASSWD: \S+timeout -k 0.1 60 \S*nft -j list ruleset$/),
     })
     expect(asked[1]).toMatch(/^sudo -n \S+timeout -k 0.1 60 \S*nft -j list ruleset$/)
   })

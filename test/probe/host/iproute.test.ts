@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { fix } from '../../../lib/core/action.ts'
 import { readInterfaces } from '../../../lib/probe/host/iproute.ts'
 import { failure, success } from '../../../lib/probe/outcome.ts'
 import { within } from '../../support/deadline.ts'
@@ -32,5 +33,5 @@ test.each([
   const command = () => Promise.resolve(failure('missing', 'ip is not installed'))
   const thisHost = async () => ({ family, user: 'nagios' })
   const outcome = await within(5, deadline => readInterfaces({ command, thisHost }, deadline))
-  expect(outcome).toMatchObject({ kind: 'missing', hint: `Install it: ${expected}` })
+  expect(outcome).toMatchObject({ kind: 'missing', hint: [fix('Install it', `${expected}`)] })
 })

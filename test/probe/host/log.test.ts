@@ -8,6 +8,7 @@ import { failure, type Outcome, success } from '../../../lib/probe/outcome.ts'
 import type { CommandResult } from '../../../lib/probe/programs/command.ts'
 import { world } from '../../../lib/runtime/real-probes.ts'
 import { within } from '../../support/deadline.ts'
+import { hintWith } from '../../support/hint.ts'
 import { makeFolder } from '../../support/temporary.ts'
 import { minute, now, request } from './log-request.ts'
 
@@ -331,7 +332,7 @@ describe('no log', () => {
     expect(await read({})).toMatchObject({
       ok: false,
       kind: 'missing',
-      hint: expect.stringContaining('--log FILE'),
+      hint: hintWith('--log FILE'),
     })
   })
 

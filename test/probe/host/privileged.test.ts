@@ -3,6 +3,7 @@ import { runPrivileged, sudoersHint } from '../../../lib/probe/host/privileged.t
 import { failure, type Outcome, success } from '../../../lib/probe/outcome.ts'
 import type { CommandResult } from '../../../lib/probe/programs/command.ts'
 import { within } from '../../support/deadline.ts'
+import { hintWith } from '../../support/hint.ts'
 import { onDebian } from '../../support/probes.ts'
 
 const result = (about: Partial<CommandResult>): Outcome<CommandResult> =>
@@ -95,8 +96,8 @@ test.each([
     ok: false,
     kind: 'denied',
     text: expect.stringContaining(program),
-    hint: expect.stringMatching(
-      `: nagios ALL=\\(root\\) NOPASSWD: /usr/bin/timeout -k 0.1 60 /usr/sbin/${program} -n x$`,
+    hint: hintWith(
+      new RegExp(`: nagios ALL=\\(root\\) NOPASSWD: /usr/bin/timeout -k 0.1 60 /usr/sbin/${program} -n x$`),
     ),
   })
 })
@@ -104,13 +105,15 @@ test.each([
 test('special characters of sudoers are escaped', () => {
   expect(
     sudoersHint('nagios', '/usr/sbin/x', ['a,b', 'c:d', 'e=f', '2001:db8::1', 'two words', '*']),
-  ).toContain(
-    ': nagios ALL=(root) NOPASSWD: /usr/bin/timeout -k 0.1 60 /usr/sbin/x a\\,b c\\:d e\\=f 2001\\:db8\\:\\:1 two\\ words \\*',
+  ).toEqual(
+    hintWith(
+      ': nagios ALL=(root) NOPASSWD: /usr/bin/timeout -k 0.1 60 /usr/sbin/x a\\,b c\\:d e\\=f 2001\\:db8\\:\\:1 two\\ words \\*',
+    ),
   )
 })
 
 test('if the unit forbids sudo, the hint is not a line for sudoers', async () => {
   const stderr = 'sudo: The "no new privileges" flag is set, which prevents sudo from running as root.\n'
   const { outcome } = await run(refusal, result({ exitCode: 1, stderr }))
-  expect(outcome).toMatchObject({ kind: 'denied', hint: expect.stringContaining('NoNewPrivileges=no') })
+  expect(outcome).toMatchObject({ kind: 'denied', hint: hintWith('NoNewPrivileges=no') })
 })

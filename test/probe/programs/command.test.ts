@@ -3,6 +3,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import type { Deadline } from '../../../lib/probe/deadline.ts'
 import { findProgram, runCommand } from '../../../lib/probe/programs/command.ts'
+import { hintWith } from '../../support/hint.ts'
 import { countResources, isAlive, leftBehind } from '../../support/process.ts'
 import { makeFolder } from '../../support/temporary.ts'
 
@@ -98,7 +99,7 @@ describe('a program that cannot run', () => {
       ok: false,
       kind: 'denied',
       text: expect.stringContaining(path),
-      hint: expect.stringContaining(`ls -l ${path}`),
+      hint: hintWith(`ls -l ${path}`),
     })
   })
   test('a folder is denied', async () => {

@@ -1,4 +1,4 @@
-import { type Action, actionsOf } from '../../../core/action.ts'
+import type { Action } from '../../../core/action.ts'
 import { failure, type Outcome, success } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'
 import type { HttpAttempt } from '../facts.ts'
@@ -67,7 +67,7 @@ export async function makeHider(
           ? {
               ...trouble,
               text: hide(trouble.text),
-              hint: trouble.hint && actionsOf(trouble.hint).map(hideInAction),
+              hint: trouble.hint?.map(hideInAction),
             }
           : trouble,
     }

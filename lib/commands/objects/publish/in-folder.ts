@@ -1,6 +1,7 @@
 import { closeSync, constants, openSync, readlinkSync } from 'node:fs'
 import { basename, dirname } from 'node:path'
 import { quotePath, Refusal, refuseAfter } from '../../../cluster/plan/refusal.ts'
+import { fix } from '../../../core/action.ts'
 import { codeOf } from '../../../probe/system-error.ts'
 
 /**
@@ -16,10 +17,9 @@ export function inFolderOf<T>(path: string, step: (place: string, folder: number
     const opened = `/proc/self/fd/${descriptor}`
     const real = readlinkSync(opened)
     if (real !== folder)
-      throw new Refusal(
-        `${quotePath(folder)} leads to ${quotePath(real)}`,
-        'Replace the symbolic link by a folder',
-      )
+      throw new Refusal(`${quotePath(folder)} leads to ${quotePath(real)}`, [
+        fix('Replace the symbolic link by a folder'),
+      ])
     return step(`${opened}/${basename(path)}`, descriptor)
   } finally {
     closeSync(descriptor)
@@ -31,7 +31,7 @@ function open(folder: string): number {
     return openSync(folder, constants.O_RDONLY | constants.O_DIRECTORY)
   } catch (error) {
     if (codeOf(error) === 'ENOTDIR')
-      throw new Refusal(`${quotePath(folder)} is not a folder`, 'Use another one')
+      throw new Refusal(`${quotePath(folder)} is not a folder`, [fix('Use another one')])
     throw refuseAfter('open', folder, error)
   }
 }

@@ -1,6 +1,7 @@
 import { statSync } from 'node:fs'
 import { createServer, type Server } from 'node:net'
 import { quotePath, Refusal } from '../../../cluster/plan/refusal.ts'
+import { fix } from '../../../core/action.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
 import { pause } from '../../../probe/pause.ts'
 import { codeOf } from '../../../probe/system-error.ts'
@@ -21,10 +22,9 @@ export async function lockFolder(folder: string, deadline: Deadline): Promise<()
     const server = await listen(`\0${keyOf(folder)}`)
     if (server !== undefined) return () => server.close()
     if (deadline.signal.aborted)
-      throw new Refusal(
-        `another run writes to ${quotePath(folder)}`,
-        'Wait until it has finished, then run this again',
-      )
+      throw new Refusal(`another run writes to ${quotePath(folder)}`, [
+        fix('Wait until it has finished, then run this again'),
+      ])
     await pause(50, deadline)
   }
 }

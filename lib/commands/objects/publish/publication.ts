@@ -1,4 +1,5 @@
 import type { Refusal } from '../../../cluster/plan/refusal.ts'
+import type { Hint } from '../../../core/action.ts'
 import type { Format, GeneratedFile } from '../files.ts'
 
 /** All files of a cluster for one monitoring system. Files of an earlier run that are not among them are removed. */
@@ -26,7 +27,7 @@ export interface PublishSettings {
 /** Whether the monitoring system accepts the new files. `command` is what verifies them on the command line. */
 export type Verification =
   | { readonly kind: 'verified'; readonly command: string }
-  | { readonly kind: 'unverified'; readonly command: string; readonly reason: string; readonly hint?: string }
+  | { readonly kind: 'unverified'; readonly command: string; readonly reason: string; readonly hint?: Hint }
   /** No file changes, or something was refused before. */
   | { readonly kind: 'unasked' }
 

@@ -1,6 +1,7 @@
 import { realpathSync, statSync } from 'node:fs'
 import { relative } from 'node:path'
 import { quotePath, Refusal, refuseAfter } from '../../../cluster/plan/refusal.ts'
+import { fix } from '../../../core/action.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
 import { codeOf } from '../../../probe/system-error.ts'
@@ -57,11 +58,11 @@ async function replace(candidate: Candidate): Promise<Report> {
       blameCopies(error, found),
     )
     if (verification.kind === 'unverified' && settings.verify === true)
-      throw new Refusal(
-        `the new files cannot be verified: ${verification.reason}`,
-        `Run this without --verify, then verify them yourself: ${verification.command}`,
-      )
-    if (deadline.signal.aborted) throw new Refusal('this run was stopped or took too long', 'Run this again')
+      throw new Refusal(`the new files cannot be verified: ${verification.reason}`, [
+        fix('Run this without --verify, then verify them yourself', `${verification.command}`),
+      ])
+    if (deadline.signal.aborted)
+      throw new Refusal('this run was stopped or took too long', [fix('Run this again')])
     commit(found.changes, found.removals)
     return reportOf({ ...found, remarks: [...found.remarks, ...remarks] }, folder, verification)
   } finally {
@@ -72,7 +73,10 @@ async function replace(candidate: Candidate): Promise<Report> {
 /** The monitoring system may reject the new files because it still reads those of a run for another folder. */
 function blameCopies(error: unknown, { copies }: Survey): never {
   if (!(error instanceof Refusal) || error.hint !== undefined || copies.length === 0) throw error
-  const hint = `An earlier run has made the same files in another place. Remove them: rm ${copies.map(quoteWord).join(' ')}`
+  const hint = [
+    fix('An earlier run has made the same files in another place'),
+    fix('Remove them', `rm ${copies.map(quoteWord).join(' ')}`),
+  ]
   throw new Refusal(error.message, hint, error.details)
 }
 
@@ -95,7 +99,9 @@ async function verify(candidate: Candidate): Promise<Verdict> {
 function findFolder(folder: string): string {
   const stats = statSync(folder, { throwIfNoEntry: false })
   if (stats === undefined)
-    throw new Refusal(`${quotePath(folder)} does not exist`, `Create it: mkdir -p ${quoteWord(folder)}`)
+    throw new Refusal(`${quotePath(folder)} does not exist`, [
+      fix('Create it', `mkdir -p ${quoteWord(folder)}`),
+    ])
   if (!stats.isDirectory()) throw new Refusal(`${quotePath(folder)} is not a folder`)
   return realpathSync(folder)
 }

@@ -15,6 +15,7 @@ import {
 } from 'node:fs'
 import { dirname } from 'node:path'
 import { quotePath, Refusal, refuseAfter } from '../../../cluster/plan/refusal.ts'
+import { fix } from '../../../core/action.ts'
 import { codeOf } from '../../../probe/system-error.ts'
 import { inFolderOf } from './in-folder.ts'
 import { type Change, type Place, stampOf, statFile } from './survey.ts'
@@ -81,7 +82,7 @@ export function commit(changes: readonly Change[], removals: readonly Place[]): 
   const all = [...changes, ...removals]
   const changed = all.find(({ path, stamp }) => stampOf(statFile(path)) !== stamp)
   if (changed !== undefined)
-    throw new Refusal(`${quotePath(changed.path)} was changed during this run`, 'Run this again')
+    throw new Refusal(`${quotePath(changed.path)} was changed during this run`, [fix('Run this again')])
   const done: string[] = []
   try {
     for (const { path } of all) keepOld(path)

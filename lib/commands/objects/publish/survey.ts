@@ -1,6 +1,7 @@
 import { type BigIntStats, type Dirent, existsSync, lstatSync, readdirSync } from 'node:fs'
 import { dirname, extname, join, relative } from 'node:path'
 import { quotePath, Refusal } from '../../../cluster/plan/refusal.ts'
+import { fix } from '../../../core/action.ts'
 import { readFile } from '../../../probe/files/file.ts'
 import { type Format, formats, type GeneratedFile } from '../files.ts'
 import { ownerOf, readHeader, withHeader } from './header.ts'
@@ -73,7 +74,9 @@ function compare(
   const stamp = stampOf(stats)
   if (stats === undefined) return { path, stamp, text, mode: file.mode ?? 0o644 }
   if (!stats.isFile())
-    throw new Refusal(`${quotePath(path)} is not a regular file`, 'Move it away, or use another folder')
+    throw new Refusal(`${quotePath(path)} is not a regular file`, [
+      fix('Move it away, or use another folder'),
+    ])
   const content = readFile(path, sizeLimit)
   if (!content.ok) throw new Refusal(content.text, content.hint)
   const old = content.value.toString()
@@ -95,25 +98,26 @@ function refuseForeign(
   const name = quotePath(place)
   const header = readHeader(old)
   if (header === undefined)
-    throw new Refusal(
-      `${name} was not made by lvs-checks objects`,
-      'Move this file away, or use another folder',
-    )
+    throw new Refusal(`${name} was not made by lvs-checks objects`, [
+      fix('Move this file away, or use another folder'),
+    ])
   const [was, is] = [ownerOf(header.cluster, header.format), ownerOf(isShared ? undefined : cluster, format)]
   if (header.format === format && header.cluster !== undefined && header.cluster !== cluster)
     throw refuseRenamed(name, header.cluster, cluster)
-  if (was !== is) throw new Refusal(`${name} was made for ${was}, not for ${is}`, 'Use another folder')
+  if (was !== is) throw new Refusal(`${name} was made for ${was}, not for ${is}`, [fix('Use another folder')])
   if (replace || (header.isIntact && header.path === path)) return
-  if (header.isIntact) throw new Refusal(`${name} is a copy of ${header.path}`, 'Replace it: use --replace')
-  throw new Refusal(`${name} was changed by hand`, 'Copy your changes to the site file, then use --replace')
+  if (header.isIntact)
+    throw new Refusal(`${name} is a copy of ${header.path}`, [fix('Replace it: use --replace')])
+  throw new Refusal(`${name} was changed by hand`, [
+    fix('Copy your changes to the site file, then use --replace'),
+  ])
 }
 
 /** Often, a first run without a site file has made the file for the cluster `lvs`. */
 function refuseRenamed(name: string, old: string, cluster: string): Refusal {
-  return new Refusal(
-    `${name} was made for the cluster ${old}, which has the same hosts as ${cluster}`,
-    `Remove this file, or use the same name: cluster: ${old}`,
-  )
+  return new Refusal(`${name} was made for the cluster ${old}, which has the same hosts as ${cluster}`, [
+    fix(`Remove this file, or use the same name: cluster: ${old}`),
+  ])
 }
 
 /**

@@ -1,4 +1,5 @@
 import { Refusal } from '../../../cluster/plan/refusal.ts'
+import { fix } from '../../../core/action.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { clean, shorten } from '../../../core/text.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
@@ -50,7 +51,9 @@ export async function ask(
   const outcome = await runCommand(program, argv, deadline)
   if (outcome.ok) return outcome.value
   if (outcome.kind === 'timeout')
-    throw new Refusal(`${program} was stopped before it had verified the new files`, 'Use a longer --timeout')
+    throw new Refusal(`${program} was stopped before it had verified the new files`, [
+      fix('Use a longer --timeout'),
+    ])
   throw new Refusal(`the new files cannot be verified: ${outcome.text}`, outcome.hint)
 }
 

@@ -2,6 +2,7 @@ import { chownSync, existsSync, mkdirSync, realpathSync, statSync } from 'node:f
 import { userInfo } from 'node:os'
 import { basename, dirname, join, relative } from 'node:path'
 import { Refusal, refuseAfter } from '../../../cluster/plan/refusal.ts'
+import { look } from '../../../core/action.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { clean, shorten } from '../../../core/text.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
@@ -67,7 +68,7 @@ export async function verifyIcinga2(candidate: Candidate): Promise<Verdict> {
   if (unread.length > 0)
     throw new Refusal(
       'Icinga 2 cannot read the new files',
-      `Check who may read them: ls -l ${quoteWord(folder)}`,
+      [look('Check who may read them', `ls -l ${quoteWord(folder)}`)],
       unread,
     )
   const dump = readFile(join(cache, 'icinga2.debug'), dumpLimit)

@@ -1,6 +1,7 @@
 import { chmodSync, existsSync, realpathSync, writeFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { Refusal } from '../../../cluster/plan/refusal.ts'
+import { fix, type Hint } from '../../../core/action.ts'
 import { listSystems, systems } from '../../../core/systems.ts'
 import { readFile } from '../../../probe/files/file.ts'
 import { findFamily } from '../../../probe/this-host.ts'
@@ -61,16 +62,20 @@ export async function verifyNagios(candidate: Candidate): Promise<Verdict> {
   if (added.length === 0) return { kind: 'verified', command }
   throw new Refusal(
     'Nagios warns about the new files',
-    'Correct the site file: Nagios drops duplicate definitions, and without contacts it notifies nobody',
+    [
+      fix(
+        'Correct the site file: Nagios drops duplicate definitions, and without contacts it notifies nobody',
+      ),
+    ],
     linesFrom(added.join('\n')),
   )
 }
 
 /** Red Hat's nagios.cfg includes no folder. A folder elsewhere is probably not meant for this Nagios. */
-function adviseInclude(main: string, folder: string): string | undefined {
+function adviseInclude(main: string, folder: string): Hint | undefined {
   if (!folder.startsWith(`${realpathSync(dirname(main))}/`)) return undefined
   // The output cannot contain the character for a redirection.
-  return `Let Nagios read this folder: ${commandLine('sed', '-i', `$a cfg_dir=${folder}`, main)}`
+  return [fix('Let Nagios read this folder', commandLine('sed', '-i', `$a cfg_dir=${folder}`, main))]
 }
 
 /** True if this user cannot read or write what Nagios needs, and nothing else is wrong. */

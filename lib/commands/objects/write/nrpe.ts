@@ -4,6 +4,7 @@ import { type Checks, checkOf, wordsOf } from '../../../cluster/plan/call.ts'
 import type { Plan, PlanService } from '../../../cluster/plan/plan.ts'
 import { Refusal } from '../../../cluster/plan/refusal.ts'
 import type { Site } from '../../../cluster/plan/site.ts'
+import { fix } from '../../../core/action.ts'
 import { type Family, systems } from '../../../core/systems.ts'
 import { nrpeLineBytes } from './escape.ts'
 import { aboutPluginFolder, nrpeCall } from './nrpe-call.ts'
@@ -81,7 +82,7 @@ function renderCommand(
   if (bytes > nrpeLineBytes)
     throw new Refusal(
       `the command for ${name} on ${host} has ${bytes} bytes, but NRPE reads only ${nrpeLineBytes}`,
-      'Use fewer ports or options for this service',
+      [fix('Use fewer ports or options for this service')],
     )
   return `${line}\n`
 }

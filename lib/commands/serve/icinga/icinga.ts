@@ -4,6 +4,7 @@ import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:https'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { fix } from '../../../core/action.ts'
 import { state } from '../../../core/finding.ts'
 import { count } from '../../../core/text.ts'
 import { type Failure, failure } from '../../../probe/outcome.ts'
@@ -66,7 +67,7 @@ export function serveIcinga(options: ServeOptions, runner: Runner, log: Log): Fr
     } catch (error) {
       const isTaken = codeOf(error) === 'EADDRINUSE'
       return isTaken
-        ? failure('refused', `another program listens on ${address}`, 'Use another --port')
+        ? failure('refused', `another program listens on ${address}`, [fix('Use another --port')])
         : failure('malformed', String(Object(error).message))
     }
   }
@@ -85,7 +86,7 @@ export function serveIcinga(options: ServeOptions, runner: Runner, log: Log): Fr
       if (!isInstalled()) return undefined
       if (problem === undefined)
         return state('OK', `Icinga 2 has sent ${count(counts.all, 'check')} to ${address}`)
-      return state('WARNING', `no checks come from Icinga 2: ${problem.text}`, { hint: problem.hint })
+      return state('WARNING', `no checks come from Icinga 2: ${problem.text}`, { actions: problem.hint })
     },
     stop: () => {
       stopping.abort()

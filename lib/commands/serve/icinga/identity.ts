@@ -1,6 +1,7 @@
 import { X509Certificate } from 'node:crypto'
 import { existsSync, mkdtempSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
+import { fix } from '../../../core/action.ts'
 import { quote } from '../../../core/text.ts'
 import { readFile } from '../../../probe/files/file.ts'
 import { failure, type Outcome, success } from '../../../probe/outcome.ts'
@@ -23,8 +24,11 @@ export async function getIdentity(options: ServeOptions): Promise<Outcome<Identi
   if (!authority.ok) {
     const hint =
       authority.kind === 'missing'
-        ? `On a master, run: icinga2 api setup. On other hosts, put a certificate in ${options.cert}: see lvs-checks serve --help`
-        : 'Run lvs-checks serve as the user of Icinga'
+        ? [
+            fix('On a master, run', 'icinga2 api setup'),
+            fix(`On other hosts, put a certificate in ${options.cert}: see lvs-checks serve --help`),
+          ]
+        : [fix('Run lvs-checks serve as the user of Icinga')]
     return { ...authority, hint }
   }
   const folder = mkdtempSync(join(options.folder, 'key-'))

@@ -1,3 +1,4 @@
+import { fix } from '../../../core/action.ts'
 import { failure } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'
 import { type Signal, Switch } from '../../../probe/signal.ts'
@@ -89,7 +90,7 @@ export class Runner {
     this.counts.crowdedOut++
     this.#log.seldom(`checks wait too long for their turn: raise ${option}, which is ${turns.most}`)
     const reason = `did not finish within ${call.values.timeout} s: it waited ${(waited / 1000).toFixed(1)} s for other checks`
-    return reportUnfinished(call, reason, `Raise ${option} of lvs-checks serve on this host`)
+    return reportUnfinished(call, reason, [fix(`Raise ${option} of lvs-checks serve on this host`)])
   }
 
   async #runHere(call: Call, { variables }: Order, signal: Signal): Promise<Result> {

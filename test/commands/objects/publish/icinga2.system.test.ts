@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { aloneInItsZone, makeAuthority, writeNode } from '../../../daemons/icinga-config.ts'
 import { runProgram } from '../../../support/binary.ts'
+import { hintWith } from '../../../support/hint.ts'
 import { need } from '../../../support/need.ts'
 import { makeFolder, type TemporaryFolder } from '../../../support/temporary.ts'
 import { host, icingaFiles, main, makeIcinga } from './icinga-folder.ts'
@@ -39,7 +40,7 @@ need('icinga2', 'root')('Icinga 2 verifies the new files', () => {
     await run({ ...icingaFiles(icinga, { 'web.conf': host('director1') }), folder })
     const again = icingaFiles(icinga, { 'zones.d/node1/web.conf': host('director1') })
     expect((await run(again)).refused).toMatchObject([
-      { hint: expect.stringMatching(new RegExp(`rm ${folder}/web\\.conf$`)) },
+      { hint: hintWith(new RegExp(`rm ${folder}/web\\.conf$`)) },
     ])
   })
 

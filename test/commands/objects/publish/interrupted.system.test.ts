@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { publish } from '../../../../lib/commands/objects/publish/publish.ts'
+import { spellHint } from '../../../../lib/core/action.ts'
 import { runProgram } from '../../../support/binary.ts'
 import { within } from '../../../support/deadline.ts'
 import { need } from '../../../support/need.ts'
@@ -77,7 +78,7 @@ need('nagios4', 'root')('a run that is stopped while Nagios verifies', () => {
     const report = await within(0.3, deadline =>
       publish(nagiosFilesOf(live, { 'web.cfg': old }), deadline, { program: slowNagios(live) }),
     )
-    expect(report.refused[0]?.hint).toContain('--timeout')
+    expect(spellHint(report.refused[0]?.hint)).toContain('--timeout')
     expect(contentOf(live.folder)).toEqual({})
   })
 

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { PublishSettings } from '../../../../lib/commands/objects/publish/publication.ts'
+import { fix, spellHint } from '../../../../lib/core/action.ts'
 import { contentOf, type LiveNagios, makeNagios, nagiosFilesOf, ownTemporary, run } from './support.ts'
 
 describe('if Nagios does not read the folder', () => {
@@ -10,14 +11,14 @@ describe('if Nagios does not read the folder', () => {
     using live = makeNagios()
     const main = live.write('other.cfg', 'cfg_file=base.cfg\n')
     const refused = await publish(live, { program: '/bin/true', verify: true }, main)
-    expect(refused.refused[0]?.hint).toContain(`/bin/true -v ${main}`)
+    expect(spellHint(refused.refused[0]?.hint)).toContain(`/bin/true -v ${main}`)
     expect(contentOf(live.folder)).toEqual({})
     expect(await publish(live, { program: '/bin/true' }, main)).toMatchObject({
       written: ['web.cfg'],
       verification: {
         kind: 'unverified',
         command: expect.stringContaining(`/bin/true -v ${main}`),
-        hint: `Let Nagios read this folder: sed -i '$a cfg_dir=${live.folder}' ${main}`,
+        hint: [fix('Let Nagios read this folder', `sed -i '$a cfg_dir=${live.folder}' ${main}`)],
       },
     })
   })

@@ -10,6 +10,7 @@ import {
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { inFolderOf } from '../../../../lib/commands/objects/publish/in-folder.ts'
+import { spellHint } from '../../../../lib/core/action.ts'
 import { runProgram } from '../../../support/binary.ts'
 import { need } from '../../../support/need.ts'
 import { makeFolder } from '../../../support/temporary.ts'
@@ -31,7 +32,7 @@ need(
     })
     const [{ message, hint }] = JSON.parse(stdout).refused
     expect(message).toContain(`'${folder.path}/a.cfg': permission denied`)
-    expect(hint).toContain('root')
+    expect(spellHint(hint)).toContain('root')
   })
 })
 
