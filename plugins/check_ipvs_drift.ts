@@ -1,4 +1,4 @@
-import { judgeDrift } from '../lib/checks/ipvs-drift/judge/judge.ts'
+import { judgeDrift } from '../lib/checks/ipvs-drift/judge.ts'
 import { driftOptions, validateDrift } from '../lib/checks/ipvs-drift/options.ts'
 import { driftRules } from '../lib/checks/ipvs-drift/rules.ts'
 import { type Check, defineMode } from '../lib/runtime/check.ts'
@@ -11,7 +11,7 @@ export const check: Check = {
   summary: "The kernel's IPVS table matches keepalived.conf, and all real servers are up",
   reads: ['keepalived.conf', 'ip_vs table'],
   rules: driftRules,
-  remedies: async () => (await import('../lib/checks/ipvs-drift/remedies/remedies.ts')).driftRemedies,
+  remedies: async () => (await import('../lib/checks/ipvs-drift/remedies.ts')).driftRemedies,
   modes: [
     defineMode({
       options: driftOptions,
@@ -48,8 +48,7 @@ export const check: Check = {
         },
       ],
       validate: validateDrift,
-      gather: async (...given) =>
-        (await import('../lib/checks/ipvs-drift/gather/gather.ts')).gatherDrift(...given),
+      gather: async (...given) => (await import('../lib/checks/ipvs-drift/gather.ts')).gatherDrift(...given),
       judge: judgeDrift,
     }),
   ],

@@ -1,4 +1,4 @@
-import { judgeConflict } from '../lib/checks/vip-conflict/judge/judge.ts'
+import { judgeConflict } from '../lib/checks/vip-conflict/judge.ts'
 import { conflictOptions, validateConflict } from '../lib/checks/vip-conflict/options.ts'
 import { conflictRules } from '../lib/checks/vip-conflict/rules.ts'
 import { type Check, defineMode } from '../lib/runtime/check.ts'
@@ -10,7 +10,7 @@ export const check: Check = {
   service: 'VIP CONFLICT',
   summary: 'Exactly one director holds each VIP: no split brain, no other host that answers for it',
   rules: conflictRules,
-  remedies: async () => (await import('../lib/checks/vip-conflict/remedies/remedies.ts')).conflictRemedies,
+  remedies: async () => (await import('../lib/checks/vip-conflict/remedies.ts')).conflictRemedies,
   modes: [
     defineMode({
       options: conflictOptions,
@@ -42,7 +42,7 @@ export const check: Check = {
       ],
       validate: validateConflict,
       gather: async (...given) =>
-        (await import('../lib/checks/vip-conflict/gather/gather.ts')).gatherConflict(...given),
+        (await import('../lib/checks/vip-conflict/gather.ts')).gatherConflict(...given),
       judge: judgeConflict,
     }),
   ],

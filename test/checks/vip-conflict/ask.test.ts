@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { askForVip } from '../../../lib/checks/vip-conflict/gather/ask.ts'
 import type { ConflictOptions } from '../../../lib/checks/vip-conflict/options.ts'
+import { askForVip } from '../../../lib/checks/vip-conflict/requests/gather/ask.ts'
 import { success } from '../../../lib/probe/outcome.ts'
 import type { Probes } from '../../../lib/probe/probes.ts'
 import { world } from '../../../lib/runtime/real-probes.ts'

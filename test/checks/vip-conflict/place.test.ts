@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { ownMacsOf } from '../../../lib/checks/vip-conflict/gather/known-hosts.ts'
-import { choosePlace } from '../../../lib/checks/vip-conflict/gather/place.ts'
+import { ownMacsOf } from '../../../lib/checks/vip-conflict/answers/gather.ts'
+import { choosePlace } from '../../../lib/checks/vip-conflict/requests/gather/place.ts'
 import type { Interface } from '../../../lib/parsers/host/interface.ts'
 import type { Route } from '../../../lib/parsers/host/route.ts'
 import { type Outcome, success } from '../../../lib/probe/outcome.ts'

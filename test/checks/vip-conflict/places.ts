@@ -1,4 +1,4 @@
-import { choosePlace } from '../../../lib/checks/vip-conflict/gather/place.ts'
+import { choosePlace } from '../../../lib/checks/vip-conflict/requests/gather/place.ts'
 import { parseAddress } from '../../../lib/core/address.ts'
 import type { Interface, InterfaceAddress } from '../../../lib/parsers/host/interface.ts'
 import type { Route } from '../../../lib/parsers/host/route.ts'

@@ -1,0 +1,128 @@
+import type { Finding } from '../../../../core/finding.ts'
+import { judgeMetric } from '../../../../core/metric.ts'
+import { type Phrase, say } from '../../../../core/phrase.ts'
+import { describeRange, formatNumber } from '../../../../core/range.ts'
+import { worst } from '../../../../core/state.ts'
+import { count, listSome } from '../../../../core/text.ts'
+import { countUp, nameOf, type ServiceDrift } from '../../compare/compare.ts'
+import type { Difference } from '../../compare/differences.ts'
+import { adviseDown, adviseUndo } from '../../health/judge/actions.ts'
+import { aboutServers, type DownServer } from '../../health/judge/failed-hosts.ts'
+import { describeReason, findCommonReason, isPassing, valuesOf } from '../../health/judge/reasons.ts'
+import { putServer, removeServer } from '../../ipvsadm.ts'
+import { shareOf, type Thresholds } from '../../metrics.ts'
+import { hostOf, nameServers, nameService, serversWithVerb } from '../../names.ts'
+import { report } from '../../rules.ts'
+
+interface DifferingServer extends DownServer {
+  readonly difference: Difference
+}
+
+/**
+ * Judges the configured real servers. One host with the same problem in several virtual servers is one finding, and so are
+ * several real servers with the same problem in one virtual server.
+ */
+export function judgeServers(
+  services: readonly ServiceDrift[],
+  thresholds: Thresholds,
+  canRepair: boolean,
+): Finding[] {
+  const problems = services.flatMap(drift =>
+    drift.pairs.flatMap(pair => pair.differences.map(difference => ({ drift, pair, difference }))),
+  )
+  const alike = Map.groupBy(problems, ({ difference }) => JSON.stringify(difference))
+  return [...alike.values()].flatMap(group => {
+    const spread = findSpread(group)
+    const places = Map.groupBy(group, each =>
+      spread.has(hostOf(each.pair)) ? hostOf(each.pair) : each.drift,
+    )
+    return ([...places.values()] as [DifferingServer, ...DifferingServer[]][]).map(same =>
+      reportServers(same, thresholds, canRepair),
+    )
+  })
+}
+
+/** The hosts that have a problem in more than one virtual server. */
+function findSpread(problems: readonly DifferingServer[]): ReadonlySet<string> {
+  const lastOf = new Map(problems.map(({ pair, drift }) => [hostOf(pair), drift]))
+  return new Set(
+    problems.flatMap(({ pair, drift }) => (lastOf.get(hostOf(pair)) === drift ? [] : [hostOf(pair)])),
+  )
+}
+
+function reportServers(
+  problems: readonly [DifferingServer, ...DifferingServer[]],
+  thresholds: Thresholds,
+  canRepair: boolean,
+): Finding {
+  const [first] = problems
+  const { rule, setting, found, expected } = first.difference
+  const pairs = problems.map(({ pair }) => pair)
+  const services = [...new Set(problems.map(({ drift }) => nameService(drift.expected.service)))]
+  const isSpread = services.length > 1
+  const names = nameServers(pairs, isSpread)
+  const head =
+    setting === undefined
+      ? say`${serversWithVerb(names)} missing from`
+      : say`${serversWithVerb(names, 'has', 'have')} ${found === undefined ? `the wrong ${setting}` : `${setting} ${found}`} in`
+  const place = isSpread ? count(services.length, 'virtual server') : services.join()
+  const wish = expected === undefined ? '' : `, expected ${expected}`
+  const more = isSpread ? `: ${listSome(services)}` : isDown(first) ? explainDown(problems, thresholds) : ''
+  const text = say`${head} ${place}${wish}${more}`
+  const about = aboutServers(problems)
+  if (!isDown(first)) {
+    const actions = canRepair ? adviseUndo(...problems.flatMap(commandsFor)) : undefined
+    return report(rule, text, {
+      about,
+      values: { setting, found: found ?? first.pair.found?.port, expected },
+      actions,
+    })
+  }
+  const share = isSpread ? {} : { up: countUp(first.drift), configured: first.drift.expected.servers.length }
+  const facts = { about, values: { ...valuesOf(pairs), ...share }, actions: adviseDown(problems, canRepair) }
+  const state = worst(problems.map(({ drift }) => judgeMetric(shareOf(drift, thresholds))))
+  if (rule === 'real-server-missing' || rule === 'real-server-inhibited')
+    return report(rule, text, { ...facts, state })
+  const name = state === 'CRITICAL' ? 'if weight 0 leaves fewer real servers than -c expects' : undefined
+  return report('weight-differs', text, { ...facts, case: name })
+}
+
+/** `: /health answers 404, expected 200 (3 of 4 real servers up)`, or only the share if the cause is unknown. */
+function explainDown(
+  problems: readonly [DifferingServer, ...DifferingServer[]],
+  thresholds: Thresholds,
+): Phrase {
+  const [{ drift }] = problems
+  const pairs = problems.map(({ pair }) => pair)
+  const reason = findCommonReason(pairs)
+  if (reason !== undefined) return say`: ${describeReason(reason)} (${describeUp(drift)})`
+  const contrast = pairs.every(isPassing) ? ' although the health check passes' : ''
+  return `${contrast}: ${describeShare(drift, thresholds)}`
+}
+
+/** It is missing or has weight 0, and so counts for the thresholds. */
+function isDown({ difference }: DifferingServer): boolean {
+  return difference.expected === undefined
+}
+
+/** `3 of 4 real servers up (75 %), expected at least 100 %` */
+function describeShare(drift: ServiceDrift, thresholds: Thresholds): string {
+  const share = shareOf(drift, thresholds)
+  const verdict = judgeMetric(share)
+  const broken = verdict === 'CRITICAL' ? share.critical : verdict === 'WARNING' ? share.warning : undefined
+  const expected = broken === undefined ? '' : `, expected ${describeRange(broken, '%')}`
+  return `${describeUp(drift)} (${formatNumber(share.value ?? 0)} %)${expected}`
+}
+
+function describeUp(drift: ServiceDrift): string {
+  return `${countUp(drift)} of ${count(drift.expected.servers.length, 'real server')} up`
+}
+
+function commandsFor({ drift, pair, difference }: DifferingServer): string[] {
+  const { service } = drift.expected
+  if (difference.rule !== 'port-differs') return [putServer('-e', service, pair.expected)]
+  return [
+    putServer('-a', service, pair.expected),
+    removeServer(service, pair.found === undefined ? pair.expected.name : nameOf(pair.found)),
+  ]
+}

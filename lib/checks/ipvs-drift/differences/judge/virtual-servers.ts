@@ -1,0 +1,103 @@
+import { fix, look } from '../../../../core/action.ts'
+import type { Finding } from '../../../../core/finding.ts'
+import { hostAt, say } from '../../../../core/phrase.ts'
+import { formatService, type Service } from '../../../../core/service.ts'
+import { count, joinWords, listSome, withVerb } from '../../../../core/text.ts'
+import type { TableService } from '../../../../parsers/ipvs/table.ts'
+import { nameOf, type ServiceDrift } from '../../compare/compare.ts'
+import type { Difference } from '../../compare/differences.ts'
+import { groupAlike } from '../../group-alike.ts'
+import { adviseUndo } from '../../health/judge/actions.ts'
+import { editService, ipvsadmWords, removeServer } from '../../ipvsadm.ts'
+import { aboutServices, nameService, placeOf, serversWithVerb } from '../../names.ts'
+import { report } from '../../rules.ts'
+
+/** Judges the settings of virtual servers: scheduler, persistence, flags. Those with the same difference are one finding. */
+export function judgeSettings(services: readonly ServiceDrift[], canRepair: boolean): Finding[] {
+  const problems = services.flatMap(drift => drift.differences.map(difference => ({ drift, difference })))
+  return groupAlike(problems, ({ difference }) => JSON.stringify(difference)).map(same => {
+    const { rule, ...values } = same[0].difference
+    const drifts = same.map(({ drift }) => drift)
+    const names = joinWords(drifts.map(({ expected }) => nameService(expected.service)))
+    const actions = canRepair ? adviseUndo(...drifts.map(({ expected }) => editService(expected))) : undefined
+    return report(rule, `${names}: ${describeSetting(same[0].difference)}`, {
+      about: aboutServices(drifts),
+      values,
+      actions,
+    })
+  })
+}
+
+function describeSetting({ setting, found, expected }: Difference): string {
+  if (setting === 'one-packet scheduling')
+    return `${setting} is ${found === 'on' ? 'on but not configured' : 'configured but off'}`
+  return `${setting} ${setting === 'scheduler flags' ? 'are' : 'is'} ${found}, expected ${expected}`
+}
+
+/** Judges the real servers that are not configured. The same ones in several virtual servers are one finding. */
+export function judgeStrayServers(services: readonly ServiceDrift[], canRepair: boolean): Finding[] {
+  const having = services.filter(({ strays }) => strays.length > 0)
+  return groupAlike(having, ({ strays }) => strays.map(({ address }) => address).join()).map(same => {
+    const [{ expected, strays }] = same
+    const isOne = same.length === 1
+    const subject = isOne
+      ? `${nameService(expected.service)} has`
+      : `${count(same.length, 'virtual server')} have`
+    const names = strays.map(each =>
+      isOne ? say`${hostAt(each.address, nameOf(each))} (weight ${each.weight})` : hostAt(each.address),
+    )
+    const place = isOne
+      ? `at ${placeOf(expected.block.mark)}`
+      : `in ${listSome(same.map(each => nameService(each.expected.service)))}`
+    const text = say`${subject} ${count(strays.length, 'real server')} too many: ${serversWithVerb(names)} not configured ${place}`
+    const commands = same.flatMap(each =>
+      each.strays.map(server => removeServer(each.expected.service, nameOf(server))),
+    )
+    const actions = canRepair ? adviseUndo(...commands) : undefined
+    const about = aboutServices(
+      same,
+      strays.map(({ address }) => address),
+    )
+    return report('real-server-stray', text, { about, values: { strays: strays.length }, actions })
+  })
+}
+
+/** Judges the virtual servers that are not configured. */
+export function judgeStrays(
+  strays: readonly TableService[],
+  config: string,
+  canRepair: boolean,
+  hasErrors: boolean,
+): Finding[] {
+  const [first, ...others] = strays
+  if (first === undefined) return []
+  const facts = {
+    about: { services: strays.map(({ service }) => formatService(service)) },
+    values: { config, hasErrors },
+  }
+  const names = strays.map(({ service }) => nameService(service))
+  if (hasErrors) {
+    const text = `${withVerb(names)} in the IPVS table but not in ${config}, maybe because of the errors in this file`
+    const actions = [fix('Fix the errors first: a reload removes what they hide from the table')]
+    return [report('virtual-server-stray', text, { ...facts, actions })]
+  }
+  const servers = others.length === 0 ? ` with ${count(first.servers.length, 'real server')}` : ''
+  const text = `${withVerb(names)} in the IPVS table${servers}, but not in ${config}`
+  const commands = strays.map(({ service }) => `ipvsadm -D ${ipvsadmWords(service)}`)
+  const actions = canRepair ? adviseUndo(...commands) : undefined
+  return [report('virtual-server-stray', text, { ...facts, actions })]
+}
+
+/** Judges persistence timeouts of which at least one is wrong, but it is unknown which. */
+export function judgeTimeouts(services: readonly Service[], config: string): Finding[] {
+  if (services.length === 0) return []
+  const text = `${joinWords(services.map(nameService))}: at least one persistence timeout differs from ${config}`
+  const actions = [look('Show the timeouts in seconds', 'sudo ipvsadm -Ln')]
+  return [
+    report('persistence-differs', text, {
+      about: { services: services.map(formatService) },
+      values: { config },
+      actions,
+    }),
+  ]
+}

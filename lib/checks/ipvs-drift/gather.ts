@@ -1,0 +1,70 @@
+import type { Deadline } from '../../probe/deadline.ts'
+import { readLocalAddresses } from '../../probe/host/local-addresses.ts'
+import { success } from '../../probe/outcome.ts'
+import type { Probes } from '../../probe/probes.ts'
+import { readSettled } from '../../probe/second-look.ts'
+import { compare, isAsConfigured } from './compare/compare.ts'
+import type { DriftFacts } from './facts.ts'
+import { repeatChecks } from './health/gather/repeat-checks.ts'
+import { concealChecks, readExpected } from './inputs/gather/config.ts'
+import { readLiveTable, readTableFile } from './inputs/gather/table.ts'
+import type { DriftOptions } from './options.ts'
+
+/** Milliseconds that keepalived needs to load a configuration. */
+const loadingTime = 2_000
+/** Milliseconds after which a changed file is not expected to be loaded any more. */
+const newFor = 30_000
+
+/** Reads the configuration and the kernel's table. Both are read again if keepalived may be loading a new file. */
+export async function gatherDrift(
+  options: DriftOptions,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<DriftFacts> {
+  const read = () => readBoth(options, probes, deadline)
+  const settled = await readSettled(
+    read,
+    first => options.table === undefined && mayBeLoading(first, probes, deadline),
+    loadingTime,
+    deadline,
+  )
+  const canAsk = options.table === undefined && !options['no-health-checks']
+  const facts = canAsk ? await repeatChecks(settled, read, options, probes, deadline) : settled
+  const { expected } = facts
+  if (!expected.ok) return facts
+  const virtualServers = expected.value.virtualServers.map(concealChecks)
+  return { ...facts, expected: success({ ...expected.value, virtualServers }) }
+}
+
+async function readBoth(options: DriftOptions, probes: Probes, deadline: Deadline): Promise<DriftFacts> {
+  const { config } = options
+  const files = await probes.configFiles(config, options['config-id'], deadline)
+  if (!files.ok) return { config, expected: files, table: files }
+  const value = readExpected(files.value)
+  const expected = success(value)
+  // A saved table may be that of another host, whose addresses are unknown.
+  if (options.table !== undefined) {
+    return { config, expected, table: await readTableFile(options.table, probes) }
+  }
+  const table = await readLiveTable(options, value, probes, deadline)
+  if (!value.virtualServers.some(({ haSuspend }) => haSuspend)) return { config, expected, table }
+  const pid = table.ok ? table.value.pid : undefined
+  const addresses = await readLocalAddresses(pid === undefined ? '/proc/net' : `/proc/${pid}/net`, probes)
+  return { config, expected, table, addresses }
+}
+
+/** True if a file is new, and the kernel is not yet as it configures. */
+async function mayBeLoading(
+  { expected, table, addresses }: DriftFacts,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<boolean> {
+  if (!expected.ok || !table.ok) return false
+  // This comes first because it is cheaper than a comparison.
+  const files = await Promise.all(expected.value.files.map(path => probes.describeFile(path)))
+  const now = deadline.today()
+  if (!files.some(file => file.ok && Math.abs(now - file.value.modified) < newFor)) return false
+  const { services, strays, inconsistentTimeouts } = compare(expected.value, table.value, addresses)
+  const isSame = services.every(isAsConfigured) && strays.length + inconsistentTimeouts.length === 0
+  return !isSame || expected.value.errors.length > 0
+}

@@ -1,0 +1,134 @@
+import { elsewhere, fix, look } from '../../../../core/action.ts'
+import { familyOf } from '../../../../core/address.ts'
+import { joinWords } from '../../../../core/text.ts'
+import type { Neighbour } from '../../../../parsers/host/neighbour.ts'
+import { type Deadline, remaining } from '../../../../probe/deadline.ts'
+import type { Verdict } from '../../../../probe/host/health/verdict.ts'
+import { readNeighbours } from '../../../../probe/host/neighbours.ts'
+import type { Probes } from '../../../../probe/probes.ts'
+import { type Answer, isUnreached } from './contradiction.ts'
+
+/** Who answers for the address of a real server that fails. */
+export type Owners = ReadonlyMap<string, Owner>
+
+interface Owner {
+  readonly macs: readonly string[]
+  /** It answers ARP requests to everybody, but none to its MAC address. */
+  readonly isMisdelivered?: boolean
+  /** It answers ARP, but no ping. An overloaded service would not stop that. */
+  readonly ignoresPing?: boolean
+}
+
+/** ARP requests need a second. If more real servers fail, their hosts are hardly the cause. */
+const limit = 8
+/** Milliseconds that the requests and the rest of the check need. */
+const needed = 3_000
+
+/**
+ * Finds addresses of real servers that no host on the network has, or more than one. With none, the host is switched off, has got
+ * another address, or its cable leads elsewhere. With two, somebody has cloned it.
+ */
+export async function findOwners(
+  answers: readonly Answer[],
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Owners> {
+  const listAddresses = (wanted: (answer: Answer) => boolean) =>
+    new Set(answers.flatMap(answer => (wanted(answer) ? (answer.candidate.checker.address ?? []) : [])))
+  const silent = listAddresses(mayBeAbsent)
+  const doubtful = listAddresses(answer => mayBeAbsent(answer) || isRefused(answer))
+  const neighbours = doubtful.size === 0 ? undefined : await readNeighbours(probes, deadline)
+  if (neighbours?.ok !== true) return new Map()
+  // If nobody else answers on an interface in this family either, this director may be at fault.
+  const linkOf = (device: string, address: string) => `${device} ${familyOf(address)}`
+  const others = neighbours.value.filter(
+    ({ address, state }) => state === 'REACHABLE' && !silent.has(address),
+  )
+  const reached = new Set(others.map(({ device, address }) => linkOf(device, address)))
+  const absent = neighbours.value.filter(
+    ({ address, device, state }) =>
+      silent.has(address) && isMissing.test(state) && reached.has(linkOf(device, address)),
+  )
+  // If the address is silent on another interface, a route may lead there.
+  const lost = new Set(neighbours.value.flatMap(({ address, mac }) => (mac === undefined ? [address] : [])))
+  const known = neighbours.value.filter(({ address }) => doubtful.has(address) && !lost.has(address))
+  const { askWhoAnswers } = await import('../../../../probe/host/first-hop.ts')
+  const canAsk = known.length <= limit && remaining(deadline) > needed
+  const asked = (canAsk ? known : []).map(async (neighbour): Promise<[string, Owner][]> => {
+    const { address, device } = neighbour
+    const macs = await askWhoAnswers(neighbour, probes, deadline)
+    if (
+      macs === undefined ||
+      (macs.length === 0 && !(silent.has(address) && reached.has(linkOf(device, address))))
+    )
+      return []
+    const isDoubtful = macs.length === 1 && silent.has(address) && remaining(deadline) > needed + 1_000
+    const [isMisdelivered, ignoresPing] = await Promise.all(
+      [missesUnicast, missesPing].map(ask => isDoubtful && ask(neighbour, probes, deadline)),
+    )
+    return [[address, { macs, isMisdelivered, ignoresPing }]]
+  })
+  return new Map<string, Owner>([
+    ...absent.map(({ address }) => [address, { macs: [] }] as const),
+    ...(await Promise.all(asked)).flat(),
+  ])
+}
+
+/** After the first answer, the arping of iputils and BusyBox send their requests to the MAC address. No filter of IP drops them. */
+async function missesUnicast(
+  { address, device }: Neighbour,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<boolean> {
+  if (familyOf(address) === 6) return false
+  const answer = await probes.command('arping', ['-c', '3', '-I', device, address], deadline)
+  return answer.ok && /^Sent 3 probe\S* \(1 broadcast.*\nReceived 1 /m.test(answer.value.stdout)
+}
+
+async function missesPing({ address }: Neighbour, probes: Probes, deadline: Deadline): Promise<boolean> {
+  const answer = await probes.command('ping', ['-c', '1', '-W', '1', address], deadline)
+  return answer.ok && answer.value.stdout.includes(' 100% packet loss')
+}
+
+const isMissing = /FAILED|INCOMPLETE/
+
+function mayBeAbsent(answer: Answer): boolean {
+  const { verdict } = answer
+  return isUnreached(answer) || (verdict.result === 'failed' && verdict.kind === 'unreachable')
+}
+
+function isRefused({ verdict, candidate }: Answer): boolean {
+  return !candidate.isUp && verdict.result === 'failed' && verdict.kind === 'refused'
+}
+
+export function reportOwners(verdict: Verdict, address: string, { macs, isMisdelivered }: Owner): Verdict {
+  if (verdict.result !== 'failed') return verdict
+  if (isMisdelivered) {
+    const text = `only broadcasts reach ${macs[0]}: another host or switch port may have this MAC address`
+    return {
+      ...verdict,
+      cause: 'misdelivered',
+      text,
+      hint: [look(`Look up ${macs[0]} in the switch: a cloned machine may have it, or port security`)],
+    }
+  }
+  if (macs.length === 1) return verdict
+  if (macs.length === 0) {
+    const hint = [
+      look(`Check whether ${address} is switched on, its network settings, and its cable or VLAN`),
+    ]
+    return {
+      ...verdict,
+      cause: 'no-host',
+      text: 'no host answers ARP or NDP: switched off, or not in this VLAN',
+      hint,
+    }
+  }
+  const text = `${macs.length} hosts have this address: ${joinWords([...macs])}`
+  return {
+    ...verdict,
+    cause: 'several-hosts',
+    text,
+    hint: [elsewhere(fix(`Find the host that should not have ${address}, and remove it there`))],
+  }
+}

@@ -1,0 +1,140 @@
+import { formatEndpoint } from '../../../../core/endpoint.ts'
+import { formatService } from '../../../../core/service.ts'
+import type { Checker } from '../../../../parsers/keepalived/model.ts'
+import type { ServerPair, ServiceDrift } from '../../compare/compare.ts'
+import type { HealthFact } from '../../facts.ts'
+
+/** A health check to repeat, and the real server that it decides about. */
+export interface Candidate extends Pick<HealthFact, 'service' | 'server' | 'check' | 'port' | 'elsewhere'> {
+  /** With one page at most. */
+  readonly checker: Checker
+  /** keepalived uses the real server. */
+  readonly isUp: boolean
+  /** The real server has no other checks: if this one passes, all do. */
+  readonly isOnly: boolean
+}
+
+/** All connections of one run, and how many of them may go to real servers that are up. */
+const totalLimit = 20
+const sampleLimit = 6
+/** A range can have thousands of virtual servers. */
+const sampledServices = 100
+
+/**
+ * Chooses the health checks to repeat: those of real servers that are down, and of a few others. It chooses one check for each
+ * service of a real server, and others at another time, so several runs repeat all.
+ * @param now milliseconds
+ */
+export function chooseChecks(
+  services: readonly ServiceDrift[],
+  now: number,
+  runsScripts: boolean,
+): Candidate[] {
+  const turn = makeTurn(now)
+  const list = (drift: ServiceDrift, wanted: (pair: ServerPair) => boolean) =>
+    drift.pairs.filter(wanted).flatMap(pair => pickCheck(drift, pair, turn, runsScripts) ?? [])
+  const down = services.map(drift =>
+    list(drift, ({ status }) => status === 'missing' || status === 'inhibited'),
+  )
+  // The first of each virtual server, then the second of each, and so on.
+  const longest = Math.max(0, ...down.map(({ length }) => length))
+  const inTurns = Array.from({ length: longest }, (_, at) => down.flatMap(each => each[at] ?? [])).flat()
+  const isReady = ({ isUp, checker }: Candidate) => !isUp || isQuick(checker)
+  const up = rotate(services, turn)
+    .slice(0, sampledServices)
+    .flatMap(drift => {
+      const own = drift.pairs.filter(({ status }) => status === 'up')
+      const pair = own[turn(own.length)]
+      const candidate = pair === undefined ? undefined : pickCheck(drift, pair, turn, runsScripts)
+      return candidate === undefined || !isReady(candidate) ? [] : [candidate]
+    })
+  const chosen = limitTo(totalLimit - 1, inTurns)
+  return [...chosen, ...limitTo(Math.min(sampleLimit, totalLimit - countKeys(chosen)), up)]
+}
+
+/** The same for all virtual servers that ask the same: one answer is enough. */
+export function keyOf({ checker }: Candidate): string {
+  const { type, address, port, question } = checker
+  return JSON.stringify([type, address, port, question])
+}
+
+function countKeys(candidates: readonly Candidate[]): number {
+  return new Set(candidates.map(keyOf)).size
+}
+
+function limitTo(limit: number, candidates: readonly Candidate[]): Candidate[] {
+  const keys = new Set<string>()
+  return candidates.filter(each => {
+    const key = keyOf(each)
+    if (keys.size >= limit && !keys.has(key)) return false
+    keys.add(key)
+    return true
+  })
+}
+
+/** Chooses one check of a real server. Neighbours get different ones, so a run often sees all of them. */
+function pickCheck(
+  { expected: { service, block }, pairs }: ServiceDrift,
+  pair: ServerPair,
+  turn: Turn,
+  runsScripts: boolean,
+): Candidate | undefined {
+  const { expected, status } = pair
+  const all = withoutWeaker(expected.real.checkers.flatMap(splitPages))
+  const able = all.filter(
+    ({ address, question }) => address !== undefined || (runsScripts && question !== undefined),
+  )
+  const checker = able[(turn(able.length) + pairs.indexOf(pair)) % able.length]
+  // With ha_suspend, keepalived checks only while it has the VIP.
+  if (checker === undefined || block.haSuspend) return undefined
+  return {
+    service: formatService(service),
+    server: expected.name,
+    check: checker.type,
+    port: checker.port === expected.port ? undefined : checker.port,
+    ...findElsewhere(checker, expected.real.address),
+    checker,
+    isUp: status === 'up',
+    isOnly: all.length === 1,
+  }
+}
+
+function findElsewhere({ address, port }: Checker, server: string): Pick<HealthFact, 'elsewhere'> {
+  return address === undefined || address === server ? {} : { elsewhere: formatEndpoint(address, port ?? 0) }
+}
+
+/** A service that answers a request also accepts connections: a TCP_CHECK of the same port adds nothing. */
+function withoutWeaker(checkers: readonly Checker[]): Checker[] {
+  const placeOf = ({ address, port }: Checker) => `${address} ${port}`
+  const asked = new Set(
+    checkers.filter(({ question }) => ['http', 'smtp'].includes(question?.kind ?? '')).map(placeOf),
+  )
+  return checkers.filter(checker => checker.type !== 'TCP_CHECK' || !asked.has(placeOf(checker)))
+}
+
+/** One check for each page of an HTTP_GET. */
+function splitPages(checker: Checker): Checker[] {
+  const { question } = checker
+  if (question?.kind !== 'http') return [checker]
+  return question.pages.map(page => ({ ...checker, question: { ...question, pages: [page] } }))
+}
+
+/** It neither starts a program nor waits for the absence of an answer. */
+function isQuick({ type, question }: Checker): boolean {
+  if (question?.kind === 'udp') return question.reply !== undefined
+  return question?.kind !== 'script' && type !== 'PING_CHECK'
+}
+
+/** Returns a number below `length` that differs from run to run. */
+type Turn = (length: number) => number
+
+/** Multiplied with the golden ratio, times at any regular interval reach all numbers. */
+function makeTurn(now: number): Turn {
+  const share = (Math.floor(now / 1000) * 0.618_033_988_749_895) % 1
+  return length => Math.floor(share * length)
+}
+
+function rotate<T>(items: readonly T[], turn: Turn): T[] {
+  const at = turn(items.length)
+  return [...items.slice(at), ...items.slice(0, at)]
+}

@@ -1,0 +1,69 @@
+import type { Verdict } from '../../../../probe/host/health/verdict.ts'
+import type { Candidate } from './choose-checks.ts'
+
+/** A health check that was repeated. */
+export interface Answer {
+  readonly candidate: Candidate
+  readonly verdict: Verdict
+}
+
+/** Seconds that keepalived may be late. */
+const margin = 1
+/** The first check also loads programs, and the kernel needs more than a second to show that it drops its own packets. */
+const shortest = 2
+
+/**
+ * Whether the results can be those of keepalived. A packet filter or SELinux may forbid our user what keepalived may do: then not
+ * even the real servers answer that keepalived uses.
+ */
+export function isTrusted(answers: readonly Answer[]): boolean {
+  const up = answers.filter(({ candidate, verdict }) => candidate.isUp && verdict.result !== 'unknown')
+  return up.length === 0 || up.some(({ verdict }) => verdict.result !== 'failed' || verdict.kind === 'answer')
+}
+
+/** The service has not accepted a connection. */
+export function isUnconnected(answer: Answer): boolean {
+  const { verdict } = answer
+  return (
+    isUnreached(answer) || (verdict.result === 'failed' && ['refused', 'unreachable'].includes(verdict.kind))
+  )
+}
+
+/** Not even a connection was possible: the network may be at fault, not the service. */
+export function isUnreached({ verdict }: Answer): boolean {
+  return verdict.result === 'failed' && verdict.cause === 'silent'
+}
+
+/** keepalived uses a real server that fails, or does not use one that passes. */
+export function contradictsTable(answer: Answer): boolean {
+  const { candidate, verdict } = answer
+  const { isUp, isOnly } = candidate
+  if (verdict.result === 'passed') return !isUp && isOnly
+  // keepalived may have a client certificate, or more permissions.
+  return (
+    isUp &&
+    verdict.result === 'failed' &&
+    ['refused', 'timeout', 'unreachable', 'answer'].includes(verdict.kind)
+  )
+}
+
+/**
+ * Seconds to wait for a real server. keepalived waits for the connection, and then again for the answer: only after both does a
+ * silent server fail. If it has failed already, one of them is enough.
+ */
+export function patienceFor({ checker, isUp }: Candidate): number {
+  const { timeout = 5 } = checker
+  return Math.max(isUp ? 2 * timeout : timeout, shortest)
+}
+
+/** Seconds in which keepalived notices the same and changes the table: until its next check, and for all retries. */
+export function reactionTime(answer: Answer): number {
+  const { candidate, verdict } = answer
+  const { checker, isUp } = candidate
+  const { delayLoop = 60, timeout = 5, retry = 1, delayBeforeRetry = 1 } = checker
+  if (!isUp) return delayLoop + margin
+  // It waits for a connection, and then again for an answer. A lost route ends our attempt at once, but not one that has begun.
+  const isSlow = verdict.result === 'failed' && ['timeout', 'unreachable'].includes(verdict.kind)
+  const attempt = isSlow ? 2 * timeout : 0
+  return delayLoop + attempt + retry * (delayBeforeRetry + attempt) + margin
+}

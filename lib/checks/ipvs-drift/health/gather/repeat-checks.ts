@@ -1,0 +1,176 @@
+import { formatService } from '../../../../core/service.ts'
+import type { Connection } from '../../../../parsers/ipvs/connections.ts'
+import { type Deadline, remaining } from '../../../../probe/deadline.ts'
+import type { Verdict } from '../../../../probe/host/health/verdict.ts'
+import { readNetwork } from '../../../../probe/host/processes.ts'
+import { pause } from '../../../../probe/pause.ts'
+import type { Probes } from '../../../../probe/probes.ts'
+import { compare, type ServiceDrift } from '../../compare/compare.ts'
+import type { DriftFacts, HealthFact } from '../../facts.ts'
+import { type DriftOptions, isSelected } from '../../options.ts'
+import { findOwners, type Owners, reportOwners } from './address-owners.ts'
+import { type Candidate, chooseChecks, keyOf } from './choose-checks.ts'
+import {
+  type Answer,
+  contradictsTable,
+  isTrusted,
+  isUnconnected,
+  isUnreached,
+  patienceFor,
+  reactionTime,
+} from './contradiction.ts'
+import { findAnswering, none, readCopies } from './synced-connections.ts'
+
+/** Milliseconds that remain for everything after the health checks. */
+const reserve = 1_000
+/** Milliseconds that keepalived also gets if the deadline allows it: a failover or a busy host delays it. */
+const grace = 2_000
+
+/**
+ * Repeats health checks of keepalived. If a result contradicts the table, keepalived may not have noticed yet. Then the check
+ * looks again after the time in which it should, if the deadline allows that.
+ * @param read reads the configuration and the table again
+ */
+export async function repeatChecks(
+  facts: DriftFacts,
+  read: () => Promise<DriftFacts>,
+  options: DriftOptions,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<DriftFacts> {
+  const { table } = facts
+  if (!table.ok || table.value.services.length === 0) return facts
+  const { pid } = table.value
+  // keepalived reaches the real servers from there, but perhaps not we.
+  if (pid !== undefined && (await readNetwork(pid, probes)) === 'other') return facts
+  const services = listServices(facts).filter(({ expected }) => isSelected(expected.service, options))
+  const chosen = chooseChecks(services, deadline.today(), options['run-scripts'])
+  const clients = await readCopies(chosen, pid, probes)
+  const answers = await ask(chosen, probes, deadline)
+  if (!isTrusted(answers)) return facts
+  const reached = await findReached(answers, clients, () => readCopies(chosen, pid, probes), deadline)
+  const owners = await findOwners(answers, probes, deadline)
+  const toFact = (answer: Answer) => makeFact(answer, reached, owners)
+  const doubtful = answers.filter(contradictsTable)
+  const seconds = Math.max(0, ...doubtful.map(reactionTime))
+  const asking = doubtful.some(isUnreached)
+    ? Math.max(...doubtful.map(each => patienceFor(each.candidate)))
+    : 1
+  const needed = (seconds + asking) * 1000 + reserve
+  if (doubtful.length === 0 || needed > remaining(deadline)) {
+    const needs = Math.ceil((deadline.elapsed() + needed) / 5000) * 5
+    return {
+      ...facts,
+      health: answers.map(each => ({ ...toFact(each), ...(doubtful.includes(each) && { needs }) })),
+    }
+  }
+  await pause(seconds * 1000, deadline)
+  let later = await read()
+  const spare = Math.min(grace, remaining(deadline) - asking * 1000 - 2 * reserve)
+  if (spare > 0 && findIgnored(doubtful, later).length > 0) {
+    await pause(spare, deadline)
+    later = await read()
+  }
+  const ignored = findIgnored(doubtful, later)
+  // Each service gets one connection. So only those are asked again that have not accepted one.
+  const [closed, open] = [ignored.filter(isUnconnected), ignored.filter(each => !isUnconnected(each))]
+  const again = await ask(
+    closed.map(({ candidate }) => candidate),
+    probes,
+    deadline,
+  )
+  const health = [
+    ...answers.filter(each => !ignored.includes(each)).map(toFact),
+    ...again.filter(contradictsTable).map(answer => ({ ...toFact(answer), ignoredFor: seconds })),
+    ...open.map(answer => ({ ...toFact(answer), ignoredFor: seconds, isOnce: true as const })),
+  ]
+  return { ...later, health }
+}
+
+/** The answers whose real servers keepalived has neither added nor removed since. */
+function findIgnored(answers: readonly Answer[], later: DriftFacts): Answer[] {
+  const up = listUp(later)
+  return answers.filter(({ candidate }) => up.has(nameOf(candidate)) === candidate.isUp)
+}
+
+/** Seconds to wait for a client of the other director, if no real server answers this one. */
+const waitingForClients = 4
+
+/** The silent real servers that answer clients of the other director. */
+async function findReached(
+  answers: readonly Answer[],
+  before: readonly Connection[],
+  read: () => Promise<readonly Connection[]>,
+  deadline: Deadline,
+): Promise<ReadonlySet<string>> {
+  if (!answers.some(isUnreached)) return none
+  let reached = findAnswering(before, await read())
+  // A standby director has few other ways to find out that only it is cut off.
+  const isCutOff = answers.every(isUnreached)
+  for (let left = waitingForClients; isCutOff && reached.size === 0 && left > 0; left--) {
+    if (remaining(deadline) < 2 * waitingForClients * 1000) break
+    await pause(1000, deadline)
+    reached = findAnswering(before, await read())
+  }
+  return reached
+}
+
+function listServices({ expected, table, addresses }: DriftFacts): readonly ServiceDrift[] {
+  return expected.ok && table.ok ? compare(expected.value, table.value, addresses).services : []
+}
+
+/** The real servers that the table uses, each with its virtual server. */
+function listUp(facts: DriftFacts): ReadonlySet<string> {
+  const names = listServices(facts).flatMap(({ expected: { service }, pairs }) =>
+    pairs
+      .filter(({ status }) => status === 'up')
+      .map(({ expected }) => nameOf({ service: formatService(service), server: expected.name })),
+  )
+  return new Set(names)
+}
+
+function nameOf({ service, server }: Pick<HealthFact, 'service' | 'server'>): string {
+  return `${service} ${server}`
+}
+
+async function ask(candidates: readonly Candidate[], probes: Probes, deadline: Deadline): Promise<Answer[]> {
+  const left = (remaining(deadline) - reserve) / 1000
+  if (candidates.length === 0 || left <= 0) return []
+  const { repeatCheck } = await import('../../../../probe/host/health/repeat.ts')
+  const verdicts = new Map<string, Promise<Verdict>>()
+  return Promise.all(
+    candidates.map(async candidate => {
+      const key = keyOf(candidate)
+      const seconds = Math.min(patienceFor(candidate), left)
+      const answer = verdicts.get(key) ?? repeatCheck(candidate.checker, seconds, probes, deadline)
+      verdicts.set(key, answer)
+      const verdict = await answer
+      const isCutShort = candidate.isUp && seconds < patienceFor(candidate)
+      if (isCutShort && verdict.result === 'failed' && verdict.kind === 'timeout') {
+        return { candidate, verdict: { result: 'unknown', text: 'the time was too short' } as const }
+      }
+      return { candidate, verdict }
+    }),
+  )
+}
+
+function makeFact(answer: Answer, reached: ReadonlySet<string>, owners: Owners): HealthFact {
+  const { candidate } = answer
+  const { service, server, check, port, elsewhere, checker, isUp, isOnly } = candidate
+  const { address = '' } = checker
+  const owner = owners.get(address)
+  const verdict = owner === undefined ? answer.verdict : reportOwners(answer.verdict, address, owner)
+  const proves = verdict.result !== 'passed' || isUp || isOnly
+  return {
+    service,
+    server,
+    check,
+    port,
+    ...(elsewhere === undefined ? {} : { elsewhere }),
+    verdict: proves ? verdict : { result: 'unknown', text: 'it has other checks' },
+    ...(isUnreached(answer) && owner?.macs.length === 1 && !owner.isMisdelivered
+      ? { answersArp: true, ignoresPing: owner.ignoresPing }
+      : {}),
+    ...(isUnreached(answer) && reached.has(address) ? { answersOthers: true } : {}),
+  }
+}

@@ -1,0 +1,38 @@
+import { type Connection, formatPlace } from '../../../../parsers/ipvs/connections.ts'
+import { readConnections } from '../../../../probe/host/ipvs.ts'
+import type { Probes } from '../../../../probe/probes.ts'
+import type { Candidate } from './choose-checks.ts'
+
+export const none: ReadonlySet<string> = new Set()
+
+/** A single new connection may be an old one that was idle. */
+const enough = 2
+/** Fewer connections than these are all that the director has. */
+const whole = 5_000
+
+/** The connections of the other director, if real servers are down here. The sync daemons of IPVS copy them. */
+export async function readCopies(
+  candidates: readonly Candidate[],
+  pid: number | undefined,
+  probes: Pick<Probes, 'readFileStart'>,
+): Promise<readonly Connection[]> {
+  if (candidates.every(({ isUp }) => isUp)) return []
+  const copies = await readConnections(pid, probes, 'SYNC')
+  return copies.ok ? copies.value : []
+}
+
+/**
+ * The hosts that answer clients of the other director: clients have opened connections to them between the two readings. IPVS copies
+ * a connection only after the client has confirmed the answer of the real server.
+ */
+export function findAnswering(
+  before: readonly Connection[],
+  after: readonly Connection[],
+): ReadonlySet<string> {
+  const keyOf = ({ client, port, virtual }: Connection) => `${client} ${port} ${virtual}`
+  const known = new Set(before.map(keyOf))
+  // The end of a long list may be cut at another place than before: entries there are not new.
+  const certain = after.length < whole ? after : after.slice(0, after.length * 0.9)
+  const fresh = certain.filter(each => each.state !== 'SYN_RECV' && !known.has(keyOf(each)))
+  return new Set(fresh.length < enough ? [] : fresh.map(({ server }) => formatPlace(server)))
+}

@@ -1,0 +1,109 @@
+import { type Action, elsewhere, fix, type Hint, look } from '../../../../core/action.ts'
+import { quoteWord } from '../../../../core/shell-word.ts'
+import type { ServerPair } from '../../compare/compare.ts'
+import { putServer } from '../../ipvsadm.ts'
+import { placeOf } from '../../names.ts'
+import type { DownServer } from './failed-hosts.ts'
+import { isOwnFault, isPassing } from './reasons.ts'
+
+/** If more commands than these undo a change, a restart is shorter. */
+const commandLimit = 3
+
+const reloadIfChanged = fix('If keepalived.conf has changed, run', 'systemctl reload keepalived')
+
+/** A reload does not undo what somebody did with ipvsadm. */
+function undo(commands: readonly string[]): Action {
+  const all = commands.length > commandLimit ? 'systemctl restart keepalived' : commands.join('; ')
+  return fix('If somebody used ipvsadm, undo it', all)
+}
+
+/** For a difference between keepalived.conf and the table of this host. */
+export function adviseUndo(...commands: readonly string[]): Hint {
+  return [reloadIfChanged, undo(commands)]
+}
+
+/**
+ * For real servers that are down. Only the first one is to be looked at: the others mostly have the same cause.
+ * @param canRepair commands may change the table: it is that of this host, and no error hides what belongs there
+ */
+export function adviseDown(down: readonly DownServer[], canRepair: boolean): Hint | undefined {
+  const having = (...statuses: ServerPair['status'][]) =>
+    down.filter(({ pair }) => statuses.includes(pair.status))
+  const put = (letter: '-a' | '-e', servers: readonly DownServer[]) =>
+    servers.map(({ drift, pair }) => putServer(letter, drift.expected.service, pair.expected))
+  const failures = having('missing', 'inhibited')
+  const [failed] = failures
+  const missing = having('missing')
+  if (failed !== undefined) {
+    const own = failures.find(({ pair }) => isOwnFault(pair))
+    const cause = adviseCause((own ?? failed).pair)
+    if (cause !== undefined) return cause
+    if (canRepair && failures.every(({ pair }) => isPassing(pair))) {
+      return adviseUndo(...put('-a', missing), ...put('-e', having('inhibited')))
+    }
+    const showLog = adviseLook(failed.pair)
+    if (!canRepair || missing.length === 0) return [showLog]
+    // Nobody removes a real server from many virtual servers by hand, and a restart would move the VIPs.
+    return [showLog, missing.length > commandLimit ? reloadIfChanged : undo(put('-a', missing))]
+  }
+  const emptied = having('weightless')
+  if (emptied.length > 0) return canRepair ? adviseUndo(...put('-e', emptied)) : undefined
+  const [drained] = down
+  if (drained === undefined) return undefined
+  return [
+    fix(
+      `Set a weight above 0 at ${placeOf(drained.pair.expected.real.mark)}, then run`,
+      'systemctl reload keepalived',
+    ),
+  ]
+}
+
+/** What to do about a health check that was repeated and fails here, too. */
+function adviseCause(pair: ServerPair): Hint | undefined {
+  const { expected, health } = pair
+  if (health?.verdict.result !== 'failed') return undefined
+  const { url, host, hint, kind, cause } = health.verdict
+  const { address } = expected.real
+  if (health.answersOthers) {
+    return [
+      elsewhere(fix(`Allow this director in the packet filter of ${address}`)),
+      look('Then test it from here', `ping ${address}`),
+    ]
+  }
+  const place = placeOf(
+    expected.real.checkers.find(({ type }) => type === health.check)?.mark ?? expected.real.mark,
+  )
+  if (health.elsewhere !== undefined)
+    return [fix(`If this is the wrong host, correct connect_ip at ${place}`)]
+  if (health.answersArp) {
+    return [
+      fix(`${address} is running: allow this director in its packet filter`),
+      look('Then check its switch port: VLAN, port security'),
+    ].map(elsewhere)
+  }
+  // A service that only hangs would accept connections.
+  if (cause === 'silent') {
+    return [
+      look(`Check whether ${address} is running`, `ping ${address}`),
+      elsewhere(fix('If it is, allow this director in its packet filter')),
+    ]
+  }
+  if (kind !== 'answer' || url === undefined) return hint ?? [adviseLook(pair)]
+  const header = host === undefined ? '' : ` -H ${quoteWord(`Host: ${host}`)}`
+  return [
+    look('See what it answers', `curl -gi${header} ${quoteWord(url)}`),
+    fix(`If that is right, correct the health check at ${place}`),
+  ]
+}
+
+/** Names the health checks of a real server, and what keepalived has logged about it. */
+function adviseLook({ expected: { real, port } }: ServerPair): Action {
+  const checks = real.checkers.map(checker =>
+    [0, port].includes(checker.port ?? 0) ? checker.type : `${checker.type} on port ${checker.port}`,
+  )
+  const names = checks.join(', ') || 'no health check'
+  return look(
+    `Check the service on ${real.address} (${names})`,
+    `journalctl -u keepalived -g ${real.address}`,
+  )
+}

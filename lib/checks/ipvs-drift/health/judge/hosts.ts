@@ -1,0 +1,86 @@
+import type { Finding } from '../../../../core/finding.ts'
+import { judgeMetric } from '../../../../core/metric.ts'
+import { hostAt, listPhrases, say } from '../../../../core/phrase.ts'
+import { worst } from '../../../../core/state.ts'
+import { count, listSome } from '../../../../core/text.ts'
+import type { ServiceDrift } from '../../compare/compare.ts'
+import { groupAlike } from '../../group-alike.ts'
+import { shareOf, type Thresholds } from '../../metrics.ts'
+import { hostOf, nameService, serversWithVerb } from '../../names.ts'
+import { report } from '../../rules.ts'
+import { adviseDown } from './actions.ts'
+import {
+  aboutServers,
+  countServices,
+  type DownServer,
+  type FailedHost,
+  type FailedHosts,
+} from './failed-hosts.ts'
+import { isPassing, listReasons, valuesOf } from './reasons.ts'
+
+/**
+ * Judges the hosts that have failed in several virtual servers. All hosts that are down are one finding: they often have the
+ * same cause, or are the IPv4 and IPv6 address of one host. So are those of which the same services have failed.
+ * @param outages virtual servers that are out of service. Their findings already name the hosts that are down
+ */
+export function judgeHosts(
+  hosts: FailedHosts,
+  outages: ReadonlyMap<ServiceDrift, unknown>,
+  thresholds: Thresholds,
+  canRepair: boolean,
+): Finding[] {
+  const reported = new Set([...outages.keys()].flatMap(({ pairs }) => pairs.map(hostOf)))
+  const open = [...hosts.values()].filter(({ address, isSpread, isDown, failures }) => {
+    const isOpen = isDown ? !reported.has(address) : failures.some(({ drift }) => !outages.has(drift))
+    return isSpread && isOpen
+  })
+  return groupAlike(open, placesOf).map(same => {
+    const [first] = same
+    const names = same.map(({ address }) => hostAt(address))
+    const failures = same.flatMap(host => host.failures)
+    const pairs = failures.map(({ pair }) => pair)
+    const reasons = listReasons(pairs)
+    const reason = reasons === undefined ? '' : say` (${reasons})`
+    const text = pairs.every(isPassing)
+      ? say`${listPhrases(names)}: ${describeFailures(failures)} although all health checks pass`
+      : first.isDown
+        ? say`${serversWithVerb(names)} down${reason}: ${describeFailures(failures)}`
+        : say`${serversWithVerb(names)} down in ${describePlaces(first)}${reason}`
+    const verdict = worst(
+      failures.map(({ drift }) => (outages.has(drift) ? 'OK' : judgeMetric(shareOf(drift, thresholds)))),
+    )
+    const isMissing = failures.some(({ pair }) => pair.status === 'missing')
+    const rule = isMissing ? 'real-server-missing' : 'real-server-inhibited'
+    return report(rule, text, {
+      state: verdict,
+      about: aboutServers(failures),
+      values: valuesOf(pairs),
+      actions: adviseDown(failures, canRepair),
+      details: servicesOf(failures),
+    })
+  })
+}
+
+function placesOf({ failures, expectedIn, isDown }: FailedHost): string {
+  return isDown ? 'down' : [expectedIn, ...servicesOf(failures)].join()
+}
+
+function servicesOf(failures: readonly DownServer[]): string[] {
+  return [...new Set(failures.map(({ drift }) => nameService(drift.expected.service)))]
+}
+
+/** `missing from 6 virtual servers`, `weight 0 in 2 virtual servers`, `missing from 6 virtual servers, weight 0 in 2` */
+function describeFailures(failures: readonly DownServer[]): string {
+  const { missing = [], inhibited = [] } = Object.groupBy(failures, ({ pair }) => pair.status)
+  const removed = `missing from ${count(countServices(missing), 'virtual server')}`
+  if (inhibited.length === 0) return removed
+  const number = countServices(inhibited)
+  return missing.length === 0
+    ? `weight 0 in ${count(number, 'virtual server')}`
+    : `${removed}, weight 0 in ${number}`
+}
+
+/** `2 of 5 virtual servers: 192.0.2.10:80 TCP, FWM 1` */
+function describePlaces({ failures, expectedIn }: FailedHost): string {
+  return `${countServices(failures)} of ${count(expectedIn, 'virtual server')}: ${listSome(servicesOf(failures))}`
+}

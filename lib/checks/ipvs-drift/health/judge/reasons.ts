@@ -1,0 +1,153 @@
+import type { Values } from '../../../../core/finding.ts'
+import { joinPhrases, listPhrases, type Phrase, placeholder, say, thisHost } from '../../../../core/phrase.ts'
+import { formatService } from '../../../../core/service.ts'
+import { count, plural } from '../../../../core/text.ts'
+import type { Cause, FailedVerdict } from '../../../../probe/host/health/verdict.ts'
+import type { ServerPair, ServiceDrift } from '../../compare/compare.ts'
+import type { HealthFact } from '../../facts.ts'
+import { groupAlike } from '../../group-alike.ts'
+import { nameServers } from '../../names.ts'
+
+/** Adds the repeated health checks to the real servers that they belong to. */
+export function attachHealth(
+  services: readonly ServiceDrift[],
+  health: readonly HealthFact[] = [],
+): readonly ServiceDrift[] {
+  if (health.length === 0) return services
+  // A firewall mark has no port. That of its health check only matters if nothing else fails.
+  const isMark = ({ service }: HealthFact) => service.startsWith('FWM')
+  const isAlone = health.every(each => isMark(each) || each.verdict.result !== 'failed')
+  const shown = health.map(each => (isMark(each) && !isAlone ? { ...each, port: undefined } : each))
+  const facts = new Map(shown.map(each => [`${each.service} ${each.server}`, each]))
+  return services.map(drift => {
+    const service = formatService(drift.expected.service)
+    const pairs = drift.pairs.map(pair => ({
+      ...pair,
+      health: facts.get(`${service} ${pair.expected.name}`),
+    }))
+    return { ...drift, pairs }
+  })
+}
+
+export function failureOf({ health }: ServerPair): FailedVerdict | undefined {
+  return health?.verdict.result === 'failed' ? health.verdict : undefined
+}
+
+export function isPassing({ health }: ServerPair): boolean {
+  return health?.verdict.result === 'passed'
+}
+
+/** This host cannot connect: its packet filter, its routes or its ports. */
+export function isOwnFault(pair: ServerPair): boolean {
+  return failureOf(pair)?.kind === 'denied'
+}
+
+/** Why a health check fails. Real servers with equal reasons are reported together. */
+export interface Reason
+  extends Pick<FailedVerdict, 'kind' | 'cause' | 'text' | 'expected'>,
+    Pick<HealthFact, 'port' | 'elsewhere'> {
+  readonly answersArp?: boolean
+}
+
+function reasonOf(pair: ServerPair): Reason | undefined {
+  const verdict = failureOf(pair)
+  if (verdict === undefined) return undefined
+  const { kind, cause, text, expected } = verdict
+  const { port, elsewhere, answersArp = false, answersOthers } = pair.health ?? {}
+  const reason = { kind, cause, text, expected }
+  if (elsewhere !== undefined) return { ...reason, elsewhere }
+  // The URL in the hint has the port of a page.
+  const hasPort = kind !== 'answer' && cause !== 'no-host'
+  return { ...reason, port: hasPort ? port : undefined, answersArp: answersArp && !answersOthers }
+}
+
+function groupByReason(pairs: readonly ServerPair[]): [Reason, readonly ServerPair[]][] {
+  return groupAlike(pairs, pair => JSON.stringify(reasonOf(pair) ?? null)).flatMap(same => {
+    const reason = reasonOf(same[0])
+    return reason === undefined ? [] : [[reason, same]]
+  })
+}
+
+/** The one reason why all of them fail; undefined if there are several, or if one is unknown. */
+export function findCommonReason(pairs: readonly ServerPair[]): Reason | undefined {
+  const [[reason, same] = []] = groupByReason(pairs)
+  return same?.length === pairs.length ? reason : undefined
+}
+
+const prepositions: Readonly<Partial<Record<Cause, string>>> = {
+  silent: 'from',
+  'no-ping': 'from',
+  'closed-port': 'by',
+  page: 'on',
+}
+
+/**
+ * `/health answers 404, expected 200`, `connection refused`
+ * @param servers inserted where the sentence needs them: `/health answers 404 on all 4 real servers, expected 200`
+ */
+export function describeReason(
+  { kind, cause, text, expected, port, elsewhere, answersArp }: Reason,
+  servers?: Phrase,
+): Phrase {
+  const wish = expected === undefined ? '' : `, expected ${expected}`
+  // With connect_ip, the real server itself may be well.
+  if (elsewhere !== undefined) {
+    const whose = servers === undefined ? 'its health check' : say`the health check of ${servers}`
+    return say`${whose} asks ${elsewhere}: ${text}${wish}`
+  }
+  const rest = `${port === undefined ? '' : ` on port ${port}`}${wish}${answersArp ? ', although ARP is answered' : ''}`
+  if (servers === undefined) return text + rest
+  if (cause === 'no-own-route') return say`${thisHost} has no route to ${servers} (network unreachable)`
+  if (cause === 'no-route-at-router') return say`a router has no route to ${servers}`
+  if (cause === 'no-host')
+    return say`no host answers ARP or NDP for ${servers}: switched off, or not in this VLAN`
+  const preposition = kind === 'answer' ? 'on' : cause && prepositions[cause]
+  return preposition === undefined
+    ? say`${text}${rest} (${servers})`
+    : say`${text} ${preposition} ${servers}${rest}`
+}
+
+/** The first reasons of several health checks; undefined if none is known. If this host cannot connect, that explains the others. */
+export function listReasons(pairs: readonly ServerPair[]): Phrase | undefined {
+  const own = pairs.find(isOwnFault)
+  const reasons = groupByReason(own === undefined ? pairs : [own]).map(([reason]) => describeReason(reason))
+  if (reasons.length === 0) return undefined
+  return reasons.length > 3 ? listPhrases(reasons, 2) : joinPhrases(reasons, ', ')
+}
+
+/**
+ * A sentence for each reason, with the real servers that have it: `no answer from 192.0.2.21:80`.
+ * @param all how many real servers there are
+ * @param isHost the sentence names them by their addresses alone
+ */
+export function describeCauses(failed: readonly ServerPair[], all: number, isHost: boolean): Phrase[] {
+  return groupByReason(failed).map(([reason, same]) => {
+    const names = nameServers(same, isHost)
+    const servers = names.length === all && all > 2 ? `all ${count(all, 'real server')}` : listPhrases(names)
+    const text = describeReason(reason, servers)
+    const reached = nameServers(
+      same.filter(({ health }) => health?.answersOthers),
+      isHost,
+    )
+    const whom = reached.length < names.length ? listPhrases(reached) : plural(names.length, 'it', 'them')
+    if (reached.length > 0) return say`${text}, although the other director reaches ${whom}`
+    if (!same.every(({ health }) => health?.ignoresPing)) return text
+    return say`${text}, so probably a packet filter or a route blocks ${placeholder('host', 'this director')}`
+  })
+}
+
+/** What the table and the repeated health checks show about some real servers. */
+export function valuesOf(pairs: readonly ServerPair[]): Values {
+  const tally = (test: (pair: ServerPair) => unknown) => pairs.filter(test).length || undefined
+  const failures = pairs.flatMap(pair => failureOf(pair) ?? [])
+  const list = (of: (failure: FailedVerdict) => string | number | undefined) =>
+    [...new Set(failures.flatMap(each => of(each) ?? []))].slice(0, 10).join() || undefined
+  return {
+    missing: tally(({ status }) => status === 'missing'),
+    weightless: tally(({ found }) => found?.weight === 0),
+    passing: tally(isPassing),
+    failure: list(({ kind, cause, code }) => cause ?? code ?? kind),
+    httpStatus: list(({ status }) => status),
+    reachedByOtherDirector: tally(({ health }) => health?.answersOthers),
+  }
+}

@@ -1,0 +1,65 @@
+import { fix, look } from '../../../../core/action.ts'
+import type { Finding } from '../../../../core/finding.ts'
+import { hostAt, listPhrases, type Phrase, say } from '../../../../core/phrase.ts'
+import type { ServerPair, ServiceDrift } from '../../compare/compare.ts'
+import { hostOf, nameServer } from '../../names.ts'
+import { report } from '../../rules.ts'
+import { aboutServers, type DownServer } from './failed-hosts.ts'
+import { failureOf, listReasons, valuesOf } from './reasons.ts'
+
+/**
+ * Judges the real servers that fail their health check, although keepalived has had the time to remove them: its health checker
+ * hangs.
+ */
+export function judgeIgnored(services: readonly ServiceDrift[]): Finding[] {
+  const used = services.flatMap(drift =>
+    drift.pairs.flatMap(pair => (pair.status === 'up' ? { drift, pair } : [])),
+  )
+  const ignored = used.filter(({ pair }) => pair.health?.ignoredFor !== undefined)
+  if (ignored.length === 0) return judgeEarly(used.filter(({ pair }) => pair.health?.needs !== undefined))
+  const pairs = ignored.map(({ pair }) => pair)
+  // A single wrong answer may be over by now.
+  const isOnce = pairs.every(({ health }) => health?.isOnce)
+  const seconds = Math.round(pairs[0]?.health?.ignoredFor ?? 0)
+  const fails = isOnce ? `failed ${seconds} s ago` : 'fails'
+  const text = say`keepalived still sends clients to ${nameHosts(pairs)}, although the health check ${fails}: ${listReasons(pairs) ?? ''}`
+  // A single late answer may even be the fault of this host.
+  const once = pairs.some(pair => failureOf(pair)?.kind === 'answer')
+    ? 'after one wrong answer'
+    : 'after one late answer'
+  return [
+    report('failed-server-used', text, {
+      case: isOnce ? once : undefined,
+      clients: isOnce ? 'unknown' : undefined,
+      about: aboutServers(ignored),
+      values: { ...valuesOf(pairs), isOnce, seconds },
+      actions: [
+        look('Check whether its health checker hangs', 'check_lvs_director'),
+        fix(isOnce ? 'If this alarm lasts, run' : 'Restart it', 'systemctl restart keepalived'),
+      ],
+    }),
+  ]
+}
+
+/** keepalived checks so rarely that the check cannot wait for it. */
+function judgeEarly(failed: readonly DownServer[]): Finding[] {
+  const pairs = failed.map(({ pair }) => pair)
+  const needs = pairs[0]?.health?.needs
+  if (needs === undefined) return []
+  const text = say`keepalived has not yet removed ${nameHosts(pairs)}, although the health check fails: ${listReasons(pairs) ?? ''}`
+  return [
+    report('failed-server-used', text, {
+      case: 'if -t is too short',
+      about: aboutServers(failed),
+      values: { ...valuesOf(pairs), neededTimeout: needs },
+      actions: [look(`To find out whether its health checker hangs, give this check more time: -t ${needs}`)],
+    }),
+  ]
+}
+
+function nameHosts(pairs: readonly ServerPair[]): Phrase {
+  const hosts = [...Map.groupBy(pairs, hostOf)].map(([address, [first, ...others]]) =>
+    first === undefined || others.length > 0 ? hostAt(address) : nameServer(first),
+  )
+  return listPhrases(hosts)
+}

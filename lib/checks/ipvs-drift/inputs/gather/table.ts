@@ -1,0 +1,115 @@
+import { fix, orElse } from '../../../../core/action.ts'
+import { quoteWord } from '../../../../core/shell-word.ts'
+import type { Deadline } from '../../../../probe/deadline.ts'
+import {
+  askIpvsadm,
+  type FoundTable,
+  readJiffiesRate,
+  readProcTable,
+  readSavedTable,
+} from '../../../../probe/host/ipvs.ts'
+import { findKeepalived, notFound, processOf } from '../../../../probe/host/keepalived.ts'
+import { isInNamespace } from '../../../../probe/host/processes.ts'
+import { failure, type Outcome, success } from '../../../../probe/outcome.ts'
+import type { Probes } from '../../../../probe/probes.ts'
+import type { ExpectedFacts, TableFacts } from '../../facts.ts'
+import type { DriftOptions } from '../../options.ts'
+
+/** Reads a table that somebody saved. */
+export async function readTableFile(path: string, probes: Probes): Promise<Outcome<TableFacts>> {
+  return toFacts(await readSavedTable(path, probes), { saved: true })
+}
+
+/** Reads the table that keepalived maintains in this kernel. */
+export async function readLiveTable(
+  options: DriftOptions,
+  { global, virtualServers }: ExpectedFacts,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Outcome<TableFacts>> {
+  const place = await findPlace(options, global, probes)
+  if (!place.ok) return place
+  const seen = await readProc(place.value, probes)
+  if (!seen.ok) return seen
+  const { found, pid } = seen.value
+  if (found === 'no-module') {
+    const from = pid === undefined ? '/proc/net/ip_vs' : `/proc/${pid}/net/ip_vs`
+    return success({ from, source: 'proc', services: [], noModule: true, pid })
+  }
+  // Only now, because ipvsadm loads a missing module, and the outage would be hidden.
+  if (options.ipvsadm) return toFacts(await askIpvsadm(place.value.namespace, probes, deadline), { pid })
+  const isPersistent = virtualServers.some(({ persistence }) => persistence !== undefined)
+  return toFacts(success(found), { pid, hz: isPersistent ? await readJiffiesRate(probes) : undefined })
+}
+
+/** Where the table of keepalived is. */
+interface Place {
+  /** The process in whose network namespace it is. */
+  readonly pid?: number
+  /** The name of the network namespace, if ipvsadm has to enter it. */
+  readonly namespace?: string
+  /** The table of the check's own network namespace is certainly another one. */
+  readonly isElsewhere: boolean
+}
+
+async function findPlace(
+  options: DriftOptions,
+  { ipvsNamespace, netNamespace }: ExpectedFacts['global'],
+  probes: Probes,
+): Promise<Outcome<Place>> {
+  const pidFile = options['pid-file']
+  if (ipvsNamespace !== undefined && pidFile === undefined) return findApart(ipvsNamespace, options, probes)
+  const request = { pidFile, config: options.config, namespace: netNamespace }
+  const reading = await findKeepalived(request, probes)
+  const running = reading.ok ? reading.value.running : undefined
+  const namespace = ipvsNamespace ?? netNamespace
+  const isElsewhere = pidFile !== undefined || namespace !== undefined
+  if (running !== undefined) {
+    return success({ pid: running.named ?? processOf(running, 'checkers').pid, namespace, isElsewhere })
+  }
+  if (!isElsewhere) return success({ isElsewhere })
+  const missing = reading.ok ? notFound(request, reading.value) : reading
+  if (pidFile !== undefined) return missing
+  const text = `cannot find the IPVS table in the network namespace ${namespace}: ${missing.text}`
+  return failure('missing', text, [fix('Name the pid file of its checkers process: --pid-file FILE')])
+}
+
+/**
+ * With net_namespace_ipvs, keepalived itself is not in the network namespace of its table: no process leads there. Either
+ * the check runs in it, or ipvsadm enters it as root.
+ */
+async function findApart(namespace: string, options: DriftOptions, probes: Probes): Promise<Outcome<Place>> {
+  if (await isInNamespace(namespace, probes)) return success({ isElsewhere: false })
+  if (options.ipvsadm) return success({ namespace, isElsewhere: false })
+  const text = `cannot read the IPVS table: it is in the network namespace ${namespace}`
+  const hint = [
+    fix('Run the check there', `ip netns exec ${quoteWord(namespace)} check_ipvs_drift`),
+    orElse(fix('Use --ipvsadm')),
+  ]
+  return failure('denied', text, hint)
+}
+
+interface Seen {
+  readonly found: FoundTable | 'no-module'
+  readonly pid?: number
+}
+
+/** Reads the table of keepalived's network namespace; if that fails, the check's own, unless it is certainly another. */
+async function readProc({ pid, isElsewhere }: Place, probes: Probes): Promise<Outcome<Seen>> {
+  if (pid !== undefined) {
+    const theirs = await readProcTable(pid, probes)
+    if (theirs.ok) return success({ found: theirs.value, pid })
+    if (isElsewhere || theirs.kind === 'malformed') return theirs
+  }
+  const own = await readProcTable(undefined, probes)
+  return own.ok ? success({ found: own.value }) : own
+}
+
+function toFacts(
+  outcome: Outcome<FoundTable>,
+  about: Pick<TableFacts, 'hz' | 'pid' | 'saved'>,
+): Outcome<TableFacts> {
+  if (!outcome.ok) return outcome
+  const { from, table } = outcome.value
+  return success({ from, source: table.source, services: [...table.services.values()], ...about })
+}

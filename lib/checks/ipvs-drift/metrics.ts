@@ -1,0 +1,68 @@
+import type { Metric } from '../../core/metric.ts'
+import { countUp, type Drift, type ServiceDrift } from './compare/compare.ts'
+import type { TableFacts } from './facts.ts'
+import { nameService } from './names.ts'
+import type { DriftOptions } from './options.ts'
+
+/** The totals, and with --per-service the values of each virtual server. */
+export function metricsOf({ services, strays }: Drift, table: TableFacts, options: DriftOptions): Metric[] {
+  const servers = sum(services, countServers)
+  const count = (label: string, value: number): Metric => ({ label, value, unit: '', min: 0 })
+  // ipvsadm -Sn shows no connections.
+  const connectionsOf = (drifts: readonly ServiceDrift[], prefix = '') =>
+    table.source === 'save'
+      ? []
+      : [
+          count(
+            `${prefix}active_connections`,
+            sumServers(drifts, ({ active }) => active),
+          ),
+          count(
+            `${prefix}inactive_connections`,
+            sumServers(drifts, ({ inactive }) => inactive),
+          ),
+        ]
+  return [
+    count('virtual_servers', services.length),
+    count('real_servers', servers),
+    { ...count('real_servers_up', sum(services, countUp)), max: servers },
+    count('differences', sum(services, countDifferences) + strays.length),
+    ...connectionsOf(services),
+    ...(options['per-service'] ? services : []).flatMap(drift => {
+      const name = nameService(drift.expected.service)
+      return [{ ...shareOf(drift, options), label: name }, ...connectionsOf([drift], `${name} `)]
+    }),
+  ]
+}
+
+/** The share of real servers that are up, or have weight 0 as configured. */
+export function shareOf(drift: ServiceDrift, { warning, critical }: Thresholds): Metric {
+  const good = drift.pairs.filter(({ status }) => status === 'up' || status === 'drained').length
+  const all = countServers(drift)
+  const value = all === 0 ? undefined : Math.round((1000 * good) / all) / 10
+  return { label: '', value, unit: '%', warning, critical, min: 0, max: 100 }
+}
+
+export type Thresholds = Pick<DriftOptions, 'warning' | 'critical'>
+
+function countServers({ expected }: ServiceDrift): number {
+  return expected.servers.length
+}
+
+/** A missing virtual server is one difference. */
+function countDifferences({ found, pairs, strays, sorry, differences }: ServiceDrift): number {
+  if (found === undefined) return 1
+  const isSorry = sorry !== undefined && sorry.weight > 0
+  return sum(pairs, pair => pair.differences.length) + strays.length + differences.length + (isSorry ? 1 : 0)
+}
+
+function sumServers(
+  services: readonly ServiceDrift[],
+  of: (server: NonNullable<ServiceDrift['found']>['servers'][number]) => number | undefined,
+): number {
+  return sum(services, ({ found }) => sum(found?.servers ?? [], server => of(server) ?? 0))
+}
+
+export function sum<T>(items: readonly T[], of: (item: T) => number): number {
+  return items.reduce((total, item) => total + of(item), 0)
+}

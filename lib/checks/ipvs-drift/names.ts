@@ -1,0 +1,45 @@
+import { formatEndpoint } from '../../core/endpoint.ts'
+import type { About } from '../../core/finding.ts'
+import type { Mark } from '../../core/mark.ts'
+import { hostAt, listPhrases, type Phrase, say } from '../../core/phrase.ts'
+import { formatService, type Service } from '../../core/service.ts'
+import { plural } from '../../core/text.ts'
+import type { ServerPair, ServiceDrift } from './compare/compare.ts'
+
+/** `192.0.2.10:80 TCP`, `FWM 5`, `FWM 5 IPv6`. The address comes first, because readers search for it. */
+export function nameService(service: Service): string {
+  if (service.kind === 'fwmark') return formatService(service)
+  return `${formatEndpoint(service.address, service.port)} ${service.protocol}`
+}
+
+export function hostOf({ expected }: ServerPair): string {
+  return expected.real.address
+}
+
+/** `192.0.2.11:80`, with the port that the kernel has; for a firewall mark, the address alone. */
+export function nameServer(pair: ServerPair): Phrase {
+  const port = pair.found?.port ?? pair.expected.port
+  return hostAt(hostOf(pair), port === 0 ? undefined : formatEndpoint(hostOf(pair), port))
+}
+
+/** Each real server once. @param isHost by its address alone */
+export function nameServers(pairs: readonly ServerPair[], isHost = false): Phrase[] {
+  const distinct = new Map(pairs.map(pair => [isHost ? hostOf(pair) : pair.expected.name, pair]))
+  return [...distinct.values()].map(pair => (isHost ? hostAt(hostOf(pair)) : nameServer(pair)))
+}
+
+/** `192.0.2.11:80 is`, `192.0.2.11:80 and 192.0.2.12:80 are` */
+export function serversWithVerb(names: readonly Phrase[], one = 'is', several = 'are'): Phrase {
+  return say`${listPhrases(names)} ${plural(names.length, one, several)}`
+}
+
+/** `/etc/keepalived/keepalived.conf:42` */
+export function placeOf({ file, line }: Mark): string {
+  return `${file}:${line}`
+}
+
+/** @param addresses of the real servers; none if a problem concerns the virtual servers as a whole */
+export function aboutServices(drifts: readonly ServiceDrift[], addresses: readonly string[] = []): About {
+  const services = [...new Set(drifts)].map(({ expected }) => formatService(expected.service))
+  return addresses.length === 0 ? { services } : { services, realServers: [...new Set(addresses)] }
+}

@@ -1,0 +1,126 @@
+import { type Finding, joinAbout } from '../../../../core/finding.ts'
+import { hostAt, type Phrase, say } from '../../../../core/phrase.ts'
+import type { Impact } from '../../../../core/rule.ts'
+import { count, listSome } from '../../../../core/text.ts'
+import { nameOf, type ServiceDrift } from '../../compare/compare.ts'
+import { groupAlike } from '../../group-alike.ts'
+import { adviseDown, adviseUndo } from '../../health/judge/actions.ts'
+import type { FailedHosts } from '../../health/judge/failed-hosts.ts'
+import { findCommonReason, valuesOf } from '../../health/judge/reasons.ts'
+import { aboutServices, hostOf, nameService, placeOf } from '../../names.ts'
+import { report } from '../../rules.ts'
+import { describeDown } from './describe-down.ts'
+import { findDown, type OutageKind, outageKinds, totalWeight } from './find-outage.ts'
+
+type Outage = readonly [ServiceDrift, OutageKind]
+
+/**
+ * Outages with the same cause are one finding. It names the real servers that are down, so that they need none themselves.
+ * @param hosts those that are down, which sentences name instead of their ports
+ * @param canRepair commands may change the table
+ */
+export function judgeOutages(
+  outages: ReadonlyMap<ServiceDrift, OutageKind>,
+  hosts: FailedHosts,
+  canRepair: boolean,
+): Finding[] {
+  const rankOf = ([, kind]: Outage) => outageKinds.indexOf(kind)
+  return groupAlike(outages, outage => causeOf(outage, hosts)).flatMap(same => {
+    const kinds = groupAlike(
+      same.toSorted((one, other) => rankOf(one) - rankOf(other)),
+      ([, kind]) => kind,
+    )
+    const [worst = [], ...others] = kinds
+    const findings = kinds.map(each => reportOutages(each, hosts, canRepair))
+    const [first, ...children] = findings
+    // The worst outage explains the others if it names all their hosts.
+    const isExplained = listHosts(others.flat()).isSubsetOf(listHosts(worst))
+    if (first === undefined || !isExplained) return findings
+    const about = joinAbout(findings.map(each => each.about))
+    const clients = children.every(each => each.clients === first.clients) ? first.clients : 'some fail'
+    return [{ ...first, about, clients, children: children.map(each => ({ ...each, actions: [] })) }]
+  })
+}
+
+/** If several hosts are down, they often have the same cause. */
+function causeOf([drift, kind]: Outage, hosts: FailedHosts): string {
+  const reason = findCommonReason(findDown(drift))
+  if (reason !== undefined) return JSON.stringify(reason)
+  const down = new Set(findDown(drift).map(hostOf))
+  const isDown = [...down].every(address => hosts.get(address)?.isDown === true)
+  return [kind, ...(isDown ? [] : [...down].toSorted())].join()
+}
+
+function listHosts(outages: readonly Outage[]): Set<string> {
+  return new Set(outages.flatMap(([drift]) => findDown(drift).map(hostOf)))
+}
+
+function reportOutages(
+  same: readonly [Outage, ...Outage[]],
+  hosts: FailedHosts,
+  canRepair: boolean,
+): Finding {
+  const [[first, kind]] = same
+  const drifts = same.map(([drift]) => drift)
+  const down = drifts.flatMap(drift => findDown(drift).map(pair => ({ drift, pair })))
+  const pairs = down.map(({ pair }) => pair)
+  const isOne = same.length === 1
+  const restart = canRepair ? adviseUndo('systemctl restart keepalived') : undefined
+  return report(kind, isOne ? describeOutage(first, kind, hosts) : describeOutages(drifts, kind, hosts), {
+    about: aboutServices(drifts, pairs.map(hostOf)),
+    clients: kind === 'no-real-server' || kind === 'quorum-lost' ? findImpact(drifts) : undefined,
+    values: {
+      ...valuesOf(pairs),
+      ...(isOne && kind === 'sorry-server-active' && { sorryServer: first.sorry?.address }),
+      ...(isOne &&
+        kind === 'quorum-lost' && { weight: totalWeight(first), quorum: first.expected.block.quorum }),
+    },
+    // keepalived removes real servers while a sorry server is active.
+    actions:
+      kind === 'virtual-server-missing'
+        ? restart
+        : adviseDown(down, canRepair && kind !== 'sorry-server-active'),
+  })
+}
+
+/** Real servers that are not configured get clients too, but nothing checks them. */
+function findImpact(drifts: readonly ServiceDrift[]): Impact {
+  const empty = drifts.filter(drift => totalWeight(drift) === 0)
+  if (empty.length === 0) return 'nothing yet'
+  const failing = empty.filter(({ strays }) => strays.every(({ weight }) => weight === 0)).length
+  return failing === 0 ? 'unknown' : failing === drifts.length ? 'all fail' : 'some fail'
+}
+
+function describeOutage(drift: ServiceDrift, kind: OutageKind, hosts: FailedHosts): Phrase {
+  const { service, block, servers } = drift.expected
+  const name = nameService(service)
+  const down = findDown(drift)
+  const reason = down.length === 0 ? undefined : say`: ${describeDown(down, hosts, drift.pairs.length)}`
+  if (kind === 'virtual-server-missing')
+    return `${name} is missing from the IPVS table, expected with ${count(servers.length, 'real server')} (${placeOf(block.mark)})`
+  if (kind === 'no-real-server') return say`${name} has no usable real server${reason ?? ''}`
+  if (kind === 'quorum-lost' || drift.sorry === undefined)
+    return say`${name} has lost its quorum (total weight ${totalWeight(drift)}, expected at least ${block.quorum})${reason ?? ''}`
+  // If the quorum is lost, keepalived removes the real servers that still work, too.
+  const quorum = block.quorum > 1 ? ` because it has lost its quorum of ${block.quorum}` : ''
+  const sorry = hostAt(drift.sorry.address, nameOf(drift.sorry))
+  return say`${name} is served by its sorry server ${sorry}${quorum}${reason ?? ', although all real servers are up'}`
+}
+
+/** What has happened to several virtual servers. */
+const predicates: Readonly<Record<OutageKind, string>> = {
+  'virtual-server-missing': 'are missing from the IPVS table',
+  'no-real-server': 'have no usable real server',
+  'sorry-server-active': 'are served by their sorry servers',
+  'quorum-lost': 'have lost their quorum',
+}
+
+function describeOutages(drifts: readonly ServiceDrift[], kind: OutageKind, hosts: FailedHosts): Phrase {
+  const down = drifts.flatMap(findDown)
+  const all = new Set(drifts.flatMap(({ pairs }) => pairs.map(hostOf))).size
+  const names = listSome(drifts.map(({ expected }) => nameService(expected.service)))
+  const head = `${count(drifts.length, 'virtual server')} ${predicates[kind]}`
+  return down.length === 0
+    ? `${head}: ${names}`
+    : say`${head}: ${describeDown(down, hosts, all, true)} (${names})`
+}

@@ -1,0 +1,80 @@
+import { elsewhere, fix } from '../../../../core/action.ts'
+import type { Finding } from '../../../../core/finding.ts'
+import { hostAt, listPhrases, say } from '../../../../core/phrase.ts'
+import { count, listSome, plural } from '../../../../core/text.ts'
+import type { TableServer } from '../../../../parsers/ipvs/table.ts'
+import { nameOf, type ServiceDrift } from '../../compare/compare.ts'
+import { groupAlike } from '../../group-alike.ts'
+import { aboutServices, nameService, placeOf } from '../../names.ts'
+import { report } from '../../rules.ts'
+import { isSuspended } from './find-outage.ts'
+
+/** The flag that makes a scheduler skip real servers of weight 0. */
+const fallbackOf: Readonly<Record<string, string>> = { sh: 'sh-fallback', mh: 'mh-fallback' }
+
+/** A virtual server that sends some clients to real servers of weight 0. */
+interface Refusal {
+  readonly drift: ServiceDrift
+  readonly scheduler: string
+  readonly fallback: string
+  readonly refusing: readonly TableServer[]
+}
+
+/**
+ * A scheduler that hashes client addresses still sends clients to a real server of weight 0, and the kernel refuses them,
+ * unless its fallback flag is set (ip_vs_sh_get and ip_vs_mh_get in net/netfilter/ipvs). Other clients notice nothing.
+ */
+export function judgeRefusals(services: readonly ServiceDrift[]): Finding[] {
+  const refusals = services.flatMap(drift => findRefusal(drift) ?? [])
+  return groupAlike(refusals, causeOf).map(same => {
+    const [{ drift, scheduler, fallback, refusing }] = same
+    const { block, service } = drift.expected
+    const isOne = same.length === 1
+    const subject = isOne
+      ? `${nameService(service)} refuses`
+      : `${count(same.length, 'virtual server')} refuse`
+    const names = refusing.map(each => hostAt(each.address, isOne ? nameOf(each) : undefined))
+    const list = isOne ? '' : `: ${listSome(same.map(each => nameService(each.drift.expected.service)))}`
+    const text = say`${subject} some clients: ${scheduler} sends them to ${listPhrases(names)}, which ${plural(names.length, 'has', 'have')} weight 0, because ${fallback} is not set${list}`
+    // Another scheduler or a missing flag is a difference, with its own hint.
+    const isWritten = block.scheduler !== scheduler || block.flags.includes(fallback)
+    const where = isOne ? `the virtual server at ${placeOf(block.mark)}` : 'these virtual servers'
+    const addFlag = fix(
+      `Add ${fallback} to ${where} on both directors, then run`,
+      'systemctl reload keepalived',
+    )
+    return report('clients-refused', text, {
+      about: aboutServices(
+        same.map(each => each.drift),
+        refusing.map(({ address }) => address),
+      ),
+      values: { scheduler },
+      actions: isWritten ? [] : [elsewhere(addFlag)],
+    })
+  })
+}
+
+function causeOf({ scheduler, refusing }: Refusal): string {
+  return [scheduler, ...refusing.map(({ address }) => address)].join()
+}
+
+function findRefusal(drift: ServiceDrift): Refusal | undefined {
+  const { expected, found, pairs, strays, sorry } = drift
+  const { block } = expected
+  const fallback = fallbackOf[found?.scheduler ?? '']
+  if (found === undefined || fallback === undefined || isSuspended(drift)) return undefined
+  // If the table shows no flags, the configured ones count, but only for the configured scheduler.
+  const flags = found.flags ?? (block.scheduler === found.scheduler ? block.flags : undefined)
+  if (flags === undefined || flags.includes(fallback)) return undefined
+  // mh sends no clients to a real server that never had another weight.
+  const hashed = pairs.filter(({ status }) => found.scheduler !== 'mh' || status !== 'drained')
+  const servers = [
+    ...hashed.flatMap(pair => pair.found ?? []),
+    ...strays,
+    ...(sorry === undefined ? [] : [sorry]),
+  ]
+  const refusing = servers.filter(({ weight }) => weight === 0)
+  // If all have weight 0, that is another problem.
+  if (refusing.length === 0 || refusing.length === servers.length) return undefined
+  return { drift, scheduler: found.scheduler, fallback, refusing }
+}

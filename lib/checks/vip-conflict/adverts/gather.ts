@@ -1,0 +1,38 @@
+import { isLoopback } from '../../../parsers/host/interface.ts'
+import { listenForAdverts } from '../../../probe/host/adverts.ts'
+import type { Outcome } from '../../../probe/outcome.ts'
+import type { AdvertFacts, Place } from '../facts.ts'
+import type { Context } from '../gather-context.ts'
+import { mapSideBySide } from '../plan.ts'
+
+/** With --listen: what arrives on the interfaces of the VIPs. */
+export async function listenForVips(
+  places: readonly Outcome<Place>[],
+  context: Context,
+): Promise<AdvertFacts[] | undefined> {
+  const { listen: seconds } = context.options
+  if (seconds === undefined) return undefined
+  return mapSideBySide(chooseInterfaces(places, context), async name => ({
+    interface: name,
+    seconds,
+    senders: await listenForAdverts(name, seconds, context.probes, context.deadline),
+  }))
+}
+
+/** Adverts do not arrive on a vmac interface, but on the interface of its instance. */
+function chooseInterfaces(
+  places: readonly Outcome<Place>[],
+  { options, instances, interfaces }: Context,
+): string[] {
+  if (options.interface !== undefined) return [options.interface]
+  const present = interfaces.ok ? interfaces.value.filter(each => !isLoopback(each)) : []
+  const isVmac = (name: string) => present.some(each => each.name === name && each.kind === 'macvlan')
+  const ofVips = places.flatMap(each => (each.ok && each.value.running ? each.value.interface : []))
+  const ofInstances = instances.flatMap(each => present.filter(({ name }) => name === each.interface))
+  return [
+    ...new Set([
+      ...ofVips.filter(name => !isVmac(name)),
+      ...(ofVips.some(isVmac) ? ofInstances.map(({ name }) => name) : []),
+    ]),
+  ]
+}

@@ -1,0 +1,175 @@
+import { fix, look } from '../../../../core/action.ts'
+import { type About, type Finding, joinAbout, state } from '../../../../core/finding.ts'
+import { hostAt, type Phrase, say, spell } from '../../../../core/phrase.ts'
+import { clean, joinWords } from '../../../../core/text.ts'
+import { type Sender, sendAtOnce } from '../../../../parsers/arp/advert.ts'
+import { type AdvertFacts, allVipsOf, type ConflictFacts, type VipFacts } from '../../facts.ts'
+import { directorAt, findOwner } from '../../mac-owner.ts'
+import { rulesOfPrograms } from '../../requests/judge.ts'
+import { report } from '../../rules.ts'
+import { instanceOf } from '../../virtual-router.ts'
+import { adviseVrid } from './other-clusters.ts'
+
+/** What is wrong with the adverts that --listen heard on one interface. */
+export function judgeAdverts(heard: AdvertFacts, facts: ConflictFacts): Finding[] {
+  const { interface: device } = heard
+  if (!heard.senders.ok) {
+    const { kind, text, hint } = heard.senders
+    return [
+      report(
+        rulesOfPrograms[kind] ?? 'cannot-ask',
+        `the VRRP adverts on ${device} were not checked: ${text}`,
+        { values: { interface: device, failure: kind }, actions: hint },
+      ),
+    ]
+  }
+  const senders = heard.senders.value
+  const ours = senders.filter(each => isOurs(each, facts))
+  const pairs = listConflicts(senders).filter(([one, other]) => ours.includes(one) || ours.includes(other))
+  const reported = new Set(pairs.flat())
+  const problems = [
+    ...pairs.map(([one, other]) => explainPair(one, other, device, facts)),
+    ...ours.flatMap(each => (reported.has(each) ? [] : judgeForeign(each, device, facts))),
+    ...judgeSilence(heard, senders, facts),
+  ]
+  if (problems.length > 0 || ours.length === 0) return problems
+  const details = ours.map(each => `virtual router ${each.vrid}: ${spell(describeSender(each, facts))}`)
+  return [state('OK', `one director sends the VRRP adverts on ${device}`, { details })]
+}
+
+/** An advert with one of the VIPs, or with the VRID of an instance of --config. */
+function isOurs({ addresses, vrid, family }: Sender, { vips, instances }: ConflictFacts): boolean {
+  return (
+    vips.some(({ vip }) => addresses.includes(vip)) ||
+    instances.some(each => each.vrid === vrid && each.family === family)
+  )
+}
+
+/**
+ * Two senders with the same VRID. In one cluster it is a failover if one began after the other had stopped; two clusters
+ * are never allowed to share a VRID.
+ */
+function listConflicts(senders: readonly Sender[]): [Sender, Sender][] {
+  return senders.flatMap((one, at) =>
+    senders
+      .slice(at + 1)
+      .filter(other => other.vrid === one.vrid && other.family === one.family && other.source !== one.source)
+      .filter(other => !isCluster(one, other) || sendAtOnce(one, other))
+      .map((other): [Sender, Sender] => [one, other]),
+  )
+}
+
+/** They have a common VIP, or the adverts of one contain none. */
+function isCluster(one: Sender, other: Sender): boolean {
+  const common = one.addresses.some(each => other.addresses.includes(each))
+  return common || one.addresses.length === 0 || other.addresses.length === 0
+}
+
+function explainPair(one: Sender, other: Sender, device: string, facts: ConflictFacts): Finding {
+  const show = (each: Sender) => describeSender(each, facts)
+  const values = { vrid: one.vrid, interface: device, senders: `${one.source},${other.source}` }
+  if (isCluster(one, other)) {
+    const text = say`two directors send VRRP adverts for virtual router ${one.vrid} on ${device}: ${show(one)} and ${show(other)}, expected one MASTER`
+    const actions = [
+      look('Compare both configurations', 'check_keepalived_config --peer FILE'),
+      look('Check VRRP (protocol 112) between the directors', 'nft list ruleset'),
+    ]
+    return report('split-brain', text, {
+      about: aboutRouter(one, [...one.addresses, ...other.addresses], facts),
+      values,
+      actions,
+    })
+  }
+  const withVips = (each: Sender) => say`${show(each)} for ${each.addresses.join(', ')}`
+  const text = say`two clusters use VRID ${one.vrid} on ${device}: ${withVips(one)}, and ${withVips(other)}, expected one`
+  const ours = [one, other].filter(({ addresses }) => facts.vips.some(({ vip }) => addresses.includes(vip)))
+  const about = aboutRouter(
+    one,
+    ours.flatMap(({ addresses }) => addresses),
+    facts,
+  )
+  return report('vrid-twice', text, { about, values, actions: adviseVrid(device) })
+}
+
+/** These VIPs, and the instances of --config that have the VRID of a sender. Adverts do not contain their excluded VIPs. */
+function aboutRouter({ vrid, family }: Sender, advertised: readonly string[], facts: ConflictFacts): About {
+  const same = facts.instances.filter(each => each.vrid === vrid && each.family === family)
+  // Instances in different networks may have the same VRID.
+  const heard = same.filter(({ vips }) => vips.some(vip => advertised.includes(vip)))
+  const instances = heard.length > 0 ? heard : same
+  return joinAbout([
+    { vips: advertised },
+    ...instances.map(each => ({ instances: [each.name], vips: allVipsOf(each) })),
+  ])
+}
+
+/** Another cluster can silence ours: each drops the adverts of the other, and the lower priority gives up. */
+function judgeForeign(sender: Sender, device: string, facts: ConflictFacts): Finding[] {
+  const { vrid, family, addresses } = sender
+  const instances = facts.instances.filter(each => each.vrid === vrid && each.family === family)
+  const [first] = instances
+  const isKnown = instances.some(({ vips }) => vips.some(vip => addresses.includes(vip)))
+  if (first === undefined || isKnown || addresses.length === 0) return []
+  const text = say`another cluster uses VRID ${vrid} of ${clean(first.name)} on ${device}: ${describeSender(sender, facts)} for ${addresses.join(', ')}, expected a different VRID`
+  const values = { vrid, interface: device, senders: sender.source }
+  return [
+    report('vrid-twice', text, {
+      about: aboutRouter(sender, [], facts),
+      values,
+      actions: adviseVrid(device),
+    }),
+  ]
+}
+
+/** `lvs1 (192.0.2.1, priority 150)` */
+function describeSender({ mac, source, priority }: Sender, facts: ConflictFacts): Phrase {
+  const owner = findOwner(mac, facts)
+  const name = directorAt(source, facts) ?? (owner.kind === 'director' ? owner.name : source)
+  return name === source
+    ? say`${hostAt(source)} (priority ${priority})`
+    : `${clean(name)} (${source}, priority ${priority})`
+}
+
+/** VIPs that a host holds, but for which it sends no adverts. */
+function judgeSilence(
+  { interface: device, seconds }: AdvertFacts,
+  senders: readonly Sender[],
+  facts: ConflictFacts,
+): Finding[] {
+  const silent = facts.vips.filter(vip => {
+    const { place, rounds } = vip
+    if (!place.ok || place.value.interface !== device) return false
+    const isHeld = place.value.held || rounds?.at(-1)?.replies !== 0
+    return isHeld && !isAdvertised(vip, senders, facts)
+  })
+  if (silent.length === 0) return []
+  const about = { vips: silent.map(({ vip }) => vip) }
+  const names = joinWords(about.vips, 4)
+  const interval = Math.max(...silent.map(({ vip }) => instanceOf(vip, facts)?.interval ?? 1))
+  const needed = Math.ceil(3 * interval + 1)
+  const values = { interface: device, listened: seconds, interval }
+  if (seconds < needed) {
+    const text = `${seconds} s is too short to hear adverts for ${names} on ${device}, expected one every ${interval} s`
+    return [report('cannot-ask', text, { about, values, actions: [fix(`Use --listen ${needed}`)] })]
+  }
+  const text = `no VRRP adverts for ${names} on ${device} within ${seconds} s, expected one every ${interval} s`
+  const actions = [
+    look('Check whether the switch drops multicast (IGMP snooping)'),
+    fix('If the directors use unicast_peer, only they receive adverts: remove --listen'),
+  ]
+  return [report('no-adverts', text, { about, values, actions })]
+}
+
+/** Only the directors receive unicast adverts: then silence proves nothing. */
+function isAdvertised({ vip, rounds }: VipFacts, senders: readonly Sender[], facts: ConflictFacts): boolean {
+  const instance = instanceOf(vip, facts)
+  const { instances } = facts
+  const isUnicast = instance?.unicast ?? (instances.length > 0 && instances.every(({ unicast }) => unicast))
+  if (isUnicast) return true
+  const masters = senders.filter(({ priority }) => priority > 0)
+  if (instance !== undefined && instance.vips.length > 0)
+    return masters.some(({ addresses }) => instance.vips.some(each => addresses.includes(each)))
+  // The VIP may be in virtual_ipaddress_excluded: then other adverts of its host are enough.
+  const macs = rounds?.at(-1)?.answers.map(({ mac }) => mac) ?? []
+  return masters.some(({ addresses, mac }) => addresses.includes(vip) || macs.includes(mac))
+}

@@ -1,0 +1,144 @@
+import { readVirtualMac } from '../../../parsers/arp/mac.ts'
+import { macsOf } from '../../../parsers/arp/round.ts'
+import type { Interface } from '../../../parsers/host/interface.ts'
+import type { Neighbour } from '../../../parsers/host/neighbour.ts'
+import type { Model } from '../../../parsers/keepalived/model.ts'
+import { readNeighbours } from '../../../probe/host/neighbours.ts'
+import type { ConflictFacts, HostFacts, VipFacts } from '../facts.ts'
+import type { Context } from '../gather-context.ts'
+import type { ConflictOptions } from '../options.ts'
+import { mapSideBySide } from '../plan.ts'
+
+/** A director or a real server, before the check knows its MAC. */
+export interface KnownHost {
+  readonly role: 'director' | 'realserver'
+  readonly name: string
+  readonly mac?: string
+  readonly address?: string
+  /** Its address is that of its adverts, which may use another network than the VIPs. */
+  readonly isUnicastPeer?: true
+}
+
+/** The check looks for no more real servers than these: a keepalived.conf can contain thousands. */
+const realServerLimit = 256
+
+/**
+ * The hosts of the options first, then those of both keepalived.conf: directors that use unicast, by their router_id if
+ * it is known, and real servers. The first name of an address counts.
+ */
+export function listKnownHosts(
+  options: Pick<ConflictOptions, 'director' | 'realserver'>,
+  model: Model | undefined,
+  peer: Model | undefined,
+): KnownHost[] {
+  const configs = [model, peer].flatMap(each => each ?? [])
+  const sources = configs.flatMap(({ instances, global }) =>
+    instances.flatMap(({ unicastSource }) => {
+      const address = unicastSource?.value
+      return address === undefined ? [] : { name: global.routerId?.value ?? address, address }
+    }),
+  )
+  const peers = configs.flatMap(({ instances }) =>
+    instances.flatMap(({ unicastPeers }) =>
+      unicastPeers.map(({ value }) => ({ name: value, address: value })),
+    ),
+  )
+  const servers = new Set(
+    model?.virtualServers.flatMap(({ realServers }) => realServers.map(({ address }) => address)),
+  )
+  const named: KnownHost[] = [
+    ...options.director.map(each => ({ role: 'director' as const, ...each })),
+    ...options.realserver.map(each => ({ role: 'realserver' as const, ...each })),
+  ]
+  const configured: KnownHost[] = [
+    ...[...sources, ...peers].map(each => ({ role: 'director', isUnicastPeer: true, ...each }) as const),
+    ...[...servers]
+      .slice(0, realServerLimit)
+      .map(address => ({ role: 'realserver' as const, name: address, address })),
+  ]
+  const taken = new Set(named.map(({ address }) => address))
+  return [
+    ...named,
+    ...configured.filter(({ address }) => {
+      const isNew = !taken.has(address)
+      taken.add(address)
+      return isNew
+    }),
+  ]
+}
+
+/** Pings the hosts that are missing from the neighbour table, so that the kernel finds out their MACs. */
+export async function findMacs(
+  known: readonly KnownHost[],
+  table: readonly Neighbour[],
+  { probes, deadline }: Context,
+): Promise<boolean> {
+  const found = new Set(table.flatMap(({ mac, address }) => (mac === undefined ? [] : address)))
+  const missing = new Set(known.flatMap(({ address }) => address ?? []).filter(each => !found.has(each)))
+  await mapSideBySide([...missing], target =>
+    probes.ping({ target, packets: 1, interval: 1, seconds: 1, size: 56 }, deadline),
+  )
+  return missing.size > 0
+}
+
+const otherAddressLimit = 20
+
+/** Finds out which hosts have answered. Looks for real servers only if a host other than a director has answered. */
+export async function identifyHosts(
+  known: readonly KnownHost[],
+  vips: readonly VipFacts[],
+  context: Context,
+): Promise<Pick<ConflictFacts, 'hosts' | 'ownMacs' | 'otherAddresses'>> {
+  const { probes, deadline } = context
+  const interfaces = context.interfaces.ok ? context.interfaces.value : []
+  const seen = new Set(vips.flatMap(listMacs))
+  const readTable = async () => {
+    const entries = await readNeighbours(probes, deadline)
+    return entries.ok ? entries.value : context.neighbours
+  }
+  let table = await readTable()
+  let hosts = describeHosts(known, interfaces, table)
+  const directorMacs = new Set(hosts.flatMap(({ role, macs }) => (role === 'director' ? macs : [])))
+  if ([...seen].some(mac => !directorMacs.has(mac))) {
+    const servers = known.filter(({ role }) => role === 'realserver')
+    if (await findMacs(servers, table, context)) table = await readTable()
+    hosts = describeHosts(known, interfaces, table)
+  }
+  const asked = new Set(vips.map(({ vip }) => vip))
+  return {
+    hosts: hosts.filter(({ role, macs }) => role === 'director' || macs.some(mac => seen.has(mac))),
+    ownMacs: ownMacsOf(interfaces),
+    otherAddresses: table
+      .filter(({ mac = '', address }) => seen.has(mac) && !asked.has(address) && !address.startsWith('fe80:'))
+      .slice(0, otherAddressLimit),
+  }
+}
+
+function listMacs({ rounds = [], oldEntry, byKernel }: VipFacts): string[] {
+  return [...rounds.flatMap(macsOf), ...[oldEntry?.mac, byKernel?.entry?.mac].flatMap(mac => mac ?? [])]
+}
+
+function describeHosts(
+  known: readonly KnownHost[],
+  interfaces: readonly Interface[],
+  table: readonly Neighbour[],
+): HostFacts[] {
+  const ownMacs = ownMacsOf(interfaces)
+  const ownAddresses = interfaces.flatMap(({ addresses }) => addresses.map(({ address }) => address))
+  return known.map(({ role, name, mac, address, isUnicastPeer }) => {
+    const isThisHost = ownMacs.includes(mac ?? '') || ownAddresses.includes(address ?? '')
+    const entries = table.filter(each => each.address === address && each.mac !== undefined)
+    const found = new Set(entries.flatMap(each => each.mac ?? []))
+    const macs = isThisHost ? ownMacs : mac === undefined ? [...found] : [mac]
+    const seenOn = isUnicastPeer && entries.length > 0 ? entries.map(({ device }) => device) : undefined
+    return { role, name, address, macs, isThisHost, seenOn }
+  })
+}
+
+const loopbackMac = '00:00:00:00:00:00'
+
+/** Without virtual MACs: those belong to the MASTER, although each director has an interface for them. */
+export function ownMacsOf(interfaces: readonly Interface[]): string[] {
+  const macs = interfaces.flatMap(({ mac }) => mac ?? [])
+  return [...new Set(macs.filter(mac => mac !== loopbackMac && readVirtualMac(mac) === undefined))]
+}

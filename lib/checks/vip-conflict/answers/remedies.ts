@@ -1,0 +1,164 @@
+import type { Remedies } from '../../../core/remedy.ts'
+import { keepalivedLog } from '../../remedy-steps.ts'
+import { adverts, announce, answers, byMac, firewall, flush, onDirectors } from '../remedy-steps.ts'
+import type { conflictRules } from '../rules.ts'
+
+/** A wrong host answers for a VIP, or more than one host, or none. */
+export const holderRemedies = {
+  'vip-unanswered': {
+    means: 'No director holds the VIP. All its services are down.',
+    confirm: [
+      onDirectors,
+      { run: 'systemctl status keepalived', text: 'On both directors: keepalived should be running.' },
+      {
+        run: 'journalctl -u keepalived -g STATE -n 20',
+        text: 'On both directors: shows when it became MASTER, BACKUP or FAULT.',
+      },
+    ],
+    fix: [
+      {
+        run: 'check_lvs_director',
+        text: 'On both directors: shows what is wrong, and the command that fixes it.',
+      },
+      {
+        run: 'systemctl start keepalived',
+        text: 'If keepalived is not running. Begin with the director whose network works and whose log has no errors.',
+      },
+      {
+        text: 'If both directors are in FAULT state, a tracked script or interface fails on both. Fix the common cause.',
+      },
+    ],
+    never: 'Do not add the VIP by hand before you have checked both directors: then both may have it.',
+  },
+  'split-brain': {
+    means:
+      'Both directors hold the VIP. Each client reaches one of them by chance. Connections break, and with persistence or NAT users lose their sessions.',
+    confirm: [
+      onDirectors,
+      {
+        run: 'systemctl status keepalived',
+        text: 'On both directors: if keepalived was killed or is suspended, it has left its VIPs behind.',
+      },
+      adverts,
+      firewall,
+    ],
+    fix: [
+      {
+        run: 'systemctl stop keepalived',
+        text: 'On the director with the lower priority: this ends the split brain at once. The other director serves all clients.',
+      },
+      {
+        run: 'ip address del VIP/PREFIX dev IFACE',
+        text: 'If keepalived was killed there: remove the VIPs that it has left behind.',
+      },
+      {
+        text: 'Let the adverts pass: check the packet filters, the switch (multicast, IGMP snooping) and the VLAN. With unicast_peer, each director needs the address of the other.',
+      },
+      {
+        run: 'check_keepalived_config --peer FILE',
+        text: 'With a copy of the file of the other director: VRID, authentication, version and VIPs must be the same.',
+      },
+      {
+        run: 'systemctl start keepalived',
+        text: 'Start the stopped director again. It should become BACKUP.',
+      },
+      announce,
+    ],
+    never:
+      'Do not remove a VIP by hand while keepalived is running: keepalived adds it again, or the whole instance moves.',
+  },
+  'realserver-answers': {
+    means:
+      'A real server answers for the VIP. Clients that hear its answer first bypass the director, and its load rises until it fails.',
+    confirm: [
+      answers,
+      { run: 'check_lvs_realserver --vip VIP', text: 'On the real server: shows why it answers.' },
+      { run: 'ip address show to VIP', text: 'On the real server: the VIP should be on lo only.' },
+    ],
+    fix: [
+      {
+        run: 'sysctl -w net.ipv4.conf.all.arp_ignore=1 net.ipv4.conf.all.arp_announce=2',
+        text: 'On the real server. Write both settings into a file in /etc/sysctl.d, too.',
+      },
+      {
+        run: 'ip address del VIP/PREFIX dev IFACE',
+        text: 'If the VIP is on another interface than lo. It belongs on lo, with /32, or with /128 for IPv6.',
+      },
+      flush,
+      announce,
+    ],
+    never:
+      'Do not remove the VIP from lo while the service is running: then the real server drops the packets from the director.',
+  },
+  'address-conflict': {
+    means:
+      'A host outside the cluster has the address of the VIP. Users do not reach the service if their router has learned the MAC of that host.',
+    confirm: [
+      answers,
+      byMac,
+      {
+        run: 'ip neigh show',
+        text: 'If the same MAC has another address here, that address identifies the host.',
+      },
+    ],
+    fix: [
+      {
+        text: 'Look up the MAC in the address tables of the switches to find the port. Disable the port if you cannot find the owner of the host.',
+      },
+      { text: 'Give that host another address, and remove the VIP from the DHCP range.' },
+      flush,
+      announce,
+      {
+        text: 'If the host is a director or a real server, name it in the check: --director NAME=MAC or --realserver NAME=MAC.',
+      },
+    ],
+    never: 'Do not rely on more gratuitous ARP: the other host keeps answering.',
+  },
+  'duplicate-on-holder': {
+    means:
+      'This director holds the VIP, but another host answers for it too. Each client reaches one of them by chance.',
+    confirm: [
+      answers,
+      adverts,
+      {
+        run: 'ip -6 address show to VIP',
+        text: 'For IPv6: dadfailed means that the kernel does not use the address.',
+      },
+    ],
+    fix: [
+      {
+        text: 'If the other host is a director, see split-brain. If it is a real server, see realserver-answers. For any other host, see address-conflict.',
+      },
+      {
+        run: 'ip -6 address del VIP/PREFIX dev IFACE',
+        text: 'For IPv6 with dadfailed, once no other host answers. Then reload keepalived.',
+      },
+      announce,
+    ],
+  },
+  'vrid-twice': {
+    means:
+      'Two clusters use the same virtual_router_id in one network. They silence each other: one of them may have no MASTER, or two.',
+    confirm: [
+      adverts,
+      { run: 'grep -rn virtual_router_id /etc/keepalived', text: 'On the directors of both clusters.' },
+      keepalivedLog,
+    ],
+    fix: [
+      {
+        text: 'Choose a new number from 1 to 255 for the newer cluster. tcpdump must not show this number in this network.',
+      },
+      { text: 'Write it into keepalived.conf on both directors of that cluster.' },
+      {
+        run: 'systemctl reload keepalived',
+        text: 'On the BACKUP first, then on the MASTER. In between, both hold the VIPs: choose a quiet hour.',
+      },
+      {
+        run: 'check_vip_conflict -H VIP --listen 4',
+        text: 'On a third host: each cluster should have one MASTER.',
+      },
+    ],
+    never:
+      'Do not separate the clusters with different passwords (auth_pass): each still receives and rejects the adverts of the other, and the logs fill up.',
+  },
+} as const satisfies Partial<Remedies<typeof conflictRules>>

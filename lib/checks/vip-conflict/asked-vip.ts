@@ -1,0 +1,54 @@
+import { isAnsweredTwice, macsOf, type Round } from '../../parsers/arp/round.ts'
+import type { ConflictFacts, Place, VipFacts } from './facts.ts'
+import { findOwner, type MacOwner } from './mac-owner.ts'
+import type { ConflictOptions } from './options.ts'
+import { instanceOf, listForeign, mergeRouters } from './virtual-router.ts'
+
+/** A VIP that the check asked for, and the hosts that answered. */
+export interface AskedVip {
+  readonly vip: VipFacts
+  readonly place: Place
+  /** The last round of requests. */
+  readonly round: Round
+  readonly owners: readonly MacOwner[]
+  /** Those that are virtual routers of other VIPs. */
+  readonly foreign: readonly MacOwner[]
+  readonly facts: ConflictFacts
+  readonly options: ConflictOptions
+}
+
+/** Undefined if the check could not ask for it. */
+export function describeAnswers(
+  vip: VipFacts,
+  facts: ConflictFacts,
+  options: ConflictOptions,
+): AskedVip | undefined {
+  const round = vip.rounds?.at(-1)
+  if (round === undefined || !vip.place.ok) return undefined
+  const all = macsOf(round).map(mac => findOwner(mac, facts))
+  // A director can answer with two of its MACs.
+  const owners = all.filter(
+    ({ kind, name }, at) => all.findIndex(each => each.kind === kind && each.name === name) === at,
+  )
+  const own = instanceOf(vip.vip, facts)?.vrid
+  const ofFamily = vip.family === 4 ? '00:00:5e:00:01:' : '00:00:5e:00:02:'
+  /** The virtual router of the VIP comes first, and the order does not depend on the time of the answers. */
+  const rank = ({ vrid, mac, name }: MacOwner) =>
+    `${vrid !== undefined && vrid === own ? 0 : 1}${mac.startsWith(ofFamily) ? 0 : 1}${name}`
+  return {
+    vip,
+    place: vip.place.value,
+    round,
+    owners: owners.toSorted((one, other) => (rank(one) < rank(other) ? -1 : 1)),
+    foreign: listForeign(vip.vip, owners, facts),
+    facts,
+    options,
+  }
+}
+
+/** The number of hosts that hold the VIP. Two MASTERs with the same virtual MAC are two. */
+export function countHolders({ round, owners, place, facts }: AskedVip): number {
+  const holders = mergeRouters(owners, facts)
+  const doubled = holders.filter(({ kind, mac }) => kind === 'virtual' && isAnsweredTwice(round, mac))
+  return holders.length + doubled.length + (place.held ? 1 : 0)
+}

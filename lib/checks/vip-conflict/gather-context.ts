@@ -1,0 +1,21 @@
+import type { Interface } from '../../parsers/host/interface.ts'
+import type { Neighbour } from '../../parsers/host/neighbour.ts'
+import type { Deadline } from '../../probe/deadline.ts'
+import type { Arping } from '../../probe/host/arp.ts'
+import type { Outcome } from '../../probe/outcome.ts'
+import type { Probes } from '../../probe/probes.ts'
+import type { InstanceFacts } from './facts.ts'
+import type { ConflictOptions } from './options.ts'
+
+/** What all requests need. */
+export interface Context {
+  readonly options: ConflictOptions
+  readonly probes: Probes
+  readonly deadline: Deadline
+  readonly instances: readonly InstanceFacts[]
+  readonly interfaces: Outcome<readonly Interface[]>
+  /** This host's neighbour table before the first request. */
+  readonly neighbours: readonly Neighbour[]
+  /** Undefined if all VIPs are IPv6. */
+  readonly arping?: Outcome<Arping>
+}

@@ -1,0 +1,83 @@
+import { fix, look } from '../../core/action.ts'
+import { familyOf } from '../../core/address.ts'
+import { quoteWord } from '../../core/shell-word.ts'
+import { quote } from '../../core/text.ts'
+import type { Deadline } from '../../probe/deadline.ts'
+import { findArping } from '../../probe/host/arp.ts'
+import { readInterfaces } from '../../probe/host/iproute.ts'
+import { readNeighbours } from '../../probe/host/neighbours.ts'
+import { type Failure, failure } from '../../probe/outcome.ts'
+import type { Probes } from '../../probe/probes.ts'
+import { familyOf as chosenFamily } from '../../runtime/cli/common.ts'
+import { listenForVips } from './adverts/gather.ts'
+import { findMacs, identifyHosts, listKnownHosts } from './answers/gather.ts'
+import { allVipsOf, type ConflictFacts, type InstanceFacts } from './facts.ts'
+import type { Context } from './gather-context.ts'
+import type { ConflictOptions } from './options.ts'
+import { mapSideBySide, planRound } from './plan.ts'
+import { askForVip } from './requests/gather/ask.ts'
+import { readConfigFiles } from './requests/gather/config-files.ts'
+import { findPlace } from './requests/gather/place.ts'
+
+/** Finds out which hosts hold each VIP. */
+export async function gatherConflict(
+  options: ConflictOptions,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<ConflictFacts> {
+  const nothing = { vips: [], hosts: [], ownMacs: [], otherAddresses: [], instances: [], otherClusters: [] }
+  const files = await readConfigFiles(options, probes, deadline)
+  if (!files.ok) return { ...nothing, problem: files }
+  const { model, peer, peerProblem, otherClusters, instances } = files.value
+  const vips = listVips(options, instances)
+  const problem = explainVips(options, vips)
+  if (problem !== undefined) return { ...nothing, instances, otherClusters, problem }
+
+  const interfaces = await readInterfaces(probes, deadline)
+  const beforeRequests = { options, probes, deadline, instances, interfaces }
+  const placed = await mapSideBySide(vips, async vip => ({
+    vip,
+    place: await findPlace(vip, beforeRequests),
+  }))
+  const hasIpv4 = vips.some(vip => familyOf(vip) === 4)
+  const arping = hasIpv4 ? await findArping(options.arping, probes, deadline) : undefined
+  // Right before the first request: an answer corrects a wrong entry, and a VIP may move at any time.
+  const table = await readNeighbours(probes, deadline)
+  const context: Context = { ...beforeRequests, arping, neighbours: table.ok ? table.value : [] }
+
+  const known = listKnownHosts(options, model, peer)
+  const directors = known.filter(({ role }) => role === 'director')
+  const [asked, adverts] = await Promise.all([
+    mapSideBySide(placed, ({ vip, place }) => askForVip(vip, place, context)),
+    listenForVips(
+      placed.map(({ place }) => place),
+      context,
+    ),
+    findMacs(directors, context.neighbours, context),
+  ])
+  const hosts = await identifyHosts(known, asked, context)
+  return { ...hosts, vips: asked, instances, otherClusters, peerProblem, adverts }
+}
+
+/** The VIPs of the command line, then those of --config, each once. */
+function listVips(options: ConflictOptions, instances: readonly InstanceFacts[]): string[] {
+  const family = chosenFamily(options)
+  const all = new Set([...options.hostname, ...instances.flatMap(allVipsOf)])
+  return [...all].filter(each => family === undefined || familyOf(each) === family)
+}
+
+/** Why the check cannot ask for these VIPs; undefined if it can. */
+function explainVips(options: ConflictOptions, vips: readonly string[]): Failure | undefined {
+  const { config = '', count, timeout } = options
+  if (vips.length === 0) {
+    const family = chosenFamily(options)
+    const text = `${quote(config)} contains no ${family === undefined ? '' : `IPv${family} `}VIP`
+    return failure('missing', text, [
+      look('Check the file', `check_keepalived_config --copy ${quoteWord(config)}`),
+    ])
+  }
+  const { enough, needed } = planRound(vips.length, count, timeout)
+  if (enough) return undefined
+  const text = `${timeout} s is too short for ${vips.length} VIPs with ${count} requests each`
+  return failure('timeout', text, [fix(`Use -t ${needed}`)])
+}

@@ -1,0 +1,87 @@
+import { familyOf } from '../../../../core/address.ts'
+import { macsOf, type Round } from '../../../../parsers/arp/round.ts'
+import { remaining } from '../../../../probe/deadline.ts'
+import { askArp, askNdisc } from '../../../../probe/host/arp.ts'
+import { readInterfaces } from '../../../../probe/host/iproute.ts'
+import { readNeighbours } from '../../../../probe/host/neighbours.ts'
+import { type Outcome, success } from '../../../../probe/outcome.ts'
+import type { Place, VipFacts } from '../../facts.ts'
+import type { Context } from '../../gather-context.ts'
+import { secondsOf } from '../../plan.ts'
+import { findPlace } from './place.ts'
+
+/** Asks which hosts hold a VIP: a second time unless exactly one does, because the VIP may be moving. */
+export async function askForVip(vip: string, place: Outcome<Place>, context: Context): Promise<VipFacts> {
+  const facts = { vip, family: familyOf(vip), place }
+  if (!place.ok || !place.value.running) return facts
+  const { interface: device, held, onLoopback } = place.value
+  const oldEntry = context.neighbours.find(each => each.address === vip && each.device === device)
+  const first = await sendRequests(vip, place.value, context)
+  if (!first.ok) {
+    const isKernelAsked = (first.kind === 'denied' || first.kind === 'missing') && !held && !onLoopback
+    const byKernel = isKernelAsked ? await askKernel(vip, device, context) : undefined
+    return { ...facts, oldEntry, problem: first, byKernel }
+  }
+  const hasTime = remaining(context.deadline) >= secondsOf(context.options.count) * 1000
+  if (isClear(first.value, place.value) || !hasTime) return { ...facts, oldEntry, rounds: [first.value] }
+  return { ...facts, oldEntry, ...(await askAgain(vip, place.value, first.value, context)) }
+}
+
+/** One host holds the VIP. This host does not answer its own requests. */
+function isClear(round: Round, { held }: Place): boolean {
+  return macsOf(round).length === (held ? 0 : 1)
+}
+
+/** The VIP may move to or from this very host: before the second round, and during it. */
+async function askAgain(
+  vip: string,
+  earlier: Place,
+  first: Round,
+  context: Context,
+): Promise<Pick<VipFacts, 'place' | 'rounds'>> {
+  const [before, now] = await findPlaceAgain(vip, earlier, context)
+  const second = await sendRequests(vip, before, now)
+  if (!second.ok) return { place: success(earlier), rounds: [first] }
+  const rounds = [first, second.value]
+  if (isClear(second.value, before)) return { place: success(before), rounds }
+  const [after] = await findPlaceAgain(vip, before, context)
+  return { place: success(isClear(second.value, after) ? after : before), rounds }
+}
+
+async function findPlaceAgain(vip: string, earlier: Place, context: Context): Promise<[Place, Context]> {
+  const now = { ...context, interfaces: await readInterfaces(context.probes, context.deadline) }
+  const found = await findPlace(vip, now)
+  const isSame = found.ok && found.value.running && found.value.interface === earlier.interface
+  return [isSame ? found.value : earlier, now]
+}
+
+function sendRequests(vip: string, place: Place, context: Context): Promise<Outcome<Round>> {
+  const { options, interfaces, arping, probes, deadline } = context
+  const device = interfaces.ok ? interfaces.value.find(({ name }) => name === place.interface) : undefined
+  const hasIpv4 = device?.addresses.some(({ family }) => family === 4) === true
+  const request = {
+    address: vip,
+    interface: place.interface,
+    count: options.count,
+    quiet: place.held || place.onLoopback || !hasIpv4,
+  }
+  if (familyOf(vip) === 6 || arping === undefined) return askNdisc(options.ndisc6, request, probes, deadline)
+  return arping.ok ? askArp(arping.value, request, probes, deadline) : Promise.resolve(arping)
+}
+
+/** Seconds. The kernel itself gives up after three. */
+const patience = 4
+
+/** Pings the VIP, so that the kernel looks for it, and reads its neighbour entry. */
+async function askKernel(
+  target: string,
+  device: string,
+  { probes, deadline }: Context,
+): Promise<VipFacts['byKernel']> {
+  const reply = await probes.ping({ target, packets: 1, interval: 1, seconds: patience, size: 56 }, deadline)
+  const table = await readNeighbours(probes, deadline)
+  const entry = table.ok
+    ? table.value.find(each => each.address === target && each.device === device)
+    : undefined
+  return { answered: reply.ok && reply.value.received > 0, entry }
+}

@@ -1,0 +1,108 @@
+import { elsewhere, fix, look } from '../../../../core/action.ts'
+import { isInSubnet } from '../../../../core/subnet.ts'
+import { holdingsOf, type Interface, isLoopback, isRunning } from '../../../../parsers/host/interface.ts'
+import type { Route } from '../../../../parsers/host/route.ts'
+import { readRoute } from '../../../../probe/host/iproute.ts'
+import { failure, type Outcome, success } from '../../../../probe/outcome.ts'
+import { allVipsOf, type Place } from '../../facts.ts'
+import type { Context } from '../../gather-context.ts'
+
+/** Finds the interface to ask for a VIP on. */
+export async function findPlace(
+  vip: string,
+  { options, interfaces, instances, probes, deadline }: Omit<Context, 'neighbours' | 'arping'>,
+): Promise<Outcome<Place>> {
+  if (!interfaces.ok) return interfaces
+  const route = await readRoute(vip, probes, deadline)
+  const configured = instances.find(each => allVipsOf(each).includes(vip))?.interface
+  return choosePlace(vip, options.interface, configured, interfaces.value, route)
+}
+
+/**
+ * Fails with `unreachable` if ARP does not work there.
+ * @param named that of --interface
+ * @param configured that of keepalived.conf. It counts for a link-local VIP, because no route leads to its network
+ */
+export function choosePlace(
+  vip: string,
+  named: string | undefined,
+  configured: string | undefined,
+  interfaces: readonly Interface[],
+  route: Outcome<Route>,
+): Outcome<Place> {
+  const holdings = holdingsOf(vip, interfaces)
+  const bound = holdings.filter(each => usesArp(each.interface))
+  const isLinkLocal = vip.startsWith('fe80:') && configured !== undefined
+  // Another host with the same vmac would not answer its own MAC. So requests leave by the interface below the vmac.
+  const own = bound[0]?.interface
+  const chosen =
+    named ?? own?.below ?? own?.name ?? (isLinkLocal ? configured : chooseInterface(vip, interfaces, route))
+  if (chosen === undefined) return explainRoute(vip, route)
+  const found = interfaces.find(({ name }) => name === chosen)
+  if (found === undefined)
+    return failure('missing', `this host has no interface ${chosen}`, [
+      { ...look('Run', 'ip -br link'), isSelfEvident: true },
+    ])
+  if (!usesArp(found)) return failure('unreachable', `${chosen} does not support ARP`, onDirector)
+  return success({
+    interface: chosen,
+    running: isRunning(found),
+    held: bound.length > 0,
+    onLoopback: holdings.length > bound.length,
+    dadFailed: bound.some(({ address }) => address.dadFailed),
+  })
+}
+
+const onDirector = [
+  elsewhere(
+    look('Run the check on a director', 'check_vip_conflict --config /etc/keepalived/keepalived.conf'),
+  ),
+]
+const withInterface = [fix('Use -I with the interface in the network of the VIP, for example -I eth0')]
+
+function usesArp(each: Interface): boolean {
+  return !isLoopback(each) && !each.flags.includes('NOARP')
+}
+
+/**
+ * The interface of the route. If the VIP is on this host or the right interface is down, the route leads elsewhere:
+ * then it is the interface with an address in the same network.
+ */
+function chooseInterface(
+  vip: string,
+  interfaces: readonly Interface[],
+  route: Outcome<Route>,
+): string | undefined {
+  const near = interfaces.filter(
+    each =>
+      usesArp(each) &&
+      each.addresses.some(({ address, prefix }) => address !== vip && isInSubnet(vip, address, prefix)),
+  )
+  const running = near.find(isRunning)
+  if (near.length > 0 && running === undefined) return near[0]?.name
+  if (!route.ok) return undefined
+  const device = interfaces.find(({ name }) => name === route.value.device)
+  if (route.value.type === 'local' || (device !== undefined && isLoopback(device))) return running?.name
+  const isDirect = route.value.type === 'unicast' && route.value.gateway === undefined
+  return isDirect ? device?.name : undefined
+}
+
+function explainRoute(vip: string, route: Outcome<Route>): Outcome<never> {
+  if (vip.startsWith('fe80:'))
+    return failure('unreachable', 'a link-local VIP requires an interface', withInterface)
+  if (!route.ok) {
+    return route.kind === 'unreachable'
+      ? failure('unreachable', 'this host has no route to the VIP', onDirector)
+      : failure(route.kind, route.text, route.hint)
+  }
+  const { type, gateway } = route.value
+  if (gateway !== undefined) {
+    const text = `this host is in another network, behind the router ${gateway}`
+    return failure('unreachable', text, onDirector)
+  }
+  const text =
+    type === 'local'
+      ? 'the VIP is on a loopback of this host, and no other interface is in its network'
+      : `the route to the VIP is of type ${type}`
+  return failure('unreachable', text, withInterface)
+}

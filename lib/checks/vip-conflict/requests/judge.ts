@@ -1,0 +1,82 @@
+import { look } from '../../../core/action.ts'
+import { type Phrase, say, thisHost } from '../../../core/phrase.ts'
+import { quoteWord } from '../../../core/shell-word.ts'
+import { type Failure, type FailureKind, failure } from '../../../probe/outcome.ts'
+import { checkRealServer, findByMac } from '../actions.ts'
+import type { ConflictFacts, VipFacts } from '../facts.ts'
+import { aboutRealServers, directorsWithoutMac, findOwner, knowsDirectors } from '../mac-owner.ts'
+import type { ConflictRule } from '../rules.ts'
+import type { VipProblem } from '../vip-problem.ts'
+
+/** Why the check could not ask for a VIP, and what the kernel knows about it instead. */
+export function judgeNotAsked(vip: VipFacts, facts: ConflictFacts): VipProblem[] {
+  const reason = findReason(vip)
+  if (reason === undefined) return []
+  const [rule, { kind, text, hint }] = reason
+  const { mac, state } = vip.byKernel?.entry ?? {}
+  const isDown = rule === 'no-link-to-vip' && vip.place.ok
+  return [
+    ...judgeEntry(vip, facts),
+    {
+      rule,
+      about: isDown ? { interfaces: [vip.place.value.interface] } : undefined,
+      values: { failure: kind, entry: mac ?? (state === 'FAILED' ? state : undefined) },
+      error: text,
+      // A line for sudoers contains the VIP: that of the first one is enough.
+      explain: vips => ({
+        text: say`the holder of ${vips} is unknown: ${text}${describeEntry(vip, facts)}`,
+        actions: hint,
+      }),
+    },
+  ]
+}
+
+export const rulesOfPrograms: Readonly<Partial<Record<FailureKind, ConflictRule>>> = {
+  denied: 'not-permitted',
+  missing: 'no-program',
+}
+
+function findReason({ place, problem }: VipFacts): [ConflictRule, Failure] | undefined {
+  if (!place.ok) return [place.kind === 'unreachable' ? 'off-link' : 'cannot-ask', place]
+  const { interface: name, running } = place.value
+  if (!running) {
+    const command = `ip -br link show dev ${quoteWord(name)}; ethtool ${quoteWord(name)}`
+    return [
+      'no-link-to-vip',
+      failure('unreachable', `${name} is down`, [{ ...look('Run', command), isSelfEvident: true }]),
+    ]
+  }
+  return problem === undefined ? undefined : [rulesOfPrograms[problem.kind] ?? 'cannot-ask', problem]
+}
+
+function describeEntry({ byKernel }: VipFacts, facts: ConflictFacts): Phrase {
+  const { mac, state } = byKernel?.entry ?? {}
+  if (mac !== undefined) return say`, but the neighbour table shows ${findOwner(mac, facts).shown}`
+  return state === 'FAILED' ? ', and the kernel found no host either' : ''
+}
+
+/** The neighbour table has one MAC for each VIP. If it is a wrong one, that is a problem whichever other hosts answer. */
+function judgeEntry({ place, byKernel }: VipFacts, facts: ConflictFacts): VipProblem[] {
+  const { answered = false, entry } = byKernel ?? {}
+  if (entry?.mac === undefined || !place.ok) return []
+  // A stale entry that no answer has confirmed may be a week old.
+  if (!answered && entry.state !== 'REACHABLE') return []
+  const owner = findOwner(entry.mac, facts)
+  const { kind, mac, shown } = owner
+  const isStranger =
+    kind === 'unknown' &&
+    knowsDirectors(facts, place.value.interface) &&
+    directorsWithoutMac(facts).length === 0
+  if (kind !== 'realserver' && !isStranger) return []
+  return [
+    {
+      rule: isStranger ? 'address-conflict' : 'realserver-answers',
+      about: aboutRealServers([owner]),
+      values: { macs: mac, interface: place.value.interface, source: 'neighbour table' },
+      explain: (vips, [first]) => ({
+        text: say`${shown} answers for ${vips}, according to the neighbour table of ${thisHost}, expected a director`,
+        actions: [isStranger ? findByMac(place.value.interface, mac) : checkRealServer(first)],
+      }),
+    },
+  ]
+}
