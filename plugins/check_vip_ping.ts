@@ -1,4 +1,4 @@
-import { judgePing } from '../lib/checks/vip-ping/judge/judge.ts'
+import { judgePing } from '../lib/checks/vip-ping/judge.ts'
 import { pingOptions, validatePing } from '../lib/checks/vip-ping/options.ts'
 import { pingRules } from '../lib/checks/vip-ping/rules.ts'
 import { type Check, defineMode } from '../lib/runtime/check.ts'
@@ -10,7 +10,7 @@ export const check: Check = {
   summary: 'VIPs answer ping: packet loss, round trip time and duplicate answers',
   reads: ['ping'],
   rules: pingRules,
-  remedies: async () => (await import('../lib/checks/vip-ping/remedies/remedies.ts')).pingRemedies,
+  remedies: async () => (await import('../lib/checks/vip-ping/remedies.ts')).pingRemedies,
   modes: [
     defineMode({
       options: pingOptions,
@@ -43,8 +43,7 @@ export const check: Check = {
       ],
       validate: validatePing,
       isLight: ({ config }) => config === undefined,
-      gather: async (...given) =>
-        (await import('../lib/checks/vip-ping/gather/gather.ts')).gatherPing(...given),
+      gather: async (...given) => (await import('../lib/checks/vip-ping/gather.ts')).gatherPing(...given),
       judge: judgePing,
     }),
   ],

@@ -1,7 +1,7 @@
-import { httpDeclined, httpOptions, validateHttp } from '../lib/checks/vip-service/http-options.ts'
-import { judgeHttpService, judgeTcpService } from '../lib/checks/vip-service/judge/judge.ts'
+import { httpDeclined, httpOptions, validateHttp } from '../lib/checks/vip-service/http/options.ts'
+import { judgeHttpService, judgeTcpService } from '../lib/checks/vip-service/judge.ts'
 import { serviceRules } from '../lib/checks/vip-service/rules.ts'
-import { tcpDeclined, tcpOptions, validateTcp } from '../lib/checks/vip-service/tcp-options.ts'
+import { tcpDeclined, tcpOptions, validateTcp } from '../lib/checks/vip-service/tcp/options.ts'
 import { type Check, defineMode } from '../lib/runtime/check.ts'
 import { mainOf } from '../lib/runtime/main.ts'
 
@@ -11,7 +11,7 @@ export const check: Check = {
   summary: 'The service behind a VIP answers over TCP or HTTP(S), through the VIP and on each real server',
   reads: ['connections', 'secrets'],
   rules: serviceRules,
-  remedies: async () => (await import('../lib/checks/vip-service/remedies/remedies.ts')).serviceRemedies,
+  remedies: async () => (await import('../lib/checks/vip-service/remedies.ts')).serviceRemedies,
   unsupported: { udp: 'UDP is not supported yet: use --tcp, or remove --udp for HTTP' },
   modes: [
     defineMode({
@@ -36,7 +36,7 @@ export const check: Check = {
       validate: validateHttp,
       isLight: ({ config }) => config === undefined,
       gather: async (...given) =>
-        (await import('../lib/checks/vip-service/gather/http.ts')).gatherHttp(...given),
+        (await import('../lib/checks/vip-service/http/gather/gather.ts')).gatherHttp(...given),
       judge: judgeHttpService,
     }),
     defineMode({
@@ -53,7 +53,7 @@ export const check: Check = {
       validate: validateTcp,
       isLight: ({ config }) => config === undefined,
       gather: async (...given) =>
-        (await import('../lib/checks/vip-service/gather/tcp.ts')).gatherTcp(...given),
+        (await import('../lib/checks/vip-service/tcp/gather.ts')).gatherTcp(...given),
       judge: judgeTcpService,
     }),
   ],

@@ -1,5 +1,5 @@
-import { type HttpGiven, httpOptions } from '../../lib/checks/vip-service/http-options.ts'
-import { type TcpGiven, tcpOptions } from '../../lib/checks/vip-service/tcp-options.ts'
+import { type HttpGiven, httpOptions } from '../../lib/checks/vip-service/http/options.ts'
+import { type TcpGiven, tcpOptions } from '../../lib/checks/vip-service/tcp/options.ts'
 import { success } from '../../lib/probe/outcome.ts'
 import { commonOptions } from '../../lib/runtime/cli/common.ts'
 import { parseOptions } from '../../lib/runtime/cli/parse.ts'

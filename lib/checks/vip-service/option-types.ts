@@ -4,7 +4,7 @@ import { parseRange } from '../../core/range.ts'
 import type { TlsVersion } from '../../probe/net/tls.ts'
 import type { Kind } from '../../runtime/cli/option.ts'
 import { choice } from '../../runtime/cli/option-types.ts'
-import { compilePattern } from './posix-pattern.ts'
+import { compilePattern } from './http/posix-pattern.ts'
 
 /** `30` or `30,14`: the days a certificate must still be valid, for WARNING and CRITICAL. */
 export const certificateDays: Kind<{ readonly warning: Range; readonly critical: Range }> = {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { gatherPing } from '../../../lib/checks/vip-ping/gather/gather.ts'
+import { gatherPing } from '../../../lib/checks/vip-ping/gather.ts'
 import type { Deadline } from '../../../lib/probe/deadline.ts'
 import type { PingRequest } from '../../../lib/probe/net/ping.ts'
 import { failure, success } from '../../../lib/probe/outcome.ts'

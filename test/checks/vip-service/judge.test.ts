@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest'
 import type { HttpAttempt, TcpAttempt } from '../../../lib/checks/vip-service/facts.ts'
-import { judgeHttpService, judgeTcpService } from '../../../lib/checks/vip-service/judge/judge.ts'
+import { judgeHttpService, judgeTcpService } from '../../../lib/checks/vip-service/judge.ts'
 import { metricsOf } from '../../../lib/core/finding.ts'
 import { formatMetric } from '../../../lib/core/metric.ts'
 import { check } from '../../../plugins/check_vip_service.ts'
 import { testScenarios } from '../../support/scenario.ts'
 import { httpGiven, tcpGiven } from '../../support/vip-service.ts'
 import { greeting, page, refused, secured, status, vip } from './attempts.ts'
-import { httpScenarios } from './http-scenarios.ts'
-import { serviceScenarios } from './service-scenarios.ts'
-import { tcpScenarios } from './tcp-scenarios.ts'
+import { httpScenarios } from './http/scenarios.ts'
+import { tcpScenarios } from './tcp/scenarios.ts'
+import { serviceScenarios } from './vip/scenarios.ts'
 
 testScenarios(check, import.meta.dirname, { ...httpScenarios, ...tcpScenarios, ...serviceScenarios })
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { validateHttp } from '../../../lib/checks/vip-service/http-options.ts'
-import { validateTcp } from '../../../lib/checks/vip-service/tcp-options.ts'
+import { validateHttp } from '../../../lib/checks/vip-service/http/options.ts'
+import { validateTcp } from '../../../lib/checks/vip-service/tcp/options.ts'
 import { httpGiven, tcpGiven } from '../../support/vip-service.ts'
 
 const order = /^-w .* -c$/

@@ -1,8 +1,8 @@
 import type { Remedies } from '../../../core/remedy.ts'
 import { monitoringHostRemedies } from '../../vip-ping/remedies/monitoring-host.ts'
-import { answerRemedies } from '../../vip-service/remedies/answer.ts'
-import { connectionRemedies } from '../../vip-service/remedies/connection.ts'
-import { onRealServer } from '../../vip-service/remedies/steps.ts'
+import { connectionRemedies } from '../../vip-service/connection/remedies.ts'
+import { answerRemedies } from '../../vip-service/http/remedies.ts'
+import { onRealServer } from '../../vip-service/remedy-steps.ts'
 import type { remoteRules } from './rules.ts'
 
 const table = {

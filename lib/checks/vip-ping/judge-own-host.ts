@@ -1,0 +1,104 @@
+import { type Action, elsewhere, fix, look } from '../../core/action.ts'
+import { familyOf } from '../../core/address.ts'
+import type { Finding } from '../../core/finding.ts'
+import type { Metric } from '../../core/metric.ts'
+import { quoteWord } from '../../core/shell-word.ts'
+import { joinWords } from '../../core/text.ts'
+import type { FirstHop } from '../../probe/host/first-hop.ts'
+import { addressOf, type TargetFacts } from './facts.ts'
+import { report } from './rules.ts'
+
+/** A fault of the host that asks. */
+export interface OwnFault {
+  readonly text: string
+  readonly hint: readonly Action[]
+}
+
+/** Why the packets of this host never reach the VIP, whatever the cluster does. undefined without a proof. */
+export function blameOwnHost(hop: FirstHop | undefined): OwnFault | undefined {
+  if (hop === undefined) return undefined
+  const { address, lack, route, neighbour, ownLink } = hop
+  const ip = ipFor(address)
+  if (lack !== undefined) {
+    const what = lack === 'no route' ? 'no route' : `a route of type ${lack}`
+    const text = `this monitoring host has ${what} to ${address}, so it cannot ask`
+    return { text, hint: [elsewhere(look('Run on this host', `${ip} route show match ${address}`))] }
+  }
+  if (hop.answersDirectly === true && route?.gateway !== undefined) {
+    const text = `this monitoring host sends packets for ${address} to the router ${route.gateway}, but ${address} answers directly on ${ownLink}`
+    const removal = `${ip} route del ${route.destination} via ${route.gateway} dev ${quoteWord(route.device)}`
+    return { text, hint: [fix('Remove the route', removal)] }
+  }
+  if (hop.isHeld === true) {
+    const text = `this monitoring host drops its own packets for ${address}: they do not reach ${route?.device}`
+    return {
+      text,
+      hint: [look('Look for outgoing packets in its packet filter', 'nft list ruleset; iptables -S OUTPUT')],
+    }
+  }
+  if (neighbour === undefined) return undefined
+  if (route?.gateway !== undefined && isSilent(hop)) {
+    const text = `this monitoring host gets no answer from its router ${neighbour.address} on ${neighbour.device}, so it cannot ask ${address}`
+    const command = `ip -s link show ${quoteWord(neighbour.device)}`
+    return { text, hint: [elsewhere(look('Check the router, and the link of this host', command))] }
+  }
+  const [mac] = hop.macs ?? []
+  if (mac === undefined || neighbour.mac === undefined || hop.macs?.includes(neighbour.mac)) return undefined
+  const text = `this monitoring host has a permanent neighbour entry for ${neighbour.address} with ${neighbour.mac}, but ${mac} answers`
+  return {
+    text,
+    hint: [fix('Remove the entry', `ip neigh del ${neighbour.address} dev ${quoteWord(neighbour.device)}`)],
+  }
+}
+
+/** The address is on a link of this host, and no host there answers for it: no director has this VIP. */
+export function isUnclaimed(hop: FirstHop | undefined): boolean {
+  return hop?.route !== undefined && hop.route.gateway === undefined && isSilent(hop)
+}
+
+/** The kernel has sent ARP requests or neighbour solicitations in vain. */
+function isSilent({ neighbour }: FirstHop): boolean {
+  return neighbour !== undefined && /FAILED|INCOMPLETE/.test(neighbour.state)
+}
+
+/** What to look at on this host if its route or its neighbour entry is strange, but nothing proves it wrong. */
+export function suspectOwnHost(hop: FirstHop | undefined): Action | undefined {
+  if (hop?.ownLink !== undefined)
+    return elsewhere(look('Check the route of this host', `${ipFor(hop.address)} route get ${hop.address}`))
+  if (hop?.neighbour?.state.includes('PERMANENT') !== true || hop.macs !== undefined) return undefined
+  const command = `ip neigh show to ${hop.neighbour.address}`
+  return elsewhere(look('Check the permanent neighbour entry of this host', command))
+}
+
+/** One statement for all targets behind the same wrong route, router or entry. */
+export function reportOwnNetwork(
+  targets: readonly TargetFacts[],
+  measure: (target: TargetFacts) => readonly Metric[],
+): Finding[] {
+  const nameCause = ({ firstHop }: TargetFacts) =>
+    `${firstHop?.lack} ${firstHop?.route?.gateway} ${firstHop?.route?.device} ${firstHop?.isHeld} ${firstHop?.macs}`
+  const causes = Map.groupBy(targets, nameCause)
+  return [...causes.values()].flatMap(alike => {
+    const [first, ...others] = alike
+    const blame = blameOwnHost(first?.firstHop)
+    if (blame === undefined) return []
+    const more = others.length === 0 ? '' : ` (also for ${joinWords(others.map(({ target }) => target))})`
+    const metrics = alike.flatMap(measure)
+    const about = { vips: alike.map(addressOf) }
+    return [report('own-network', blame.text + more, { about, actions: blame.hint, metrics })]
+  })
+}
+
+export const checkBothDirectors = elsewhere(look('Run on both directors', 'check_lvs_director'))
+
+/** What to do about a VIP that does not answer. */
+export function adviseNext(finding: Finding, targets: readonly TargetFacts[]): Finding {
+  const isUnanswered = finding.rule === 'no-reply' || finding.rule === 'unreachable'
+  if (!isUnanswered || finding.actions?.length !== 0) return finding
+  const suspicions = targets.flatMap(({ firstHop }) => suspectOwnHost(firstHop) ?? [])
+  return { ...finding, actions: [...suspicions.slice(0, 1), checkBothDirectors] }
+}
+
+function ipFor(address: string): string {
+  return familyOf(address) === 6 ? 'ip -6' : 'ip'
+}

@@ -1,0 +1,231 @@
+import { elsewhere, look } from '../../core/action.ts'
+import { parseAddress } from '../../core/address.ts'
+import { type About, type Extras, type Finding, group, state } from '../../core/finding.ts'
+import type { Metric } from '../../core/metric.ts'
+import { hostAt, type Phrase, say } from '../../core/phrase.ts'
+import { atLeast, formatNumber } from '../../core/range.ts'
+import { quoteWord } from '../../core/shell-word.ts'
+import { count } from '../../core/text.ts'
+import type { PingReply } from '../../probe/net/ping.ts'
+import { type Failure, type FailureKind, failure, type Outcome } from '../../probe/outcome.ts'
+import { addressOf, type PingFacts, type TargetFacts } from './facts.ts'
+import { reportAskedItself } from './judge/asked-itself.ts'
+import { adviseNext, blameOwnHost, reportOwnNetwork } from './judge-own-host.ts'
+import type { Limits } from './option-types.ts'
+import { type pingRules, report } from './rules.ts'
+
+/** A value that reaches its limit is too high, as in check_ping and check_icmp. */
+export interface Thresholds {
+  readonly warning: Limits
+  readonly critical: Limits
+}
+
+type Facts = Extras & { readonly about: About }
+
+interface Metrics {
+  readonly rta: Metric
+  readonly pl: Metric
+  readonly rtmin: Metric
+  readonly rtmax: Metric
+}
+
+export function judgePing({ problem, targets }: PingFacts, thresholds: Thresholds): Finding {
+  if (problem !== undefined) return report('no-targets', problem.text, { actions: problem.hint })
+  const own = targets.filter(each => each.own !== undefined)
+  const unreached = targets.filter(({ firstHop }) => blameOwnHost(firstHop) !== undefined)
+  const others = targets.filter(each => !own.includes(each) && !unreached.includes(each))
+  const prefixOf = ({ target }: TargetFacts) => (targets.length === 1 ? '' : `${target}_`)
+  const leaveOut = (each: TargetFacts) => Object.values(measureAnswer(unmeasured, thresholds, prefixOf(each)))
+  const itself = reportAskedItself(
+    own.flatMap(each => each.own ?? []),
+    'the ping did not leave it',
+    { about: { vips: own.map(addressOf) }, metrics: own.flatMap(leaveOut) },
+  )
+  const findings = [
+    ...(own.length === 0 ? [] : [itself]),
+    ...reportOwnNetwork(unreached, leaveOut),
+    ...others.map(each =>
+      adviseNext(judgeTarget(each, thresholds, { vips: [addressOf(each)] }, prefixOf(each)), targets),
+    ),
+  ]
+  const [only] = findings
+  return only !== undefined && findings.length === 1 ? only : group(describeTargets(others), findings)
+}
+
+const unmeasured = failure('missing', 'not asked')
+
+/** `2 of 3 targets answer within 0.2 ms, loss at most 0 %` */
+function describeTargets(targets: readonly TargetFacts[]): string {
+  const replies = targets.flatMap(({ answer }) =>
+    answer.ok && answer.value.received > 0 ? answer.value : [],
+  )
+  const share = replies.length === targets.length ? '' : ` of ${targets.length}`
+  if (replies.length === 0) return `none${share} targets answers`
+  const slowest = Math.max(...replies.map(({ rta = 0 }) => rta))
+  const loss = Math.max(...replies.map(reply => lossOf(reply) ?? 0))
+  return `${replies.length}${share} targets answer within ${formatMs(slowest)}, loss at most ${formatPercent(loss)}`
+}
+
+/**
+ * The verdict on the pings of one target.
+ * @param about has `host` if the target is a director or a real server, not a VIP
+ * @param prefix of the labels in the performance data
+ */
+export function judgeTarget(
+  { target, answer, firstHop }: TargetFacts,
+  thresholds: Thresholds,
+  about: About,
+  prefix = '',
+): Finding {
+  const { rta, pl, rtmin, rtmax } = measureAnswer(answer, thresholds, prefix)
+  const metrics = [rta, pl, rtmin, rtmax]
+  const name = about.host === undefined ? target : hostAt(about.host, target)
+  if (!answer.ok) return judgeFailure(name, target, answer, { about, metrics })
+  const reply = answer.value
+  // A name can have several addresses.
+  const subject =
+    reply.address === undefined || reply.address === target ? name : say`${name} (${reply.address})`
+  const extras = { details: describeDetails(reply), metrics }
+  if (reply.received === 0)
+    return judgeSilence(subject, reply, firstHop?.answersArp === true, { about, ...extras })
+  const time = say`${subject} answers in ${formatMs(rta.value)}`
+  const { sent, received } = reply
+  const problems = [
+    sent === undefined
+      ? judgeUnfinished(subject, reply, about)
+      : report('loss', say`${subject}: ${formatPercent(pl.value)} packet loss`, {
+          about,
+          values: { sent, received },
+          metric: pl,
+        }),
+    report('slow', time, { about, values: { roundTripMs: rta.value }, metric: rta }),
+    ...judgeDuplicates(subject, target, reply, about),
+  ].filter(each => each.state !== 'OK')
+  const text = say`${time}, loss ${formatPercent(pl.value)}`
+  const [first = state('OK', text)] = problems
+  if (problems.length < 2) return { ...first, ...extras }
+  return group(
+    text,
+    problems.map(each => ({ ...each, metrics: [] })),
+    extras,
+  )
+}
+
+/** A value that was not measured stays undefined. If no packet was answered, only the loss is known. */
+function measureAnswer(
+  answer: Outcome<PingReply>,
+  { warning, critical }: Thresholds,
+  prefix: string,
+): Metrics {
+  const reply = answer.ok ? answer.value : undefined
+  const isAnswered = reply !== undefined && reply.received > 0
+  const time = (label: string, value: number | undefined): Metric => ({
+    label: prefix + label,
+    value: isAnswered ? value : undefined,
+    unit: 'ms',
+    min: 0,
+  })
+  return {
+    rta: { ...time('rta', reply?.rta), warning: atLeast(warning.rta), critical: atLeast(critical.rta) },
+    pl: {
+      label: `${prefix}pl`,
+      value: reply === undefined ? undefined : lossOf(reply),
+      unit: '%',
+      warning: atLeast(warning.loss),
+      critical: atLeast(critical.loss),
+      min: 0,
+      max: 100,
+    },
+    rtmin: time('rtmin', reply?.rtmin),
+    rtmax: time('rtmax', reply?.rtmax),
+  }
+}
+
+function lossOf({ sent, received }: PingReply): number | undefined {
+  if (sent === undefined) return received === 0 ? 100 : undefined
+  return sent === 0 ? undefined : (100 * (sent - received)) / sent
+}
+
+/** No packet was answered. If a router has reported why, the target is unreachable. */
+function judgeSilence(
+  subject: Phrase,
+  { sent, notices }: PingReply,
+  answersArp: boolean,
+  facts: Facts,
+): Finding {
+  if (sent === 0) return report('ping-failed', say`${subject} was not pinged: ping sent no packet`, facts)
+  const [notice] = notices
+  if (notice !== undefined) {
+    const text = say`${subject} is unreachable: ${notice.from} reports ${notice.text}`
+    return report('unreachable', text, { ...facts, values: { reportedBy: notice.from } })
+  }
+  const silence =
+    sent === undefined
+      ? 'did not answer ping before the deadline'
+      : `does not answer ping (${count(sent, 'packet')} sent)`
+  if (!answersArp) return report('no-reply', say`${subject} ${silence}`, { ...facts, values: { sent } })
+  // The host is up, and the network between the two works.
+  const search = look(
+    'On the active director, find what drops packets from here',
+    'check_lvs_director --firewall',
+  )
+  return report('no-reply', say`${subject} ${silence}, but it answers ARP`, {
+    ...facts,
+    values: { sent, answersArp },
+    actions: [elsewhere(search)],
+  })
+}
+
+function judgeUnfinished(subject: Phrase, { received }: PingReply, about: About): Finding {
+  const text = say`${subject} answered ${count(received, 'packet')}, but ping did not end before the deadline: the packet loss is unknown`
+  return report('ping-hung', text, { about, values: { received } })
+}
+
+function judgeDuplicates(
+  subject: Phrase,
+  target: string,
+  { duplicates }: PingReply,
+  about: About,
+): Finding[] {
+  if (duplicates === 0) return []
+  const text = say`${subject} sent ${count(duplicates, 'duplicate answer')}: probably two hosts have this address`
+  const actions = [look('Run', `check_vip_conflict -H ${quoteWord(target)}`)]
+  return [report('duplicates', text, { about, values: { duplicates }, actions })]
+}
+
+const ruleOf: Readonly<Record<FailureKind, keyof typeof pingRules>> = {
+  missing: 'no-ping',
+  denied: 'not-permitted',
+  unresolved: 'name-not-resolved',
+  unreachable: 'own-network',
+  timeout: 'ping-hung',
+  refused: 'ping-failed',
+  closed: 'ping-failed',
+  malformed: 'ping-failed',
+  untrusted: 'ping-failed',
+}
+
+/** Ping could not do its work. That proves nothing about the target. */
+function judgeFailure(name: Phrase, target: string, { kind, text, hint }: Failure, facts: Facts): Finding {
+  // Ping waits for the name server and prints nothing.
+  const isName = kind === 'timeout' && parseAddress(target) === undefined
+  return report(ruleOf[kind], say`${name} could not be pinged: ${text}`, {
+    ...facts,
+    actions: isName ? [look('Check the name', `getent hosts ${quoteWord(target)}`)] : hint,
+  })
+}
+
+function describeDetails({ notices, redirects, damaged }: PingReply): string[] {
+  const lines = [...notices, ...redirects].map(
+    ({ from, text, count: times }) => `${from} reports ${text}${times === 1 ? '' : ` (${times} times)`}`,
+  )
+  return damaged === 0 ? lines : [...lines, `${count(damaged, 'answer')} came back damaged`]
+}
+
+function formatMs(value: number | undefined): string {
+  return value === undefined ? 'unknown time' : `${formatNumber(Math.round(value * 1000) / 1000)} ms`
+}
+
+function formatPercent(value: number | undefined): string {
+  return value === undefined ? 'unknown' : `${formatNumber(Math.round(value * 10) / 10)} %`
+}

@@ -1,0 +1,111 @@
+import type { Endpoint } from '../../core/endpoint.ts'
+import { type Deadline, remaining, withinSeconds } from '../../probe/deadline.ts'
+import type { FirstHop } from '../../probe/host/first-hop.ts'
+import { isOfLoopback } from '../../probe/host/own-address.ts'
+import { resolve } from '../../probe/net/resolve.ts'
+import { waitAtMost } from '../../probe/pause.ts'
+import type { Probes } from '../../probe/probes.ts'
+import { familyOf } from '../../runtime/cli/common.ts'
+import { isUnheard } from './connection/no-connection.ts'
+import type { Conversation, ServiceFacts } from './facts.ts'
+import { listRealServers, type RealServerOptions, type Vip } from './real-servers/gather.ts'
+import { findOwnVip } from './vip/gather.ts'
+
+type Options = RealServerOptions &
+  Parameters<typeof familyOf>[0] & { readonly connections: number; readonly certificate: unknown }
+
+/** `total` is the number of all connections, which share the memory. */
+export type Ask<Attempt> = (host: string, port: number, deadline: Deadline, total: number) => Promise<Attempt>
+
+/** Real servers wait for their turn while so many connections are open. */
+export const mostAtOnce = 100
+/** So many of them never wait, however many connections go through the VIP. */
+const fewestDirect = 8
+
+/** Together with the first connection, they reach each of up to four real servers. */
+const sampledCertificates = 3
+
+/**
+ * Asks through the VIP as often as --connections says, and each real server directly, at the same time.
+ * @param readCertificate makes a TLS connection and asks for nothing
+ */
+export async function askService<Attempt extends Conversation>(
+  options: Options,
+  vip: Vip,
+  probes: Probes,
+  deadline: Deadline,
+  ask: Ask<Attempt>,
+  readCertificate: Ask<Attempt>,
+): Promise<ServiceFacts<Attempt>> {
+  const listed = await listRealServers(options, vip, probes, deadline)
+  if (!listed.ok) return { problem: listed, vip: [], realServers: [] }
+  // First, because a silent VIP takes all the time.
+  const own = await findOwnVip(vip, familyOf(options), probes, deadline)
+  const total = options.connections + listed.value.length
+  const askServer = ({ host, port = vip.port }: Endpoint, until: Deadline) => ask(host, port, until, total)
+  const asked = Promise.all(
+    Array.from({ length: options.connections }, () => ask(vip.host, vip.port, deadline, total)),
+  )
+  // Otherwise this check would report an old certificate of one real server only now and then.
+  const isSampled =
+    options.certificate !== undefined && options.connections === 1 && listed.value.length === 0
+  const samples = Array.from({ length: isSampled ? sampledCertificates : 0 }, () =>
+    readCertificate(vip.host, vip.port, deadline, total),
+  )
+  const [throughVip, realServers, certificates, firstHop] = await Promise.all([
+    asked,
+    askInTurn(listed.value, Math.max(fewestDirect, mostAtOnce - options.connections), deadline, askServer),
+    Promise.all(samples),
+    own === undefined ? lookIfSilent(asked, vip, familyOf(options), probes, deadline) : undefined,
+  ])
+  return {
+    vip: throughVip,
+    realServers,
+    skipped: listed.value.length - realServers.length || undefined,
+    certificates: isSampled ? certificates : undefined,
+    own,
+    firstHop: throughVip.every(isUnheard) ? firstHop : undefined,
+  }
+}
+
+/** Skips the servers whose turn comes in the second half of the time: even a healthy one might answer too late. */
+async function askInTurn<Attempt>(
+  servers: readonly Endpoint[],
+  atOnce: number,
+  deadline: Deadline,
+  ask: (server: Endpoint, deadline: Deadline) => Promise<Attempt>,
+): Promise<Attempt[]> {
+  const attempts: Attempt[] = []
+  const waiting = servers.entries()
+  const half = remaining(deadline) / 2
+  const askNext = async () => {
+    for (const [at, server] of waiting) {
+      if (at >= atOnce && remaining(deadline) <= half) return
+      const attempt = await ask(server, at < atOnce ? deadline : withinSeconds(deadline.seconds, deadline))
+      // A copy, because an excerpt keeps its whole text in memory.
+      attempts[at] = at < atOnce ? attempt : structuredClone(attempt)
+    }
+  }
+  await Promise.all(servers.slice(0, atOnce).map(askNext))
+  return attempts
+}
+
+/** Milliseconds. The kernel repeats a lost packet after one second, so most healthy services have answered by then. */
+const patience = 2_000
+
+/** Looks at the own path of this host if the VIP does not answer, even before the connections have used up all the time. */
+async function lookIfSilent(
+  asked: Promise<readonly Conversation[]>,
+  { host }: Vip,
+  family: 4 | 6 | undefined,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<FirstHop | undefined> {
+  const answers = await waitAtMost(patience, asked)
+  if (answers?.every(isUnheard) === false) return undefined
+  const addresses = await resolve(host, family, deadline)
+  const [address] = addresses.ok ? addresses.value : []
+  if (address === undefined || isOfLoopback(address)) return undefined
+  const { findFirstHop } = await import('../../probe/host/first-hop.ts')
+  return findFirstHop(address, probes, deadline)
+}

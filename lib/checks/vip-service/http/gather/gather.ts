@@ -1,0 +1,150 @@
+import { formatEndpoint } from '../../../../core/endpoint.ts'
+import { shorten } from '../../../../core/text.ts'
+import { type Deadline, remaining } from '../../../../probe/deadline.ts'
+import type { HttpReply } from '../../../../probe/http/http.ts'
+import type { Target } from '../../../../probe/net/connection.ts'
+import type { ConnectionFacts } from '../../../../probe/net/connection-facts.ts'
+import type { Failure } from '../../../../probe/outcome.ts'
+import type { Probes } from '../../../../probe/probes.ts'
+import { familyOf } from '../../../../runtime/cli/common.ts'
+import type { Hop, HttpAttempt, ServiceFacts } from '../../facts.ts'
+import { type Ask, askService, mostAtOnce } from '../../gather.ts'
+import { askTcp } from '../../tcp/gather.ts'
+import type { HttpGiven } from '../options.ts'
+import { addressOf, asksForPage, portOf, virtualHostOf } from '../request.ts'
+import {
+  buildHttpsRequest,
+  buildRequest,
+  describeStep,
+  findRedirect,
+  firstStep,
+  formatUrl,
+  nextStep,
+} from './http-request.ts'
+import { isSearched, search } from './search.ts'
+import { makeHider, readHttpSecrets, type Secrets } from './secrets.ts'
+
+/** All connections together keep so many pages of --max-body in memory. */
+const keptPages = 3
+/** With more connections, each has less memory for its headers. */
+const manyConnections = 50
+/** Characters of the headers that become facts. */
+const keptHead = 16_000
+const judgedHeaders = ['date', 'last-modified', 'location']
+
+/** Sends the request through the VIP, once or many times, and to each real server. */
+export async function gatherHttp(
+  options: HttpGiven,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<ServiceFacts<HttpAttempt>> {
+  const secrets = await readHttpSecrets(options, probes)
+  if (!secrets.ok) return { problem: secrets, vip: [], realServers: [] }
+  const vip = { host: addressOf(options), port: portOf(options) }
+  const family = familyOf(options)
+  const hideSecrets = await makeHider(options, secrets.value)
+  const asking =
+    (ask: typeof followRedirects): Ask<HttpAttempt> =>
+    (host, port, until, total) =>
+      ask(options, { host, port, family }, secrets.value, probes, until, total).then(hideSecrets)
+  const ask = asking(asksForPage(options) ? followRedirects : readCertificate)
+  return askService(options, vip, probes, deadline, ask, asking(readCertificate))
+}
+
+/** Connects and sends nothing: only the certificate is judged. */
+async function readCertificate(
+  options: HttpGiven,
+  target: Target,
+  secrets: Secrets,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<HttpAttempt> {
+  const tls = buildHttpsRequest(options, virtualHostOf(options), secrets)
+  return { hops: [], ...(await askTcp({ target: { ...target, tls } }, probes, deadline)) }
+}
+
+async function followRedirects(
+  options: HttpGiven,
+  target: Target,
+  secrets: Secrets,
+  probes: Probes,
+  deadline: Deadline,
+  total: number,
+): Promise<HttpAttempt> {
+  const atOnce = Math.min(total, Math.max(mostAtOnce, options.connections))
+  const room = keptHead * Math.min(1, manyConnections / total)
+  const limits = {
+    maxKept: Math.ceil(options['max-body'] * Math.min(1, keptPages / atOnce)),
+    maxHead: atOnce > manyConnections ? { lines: 100, bytes: 16_384 } : undefined,
+  }
+  const endpoint = formatEndpoint(target.host, target.port)
+  const hops: Hop[] = []
+  let step = firstStep(options, target, secrets.query)
+  let firstConnection: ConnectionFacts | undefined
+  let spentMs = 0
+  const seen: string[] = []
+  for (;;) {
+    const outcome = await probes.http(buildRequest(options, step, secrets, limits), deadline)
+    if (!outcome.ok)
+      return {
+        endpoint,
+        hops,
+        firstConnection,
+        trouble: explainFailure(outcome, hops),
+        connection: outcome.connection,
+      }
+    const reply = outcome.value
+    const { connection, status, statusLine, body, bodyBytes, bodyCut, decodeProblem } = reply
+    const attempt: HttpAttempt = {
+      endpoint,
+      hops,
+      firstConnection,
+      connection,
+      status,
+      statusLine,
+      searchedBytes: bodyCut && reply.found === undefined ? body.length : undefined,
+      bodyBytes,
+      bodyCut,
+      decodeProblem,
+      excerpt: body.toString('utf8', 0, 1_000),
+      firstByteMs: spentMs + reply.firstByteMs,
+      totalMs: spentMs + reply.totalMs,
+      searched: isSearched(options)
+        ? await search(reply, options, probes, Math.min(1_000, remaining(deadline)))
+        : undefined,
+      headers: keepHeaders(reply, room),
+    }
+    const location = findRedirect(reply, options)
+    if (location === undefined) return attempt
+    const next = nextStep(options, step, location, reply.status)
+    if (typeof next === 'string') return { ...attempt, redirectProblem: next }
+    const url = shorten(formatUrl(next), 500)
+    seen.push(describeStep(step))
+    if (seen.includes(describeStep(next)))
+      return { ...attempt, redirectProblem: `redirects in a circle, back to ${url}` }
+    if (hops.length >= options['max-redirs'])
+      return { ...attempt, redirectProblem: `redirects more than ${hops.length} times, last to ${url}` }
+    firstConnection ??= reply.connection
+    spentMs += reply.totalMs
+    hops.push({ status: reply.status, to: url })
+    step = next
+  }
+}
+
+function explainFailure(failure: Failure, hops: readonly Hop[]): Failure {
+  const last = hops.at(-1)
+  return last === undefined ? failure : { ...failure, text: `redirected to ${last.to}: ${failure.text}` }
+}
+
+/** The first headers, as far as they fit into so many characters, and those that the judge needs. */
+function keepHeaders({ headers }: HttpReply, characters: number): HttpReply['headers'] {
+  let room = characters
+  return headers
+    .slice(0, 100)
+    .map(header => (header[1].length > 1_000 ? ([header[0], header[1].slice(0, 1_000)] as const) : header))
+    .filter((header, _, all) => {
+      const [name, value] = header
+      room -= name.length + value.length
+      return room > 0 || (judgedHeaders.includes(name) && all.find(each => each[0] === name) === header)
+    })
+}

@@ -1,0 +1,105 @@
+import { clean } from '../../../../core/text.ts'
+
+/** Any other header may contain a credential. */
+const harmless =
+  /^(?:host|accept.*|content-.*|user-agent|connection|cache-control|pragma|origin|range|x-forwarded-(?:for|host|port|proto))$/i
+const announcing = /pass|pw|secret|token|key|auth|sig|sess|sid/i
+/** So many letters and digits of a secret in a row do not occur by chance. */
+const telling = 8
+/** Fewer are only hidden if they are a whole secret, and a whole word. */
+const few = 4
+
+/**
+ * The values of a request that may be secret.
+ * @param forms queries and bodies, as `a=1&b=2` or JSON
+ */
+export function listSentSecrets(
+  headers: readonly (readonly [string, string])[],
+  forms: readonly string[],
+): string[] {
+  const ofHeaders = headers.flatMap(([name, value]) => {
+    if (harmless.test(name)) return []
+    if (!/authorization$/i.test(name)) return value.length < few ? [] : [value, ...listValues(value)]
+    const token = value.replace(/^\S+ +/, '')
+    if (!/^basic /i.test(value)) return [token]
+    const pair = Buffer.from(token, 'base64').toString()
+    // Some services expect a key in place of the user.
+    const [user = '', ...rest] = pair.split(':')
+    return [token, rest.join(':'), user.length >= 16 || pair.endsWith(':') ? user : '']
+  })
+  return [...ofHeaders, ...forms.flatMap(listValues)].filter(each => each !== '')
+}
+
+function listValues(form: string): string[] {
+  return form.split(/[&;,]/).flatMap(field => {
+    const [, name = '', written = ''] = /^(?:([^=:]*)[=:])?[\s"]*([^"]*)/.exec(field) ?? []
+    if (written.length < telling && !announcing.test(name)) return []
+    return [written, new URLSearchParams(`v=${written}`).get('v') ?? '']
+  })
+}
+
+/**
+ * Makes a function that hides these secrets in a text. URLs, JSON and HTML each escape other characters, and a text may end in
+ * the middle of a secret. So it compares only letters and digits, and hides parts too.
+ */
+export function hideEchoes(secrets: readonly string[]): (text: string) => string {
+  const forms = [...new Set(secrets.flatMap(encode))].toSorted((one, other) => other.length - one.length)
+  const skeletons = forms
+    .map(form => form.toLowerCase().replace(/[^a-z\d]/g, ''))
+    .filter(({ length }) => length >= few)
+  const parts = new Set(
+    skeletons.flatMap(each =>
+      Array.from({ length: Math.max(1, each.length - telling + 1) }, (_, at) => each.slice(at, at + telling)),
+    ),
+  )
+  const starts = new Set(
+    skeletons.flatMap(each => Array.from({ length: telling - few }, (_, more) => each.slice(0, few + more))),
+  )
+  return text => {
+    const isSecret = new Uint8Array(text.length)
+    for (const form of forms) {
+      for (let at = text.indexOf(form); at >= 0; at = text.indexOf(form, at + form.length)) {
+        const around = `${text[at - 1] ?? ''}${text[at + form.length] ?? ''}`
+        if (form.length >= few || !/[\w.]/.test(around)) isSecret.fill(1, at, at + form.length)
+      }
+    }
+    const unescaped = text.replace(escapes, found => ' '.repeat(found.length))
+    for (const each of new Set([text, unescaped])) markParts(each, parts, starts, isSecret)
+    if (!isSecret.includes(1)) return text
+    return text.replace(/./gs, (character, at: number) =>
+      isSecret[at] ? (isSecret[at - 1] ? '' : '***') : character,
+    )
+  }
+}
+
+const escapes = /%(?:25)?[\da-f]{2}|&#?\w{2,6};|\\u[\da-f]{4}|\\x[\da-f]{2}/gi
+
+function encode(secret: string): string[] {
+  const bytes = Buffer.from(secret)
+  const encodings = ['latin1', ...(bytes.length < few ? [] : (['base64', 'hex'] as const))] as const
+  return [
+    secret,
+    clean(secret),
+    encodeURIComponent(secret.toWellFormed()),
+    ...encodings.map(each => bytes.toString(each)),
+  ]
+}
+
+/** @param starts they only count where the text was cut */
+function markParts(
+  text: string,
+  parts: ReadonlySet<string>,
+  starts: ReadonlySet<string>,
+  isSecret: Uint8Array,
+): void {
+  const places: number[] = []
+  for (let at = 0; at < text.length; at++) if (/[A-Za-z\d]/.test(text.charAt(at))) places.push(at)
+  const skeleton = text.replace(/[^A-Za-z\d]/g, '').toLowerCase()
+  for (const [last, place] of places.entries()) {
+    const isCut = place === text.length - 1 || text[place + 1] === '…'
+    for (let first = Math.max(0, last + 1 - telling); first <= last + 1 - few; first++) {
+      const part = skeleton.slice(first, last + 1)
+      if (parts.has(part) || (isCut && starts.has(part))) isSecret.fill(1, places[first], place + 1)
+    }
+  }
+}

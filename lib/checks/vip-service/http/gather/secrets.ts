@@ -1,0 +1,106 @@
+import type { Action } from '../../../../core/action.ts'
+import { failure, type Outcome, success } from '../../../../probe/outcome.ts'
+import type { Probes } from '../../../../probe/probes.ts'
+import type { HttpAttempt } from '../../facts.ts'
+import { readTlsFiles, type TlsFiles } from '../../tls/gather.ts'
+import type { HttpGiven } from '../options.ts'
+import { pathOf } from '../request.ts'
+
+/** Values from files and the environment. They are never part of the facts. */
+export interface Secrets {
+  readonly headers: readonly (readonly [string, string])[]
+  readonly query?: string
+  readonly tls: TlsFiles
+}
+
+const secretLimit = 65_536
+
+/** Authorization headers and TLS files of an HTTP request. */
+export async function readHttpSecrets(options: HttpGiven, probes: Probes): Promise<Outcome<Secrets>> {
+  const tls = await readTlsFiles(options, probes)
+  if (!tls.ok) return tls
+  const authorization = await readAuthorization(options, probes)
+  if (!authorization.ok) return authorization
+  const headers: (readonly [string, string])[] = []
+  if (authorization.value !== undefined) headers.push(['Authorization', authorization.value])
+  const proxy = options['proxy-authorization']
+  if (proxy !== undefined) headers.push(['Proxy-Authorization', basic(proxy)])
+  const query = await readSource(options['query-file'], undefined, probes)
+  if (query?.ok === false) return query
+  if (query !== undefined && !/^[\x21-\x7e]+$/.test(query.value))
+    return failure('malformed', 'the query is empty, or it contains characters that need percent-encoding')
+  return success({ headers, query: query?.value.replace(/^\?/, ''), tls: tls.value })
+}
+
+/** Makes a function that hides all that may be a credential in the words of a server: it may repeat them. */
+export async function makeHider(
+  options: HttpGiven,
+  secrets: Secrets,
+): Promise<(attempt: HttpAttempt) => HttpAttempt> {
+  const headers = [...secrets.headers, ...options.header]
+  const forms = [/\?(.*)/.exec(pathOf(options))?.[1], secrets.query, options.post].flatMap(each => each ?? [])
+  if (headers.length + forms.length === 0) return attempt => attempt
+  const { hideEchoes, listSentSecrets } = await import('./redact.ts')
+  const hide = hideEchoes(listSentSecrets(headers, forms))
+  const hideIn = (text: string | undefined) => text && hide(text)
+  const hideInAction = (action: Action) => ({
+    ...action,
+    text: hide(action.text),
+    command: hideIn(action.command),
+  })
+  return attempt => {
+    const { statusLine, hops, trouble } = attempt
+    return {
+      ...attempt,
+      isExpected: options.expect?.some(text => statusLine?.includes(text)),
+      statusLine: statusLine?.replace(/(?<=^\S+ \d{3}).*/s, hide),
+      headers: attempt.headers?.map(([name, value]) => [
+        hide(name),
+        /^\w{3}, [\w :]{20} GMT$/.test(value) ? value : hide(value),
+      ]),
+      hops: hops.map(hop => ({ ...hop, to: hide(hop.to) })),
+      excerpt: hideIn(attempt.excerpt),
+      redirectProblem: hideIn(attempt.redirectProblem),
+      decodeProblem: hideIn(attempt.decodeProblem),
+      trouble:
+        trouble && hops.length > 0
+          ? {
+              ...trouble,
+              text: hide(trouble.text),
+              hint: trouble.hint?.map(hideInAction),
+            }
+          : trouble,
+    }
+  }
+}
+
+async function readAuthorization(options: HttpGiven, probes: Probes): Promise<Outcome<string | undefined>> {
+  if (options.authorization !== undefined) return success(basic(options.authorization))
+  const basicSource = await readSource(options['auth-file'], options['auth-env'], probes)
+  if (basicSource !== undefined) {
+    if (!basicSource.ok) return basicSource
+    if (basicSource.value.includes(':')) return success(basic(basicSource.value))
+    return failure('malformed', 'the credentials for basic authentication must be USER:PASSWORD')
+  }
+  const token = await readSource(options['bearer-file'], options['bearer-env'], probes)
+  if (token === undefined) return success(undefined)
+  if (!token.ok) return token
+  if (/^[\x21-\x7e]+$/.test(token.value)) return success(`Bearer ${token.value}`)
+  return failure('malformed', 'the bearer token is empty, or it contains spaces or control characters')
+}
+
+/** The first line of a file, or an environment variable; undefined if neither option is given. */
+async function readSource(
+  file: string | undefined,
+  variable: string | undefined,
+  probes: Probes,
+): Promise<Outcome<string> | undefined> {
+  if (variable !== undefined) return probes.environment(variable)
+  if (file === undefined) return undefined
+  const bytes = await probes.readFile(file, secretLimit)
+  return bytes.ok ? success(bytes.value.toString('utf8').split(/\r?\n/, 1)[0] ?? '') : bytes
+}
+
+function basic(credentials: string): string {
+  return `Basic ${Buffer.from(credentials).toString('base64')}`
+}

@@ -1,0 +1,236 @@
+import { fix } from '../../../core/action.ts'
+import { parseAddress } from '../../../core/address.ts'
+import { type About, type Finding, state } from '../../../core/finding.ts'
+import type { Metric } from '../../../core/metric.ts'
+import { type Phrase, say } from '../../../core/phrase.ts'
+import { alerts, describeRange, formatNumber } from '../../../core/range.ts'
+import { count, quote, shorten } from '../../../core/text.ts'
+import {
+  combineProblems,
+  describeServer,
+  findReason,
+  formatSeconds,
+  judgeFailure,
+  measureTime,
+  type Server,
+  type TimeLimits,
+  type Verdict,
+} from '../connection/judge.ts'
+import type { HttpAttempt } from '../facts.ts'
+import { addCertificate, judgeCertificate } from '../tls/judge/certificate.ts'
+import { adviseTls } from '../tls/judge/tls-advice.ts'
+import type { HttpGiven } from './options.ts'
+import { asksForPage, followsRedirects, isRedirect, virtualHostOf } from './request.ts'
+
+/** What is expected of an answer. */
+export type HttpExpectations = TimeLimits &
+  Pick<
+    HttpGiven,
+    | 'hostname'
+    | 'IP-address'
+    | 'ssl'
+    | 'expect'
+    | 'onredirect'
+    | 'invert-regex'
+    | 'max-body'
+    | 'pagesize'
+    | 'max-age'
+    | 'certificate'
+    | 'continue-after-certificate'
+    | 'extended-perfdata'
+    | 'show-body'
+  >
+
+/** Judges one request. @param about has `host` if the server is not a VIP */
+export function judgeHttp(attempt: HttpAttempt, options: HttpExpectations, about: About): Verdict {
+  const server = describeVirtualHost(attempt, options, about)
+  const { trouble, firstConnection, connection } = attempt
+  const { finding: certificate, reason: expiry = '' } =
+    judgeCertificate(server, firstConnection ?? connection, options.certificate) ?? {}
+  if (trouble !== undefined) {
+    const actions = adviseTls(attempt, options) ?? trouble.hint
+    const failed = judgeFailure(server, trouble, { actions, metrics: [measureTime(options, undefined)] })
+    const expired = firstConnection === undefined && (connection?.tls?.daysLeft ?? 0) < 0
+    const finding = addCertificate(failed, certificate, expired)
+    return { finding, reason: trouble.text, seconds: undefined }
+  }
+  const seconds = secondsOf(attempt)
+  if (!asksForPage(options) && certificate !== undefined)
+    return { finding: certificate, reason: expiry, seconds }
+  const time = server.report('slow', say`${server.name} answers in ${formatSeconds(seconds)}`, {
+    metric: measureTime(options, seconds),
+    values: { seconds },
+  })
+  const size = describeWrongSize(attempt, options)
+  const age = describeWrongAge(attempt, options)
+  const problems = [
+    ...judgeStatus(server, attempt, options),
+    ...judgeRedirect(server, attempt, options),
+    ...judgeContent(server, attempt, options),
+    ...(size === undefined
+      ? []
+      : [server.report('size', say`${server.name}: ${size}`, { values: { bytes: attempt.bodyBytes } })]),
+    ...(age === undefined ? [] : [server.report('document-age', say`${server.name}: ${age}`)]),
+  ]
+    .concat(time, certificate ?? [])
+    .filter(each => each.state !== 'OK')
+  const metrics = time.metrics.concat(certificate?.metrics ?? [], measureAnswer(attempt, options))
+  const well = state('OK', describeAnswer(server.name, attempt))
+  const finding = combineProblems(well, problems, { metrics, details: listDetails(attempt, options) })
+  if (problems.length === 0) return { finding, reason: '', seconds }
+  const reason = findReason(problems, {
+    status: describeStatus(attempt),
+    redirect: attempt.redirectProblem ?? 'unexpected redirect',
+    content: [301, 302, 303, 307, 308].includes(attempt.status ?? 0)
+      ? `redirect: ${describeStatus(attempt)}`
+      : 'wrong page',
+    size,
+    'document-age': age,
+    slow: 'too slow',
+    'certificate-expires': expiry,
+  })
+  return { finding, reason, seconds }
+}
+
+/** `www.example.com at 192.0.2.10:80`, or the endpoint alone if the request names no other host. */
+function describeVirtualHost({ endpoint }: HttpAttempt, options: HttpExpectations, about: About): Server {
+  const server = describeServer(endpoint, about)
+  const name = virtualHostOf(options)
+  const isKnown = parseAddress(name) !== undefined || endpoint.startsWith(`${name}:`)
+  return isKnown ? server : { ...server, name: say`${name} at ${server.name}` }
+}
+
+function judgeStatus({ name, report }: Server, attempt: HttpAttempt, options: HttpExpectations): Finding[] {
+  const { status = 0, statusLine = '' } = attempt
+  const { expect } = options
+  const fail = (expected: string, isClientError = false) => [
+    report('status', say`${name} answers ${describeStatus(attempt)}, expected ${expected}`, {
+      case: isClientError ? 'for 4xx' : undefined,
+      values: { status },
+      actions: adviseTls(attempt, options),
+    }),
+  ]
+  if (expect !== undefined) {
+    if (attempt.isExpected ?? expect.some(text => statusLine.includes(text))) return []
+    return fail(expect.map(text => quote(text)).join(' or '))
+  }
+  if (status >= 100 && status < 400) return []
+  return fail('a status below 400', status >= 400 && status < 500)
+}
+
+function judgeRedirect({ name, report }: Server, attempt: HttpAttempt, options: HttpExpectations): Finding[] {
+  const { status = 0, redirectProblem, headers } = attempt
+  const fail = (text: string, state?: 'WARNING') => [
+    report('redirect', say`${name} ${text}`, { state, values: { status } }),
+  ]
+  if (redirectProblem !== undefined) return fail(redirectProblem)
+  if (!isRedirect(status) || options.expect !== undefined) return []
+  const location = headers?.find(([header]) => header === 'location')?.[1]
+  if (location === undefined && followsRedirects(options))
+    return fail(`answers ${describeStatus(attempt)} without a Location header`)
+  if (options.onredirect !== 'warning' && options.onredirect !== 'critical') return []
+  const to = location === undefined ? '' : ` to ${quote(location)}`
+  return fail(
+    `redirects${to}, expected no redirect`,
+    options.onredirect === 'warning' ? 'WARNING' : undefined,
+  )
+}
+
+function judgeContent({ name, report }: Server, attempt: HttpAttempt, options: HttpExpectations): Finding[] {
+  const fail = (text: string) => report('content', say`${name}: ${text}`)
+  const doubt = (text: string, advice: string) =>
+    report('content', say`${name}: ${text}`, {
+      case: 'if a part of the page was not searched',
+      actions: [fix(advice)],
+    })
+  // The rest of the page may contain what is missing from the part that was read.
+  const isPart = attempt.bodyCut === true
+  const page = isPart
+    ? `the first ${attempt.searchedBytes ?? options['max-body']} bytes of the page`
+    : 'the page'
+  const failMissing = (text: string) =>
+    isPart ? doubt(text, 'Read more of the page: --max-body BYTES') : fail(text)
+  const { headers = [], strings = [], notStrings = [], pattern } = attempt.searched ?? {}
+  const findings = headers
+    .filter(({ found }) => !found)
+    .map(({ text }) => fail(`${quote(text)} is missing from the headers`))
+  const isSearched = strings.length > 0 || notStrings.length > 0 || pattern !== undefined
+  if (isSearched && attempt.decodeProblem !== undefined)
+    findings.push(fail(`the page cannot be searched: ${attempt.decodeProblem}`))
+  for (const { text, found } of strings)
+    if (!found) findings.push(failMissing(`${quote(text)} is missing from ${page}`))
+  for (const { text, found } of notStrings)
+    if (found) findings.push(fail(`the page contains the unexpected text ${quote(text)}`))
+  if (pattern?.problem !== undefined) {
+    findings.push(
+      doubt(`the page was not searched: ${pattern.problem}`, 'Use a pattern without nested repeats'),
+    )
+  } else if (pattern !== undefined && pattern.found === options['invert-regex']) {
+    if (pattern.found) findings.push(fail(`the page matches ${quote(pattern.text)}, expected no match`))
+    else findings.push(failMissing(`${page} ${isPart ? 'do' : 'does'} not match ${quote(pattern.text)}`))
+  }
+  return findings
+}
+
+function describeWrongSize({ bodyBytes }: HttpAttempt, { pagesize }: HttpExpectations): string | undefined {
+  if (pagesize === undefined || bodyBytes === undefined || !alerts(pagesize, bodyBytes)) return undefined
+  return `the page has ${count(bodyBytes, 'byte')}, expected ${describeRange(pagesize, 'bytes')}`
+}
+
+function describeWrongAge(attempt: HttpAttempt, { 'max-age': limit }: HttpExpectations): string | undefined {
+  if (limit === undefined) return undefined
+  const dateOf = (header: string) => Date.parse(attempt.headers?.find(([name]) => name === header)?.[1] ?? '')
+  const [modified, now] = [dateOf('last-modified'), dateOf('date')]
+  const age = (now - modified) / 1000
+  if (Number.isNaN(age)) {
+    const header = Number.isNaN(modified) ? 'Last-Modified' : 'Date'
+    return `the age of the page is unknown: the ${header} header is missing or invalid`
+  }
+  // Clocks may differ by half a minute.
+  if (age < -30) return `the page was modified ${formatNumber(-age)} s in the future`
+  return age > limit ? `the page is ${formatNumber(age)} s old, expected at most ${limit} s` : undefined
+}
+
+function describeAnswer(subject: Phrase, attempt: HttpAttempt): Phrase {
+  const { bodyBytes, bodyCut, hops } = attempt
+  const size = bodyBytes === undefined ? '' : `, ${bodyCut ? 'more than ' : ''}${count(bodyBytes, 'byte')}`
+  const last = hops.at(-1)
+  const path =
+    last === undefined ? '' : `, after ${count(hops.length, 'redirect')} to ${shorten(last.to, 80)}`
+  return say`${subject} answers ${describeStatus(attempt)} in ${formatSeconds(secondsOf(attempt))}${size}${path}`
+}
+
+function secondsOf({ totalMs }: HttpAttempt): number | undefined {
+  return totalMs === undefined ? undefined : totalMs / 1000
+}
+
+/** `503 Service Unavailable` */
+function describeStatus({ statusLine = '' }: HttpAttempt): string {
+  return shorten(statusLine.replace(/^HTTP\/\S+ /, ''), 60)
+}
+
+function measureAnswer(attempt: HttpAttempt, options: HttpExpectations): Metric[] {
+  const { bodyBytes, connection, firstByteMs = 0, totalMs = 0 } = attempt
+  const size: Metric = { label: 'size', value: bodyBytes, unit: 'B', warning: options.pagesize, min: 0 }
+  if (!options['extended-perfdata']) return [size]
+  const time = (label: string, ms: number): Metric => ({ label, value: ms / 1000, unit: 's', min: 0 })
+  return [
+    size,
+    time('time_connect', connection?.connectMs ?? 0),
+    ...(connection?.tlsMs === undefined ? [] : [time('time_ssl', connection.tlsMs)]),
+    time('time_firstbyte', firstByteMs),
+    time('time_transfer', totalMs - firstByteMs),
+  ]
+}
+
+function listDetails(attempt: HttpAttempt, options: HttpExpectations): string[] {
+  const { hops, connection, statusLine = '', headers = [], excerpt } = attempt
+  const tls = connection?.tls
+  return [
+    ...hops.map(({ status, to }) => `redirect ${status} to ${to}`),
+    tls && `${tls.version} ${tls.cipher}, certificate ${quote(tls.subject)} valid until ${tls.validTo}`,
+    statusLine,
+    ...headers.map(([name, value]) => `${name}: ${value}`),
+    options['show-body'] ? excerpt : undefined,
+  ].filter(each => each !== undefined)
+}

@@ -1,0 +1,222 @@
+import { joinWords } from '../../../core/text.ts'
+import type { Given } from '../../../runtime/cli/common.ts'
+import { flag, many, single, withDefault } from '../../../runtime/cli/option.ts'
+import { choice, file, host, integer, port, text } from '../../../runtime/cli/option-types.ts'
+import {
+  age,
+  credentials,
+  header,
+  method,
+  pageSize,
+  path,
+  pattern,
+  postData,
+  redirectMeaning,
+  site,
+  statusTexts,
+} from '../option-types.ts'
+import {
+  balanceOptions,
+  certificateOption,
+  checkThresholds,
+  thresholdOptions,
+  tlsOptions,
+} from '../options.ts'
+
+/** The options of `check_vip_service`. They have the letters and names of check_http and check_curl. */
+export const httpOptions = {
+  hostname: single(site, {
+    short: 'H',
+    help: 'Host name for the Host header, SNI and the certificate, or a whole URL. Without -I and -p, also the host and the port to connect to. -H can be omitted.',
+    section: 'Where',
+    main: true,
+  }),
+  'IP-address': single(host, {
+    short: 'I',
+    help: 'Address or name to connect to: the VIP.',
+    section: 'Where',
+    main: true,
+  }),
+  port: single(port, {
+    short: 'p',
+    help: 'TCP port. Default: 80, or 443 with -S.',
+    section: 'Where',
+    main: true,
+  }),
+  ...thresholdOptions,
+  ...balanceOptions,
+  url: single(path, {
+    short: 'u',
+    help: 'Path of the page. Default: that of the URL in -H, or /.',
+    section: 'Request',
+    main: true,
+  }),
+  'query-file': single(file, {
+    help: 'File with the query of the URL in its first line, such as token=SECRET.',
+    section: 'Request',
+    since: '0.2.0',
+  }),
+  method: single(method, {
+    short: 'j',
+    help: 'HTTP method. Default: GET, or POST with -P.',
+    section: 'Request',
+  }),
+  post: single(postData, {
+    short: 'P',
+    help: 'Data to send with a POST request.',
+    section: 'Request',
+  }),
+  'content-type': single(text('TYPE', 'application/json'), {
+    short: 'T',
+    help: 'Content-Type of the data. Default: application/x-www-form-urlencoded.',
+    section: 'Request',
+  }),
+  header: many(header, { short: 'k', help: 'Header to send.', section: 'Request' }),
+  useragent: single(text('TEXT', 'check/1.0'), {
+    short: 'A',
+    help: 'User-Agent to send.',
+    section: 'Request',
+  }),
+  authorization: single(credentials, {
+    short: 'a',
+    help: 'Credentials for basic authentication. Every user of this host can see them in the process list: --auth-file and --auth-env are safer.',
+    section: 'Request',
+    secret: true,
+  }),
+  'auth-file': single(file, {
+    help: 'File with USER:PASSWORD for basic authentication in its first line.',
+    section: 'Request',
+  }),
+  'auth-env': single(text('NAME', 'VIP_AUTH'), {
+    help: 'Environment variable with USER:PASSWORD for basic authentication.',
+    section: 'Request',
+  }),
+  'bearer-file': single(file, { help: 'File with a bearer token in its first line.', section: 'Request' }),
+  'bearer-env': single(text('NAME', 'VIP_TOKEN'), {
+    help: 'Environment variable with a bearer token.',
+    section: 'Request',
+  }),
+  'proxy-authorization': single(credentials, {
+    short: 'b',
+    help: 'Credentials for a proxy, sent as Proxy-Authorization.',
+    section: 'Request',
+    secret: true,
+  }),
+  expect: single(statusTexts, {
+    short: 'e',
+    help: 'The status line must contain one of these texts. Default: a status below 400 is OK, 4xx WARNING, 5xx CRITICAL.',
+    section: 'Answer',
+    main: true,
+  }),
+  string: many(text('TEXT', 'welcome'), {
+    short: 's',
+    help: 'Text that the page must contain.',
+    section: 'Answer',
+    main: true,
+  }),
+  'not-string': many(text('TEXT', 'maintenance'), {
+    help: 'Text that the page must not contain.',
+    section: 'Answer',
+  }),
+  'header-string': many(text('TEXT', 'server: nginx'), {
+    short: 'd',
+    help: 'Text that the headers must contain, in upper or lower case.',
+    section: 'Answer',
+  }),
+  regex: single(pattern, {
+    short: 'r',
+    help: 'Regular expression that the page must match.',
+    section: 'Answer',
+  }),
+  eregi: single(pattern, { short: 'R', help: 'The same, ignoring upper and lower case.', section: 'Answer' }),
+  linespan: flag({
+    short: 'l',
+    help: 'The dot in a regular expression also matches line ends.',
+    section: 'Answer',
+  }),
+  'invert-regex': flag({ help: 'The page must not match the regular expression.', section: 'Answer' }),
+  pagesize: single(pageSize, {
+    short: 'm',
+    help: 'WARNING if the page has fewer bytes than MIN, or more than MAX.',
+    section: 'Answer',
+  }),
+  'max-age': single(age, {
+    short: 'M',
+    help: 'CRITICAL if the page is older than this, according to its Last-Modified header.',
+    section: 'Answer',
+  }),
+  'no-body': flag({
+    short: 'N',
+    help: 'Do not read the page, only its headers.',
+    section: 'Answer',
+  }),
+  'max-body': withDefault(integer(1, 1_000_000_000, 'BYTES', 'a number of bytes'), '4194304', {
+    help: 'Read at most this many bytes of the page.',
+    section: 'Answer',
+  }),
+  onredirect: withDefault(redirectMeaning, 'ok', {
+    short: 'f',
+    help: 'What to do with a redirect: report this state, or follow it. sticky keeps the address, stickyport also the port.',
+    section: 'Answer',
+  }),
+  'max-redirs': withDefault(integer(1, 100), '15', {
+    help: 'Follow at most this many redirects.',
+    section: 'Answer',
+  }),
+  'extended-perfdata': flag({
+    short: 'E',
+    help: 'Add the times for connecting, TLS, first byte and transfer to the performance data.',
+    section: 'Output',
+  }),
+  'show-body': flag({ short: 'B', help: 'Show the beginning of the page.', section: 'Output' }),
+  ...tlsOptions,
+  ...certificateOption('C'),
+  'continue-after-certificate': flag({ help: 'With -C: check the page too.', section: 'TLS' }),
+  'server-name': single(host, {
+    help: 'Name for SNI and the certificate. Default: that of -H.',
+    section: 'TLS',
+  }),
+  sni: flag({ help: 'For compatibility with check_http: the name is always sent.', section: 'TLS' }),
+  'http-version': single(choice('1.1'), {
+    help: 'For compatibility with check_curl: requests are always HTTP/1.1.',
+    section: 'Request',
+  }),
+  'enable-automatic-decompression': flag({
+    help: 'For compatibility with check_curl: pages are always decompressed.',
+    section: 'Answer',
+  }),
+  'verify-cert': flag({
+    short: 'D',
+    help: 'For compatibility with check_curl: certificates are always verified.',
+    section: 'TLS',
+  }),
+} as const
+
+export type HttpGiven = Given<typeof httpOptions>
+
+/** Options of check_http and check_curl that this check does not have, and what to use instead. */
+export const httpDeclined = {
+  '-L': 'the output contains no HTML: use action_url or notes_url of the service',
+  '--link': 'the output contains no HTML: use action_url or notes_url of the service',
+  '--extra-opts': 'use the command definition for all options',
+  '--cookie-jar': 'use -k "Cookie: name=value"',
+  '--state-regex': 'use --state content=STATE',
+} as const
+
+/** Reports options that contradict each other, in one sentence. */
+export function validateHttp(options: HttpGiven): string | undefined {
+  if (options.hostname === undefined && options['IP-address'] === undefined) {
+    return 'the host is missing: use -H NAME, -I VIP, or both'
+  }
+  const sources = ['authorization', 'auth-file', 'auth-env', 'bearer-file', 'bearer-env'] as const
+  const given = sources.filter(name => options[name] !== undefined)
+  if (given.length > 1) return `use only one of ${joinWords(given.map(name => `--${name}`))}`
+  if (options.regex !== undefined && options.eregi !== undefined) return 'use only one of -r and -R'
+  const isSearched =
+    [...options.string, ...options['not-string']].length > 0 || (options.regex ?? options.eregi) !== undefined
+  if (options['no-body'] && (isSearched || options.pagesize !== undefined))
+    return '-N does not read the page: remove -s, -r, -R, --not-string and -m, or remove -N'
+  if (options.method === 'HEAD' && isSearched)
+    return 'the answer to HEAD contains no page: remove -s, -r, -R and --not-string, or use GET'
+  return checkThresholds(options)
+}

@@ -1,0 +1,164 @@
+import { type Action, elsewhere, fix, look } from '../../../core/action.ts'
+import { parseEndpoint } from '../../../core/endpoint.ts'
+import { type About, type Finding, group, state, statementsOf, worstFirst } from '../../../core/finding.ts'
+import { hostAt, listPhrases, type Phrase, say } from '../../../core/phrase.ts'
+import { quoteWord } from '../../../core/shell-word.ts'
+import { count, joinWords, plural } from '../../../core/text.ts'
+import {
+  formatSeconds,
+  hasFailed,
+  measureTime,
+  type RealServerVerdict,
+  type TimeLimits,
+  type Verdict,
+  withoutMetrics,
+} from '../connection/judge.ts'
+import { report } from '../rules.ts'
+import { judgeCertificates } from '../tls/judge/old-certificates.ts'
+import { describeFailures, sumUp, type VirtualService } from '../vip/judge/connections.ts'
+import { adviseWalk, type Way } from '../vip/judge/way.ts'
+
+/** The verdict on all connections through the VIP, and on each of them. */
+interface VipVerdict extends Way, VirtualService {
+  readonly finding: Finding
+  readonly verdicts: readonly Verdict[]
+}
+
+/** Compares the VIP with its real servers, asked directly: is the director at fault, or a real server? */
+export function judgeRealServers(
+  vip: VipVerdict,
+  realServers: readonly RealServerVerdict[],
+  limits: TimeLimits,
+  skipped = 0,
+): Finding {
+  const unasked = realServers.filter(({ finding }) => finding.state === 'UNKNOWN')
+  const failing = realServers.filter(({ finding }) => hasFailed(finding))
+  // A slow real server does not explain why connections are refused.
+  const explains =
+    vip.finding.state !== 'CRITICAL' || failing.some(({ finding }) => finding.state === 'CRITICAL')
+  const verdict = {
+    ...(judgeCertificates(vip.verdicts, realServers, vip.about) ??
+      compare(vip, explains ? failing : [], realServers.length - unasked.length, skipped)),
+    children: [
+      vip.finding,
+      ...realServers.map(({ name, finding, seconds }) => ({
+        ...withoutMetrics(finding),
+        metrics: [measureTime(limits, seconds, `${name}_time`)],
+      })),
+    ],
+  }
+  const others = [
+    ...reportUnasked(unasked, vip.about),
+    ...reportSkipped(skipped, vip.about),
+    // Nothing else names them if the VIP is unknown.
+    ...(vip.finding.state === 'UNKNOWN' ? reportFailing(failing, vip.about) : []),
+  ]
+  return others.length === 0 ? verdict : group(verdict.text, [verdict, ...others])
+}
+
+function reportUnasked(unasked: readonly RealServerVerdict[], about: About): Finding[] {
+  const [first] = unasked
+  if (first === undefined) return []
+  const text = say`${listPhrases(unasked.map(({ address, name }) => hostAt(address, name)))} could not be asked: ${first.reason}`
+  return [
+    report('cannot-ask', text, { about: addRealServers(about, unasked), actions: first.finding.actions }),
+  ]
+}
+
+function reportSkipped(skipped: number, about: About): Finding[] {
+  if (skipped === 0) return []
+  const text = `the check had no time to ask ${count(skipped, 'more real server')}`
+  const actions = [fix('Use a larger -t, or name fewer real servers with --realserver')]
+  return [report('cannot-ask', text, { about, values: { skipped }, actions })]
+}
+
+function reportFailing(failing: readonly RealServerVerdict[], about: About): Finding[] {
+  if (failing.length === 0) return []
+  return [
+    report('realserver-failed', say`${count(failing.length, 'real server')} ${describeFailing(failing)}`, {
+      about: addRealServers(about, failing),
+      values: { reason: sumUp(failing).values?.reason },
+      actions: [checkService(failing)],
+    }),
+  ]
+}
+
+/** One sentence about both, and where to look. */
+function compare(
+  vip: VipVerdict,
+  failing: readonly RealServerVerdict[],
+  asked: number,
+  skipped: number,
+): Finding {
+  const verdict = vip.finding.state
+  const [cause = vip.finding] = worstFirst(statementsOf(vip.finding))
+  if (verdict === 'UNKNOWN') return { ...cause, metrics: [], details: [] }
+  const every =
+    asked === 1
+      ? 'the real server'
+      : asked === 2
+        ? 'both real servers'
+        : `${skipped > 0 ? 'the first' : 'all'} ${asked} real servers`
+  const answers = `${every} ${plural(asked, 'answers', 'answer')} directly`
+  const some = failing.length === asked ? every : `${failing.length} of ${count(asked, 'real server')}`
+  const fails = say`${some} ${describeFailing(failing)}`
+  const about = addRealServers(vip.about, failing)
+  if (verdict === 'OK') {
+    if (asked === 0) return state(verdict, vip.finding.text)
+    if (failing.length === 0) return state(verdict, say`${vip.finding.text}, and ${answers}`)
+    return report('realserver-failed', say`${vip.name} answers, but ${fails}`, {
+      about,
+      values: { reason: sumUp(failing).values?.reason },
+      actions: [
+        checkService(failing),
+        elsewhere(look('Check whether the director still uses it', 'ipvsadm -Ln')),
+      ],
+    })
+  }
+  const { name, verdicts } = vip
+  const facts = {
+    case: verdict === 'WARNING' ? 'if the connections only cause a warning' : undefined,
+    about,
+    ...sumUp(verdicts),
+  } as const
+  if (asked === 0) return report('vip-failed', cause.text, facts)
+  const problem = verdicts.length === 1 ? cause.text : describeFailures(name, verdicts)
+  const isPartly = verdicts.some(each => each.finding.state === 'OK')
+  if (failing.length === 0) {
+    const actions = isPartly ? adviseEachServer(name) : adviseWalk(name, vip)
+    return report('vip-failed', say`${problem}, but ${answers}`, { ...facts, actions })
+  }
+  const actions =
+    failing.length === asked || verdicts.length === 1
+      ? [checkService(failing, ' first')]
+      : isPartly
+        ? [checkService(failing, ' and its health check: the director still sends clients there')]
+        : adviseWalk(name, vip)
+  return report('vip-failed', say`${problem}, and ${fails}`, { ...facts, variant: 'real-servers', actions })
+}
+
+function addRealServers(about: About, servers: readonly RealServerVerdict[]): About {
+  return servers.length === 0
+    ? about
+    : { ...about, realServers: [...new Set(servers.map(({ address }) => address))] }
+}
+
+/** `fails: 192.0.2.11:80 (connection refused)` */
+function describeFailing(failing: readonly RealServerVerdict[]): Phrase {
+  const describe = ({ address, name, finding, reason, seconds }: RealServerVerdict) =>
+    say`${hostAt(address, name)} (${finding.rule === 'slow' ? `${reason}, ${formatSeconds(seconds)}` : reason})`
+  return say`${plural(failing.length, 'fails', 'fail')}: ${listPhrases(failing.map(describe))}`
+}
+
+function checkService(failing: readonly RealServerVerdict[], ending = ''): Action {
+  return elsewhere(look(`Check the service on ${joinWords(failing.map(({ name }) => name))}${ending}`))
+}
+
+/** One of them answers at its own address, where health checks ask, but not at the VIP. */
+function adviseEachServer(vip: string): Action[] {
+  const { host, port } = parseEndpoint(vip) ?? { host: vip }
+  return [
+    look('Run on each real server', `check_lvs_realserver --firewall --vip ${quoteWord(host)} -p ${port}`),
+    look('Run on the director', 'check_ipvs_drift'),
+  ].map(elsewhere)
+}

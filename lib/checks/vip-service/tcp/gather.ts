@@ -1,0 +1,45 @@
+import { formatEndpoint } from '../../../core/endpoint.ts'
+import type { Deadline } from '../../../probe/deadline.ts'
+import type { TcpRequest } from '../../../probe/net/tcp.ts'
+import type { Probes } from '../../../probe/probes.ts'
+import { familyOf } from '../../../runtime/cli/common.ts'
+import type { ServiceFacts, TcpAttempt } from '../facts.ts'
+import { askService } from '../gather.ts'
+import { usesTls } from '../http/request.ts'
+import { buildTlsRequest, readTlsFiles } from '../tls/gather.ts'
+import { type TcpGiven, vipOf } from './options.ts'
+
+/** Holds the conversation through the VIP, once or many times, and with each real server. */
+export async function gatherTcp(
+  options: TcpGiven,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<ServiceFacts<TcpAttempt>> {
+  const files = await readTlsFiles(options, probes)
+  if (!files.ok) return { problem: files, vip: [], realServers: [] }
+  const vip = vipOf(options)
+  const { sni = vip.host, expect, all, delay } = options
+  const family = familyOf(options)
+  const tls = usesTls(options) ? buildTlsRequest(options, sni, files.value) : undefined
+  const send = options.escape ? unescapeText(options.send) : options.send
+  const quit = options.escape ? unescapeText(options.quit) : options.quit
+  const conversation = { send, expect, all, quit, maxBytes: options.maxbytes, delay }
+  const asking = (words: Partial<TcpRequest>) => (host: string, port: number, until: Deadline) =>
+    askTcp({ target: { host, port, family, tls }, ...words }, probes, until)
+  return askService(options, vip, probes, deadline, asking(conversation), asking({}))
+}
+
+/** One conversation. A request without more than a target only connects. */
+export async function askTcp(request: TcpRequest, probes: Probes, deadline: Deadline): Promise<TcpAttempt> {
+  const endpoint = formatEndpoint(request.target.host, request.target.port)
+  const outcome = await probes.tcp(request, deadline)
+  if (!outcome.ok) return { endpoint, trouble: outcome, connection: outcome.connection }
+  return { endpoint, ...outcome.value, received: outcome.value.received.slice(0, 1_000) }
+}
+
+const escapes: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', '\\': '\\' }
+
+/** As check_tcp -E: any other escaped letter stands for itself. */
+function unescapeText(words: string | undefined): string | undefined {
+  return words?.replace(/\\(.)/gs, (_, letter: string) => escapes[letter] ?? letter)
+}

@@ -1,0 +1,95 @@
+import type { Given } from '../../../runtime/cli/common.ts'
+import { flag, many, single, withDefault } from '../../../runtime/cli/option.ts'
+import { choice, endpoint, host, integer, port, seconds, text } from '../../../runtime/cli/option-types.ts'
+import {
+  balanceOptions,
+  certificateOption,
+  checkThresholds,
+  thresholdOptions,
+  tlsOptions,
+} from '../options.ts'
+
+/** The options of `check_vip_service --tcp`. They have the letters and names of check_tcp. */
+export const tcpOptions = {
+  hostname: single(
+    { ...endpoint, placeholder: 'HOST[:PORT]' },
+    {
+      short: 'H',
+      help: 'Address or name to connect to: the VIP. -H can be omitted.',
+      section: 'Where',
+      main: true,
+    },
+  ),
+  port: single(port, { short: 'p', help: 'TCP port.', section: 'Where', main: true }),
+  ...thresholdOptions,
+  ...balanceOptions,
+  escape: flag({
+    short: 'E',
+    help: 'Interpret \\n, \\r, \\t and \\\\ in -s and -q.',
+    section: 'Conversation',
+  }),
+  send: single(text('TEXT', 'QUIT'), {
+    short: 's',
+    help: 'Text to send.',
+    section: 'Conversation',
+    main: true,
+  }),
+  expect: many(text('TEXT', '220'), {
+    short: 'e',
+    help: 'Text that the answer must contain. If there are several, one is enough unless -A is given.',
+    section: 'Conversation',
+    main: true,
+  }),
+  all: flag({ short: 'A', help: 'The answer must contain all texts of -e.', section: 'Conversation' }),
+  quit: single(text('TEXT', 'QUIT'), {
+    short: 'q',
+    help: 'Text to send before closing the connection.',
+    section: 'Conversation',
+  }),
+  refuse: withDefault(choice('crit', 'warn', 'ok'), 'crit', {
+    short: 'r',
+    help: 'State if the connection is refused.',
+    section: 'Conversation',
+  }),
+  mismatch: withDefault(choice('warn', 'crit', 'ok'), 'warn', {
+    short: 'M',
+    help: 'State if the answer does not contain the text of -e.',
+    section: 'Conversation',
+  }),
+  maxbytes: withDefault(integer(1, 10_000_000, 'BYTES', 'a number of bytes'), '65536', {
+    short: 'm',
+    help: 'Stop reading after this many bytes.',
+    section: 'Conversation',
+  }),
+  delay: withDefault(seconds(0, 3600), '0', {
+    short: 'd',
+    help: 'Seconds to wait between sending and reading.',
+    section: 'Conversation',
+  }),
+  jail: flag({ short: 'j', help: 'Do not show the answer.', section: 'Output' }),
+  ...tlsOptions,
+  ...certificateOption('D'),
+  sni: single(host, { help: 'Name for SNI and the certificate. Default: that of -H.', section: 'TLS' }),
+} as const
+
+export type TcpGiven = Given<typeof tcpOptions>
+
+/** Where to connect to. -p has priority over a port in -H. */
+export function vipOf({ hostname, port }: Pick<TcpGiven, 'hostname' | 'port'>) {
+  return { host: hostname?.host ?? '', port: port ?? hostname?.port ?? 0 }
+}
+
+/** Options of check_tcp that this check does not have, and what to use instead. */
+export const tcpDeclined = {
+  '--extra-opts': 'use the command definition for all options',
+} as const
+
+/** Reports options that contradict each other, in one sentence. */
+export function validateTcp(options: TcpGiven): string | undefined {
+  if (options.hostname === undefined) return 'the host is missing: use -H VIP'
+  if (vipOf(options).port === 0) return 'the port is missing: use -p PORT'
+  if (options.all && options.expect.length === 0) return '-A requires -e TEXT'
+  if (options.delay >= options.timeout)
+    return `-d ${options.delay} must be shorter than -t ${options.timeout}`
+  return checkThresholds(options)
+}

@@ -1,0 +1,42 @@
+import type { Table } from '../../../parsers/ipvs/table.ts'
+import type { Deadline } from '../../../probe/deadline.ts'
+import { findOwnAddresses } from '../../../probe/host/own-address.ts'
+import { resolve } from '../../../probe/net/resolve.ts'
+import type { Probes } from '../../../probe/probes.ts'
+import type { OwnVip } from '../facts.ts'
+import type { Vip } from '../real-servers/gather.ts'
+
+/**
+ * Finds out whether this host has the VIP itself, and what its IPVS does with its own connections. A name counts if all its
+ * addresses are here.
+ */
+export async function findOwnVip(
+  { host, port }: Vip,
+  family: 4 | 6 | undefined,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<OwnVip | undefined> {
+  // The connections use the same answer.
+  const addresses = await resolve(host, family, deadline)
+  if (!addresses.ok) return undefined
+  const known = await findOwnAddresses(addresses.value, probes, deadline)
+  const [own, ...others] = addresses.value.map(each => known.get(each))
+  if (own === undefined || others.includes(undefined)) return undefined
+  const { readProcTable } = await import('../../../probe/host/ipvs.ts')
+  const found = await readProcTable(undefined, probes)
+  const table = found.ok && found.value !== 'no-module' ? found.value.table : undefined
+  return { ...own, ipvs: table === undefined ? 'nothing' : findForwarding(own.address, port, table) }
+}
+
+function findForwarding(address: string, port: number, { services }: Table): OwnVip['ipvs'] {
+  const all = [...services.values()]
+  const fitting = all.filter(
+    ({ service }) =>
+      service.kind === 'address' &&
+      service.protocol === 'TCP' &&
+      service.address === address &&
+      (service.port === port || service.port === 0),
+  )
+  if (fitting.length === 0) return all.some(({ service }) => service.kind === 'fwmark') ? 'marks' : 'nothing'
+  return fitting.every(({ servers }) => servers.every(({ forward }) => forward === 'NAT')) ? 'NAT' : 'direct'
+}

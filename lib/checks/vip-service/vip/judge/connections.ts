@@ -1,0 +1,150 @@
+import type { Action } from '../../../../core/action.ts'
+import {
+  type About,
+  type Finding,
+  group,
+  measure,
+  statementsOf,
+  worstFirst,
+} from '../../../../core/finding.ts'
+import type { Metric } from '../../../../core/metric.ts'
+import type { Impact } from '../../../../core/rule.ts'
+import { severity, worst } from '../../../../core/state.ts'
+import { count, shorten } from '../../../../core/text.ts'
+import {
+  formatSeconds,
+  hasFailed,
+  measureTime,
+  type TimeLimits,
+  type Verdict,
+  withoutMetrics,
+} from '../../connection/judge.ts'
+import { report } from '../../rules.ts'
+import type { TcpGiven } from '../../tcp/options.ts'
+import { countCertificates } from '../../tls/judge/old-certificates.ts'
+
+export type ConnectionLimits = TimeLimits & Pick<TcpGiven, 'failed-warning' | 'failed-critical'>
+
+/** The service behind a VIP. */
+export interface VirtualService {
+  /** `192.0.2.10:80` */
+  readonly name: string
+  readonly about: About
+}
+
+/**
+ * The verdict on the connections through a VIP. Of several, the share that fails is judged by --failed-warning and
+ * --failed-critical, but the result is never worse than the worst of the failures.
+ * @param actions for a problem that has none of its own
+ */
+export function judgeConnections(
+  vip: VirtualService,
+  verdicts: readonly Verdict[],
+  options: ConnectionLimits,
+  actions?: readonly Action[],
+): Finding {
+  const [first] = verdicts
+  if (first !== undefined && verdicts.length === 1) {
+    const finding = addReason(first.finding)
+    return actions === undefined || finding.actions?.length ? finding : { ...finding, actions }
+  }
+  const tried = verdicts.filter(each => each.finding.state !== 'UNKNOWN')
+  const untried = verdicts.filter(each => each.finding.state === 'UNKNOWN')
+  const [example] = untried
+  if (example === undefined) return judgeShare(vip, tried, options, actions)
+  if (tried.length === 0) return example.finding
+  const text = `${vip.name}: ${count(untried.length, 'connection')} could not be tried: ${example.reason}`
+  const unasked = report('cannot-ask', text, { about: vip.about, actions: example.finding.actions })
+  return group(vip.name, [judgeShare(vip, tried, options, actions), unasked])
+}
+
+/** A single failed connection is its own reason. */
+function addReason(finding: Finding): Finding {
+  if (finding.kind === 'group') return { ...finding, children: finding.children.map(addReason) }
+  return hasFailed(finding) ? { ...finding, values: { reason: finding.rule, ...finding.values } } : finding
+}
+
+/** What the connections through a VIP show about its clients, and why they fail. */
+export function sumUp(verdicts: readonly Verdict[]): Pick<Finding, 'clients' | 'values'> {
+  const tried = verdicts.filter(({ finding }) => finding.state !== 'UNKNOWN')
+  const failed = tried
+    .map(({ finding }) => worstFirst(statementsOf(finding).filter(hasFailed)))
+    .filter(({ length }) => length > 0)
+  const countWith = (impact: Impact) => failed.filter(all => all.some(each => each.clients === impact)).length
+  const [commonest] = [...Map.groupBy(failed, ([first]) => first?.rule)].toSorted(
+    ([, a], [, b]) => b.length - a.length,
+  )
+  const numbers = verdicts.length > 1 ? { connections: tried.length, failed: failed.length } : {}
+  const values = { reason: commonest?.[0], ...numbers }
+  const hurt = countWith('all fail')
+  if (hurt > 0) return { clients: hurt === tried.length ? 'all fail' : 'some fail', values }
+  return { clients: countWith('slow') > 0 ? 'slow' : 'nothing yet', values }
+}
+
+/** Judges the share of connections that fail. */
+export function judgeShare(
+  { name: vip, about }: VirtualService,
+  tried: readonly Verdict[],
+  options: ConnectionLimits,
+  actions: readonly Action[] | undefined,
+): Finding {
+  const failed = tried.filter(each => each.finding.state !== 'OK')
+  const percent = Math.round((1000 * failed.length) / tried.length) / 10
+  const seconds = tried.flatMap(each => each.seconds ?? []).toSorted((a, b) => a - b)
+  const median = seconds[Math.floor((seconds.length - 1) / 2)]
+  const share: Metric = {
+    label: 'failed',
+    value: percent,
+    unit: '%',
+    warning: options['failed-warning'],
+    critical: options['failed-critical'],
+    min: 0,
+    max: 100,
+  }
+  const text =
+    failed.length === 0
+      ? `${vip} answers on all ${tried.length} connections, median ${formatSeconds(median)}`
+      : `${describeFailures(vip, tried)}: ${percent} %`
+  const measured = measure(text, share)
+  const worstFailure = worst([...failed.map(each => each.finding.state), 'OK'])
+  return report('connections-failed', measured.text, {
+    state: severity(worstFailure) > severity(measured.state) ? worstFailure : measured.state,
+    about,
+    ...sumUp(tried),
+    actions,
+    metrics: [
+      share,
+      measureTime(options, median),
+      measureTime(options, seconds.at(-1), 'time_max'),
+      { label: 'connections', value: tried.length, unit: '', min: 0 },
+    ],
+    children: showExamples(failed),
+  })
+}
+
+/** `192.0.2.10:80: 2 of 8 connections failed (connection refused)` */
+export function describeFailures(vip: string, verdicts: readonly Verdict[]): string {
+  const tried = verdicts.filter(each => each.finding.state !== 'UNKNOWN')
+  const failed = tried.filter(each => each.finding.state !== 'OK')
+  const certificates = countCertificates(tried)
+  if (certificates !== undefined)
+    return `${vip}: ${certificates}, on ${failed.length} of ${tried.length} connections`
+  return `${vip}: ${failed.length} of ${count(tried.length, 'connection')} failed (${countReasons(failed)})`
+}
+
+/** `2 x connection refused, 1 x 404 Not Found`, the most frequent first; a single reason without its number. */
+function countReasons(failed: readonly Verdict[]): string {
+  const groups = [...Map.groupBy(failed, ({ reason }) => reason)]
+  const sorted = groups.toSorted(([, a], [, b]) => b.length - a.length)
+  const [[only] = ['']] = sorted
+  return shorten(
+    sorted.length === 1 ? only : sorted.map(([reason, { length }]) => `${length} x ${reason}`).join(', '),
+    200,
+  )
+}
+
+/** One finding for each reason, as evidence. */
+function showExamples(failed: readonly Verdict[]): Finding[] {
+  const examples = new Map(failed.toReversed().map(({ reason, finding }) => [reason, finding]))
+  return [...examples.values()].toReversed().slice(0, 10).map(withoutMetrics)
+}

@@ -1,0 +1,89 @@
+import { type Action, elsewhere, look } from '../../../../core/action.ts'
+import { parseEndpoint } from '../../../../core/endpoint.ts'
+import type { About, Finding } from '../../../../core/finding.ts'
+import { quoteWord } from '../../../../core/shell-word.ts'
+import type { FirstHop } from '../../../../probe/host/first-hop.ts'
+import {
+  checkBothDirectors,
+  isUnclaimed,
+  type OwnFault,
+  suspectOwnHost,
+} from '../../../vip-ping/judge-own-host.ts'
+import { type Verdict, withoutMetrics } from '../../connection/judge.ts'
+import type { Conversation } from '../../facts.ts'
+import { report } from '../../rules.ts'
+import type { TcpGiven } from '../../tcp/options.ts'
+
+/** The way of the packets to the VIP. */
+export interface Way {
+  /** No connection through the VIP was made. */
+  readonly isUnheard: boolean
+  /** The director refuses all connections: it has no real server for them. */
+  readonly isRefused?: boolean
+  readonly firstHop?: FirstHop
+}
+
+/** `no route to host` and `no answer` have a cause if the VIP should be on a link of this host, but nobody answers for it. */
+export function nameCause<Attempt extends Conversation>(
+  attempt: Attempt,
+  hop: FirstHop | undefined,
+): Attempt {
+  const { trouble } = attempt
+  if (trouble === undefined || !isUnclaimed(hop)) return attempt
+  const text = `no host on ${hop?.route?.device} answers for ${hop?.address}`
+  return { ...attempt, trouble: { ...trouble, text, hint: undefined } }
+}
+
+/** The packets stop at this host: neither the VIP nor a real server is at fault. */
+export function reportOwnNetwork(
+  { text, hint }: OwnFault,
+  vip: Finding,
+  realServers: readonly Verdict[],
+  about: About,
+): Finding {
+  const children = [vip, ...realServers.map(({ finding }) => finding)].map(withoutMetrics)
+  return report('own-network', text, { about, actions: hint, metrics: vip.metrics, children })
+}
+
+/** What to do next if the VIP fails and the real servers were not asked. */
+export function adviseNext(
+  vip: string,
+  verdicts: readonly Verdict[],
+  way: Way,
+  { realserver, config }: Pick<TcpGiven, 'realserver' | 'config'>,
+): Action[] | undefined {
+  if (way.isUnheard) return adviseWalk(vip, way)
+  if (realserver.length > 0 || config !== undefined) return undefined
+  const failed = verdicts.filter(({ finding }) => finding.state !== 'OK')
+  if (failed.length === 0) return undefined
+  const add = 'Add --realserver RIP for each real server, or --config FILE, to see'
+  if (failed.some(({ finding }) => finding.rule === 'certificate-expires'))
+    return [look(`${add} which of them has this certificate`)]
+  // A single wrong page explains itself.
+  if (verdicts.length === 1 && !failed.some(({ finding }) => isCut.includes(finding.rule ?? '')))
+    return undefined
+  const question =
+    failed.length < verdicts.length ? 'which real server fails' : 'whether all real servers fail'
+  return [look(`${add} ${question}`)]
+}
+
+/** The service accepts connections, but its answer does not arrive. */
+const isCut = ['no-answer', 'broken-off']
+
+/** Leads to the hop where the packets stop. */
+export function adviseWalk(vip: string, { firstHop, isRefused }: Way): Action[] {
+  if (isUnclaimed(firstHop)) return [checkBothDirectors]
+  if (isRefused === true)
+    return [
+      elsewhere(look('Run on the active director', 'check_ipvs_drift')),
+      elsewhere(look('If it finds nothing, run there', 'check_lvs_director --firewall')),
+    ]
+  const suspicion = suspectOwnHost(firstHop)
+  const walk = elsewhere(look('Run on the active director', 'check_lvs_director --firewall'))
+  if (suspicion !== undefined) return [suspicion, walk]
+  // Another host in the network of the VIP may answer for it.
+  const isNear = firstHop?.route !== undefined && firstHop.route.gateway === undefined
+  const { host } = parseEndpoint(vip) ?? { host: vip }
+  const conflict = look('If it finds nothing, run on this host', `check_vip_conflict -H ${quoteWord(host)}`)
+  return isNear ? [walk, elsewhere(conflict)] : [walk]
+}
