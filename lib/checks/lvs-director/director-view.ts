@@ -8,17 +8,10 @@ import type { Trouble } from '../../parsers/log/event.ts'
 import type { Keepalived } from '../../probe/host/keepalived.ts'
 import { findLoaded, type Loaded } from './daemon/config-loaded.ts'
 import { findStartTime } from './daemon/start-time.ts'
-import type {
-  ExpectedFacts,
-  ExpectedInstance,
-  InstanceLog,
-  Ipv6Loss,
-  LocalFacts,
-  LogFacts,
-  NetworkFacts,
-} from './facts.ts'
+import type { ExpectedFacts, ExpectedInstance, Ipv6Loss, LocalFacts, NetworkFacts } from './facts.ts'
+import type { InstanceLog, LogFacts } from './log/facts.ts'
 import { type DirectorOptions, usual } from './options.ts'
-import { failedScriptsOf, locateVips, type Role, roleOf, type VipPlace } from './roles/vip-locations.ts'
+import { failedScriptsOf, locateVips, type Role, roleOf, type VipLocation } from './roles/vip-locations.ts'
 import type { softerCases } from './softer-cases.ts'
 import { addressesOf, type LastRole } from './words.ts'
 
@@ -42,7 +35,7 @@ export interface DirectorView {
 
 export interface InstanceView {
   readonly expected: ExpectedInstance
-  readonly places: readonly VipPlace[]
+  readonly locations: readonly VipLocation[]
   readonly role: Role
   /** Interfaces that do not exist, are down or have no carrier, so that the instance is in FAULT state. */
   readonly downInterfaces: readonly string[]
@@ -72,12 +65,12 @@ export function viewDirector(facts: LocalFacts, options: DirectorOptions): Direc
     loaded: findLoaded(facts, options['loaded-within'] ?? usual.loadedWithin),
     network,
     instances: (expected?.instances ?? []).map(instance => {
-      const places = network === undefined ? [] : locateVips(instance, network.holdings)
+      const locations = network === undefined ? [] : locateVips(instance, network.holdings)
       const logged = log?.instances.find(each => each.instance === instance.name)
       return {
         expected: instance,
-        places,
-        role: roleOf(places),
+        locations,
+        role: roleOf(locations),
         downInterfaces: findDown(membersOf(instance, expected), network),
         withoutIpv6: findIpv6Loss(membersOf(instance, expected), network),
         log: logged,

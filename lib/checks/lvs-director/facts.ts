@@ -1,14 +1,15 @@
 import type { SyncRole } from '../../parsers/host/sync-sockets.ts'
 import type { Traffic } from '../../parsers/ipvs/statistics.ts'
 import type { GlobalModel, Method, SyncDaemon } from '../../parsers/keepalived/model.ts'
-import type { LogReading, Reload, Silence, Trouble, Unread, VrrpState } from '../../parsers/log/event.ts'
 import type { FirstHop } from '../../probe/host/first-hop.ts'
 import type { KeepalivedReading } from '../../probe/host/keepalived.ts'
-import type { Launch } from '../../probe/host/second-keepalived.ts'
 import type { PingReply } from '../../probe/net/ping.ts'
 import type { Outcome } from '../../probe/outcome.ts'
+import type { SecondKeepalivedFacts } from './daemon/facts.ts'
+import type { LogFacts } from './log/facts.ts'
 import type { BalancedService, PacketFilterFacts } from './packet-filter/facts.ts'
 import type { PathFacts } from './path/facts.ts'
+import type { SenderFacts, VipElsewhere } from './roles/facts.ts'
 
 /** Plain JSON without passwords and scripts, so the facts of an incident can become a test. */
 export interface DirectorFacts {
@@ -37,7 +38,7 @@ export interface LocalFacts {
   /** The file that keepalived runs with, if it is another one than `config`. */
   readonly otherConfig?: string
   /** Other keepaliveds in the same network namespace; undefined without one. */
-  readonly rivals?: RivalFacts
+  readonly rivals?: SecondKeepalivedFacts
   readonly network: Outcome<NetworkFacts>
   /** undefined if the configuration has no virtual server. */
   readonly ipvs?: Outcome<IpvsFacts>
@@ -56,33 +57,6 @@ export interface LocalFacts {
   readonly senders?: readonly SenderFacts[]
   /** When systemd last reloaded keepalived, in milliseconds since the epoch; null for never. */
   readonly reloaded?: Outcome<number | null>
-}
-
-export interface SenderFacts {
-  readonly instance: string
-  readonly address: string
-  /** It has the VIPs of the instance, although this host has them too; undefined if the check could not find out. */
-  readonly hasVips: boolean | undefined
-  /** It does not have the VIPs, and multicast packets arrive, probably adverts; undefined if the check could not find out. */
-  readonly sends?: boolean
-}
-
-export interface RivalFacts {
-  /** How the keepalived was started that the check looks at. */
-  readonly own: Launch
-  readonly others: readonly Rival[]
-}
-
-export interface Rival extends Launch {
-  /** The VIPs, virtual servers and VRIDs that both manage; undefined if the check cannot know them. */
-  readonly shared?: Outcome<readonly string[]>
-}
-
-/** A VIP that is not on this host. */
-export interface VipElsewhere {
-  readonly address: string
-  /** `nobody`: another host of its network has looked for it in vain. `unknown`: the answers do not show it. */
-  readonly answeredBy: 'another host' | 'nobody' | 'unknown'
 }
 
 /** What keepalived.conf configures. */
@@ -235,42 +209,4 @@ export interface SettingsFacts {
   readonly conntrackMax?: Outcome<number>
   /** IPVS is in another network namespace, whose settings cannot be read from here. */
   readonly elsewhere?: true
-}
-
-export interface LogFacts {
-  readonly from: string
-  readonly lines: number
-  /** The log is complete since then, in milliseconds since the epoch. */
-  readonly completeSince: number | undefined
-  readonly cutAt?: LogReading['cutAt']
-  /** Unlike the journal, a file does not show who has written a line. */
-  readonly isFile?: true
-  readonly knowsKeepalived: boolean
-  readonly unread: readonly Unread[]
-  /** Why nobody writes the log any more. Then the log shows no states. */
-  readonly silence?: Silence
-  /** Within --since. */
-  readonly troubles: readonly Trouble[]
-  /** Troubles that have not ended since keepalived was started, however old they are. */
-  readonly lasting?: readonly Trouble[]
-  readonly instances: readonly InstanceLog[]
-  readonly reloads: readonly Reload[]
-  /** Hosts whose services were removed from the table more than once within --since, the most restless one first. */
-  readonly restless: readonly RestlessServer[]
-}
-
-export interface InstanceLog {
-  readonly instance: string
-  /** Its last role since the start of keepalived. */
-  readonly last: { readonly to: VrrpState; readonly time: number } | undefined
-  /** Changes of role within --since, without the first role after a start. */
-  readonly changes: number
-}
-
-export interface RestlessServer {
-  readonly address: string
-  /** How often it was removed from the same virtual server, at most. Between two removals, it was added again. */
-  readonly removals: number
-  /** How keepalived names them in its log. */
-  readonly virtualServers: readonly string[]
 }

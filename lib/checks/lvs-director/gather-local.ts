@@ -1,30 +1,26 @@
-import type { ReadConfig } from '../../parsers/keepalived/read.ts'
 import type { LogLine } from '../../parsers/log/event.ts'
 import type { Deadline } from '../../probe/deadline.ts'
-import { readWhole } from '../../probe/host/config-model.ts'
-import { findKeepalived, type Keepalived } from '../../probe/host/keepalived.ts'
+import { findKeepalived } from '../../probe/host/keepalived.ts'
 import { readUptime } from '../../probe/host/processes.ts'
 import { readLastReload } from '../../probe/host/systemd.ts'
-import { type Outcome, success } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
 import { readSettled } from '../../probe/second-look.ts'
 import { gatherPacketFilter } from '../packet-filter/gather.ts'
-import { readExpected } from './daemon/gather/expected.ts'
-import { findNamespace, findTable, type TablePlace } from './daemon/gather/namespace.ts'
-import { findRivals } from './daemon/gather/second-keepalived.ts'
+import { findOtherConfig, gatherExpected, isNewer } from './daemon/gather/config.ts'
+import { findNamespace, findTable } from './daemon/gather/namespace.ts'
+import { findSecondKeepalived } from './daemon/gather/second-keepalived.ts'
 import { findStartTime } from './daemon/start-time.ts'
 import type { ExpectedFacts, LocalFacts } from './facts.ts'
-import { gatherSettings, gatherSyncDaemons, gatherTable } from './ipvs/gather.ts'
+import { gatherSettings, gatherTable } from './ipvs/gather.ts'
 import { gatherLog } from './log/gather.ts'
 import { type DirectorOptions, usual } from './options.ts'
 import { selectPacketFilter } from './packet-filter/gather/packet-filter.ts'
 import { gatherPath } from './path/gather/path.ts'
-import { gatherNetwork } from './roles/gather/network.ts'
+import { gatherRoles } from './roles/gather/roles.ts'
 import { askSenders } from './roles/gather/senders.ts'
 import { findElsewhere } from './roles/gather/vip-takeover.ts'
-import { locateVips, roleOf } from './roles/vip-locations.ts'
 
-/** Milliseconds until a failover or the end of keepalived is complete. */
+/** Milliseconds until keepalived has ended. */
 const settling = 1_000
 
 /**
@@ -60,8 +56,8 @@ async function readLocal(options: DirectorOptions, probes: Probes, deadline: Dea
     findTable(known?.ipvsNamespace, running, probes),
   ])
   const started = findStartTime({ now, uptime, keepalived })
-  const daemonPlace = running === undefined ? 'unseen' : table
-  const { network, syncDaemons } = await gatherRoles(known, vrrp, daemonPlace, probes, deadline)
+  const daemonLocation = running === undefined ? 'unseen' : table
+  const { network, syncDaemons } = await gatherRoles(known, vrrp, daemonLocation, probes, deadline)
   const selectAdopted = async (lines: readonly LogLine[]) =>
     read === undefined
       ? []
@@ -73,7 +69,7 @@ async function readLocal(options: DirectorOptions, probes: Probes, deadline: Dea
       ? undefined
       : gatherLog(options, present, started, running, selectAdopted, probes, deadline),
     isNewer(known, started) ? readLastReload('keepalived.service', probes, deadline) : undefined,
-    running === undefined ? undefined : findRivals(options, running, probes, deadline),
+    running === undefined ? undefined : findSecondKeepalived(options, running, probes, deadline),
   ])
   const canAsk = running !== undefined && vrrp === undefined && known !== undefined
   const isFiltered = known !== undefined && known.virtualServers > 0 && table === undefined
@@ -127,73 +123,7 @@ async function readLocal(options: DirectorOptions, probes: Probes, deadline: Dea
   }
 }
 
-/** The file of the option -f, if it is not this one under another name. */
-async function findOtherConfig(
-  config: string,
-  running: Keepalived | undefined,
-  probes: Probes,
-): Promise<string | undefined> {
-  const given = running?.arguments.config
-  if (given === undefined || given === config || running?.contained === true) return undefined
-  const [own, other] = await Promise.all([probes.describeFile(config), probes.describeFile(given)])
-  return own.ok && other.ok && own.value.inode !== other.value.inode ? given : undefined
-}
-
-/** The configuration itself is too long for the facts, and contains passwords. */
-async function gatherExpected(
-  config: string,
-  options: DirectorOptions,
-  withServices: boolean,
-  probes: Probes,
-  deadline: Deadline,
-): Promise<{ readonly expected: Outcome<ExpectedFacts>; readonly read?: ReadConfig }> {
-  const files = await probes.configFiles(config, options['config-id'], deadline)
-  if (!files.ok) return { expected: files }
-  const read = await readWhole(files.value)
-  if (!read.ok) return { expected: read }
-  return {
-    expected: success(await readExpected(files.value, read.value, withServices, probes)),
-    read: read.value,
-  }
-}
-
 /** Seconds between the adverts of each instance. */
 function listIntervals(expected: ExpectedFacts | undefined): ReadonlyMap<string, number> {
   return new Map(expected?.instances.map(({ name, advertInterval = 1 }) => [name, advertInterval]))
-}
-
-function isNewer(expected: ExpectedFacts | undefined, started: number | undefined): boolean {
-  const modified = expected?.newest?.modified
-  return modified !== undefined && started !== undefined && modified > started
-}
-
-/**
- * Reads where the VIPs are, and then which sync daemons run. If the two do not fit, there may have been a failover in
- * between: both are read again.
- */
-async function gatherRoles(
-  expected: ExpectedFacts | undefined,
-  vrrp: number | undefined,
-  table: TablePlace,
-  probes: Probes,
-  deadline: Deadline,
-): Promise<Pick<LocalFacts, 'network' | 'syncDaemons'>> {
-  const read = async () => {
-    const network = await gatherNetwork(expected ?? { instances: [] }, vrrp, probes, deadline)
-    const daemon = expected?.syncDaemon
-    if (daemon === undefined || table === 'unseen') return { network }
-    return { network, syncDaemons: await gatherSyncDaemons(daemon, table, probes) }
-  }
-  return readSettled(read, first => !doRolesFit(expected, first), settling, deadline)
-}
-
-function doRolesFit(
-  expected: ExpectedFacts | undefined,
-  { network, syncDaemons }: Pick<LocalFacts, 'network' | 'syncDaemons'>,
-): boolean {
-  const leading = expected?.instances.find(({ name }) => name === expected.syncDaemon?.instance)
-  if (leading === undefined || !network.ok || syncDaemons?.ok !== true) return true
-  const role = roleOf(locateVips(leading, network.value.holdings))
-  if (role !== 'MASTER' && role !== 'BACKUP') return true
-  return syncDaemons.value.includes(role === 'MASTER' ? 'master' : 'backup')
 }

@@ -1,10 +1,9 @@
 import { spellHint } from '../../core/action.ts'
 import { type Finding, group } from '../../core/finding.ts'
-import type { Metric } from '../../core/metric.ts'
 import { count } from '../../core/text.ts'
 import { describeConfig, judgeConfig } from './daemon/judge/config.ts'
 import { judgeProcesses } from './daemon/judge/processes.ts'
-import { judgeRivals } from './daemon/judge/second-keepalived.ts'
+import { judgeSecondKeepalived } from './daemon/judge/second-keepalived.ts'
 import { type DirectorView, hintToEnter, isWithoutModule, viewDirector } from './director-view.ts'
 import type { DirectorFacts, LocalFacts } from './facts.ts'
 import { judgeRemote } from './from-outside/judge.ts'
@@ -16,10 +15,10 @@ import { errorsMetric, judgeLog } from './log/judge/log.ts'
 import type { DirectorOptions } from './options.ts'
 import { judgePacketFilter } from './packet-filter/judge/packet-filter.ts'
 import { judgePath } from './path/judge/path.ts'
-import { judgeInstances, summarizeInstance } from './roles/judge/instances.ts'
+import { judgeInstances } from './roles/judge/instances.ts'
 import { judgeOtherMasters } from './roles/judge/other-masters.ts'
 import { describeScripts, judgeScripts } from './roles/judge/scripts.ts'
-import { holdingsOf } from './roles/vip-locations.ts'
+import { summarizeRoles, vipMetrics } from './roles/judge/summary.ts'
 
 /** The verdict on a director, seen from itself or from the monitoring host. */
 export function judgeDirector(facts: DirectorFacts, options: DirectorOptions): Finding {
@@ -42,48 +41,25 @@ function judgeLocal(facts: LocalFacts, options: DirectorOptions): Finding {
   const own = isWithoutModule(view)
     ? [...ipvs, ...processes, ...instances]
     : [...processes, ...instances, ...ipvs]
-  const rivals = judgeRivals(view)
+  const rivals = judgeSecondKeepalived(view)
   const others = [...own, ...judgeConfig(view), ...judgeLog(view, [...rivals, ...own])]
   const findings = joinEffects(
     [...rivals, ...others],
     options.state.map(({ rule }) => rule),
   )
   const details = [...describeConfig(view), ...describeScripts(view), ...describeSettings(view)]
-  return group(summarize(view), findings, { metrics: metricsOf(view), details })
+  const metrics = [...vipMetrics(view), ...trafficMetrics(view), ...errorsMetric(view)]
+  return group(summarize(view), findings, { metrics, details })
 }
-
-const shownInstances = 6
 
 /** `VI_1 MASTER, VI_2 BACKUP, keepalived is running, 3 virtual servers`: true whatever the problems are. */
 function summarize(view: DirectorView): string {
-  const { instances, absent, keepalived, network, facts } = view
-  const roles = network === undefined || absent ? [] : instances.map(summarizeInstance)
-  const shown = roles.length <= shownInstances ? roles : summarizeRoles(instances.map(({ role }) => role))
+  const { keepalived, facts } = view
+  const shown = summarizeRoles(view)
   if (facts.keepalived.ok) shown.push(`keepalived is ${keepalived === undefined ? 'not ' : ''}running`)
   if (facts.ipvs?.ok === true && !facts.ipvs.value.noModule)
     shown.push(count(facts.ipvs.value.services, 'virtual server'))
   return shown.join(', ') || 'a director'
-}
-
-function summarizeRoles(roles: readonly string[]): string[] {
-  return [...new Set(roles)].map(role => {
-    const number = roles.filter(each => each === role).length
-    const words = role === 'partly' ? 'with some of their VIPs' : role === 'unknown' ? 'without VIPs' : role
-    return `${count(number, 'instance')} ${words}`
-  })
-}
-
-function metricsOf(view: DirectorView): Metric[] {
-  const { instances, network, expected } = view
-  const places = instances.flatMap(each => each.places)
-  const vips: Metric[] =
-    network === undefined || expected === undefined
-      ? []
-      : [
-          { label: 'vips', value: places.length, unit: '', min: 0 },
-          { label: 'vips_bound', value: holdingsOf(places).length, unit: '', min: 0, max: places.length },
-        ]
-  return [...vips, ...trafficMetrics(view), ...errorsMetric(view)]
 }
 
 function describeSettings(view: DirectorView): string[] {

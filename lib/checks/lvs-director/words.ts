@@ -4,7 +4,7 @@ import { quoteWord } from '../../core/shell-word.ts'
 import { joinWords } from '../../core/text.ts'
 import type { VrrpState } from '../../parsers/log/event.ts'
 import type { ExpectedVip, Holding } from './facts.ts'
-import type { VipPlace } from './roles/vip-locations.ts'
+import type { VipLocation } from './roles/vip-locations.ts'
 
 export const restartKeepalived = 'systemctl restart keepalived'
 export const startKeepalived = 'systemctl start keepalived'
@@ -30,7 +30,7 @@ export function nameAddresses(holdings: readonly Holding[]): string {
 }
 
 /** `192.0.2.10 is on eth0` */
-export function describePlace({ vip, holding }: VipPlace): string {
+export function describeLocation({ vip, holding }: VipLocation): string {
   return holding === undefined
     ? `${vip.address} is not on this host`
     : `${vip.address} is on ${holding.interface ?? 'this host'}`
@@ -39,7 +39,7 @@ export function describePlace({ vip, holding }: VipPlace): string {
 /** `ip addr del 192.0.2.10/24 dev eth0; ip addr del 2001:db8::10/128 dev eth0` */
 export function removalCommand(held: readonly Holding[]): string {
   return joinCommands(
-    held.map(({ address, prefix, interface: device }) => `ip addr del ${place(address, prefix, device)}`),
+    held.map(({ address, prefix, interface: device }) => `ip addr del ${formatVip(address, prefix, device)}`),
   )
 }
 
@@ -51,12 +51,12 @@ export function additionCommand(vips: readonly ExpectedVip[], usual: string | un
   return joinCommands(
     vips.map(({ address, prefix, device = usual }) => {
       const lifetime = familyOf(address) === 6 ? ' nodad preferred_lft 0' : ''
-      return `ip addr add ${place(address, prefix, device)}${lifetime}`
+      return `ip addr add ${formatVip(address, prefix, device)}${lifetime}`
     }),
   )
 }
 
-function place(address: string, prefix: number | undefined, device = 'INTERFACE'): string {
+function formatVip(address: string, prefix: number | undefined, device = 'INTERFACE'): string {
   return `${address}/${prefix ?? (familyOf(address) === 6 ? 128 : 32)} dev ${quoteWord(device)}`
 }
 

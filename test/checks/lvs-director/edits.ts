@@ -1,14 +1,14 @@
 import { readFileSync } from 'node:fs'
+import type { SecondKeepalived } from '../../../lib/checks/lvs-director/daemon/facts.ts'
 import type {
   DirectorFacts,
   ExpectedInstance,
   InterfaceFacts,
   LocalFacts,
-  LogFacts,
-  Rival,
   SettingsFacts,
-  VipElsewhere,
 } from '../../../lib/checks/lvs-director/facts.ts'
+import type { LogFacts } from '../../../lib/checks/lvs-director/log/facts.ts'
+import type { VipElsewhere } from '../../../lib/checks/lvs-director/roles/facts.ts'
 import { look } from '../../../lib/core/action.ts'
 import type { Trouble, VrrpState } from '../../../lib/parsers/log/event.ts'
 import { findTroubles } from '../../../lib/parsers/log/troubles.ts'
@@ -190,7 +190,11 @@ export function withOtherMaster(answers: readonly VipElsewhere['answeredBy'][], 
 }
 
 /** Another keepalived has been running for some seconds in the same network namespace. */
-export function withRival(seconds: number, own: Partial<Launch>, other: Partial<Rival>): Edit {
+export function withSecondKeepalived(
+  seconds: number,
+  own: Partial<Launch>,
+  other: Partial<SecondKeepalived>,
+): Edit {
   return facts => {
     const { pid, started } = runningIn(facts).parent
     const since = known(facts.uptime) - seconds

@@ -42,8 +42,8 @@ import {
   withNewChild,
   withOtherMaster,
   withoutVips,
-  withRival,
   withSecond,
+  withSecondKeepalived,
   withSender,
   withSetting,
   withSyncDaemons,
@@ -166,7 +166,11 @@ const problems: Readonly<Record<DirectorRule, Readonly<Record<string, Problem>>>
     'by hand, although its service runs': {
       facts: master(
         runningFor(day),
-        withRival(600, { startedBy: 'keepalived.service' }, { startedBy: 'hand', shared: success([vip]) }),
+        withSecondKeepalived(
+          600,
+          { startedBy: 'keepalived.service' },
+          { startedBy: 'hand', shared: success([vip]) },
+        ),
       ),
       names: ['process 22 (keepalived.service)', 'process 470 (started by hand: keepalived -P', vip],
       hints: ['kill 470', 'systemctl restart keepalived'],
@@ -174,14 +178,18 @@ const problems: Readonly<Record<DirectorRule, Readonly<Record<string, Problem>>>
     'the pid file belongs to the one started by hand': {
       facts: master(
         runningFor(day),
-        withRival(600, { startedBy: 'hand' }, { startedBy: 'keepalived.service', shared: success([vip]) }),
+        withSecondKeepalived(
+          600,
+          { startedBy: 'hand' },
+          { startedBy: 'keepalived.service', shared: success([vip]) },
+        ),
       ),
       hints: ['kill 22', 'systemctl restart keepalived'],
     },
     'by two services': {
       facts: master(
         runningFor(day),
-        withRival(
+        withSecondKeepalived(
           2 * day,
           { startedBy: 'keepalived.service' },
           { startedBy: 'lb.service', shared: success(['virtual server 192.0.2.10 80']) },
@@ -191,7 +199,7 @@ const problems: Readonly<Record<DirectorRule, Readonly<Record<string, Problem>>>
       hints: ['systemctl stop lb.service'],
     },
     'without systemd': {
-      facts: master(runningFor(day), withRival(600, {}, { shared: success([vip]) })),
+      facts: master(runningFor(day), withSecondKeepalived(600, {}, { shared: success([vip]) })),
       hints: ['kill 22 470', 'systemctl start keepalived'],
     },
     'an outage that follows from it is not a problem of its own': {
@@ -199,14 +207,18 @@ const problems: Readonly<Record<DirectorRule, Readonly<Record<string, Problem>>>
         runningFor(day),
         loggedRole('MASTER', 300),
         troubled({ id: 'already-running' }),
-        withRival(600, {}, { shared: success([vip]) }),
+        withSecondKeepalived(600, {}, { shared: success([vip]) }),
       ),
       state: 'CRITICAL',
     },
     'its configuration is for root only': {
       facts: master(
         runningFor(day),
-        withRival(600, {}, { shared: failure('denied', "cannot read '/root/lb.conf': permission denied") }),
+        withSecondKeepalived(
+          600,
+          {},
+          { shared: failure('denied', "cannot read '/root/lb.conf': permission denied") },
+        ),
       ),
       state: 'UNKNOWN',
       names: ['470', '/root/lb.conf'],

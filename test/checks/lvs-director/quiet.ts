@@ -27,8 +27,8 @@ import {
   withNat,
   withNewChild,
   withOtherMaster,
-  withRival,
   withSecond,
+  withSecondKeepalived,
   withSender,
   withSetting,
   withSyncDaemons,
@@ -46,12 +46,18 @@ export const quietSituations: Readonly<Record<string, DirectorFacts>> = {
     runningIn(facts).arguments.only = 'vrrp'
   }),
   'keepalived starts, and one child is not there yet': master(withChildren('vrrp'), runningFor(2)),
-  'another keepalived has other VIPs': master(runningFor(day), withRival(600, {}, { shared: success([]) })),
-  'another keepalived runs in a container with unknown VIPs': master(runningFor(day), withRival(600, {}, {})),
+  'another keepalived has other VIPs': master(
+    runningFor(day),
+    withSecondKeepalived(600, {}, { shared: success([]) }),
+  ),
+  'another keepalived runs in a container with unknown VIPs': master(
+    runningFor(day),
+    withSecondKeepalived(600, {}, {}),
+  ),
   'keepalived restarts: the old one ends while the new one starts': master(
     runningFor(day),
     troubled({ id: 'already-there' }),
-    withRival(3, {}, { shared: success([vip]) }),
+    withSecondKeepalived(3, {}, { shared: success([vip]) }),
   ),
   'a child was restarted before --since': master(runningFor(3 * day), withNewChild(1000)),
   'a reload has started one more child': master(

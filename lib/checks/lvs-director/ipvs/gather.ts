@@ -7,7 +7,7 @@ import { readProcTable, readStatistics } from '../../../probe/host/ipvs.ts'
 import { readSysctl } from '../../../probe/host/sysctl.ts'
 import { failure, type Outcome, success } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'
-import type { TablePlace } from '../daemon/gather/namespace.ts'
+import type { TableLocation } from '../daemon/gather/namespace.ts'
 import type { ExpectedFacts, IpvsFacts, SettingsFacts } from '../facts.ts'
 
 const socketLimit = 64 * 1024 * 1024
@@ -19,7 +19,7 @@ interface FoundIpvs {
 }
 
 export async function gatherTable(
-  place: TablePlace,
+  place: TableLocation,
   namespace: string | undefined,
   probes: Probes,
 ): Promise<FoundIpvs> {
@@ -59,7 +59,7 @@ export async function gatherSyncDaemons(
 /** Reads only the settings that matter for this configuration. */
 export async function gatherSettings(
   expected: ExpectedFacts | undefined,
-  place: TablePlace,
+  place: TableLocation,
   probes: Probes,
 ): Promise<SettingsFacts> {
   // /proc/sys/net always shows the network namespace of the reader.

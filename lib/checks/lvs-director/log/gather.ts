@@ -11,8 +11,8 @@ import { readLog } from '../../../probe/host/log.ts'
 import { explainSilence } from '../../../probe/host/log-silence.ts'
 import { type Outcome, success } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'
-import type { InstanceLog, LogFacts, RestlessServer } from '../facts.ts'
 import { type DirectorOptions, usual } from '../options.ts'
+import type { FlappingServer, InstanceLog, LogFacts } from './facts.ts'
 
 const keptTroubles = 50
 const keptReloads = 20
@@ -80,7 +80,7 @@ export function digest(
     lasting: troubles.filter(({ lasts }) => lasts === true).slice(0, keptTroubles),
     instances: digestTransitions(lines, from, started),
     reloads: findReloads(lines).slice(-keptReloads),
-    restless: findRestless(findServerChanges(recent)),
+    restless: findFlappingServers(findServerChanges(recent)),
   }
 }
 
@@ -107,8 +107,8 @@ function digestTransitions(lines: readonly LogLine[], from: number, started: num
 }
 
 /** Finds hosts that come and go. A removal only counts if the server was added again since the last one. */
-function findRestless(changes: readonly ServerChange[]): RestlessServer[] {
-  const counts = new Map<string, RestlessServer>()
+function findFlappingServers(changes: readonly ServerChange[]): FlappingServer[] {
+  const counts = new Map<string, FlappingServer>()
   const removed = new Set<string>()
   for (const { isRemoval, server, virtualServer } of changes) {
     const key = `${virtualServer} ${server}`

@@ -1,7 +1,8 @@
 import type { Trouble } from '../../../parsers/log/event.ts'
-import type { ExpectedGroup, ExpectedInstance, ExpectedVip, Holding, LogFacts } from '../facts.ts'
+import type { ExpectedGroup, ExpectedInstance, ExpectedVip, Holding } from '../facts.ts'
+import type { LogFacts } from '../log/facts.ts'
 
-export interface VipPlace {
+export interface VipLocation {
   readonly vip: ExpectedVip
   /** undefined if the VIP is not on this host. */
   readonly holding: Holding | undefined
@@ -17,24 +18,24 @@ export type Role = 'MASTER' | 'BACKUP' | 'partly' | 'unknown'
  * Finds the VIPs of an instance on this host. A director that is also a real server always has them on lo or on a dummy
  * interface. They count there only if keepalived.conf names that interface.
  */
-export function locateVips(instance: ExpectedInstance, holdings: readonly Holding[]): readonly VipPlace[] {
+export function locateVips(instance: ExpectedInstance, holdings: readonly Holding[]): readonly VipLocation[] {
   return instance.vips.map(vip => {
     const device = vip.device ?? instance.interface
-    const places = holdings.filter(
+    const locations = holdings.filter(
       ({ address, quiet, interface: name }) => address === vip.address && (!quiet || name === device),
     )
-    return { vip, holding: places.find(({ interface: name }) => name === device) ?? places[0] }
+    return { vip, holding: locations.find(({ interface: name }) => name === device) ?? locations[0] }
   })
 }
 
-export function holdingsOf(places: readonly VipPlace[]): Holding[] {
-  return places.flatMap(({ holding }) => holding ?? [])
+export function holdingsOf(locations: readonly VipLocation[]): Holding[] {
+  return locations.flatMap(({ holding }) => holding ?? [])
 }
 
-export function roleOf(places: readonly VipPlace[]): Role {
-  const held = holdingsOf(places).length
-  if (places.length === 0) return 'unknown'
-  return held === places.length ? 'MASTER' : held === 0 ? 'BACKUP' : 'partly'
+export function roleOf(locations: readonly VipLocation[]): Role {
+  const held = holdingsOf(locations).length
+  if (locations.length === 0) return 'unknown'
+  return held === locations.length ? 'MASTER' : held === 0 ? 'BACKUP' : 'partly'
 }
 
 /** The tracked scripts of an instance that have failed and not succeeded since. */

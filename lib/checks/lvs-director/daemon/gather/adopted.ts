@@ -4,7 +4,7 @@ import { entryExists, formatLoggedService } from '../../../../parsers/log/existi
 import { readJiffiesRate, readProcTable } from '../../../../probe/host/ipvs.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import { compare, countUp, type ServiceDrift } from '../../../ipvs-drift/compare/compare.ts'
-import type { TablePlace } from './namespace.ts'
+import type { TableLocation } from './namespace.ts'
 
 /** With these mistakes, keepalived itself adds an entry twice. */
 const duplicates = ['duplicate-virtual-server', 'collapsed-real-server']
@@ -17,7 +17,7 @@ const duplicates = ['duplicate-virtual-server', 'collapsed-real-server']
 export async function selectAdopted(
   lines: readonly LogLine[],
   { model, diagnostics }: ReadConfig,
-  place: TablePlace,
+  place: TableLocation,
   probes: Probes,
 ): Promise<readonly LogLine[]> {
   if (place === 'unseen' || diagnostics.some(({ rule }) => duplicates.includes(rule))) return []

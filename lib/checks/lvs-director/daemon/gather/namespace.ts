@@ -18,14 +18,14 @@ export async function findNamespace(
 }
 
 /** The same for the IPVS table. `unseen` if no process leads there, so the check would have to run in that namespace. */
-export type TablePlace = number | 'unseen' | undefined
+export type TableLocation = number | 'unseen' | undefined
 
 /** @param namespace net_namespace_ipvs: keepalived has only sockets there, no process */
 export async function findTable(
   namespace: string | undefined,
   running: Keepalived | undefined,
   probes: Probes,
-): Promise<TablePlace> {
+): Promise<TableLocation> {
   if (namespace === undefined) return findNamespace('checkers', running, probes)
   return (await isInNamespace(namespace, probes)) ? undefined : 'unseen'
 }

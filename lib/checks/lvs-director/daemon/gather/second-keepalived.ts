@@ -5,18 +5,18 @@ import type { Keepalived } from '../../../../probe/host/keepalived.ts'
 import { findOthers, type OtherKeepalived, readLaunch } from '../../../../probe/host/second-keepalived.ts'
 import { type Outcome, success } from '../../../../probe/outcome.ts'
 import type { Probes } from '../../../../probe/probes.ts'
-import type { RivalFacts } from '../../facts.ts'
 import { type DirectorOptions, usual } from '../../options.ts'
+import type { SecondKeepalivedFacts } from '../facts.ts'
 
 type Only = Keepalived['arguments']['only']
 
 /** Finds other keepaliveds in the network namespace of this one, and what both manage. */
-export async function findRivals(
+export async function findSecondKeepalived(
   options: DirectorOptions,
   running: Keepalived,
   probes: Probes,
   deadline: Deadline,
-): Promise<RivalFacts | undefined> {
+): Promise<SecondKeepalivedFacts | undefined> {
   const others = await findOthers(running, probes)
   if (others.length === 0) return undefined
   const readClaims = (path: string | undefined, id: string | undefined, only: Only) =>

@@ -104,7 +104,7 @@ const withoutBfd = 'BFD does not monitor its neighbours'
 function judgeSuspended({ keepalived, instances }: DirectorView): Finding[] {
   if (keepalived === undefined) return []
   const { parent, children } = keepalived
-  const holdsVips = instances.some(({ places }) => holdingsOf(places).length > 0)
+  const holdsVips = instances.some(({ locations }) => holdingsOf(locations).length > 0)
   const withoutParent = 'it neither restarts its other processes nor reloads'
   const effects: Readonly<Record<ChildRole, string>> = {
     vrrp: holdsVips

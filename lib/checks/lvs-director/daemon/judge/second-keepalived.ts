@@ -12,7 +12,7 @@ import { report } from '../rules.ts'
 const restart = 10
 
 /** Reports other keepaliveds that manage the same VIPs or virtual servers. */
-export function judgeRivals({ facts }: DirectorView): Finding[] {
+export function judgeSecondKeepalived({ facts }: DirectorView): Finding[] {
   const { own, others = [] } = facts.rivals ?? {}
   if (own === undefined || !facts.uptime.ok) return []
   const uptime = facts.uptime.value

@@ -7,13 +7,18 @@ import { clean, count } from '../../../../core/text.ts'
 import type { Outcome } from '../../../../probe/outcome.ts'
 import { type DirectorView, hintToEnter } from '../../director-view.ts'
 import { ifServing } from '../../impact.ts'
-import { judgeRestless } from '../../log/judge/flapping-real-servers.ts'
+import { judgeFlappingServers } from '../../log/judge/flapping-real-servers.ts'
 import { limitsOf } from '../../options.ts'
 import { report } from '../rules.ts'
 
 /** Settings of the kernel that a director needs, and its connection tracking. */
 export function judgeKernelSettings(view: DirectorView): Finding[] {
-  return [...judgeForwarding(view), ...judgeRestless(view), ...judgeLingering(view), ...judgeConntrack(view)]
+  return [
+    ...judgeForwarding(view),
+    ...judgeFlappingServers(view),
+    ...judgeLingering(view),
+    ...judgeConntrack(view),
+  ]
 }
 
 function judgeForwarding(view: DirectorView): Finding[] {

@@ -2,8 +2,8 @@ import { fix, look, orElse } from '../../../../core/action.ts'
 import { describeAge } from '../../../../core/days.ts'
 import { type Finding, state } from '../../../../core/finding.ts'
 import type { DirectorView } from '../../director-view.ts'
-import type { LogFacts } from '../../facts.ts'
 import { usual } from '../../options.ts'
+import type { LogFacts } from '../facts.ts'
 import { report } from '../rules.ts'
 
 /** --since, or less if the check has not read so far back. */

@@ -6,9 +6,9 @@ import { quoteWord } from '../../../../core/shell-word.ts'
 import { count, plural } from '../../../../core/text.ts'
 import { aboutService } from '../../../../parsers/log/subjects.ts'
 import type { DirectorView } from '../../director-view.ts'
-import type { RestlessServer } from '../../facts.ts'
 import { usual } from '../../options.ts'
 import { addressesOf } from '../../words.ts'
+import type { FlappingServer } from '../facts.ts'
 import { report } from '../rules.ts'
 
 /** A restart is one removal. During an upgrade, a service is often restarted twice or three times. */
@@ -16,7 +16,7 @@ const fromRemovals = 4
 const shownServers = 20
 
 /** Hosts whose health checks fail and succeed in turn. A single look at the service usually finds it well. */
-export function judgeRestless(view: DirectorView): Finding[] {
+export function judgeFlappingServers(view: DirectorView): Finding[] {
   const { facts, log, instances, keepalived, options } = view
   // A BACKUP has no connections, and the MASTER reports the same.
   if (keepalived === undefined || (instances.length > 0 && instances.every(({ role }) => role === 'BACKUP')))
@@ -46,7 +46,7 @@ export function judgeRestless(view: DirectorView): Finding[] {
   ]
 }
 
-function aboutServers(servers: readonly RestlessServer[]): About {
+function aboutServers(servers: readonly FlappingServer[]): About {
   const names = new Set(servers.flatMap(({ virtualServers }) => virtualServers))
   const services = [...names].map(aboutService)
   // The log names a virtual_server_group instead of its services. Then the list would be too short.
@@ -55,7 +55,7 @@ function aboutServers(servers: readonly RestlessServer[]): About {
 }
 
 /** If expire_nodest_conn is 0, clients of a removed real server wait until their connections time out. */
-function reportHanging(server: RestlessServer): Finding {
+function reportHanging(server: FlappingServer): Finding {
   const text = say`${describe(server)}: its clients hang, because net.ipv4.vs.expire_nodest_conn is 0`
   return report('nodest-blackhole', text, {
     about: aboutServers([server]),
@@ -68,7 +68,7 @@ function reportHanging(server: RestlessServer): Finding {
 }
 
 /** `real server 192.0.2.21 was removed 3 times from [192.0.2.10]:tcp:80 and 2 other virtual servers` */
-function describe({ address, removals, virtualServers: [first = '', ...others] }: RestlessServer): Phrase {
+function describe({ address, removals, virtualServers: [first = '', ...others] }: FlappingServer): Phrase {
   const more = others.length === 0 ? '' : ` and ${count(others.length, 'other virtual server')}`
   return say`real server ${hostAt(address)} was removed ${removals} times from ${first}${more}`
 }

@@ -9,9 +9,9 @@ import { count } from '../../../../core/text.ts'
 import type { Trouble, Unread } from '../../../../parsers/log/event.ts'
 import { aboutTrouble } from '../../../../parsers/log/troubles.ts'
 import { aboutInstances, type DirectorView, type InstanceView } from '../../director-view.ts'
-import type { LogFacts } from '../../facts.ts'
 import { limitsOf } from '../../options.ts'
 import type { DirectorRule } from '../../rules.ts'
+import type { LogFacts } from '../facts.ts'
 import { type logRules, report } from '../rules.ts'
 import { describeWindow, judgeReach } from './covered-time.ts'
 import { allowForSilence } from './silent-log.ts'
@@ -31,7 +31,7 @@ export function judgeLog(view: DirectorView, reported: readonly Finding[]): Find
     // A process that dies again and again is worse than its last restart.
     (id === 'child-died' && deserved !== 'critical' && rules.has('child-respawning')) ||
     (id === 'ipvs-missing' && rules.has('ip-vs-missing')) ||
-    (rules.has('started-twice') && causedByRivals.includes(id)) ||
+    (rules.has('started-twice') && causedBySecond.includes(id)) ||
     // Its health checks fail for want of a route or of a port.
     (id === 'no-sockets' && (rules.has('real-server-unroutable') || rules.has('few-local-ports'))) ||
     (rules.has('interface-without-ipv6') && causedByIpv6.includes(id)) ||
@@ -87,7 +87,7 @@ const removals = ['vip-removed', 'netlink-error']
 const lossOfAddresses: readonly DirectorRule[] = ['interface-down', 'interface-without-ipv6']
 
 /** A second keepalived adds the same virtual servers again, and removes those of the first one. */
-const causedByRivals = ['already-running', 'already-there', 'ipvs-refused', 'ipvs-error']
+const causedBySecond = ['already-running', 'already-there', 'ipvs-refused', 'ipvs-error']
 
 /** The kernel removes the VIPs, and keepalived cannot remove them again. */
 const causedByIpv6 = ['vip-removed', 'netlink-error']

@@ -1,5 +1,5 @@
 import type { Finding } from '../../../../core/finding.ts'
-import type { LogFacts } from '../../facts.ts'
+import type { LogFacts } from '../facts.ts'
 import { report } from '../rules.ts'
 
 /** Reports a log that nobody writes any more. `no errors` would then contradict it. */

@@ -81,7 +81,7 @@ function judgeArp({ facts, instances }: DirectorView): Finding[] {
       ({ expected }) => expected.interface === device && expected.ownInterface === undefined,
     )
     const silent = own
-      .flatMap(({ places }) => holdingsOf(places))
+      .flatMap(({ locations }) => holdingsOf(locations))
       .filter(
         ({ address, interface: name }) =>
           familyOf(address) === 4 && !answersArp(value, { onInterface: name === device, scope: 'global' }),

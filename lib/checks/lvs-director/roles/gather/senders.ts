@@ -3,7 +3,9 @@ import { parseMulticasts } from '../../../../parsers/host/multicasts.ts'
 import { type Deadline, remaining } from '../../../../probe/deadline.ts'
 import { pause } from '../../../../probe/pause.ts'
 import type { Probes } from '../../../../probe/probes.ts'
-import type { ExpectedFacts, ExpectedInstance, LogFacts, NetworkFacts, SenderFacts } from '../../facts.ts'
+import type { ExpectedFacts, ExpectedInstance, NetworkFacts } from '../../facts.ts'
+import type { LogFacts } from '../../log/facts.ts'
+import type { SenderFacts } from '../facts.ts'
 import { locateVips, roleOf } from '../vip-locations.ts'
 
 const limit = 8

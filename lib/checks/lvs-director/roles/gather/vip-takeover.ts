@@ -1,6 +1,8 @@
 import type { Deadline } from '../../../../probe/deadline.ts'
 import type { Probes } from '../../../../probe/probes.ts'
-import type { ExpectedFacts, LogFacts, NetworkFacts, VipElsewhere } from '../../facts.ts'
+import type { ExpectedFacts, NetworkFacts } from '../../facts.ts'
+import type { LogFacts } from '../../log/facts.ts'
+import type { VipElsewhere } from '../facts.ts'
 import { failedScriptsOf, findOtherVips } from '../vip-locations.ts'
 
 /** If many instances track the same script, a few of them show what happened. */

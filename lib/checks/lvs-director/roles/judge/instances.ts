@@ -10,12 +10,13 @@ import {
   namesOf,
 } from '../../director-view.ts'
 import type { DirectorRule } from '../../rules.ts'
-import { describePlace, restartKeepalived } from '../../words.ts'
+import { describeLocation, restartKeepalived } from '../../words.ts'
 import { report } from '../rules.ts'
-import { holdingsOf, isSplit, type Role } from '../vip-locations.ts'
+import { isSplit, type Role } from '../vip-locations.ts'
 import { findOtherRole, judgeRoles } from './expected-roles.ts'
 import { isExplained, judgeFaults } from './faults.ts'
 import { describeDelay } from './start-delay.ts'
+import { nameRole } from './summary.ts'
 import { judgeDuplicates, judgeVips } from './vips.ts'
 
 /** The role, the VIPs and the interface of each VRRP instance. */
@@ -75,7 +76,7 @@ function judgeInstance(view: DirectorView, instance: InstanceView): Finding[] {
   const problems = [...judgeVips(view, instance), ...judgeDuplicates(instance)]
   const isReported = isExplained(instance) || findOtherRole(view, instance) !== undefined
   if (problems.length > 0 || isReported) return problems
-  return [state('OK', describeInstance(instance), { details: instance.places.map(describePlace) })]
+  return [state('OK', describeInstance(instance), { details: instance.locations.map(describeLocation) })]
 }
 
 /** Names in --role that keepalived.conf does not contain. */
@@ -92,21 +93,7 @@ function judgeUnknownNames({ options, expected, facts }: DirectorView): Finding[
 
 /** `VI_1 is MASTER with its 3 VIPs` */
 function describeInstance(instance: InstanceView): string {
-  const { expected, places, role } = instance
-  const vips = places.length === 1 ? 'its VIP' : `its ${places.length} VIPs`
+  const { expected, locations, role } = instance
+  const vips = locations.length === 1 ? 'its VIP' : `its ${locations.length} VIPs`
   return `${expected.name} is ${nameRole(instance)}${role === 'MASTER' ? ` with ${vips}` : ''}`
-}
-
-/** `VI_1 MASTER`, `VI_2 2 of 3 VIPs`, for the first line. */
-export function summarizeInstance(instance: InstanceView): string {
-  const { expected, places, role } = instance
-  if (role !== 'partly') return `${expected.name} ${nameRole(instance)}`
-  return `${expected.name} ${holdingsOf(places).length} of ${places.length} VIPs`
-}
-
-function nameRole({ role, downInterfaces, log, failedScripts }: InstanceView): string {
-  // If a script has failed since the start, the instance is in FAULT state, but the log does not mention it.
-  if (role === 'unknown' || (role === 'BACKUP' && failedScripts.length > 0))
-    return log?.last?.to ?? 'without VIPs'
-  return role === 'BACKUP' && (downInterfaces.length > 0 || log?.last?.to === 'FAULT') ? 'FAULT' : role
 }

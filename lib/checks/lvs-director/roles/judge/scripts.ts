@@ -74,12 +74,12 @@ function judgeFailed(
     logged: only?.logged?.join(', '),
   }
   const facts = { about, values, actions: only?.hint, details }
-  const held = users.flatMap(user => (isMaster(user) ? holdingsOf(user.places) : []))
+  const held = users.flatMap(user => (isMaster(user) ? holdingsOf(user.locations) : []))
   const having = (who: (typeof elsewhere)[number]['answeredBy']) =>
     elsewhere.flatMap(({ address, answeredBy }) =>
       answeredBy === who &&
       users.some(
-        user => user.downInterfaces.length === 0 && user.places.some(({ vip }) => vip.address === address),
+        user => user.downInterfaces.length === 0 && user.locations.some(({ vip }) => vip.address === address),
       )
         ? [address]
         : [],

@@ -8,7 +8,7 @@ import {
   additionCommand,
   addressesOf,
   describeLastRole,
-  describePlace,
+  describeLocation,
   nameAddresses,
   removalCommand,
   startKeepalived,
@@ -20,8 +20,8 @@ const findRemover = look('Find out what removed it', 'journalctl -u systemd-netw
 
 /** A killed keepalived leaves its VIPs on this host, and the other director takes them too. */
 export function judgeLeftVips({ instances }: DirectorView): Finding[] {
-  const places = instances.flatMap(each => each.places)
-  const left = holdingsOf(places)
+  const locations = instances.flatMap(each => each.locations)
+  const left = holdingsOf(locations)
   if (left.length === 0) return []
   return [
     report(
@@ -29,14 +29,14 @@ export function judgeLeftVips({ instances }: DirectorView): Finding[] {
       say`keepalived is not running, but ${thisHost} still answers for ${nameAddresses(left)}`,
       {
         about: {
-          instances: namesOf(instances.filter(each => holdingsOf(each.places).length > 0)),
+          instances: namesOf(instances.filter(each => holdingsOf(each.locations).length > 0)),
           vips: addressesOf(left),
         },
         actions: [
           runCommand(startKeepalived, 'Start keepalived'),
           orElse(fix('Remove the VIPs', removalCommand(left))),
         ],
-        details: places.map(describePlace),
+        details: locations.map(describeLocation),
       },
     ),
   ]
@@ -44,11 +44,11 @@ export function judgeLeftVips({ instances }: DirectorView): Finding[] {
 
 /** Compares the VIPs on this host with the role that the instance has according to the log. */
 export function judgeVips(view: DirectorView, instance: InstanceView): Finding[] {
-  const { expected, places, role, lastRole } = instance
-  const held = holdingsOf(places)
-  const missing = places.flatMap(({ vip, holding }) => (holding === undefined ? [vip] : []))
+  const { expected, locations, role, lastRole } = instance
+  const held = holdingsOf(locations)
+  const missing = locations.flatMap(({ vip, holding }) => (holding === undefined ? [vip] : []))
   const add = additionCommand(missing, expected.interface)
-  const details = places.map(describePlace)
+  const details = locations.map(describeLocation)
   const instances = [expected.name]
   const logged = lastRole && { role: lastRole.role, seconds: Math.round(lastRole.seconds) }
   if (lastRole !== undefined && lastRole.role !== 'MASTER') {
@@ -67,8 +67,8 @@ export function judgeVips(view: DirectorView, instance: InstanceView): Finding[]
   const about = { instances, vips: addressesOf(missing) }
   const restore = [runCommand(add), findRemover]
   if (role === 'partly') {
-    const text = `${expected.name} has only ${held.length} of its ${places.length} VIPs: ${withVerb(about.vips)} missing`
-    const values = { held: held.length, configured: places.length }
+    const text = `${expected.name} has only ${held.length} of its ${locations.length} VIPs: ${withVerb(about.vips)} missing`
+    const values = { held: held.length, configured: locations.length }
     const actions =
       lastRole === undefined
         ? [
@@ -89,8 +89,8 @@ export function judgeVips(view: DirectorView, instance: InstanceView): Finding[]
   return []
 }
 
-export function judgeDuplicates({ expected, places }: InstanceView): Finding[] {
-  const refused = holdingsOf(places).filter(({ dadFailed }) => dadFailed)
+export function judgeDuplicates({ expected, locations }: InstanceView): Finding[] {
+  const refused = holdingsOf(locations).filter(({ dadFailed }) => dadFailed)
   const [first] = refused
   if (first === undefined) return []
   const device = first.interface ?? 'INTERFACE'

@@ -1,0 +1,15 @@
+export interface SenderFacts {
+  readonly instance: string
+  readonly address: string
+  /** It has the VIPs of the instance, although this host has them too; undefined if the check could not find out. */
+  readonly hasVips: boolean | undefined
+  /** It does not have the VIPs, and multicast packets arrive, probably adverts; undefined if the check could not find out. */
+  readonly sends?: boolean
+}
+
+/** A VIP that is not on this host. */
+export interface VipElsewhere {
+  readonly address: string
+  /** `nobody`: another host of its network has looked for it in vain. `unknown`: the answers do not show it. */
+  readonly answeredBy: 'another host' | 'nobody' | 'unknown'
+}
