@@ -3,9 +3,9 @@ import { type Finding, makeReporter } from '../../core/finding.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import type { Shaper } from '../../probe/host/traffic-control.ts'
 import type { SlowLink } from './facts.ts'
-import { slowLinkRules } from './rules.ts'
+import { kernelRules } from './rules.ts'
 
-const report = makeReporter(slowLinkRules)
+const report = makeReporter(kernelRules)
 
 export function judgeSlowLink(link: SlowLink): Finding[] {
   const { name } = link

@@ -1,7 +1,7 @@
 import type { Rules } from '../../core/rule.ts'
 
-/** The table of each check adds what the rule breaks there. */
-export const slowLinkRules = {
+/** What the kernel of a director or of a real server may do wrong. The table of each check adds the links. */
+export const kernelRules = {
   'slow-link': {
     state: 'WARNING',
     clients: 'slow',

@@ -3,6 +3,7 @@ import type { Given } from '../../runtime/cli/common.ts'
 import { configIdOption } from '../../runtime/cli/config.ts'
 import { flag, type Kind, many, single } from '../../runtime/cli/option.ts'
 import { configFile, duration, file, host, pidFile, port, range } from '../../runtime/cli/option-types.ts'
+import { conntrackLimits } from '../kernel/limits.ts'
 import { firewallOption } from '../packet-filter/option.ts'
 import { expectedRole } from './option-types.ts'
 
@@ -78,11 +79,11 @@ export const directorOptions = {
     help: 'CRITICAL if it is outside this range.',
     section: thresholds,
   }),
-  'conntrack-warning': single(range('percent', '80'), {
+  'conntrack-warning': single(range('percent', `${conntrackLimits.warning}`), {
     help: 'WARNING if the connection tracking table is fuller than this. Default: 80.',
     section: thresholds,
   }),
-  'conntrack-critical': single(range('percent', '95'), {
+  'conntrack-critical': single(range('percent', `${conntrackLimits.critical}`), {
     help: 'CRITICAL if it is fuller than this. Default: 95.',
     section: thresholds,
   }),
@@ -118,7 +119,7 @@ const usualLimits = {
   errors: { warning: upTo(0), critical: undefined },
   // A failover and a failback are at most two changes of role each.
   transitions: { warning: upTo(4), critical: undefined },
-  conntrack: { warning: upTo(80), critical: upTo(95) },
+  conntrack: { warning: upTo(conntrackLimits.warning), critical: upTo(conntrackLimits.critical) },
 } as const satisfies Readonly<Record<string, Limits>>
 
 export function limitsOf(kind: keyof typeof usualLimits, options: DirectorOptions): Limits {

@@ -10,7 +10,7 @@ import { hintToPass, hintToRaise, nameChain, nameRule } from './words.ts'
 const report = makeReporter(packetFilterRules)
 
 /** Something that ordinary clients do, and that a rule may punish. */
-interface Strain {
+interface ClientHabit {
   readonly limit: 'rate' | 'connections' | 'bytes' | 'chance' | 'length'
   readonly isMetBy: (condition: Condition) => boolean
   readonly concerns: (packet: Packet) => boolean
@@ -31,7 +31,7 @@ const isFirst = ({ flags = ['syn'], port }: Packet) => flags.join() === 'syn' &&
 /** For SSH or mail, a few connections of each client are enough. */
 const mayBeWeb = ({ port = 0 }: Packet) => port === 80 || port === 443 || (port >= 8000 && port < 9000)
 
-const strains: readonly Strain[] = [
+const habits: readonly ClientHabit[] = [
   {
     limit: 'rate',
     isMetBy: each => each.on === 'limit' && each.perSecond <= fewPerSecond,
@@ -79,17 +79,17 @@ export function judgeLimits<J extends Journey>(
   ruleset: Ruleset,
   journeys: readonly J[],
   nameServices: (journeys: readonly J[]) => string,
-  factsOf: (journeys: readonly J[]) => Pick<Finding, 'about' | 'clients'> = () => ({}),
+  factsOf: (journeys: readonly J[]) => Pick<Finding, 'about' | 'clients'>,
 ): Finding[] {
-  return strains.flatMap(({ limit: kind, isMetBy, concerns, change, describe }) => {
+  return habits.flatMap(({ limit: kind, isMetBy, concerns, change, describe }) => {
     const limits = ruleset.flatMap(chain =>
       chain.rules.filter(({ conditions }) => conditions.some(isMetBy)).map(rule => ({ chain, rule })),
     )
     if (limits.length === 0) return []
-    const strained = journeys
+    const changed = journeys
       .filter(({ hooks, packet }) => concerns(packet) && follow(ruleset, hooks, packet) === undefined)
       .map((journey, at) => ({ at, journey, hooks: journey.hooks, packet: { ...journey.packet, ...change } }))
-    return findBlockades(ruleset, strained, ({ at }) => `${at}`).flatMap(({ stop, journeys: stopped }) => {
+    return findBlockades(ruleset, changed, ({ at }) => `${at}`).flatMap(({ stop, journeys: stopped }) => {
       const { packet } = stopped[0].journey
       // A limit may also accept packets: then a later rule drops the rest.
       const limit =

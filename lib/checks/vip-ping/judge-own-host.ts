@@ -4,6 +4,7 @@ import type { Finding } from '../../core/finding.ts'
 import type { Metric } from '../../core/metric.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { joinWords } from '../../core/text.ts'
+import { isPermanent, isUnanswered } from '../../parsers/host/neighbour.ts'
 import type { FirstHop } from '../../probe/host/first-hop.ts'
 import { addressOf, type TargetFacts } from './facts.ts'
 import { report } from './rules.ts'
@@ -37,7 +38,7 @@ export function blameOwnHost(hop: FirstHop | undefined): OwnFault | undefined {
     }
   }
   if (neighbour === undefined) return undefined
-  if (route?.gateway !== undefined && isSilent(hop)) {
+  if (route?.gateway !== undefined && isUnanswered(hop.neighbour?.state)) {
     const text = `this monitoring host gets no answer from its router ${neighbour.address} on ${neighbour.device}, so it cannot ask ${address}`
     const command = `ip -s link show ${quoteWord(neighbour.device)}`
     return { text, hint: [elsewhere(look('Check the router, and the link of this host', command))] }
@@ -53,19 +54,15 @@ export function blameOwnHost(hop: FirstHop | undefined): OwnFault | undefined {
 
 /** The address is on a link of this host, and no host there answers for it: no director has this VIP. */
 export function isUnclaimed(hop: FirstHop | undefined): boolean {
-  return hop?.route !== undefined && hop.route.gateway === undefined && isSilent(hop)
-}
-
-/** The kernel has sent ARP requests or neighbour solicitations in vain. */
-function isSilent({ neighbour }: FirstHop): boolean {
-  return neighbour !== undefined && /FAILED|INCOMPLETE/.test(neighbour.state)
+  return hop?.route !== undefined && hop.route.gateway === undefined && isUnanswered(hop.neighbour?.state)
 }
 
 /** What to look at on this host if its route or its neighbour entry is strange, but nothing proves it wrong. */
 export function suspectOwnHost(hop: FirstHop | undefined): Action | undefined {
   if (hop?.ownLink !== undefined)
     return elsewhere(look('Check the route of this host', `${ipFor(hop.address)} route get ${hop.address}`))
-  if (hop?.neighbour?.state.includes('PERMANENT') !== true || hop.macs !== undefined) return undefined
+  if (hop?.neighbour === undefined || !isPermanent(hop.neighbour.state) || hop.macs !== undefined)
+    return undefined
   const command = `ip neigh show to ${hop.neighbour.address}`
   return elsewhere(look('Check the permanent neighbour entry of this host', command))
 }
@@ -93,8 +90,8 @@ export const checkBothDirectors = elsewhere(look('Run on both directors', 'check
 
 /** What to do about a VIP that does not answer. */
 export function adviseNext(finding: Finding, targets: readonly TargetFacts[]): Finding {
-  const isUnanswered = finding.rule === 'no-reply' || finding.rule === 'unreachable'
-  if (!isUnanswered || finding.actions?.length !== 0) return finding
+  const isSilent = finding.rule === 'no-reply' || finding.rule === 'unreachable'
+  if (!isSilent || finding.actions?.length !== 0) return finding
   const suspicions = targets.flatMap(({ firstHop }) => suspectOwnHost(firstHop) ?? [])
   return { ...finding, actions: [...suspicions.slice(0, 1), checkBothDirectors] }
 }

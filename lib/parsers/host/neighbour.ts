@@ -25,3 +25,13 @@ export function parseNeighbours(text: string): readonly Neighbour[] | undefined 
     return [updated === undefined ? about : { ...about, updated }]
   })
 }
+
+/** The kernel has sent ARP requests or neighbour solicitations in vain. */
+export function isUnanswered(state = ''): boolean {
+  return state.includes('FAILED') || state.includes('INCOMPLETE')
+}
+
+/** Somebody has entered the MAC address by hand, so the kernel never looks for it. */
+export function isPermanent(state = ''): boolean {
+  return state.includes('PERMANENT')
+}

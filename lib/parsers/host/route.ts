@@ -54,3 +54,19 @@ export function parseDefaultRoutes(text: string): readonly DefaultRoute[] | unde
     }))
     .toSorted((one, other) => one.metric - other.metric)
 }
+
+/** The types of routes that drop packets, each with the error of the kernel (fib_props in net/ipv4/fib_semantics.c). */
+const droppingRoutes = [
+  ['blackhole', 'Invalid argument'],
+  ['prohibit', 'Permission denied'],
+  ['unreachable', 'No route to host'],
+] as const
+
+/** The type of the route that has made `ip route get` fail with this message; undefined if the route is missing. */
+export function parseRouteError(text: string): (typeof droppingRoutes)[number][0] | undefined {
+  return droppingRoutes.find(([, error]) => text.includes(error))?.[0]
+}
+
+export function dropsPackets({ type }: Route): boolean {
+  return droppingRoutes.some(([dropping]) => dropping === type)
+}

@@ -1,8 +1,8 @@
 import { isInSubnet } from '../../core/subnet.ts'
 import { macsOf } from '../../parsers/arp/round.ts'
 import { type Interface, isLoopback, isRunning } from '../../parsers/host/interface.ts'
-import type { Neighbour } from '../../parsers/host/neighbour.ts'
-import type { RouteEntry } from '../../parsers/host/route.ts'
+import { isPermanent, type Neighbour } from '../../parsers/host/neighbour.ts'
+import { parseRouteError, type RouteEntry } from '../../parsers/host/route.ts'
 import type { Deadline } from '../deadline.ts'
 import type { Probes } from '../probes.ts'
 import { matchRoute, readInterfaces } from './iproute.ts'
@@ -45,7 +45,7 @@ export async function findFirstHop(
   ])
   if (!route.ok)
     return route.kind === 'unreachable'
-      ? { address, lack: routeTypes[route.code ?? ''] ?? 'no route' }
+      ? { address, lack: parseRouteError(route.text) ?? 'no route' }
       : undefined
   const { gateway, device } = route.value
   const findNeighbour = async () => {
@@ -70,18 +70,11 @@ export async function findFirstHop(
     if (now !== 'unknown' && isUnused(now)) return { ...hop, isHeld: true }
   }
   if (neighbour?.mac === undefined) return hop
-  const isPermanent = neighbour.state.includes('PERMANENT')
-  if (!isPermanent && gateway !== undefined) return hop
+  const isFixed = isPermanent(neighbour.state)
+  if (!isFixed && gateway !== undefined) return hop
   const macs = await askWhoAnswers(neighbour, probes, deadline)
-  if (isPermanent) return { ...hop, macs }
+  if (isFixed) return { ...hop, macs }
   return macs?.includes(neighbour.mac) === true ? { ...hop, answersArp: true } : hop
-}
-
-/** The kernel reports the type of such a route only by its error. */
-const routeTypes: Readonly<Record<string, FirstHop['lack']>> = {
-  EINVAL: 'blackhole',
-  EACCES: 'prohibit',
-  EHOSTUNREACH: 'unreachable',
 }
 
 /** Seconds: longer than a look takes. */

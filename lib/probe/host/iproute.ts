@@ -53,12 +53,6 @@ export async function readDefaultRoutes(
   return askIp([`-${family}`, '-j', 'route', 'show', 'default'], parseDefaultRoutes, probes, deadline)
 }
 
-const routeErrors = [
-  ['Invalid argument', 'EINVAL'],
-  ['Permission denied', 'EACCES'],
-  ['No route to host', 'EHOSTUNREACH'],
-] as const
-
 /** Runs ip of iproute2. `parse` returns undefined if the output has an unknown format. */
 export async function askIp<T>(
   argv: readonly string[],
@@ -74,13 +68,8 @@ export async function askIp<T>(
   }
   const output = readOutput(command, answer.value)
   // The kernel has no route, or one of the types unreachable, blackhole or prohibit.
-  const { stderr } = answer.value
-  if (!output.ok && stderr.startsWith('RTNETLINK answers'))
-    return {
-      ...output,
-      kind: 'unreachable',
-      code: routeErrors.find(([words]) => stderr.includes(words))?.[1],
-    }
+  if (!output.ok && answer.value.stderr.startsWith('RTNETLINK answers'))
+    return { ...output, kind: 'unreachable' }
   if (!output.ok) return output
   const value = parse(output.value)
   if (value !== undefined) return success(value)

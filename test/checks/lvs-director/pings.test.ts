@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { testCables } from '../../../lib/checks/lvs-director/path/gather/pings.ts'
+import { pingServers } from '../../../lib/checks/lvs-director/path/gather/pings.ts'
 import type { PingReply, PingRequest } from '../../../lib/probe/net/ping.ts'
 import { success } from '../../../lib/probe/outcome.ts'
 
@@ -23,7 +23,7 @@ test.each<[string, (request: PingRequest) => Partial<PingReply>, object | undefi
   }
   const readFile = async (path: string) => success(Buffer.from(path.endsWith('mtu') ? `${mtu}` : '0'))
   const address = '192.0.2.21'
-  const [cable] = await testCables(
+  const [cable] = await pingServers(
     [{ address, method: 'DR', of: '' }],
     () => route,
     { ping, readFile },

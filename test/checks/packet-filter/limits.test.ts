@@ -24,7 +24,14 @@ test.each([
   ['-m recent --rcheck --seconds 86400 --name portscan', 80, 0],
   ['-p tcp -m tcp --tcp-flags SYN SYN -m length --length 200:65535', 80, 0],
 ])('%s, port %i: %i statements', (match, port, expected) => {
-  expect(judgeLimits(dropping(match), [connect(port)], () => '')).toHaveLength(expected)
+  expect(
+    judgeLimits(
+      dropping(match),
+      [connect(port)],
+      () => '',
+      () => ({}),
+    ),
+  ).toHaveLength(expected)
 })
 
 test.each<[string, string, Partial<Journey>, number]>([

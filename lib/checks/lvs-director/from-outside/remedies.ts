@@ -1,7 +1,7 @@
 import type { Remedies } from '../../../core/remedy.ts'
 import { install } from '../../../core/systems.ts'
 import { onEachSystem } from '../../remedy-steps.ts'
-import type { directorRules } from '../rules.ts'
+import type { fromOutsideRules } from './rules.ts'
 
 /** Problems that the monitoring host finds with -H. */
 export const remoteRemedies = {
@@ -97,4 +97,4 @@ export const remoteRemedies = {
       { run: 'setcap cap_net_raw+ep /usr/bin/ping', text: 'If the user may not run it.' },
     ],
   },
-} as const satisfies Partial<Remedies<typeof directorRules>>
+} as const satisfies Remedies<typeof fromOutsideRules>

@@ -7,6 +7,7 @@ import { readProcTable, readStatistics } from '../../../probe/host/ipvs.ts'
 import { readSysctl } from '../../../probe/host/sysctl.ts'
 import { failure, type Outcome, success } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'
+import { readConntrack } from '../../kernel/gather.ts'
 import type { TableLocation } from '../daemon/gather/namespace.ts'
 import type { ExpectedFacts, IpvsFacts, SettingsFacts } from '../facts.ts'
 
@@ -64,21 +65,15 @@ export async function gatherSettings(
 ): Promise<SettingsFacts> {
   // /proc/sys/net always shows the network namespace of the reader.
   if (place !== undefined) return { elsewhere: true }
-  const ask = (...words: readonly string[]) => readSysctl(['net', ...words], probes)
   const askIf = async (number: number | undefined, ...words: readonly string[]) =>
-    (number ?? 0) > 0 ? ask(...words) : undefined
-  const [count, max] = await Promise.all([
-    ask('netfilter', 'nf_conntrack_count'),
-    ask('netfilter', 'nf_conntrack_max'),
-  ])
-  // These files are missing if the kernel does not track connections.
-  const isTracking = count.ok || count.kind !== 'missing'
+    (number ?? 0) > 0 ? readSysctl(['net', ...words], probes) : undefined
+  const conntrack = await readConntrack(probes)
   return {
     forward4: await askIf(expected?.natServers[4], 'ipv4', 'ip_forward'),
     forward6: await askIf(expected?.natServers[6], 'ipv6', 'conf', 'all', 'forwarding'),
     expireNodest: await askIf(expected?.virtualServers, 'ipv4', 'vs', 'expire_nodest_conn'),
     expireQuiescent: await askIf(expected?.lingering?.length, 'ipv4', 'vs', 'expire_quiescent_template'),
-    conntrackCount: isTracking ? count : undefined,
-    conntrackMax: isTracking ? max : undefined,
+    conntrackCount: conntrack?.count,
+    conntrackMax: conntrack?.max,
   }
 }

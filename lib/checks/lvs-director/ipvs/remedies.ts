@@ -1,7 +1,7 @@
 import type { Remedies } from '../../../core/remedy.ts'
 import { conntrackRemedy } from '../../packet-filter/conntrack-remedy.ts'
 import { keepalivedLog, onEachSystem, restart, showTable } from '../../remedy-steps.ts'
-import type { directorRules } from '../rules.ts'
+import type { ipvsRules } from './rules.ts'
 
 export const makeLasting = { text: 'Add the same line to /etc/sysctl.d/lvs.conf on both directors.' } as const
 
@@ -70,32 +70,6 @@ export const ipvsRemedies = {
       },
     ],
   },
-  'real-server-off-link': {
-    means:
-      'With DR, IPVS sends a packet to the MAC address of the real server and keeps the VIP as its destination. Behind a router, this is the MAC address of the router, which sends the packet back to the VIP. Clients of this real server get no answer.',
-    confirm: [
-      { run: 'ip route get RIP', text: '"via" means that there is a router in between.' },
-      {
-        run: 'ip -br address show',
-        text: 'The networks of this director. The real server must be in one of them.',
-      },
-      {
-        run: 'check_vip_service -H VIP -p PORT --connections 8',
-        text: 'Run it on the monitoring host. Some of the connections fail.',
-      },
-    ],
-    fix: [
-      {
-        text: 'Give the real server an address in a network of both directors, and use it in both configuration files.',
-      },
-      {
-        text: 'Or use lb_kind TUN for this real server. It then needs the VIP on tunl0, rp_filter 0, and must not answer ARP requests for the VIP.',
-      },
-      { run: 'systemctl reload keepalived', text: 'Start with the director that is BACKUP.' },
-    ],
-    never:
-      'Do not add a route to the VIP on the router: packets would then circulate between the router and the director.',
-  },
   'ip-forward-off': {
     means:
       'Real servers behind NAT receive no packets, and cannot send answers through this director. Their services are down.',
@@ -162,4 +136,4 @@ export const ipvsRemedies = {
     ],
   },
   'conntrack-full': conntrackRemedy,
-} as const satisfies Partial<Remedies<typeof directorRules>>
+} as const satisfies Remedies<typeof ipvsRules>

@@ -25,14 +25,6 @@ export const ipvsRules = {
     when: 'the check cannot read the IPVS table',
     reads: ['ip_vs table'],
   },
-  'real-server-off-link': {
-    state: 'CRITICAL',
-    cases: { 'if the router has not answered': 'WARNING', ...softerCases },
-    clients: 'some fail',
-    breaks: ['way'],
-    when: 'a real server with DR is behind a router: its clients get no answer, although its health checks succeed',
-    reads: ['keepalived.conf', 'ip address', 'ip route get'],
-  },
   'ip-forward-off': {
     state: 'CRITICAL',
     cases: { 'if it is unreadable': 'UNKNOWN' },

@@ -1,3 +1,4 @@
+import { familyOf } from '../../../core/address.ts'
 import type { Packet } from '../../../parsers/firewall/packet.ts'
 import type { Hook } from '../../../parsers/firewall/ruleset.ts'
 import type { Journey } from '../../packet-filter/packet-to-follow.ts'
@@ -124,7 +125,7 @@ function followClients(
     const link = facts.links[server.address]
     const leaving = link === undefined ? undefined : [link]
     if (server.method === 'TUN') {
-      const outer = server.address.includes(':') ? 'ipv6' : 'ipencap'
+      const outer = familyOf(server.address) === 6 ? 'ipv6' : 'ipencap'
       const packet = {
         family,
         protocol: outer,
@@ -194,7 +195,7 @@ function followChecks(
   if (server.checked === undefined) return []
   const link = links[server.address]
   const { address, checked } = server
-  const family = address.includes(':') ? 6 : 4
+  const family = familyOf(address)
   const device = link === undefined ? undefined : [link]
   const request: Packet = {
     family,
@@ -242,7 +243,7 @@ export function listAdverts(instances: readonly ExpectedInstance[], way: 'in' | 
   return instances.map(({ name, vips, interface: own, ownInterface, group }) => {
     const links = [own, ownInterface].flatMap(each => each ?? [])
     const packet: Packet = {
-      family: vips.every(({ address }) => address.includes(':')) ? 6 : 4,
+      family: vips.every(({ address }) => familyOf(address) === 6) ? 6 : 4,
       protocol: 'vrrp',
       ...(group !== undefined && { address: group, place: 'multicast' }),
       [way]: links.length === 0 ? undefined : links,
@@ -256,7 +257,7 @@ export function listAdverts(instances: readonly ExpectedInstance[], way: 'in' | 
 export function listCopies(daemon: ExpectedFacts['syncDaemon']): Journey[] {
   if (daemon === undefined) return []
   const { interface: link, group = '224.0.0.81', port = 8848 } = daemon
-  const family = group.includes(':') ? 6 : 4
+  const family = familyOf(group)
   const packet = {
     family,
     protocol: 'udp',

@@ -1,9 +1,10 @@
 import type { Remedies } from '../../../core/remedy.ts'
+import { packetFilterRemedies } from '../../packet-filter/remedies.ts'
 import { showTable } from '../../remedy-steps.ts'
-import type { directorRules } from '../rules.ts'
+import type { filterRules } from './rules.ts'
 
-/** What only a director can have. */
-export const markRemedies = {
+export const filterRemedies = {
+  ...packetFilterRemedies,
   'mark-missing': {
     means:
       'The virtual server gets only packets with its firewall mark, and no rule sets it. Clients are refused, or get no answer.',
@@ -37,4 +38,4 @@ export const markRemedies = {
       { text: 'Change the file of the packet filter too, or the program that manages it.' },
     ],
   },
-} as const satisfies Partial<Remedies<typeof directorRules>>
+} as const satisfies Remedies<typeof filterRules>

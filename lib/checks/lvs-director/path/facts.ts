@@ -12,7 +12,7 @@ export interface PathFacts {
   readonly ways?: readonly WayFacts[]
   /** Pings to real servers, if some of them got lost. */
   readonly losses?: readonly PingLoss[]
-  readonly cables?: readonly Cable[]
+  readonly cables?: readonly PingedServer[]
   /** Interfaces to clients and real servers that lose or delay packets. */
   readonly slow?: readonly SlowLink[]
   /** Interfaces on which nothing arrives. */
@@ -130,8 +130,8 @@ export interface PingLoss {
   readonly received: number
 }
 
-/** The cables and switches between this host and a real server that answers ping. */
-export interface Cable {
+/** What pings of full size show about the way to a real server that answers. */
+export interface PingedServer {
   readonly address: string
   /** The interface that leads there, and its MTU. */
   readonly link: string

@@ -1,7 +1,7 @@
 import type { Remedies } from '../../../core/remedy.ts'
 import { slowLinkRemedy } from '../../kernel/remedies.ts'
 import { networkFolders } from '../../remedy-steps.ts'
-import type { directorRules } from '../rules.ts'
+import type { pathRules } from './rules.ts'
 
 const makeLasting = {
   text: 'Find the file that sets it, and correct it: grep -rn SETTING /etc/sysctl.conf /etc/sysctl.d.',
@@ -97,6 +97,32 @@ export const pathRemedies = {
       },
       makeLasting,
     ],
+  },
+  'real-server-off-link': {
+    means:
+      'With DR, IPVS sends a packet to the MAC address of the real server and keeps the VIP as its destination. Behind a router, this is the MAC address of the router, which sends the packet back to the VIP. Clients of this real server get no answer.',
+    confirm: [
+      { run: 'ip route get RIP', text: '"via" means that there is a router in between.' },
+      {
+        run: 'ip -br address show',
+        text: 'The networks of this director. The real server must be in one of them.',
+      },
+      {
+        run: 'check_vip_service -H VIP -p PORT --connections 8',
+        text: 'Run it on the monitoring host. Some of the connections fail.',
+      },
+    ],
+    fix: [
+      {
+        text: 'Give the real server an address in a network of both directors, and use it in both configuration files.',
+      },
+      {
+        text: 'Or use lb_kind TUN for this real server. It then needs the VIP on tunl0, rp_filter 0, and must not answer ARP requests for the VIP.',
+      },
+      { run: 'systemctl reload keepalived', text: 'Start with the director that is BACKUP.' },
+    ],
+    never:
+      'Do not add a route to the VIP on the router: packets would then circulate between the router and the director.',
   },
   'real-server-unroutable': {
     means:
@@ -246,4 +272,46 @@ export const pathRemedies = {
       makeLasting,
     ],
   },
-} as const satisfies Partial<Remedies<typeof directorRules>>
+  'director-address-twice': {
+    means:
+      'Real servers send their answers to the wrong host. So health checks fail, and keepalived removes real servers that work.',
+    confirm: [
+      { run: 'arping -c 3 -I IFACE -D ADDRESS', text: 'It shows the MAC address of the other host.' },
+    ],
+    fix: [
+      { text: 'Find this MAC address in the switch or the hypervisor. Give that host another address.' },
+      {
+        run: 'arping -U -c 3 -I IFACE ADDRESS',
+        text: 'Real servers then learn the right MAC address at once.',
+      },
+    ],
+  },
+  'link-silent': {
+    means:
+      'The cable is plugged in, but no other host is at its end. keepalived only looks at the carrier, so it does not notice this.',
+    confirm: [{ run: 'tcpdump -c 10 -eni IFACE', text: 'It shows only packets of this host.' }],
+    fix: [
+      {
+        text: 'Compare the switch port with that of the other director: VLAN, spanning tree, port security.',
+      },
+      { run: 'systemctl stop keepalived', text: 'If the other director works, stop this one until then.' },
+    ],
+  },
+  'nat-answers-lost': {
+    means:
+      'With NAT, the director must forward the answers of real servers to clients. Health checks pass, because their answers end at the director.',
+    confirm: [
+      {
+        run: 'ip route get CLIENT from RIP iif IFACE',
+        text: 'It shows where the answers go. An error means that the kernel drops them.',
+      },
+    ],
+    fix: [
+      {
+        run: 'ip rule show',
+        text: 'Compare this with the other director, and correct the rule or route that differs.',
+      },
+      { text: 'If clients are in the network of the real servers, use lb_kind DR.' },
+    ],
+  },
+} as const satisfies Remedies<typeof pathRules>

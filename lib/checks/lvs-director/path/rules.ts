@@ -1,6 +1,6 @@
 import { makeReporter } from '../../../core/finding.ts'
 import type { Rules } from '../../../core/rule.ts'
-import { slowLinkRules } from '../../kernel/rules.ts'
+import { kernelRules } from '../../kernel/rules.ts'
 import { softerCases } from '../softer-cases.ts'
 
 /** Where packets stop between the interface of a director and a real server. */
@@ -46,6 +46,14 @@ export const pathRules = {
     when: 'the kernel drops packets of clients, because the route back to them leads through another interface (rp_filter)',
     reads: ['ip address', 'routes', 'sysctls'],
   },
+  'real-server-off-link': {
+    state: 'CRITICAL',
+    cases: { 'if the router has not answered': 'WARNING', ...softerCases },
+    clients: 'some fail',
+    breaks: ['way'],
+    when: 'a real server with DR is behind a router: its clients get no answer, although its health checks succeed',
+    reads: ['keepalived.conf', 'ip address', 'ip route get'],
+  },
   'real-server-unroutable': {
     state: 'CRITICAL',
     cases: { 'if it gets no clients': 'WARNING', ...softerCases },
@@ -62,7 +70,7 @@ export const pathRules = {
     when: 'a real server does not answer, and somebody has set its MAC address on this host by hand',
     reads: ['keepalived.conf', 'ip_vs table', 'ip neighbour', 'ping'],
   },
-  'slow-link': { ...slowLinkRules['slow-link'], breaks: ['forwarding', 'way'] },
+  'slow-link': { ...kernelRules['slow-link'], breaks: ['forwarding', 'way'] },
   'packets-lost': {
     state: 'WARNING',
     clients: 'slow',

@@ -1,12 +1,15 @@
-import { elsewhere, fix, type Hint, look, orElse, runCommand } from '../../../../core/action.ts'
+import { elsewhere, fix, type Hint, orElse, runCommand } from '../../../../core/action.ts'
 import { familyOf } from '../../../../core/address.ts'
 import { type Finding, joinAbout } from '../../../../core/finding.ts'
 import type { Metric } from '../../../../core/metric.ts'
 import { placeholder, say } from '../../../../core/phrase.ts'
-import { clean, count } from '../../../../core/text.ts'
+import { quoteWord } from '../../../../core/shell-word.ts'
+import { clean, count, joinWords } from '../../../../core/text.ts'
+import { sysctlName } from '../../../../parsers/host/arp-settings.ts'
 import type { Outcome } from '../../../../probe/outcome.ts'
+import { largerConntrack, listConntrack } from '../../../kernel/commands.ts'
 import { type DirectorView, hintToEnter } from '../../director-view.ts'
-import { ifServing } from '../../impact.ts'
+import { ifServing, listVips } from '../../impact.ts'
 import { judgeFlappingServers } from '../../log/judge/flapping-real-servers.ts'
 import { limitsOf } from '../../options.ts'
 import { report } from '../rules.ts'
@@ -26,6 +29,7 @@ function judgeForwarding(view: DirectorView): Finding[] {
   return [
     ...judgeFamily(view, 4, 'net.ipv4.ip_forward', settings.forward4),
     ...judgeFamily(view, 6, 'net.ipv6.conf.all.forwarding', settings.forward6),
+    ...judgeInterfaces(view),
   ]
 }
 
@@ -62,6 +66,23 @@ function judgeFamily(
       clients: ifServing(view, 'all fail'),
       values: { setting: name },
       actions: [runCommand(`sysctl -w ${name}=1`), fix(`Add ${name}=1 to /etc/sysctl.d/lvs.conf`)],
+    }),
+  ]
+}
+
+/** net.ipv4.ip_forward may be 1 although a single interface does not forward. */
+function judgeInterfaces(view: DirectorView): Finding[] {
+  const { facts } = view
+  const names = facts.path?.settings?.notForwarding ?? []
+  const { forward4 } = facts.settings
+  if (names.length === 0 || forward4?.ok !== true || forward4.value === 0) return []
+  const settings = names.map(name => sysctlName(4, name, 'forwarding'))
+  const text = `${joinWords(names)} does not forward packets: answers of real servers behind NAT do not reach clients`
+  return [
+    report('ip-forward-off', text, {
+      about: { vips: listVips(view, 4), interfaces: names },
+      clients: ifServing(view, 'all fail'),
+      actions: [runCommand(`sysctl -w ${settings.map(each => quoteWord(`${each}=1`)).join(' ')}`)],
     }),
   ]
 }
@@ -120,10 +141,7 @@ function judgeConntrack(view: DirectorView): Finding[] {
       metric,
       clients: used.value < most.value ? 'nothing yet' : ifServing(view, 'some fail'),
       values: { entries: used.value, limit: most.value },
-      actions: [
-        runCommand(`sysctl -w net.netfilter.nf_conntrack_max=${most.value * 2}`),
-        look('Find out what fills it', 'conntrack -L'),
-      ],
+      actions: [runCommand(`sysctl -w ${largerConntrack(most.value)}`), listConntrack],
     }),
   ]
 }

@@ -6,7 +6,7 @@ import { pause } from '../../../../probe/pause.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import { enoughWitnessed, type VirtualAnswers } from '../facts.ts'
 import { countAnswers, keyOf } from './count-answers.ts'
-import type { Asked } from './request.ts'
+import type { PathRequest } from './request.ts'
 
 /** A client answers a SYN-ACK at once, even at the other end of the world. */
 const patience = 2_500
@@ -16,7 +16,7 @@ const patience = 2_500
  * looks again: whoever still waits then gets no answer.
  */
 export async function gatherAnswers(
-  { table, pid }: Pick<Asked, 'table' | 'pid'>,
+  { table, pid }: Pick<PathRequest, 'table' | 'pid'>,
   probes: Probes,
   deadline: Deadline,
 ): Promise<Outcome<readonly VirtualAnswers[]>> {

@@ -1,16 +1,17 @@
+import { familyOf } from '../../../../core/address.ts'
 import { macsOf } from '../../../../parsers/arp/round.ts'
 import { type Deadline, remaining } from '../../../../probe/deadline.ts'
 import { readInterfaces } from '../../../../probe/host/iproute.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import type { PathFacts, WayFacts } from '../facts.ts'
-import type { Asked } from './request.ts'
+import type { PathRequest } from './request.ts'
 
 /** Milliseconds that an ARP request and the rest of the check need. */
 const needed = 2_500
 
 /** If real servers fail, asks who else has the address from which this host checks them. */
-export async function findTwin(
-  { expected }: Asked,
+export async function findDuplicateAddress(
+  { expected }: PathRequest,
   ways: readonly WayFacts[],
   probes: Probes,
   deadline: Deadline,
@@ -18,7 +19,7 @@ export async function findTwin(
   const vips = new Set(expected.instances.flatMap(each => each.vips.map(({ address }) => address)))
   const [own] = ways.flatMap(({ route }) => {
     const { source, device, type } = route.ok ? route.value : {}
-    const isOwn = type === 'unicast' && source !== undefined && !source.includes(':') && !vips.has(source)
+    const isOwn = type === 'unicast' && source !== undefined && familyOf(source) === 4 && !vips.has(source)
     return isOwn && device !== undefined ? { address: source, interface: device } : []
   })
   if (own === undefined || remaining(deadline) < needed) return undefined

@@ -1,3 +1,4 @@
+import { familyOf } from '../../../../core/address.ts'
 import { holdingsOf } from '../../../../parsers/host/interface.ts'
 import type { Deadline } from '../../../../probe/deadline.ts'
 import { readInterfaces } from '../../../../probe/host/iproute.ts'
@@ -11,7 +12,7 @@ export async function findUnrouted(
   probes: Probes,
   deadline: Deadline,
 ): Promise<Holding[]> {
-  const four = vips.filter(({ address }) => !address.includes(':'))
+  const four = vips.filter(({ address }) => familyOf(address) === 4)
   const local = four.length === 0 ? undefined : await readLocalAddresses('/proc/net', probes)
   const missing = local?.ok ? four.filter(({ address }) => !local.value.includes(address)) : []
   // They may just have moved to the other director.

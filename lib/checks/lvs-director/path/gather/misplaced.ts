@@ -1,3 +1,4 @@
+import { familyOf } from '../../../../core/address.ts'
 import { isInSubnet } from '../../../../core/subnet.ts'
 import { type Interface, isLoopback, isRunning } from '../../../../parsers/host/interface.ts'
 import type { Holding, MisplacedVip } from '../../facts.ts'
@@ -17,7 +18,7 @@ export function findMisplacedVips(
     )
   return holdings.flatMap(({ address, interface: name, quiet }) => {
     const place = interfaces.find(each => each.name === name)
-    if (quiet || place === undefined || !address.includes(':') || contains(place, address)) return []
+    if (quiet || place === undefined || familyOf(address) === 4 || contains(place, address)) return []
     const home = interfaces.find(each => isRunning(each) && !isLoopback(each) && contains(each, address))
     return home === undefined ? [] : [{ address, interface: place.name, network: home.name }]
   })

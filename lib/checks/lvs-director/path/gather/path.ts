@@ -8,11 +8,11 @@ import type { Probes } from '../../../../probe/probes.ts'
 import { findSlowLinks } from '../../../kernel/gather.ts'
 import type { PathFacts, VirtualAnswers } from '../facts.ts'
 import { gatherAnswers } from './answers.ts'
-import { findTwin } from './duplicate-address.ts'
+import { findDuplicateAddress } from './duplicate-address.ts'
 import { findUnrouted } from './local-routes.ts'
 import { findLosses } from './losses.ts'
-import { testCables } from './pings.ts'
-import type { Asked } from './request.ts'
+import { pingServers } from './pings.ts'
+import type { PathRequest } from './request.ts'
 import { findReversePathLoss } from './reverse-path.ts'
 import { readPathSettings } from './settings.ts'
 import { findSilentLinks } from './silent-links.ts'
@@ -28,7 +28,7 @@ const manyRoutes = 1_000
  * Follows a packet from the client to the real server. A healthy cluster costs a few files of the kernel, tc and some
  * pings. Only real servers that get no clients, or whose clients get no answer, are worth more.
  */
-export async function gatherPath(asked: Asked, probes: Probes, deadline: Deadline): Promise<PathFacts> {
+export async function gatherPath(asked: PathRequest, probes: Probes, deadline: Deadline): Promise<PathFacts> {
   const { expected, vips, table, pid } = asked
   // The other director has the connections, and this one copies of them.
   const isServing = vips.length > 0 || expected.instances.length === 0
@@ -48,7 +48,7 @@ export async function gatherPath(asked: Asked, probes: Probes, deadline: Deadlin
     const [losses, silentLinks, twin, wayBack] = await Promise.all([
       findLosses({ ways, ...compareUses(asked) }, probes, deadline),
       findSilentLinks(asked, ways, working, probes, deadline),
-      findTwin(asked, ways, probes, deadline),
+      findDuplicateAddress(asked, ways, probes, deadline),
       findWayBack(counted, findRoute, probes, deadline),
     ])
     return { answers: found, ways, losses, silentLinks, twin, wayBack }
@@ -57,7 +57,7 @@ export async function gatherPath(asked: Asked, probes: Probes, deadline: Deadlin
     followLost(),
     routes.length < manyRoutes ? findUnrouted(vips, probes, deadline) : undefined,
     findReversePathLoss(vips, probes, deadline),
-    testCables(
+    pingServers(
       asked.skipsCables ? [] : realServers.filter(({ address }) => used.has(address)),
       findRoute,
       probes,
@@ -70,13 +70,17 @@ export async function gatherPath(asked: Asked, probes: Probes, deadline: Deadlin
   return { ...lost, unrouted, reversePath, cables, slow, settings, limits }
 }
 
-async function findAnswers(asked: Asked, probes: Probes, deadline: Deadline): Promise<PathFacts['answers']> {
+async function findAnswers(
+  asked: PathRequest,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<PathFacts['answers']> {
   const found = await gatherAnswers(asked, probes, deadline)
   return found.ok ? success(selectUsed(found.value, asked.table)) : found
 }
 
 /** Real servers that get all their clients, and those that some virtual servers have left out, now or several times before. */
-function compareUses({ expected: { realServers = [] }, table, restless = [] }: Asked): {
+function compareUses({ expected: { realServers = [] }, table, restless = [] }: PathRequest): {
   readonly complete: string[]
   readonly partial: string[]
 } {

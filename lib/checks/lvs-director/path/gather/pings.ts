@@ -1,10 +1,11 @@
+import { familyOf } from '../../../../core/address.ts'
 import type { RouteEntry } from '../../../../parsers/host/route-table.ts'
 import { type Deadline, remaining } from '../../../../probe/deadline.ts'
 import { readLink } from '../../../../probe/host/link.ts'
 import type { PingReply } from '../../../../probe/net/ping.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import type { RealServer } from '../../facts.ts'
-import type { Cable } from '../facts.ts'
+import type { PingedServer } from '../facts.ts'
 
 type Asking = Pick<Probes, 'ping' | 'readFile'>
 
@@ -22,32 +23,32 @@ const slowMs = 150
 const needed = 6_000
 
 /** Health checks are small, and TCP repeats what gets lost. Pings of full size show what the network does to packets of clients. */
-export async function testCables(
+export async function pingServers(
   servers: readonly RealServer[],
   findRoute: (address: string) => RouteEntry | undefined,
   probes: Asking,
   deadline: Deadline,
-): Promise<Cable[]> {
+): Promise<PingedServer[]> {
   if (remaining(deadline) < needed) return []
   // Both families use the same cable.
-  const four = servers.filter(({ address }) => !address.includes(':'))
+  const four = servers.filter(({ address }) => familyOf(address) === 4)
   const all = [...new Set((four.length > 0 ? four : servers).map(({ address }) => address))]
   const limit = limitFor(all.length)
   const from = all.length > limit ? (Math.floor(deadline.today() / period) * limit) % all.length : 0
   const asked = [...all.slice(from), ...all.slice(0, from)].slice(0, limit).map(async address => {
     const { device, hasGateway } = findRoute(address) ?? {}
     // A router tells the sender that a packet is too large.
-    return device === undefined || hasGateway ? [] : testCable(address, device, probes, deadline)
+    return device === undefined || hasGateway ? [] : pingServer(address, device, probes, deadline)
   })
   return (await Promise.all(asked)).flat()
 }
 
-async function testCable(
+async function pingServer(
   address: string,
   link: string,
   probes: Asking,
   deadline: Deadline,
-): Promise<Cable[]> {
+): Promise<PingedServer[]> {
   const read = async (file: string) => Number(await readLink(link, file, probes))
   const countRefused = async () =>
     (await read('statistics/rx_dropped')) + (await read('statistics/rx_errors'))
@@ -56,7 +57,7 @@ async function testCable(
     packets: number,
     seconds = 1,
   ): Promise<Partial<PingReply> | undefined> => {
-    const size = bytes - (address.includes(':') ? 48 : 28)
+    const size = bytes - (familyOf(address) === 6 ? 48 : 28)
     const reply = await probes.ping({ target: address, packets, interval: 0.2, seconds, size }, deadline)
     // If the driver refuses all packets, ping prints no valid summary.
     if (!reply.ok) return reply.kind === 'malformed' ? { received: 0 } : undefined

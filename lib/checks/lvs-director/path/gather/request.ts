@@ -2,7 +2,7 @@ import type { Table } from '../../../../parsers/ipvs/table.ts'
 import type { ExpectedFacts, Holding } from '../../facts.ts'
 
 /** What the check knows before it follows a packet. */
-export interface Asked {
+export interface PathRequest {
   readonly expected: ExpectedFacts
   /** The VIPs on this host, without those of a real server. */
   readonly vips: readonly Holding[]

@@ -1,13 +1,15 @@
+import { familyOf } from '../../../../core/address.ts'
 import { isInSubnet } from '../../../../core/subnet.ts'
+import { effective } from '../../../../parsers/host/arp-settings.ts'
 import { parseCounters } from '../../../../parsers/host/counters.ts'
 import type { RouteEntry } from '../../../../parsers/host/route-table.ts'
 import type { Deadline } from '../../../../probe/deadline.ts'
 import { readNeighbours } from '../../../../probe/host/neighbours.ts'
 import { readRoutes } from '../../../../probe/host/routes.ts'
-import { readSysctl } from '../../../../probe/host/sysctl.ts'
 import { readTextFile } from '../../../../probe/host/text-file.ts'
 import { pause } from '../../../../probe/pause.ts'
 import type { Probes } from '../../../../probe/probes.ts'
+import { readSetting } from '../../../kernel/gather.ts'
 import type { Holding } from '../../facts.ts'
 import type { ReversePathLoss } from '../facts.ts'
 
@@ -25,7 +27,7 @@ export async function findReversePathLoss(
   probes: Pick<Probes, 'readFile' | 'readFileStart' | 'command' | 'thisHost'>,
   deadline: Deadline,
 ): Promise<ReversePathLoss | undefined> {
-  const names = vips.flatMap(({ address, interface: name }) => (address.includes(':') ? [] : (name ?? [])))
+  const names = vips.flatMap(({ address, interface: name }) => (familyOf(address) === 6 ? [] : (name ?? [])))
   const devices = [...new Set(names)]
   const routes = devices.length === 0 ? undefined : await readRoutes(4, probes)
   if (routes?.ok !== true) return undefined
@@ -72,12 +74,10 @@ async function isNeighbourThere(
   return known.some(({ device }) => device === name) && !known.some(({ device }) => device === via)
 }
 
-/** The larger value counts. 2 accepts packets whose sender has any route. */
+/** 2 accepts packets whose sender has any route. */
 async function isStrict(device: string, probes: Pick<Probes, 'readFile'>): Promise<boolean> {
-  const values = await Promise.all(
-    ['all', device].map(name => readSysctl(['net', 'ipv4', 'conf', name, 'rp_filter'], probes)),
-  )
-  return Math.max(...values.map(each => (each.ok ? each.value : 0))) === 1
+  const setting = await readSetting(device, 'rp_filter', probes)
+  return setting.ok && effective(setting.value) === 1
 }
 
 async function countDrops(probes: Pick<Probes, 'readFile'>): Promise<number | undefined> {

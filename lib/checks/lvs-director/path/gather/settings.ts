@@ -1,3 +1,4 @@
+import { familyOf } from '../../../../core/address.ts'
 import { makeRouter } from '../../../../parsers/host/route-table.ts'
 import { readRoutes } from '../../../../probe/host/routes.ts'
 import { readSysctl } from '../../../../probe/host/sysctl.ts'
@@ -15,7 +16,7 @@ export async function readPathSettings(
     return answer.ok ? answer.value : undefined
   }
   const natServers = realServers.flatMap(({ method, address }) =>
-    method === 'NAT' && !address.includes(':') ? [address] : [],
+    method === 'NAT' && familyOf(address) === 4 ? [address] : [],
   )
   const devices = await findDevices(natServers, probes)
   const forwarding = await Promise.all(devices.map(device => ask('conf', device, 'forwarding')))

@@ -1,3 +1,4 @@
+import { familyOf } from '../../../../core/address.ts'
 import { type Deadline, remaining } from '../../../../probe/deadline.ts'
 import { askWhoAnswers } from '../../../../probe/host/first-hop.ts'
 import { readLink } from '../../../../probe/host/link.ts'
@@ -5,7 +6,7 @@ import { pause } from '../../../../probe/pause.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import { locateVips, roleOf } from '../../roles/vip-locations.ts'
 import type { WayFacts } from '../facts.ts'
-import type { Asked } from './request.ts'
+import type { PathRequest } from './request.ts'
 
 /**
  * Interfaces with a carrier on which nothing arrives, although several hosts should send: real servers that this host looks for,
@@ -13,7 +14,7 @@ import type { Asked } from './request.ts'
  * @param working the interfaces to real servers that pass their health checks
  */
 export async function findSilentLinks(
-  { expected, vips }: Asked,
+  { expected, vips }: PathRequest,
   ways: readonly WayFacts[],
   working: ReadonlySet<string>,
   probes: Probes,
@@ -26,7 +27,7 @@ export async function findSilentLinks(
     const backup = expected.instances.find(
       each => each.interface === link && roleOf(locateVips(each, vips)) === 'BACKUP',
     )
-    const hosts = own.filter(({ address }) => !address.includes(':'))
+    const hosts = own.filter(({ address }) => familyOf(address) === 4)
     const wait = 1_500 * (backup?.advertInterval ?? 1)
     if ((backup === undefined && hosts.length < 2) || remaining(deadline) < wait + 3_000) return []
     const count = () => readLink(link, 'statistics/rx_packets', probes)

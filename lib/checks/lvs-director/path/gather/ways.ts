@@ -1,7 +1,7 @@
 import { familyOf } from '../../../../core/address.ts'
 import { isInSubnet } from '../../../../core/subnet.ts'
 import { type Interface, isLoopback, isRunning } from '../../../../parsers/host/interface.ts'
-import type { Neighbour } from '../../../../parsers/host/neighbour.ts'
+import { isPermanent, type Neighbour } from '../../../../parsers/host/neighbour.ts'
 import { makeRouter, type RouteEntry } from '../../../../parsers/host/route-table.ts'
 import type { Table } from '../../../../parsers/ipvs/table.ts'
 import type { Deadline } from '../../../../probe/deadline.ts'
@@ -10,7 +10,7 @@ import { readNeighbours } from '../../../../probe/host/neighbours.ts'
 import { readRoutes } from '../../../../probe/host/routes.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import type { VirtualAnswers, WayFacts } from '../facts.ts'
-import type { Asked } from './request.ts'
+import type { PathRequest } from './request.ts'
 import { addAlike } from './same-route.ts'
 
 /** If a whole network is lost, a few of its real servers show it. */
@@ -24,7 +24,7 @@ interface Suspect {
 
 /** Reads what the kernel does with packets to real servers that get no clients, or whose clients get no answer. */
 export async function findWays(
-  { expected, table }: Asked,
+  { expected, table }: PathRequest,
   answers: readonly VirtualAnswers[],
   probes: Probes,
   deadline: Deadline,
@@ -95,7 +95,6 @@ async function describe(
   const route = await readRoute(address, probes, deadline)
   const device = route.ok ? route.value.device : undefined
   const neighbour = about.neighbours.find(each => each.address === address && each.device === device)
-  const isFixed = neighbour?.state.includes('PERMANENT') === true
   const isLocal = route.ok && route.value.type === 'local'
   return {
     address,
@@ -104,7 +103,7 @@ async function describe(
     entry: entry?.device === device ? entry?.network : undefined,
     network: findNetwork(address, findHome(address, device, about.neighbours) ?? device, about.interfaces),
     neighbour,
-    isAlive: isFixed ? await answersPing(address, probes, deadline) : undefined,
+    isAlive: isPermanent(neighbour?.state) ? await answersPing(address, probes, deadline) : undefined,
     isHere: isLocal ? await isStrayHere(address, probes, deadline) : undefined,
   }
 }

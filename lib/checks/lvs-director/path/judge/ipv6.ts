@@ -4,6 +4,8 @@ import { placeholder, say } from '../../../../core/phrase.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
 import { joinWords } from '../../../../core/text.ts'
 import { sysctlName } from '../../../../parsers/host/arp-settings.ts'
+import { mtuReset } from '../../../kernel/commands.ts'
+import { smallestIpv6Mtu } from '../../../kernel/limits.ts'
 import type { DirectorView } from '../../director-view.ts'
 import type { Ipv6Loss } from '../../facts.ts'
 import { report } from '../rules.ts'
@@ -49,8 +51,8 @@ export function judgeIpv6({ instances }: DirectorView): Finding[] {
 function describe({ interface: device, cause, mtu }: Ipv6Loss): { problem: string; action: Action } {
   if (cause === 'mtu') {
     return {
-      problem: `${device} has no IPv6, because its MTU is ${mtu}, expected at least 1280`,
-      action: runCommand(`ip link set ${quoteWord(device)} mtu 1500`),
+      problem: `${device} has no IPv6, because its MTU is ${mtu}, expected at least ${smallestIpv6Mtu}`,
+      action: runCommand(mtuReset(device)),
     }
   }
   if (cause === 'link-local') {

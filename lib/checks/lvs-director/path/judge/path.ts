@@ -4,6 +4,7 @@ import type { DirectorView } from '../../director-view.ts'
 import { ifServing } from '../../impact.ts'
 import { judgeAnswers } from './answers.ts'
 import { judgeArrival } from './arrival.ts'
+import { judgeOffLink } from './off-link.ts'
 import { judgePings } from './pings.ts'
 import { judgePathSettings } from './settings.ts'
 import { judgeWayBack } from './way-back.ts'
@@ -12,6 +13,7 @@ import { judgeWays } from './ways.ts'
 /** Where a packet of a client stops on this host: first the causes, and then what clients notice. */
 export function judgePath(view: DirectorView): Finding[] {
   return [
+    ...judgeOffLink(view),
     ...judgeArrival(view),
     ...judgePathSettings(view),
     ...judgeWays(view),

@@ -2,6 +2,7 @@ import { elsewhere, look, runCommand } from '../../../../core/action.ts'
 import type { Finding } from '../../../../core/finding.ts'
 import { hostAt, listPhrases, type Phrase, say, thisHost } from '../../../../core/phrase.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
+import { mtuReset } from '../../../kernel/commands.ts'
 import type { DirectorView } from '../../director-view.ts'
 import { ifServing } from '../../impact.ts'
 import { report } from '../rules.ts'
@@ -58,7 +59,7 @@ function judgeLargePackets(view: DirectorView): Finding[] {
     }
     if (first.mtu < 1500) {
       const text = say`${link} drops large packets: its MTU is ${first.mtu}, but that of ${nameServers(lost)} is larger`
-      const actions = [runCommand(`ip link set ${quoteWord(link)} mtu 1500`)]
+      const actions = [runCommand(mtuReset(link))]
       return report('large-packets-lost', text, { ...facts, about: { interfaces: [link] }, actions })
     }
     const text = say`pings of 1500 bytes to ${nameServers(lost)} get lost, but small ones arrive: an MTU is probably too small`

@@ -4,10 +4,9 @@ import { type Finding, joinAbout } from '../../../../core/finding.ts'
 import { say, thisHost } from '../../../../core/phrase.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
 import { count, joinWords } from '../../../../core/text.ts'
-import { sysctlName } from '../../../../parsers/host/arp-settings.ts'
+import { looseRpFilter } from '../../../kernel/commands.ts'
 import type { DirectorView } from '../../director-view.ts'
 import { ifServing, listVips } from '../../impact.ts'
-import { report as reportIpvs } from '../../ipvs/rules.ts'
 import { aboutService } from '../../packet-filter/services.ts'
 import { report } from '../rules.ts'
 
@@ -16,7 +15,6 @@ export function judgePathSettings(view: DirectorView): Finding[] {
   return [
     ...judgeReversePath(view),
     ...judgeBackupOnly(view),
-    ...judgeForwarding(view),
     ...judgePorts(view),
     ...judgeDrops(view),
     ...judgeFull(view),
@@ -32,7 +30,7 @@ function judgeReversePath(view: DirectorView): Finding[] {
   const clients = isDefault ? 'clients' : `clients of ${network.replace(/\/32$/, '')}`
   const number = dropped === 0 ? '' : `, ${count(dropped, 'packet')} in a second`
   const text = `the kernel drops packets of ${clients} on ${device}, because their route leads through ${via} (rp_filter${number})`
-  const accept = `sysctl -w ${quoteWord(sysctlName(4, device, 'rp_filter'))}=2`
+  const accept = `sysctl -w ${quoteWord(looseRpFilter(device))}`
   // Nobody should remove a default route in a hurry.
   const actions = isDefault
     ? [runCommand(accept)]
@@ -130,23 +128,6 @@ function judgeBackupOnly({ facts, instances }: DirectorView): Finding[] {
       clients: 'all fail',
       values: { setting: 'net.ipv4.vs.backup_only', value: 1 },
       actions: [runCommand('sysctl -w net.ipv4.vs.backup_only=0')],
-    }),
-  ]
-}
-
-/** net.ipv4.ip_forward may be 1 although a single interface does not forward. */
-function judgeForwarding(view: DirectorView): Finding[] {
-  const { facts } = view
-  const names = facts.path?.settings?.notForwarding ?? []
-  const { forward4 } = facts.settings
-  if (names.length === 0 || forward4?.ok !== true || forward4.value === 0) return []
-  const settings = names.map(name => sysctlName(4, name, 'forwarding'))
-  const text = `${joinWords(names)} does not forward packets: answers of real servers behind NAT do not reach clients`
-  return [
-    reportIpvs('ip-forward-off', text, {
-      about: { vips: listVips(view, 4), interfaces: names },
-      clients: ifServing(view, 'all fail'),
-      actions: [runCommand(`sysctl -w ${settings.map(each => quoteWord(`${each}=1`)).join(' ')}`)],
     }),
   ]
 }

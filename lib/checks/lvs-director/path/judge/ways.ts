@@ -3,6 +3,9 @@ import type { Finding, Values } from '../../../../core/finding.ts'
 import { hostAt, listPhrases, type Phrase, say, thisHost } from '../../../../core/phrase.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
 import { plural } from '../../../../core/text.ts'
+import { isUnanswered } from '../../../../parsers/host/neighbour.ts'
+import { dropsPackets, parseRouteError } from '../../../../parsers/host/route.ts'
+import { neighbourRemoval } from '../../../kernel/commands.ts'
 import { allowForChange, type DirectorView } from '../../director-view.ts'
 import { ifServing } from '../../impact.ts'
 import type { WayFacts } from '../facts.ts'
@@ -92,17 +95,9 @@ function findDownInterface({ network }: WayFacts): Obstacle | undefined {
   }
 }
 
-/** The errors of the kernel for the types of routes that drop packets (fib_props in net/ipv4/fib_semantics.c). */
-const types: readonly (readonly [RegExp, string])[] = [
-  [/Invalid argument/, 'blackhole'],
-  [/Permission denied/, 'prohibit'],
-  [/No route to host/, 'unreachable'],
-]
-
 function findDrop({ route, entry }: WayFacts): Obstacle | undefined {
-  if (route.ok ? !types.some(([, type]) => type === route.value.type) : route.kind !== 'unreachable')
-    return undefined
-  const type = route.ok ? route.value.type : types.find(([pattern]) => pattern.test(route.text))?.[1]
+  if (route.ok ? !dropsPackets(route.value) : route.kind !== 'unreachable') return undefined
+  const type = route.ok ? route.value.type : parseRouteError(route.text)
   if (type === undefined) {
     const actions = [look('Compare the routes with those of the other director', 'ip route; ip -6 route')]
     return {
@@ -126,7 +121,7 @@ function findDrop({ route, entry }: WayFacts): Obstacle | undefined {
 
 /** A route to another interface is fine if the real server answers there, such as a container. */
 function findDetour({ address, route, entry, network, neighbour }: WayFacts): Obstacle | undefined {
-  const isResolved = neighbour?.mac !== undefined && !/FAILED|INCOMPLETE/.test(neighbour.state)
+  const isResolved = neighbour?.mac !== undefined && !isUnanswered(neighbour.state)
   if (!route.ok || network === undefined || route.value.gateway !== undefined || isResolved) return undefined
   const { device, type } = route.value
   if (type !== 'unicast' || device === undefined || device === network.interface) return undefined
@@ -184,10 +179,7 @@ function findFixedNeighbour({ address, neighbour, isAlive }: WayFacts): Obstacle
       say`${subject} does not answer at ${mac}, the MAC address in a permanent neighbour entry`,
     values: { cause: 'permanent entry', address, mac },
     actions: [
-      fix(
-        'Remove it, so that the kernel looks for the current one',
-        `ip neigh del ${address} dev ${quoteWord(device)}`,
-      ),
+      fix('Remove it, so that the kernel looks for the current one', neighbourRemoval(address, device)),
     ],
   }
 }

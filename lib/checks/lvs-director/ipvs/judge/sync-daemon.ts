@@ -1,0 +1,66 @@
+import { runCommand } from '../../../../core/action.ts'
+import type { Finding } from '../../../../core/finding.ts'
+import { quoteWord } from '../../../../core/shell-word.ts'
+import type { SyncRole } from '../../../../parsers/host/sync-sockets.ts'
+import { allowForChange, type DirectorView, type InstanceView } from '../../director-view.ts'
+import { report } from '../rules.ts'
+
+/** The sync daemon copies the connections to the other director. */
+export function judgeSyncDaemon(view: DirectorView): Finding[] {
+  return [...judgeRoles(view), ...judgeSettings(view)]
+}
+
+/** The daemon changes its role shortly after the addresses have changed. */
+const settling = 10_000
+
+function judgeRoles(view: DirectorView): Finding[] {
+  const { facts, expected, instances } = view
+  const daemon = expected?.syncDaemon
+  const { syncDaemons } = facts
+  if (daemon === undefined || syncDaemons === undefined || facts.ipvs?.ok !== true) return []
+  if (facts.ipvs.value.noModule || instances.some(({ log }) => facts.now - (log?.last?.time ?? 0) < settling))
+    return []
+  if (!syncDaemons.ok) {
+    const text = `the state of the IPVS sync daemon is unknown: ${syncDaemons.text}`
+    return [report('sync-daemon-missing', text, { case: 'if it is unreadable', actions: syncDaemons.hint })]
+  }
+  const running = syncDaemons.value
+  const leading = instances.find(each => each.expected.name === daemon.instance)
+  // Without an instance both daemons run all the time.
+  const needed = daemon.instance === undefined ? (['master', 'backup'] as const) : daemonsOf(leading)
+  return needed
+    .filter(role => !running.includes(role))
+    .map(role => {
+      const other = leading === undefined ? undefined : running.find(each => each !== role)
+      const problem = other === undefined ? `is not running as ${role}` : `runs as ${other}, expected ${role}`
+      const reason = leading === undefined ? '' : ` (${leading.expected.name} is ${leading.role})`
+      const text = `the IPVS sync daemon ${problem}${reason}: a failover will break open connections`
+      const stop = other === undefined ? '' : `ipvsadm --stop-daemon ${other}; `
+      const start = `${stop}ipvsadm --start-daemon ${role} --mcast-interface ${quoteWord(daemon.interface)} --syncid ${daemon.id ?? 'ID'}`
+      const about = { instances: leading && [leading.expected.name] }
+      const facts = { about, values: { expected: role, running: other }, actions: [runCommand(start)] }
+      return report('sync-daemon-missing', ...allowForChange(view, text, facts))
+    })
+}
+
+/** keepalived leaves a daemon alone that somebody has started by hand. A backup with ID 0 accepts all. */
+function judgeSettings(view: DirectorView): Finding[] {
+  const { interface: link, id } = view.expected?.syncDaemon ?? {}
+  const isKnown = id !== undefined && view.expected?.syncDaemon?.instance !== undefined
+  return (isKnown ? (view.facts.path?.limits?.daemons ?? []) : []).flatMap(({ role, ...found }) => {
+    if (found.interface === link && (found.id === id || found.id === 0)) return []
+    const text = `the IPVS sync daemon uses sync ID ${found.id} on ${found.interface}, expected ${id} on ${link}: a failover will break open connections`
+    const restart = `ipvsadm --stop-daemon ${role}; ipvsadm --start-daemon ${role} --mcast-interface ${quoteWord(link)} --syncid ${id}`
+    const values = { syncId: found.id, interface: found.interface, expectedId: id, expectedInterface: link }
+    return report(
+      'sync-daemon-missing',
+      ...allowForChange(view, text, { values, actions: [runCommand(restart)] }),
+    )
+  })
+}
+
+/** In FAULT state any daemon may run. */
+function daemonsOf(leading: InstanceView | undefined): readonly SyncRole[] {
+  if (leading?.role === 'MASTER') return ['master']
+  return leading?.role === 'BACKUP' && leading.log?.last?.to !== 'FAULT' ? ['backup'] : []
+}
