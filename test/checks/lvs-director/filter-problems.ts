@@ -32,6 +32,27 @@ export const filterProblems = {
       ),
       names: [`${vip}:8082`, 'fwmark 1'],
     },
+    'a rule drops many services': {
+      facts: filtered(
+        { services: [1, 2, 3, 4, 5, 6, 7].map(port => ({ ...tunnelled, port })) },
+        'filter -A INPUT -p tcp -j DROP',
+      ),
+      names: ['and 4 more'],
+    },
+    'a rule drops the tunnel to one of two real servers': {
+      facts: filtered(
+        {
+          services: [
+            {
+              ...tunnelled,
+              servers: [...tunnelled.servers, { address: '192.0.2.22', port: 8082, method: 'TUN' }],
+            },
+          ],
+        },
+        'filter -A OUTPUT -d 192.0.2.22/32 -p ipencap -j DROP',
+      ),
+      names: ['what IPVS forwards'],
+    },
     'no adverts leave': {
       facts: filtered({}, 'filter -A OUTPUT -p vrrp -j DROP'),
       names: ['adverts of this director'],

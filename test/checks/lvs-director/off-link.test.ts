@@ -65,9 +65,13 @@ eth0\t4D0200C0\tFE0200C0\t0007\t0\t0\t0\tFFFFFFFF\t0\t0\t0
     const { asked } = await look(['192.0.2.77', '192.0.2.78'], silent, 'DR', routes)
     expect(asked).toEqual(['192.0.2.77'])
   })
-  test('at most eight', async () => {
-    const many = Array.from({ length: 500 }, (_, at) => `198.51.100.${at % 250}`)
-    expect((await look(many, silent)).asked).toHaveLength(8)
+  test('at most eight, but the others with the same route are listed', async () => {
+    const many = Array.from({ length: 250 }, (_, at) => `198.51.100.${at}`)
+    const { asked, found } = await look(many, silent)
+    expect(asked).toHaveLength(8)
+    expect(found.flatMap(({ address, alike = [] }) => [address, ...alike]).toSorted()).toEqual(
+      many.toSorted(),
+    )
   })
   test('one whose router does not answer is reported as uncertain', async () => {
     expect((await look(['198.51.100.5'], silent)).found).toMatchObject([

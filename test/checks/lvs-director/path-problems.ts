@@ -49,6 +49,7 @@ export const withAnswers = (...servers: readonly (readonly ServerAnswers[])[]) =
         regulars: 1,
         answeredElsewhere: 0,
         cut: 0,
+        method: 'DR',
         servers: each,
       })),
     ),
@@ -80,6 +81,8 @@ const noSockets = lasting({
   state: 'critical',
   text: 'keepalived cannot open sockets, so it does not check the real servers',
 })
+
+const seven = [31, 32, 33, 34, 35, 36, 37].map(last => `192.0.2.${last}`)
 
 const cable = { address: '192.0.2.22', link: 'eth0', mtu: 1500 }
 const large = { ...cable, losesLarge: true } as const
@@ -163,6 +166,10 @@ export const pathProblems = {
       ),
       names: ['192.0.2.22', '192.0.2.10:80 and 192.0.2.10:443'],
     },
+    'many real servers': {
+      facts: master(withAnswers([...seven.map(address => server({ address })), well(1)])),
+      names: ['and 2 more'],
+    },
     'with persistence: none of its many clients gets an answer': {
       facts: master(withAnswers([server({ witnessed: 0, unanswered: 9, clients: 9 }), well(20, 1)])),
       names: ['192.0.2.22'],
@@ -206,6 +213,19 @@ export const pathProblems = {
       ),
       names: ['192.0.2.22', 'blackhole'],
       hints: ['ip route del blackhole 192.0.2.22/32'],
+    },
+    'no route to many real servers': {
+      facts: master(
+        withWays(
+          ...seven.map((address, at) => ({
+            address,
+            route: refused('Network is unreachable'),
+            alike: at === 0 ? ['192.0.2.38'] : [],
+          })),
+        ),
+      ),
+      state: 'WARNING',
+      names: ['and 2 more'],
     },
     'health checks have the VIP as their source': {
       facts: master(
@@ -267,6 +287,11 @@ export const pathProblems = {
     'its local route is gone': {
       facts: master(withPath({ unrouted: [{ address: vip, interface: 'eth0' }] })),
       hints: [`ip route add local ${vip} dev eth0`],
+    },
+    'the local routes of two VIPs are gone': {
+      facts: master(
+        withPath({ unrouted: [vip, '192.0.2.11'].map(address => ({ address, interface: 'eth0' })) }),
+      ),
     },
     'the settings of a real server were copied': {
       facts: master(withPath({ settings: { arpIgnore: [{ interface: 'eth0', value: 8 }] } })),
@@ -375,6 +400,18 @@ export const pathProblems = {
     },
   },
   'real-servers-full': {
+    'many virtual servers': {
+      facts: master(withPath({ limits: { full: seven.map(address => `${address}:80`) } }), facts => {
+        known(facts.expected).services = [...seven, vip].map(address => ({
+          family: 4,
+          protocol: 'TCP',
+          address,
+          port: 80,
+          servers: [],
+        }))
+      }),
+      names: ['and 4 more'],
+    },
     'somebody left a limit of one connection': {
       facts: master(withPath({ limits: { idleSeconds: 900, full: ['192.0.2.10:8000'] } })),
       names: ['192.0.2.10:8000', 'limit of connections'],

@@ -41,11 +41,13 @@ const links = JSON.stringify([link('eth0', '192.0.2.2'), link('eth1', '198.51.10
 interface World {
   readonly files?: Readonly<Record<string, string | (() => string)>>
   readonly weight?: number
+  /** The last numbers of the addresses of the configured real servers. */
+  readonly servers?: readonly number[]
   readonly programs?: (argv: readonly string[]) => { exitCode: number; stdout: string; stderr: string }
 }
 
 /** The path of a director with one virtual server and four real servers, and the programs that were started. */
-async function look({ files = {}, weight = 1, programs }: World) {
+async function look({ files = {}, weight = 1, servers = [21, 22, 23, 24], programs }: World) {
   const all: NonNullable<World['files']> = {
     '/proc/net/route': `${title}${eth0}${eth1}`,
     '/proc/net/ip_vs_conn_sync': recorded('well'),
@@ -74,7 +76,7 @@ async function look({ files = {}, weight = 1, programs }: World) {
       return Promise.resolve(success({ signal: undefined, cut: false, ...result }))
     },
   }
-  const realServers = [21, 22, 23, 24].map(last => ({
+  const realServers = servers.map(last => ({
     address: `192.0.2.${last}`,
     method: 'DR' as const,
     of: '192.0.2.10 80',
@@ -123,6 +125,13 @@ describe('the way to real servers', () => {
     expect(started).toHaveLength(4)
     expect(path.ways).toMatchObject([
       { isUsed: false, network: { interface: 'eth0' }, route: { value: { device: 'eth1' } } },
+    ])
+  })
+  test('of many real servers without clients, those after the eighth are listed with the first', async () => {
+    const { path } = await look({ servers: Array.from({ length: 10 }, (_, at) => 31 + at) })
+    expect(path.ways?.map(({ alike }) => alike)).toEqual([
+      ['192.0.2.39', '192.0.2.40'],
+      ...Array(7).fill(undefined),
     ])
   })
   test('a new network of containers overlaps that of the real servers', async () => {
@@ -185,6 +194,7 @@ test('the reverse path filter drops packets of a client with a route of its own'
 test('the kernel knows that a client is on another interface than its route', async () => {
   const files = {
     '/proc/net/route': `${title}${eth0}${only22('eth1')}${eth1}`,
+    '/proc/sys/net/ipv4/conf/all/rp_filter': '0\n',
     '/proc/sys/net/ipv4/conf/eth0/rp_filter': '1\n',
   }
   const known = [{ dst: '192.0.2.22', dev: 'eth0', lladdr: '00:00:5e:00:53:12', state: ['STALE'] }]
