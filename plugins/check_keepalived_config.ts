@@ -11,7 +11,7 @@ export const check: Check = {
   summary: 'Mistakes in keepalived.conf, also those that keepalived does not report',
   reads: ['keepalived.conf'],
   rules,
-  remedies: async () => (await import('../lib/checks/keepalived-config/remedies.ts')).configRemedies,
+  remedies: async () => (await import('../lib/checks/keepalived-config/remedies.ts')).remedies,
   modes: [
     defineMode({
       options: configOptions,

@@ -1,5 +1,6 @@
 import { join } from 'node:path'
 import { rules } from '../../lib/checks/keepalived-config/rules.ts'
+import type { Rules } from '../../lib/core/rule.ts'
 import { lintFiles } from '../../lib/parsers/keepalived/file/lint.ts'
 import { type ReadConfig, readConfig } from '../../lib/parsers/keepalived/read.ts'
 import { readConfigFiles } from '../../lib/probe/files/config-files.ts'
@@ -21,7 +22,8 @@ export function readOurs(
     config,
     diagnostics: [...files.value.diagnostics, ...lintFiles(sources, version), ...config.diagnostics],
     isSilent: rule => {
-      const known = Object.hasOwn(rules, rule) ? rules[rule] : undefined
+      const table: Rules = rules
+      const known = Object.hasOwn(table, rule) ? table[rule] : undefined
       if (known === undefined) throw new Error(`${rule} is not in the table of rules`)
       return known.silence !== undefined
     },

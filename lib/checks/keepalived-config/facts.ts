@@ -1,12 +1,14 @@
-import type { Mark } from '../../core/mark.ts'
+import type { Phrase } from '../../core/phrase.ts'
+import type { Diagnostic } from '../../parsers/keepalived/diagnostic.ts'
 import type { Failure, Outcome } from '../../probe/outcome.ts'
+import type { RuleId } from './rules.ts'
+
+/** A problem in a configuration. It may contain secrets. */
+export type ConfigDiagnostic = Diagnostic<RuleId, Phrase>
 
 /** A problem in a configuration, with the lines it is about. Contains no secrets. */
-export interface Remark {
-  readonly rule: string
-  readonly text: string
-  readonly mark?: Mark
-  readonly hint?: string
+export interface Remark
+  extends Pick<ConfigDiagnostic, 'rule' | 'text' | 'mark' | 'hint' | 'about' | 'values'> {
   /** The line with a caret, and the other places that belong to it. */
   readonly details: readonly string[]
 }
@@ -24,7 +26,7 @@ export interface Reading {
   readonly realServers: number
   readonly remarks: readonly Remark[]
   /** How many more remarks each rule has. */
-  readonly omitted: Readonly<Record<string, number>>
+  readonly omitted: Readonly<Partial<Record<RuleId, number>>>
 }
 
 /** How the backup of one file compares with the file. */

@@ -8,5 +8,13 @@ export interface ConfigRule extends Links, Pick<Rule, 'formerId' | 'clients'> {
   readonly when: string
   /** Why it matters that `keepalived -t` does not report it, as a sentence; undefined if it does. */
   readonly silence?: string
+  /** Its effect does not end with the block that it is in: it may concern every instance and service. */
+  readonly leavesBlock?: true
 }
 export type ConfigRules = Readonly<Record<string, ConfigRule>>
+
+/** The links of a mistake because of which keepalived may lose whole blocks. */
+export const losesBlocks = {
+  breaks: ['adverts'],
+  explains: ['virtual-server-stray', 'real-server-stray'],
+} as const satisfies Links

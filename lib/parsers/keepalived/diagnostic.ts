@@ -1,17 +1,24 @@
-import type { Hint } from '../../core/action.ts'
+import type { Action } from '../../core/action.ts'
+import type { About, Values } from '../../core/finding.ts'
 import type { Mark } from '../../core/mark.ts'
+import type { Phrase } from '../../core/phrase.ts'
+import type { ParserRule } from './rules.ts'
 
-/** A problem that a parser found in a text. The check that reports it decides its state. */
-export interface Diagnostic {
-  /** The id of the rule, such as `unknown-keyword`. */
-  readonly rule: string
+/** A problem in a configuration. The check that reports it decides its state. */
+export interface Diagnostic<Rule extends string = ParserRule, Text extends Phrase = string> {
+  readonly rule: Rule
   /** One sentence, subject first, no full stop. */
-  readonly text: string
+  readonly text: Text
   readonly mark?: Mark
   /** What to write or run. */
-  readonly hint?: Hint
+  readonly hint?: readonly Action[]
   /** Other places that belong to the problem, each with its part in it. */
   readonly related?: readonly { readonly mark: Mark; readonly text: string }[]
   /** Where its effect begins: diagnostics of later lines may be mere consequences. */
   readonly from?: Mark
+  /** It is about the blocks that contain these places. Default: its mark and the related ones. */
+  readonly affected?: readonly Mark[]
+  /** These lists replace those of its blocks. */
+  readonly about?: About
+  readonly values?: Values
 }

@@ -1,12 +1,10 @@
+import { fix, look } from '../../core/action.ts'
 import { formatEndpoint } from '../../core/endpoint.ts'
 import type { Mark } from '../../core/mark.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import type { Diagnostic } from './diagnostic.ts'
 import type { Model, Target, VirtualServer } from './model.ts'
 import { nameOf } from './report.ts'
-import type { meaningRules } from './rules/meaning.ts'
-
-type Rule = keyof typeof meaningRules
 
 /** Finds problems that no single block shows, only the whole configuration. */
 export function lintModel(model: Model): Diagnostic[] {
@@ -16,9 +14,9 @@ export function lintModel(model: Model): Diagnostic[] {
 /** Reports a configuration with which keepalived runs but does nothing. */
 export function emptyConfiguration(path: string): Diagnostic {
   return {
-    rule: 'empty-configuration' satisfies Rule,
+    rule: 'empty-configuration',
     text: `${path} contains nothing that keepalived knows: it would run and do nothing`,
-    hint: `Look at its content: cat -A ${quoteWord(path)}`,
+    hint: [look('Look at its content', `cat -A ${quoteWord(path)}`)],
   }
 }
 
@@ -52,10 +50,12 @@ function strayAddress(address: string, uses: readonly Use[]): Diagnostic {
   const name = first === undefined ? address : formatEndpoint(address, first.target.port)
   const more = others.length === 0 ? '' : ` (and ${others.length} more with that address)`
   return {
-    rule: 'vip-in-no-instance' satisfies Rule,
+    rule: 'vip-in-no-instance',
     text: `no vrrp_instance has the address of virtual server ${name}${more} as a VIP: after a failover nobody answers for it`,
     ...(first === undefined ? {} : { mark: first.target.mark }),
-    hint: `Write ${address} in virtual_ipaddress or virtual_ipaddress_excluded of a vrrp_instance`,
+    hint: [fix(`Write ${address} in virtual_ipaddress or virtual_ipaddress_excluded of a vrrp_instance`)],
+    affected: uses.map(({ target }) => target.mark),
+    about: { vips: [address] },
     related: others
       .slice(0, 5)
       .map(({ target }) => ({ mark: target.mark as Mark, text: 'the same address' })),
@@ -67,7 +67,7 @@ function strayAddress(address: string, uses: readonly Use[]): Diagnostic {
  * address.
  */
 function findDroppedVips({ instances, virtualServers }: Model): Diagnostic[] {
-  return instances.flatMap(({ name, drops, vips }) => {
+  return instances.flatMap(({ name, mark, drops, vips }): Diagnostic | [] => {
     if (drops === undefined || vips.length === 0) return []
     const addresses = new Set(vips.map(({ address }) => address))
     const isHit = (target: Target) =>
@@ -76,13 +76,13 @@ function findDroppedVips({ instances, virtualServers }: Model): Diagnostic[] {
     const why = drops.value
     const hint =
       why === 'no_accept' ? 'Remove no_accept' : 'Remove vrrp_strict, or write accept with VRRP version 3'
-    const common = { ...(drops.mark === undefined ? {} : { mark: drops.mark }), hint }
+    const common = { mark: drops.mark, affected: [mark], values: { reason: why }, hint: [fix(hint)] }
     if (first === undefined) {
       const text = `the VIPs of ${nameOf(name)} answer neither pings nor connections, because of ${why}`
-      return { rule: 'vip-not-reachable' satisfies Rule, text, ...common }
+      return { rule: 'vip-not-reachable', text, ...common }
     }
     const more = others.length === 0 ? '' : ` (and ${others.length} more)`
     const text = `no client reaches virtual server ${nameOf(first.name)}${more}: ${nameOf(name)} drops packets to its VIPs, because of ${why}`
-    return { rule: 'balanced-vip-dropped' satisfies Rule, text, ...common }
+    return { rule: 'balanced-vip-dropped', text, ...common }
   })
 }

@@ -1,6 +1,6 @@
 import type { Diagnostic } from './diagnostic.ts'
 
-/** Two diagnostics with the same key report the same problem: several processes of keepalived found it. */
+/** Two diagnostics with the same key are copies: several processes of keepalived found the same problem. */
 export function keyOf({ rule, mark, text }: Diagnostic): string {
   return `${rule} ${mark?.file}:${mark?.line}:${mark?.column} ${text}`
 }

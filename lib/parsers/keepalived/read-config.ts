@@ -5,6 +5,7 @@ import { emptyConfiguration, lintModel } from './lint-model.ts'
 import { mergeDiagnostics } from './merge.ts'
 import type { Model } from './model.ts'
 import { type ReadConfig, readConfigOf } from './read.ts'
+import type { ParserRule } from './rules.ts'
 import type { ConfigFiles, SourceFile, Sources } from './sources.ts'
 
 /** A configuration that was read. It contains secrets, so it must not become part of the facts. */
@@ -39,7 +40,7 @@ function findConsequences(
   ofFiles: readonly Diagnostic[],
   unreadable: ReadonlySet<string>,
 ): (diagnostic: Diagnostic) => boolean {
-  const places = (...rules: readonly string[]) =>
+  const places = (...rules: readonly ParserRule[]) =>
     new Set(
       ofFiles.flatMap(({ rule, mark }) =>
         rules.includes(rule) && mark ? [`${mark.file}:${mark.line}`] : [],

@@ -1,6 +1,7 @@
 import { quote } from '../../core/text.ts'
 import type { BlockDraft, Keyword, Keywords, Value } from './keyword.ts'
-import { type Rule, valueMark } from './report.ts'
+import { valueMark } from './report.ts'
+import type { ParserRule } from './rules.ts'
 import type { Statement, Word } from './tree.ts'
 import { inBlock } from './value.ts'
 
@@ -99,7 +100,7 @@ function reportExtra(
   { keyword, words }: Statement,
   count: number,
   draft: BlockDraft,
-  rule: Rule,
+  rule: ParserRule,
   isKeyword: (word: Word) => boolean,
 ): void {
   if (words.length <= count + 1) return
@@ -118,7 +119,7 @@ function reportExtra(
 }
 
 /** Reports a setting that replaces an earlier value: keepalived uses the last one without a message. */
-function reportReplaced(before: Statement, statement: Statement, draft: BlockDraft, rule: Rule): void {
+function reportReplaced(before: Statement, statement: Statement, draft: BlockDraft, rule: ParserRule): void {
   const [first, last] = [valuesOf(before), valuesOf(statement)]
   if (first === last) return
   const text = `${statement.keyword} is set twice: keepalived uses ${quote(last)}, not ${quote(first)}${inBlock(draft)}`

@@ -1,20 +1,10 @@
+import { type Action, fix } from '../../core/action.ts'
 import type { Mark } from '../../core/mark.ts'
 import { clean, shorten } from '../../core/text.ts'
 import type { Diagnostic } from './diagnostic.ts'
-import type { bfdRules } from './rules/bfd.ts'
-import type { globalRules } from './rules/global.ts'
-import type { harmlessRules } from './rules/harmless.ts'
-import type { virtualServerRules } from './rules/virtual-server.ts'
-import type { vrrpRules } from './rules/vrrp.ts'
+import type { ParserRule } from './rules.ts'
 import type { Statement, Word } from './tree.ts'
 import { type Changes, changesOf } from './version.ts'
-
-export type Rule =
-  | keyof typeof bfdRules
-  | keyof typeof globalRules
-  | keyof typeof harmlessRules
-  | keyof typeof virtualServerRules
-  | keyof typeof vrrpRules
 
 /** Another place that belongs to a diagnostic, with a text that explains it. */
 export type Note = NonNullable<Diagnostic['related']>[number]
@@ -22,19 +12,25 @@ export type Note = NonNullable<Diagnostic['related']>[number]
 /** The rules for problems that any keyword can have. Each part of keepalived has its own ones. */
 interface CommonRules {
   /** keepalived does not accept the value. */
-  readonly value: Rule
+  readonly value: ParserRule
   /** keepalived uses only the beginning of the value. */
-  readonly misread: Rule
+  readonly misread: ParserRule
   /** Only the first line counts, and this line repeats it. */
-  readonly again: Rule
-  readonly deprecated: Rule
+  readonly again: ParserRule
+  readonly deprecated: ParserRule
   /** For words without an effect, and for settings that a later line replaces. Absent: these are not reported. */
-  readonly silent?: { readonly extra: Rule; readonly replaced: Rule }
+  readonly silent?: { readonly extra: ParserRule; readonly replaced: ParserRule }
 }
 
-/** Adds a diagnostic about a block. The text must not contain a password. */
+/** Adds a diagnostic about a block. The text must not contain a password. A string as hint is the text of one fix. */
 export interface Report {
-  (rule: Rule, mark: Mark | undefined, text: string, hint?: string, ...related: readonly Note[]): void
+  (
+    rule: ParserRule,
+    mark: Mark | undefined,
+    text: string,
+    hint?: string | readonly Action[],
+    ...related: readonly Note[]
+  ): void
   readonly rules: CommonRules
   /** What the keepalived that reads the file does differently than 2.2.7. */
   readonly changes: Changes
@@ -47,17 +43,17 @@ export function collect(
 ): { readonly diagnostics: Diagnostic[]; readonly report: Report } {
   const diagnostics: Diagnostic[] = []
   const add = (
-    rule: Rule,
+    rule: ParserRule,
     mark: Mark | undefined,
     text: string,
-    hint?: string,
+    hint?: string | readonly Action[],
     ...related: readonly Note[]
   ) => {
     diagnostics.push({
       rule,
       text,
       ...(mark === undefined ? {} : { mark }),
-      ...(hint === undefined ? {} : { hint }),
+      ...(hint === undefined ? {} : { hint: typeof hint === 'string' ? [fix(hint)] : hint }),
       ...(related.length === 0 ? {} : { related }),
     })
   }

@@ -4,6 +4,7 @@ import {
   type HasAccount,
   lintAccounts,
 } from '../../../lib/checks/keepalived-config/host/gather/accounts.ts'
+import { spellHint } from '../../../lib/core/action.ts'
 import { failure, type Outcome, success } from '../../../lib/probe/outcome.ts'
 import type { Probes } from '../../../lib/probe/probes.ts'
 import { within } from '../../support/deadline.ts'
@@ -96,7 +97,7 @@ describe('the user of scripts', () => {
 
   test('a hint contains only names that are safe in a command', async () => {
     const [found] = await lintAccounts(modelOf(withNotify('"/bin/true" -rf')), has)
-    expect(found?.hint ?? '').not.toContain('-rf')
+    expect(spellHint(found?.hint) ?? '').not.toContain('-rf')
   })
 })
 

@@ -1,5 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { lintInterfaces } from '../../../lib/checks/keepalived-config/host/gather/interfaces.ts'
+import { spellHint } from '../../../lib/core/action.ts'
+import { say, thisHost } from '../../../lib/core/phrase.ts'
 import { parseNetDev } from '../../../lib/parsers/host/parse-net-dev.ts'
 import { failure, success } from '../../../lib/probe/outcome.ts'
 import { goodConfig, modelOf } from '../../support/keepalived-config.ts'
@@ -84,10 +86,12 @@ describe('interfaces that keepalived looks for when it reads', () => {
   test('the hint names the interfaces of the host, but not all of many', () => {
     const text = goodConfig.replace('interface eth0', 'interface eth9')
     const [few] = lintInterfaces(modelOf(text), here('eth1', 'eth0'))
-    expect(few?.hint).toContain('(eth0, eth1)')
+    expect(spellHint(few?.hint)).toContain('(eth0, eth1)')
     const many = Array.from({ length: 40 }, (_, at) => `veth${at}`)
-    expect(lintInterfaces(modelOf(text), here(...many))[0]?.hint).toMatch(/\(veth0, .* and 34 more\)/)
-    expect(lintInterfaces(modelOf(text), here())[0]?.hint).toContain('lo')
+    expect(spellHint(lintInterfaces(modelOf(text), here(...many))[0]?.hint)).toMatch(
+      /\(veth0, .* and 34 more\)/,
+    )
+    expect(spellHint(lintInterfaces(modelOf(text), here())[0]?.hint)).toContain('lo')
   })
 
   test('with dynamic_interfaces keepalived waits for them', () => {
@@ -105,7 +109,7 @@ describe('interfaces that keepalived looks for when it reads', () => {
   test('interfaces that cannot be read are not reported as missing', () => {
     const answer = failure('denied', 'it is closed')
     expect(lintInterfaces(modelOf(device('eth9')), answer)).toEqual([
-      { rule: 'interface-unseen', text: expect.stringContaining('it is closed') },
+      { rule: 'interface-unseen', text: say`the interfaces of ${thisHost} are unknown: it is closed` },
     ])
   })
 })

@@ -1,6 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { findUnreported, readMessages } from '../../../lib/checks/keepalived-config/keepalived-test/gather.ts'
 import type { Diagnostic } from '../../../lib/parsers/keepalived/diagnostic.ts'
+import { readFiles } from '../../../lib/parsers/keepalived/read-config.ts'
+import { configFiles, goodConfig } from '../../support/keepalived-config.ts'
 
 const path = '/etc/keepalived/keepalived.conf'
 
@@ -32,10 +34,9 @@ function mark(line: number, file = path) {
 }
 
 describe('messages that no rule reports', () => {
+  const config = readFiles(configFiles(`${goodConfig}virtual_server fwmark 5 {\n}\n`))
   const unreported = (diagnostics: readonly Diagnostic[], text = output, elsewhere = false) =>
-    findUnreported(readMessages(text, path), diagnostics, path, ['VI_1', 'G'], elsewhere).map(
-      each => each.text,
-    )
+    findUnreported(readMessages(text, path), diagnostics, path, config, elsewhere).map(each => each.text)
 
   test('all of it', () => {
     expect(unreported([])).toHaveLength(4)
@@ -50,16 +51,16 @@ describe('messages that no rule reports', () => {
     expect(unreported([{ rule: 'missing-brace', text: '', mark: mark(1), related }])).toHaveLength(2)
   })
   test('not those about an address that a rule reports', () => {
-    const diagnostic = { rule: 'no-protocol', text: 'virtual server 192.0.2.10 80 names no protocol' }
+    const diagnostic: Diagnostic = { rule: 'no-protocol', text: '', mark: mark(19) }
     expect(unreported([diagnostic]).join()).not.toContain('no protocol set')
   })
   test('not those about an instance that a rule reports, without a line', () => {
     const message = 'VI_1 and VI_2 both use VRID 51 with IPv4 on interface eth0\n'
-    expect(unreported([{ rule: 'x', text: 'VI_2 has the VRID of VI_1' }], message)).toEqual([])
-    expect(unreported([{ rule: 'x', text: 'something else' }], message)).toHaveLength(1)
+    expect(unreported([{ rule: 'duplicate-vrid', text: '', mark: mark(8) }], message)).toEqual([])
+    expect(unreported([{ rule: 'global-value', text: 'VI_1', mark: mark(2) }], message)).toHaveLength(1)
   })
   test('a firewall mark has two names', () => {
-    const diagnostic = { rule: 'no-scheduler', text: 'virtual server fwmark 5 names no scheduler' }
+    const diagnostic: Diagnostic = { rule: 'no-scheduler', text: '', mark: mark(34) }
     expect(
       unreported([diagnostic], "Virtual server FWM 5: no scheduler set, setting default 'wlc'\n"),
     ).toEqual([])

@@ -1,6 +1,6 @@
 import { writeFileSync } from 'node:fs'
 import { expect, test, vi } from 'vitest'
-import { configRemedies } from '../../../lib/checks/keepalived-config/remedies.ts'
+import { remedies as configRemedies } from '../../../lib/checks/keepalived-config/remedies.ts'
 import { type Host, until } from '../../support/host.ts'
 import { isBound, makeLan, vips } from '../../support/lan.ts'
 import { need } from '../../support/need.ts'

@@ -1,8 +1,9 @@
 import { execFileSync } from 'node:child_process'
 import { readFileSync, statSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { configRemedies } from '../../../lib/checks/keepalived-config/remedies.ts'
+import { remedies as configRemedies } from '../../../lib/checks/keepalived-config/remedies.ts'
 import { checkRules, rules } from '../../../lib/checks/keepalived-config/rules.ts'
+import type { Rules } from '../../../lib/core/rule.ts'
 import { readFiles } from '../../../lib/parsers/keepalived/read-config.ts'
 import type { fileRules } from '../../../lib/parsers/keepalived/rules/file.ts'
 import type { SourceFile } from '../../../lib/parsers/keepalived/sources.ts'
@@ -25,9 +26,10 @@ test('a fix only needs commands that every director has', () => {
 })
 
 test('keepalived -t confirms what it reports, and nothing else', () => {
+  const table: Rules = rules
   const wrong = remedies.filter(([rule, { confirm }]) => {
     const isAsked = confirm.some(({ run }) => run?.startsWith('keepalived -t') === true)
-    return !Object.hasOwn(checkRules, rule) && isAsked !== (rules[rule]?.silence === undefined)
+    return !Object.hasOwn(checkRules, rule) && isAsked !== (table[rule]?.silence === undefined)
   })
   expect(wrong.map(([rule]) => rule)).toEqual([])
 })

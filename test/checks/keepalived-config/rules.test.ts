@@ -1,16 +1,28 @@
 import { readdirSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
-import * as ours from '../../../lib/checks/keepalived-config/rules.ts'
+import { backupRules } from '../../../lib/checks/keepalived-config/backup/rules.ts'
+import { readingRules } from '../../../lib/checks/keepalived-config/file/rules.ts'
+import { hostRules } from '../../../lib/checks/keepalived-config/host/rules.ts'
+import { testRules } from '../../../lib/checks/keepalived-config/keepalived-test/rules.ts'
+import { differenceRules, peerRules } from '../../../lib/checks/keepalived-config/pair/rules.ts'
+import { rules } from '../../../lib/checks/keepalived-config/rules.ts'
 
 const folder = fileURLToPath(new URL('../../../lib/parsers/keepalived/rules', import.meta.url))
 
 test('the check has the rules of every table, and no two rules have one name', async () => {
-  const tables: Readonly<Record<string, unknown>>[] = [ours.checkRules, ours.hostRules, ours.pairRules]
+  const tables: Readonly<Record<string, unknown>>[] = [
+    readingRules,
+    hostRules,
+    peerRules,
+    differenceRules,
+    backupRules,
+    testRules,
+  ]
   for (const file of readdirSync(folder))
     tables.push(...(Object.values(await import(`${folder}/${file}`)) as typeof tables))
   const ids = tables.flatMap(table => Object.keys(table))
   expect(ids.length).toBeGreaterThan(100)
   expect(ids.toSorted()).toEqual([...new Set(ids)].toSorted())
-  expect(Object.keys(ours.rules).toSorted()).toEqual(ids.toSorted())
+  expect(Object.keys(rules).toSorted()).toEqual(ids.toSorted())
 })

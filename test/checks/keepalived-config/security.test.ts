@@ -33,7 +33,7 @@ async function lint(script: string, { isRoot = true, hasMembers = false, securit
     runsAsRoot: () => Promise.resolve(isRoot),
     hasMembers: group => Promise.resolve(group === staff && hasMembers),
   })
-  return found.map(({ rule, text }) => `${rule} ${/'([^']+)'/.exec(text)?.[1]}`)
+  return found.map(({ rule, values }) => `${rule} ${values?.script}`)
 }
 
 test.each([

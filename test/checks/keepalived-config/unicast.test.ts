@@ -1,5 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { hasUnicast, lintUnicast } from '../../../lib/checks/keepalived-config/host/gather/unicast.ts'
+import { spellHint } from '../../../lib/core/action.ts'
+import { say, thisHost } from '../../../lib/core/phrase.ts'
 import { parseInterfaces } from '../../../lib/parsers/host/parse-interfaces.ts'
 import { failure, success } from '../../../lib/probe/outcome.ts'
 import { goodConfig, modelOf } from '../../support/keepalived-config.ts'
@@ -43,10 +45,10 @@ describe('unicast addresses beside those of the host', () => {
 
   test('the hint names the addresses of this host from which adverts can come', () => {
     const [found] = lintUnicast(modelOf(unicast('192.0.2.3', '192.0.2.2')), hostWith('192.0.2.2', 'fe80::2'))
-    expect(found?.hint).toContain('(192.0.2.2 on eth0)')
+    expect(spellHint(found?.hint)).toContain('(192.0.2.2 on eth0)')
     const many = Array.from({ length: 9 }, (_, at) => `192.0.2.${at + 20}`)
     const [other] = lintUnicast(modelOf(unicast('192.0.2.3', '192.0.2.4')), hostWith(...many))
-    expect(other?.hint).toContain('192.0.2.23 on eth0 and 5 more')
+    expect(spellHint(other?.hint)).toContain('192.0.2.23 on eth0 and 5 more')
   })
 
   test('addresses that cannot be read are not reported as missing', () => {
@@ -54,7 +56,9 @@ describe('unicast addresses beside those of the host', () => {
       modelOf(unicast('192.0.2.3', '192.0.2.2')),
       failure('missing', 'there is no ip'),
     )
-    expect(answer).toEqual([{ rule: 'interface-unseen', text: expect.stringContaining('there is no ip') }])
+    expect(answer).toEqual([
+      { rule: 'interface-unseen', text: say`the addresses of ${thisHost} are unknown: there is no ip` },
+    ])
   })
 
   test('only instances with unicast peers need the addresses', () => {

@@ -1,5 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
+import { spellHint } from '../../../lib/core/action.ts'
 import type { Keywords, RootKeywords } from '../../../lib/parsers/keepalived/keyword.ts'
 import { parse } from '../../../lib/parsers/keepalived/parse.ts'
 import type { Statement } from '../../../lib/parsers/keepalived/tree.ts'
@@ -19,7 +20,7 @@ const virtualServer: Keywords = {
   real_server: {
     shape: 'block',
     children: realServer,
-    refuse: words => (words.length < 3 ? { rule: 'refused', text: 'no port' } : undefined),
+    refuse: words => (words.length < 3 ? { rule: 'invalid-real-server', text: 'no port' } : undefined),
   },
 }
 const vrrp: Keywords = {
@@ -124,7 +125,7 @@ describe('a missing brace', () => {
     const text = `global_defs {\nrouter_id d1\n\nvrrp_script A {\nscript "/bin/true"\n}\nvrrp_script B {\nscript "/bin/true"\n}\n`
     expect(parse(sourcesOf(text), { configId: 'd1' }).diagnostics[0]).toMatchObject({
       rule: 'missing-brace',
-      hint: expect.stringMatching(/^Add } before line 4\..* reload .*vrrp_script A/),
+      hint: [{ text: 'Add } before line 4' }, { text: expect.stringMatching(/ reload .*vrrp_script A/) }],
     })
   })
 
@@ -161,7 +162,7 @@ describe('a missing brace', () => {
   })
   test('lists the swallowed lines with their places', () => {
     const [found] = read(lose(3)).diagnostics
-    expect(found?.hint).toBe('Add } before line 3')
+    expect(spellHint(found?.hint)).toBe('Add } before line 3')
     expect(found?.related?.map(({ mark, text }) => [mark.line, text])).toEqual(
       expect.arrayContaining([
         [3, expect.stringContaining('vrrp_instance VI_1')],
@@ -215,11 +216,11 @@ describe('other mistakes', () => {
   ])('%j in a virtual server: a hint with %j', (text, named) => {
     const [found, ...others] = read(`virtual_server 192.0.2.10 80 {\n${text}\n}`).diagnostics
     expect(others).toEqual([])
-    for (const each of named) expect(found?.hint).toContain(each)
+    for (const each of named) expect(spellHint(found?.hint)).toContain(each)
   })
   test('skips a refused block and reads the next one', () => {
     const text = good.replace('192.0.2.21 80', '192.0.2.21')
-    expect(read(text).diagnostics.map(each => each.rule)).toEqual(['refused'])
+    expect(read(text).diagnostics.map(each => each.rule)).toEqual(['invalid-real-server'])
     expect(trees(text).checker[1]).toEqual([
       'virtual_server 192.0.2.10 80',
       'lb_algo rr',
@@ -232,7 +233,7 @@ describe('other mistakes', () => {
     expect(rulesOf(text)).toEqual([])
     expect(rulesOf(text, '2.3.0')).toEqual([])
     expect(rulesOf(text, '2.2.7')).toHaveLength(1)
-    expect(read(text, '2.2.7').diagnostics[0]?.hint).toContain('keepalived 2.3.0')
+    expect(spellHint(read(text, '2.2.7').diagnostics[0]?.hint)).toContain('keepalived 2.3.0')
   })
 })
 

@@ -76,7 +76,7 @@ test('a missing brace and the lines that it swallowed', () => {
     text: expect.stringMatching(
       /^vrrp_instance VI_WEB on line 17 .*virtual_server 192\.0\.2\.10 80 on line \d+ /,
     ),
-    hint: expect.stringMatching(/^Add \} before line \d+$/),
+    hint: [{ text: expect.stringMatching(/^Add \} before line \d+$/) }],
   })
   expect(found[0]?.related?.map(({ text }) => text)).toEqual(
     expect.arrayContaining([expect.stringContaining('virtual_server 192.0.2.10 443')]),

@@ -48,7 +48,7 @@ describe('each version reads the same file in its own way', () => {
     const [found] = readFiles(configFiles(text)).diagnostics
     expect(found).toMatchObject({
       rule: 'unknown-keyword',
-      hint: 'keepalived 2.4.3 does not know it yet: remove it',
+      hint: [{ text: 'keepalived 2.4.3 does not know it yet: remove it' }],
     })
   })
 

@@ -1,15 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
+import { spellHint } from '../../../lib/core/action.ts'
 import type { Diagnostic } from '../../../lib/parsers/keepalived/diagnostic.ts'
 import { readFiles } from '../../../lib/parsers/keepalived/read-config.ts'
-import { bfdRules } from '../../../lib/parsers/keepalived/rules/bfd.ts'
-import { fileRules } from '../../../lib/parsers/keepalived/rules/file.ts'
-import { globalRules } from '../../../lib/parsers/keepalived/rules/global.ts'
-import { harmlessRules } from '../../../lib/parsers/keepalived/rules/harmless.ts'
-import { meaningRules } from '../../../lib/parsers/keepalived/rules/meaning.ts'
-import { syntaxRules } from '../../../lib/parsers/keepalived/rules/syntax.ts'
-import { virtualServerRules } from '../../../lib/parsers/keepalived/rules/virtual-server.ts'
-import { vrrpRules } from '../../../lib/parsers/keepalived/rules/vrrp.ts'
+import { parserRules } from '../../../lib/parsers/keepalived/rules.ts'
 import type { SourceFile, Sources } from '../../../lib/parsers/keepalived/sources.ts'
 import { sourceFile, sourcesOf } from '../../support/config-sources.ts'
 import { globalCases } from '../../support/global-cases.ts'
@@ -108,7 +102,9 @@ function* scenarios(): Generator<readonly [title: string, sources: Sources, vers
 
 /** Rule, text and hint. Other tests check the place. */
 function describeDiagnostic({ rule, text, hint }: Diagnostic): string {
-  return [`  ${rule}`, `    ${text}`, ...(hint === undefined ? [] : [`    hint: ${hint}`])].join('\n')
+  return [`  ${rule}`, `    ${text}`, ...(hint === undefined ? [] : [`    hint: ${spellHint(hint)}`])].join(
+    '\n',
+  )
 }
 
 /**
@@ -117,18 +113,7 @@ function describeDiagnostic({ rule, text, hint }: Diagnostic): string {
  */
 test('the wording of every rule', async () => {
   const known = new Set<string>()
-  const silentRules = new Set(
-    [
-      fileRules,
-      syntaxRules,
-      harmlessRules,
-      globalRules,
-      vrrpRules,
-      virtualServerRules,
-      bfdRules,
-      meaningRules,
-    ].flatMap(rules => Object.keys(rules)),
-  )
+  const silentRules = new Set(Object.keys(parserRules))
   const entries: string[] = []
   for (const [title, sources, version = '2.2.7'] of scenarios()) {
     const { diagnostics } = readFiles({ sources, configId: 'lvs1', version, diagnostics: [] })

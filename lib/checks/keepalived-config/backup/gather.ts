@@ -10,7 +10,7 @@ const backupLimit = 128 * 1024 * 1024
 
 /** Compares the configuration with its backup: a file, or a folder with a backup of each included file. */
 export async function gatherBackup(
-  { files }: Config,
+  { files }: Pick<Config, 'files'>,
   backup: string,
   probes: Probes,
   deadline: Deadline,

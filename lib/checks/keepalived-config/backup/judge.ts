@@ -1,12 +1,13 @@
+import { fix, look } from '../../../core/action.ts'
 import { describeDays } from '../../../core/days.ts'
-import { type Finding, measure, state } from '../../../core/finding.ts'
+import { type Finding, state } from '../../../core/finding.ts'
 import type { Metric } from '../../../core/metric.ts'
 import { alerts, describeRange } from '../../../core/range.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import type { Failure } from '../../../probe/outcome.ts'
 import type { BackupFact, ConfigFacts } from '../facts.ts'
-import { report } from '../file/judge.ts'
 import { type AgeRange, type ConfigGiven, toSeconds } from '../options.ts'
+import { report } from './rules.ts'
 
 export function judgeBackup(
   backup: ConfigFacts['backup'],
@@ -19,9 +20,15 @@ export function judgeBackup(
 
 function judgeFailure(path: string, { kind, text, hint }: Failure): Finding {
   if (kind === 'missing') {
-    return report('backup-missing', `backup ${path} does not exist`, 'Check the job that writes this backup')
+    return report('backup-missing', `backup ${path} does not exist`, {
+      values: { backup: path },
+      actions: [look('Check the job that writes this backup')],
+    })
   }
-  return report('backup-unreadable', `the backup is unknown: ${text}`, hint)
+  return report('backup-unreadable', `the backup is unknown: ${text}`, {
+    values: { backup: path },
+    actions: hint,
+  })
 }
 
 function judgeCopy({ path, backup, answer }: BackupFact): Finding {
@@ -31,14 +38,16 @@ function judgeCopy({ path, backup, answer }: BackupFact): Finding {
   if (verdict === 'equal') return state('OK', `${subject} is identical to ${path}`)
   if (verdict === 'line ends') {
     const text = `${subject} has other line ends or a byte order mark: an editor on another system has changed it`
-    return report(
-      'backup-line-ends',
-      text,
-      `Copy the file again: cp -p ${quoteWord(path)} ${quoteWord(backup)}`,
-    )
+    return report('backup-line-ends', text, {
+      values: { backup },
+      actions: [fix('Copy the file again', `cp -p ${quoteWord(path)} ${quoteWord(backup)}`)],
+    })
   }
   const text = `${subject} differs from the file in use, from line ${line} on`
-  return report('backup-differs', text, `diff ${quoteWord(backup)} ${quoteWord(path)}`)
+  return report('backup-differs', text, {
+    values: { backup, line },
+    actions: [look('Compare them', `diff ${quoteWord(backup)} ${quoteWord(path)}`)],
+  })
 }
 
 /** Judges the oldest backup. */
@@ -51,7 +60,7 @@ function judgeAge(backups: readonly BackupFact[], expected: AgeRange | undefined
   const subject =
     age < 0 ? 'the backup has a date in the future' : `the backup is ${describeDays(age / 86_400)} old`
   if (expected === undefined || range === undefined || !alerts(range, age))
-    return [measure(subject, metric, { rule: 'backup-age' })]
+    return [report('backup-age', subject, { metric })]
   const text = `${subject}, expected ${describeRange(expected.range, expected.unit)}`
-  return [state('WARNING', text, { rule: 'backup-age', metrics: [metric] })]
+  return [report('backup-age', text, { state: 'WARNING', metrics: [metric] })]
 }

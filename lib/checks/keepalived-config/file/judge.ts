@@ -1,14 +1,62 @@
-import { type Finding, state } from '../../../core/finding.ts'
-import type { Remark } from '../facts.ts'
-import { type checkRules, stateOf } from '../rules.ts'
+import { fix, look } from '../../../core/action.ts'
+import type { Finding } from '../../../core/finding.ts'
+import { say, thisHost } from '../../../core/phrase.ts'
+import { count, joinWords } from '../../../core/text.ts'
+import type { Failure } from '../../../probe/outcome.ts'
+import type { Reading, Remark } from '../facts.ts'
+import type { ConfigGiven } from '../options.ts'
+import { type RuleId, report, rules } from '../rules.ts'
 
-/** A problem, in the state of its rule. */
-export function report(rule: keyof typeof checkRules, text: string, hint?: string): Finding {
-  return state(stateOf(rule), text, { rule, hint })
+export function judgeUnreadable({ kind, text, hint }: Failure, path: string): Finding {
+  return report(kind === 'missing' ? 'config-missing' : 'config-unreadable', text, {
+    values: { path, reason: kind },
+    actions: hint,
+  })
 }
 
 /** A problem that was found while the configuration was read. */
-export function toFinding({ rule, text, mark, hint, details }: Remark): Finding {
+export function toFinding({ rule, text, mark, hint, ...facts }: Remark): Finding {
   const span = mark && { file: mark.file, line: mark.line, column: mark.column }
-  return state(stateOf(rule), text, { rule, span, hint, details })
+  return report(rule, text, { ...facts, span, actions: hint })
+}
+
+/** One finding stands for all omitted remarks of a rule. */
+export function judgeOmitted({ omitted }: Reading): Finding[] {
+  return (Object.entries(omitted) as [RuleId, number][]).map(([rule, places]) =>
+    report(rule, `${count(places, 'more place')} with the same problem: ${rules[rule].when}`, {
+      values: { places },
+    }),
+  )
+}
+
+/**
+ * The lines of a copy are for its director, not for the host of the check. Without an id that the file mentions, everything
+ * else that it seems to lack may be in those lines.
+ */
+export function judgeUnnamedCopy(
+  { configId, conditions }: Reading,
+  { copy, 'config-id': given }: ConfigGiven,
+  path: string,
+): Finding | undefined {
+  const ids = [...new Set(Object.keys(conditions).map(each => each.replace(/^@\^?/, '')))]
+  if (!copy || given !== undefined || ids.length === 0 || ids.includes(configId)) return undefined
+  const text = `${path} has lines for ${joinWords(ids, 10)}: the check does not know whose copy it is`
+  return report('config-id', text, { actions: [fix(`Name the director, such as --config-id ${ids[0]}`)] })
+}
+
+/** If no line is for this id, it is mistyped or that of another director. */
+export function judgeId(
+  { configId, conditions, lines }: Reading,
+  given: string | undefined,
+  path: string,
+): Finding[] {
+  const words = Object.keys(conditions)
+  if (words.length === 0 || Object.values(conditions).some(isRead => isRead)) return []
+  if (given === undefined && lines > 0) return []
+  const text = say`${path} has lines for ${joinWords(words, 10)}, but none for ${configId}${given === undefined ? say`, the name of ${thisHost}` : ''}`
+  const actions = [
+    look('Find the id (-i) of keepalived', 'ps -C keepalived -o args='),
+    fix('Use it as --config-id'),
+  ]
+  return [report('config-id', text, { values: { configId }, actions })]
 }

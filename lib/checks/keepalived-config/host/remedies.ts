@@ -1,7 +1,7 @@
 import type { Step } from '../../../core/remedy.ts'
 import { grantAccess } from '../../remedy-steps.ts'
 import { completeRemedies, log, type Mistake } from '../file/remedies/steps.ts'
-import { hostRules } from '../rules.ts'
+import { hostRules } from './rules.ts'
 
 const notRun =
   'The script does not run. A failed real server stays in use, VRRP does not notice the failures that the script should find, and a notify script tells nobody.'

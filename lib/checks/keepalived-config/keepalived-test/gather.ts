@@ -1,23 +1,26 @@
 import { posix } from 'node:path'
+import { fix } from '../../../core/action.ts'
 import { parseAddress } from '../../../core/address.ts'
 import { clean, shorten } from '../../../core/text.ts'
-import type { Diagnostic } from '../../../parsers/keepalived/diagnostic.ts'
 import { maskMessage } from '../../../parsers/keepalived/file/messages.ts'
 import type { Model } from '../../../parsers/keepalived/model.ts'
-import { type Config, linesOf } from '../../../parsers/keepalived/read-config.ts'
+import type { Statement } from '../../../parsers/keepalived/tree.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
 import { installCommand } from '../../../probe/host/install-command.ts'
 import { type Outcome, success } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'
-import type { TestFacts } from '../facts.ts'
+import type { ConfigDiagnostic, TestFacts } from '../facts.ts'
+import { listLimit } from '../file/gather/about.ts'
+import { indexNestings } from '../file/gather/enclosing-blocks.ts'
 import { toRemarks } from '../file/gather/remarks.ts'
+import type { CheckedConfig } from '../file/gather/unknown-files.ts'
 import { otherUserOf } from '../host/gather/accounts.ts'
 import type { ConfigGiven } from '../options.ts'
 
 /** Runs `keepalived -t`, and keeps what no rule of this check reports. */
 export async function runTest(
-  config: Config,
-  ofHost: readonly Diagnostic[],
+  config: CheckedConfig,
+  ofHost: readonly ConfigDiagnostic[],
   { config: path, copy }: ConfigGiven,
   probes: Probes,
   deadline: Deadline,
@@ -31,18 +34,21 @@ export async function runTest(
     if (outcome.kind !== 'missing') return outcome
     return {
       ...outcome,
-      hint: `Install keepalived: ${await installCommand('keepalived', probes)}. Otherwise remove --keepalived-test`,
+      hint: [
+        fix('Install keepalived', await installCommand('keepalived', probes)),
+        fix('Otherwise remove --keepalived-test'),
+      ],
     }
   }
   const { exitCode, signal, stdout, stderr } = outcome.value
   const { model } = config.read
   const messages = readMessages(`${stdout}\n${stderr}`, path)
-  const unreported = findUnreported(messages, [...config.diagnostics, ...ofHost], path, namesOf(model), copy)
+  const unreported = findUnreported(messages, [...config.diagnostics, ...ofHost], path, config, copy)
   return success({
     exitCode,
     signal,
     messages: messages.length,
-    remarks: toRemarks(unreported, linesOf([config])).remarks,
+    remarks: toRemarks(unreported, [config]).remarks,
     scriptUser: otherUserOf(model),
   })
 }
@@ -105,23 +111,25 @@ const wrongBytes = /^(utf-16|not-text|byte-order-mark(-alone)?|carriage-return|l
 
 /**
  * Messages that no rule of this check reports. A message counts as reported if a diagnostic is about its line, or about
- * the same name or address.
- * @param names of instances, groups and scripts
+ * a line or block with the same name or address.
  * @param isCopy the file belongs to another host
  */
 export function findUnreported(
   messages: readonly Message[],
-  diagnostics: readonly Diagnostic[],
+  diagnostics: readonly ConfigDiagnostic[],
   path: string,
-  names: readonly string[],
+  config: Pick<CheckedConfig, 'read'>,
   isCopy: boolean,
-): Diagnostic[] {
+): ConfigDiagnostic[] {
   if (diagnostics.some(({ rule }) => wrongBytes.test(rule))) return []
-  const known = new Set(names)
-  const marks = diagnostics.flatMap(({ mark, related = [] }) => [mark, ...related.map(each => each.mark)])
-  const places = new Set(marks.map(mark => mark && `${posix.basename(mark.file)}:${mark.line}`))
+  const known = new Set(namesOf(config.read.model))
+  const marks = diagnostics.flatMap(({ mark, related = [] }) =>
+    [mark ?? [], related.map(each => each.mark)].flat(),
+  )
+  const places = new Set(marks.map(({ file, line }) => `${posix.basename(file)}:${line}`))
   const rules = [...new Set(diagnostics.map(({ rule }) => rule))]
-  const words = new Set(diagnostics.flatMap(({ text }) => namesIn(text, known)))
+  const nestings = new Set(marks.map(indexNestings([config], marks, listLimit)))
+  const words = new Set([...new Set([...nestings].flat(2))].flatMap(listWords))
   const isReported = ({ line, file, text }: Message) =>
     (line !== undefined && places.has(`${posix.basename(file ?? path)}:${line}`)) ||
     equivalents.some(([message, rule]) => message.test(text) && rules.some(each => rule.test(each))) ||
@@ -133,6 +141,12 @@ export function findUnreported(
     .map(message => toDiagnostic(message, path))
 }
 
+/** The values of a line, and its addresses and firewall marks as messages write them. */
+function listWords({ words }: Statement): string[] {
+  const texts = words.map(({ text }) => text)
+  return [...texts.slice(1), ...namesIn(texts.join(' '), new Set())]
+}
+
 /** Addresses, firewall marks, known names, and words in brackets or quotes. */
 function namesIn(text: string, known: ReadonlySet<string>): string[] {
   const marks = text.matchAll(/\b(?:FWM|fwmark) (\d{1,10})/g)
@@ -140,16 +154,17 @@ function namesIn(text: string, known: ReadonlySet<string>): string[] {
   const quoted = text.matchAll(/[('"]([\w.-]{3,64})[)'"]/g)
   return [
     ...[...marks].map(([, number]) => `fwmark ${number}`),
-    ...words.filter(word => known.has(word) || parseAddress(word) !== undefined),
+    ...words.flatMap(word => (known.has(word) ? word : (parseAddress(word)?.text ?? []))),
     ...[...quoted].map(([, name = '']) => name),
   ]
 }
 
-function toDiagnostic({ line, file, text }: Message, path: string): Diagnostic {
+function toDiagnostic({ line, file, text }: Message, path: string): ConfigDiagnostic {
   const shown = shorten(clean(maskMessage(text.slice(0, 2000))), 200)
   return {
     rule: 'keepalived-says',
     text: `keepalived -t reports: ${shown}`,
+    values: { message: shown },
     mark: line ? { file: file ?? path, line, column: 1, length: 1 } : undefined,
   }
 }

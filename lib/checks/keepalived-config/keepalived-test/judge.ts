@@ -1,7 +1,9 @@
+import { look } from '../../../core/action.ts'
 import { type Finding, state } from '../../../core/finding.ts'
 import type { Outcome } from '../../../probe/outcome.ts'
 import type { TestFacts } from '../facts.ts'
-import { report, toFinding } from '../file/judge.ts'
+import { toFinding } from '../file/judge.ts'
+import { report } from './rules.ts'
 
 /** Exit codes of `keepalived -t`. */
 const meanings: Readonly<Record<number, string>> = {
@@ -13,7 +15,10 @@ const meanings: Readonly<Record<number, string>> = {
 
 /** @param hasMistakes this check has found mistakes itself, which explain the exit code */
 export function judgeTest(test: Outcome<TestFacts>, hasMistakes: boolean): Finding[] {
-  if (!test.ok) return [report('keepalived-test-failed', `cannot run keepalived -t: ${test.text}`, test.hint)]
+  if (!test.ok)
+    return [
+      report('keepalived-test-failed', `cannot run keepalived -t: ${test.text}`, { actions: test.hint }),
+    ]
   const { exitCode = 0, signal, scriptUser, remarks, messages } = test.value
   // keepalived before 2.2.8 ends itself after it has tested a script as another user.
   if (signal === 'SIGTERM' && scriptUser !== undefined) {
@@ -22,7 +27,12 @@ export function judgeTest(test: Outcome<TestFacts>, hasMistakes: boolean): Findi
   }
   if (signal !== undefined) {
     const text = `${signal} ended keepalived -t while it read the configuration`
-    return [report('keepalived-test-failed', text, 'Check how far it gets: keepalived -t -D')]
+    return [
+      report('keepalived-test-failed', text, {
+        values: { signal },
+        actions: [look('Check how far it gets', 'keepalived -t -D')],
+      }),
+    ]
   }
   if (remarks.length > 0) return remarks.map(toFinding)
   if (exitCode !== 0 && messages === 0 && !hasMistakes) {
@@ -31,6 +41,7 @@ export function judgeTest(test: Outcome<TestFacts>, hasMistakes: boolean): Findi
       report(
         'keepalived-says',
         `keepalived -t ends with exit code ${exitCode} without a message: ${meaning}`,
+        { values: { exitCode } },
       ),
     ]
   }

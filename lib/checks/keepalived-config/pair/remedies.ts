@@ -1,6 +1,7 @@
 import type { Remedies, Remedy, Step } from '../../../core/remedy.ts'
-import { adverts, log, table } from '../file/remedies/steps.ts'
-import type { pairRules } from '../rules.ts'
+import { grantAccess } from '../../remedy-steps.ts'
+import { adverts, checkJob, log, showAccess, table } from '../file/remedies/steps.ts'
+import type { differenceRules, peerRules } from './rules.ts'
 
 const bothMaster = 'Both become MASTER and answer for the same VIPs.'
 const showVip = (text: string): Step => ({ run: 'ip address show to VIP', text })
@@ -34,7 +35,26 @@ function align(means: string, confirm: readonly Step[], fix: string, never?: str
 }
 
 /** How to fix differences between the configurations of two directors. */
-export const pairRemedies: Remedies<typeof pairRules> = {
+export const pairRemedies: Remedies<typeof peerRules & typeof differenceRules> = {
+  'peer-unreadable': {
+    means: 'The check cannot compare the two directors. You would notice a difference at the next failover.',
+    confirm: [showAccess('the file of --peer')],
+    fix: [checkJob, grantAccess],
+  },
+  'peer-same': {
+    means: 'The check compares the file with itself, and never finds a difference.',
+    confirm: [
+      {
+        run: 'ls -li FILE /etc/keepalived/keepalived.conf',
+        text: 'FILE is the file of --peer. The first number is the same if both are one file.',
+      },
+    ],
+    fix: [
+      {
+        text: 'Use a copy of the file of the other director. If both directors share one file with @ lines, use --config-id and --peer-id.',
+      },
+    ],
+  },
   'pair-instance': align(
     'Only one director has the VIPs of this instance. If it fails, nobody takes them over.',
     [],

@@ -1,4 +1,5 @@
-import { clean } from '../../../core/text.ts'
+import { joinPhrases, type Phrase, partsOf } from '../../../core/phrase.ts'
+import { clean, quote } from '../../../core/text.ts'
 import type { Diagnostic } from '../diagnostic.ts'
 import type { Line, Lines } from './lines.ts'
 import { hidden } from './secrets.ts'
@@ -12,9 +13,9 @@ const odd = /^(?=.{4})(?=.*[a-z]).+(?:[\dA-Z]|[^ -~])|^\d+[a-z].{2}/
 /** Only so many places of a problem are shown. */
 const placeLimit = 20
 
-/** Hides the secrets of the lines that a problem is about in all its sentences. */
-export function conceal(diagnostic: Diagnostic, lines: Lines): Diagnostic {
-  const { text, hint, mark, related } = diagnostic
+/** Hides the secrets of the lines that a problem is about in all its sentences, names and values. */
+export function conceal<Found extends Diagnostic<string, Phrase>>(diagnostic: Found, lines: Lines): Found {
+  const { text, hint, mark, related, about, values } = diagnostic
   const marks = [mark, ...(related ?? []).slice(0, placeLimit).map(each => each.mark)]
   const found = marks.flatMap(each => (each && lines.find(each)) ?? []).map(listSecretPieces)
   const isSecret = (word: string) =>
@@ -26,10 +27,13 @@ export function conceal(diagnostic: Diagnostic, lines: Lines): Diagnostic {
   // In our own words, a gap would reveal a password that is a plain word.
   const known = lines.secrets.filter(secret => /[^A-Za-z_]/.test(secret))
   const shownBefore = new Set<string>()
+  const hiddenWords = new Set<string>()
   const hideInWord = (word: string) => {
     const pieces = word.match(piece)?.filter(isSecret) ?? []
     for (const each of pieces) shownBefore.add(each)
-    return pieces.length > 0 || lines.secrets.some(each => word.includes(each)) ? hidden : word
+    if (pieces.length === 0 && !lines.secrets.some(each => word.includes(each))) return word
+    hiddenWords.add(word)
+    return hidden
   }
   const hideOdd = (sentence: string) =>
     known
@@ -46,15 +50,42 @@ export function conceal(diagnostic: Diagnostic, lines: Lines): Diagnostic {
             .replace(/\*{8}.*\*{8}/, hidden)}'`,
       ),
     )
+  // The sentence comes first: whatever is hidden there is hidden in the other parts too.
+  const sentence = joinPhrases(
+    partsOf(text).map(part => (typeof part === 'string' ? hide(part) : { parts: [part] })),
+  )
+  const hideAgain = (words: string) =>
+    hideOdd(words).replace(piece, word => (word.length > 2 && shownBefore.has(word) ? hidden : word))
+  // Quotes in a hint belong to a command, and a shell would expand asterisks.
+  const hideInHint = (words: string) => hideAgain(words).replaceAll(hidden, 'HIDDEN')
+  const hideValue = (value: string) => {
+    const words = quote(value).slice(1, -1).split(' ')
+    return words.some(word => hiddenWords.has(word)) ? hidden : hideAgain(words.join(' '))
+  }
+  const hideName = (name: string) => (hiddenWords.has(name) ? hidden : hideAgain(name))
   return {
     ...diagnostic,
-    text: hide(text),
-    // Quotes in a hint belong to a command, and a shell would expand asterisks.
-    hint:
-      hint &&
-      hideOdd(hint)
-        .replace(piece, word => (word.length > 2 && shownBefore.has(word) ? hidden : word))
-        .replaceAll(hidden, 'HIDDEN'),
+    text: sentence,
+    hint: hint?.map(each => ({
+      ...each,
+      text: hideInHint(each.text),
+      command: each.command && hideInHint(each.command),
+    })),
+    // The other lists contain only addresses and ports.
+    about: about && {
+      ...about,
+      instances: about.instances?.map(hideName),
+      interfaces: about.interfaces?.map(hideName),
+      trackers: about.trackers?.map(hideName),
+    },
+    values:
+      values &&
+      Object.fromEntries(
+        Object.entries(values).map(([key, value]) => [
+          key,
+          typeof value === 'string' ? hideValue(value) : value,
+        ]),
+      ),
     related: related?.map((each, at) => ({ ...each, text: at < placeLimit ? hide(each.text) : '' })),
   }
 }

@@ -1,3 +1,4 @@
+import { fix, look, runCommand } from '../../../core/action.ts'
 import { decodeBytes } from '../../../core/bytes.ts'
 import type { Mark } from '../../../core/mark.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
@@ -44,9 +45,9 @@ export function unreadableFiles(diagnostics: readonly Diagnostic[]): Set<string>
 
 function describeExecutable({ path, identity }: SourceFile): Diagnostic {
   return {
-    rule: 'main-executable' satisfies Rule,
+    rule: 'main-executable',
     text: `keepalived skips ${quote(path)}, as it is executable: its configuration is empty`,
-    hint: `chmod a-x ${quoteWord(identity)}`,
+    hint: [runCommand(`chmod a-x ${quoteWord(identity)}`)],
   }
 }
 
@@ -134,7 +135,7 @@ function describeForeign(file: SourceFile, { name, instead, bytes }: Omit<Foreig
   const by = instead === '' ? '' : ` with ${instead === ' ' ? 'a blank' : instead}`
   return {
     text: `the line contains ${name}, which keepalived reads as a letter`,
-    hint: `Replace it${by}: sed -i 's/${bytes}/${instead}/g' ${quoteWord(file.identity)}`,
+    hint: [fix(`Replace it${by}`, `sed -i 's/${bytes}/${instead}/g' ${quoteWord(file.identity)}`)],
   }
 }
 
@@ -155,7 +156,12 @@ function describeLongLine(
   return {
     text: `the line has ${text.length} bytes: keepalived ${effect}`,
     mark: mark(file, lines, { start, length: tail.length }),
-    hint: `Split it, also if it is a comment: grep -n '.\\{${bufferLimit + 1}\\}' ${quoteWord(file.identity)}`,
+    hint: [
+      fix(
+        'Split it, also if it is a comment',
+        `grep -n '.\\{${bufferLimit + 1}\\}' ${quoteWord(file.identity)}`,
+      ),
+    ],
   }
 }
 
@@ -168,7 +174,7 @@ function describeNulByte(
   return {
     text: `the line contains a NUL byte: keepalived ${effect}`,
     mark: mark(file, lines, { start: at, length: 1 }),
-    hint: `Remove it: sed -i 's/\\x00//g' ${quoteWord(file.identity)}`,
+    hint: [fix('Remove it', `sed -i 's/\\x00//g' ${quoteWord(file.identity)}`)],
   }
 }
 
@@ -176,7 +182,7 @@ function describeCarriageReturn(file: SourceFile, line: number, at: number): Omi
   return {
     text: 'the lines end in CR alone: keepalived reads them as one line',
     mark: mark(file, line, { start: at, length: 1 }),
-    hint: `sed -i 's/\\r\\+$//; s/\\r/\\n/g' ${quoteWord(file.identity)}`,
+    hint: [runCommand(`sed -i 's/\\r\\+$//; s/\\r/\\n/g' ${quoteWord(file.identity)}`)],
   }
 }
 
@@ -185,7 +191,7 @@ function describeCrlf(file: SourceFile, ends: number, lines: number): Omit<Diagn
   return {
     text: `${share} of ${quote(file.path)} end in CR LF: keepalived accepts that, but scripts that read the file may not`,
     mark: mark(file, 1, { start: 0, length: 1 }),
-    hint: `sed -i 's/\\r$//' ${quoteWord(file.identity)}`,
+    hint: [runCommand(`sed -i 's/\\r$//' ${quoteWord(file.identity)}`)],
   }
 }
 
@@ -194,7 +200,7 @@ function describeByteOrderMark(file: SourceFile): [Rule, Omit<Diagnostic, 'rule'
   const subject = `${quote(file.path)} begins with a byte order mark (UTF-8)`
   const about = {
     mark: mark(file, 1, { start: 0, length: 3 }),
-    hint: `sed -i '1s/^\\xEF\\xBB\\xBF//' ${quoteWord(file.identity)}`,
+    hint: [runCommand(`sed -i '1s/^\\xEF\\xBB\\xBF//' ${quoteWord(file.identity)}`)],
   }
   if (first === '') {
     const text = `${subject}: keepalived complains, but loses nothing as long as no word follows it`
@@ -231,7 +237,7 @@ function findEscapedComment(pieces: readonly Piece[], text: string) {
     text: `the \\ before ${character} has no effect: keepalived's children still start a comment at ${character}`,
     start: backslash.start,
     length: 2,
-    hint: 'Put the whole word in double quotes',
+    hint: [fix('Put the whole word in double quotes')],
   }
 }
 
@@ -243,7 +249,7 @@ function describeCutWord(text: string, comment: number, word: string | undefined
     text: `${character} starts a comment in the middle of ${subject}: keepalived uses ${kept}`,
     start: comment,
     length: 1,
-    hint: 'Put the word in double quotes, or a blank before the comment',
+    hint: [fix('Put the word in double quotes, or a blank before the comment')],
   }
 }
 
@@ -254,19 +260,23 @@ function lintEncoding(file: SourceFile): Diagnostic | undefined {
   const utf16 = detectUtf16(text)
   if (utf16 !== undefined) {
     return {
-      rule: 'utf-16' satisfies Rule,
+      rule: 'utf-16',
       text: `${quote(path)} is UTF-16: keepalived finds no configuration in it`,
       mark: place,
-      hint: `iconv -f ${utf16} -t UTF-8 -o ${quoteWord(identity)}.new ${quoteWord(identity)} && cp ${quoteWord(identity)}.new ${quoteWord(identity)} && rm ${quoteWord(identity)}.new`,
+      hint: [
+        runCommand(
+          `iconv -f ${utf16} -t UTF-8 -o ${quoteWord(identity)}.new ${quoteWord(identity)} && cp ${quoteWord(identity)}.new ${quoteWord(identity)} && rm ${quoteWord(identity)}.new`,
+        ),
+      ],
     }
   }
   const kind = detectBinary(text)
   if (kind === undefined) return undefined
   return {
-    rule: 'not-text' satisfies Rule,
+    rule: 'not-text',
     text: `${quote(path)} is not text, but ${kind}`,
     mark: place,
-    hint: `Find out what it is: file ${quoteWord(identity)}`,
+    hint: [look('Find out what it is', `file ${quoteWord(identity)}`)],
   }
 }
 

@@ -4,7 +4,8 @@ import type { ConfigRules } from '../config-rule.ts'
 export const bfdRules = {
   'bfd-instance-lost': {
     state: 'CRITICAL',
+    breaks: ['tracker'],
     when: 'a bfd_instance has no neighbour, an invalid one, or is defined twice, so that keepalived ignores it',
   },
-  'bfd-value': { state: 'WARNING', when: 'keepalived does not accept a value of a bfd_instance' },
+  'bfd-value': { state: 'WARNING', breaks: [], when: 'keepalived does not accept a value of a bfd_instance' },
 } as const satisfies ConfigRules

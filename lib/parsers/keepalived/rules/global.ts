@@ -4,10 +4,12 @@ import type { ConfigRules } from '../config-rule.ts'
 export const globalRules = {
   'global-value': {
     state: 'WARNING',
+    breaks: [],
     when: 'keepalived does not accept a value in global_defs or outside of all blocks, or it is missing',
   },
   'global-twice': {
     state: 'WARNING',
+    breaks: [],
     when: 'a setting in global_defs or outside of all blocks is set again with another value, and keepalived ignores the later line',
   },
   'global-deprecated': {
@@ -16,14 +18,17 @@ export const globalRules = {
   },
   'global-script': {
     state: 'WARNING',
+    breaks: [],
     when: 'keepalived cannot read a script line in global_defs, so that the script never runs',
   },
   'sync-daemon-option': {
     state: 'WARNING',
+    breaks: [],
     when: 'keepalived ignores a word of lvs_sync_daemon or lvs_timeouts',
   },
   'multicast-group': {
     state: 'WARNING',
+    breaks: ['adverts'],
     when: 'vrrp_mcast_group4 or vrrp_mcast_group6 is not a multicast address of its family',
   },
   'router-id-missing': {

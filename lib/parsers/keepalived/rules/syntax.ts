@@ -1,4 +1,4 @@
-import type { ConfigRules } from '../config-rule.ts'
+import { type ConfigRules, losesBlocks } from '../config-rule.ts'
 
 const silentInclude =
   'keepalived only logs it, and -t exits with 0: the content of the file is missing from the running configuration.'
@@ -7,35 +7,60 @@ const silentInclude =
 export const syntaxRules = {
   'missing-brace': {
     state: 'CRITICAL',
+    ...losesBlocks,
+    leavesBlock: true,
     when: 'a block has no closing brace, so that it swallows what follows',
   },
   'missing-open-brace': {
     state: 'CRITICAL',
+    ...losesBlocks,
+    leavesBlock: true,
     when: 'a block has no opening brace, so that its lines fall out of it',
   },
-  'extra-brace': { state: 'CRITICAL', when: 'a closing brace ends no block, or the wrong one' },
-  'unexpected-brace': { state: 'CRITICAL', when: 'an opening brace begins no block' },
+  'extra-brace': {
+    state: 'CRITICAL',
+    ...losesBlocks,
+    leavesBlock: true,
+    when: 'a closing brace ends no block, or the wrong one',
+  },
+  'unexpected-brace': {
+    state: 'CRITICAL',
+    ...losesBlocks,
+    leavesBlock: true,
+    when: 'an opening brace begins no block',
+  },
   'unknown-block': {
     state: 'CRITICAL',
+    ...losesBlocks,
+    leavesBlock: true,
     when: 'keepalived does not know a block, so that its lines fall into the enclosing block',
   },
   'unknown-keyword': {
     state: 'WARNING',
     when: 'keepalived does not know a keyword and ignores its line',
   },
-  'unmatched-quote': { state: 'CRITICAL', when: 'a line has an odd number of double quotes' },
-  'missing-parameter': { state: 'CRITICAL', when: 'a keyword has no value, so that keepalived exits' },
+  'unmatched-quote': { state: 'CRITICAL', ...losesBlocks, when: 'a line has an odd number of double quotes' },
+  'missing-parameter': {
+    state: 'CRITICAL',
+    ...losesBlocks,
+    leavesBlock: true,
+    when: 'a keyword has no value, so that keepalived exits',
+  },
   'value-before-brace': {
     state: 'WARNING',
+    breaks: [],
     when: 'a list of values has a word before its brace, and keepalived ignores it',
   },
   'missing-value-brace': {
     state: 'CRITICAL',
+    ...losesBlocks,
+    leavesBlock: true,
     when: 'a list of values has no opening brace',
     silence: 'keepalived only logs it and reads all lines up to the next closing brace as values.',
   },
   'bad-sequence': {
     state: 'CRITICAL',
+    ...losesBlocks,
     when: 'keepalived cannot read a ~SEQ or ~LST, so that its line is lost',
   },
   'undefined-definition': {
@@ -45,20 +70,29 @@ export const syntaxRules = {
   },
   'definition-loop': {
     state: 'CRITICAL',
+    ...losesBlocks,
+    leavesBlock: true,
     when: 'a definition uses itself',
     silence: 'keepalived never finishes reading such a line: it does not start and does not report why.',
   },
   'substitution-too-long': {
     state: 'CRITICAL',
+    ...losesBlocks,
     when: 'keepalived does not replace a definition because the line would be too long',
     silence: 'keepalived only logs it and uses the name instead of the value.',
   },
   'too-much': {
     state: 'UNKNOWN',
+    leavesBlock: true,
     when: 'sequences and includes make more lines than this check reads',
     silence: 'keepalived would read for a very long time, with an unknown result.',
   },
-  'include-missing': { state: 'CRITICAL', when: 'an included file does not exist', silence: silentInclude },
+  'include-missing': {
+    state: 'CRITICAL',
+    ...losesBlocks,
+    when: 'an included file does not exist',
+    silence: silentInclude,
+  },
   'include-no-match': {
     state: 'advice',
     when: 'no file matches the pattern of an include',
@@ -66,6 +100,7 @@ export const syntaxRules = {
   },
   'include-skipped': {
     state: 'CRITICAL',
+    ...losesBlocks,
     when: 'an included file is executable, a folder or not a regular file',
     silence: silentInclude,
   },
@@ -76,6 +111,8 @@ export const syntaxRules = {
   },
   'include-cycle': {
     state: 'CRITICAL',
+    ...losesBlocks,
+    leavesBlock: true,
     when: 'a file includes itself, directly or through others',
     silence: 'keepalived opens the files until the system allows no more.',
   },

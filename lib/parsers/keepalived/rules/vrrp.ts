@@ -4,10 +4,14 @@ import type { ConfigRules } from '../config-rule.ts'
 export const vrrpRules = {
   'vrrp-block-refused': {
     state: 'CRITICAL',
+    breaks: ['adverts'],
+    leavesBlock: true,
     when: 'a vrrp_instance, vrrp_sync_group or track_group has no name or one that is taken, so that keepalived skips it',
   },
   'vrrp-stops': {
     state: 'CRITICAL',
+    breaks: ['instance', 'keepalived', 'adverts'],
+    leavesBlock: true,
     when: 'a vrrp_instance lacks what VRRP needs, or has unicast peers in strict mode (since 2.4.0), so that the VRRP process ends and keepalived binds no VIP',
   },
   'vrrp-value': {
@@ -20,10 +24,12 @@ export const vrrpRules = {
   },
   'vrrp-address': {
     state: 'CRITICAL',
+    breaks: ['adverts'],
     when: 'keepalived does not accept an address of a vrrp_instance other than a VIP: a peer, a source',
   },
   'vip-refused': {
     state: 'CRITICAL',
+    breaks: ['adverts'],
     when: 'keepalived ignores an entry of virtual_ipaddress or virtual_ipaddress_excluded',
   },
   'vip-option': {
@@ -32,11 +38,14 @@ export const vrrpRules = {
   },
   'too-many-vips': {
     state: 'WARNING',
+    breaks: ['adverts'],
     when: 'a vrrp_instance has more VIPs than an advert has room for with an MTU of 1500',
   },
   'no-vip': { state: 'advice', when: 'a vrrp_instance of VRRP version 2 has no VIP' },
   'duplicate-vrid': {
     state: 'CRITICAL',
+    breaks: ['instance', 'keepalived', 'adverts'],
+    leavesBlock: true,
     when: 'two instances have the same virtual_router_id on one interface and address family',
   },
   'auth-pass-cut': {
@@ -49,10 +58,12 @@ export const vrrpRules = {
   },
   'hmac-off': {
     state: 'CRITICAL',
+    breaks: ['adverts'],
     when: 'active_key of auth_hmac names no valid key, so that keepalived does not sign its adverts: both directors become MASTER',
   },
   'hmac-ipv6': {
     state: 'CRITICAL',
+    breaks: ['adverts'],
     when: 'an IPv6 instance has auth_hmac, but keepalived is older than 2.4.2: both directors become MASTER',
     silence: 'keepalived 2.4.0 and 2.4.1 sign the adverts of IPv6, but no director accepts them.',
   },
@@ -63,10 +74,12 @@ export const vrrpRules = {
   },
   'nopreempt-ignored': {
     state: 'WARNING',
+    breaks: ['roles'],
     when: 'nopreempt is set with state MASTER or priority 255, so that keepalived ignores it',
   },
   'preempt-delay-ignored': {
     state: 'WARNING',
+    breaks: ['roles'],
     when: 'preempt_delay is set with state MASTER or strict mode, so that keepalived ignores it',
   },
   'advert-interval': {
@@ -83,6 +96,7 @@ export const vrrpRules = {
   },
   'unicast-conflict': {
     state: 'WARNING',
+    breaks: ['adverts'],
     when: 'unicast keywords of a vrrp_instance lack peers or contradict others',
   },
   'vmac-conflict': {
@@ -91,25 +105,30 @@ export const vrrpRules = {
   },
   'ipvlan-without-source': {
     state: 'CRITICAL',
+    breaks: ['instance', 'adverts'],
     when: 'a vrrp_instance stays in FAULT because use_ipvlan has no source address',
     formerId: 'instance-fault',
   },
   'unicast-fault': {
     state: 'CRITICAL',
+    breaks: ['instance', 'adverts'],
     when: 'a vrrp_instance stays in FAULT because unicast_fault_no_peer is set without a unicast peer',
     silence:
       'keepalived reports it in its log, but not as an error of the configuration: the instance never takes its VIPs.',
   },
   'track-unknown': {
     state: 'CRITICAL',
+    breaks: ['tracker'],
     when: 'an instance or a sync group tracks something that is not defined above it, so that keepalived does not track it',
   },
   'track-option': {
     state: 'WARNING',
+    breaks: ['tracker'],
     when: 'keepalived does not accept an entry of a track block as it is written',
   },
   'track-weight-ignored': {
     state: 'WARNING',
+    breaks: ['tracker'],
     when: 'keepalived ignores a weight, or what has it, because of a sync group or priority 255',
   },
   'given-twice': {
@@ -118,22 +137,30 @@ export const vrrpRules = {
   },
   'script-refused': {
     state: 'CRITICAL',
+    breaks: ['tracker'],
     when: 'keepalived cannot read a script line, or a vrrp_script has none, so that the script never runs',
   },
   'script-arguments': {
     state: 'CRITICAL',
+    breaks: ['tracker', 'health check'],
     when: 'arguments of a script are outside of the quotes, so that it does not get them',
     silence:
       'keepalived -t does not report it. It runs a vrrp_script or misc_path without them. For notify and quorum scripts it reads them as a user and runs nothing.',
   },
   'sync-member-unknown': {
     state: 'CRITICAL',
+    breaks: ['roles', 'NAT'],
     when: 'a vrrp_sync_group names a vrrp_instance that does not exist or is in another group',
   },
-  'sync-group-empty': { state: 'CRITICAL', when: 'a vrrp_sync_group has no members' },
+  'sync-group-empty': {
+    state: 'CRITICAL',
+    breaks: ['roles', 'NAT'],
+    when: 'a vrrp_sync_group has no members',
+  },
   'sync-group-single': { state: 'advice', when: 'a vrrp_sync_group has only one member' },
   'sync-group-mixed': {
     state: 'WARNING',
+    breaks: ['roles', 'NAT'],
     when: 'a vrrp_sync_group has members with priority 255 and others',
   },
   'vrrp-deprecated': { state: 'advice', when: 'a keyword of VRRP is deprecated' },
@@ -147,6 +174,7 @@ export const vrrpRules = {
   },
   'vip-twice': {
     state: 'CRITICAL',
+    breaks: ['holder', 'sole holder'],
     when: 'two instances have the same VIP',
     silence:
       'keepalived does not report it: the two instances take the address from each other, and the one that leaves MASTER removes it for both.',
@@ -165,6 +193,7 @@ export const vrrpRules = {
   },
   'interface-name': {
     state: 'CRITICAL',
+    breaks: ['interface', 'instance', 'keepalived', 'adverts'],
     when: 'no interface can have the name in interface or use_vmac',
   },
   'strict-unicast': {
@@ -174,16 +203,19 @@ export const vrrpRules = {
   },
   'track-name-twice': {
     state: 'WARNING',
+    breaks: ['tracker'],
     when: 'two vrrp_script, vrrp_track_process or track_file blocks have the same name',
     silence: 'keepalived does not report it and only uses the first one.',
   },
   'script-unused': {
     state: 'WARNING',
+    breaks: ['tracker'],
     when: 'nothing tracks a vrrp_script',
     silence: 'keepalived reports it in its log when it starts, but not with -t: the script never runs.',
   },
   'sync-daemon-instance': {
     state: 'WARNING',
+    breaks: [],
     when: 'lvs_sync_daemon names a vrrp_instance that does not exist',
     silence:
       'keepalived reports it in its log when it starts, but not with -t: connections are not synchronised to the backup.',

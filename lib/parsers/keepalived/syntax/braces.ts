@@ -1,3 +1,4 @@
+import { type Action, fix, look } from '../../../core/action.ts'
 import type { Mark } from '../../../core/mark.ts'
 import { count, quote } from '../../../core/text.ts'
 import type { Diagnostic } from '../diagnostic.ts'
@@ -13,10 +14,10 @@ export function findUnopenedBlocks({ braces }: Reading): Cause[] {
   return braces.flatMap(({ at, kind, mark, header }) => {
     if (kind !== 'missing-open' || header === undefined) return []
     const title = titleOfStatement(header)
-    const diagnostic = {
+    const diagnostic: Diagnostic = {
       rule: 'missing-open-brace',
       text: `${title} has no opening brace: keepalived reads its lines as if they were outside of it`,
-      hint: `Write: ${title} {`,
+      hint: [fix(`Write: ${title} {`)],
       ...(header.words[0] === undefined ? {} : { mark: header.words[0].mark }),
     }
     return [{ at: at - 1, diagnostic, related: [{ mark, text: 'the opening brace is missing before this' }] }]
@@ -48,7 +49,7 @@ export function describeStrayBrace(
   const isBrace = before === undefined || before.text === '{' || before.text === '}'
   const place = isBrace ? '' : ` after ${quote(before.text)}`
   const text = `unexpected opening brace${place}: its closing brace ends the enclosing block too early`
-  return { at, diagnostic: { rule: 'unexpected-brace', text, mark, hint }, related: [] }
+  return { at, diagnostic: { rule: 'unexpected-brace', text, mark, hint: [fix(hint)] }, related: [] }
 }
 
 /**
@@ -80,11 +81,11 @@ export function findUnclosedBlocks(
 
 function describeOpenEnd(lines: readonly TextLine[], unclosed: number): Cause {
   const last = lines.at(-1)
-  const diagnostic = {
+  const diagnostic: Diagnostic = {
     rule: 'missing-brace',
     text: `${count(unclosed, 'closing brace is', 'closing braces are')} missing: the configuration ends inside a block`,
     ...(last === undefined ? {} : { mark: markOf(last) }),
-    hint: 'Find the block that has no end',
+    hint: [look('Find the block that has no end')],
   }
   return { at: lines.length, diagnostic, related: [] }
 }
@@ -117,9 +118,13 @@ function describeReload(
   { title }: Suspect,
   swallowed: TextLine | undefined,
   lost: readonly number[],
-): string {
-  if (!/^global_defs\b/.test(title) || swallowed === undefined || lost.length < 2) return ''
-  return `. A reload loses only ${titleOf(swallowed.text)}, but the next start of keepalived loses all of them`
+): Action[] {
+  if (!/^global_defs\b/.test(title) || swallowed === undefined || lost.length < 2) return []
+  return [
+    look(
+      `A reload loses only ${titleOf(swallowed.text)}, but the next start of keepalived loses all of them`,
+    ),
+  ]
 }
 
 function describeMissingBrace(suspect: Suspect, lines: readonly TextLine[], lost: readonly number[]): Cause {
@@ -137,7 +142,7 @@ function describeMissingBrace(suspect: Suspect, lines: readonly TextLine[], lost
   const text = `${titleOf(suspect.title)} on line ${suspect.mark.line} has no closing brace: ${effect}`
   const file = seen === undefined || seen.file === suspect.mark.file ? '' : ` of ${seen.file}`
   const place = seen === undefined ? 'Add } at its end' : `Add } before line ${seen.line}${file}`
-  const hint = `${place}${describeReload(suspect, swallowed, lost)}`
+  const hint = [fix(place), ...describeReload(suspect, swallowed, lost)]
   const related = lost.flatMap(at => {
     const line = lines[at]
     return line === undefined
@@ -145,6 +150,6 @@ function describeMissingBrace(suspect: Suspect, lines: readonly TextLine[], lost
       : [{ mark: markOf(line), text: `keepalived never sees ${titleOf(line.text)}` }]
   })
   const from = seen === undefined ? {} : { from: markOf(seen) }
-  const diagnostic = { rule: 'missing-brace', text, mark: suspect.mark, hint, related, ...from }
+  const diagnostic: Diagnostic = { rule: 'missing-brace', text, mark: suspect.mark, hint, related, ...from }
   return { at: suspect.at, diagnostic, related: [] }
 }

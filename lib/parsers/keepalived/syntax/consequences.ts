@@ -1,6 +1,7 @@
 import type { Mark } from '../../../core/mark.ts'
 import type { Diagnostic } from '../diagnostic.ts'
 import type { Parsed } from '../parse.ts'
+import type { ParserRule } from '../rules.ts'
 import type { Note } from './cause.ts'
 
 /** The lines that a missing brace moves into another block. */
@@ -15,7 +16,7 @@ interface Region {
  * Rules that report something missing: a block with a certain name, or a part of a block. A missing brace may
  * have swallowed it.
  */
-const missingRules: ReadonlySet<string> = new Set([
+const missingRules: ReadonlySet<ParserRule> = new Set([
   'dropped-checker',
   'script-unused',
   'sync-daemon-instance',

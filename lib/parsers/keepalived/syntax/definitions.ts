@@ -1,3 +1,4 @@
+import { fix } from '../../../core/action.ts'
 import { quote } from '../../../core/text.ts'
 import type { Diagnostic } from '../diagnostic.ts'
 import { costOfReading } from './budget.ts'
@@ -104,7 +105,7 @@ function describeTooLong(line: TextLine, { start, end, name }: Use): Diagnostic 
     rule: 'substitution-too-long',
     text: `keepalived does not replace ${quote(`$${name}`)}: the line would have more than ${lineLimit} characters`,
     mark: markOf(line, start, end),
-    hint: 'Shorten the line or the definition',
+    hint: [fix('Shorten the line or the definition')],
   }
 }
 
@@ -117,7 +118,7 @@ export function describeLoop(line: TextLine): Diagnostic {
     rule: 'definition-loop',
     text: 'a definition on this line uses itself: keepalived would never finish reading it',
     mark: markOf(line),
-    hint: 'Remove the name of the definition from its own value',
+    hint: [fix('Remove the name of the definition from its own value')],
   }
 }
 
@@ -135,7 +136,7 @@ export function findUndefined(line: TextLine, definitions: Definitions): Diagnos
     const mark = markOf(line, index, index + whole.length)
     if (braced === undefined && definitions.has(name)) {
       const next = line.text[index + whole.length] ?? ''
-      const hint = `Write \${${name}}`
+      const hint = [fix(`Write \${${name}}`)]
       const why =
         next === '' || isBlank(next)
           ? 'it has several lines, but does not end this line'
@@ -153,7 +154,7 @@ export function findUndefined(line: TextLine, definitions: Definitions): Diagnos
       rule: isPassword ? 'unused-words' : 'undefined-definition',
       text: `${quote(whole)} is not defined: keepalived ${effect}`,
       mark,
-      hint: `Define it above: $${name}=VALUE`,
+      hint: [fix(`Define it above: $${name}=VALUE`)],
     }
   })
 }

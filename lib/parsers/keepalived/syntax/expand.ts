@@ -1,3 +1,4 @@
+import { look } from '../../../core/action.ts'
 import type { Diagnostic } from '../diagnostic.ts'
 import { type IncludeRequest, includeKey, type Sources } from '../sources.ts'
 import { changesOf, newestVersion } from '../version.ts'
@@ -212,6 +213,6 @@ function describeTooDeep(line: TextLine): Diagnostic {
     rule: 'too-much',
     text: `includes are nested more than ${depthLimit} deep: the files below were not read`,
     mark: markOf(line),
-    hint: 'Find files that include each other',
+    hint: [look('Find files that include each other')],
   }
 }

@@ -1,3 +1,4 @@
+import { look } from '../../../core/action.ts'
 import type { Diagnostic } from '../diagnostic.ts'
 import type { IncludeRequest, SourceFile, Sources } from '../sources.ts'
 import type { Changes } from '../version.ts'
@@ -102,7 +103,7 @@ export function spend(state: State, line: TextLine, cost: number): boolean {
     rule: 'too-much',
     text: 'the configuration is too large: the check has read it only up to here',
     mark: markOf(line),
-    hint: 'Find long sequences, and sequences or includes inside each other',
+    hint: [look('Find long sequences, and sequences or includes inside each other')],
   })
   return false
 }

@@ -1,3 +1,4 @@
+import { fix, look, runCommand } from '../../../core/action.ts'
 import { expandBraces } from '../../../core/brace-list.ts'
 import type { Mark } from '../../../core/mark.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
@@ -62,7 +63,8 @@ function describeMissingParts(
     rule: 'include-missing',
     text: `cannot include ${quote(name)}, no such file: ${effectOf(keyword, /[ba]/)}`,
     mark,
-    hint: `Find it: ls -l ${quoteWord(name)}`,
+    hint: [look('Find it', `ls -l ${quoteWord(name)}`)],
+    values: { path: name },
   }))
 }
 
@@ -74,20 +76,22 @@ function describeMissing({ keyword, pattern, mark }: Include): Diagnostic {
   const isPattern = /[*?[]/.test(pattern)
   const effect = effectOf(keyword, isPattern ? /[wa]/ : /[mwa]/)
   const [, unquoted] = /^(["'])(.*)\1$/.exec(pattern) ?? []
-  const hint =
+  const action =
     unquoted !== undefined
-      ? `Remove the quotes, which keepalived reads as part of the path: ${keyword} ${pattern.slice(1, -1)}`
+      ? fix(
+          `Remove the quotes, which keepalived reads as part of the path: ${keyword} ${pattern.slice(1, -1)}`,
+        )
       : /\s/.test(pattern)
-        ? 'Write one include for each file: keepalived reads the whole line as one path'
-        : `Find it: ls -l ${pattern.replace(/[^*?]+/g, part => quoteWord(part))}`
+        ? fix('Write one include for each file: keepalived reads the whole line as one path')
+        : look('Find it', `ls -l ${pattern.replace(/[^*?]+/g, part => quoteWord(part))}`)
+  const facts = { mark, hint: [action], values: { path: pattern } }
   if (isPattern) {
-    return { rule: 'include-no-match', text: `no file matches ${quote(pattern)}: ${effect}`, mark, hint }
+    return { rule: 'include-no-match', text: `no file matches ${quote(pattern)}: ${effect}`, ...facts }
   }
   return {
     rule: 'include-missing',
     text: `cannot include ${quote(pattern)}, no such file: ${effect}`,
-    mark,
-    hint,
+    ...facts,
   }
 }
 
@@ -96,34 +100,35 @@ function describeCycle({ pattern, mark }: Include, file: SourceFile): Diagnostic
     rule: 'include-cycle',
     text: `${quote(pattern)} includes ${quote(file.path)}, which keepalived is reading already`,
     mark,
-    hint: 'Remove the include: keepalived would open the files until the system allows no more',
+    hint: [fix('Remove the include: keepalived would open the files until the system allows no more')],
   }
 }
 
 function describeSkipped({ keyword, mark }: Include, file: SourceFile): Diagnostic {
   const name = quote(file.path)
   const effect = effectOf(keyword, /[rmwba]/)
+  const facts = { mark, values: { path: file.path } }
   switch (file.status) {
     case 'executable':
       return {
         rule: 'include-skipped',
         text: `keepalived skips ${name}, as it is executable: ${effect}`,
-        mark,
-        hint: `chmod a-x ${quoteWord(file.identity)}`,
+        ...facts,
+        hint: [runCommand(`chmod a-x ${quoteWord(file.identity)}`)],
       }
     case 'unreadable':
       return {
         rule: 'include-unreadable',
         text: `cannot read the included file ${name}: its content is unknown`,
-        mark,
-        hint: `See who may read it: ls -l ${quoteWord(file.identity)}`,
+        ...facts,
+        hint: [look('See who may read it', `ls -l ${quoteWord(file.identity)}`)],
       }
     default:
       return {
         rule: 'include-skipped',
         text: `keepalived skips ${name}, as it is ${file.status === 'directory' ? 'a folder' : 'not a regular file'}: ${effect}`,
-        mark,
-        hint: 'Include files; for a folder write FOLDER/*.conf',
+        ...facts,
+        hint: [fix('Include files; for a folder write FOLDER/*.conf')],
       }
   }
 }

@@ -1,3 +1,4 @@
+import { fix } from '../../../core/action.ts'
 import type { Diagnostic } from '../diagnostic.ts'
 import type { Word } from '../tree.ts'
 import type { Changes } from '../version.ts'
@@ -139,7 +140,7 @@ export function unmatchedQuote(line: TextLine): Diagnostic {
     rule: 'unmatched-quote',
     text: 'a double quote is missing on this line: keepalived ignores everything after the last one',
     mark: markOf(line),
-    hint: 'Close the quote on the same line',
+    hint: [fix('Close the quote on the same line')],
   }
 }
 

@@ -1,3 +1,4 @@
+import { type Action, fix, look } from '../../../core/action.ts'
 import { nearest } from '../../../core/nearest.ts'
 import { quote } from '../../../core/text.ts'
 import type { Diagnostic } from '../diagnostic.ts'
@@ -49,7 +50,7 @@ function isValue(text: string): boolean {
 export const extraBrace = {
   rule: 'extra-brace',
   text: 'unexpected closing brace: it ends no block',
-  hint: 'Remove it, or add the { that is missing above',
+  hint: [fix('Remove it, or add the { that is missing above')],
 } as const
 
 /** Reports a line that keepalived ignores. */
@@ -60,7 +61,8 @@ export function describeUnknownKeyword(stranger: Stranger, places: Places): Diag
     rule: isHarmless(word.text) ? 'no-effect' : 'unknown-keyword',
     text: `unknown keyword ${quote(word.text)} ${describePlace(path)}: keepalived ignores this line`,
     mark: word.mark,
-    hint: suggest(stranger, places),
+    hint: [suggest(stranger, places)],
+    values: { keyword: word.text },
   }
 }
 
@@ -76,8 +78,8 @@ export function describeUnknownBlock(stranger: Stranger, places: Places): Cause 
       ? 'keepalived reads its lines as keywords of the top level'
       : `its lines fall into ${titleOfStatement(outer)}, which ends at its closing brace`
   const text = `unknown block ${quote(word.text)} ${describePlace(path)}: ${effect}`
-  const diagnostic = { rule: 'unknown-block', text, mark: word.mark, hint: suggest(stranger, places) }
-  return { at, diagnostic, related: [] }
+  const facts = { mark: word.mark, hint: [suggest(stranger, places)], values: { keyword: word.text } }
+  return { at, diagnostic: { rule: 'unknown-block', text, ...facts }, related: [] }
 }
 
 function describePlace(path: Stranger['path']): string {
@@ -92,27 +94,27 @@ function listPlaces(blocks: readonly string[]): string {
 /**
  * Suggests a similar keyword of this block, the block where the word belongs, or the keyword that replaced it.
  */
-function suggest({ word, keywords }: Stranger, places: Places): string {
+function suggest({ word, keywords }: Stranger, places: Places): Action {
   const here = Object.keys(keywords)
   const since = Object.hasOwn(keywords, word.text) ? keywords[word.text]?.since : undefined
-  if (isNewer(since, newestVersion)) return `keepalived ${newestVersion} does not know it yet: remove it`
-  if (since !== undefined) return `It needs keepalived ${since}: upgrade, or remove it`
+  if (isNewer(since, newestVersion)) return fix(`keepalived ${newestVersion} does not know it yet: remove it`)
+  if (since !== undefined) return fix(`It needs keepalived ${since}: upgrade, or remove it`)
   // Written in a file, such a word is a condition or a definition.
-  if (/^(?:@|\$\w+=)/.test(word.text)) return 'Write it into the file itself, not into a definition'
+  if (/^(?:@|\$\w+=)/.test(word.text)) return fix('Write it into the file itself, not into a definition')
   const foreign = adviseForeign(word.text)
-  if (foreign !== undefined) return foreign
+  if (foreign !== undefined) return fix(foreign)
   const other = here.find(name => name.toLowerCase() === word.text.toLowerCase())
-  if (other !== undefined) return `Write ${other}: case matters`
+  if (other !== undefined) return fix(`Write ${other}: case matters`)
   const home = places.get(word.text)
-  if (home !== undefined) return `It belongs ${listPlaces(home)}`
+  if (home !== undefined) return fix(`It belongs ${listPlaces(home)}`)
   const near = nearest(word.text, here)
-  if (near !== undefined) return `Did you mean ${near}?`
+  if (near !== undefined) return fix(`Did you mean ${near}?`)
   const far = nearest(word.text, [...places.keys()])
   if (far === undefined) {
     // All keywords are English.
     return /[^\x00-\x7f]/.test(word.text)
-      ? 'If this is a comment, begin it with #'
-      : 'Look it up: man keepalived.conf'
+      ? fix('If this is a comment, begin it with #')
+      : look('Look it up', 'man keepalived.conf')
   }
-  return `Did you mean ${far}? It belongs ${listPlaces(places.get(far) ?? [])}`
+  return fix(`Did you mean ${far}? It belongs ${listPlaces(places.get(far) ?? [])}`)
 }

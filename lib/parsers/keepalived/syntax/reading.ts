@@ -1,7 +1,9 @@
+import { fix } from '../../../core/action.ts'
 import type { Mark } from '../../../core/mark.ts'
 import { quote } from '../../../core/text.ts'
 import type { Diagnostic } from '../diagnostic.ts'
 import type { Keyword, Keywords, RootKeywords } from '../keyword.ts'
+import type { ParserRule } from '../rules.ts'
 import type { Block, Process, Statement, Word } from '../tree.ts'
 import { isNewer } from '../version.ts'
 import { unmatchedQuote } from './lex.ts'
@@ -239,8 +241,8 @@ function isFor(keyword: Keyword & { readonly processes?: unknown }, process: Pro
 function remarkWords(state: State, keyword: Keyword, words: Line['words'], unmatched: boolean): void {
   const { missing, shape, named, script } = keyword
   const [{ text, mark }, first, second] = words
-  const report = (rule: string, sentence: string, hint: string) =>
-    note(state.remarks, { at: state.at, diagnostic: { rule, text: sentence, mark, hint } })
+  const report = (rule: ParserRule, sentence: string, hint: string) =>
+    note(state.remarks, { at: state.at, diagnostic: { rule, text: sentence, mark, hint: [fix(hint)] } })
   if (first === undefined && missing === 'exits' && !(unmatched && script === true))
     report(
       'missing-parameter',
@@ -296,6 +298,6 @@ function describeMissingBrace(state: State, head: number, exits: boolean): Diagn
     rule: exits ? 'missing-open-brace' : 'missing-value-brace',
     text: `${line?.text.split(/\s/, 1)[0]} has no opening brace: keepalived ${effect}`,
     ...(line === undefined ? {} : { mark: markOf(line) }),
-    hint: 'Write { after it',
+    hint: [fix('Write { after it')],
   }
 }

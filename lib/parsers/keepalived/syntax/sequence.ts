@@ -1,3 +1,4 @@
+import { fix } from '../../../core/action.ts'
 import { quote } from '../../../core/text.ts'
 import type { Diagnostic } from '../diagnostic.ts'
 import { markOf, sliceLine, type TextLine, trimStart } from './text-line.ts'
@@ -33,7 +34,7 @@ function describeInvalid(line: TextLine): Diagnostic {
     rule: 'bad-sequence',
     text: `invalid sequence ${quote(line.text.replace(/\).*/s, ')'))}: keepalived ignores this line`,
     mark: markOf(line),
-    hint: `Write ${right}, then the line to repeat`,
+    hint: [fix(`Write ${right}, then the line to repeat`)],
   }
 }
 

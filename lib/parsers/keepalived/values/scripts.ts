@@ -1,6 +1,7 @@
 import type { BlockDraft, Value } from '../keyword.ts'
 import type { Account, Script } from '../model.ts'
-import { type Rule, valueMark } from '../report.ts'
+import { valueMark } from '../report.ts'
+import type { ParserRule } from '../rules.ts'
 import type { Statement } from '../tree.ts'
 import { inBlock } from '../value.ts'
 import { type ScriptWords, splitEscaped, splitScript } from './words.ts'
@@ -23,7 +24,7 @@ export function readScript(
 export function refuseScript(
   { owner, report }: Pick<BlockDraft, 'owner' | 'report'>,
   statement: Statement,
-  rule: Rule,
+  rule: ParserRule,
   problem: string,
   effect = 'it runs nothing',
 ): void {
@@ -35,7 +36,7 @@ export function refuseScript(
  * A program that runs when a state changes. A user and a group may follow it.
  * @param rule for a program that keepalived cannot read
  */
-export function notify(rule: Rule): Value<BlockDraft & { readonly scripts: Script[] }> {
+export function notify(rule: ParserRule): Value<BlockDraft & { readonly scripts: Script[] }> {
   return {
     expected: 'a program with its arguments in double quotes, and perhaps a user and a group',
     take: (draft, statement) => {

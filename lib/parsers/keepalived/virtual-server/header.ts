@@ -1,3 +1,4 @@
+import { fix } from '../../../core/action.ts'
 import type { Mark } from '../../../core/mark.ts'
 import { quote } from '../../../core/text.ts'
 import type { Diagnostic } from '../diagnostic.ts'
@@ -16,7 +17,9 @@ export function refuseVirtualServer(words: Statement['words']): Diagnostic | und
     rule: 'invalid-virtual-server',
     text: `keepalived skips the whole block of virtual server ${quote(placeOf({ words }))}: ${front.refused}`,
     mark: front.mark,
-    hint: 'Write virtual_server ADDRESS PORT, virtual_server fwmark NUMBER or virtual_server group NAME',
+    hint: [
+      fix('Write virtual_server ADDRESS PORT, virtual_server fwmark NUMBER or virtual_server group NAME'),
+    ],
   }
 }
 

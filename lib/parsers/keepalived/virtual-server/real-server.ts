@@ -1,3 +1,4 @@
+import { fix } from '../../../core/action.ts'
 import { quote } from '../../../core/text.ts'
 import type { Diagnostic } from '../diagnostic.ts'
 import type { Statement } from '../tree.ts'
@@ -24,7 +25,7 @@ export function refuseRealServer(
     rule: 'invalid-real-server',
     text: `keepalived skips the whole block of real server ${quote(placeOf({ words }))}: ${place.refused}${of}`,
     mark: address.mark,
-    hint: 'Write real_server ADDRESS PORT, both in numbers',
+    hint: [fix('Write real_server ADDRESS PORT, both in numbers')],
   }
 }
 

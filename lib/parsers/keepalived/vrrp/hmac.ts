@@ -1,3 +1,4 @@
+import { fix } from '../../../core/action.ts'
 import type { Mark } from '../../../core/mark.ts'
 import type { Value } from '../keyword.ts'
 import type { Hmac, HmacKey } from '../model.ts'
@@ -91,7 +92,7 @@ function reportOff(
   const text = `${cause?.problem ?? problem}: keepalived ignores auth_hmac and does not sign its adverts (${owner})`
   const hint =
     cause !== undefined || other === undefined
-      ? 'Write a key of 32 to 64 bytes, the same on every director: openssl rand -hex 32'
+      ? [fix('Write a key of 32 to 64 bytes, the same on every director', 'openssl rand -hex 32')]
       : `Write: active_key ${other}${id === undefined ? '' : `, or add key ${id}`}`
   report('hmac-off', (cause ?? activeKey)?.mark ?? mark, text, hint)
 }

@@ -1,11 +1,11 @@
+import { fix } from '../../../core/action.ts'
 import type { Diagnostic } from '../diagnostic.ts'
 import type { Keyword } from '../keyword.ts'
 import { nameOf } from '../report.ts'
-import type { vrrpRules } from '../rules/vrrp.ts'
 
 type Refuse = NonNullable<Keyword['refuse']>
 
-const rule = 'vrrp-block-refused' satisfies keyof typeof vrrpRules
+const rule = 'vrrp-block-refused'
 
 /**
  * Refuses a block unless its name is a single word that no other block of its kind has. keepalived skips such a block.
@@ -13,7 +13,7 @@ const rule = 'vrrp-block-refused' satisfies keyof typeof vrrpRules
 export const refuseUnnamed: Refuse = ([{ text: kind, mark }, name, more], seen) => {
   const key = `${kind} ${name?.text}`
   const refuse = (problem: string, hint: string, at = name?.mark ?? mark): Diagnostic => {
-    return { rule, text: `${problem}: keepalived skips the whole block`, mark: at, hint }
+    return { rule, text: `${problem}: keepalived skips the whole block`, mark: at, hint: [fix(hint)] }
   }
   if (name === undefined) return refuse(`${kind} has no name`, `Write: ${kind} NAME {`)
   if (more !== undefined)
@@ -32,5 +32,5 @@ export const refuseSecondGroup: Refuse = ([{ mark }], seen, outer) => {
     return undefined
   }
   const text = `${nameOf(place.join(' '))} has a second group block: its brace ends the enclosing block, what follows is lost`
-  return { rule, text, mark, hint: 'Put all members into one group block' }
+  return { rule, text, mark, hint: [fix('Put all members into one group block')] }
 }

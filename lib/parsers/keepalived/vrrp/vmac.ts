@@ -1,6 +1,7 @@
 import { countBytes } from '../../../core/bytes.ts'
 import type { Value } from '../keyword.ts'
-import { quoted, type Rule } from '../report.ts'
+import { quoted } from '../report.ts'
+import type { ParserRule } from '../rules.ts'
 import type { Word } from '../tree.ts'
 import { refuseWord } from '../value.ts'
 import { parsePlain } from '../values/address.ts'
@@ -68,7 +69,7 @@ export const vrf: InstanceValue = {
 /** Reports a word after use_vmac or use_ipvlan that keepalived ignores. */
 function ignore(
   { owner, report }: InstanceDraft,
-  rule: Rule,
+  rule: ParserRule,
   word: Word,
   problem: string,
   hint?: string,

@@ -1,5 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
+import { spellHint } from '../../../../lib/core/action.ts'
 import { lintFiles, unreadableFiles } from '../../../../lib/parsers/keepalived/file/lint.ts'
 import { fileRules } from '../../../../lib/parsers/keepalived/rules/file.ts'
 import type { SourceFile } from '../../../../lib/parsers/keepalived/sources.ts'
@@ -100,11 +101,11 @@ describe('messages', () => {
   }
 
   test('the hint is a command with the path of the file', () => {
-    expect(only(good.replaceAll('\n', '\r\n')).hint).toBe(`sed -i 's/\\r$//' ${path}`)
-    expect(only(Buffer.from(good, 'utf16le')).hint).toContain(
+    expect(spellHint(only(good.replaceAll('\n', '\r\n')).hint)).toBe(`Run: sed -i 's/\\r$//' ${path}`)
+    expect(spellHint(only(Buffer.from(good, 'utf16le')).hint)).toContain(
       `iconv -f UTF-16LE -t UTF-8 -o ${path}.new ${path} && cp `,
     )
-    expect(only('weight\u00a01\n').hint).toContain(`sed -i 's/\\xC2\\xA0/ /g' ${path}`)
+    expect(spellHint(only('weight\u00a01\n').hint)).toContain(`sed -i 's/\\xC2\\xA0/ /g' ${path}`)
   })
   test('the message counts the lines that end in CR LF', () => {
     expect(only(good.replace('\n', '\r\n')).text).toContain('1 of 7 lines')
@@ -139,7 +140,9 @@ describe('messages', () => {
 
 test('an executable main file is reported', () => {
   const file = fileOf('', 'executable')
-  expect(lintFile(file)).toMatchObject([{ rule: 'main-executable', hint: `chmod a-x ${path}` }])
+  expect(lintFile(file)).toMatchObject([
+    { rule: 'main-executable', hint: [{ command: `chmod a-x ${path}` }] },
+  ])
 })
 
 test('a file that is included twice is checked once', () => {

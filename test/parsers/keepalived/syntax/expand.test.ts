@@ -175,7 +175,7 @@ describe('includes', () => {
       sourcesOf('include "b.conf"\ninclude b c', { '"b.conf"': [], 'b c': [] }),
       'd1',
     )
-    expect(diagnostics.map(each => each.hint)).toEqual([
+    expect(diagnostics.map(each => each.hint?.[0]?.text)).toEqual([
       expect.stringMatching(/: include b\.conf$/),
       expect.stringContaining('one include for each file'),
     ])

@@ -12,14 +12,15 @@ const rulesOf = (text: string, version?: string) =>
   read(text, version).diagnostics.map(({ rule, mark }) => `${rule} ${mark?.line}`)
 
 describe.each(hmacCases)('$title', ({ lines, rules, messages }) => {
-  const { diagnostics } = read(withHmac(lines))
+  const config = read(withHmac(lines))
+  const { diagnostics } = config
 
   test('has these problems', () => {
     expect(diagnostics.map(({ rule, mark }) => `${rule} ${mark?.line}`)).toEqual(rules)
   })
   test('keepalived reports the same', () => {
     const reported = readMessages(messages.join('\n'), 'keepalived.conf')
-    expect(findUnreported(reported, diagnostics, 'keepalived.conf', ['VI_1'], false)).toEqual([])
+    expect(findUnreported(reported, diagnostics, 'keepalived.conf', config, false)).toEqual([])
     expect(diagnostics.length === 0).toBe(messages.length === 0)
   })
   test('no sentence contains a key', () => {

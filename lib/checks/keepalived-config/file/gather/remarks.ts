@@ -1,11 +1,12 @@
 import { severity } from '../../../../core/state.ts'
 import { count } from '../../../../core/text.ts'
-import type { Diagnostic } from '../../../../parsers/keepalived/diagnostic.ts'
 import { conceal } from '../../../../parsers/keepalived/file/conceal.ts'
 import { type Lines, showLine } from '../../../../parsers/keepalived/file/lines.ts'
 import { type Config, filesOf, linesOf } from '../../../../parsers/keepalived/read-config.ts'
-import type { Reading, Remark } from '../../facts.ts'
-import { stateOf } from '../../rules.ts'
+import type { ConfigDiagnostic, Reading, Remark } from '../../facts.ts'
+import { type RuleId, stateOf } from '../../rules.ts'
+import { addAbout } from './about.ts'
+import type { CheckedConfig } from './unknown-files.ts'
 
 /** Nobody reads more. The others are counted. */
 const remarkLimit = 300
@@ -13,7 +14,10 @@ const remarkLimit = 300
 const placeLimit = 6
 
 /** The facts of a configuration. `more` are problems that the file alone does not show. */
-export function toReading({ files, read, diagnostics }: Config, more: readonly Diagnostic[]): Reading {
+export function toReading(
+  { files, read, diagnostics }: CheckedConfig,
+  more: readonly ConfigDiagnostic[],
+): Reading {
   const { model, parsed } = read
   return {
     configId: files.configId,
@@ -23,30 +27,36 @@ export function toReading({ files, read, diagnostics }: Config, more: readonly D
     instances: model.instances.length,
     virtualServers: model.virtualServers.length,
     realServers: model.virtualServers.reduce((sum, each) => sum + each.realServers.length, 0),
-    ...toRemarks([...diagnostics, ...more], linesOf([{ files, read }])),
+    ...toRemarks([...diagnostics, ...more], [{ files, read }]),
   }
 }
 
 /** The worst problems with their lines, in the order they were found; the others by their number. */
 export function toRemarks(
-  diagnostics: readonly Diagnostic[],
-  lines: Lines,
+  diagnostics: readonly ConfigDiagnostic[],
+  configs: readonly Pick<Config, 'files' | 'read'>[],
 ): Pick<Reading, 'remarks' | 'omitted'> {
   const ordered = diagnostics.toSorted((a, b) => severity(stateOf(a.rule)) - severity(stateOf(b.rule)))
-  const omitted: Record<string, number> = {}
+  const omitted: Partial<Record<RuleId, number>> = {}
   for (const { rule } of ordered.slice(remarkLimit)) omitted[rule] = (omitted[rule] ?? 0) + 1
-  return { remarks: ordered.slice(0, remarkLimit).map(each => toRemark(each, lines)), omitted }
+  const lines = linesOf(configs)
+  return {
+    remarks: addAbout(ordered.slice(0, remarkLimit), configs).map(each => toRemark(each, lines)),
+    omitted,
+  }
 }
 
 /** A problem with the lines it is about, without secrets. */
-export function toRemark(diagnostic: Diagnostic, lines: Lines): Remark {
-  const { rule, text, mark, hint, related = [] } = conceal(diagnostic, lines)
+function toRemark(diagnostic: ConfigDiagnostic, lines: Lines): Remark {
+  const { rule, text, mark, hint, about, values, related = [] } = conceal(diagnostic, lines)
   const more = related.length - placeLimit
   return {
     rule,
     text,
     mark,
     hint,
+    about,
+    values,
     details: [
       ...(mark === undefined ? [] : showLine(mark, lines)),
       ...related.slice(0, placeLimit).flatMap(each => {

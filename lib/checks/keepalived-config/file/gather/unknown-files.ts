@@ -1,11 +1,16 @@
-import type { Diagnostic } from '../../../../parsers/keepalived/diagnostic.ts'
+import { fix } from '../../../../core/action.ts'
+import { quote } from '../../../../core/text.ts'
 import type { Config } from '../../../../parsers/keepalived/read-config.ts'
-import type { checkRules } from '../../rules.ts'
+import type { ConfigDiagnostic } from '../../facts.ts'
+import type { RuleId } from '../../rules.ts'
 
-type Rule = keyof typeof checkRules
+/** A configuration with the problems that the check reports of it. */
+export interface CheckedConfig extends Omit<Config, 'diagnostics'> {
+  readonly diagnostics: readonly ConfigDiagnostic[]
+}
 
 /** The content of a file is unknown: anything may be defined there. */
-const ofUnknownFiles: ReadonlySet<string> = new Set([
+const ofUnknownFiles: ReadonlySet<RuleId> = new Set([
   'include-unreadable',
   'include-not-copied',
   'include-not-seen',
@@ -13,7 +18,7 @@ const ofUnknownFiles: ReadonlySet<string> = new Set([
 ])
 
 /** Problems with something that is missing. It may be in a file that the check does not know. */
-const ofAbsence: ReadonlySet<string> = new Set([
+const ofAbsence: ReadonlySet<RuleId> = new Set([
   'empty-configuration',
   'empty-group',
   'no-forwarding',
@@ -38,7 +43,7 @@ const ofAbsence: ReadonlySet<string> = new Set([
 ])
 
 /** Whether a part of the configuration is unknown, so that nothing in it is certainly missing. */
-export function isPartial({ diagnostics }: Pick<Config, 'diagnostics'>): boolean {
+export function isPartial({ diagnostics }: Pick<CheckedConfig, 'diagnostics'>): boolean {
   return diagnostics.some(({ rule }) => ofUnknownFiles.has(rule))
 }
 
@@ -46,7 +51,7 @@ export function isPartial({ diagnostics }: Pick<Config, 'diagnostics'>): boolean
  * Removes what only follows from unknown files.
  * @param isCopy the configuration belongs to another host, which may have included files that were not copied
  */
-export function allowForUnknownFiles(config: Config, isCopy: boolean): Config {
+export function allowForUnknownFiles(config: Config, isCopy: boolean): CheckedConfig {
   const diagnostics = isCopy ? config.diagnostics.map(toCopy) : config.diagnostics
   return isPartial({ diagnostics })
     ? { ...config, diagnostics: withoutCutBlock(diagnostics).filter(({ rule }) => !ofAbsence.has(rule)) }
@@ -54,7 +59,7 @@ export function allowForUnknownFiles(config: Config, isCopy: boolean): Config {
 }
 
 /** If the check stops reading inside a block, this block only seems to lack its brace and its other lines. */
-function withoutCutBlock(diagnostics: readonly Diagnostic[]): readonly Diagnostic[] {
+function withoutCutBlock(diagnostics: readonly ConfigDiagnostic[]): readonly ConfigDiagnostic[] {
   if (!diagnostics.some(({ rule }) => rule === 'too-much')) return diagnostics
   const open = diagnostics.flatMap(({ rule, mark }) => (rule === 'missing-brace' && mark ? [mark] : []))
   return diagnostics.filter(
@@ -63,17 +68,16 @@ function withoutCutBlock(diagnostics: readonly Diagnostic[]): readonly Diagnosti
   )
 }
 
-function toCopy(found: Diagnostic): Diagnostic {
-  // The text of both has one quoted word: the path.
-  const path = found.text.slice(found.text.indexOf("'"), found.text.lastIndexOf("'") + 1)
-  const hint = 'Copy the included files too, with their folders'
+function toCopy(found: ConfigDiagnostic): ConfigDiagnostic {
+  const path = quote(String(found.values?.path))
+  const hint = [fix('Copy the included files too, with their folders')]
   if (found.rule === 'include-missing') {
     const text = `the copy lacks the included file ${path}: its content is unknown`
-    return { ...found, rule: 'include-not-copied' satisfies Rule, text, hint }
+    return { ...found, rule: 'include-not-copied', text, hint }
   }
   if (found.rule === 'include-no-match') {
     const text = `no file next to this copy matches ${path}: the director may have some`
-    return { ...found, rule: 'include-not-seen' satisfies Rule, text, hint }
+    return { ...found, rule: 'include-not-seen', text, hint }
   }
   return found
 }

@@ -92,3 +92,12 @@ export const keepalivedRuns: Step = {
 /** These mistakes also end a keepalived that reloads. If its VRRP process ends by them, its VIPs stay bound (2.2.7). */
 export const neverLoad =
   'Do not reload keepalived with this mistake: it ends at once, and may leave its VIPs bound, so that both directors answer for them. With reload_check_config in global_defs, keepalived refuses such a reload.'
+
+export const showAccess = (file: string): Step => ({
+  run: 'namei -l FILE',
+  text: `FILE is ${file}. Look for a folder that the user of the check may not enter, or a file that it may not read.`,
+})
+
+export const checkJob: Step = {
+  text: 'Check whether the job that makes the copy still runs, and where it writes its errors.',
+}

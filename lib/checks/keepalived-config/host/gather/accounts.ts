@@ -1,12 +1,11 @@
+import { type Action, fix } from '../../../../core/action.ts'
 import { quote } from '../../../../core/text.ts'
-import type { Diagnostic } from '../../../../parsers/keepalived/diagnostic.ts'
 import type { Account, Model, Script } from '../../../../parsers/keepalived/model.ts'
 import type { Deadline } from '../../../../probe/deadline.ts'
 import { failure, type Outcome, success } from '../../../../probe/outcome.ts'
 import type { Probes } from '../../../../probe/probes.ts'
-import type { hostRules } from '../../rules.ts'
+import type { HostDiagnostic } from '../rules.ts'
 
-type Rule = keyof typeof hostRules
 type Table = 'passwd' | 'group'
 
 /** Whether a user or group exists, as getpwnam(3) and getgrnam(3) answer. */
@@ -40,7 +39,7 @@ export function otherUserOf(model: Model): string | undefined {
  * Users and groups that do not exist. keepalived runs none of their scripts: it removes a vrrp_script and a
  * MISC_CHECK, and ignores a notify script. Each name is reported once.
  */
-export async function lintAccounts(model: Model, has: HasAccount): Promise<Diagnostic[]> {
+export async function lintAccounts(model: Model, has: HasAccount): Promise<HostDiagnostic[]> {
   const { global } = model
   const hasUsual = global.scriptUser !== undefined || global.scriptSecurity
   const uses = model.scripts
@@ -63,16 +62,20 @@ interface Use {
   readonly script: Script
 }
 
-async function lintAccount(uses: readonly Use[], has: HasAccount): Promise<Diagnostic[]> {
+async function lintAccount(uses: readonly Use[], has: HasAccount): Promise<HostDiagnostic[]> {
   const [first] = uses
   if (first === undefined) return []
   const { table, name, account, script } = first
   const subject = `${table === 'passwd' ? 'user' : 'group'} ${quote(name)}`
   const found = await has(table, name)
   const mark = account.mark ?? script.mark
+  const facts = {
+    affected: uses.map(each => each.script.mark),
+    values: { [table === 'passwd' ? 'user' : 'group']: name },
+  }
   if (!found.ok) {
     const text = `cannot find out whether ${subject} exists: ${found.text}`
-    return [{ rule: 'script-user-unseen' satisfies Rule, text, mark }]
+    return [{ rule: 'script-user-unseen', text, mark, ...facts }]
   }
   if (found.value) return []
   const program = quote(script.words[0] ?? '')
@@ -83,10 +86,10 @@ async function lintAccount(uses: readonly Use[], has: HasAccount): Promise<Diagn
     .slice(0, 5)
     .map(each => ({ mark: each.script.mark, text: 'keepalived does not run this script' }))
   const text = `${subject} does not exist: keepalived does not run ${scripts}`
-  return [{ rule: 'script-user-missing' satisfies Rule, text, mark, hint: hintFor(table, name), related }]
+  return [{ rule: 'script-user-missing', text, mark, hint: [suggestAccount(table, name)], related, ...facts }]
 }
 
-function hintFor(table: Table, name: string): string {
+function suggestAccount(table: Table, name: string): Action {
   const [noun, command] =
     table === 'group'
       ? ['group', 'groupadd --system']
@@ -95,7 +98,7 @@ function hintFor(table: Table, name: string): string {
     name === usualUser
       ? 'Write script_user with an existing user into global_defs'
       : `Write an existing ${noun}`
-  return isName(name) ? `${correct}, or create it: ${command} ${name}` : correct
+  return isName(name) ? fix(`${correct}, or create it`, `${command} ${name}`) : fix(correct)
 }
 
 /** Names that are safe in a command. */

@@ -1,5 +1,4 @@
 import { parseNetDev } from '../../../../parsers/host/parse-net-dev.ts'
-import type { Diagnostic } from '../../../../parsers/keepalived/diagnostic.ts'
 import type { Model, Script } from '../../../../parsers/keepalived/model.ts'
 import type { Deadline } from '../../../../probe/deadline.ts'
 import type { FileFacts } from '../../../../probe/files/file-facts.ts'
@@ -7,11 +6,12 @@ import { readInterfaces } from '../../../../probe/host/iproute.ts'
 import { type Outcome, success } from '../../../../probe/outcome.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import type { ConfigGiven } from '../../options.ts'
+import type { HostDiagnostic } from '../rules.ts'
 import { accountsOf, hasMembers, lintAccounts, runsAsRoot } from './accounts.ts'
 import { lintSources, listForeignSources } from './bind-addresses.ts'
 import { lintInterfaces } from './interfaces.ts'
 import { lintKeyFiles } from './key-files.ts'
-import { type Look, lintScripts } from './scripts.ts'
+import { type DescribeFile, lintScripts } from './scripts.ts'
 import { lintSecurity } from './security.ts'
 import { hasUnicast, lintUnicast } from './unicast.ts'
 
@@ -24,10 +24,10 @@ export async function lintHost(
   { copy }: ConfigGiven,
   probes: Probes,
   deadline: Deadline,
-): Promise<Diagnostic[]> {
+): Promise<HostDiagnostic[]> {
   if (copy) return lintInterfaces(model, undefined)
   const file = await probes.readFile('/proc/self/net/dev', interfacesLimit)
-  const look = createLook(probes)
+  const describeFile = describeOnce(probes)
   const has = accountsOf(probes, deadline)
   const powers = {
     runsAsRoot: (script: Script) => runsAsRoot(script, model, has),
@@ -40,15 +40,15 @@ export async function lintHost(
   return [
     ...lintInterfaces(model, interfaces),
     ...(addresses === undefined ? [] : [...lintUnicast(model, addresses), ...lintSources(bound, addresses)]),
-    ...(await lintKeyFiles(model, look)),
-    ...(await lintScripts(model, look)),
-    ...(await lintSecurity(model, look, powers)),
+    ...(await lintKeyFiles(model, describeFile)),
+    ...(await lintScripts(model, describeFile)),
+    ...(await lintSecurity(model, describeFile, powers)),
     ...(await lintAccounts(model, has)),
   ]
 }
 
 /** Asks for each file once. */
-function createLook(probes: Probes): Look {
+function describeOnce(probes: Probes): DescribeFile {
   const known = new Map<string, Promise<Outcome<FileFacts>>>()
   return path => {
     const asked = known.get(path) ?? probes.describeFile(path)

@@ -1,8 +1,8 @@
-import type { Diagnostic } from '../../../../parsers/keepalived/diagnostic.ts'
+import { fix, look } from '../../../../core/action.ts'
 import type { HmacKey, Model } from '../../../../parsers/keepalived/model.ts'
 import { nameOf } from '../../../../parsers/keepalived/report.ts'
-import type { hostRules } from '../../rules.ts'
-import type { Look } from './scripts.ts'
+import type { HostDiagnostic } from '../rules.ts'
+import type { DescribeFile } from './scripts.ts'
 
 /** The sizes in bytes of files that keepalived can read a key from: 32 characters, or `hex:` and 128 digits. */
 const [smallest, largest] = [32, 138]
@@ -11,9 +11,12 @@ const [smallest, largest] = [32, 138]
  * Files with keys of auth_hmac that keepalived cannot use. Only their attributes matter here. If this user may not see
  * a file, that is as it should be. No message contains a path: somebody may have written the key there.
  */
-export async function lintKeyFiles({ instances }: Model, look: Look): Promise<Diagnostic[]> {
+export async function lintKeyFiles(
+  { instances }: Model,
+  describeFile: DescribeFile,
+): Promise<HostDiagnostic[]> {
   const found = instances.flatMap(({ name, hmac }) =>
-    (hmac?.keys ?? []).map(key => lintKeyFile(key, nameOf(name), hmac?.activeKey === key.id, look)),
+    (hmac?.keys ?? []).map(key => lintKeyFile(key, nameOf(name), hmac?.activeKey === key.id, describeFile)),
   )
   return (await Promise.all(found)).flat()
 }
@@ -22,16 +25,19 @@ async function lintKeyFile(
   { id, file, mark }: HmacKey,
   owner: string,
   isActive: boolean,
-  look: Look,
-): Promise<Diagnostic[]> {
+  describeFile: DescribeFile,
+): Promise<HostDiagnostic[]> {
   // systemd creates the file of a credential when keepalived starts.
   if (file === undefined || !file.startsWith('/') || file.startsWith('/run/credentials/')) return []
-  const about = await look(file)
+  const about = await describeFile(file)
   const subject = `the file of key ${id}`
-  const unusable = (problem: string) => {
+  const facts = { mark, values: { key: id } }
+  const unusable = (problem: string): HostDiagnostic[] => {
     const effect = isActive ? 'auth_hmac and does not sign its adverts' : 'this key'
     const text = `${subject} ${problem}: keepalived ignores ${effect} (${owner})`
-    return [report('hmac-key-missing', text, mark, 'Check the path after file: on this line')]
+    return [
+      { rule: 'hmac-key-missing', text, hint: [look('Check the path after file: on this line')], ...facts },
+    ]
   }
   if (!about.ok) return about.kind === 'missing' ? unusable('does not exist') : []
   const { type, mode, size } = about.value
@@ -39,9 +45,12 @@ async function lintKeyFile(
   if (size < smallest || size > largest) return unusable(`has ${size} bytes, which cannot be a key`)
   if ((mode & 0o077) === 0) return []
   const text = `other users may access ${subject} (mode ${mode.toString(8).padStart(4, '0')}, ${owner})`
-  return [report('hmac-key-readable', text, mark, 'Allow only root to read it: chmod 600 FILE')]
-}
-
-function report(rule: keyof typeof hostRules, text: string, mark: HmacKey['mark'], hint: string): Diagnostic {
-  return { rule, text, mark, hint }
+  return [
+    {
+      rule: 'hmac-key-readable',
+      text,
+      hint: [fix('Allow only root to read it', 'chmod 600 FILE')],
+      ...facts,
+    },
+  ]
 }

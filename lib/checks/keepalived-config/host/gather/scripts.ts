@@ -1,16 +1,14 @@
+import { type Action, fix, look, runCommand } from '../../../../core/action.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
 import { quote } from '../../../../core/text.ts'
-import type { Diagnostic } from '../../../../parsers/keepalived/diagnostic.ts'
 import type { GlobalModel, Model } from '../../../../parsers/keepalived/model.ts'
 import { changesOf } from '../../../../parsers/keepalived/version.ts'
 import type { Changeable, FileFacts } from '../../../../probe/files/file-facts.ts'
 import type { Outcome } from '../../../../probe/outcome.ts'
-import type { hostRules } from '../../rules.ts'
-
-type Rule = keyof typeof hostRules
+import type { HostDiagnostic } from '../rules.ts'
 
 /** Reads the attributes of a file. */
-export type Look = (path: string) => Promise<Outcome<FileFacts>>
+export type DescribeFile = (path: string) => Promise<Outcome<FileFacts>>
 
 /** Folders in which keepalived's child processes look for a program without a path. */
 export const folders = [
@@ -23,35 +21,40 @@ export const folders = [
 ] as const
 
 /** Scripts that keepalived cannot run. Each program is reported once, at its first place. */
-export async function lintScripts(model: Model, look: Look): Promise<Diagnostic[]> {
+export async function lintScripts(model: Model, describeFile: DescribeFile): Promise<HostDiagnostic[]> {
   const uses = Map.groupBy(model.scripts, ({ words }) => words[0] ?? '')
-  const diagnostics: Diagnostic[] = []
-  for (const [program, [first, ...others]] of uses) {
+  const diagnostics: HostDiagnostic[] = []
+  for (const [program, scripts] of uses) {
+    const [first, ...others] = scripts
     if (program === '') continue
-    const problems = await lintProgram(program, model.global, look)
+    const problems = await lintProgram(program, model.global, describeFile)
     const related = others.slice(0, 5).map(({ mark }) => ({ mark, text: 'the same script' }))
-    diagnostics.push(...problems.map(each => ({ ...each, mark: first?.mark, related })))
+    const facts = {
+      mark: first?.mark,
+      related,
+      affected: scripts.map(({ mark }) => mark),
+      values: { script: program },
+    }
+    diagnostics.push(...problems.map(each => ({ ...each, ...facts })))
   }
   return diagnostics
 }
 
-type Problem = Pick<Diagnostic, 'text' | 'hint'> & { readonly rule: Rule }
-
 async function lintProgram(
   program: string,
   { scriptSecurity, version }: GlobalModel,
-  look: Look,
-): Promise<Problem[]> {
-  if (!program.includes('/')) return findInFolders(program, look)
+  describeFile: DescribeFile,
+): Promise<HostDiagnostic[]> {
+  if (!program.includes('/')) return findInFolders(program, describeFile)
   // keepalived takes these relative to a folder that is unknown here.
   if (!program.startsWith('/')) return []
   const script = `script ${quote(program)}`
-  const found = await look(program)
-  const missing = (problem: string): Problem[] => [
+  const found = await describeFile(program)
+  const missing = (problem: string): HostDiagnostic[] => [
     {
       rule: 'script-missing',
       text: `${script} ${problem}`,
-      hint: `Check the path: ls -l ${quoteWord(program)}`,
+      hint: [look('Check the path', `ls -l ${quoteWord(program)}`)],
     },
   ]
   if (!found.ok) {
@@ -63,52 +66,54 @@ async function lintProgram(
   if (type === 'other') return missing('is not a regular file')
   if ((mode & 0o111) === 0) {
     const text = `${script} is not executable (mode ${mode.toString(8).padStart(4, '0')})`
-    return [{ rule: 'script-not-executable', text, hint: `chmod a+x ${quoteWord(program)}` }]
+    return [{ rule: 'script-not-executable', text, hint: [runCommand(`chmod a+x ${quoteWord(program)}`)] }]
   }
   if (direct !== undefined && changesOf(version).has('refusesLinkedFolders')) {
     const text = `keepalived does not run the ${script}: a folder in its path is a symbolic link`
-    return [{ rule: 'script-linked-folder', text, hint: `Write its direct path: ${direct}` }]
+    return [{ rule: 'script-linked-folder', text, hint: [fix(`Write its direct path: ${direct}`)] }]
   }
-  const problems = await lintInterpreter(program, found.value, look)
+  const problems = await lintInterpreter(program, found.value, describeFile)
   const [first] = changeable
   if (!scriptSecurity || first === undefined) return problems
   const text = `keepalived does not run the ${script} as root: another user may change ${quote(first.path)}`
-  return [...problems, { rule: 'script-insecure', text, hint: hintFor(program, first) }]
+  return [...problems, { rule: 'script-insecure', text, hint: [restrictToRoot(program, first)] }]
 }
 
 /** How to let only root change a program. Folders such as /home/alice must keep their owner. */
-export function hintFor(program: string, { path }: Changeable): string {
+export function restrictToRoot(program: string, { path }: Changeable): Action {
   const mayBelongToRoot = path === program || /^\/(?:etc|opt|usr)\//.test(path)
   return mayBelongToRoot
-    ? `chown root:root ${quoteWord(path)} && chmod go-w ${quoteWord(path)}`
-    : 'Move it to a folder that only root can change, such as /usr/local/sbin, and write its new path'
+    ? runCommand(`chown root:root ${quoteWord(path)} && chmod go-w ${quoteWord(path)}`)
+    : fix('Move it to a folder that only root can change, such as /usr/local/sbin, and write its new path')
 }
 
-async function findInFolders(program: string, look: Look): Promise<Problem[]> {
+async function findInFolders(program: string, describeFile: DescribeFile): Promise<HostDiagnostic[]> {
   for (const folder of folders) {
-    const found = await look(`${folder}/${program}`)
+    const found = await describeFile(`${folder}/${program}`)
     if (found.ok || found.kind !== 'missing') return []
   }
   const text = `keepalived does not find the script ${quote(program)}`
-  return [{ rule: 'script-missing', text, hint: `Write its full path, such as ${folders[1]}/${program}` }]
+  return [
+    { rule: 'script-missing', text, hint: [fix(`Write its full path, such as ${folders[1]}/${program}`)] },
+  ]
 }
 
 async function lintInterpreter(
   program: string,
   { firstLine = '' }: FileFacts,
-  look: Look,
-): Promise<Problem[]> {
+  describeFile: DescribeFile,
+): Promise<HostDiagnostic[]> {
   const [, interpreter = ''] = /^#![ \t]*([^ \t\n]+)/.exec(firstLine) ?? []
   if (interpreter === '') return []
   const subject = `script ${quote(program)} cannot run`
   const rule = 'script-interpreter'
   if (interpreter.endsWith('\r') || /\r\n?$/.test(firstLine)) {
     const text = `${subject}: its first line ends in CR LF`
-    return [{ rule, text, hint: `sed -i 's/\\r$//' ${quoteWord(program)}` }]
+    return [{ rule, text, hint: [runCommand(`sed -i 's/\\r$//' ${quoteWord(program)}`)] }]
   }
   if (!interpreter.startsWith('/')) return []
-  const found = await look(interpreter)
+  const found = await describeFile(interpreter)
   if (found.ok || found.kind !== 'missing') return []
   const text = `${subject}: its first line names ${quote(interpreter)}, which does not exist`
-  return [{ rule, text, hint: `Install ${interpreter}, or correct the first line of ${program}` }]
+  return [{ rule, text, hint: [fix(`Install ${interpreter}, or correct the first line of ${program}`)] }]
 }

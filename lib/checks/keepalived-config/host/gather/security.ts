@@ -1,11 +1,8 @@
 import { quote } from '../../../../core/text.ts'
-import type { Diagnostic } from '../../../../parsers/keepalived/diagnostic.ts'
 import type { Model, Script } from '../../../../parsers/keepalived/model.ts'
 import type { Changeable } from '../../../../probe/files/file-facts.ts'
-import type { hostRules } from '../../rules.ts'
-import { folders, hintFor, type Look } from './scripts.ts'
-
-type Rule = keyof typeof hostRules
+import type { HostDiagnostic } from '../rules.ts'
+import { type DescribeFile, folders, restrictToRoot } from './scripts.ts'
 
 /** What decides who can become root through a script. */
 export interface Powers {
@@ -18,12 +15,16 @@ export interface Powers {
  * Programs that keepalived runs as root, although another user can change them. With enable_script_security it refuses
  * them itself.
  */
-export async function lintSecurity(model: Model, look: Look, powers: Powers): Promise<Diagnostic[]> {
+export async function lintSecurity(
+  model: Model,
+  describeFile: DescribeFile,
+  powers: Powers,
+): Promise<HostDiagnostic[]> {
   if (model.global.scriptSecurity) return []
   const uses: { path: string; script: Script; changeable: Changeable }[] = []
   for (const script of model.scripts) {
-    for (const path of await findPrograms(script, look)) {
-      const changeable = await findReallyChangeable(path, look, powers)
+    for (const path of await findPrograms(script, describeFile)) {
+      const changeable = await findReallyChangeable(path, describeFile, powers)
       if (changeable !== undefined && (await powers.runsAsRoot(script)))
         uses.push({ path, script, changeable })
     }
@@ -34,10 +35,12 @@ export async function lintSecurity(model: Model, look: Look, powers: Powers): Pr
     const what = changeable.path === path ? 'it' : quote(changeable.path)
     const isOfStart = ['startup_script', 'shutdown_script'].includes(script.keyword)
     return {
-      rule: (isOfStart ? 'start-script-security' : 'script-security') satisfies Rule,
+      rule: isOfStart ? 'start-script-security' : 'script-security',
       text: `keepalived runs ${quote(path)} as root, but another user can change ${what}`,
       mark: script.mark,
-      hint: hintFor(path, changeable),
+      hint: [restrictToRoot(path, changeable)],
+      affected: [first, ...others].map(each => each.script.mark),
+      values: { script: path },
       related: others.slice(0, 5).map(each => ({ mark: each.script.mark, text: 'the same program' })),
     }
   })
@@ -45,10 +48,10 @@ export async function lintSecurity(model: Model, look: Look, powers: Powers): Pr
 
 async function findReallyChangeable(
   path: string,
-  look: Look,
+  describeFile: DescribeFile,
   { hasMembers }: Powers,
 ): Promise<Changeable | undefined> {
-  const found = await look(path)
+  const found = await describeFile(path)
   for (const each of found.ok ? found.value.changeable : []) {
     if (each.group === undefined || (await hasMembers(each.group))) return each
   }
@@ -62,13 +65,16 @@ const interpreters = /^(?:env|sudo|(?:ba|da|k|z)?sh|(?:python|perl|php|ruby|lua|
  * The files that a script line runs: `killall -0 haproxy` is /usr/bin/killall, and `sh -c '/opt/check web'` runs
  * /opt/check too. An executable file in an argument counts as a program.
  */
-async function findPrograms({ words: [program = '', ...rest] }: Script, look: Look): Promise<string[]> {
-  const first = program.includes('/') ? [program] : await findInFolders(program, look)
+async function findPrograms(
+  { words: [program = '', ...rest] }: Script,
+  describeFile: DescribeFile,
+): Promise<string[]> {
+  const first = program.includes('/') ? [program] : await findInFolders(program, describeFile)
   const isInterpreter = interpreters.test(program.slice(program.lastIndexOf('/') + 1))
   const paths = rest.flatMap(word => word.split(/[\s;&|()<>'"`$=]+/)).filter(each => each.startsWith('/'))
   const others: string[] = []
   for (const path of new Set(paths)) {
-    const found = await look(path)
+    const found = await describeFile(path)
     if (!found.ok || found.value.type !== 'file') continue
     const isScript = isInterpreter && !rest.includes('-c') && others.length === 0
     if (isScript || (found.value.mode & 0o111) !== 0) others.push(path)
@@ -76,7 +82,8 @@ async function findPrograms({ words: [program = '', ...rest] }: Script, look: Lo
   return [...first.filter(path => path.startsWith('/')), ...others]
 }
 
-async function findInFolders(program: string, look: Look): Promise<string[]> {
-  for (const folder of folders) if ((await look(`${folder}/${program}`)).ok) return [`${folder}/${program}`]
+async function findInFolders(program: string, describeFile: DescribeFile): Promise<string[]> {
+  for (const folder of folders)
+    if ((await describeFile(`${folder}/${program}`)).ok) return [`${folder}/${program}`]
   return []
 }

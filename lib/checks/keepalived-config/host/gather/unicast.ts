@@ -1,11 +1,11 @@
+import { fix } from '../../../../core/action.ts'
+import { say, thisHost } from '../../../../core/phrase.ts'
 import { listSome } from '../../../../core/text.ts'
 import { holdingsOf, type Interface } from '../../../../parsers/host/interface.ts'
-import type { Diagnostic } from '../../../../parsers/keepalived/diagnostic.ts'
 import type { Model, VrrpInstance } from '../../../../parsers/keepalived/model.ts'
 import type { Outcome } from '../../../../probe/outcome.ts'
-import type { hostRules } from '../../rules.ts'
-
-type Rule = keyof typeof hostRules
+import type { HostDiagnostic } from '../rules.ts'
+import { useCopy } from './other-host.ts'
 
 /** Instances that send adverts to unicast peers: only they need the addresses of the host. */
 export function hasUnicast({ instances, global }: Model): boolean {
@@ -17,10 +17,10 @@ export function hasUnicast({ instances, global }: Model): boolean {
  * Without its source address an instance stays in FAULT until 2.3.2. Since 2.3.3 it runs (IP_FREEBIND in vrrp.c) and becomes
  * MASTER, because no advert arrives there. If it is its own only peer, it never hears another director.
  */
-export function lintUnicast({ instances }: Model, here: Outcome<readonly Interface[]>): Diagnostic[] {
+export function lintUnicast({ instances }: Model, here: Outcome<readonly Interface[]>): HostDiagnostic[] {
   if (!here.ok) {
-    const text = `the addresses of this host are unknown: ${here.text}`
-    return [{ rule: 'interface-unseen' satisfies Rule, text }]
+    const text = say`the addresses of ${thisHost} are unknown: ${here.text}`
+    return [{ rule: 'interface-unseen', text }]
   }
   return instances
     .filter(({ unicastPeers }) => unicastPeers.length > 0)
@@ -30,21 +30,33 @@ export function lintUnicast({ instances }: Model, here: Outcome<readonly Interfa
 function lintInstance(
   { name, unicastSource, unicastPeers }: VrrpInstance,
   here: readonly Interface[],
-): Diagnostic[] {
+): HostDiagnostic[] {
   const isHere = (address: string) => holdingsOf(address, here).length > 0
-  const found: Diagnostic[] = []
-  const hint = `Write an address of this host (${listAddresses(here)}) into unicast_src_ip, and that of the other director into unicast_peer. For a file of another host, use --copy`
+  const found: HostDiagnostic[] = []
+  const hint = [
+    fix(
+      `Write an address of this host (${listAddresses(here)}) into unicast_src_ip, and that of the other director into unicast_peer`,
+    ),
+    useCopy,
+  ]
   if (unicastSource !== undefined && !isHere(unicastSource.value)) {
-    const text = `unicast_src_ip ${unicastSource.value} of ${name} is not an address of this host: ${name} receives no adverts`
-    found.push({ rule: 'unicast-source-elsewhere' satisfies Rule, text, mark: unicastSource.mark, hint })
+    const text = say`unicast_src_ip ${unicastSource.value} of ${name} is not an address of ${thisHost}: ${name} receives no adverts`
+    found.push({
+      rule: 'unicast-source-elsewhere',
+      text,
+      mark: unicastSource.mark,
+      hint,
+      values: { address: unicastSource.value },
+    })
   }
   const [first, ...others] = unicastPeers
   if (first !== undefined && unicastPeers.every(({ value }) => isHere(value))) {
     found.push({
-      rule: 'unicast-peer-here' satisfies Rule,
-      text: `unicast_peer ${first.value} of ${name} is this host itself: both directors become MASTER`,
+      rule: 'unicast-peer-here',
+      text: say`unicast_peer ${first.value} of ${name} is ${thisHost} itself: both directors become MASTER`,
       mark: first.mark,
       hint,
+      values: { address: first.value },
       related: others
         .slice(0, 5)
         .flatMap(({ mark }) => (mark === undefined ? [] : [{ mark, text: 'this host too' }])),

@@ -1,13 +1,14 @@
-import type { Diagnostic } from '../../../../parsers/keepalived/diagnostic.ts'
+import { say } from '../../../../core/phrase.ts'
 import type { VrrpInstance } from '../../../../parsers/keepalived/model.ts'
-import { describe, difference, nameOf } from './difference.ts'
+import { directors } from '../directors.ts'
+import { type Difference, describe, difference, nameOf } from './difference.ts'
 import { compareHmac } from './hmac.ts'
 
 /** An advert contains this many characters of auth_pass. */
 const passwordLength = 8
 
 /** Compares how two directors authenticate their adverts. */
-export function compareAuthentication(own: VrrpInstance, peer: VrrpInstance): Diagnostic[] {
+export function compareAuthentication(own: VrrpInstance, peer: VrrpInstance): Difference[] {
   // Another rule reports an auth_hmac block that keepalived ignores.
   if ([own, peer].some(({ hmac, hmacSecrets }) => hmac === undefined && hmacSecrets !== undefined)) return []
   if (own.hmac !== undefined && peer.hmac !== undefined) return compareHmac(own, peer, own.hmac, peer.hmac)
@@ -21,18 +22,19 @@ export function compareAuthentication(own: VrrpInstance, peer: VrrpInstance): Di
   const marks = [own, peer].map(
     ({ hmac, authentication, mark }) => hmac?.mark ?? authentication?.mark ?? mark,
   )
+  const values = { own: kind, peer: otherKind }
   if (signing !== undefined) {
     const text = describe(own, peer, `${kind}`, `${otherKind}`)
     const hint =
       'Copy the auth_hmac block from one director to the other, and remove its authentication block'
-    return [difference('pair-hmac', text, hint, marks[0], marks[1])]
+    return [difference('pair-hmac', text, hint, marks, { setting: 'auth_hmac', ...values })]
   }
   const text =
     kind === otherKind
-      ? `auth_pass of ${nameOf(own, peer)} differs between the two directors`
+      ? say`auth_pass of ${nameOf(own, peer)} differs between ${directors.theTwo}`
       : describe(own, peer, `${kind}`, `${otherKind}`)
   const hint = 'Copy the authentication block from one director to the other'
-  return [difference('pair-authentication', text, hint, marks[0], marks[1])]
+  return [difference('pair-authentication', text, hint, marks, values)]
 }
 
 function nameKind({ hmac, authentication }: VrrpInstance): string {

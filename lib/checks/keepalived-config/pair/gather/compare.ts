@@ -1,13 +1,14 @@
-import type { Diagnostic } from '../../../../parsers/keepalived/diagnostic.ts'
+import { say } from '../../../../core/phrase.ts'
 import type { GlobalModel, Model, SyncDaemon, VrrpInstance } from '../../../../parsers/keepalived/model.ts'
-import { difference, directors, missing } from './difference.ts'
+import { directors } from '../directors.ts'
+import { type Difference, difference, missing } from './difference.ts'
 import { compareGroups } from './groups.ts'
 import { compareInstances } from './instances.ts'
 import { matchInstances } from './match.ts'
 import { compareServers } from './servers.ts'
 
 /** Where the configurations of two directors do not fit together. Compares passwords, but never shows them. */
-export function compareModels(own: Model, peer: Model): Diagnostic[] {
+export function compareModels(own: Model, peer: Model): Difference[] {
   const { pairs, ownOnly, peerOnly } = matchInstances(own.instances, peer.instances)
   return [
     ...compareRouterIds(own.global, peer.global),
@@ -20,16 +21,18 @@ export function compareModels(own: Model, peer: Model): Diagnostic[] {
   ]
 }
 
-function reportMissing({ name, routerId, mark }: VrrpInstance, has: 'own' | 'peer'): Diagnostic {
+function reportMissing({ name, routerId, mark }: VrrpInstance, has: 'own' | 'peer'): Difference {
   const subject = routerId === undefined ? name : `${name} (virtual_router_id ${routerId.value})`
   return missing('pair-instance', subject, { has, mark }, ': nobody takes over its VIPs')
 }
 
-function compareRouterIds({ routerId: own }: GlobalModel, { routerId: peer }: GlobalModel): Diagnostic[] {
+function compareRouterIds({ routerId: own }: GlobalModel, { routerId: peer }: GlobalModel): Difference[] {
   if (own === undefined || own.value !== peer?.value) return []
-  const text = `router_id is ${own.value} on both directors`
+  const text = say`router_id is ${own.value} on ${directors.both}`
   return [
-    difference('pair-host-name', text, 'Write the name of its host on each director', own.mark, peer.mark),
+    difference('pair-host-name', text, 'Write the name of its host on each director', [own.mark, peer.mark], {
+      value: own.value,
+    }),
   ]
 }
 
@@ -37,7 +40,7 @@ function compareSyncDaemons(
   { syncDaemon: own }: GlobalModel,
   { syncDaemon: peer }: GlobalModel,
   pairs: readonly (readonly [VrrpInstance, VrrpInstance])[],
-): Diagnostic[] {
+): Difference[] {
   const rule = 'pair-sync-daemon'
   if (own === undefined || peer === undefined) {
     if (own === peer) return []
@@ -47,10 +50,10 @@ function compareSyncDaemons(
   const report = (here: string, there: string, hint: string) => [
     difference(
       rule,
-      `lvs_sync_daemon has ${here} on ${directors.own}, but ${there} on the other`,
+      say`lvs_sync_daemon has ${here} on ${directors.own}, but ${there} on ${directors.other}`,
       hint,
-      own.mark,
-      peer.mark,
+      [own.mark, peer.mark],
+      { own: here, peer: there },
     ),
   ]
   const describeId = ({ id }: SyncDaemon) => (id === undefined ? 'no id' : `id ${id}`)
@@ -64,6 +67,11 @@ function compareSyncDaemons(
   const same = pairs.flatMap(([a, b]) => (a.interface?.value === network ? (b.interface?.value ?? []) : []))
   const isKnown = pairs.some(([, b]) => b.interface?.value === other)
   if (same.length === 0 || !isKnown || same.includes(other)) return []
-  const text = `lvs_sync_daemon uses ${network} on ${directors.own}, but ${other} on the other: these are two networks`
-  return [difference(rule, text, `Use ${same[0]} on ${directors.peer}`, own.mark, peer.mark)]
+  const text = say`lvs_sync_daemon uses ${network} on ${directors.own}, but ${other} on ${directors.other}: these are two networks`
+  return [
+    difference(rule, text, say`Use ${same[0] ?? ''} on ${directors.peer}`, [own.mark, peer.mark], {
+      own: network,
+      peer: other,
+    }),
+  ]
 }

@@ -1,37 +1,43 @@
+import { elsewhere, fix } from '../../../../core/action.ts'
+import type { Values } from '../../../../core/finding.ts'
 import type { Mark } from '../../../../core/mark.ts'
+import { type Phrase, say, spell } from '../../../../core/phrase.ts'
 import type { Diagnostic } from '../../../../parsers/keepalived/diagnostic.ts'
 import type { VrrpInstance } from '../../../../parsers/keepalived/model.ts'
-import type { pairRules } from '../../rules.ts'
+import { directors } from '../directors.ts'
+import type { differenceRules } from '../rules.ts'
 
-export type Rule = keyof typeof pairRules
-
-/** How sentences name the two directors. */
-export const directors = { own: 'this director', peer: 'the other director' } as const
+export type DifferenceRule = keyof typeof differenceRules
+export type Difference = Diagnostic<DifferenceRule, Phrase>
 
 /** The name of an instance, or both if they differ. */
-export function nameOf(own: VrrpInstance, peer: VrrpInstance): string {
-  return own.name === peer.name ? own.name : `${own.name} (${peer.name} on ${directors.peer})`
+export function nameOf(own: VrrpInstance, peer: VrrpInstance): Phrase {
+  return own.name === peer.name ? own.name : say`${own.name} (${peer.name} on ${directors.peer})`
 }
 
 /** `VI_1 has advert_int 1 on this director, but 2 on the other`. */
-export function describe(own: VrrpInstance, peer: VrrpInstance, here: string, there: string): string {
-  return `${nameOf(own, peer)} has ${here} on ${directors.own}, but ${there} on the other`
+export function describe(own: VrrpInstance, peer: VrrpInstance, here: string, there: string): Phrase {
+  return say`${nameOf(own, peer)} has ${here} on ${directors.own}, but ${there} on ${directors.other}`
 }
 
-/** A difference, with its places in both files. */
+/**
+ * A difference, with its places in both files.
+ * @param fixes the text of each names the director that it is for
+ */
 export function difference(
-  rule: Rule,
-  text: string,
-  hint: string,
-  own: Mark | undefined,
-  peer: Mark | undefined,
-): Diagnostic {
+  rule: DifferenceRule,
+  text: Phrase,
+  fixes: Phrase | readonly Phrase[],
+  [own, peer]: readonly (Mark | undefined)[],
+  values: Values = {},
+): Difference {
   return {
     rule,
     text,
-    hint,
+    hint: [fixes].flat().map(each => elsewhere(fix(spell(each)))),
     mark: own ?? peer,
-    related: own && peer && [{ mark: peer, text: directors.peer }],
+    related: own && peer && [{ mark: peer, text: spell(directors.peer) }],
+    values,
   }
 }
 
@@ -41,19 +47,21 @@ export interface Surplus {
   readonly mark: Mark | undefined
   /** The block of each director that should contain it. */
   readonly within?: Readonly<Record<'own' | 'peer', { readonly mark: Mark }>>
+  readonly values?: Values
 }
 
 /** `VIP 192.0.2.10 of VI_1 is missing from the other director`. */
-export function missing(rule: Rule, subject: string, surplus: Surplus, effect = ''): Diagnostic {
-  const { has, mark, within } = surplus
+export function missing(rule: DifferenceRule, subject: Phrase, surplus: Surplus, effect = ''): Difference {
+  const { has, mark, within, values } = surplus
   const lacks = has === 'own' ? 'peer' : 'own'
   const place = within?.[lacks].mark
   const marks = has === 'own' ? ([mark, place] as const) : ([place, mark] as const)
   return difference(
     rule,
-    `${subject} is missing from ${directors[lacks]}${effect}`,
-    `Add it to ${directors[lacks]}, or remove it from ${directors[has]}`,
-    ...marks,
+    say`${subject} is missing from ${directors[lacks]}${effect}`,
+    say`Add it to ${directors[lacks]}, or remove it from ${directors[has]}`,
+    marks,
+    { missingFrom: lacks, ...values },
   )
 }
 

@@ -1,19 +1,18 @@
-import type { Config } from '../../../../parsers/keepalived/read-config.ts'
-import { linesOf, readFiles } from '../../../../parsers/keepalived/read-config.ts'
+import { readFiles } from '../../../../parsers/keepalived/read-config.ts'
 import type { ConfigFiles } from '../../../../parsers/keepalived/sources.ts'
 import type { Deadline } from '../../../../probe/deadline.ts'
 import { success } from '../../../../probe/outcome.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import type { PeerFacts } from '../../facts.ts'
 import { toReading, toRemarks } from '../../file/gather/remarks.ts'
-import { allowForUnknownFiles, isPartial } from '../../file/gather/unknown-files.ts'
+import { allowForUnknownFiles, type CheckedConfig, isPartial } from '../../file/gather/unknown-files.ts'
 import type { ConfigGiven } from '../../options.ts'
-import type { pairRules } from '../../rules.ts'
 import { compareModels } from './compare.ts'
+import type { DifferenceRule } from './difference.ts'
 
 /** Reads the configuration of the other director, and compares it with that of this one. */
 export async function gatherPeer(
-  own: Config,
+  own: CheckedConfig,
   path: string,
   { 'peer-id': id }: ConfigGiven,
   probes: Probes,
@@ -39,25 +38,25 @@ export async function gatherPeer(
   const all = compareModels(own.read.model, peer.read.model)
   // A file that the check does not know may contain what only the other director seems to have.
   const differences = isPartial(own) || isPartial(peer) ? all.filter(({ rule }) => !ofOneSide.has(rule)) : all
-  return { path, reading, differences: toRemarks(differences, linesOf([own, peer])).remarks }
+  return { path, reading, differences: toRemarks(differences, [own, peer]).remarks }
 }
 
-const ofOneSide: ReadonlySet<string> = new Set([
+const ofOneSide: ReadonlySet<DifferenceRule> = new Set([
   'pair-instance',
   'pair-vips',
   'pair-sync-group',
   'pair-sync-daemon',
   'pair-virtual-server',
   'pair-real-server',
-] satisfies (keyof typeof pairRules)[])
+])
 
 /** Ids in @ lines besides that of this director: one of them is that of the other director. */
-function listOtherIds(id: string, { read }: Config): string[] {
+function listOtherIds(id: string, { read }: CheckedConfig): string[] {
   const ids = [...read.parsed.conditions.keys()].map(each => each.replace(/^@\^?/, ''))
   return [...new Set(ids)].filter(each => each !== id)
 }
 
-function isSame({ files: a }: Config, { files: b }: Config): boolean {
+function isSame({ files: a }: CheckedConfig, { files: b }: CheckedConfig): boolean {
   const [own, peer] = [a, b].map(({ sources }) => sources.main.map(({ identity }) => identity).join('\0'))
   return own === peer && a.configId === b.configId
 }

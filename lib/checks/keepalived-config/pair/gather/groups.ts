@@ -1,7 +1,8 @@
+import { type Phrase, say } from '../../../../core/phrase.ts'
 import { joinWords } from '../../../../core/text.ts'
-import type { Diagnostic } from '../../../../parsers/keepalived/diagnostic.ts'
 import type { Model, SyncGroup, VrrpInstance } from '../../../../parsers/keepalived/model.ts'
-import { difference, directors } from './difference.ts'
+import { directors } from '../directors.ts'
+import { type Difference, difference } from './difference.ts'
 
 /** A sync group with its members by the names that they have on this director. */
 interface Group extends SyncGroup {
@@ -16,7 +17,7 @@ export function compareGroups(
   own: Model,
   peer: Model,
   pairs: readonly (readonly [VrrpInstance, VrrpInstance])[],
-): Diagnostic[] {
+): Difference[] {
   const here = listGroups(own, new Map(pairs.map(([a]) => [a.name, a.name])))
   const there = listGroups(peer, new Map(pairs.map(([a, b]) => [b.name, a.name])))
   const [ownKeys, peerKeys] = [new Set(here.map(keyOf)), new Set(there.map(keyOf))]
@@ -50,13 +51,16 @@ function overlaps(a: Group, b: Group): boolean {
   return a.names.some(name => b.names.includes(name))
 }
 
-function describe({ name, names }: Group, has: 'own' | 'peer', other?: Group): string {
+function describe({ name, names }: Group, has: 'own' | 'peer', other?: Group): Phrase {
   const lacks = directors[has === 'own' ? 'peer' : 'own']
   const instead = other === undefined ? 'not' : joinWords(other.names)
-  return `${joinWords(names)} move together on ${directors[has]} (sync group ${name}), but ${instead} on ${lacks}`
+  return say`${joinWords(names)} move together on ${directors[has]} (sync group ${name}), but ${instead} on ${lacks}`
 }
 
-function report(text: string, own: Group | undefined, peer: Group | undefined): Diagnostic {
+function report(text: Phrase, own: Group | undefined, peer: Group | undefined): Difference {
   const hint = 'Give both directors the same vrrp_sync_group'
-  return difference('pair-sync-group', text, hint, own?.mark, peer?.mark)
+  return difference('pair-sync-group', text, hint, [own?.mark, peer?.mark], {
+    own: own?.name,
+    peer: peer?.name,
+  })
 }

@@ -1,11 +1,20 @@
 import type { Mark } from '../../../../core/mark.ts'
-import type { Diagnostic } from '../../../../parsers/keepalived/diagnostic.ts'
-import type { Sourced, VrrpInstance } from '../../../../parsers/keepalived/model.ts'
+import { say } from '../../../../core/phrase.ts'
+import type { Sourced, Vip, VrrpInstance } from '../../../../parsers/keepalived/model.ts'
+import { directors } from '../directors.ts'
 import { compareAuthentication } from './authentication.ts'
-import { describe, difference, directors, missing, nameOf, pairUp, type Rule } from './difference.ts'
+import {
+  type Difference,
+  type DifferenceRule,
+  describe,
+  difference,
+  missing,
+  nameOf,
+  pairUp,
+} from './difference.ts'
 
 /** Compares the two halves of one VRRP instance. */
-export function compareInstances(own: VrrpInstance, peer: VrrpInstance): Diagnostic[] {
+export function compareInstances(own: VrrpInstance, peer: VrrpInstance): Difference[] {
   const advertRule =
     own.version.value === 3 && peer.version.value === 3 ? 'pair-advert-interval-v3' : 'pair-advert-interval'
   return [
@@ -20,51 +29,82 @@ export function compareInstances(own: VrrpInstance, peer: VrrpInstance): Diagnos
 }
 
 function compareValue(
-  rule: Rule,
+  rule: DifferenceRule,
   keyword: string,
   own: VrrpInstance,
   peer: VrrpInstance,
   read: (instance: VrrpInstance) => Sourced<number> | undefined,
-): Diagnostic[] {
+): Difference[] {
   const [here, there] = [read(own), read(peer)]
   if (here?.value === there?.value) return []
   const value = here === undefined ? `no ${keyword}` : `${keyword} ${here.value}`
   const text = describe(own, peer, value, `${there?.value ?? 'none'}`)
   const hint = `Give both directors the same ${keyword}`
-  return [difference(rule, text, hint, here?.mark ?? own.mark, there?.mark ?? peer.mark)]
+  return [
+    difference(rule, text, hint, [here?.mark ?? own.mark, there?.mark ?? peer.mark], {
+      own: here?.value,
+      peer: there?.value,
+    }),
+  ]
 }
 
-function compareVips(own: VrrpInstance, peer: VrrpInstance): Diagnostic[] {
+function compareVips(own: VrrpInstance, peer: VrrpInstance): Difference[] {
   const { both, surplus } = pairUp(own.vips, peer.vips, ({ address }) => address)
   const name = nameOf(own, peer)
   return [
     ...both.flatMap(([here, there]) => {
-      const [list, otherList] = [here, there].map(
-        each => `virtual_ipaddress${each.excluded ? '_excluded' : ''}`,
-      )
+      const [list, otherList] = [nameList(here), nameList(there)]
       if (list !== otherList) {
-        const text = `VIP ${here.address} of ${name} is in ${list} on ${directors.own}, but in ${otherList} on the other`
-        return [difference('pair-vips', text, 'Use the same list on both directors', here.mark, there.mark)]
+        const text = say`VIP ${here.address} of ${name} is in ${list} on ${directors.own}, but in ${otherList} on ${directors.other}`
+        const values = { vip: here.address, own: list, peer: otherList }
+        const found = difference(
+          'pair-vips',
+          text,
+          'Use the same list on both directors',
+          [here.mark, there.mark],
+          values,
+        )
+        // Each director refuses the adverts of the other, so all VIPs of the instance suffer.
+        return [{ ...found, affected: [own.mark, peer.mark] }]
       }
       if (here.prefix === there.prefix) return []
-      const text = `VIP ${here.address} of ${name} has /${here.prefix} on ${directors.own}, but /${there.prefix} on the other`
+      const text = say`VIP ${here.address} of ${name} has /${here.prefix} on ${directors.own}, but /${there.prefix} on ${directors.other}`
       const hint = 'Use the same prefix length on both directors'
-      return [difference('pair-vip-prefix', text, hint, here.mark, there.mark)]
+      return [
+        difference('pair-vip-prefix', text, hint, [here.mark, there.mark], {
+          own: here.prefix,
+          peer: there.prefix,
+        }),
+      ]
     }),
     ...surplus.map(({ item: { address, mark }, has }) =>
-      missing('pair-vips', `VIP ${address} of ${name}`, { has, mark, within: { own, peer } }),
+      missing('pair-vips', say`VIP ${address} of ${name}`, {
+        has,
+        mark,
+        within: { own, peer },
+        values: { vip: address },
+      }),
     ),
   ]
 }
 
-function compareUnicast(own: VrrpInstance, peer: VrrpInstance): Diagnostic[] {
-  const [here, there] = [own, peer].map(({ unicastPeers, multicastGroup }) =>
+function nameList({ excluded }: Vip): string {
+  return excluded ? 'virtual_ipaddress_excluded' : 'virtual_ipaddress'
+}
+
+function compareUnicast(own: VrrpInstance, peer: VrrpInstance): Difference[] {
+  const [here = '', there = ''] = [own, peer].map(({ unicastPeers, multicastGroup }) =>
     unicastPeers.length > 0 ? 'unicast peers' : `the multicast group ${multicastGroup}`,
   )
   if (here === there) return [...findStrangeSource(own, peer, true), ...findStrangeSource(peer, own, false)]
-  const text = `${nameOf(own, peer)} sends adverts to ${here} on ${directors.own}, but to ${there} on the other`
+  const text = say`${nameOf(own, peer)} sends adverts to ${here} on ${directors.own}, but to ${there} on ${directors.other}`
   const hint = 'Use unicast_peer on both directors, or the same multicast group'
-  return [difference('pair-unicast', text, hint, placeOfPeers(own), placeOfPeers(peer))]
+  return [
+    difference('pair-unicast', text, hint, [placeOfPeers(own), placeOfPeers(peer)], {
+      own: here,
+      peer: there,
+    }),
+  ]
 }
 
 function placeOfPeers({ unicastPeers: [first], mark }: VrrpInstance): Mark {
@@ -72,38 +112,35 @@ function placeOfPeers({ unicastPeers: [first], mark }: VrrpInstance): Mark {
 }
 
 /** The address that one director sends from has to be a unicast peer of the other. */
-function findStrangeSource(from: VrrpInstance, to: VrrpInstance, isOwn: boolean): Diagnostic[] {
+function findStrangeSource(from: VrrpInstance, to: VrrpInstance, isOwn: boolean): Difference[] {
   const source = from.unicastSource
   const isKnown = to.unicastPeers.some(({ value }) => value === source?.value)
   if (source === undefined || to.unicastPeers.length === 0 || isKnown) return []
   const [sender, receiver] = isOwn ? [directors.own, directors.peer] : [directors.peer, directors.own]
-  const text = `${from.name} sends adverts from ${source.value} on ${sender}, but this is not a unicast_peer on ${receiver}`
+  const text = say`${from.name} sends adverts from ${source.value} on ${sender}, but this is not a unicast_peer on ${receiver}`
   const marks = isOwn ? [source.mark, placeOfPeers(to)] : [placeOfPeers(to), source.mark]
   return [
-    difference(
-      'pair-unicast',
-      text,
-      `Add ${source.value} to unicast_peer on ${receiver}`,
-      marks[0],
-      marks[1],
-    ),
+    difference('pair-unicast', text, say`Add ${source.value} to unicast_peer on ${receiver}`, marks, {
+      source: source.value,
+      missingFrom: isOwn ? 'peer' : 'own',
+    }),
   ]
 }
 
-function compareRoles(own: VrrpInstance, peer: VrrpInstance): Diagnostic[] {
-  const found: Diagnostic[] = []
+function compareRoles(own: VrrpInstance, peer: VrrpInstance): Difference[] {
+  const found: Difference[] = []
   const name = nameOf(own, peer)
   if (own.priority.value === peer.priority.value) {
-    const text = `${name} has priority ${own.priority.value} on both directors`
+    const text = say`${name} has priority ${own.priority.value} on ${directors.both}`
     const hint = 'Give the director that should be MASTER a higher priority'
     const marks = [own.priority.mark ?? own.mark, peer.priority.mark ?? peer.mark] as const
-    found.push(difference('pair-priority', text, hint, ...marks))
+    found.push(difference('pair-priority', text, hint, marks, { value: own.priority.value }))
   }
   if (own.state.value === 'MASTER' && peer.state.value === 'MASTER') {
-    const text = `${name} has state MASTER on both directors`
+    const text = say`${name} has state MASTER on ${directors.both}`
     const hint = 'Write state BACKUP on the director with the lower priority'
     const marks = [own.state.mark ?? own.mark, peer.state.mark ?? peer.mark] as const
-    found.push(difference('pair-master', text, hint, ...marks))
+    found.push(difference('pair-master', text, hint, marks))
   }
   return found
 }

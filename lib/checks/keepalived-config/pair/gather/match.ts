@@ -1,3 +1,4 @@
+import { familyOf } from '../../../../core/address.ts'
 import type { VrrpInstance } from '../../../../parsers/keepalived/model.ts'
 
 /** The VRRP instances of two directors that belong together, and those that only one director has. */
@@ -8,11 +9,11 @@ export interface Matched {
 }
 
 /** The address family of an instance: that of its VIPs, or of its unicast addresses. */
-function familyOf({ vips, unicastSource, unicastPeers }: VrrpInstance): 4 | 6 {
+function findFamily({ vips, unicastSource, unicastPeers }: VrrpInstance): 4 | 6 {
   const vip = vips.find(({ excluded }) => !excluded) ?? vips[0]
   if (vip !== undefined) return vip.family
   const address = unicastSource?.value ?? unicastPeers[0]?.value ?? ''
-  return address.includes(':') ? 6 : 4
+  return familyOf(address)
 }
 
 /**
@@ -21,12 +22,12 @@ function familyOf({ vips, unicastSource, unicastPeers }: VrrpInstance): 4 | 6 {
  * come last, because they may differ between two hosts.
  */
 const likenesses: readonly ((instance: VrrpInstance) => string | undefined)[] = [
-  each => `${familyOf(each)} ${each.routerId?.value} ${each.name} ${each.interface?.value}`,
-  each => `${familyOf(each)} ${each.routerId?.value} ${each.name}`,
-  each => `${familyOf(each)} ${each.routerId?.value} ${vipsOf(each)}`,
-  each => `${familyOf(each)} ${each.routerId?.value} ${each.interface?.value}`,
-  each => `${familyOf(each)} ${each.routerId?.value}`,
-  each => `${familyOf(each)} ${each.name}`,
+  each => `${findFamily(each)} ${each.routerId?.value} ${each.name} ${each.interface?.value}`,
+  each => `${findFamily(each)} ${each.routerId?.value} ${each.name}`,
+  each => `${findFamily(each)} ${each.routerId?.value} ${vipsOf(each)}`,
+  each => `${findFamily(each)} ${each.routerId?.value} ${each.interface?.value}`,
+  each => `${findFamily(each)} ${each.routerId?.value}`,
+  each => `${findFamily(each)} ${each.name}`,
   each => (each.vips.length === 0 ? undefined : vipsOf(each)),
   each => each.vips[0]?.address,
 ]

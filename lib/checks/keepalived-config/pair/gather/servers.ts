@@ -1,7 +1,8 @@
 import { formatEndpoint } from '../../../../core/endpoint.ts'
-import type { Diagnostic } from '../../../../parsers/keepalived/diagnostic.ts'
+import { say } from '../../../../core/phrase.ts'
 import type { Model, RealServer, Target, VirtualServer } from '../../../../parsers/keepalived/model.ts'
-import { difference, directors, missing, pairUp, type Rule } from './difference.ts'
+import { directors } from '../directors.ts'
+import { type Difference, type DifferenceRule, difference, missing, pairUp } from './difference.ts'
 
 /** A service of a director: one target of a virtual server. */
 interface Service {
@@ -11,7 +12,7 @@ interface Service {
 }
 
 /** Compares virtual servers service by service: one director may have them in a group, the other one by one. */
-export function compareServers(own: Model, peer: Model): Diagnostic[] {
+export function compareServers(own: Model, peer: Model): Difference[] {
   const { both, surplus } = pairUp(listServices(own), listServices(peer), ({ name }) => name)
   // Each pair of virtual servers is compared once, however many services they share.
   const seen = new Map<VirtualServer, Set<VirtualServer>>()
@@ -43,13 +44,19 @@ function nameOf({ protocol }: VirtualServer, target: Target): string {
   return `${protocol} ${formatEndpoint(first, port)}${first === last ? '' : ` to ${last}`}`
 }
 
-function compareSettings(name: string, own: VirtualServer, peer: VirtualServer): Diagnostic[] {
+function compareSettings(name: string, own: VirtualServer, peer: VirtualServer): Difference[] {
   const [here, there] = [settingsOf(own), settingsOf(peer)]
   return Object.entries(here).flatMap(([setting, value]) => {
-    const other = there[setting]
+    const other = there[setting] ?? ''
     if (value === other) return []
-    const text = `${setting} of virtual server ${name} is ${value} on ${directors.own}, but ${other} on the other`
-    return [difference('pair-setting', text, 'Use the same setting on both directors', own.mark, peer.mark)]
+    const text = say`${setting} of virtual server ${name} is ${value} on ${directors.own}, but ${other} on ${directors.other}`
+    return [
+      difference('pair-setting', text, 'Use the same setting on both directors', [own.mark, peer.mark], {
+        setting,
+        own: value,
+        peer: other,
+      }),
+    ]
   })
 }
 
@@ -71,24 +78,36 @@ function settingsOf(server: VirtualServer): Readonly<Record<string, string>> {
   }
 }
 
-function compareRealServers(service: string, own: VirtualServer, peer: VirtualServer): Diagnostic[] {
+function compareRealServers(service: string, own: VirtualServer, peer: VirtualServer): Difference[] {
   const { both, surplus } = pairUp(own.realServers, peer.realServers, endpointOf)
   const describe = (server: RealServer) => `real server ${endpointOf(server)} of ${service}`
   return [
     ...both.flatMap(([here, there]) => {
-      const compare = (rule: Rule, setting: string, value: string | number, other: string | number) => {
+      const compare = (
+        rule: DifferenceRule,
+        setting: string,
+        value: string | number,
+        other: string | number,
+      ) => {
         if (value === other) return []
-        const text = `${describe(here)} has ${setting} ${value} on ${directors.own}, but ${other} on the other`
-        return [difference(rule, text, `Use the same ${setting} on both directors`, here.mark, there.mark)]
+        const text = say`${describe(here)} has ${setting} ${value} on ${directors.own}, but ${other} on ${directors.other}`
+        return [
+          difference(rule, text, `Use the same ${setting} on both directors`, [here.mark, there.mark], {
+            setting,
+            own: value,
+            peer: other,
+          }),
+        ]
       }
       return [
         ...compare('pair-forwarding', 'forwarding method', here.method, there.method),
         ...compare('pair-setting', 'weight', here.weight, there.weight),
       ]
     }),
-    ...surplus.map(({ item, has }) =>
-      missing('pair-real-server', describe(item), { has, mark: item.mark, within: { own, peer } }),
-    ),
+    ...surplus.map(({ item, has }) => ({
+      ...missing('pair-real-server', describe(item), { has, mark: item.mark, within: { own, peer } }),
+      affected: [item.mark],
+    })),
   ]
 }
 

@@ -1,0 +1,33 @@
+import { makeReporter } from '../../../core/finding.ts'
+import type { Rules } from '../../../core/rule.ts'
+
+/** Whether the backup is that of the files in use. */
+export const backupRules = {
+  'backup-missing': {
+    state: 'WARNING',
+    breaks: [],
+    when: 'a file has no backup',
+    reads: ['keepalived.conf', 'peer and backups'],
+  },
+  'backup-unreadable': { state: 'UNKNOWN', when: 'a backup cannot be read', reads: ['peer and backups'] },
+  'backup-differs': {
+    state: 'WARNING',
+    breaks: [],
+    when: 'a backup differs from the file in use',
+    reads: ['keepalived.conf', 'peer and backups'],
+  },
+  'backup-line-ends': {
+    state: 'WARNING',
+    breaks: [],
+    when: 'a backup differs only in line ends or a byte order mark: an editor on another system has changed it',
+    reads: ['keepalived.conf', 'peer and backups'],
+  },
+  'backup-age': {
+    state: 'range',
+    breaks: [],
+    when: 'a backup is older than --backup-age allows',
+    reads: ['peer and backups'],
+  },
+} as const satisfies Rules
+
+export const report = makeReporter(backupRules)

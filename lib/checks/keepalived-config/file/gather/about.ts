@@ -1,0 +1,138 @@
+import type { About, Values } from '../../../../core/finding.ts'
+import type { Mark } from '../../../../core/mark.ts'
+import { formatService } from '../../../../core/service.ts'
+import type { Model, VirtualServer, VrrpInstance } from '../../../../parsers/keepalived/model.ts'
+import type { Config } from '../../../../parsers/keepalived/read-config.ts'
+import { servicesOf } from '../../../../parsers/keepalived/services.ts'
+import type { Statement } from '../../../../parsers/keepalived/tree.ts'
+import { readPlace } from '../../../../parsers/keepalived/values/address.ts'
+import type { ConfigDiagnostic } from '../../facts.ts'
+import { rules } from '../../rules.ts'
+import { indexNestings, type Nesting } from './enclosing-blocks.ts'
+
+/** A longer list is omitted, as if the problem concerned everything: one line can make millions of services. */
+export const listLimit = 2048
+
+/** The things that a block or a line defines. */
+interface Defined {
+  readonly instances?: readonly VrrpInstance[]
+  readonly vips?: readonly { readonly address: string }[]
+  readonly servers?: readonly Pick<VirtualServer, 'targets' | 'protocol'>[]
+  readonly realServer?: string
+  readonly tracker?: string
+}
+
+/** Adds to each diagnostic what its blocks define, and the keyword of its line if it has no values. */
+export function addAbout(
+  diagnostics: readonly ConfigDiagnostic[],
+  configs: readonly Pick<Config, 'read'>[],
+): ConfigDiagnostic[] {
+  if (diagnostics.length === 0) return []
+  const marks = diagnostics.flatMap(each => [each.mark ?? [], listAffected(each)].flat())
+  const find = indexNestings(configs, marks, listLimit + 1)
+  const known = new Map<Mark, Defined>()
+  for (const { read } of configs) indexModel(read.model, known)
+  return diagnostics.map(diagnostic => {
+    const { mark, about, values } = diagnostic
+    const lines = listAffected(diagnostic).map(find)
+    // A line outside of all blocks may concern anything.
+    const nestings = lines
+      .values()
+      .flatMap(each => (each.length === 0 ? [[]] : each))
+      .take(listLimit + 1)
+      .toArray()
+    const lists = nestings.length > listLimit ? {} : listNames(nestings.map(each => findDefined(each, known)))
+    return {
+      ...diagnostic,
+      about: { ...lists, ...about },
+      values: values ?? (mark && findKeyword(mark, find(mark))),
+    }
+  })
+}
+
+function listAffected({ rule, mark, related = [], affected }: ConfigDiagnostic): readonly Mark[] {
+  if ('leavesBlock' in rules[rule]) return []
+  return affected ?? [mark ?? [], related.map(each => each.mark)].flat()
+}
+
+/** The marks of the model are those of the words in the trees. */
+function indexModel({ instances, syncGroups, virtualServers }: Model, known: Map<Mark, Defined>): void {
+  const define = (members: readonly VrrpInstance[]) => ({
+    instances: members,
+    vips: members.flatMap(each => each.vips),
+  })
+  const byName = new Map(instances.map(each => [each.name, each]))
+  for (const { mark, members } of syncGroups)
+    known.set(mark, define(members.flatMap(({ value }) => byName.get(value) ?? [])))
+  for (const instance of instances) {
+    const whole = define([instance])
+    known.set(instance.mark, whole)
+    for (const vip of instance.vips) known.set(vip.mark, { ...whole, vips: [vip] })
+  }
+  for (const server of virtualServers) {
+    const { mark, targets, protocol, realServers } = server
+    // Virtual servers with different protocols may share the entry of a group.
+    for (const target of targets)
+      known.set(target.mark, {
+        servers: [...(known.get(target.mark)?.servers ?? []), { targets: [target], protocol }],
+      })
+    const servers = [server]
+    known.set(mark, { servers })
+    for (const real of realServers) known.set(real.mark, { servers, realServer: real.address })
+  }
+}
+
+const trackerBlocks = ['vrrp_script', 'vrrp_track_process', 'track_file', 'vrrp_track_file']
+
+function findDefined(nesting: Nesting, known: ReadonlyMap<Mark, Defined>): Defined {
+  const found = nesting.map(({ words }) => known.get(words[0].mark)).findLast(each => each !== undefined)
+  const [outermost] = nesting
+  if (found !== undefined || outermost === undefined) return found ?? {}
+  if (trackerBlocks.includes(outermost.keyword)) return { tracker: outermost.words[1]?.text }
+  return outermost.keyword === 'virtual_server' ? readIgnoredServer(outermost) : {}
+}
+
+/** The model lacks the virtual servers that keepalived ignores. */
+function readIgnoredServer({ words: [{ mark }, address, port], block }: Statement): Defined {
+  const place = address && readPlace(address, port)
+  if (place === undefined || 'refused' in place) return {}
+  const written = block?.statements
+    .findLast(({ keyword }) => keyword === 'protocol')
+    ?.words[1]?.text.toUpperCase()
+  const protocol = written === 'TCP' || written === 'SCTP' ? written : 'UDP'
+  const target = { ...place, kind: 'address', first: place.address, last: place.address, mark } as const
+  return { servers: [{ targets: [target], protocol }] }
+}
+
+function listNames(all: readonly Defined[]): About {
+  /** A block without such a list concerns all of these things, so the whole problem does. */
+  const list = <Key extends keyof Defined>(
+    key: Key,
+    name: (things: NonNullable<Defined[Key]>) => IteratorObject<string>,
+  ) => {
+    const things = all.map(each => each[key]).filter(each => each !== undefined)
+    if (things.length < all.length) return undefined
+    const names = new Set(things)
+      .values()
+      .flatMap(name)
+      .take(listLimit + 1)
+      .toArray()
+    return names.length === 0 || names.length > listLimit ? undefined : [...new Set(names)]
+  }
+  return {
+    instances: list('instances', instances => instances.values().map(({ name }) => name)),
+    vips: list('vips', vips => vips.values().map(({ address }) => address)),
+    services: list('servers', servers => servers.values().flatMap(servicesOf).map(formatService)),
+    realServers: list('realServer', address => [address].values()),
+    trackers: list('tracker', name => [name].values()),
+  }
+}
+
+/** The trees contain only keywords that keepalived knows, so none of them is a secret. */
+function findKeyword({ line, column }: Mark, nestings: readonly Nesting[]): Values | undefined {
+  const found = nestings.find(each =>
+    each.at(-1)?.words.some(({ mark }) => mark.line === line && mark.column === column),
+  )
+  const isValue = (found?.at(-2)?.block?.kind ?? 'statements') !== 'statements'
+  return found && { keyword: found.at(isValue ? -2 : -1)?.keyword }
+}

@@ -1,0 +1,22 @@
+import type { Rules } from '../../../core/rule.ts'
+
+/** Whether the check can read the configuration. The parser has the rules for the mistakes in it. */
+export const readingRules = {
+  'config-missing': { state: 'UNKNOWN', when: 'keepalived.conf does not exist on this host' },
+  'config-unreadable': {
+    state: 'UNKNOWN',
+    when: 'this user may not read keepalived.conf, or it is not a regular file, or it is too long',
+  },
+  'include-not-copied': {
+    state: 'UNKNOWN',
+    when: 'a copy of another host includes a file that was not copied',
+  },
+  'include-not-seen': {
+    state: 'OK',
+    when: 'no file matches the pattern of an include in a copy of another host, which may have such files',
+  },
+  'config-id': {
+    state: 'UNKNOWN',
+    when: 'no @ line has the id of --config-id or --peer-id, or several ids could be that of the other director',
+  },
+} as const satisfies Rules

@@ -1,0 +1,134 @@
+import type { Phrase } from '../../../core/phrase.ts'
+import type { Rule } from '../../../core/rule.ts'
+import type { ConfigRule } from '../../../parsers/keepalived/config-rule.ts'
+import type { Diagnostic } from '../../../parsers/keepalived/diagnostic.ts'
+
+const runsNoScript =
+  'keepalived -t reports this for a vrrp_script only. Without a misc_path script, a failed real server stays in use; without a notify script, nobody is told.'
+
+/** What a configuration names and this host does not have. */
+export const hostRules = {
+  'script-missing': {
+    state: 'CRITICAL',
+    breaks: ['tracker'],
+    when: 'a script that keepalived should run does not exist or is not a file',
+    silence: runsNoScript,
+  },
+  'script-not-executable': {
+    state: 'CRITICAL',
+    breaks: ['tracker'],
+    when: 'a script that keepalived should run is not executable',
+    silence: runsNoScript,
+  },
+  'script-linked-folder': {
+    state: 'CRITICAL',
+    breaks: ['tracker'],
+    when: 'a folder in the path of a script is a symbolic link, as /bin often is: keepalived 2.3.0 and later do not run the script',
+    silence: runsNoScript,
+  },
+  'script-interpreter': {
+    state: 'CRITICAL',
+    breaks: ['tracker'],
+    when: 'the first line of a script names a program that does not exist, or ends in CR LF',
+    silence: 'keepalived does not look into scripts: each run fails, but keepalived counts it as a success.',
+  },
+  'script-insecure': {
+    state: 'WARNING',
+    breaks: ['tracker'],
+    when: 'enable_script_security is set, but a user other than root may change a script or a folder above it',
+    silence: 'keepalived disables such a script if it would run as root.',
+  },
+  'script-security': {
+    state: 'WARNING',
+    breaks: [],
+    when: 'keepalived runs a script as root, but a user other than root can change it or a folder above it, and enable_script_security is not set',
+    reads: ['keepalived.conf', 'accounts'],
+  },
+  'start-script-security': {
+    state: 'WARNING',
+    breaks: [],
+    when: 'the same, for startup_script or shutdown_script',
+    reads: ['keepalived.conf', 'accounts'],
+  },
+  'script-unseen': {
+    state: 'OK',
+    when: 'this user may not see a script, so the check could not test it',
+    silence: 'keepalived runs as root and can see it: only this check cannot.',
+  },
+  'script-user-missing': {
+    state: 'CRITICAL',
+    breaks: ['tracker'],
+    when: 'the user or group for scripts does not exist: keepalived runs none of these scripts',
+    silence:
+      'keepalived -t names no line for a notify script. It also does not report that the health checks and tracking of these scripts are gone.',
+    reads: ['keepalived.conf', 'accounts'],
+  },
+  'script-user-unseen': {
+    state: 'OK',
+    when: 'the check could not find out whether the user or group for scripts exists',
+    silence: 'keepalived asks the system itself: only this check could not.',
+    reads: ['keepalived.conf', 'accounts'],
+  },
+  'hmac-key-missing': {
+    state: 'CRITICAL',
+    breaks: ['adverts'],
+    when: 'the file of a key of auth_hmac does not exist, or cannot contain a key: keepalived ignores the key',
+  },
+  'hmac-key-readable': {
+    state: 'WARNING',
+    breaks: [],
+    when: 'users other than root may read the file of a key of auth_hmac',
+  },
+  'interface-missing': {
+    state: 'CRITICAL',
+    breaks: ['interface', 'instance', 'keepalived', 'adverts'],
+    leavesBlock: true,
+    when: 'an interface in the configuration does not exist on this host, and dynamic_interfaces is not set: VRRP ends or crashes at the next start or reload',
+    reads: ['keepalived.conf', 'interfaces'],
+  },
+  'interface-made-later': {
+    state: 'WARNING',
+    breaks: [],
+    leavesBlock: true,
+    when: 'an address or track_interface names the interface that use_vmac creates: keepalived looks for it before it creates it, and ends at its next start',
+    silence:
+      'The interface exists as long as keepalived runs, so neither a reload nor keepalived -t reports anything.',
+  },
+  'sync-interface-missing': {
+    state: 'WARNING',
+    breaks: [],
+    when: 'the interface of lvs_sync_daemon does not exist on this host: a failover breaks all connections',
+    silence: 'keepalived -t does not look for it: the kernel refuses it when keepalived runs.',
+    reads: ['keepalived.conf', 'interfaces'],
+  },
+  'unicast-source-elsewhere': {
+    state: 'CRITICAL',
+    breaks: ['instance', 'adverts'],
+    explains: ['unicast-peer-here'],
+    when: 'unicast_src_ip of a VRRP instance is not an address of this host: the instance receives no adverts',
+    silence: 'keepalived -t does not compare addresses.',
+    reads: ['keepalived.conf', 'ip address'],
+  },
+  'bind-address-missing': {
+    state: 'CRITICAL',
+    breaks: ['health check'],
+    when: 'health checks connect from an address that this host does not have (bindto): they fail',
+    silence: 'keepalived reports it only when it runs.',
+    reads: ['keepalived.conf', 'ip address'],
+  },
+  'unicast-peer-here': {
+    state: 'CRITICAL',
+    breaks: ['adverts'],
+    when: 'all unicast peers of a VRRP instance are addresses of this host: both directors become MASTER',
+    silence: 'keepalived sends its adverts to itself and hears no other director.',
+    reads: ['keepalived.conf', 'ip address'],
+  },
+  'interface-unseen': {
+    state: 'OK',
+    when: 'the check could not read the interfaces or addresses of this host, and did not test them',
+    silence: 'keepalived asks the kernel itself: only this check cannot.',
+    reads: ['keepalived.conf', 'interfaces', 'ip address'],
+  },
+} as const satisfies Readonly<Record<string, Rule & ConfigRule>>
+
+export type HostDiagnostic = Diagnostic<keyof typeof hostRules, Phrase>

@@ -1,0 +1,113 @@
+import type { Links, Rules } from '../../../core/rule.ts'
+import type { Level } from '../../../core/state.ts'
+
+const differing = <S extends Level>(state: S, when: string, links: Links = { breaks: [] }) =>
+  ({
+    state,
+    ...links,
+    when,
+    silence: 'keepalived knows the configuration of one director only.',
+    reads: ['keepalived.conf', 'peer and backups'],
+  }) as const
+
+/** Where the configurations of two directors do not fit together. */
+export const differenceRules = {
+  'pair-instance': differing(
+    'CRITICAL',
+    'only one director has a vrrp_instance: nobody takes over its VIPs',
+    { breaks: ['adverts'] },
+  ),
+  'pair-vrid': differing(
+    'CRITICAL',
+    'virtual_router_id of a VRRP instance differs: both directors become MASTER',
+    { breaks: ['adverts'] },
+  ),
+  'pair-vips': differing(
+    'CRITICAL',
+    'only one director has a VIP in its instance, or only one excludes it from the adverts: the other refuses the adverts, or the VIP is lost at a failover',
+    { breaks: ['adverts'], explains: ['vip-in-no-instance'] },
+  ),
+  'pair-vip-prefix': differing('WARNING', 'the prefix length of a VIP differs'),
+  'pair-authentication': differing(
+    'CRITICAL',
+    'auth_type or the first eight characters of auth_pass differ: both directors become MASTER',
+    { breaks: ['adverts'] },
+  ),
+  'pair-hmac': differing(
+    'CRITICAL',
+    'only one director has auth_hmac, or their keys or modes do not fit: a director refuses the adverts of the other, and both can be MASTER',
+    { breaks: ['adverts'] },
+  ),
+  'pair-hmac-later': differing(
+    'advice',
+    'a key of auth_hmac that neither director signs with yet differs, or anti_replay differs',
+  ),
+  'pair-advert-interval': differing(
+    'CRITICAL',
+    'advert_int differs, and VRRP version 2 refuses such adverts: both directors become MASTER',
+    { breaks: ['adverts'] },
+  ),
+  'pair-advert-interval-v3': differing(
+    'WARNING',
+    'advert_int differs with VRRP version 3: the BACKUP uses that of the MASTER, so it changes at each failover',
+    { breaks: [], explains: ['log-errors:advert-int-changed'] },
+  ),
+  'pair-version': differing(
+    'CRITICAL',
+    'the VRRP version of an instance differs: both directors become MASTER',
+    { breaks: ['adverts'] },
+  ),
+  'pair-unicast': differing(
+    'CRITICAL',
+    'adverts do not reach the other director: the unicast peers do not match, or only one director uses unicast, or the multicast group differs',
+    { breaks: ['adverts'] },
+  ),
+  'pair-priority': differing(
+    'WARNING',
+    'a VRRP instance has the same priority on both directors: the higher address decides which is MASTER',
+    { breaks: [], explains: ['log-errors:equal-priority', 'log-errors:two-owners'] },
+  ),
+  'pair-master': differing(
+    'WARNING',
+    'a VRRP instance has state MASTER on both directors: each takes the VIPs when it starts',
+  ),
+  'pair-sync-group': differing(
+    'WARNING',
+    'only one director has these instances in one sync group: only some of them move at a failover',
+  ),
+  'pair-host-name': differing(
+    'advice',
+    'router_id is the same: mails and traps do not show which director sent them',
+  ),
+  'pair-virtual-server': differing('CRITICAL', 'only one director has a virtual server', {
+    breaks: ['entry'],
+  }),
+  'pair-real-server': differing('WARNING', 'only one director has a real server in a virtual server'),
+  'pair-forwarding': differing(
+    'CRITICAL',
+    'the forwarding method (DR, NAT, TUN) of a real server differs: it can work behind one director only',
+    { breaks: ['forwarding'] },
+  ),
+  'pair-setting': differing(
+    'WARNING',
+    'scheduler, persistence, quorum, sorry server or a weight of a virtual server differs',
+  ),
+  'pair-sync-daemon': differing(
+    'WARNING',
+    'only one director has lvs_sync_daemon, or they use another id, group or network: a failover breaks all connections',
+  ),
+} as const satisfies Rules
+
+/** Whether the check has the configuration of the other director. */
+export const peerRules = {
+  'peer-unreadable': {
+    state: 'UNKNOWN',
+    when: 'the file of --peer does not exist or cannot be read',
+    reads: ['peer and backups'],
+  },
+  'peer-same': {
+    state: 'UNKNOWN',
+    when: '--peer is the same file, read with the same id',
+    reads: ['keepalived.conf', 'peer and backups'],
+  },
+} as const satisfies Rules
