@@ -1,29 +1,19 @@
 import type { SyncRole } from '../../parsers/host/sync-sockets.ts'
-import type { Traffic } from '../../parsers/ipvs/statistics.ts'
-import type { GlobalModel, Method, SyncDaemon } from '../../parsers/keepalived/model.ts'
-import type { FirstHop } from '../../probe/host/first-hop.ts'
+import type { GlobalModel, SyncDaemon } from '../../parsers/keepalived/model.ts'
 import type { KeepalivedReading } from '../../probe/host/keepalived.ts'
-import type { PingReply } from '../../probe/net/ping.ts'
 import type { Outcome } from '../../probe/outcome.ts'
 import type { SecondKeepalivedFacts } from './daemon/facts.ts'
+import type { RemoteFacts } from './from-outside/facts.ts'
+import type { IpvsFacts, SettingsFacts } from './ipvs/facts.ts'
 import type { LogFacts } from './log/facts.ts'
 import type { BalancedService, PacketFilterFacts } from './packet-filter/facts.ts'
-import type { PathFacts } from './path/facts.ts'
+import type { Ipv6Loss, MisplacedVip, OffLink, PathFacts, RealServer } from './path/facts.ts'
 import type { SenderFacts, VipElsewhere } from './roles/facts.ts'
 
 /** Plain JSON without passwords and scripts, so the facts of an incident can become a test. */
 export interface DirectorFacts {
   readonly local?: LocalFacts
   readonly remote?: RemoteFacts
-}
-
-/** How a director answers the monitoring host. */
-export interface RemoteFacts {
-  readonly ping: Outcome<PingReply>
-  readonly port: number
-  readonly connection: Outcome<{ readonly address: string; readonly connectMs: number }>
-  /** Where the packets for the director go first. Only if nothing there has answered. */
-  readonly firstHop?: FirstHop
 }
 
 export interface LocalFacts {
@@ -91,18 +81,6 @@ export interface ExpectedFacts {
   readonly natServers: { readonly 4: number; readonly 6: number }
 }
 
-/** A real server or sorry server. Plain JSON. */
-export interface RealServer {
-  readonly address: string
-  readonly method: Method
-  /** It only gets clients if all others have failed. */
-  readonly isSorry?: true
-  /** The name of its first virtual server. */
-  readonly of: string
-  /** The number of virtual servers that should send clients there. */
-  readonly uses?: number
-}
-
 export interface ExpectedInstance {
   readonly name: string
   readonly interface: string | undefined
@@ -151,28 +129,6 @@ export interface NetworkFacts {
   readonly offLink?: readonly OffLink[]
 }
 
-export interface OffLink extends Pick<RealServer, 'address' | 'of'> {
-  readonly gateway: string
-  /** The gateway has answered as a router. Otherwise it may be the real server itself. */
-  readonly seen: boolean
-  /** Real servers with the same route, which the check has not asked. */
-  readonly alike?: readonly string[]
-}
-
-export interface Ipv6Loss {
-  readonly interface: string
-  readonly cause: 'disable_ipv6' | 'mtu' | 'link-local'
-  readonly mtu: number
-}
-
-/** An IPv6 VIP on an interface where clients do not find it. */
-export interface MisplacedVip {
-  readonly address: string
-  readonly interface: string
-  /** The interface to its network. */
-  readonly network: string
-}
-
 /** A VIP on this host. */
 export interface Holding {
   readonly address: string
@@ -188,25 +144,4 @@ export interface InterfaceFacts {
   readonly name: string
   /** `unknown` in another network namespace. */
   readonly state: 'up' | 'down' | 'no-carrier' | 'unknown'
-}
-
-export interface IpvsFacts {
-  readonly from: string
-  /** The kernel has no ip_vs. */
-  readonly noModule: boolean
-  readonly services: number
-  readonly destinations: number
-  readonly traffic?: Outcome<Traffic>
-}
-
-/** Kernel settings that matter for this configuration. */
-export interface SettingsFacts {
-  readonly forward4?: Outcome<number>
-  readonly forward6?: Outcome<number>
-  readonly expireNodest?: Outcome<number>
-  readonly expireQuiescent?: Outcome<number>
-  readonly conntrackCount?: Outcome<number>
-  readonly conntrackMax?: Outcome<number>
-  /** IPVS is in another network namespace, whose settings cannot be read from here. */
-  readonly elsewhere?: true
 }

@@ -5,8 +5,8 @@ import type {
   ExpectedInstance,
   InterfaceFacts,
   LocalFacts,
-  SettingsFacts,
 } from '../../../lib/checks/lvs-director/facts.ts'
+import type { SettingsFacts } from '../../../lib/checks/lvs-director/ipvs/facts.ts'
 import type { LogFacts } from '../../../lib/checks/lvs-director/log/facts.ts'
 import type { VipElsewhere } from '../../../lib/checks/lvs-director/roles/facts.ts'
 import { look } from '../../../lib/core/action.ts'

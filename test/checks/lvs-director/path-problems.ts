@@ -1,5 +1,9 @@
-import type { Ipv6Loss } from '../../../lib/checks/lvs-director/facts.ts'
-import type { PathFacts, ServerAnswers, WayFacts } from '../../../lib/checks/lvs-director/path/facts.ts'
+import type {
+  Ipv6Loss,
+  PathFacts,
+  ServerAnswers,
+  WayFacts,
+} from '../../../lib/checks/lvs-director/path/facts.ts'
 import { failure, success } from '../../../lib/probe/outcome.ts'
 import {
   type Edit,

@@ -1,4 +1,5 @@
-import type { DirectorFacts, RemoteFacts } from '../../../lib/checks/lvs-director/facts.ts'
+import type { DirectorFacts } from '../../../lib/checks/lvs-director/facts.ts'
+import type { RemoteFacts } from '../../../lib/checks/lvs-director/from-outside/facts.ts'
 import { type DirectorRule, directorRules } from '../../../lib/checks/lvs-director/rules.ts'
 import { fix, look } from '../../../lib/core/action.ts'
 import type { State } from '../../../lib/core/state.ts'

@@ -5,8 +5,8 @@ import type { TcpReply } from '../../../probe/net/tcp.ts'
 import { type Outcome, success } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'
 import { familyOf } from '../../../runtime/cli/common.ts'
-import type { RemoteFacts } from '../facts.ts'
 import { type DirectorOptions, usual } from '../options.ts'
+import type { RemoteFacts } from './facts.ts'
 
 const packets = 3
 const interval = 0.2

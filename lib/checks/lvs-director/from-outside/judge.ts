@@ -7,8 +7,8 @@ import { formatNumber } from '../../../core/range.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { type Failure, isPeersFault } from '../../../probe/outcome.ts'
 import { blameOwnHost } from '../../vip-ping/judge-own-host.ts'
-import type { RemoteFacts } from '../facts.ts'
 import type { DirectorOptions } from '../options.ts'
+import type { RemoteFacts } from './facts.ts'
 import { report } from './rules.ts'
 
 /** The verdict of a host check: any answer shows that the host is up, even a refused connection. */

@@ -9,7 +9,8 @@ import { failure, type Outcome, success } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'
 import { readConntrack } from '../../kernel/gather.ts'
 import type { TableLocation } from '../daemon/gather/namespace.ts'
-import type { ExpectedFacts, IpvsFacts, SettingsFacts } from '../facts.ts'
+import type { ExpectedFacts } from '../facts.ts'
+import type { IpvsFacts, SettingsFacts } from './facts.ts'
 
 const socketLimit = 64 * 1024 * 1024
 

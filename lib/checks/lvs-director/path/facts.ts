@@ -1,5 +1,6 @@
 import type { Neighbour } from '../../../parsers/host/neighbour.ts'
 import type { Route } from '../../../parsers/host/route.ts'
+import type { Method } from '../../../parsers/keepalived/model.ts'
 import type { IpvsLimits } from '../../../probe/host/ipvs-limits.ts'
 import type { Outcome } from '../../../probe/outcome.ts'
 import type { SlowLink } from '../../kernel/facts.ts'
@@ -152,4 +153,38 @@ export interface WayBack {
   readonly end: 'same network' | 'dropped' | 'nobody'
   /** The router or interface where nobody receives them. */
   readonly via?: string
+}
+
+/** A real server or sorry server. Plain JSON. */
+export interface RealServer {
+  readonly address: string
+  readonly method: Method
+  /** It only gets clients if all others have failed. */
+  readonly isSorry?: true
+  /** The name of its first virtual server. */
+  readonly of: string
+  /** The number of virtual servers that should send clients there. */
+  readonly uses?: number
+}
+
+export interface OffLink extends Pick<RealServer, 'address' | 'of'> {
+  readonly gateway: string
+  /** The gateway has answered as a router. Otherwise it may be the real server itself. */
+  readonly seen: boolean
+  /** Real servers with the same route, which the check has not asked. */
+  readonly alike?: readonly string[]
+}
+
+export interface Ipv6Loss {
+  readonly interface: string
+  readonly cause: 'disable_ipv6' | 'mtu' | 'link-local'
+  readonly mtu: number
+}
+
+/** An IPv6 VIP on an interface where clients do not find it. */
+export interface MisplacedVip {
+  readonly address: string
+  readonly interface: string
+  /** The interface to its network. */
+  readonly network: string
 }

@@ -3,7 +3,8 @@ import { type Interface, isRunning } from '../../../../parsers/host/interface.ts
 import type { Probes } from '../../../../probe/probes.ts'
 import { readDisableIpv6 } from '../../../kernel/gather.ts'
 import { smallestIpv6Mtu } from '../../../kernel/limits.ts'
-import type { ExpectedInstance, Ipv6Loss } from '../../facts.ts'
+import type { ExpectedInstance } from '../../facts.ts'
+import type { Ipv6Loss } from '../facts.ts'
 
 /** An interface with IPv6 has at least a link-local address. */
 export async function findIpv6Losses(

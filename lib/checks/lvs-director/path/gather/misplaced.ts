@@ -1,7 +1,8 @@
 import { familyOf } from '../../../../core/address.ts'
 import { isInSubnet } from '../../../../core/subnet.ts'
 import { type Interface, isLoopback, isRunning } from '../../../../parsers/host/interface.ts'
-import type { Holding, MisplacedVip } from '../../facts.ts'
+import type { Holding } from '../../facts.ts'
+import type { MisplacedVip } from '../facts.ts'
 
 /**
  * IPv6 VIPs on an interface whose networks do not contain them, although those of another one do. For IPv6, the kernel answers

@@ -5,7 +5,7 @@ import type { Deadline } from '../../../../probe/deadline.ts'
 import { readRoute } from '../../../../probe/host/iproute.ts'
 import { readAllRoutes } from '../../../../probe/host/routes.ts'
 import type { Probes } from '../../../../probe/probes.ts'
-import type { OffLink, RealServer } from '../../facts.ts'
+import type { OffLink, RealServer } from '../facts.ts'
 import { addAlike } from './same-route.ts'
 
 /** If a whole network is behind a router, a few of its real servers show it. */

@@ -4,8 +4,7 @@ import { type Deadline, remaining } from '../../../../probe/deadline.ts'
 import { readLink } from '../../../../probe/host/link.ts'
 import type { PingReply } from '../../../../probe/net/ping.ts'
 import type { Probes } from '../../../../probe/probes.ts'
-import type { RealServer } from '../../facts.ts'
-import type { PingedServer } from '../facts.ts'
+import type { PingedServer, RealServer } from '../facts.ts'
 
 type Asking = Pick<Probes, 'ping' | 'readFile'>
 

@@ -1,5 +1,5 @@
 import type { VirtualServer } from '../../../../parsers/keepalived/model.ts'
-import type { RealServer } from '../../facts.ts'
+import type { RealServer } from '../facts.ts'
 
 /** Real servers and sorry servers: each address once for each method, with its first virtual server. */
 export function listRealServers(virtualServers: readonly VirtualServer[]): RealServer[] {

@@ -7,7 +7,7 @@ import { sysctlName } from '../../../../parsers/host/arp-settings.ts'
 import { mtuReset } from '../../../kernel/commands.ts'
 import { smallestIpv6Mtu } from '../../../kernel/limits.ts'
 import type { DirectorView } from '../../director-view.ts'
-import type { Ipv6Loss } from '../../facts.ts'
+import type { Ipv6Loss } from '../facts.ts'
 import { report } from '../rules.ts'
 
 /** Clients look for the VIP in its own network, and this host is silent there. */

@@ -6,14 +6,8 @@ import { readLocalAddresses } from '../../../../probe/host/local-addresses.ts'
 import { type Outcome, success } from '../../../../probe/outcome.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import { readSettled } from '../../../../probe/second-look.ts'
-import type {
-  ExpectedFacts,
-  ExpectedInstance,
-  Holding,
-  InterfaceFacts,
-  NetworkFacts,
-  RealServer,
-} from '../../facts.ts'
+import type { ExpectedFacts, ExpectedInstance, Holding, InterfaceFacts, NetworkFacts } from '../../facts.ts'
+import type { RealServer } from '../../path/facts.ts'
 import { findIpv6Losses } from '../../path/gather/ipv6.ts'
 import { findMisplacedVips } from '../../path/gather/misplaced.ts'
 import { findOffLink } from '../../path/gather/off-link.ts'

@@ -1,0 +1,12 @@
+import type { FirstHop } from '../../../probe/host/first-hop.ts'
+import type { PingReply } from '../../../probe/net/ping.ts'
+import type { Outcome } from '../../../probe/outcome.ts'
+
+/** How a director answers the monitoring host. */
+export interface RemoteFacts {
+  readonly ping: Outcome<PingReply>
+  readonly port: number
+  readonly connection: Outcome<{ readonly address: string; readonly connectMs: number }>
+  /** Where the packets for the director go first. Only if nothing there has answered. */
+  readonly firstHop?: FirstHop
+}

@@ -1,0 +1,23 @@
+import type { Traffic } from '../../../parsers/ipvs/statistics.ts'
+import type { Outcome } from '../../../probe/outcome.ts'
+
+export interface IpvsFacts {
+  readonly from: string
+  /** The kernel has no ip_vs. */
+  readonly noModule: boolean
+  readonly services: number
+  readonly destinations: number
+  readonly traffic?: Outcome<Traffic>
+}
+
+/** Kernel settings that matter for this configuration. */
+export interface SettingsFacts {
+  readonly forward4?: Outcome<number>
+  readonly forward6?: Outcome<number>
+  readonly expireNodest?: Outcome<number>
+  readonly expireQuiescent?: Outcome<number>
+  readonly conntrackCount?: Outcome<number>
+  readonly conntrackMax?: Outcome<number>
+  /** IPVS is in another network namespace, whose settings cannot be read from here. */
+  readonly elsewhere?: true
+}
