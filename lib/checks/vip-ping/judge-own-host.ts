@@ -1,13 +1,33 @@
 import { type Action, elsewhere, fix, look } from '../../core/action.ts'
 import { familyOf } from '../../core/address.ts'
-import type { Finding } from '../../core/finding.ts'
+import type { About, Extras, Finding } from '../../core/finding.ts'
 import type { Metric } from '../../core/metric.ts'
+import { askingHost, say } from '../../core/phrase.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { joinWords } from '../../core/text.ts'
 import { isPermanent, isUnanswered } from '../../parsers/host/neighbour.ts'
 import type { FirstHop } from '../../probe/host/first-hop.ts'
+import type { OwnAddress } from '../../probe/host/own-address.ts'
 import { addressOf, type TargetFacts } from './facts.ts'
 import { report } from './rules.ts'
+
+/**
+ * This host has the VIPs that it asked for: the answers do not show what clients get.
+ * @param effect completes the sentence: `the ping did not leave it`
+ */
+export function reportAskedItself(
+  own: readonly OwnAddress[],
+  effect: string,
+  extras: Extras & { readonly about: About },
+): Finding {
+  const devices = [...new Set(own.flatMap(each => each.interface ?? []))]
+  const place = devices.length === 0 ? '' : ` (on ${joinWords(devices)})`
+  const text = say`${askingHost} has ${joinWords(own.map(({ address }) => address))} itself${place}, so ${effect}`
+  const actions = [
+    elsewhere(fix('Run this check on the monitoring host, not on a director or a real server')),
+  ]
+  return report('asked-itself', text, { actions, ...extras })
+}
 
 /** A fault of the host that asks. */
 export interface OwnFault {

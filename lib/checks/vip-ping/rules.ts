@@ -1,19 +1,25 @@
 import { makeReporter } from '../../core/finding.ts'
 import type { Rules } from '../../core/rule.ts'
 
-/** What a ping of any host can show: check_lvs_realserver has these rules too. */
+/** Ping is not the service, so it explains no failing service. */
+const ofVip = { shows: 'VIP', breaks: [] } as const
+
+/** What a ping of any host can show: check_lvs_realserver has these rules too, with its own links. */
 export const hostRules = {
   'no-reply': {
+    ...ofVip,
     state: 'CRITICAL',
     when: 'the target answered no packet, and no router reported why',
   },
   unreachable: {
+    ...ofVip,
     state: 'CRITICAL',
     when: 'a router or this host reports that the target is unreachable, and no packet was answered',
   },
-  loss: { state: 'range', when: 'the packet loss reaches a threshold' },
-  slow: { state: 'range', when: 'the average round trip time reaches a threshold' },
+  loss: { ...ofVip, state: 'range', when: 'the packet loss reaches a threshold' },
+  slow: { ...ofVip, state: 'range', when: 'the average round trip time reaches a threshold' },
   duplicates: {
+    ...ofVip,
     state: 'WARNING',
     when: 'a packet was answered more than once: two hosts have the address',
   },
@@ -34,17 +40,9 @@ export const ownNetworkRule = {
   explains: ['agent-silent', 'cannot-ask'],
 } as const satisfies Rules[string]
 
-/** Ping is not the service, so it explains no failing service. */
-const ofVip = { shows: 'VIP', breaks: [] } as const
-
 /** All rules of check_vip_ping. */
 export const pingRules = {
   ...hostRules,
-  'no-reply': { ...hostRules['no-reply'], ...ofVip },
-  unreachable: { ...hostRules.unreachable, ...ofVip },
-  loss: { ...hostRules.loss, ...ofVip },
-  slow: { ...hostRules.slow, ...ofVip },
-  duplicates: { ...hostRules.duplicates, ...ofVip },
   'asked-itself': {
     state: 'UNKNOWN',
     when: 'this host has the VIP itself, so the ping did not leave it',

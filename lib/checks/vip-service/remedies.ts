@@ -1,14 +1,18 @@
 import type { Remedies } from '../../core/remedy.ts'
-import { askedItself } from '../vip-ping/remedies/asked-itself.ts'
-import { ownNetwork } from '../vip-ping/remedies/own-network.ts'
 import { connectionRemedies } from './connection/remedies.ts'
-import { answerRemedies } from './http/remedies.ts'
+import { httpRemedies } from './http/remedies.ts'
+import { realServerRemedies } from './real-servers/remedies.ts'
 import type { serviceRules } from './rules.ts'
+import { tcpRemedies } from './tcp/remedies.ts'
+import { tlsRemedies } from './tls/remedies.ts'
+import { vipRemedies } from './vip/remedies.ts'
 
 /** From each alarm of check_vip_service to its remedy. */
 export const serviceRemedies = {
   ...connectionRemedies,
-  ...askedItself,
-  ...ownNetwork,
-  ...answerRemedies,
+  ...httpRemedies,
+  ...tcpRemedies,
+  ...tlsRemedies,
+  ...vipRemedies,
+  ...realServerRemedies,
 } as const satisfies Remedies<typeof serviceRules>

@@ -8,10 +8,18 @@ import { testScenarios } from '../../support/scenario.ts'
 import { httpGiven, tcpGiven } from '../../support/vip-service.ts'
 import { greeting, page, refused, secured, status, vip } from './attempts.ts'
 import { httpScenarios } from './http/scenarios.ts'
+import { realServerScenarios } from './real-servers/scenarios.ts'
 import { tcpScenarios } from './tcp/scenarios.ts'
-import { serviceScenarios } from './vip/scenarios.ts'
+import { tlsScenarios } from './tls/scenarios.ts'
+import { vipScenarios } from './vip/scenarios.ts'
 
-testScenarios(check, import.meta.dirname, { ...httpScenarios, ...tcpScenarios, ...serviceScenarios })
+testScenarios(check, import.meta.dirname, {
+  ...httpScenarios,
+  ...tcpScenarios,
+  ...vipScenarios,
+  ...realServerScenarios,
+  ...tlsScenarios,
+})
 
 describe('performance data', () => {
   const measureHttp = (argv: readonly string[], through: HttpAttempt[], realServers: HttpAttempt[] = []) =>

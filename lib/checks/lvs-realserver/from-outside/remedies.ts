@@ -1,8 +1,9 @@
 import type { Remedies } from '../../../core/remedy.ts'
-import { monitoringHostRemedies } from '../../vip-ping/remedies/monitoring-host.ts'
+import { monitoringHostRemedies } from '../../vip-ping/remedies.ts'
 import { connectionRemedies } from '../../vip-service/connection/remedies.ts'
-import { answerRemedies } from '../../vip-service/http/remedies.ts'
+import { httpRemedies } from '../../vip-service/http/remedies.ts'
 import { onRealServer } from '../../vip-service/remedy-steps.ts'
+import { tlsRemedies } from '../../vip-service/tls/remedies.ts'
 import type { remoteRules } from './rules.ts'
 
 const table = {
@@ -39,8 +40,8 @@ const showSocket = {
 export const remoteRemedies = {
   ...monitoringHostRemedies,
   'broken-off': connectionRemedies['broken-off'],
-  status: answerRemedies.status,
-  content: answerRemedies.content,
+  status: httpRemedies.status,
+  content: httpRemedies.content,
   'no-reply': {
     means:
       'The real server does not answer ping. If it is down, the directors remove it from their tables, and the other real servers do its work.',
@@ -119,7 +120,7 @@ export const remoteRemedies = {
     fix: [{ text: 'Call the check for this port: with -S for HTTPS, or -p for another port.' }],
   },
   'certificate-untrusted': {
-    ...connectionRemedies['certificate-untrusted'],
+    ...tlsRemedies['certificate-untrusted'],
     fix: [
       {
         text: 'Install a certificate for this name, together with its intermediate certificates, and reload the service.',

@@ -1,30 +1,14 @@
 import type { Remedies } from '../../../core/remedy.ts'
 import { grantAccess } from '../../remedy-steps.ts'
 import { pingRemedies } from '../../vip-ping/remedies.ts'
-import { compareServers, onRealServer } from '../remedy-steps.ts'
-import type { serviceRules } from '../rules.ts'
-
-const table = {
-  run: 'ipvsadm -Ln',
-  text: 'Run this on the director. It must show the virtual server, with real servers whose weight is above 0.',
-} as const
+import { compareServers, onDirector, onRealServer, table } from '../remedy-steps.ts'
+import type { connectionRules } from './rules.ts'
 
 const curl = {
   run: 'curl -sv -o /dev/null -m 10 http://VIP:PORT/',
   text: 'Run this on a client, not on a director. It shows the request and the answer.',
 } as const
 
-const tls = {
-  run: 'openssl s_client -connect VIP:PORT -servername NAME',
-  text: 'It shows the certificates, their names and dates. End it with Ctrl-C.',
-} as const
-
-const onDirector = {
-  run: 'check_lvs_director --firewall',
-  text: 'Run this on the active director. It follows the packets of clients, and shows where they stop.',
-} as const
-
-/** The VIP gives no usable answer. */
 export const connectionRemedies = {
   'no-answer': {
     means: 'The service behind the VIP does not answer in time. Users wait and get nothing.',
@@ -110,41 +94,28 @@ export const connectionRemedies = {
       },
     ],
   },
-  'certificate-untrusted': {
-    means: 'The certificate is not valid for this server. Browsers warn users, or refuse to open the page.',
-    confirm: [tls, compareServers],
-    fix: [
-      {
-        text: 'Install a certificate for this name on every real server, together with its intermediate certificates, and reload the service.',
-      },
-      {
-        text: 'If the check uses another name than users do, add -H NAME or --server-name NAME. For your own issuer, add --ca-cert FILE.',
-      },
-    ],
-    never: 'Do not use --no-verify if browsers verify the certificate: the alarm is right.',
-  },
-  'certificate-expires': {
-    means:
-      'The certificate has expired, or it will expire soon. From then on, browsers warn users or refuse to open the page.',
+  slow: {
+    means: 'Users wait for the service longer than the thresholds allow.',
     confirm: [
-      tls,
+      compareServers,
       {
-        run: 'openssl x509 -noout -enddate -in FILE',
-        text: 'Run this on each real server for the file on disk. The service may not have loaded a new certificate yet.',
+        run: 'vmstat 1 5',
+        text: 'Run this on the slow real server. It shows the load of CPU, memory and disk.',
       },
       {
-        run: 'systemctl list-timers',
-        text: 'Run this on each real server. It shows whether the renewal (certbot, acme) has run.',
+        run: 'ss -lnt sport = :PORT',
+        text: 'Run this on the real servers. If Recv-Q is above 0, connections are waiting for the service.',
       },
     ],
     fix: [
-      { text: 'Renew the certificate, and copy it to every real server.' },
       {
-        run: 'systemctl reload SERVICE',
-        text: 'Run this on every real server. Without it, the service continues to use the old certificate.',
+        text: 'If one real server is slow, check its disk and its other processes, or give it a lower weight.',
       },
-      compareServers,
+      {
+        text: 'If all are slow, check the database behind them and whether a real server is down. Or add a real server.',
+      },
     ],
+    never: 'Do not remove slow real servers: the others become slower.',
   },
   'cannot-ask': {
     means: 'The monitoring host could not send the request. The state of the service is unknown.',
@@ -164,60 +135,4 @@ export const connectionRemedies = {
       grantAccess,
     ],
   },
-  'connections-failed': {
-    means:
-      'Some of the connections through the VIP fail: the service is down for some users and works for others.',
-    confirm: [compareServers, table],
-    fix: [
-      onRealServer,
-      {
-        run: 'ipvsadm -e -t VIP:PORT -r RIP -g -w 0',
-        text: 'Run this on the director to help users at once: the broken real server gets no new clients. Use -g for DR, -m for NAT, -i for TUN.',
-      },
-      {
-        text: 'Find out why its health check succeeds: use an HTTP_GET of a page that users open.',
-      },
-    ],
-    never: 'Do not raise the thresholds: one failure in ten connections is one user in ten.',
-  },
-  'realserver-failed': {
-    means:
-      'The VIP answers, but a real server does not. Either the director has removed it already, or some users get an error.',
-    confirm: [
-      table,
-      {
-        run: 'check_lvs_realserver -H RIP -p PORT',
-        text: 'Run this on the monitoring host. It checks ping and the service.',
-      },
-    ],
-    fix: [
-      onRealServer,
-      {
-        text: 'If the director still uses the real server, its health check is too simple: let it ask for the page that users open.',
-      },
-    ],
-  },
-  'vip-failed': {
-    means:
-      'Some or all users are not served through the VIP. The direct answers of the real servers show whether the director or a real server is at fault.',
-    confirm: [
-      compareServers,
-      table,
-      {
-        run: 'ip address show to VIP',
-        text: 'The active director must have the VIP. With DR and TUN, each real server must have it on lo.',
-      },
-    ],
-    fix: [
-      onDirector,
-      {
-        text: 'If check_lvs_director finds nothing, find out who answers for the VIP: check_vip_conflict -H VIP.',
-      },
-      onRealServer,
-      {
-        text: 'If all real servers answer but the VIP does so only sometimes, one of them lacks the VIP, or its packet filter drops packets to the VIP.',
-      },
-    ],
-    never: 'Do not restart keepalived on both directors at the same time.',
-  },
-} as const satisfies Partial<Remedies<typeof serviceRules>>
+} as const satisfies Remedies<typeof connectionRules>

@@ -1,33 +1,10 @@
-import type { HttpAttempt, OwnVip } from '../../../../lib/checks/vip-service/facts.ts'
-import { look } from '../../../../lib/core/action.ts'
+import type { OwnVip } from '../../../../lib/checks/vip-service/facts.ts'
 import type { FirstHop } from '../../../../lib/probe/host/first-hop.ts'
-import type { TlsFacts } from '../../../../lib/probe/net/connection-facts.ts'
-import { failure } from '../../../../lib/probe/outcome.ts'
 import type { Scenario, Scenarios } from '../../../support/scenario.ts'
 import { firstHops } from '../../vip-ping/first-hops.ts'
-import { page, refused, secured, status, trouble, vip } from '../attempts.ts'
+import { page, refused, trouble, vip } from '../attempts.ts'
 
-type Expected = Pick<Scenario, 'argv' | 'rules' | 'names' | 'hints'>
-
-const endpoint = `${vip}:80`
-const missing = status(404, 'Not Found')
-const slow = page({ totalMs: 1_500 })
-const unresolved: HttpAttempt = {
-  endpoint,
-  hops: [],
-  trouble: failure('unresolved', 'the name has no address', [look('Check the name', 'getent hosts x')]),
-}
-const times = (number: number, attempt: HttpAttempt) => Array.from({ length: number }, () => attempt)
-
-/** Several connections through the VIP. */
-function connect(
-  attempts: readonly HttpAttempt[],
-  state: Scenario['state'],
-  expected: Expected = {},
-): Scenario {
-  const { argv = [], ...more } = expected
-  return { argv: ['-H', vip, ...argv], facts: { vip: attempts, realServers: [] }, state, ...more }
-}
+import { compare, connect, endpoint, failed, missing, times, unresolved } from '../connections.ts'
 
 const connections: Scenarios = {
   'all connections are served': connect(times(4, page()), 'OK', {
@@ -73,121 +50,6 @@ const connections: Scenarios = {
     argv: ['--state', 'refused=ok'],
     names: ['4 connections'],
   }),
-}
-
-/** One or more connections through the VIP, and one to each real server: 192.0.2.11, .12, … */
-function compare(
-  through: readonly HttpAttempt[],
-  direct: readonly HttpAttempt[],
-  state: Scenario['state'],
-  expected: Expected = {},
-): Scenario {
-  const realServers = direct.map((attempt, at) => ({ ...attempt, endpoint: `192.0.2.${11 + at}:80` }))
-  const argv = ['-H', vip, '-w', '1', ...realServers.flatMap(({ endpoint: name }) => ['--realserver', name])]
-  return { argv, facts: { vip: through, realServers }, state, ...expected }
-}
-
-const [one, two] = ['192.0.2.11:80', '192.0.2.12:80']
-const failed = { rules: ['vip-failed'] }
-
-const realServers: Scenarios = {
-  'seven of nine real servers fail, and one cannot be asked': compare(
-    [refused, page()],
-    [...times(7, refused), page(), unresolved],
-    'CRITICAL',
-    { rules: ['vip-failed', 'cannot-ask'], names: ['7 of 8', 'and 2 more'] },
-  ),
-  'a real server is slow, and so are some connections': compare(
-    [slow, page()],
-    [slow, page()],
-    'WARNING',
-    failed,
-  ),
-  'the VIP and both real servers answer': compare([page()], [page(), page()], 'OK', { names: [endpoint] }),
-  'the VIP and its only real server answer': compare([page()], [page()], 'OK'),
-  'one of three real servers fails': compare([page()], [page(), refused, page()], 'WARNING', {
-    rules: ['realserver-failed'],
-    names: [endpoint, '1 of 3', two, 'connection refused'],
-    hints: [two, 'ipvsadm -Ln'],
-  }),
-  'both real servers fail, the VIP answers': compare([page()], [refused, missing], 'WARNING', {
-    rules: ['realserver-failed'],
-    names: [one, 'connection refused', two, '404 Not Found'],
-  }),
-  'one real server is slow': compare([page()], [page(), slow], 'WARNING', {
-    rules: ['realserver-failed'],
-    names: [two, '1.500 s'],
-  }),
-  'both real servers answer, the VIP does not': compare([refused], [page(), page()], 'CRITICAL', {
-    ...failed,
-    names: [endpoint, 'connection refused'],
-    hints: ['check_lvs_director --firewall'],
-  }),
-  'the only real server answers, the VIP does not': compare([refused], [page()], 'CRITICAL', failed),
-  'both real servers answer, every connection to the VIP is refused': compare(
-    [refused, refused],
-    [page(), page()],
-    'CRITICAL',
-    { ...failed, names: ['2 of 2'], hints: ['check_lvs_director'] },
-  ),
-  'the VIP fails, and one of three real servers': compare([refused], [page(), refused, page()], 'CRITICAL', {
-    ...failed,
-    names: [endpoint, '1 of 3', two],
-    hints: [two],
-  }),
-  'the VIP and both real servers fail': compare([refused], [refused, refused], 'CRITICAL', {
-    ...failed,
-    names: [endpoint, one, two],
-    hints: [one, two],
-  }),
-  'the VIP answers 404, its real server answers': compare([missing], [page()], 'WARNING', {
-    ...failed,
-    names: ['404 Not Found'],
-  }),
-  'one real server could not be asked': compare([page()], [page(), unresolved], 'UNKNOWN', {
-    rules: ['cannot-ask'],
-    names: [two],
-    hints: ['getent hosts x'],
-  }),
-  'no real server could be asked': compare([page()], [unresolved], 'UNKNOWN', {
-    rules: ['cannot-ask'],
-    names: [one],
-  }),
-  'no real server could be asked, and the VIP fails': compare([refused], [unresolved], 'CRITICAL', {
-    rules: ['vip-failed', 'cannot-ask'],
-    names: [endpoint],
-  }),
-  'the VIP could not be asked': compare([unresolved], [page()], 'UNKNOWN', { rules: ['cannot-ask'] }),
-  'one of two connections could not be tried, the real server answers': compare(
-    [unresolved, page()],
-    [page()],
-    'UNKNOWN',
-    { rules: ['cannot-ask'], names: ['1 connection'] },
-  ),
-  'half of the connections fail, and one of two real servers': compare(
-    [refused, page()],
-    [page(), refused],
-    'CRITICAL',
-    { ...failed, names: ['1 of 2', two], hints: [two, 'health check'] },
-  ),
-  'every connection fails, and one of two real servers': compare(
-    [refused, refused],
-    [page(), refused],
-    'CRITICAL',
-    { ...failed, hints: ['check_lvs_director'] },
-  ),
-  'half of the connections fail, both real servers answer': compare(
-    [refused, page()],
-    [page(), page()],
-    'CRITICAL',
-    { ...failed, names: ['1 of 2'], hints: [`--vip ${vip} -p 80`, 'check_ipvs_drift'] },
-  ),
-  'half of the connections are refused, which a slow real server does not explain': compare(
-    [refused, page()],
-    [page(), slow],
-    'CRITICAL',
-    failed,
-  ),
 }
 
 /** This host has the VIP itself. */
@@ -299,58 +161,4 @@ const hops: Scenarios = {
   ),
 }
 
-/** An answer over TLS, with a certificate that expires in so many days. */
-const signed = (daysLeft: number) => {
-  const connected = secured(daysLeft)
-  return page({
-    connection: {
-      ...connected,
-      tls: { ...connected.tls, validTo: `2026-12-${17 + daysLeft}T00:00:00Z` } as TlsFacts,
-    },
-  })
-}
-const watched = (scenario: Scenario): Scenario => ({
-  ...scenario,
-  argv: [...(scenario.argv ?? []), '-C', '30,14'],
-})
-const expires = { rules: ['certificate-expires'] }
-
-const certificates: Scenarios = {
-  'one of two real servers still has the expired certificate, and the VIP led to the other one': watched(
-    compare([signed(90)], [signed(90), signed(-3)], 'CRITICAL', {
-      ...expires,
-      names: [two, 'expired 3 days ago', one],
-      hints: ['to 192.0.2.12,'],
-    }),
-  ),
-  'one of two real servers still has the expired certificate, and the VIP led to both': watched(
-    compare([signed(-3), signed(90)], [signed(90), signed(-3)], 'CRITICAL', {
-      ...expires,
-      names: [two, one],
-    }),
-  ),
-  'one of five real servers has a certificate that expires soon': watched(
-    compare([signed(90)], [signed(20), ...[1, 2, 3, 4].map(() => signed(90))], 'WARNING', {
-      ...expires,
-      names: [one, '20 days'],
-    }),
-  ),
-  'both real servers have the expired certificate': watched(
-    compare([signed(-3)], [signed(-3), signed(-3)], 'CRITICAL', { ...expires, names: [one, two, '3 days'] }),
-  ),
-  'half of the connections get the expired certificate': watched(
-    connect([signed(-3), signed(90)], 'CRITICAL', {
-      rules: ['connections-failed'],
-      names: ['1 of 2 certificates', '3 days'],
-      hints: ['--realserver'],
-    }),
-  ),
-}
-
-export const serviceScenarios: Scenarios = {
-  ...connections,
-  ...realServers,
-  ...holders,
-  ...hops,
-  ...certificates,
-}
+export const vipScenarios: Scenarios = { ...connections, ...holders, ...hops }

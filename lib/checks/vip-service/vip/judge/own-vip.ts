@@ -1,5 +1,5 @@
 import type { About, Finding } from '../../../../core/finding.ts'
-import { reportAskedItself } from '../../../vip-ping/judge/asked-itself.ts'
+import { reportAskedItself } from '../../../vip-ping/judge-own-host.ts'
 import { type Verdict, withoutMetrics } from '../../connection/judge.ts'
 import type { OwnVip } from '../../facts.ts'
 

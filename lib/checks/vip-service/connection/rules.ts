@@ -1,0 +1,41 @@
+import type { Rules } from '../../../core/rule.ts'
+
+/** These symptoms explain no other problem. */
+export const noService = { shows: 'service', breaks: [], clients: 'all fail' } as const
+export const wrongAnswer = { shows: 'content', breaks: [], clients: 'all fail' } as const
+
+/** What one connection can show, whatever its protocol is. */
+export const connectionRules = {
+  'no-answer': { ...noService, state: 'CRITICAL', when: 'the server did not answer before the deadline' },
+  refused: {
+    ...noService,
+    stateOption: '-r',
+    state: 'CRITICAL',
+    when: 'the server refused the connection or the TLS handshake',
+  },
+  unreachable: {
+    ...noService,
+    state: 'CRITICAL',
+    when: 'a router or this host reports that the server is unreachable',
+  },
+  'broken-off': {
+    ...noService,
+    state: 'CRITICAL',
+    when: 'the server closed the connection before the answer was complete',
+  },
+  malformed: {
+    ...wrongAnswer,
+    state: 'CRITICAL',
+    when: 'the answer belongs to another protocol, or it is damaged',
+  },
+  slow: {
+    ...noService,
+    clients: 'slow',
+    state: 'range',
+    when: 'the answer takes longer than -w or -c allows',
+  },
+  'cannot-ask': {
+    state: 'UNKNOWN',
+    when: 'this host could not ask: the name has no address, or a route, a file or a permission is missing',
+  },
+} as const satisfies Rules

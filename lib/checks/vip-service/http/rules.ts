@@ -1,0 +1,30 @@
+import type { Rules } from '../../../core/rule.ts'
+import { wrongAnswer } from '../connection/rules.ts'
+
+/** A web server answers, but not as expected. */
+export const httpRules = {
+  status: {
+    ...wrongAnswer,
+    state: 'CRITICAL',
+    cases: { 'for 4xx': 'WARNING' },
+    when: 'the status is 5xx (4xx: WARNING), or -e expects another one',
+  },
+  content: {
+    ...wrongAnswer,
+    state: 'CRITICAL',
+    cases: { 'if a part of the page was not searched': 'UNKNOWN' },
+    when: 'the page or its headers do not match -s, -d, -r, -R or --not-string',
+  },
+  redirect: {
+    ...wrongAnswer,
+    state: 'CRITICAL',
+    stateOption: '-f',
+    when: 'a redirect cannot be followed, or -f does not allow it',
+  },
+  size: { ...wrongAnswer, state: 'WARNING', when: 'the page is smaller or larger than -m allows' },
+  'document-age': {
+    ...wrongAnswer,
+    state: 'CRITICAL',
+    when: 'the page is older than -M allows, or its age is unknown',
+  },
+} as const satisfies Rules

@@ -1,0 +1,30 @@
+import type { Rules } from '../../../core/rule.ts'
+import { noService } from '../connection/rules.ts'
+
+/** The VIP, compared with its real servers. */
+export const realServerRules = {
+  'realserver-failed': {
+    state: 'WARNING',
+    when: 'the VIP answers, but a real server does not answer directly',
+    shows: 'program',
+    breaks: [],
+  },
+  'vip-failed': {
+    ...noService,
+    state: 'CRITICAL',
+    cases: { 'if the connections only cause a warning': 'WARNING' },
+    when: 'connections through the VIP fail; the real servers were asked directly as well',
+    variants: {
+      // Some real servers fail if they are asked directly, too.
+      'real-servers': {
+        shows: 'service',
+        breaks: [],
+        explains: [
+          ...['real-server-missing', 'real-server-inhibited', 'real-server-restless', 'clients-unanswered'],
+          ...['realserver-failed', 'vip-failed', 'connections-failed'],
+          ...['no-answer', 'refused', 'unreachable', 'broken-off', 'slow'],
+        ],
+      },
+    },
+  },
+} as const satisfies Rules

@@ -1,0 +1,16 @@
+import type { Rules } from '../../../core/rule.ts'
+import { wrongAnswer } from '../connection/rules.ts'
+
+/** The certificate of a server. */
+export const tlsRules = {
+  'certificate-untrusted': {
+    ...wrongAnswer,
+    state: 'CRITICAL',
+    when: 'the certificate is not valid for this server: wrong name, unknown issuer or wrong date',
+  },
+  'certificate-expires': {
+    state: 'range',
+    when: 'the certificate expires sooner than -C allows (with --tcp: -D)',
+    breaks: [],
+  },
+} as const satisfies Rules
