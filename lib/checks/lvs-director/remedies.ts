@@ -1,23 +1,19 @@
 import type { Remedies } from '../../core/remedy.ts'
-import { processRemedies } from './daemon/remedies.ts'
+import { daemonRemedies } from './daemon/remedies.ts'
 import { remoteRemedies } from './from-outside/remedies.ts'
 import { ipvsRemedies } from './ipvs/remedies.ts'
-import { restlessRemedies } from './log/flapping-remedies.ts'
-import { configAndLogRemedies } from './log/remedies.ts'
+import { logRemedies } from './log/remedies.ts'
 import { filterRemedies } from './packet-filter/remedies.ts'
 import { pathRemedies } from './path/remedies.ts'
-import { instanceRemedies } from './roles/remedies.ts'
-import { scriptRemedies } from './roles/script-remedies.ts'
+import { rolesRemedies } from './roles/remedies.ts'
 import type { directorRules } from './rules.ts'
 
 export const directorRemedies = {
-  ...processRemedies,
-  ...instanceRemedies,
-  ...scriptRemedies,
+  ...daemonRemedies,
+  ...rolesRemedies,
   ...ipvsRemedies,
-  ...restlessRemedies,
   ...pathRemedies,
-  ...configAndLogRemedies,
+  ...logRemedies,
   ...filterRemedies,
   ...remoteRemedies,
 } as const satisfies Remedies<typeof directorRules>

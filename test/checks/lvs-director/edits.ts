@@ -29,6 +29,13 @@ export type Edit = (facts: Editable<LocalFacts>) => void
 export const vip = '10.99.0.100'
 export const vip6 = 'fd99::100'
 export const day = 86_400
+export const died = {
+  id: 'child-died',
+  text: 'child process 30 died',
+  hint: [look('Find the cause', 'dmesg -T')],
+} as const
+export const main = '/etc/keepalived/keepalived.conf'
+export const changed = '/etc/keepalived/web.conf'
 
 /** Facts that -vvv printed on a director of a real cluster, and what else has happened there. */
 export function seen(name: string, ...edits: readonly Edit[]): DirectorFacts {

@@ -230,7 +230,7 @@ ${config}`
   })
   test('if ip is not installed, the hint installs it', async () => {
     const { facts } = await gatherOn({ commands: {} })
-    const hint = expect.stringContaining('apt-get install iproute2')
+    const hint = [{ command: 'apt-get install iproute2' }]
     expect(facts.network).toMatchObject({ ok: false, kind: 'missing', hint })
   })
 })

@@ -5,43 +5,16 @@ import {
   keepalivedStatus,
   lintFirst,
   onEachSystem,
+  reload,
   restart,
+  showAgentGroups,
+  whoMayRead,
 } from '../../remedy-steps.ts'
-import type { directorRules } from '../rules.ts'
+import type { daemonRules } from './rules.ts'
 
 const listProcesses = 'ps -o pid,ppid,stat,etime,cmd -C keepalived'
 
-/** Problems with keepalived itself or with one of its processes. */
-export const processRemedies = {
-  'vip-bound-without-keepalived': {
-    means:
-      'keepalived was killed and could not remove its VIPs. The other director has taken them too, so clients reach one or the other by chance. On this host, nothing checks the real servers any more.',
-    confirm: [
-      keepalivedStatus,
-      { run: 'ip address show to VIP', text: 'The VIP is on an interface of this host.' },
-      {
-        run: 'check_vip_conflict -H VIP',
-        text: 'Run it on a third host of that network. Two directors answer for the VIP.',
-      },
-    ],
-    fix: [
-      lintFirst,
-      {
-        run: 'systemctl start keepalived',
-        text: 'keepalived takes over the VIPs that it finds. If it becomes BACKUP, it removes them.',
-      },
-      {
-        run: 'ip address del VIP/PREFIX dev IFACE',
-        text: 'If you cannot start keepalived now, remove each VIP. Only the other director then answers for them.',
-      },
-      {
-        run: 'journalctl -k -g oom',
-        text: 'Find out who killed keepalived. If the kernel did because it ran out of memory, set OOMScoreAdjust=-900 in a drop-in of keepalived.service.',
-      },
-    ],
-    never:
-      'Do not remove the VIPs before you have seen that the other director has them: until then, this host still serves.',
-  },
+export const daemonRemedies = {
   'keepalived-not-running': {
     means:
       'This director does not take part in the cluster. The other director has all VIPs, if it works. If it fails too, all services are down.',
@@ -157,4 +130,57 @@ export const processRemedies = {
       restart,
     ],
   },
-} as const satisfies Partial<Remedies<typeof directorRules>>
+  'config-unreadable': {
+    means:
+      'Without this file, the check does not know which VIPs and virtual servers this director should have.',
+    confirm: [whoMayRead, ...showAgentGroups],
+    fix: [grantAccess],
+    never: 'Do not let everybody read a file that contains passwords, and do not run the check as root.',
+  },
+  'nothing-configured': {
+    means: 'Either the file is empty, or its lines are for another director.',
+    confirm: [
+      {
+        run: 'check_keepalived_config --config /etc/keepalived/keepalived.conf',
+        text: 'keepalived silently ignores an executable file, and an include that matches no file.',
+      },
+      {
+        run: 'grep -rn -E "^@|vrrp_instance|virtual_server" /etc/keepalived',
+        text: 'Lines with @ID apply only to the host with this id.',
+      },
+    ],
+    fix: [
+      { run: 'chmod a-x /etc/keepalived/keepalived.conf', text: 'If the file is executable.' },
+      { text: 'If lines begin with @ID, use --config-id with the id of this host.' },
+      reload,
+    ],
+  },
+  'config-elsewhere': {
+    means:
+      'All checks compare this host with the usual file, but keepalived uses another one. Changes of the usual file have no effect.',
+    confirm: [{ run: 'ps -o args= -C keepalived', text: 'The option -f or --use-file names the file.' }],
+    fix: [
+      {
+        run: 'systemctl cat keepalived',
+        text: 'Find the option: it may also come from /etc/default/keepalived or /etc/sysconfig/keepalived.',
+      },
+      {
+        text: 'Remove it, then restart keepalived. If the other file is the right one, use --config in the checks.',
+      },
+    ],
+  },
+  'config-not-loaded': {
+    means:
+      'Somebody changed the file, but keepalived still works with the old configuration. The change takes effect at the next restart, when nobody expects it.',
+    confirm: [
+      { run: 'ls -l --time-style=full-iso /etc/keepalived', text: 'When the file was changed.' },
+      {
+        run: 'journalctl -u keepalived -g "Reloading|Starting" -n 5',
+        text: 'When keepalived last loaded it.',
+      },
+      { run: 'check_ipvs_drift', text: 'What the change would do to the IPVS table.' },
+    ],
+    fix: [lintFirst, reload, { text: 'Do the same on the other director: both files belong together.' }],
+    never: 'Do not load a change that you do not know: ask its author, or compare the file with the backup.',
+  },
+} as const satisfies Remedies<typeof daemonRules>

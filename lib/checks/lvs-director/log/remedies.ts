@@ -1,70 +1,64 @@
 import type { Remedies } from '../../../core/remedy.ts'
 import { writeFor } from '../../../core/systems.ts'
-import {
-  grantAccess,
-  keepalivedLog,
-  lintFirst,
-  onEachSystem,
-  reload,
-  showAgentGroups,
-  whoMayRead,
-} from '../../remedy-steps.ts'
-import type { directorRules } from '../rules.ts'
+import { grantAccess, keepalivedLog, onEachSystem } from '../../remedy-steps.ts'
+import { makeLasting } from '../ipvs/remedies.ts'
+import type { logRules } from './rules.ts'
 
-/** Problems with keepalived.conf, and problems that the log shows. */
-export const configAndLogRemedies = {
-  'config-unreadable': {
+export const logRemedies = {
+  'real-server-restless': {
     means:
-      'Without this file, the check does not know which VIPs and virtual servers this director should have.',
-    confirm: [whoMayRead, ...showAgentGroups],
-    fix: [grantAccess],
-    never: 'Do not let everybody read a file that contains passwords, and do not run the check as root.',
-  },
-  'nothing-configured': {
-    means: 'Either the file is empty, or its lines are for another director.',
+      'The service on a real server dies and comes back, again and again. Some users get an error each time, but a check that looks once a minute usually finds it well.',
     confirm: [
       {
-        run: 'check_keepalived_config --config /etc/keepalived/keepalived.conf',
-        text: 'keepalived silently ignores an executable file, and an include that matches no file.',
+        run: 'journalctl -u keepalived -g "Removing|Adding" -n 50',
+        text: 'Run this on the director. It shows when the health check failed and succeeded.',
       },
       {
-        run: 'grep -rn -E "^@|vrrp_instance|virtual_server" /etc/keepalived',
-        text: 'Lines with @ID apply only to the host with this id.',
+        run: 'systemctl show -p NRestarts SERVICE',
+        text: 'Run this on the real server, twice within a minute. The number must not increase.',
       },
     ],
     fix: [
-      { run: 'chmod a-x /etc/keepalived/keepalived.conf', text: 'If the file is executable.' },
-      { text: 'If lines begin with @ID, use --config-id with the id of this host.' },
-      reload,
+      {
+        run: 'journalctl -u SERVICE -n 100',
+        text: 'Run this on the real server. It shows why the service ends.',
+      },
+      {
+        run: 'ipvsadm -e -t VIP:PORT -r RIP -g -w 0',
+        text: 'Run this on the director to help users at once: the real server gets no new clients. Use -g for DR, -m for NAT, -i for TUN.',
+      },
+      {
+        text: 'If the service runs all the time, its health check is too strict: increase connect_timeout, retry or delay_before_retry.',
+      },
     ],
   },
-  'config-elsewhere': {
+  'nodest-blackhole': {
     means:
-      'All checks compare this host with the usual file, but keepalived uses another one. Changes of the usual file have no effect.',
-    confirm: [{ run: 'ps -o args= -C keepalived', text: 'The option -f or --use-file names the file.' }],
+      'A real server comes and goes. Each time it goes, its clients hang until their connections time out, because the kernel drops their packets without an answer.',
+    confirm: [
+      {
+        run: 'journalctl -u keepalived -g "Removing|Adding" -n 50',
+        text: 'Which real server it is, and how often it goes.',
+      },
+      {
+        run: 'sysctl net.ipv4.vs.expire_nodest_conn',
+        text: '0: the kernel drops packets to a removed real server.',
+      },
+      {
+        run: 'check_lvs_realserver -H RIP -p PORT',
+        text: 'Run it on a host of its network. It shows whether the service answers now.',
+      },
+    ],
     fix: [
       {
-        run: 'systemctl cat keepalived',
-        text: 'Find the option: it may also come from /etc/default/keepalived or /etc/sysconfig/keepalived.',
+        text: 'Find out why the real server comes and goes: its load, its service, or a health check with too little time (connect_timeout, retry, delay_before_retry).',
       },
       {
-        text: 'Remove it, then restart keepalived. If the other file is the right one, use --config in the checks.',
+        run: 'sysctl -w net.ipv4.vs.expire_nodest_conn=1',
+        text: 'The kernel then ends such connections at once, and clients can connect again.',
       },
+      makeLasting,
     ],
-  },
-  'config-not-loaded': {
-    means:
-      'Somebody changed the file, but keepalived still works with the old configuration. The change takes effect at the next restart, when nobody expects it.',
-    confirm: [
-      { run: 'ls -l --time-style=full-iso /etc/keepalived', text: 'When the file was changed.' },
-      {
-        run: 'journalctl -u keepalived -g "Reloading|Starting" -n 5',
-        text: 'When keepalived last loaded it.',
-      },
-      { run: 'check_ipvs_drift', text: 'What the change would do to the IPVS table.' },
-    ],
-    fix: [lintFirst, reload, { text: 'Do the same on the other director: both files belong together.' }],
-    never: 'Do not load a change that you do not know: ask its author, or compare the file with the backup.',
   },
   'log-errors': {
     means:
@@ -153,4 +147,4 @@ export const configAndLogRemedies = {
     ],
     never: 'Do not restart keepalived because of this: it continues to log as soon as the daemon runs.',
   },
-} as const satisfies Partial<Remedies<typeof directorRules>>
+} as const satisfies Remedies<typeof logRules>

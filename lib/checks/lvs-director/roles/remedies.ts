@@ -2,6 +2,8 @@ import type { Remedies } from '../../../core/remedy.ts'
 import { install } from '../../../core/systems.ts'
 import {
   keepalivedLog,
+  keepalivedStatus,
+  lintFirst,
   networkFolders,
   onEachSystem,
   orRestart,
@@ -9,7 +11,7 @@ import {
   restart,
   showGlobalAddresses,
 } from '../../remedy-steps.ts'
-import type { directorRules } from '../rules.ts'
+import type { rolesRules } from './rules.ts'
 
 const roles = {
   run: 'journalctl -u keepalived -g STATE -n 20',
@@ -30,9 +32,56 @@ const announce = {
   run: 'arping -A -c 3 -I IFACE VIP',
   text: 'On the MASTER, this tells the network where the VIP is. It requires the arping of iputils.',
 } as const
+const showScript = {
+  run: 'grep -rn -A 6 vrrp_script /etc/keepalived',
+  text: 'The command that keepalived runs. Run it as its script_user, and look at its exit code: 0 is success.',
+} as const
+const showResults = {
+  run: 'journalctl -u keepalived -g vrrp_script -n 20',
+  text: 'When the script failed and succeeded. keepalived only logs changes.',
+} as const
+const startService = {
+  run: 'systemctl restart haproxy',
+  text: 'Start the service that the script checks, for example HAProxy or nginx. keepalived notices it by itself.',
+} as const
+const repairScript = {
+  text: 'If the service works, the script is wrong: correct its path, its user or its timeout. Then reload keepalived.',
+} as const
 
-/** Problems with VIPs, interfaces and roles. */
-export const instanceRemedies = {
+const allowFailure = {
+  text: 'If a failure is normal, because the script only decides which director is preferred, use --state script-failed=OK --state no-takeover=OK.',
+} as const
+
+export const rolesRemedies = {
+  'vip-bound-without-keepalived': {
+    means:
+      'keepalived was killed and could not remove its VIPs. The other director has taken them too, so clients reach one or the other by chance. On this host, nothing checks the real servers any more.',
+    confirm: [
+      keepalivedStatus,
+      { run: 'ip address show to VIP', text: 'The VIP is on an interface of this host.' },
+      {
+        run: 'check_vip_conflict -H VIP',
+        text: 'Run it on a third host of that network. Two directors answer for the VIP.',
+      },
+    ],
+    fix: [
+      lintFirst,
+      {
+        run: 'systemctl start keepalived',
+        text: 'keepalived takes over the VIPs that it finds. If it becomes BACKUP, it removes them.',
+      },
+      {
+        run: 'ip address del VIP/PREFIX dev IFACE',
+        text: 'If you cannot start keepalived now, remove each VIP. Only the other director then answers for them.',
+      },
+      {
+        run: 'journalctl -k -g oom',
+        text: 'Find out who killed keepalived. If the kernel did because it ran out of memory, set OOMScoreAdjust=-900 in a drop-in of keepalived.service.',
+      },
+    ],
+    never:
+      'Do not remove the VIPs before you have seen that the other director has them: until then, this host still serves.',
+  },
   'interface-down': {
     means:
       'An interface that an instance uses or tracks does not work on this host. The instance and its sync group are in FAULT state, so only the other director can serve.',
@@ -146,23 +195,6 @@ export const instanceRemedies = {
     ],
     never: 'Do not disable duplicate address detection: two hosts would then use the address.',
   },
-  'vips-differ': {
-    means:
-      'virtual_ipaddress differs between the directors, or differed until a moment ago. After a failover, a VIP that only one of them has does not answer.',
-    confirm: [
-      {
-        run: 'check_keepalived_config --peer FILE',
-        text: 'FILE is a copy from the other director. Both must have the same VIPs.',
-      },
-    ],
-    fix: [
-      { text: 'Write the same VIPs on both directors, then reload both.' },
-      {
-        run: 'systemctl reload keepalived',
-        text: 'If they are the same already, this ends the advice: keepalived logs it again only if they still differ.',
-      },
-    ],
-  },
   'vrid-taken': {
     means:
       'Another cluster in this network uses the same virtual_router_id with a higher priority. Since version 2.3.3, keepalived accepts its adverts: both directors become BACKUP and give up the VIPs. Or virtual_ipaddress differs between the directors.',
@@ -188,6 +220,53 @@ export const instanceRemedies = {
     ],
     never:
       'Do not just raise the priority: your cluster would then take over the VRID, and the other one would lose its VIPs.',
+  },
+  'vips-differ': {
+    means:
+      'virtual_ipaddress differs between the directors, or differed until a moment ago. After a failover, a VIP that only one of them has does not answer.',
+    confirm: [
+      {
+        run: 'check_keepalived_config --peer FILE',
+        text: 'FILE is a copy from the other director. Both must have the same VIPs.',
+      },
+    ],
+    fix: [
+      { text: 'Write the same VIPs on both directors, then reload both.' },
+      {
+        run: 'systemctl reload keepalived',
+        text: 'If they are the same already, this ends the advice: keepalived logs it again only if they still differ.',
+      },
+    ],
+  },
+  'no-takeover': {
+    means:
+      'The service behind the VIPs does not work here, and no other director has taken over. Probably it works on none of them, so clients get no answer.',
+    confirm: [
+      {
+        run: 'check_lvs_director',
+        text: 'Run it on the other directors: it shows whether the script fails there too, or keepalived is not running.',
+      },
+      showResults,
+      showScript,
+    ],
+    fix: [
+      startService,
+      {
+        text: 'If the service works on another director, find out why it does not take over: its effective priority must be higher. With nopreempt, it never takes over from a director that is alive.',
+      },
+      repairScript,
+      allowFailure,
+    ],
+    never:
+      'Do not remove the script from track_script to get the VIPs back: clients would reach a host without the service.',
+  },
+  'script-failed': {
+    means:
+      'The service behind the VIPs does not work on this director. Another director serves the clients. If it fails too, nobody does.',
+    confirm: [showResults, showScript],
+    fix: [startService, repairScript, allowFailure],
+    never:
+      'Do not make the script succeed without the service: the VIPs would move to a host that cannot serve.',
   },
   'instance-fault': {
     means:
@@ -259,4 +338,4 @@ export const instanceRemedies = {
       reload,
     ],
   },
-} as const satisfies Partial<Remedies<typeof directorRules>>
+} as const satisfies Remedies<typeof rolesRules>
