@@ -56,10 +56,11 @@ export function testScenarios(check: Check, folder: string, scenarios: Scenarios
       const unquoted = new Set<string>()
       for (const { argv, facts } of Object.values(scenarios).filter(each => each.facts !== undefined)) {
         // Some facts contain a finished command.
-        const rename = (key: string, value: unknown) =>
-          typeof value === 'string' && !['command', 'hint', 'removal'].includes(key)
-            ? value.replace(usualNames, '$&$(id)')
-            : value
+        function rename(this: { readonly kind?: unknown }, key: string, value: unknown): unknown {
+          const isFinished =
+            ['command', 'hint', 'removal'].includes(key) || this.kind === 'fix' || this.kind === 'look'
+          return typeof value === 'string' && !isFinished ? value.replace(usualNames, '$&$(id)') : value
+        }
         const finding = await judge(check, {
           argv,
           facts: JSON.parse(JSON.stringify(facts, rename).replace(/"(eth\d|tunl0)":/g, '"$1$(id)":')),

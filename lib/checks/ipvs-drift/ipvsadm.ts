@@ -1,3 +1,4 @@
+import { type Action, fix, type Hint } from '../../core/action.ts'
 import { formatEndpoint } from '../../core/endpoint.ts'
 import type { Service } from '../../core/service.ts'
 import { formatMask } from '../../parsers/ipvs/field.ts'
@@ -41,4 +42,20 @@ export function putServer(letter: '-a' | '-e', service: Service, { name, real }:
 /** The command that removes a real server from a virtual server. */
 export function removeServer(service: Service, name: string): string {
   return `ipvsadm -d ${ipvsadmWords(service)} -r ${name}`
+}
+
+/** If more commands than these undo a change, a restart is shorter. */
+export const commandLimit = 3
+
+export const reloadIfChanged = fix('If keepalived.conf has changed, run', 'systemctl reload keepalived')
+
+/** A reload does not undo what somebody did with ipvsadm. */
+export function undo(commands: readonly string[]): Action {
+  const all = commands.length > commandLimit ? 'systemctl restart keepalived' : commands.join('; ')
+  return fix('If somebody used ipvsadm, undo it', all)
+}
+
+/** For a difference between keepalived.conf and the table of this host. */
+export function adviseUndo(...commands: readonly string[]): Hint {
+  return [reloadIfChanged, undo(commands)]
 }

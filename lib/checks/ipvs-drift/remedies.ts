@@ -1,12 +1,14 @@
 import type { Remedies } from '../../core/remedy.ts'
 import { differenceRemedies } from './differences/remedies.ts'
-import { unreadableRemedies } from './inputs/remedies.ts'
+import { healthRemedies } from './health/remedies.ts'
+import { inputRemedies } from './inputs/remedies.ts'
 import { outageRemedies } from './outages/remedies.ts'
 import type { driftRules } from './rules.ts'
 
 /** What each alarm of check_ipvs_drift means, and how to fix it. */
 export const driftRemedies = {
   ...outageRemedies,
+  ...healthRemedies,
   ...differenceRemedies,
-  ...unreadableRemedies,
+  ...inputRemedies,
 } as const satisfies Remedies<typeof driftRules>

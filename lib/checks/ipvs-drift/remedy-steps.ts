@@ -33,3 +33,18 @@ export const reloadOrUndo = [
   { text: 'If somebody used ipvsadm, run the ipvsadm command in the hint. It moves no VIP.' },
   { ...restart, text: `Or let keepalived create the whole table again. ${restart.text}` },
 ] as const
+
+export const askServer = {
+  run: 'check_lvs_realserver -H RIP -p PORT',
+  text: 'Run this on a host of its network: it shows whether the service answers.',
+} as const
+
+export const askOnServer = {
+  run: 'check_lvs_realserver --vip VIP -p PORT',
+  text: 'Run this on the real server: it shows what is wrong and how to fix it.',
+} as const
+
+export const showFailures = {
+  run: 'journalctl -u keepalived -g "Removing|Adding|failed|succe" -n 50',
+  text: 'Which health check failed, when, and why.',
+} as const

@@ -1,5 +1,5 @@
 import { isAnsweredTwice, macsOf, type Round } from '../../parsers/arp/round.ts'
-import type { ConflictFacts, Place, VipFacts } from './facts.ts'
+import type { ConflictFacts, VipFacts, VipPlace } from './facts.ts'
 import { findOwner, type MacOwner } from './mac-owner.ts'
 import type { ConflictOptions } from './options.ts'
 import { instanceOf, listForeign, mergeRouters } from './virtual-router.ts'
@@ -7,7 +7,7 @@ import { instanceOf, listForeign, mergeRouters } from './virtual-router.ts'
 /** A VIP that the check asked for, and the hosts that answered. */
 export interface AskedVip {
   readonly vip: VipFacts
-  readonly place: Place
+  readonly place: VipPlace
   /** The last round of requests. */
   readonly round: Round
   readonly owners: readonly MacOwner[]

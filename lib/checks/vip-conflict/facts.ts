@@ -30,7 +30,7 @@ export interface ConflictFacts {
 export interface VipFacts {
   readonly vip: string
   readonly family: 4 | 6
-  readonly place: Outcome<Place>
+  readonly place: Outcome<VipPlace>
   /** This host's neighbour entry of the VIP before the check sent its first request. */
   readonly oldEntry?: Neighbour
   /** One round of requests, or two if the first was unclear: the last one counts. */
@@ -42,7 +42,7 @@ export interface VipFacts {
 }
 
 /** Where the requests for a VIP leave this host. */
-export interface Place {
+export interface VipPlace {
   readonly interface: string
   /** False if the interface is down. */
   readonly running: boolean

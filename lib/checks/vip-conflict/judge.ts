@@ -1,4 +1,3 @@
-import { fix } from '../../core/action.ts'
 import { type Finding, group, state } from '../../core/finding.ts'
 import type { Metric } from '../../core/metric.ts'
 import { type Phrase, say, spell } from '../../core/phrase.ts'
@@ -7,6 +6,7 @@ import { macsOf } from '../../parsers/arp/round.ts'
 import { judgeOtherClusters } from './adverts/judge/other-clusters.ts'
 import { judgeAdverts } from './adverts/judge/senders.ts'
 import { judgeAnswers } from './answers/judge/answers.ts'
+import { judgeOwner } from './answers/judge/directors.ts'
 import { showThisHost } from './answers/judge/held-here.ts'
 import { type AskedVip, countHolders, describeAnswers } from './asked-vip.ts'
 import type { ConflictFacts, VipFacts } from './facts.ts'
@@ -85,20 +85,6 @@ function describeHolders(asked: readonly AskedVip[]): Phrase {
   const names = new Set(asked.map(({ place, owners }) => (place.held ? 'this host' : `${owners[0]?.name}`)))
   const holders = names.size > 3 ? '' : ` (${[...names].join(', ')})`
   return `${asked.length} VIPs, each held by only one host${holders}`
-}
-
-/** The check can compare the holder with --owner only if it knows that director. */
-function judgeOwner({ hosts }: ConflictFacts, { owner }: ConflictOptions): Finding[] {
-  const directors = hosts.filter(({ role }) => role === 'director').map(({ name }) => name)
-  if (owner === undefined || directors.includes(owner)) return []
-  const known = directors.length === 0 ? '' : `, expected ${directors.join(' or ')}`
-  const text = `--owner names the unknown director ${owner}${known}`
-  return [
-    report('no-such-director', text, {
-      values: { owner },
-      actions: [fix(`Use --director ${owner}=ADDRESS too`)],
-    }),
-  ]
 }
 
 function metricsFor({ rounds }: VipFacts, asked: AskedVip | undefined, prefix: string): Metric[] {

@@ -44,3 +44,22 @@ export function onDirector(config: string, table: string, ...argv: string[]): Si
 export function withTable(config: string, table: string, ...argv: string[]): Situation {
   return onHost({ config, files: { '/table': table } }, '--table', '/table', ...argv)
 }
+
+export const [vip, first, second] = ['192.0.2.10:80', '192.0.2.11:80', '192.0.2.12:80'] as const
+export const web = virtual('192.0.2.10 80', real('192.0.2.11 80'), real('192.0.2.12 80'))
+export const webUp = kernel(`-t ${vip} -s rr`, first, second)
+export const inhibiting = virtual(
+  '192.0.2.10 80',
+  real('192.0.2.11 80', 'inhibit_on_failure'),
+  real('192.0.2.12 80', 'inhibit_on_failure'),
+)
+export const withSorry = virtual(
+  '192.0.2.10 80',
+  'sorry_server 192.0.2.99 80',
+  real('192.0.2.11 80'),
+  real('192.0.2.12 80'),
+)
+export const secure = virtual('192.0.2.10 443', real('192.0.2.11 443'))
+export const range = `virtual_server_group WEB {\n192.0.2.10-12 80\nfwmark 5\n}\n${virtual('group WEB', real('192.0.2.21 80'))}`
+export const refused = virtual('192.0.2.300 80', real('192.0.2.11 80'))
+export const vrrp = 'vrrp_instance VI_1 {\ninterface eth0\nvirtual_router_id 1\n}\n'

@@ -42,7 +42,7 @@ function withConfig(vips: readonly string[]): Probes {
 }
 
 /** The hosts that answer for a VIP. */
-export const holderScenarios: Scenarios = {
+export const answerScenarios: Scenarios = {
   'the expected director answers': {
     argv: ['--owner', 'lvs1'],
     facts: factsOf({ rounds: [answeredBy(lvs1)] }),

@@ -4,19 +4,19 @@ import { success } from '../../../lib/probe/outcome.ts'
 import { check } from '../../../plugins/check_vip_conflict.ts'
 import { judge, savedScenarios, testScenarios } from '../../support/scenario.ts'
 import { advertScenarios } from './adverts.ts'
-import { holderScenarios } from './answers.ts'
+import { answerScenarios } from './answers.ts'
 import { answeredBy, factsOf, instanceOf, lvs1, onEth0, vip } from './lan.ts'
 import { neighbourEntryScenarios } from './neighbour-entry.ts'
 import { otherClusterScenarios } from './other-clusters.ts'
 import { placeScenarios } from './places.ts'
-import { notAskedScenarios } from './requests.ts'
+import { requestScenarios } from './requests.ts'
 import { virtualRouterScenarios } from './virtual-routers.ts'
 
 testScenarios(check, import.meta.dirname, {
-  ...holderScenarios,
+  ...answerScenarios,
   ...virtualRouterScenarios,
   ...neighbourEntryScenarios,
-  ...notAskedScenarios,
+  ...requestScenarios,
   ...placeScenarios,
   ...advertScenarios,
   ...otherClusterScenarios,

@@ -12,7 +12,7 @@ const denied = failure('denied', 'cannot run arping: permission denied, even wit
 const closed = (byKernel?: VipFacts['byKernel']) => factsOf({ problem: denied, byKernel })
 
 /** Nobody could be asked who holds a VIP. */
-export const notAskedScenarios: Scenarios = {
+export const requestScenarios: Scenarios = {
   'the interface is down': {
     facts: factsOf({ place: success({ ...onEth0, running: false }) }),
     state: 'UNKNOWN',

@@ -47,7 +47,12 @@ describe('HTTP_GET and SSL_GET', () => {
     ['another digest', page('200 OK'), get(digest.replace('b', 'c')), { kind: 'answer' }],
     ['a regex', page('200 OK'), get('regex hello'), { result: 'unknown' }],
     ['not HTTP', answer('220 hello\r\n'), get(), { text: '/health has no valid HTTP answer' }],
-    ['no answer', behaviours.silent, get(), { kind: 'timeout', text: '/health does not answer' }],
+    [
+      'no answer',
+      behaviours.silent,
+      get(),
+      { kind: 'timeout', cause: 'page', text: '/health does not answer' },
+    ],
     [
       'a connection that stays open',
       socket => socket.write('HTTP/1.1 200 OK\r\n\r\nhello\n'),
@@ -123,7 +128,12 @@ describe('other checks', () => {
 
   test('connection refused', async () => {
     const verdict = await repeat(await findRefusingPort(), 'TCP_CHECK {\n}')
-    expect(verdict).toMatchObject({ result: 'failed', kind: 'refused', text: 'connection refused' })
+    expect(verdict).toMatchObject({
+      result: 'failed',
+      kind: 'refused',
+      cause: 'closed-port',
+      text: 'connection refused',
+    })
   })
 })
 
@@ -153,7 +163,12 @@ describe('datagrams', () => {
   test.each<[string, (question: Buffer) => Buffer | undefined, string, object]>([
     ['DNS answers', dns(0), 'DNS_CHECK {\nname example.com\ntype a\n}', { result: 'passed' }],
     ['DNS refuses', dns(5), 'DNS_CHECK {\n}', { text: 'the query for . SOA fails with REFUSED' }],
-    ['DNS is silent', () => undefined, 'DNS_CHECK {\n}', { kind: 'timeout', text: 'no answer' }],
+    [
+      'DNS is silent',
+      () => undefined,
+      'DNS_CHECK {\n}',
+      { kind: 'timeout', cause: 'silent', text: 'no answer' },
+    ],
     ['an echo', question => question, ping, { result: 'passed' }],
     ['another answer', () => Buffer.from('no'), ping, { text: 'the answer differs from require_reply' }],
     ['no answer', () => undefined, ping, { kind: 'timeout' }],

@@ -8,9 +8,8 @@ import {
   showConfigured,
   showFileTimes,
 } from '../remedy-steps.ts'
-import type { driftRules } from '../rules.ts'
+import type { differenceRules } from './rules.ts'
 
-/** For what the kernel has in another way than configured. */
 export const differenceRemedies = {
   'virtual-server-stray': {
     means:
@@ -130,4 +129,4 @@ export const differenceRemedies = {
       { text: 'If the weight is to stay as it is, write it into keepalived.conf on both directors.' },
     ],
   },
-} as const satisfies Partial<Remedies<typeof driftRules>>
+} as const satisfies Remedies<typeof differenceRules>

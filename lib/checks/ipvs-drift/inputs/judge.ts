@@ -2,7 +2,9 @@ import { look } from '../../../core/action.ts'
 import type { Finding } from '../../../core/finding.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { count } from '../../../core/text.ts'
+import type { Failure } from '../../../probe/outcome.ts'
 import type { ExpectedFacts } from '../facts.ts'
+import type { DriftOptions } from '../options.ts'
 import { report } from '../rules.ts'
 
 /** check_keepalived_config shows the others. */
@@ -23,4 +25,27 @@ export function judgeErrors({ errors }: ExpectedFacts, config: string): Finding[
   if (left === 0) return findings
   const text = `${config} has ${count(left, 'more error')} that may hide a virtual server`
   return [...findings, report('config-error', text, { values: { moreErrors: left }, actions: advice })]
+}
+
+export function judgeNothing(
+  config: string,
+  { conditional, configId }: ExpectedFacts,
+  options: DriftOptions,
+): Finding {
+  const isFiltered = options['virtual-server'].length > 0 || options.ignore.length > 0
+  const text = `${config} has no virtual server${isFiltered ? ' that --virtual-server and --ignore select' : ''}`
+  const actions = conditional ? [look(`Check --config-id: lines with @ID were read for ${configId}`)] : []
+  return report('nothing-configured', text, { values: { config, isFiltered }, actions })
+}
+
+export function reportUnreadable(
+  rule: 'config-unreadable' | 'table-unreadable',
+  { kind, text, hint }: Failure,
+): Finding {
+  return report(rule, text, { values: { failure: kind }, actions: hint })
+}
+
+export function reportExcess(config: string, compared: number): Finding {
+  const text = `${config} has too many virtual servers: only the first ${compared} were compared`
+  return report('config-error', text, { values: { compared } })
 }

@@ -1,9 +1,8 @@
 import type { Remedies } from '../../../core/remedy.ts'
 import { grantAccess, lintFirst, showAgentGroups, showTable, whoMayRead } from '../../remedy-steps.ts'
-import type { driftRules } from '../rules.ts'
+import type { inputRules } from './rules.ts'
 
-/** For a configuration or a table that cannot be compared. */
-export const unreadableRemedies = {
+export const inputRemedies = {
   'config-error': {
     means:
       'An error in keepalived.conf may hide virtual servers or real servers. The check may therefore miss problems.',
@@ -67,4 +66,4 @@ export const unreadableRemedies = {
       },
     ],
   },
-} as const satisfies Partial<Remedies<typeof driftRules>>
+} as const satisfies Remedies<typeof inputRules>

@@ -1,10 +1,8 @@
 import type { Remedies } from '../../../core/remedy.ts'
-import { keepalivedLog } from '../../remedy-steps.ts'
 import { adverts, announce, answers, byMac, firewall, flush, onDirectors } from '../remedy-steps.ts'
-import type { conflictRules } from '../rules.ts'
+import type { answerRules } from './rules.ts'
 
-/** A wrong host answers for a VIP, or more than one host, or none. */
-export const holderRemedies = {
+export const answerRemedies = {
   'vip-unanswered': {
     means: 'No director holds the VIP. All its services are down.',
     confirm: [
@@ -136,29 +134,75 @@ export const holderRemedies = {
       announce,
     ],
   },
-  'vrid-twice': {
+  'unexpected-owner': {
     means:
-      'Two clusters use the same virtual_router_id in one network. They silence each other: one of them may have no MASTER, or two.',
+      'The VIP is not on the director that you expect. Users are served, but the expected director may be unable to take over.',
     confirm: [
-      adverts,
-      { run: 'grep -rn virtual_router_id /etc/keepalived', text: 'On the directors of both clusters.' },
-      keepalivedLog,
+      {
+        run: 'journalctl -u keepalived -g STATE -n 20',
+        text: 'On the expected director: shows when it lost the VIP, and what happened before.',
+      },
+      { run: 'check_lvs_director', text: 'On the expected director: shows why it is not MASTER.' },
+      {
+        run: 'grep -rn -E "priority|nopreempt" /etc/keepalived',
+        text: 'With nopreempt, the VIP stays where it is until you move it.',
+      },
     ],
     fix: [
       {
-        text: 'Choose a new number from 1 to 255 for the newer cluster. tcpdump must not show this number in this network.',
-      },
-      { text: 'Write it into keepalived.conf on both directors of that cluster.' },
-      {
-        run: 'systemctl reload keepalived',
-        text: 'On the BACKUP first, then on the MASTER. In between, both hold the VIPs: choose a quiet hour.',
+        text: 'Fix the cause of the move. If the expected director has the higher priority, it takes the VIP back.',
       },
       {
-        run: 'check_vip_conflict -H VIP --listen 4',
-        text: 'On a third host: each cluster should have one MASTER.',
+        run: 'systemctl restart keepalived',
+        text: 'On the director that holds the VIP, if nopreempt keeps it there. This interrupts the service briefly: choose a quiet hour.',
+      },
+      { text: 'If the VIP should stay there, change --owner of the check.' },
+    ],
+  },
+  'hand-over': {
+    means:
+      'Two hosts answered for the VIP one after the other. The VIP was moving, or both hold it: one run of the check cannot tell.',
+    confirm: [
+      {
+        run: 'check_vip_conflict -H VIP',
+        text: 'Run it again: after a failover, one director holds the VIP.',
+      },
+      {
+        run: 'journalctl -u keepalived -g STATE -n 20',
+        text: 'On the directors: shows whether the VIP moved at that time.',
       },
     ],
-    never:
-      'Do not separate the clusters with different passwords (auth_pass): each still receives and rejects the adverts of the other, and the logs fill up.',
+    fix: [
+      { text: 'If the VIP moved once, there is nothing to fix here. Look for the cause on the directors.' },
+      {
+        text: 'If the check reports this again and again, the VIP keeps moving: see flapping of check_lvs_director. Give the check more time: -t 20.',
+      },
+    ],
   },
-} as const satisfies Partial<Remedies<typeof conflictRules>>
+  'director-unknown': {
+    means:
+      'The check cannot tell whether the host that answers is the right director. The VIP may be where it should be.',
+    confirm: [
+      { run: 'ip -br link', text: 'On each director: shows its MAC in the network of the VIP.' },
+      { run: 'ip address show to VIP', text: 'On each director: shows whether it holds the VIP.' },
+    ],
+    fix: [
+      { run: 'check_vip_conflict -H VIP --director NAME=MAC', text: 'Name each director with its MAC.' },
+      {
+        run: 'check_vip_conflict -H VIP --listen 4',
+        text: 'With use_vmac, all directors have the same MAC. The adverts show which one is MASTER.',
+      },
+    ],
+  },
+  'no-such-director': {
+    means:
+      '--owner names a director that the check does not know. So it cannot tell whether the right director holds the VIP.',
+    confirm: [{ run: 'grep -rn router_id /etc/keepalived', text: 'On the directors: shows their names.' }],
+    fix: [
+      {
+        run: 'check_vip_conflict -H VIP --owner NAME --director NAME=ADDRESS',
+        text: 'Add the director with its address or its MAC.',
+      },
+    ],
+  },
+} as const satisfies Remedies<typeof answerRules>

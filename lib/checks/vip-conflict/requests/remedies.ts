@@ -1,56 +1,9 @@
 import type { Remedies } from '../../../core/remedy.ts'
 import { install } from '../../../core/systems.ts'
 import { grantAccess, onEachSystem, whoMayRead } from '../../remedy-steps.ts'
-import type { conflictRules } from '../rules.ts'
+import type { requestRules } from './rules.ts'
 
-/** The check could not find out which host holds a VIP. */
-export const unknownRemedies = {
-  'hand-over': {
-    means:
-      'Two hosts answered for the VIP one after the other. The VIP was moving, or both hold it: one run of the check cannot tell.',
-    confirm: [
-      {
-        run: 'check_vip_conflict -H VIP',
-        text: 'Run it again: after a failover, one director holds the VIP.',
-      },
-      {
-        run: 'journalctl -u keepalived -g STATE -n 20',
-        text: 'On the directors: shows whether the VIP moved at that time.',
-      },
-    ],
-    fix: [
-      { text: 'If the VIP moved once, there is nothing to fix here. Look for the cause on the directors.' },
-      {
-        text: 'If the check reports this again and again, the VIP keeps moving: see flapping of check_lvs_director. Give the check more time: -t 20.',
-      },
-    ],
-  },
-  'director-unknown': {
-    means:
-      'The check cannot tell whether the host that answers is the right director. The VIP may be where it should be.',
-    confirm: [
-      { run: 'ip -br link', text: 'On each director: shows its MAC in the network of the VIP.' },
-      { run: 'ip address show to VIP', text: 'On each director: shows whether it holds the VIP.' },
-    ],
-    fix: [
-      { run: 'check_vip_conflict -H VIP --director NAME=MAC', text: 'Name each director with its MAC.' },
-      {
-        run: 'check_vip_conflict -H VIP --listen 4',
-        text: 'With use_vmac, all directors have the same MAC. The adverts show which one is MASTER.',
-      },
-    ],
-  },
-  'no-such-director': {
-    means:
-      '--owner names a director that the check does not know. So it cannot tell whether the right director holds the VIP.',
-    confirm: [{ run: 'grep -rn router_id /etc/keepalived', text: 'On the directors: shows their names.' }],
-    fix: [
-      {
-        run: 'check_vip_conflict -H VIP --owner NAME --director NAME=ADDRESS',
-        text: 'Add the director with its address or its MAC.',
-      },
-    ],
-  },
+export const requestRemedies = {
   'not-permitted': {
     means:
       'The user of the check may not send ARP requests, or may not listen for adverts. The holder of the VIP is unknown.',
@@ -145,4 +98,4 @@ export const unknownRemedies = {
       { text: 'Each new copy of the file needs this again: add the commands to the job that copies it.' },
     ],
   },
-} as const satisfies Partial<Remedies<typeof conflictRules>>
+} as const satisfies Remedies<typeof requestRules>

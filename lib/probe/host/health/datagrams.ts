@@ -4,7 +4,7 @@ import type { UdpRequest } from '../../net/udp.ts'
 import type { Probes } from '../../probes.ts'
 import { failedWith, passed, type Verdict, wrongAnswer } from './verdict.ts'
 
-type Place = Pick<UdpRequest, 'address' | 'port' | 'source'>
+type UdpTarget = Pick<UdpRequest, 'address' | 'port' | 'source'>
 
 const dnsTypes = { A: 1, NS: 2, CNAME: 5, SOA: 6, MX: 15, TXT: 16, AAAA: 28, RRSIG: 46, DNSKEY: 48 } as const
 const dnsErrors: Readonly<Record<number, string>> = {
@@ -21,7 +21,7 @@ const usualPayload = 'keepalived check - keepalived ch'
 /** Sends the query of a DNS_CHECK: dns_make_query() of check_dns.c. Any answer without an error counts. */
 export async function askDns(
   { type, name }: Extract<Question, { kind: 'dns' }>,
-  place: Place,
+  target: UdpTarget,
   probes: Pick<Probes, 'udp'>,
   deadline: Deadline,
 ): Promise<Verdict> {
@@ -37,7 +37,7 @@ export async function askDns(
   ])
   const isAnswer = (answer: Buffer) =>
     answer.length >= 12 && answer.subarray(0, 2).equals(id) && (answer[2] ?? 0) >= 128
-  const answer = await probes.udp({ ...place, payload, isAnswer }, deadline)
+  const answer = await probes.udp({ ...target, payload, isAnswer }, deadline)
   if (!answer.ok) return failedWith(answer)
   const error = (answer.value[3] ?? 0) & 15
   return error === 0
@@ -48,12 +48,12 @@ export async function askDns(
 /** Sends the datagram of a UDP_CHECK, and compares the answer like check_udp_reply() of check_udp.c. */
 export async function askUdp(
   { payload, reply }: Extract<Question, { kind: 'udp' }>,
-  place: Place,
+  target: UdpTarget,
   probes: Pick<Probes, 'udp'>,
   deadline: Deadline,
 ): Promise<Verdict> {
   const bytes = payload === undefined ? Buffer.from(usualPayload) : Buffer.from(payload, 'hex')
-  const answer = await probes.udp({ ...place, payload: bytes }, deadline)
+  const answer = await probes.udp({ ...target, payload: bytes }, deadline)
   // Without require_reply, only an ICMP error is a failure.
   if (!answer.ok) return reply === undefined && answer.kind === 'timeout' ? passed : failedWith(answer)
   if (reply === undefined || reply.bytes === '') return passed

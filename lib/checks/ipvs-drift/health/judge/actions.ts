@@ -1,26 +1,10 @@
 import { type Action, elsewhere, fix, type Hint, look } from '../../../../core/action.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
 import type { ServerPair } from '../../compare/compare.ts'
-import { putServer } from '../../ipvsadm.ts'
+import { adviseUndo, commandLimit, putServer, reloadIfChanged, undo } from '../../ipvsadm.ts'
 import { placeOf } from '../../names.ts'
 import type { DownServer } from './failed-hosts.ts'
 import { isOwnFault, isPassing } from './reasons.ts'
-
-/** If more commands than these undo a change, a restart is shorter. */
-const commandLimit = 3
-
-const reloadIfChanged = fix('If keepalived.conf has changed, run', 'systemctl reload keepalived')
-
-/** A reload does not undo what somebody did with ipvsadm. */
-function undo(commands: readonly string[]): Action {
-  const all = commands.length > commandLimit ? 'systemctl restart keepalived' : commands.join('; ')
-  return fix('If somebody used ipvsadm, undo it', all)
-}
-
-/** For a difference between keepalived.conf and the table of this host. */
-export function adviseUndo(...commands: readonly string[]): Hint {
-  return [reloadIfChanged, undo(commands)]
-}
 
 /**
  * For real servers that are down. Only the first one is to be looked at: the others mostly have the same cause.

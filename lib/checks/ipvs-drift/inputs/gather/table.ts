@@ -43,7 +43,7 @@ export async function readLiveTable(
 }
 
 /** Where the table of keepalived is. */
-interface Place {
+interface TablePlace {
   /** The process in whose network namespace it is. */
   readonly pid?: number
   /** The name of the network namespace, if ipvsadm has to enter it. */
@@ -56,7 +56,7 @@ async function findPlace(
   options: DriftOptions,
   { ipvsNamespace, netNamespace }: ExpectedFacts['global'],
   probes: Probes,
-): Promise<Outcome<Place>> {
+): Promise<Outcome<TablePlace>> {
   const pidFile = options['pid-file']
   if (ipvsNamespace !== undefined && pidFile === undefined) return findApart(ipvsNamespace, options, probes)
   const request = { pidFile, config: options.config, namespace: netNamespace }
@@ -78,7 +78,11 @@ async function findPlace(
  * With net_namespace_ipvs, keepalived itself is not in the network namespace of its table: no process leads there. Either
  * the check runs in it, or ipvsadm enters it as root.
  */
-async function findApart(namespace: string, options: DriftOptions, probes: Probes): Promise<Outcome<Place>> {
+async function findApart(
+  namespace: string,
+  options: DriftOptions,
+  probes: Probes,
+): Promise<Outcome<TablePlace>> {
   if (await isInNamespace(namespace, probes)) return success({ isElsewhere: false })
   if (options.ipvsadm) return success({ namespace, isElsewhere: false })
   const text = `cannot read the IPVS table: it is in the network namespace ${namespace}`
@@ -95,7 +99,7 @@ interface Seen {
 }
 
 /** Reads the table of keepalived's network namespace; if that fails, the check's own, unless it is certainly another. */
-async function readProc({ pid, isElsewhere }: Place, probes: Probes): Promise<Outcome<Seen>> {
+async function readProc({ pid, isElsewhere }: TablePlace, probes: Probes): Promise<Outcome<Seen>> {
   if (pid !== undefined) {
     const theirs = await readProcTable(pid, probes)
     if (theirs.ok) return success({ found: theirs.value, pid })

@@ -1,9 +1,8 @@
 import { joinPhrases, type Phrase, say } from '../../../../core/phrase.ts'
-import { count } from '../../../../core/text.ts'
-import { countUp, type ServerPair, type ServiceDrift } from '../../compare/compare.ts'
+import type { ServerPair } from '../../compare/compare.ts'
 import type { FailedHosts } from '../../health/judge/failed-hosts.ts'
 import { describeCauses, failureOf, isPassing } from '../../health/judge/reasons.ts'
-import { hostOf, nameServers, nameService, placeOf, serversWithVerb } from '../../names.ts'
+import { hostOf, nameServers, serversWithVerb } from '../../names.ts'
 
 /**
  * `/health answers 404 on all 4 real servers, expected 200`, or what the table shows if the cause is unknown:
@@ -45,38 +44,4 @@ function describeStates(pairs: readonly ServerPair[], hosts: FailedHosts, isJoin
     return say`${serversWithVerb(nameServers(same, isJoined || state === 'down'), one, several)} ${rest}`
   })
   return joinPhrases(parts, ', ')
-}
-
-const descriptions: Readonly<Record<ServerPair['status'], string>> = {
-  up: 'up',
-  drained: 'drained as configured',
-  inhibited: 'inhibited by its health check',
-  weightless: 'drained by hand',
-  missing: 'missing',
-  suspended: 'not checked yet',
-}
-
-/** A line for -v about a real server. */
-function describePair({ expected, found, status }: ServerPair): string {
-  const text = `  ${expected.name} is ${descriptions[status]}`
-  if (found === undefined) return `${text}, configured at ${placeOf(expected.real.mark)}`
-  const { active, inactive = 0, forward, weight } = found
-  const connections = active === undefined ? '' : `, ${active} active and ${inactive} inactive connections`
-  return `${text}, ${forward}, weight ${weight}${connections}`
-}
-
-/** Lines for -v about a virtual server, and about its real servers if one of them has a problem. */
-export function describeService(drift: ServiceDrift): string[] {
-  const { expected, found, pairs } = drift
-  const { block, service, servers } = expected
-  const timeout = block.persistence?.timeout
-  const facts = [
-    `${countUp(drift)} of ${count(servers.length, 'real server')} up`,
-    ...(found === undefined ? ['missing'] : [found.scheduler]),
-    ...new Set(pairs.flatMap(pair => pair.found?.forward ?? [])),
-    ...(found?.persistence === undefined || timeout === undefined ? [] : [`persistent for ${timeout} s`]),
-    ...(block.haSuspend ? ['checked only while its VIP is on this host (ha_suspend)'] : []),
-  ]
-  const isFine = pairs.every(({ differences }) => differences.length === 0)
-  return [`${nameService(service)}: ${facts.join(', ')}`, ...(isFine ? [] : pairs.map(describePair))]
 }

@@ -1,11 +1,11 @@
-import { elsewhere, look } from '../../../../core/action.ts'
+import { type Action, elsewhere, fix, look, runCommand } from '../../../../core/action.ts'
 import type { Finding } from '../../../../core/finding.ts'
 import type { Service } from '../../../../core/service.ts'
 import { count } from '../../../../core/text.ts'
 import type { TableService } from '../../../../parsers/ipvs/table.ts'
 import type { ServiceDrift } from '../../compare/compare.ts'
 import type { TableFacts } from '../../facts.ts'
-import { aboutServices, nameService } from '../../names.ts'
+import { aboutServices, nameService, placeOf } from '../../names.ts'
 import { report } from '../../rules.ts'
 
 /**
@@ -45,4 +45,30 @@ export function judgeForeign(
 
 function targetOf(service: Service): string {
   return service.kind === 'fwmark' ? nameService(service) : service.address
+}
+
+/** An empty table is one problem, however many virtual servers are missing. */
+export function judgeEmpty(services: readonly ServiceDrift[], table: TableFacts, config: string): Finding {
+  const [first] = services
+  const { service, block } = first?.expected ?? {}
+  const isOne = services.length === 1 && service !== undefined && block !== undefined
+  const expected = isOne
+    ? `${nameService(service)} (${placeOf(block.mark)})`
+    : `${count(services.length, 'virtual server')} from ${config}`
+  const reason = table.noModule === true ? 'the kernel module ip_vs is not loaded' : 'the IPVS table is empty'
+  return report('virtual-server-missing', `${reason}, expected ${expected}`, {
+    about: aboutServices(services),
+    values: { inTable: 0, noModule: table.noModule },
+    actions: table.saved === true ? [] : [adviseStart(table)],
+  })
+}
+
+function adviseStart({ noModule, pid }: TableFacts): Action {
+  if (noModule === true)
+    return fix('Load the module, then restart keepalived', 'modprobe ip_vs; systemctl restart keepalived')
+  if (pid === undefined) return runCommand('systemctl start keepalived', 'Start keepalived')
+  return fix(
+    'Restart keepalived, because a reload does not restore the table',
+    'systemctl restart keepalived',
+  )
 }

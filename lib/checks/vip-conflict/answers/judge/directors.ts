@@ -1,10 +1,13 @@
-import { elsewhere, look, orElse } from '../../../../core/action.ts'
+import { elsewhere, fix, look, orElse } from '../../../../core/action.ts'
+import type { Finding } from '../../../../core/finding.ts'
 import { type Phrase, say } from '../../../../core/phrase.ts'
 import { isAnsweredTwice } from '../../../../parsers/arp/round.ts'
 import { adviseSplitBrain } from '../../actions.ts'
 import type { AskedVip } from '../../asked-vip.ts'
 import type { ConflictFacts } from '../../facts.ts'
 import { directorAt, listMacs, listOwners, type MacOwner } from '../../mac-owner.ts'
+import type { ConflictOptions } from '../../options.ts'
+import { report } from '../../rules.ts'
 import type { VipProblem } from '../../vip-problem.ts'
 import { mergeRouters } from '../../virtual-router.ts'
 
@@ -76,4 +79,18 @@ function senderOf(mac: string, facts: ConflictFacts): string | undefined {
   const sources = new Set(senders.flatMap(each => (each.mac === mac && each.priority > 0 ? each.source : [])))
   const [source] = sources
   return source === undefined || sources.size > 1 ? undefined : directorAt(source, facts)
+}
+
+/** The check can compare the holder with --owner only if it knows that director. */
+export function judgeOwner({ hosts }: ConflictFacts, { owner }: ConflictOptions): Finding[] {
+  const directors = hosts.filter(({ role }) => role === 'director').map(({ name }) => name)
+  if (owner === undefined || directors.includes(owner)) return []
+  const known = directors.length === 0 ? '' : `, expected ${directors.join(' or ')}`
+  const text = `--owner names the unknown director ${owner}${known}`
+  return [
+    report('no-such-director', text, {
+      values: { owner },
+      actions: [fix(`Use --director ${owner}=ADDRESS too`)],
+    }),
+  ]
 }

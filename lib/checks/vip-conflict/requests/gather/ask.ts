@@ -5,13 +5,13 @@ import { askArp, askNdisc } from '../../../../probe/host/arp.ts'
 import { readInterfaces } from '../../../../probe/host/iproute.ts'
 import { readNeighbours } from '../../../../probe/host/neighbours.ts'
 import { type Outcome, success } from '../../../../probe/outcome.ts'
-import type { Place, VipFacts } from '../../facts.ts'
+import type { VipFacts, VipPlace } from '../../facts.ts'
 import type { Context } from '../../gather-context.ts'
 import { secondsOf } from '../../plan.ts'
 import { findPlace } from './place.ts'
 
 /** Asks which hosts hold a VIP: a second time unless exactly one does, because the VIP may be moving. */
-export async function askForVip(vip: string, place: Outcome<Place>, context: Context): Promise<VipFacts> {
+export async function askForVip(vip: string, place: Outcome<VipPlace>, context: Context): Promise<VipFacts> {
   const facts = { vip, family: familyOf(vip), place }
   if (!place.ok || !place.value.running) return facts
   const { interface: device, held, onLoopback } = place.value
@@ -28,14 +28,14 @@ export async function askForVip(vip: string, place: Outcome<Place>, context: Con
 }
 
 /** One host holds the VIP. This host does not answer its own requests. */
-function isClear(round: Round, { held }: Place): boolean {
+function isClear(round: Round, { held }: VipPlace): boolean {
   return macsOf(round).length === (held ? 0 : 1)
 }
 
 /** The VIP may move to or from this very host: before the second round, and during it. */
 async function askAgain(
   vip: string,
-  earlier: Place,
+  earlier: VipPlace,
   first: Round,
   context: Context,
 ): Promise<Pick<VipFacts, 'place' | 'rounds'>> {
@@ -48,14 +48,18 @@ async function askAgain(
   return { place: success(isClear(second.value, after) ? after : before), rounds }
 }
 
-async function findPlaceAgain(vip: string, earlier: Place, context: Context): Promise<[Place, Context]> {
+async function findPlaceAgain(
+  vip: string,
+  earlier: VipPlace,
+  context: Context,
+): Promise<[VipPlace, Context]> {
   const now = { ...context, interfaces: await readInterfaces(context.probes, context.deadline) }
   const found = await findPlace(vip, now)
   const isSame = found.ok && found.value.running && found.value.interface === earlier.interface
   return [isSame ? found.value : earlier, now]
 }
 
-function sendRequests(vip: string, place: Place, context: Context): Promise<Outcome<Round>> {
+function sendRequests(vip: string, place: VipPlace, context: Context): Promise<Outcome<Round>> {
   const { options, interfaces, arping, probes, deadline } = context
   const device = interfaces.ok ? interfaces.value.find(({ name }) => name === place.interface) : undefined
   const hasIpv4 = device?.addresses.some(({ family }) => family === 4) === true

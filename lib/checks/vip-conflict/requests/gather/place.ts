@@ -4,14 +4,14 @@ import { holdingsOf, type Interface, isLoopback, isRunning } from '../../../../p
 import type { Route } from '../../../../parsers/host/route.ts'
 import { readRoute } from '../../../../probe/host/iproute.ts'
 import { failure, type Outcome, success } from '../../../../probe/outcome.ts'
-import { allVipsOf, type Place } from '../../facts.ts'
+import { allVipsOf, type VipPlace } from '../../facts.ts'
 import type { Context } from '../../gather-context.ts'
 
 /** Finds the interface to ask for a VIP on. */
 export async function findPlace(
   vip: string,
   { options, interfaces, instances, probes, deadline }: Omit<Context, 'neighbours' | 'arping'>,
-): Promise<Outcome<Place>> {
+): Promise<Outcome<VipPlace>> {
   if (!interfaces.ok) return interfaces
   const route = await readRoute(vip, probes, deadline)
   const configured = instances.find(each => allVipsOf(each).includes(vip))?.interface
@@ -29,7 +29,7 @@ export function choosePlace(
   configured: string | undefined,
   interfaces: readonly Interface[],
   route: Outcome<Route>,
-): Outcome<Place> {
+): Outcome<VipPlace> {
   const holdings = holdingsOf(vip, interfaces)
   const bound = holdings.filter(each => usesArp(each.interface))
   const isLinkLocal = vip.startsWith('fe80:') && configured !== undefined

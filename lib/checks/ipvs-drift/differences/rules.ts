@@ -1,0 +1,62 @@
+import type { Rules } from '../../../core/rule.ts'
+
+/** Other differences between the table and the configuration. */
+export const differenceRules = {
+  'virtual-server-stray': {
+    state: 'WARNING',
+    shows: 'loaded file',
+    breaks: [],
+    when: 'a virtual server is in the IPVS table but not configured',
+  },
+  'real-server-stray': {
+    state: 'WARNING',
+    shows: 'loaded file',
+    breaks: ['choice'],
+    when: 'a real server is in the IPVS table but not configured',
+  },
+  'forward-differs': {
+    state: 'CRITICAL',
+    clients: 'unknown',
+    shows: 'loaded file',
+    breaks: ['forwarding'],
+    when: 'the forwarding method of a real server (DR, NAT, TUN) differs from the configuration',
+  },
+  'scheduler-differs': {
+    state: 'WARNING',
+    shows: 'loaded file',
+    breaks: [],
+    when: 'the scheduler differs from the configuration',
+  },
+  'persistence-differs': {
+    state: 'WARNING',
+    shows: 'loaded file',
+    breaks: [],
+    when: 'the persistence timeout or engine differs from the configuration',
+  },
+  'netmask-differs': {
+    state: 'WARNING',
+    shows: 'loaded file',
+    breaks: [],
+    when: 'the netmask that groups persistent clients differs from the configuration',
+  },
+  'flags-differ': {
+    state: 'WARNING',
+    shows: 'loaded file',
+    breaks: [],
+    when: 'one-packet scheduling or the flags of the scheduler differ from the configuration',
+  },
+  'port-differs': {
+    state: 'WARNING',
+    clients: 'unknown',
+    shows: 'loaded file',
+    breaks: ['forwarding'],
+    when: 'the port of a real server differs from the configuration',
+  },
+  'weight-differs': {
+    state: 'WARNING',
+    cases: { 'if weight 0 leaves fewer real servers than -c expects': 'CRITICAL' },
+    shows: 'loaded file',
+    breaks: [],
+    when: 'the weight of a real server differs from the configuration, and no health check may change it',
+  },
+} as const satisfies Rules

@@ -1,0 +1,30 @@
+import type { Rules } from '../../../core/rule.ts'
+
+/** Real servers whose health checks fail. */
+export const healthRules = {
+  'failed-server-used': {
+    state: 'CRITICAL',
+    cases: {
+      'after one wrong answer': 'WARNING',
+      'after one late answer': 'advice',
+      'if -t is too short': 'advice',
+    },
+    clients: 'some fail',
+    shows: 'health check',
+    breaks: ['choice'],
+    when: 'a real server fails its health check, but keepalived still sends clients to it (WARNING after one wrong answer; advice after one late answer, or if -t is too short to wait for keepalived)',
+    reads: ['keepalived.conf', 'ip_vs table', 'connections'],
+  },
+  'real-server-missing': {
+    state: 'range',
+    shows: 'member',
+    explains: ['realserver-failed'],
+    when: 'a real server is configured but missing from the IPVS table: its health check failed, or somebody removed it',
+  },
+  'real-server-inhibited': {
+    state: 'range',
+    shows: 'member',
+    explains: ['realserver-failed'],
+    when: 'a health check has set the weight of a real server to 0',
+  },
+} as const satisfies Rules

@@ -1,0 +1,53 @@
+import type { Rules } from '../../../core/rule.ts'
+
+/** How the other checks see real servers that are down. */
+const serversDown = [
+  'real-server-missing',
+  'real-server-inhibited',
+  'real-server-restless',
+  'realserver-failed',
+  'log-errors:no-destination',
+] as const
+
+/** Virtual servers that are out of service, for all clients or for some. */
+export const outageRules = {
+  'virtual-server-missing': {
+    state: 'CRITICAL',
+    clients: 'all fail',
+    shows: 'entry',
+    breaks: ['forwarding'],
+    when: 'a virtual server is configured but missing from the IPVS table, or the whole table is empty',
+  },
+  'no-real-server': {
+    state: 'CRITICAL',
+    clients: 'all fail',
+    shows: 'pool',
+    breaks: ['forwarding'],
+    explains: serversDown,
+    when: 'a virtual server has no usable real server: all are missing or have weight 0',
+    reads: ['keepalived.conf', 'ip_vs table', 'connections', 'ip neighbour', 'arping', 'ndisc6'],
+  },
+  'sorry-server-active': {
+    state: 'CRITICAL',
+    clients: 'all fail',
+    shows: 'pool',
+    breaks: ['choice'],
+    explains: serversDown,
+    when: 'the sorry server answers clients instead of the real servers',
+  },
+  'quorum-lost': {
+    state: 'CRITICAL',
+    shows: 'pool',
+    breaks: ['choice'],
+    explains: serversDown,
+    when: 'the total weight of the real servers that are up is below the quorum minus its hysteresis',
+  },
+  'clients-refused': {
+    state: 'CRITICAL',
+    clients: 'some fail',
+    shows: 'pool',
+    breaks: ['forwarding'],
+    explains: [...serversDown, 'weight-differs'],
+    when: 'the scheduler sh or mh sends clients to a real server with weight 0, because its fallback flag is not set',
+  },
+} as const satisfies Rules

@@ -1,0 +1,67 @@
+import { type Finding, group, state } from '../../core/finding.ts'
+import { count } from '../../core/text.ts'
+import { countUp, isAsConfigured, type ServerPair, type ServiceDrift } from './compare/compare.ts'
+import type { TableFacts } from './facts.ts'
+import { sum } from './metrics.ts'
+import { nameService, placeOf } from './names.ts'
+
+/** The result of the check: its problems, and an overview of the table for -v. */
+export function summarize(
+  services: readonly ServiceDrift[],
+  findings: readonly Finding[],
+  config: string,
+  table: TableFacts,
+): Finding {
+  const source = describeSource(table)
+  const servers = sum(services, ({ expected }) => expected.servers.length)
+  const all = `${count(services.length, 'virtual server')} with ${count(servers, 'real server')}`
+  const overview = services.flatMap(describeService)
+  const details = [source, ...overview]
+  const [only] = findings
+  if (only === undefined) return state('OK', `the IPVS table matches ${config}: ${all}`, { details })
+  if (findings.length === 1 && only.state !== 'OK') return { ...only, details }
+  const same = `${services.filter(isAsConfigured).length} of ${count(services.length, 'virtual server')}`
+  const rest = state('OK', `${same} as configured`, { details: overview })
+  const text = `${count(services.length, 'virtual server')} in ${config}, ${sum(services, countUp)} of ${count(servers, 'real server')} up`
+  return group(text, services.length === 0 ? findings : [...findings, rest], { details: [source] })
+}
+
+function describeSource({ pid, source, from }: TableFacts): string {
+  const whose =
+    pid === undefined || source !== 'proc' ? '' : ` (network namespace of keepalived, process ${pid})`
+  return `the table was read from ${from}${whose}`
+}
+
+const descriptions: Readonly<Record<ServerPair['status'], string>> = {
+  up: 'up',
+  drained: 'drained as configured',
+  inhibited: 'inhibited by its health check',
+  weightless: 'drained by hand',
+  missing: 'missing',
+  suspended: 'not checked yet',
+}
+
+/** A line for -v about a real server. */
+function describePair({ expected, found, status }: ServerPair): string {
+  const text = `  ${expected.name} is ${descriptions[status]}`
+  if (found === undefined) return `${text}, configured at ${placeOf(expected.real.mark)}`
+  const { active, inactive = 0, forward, weight } = found
+  const connections = active === undefined ? '' : `, ${active} active and ${inactive} inactive connections`
+  return `${text}, ${forward}, weight ${weight}${connections}`
+}
+
+/** Lines for -v about a virtual server, and about its real servers if one of them has a problem. */
+function describeService(drift: ServiceDrift): string[] {
+  const { expected, found, pairs } = drift
+  const { block, service, servers } = expected
+  const timeout = block.persistence?.timeout
+  const facts = [
+    `${countUp(drift)} of ${count(servers.length, 'real server')} up`,
+    ...(found === undefined ? ['missing'] : [found.scheduler]),
+    ...new Set(pairs.flatMap(pair => pair.found?.forward ?? [])),
+    ...(found?.persistence === undefined || timeout === undefined ? [] : [`persistent for ${timeout} s`]),
+    ...(block.haSuspend ? ['checked only while its VIP is on this host (ha_suspend)'] : []),
+  ]
+  const isFine = pairs.every(({ differences }) => differences.length === 0)
+  return [`${nameService(service)}: ${facts.join(', ')}`, ...(isFine ? [] : pairs.map(describePair))]
+}

@@ -1,0 +1,19 @@
+import type { Rules } from '../../../core/rule.ts'
+
+/** VRRP adverts and their VRIDs. */
+export const advertRules = {
+  'vrid-twice': {
+    state: 'CRITICAL',
+    breaks: [],
+    explains: ['vrid-taken', 'log-errors:vrid-taken'],
+    when: 'two clusters use the same VRID in one network, according to their adverts or to the file of --neighbour',
+    reads: ['keepalived.conf', 'tcpdump'],
+  },
+  'no-adverts': {
+    state: 'WARNING',
+    shows: 'holder',
+    breaks: [],
+    when: 'with --listen: no multicast advert for the VIP arrives within three intervals',
+    reads: ['tcpdump', 'keepalived.conf'],
+  },
+} as const satisfies Rules

@@ -1,0 +1,74 @@
+import type { Rules } from '../../../core/rule.ts'
+
+const requests = ['ip address', 'ip route get', 'arping', 'ndisc6', 'ip neighbour'] as const
+
+/** Which hosts answer for a VIP. */
+export const answerRules = {
+  'vip-unanswered': {
+    state: 'CRITICAL',
+    clients: 'all fail',
+    shows: 'holder',
+    breaks: ['VIP'],
+    when: 'no host answers for the VIP, in two rounds of requests: no director is MASTER',
+    reads: requests,
+  },
+  'split-brain': {
+    state: 'CRITICAL',
+    clients: 'some fail',
+    shows: 'sole holder',
+    breaks: ['VIP', 'roles'],
+    explains: ['log-errors:two-masters', 'log-errors:equal-priority', 'log-errors:two-owners'],
+    when: 'two directors answer for a VIP, or both keep sending VRRP adverts for it. Without --director: two hosts answer',
+    reads: [...requests, 'tcpdump'],
+  },
+  'realserver-answers': {
+    state: 'CRITICAL',
+    clients: 'some fail',
+    shows: 'address',
+    breaks: ['VIP'],
+    explains: ['vip-duplicate', 'log-errors:duplicate-address'],
+    when: 'a real server answers for the VIP, so clients bypass the director',
+    reads: requests,
+  },
+  'address-conflict': {
+    state: 'CRITICAL',
+    clients: 'some fail',
+    shows: 'address',
+    breaks: ['VIP', 'content'],
+    explains: ['vip-duplicate', 'log-errors:duplicate-address'],
+    when: 'a host answers for the VIP that is neither a director nor a real server',
+    reads: requests,
+  },
+  'duplicate-on-holder': {
+    state: 'CRITICAL',
+    clients: 'some fail',
+    shows: 'sole holder',
+    breaks: ['VIP', 'content'],
+    when: 'this host holds the VIP, but another host answers for it too, or the kernel found a duplicate (IPv6)',
+    reads: requests,
+  },
+  'unexpected-owner': {
+    state: 'WARNING',
+    shows: 'roles',
+    breaks: [],
+    when: 'another director than that of --owner holds the VIP',
+    reads: requests,
+  },
+  'hand-over': {
+    state: 'UNKNOWN',
+    shows: 'sole holder',
+    breaks: ['VIP'],
+    when: 'two hosts answer one after the other, as in a failover, and a second round of requests is unclear too or does not fit into the time limit',
+    reads: requests,
+  },
+  'director-unknown': {
+    state: 'UNKNOWN',
+    when: 'a host answers that may be a director whose MAC is unknown. With --owner: all directors share a virtual MAC, and no adverts show which one is MASTER',
+    reads: requests,
+  },
+  'no-such-director': {
+    state: 'UNKNOWN',
+    when: '--owner names a director that the check does not know',
+    reads: ['keepalived.conf'],
+  },
+} as const satisfies Rules
