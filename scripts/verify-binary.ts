@@ -12,6 +12,7 @@ import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { text } from 'node:stream/consumers'
+import { Turns } from '../lib/probe/turns.ts'
 import { type BinaryCase, listCalls, listMoreCalls } from './build/binary-cases.ts'
 import { bare, type Environment, hostile } from './build/hostile-environments.ts'
 import { program } from './build/output.ts'
@@ -42,18 +43,16 @@ async function main(): Promise<number> {
   const { port } = server.address() as AddressInfo
   const complaints: string[] = []
   let calls = 0
-  const environments = [bare, ...hostile].values()
-  const lane = async () => {
-    for (const environment of environments) {
-      const found = await verifyEnvironment(environment, checks, String(port))
-      calls += found.calls
-      complaints.push(...found.complaints)
-      const result = found.complaints.length === 0 ? 'ok' : `${found.complaints.length} problems`
-      process.stdout.write(`${String(found.calls).padStart(3)} calls, ${result}: ${environment.name}\n`)
-    }
+  const verify = async (environment: Environment) => {
+    const found = await verifyEnvironment(environment, checks, String(port))
+    calls += found.calls
+    complaints.push(...found.complaints)
+    const result = found.complaints.length === 0 ? 'ok' : `${found.complaints.length} problems`
+    process.stdout.write(`${String(found.calls).padStart(3)} calls, ${result}: ${environment.name}\n`)
   }
   // Many of the calls only wait for a time-out.
-  await Promise.all([lane(), lane(), lane()])
+  const turns = new Turns(3)
+  await Promise.all([bare, ...hostile].map(environment => turns.run(() => verify(environment))))
   server.closeAllConnections()
   server.close()
   process.stdout.write(`${complaints.map(line => `${line}\n`).join('')}`)

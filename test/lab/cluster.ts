@@ -1,3 +1,4 @@
+import { Turns } from '../../lib/probe/turns.ts'
 import type { Run } from '../support/binary.ts'
 import { certificate, trusted } from './certificates.ts'
 import { directorConfig, entries } from './config.ts'
@@ -46,12 +47,12 @@ const clean = 'env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin'
 /** Makes the network, starts services and keepalived, and waits until the cluster works: about 12 seconds. */
 export async function startCluster(guest: Guest): Promise<Cluster> {
   await shell(guest, 'lab', topology())
-  const turn = turns(atOnce)
+  const turns = new Turns(atOnce)
   const cluster = {
     guest,
     quiet: new Set(),
     slowness: 1,
-    hosts: Object.fromEntries(hostNames.map(name => [name, labHost(guest, name, turn)])),
+    hosts: Object.fromEntries(hostNames.map(name => [name, labHost(guest, name, turns)])),
   } as Cluster
   await shell(guest, 'm', `mkdir -p /run/lvs\n${write('/run/lvs/ca.pem', trusted)}`)
   const identity = certificate(90)
@@ -147,12 +148,12 @@ const markTraffic = (['iptables', 'ip6tables'] as const)
   })
   .join('')
 
-function labHost(guest: Guest, name: HostName, turn: Turn): LabHost {
+function labHost(guest: Guest, name: HostName, turns: Turns): LabHost {
   const checkAs =
     (who: string): LabHost['check'] =>
     (check, argv) => {
       const program = check.startsWith('/') ? check : `${plugins}/${check}`
-      return turn(() =>
+      return turns.run(() =>
         guest.run(name, `cd /\nexec ${who} ${clean} ${[program, ...argv].map(quote).join(' ')}\n`),
       )
     }
@@ -160,7 +161,7 @@ function labHost(guest: Guest, name: HostName, turn: Turn): LabHost {
     name,
     shell: (script, seconds) => shell(guest, name, script, seconds),
     check: checkAs(nobody),
-    agent: { name, check: (check, argv) => turn(() => guest.ask(name, [check, ...argv])) },
+    agent: { name, check: (check, argv) => turns.run(() => guest.ask(name, [check, ...argv])) },
     root: { name, check: checkAs('') },
   }
 }
@@ -182,22 +183,3 @@ function quote(word: string): string {
 
 /** Checks that run in a guest at the same time. It has one processor, and keepalived always needs some of it. */
 const atOnce = 4
-
-type Turn = <T>(work: () => Promise<T>) => Promise<T>
-
-/** Allows this number of works at the same time. The others wait in their order. */
-export function turns(places: number): Turn {
-  let free = places
-  const waiting: (() => void)[] = []
-  return async work => {
-    if (free > 0) free--
-    else await new Promise<void>(resolve => waiting.push(resolve))
-    try {
-      return await work()
-    } finally {
-      const next = waiting.shift()
-      if (next === undefined) free++
-      else next()
-    }
-  }
-}

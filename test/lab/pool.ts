@@ -1,5 +1,6 @@
 import { availableParallelism } from 'node:os'
-import { type Cluster, startCluster, turns } from './cluster.ts'
+import { Turns } from '../../lib/probe/turns.ts'
+import { type Cluster, startCluster } from './cluster.ts'
 import { bootGuest } from './machine/guest.ts'
 import { takePulse } from './machine/pulse.ts'
 
@@ -32,11 +33,11 @@ const tooSlow = 1
  */
 export function makePool(tell: (why: string) => void = () => undefined, tries = 3): Pool {
   const idle: Cluster[] = []
-  const turn = turns(lanes)
+  const turns = new Turns(lanes)
   // A boot keeps a processor busy.
-  const boot = turns(availableParallelism())
+  const boot = new Turns(availableParallelism())
   const attempt = async <T extends Done>(work: (cluster: Cluster) => Promise<T>, isKept: boolean) => {
-    const cluster = idle.pop() ?? (await boot(async () => startCluster(await bootGuest())))
+    const cluster = idle.pop() ?? (await boot.run(async () => startCluster(await bootGuest())))
     const pulse = takePulse(cluster.guest, slowness => {
       cluster.slowness = slowness
     })
@@ -49,7 +50,7 @@ export function makePool(tell: (why: string) => void = () => undefined, tries = 
   }
   return {
     use: (work, isKept = true) =>
-      turn(async () => {
+      turns.run(async () => {
         for (let left = tries - 1; ; left--) {
           const { end, isFine, slowest } = await attempt(work, isKept)
           const isBusy = !isFine && slowest > tooSlow

@@ -1,7 +1,8 @@
 import { type Deadline, remaining } from '../../probe/deadline.ts'
 import { waitAtMost } from '../../probe/pause.ts'
+import { Turns } from '../../probe/turns.ts'
 
-const lanes = 12
+const atOnce = 12
 /** Milliseconds. A check that takes longer only waits for the network, and must not hold up the others. */
 const patience = 100
 
@@ -11,15 +12,13 @@ export async function runInTurns<Item, Result>(
   work: (item: Item) => Promise<Result>,
 ): Promise<Result[]> {
   const results: Promise<Result>[] = []
-  const queue = items.values()
-  const lane = async () => {
-    for (const item of queue) {
-      const result = work(item)
-      results.push(result)
-      await waitAtMost(patience, result)
-    }
+  const turns = new Turns(atOnce)
+  const begin = (item: Item) => {
+    const result = work(item)
+    results.push(result)
+    return waitAtMost(patience, result)
   }
-  await Promise.all(items.slice(0, lanes).map(lane))
+  await Promise.all(items.map(item => turns.run(() => begin(item))))
   return Promise.all(results)
 }
 

@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import { diagnose } from '../../../lib/cluster/diagnose/diagnose.ts'
-import { turns } from '../cluster.ts'
+import { Turns } from '../../../lib/probe/turns.ts'
 import { playedKeepalived } from '../machine/keepalived.ts'
 import { makePool } from '../pool.ts'
 import { renderStatusChapters, splitPage } from './page.ts'
@@ -45,8 +45,8 @@ export async function proveStatus(words: readonly string[], say: (text: string) 
     return problems.length === 0
   }
   // Eight hosts start the program at once. With two guests on a processor, their services would really be too slow.
-  const turn = turns(as === 'binary' ? availableParallelism() : chosen.length)
-  const passed = (await Promise.all(chosen.map(scene => turn(() => play(scene))))).filter(Boolean).length
+  const turns = new Turns(as === 'binary' ? availableParallelism() : chosen.length)
+  const passed = (await Promise.all(chosen.map(scene => turns.run(() => play(scene))))).filter(Boolean).length
   say(`${passed} of ${chosen.length} as declared`)
   if (isWriting) {
     packRecordings()

@@ -1,7 +1,8 @@
 import { availableParallelism } from 'node:os'
 import { diagnose } from '../../../lib/cluster/diagnose/diagnose.ts'
 import { isNewer } from '../../../lib/parsers/keepalived/version.ts'
-import { type Cluster, turns } from '../cluster.ts'
+import { Turns } from '../../../lib/probe/turns.ts'
+import type { Cluster } from '../cluster.ts'
 import type { Day } from '../day.ts'
 import type { Fault } from '../fault.ts'
 import { clearLogs, pause, perform, play } from '../play.ts'
@@ -63,12 +64,12 @@ export function extrasOf(faults: readonly Fault[]): Extras {
 /** A fault needs a moment until all its consequences have begun, and until its first ones are over. */
 const mostRuns = 2
 /** One run keeps a processor busy. */
-const turn = turns(availableParallelism())
+const turns = new Turns(availableParallelism())
 
 export async function playScene(cluster: Cluster, { faults, day }: StatusScene, as: As): Promise<Answered> {
   const extras = extrasOf(faults)
   await setUp(cluster, extras, as)
-  const ask = () => turn(() => askStatus(cluster, extras, as))
+  const ask = () => turns.run(() => askStatus(cluster, extras, as))
   if (day !== undefined) return liveDay(cluster, day, ask)
   let last: Asked | undefined
   let mismatch: string | undefined

@@ -3,6 +3,7 @@ import { failure } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'
 import { type Signal, Switch } from '../../../probe/signal.ts'
 import { codeOf } from '../../../probe/system-error.ts'
+import { Turns } from '../../../probe/turns.ts'
 import { graceMs } from '../../../runtime/clock.ts'
 import { world } from '../../../runtime/real-probes.ts'
 import {
@@ -18,7 +19,6 @@ import type { Log } from '../log.ts'
 import { Recent } from '../recent.ts'
 import { type Order, type Registry, withVariables } from './order.ts'
 import { Overrun, type StartThread, Threads, threadMegabytes } from './threads.ts'
-import { Turns } from './turns.ts'
 import { rememberFiles } from './unchanged-files.ts'
 
 export interface Limits {

@@ -1,7 +1,7 @@
 import type { Worker, WorkerOptions } from 'node:worker_threads'
+import { Turns } from '../../../probe/turns.ts'
 import { type Channel, openChannel } from './channel.ts'
 import { mainOffer, type ThreadOffer } from './thread.ts'
-import { Turns } from './turns.ts'
 
 /** Starts a thread that calls serveThread(). */
 export type StartThread = (options: WorkerOptions) => Worker

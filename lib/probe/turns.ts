@@ -20,17 +20,27 @@ export class Turns {
   }
 
   /** Takes a turn as soon as one is free. Returns false if that takes longer than `ms`. */
-  wait(ms: number): Promise<boolean> {
-    const { promise, resolve } = Promise.withResolvers<boolean>()
+  wait(ms?: number): Promise<boolean> {
     if (this.take()) return Promise.resolve(true)
+    const { promise, resolve } = Promise.withResolvers<boolean>()
     const end = (hasTurn = true) => {
       this.#queue.delete(end)
       clearTimeout(timer)
       resolve(hasTurn)
     }
-    const timer = setTimeout(end, ms, false)
+    const timer = ms === undefined ? undefined : setTimeout(end, ms, false)
     this.#queue.add(end)
     return promise
+  }
+
+  /** Does some work in its turn. */
+  async run<T>(work: () => Promise<T>): Promise<T> {
+    if (!this.take()) await this.wait()
+    try {
+      return await work()
+    } finally {
+      this.giveBack()
+    }
   }
 
   giveBack(): void {
