@@ -1,10 +1,13 @@
 import { connect as connectSocket, type Socket } from 'node:net'
-import type { Deadline } from '../deadline.ts'
+import { elsewhere, look } from '../../core/action.ts'
+import { type Deadline, raceDeadline } from '../deadline.ts'
 import { countGarbage } from '../force-gc.ts'
-import { type Outcome, success } from '../outcome.ts'
-import type { Connection } from './connection-facts.ts'
-import { awaitHandshake, tryAddresses } from './handshake.ts'
-import { noAnswer } from './socket-error.ts'
+import { type Failure, failure, type Outcome, success } from '../outcome.ts'
+import { codeOf } from '../system-error.ts'
+import type { Connection, ConnectionFacts } from './connection-facts.ts'
+import { watchOwnDrops } from './own-drops.ts'
+import { resolve } from './resolve.ts'
+import { explainSocketError, noAnswer } from './socket-error.ts'
 import type { TlsRequest } from './tls.ts'
 
 /** Where to connect to, and with which TLS. */
@@ -21,9 +24,18 @@ export interface Target {
 /**
  * Opens a connection, and TLS over it if the target asks for TLS. If the certificate cannot be trusted, the result is
  * a failure of kind `untrusted`, and nothing has been sent.
+ * As in check_tcp: if an address of the host refuses or is unreachable, the next one is tried.
  */
-export function connect(target: Target, deadline: Deadline): Promise<Outcome<Connection>> {
-  return tryAddresses(target, deadline, address => connectTo(address, target, deadline))
+export async function connect(target: Target, deadline: Deadline): Promise<Outcome<Connection>> {
+  const addresses = await resolve(target.host, target.family, deadline)
+  if (!addresses.ok) return addresses
+  let last: Failure = failure('unresolved', 'the name has no address')
+  for (const address of addresses.value) {
+    const attempt = await connectTo(address, target, deadline)
+    if (attempt.ok || !['refused', 'unreachable'].includes(attempt.kind)) return attempt
+    last = attempt
+  }
+  return last
 }
 
 /** A closed socket stays in memory until a full collection. Without its listeners, the rest of the check does not. */
@@ -62,15 +74,53 @@ async function openSocket(
 ): Promise<Outcome<Connection>> {
   if (deadline.signal.aborted) return noAnswer(deadline)
   const socket = connectSocket({ host: address, port, localAddress: source, autoSelectFamily: false })
-  const opened = await awaitHandshake(address, port, deadline, end => {
-    // Only this part of the message shows that connect() itself has failed.
-    socket.once('error', error => end({ error, isLocal: error.message.includes(' - Local (') }))
-    socket.once('connect', () => end())
+  // The connection begins in the next tick: the time until then is not the server's.
+  let began = deadline.elapsed()
+  process.nextTick(() => {
+    began = deadline.elapsed()
   })
+  const measure = (): ConnectionFacts => ({ address, port, connectMs: deadline.elapsed() - began })
+  const drops = watchOwnDrops()
+  const expire = () => (drops.seen ? explainOwnDrops(deadline) : noAnswer(deadline))
+  const opened = await raceDeadline<Outcome<ConnectionFacts>>(deadline, expire, settle => {
+    socket.once('error', error => settle(explainConnectError(error, measure(), deadline)))
+    socket.once('connect', () => settle(success(measure())))
+  })
+  drops.stop()
   if (!opened.ok) {
     disconnect(socket)
     return opened
   }
   socket.removeAllListeners('error').on('error', ignore)
   return success({ socket, facts: opened.value })
+}
+
+/** The server did not answer because it was never asked. */
+function explainOwnDrops(deadline: Deadline): Failure {
+  return failure(
+    'denied',
+    `no answer within ${deadline.seconds} s, but this host dropped its own packets (packet filter, or full connection table)`,
+    [elsewhere(look('Run on this host', 'nft list ruleset; iptables -S OUTPUT; dmesg'))],
+  )
+}
+
+/** A reset comes from a server that had accepted the connection. */
+function explainConnectError(error: Error, reached: ConnectionFacts, deadline: Deadline): Failure {
+  const failed = explainSocketError(error, deadline)
+  const code = codeOf(error)
+  // Only this part of the message shows that connect() itself has failed. Other errors come from the network.
+  const isLocal = error.message.includes(' - Local (')
+  if (failed.kind === 'closed') return { ...failed, connection: reached }
+  if (code === 'EACCES' && !isLocal)
+    return failure('unreachable', 'a router or firewall on the way forbids the connection')
+  if (code === 'ENETUNREACH' && !isLocal)
+    return { ...failure('unreachable', 'a router has no route to the server'), cause: 'no-route-at-router' }
+  if (failed.kind !== 'unreachable') return failed
+  const { address } = reached
+  if (isLocal)
+    return { ...failed, code, hint: [elsewhere(look('Run on this host', `ip route get ${address}`))] }
+  return {
+    ...failed,
+    hint: [elsewhere(look('Run on this host', `ip route get ${address}; ip neigh show to ${address}`))],
+  }
 }

@@ -6,9 +6,8 @@ import { Finder } from '../http/stream-search.ts'
 import { type Failure, failure, type Outcome, success } from '../outcome.ts'
 import { pause } from '../pause.ts'
 import { limitWaiting, type Timer } from '../timer.ts'
-import type { Target } from './connection.ts'
+import { connect, disconnect, type Target } from './connection.ts'
 import type { Connection, ConnectionFacts } from './connection-facts.ts'
-import { knock } from './knock.ts'
 import { explainSocketError, noAnswer } from './socket-error.ts'
 
 /** One TCP conversation. */
@@ -56,11 +55,6 @@ const keptCharacters = 4_000
 
 /** Connects, sends, reads until the expected text has come, and closes. */
 export async function converse(request: TcpRequest, deadline: Deadline): Promise<Outcome<TcpReply>> {
-  if (isKnock(request)) {
-    const knocked = await knock(request.target, deadline)
-    return knocked.ok ? reportUnread(knocked.value) : (wasConnected(request, knocked) ?? knocked)
-  }
-  const { connect, disconnect } = await import('./connection.ts')
   const opened = await connect(request.target, deadline)
   if (!opened.ok) return wasConnected(request, opened) ?? opened
   const { socket, facts } = opened.value
@@ -86,10 +80,6 @@ function wasConnected(request: TcpRequest, problem: Failure): Outcome<TcpReply> 
   const { connection } = problem
   if (problem.kind !== 'closed' || connection === undefined || connection.tls !== undefined) return undefined
   if (request.target.tls !== undefined || isReading(request)) return undefined
-  return reportUnread(connection)
-}
-
-function reportUnread(connection: ConnectionFacts): Outcome<TcpReply> {
   return success({
     connection,
     received: '',
@@ -98,14 +88,6 @@ function reportUnread(connection: ConnectionFacts): Outcome<TcpReply> {
     ended: 'not read',
     totalMs: connection.connectMs,
   })
-}
-
-/** Only the handshake is needed. */
-function isKnock(request: TcpRequest): boolean {
-  const { target, send, quit, delay } = request
-  return (
-    [target.tls, target.source, send, quit].every(each => each === undefined) && !delay && !isReading(request)
-  )
 }
 
 function isReading({ expect = [], toEnd = false, turns }: TcpRequest): boolean {

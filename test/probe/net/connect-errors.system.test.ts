@@ -9,7 +9,7 @@ need(
   'nft',
   'busybox',
   'binaries',
-)('a knock and a socket of Node get the same result', () => {
+)('a connection that fails is explained by its cause', () => {
   let lan: Lan
   beforeAll(async () => {
     lan = await makeLan()
@@ -42,15 +42,8 @@ need(
     ['203.0.113.2', 80, 'this host forbids'],
     ['203.0.113.3', 80, 'blackhole route'],
   ])('%s, port %i: %s', async (address, port, words) => {
-    const connect = async (...more: string[]) => {
-      const argv = ['--tcp', '-H', address, '-p', `${port}`, '-t', '4', ...more]
-      const { facts } = await ask(lan.m, 'check_vip_service', argv)
-      const [{ trouble, connection }] = Object(facts).vip
-      return { text: 'accepts a connection', ...trouble, address: connection?.address }
-    }
-    // With last words to send, the check needs a socket.
-    const [knocked, connected] = await Promise.all([connect(), connect('--quit', 'bye')])
-    expect(knocked.text).toContain(words)
-    expect(knocked).toEqual(connected)
+    const { facts } = await ask(lan.m, 'check_vip_service', ['--tcp', '-H', address, '-p', `${port}`, '-t', '4'])
+    const [{ trouble, connection }] = Object(facts).vip
+    expect(trouble?.text ?? `accepts a connection at ${connection.address}`).toContain(words)
   })
 })
