@@ -5,7 +5,6 @@ import { withGuard } from '../probe/programs/kill-children.ts'
 import type { Check } from './check.ts'
 import { world } from './real-probes.ts'
 import { type Result, run, type Surroundings } from './run.ts'
-import { tuneForOneCheck } from './short-life.ts'
 
 /** How long a reader of stdout may block us before the rest of the output is dropped, in ms. */
 const patience = 2_000
@@ -33,7 +32,7 @@ export async function main(start: (signal: AbortSignal) => Promise<Result> | Res
   }
 }
 
-/** Runs a check from its source, without a build: `node plugins/check_x.ts`. */
+/** Runs a check with the words of this process: in the executable, or from its source with `node plugins/check_x.ts`. */
 export function mainOf(check: Check): Promise<never> {
   const words = process.argv.slice(2)
   return main(signal => run(check, words, signal, ownProcess()))
@@ -41,7 +40,7 @@ export function mainOf(check: Check): Promise<never> {
 
 /** The surroundings of a check that has this process for itself. */
 export function ownProcess(): Surroundings {
-  return { probes: tuneForOneCheck(world), colour: mayColour(), exit: finish }
+  return { probes: world, colour: mayColour(), exit: finish }
 }
 
 /** Whether stdout is a terminal and plain text was not requested (https://no-color.org). */
