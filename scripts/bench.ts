@@ -10,6 +10,7 @@ import { launch } from './bench/launch.ts'
 import { measureUnderNagios, type Served, services } from './bench/nagios.ts'
 import {
   type Costs,
+  cpuTargets,
   renderBeside,
   renderFigures,
   renderScale,
@@ -23,9 +24,10 @@ import { measureStatus } from './bench/status.ts'
 
 const help = `npm run bench [-- OPTIONS]
 
-Prints what start-up and a check cost, as ratios from one run. It takes up to twenty minutes; leave the machine alone.
+Prints what start-up and a check cost, as ratios from one run. It takes about twenty minutes; leave the machine alone.
 
-  --rounds N   rounds after the warm-up, 31 by default
+  --rounds N   rounds after the warm-up, 31 by default, 201 with --short
+  --short      only the targets for TCP and HTTP, in about six minutes
   --write      write scripts/bench/results.md as well; npm run generate then updates docs/bench.md
   --help       this text
 `
@@ -37,14 +39,16 @@ process.exitCode = await main(process.argv.slice(2))
 async function main(words: string[]): Promise<number> {
   try {
     const options = {
-      rounds: { type: 'string', default: '31' },
+      rounds: { type: 'string' },
+      short: { type: 'boolean', default: false },
       write: { type: 'boolean', default: false },
       help: { type: 'boolean', default: false },
     } as const
     const { values } = parseArgs({ args: words, options })
-    const rounds = Number(values.rounds)
+    const rounds = Number(values.rounds ?? (values.short ? 201 : 31))
     if (!Number.isInteger(rounds) || rounds < 3) throw new Error(`--rounds ${values.rounds}: use 3 or more`)
-    const text = values.help ? help : await bench(rounds)
+    if (values.short && values.write) throw new Error('--write needs all results: remove --short')
+    const text = values.help ? help : await (values.short ? benchShort : bench)(rounds)
     process.stdout.write(text)
     if (values.write && !values.help) writeFileSync(page, text)
     return 0
@@ -71,6 +75,19 @@ async function bench(rounds: number): Promise<string> {
       rounds,
       load,
     )
+  } finally {
+    stop()
+  }
+}
+
+async function benchShort(rounds: number): Promise<string> {
+  const { ports, stop } = await startServers()
+  try {
+    const all: Plan = planBench(ports)
+    const checks = all.checks.filter(({ ours }) => ours.title in cpuTargets)
+    const costs: Costs = await launch([all.floor, ...checks.map(({ ours }) => ours)], rounds)
+    const served = findProgram('nagios4') === undefined ? [] : await measureUnderNagios(checks, true)
+    return `${renderTargets({ ...all, starts: [], checks }, costs, served).join('\n')}\n`
   } finally {
     stop()
   }

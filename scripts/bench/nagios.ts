@@ -12,6 +12,8 @@ export interface Served {
   readonly title: string
   /** `serve`, `executable`, or the name of another plugin. */
   readonly way: string
+  /** Seconds between two checks of a service. */
+  readonly interval: number
   readonly perSecond: number
   /** Milliseconds for each check: of the workers with their programs, and of Nagios itself. */
   readonly cpuMs: number
@@ -23,18 +25,21 @@ const intervals: Readonly<Record<string, number>> = { TCP: 10, HTTP: 10, 'ping, 
 const executableInterval = 300
 const usualInterval = 60
 
-/** Runs each kind of check by `serve`, by our executable, and by the first of its peers. */
-export async function measureUnderNagios(checks: readonly Comparison[]): Promise<Served[]> {
+/**
+ * Runs each kind of check by the first of its peers, by `serve`, and by our executable.
+ * @param isShort only the first two, at the shortest interval
+ */
+export async function measureUnderNagios(checks: readonly Comparison[], isShort = false): Promise<Served[]> {
   const rows: Served[] = []
   for (const { ours, peers } of checks) {
     const { title } = ours
     const interval = intervals[title]
     if (interval === undefined) continue
-    for (const peer of peers.slice(0, 1))
-      rows.push({ title, way: peer.title, ...(await measure(peer, interval)) })
-    for (const each of new Set([interval, usualInterval]))
+    for (const each of new Set(isShort ? [interval] : [interval, usualInterval])) {
+      for (const peer of peers.slice(0, 1)) rows.push({ title, way: peer.title, ...(await measure(peer, each)) })
       rows.push({ title, way: 'serve', ...(await measure(ours, each, true)) })
-    rows.push({ title, way: 'executable', ...(await measure(ours, executableInterval)) })
+    }
+    if (!isShort) rows.push({ title, way: 'executable', ...(await measure(ours, executableInterval)) })
   }
   return rows
 }
@@ -60,6 +65,7 @@ async function measure({ words }: Command, interval: number, isServed = false) {
   const failed = results.find(({ state }) => state !== 0)
   if (failed !== undefined) throw new Error(`${words.join(' ')}: ${failed.output}`)
   return {
+    interval,
     perSecond: results.length / seconds,
     cpuMs: (after.workers - before.workers) / results.length,
     nagiosMs: (after.own - before.own) / results.length,

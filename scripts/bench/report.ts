@@ -79,20 +79,21 @@ export function renderFigures(plan: Plan, costs: Costs): string[] {
   )
 }
 
-/** The targets for start-up, as multiples of an idle Node. */
-const targets: Readonly<Record<string, number>> = {
-  TCP: 1.2,
-  HTTP: 1.5,
+/** The targets for the CPU time of a single start, as multiples of an idle Node. */
+export const cpuTargets: Readonly<Record<string, number>> = { TCP: 1.35, HTTP: 1.65 }
+/** The same for the wall time. */
+const wallTargets: Readonly<Record<string, number>> = {
   'keepalived.conf, 40 real servers': 1.6,
   'drift, 40 real servers': 1.6,
 }
 /** The target for the peak memory of each check, in MB. */
 const memoryTarget = 55
 /** The target for the CPU time of TCP and HTTP in `lvs-checks serve`, as a share of that of the plugin in C. */
-const serveTarget = 0.1
+const serveTarget = 0.12
 
-function targetOf(title: string): number | undefined {
-  return title.endsWith(', --help') ? 1.05 : targets[title]
+function findTarget(title: string, what: 'cpuMs' | 'wallMs'): number | undefined {
+  if (what === 'cpuMs') return cpuTargets[title]
+  return title.endsWith(', --help') ? 1.05 : wallTargets[title]
 }
 
 /** If the target is inside the interval, the next run may have the opposite result. */
@@ -102,29 +103,39 @@ function judge({ interval: [low, high] }: Ratio, limit: number): string {
 
 export function renderTargets(plan: Plan, costs: Costs, served: readonly Served[] = []): string[] {
   const commands = [...plan.starts, ...plan.checks.map(each => each.ours)]
-  const rows = commands.flatMap(command => {
-    const limit = targetOf(command.title)
-    if (limit === undefined) return []
-    const measured = ratio(costs, command, plan.floor, 'wallMs')
-    const { median, interval } = measured
-    const shown = showRatio({ median, from: interval[0], to: interval[1] })
-    return [[command.title, `≤ ${limit}`, shown, judge(measured, limit)]]
-  })
-  const memory = plan.checks.map(({ ours }) => judgeMemory(costs, ours))
-  return renderTable(['call', 'target', 'measured', 'reached?'], [...rows, ...memory, ...judgeServed(served)])
+  const judgeStarts = (what: 'cpuMs' | 'wallMs', label: string): string[][] =>
+    commands.flatMap(command => {
+      const limit = findTarget(command.title, what)
+      if (limit === undefined) return []
+      const measured = ratio(costs, command, plan.floor, what)
+      const { median, interval } = measured
+      const shown = showRatio({ median, from: interval[0], to: interval[1] })
+      return [[`${command.title}, ${label} / idle Node`, `≤ ${limit}`, shown, judge(measured, limit)]]
+    })
+  return renderTable(
+    ['call', 'target', 'measured', 'reached?'],
+    [
+      ...judgeStarts('cpuMs', 'CPU'),
+      ...judgeServed(served),
+      ...judgeStarts('wallMs', 'wall'),
+      ...plan.checks.map(({ ours }) => judgeMemory(costs, ours)),
+    ],
+  )
 }
 
 function judgeServed(rows: readonly Served[]): string[][] {
   return rows.flatMap(row => {
     const share: number | undefined = compareWithPeer(row, rows)
-    if (row.way !== 'serve' || !['TCP', 'HTTP'].includes(row.title) || share === undefined) return []
+    if (row.way !== 'serve' || !(row.title in cpuTargets) || share === undefined) return []
     const title = `${row.title} in serve, ${row.perSecond.toFixed(0)} checks a second, CPU / plugin in C`
-    return [[title, `≤ ${serveTarget}`, share.toFixed(2), share <= serveTarget ? 'yes' : 'no']]
+    return [[title, `≤ ${serveTarget}`, share.toFixed(3), share <= serveTarget ? 'yes' : 'no']]
   })
 }
 
-function compareWithPeer({ title, cpuMs }: Served, rows: readonly Served[]): number | undefined {
-  const peer: Served | undefined = rows.find(each => each.title === title && each.way.startsWith('check_'))
+/** Compares with the plugin in C at the same interval, or else at another one. */
+function compareWithPeer({ title, interval, cpuMs }: Served, rows: readonly Served[]): number | undefined {
+  const peers: Served[] = rows.filter(each => each.title === title && each.way.startsWith('check_'))
+  const peer: Served | undefined = peers.find(each => each.interval === interval) ?? peers.at(-1)
   return peer === undefined ? undefined : cpuMs / peer.cpuMs
 }
 

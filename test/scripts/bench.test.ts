@@ -69,7 +69,7 @@ describe('report', () => {
     [launcher, cost(1, 1, 2)],
     [floor, cost(40, 40, 38)],
     [start, cost(42, 40, 38)],
-    [ours, cost(52, 44, 40)],
+    [ours, cost(52, 56, 40)],
     [source, cost(120, 120, 60)],
     [peer, cost(4, 4, 2)],
   ])
@@ -89,44 +89,45 @@ describe('report', () => {
 
   test('shows which targets were reached', () => {
     expect(renderTargets(plan, costs).slice(2)).toEqual([
-      '| check_vip_ping, --help | ≤ 1.05 | 1.05 (1.05–1.05) | yes |',
-      '| TCP | ≤ 1.2 | 1.30 (1.30–1.30) | no |',
+      '| TCP, CPU / idle Node | ≤ 1.35 | 1.40 (1.40–1.40) | no |',
+      '| check_vip_ping, --help, wall / idle Node | ≤ 1.05 | 1.05 (1.05–1.05) | yes |',
       '| TCP, peak MB | ≤ 55 | 40.0 (40.0–40.0) | yes |',
     ])
   })
 
   test('a target inside the interval is neither reached nor missed', () => {
-    const rounds = [44, 50, 60].map(wallMs => ({ wallMs, cpuMs: 44, peakMb: 40 }))
+    const rounds = [44, 50, 60].map(cpuMs => ({ wallMs: 44, cpuMs, peakMb: 40 }))
     const floors = [40, 40, 40].map(wallMs => ({ wallMs, cpuMs: 40, peakMb: 38 }))
     const varied = new Map([...costs, [ours, rounds], [floor, floors]])
-    expect(renderTargets(plan, varied)[3]).toBe('| TCP | ≤ 1.2 | 1.25 (1.10–1.50) | too close to tell |')
+    expect(renderTargets(plan, varied)[2]).toBe('| TCP, CPU / idle Node | ≤ 1.35 | 1.25 (1.10–1.50) | too close to tell |')
   })
 
   test('compares our check with a peer', () => {
     expect(renderBeside(plan, costs)[2]).toBe(
-      '| TCP, compared with check_tcp | 13 (13–13) | 11 (11–11) | 20 (20–20) |',
+      '| TCP, compared with check_tcp | 13 (13–13) | 14 (14–14) | 20 (20–20) |',
     )
   })
 
   test('marks memory figures that may be those of the launcher', () => {
     const figures = renderFigures(plan, costs)
     expect(figures).toContain('| TCP, check_tcp | 4.0 | 4.0 | ≤ 2.0 |')
-    expect(figures).toContain('| TCP, ours | 52.0 | 44.0 | 40.0 |')
+    expect(figures).toContain('| TCP, ours | 52.0 | 56.0 | 40.0 |')
   })
 
-  test('compares each way under Nagios with the plugin in C of the same check', () => {
-    const row = (title: string, way: string, cpuMs: number) => ({
+  test('compares each way under Nagios with the plugin in C of the same check, at the same interval', () => {
+    const row = (title: string, way: string, cpuMs: number, interval = 10) => ({
+      interval,
       title,
       way,
       cpuMs,
       perSecond: 300,
       nagiosMs: 0.1,
     })
-    const rows = [row('TCP', 'check_tcp', 2), row('HTTP', 'check_http', 4), row('HTTP', 'serve', 0.4)]
+    const rows = [row('TCP', 'check_tcp', 2), row('HTTP', 'check_http', 4), row('HTTP', 'check_http', 5, 60), row('HTTP', 'serve', 0.4)]
     expect(renderServed(rows).at(-1)).toBe('| HTTP, serve | 300 | 0.40 | 0.10 | 0.10 |')
-    expect(renderTargets(plan, costs, [...rows, row('TCP', 'serve', 0.3)]).slice(-2)).toEqual([
-      '| HTTP in serve, 300 checks a second, CPU / plugin in C | ≤ 0.1 | 0.10 | yes |',
-      '| TCP in serve, 300 checks a second, CPU / plugin in C | ≤ 0.1 | 0.15 | no |',
+    expect(renderTargets(plan, costs, [...rows, row('TCP', 'serve', 0.3)]).slice(3, 5)).toEqual([
+      '| HTTP in serve, 300 checks a second, CPU / plugin in C | ≤ 0.12 | 0.100 | yes |',
+      '| TCP in serve, 300 checks a second, CPU / plugin in C | ≤ 0.12 | 0.150 | no |',
     ])
   })
 })
