@@ -5,10 +5,9 @@ import { createHash } from 'node:crypto'
 import { copyFileSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { parseArgs, promisify } from 'node:util'
+import { Turns } from '../lib/probe/turns.ts'
 import { registry } from '../plugins/index.ts'
-import { TOOLS } from './build/apart.ts'
-import { type Bundle, bundleChecks, bundleSeaMain, root } from './build/bundle.ts'
-import { BUNDLE, type Chunks, joinSelected } from './build/chunks.ts'
+import { type Bundle, bundleCheck, bundleProgram, bundleSeaMain, root } from './build/bundle.ts'
 import { PARSER, parserBytes } from './build/http-parser.ts'
 import { ignoreVariable } from './build/ignore-variable.ts'
 import {
@@ -44,9 +43,8 @@ interface Options {
 }
 
 interface Parts {
-  readonly chunks: Chunks
-  readonly checks: Bundle
-  readonly tools: Bundle
+  /** The program and each check, by name. */
+  readonly scripts: ReadonlyMap<string, Bundle>
   readonly seaMain: Bundle
 }
 
@@ -85,7 +83,9 @@ async function build(options: Options): Promise<void> {
   const say = (text: string) => options.quiet || process.stdout.write(`${text}\n`)
   const dist = options.arch === process.arch ? join(root, 'dist') : join(root, 'dist', options.arch)
   const names = Object.keys(registry)
-  const parts = { ...(await bundleChecks()), seaMain: await bundleSeaMain() }
+  const scripts = new Map<string, Bundle>([[program, await bundleProgram()]])
+  for (const name of names) scripts.set(name, await bundleCheck(name))
+  const parts: Parts = { scripts, seaMain: await bundleSeaMain() }
   const key = describeInput(options, names, parts)
   const shown = relative(root, dist)
   if (isCurrent(dist, key, names, options.separate)) {
@@ -115,7 +115,6 @@ function describeInput(options: Options, names: readonly string[], parts: Parts)
   const stripped = findStrip(arch) !== undefined
   // The lock file stands for esbuild, pkg and Node.
   const files = [
-    'scripts/build/chunks.ts',
     'scripts/build/ignore-variable.ts',
     'scripts/build/pack.ts',
     'scripts/build/warm-up.ts',
@@ -124,7 +123,9 @@ function describeInput(options: Options, names: readonly string[], parts: Parts)
     'scripts/build/warm-ip_vs',
     'package-lock.json',
   ]
-  const hashes = [parts.checks.hash, parts.tools.hash, parts.seaMain.hash, ...files.map(hashFile)]
+  const hashes = [...parts.scripts.values(), parts.seaMain]
+    .map(({ hash }) => hash)
+    .concat(files.map(hashFile))
   return JSON.stringify({ arch, separate, stripped, names, hashes })
 }
 
@@ -152,15 +153,17 @@ async function pack(
   node: string,
   work: string,
 ): Promise<void> {
-  const bundle = join(work, BUNDLE)
+  const assets: Record<string, string> = {}
+  const addAsset = (key: string, content: string | Uint8Array) => {
+    assets[key] = join(work, key)
+    writeFileSync(join(work, key), content)
+  }
   const main = join(work, 'sea-main.js')
-  const tools = join(work, TOOLS)
-  writeFileSync(bundle, parts.checks.text, 'latin1')
-  writeFileSync(tools, parts.tools.text, 'latin1')
   writeFileSync(main, parts.seaMain.text)
-  const parser = join(work, PARSER)
-  writeFileSync(parser, parserBytes())
-  const scripts = await makeScripts(options, parts.chunks, names, work)
+  addAsset(PARSER, parserBytes())
+  for (const [name, { text }] of parts.scripts) addAsset(`script:${name}`, text)
+  // A code cache works only on the kind of processor that made it. On others the binary starts a little slower.
+  if (options.arch === process.arch) Object.assign(assets, await makeCaches(names, work))
   const home = seedPkgHome(node, options.arch)
   try {
     for (const name of options.separate ? [program, ...names] : [program]) {
@@ -170,7 +173,7 @@ async function pack(
         output: join(work, 'packed'),
         arch: options.arch,
         version: nodeVersion(),
-        assets: { [BUNDLE]: bundle, [TOOLS]: tools, [PARSER]: parser, ...scripts, ...only },
+        assets: { ...assets, ...only },
       }
       await run(process.execPath, [script('pack.ts'), JSON.stringify(order)], {
         env: { ...cleanEnv(), HOME: home },
@@ -184,35 +187,18 @@ async function pack(
   }
 }
 
-/** Two assets for each kind of call: a script and its code cache. The binary also finds the names of its checks here. */
-async function makeScripts(
-  options: Options,
-  chunks: Chunks,
-  names: readonly string[],
-  work: string,
-): Promise<Record<string, string>> {
-  const chunksFile = join(work, 'chunks.json')
-  writeFileSync(chunksFile, JSON.stringify(chunks))
-  const assets: Record<string, string> = {}
-  const waiting = listCaches(names).entries()
-  const makeNext = async () => {
-    for (const [key, calls] of waiting) {
-      const [name = ''] = key.split(' ', 1)
-      const [text, cache] = [join(work, `${key}.js`), join(work, `${key}.cache`)]
-      Object.assign(assets, { [`check:${key}`]: text, [`cache:${key}`]: cache })
-      // A code cache works only on the kind of processor that made it. On others the binary starts a little slower.
-      if (options.arch === process.arch) {
-        const words = [script('warm-up.ts'), chunksFile, text, cache, name, ...calls]
-        await run(process.execPath, words, { env: cleanEnv(), timeout: 60_000 })
-      } else {
-        writeFileSync(text, joinSelected(chunks, new Set()))
-        writeFileSync(cache, '')
-      }
-    }
-  }
+/** Makes a code cache for each kind of call. Returns the files by the names of their assets. */
+async function makeCaches(names: readonly string[], work: string): Promise<Record<string, string>> {
   // The calls mostly wait.
-  await Promise.all([makeNext(), makeNext(), makeNext()])
-  return assets
+  const turns = new Turns(3)
+  const made = [...listCaches(names)].map(async ([key, calls]) => {
+    const [name = ''] = key.split(' ', 1)
+    const cache = join(work, `cache:${key}`)
+    const words = [script('warm-up.ts'), join(work, `script:${name}`), cache, ...calls]
+    await turns.run(() => run(process.execPath, words, { env: cleanEnv(), timeout: 60_000 }))
+    return [`cache:${key}`, cache] as const
+  })
+  return Object.fromEntries(await Promise.all(made))
 }
 
 /** The machine's settings for Node must not affect the binary. */

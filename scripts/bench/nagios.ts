@@ -36,7 +36,8 @@ export async function measureUnderNagios(checks: readonly Comparison[], isShort 
     const interval = intervals[title]
     if (interval === undefined) continue
     for (const each of new Set(isShort ? [interval] : [interval, usualInterval])) {
-      for (const peer of peers.slice(0, 1)) rows.push({ title, way: peer.title, ...(await measure(peer, each)) })
+      for (const peer of peers.slice(0, 1))
+        rows.push({ title, way: peer.title, ...(await measure(peer, each)) })
       rows.push({ title, way: 'serve', ...(await measure(ours, each, true)) })
     }
     if (!isShort) rows.push({ title, way: 'executable', ...(await measure(ours, executableInterval)) })

@@ -1,9 +1,7 @@
 import { createHash } from 'node:crypto'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { type BuildOptions, build, type OutputFile } from 'esbuild'
-import { leaveApart, toolsEntry } from './apart.ts'
-import { type Chunks, joinAll, makeChunks, wrap } from './chunks.ts'
+import { type BuildOptions, build } from 'esbuild'
 import { parserAsAsset } from './http-parser.ts'
 
 export const root = dirname(dirname(dirname(fileURLToPath(import.meta.url))))
@@ -28,42 +26,36 @@ const shared = {
   logLevel: 'silent',
 } as const satisfies BuildOptions
 
-/** Bundles the checks, and separately the tools that only people use. */
-export async function bundleChecks(): Promise<{
-  readonly chunks: Chunks
-  readonly checks: Bundle
-  readonly tools: Bundle
-}> {
-  const apart = new Set<string>()
-  const modules = await run({
-    entryPoints: [join(root, 'plugins/lvs-checks.ts')],
-    format: 'esm',
-    splitting: true,
-    outdir: root,
-    define: { 'import.meta.main': 'false' },
-    plugins: [parserAsAsset, leaveApart(root, apart)],
-  })
-  const [tools] = await run({
-    stdin: { contents: toolsEntry(apart), resolveDir: root },
-    // Code in vm.Script cannot use import(), so esbuild turns it into a lazy require.
-    supported: { 'dynamic-import': false },
-    plugins: [parserAsAsset],
-  })
-  const chunks = makeChunks(modules, 'lvs-checks.js')
-  return { chunks, checks: makeBundle(joinAll(chunks)), tools: makeBundle(wrap(tools?.text ?? '')) }
+/** The binary calls this function. `asset` returns an asset. */
+const asFunction = {
+  banner: { js: '(function(require,asset){' },
+  footer: { js: '})' },
+  define: { 'import.meta.main': 'false' },
+  // Code in vm.Script cannot use import(), so esbuild turns it into a lazy require.
+  supported: { 'dynamic-import': false },
+  plugins: [parserAsAsset],
+} satisfies BuildOptions
+
+/** The program, with all commands and checks. */
+export function bundleProgram(): Promise<Bundle> {
+  return bundle({ ...asFunction, entryPoints: [join(root, 'plugins/lvs-checks.ts')] })
+}
+
+/** One check alone starts faster, because V8 prepares each function of a script. Only `lvs-checks explain` loads remedies. */
+export function bundleCheck(name: string): Promise<Bundle> {
+  const contents = `import { mainOf } from './lib/runtime/main.ts'
+    import { check } from './plugins/${name}.ts'
+    mainOf(check)`
+  return bundle({ ...asFunction, stdin: { contents, resolveDir: root }, external: ['*/remedies.ts'] })
 }
 
 /** The first lines of the binary. */
-export async function bundleSeaMain(): Promise<Bundle> {
-  const [main] = await run({ entryPoints: [join(root, 'scripts/build/sea-main.ts')] })
-  return makeBundle(main?.text)
+export function bundleSeaMain(): Promise<Bundle> {
+  return bundle({ entryPoints: [join(root, 'scripts/build/sea-main.ts')] })
 }
 
-async function run(options: BuildOptions): Promise<OutputFile[]> {
-  return (await build({ ...shared, ...options })).outputFiles ?? []
-}
-
-function makeBundle(text = ''): Bundle {
+async function bundle(options: BuildOptions): Promise<Bundle> {
+  const text: string = (await build({ ...shared, ...options })).outputFiles?.[0]?.text ?? ''
   if (!/^[\x00-\x7f]+$/.test(text)) throw new Error('the bundle is empty or has characters other than ASCII')
   return { text, hash: createHash('sha256').update(text).digest('hex') }
 }

@@ -1,55 +1,55 @@
 /**
- * The first code in the binary. It silences the runtime, then starts the script of the check with its code cache.
- * Every check runs it, so it must cost nothing.
+ * The first code in the binary. It starts the script of a check with its code cache, or else that of the program.
+ * Every check runs it, so it must cost nothing. `require` is not used here, because NODE_DEBUG=module reports it.
  */
 const { getBuiltinModule } = process
 const { NODE_DEBUG, NODE_EXTRA_CA_CERTS, NODE_USE_SYSTEM_CA, NODE_V8_COVERAGE } = process.env
+const { getRawAsset, getAssetKeys } = getBuiltinModule('node:sea')
+const keys: string[] = getAssetKeys()
 
-/**
- * Icinga shows stderr before the first line of a check. These variables make Node print to stderr or write files. Node
- * reads some of them before our first line, so stderr is redirected. `require` is not used here, because
- * NODE_DEBUG=module reports it.
- */
-function quietRuntime(): void {
-  const { closeSync, openSync } = getBuiltinModule('node:fs')
-  // `lvs-checks serve` writes its log there.
-  if (process.argv[2] !== 'serve') {
+/** The check that was called, if any. Removes its name from the arguments. */
+function takeCheck(): string | undefined {
+  const isCheck = (name = '') => name.startsWith('check_') && keys.includes(`script:${name}`)
+  const called: string = getBuiltinModule('node:path').basename(process.argv0)
+  if (isCheck(called)) return called
+  // A file that was built for one check always runs this check, whatever its name is.
+  const only: string | undefined = keys.find(key => key.startsWith('only:'))
+  if (only !== undefined) return only.slice('only:'.length)
+  return isCheck(process.argv[2]) ? process.argv.splice(2, 1)[0] : undefined
+}
+
+/** Icinga shows stderr before the first line of a check. Commands keep it, for their advice and their log. */
+function silenceStderr(): void {
+  // Node sets up this stream when a socket closes, only to compare the two.
+  Object.defineProperty(process, 'stderr', { value: { write: () => true } })
+  // These variables make Node print. It reads some of them before our first line.
+  if (NODE_DEBUG || NODE_EXTRA_CA_CERTS || NODE_USE_SYSTEM_CA || NODE_V8_COVERAGE) {
+    const { closeSync, openSync } = getBuiltinModule('node:fs')
     closeSync(2)
     openSync('/dev/null', 'w')
   }
-  // Otherwise Node writes coverage files when it exits, and hangs if it cannot.
-  if (NODE_V8_COVERAGE) getBuiltinModule('node:v8').stopCoverage()
 }
 
-function startBundle(): void {
-  const { getRawAsset, getAssetKeys } = getBuiltinModule('node:sea')
+function startScript(name: string): void {
   const { Script } = getBuiltinModule('node:vm')
-  const { basename } = getBuiltinModule('node:path')
-  const keys = getAssetKeys()
-  const bytes = (key: string): Buffer => Buffer.from(getRawAsset(key) as ArrayBuffer)
-  const called = basename(process.argv0)
-  const linked = keys.includes(`check:${called}`)
-  // A file that was built for one check always runs this check, whatever its name is.
-  const only = keys.find(key => key.startsWith('only:'))
-  if (only !== undefined && !linked) process.argv.splice(2, 0, only.slice('only:'.length))
-  const name = linked ? called : process.argv[2]
-  // Some options (--tcp, --help) select another path through the check, which has its own script.
-  const paths = process.argv.map(word => `${name} ${word === '-h' ? '--help' : word}`)
-  const key = [...paths, name].find(each => keys.includes(`check:${each}`))
-  const cachedData = key === undefined ? Buffer.alloc(0) : bytes(`cache:${key}`)
+  const asset = (key: string): Buffer => Buffer.from(getRawAsset(key) as ArrayBuffer)
+  // Some options (--tcp, --help) select another path through the check, which has its own cache.
+  const paths: string[] = process.argv.map(word => `cache:${name} ${word === '-h' ? '--help' : word}`)
+  const cache: string | undefined = [...paths, `cache:${name}`].find(key => keys.includes(key))
   // V8 silently ignores a cache that does not match the processor or the flags.
-  const script = new Script(bytes(key === undefined ? 'bundle' : `check:${key}`).toString('latin1'), {
+  const script = new Script(asset(`script:${name}`).toString('latin1'), {
     filename: 'lvs-checks.js',
-    ...(cachedData.length > 0 && { cachedData }),
+    ...(cache !== undefined && { cachedData: asset(cache) }),
   })
   // `require` would also build an ES module for each module of Node.
-  script.runInThisContext()(getBuiltinModule, {}, {}, bytes)
+  script.runInThisContext()(getBuiltinModule, asset)
 }
 
 process.removeAllListeners('warning')
-if (NODE_DEBUG || NODE_EXTRA_CA_CERTS || NODE_USE_SYSTEM_CA || NODE_V8_COVERAGE) quietRuntime()
-// Node sets up this stream when a socket closes, only to compare the two. Checks do not use it.
-if (process.argv[2] !== 'serve') Object.defineProperty(process, 'stderr', { value: { write: () => true } })
-startBundle()
+const check: string | undefined = takeCheck()
+if (check !== undefined) silenceStderr()
+// Otherwise Node writes coverage files when it exits, and hangs if it cannot.
+if (NODE_V8_COVERAGE) getBuiltinModule('node:v8').stopCoverage()
+startScript(check ?? 'lvs-checks')
 
 export {}

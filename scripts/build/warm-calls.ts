@@ -1,5 +1,5 @@
 /**
- * The calls that fill the scripts and code caches during the build, by the name of the check, or by its name and the option
+ * The calls that fill the code caches during the build, by the name of the check, or by its name and the option
  * that selects another path through it. Larger caches take longer to read, so each contains only the code of its calls. The
  * calls ask only this machine. PORT is a web server, CONFIG a keepalived.conf, TABLE a copy of /proc/net/ip_vs.
  */

@@ -1,11 +1,10 @@
 /**
- * Makes the script and the code cache for some calls of a check. It runs the calls twice in this process. The first run shows
- * which chunks they load. The second one uses a script with these chunks, and saves every function that V8 has compiled.
+ * Makes the code cache for some calls of a check. It runs the calls in this process, and saves every function that V8 has compiled.
  *
- *     node scripts/build/warm-up.ts CHUNKS SCRIPT CACHE CHECK CALL ...
+ *     node scripts/build/warm-up.ts SCRIPT CACHE CALL ...
  *
- * CHUNKS is a JSON file, in the folder of the assets. The results of the calls do not matter. The binary reads and compiles
- * code that they do not reach on demand.
+ * SCRIPT is in the folder of the assets. The results of the calls do not matter. The binary compiles code that they do not
+ * reach on demand.
  */
 import { once } from 'node:events'
 import { readFileSync, writeFileSync } from 'node:fs'
@@ -14,9 +13,8 @@ import { createRequire } from 'node:module'
 import type { AddressInfo } from 'node:net'
 import { dirname, join } from 'node:path'
 import { Script } from 'node:vm'
-import { type Chunks, joinAll, joinSelected } from './chunks.ts'
 
-const [chunksFile = '', scriptFile = '', cacheFile = '', check = '', ...calls] = process.argv.slice(2)
+const [scriptFile = '', cacheFile = '', ...calls] = process.argv.slice(2)
 const reallyExit = process.exit.bind(process)
 const server = createServer((request, response) => {
   response.statusCode = request.url === '/' ? 200 : 404
@@ -29,42 +27,24 @@ const samples = new Map([
   ['TABLE', join(import.meta.dirname, 'warm-ip_vs')],
 ])
 
-const chunks = JSON.parse(readFileSync(chunksFile, 'utf8')) as Chunks
-const text = joinSelected(chunks, await callAll(compile(joinAll(chunks))))
-const script = compile(text)
-await callAll(script)
-writeFileSync(scriptFile, text, 'latin1')
+// Exactly as in sea-main.ts: V8 accepts the cache only for the same text.
+const script = new Script(readFileSync(scriptFile, 'latin1'), { filename: 'lvs-checks.js' })
+for (const words of calls) await call(words)
 writeFileSync(cacheFile, script.createCachedData())
 reallyExit(0)
 
-/** Compiles the code exactly as sea-main.ts does: V8 accepts the cache only for the same text. */
-function compile(text: string): Script {
-  return new Script(text, { filename: 'lvs-checks.js' })
-}
-
-/** Returns the numbers of the chunks that the calls have loaded. */
-async function callAll(script: Script): Promise<Set<number>> {
-  const used = new Set<number>()
-  for (const words of calls) {
-    const loaded = await call(script, words)
-    for (const id of Object.keys(loaded)) used.add(Number(id))
-  }
-  return used
-}
-
 /** Runs the script like a process, until it wants to exit. */
-async function call(script: Script, words: string): Promise<readonly unknown[]> {
+function call(words: string): Promise<void> {
   const { promise, resolve } = Promise.withResolvers<void>()
   const argv = words.split(' ').map(word => samples.get(word) ?? word)
-  process.argv = [process.execPath, process.execPath, check, ...argv]
+  process.argv = [process.execPath, process.execPath, ...argv]
   process.exit = (() => resolve()) as unknown as typeof process.exit
   // Some checks take longer on a machine that is not part of a cluster.
   setTimeout(resolve, 6_000)
-  const loaded = script.runInThisContext()(createRequire(import.meta.url), {}, {}, asset)
-  await promise
-  return loaded
+  script.runInThisContext()(createRequire(import.meta.url), asset)
+  return promise
 }
 
 function asset(name: string): Buffer {
-  return readFileSync(join(dirname(chunksFile), name))
+  return readFileSync(join(dirname(scriptFile), name))
 }

@@ -36,13 +36,17 @@ describe('lvs-checks objects', () => {
     expect(changed.exitCode).toBe(1)
     expect(changed.stdout).toMatch(/^LVS OBJECTS WARNING - .*lvs-lvs\.cfg/)
   })
-  test('prints objects to stdout, and advice to stderr', async () => {
-    using made = makePair()
-    const { stdout, stderr } = await objects('nagios', ...made.pair)
-    expect(stdout).toMatch(/^define host \{$/m)
-    expect(stdout).not.toContain('site.yaml')
-    expect(stderr).toMatch(/site\.yaml.*\n\n(?:.*\n)*services:\n/)
-  })
+  // With this variable, a check closes its stderr.
+  test.each<Record<string, string>>([{}, { NODE_EXTRA_CA_CERTS: '/dev/null' }])(
+    'prints objects to stdout, and advice to stderr, with %j',
+    async env => {
+      using made = makePair()
+      const { stdout, stderr } = await runBinary('lvs-checks', ['objects', 'nagios', ...made.pair], { env })
+      expect(stdout).toMatch(/^define host \{$/m)
+      expect(stdout).not.toContain('site.yaml')
+      expect(stderr).toMatch(/site\.yaml.*\n\n(?:.*\n)*services:\n/)
+    },
+  )
   test.each(['nagios', 'icinga2'])(
     '%s: removes the query of a health check, and reports that',
     async format => {

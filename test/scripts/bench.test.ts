@@ -99,7 +99,9 @@ describe('report', () => {
     const rounds = [44, 50, 60].map(cpuMs => ({ wallMs: 44, cpuMs, peakMb: 40 }))
     const floors = [40, 40, 40].map(wallMs => ({ wallMs, cpuMs: 40, peakMb: 38 }))
     const varied = new Map([...costs, [ours, rounds], [floor, floors]])
-    expect(renderTargets(plan, varied)[2]).toBe('| TCP, CPU / idle Node | ≤ 1.35 | 1.25 (1.10–1.50) | too close to tell |')
+    expect(renderTargets(plan, varied)[2]).toBe(
+      '| TCP, CPU / idle Node | ≤ 1.35 | 1.25 (1.10–1.50) | too close to tell |',
+    )
   })
 
   test('compares our check with a peer', () => {
@@ -123,7 +125,12 @@ describe('report', () => {
       perSecond: 300,
       nagiosMs: 0.1,
     })
-    const rows = [row('TCP', 'check_tcp', 2), row('HTTP', 'check_http', 4), row('HTTP', 'check_http', 5, 60), row('HTTP', 'serve', 0.4)]
+    const rows = [
+      row('TCP', 'check_tcp', 2),
+      row('HTTP', 'check_http', 4),
+      row('HTTP', 'check_http', 5, 60),
+      row('HTTP', 'serve', 0.4),
+    ]
     expect(renderServed(rows).at(-1)).toBe('| HTTP, serve | 300 | 0.40 | 0.10 | 0.10 |')
     expect(renderTargets(plan, costs, [...rows, row('TCP', 'serve', 0.3)]).slice(3, 5)).toEqual([
       '| HTTP in serve, 300 checks a second, CPU / plugin in C | ≤ 0.12 | 0.100 | yes |',

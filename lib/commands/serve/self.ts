@@ -10,7 +10,7 @@ export const ownWords = isSea() ? [process.execPath] : process.argv.slice(0, 2)
 
 /** The executable has no file for a thread. Its code is an asset: see scripts/build/sea-main.ts. */
 const runBundle = `const asset = name => Buffer.from(require('node:sea').getRawAsset(name))
-require('node:vm').runInThisContext(asset('bundle').toString('latin1'), 'lvs-checks.js')(require, {}, {}, asset)`
+require('node:vm').runInThisContext(asset('script:lvs-checks').toString('latin1'), 'lvs-checks.js')(require, asset)`
 
 /** Runs `lvs-checks serve --thread` in a thread. */
 export const startThread: StartThread = options => {

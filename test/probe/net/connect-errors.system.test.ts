@@ -42,7 +42,15 @@ need(
     ['203.0.113.2', 80, 'this host forbids'],
     ['203.0.113.3', 80, 'blackhole route'],
   ])('%s, port %i: %s', async (address, port, words) => {
-    const { facts } = await ask(lan.m, 'check_vip_service', ['--tcp', '-H', address, '-p', `${port}`, '-t', '4'])
+    const { facts } = await ask(lan.m, 'check_vip_service', [
+      '--tcp',
+      '-H',
+      address,
+      '-p',
+      `${port}`,
+      '-t',
+      '4',
+    ])
     const [{ trouble, connection }] = Object(facts).vip
     expect(trouble?.text ?? `accepts a connection at ${connection.address}`).toContain(words)
   })
