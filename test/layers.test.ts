@@ -66,7 +66,7 @@ const pure = [
   'node:zlib',
   'yaml',
   'zod',
-  'node-netstat/lib/parsers.js',
+  'node-netstat',
 ]
 
 /** These files may do I/O. probe/host may not: it uses the probes, as the checks do. */

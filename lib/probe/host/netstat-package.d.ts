@@ -1,5 +1,5 @@
-/** The only file of the npm package `node-netstat` that we use. The package has no declarations. */
-declare module 'node-netstat/lib/parsers.js' {
+/** The part of the npm package `node-netstat` that we use. The package has no declarations. */
+declare module 'node-netstat' {
   /** `address` is null for all addresses, of IPv4 or IPv6. `port` may be NaN. */
   interface NetstatEndpoint {
     readonly address: string | null
@@ -12,9 +12,11 @@ declare module 'node-netstat/lib/parsers.js' {
     readonly remote: NetstatEndpoint
     readonly state: string | null | undefined
   }
-  const parsers: {
-    /** Throws if the line ends before its addresses. */
-    readonly linux: (line: string, callback: (item: NetstatItem) => unknown) => unknown
+  const netstat: {
+    readonly parsers: {
+      /** Throws if the line ends before its addresses. */
+      readonly linux: (line: string, callback: (item: NetstatItem) => unknown) => unknown
+    }
   }
-  export default parsers
+  export default netstat
 }

@@ -1,4 +1,4 @@
-import parsers from 'node-netstat/lib/parsers.js'
+import nodeNetstat from 'node-netstat'
 import {
   type Ipv6Wildcard,
   parseIpv6Wildcards,
@@ -35,7 +35,10 @@ export async function readSockets(probes: Asking, deadline: Deadline): Promise<O
   return read.ok ? success({ from: '/proc/net', sockets: [...read.value, ...sctp] }) : read
 }
 
-/** undefined if netstat is missing or fails, or if one of its lines has an unknown format. */
+/**
+ * undefined if netstat is missing or fails, or if one of its lines has an unknown format. node-netstat only parses: its own
+ * call searches PATH, has no limit for the output, and ignores the exit code.
+ */
 export async function askNetstat(probes: Asking, deadline: Deadline): Promise<readonly Socket[] | undefined> {
   // -W: do not shorten long addresses.
   const answer = await probes.command('netstat', ['-lntuW'], deadline)
@@ -60,7 +63,7 @@ export function readNetstat(text: string): readonly Socket[] | undefined {
 function readNetstatLine(line: string): Socket | 'other' | undefined {
   const found: (Socket | 'other' | undefined)[] = []
   try {
-    parsers.linux(line, item => {
+    nodeNetstat.parsers.linux(line, item => {
       const isTcp = item.protocol.startsWith('tcp')
       // Some versions also print connected sockets.
       if (isTcp ? item.state !== 'LISTEN' : Number.isInteger(item.remote.port)) return found.push('other')
