@@ -18,7 +18,8 @@ import { version } from '../../runtime/version.ts'
 import { serveIcinga } from './icinga/icinga.ts'
 import { type Log, openLog } from './log.ts'
 import { inheritJobs, serveNagios } from './nagios/nagios.ts'
-import { resumeNagios } from './nagios/pause.ts'
+import { endForgottenPause, resumeNagios } from './nagios/pause.ts'
+import { findQuerySocket } from './nagios/query-socket.ts'
 import { type ServeOptions, serveHelp, serveOptions } from './options.ts'
 import type { Front } from './receiver.ts'
 import type { Registry } from './runner/order.ts'
@@ -46,12 +47,18 @@ export async function runServe(
     await inheritJobs(words.slice(1), ...prepareProcess(defaultsOf(serveOptions), registry))
     return ended
   }
-  if (words[0] === '--resume') return resumeNagios(words[1] ?? '', words[2] ?? '', 120).then(() => ended)
+  if (words[0] === '--resume') return resume(words[1], words[2]).then(() => ended)
   if (asksFor(serveOptions, words, 'help')) return { exitCode: exitCodes.UNKNOWN, stdout: serveHelp() }
   const parsed = parseOptions(serveOptions, words)
   if (!parsed.ok) return present(state('UNKNOWN', parsed.problem))
   const options = parsed.values
   return options.status ? present(await askStatus(options.folder)) : serve(options, signal, registry)
+}
+
+/** The guard of a pause knows the socket and the earlier settings of Nagios. ExecStopPost of the unit knows neither. */
+async function resume(path = findQuerySocket(), settings?: string): Promise<void> {
+  if (path === undefined) return
+  await (settings === undefined ? endForgottenPause(path, openLog()) : resumeNagios(path, settings, 120))
 }
 
 async function serve(options: ServeOptions, signal: AbortSignal, registry: Registry): Promise<Result> {

@@ -8,6 +8,7 @@ import { type BusyNagios, startBusyNagios } from '../../daemons/busy-nagios.ts'
 import { builtChecks } from '../../daemons/nagios.ts'
 import { startServe } from '../../daemons/serve.ts'
 import { soak } from '../../soak/play.ts'
+import { runBinary } from '../../support/binary.ts'
 import { until } from '../../support/host.ts'
 import { startSite } from '../../support/http-server.ts'
 import { need } from '../../support/need.ts'
@@ -139,6 +140,12 @@ need(
         spawn(process.execPath, ['--input-type=module', '-e', pauseAndDie, socketOf(nagios), guard]),
         'exit',
       )
+
+    await die('/bin/true')
+    expect(await isPaused()).toBe(true)
+    // As ExecStopPost of the unit does.
+    expect((await runBinary('lvs-checks', ['serve', '--resume', socketOf(nagios)])).exitCode).toBe(0)
+    expect(await isPaused()).toBe(false)
 
     await die('/bin/true')
     expect(await isPaused()).toBe(true)
