@@ -157,6 +157,7 @@ describe('no answer', () => {
 
   test('nothing is left open, however it ended', async () => {
     const before = countResources()
+    await talkTo(behaviours.silent, {})
     await talkTo(behaviours.silent, { expect: ['220'] }, 0.5)
     await talkTo(behaviours.endless, { expect: ['220'], quit: 'QUIT\r\n' })
     await talkTo(behaviours.resetsAfterBanner, { expect: ['220'], delay: 0.2 })
