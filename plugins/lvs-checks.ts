@@ -30,7 +30,7 @@ function helpLast(words: readonly string[]): readonly string[] {
 }
 
 async function list(word: string | undefined): Promise<Result> {
-  const { describeProgram } = await import('../lib/runtime/program.ts')
+  const { describeProgram } = await import('../lib/commands/help/program.ts')
   return describeProgram(word, await Promise.all(Object.values(registry).map(load => load())))
 }
 

@@ -1,11 +1,11 @@
 import { getEventListeners } from 'node:events'
 import { describe, expect, test } from 'vitest'
+import { describeProgram } from '../../lib/commands/help/program.ts'
 import { fix } from '../../lib/core/action.ts'
 import { exitCodes } from '../../lib/core/state.ts'
 import { type Failure, failure, failureKinds, isPeersFault } from '../../lib/probe/outcome.ts'
 import type { Probes } from '../../lib/probe/probes.ts'
 import { startDeadline } from '../../lib/runtime/clock.ts'
-import { describeProgram } from '../../lib/runtime/program.ts'
 import { version } from '../../lib/runtime/version.ts'
 import { runCheck } from '../../plugins/index.ts'
 import {

@@ -3,9 +3,9 @@ import { type Endpoint, parseEndpoint } from '../../core/endpoint.ts'
 import { warnsFirst } from '../../core/range.ts'
 import type { Service } from '../../core/service.ts'
 import type { Given } from '../../runtime/cli/common.ts'
-import { configIdOption } from '../../runtime/cli/config.ts'
 import { flag, type Kind, many, single, withDefault } from '../../runtime/cli/option.ts'
-import { address, configFile, file, pidFile, range } from '../../runtime/cli/option-types.ts'
+import { address, file, range } from '../../runtime/cli/option-types.ts'
+import { configFile, configIdOption, pidFile } from '../config-options.ts'
 
 /** Selects the virtual servers of an address, of an address and a port, or of a firewall mark. */
 export type ServiceFilter = { readonly fwmark: number } | Endpoint

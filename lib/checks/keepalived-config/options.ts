@@ -1,9 +1,9 @@
 import { parseRange, type Range } from '../../core/range.ts'
 import { newestVersion } from '../../parsers/keepalived/version.ts'
 import type { Given } from '../../runtime/cli/common.ts'
-import { configIdOption } from '../../runtime/cli/config.ts'
 import { flag, type Kind, single, withDefault } from '../../runtime/cli/option.ts'
-import { configFile, configId, file } from '../../runtime/cli/option-types.ts'
+import { file } from '../../runtime/cli/option-types.ts'
+import { configFile, configId, configIdOption } from '../config-options.ts'
 
 const peerFile: Kind<string> = { ...file, example: '/var/backups/lvs2/keepalived.conf' }
 const backupPath: Kind<string> = {

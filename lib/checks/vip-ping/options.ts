@@ -1,9 +1,9 @@
 import { parseAddress } from '../../core/address.ts'
 import { count } from '../../core/text.ts'
 import { familyOf, type Given } from '../../runtime/cli/common.ts'
-import { checkConfigId, configOptionsFor } from '../../runtime/cli/config.ts'
 import { many, single, withDefault } from '../../runtime/cli/option.ts'
 import { host, integer } from '../../runtime/cli/option-types.ts'
+import { checkConfigId, configOptionsFor } from '../config-options.ts'
 import { interval, limits, source } from './option-types.ts'
 import { packetsOf, planFor, usualPackets } from './plan.ts'
 

@@ -1,7 +1,7 @@
 import { type Range, warnsFirst } from '../../core/range.ts'
-import { checkConfigId, configOptionsFor } from '../../runtime/cli/config.ts'
 import { flag, many, maybe, single, withDefault } from '../../runtime/cli/option.ts'
 import { endpoint, file, integer, range } from '../../runtime/cli/option-types.ts'
+import { checkConfigId, configOptionsFor } from '../config-options.ts'
 import { certificateDays, tlsVersion } from './option-types.ts'
 
 /** The options that both modes of check_vip_service have. */

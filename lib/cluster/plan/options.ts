@@ -1,5 +1,6 @@
+import { configId } from '../../checks/config-options.ts'
 import { many, single, type Values } from '../../runtime/cli/option.ts'
-import { configId, file, text } from '../../runtime/cli/option-types.ts'
+import { file, text } from '../../runtime/cli/option-types.ts'
 
 /** The options that name the directors of a cluster. */
 export const directorsOptions = {

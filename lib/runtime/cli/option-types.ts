@@ -117,20 +117,6 @@ export const file: Kind<string> = {
   parse: value => (value === '' || value.includes('\0') ? undefined : value),
 }
 
-/** A keepalived.conf, as for keepalived -f. */
-export const configFile: Kind<string> = { ...file, example: '/etc/keepalived/keepalived.conf' }
-
-/** The pid file of a keepalived. */
-export const pidFile: Kind<string> = { ...file, example: '/run/keepalived.pid' }
-
-/** The id that selects lines with `@ID`, as for keepalived -i. */
-export const configId: Kind<string> = {
-  placeholder: 'ID',
-  expected: 'an id without blanks, such as lvs1',
-  example: 'lvs1',
-  parse: value => (/^[^\s\0]{1,255}$/.test(value) ? value : undefined),
-}
-
 /** `--state RULE=STATE`. The check itself knows whether the rule exists. */
 export const ruleState: Kind<{ readonly rule: string; readonly state: State }> = {
   placeholder: 'RULE=STATE',

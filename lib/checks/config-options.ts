@@ -1,5 +1,19 @@
-import { type Single, single } from './option.ts'
-import { configFile, configId } from './option-types.ts'
+import { type Kind, type Single, single } from '../runtime/cli/option.ts'
+import { file } from '../runtime/cli/option-types.ts'
+
+/** A keepalived.conf, as for keepalived -f. */
+export const configFile: Kind<string> = { ...file, example: '/etc/keepalived/keepalived.conf' }
+
+/** The pid file of a keepalived. */
+export const pidFile: Kind<string> = { ...file, example: '/run/keepalived.pid' }
+
+/** The id that selects lines with `@ID`, as for keepalived -i. */
+export const configId: Kind<string> = {
+  placeholder: 'ID',
+  expected: 'an id without blanks, such as lvs1',
+  example: 'lvs1',
+  parse: value => (/^[^\s\0]{1,255}$/.test(value) ? value : undefined),
+}
 
 /** `--config-id` of every check that reads keepalived.conf. */
 export function configIdOption(section: string, short?: string): Single<string> {

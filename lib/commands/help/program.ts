@@ -1,10 +1,10 @@
-import { renderLine } from '../core/render.ts'
-import { exitCodes } from '../core/state.ts'
-import { quote } from '../core/text.ts'
-import type { Check } from './check.ts'
-import { columns } from './cli/help.ts'
-import type { Result } from './run.ts'
-import { version } from './version.ts'
+import { renderLine } from '../../core/render.ts'
+import { exitCodes } from '../../core/state.ts'
+import { quote } from '../../core/text.ts'
+import type { Check } from '../../runtime/check.ts'
+import { columns } from '../../runtime/cli/help.ts'
+import type { Result } from '../../runtime/run.ts'
+import { version } from '../../runtime/version.ts'
 
 /** Describes `lvs-checks` itself: its checks and how to call them. Exits with 3, because nothing was checked. */
 export function describeProgram(word: string | undefined, checks: readonly Check[]): Result {
