@@ -1,6 +1,6 @@
 import { setImmediate as nextLoop } from 'node:timers/promises'
-import { expect, test } from 'vitest'
-import { countGarbage } from '../../lib/probe/force-gc.ts'
+import { expect, test, vi } from 'vitest'
+import { collectInThread, countGarbage } from '../../lib/probe/force-gc.ts'
 
 test('after many bytes, the collector runs at once', async () => {
   const garbage = new WeakRef({})
@@ -8,5 +8,17 @@ test('after many bytes, the collector runs at once', async () => {
   await nextLoop()
   const ballast = Buffer.alloc(100_000_000, 1)
   countGarbage(ballast.length)
+  expect(garbage.deref()).toBeUndefined()
+})
+
+test('in serve, it runs after the old objects have grown', async () => {
+  vi.useFakeTimers({ toFake: ['setInterval'] })
+  collectInThread()
+  // They are too many for the young generation.
+  const kept = Array.from({ length: 3_000_000 }, (_, at) => ({ at }))
+  const garbage = new WeakRef({ kept })
+  await nextLoop()
+  vi.advanceTimersByTime(5_000)
+  vi.useRealTimers()
   expect(garbage.deref()).toBeUndefined()
 })
