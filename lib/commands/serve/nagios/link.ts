@@ -66,7 +66,7 @@ export class Link {
     for (const { abandon } of Object.values(this.#running)) abandon(interrupted)
   }
 
-  /** Nagios loses the jobs that it sends in this instant: see goodbye.ts. */
+  /** Nagios loses the jobs that it sends in this instant: see disconnect.ts. */
   async close(): Promise<void> {
     this.#send()
     this.#socket.end()
