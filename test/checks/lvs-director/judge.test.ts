@@ -24,7 +24,8 @@ import {
   withSecond,
   withSetting,
 } from './edits.ts'
-import { problemScenarios, remote } from './problems.ts'
+import { remote } from './from-outside-problems.ts'
+import { problemScenarios } from './problems.ts'
 import { quietSituations } from './quiet.ts'
 
 const well = (

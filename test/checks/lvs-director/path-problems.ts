@@ -15,7 +15,6 @@ import {
   vip,
   vip6,
   withoutVips,
-  withSetting,
   withSyncDaemons,
 } from './edits.ts'
 import type { Problem } from './problems.ts'
@@ -94,7 +93,21 @@ const twin = { address: '192.0.2.2', mac: '00:00:5e:00:53:66' }
 
 const wayBack = { client: '203.0.113.5', server: '198.51.100.31', link: 'eth1' }
 
+const offLink = (isRouter: boolean) =>
+  master(facts => {
+    const common = { of: '192.0.2.10 80', gateway: '192.0.2.254', seen: isRouter }
+    known(facts.network).offLink = ['203.0.113.5', '203.0.113.6'].map(address => ({ address, ...common }))
+  })
+
 export const pathProblems = {
+  'real-server-off-link': {
+    'behind a router': {
+      facts: offLink(true),
+      names: ['203.0.113.5', '203.0.113.6', '192.0.2.10 80', '192.0.2.254'],
+      hints: ['ip route get 203.0.113.5'],
+    },
+    'probably behind a router': { facts: offLink(false), state: 'WARNING', names: ['192.0.2.254'] },
+  },
   'link-silent': {
     'the wrong VLAN': { facts: master(withPath({ silentLinks: ['eth1'] })), names: ['eth1', 'VLAN'] },
   },
@@ -446,11 +459,6 @@ export const pathProblems = {
     },
   },
 } as const satisfies Readonly<Record<string, Readonly<Record<string, Problem>>>>
-
-export const oneInterfaceWithoutForwarding = master(
-  withSetting('forward4', 1),
-  withPath({ settings: { notForwarding: ['eth1'] } }),
-)
 
 /** What must not alarm. */
 export const quietPaths = {
