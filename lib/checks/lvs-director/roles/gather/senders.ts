@@ -48,13 +48,13 @@ export async function askSenders(
 
 /** A VIP on the interface of the instance: a router need not know the way back to it. */
 function findSource(instance: ExpectedInstance, sender: string, network: NetworkFacts): string | undefined {
-  const isIpv6 = sender.includes(':')
+  const family = familyOf(sender)
   // If this director is a real server too, the other one probably is.
   if (network.holdings.some(({ quiet }) => quiet)) return undefined
   return locateVips(instance, network.holdings).find(
     ({ vip, holding }) =>
       holding !== undefined &&
-      vip.address.includes(':') === isIpv6 &&
+      familyOf(vip.address) === family &&
       (vip.device ?? instance.interface) === instance.interface,
   )?.vip.address
 }
