@@ -1,7 +1,7 @@
 import { type Dependency, dependencies } from '../../checks/dependencies.ts'
 import type { Part } from '../../core/part.ts'
 import { AddressIndex, type Subjects } from '../address-index.ts'
-import type { ClusterFacts, ConfiguredInstance, Layout } from '../facts.ts'
+import type { ClusterFacts, ConfiguredInstance, Layout, VirtualService } from '../facts.ts'
 import { Holders } from '../holders.ts'
 
 /** One part of a cluster on some hosts, as far as some subjects need it. */
@@ -37,6 +37,7 @@ export class Graph {
   readonly holders: Holders
   readonly #instances = new Map<string, ConfiguredInstance[]>()
   readonly #vips = new Map<string, string[]>()
+  readonly #inTables = new Map<string, string[]>()
   readonly #behindNat: ReadonlySet<string>
 
   constructor(facts: ClusterFacts) {
@@ -48,6 +49,8 @@ export class Graph {
       layout.realServers.flatMap(({ name, isBehindNat }) => (isBehindNat ? name : [])),
     )
     // A director may run with another file than the one that the monitoring host has.
+    for (const { key, servers } of views.flatMap(({ table = [] }) => table))
+      for (const [address] of servers) this.#inTables.getOrInsert(key, []).push(this.index.nameOf(address))
     const reported = views.flatMap(({ instances = [] }) =>
       instances.map(({ name, held, notHeld }) => ({ name, vips: [...held, ...notHeld] })),
     )
@@ -74,7 +77,7 @@ export class Graph {
       services,
       servers:
         subjects.servers ??
-        (services?.size ? new Set([...services].flatMap(each => this.index.serversOf(each))) : undefined),
+        (services?.size ? new Set([...services].flatMap(each => this.#listServers(each))) : undefined),
       instances: subjects.instances ?? known(own.map(({ name }) => name)),
       interfaces: tracked('interfaces'),
       trackers: tracked('trackers'),
@@ -133,6 +136,10 @@ export class Graph {
       case 'each real server':
         return [...(subjects.servers ?? this.layout.realServers.map(({ name }) => name))]
     }
+  }
+
+  #listServers(service: VirtualService): string[] {
+    return [...this.index.serversOf(service), ...(this.#inTables.get(service.key) ?? [])]
   }
 
   #listVips({ vips }: Subjects): readonly string[] {

@@ -34,7 +34,7 @@ export function findIncidents(statements: readonly Statement[], graph: Graph): I
       if (cause === undefined) return []
       const own = new Set(alike)
       const consequences = explained.filter(each => origins.get(each)?.causes.isDisjointFrom(own) === false)
-      const hurting = [...alike, ...consequences].filter(each => doesHurt(each, graph))
+      const hurting = [...alike, ...consequences].filter(each => doesHurt(each, consequences, graph))
       const hurtsUsers = hurting.length > 0
       const clients = findImpact(hurting) ?? (cause.clients === 'unknown' ? 'unknown' : 'nothing yet')
       const hasOthersOnItsWay = alike.some(each => origins.get(each)?.hasOthersOnItsWay)
@@ -98,9 +98,12 @@ function keyOf(statement: Statement): string {
   return check === 'check_keepalived_config' ? rule : `${place} ${rule} ${variant} ${about}`
 }
 
-/** Clients do not use a standby. */
-function doesHurt(statement: Statement, { holders }: Graph): boolean {
-  return doClientsNotice(statement) && (statement.place !== 'director' || holders.isActive(statement.host))
+/** Clients use neither a standby, nor a real server that keepalived has removed. */
+function doesHurt(statement: Statement, consequences: readonly Statement[], { holders }: Graph): boolean {
+  const { place, host } = statement
+  if (!doClientsNotice(statement)) return false
+  if (place === 'director') return holders.isActive(host)
+  return place !== 'real server' || !consequences.some(({ shows, servers }) => shows === 'member' && servers?.has(host))
 }
 
 /** What the checks of services have seen counts more than what other checks expect. */

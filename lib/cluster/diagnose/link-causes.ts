@@ -26,6 +26,8 @@ const ofSomeServers: readonly Part[] = [
   ...(['host', 'program', 'delivery', 'tunnel', 'gateway'] as const),
   ...(['way', 'health check', 'member', 'answers', 'other'] as const),
 ]
+/** A problem of these parts hurts all VIPs, even if it names one. */
+const forAllVips: readonly Part[] = ['host', 'reach', 'way', 'health check', 'gateway']
 /** What clients get deserves even an uncertain cause. */
 const ofClients: readonly (Part | undefined)[] = ['service', 'content', 'VIP']
 
@@ -95,12 +97,10 @@ function linkAt({ part, subjects, isCertain }: Node, cause: Statement, symptom: 
   const tracked =
     cause.instances !== undefined && isShared(symptom.shows) ? [] : (['interfaces', 'trackers'] as const)
   const kinds = [
-    ...(['vips', 'services'] as const),
+    ...(['services'] as const),
     ...(isPartial ? (['servers'] as const) : []),
-    ...(part === 'way' || part === 'health check' || part === 'reach' ? [] : (['instances'] as const)),
-    ...(part === 'interface' || part === 'tracker' || (part === 'other' && cause.place === 'director')
-      ? tracked
-      : []),
+    ...(forAllVips.includes(part) ? [] : (['vips', 'instances'] as const)),
+    ...(part === 'interface' || part === 'tracker' || (part === 'other' && cause.place === 'director') ? tracked : []),
   ]
   if (part !== 'file' && !doOverlap(cause, subjects, kinds)) return undefined
   const servers = isPartial ? cause.servers : undefined
@@ -127,13 +127,9 @@ function linkByName(cause: Statement, effect: Statement, subjects: Subjects): Li
   return { cause, certainty: 'certain', servers: isAboutServers ? cause.servers : undefined }
 }
 
-function listNeeded(
-  symptom: Statement,
-  { services = new Set(), servers = new Set() }: Subjects,
-  { index }: Graph,
-): ReadonlySet<string> {
+function listNeeded(symptom: Statement, { services = new Set() }: Subjects, { index }: Graph): ReadonlySet<string> {
   // A scheduler that hashes sends all connections of one client to the same real server.
   const isSpread = [...services].every(({ scheduler = '' }) => !/^[smd]h$|^lblc/.test(scheduler))
-  if (isOutage(symptom) && isSpread) return new Set([...services].flatMap(each => index.serversOf(each)))
-  return symptom.servers ?? (symptom.shows === 'pool' ? servers : new Set())
+  const needsAll = (isOutage(symptom) && isSpread) || (symptom.shows === 'pool' && symptom.servers === undefined)
+  return needsAll ? new Set([...services].flatMap(each => index.serversOf(each))) : (symptom.servers ?? new Set())
 }

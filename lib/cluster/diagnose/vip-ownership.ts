@@ -25,14 +25,15 @@ export function addOwnership(
     const [vip = ''] = each.vips ?? []
     const [holder] = holders.of(vip)
     if (!holders.isCertain(vip) || holder === undefined) return each
-    const rule = each.servers !== undefined ? 'realserver-answers' : 'address-conflict'
+    const rule = each.servers !== undefined || each.values.isRealServer ? 'realserver-answers' : 'address-conflict'
     // The holder describes it best: to the others, it is one of two unknown hosts.
     const isToldBetter = statements.some(
       other => other.host === holder && isDuplicate(other) && other.vips?.has(vip),
     )
     if (each.host !== holder && isToldBetter) return []
-    // The further actions are for two directors.
-    return { ...each, rule, ...findLinks(check, { rule }), actions: each.actions.slice(0, 1) }
+    // Unless the kernel has disabled the VIP, the second action is for two directors.
+    const actions = each.values.dadFailed ? each.actions : each.actions.slice(0, 1)
+    return { ...each, rule, ...findLinks(check, { rule }), actions }
   })
   return [...kept, ...reportDoubled(doubled, holders), ...reportOrphans(statements, holders)]
 }

@@ -38,7 +38,7 @@ function unwrapCertificate(finding: Finding): Finding {
   const [first, ...others] = reasonsOf(finding)
   if (first === undefined || !isAboutCertificate(first) || others.some(({ rule }) => rule !== first.rule))
     return finding
-  const isEverywhere = finding.clients === 'all fail'
+  const isEverywhere = finding.values?.failed === finding.values?.connections
   const clients = first.clients === 'nothing yet' ? first.clients : finding.clients
   const { rule, actions } = first
   return {

@@ -17,7 +17,7 @@ export const daemonRules = {
   },
   'keepalived-stopped': {
     state: 'CRITICAL',
-    breaks: ['keepalived', 'adverts'],
+    breaks: ['keepalived', 'sole holder'],
     explains: ['failed-server-used'],
     when: 'a process of keepalived is suspended by a signal: it exists but does nothing',
     reads: ['processes'],
@@ -25,7 +25,7 @@ export const daemonRules = {
   'started-twice': {
     state: 'WARNING',
     cases: { 'during a restart': 'OK', 'if the file of the other is unreadable': 'UNKNOWN' },
-    breaks: ['keepalived', 'adverts'],
+    breaks: ['keepalived', 'sole holder'],
     explains: [
       'vip-partly-bound',
       'vip-missing-on-master',
@@ -40,7 +40,7 @@ export const daemonRules = {
     state: 'CRITICAL',
     cases: softerCases,
     shows: 'keepalived',
-    breaks: ['keepalived', 'adverts'],
+    breaks: ['keepalived', 'sole holder'],
     explains: ['failed-server-used'],
     when: 'virtual servers are configured but keepalived has no checkers process, or instances but no VRRP process',
     reads: ['processes', 'keepalived.conf'],

@@ -80,7 +80,7 @@ export const pathRules = {
   },
   'link-silent': {
     state: 'CRITICAL',
-    breaks: ['interface', 'way', 'reach', 'adverts'],
+    breaks: ['interface', 'way', 'reach', 'sole holder'],
     when: 'an interface has a carrier but receives no packet, although a MASTER or several real servers should send some',
     reads: ['ip_vs table', 'routes', 'link speed', 'arping'],
   },

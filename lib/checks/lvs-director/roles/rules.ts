@@ -7,7 +7,7 @@ export const rolesRules = {
   'vip-bound-without-keepalived': {
     state: 'CRITICAL',
     clients: 'unknown',
-    breaks: ['keepalived', 'adverts', 'sole holder'],
+    breaks: ['keepalived', 'sole holder'],
     explains: ['failed-server-used'],
     when: 'keepalived is not running, but this host still has a VIP, which the other director takes too',
     reads: ['processes', 'keepalived.conf', 'ip address'],

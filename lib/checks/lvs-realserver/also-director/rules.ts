@@ -4,7 +4,6 @@ import type { Rules } from '../../../core/rule.ts'
 export const alsoDirectorRules = {
   'director-loop': {
     state: 'WARNING',
-    clients: 'some fail',
     breaks: ['delivery'],
     when: 'this host is also a backup director, and may send requests back to the active one',
     reads: ['ip_vs table', 'sysctls'],

@@ -4,7 +4,6 @@ import type { Rules } from '../../../core/rule.ts'
 export const loadRules = {
   load: {
     state: 'range',
-    clients: 'slow',
     when: 'the load average per core is outside the range of -w or -c',
     reads: ['load'],
   },
