@@ -1,6 +1,5 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { diagnose } from '../../lib/cluster/diagnose/diagnose.ts'
 import { makeStatus } from '../../lib/commands/status/output/status.ts'
 import { renderTerminal } from '../../lib/commands/status/picture/terminal.ts'
 import { findMismatch } from '../lab/status/expectation.ts'
@@ -8,6 +7,7 @@ import { renderStatusChapters, splitPage } from '../lab/status/page.ts'
 import { listRecorded, recorded } from '../lab/status/recordings.ts'
 import { listScenes } from '../lab/status/scenes.ts'
 import { versionOfPage } from '../lab/versions.ts'
+import { garble, listDecisions, shuffle } from './generated/distort.ts'
 import { show } from './support.ts'
 
 // The facts are those that `npm run lab -- status --write` has recorded in a real cluster. Today's checks judge them.
@@ -36,11 +36,11 @@ describe.each(scenes)('$name', ({ name, faults }) => {
     expect(marks.size).toBe(faults.length)
   })
 
-  test('does not depend on the order in which the checks end', () => {
+  test('depends neither on the order in which the checks end, nor on their sentences', () => {
     const facts = recorded(name)
-    const rulesOf = (reports: typeof facts.reports) =>
-      diagnose({ ...facts, reports }).causes.map(({ state }) => state)
-    expect(rulesOf(facts.reports.toReversed()).toSorted()).toEqual(rulesOf(facts.reports).toSorted())
+    const expected = listDecisions(facts)
+    expect(listDecisions(shuffle(facts, name.length))).toEqual(expected)
+    expect(listDecisions(garble(facts))).toEqual(expected)
   })
 })
 

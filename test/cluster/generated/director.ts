@@ -1,0 +1,201 @@
+import type { DriftFacts, HealthFact } from '../../../lib/checks/ipvs-drift/facts.ts'
+import type { DirectorFacts, ExpectedFacts } from '../../../lib/checks/lvs-director/facts.ts'
+import type { ConflictFacts } from '../../../lib/checks/vip-conflict/facts.ts'
+import type { TableRow, View } from '../../../lib/cluster/facts.ts'
+import { formatEndpoint } from '../../../lib/core/endpoint.ts'
+import { formatService } from '../../../lib/core/service.ts'
+import type { TableService } from '../../../lib/parsers/ipvs/table.ts'
+import type { Model } from '../../../lib/parsers/keepalived/model.ts'
+import { failedWith } from '../../../lib/probe/host/health/verdict.ts'
+import { success } from '../../../lib/probe/outcome.ts'
+import { known, logged, master } from '../../checks/lvs-director/edits.ts'
+import { answeredBy, instanceOf, onEth0 } from '../../checks/vip-conflict/lan.ts'
+import { type Cluster, type Instance, listEndpoints, type Machine } from './cluster.ts'
+import {
+  connectDirectly,
+  hasFault,
+  isStopped,
+  listBalanced,
+  listHolders,
+  listMasters,
+  listPassing,
+  losesClients,
+} from './effects.ts'
+import { dropPacketsFor, failures } from './network.ts'
+
+// What the checks of a director gather.
+
+const recorded = master(logged()).local as NonNullable<DirectorFacts['local']>
+
+function roleOf(cluster: Cluster, instance: Instance, director: Machine): 'MASTER' | 'BACKUP' | 'FAULT' {
+  if (hasFault(cluster, instance, 'a tracked script fails everywhere')) return 'FAULT'
+  return listMasters(cluster, instance).includes(director) ? 'MASTER' : 'BACKUP'
+}
+
+function listHeld(cluster: Cluster, vips: readonly string[], director: Machine): string[] {
+  return vips.filter(vip => listHolders(cluster, vip).includes(director))
+}
+
+function listTable(cluster: Cluster, director: Machine): TableService[] {
+  const { family } = cluster
+  return listBalanced(cluster, director).flatMap(application =>
+    listEndpoints(application).map(({ vip, port }) => ({
+      service: { kind: 'address', protocol: 'TCP', family, address: vip, port },
+      scheduler: 'rr',
+      onePacket: false,
+      servers: listPassing(application).map(({ address }) => {
+        return { family, address, port, forward: application.delivery as 'DR', weight: 1 }
+      }),
+    })),
+  )
+}
+
+export function gatherDirector(cluster: Cluster, director: Machine, expected: ExpectedFacts): DirectorFacts {
+  const { family, instances, applications } = cluster
+  const held = listHeld(
+    cluster,
+    instances.flatMap(({ vips }) => vips),
+    director,
+  )
+  const table = listTable(cluster, director)
+  const time = recorded.now - 600_000
+  const failing = instances.filter(each => roleOf(cluster, each, director) === 'FAULT')
+  const lasting = failing.map(({ script: subject }) => {
+    const text = `the tracked script ${subject} fails (exited with status 1)`
+    return {
+      id: 'script-failed',
+      subject,
+      state: 'warning',
+      lasts: true,
+      text,
+      count: 1,
+      since: time,
+      time,
+    } as const
+  })
+  const roles = instances.map(each => ({
+    instance: each.name,
+    last: { to: roleOf(cluster, each, director), time },
+    changes: 0,
+  }))
+  const answers = listBalanced(cluster, director).flatMap(application => {
+    const servers = listPassing(application).map(server => {
+      const lost = losesClients(server) ? 5 : 0
+      const clients = { clients: lost, answeredClients: 5 - lost, lostClients: lost }
+      return { address: server.address, unanswered: lost, witnessed: lost, pending: 0, ...clients }
+    })
+    const counts = { method: application.delivery, regulars: 0, answeredElsewhere: 0, cut: 0, servers }
+    return listEndpoints(application).flatMap(({ vip, endpoint }) =>
+      held.includes(vip) ? { virtual: endpoint, ...counts } : [],
+    )
+  })
+  const dropped = applications.flatMap(({ fault, vips }) =>
+    fault === 'the director drops packets' ? vips : [],
+  )
+  const firewall = director === cluster.directors[0] ? dropPacketsFor(dropped, family) : 'not asked'
+  const destinations = table.flatMap(({ servers }) => servers).length
+  const holding = { interface: 'eth0', prefix: family === 4 ? 16 : 64, quiet: false, dadFailed: false }
+  return {
+    local: {
+      ...recorded,
+      uptime: success(86_400),
+      expected: success(expected),
+      keepalived: isStopped(cluster)
+        ? success({ running: undefined, leftBehind: undefined, elsewhere: [] })
+        : recorded.keepalived,
+      network: success({
+        ...known(recorded.network),
+        holdings: held.map(address => ({ address, ...holding })),
+      }),
+      ipvs:
+        expected.virtualServers === 0
+          ? undefined
+          : success({ ...known(recorded.ipvs), services: table.length, destinations }),
+      syncDaemons: undefined,
+      settings: { forward4: success(1), forward6: success(1), expireNodest: success(1) },
+      packetFilter: { firewall, services: expected.services ?? [], links: {} },
+      path: { answers: success(answers) },
+      log: success({ ...known(recorded.log), lasting, instances: isStopped(cluster) ? [] : roles }),
+      elsewhere: failing.flatMap(({ vips }) => vips.map(address => ({ address, answeredBy: 'nobody' }))),
+    },
+  }
+}
+
+export function gatherDrift(
+  cluster: Cluster,
+  director: Machine,
+  { virtualServers, global }: Model,
+): DriftFacts {
+  const health = listBalanced(cluster, director).flatMap(application =>
+    listEndpoints(application).flatMap(({ endpoint, port }) =>
+      application.servers.map((server): HealthFact => {
+        const loss = connectDirectly(server)
+        return {
+          service: `TCP ${endpoint}`,
+          server: formatEndpoint(server.address, port),
+          check: 'TCP_CHECK',
+          verdict: loss === undefined ? { result: 'passed' } : failedWith(failures[loss]),
+        }
+      }),
+    ),
+  )
+  const { config } = recorded
+  return {
+    config,
+    expected: success({
+      configId: 'lvs',
+      conditional: false,
+      files: [config],
+      global,
+      virtualServers,
+      errors: [],
+    }),
+    table: success({ from: '/proc/net/ip_vs', source: 'proc', services: listTable(cluster, director) }),
+    health,
+  }
+}
+
+export function gatherConflict(cluster: Cluster, director: Machine): ConflictFacts {
+  const { family, directors, instances } = cluster
+  const macOf = (each: Machine) => `00:00:5e:00:53:0${directors.indexOf(each)}`
+  const vips = instances
+    .flatMap(each => each.vips)
+    .map(vip => {
+      const holders = listHolders(cluster, vip)
+      const round = answeredBy(...holders.filter(each => each !== director).map(macOf))
+      return {
+        vip,
+        family,
+        place: success({ ...onEth0, held: holders.includes(director) }),
+        rounds: [round, round],
+      }
+    })
+  return {
+    vips,
+    hosts: [],
+    ownMacs: [macOf(director)],
+    otherAddresses: directors
+      .filter(each => each !== director)
+      .map(each => ({ address: each.address, device: 'eth0', mac: macOf(each), state: 'STALE' })),
+    instances: instances.map(({ name, vips: own }, at) =>
+      instanceOf({ name, family, vrid: at + 1, vips: own }),
+    ),
+    otherClusters: [],
+  }
+}
+
+export function makeView(cluster: Cluster, director: Machine): View {
+  const instances = cluster.instances.map(instance => {
+    const held = listHeld(cluster, instance.vips, director)
+    const role = isStopped(cluster) ? ('stopped' as const) : roleOf(cluster, instance, director)
+    return { name: instance.name, role, held, notHeld: instance.vips.filter(vip => !held.includes(vip)) }
+  })
+  const table = listTable(cluster, director).map(
+    ({ service, scheduler, servers }): TableRow => ({
+      key: formatService(service),
+      scheduler,
+      servers: servers.map(({ address, port, forward, weight }) => [address, port, forward, weight, 0]),
+    }),
+  )
+  return { host: director.name, instances, table }
+}

@@ -1,0 +1,29 @@
+import type { FirewallFacts } from '../../../lib/checks/packet-filter/facts.ts'
+import type { TcpAttempt } from '../../../lib/checks/vip-service/facts.ts'
+import { parseIptablesSave } from '../../../lib/parsers/firewall/parse-iptables.ts'
+import type { PingReply } from '../../../lib/probe/net/ping.ts'
+import { type Failure, failure, type Outcome, success } from '../../../lib/probe/outcome.ts'
+import { good, silent } from '../../checks/vip-ping/replies.ts'
+import type { Loss } from './effects.ts'
+
+export const failures: Readonly<Record<Loss, Failure>> = {
+  refused: failure('refused', 'connection refused'),
+  timeout: failure('timeout', 'no answer within 10 s'),
+  unreachable: failure('unreachable', 'no route to host'),
+}
+
+export function ping(address: string, isUp: boolean): Outcome<PingReply> {
+  return success({ ...(isUp ? good : silent), address })
+}
+
+export function connect(endpoint: string, loss: Loss | undefined): TcpAttempt {
+  return loss === undefined ? { endpoint, bytes: 0, totalMs: 4 } : { endpoint, trouble: failures[loss] }
+}
+
+/** A packet filter with one rule for each VIP. */
+export function dropPacketsFor(vips: readonly string[], family: 4 | 6): FirewallFacts {
+  if (vips.length === 0) return 'not asked'
+  const rules = vips.map(vip => `-A INPUT -d ${vip}/${family === 4 ? 32 : 128} -p tcp -j DROP\n`)
+  const ruleset = parseIptablesSave(`*filter\n:INPUT ACCEPT [0:0]\n${rules.join('')}COMMIT\n`, family) ?? []
+  return success({ asked: ['iptables-save'], ruleset, arpAddresses: [] })
+}

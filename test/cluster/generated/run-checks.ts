@@ -1,0 +1,117 @@
+import { readExpected } from '../../../lib/checks/lvs-director/daemon/gather/expected.ts'
+import type { ClusterFacts, Report } from '../../../lib/cluster/facts.ts'
+import { describeCluster } from '../../../lib/cluster/gather/plan-layout.ts'
+import { summarize } from '../../../lib/cluster/gather/summarize.ts'
+import { type Call, checkOf, wordsOf } from '../../../lib/cluster/plan/call.ts'
+import { makePlan } from '../../../lib/cluster/plan/make-plan.ts'
+import type { PlanHost, PlanService } from '../../../lib/cluster/plan/plan.ts'
+import { emptySite } from '../../../lib/cluster/plan/site.ts'
+import { report } from '../../../lib/cluster/rules.ts'
+import { formatEndpoint } from '../../../lib/core/endpoint.ts'
+import { readConfig } from '../../../lib/parsers/keepalived/read.ts'
+import type { ConfigFiles } from '../../../lib/parsers/keepalived/sources.ts'
+import { failure, success } from '../../../lib/probe/outcome.ts'
+import { type RecordedCheck, replay } from '../../lab/status/replay.ts'
+import { sourcesOf } from '../../support/config-sources.ts'
+import { checks } from '../../support/plan.ts'
+import { probesThatAnswer } from '../../support/probes.ts'
+import { type Cluster, listEndpoints, writeConfig } from './cluster.ts'
+import { gatherConflict, gatherDirector, gatherDrift, makeView } from './director.ts'
+import { connectDirectly, connectThroughVip, findApplication, listHolders } from './effects.ts'
+import { connect, ping } from './network.ts'
+import { gatherRealServer } from './real-server.ts'
+
+/** What `lvs-checks status` would gather. The plan and the judges are the real ones; only the facts are made up. */
+export async function runChecks(cluster: Cluster): Promise<ClusterFacts> {
+  const { directors, applications } = cluster
+  const files = { sources: sourcesOf(writeConfig(cluster)), configId: 'lvs' } as ConfigFiles
+  const config = readConfig(files.sources, files)
+  const { model } = config
+  const expected = await readExpected(files, config, true, probesThatAnswer(failure('missing', 'no files')))
+  const sources = directors.map(({ address }, at) => ({
+    given: { config: '', name: `d${at}`, address },
+    path: '',
+    model,
+  }))
+  const local = applications.filter(({ delivery }) => delivery === 'local').flatMap(listEndpoints)
+  const site = { ...emptySite, services: Object.fromEntries(local.map(({ endpoint }) => [endpoint, {}])) }
+  const plan = makePlan(sources, site)
+  const findServer = (address: string) =>
+    applications.flatMap(({ servers }) => servers).find(each => each.address === address)
+  const findDirector = (address: string) => directors.find(each => each.address === address)
+  const behindNat = applications.flatMap(({ delivery, servers }) => (delivery === 'NAT' ? servers : []))
+  const cutOff = listHolders(cluster, cluster.gateway).length === 0 ? behindNat : []
+  const isUp = (address: string) =>
+    findServer(address)?.fault !== 'real servers are down' && !cutOff.some(each => each.address === address)
+  // A site file would refuse most of these names.
+  const nameOf = (address: string) => (findDirector(address) ?? findServer(address))?.name ?? address
+
+  const gatherOutside = ({ check, options }: Call, address: string): unknown => {
+    const answer = ping(
+      address,
+      check === 'check_vip_ping' ? listHolders(cluster, address).length > 0 : isUp(address),
+    )
+    if (check === 'check_vip_ping') return { targets: [{ target: address, answer }] }
+    if (check === 'check_lvs_realserver') return { remote: { ping: { target: address, answer }, ports: [] } }
+    if (check === 'check_lvs_director')
+      return { remote: { ping: answer, port: 5666, connection: success({ address, connectMs: 1 }) } }
+    const port = Number(options.port)
+    const asked = options.realserver === undefined ? [] : (findApplication(cluster, address)?.servers ?? [])
+    return {
+      vip: Array.from({ length: Number(options.connections) }, (_, turn) =>
+        connect(formatEndpoint(address, port), connectThroughVip(cluster, address, turn)),
+      ),
+      realServers: asked.map(each => connect(formatEndpoint(each.address, port), connectDirectly(each))),
+    }
+  }
+  const gatherInside = ({ check, options }: Call, address: string): unknown => {
+    const director = findDirector(address)
+    if (director === undefined) return gatherRealServer(cluster, address, options)
+    if (check === 'check_lvs_director') return gatherDirector(cluster, director, expected)
+    return check === 'check_ipvs_drift'
+      ? gatherDrift(cluster, director, model)
+      : gatherConflict(cluster, director)
+  }
+  const checkHost = ({ name, address, call: own }: PlanHost): (RecordedCheck | Report)[] => {
+    const host = nameOf(address)
+    const planned = plan.services.filter(each => each.host === name && each.name !== 'Ping')
+    const services = cluster.isOneCall ? joinCalls(planned, cluster) : planned
+    const calls = [{ call: own, command: undefined }, ...services].flatMap(
+      ({ call, command }): RecordedCheck[] => {
+        if (call === undefined || call.check === 'check_keepalived_config') return []
+        const about = { host, words: [call.check, ...wordsOf(call, checkOf(call, checks))], timeout: 10 }
+        if (command !== undefined)
+          return isUp(address) ? [{ ...about, facts: gatherInside(call, address), byAgent: true }] : []
+        const port = call.check === 'check_vip_service' ? Number(call.options.port) : undefined
+        return [{ ...about, port, facts: gatherOutside(call, address) }]
+      },
+    )
+    if (isUp(address)) return calls
+    const silence = report('agent-silent', 'NRPE gets no results', {
+      values: { reason: 'no answer in time' },
+    })
+    return [...calls, { host, check: 'check_lvs_cluster', target: '', ...summarize(silence) }]
+  }
+
+  const layout = describeCluster(plan, sources, site)
+  const rename = (hosts: typeof layout.directors) =>
+    hosts.map(each => ({ ...each, name: nameOf(each.addresses[0] ?? '') }))
+  return replay({
+    layout: { ...layout, directors: rename(layout.directors), realServers: rename(layout.realServers) },
+    began: 0,
+    ended: 0,
+    reports: plan.hosts.flatMap(checkHost),
+    views: directors.map(each => makeView(cluster, each)),
+  })
+}
+
+/** Only the first VIP of an application keeps its call of check_lvs_realserver, which then has all VIPs. */
+function joinCalls(services: readonly PlanService[], cluster: Cluster): PlanService[] {
+  return services.flatMap(({ call, ...service }) => {
+    if (call?.check !== 'check_lvs_realserver' || call.options.method === 'NAT') return { ...service, call }
+    const vip = findApplication(cluster, String(call.options.vip))?.vips ?? []
+    return vip[0] === String(call.options.vip)
+      ? { ...service, call: { ...call, options: { ...call.options, vip } } }
+      : []
+  })
+}
