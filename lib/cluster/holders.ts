@@ -14,7 +14,10 @@ export class Holders {
   readonly #alive: readonly string[] | undefined
 
   constructor({ layout, views, reports }: ClusterFacts) {
-    for (const { host, instances = [] } of views) {
+    // The order of the answers must not decide which holder is named first.
+    const names = layout.directors.map(({ name }) => name)
+    const ordered = views.toSorted((one, other) => names.indexOf(one.host) - names.indexOf(other.host))
+    for (const { host, instances = [] } of ordered) {
       for (const instance of instances) {
         const add = (vip: string, isHeld: boolean) =>
           this.#claims.getOrInsert(vip, []).push({ host, instance, isHeld })
