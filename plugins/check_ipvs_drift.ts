@@ -48,6 +48,7 @@ export const check: Check = {
         },
       ],
       validate: validateDrift,
+      isAboutItsHost: ({ table }) => table === undefined,
       gather: async (...given) => (await import('../lib/checks/ipvs-drift/gather.ts')).gatherDrift(...given),
       judge: judgeDrift,
     }),

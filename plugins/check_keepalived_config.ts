@@ -41,6 +41,7 @@ export const check: Check = {
         },
       ],
       validate: validateConfig,
+      isAboutItsHost: ({ copy }) => !copy,
       gather: async (...given) =>
         (await import('../lib/checks/keepalived-config/gather.ts')).gatherConfig(...given),
       judge: judgeConfig,

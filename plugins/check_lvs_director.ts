@@ -40,6 +40,7 @@ export const check: Check = {
         },
       ],
       validate: validateDirector,
+      isAboutItsHost: ({ hostname }) => hostname === undefined,
       isLight: ({ hostname, config }) => hostname !== undefined && config === undefined,
       gather: async (...given) =>
         (await import('../lib/checks/lvs-director/gather.ts')).gatherDirector(...given),

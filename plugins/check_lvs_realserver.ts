@@ -43,6 +43,7 @@ export const check: Check = {
         },
       ],
       validate: validateRealServer,
+      isAboutItsHost: ({ hostname }) => hostname === undefined,
       isLight: ({ hostname, config }) => hostname !== undefined && config === undefined,
       gather: async (...given) =>
         (await import('../lib/checks/lvs-realserver/gather.ts')).gatherRealServer(...given),

@@ -2,7 +2,7 @@ import type { Action } from '../core/action.ts'
 import type { About, Values } from '../core/finding.ts'
 import type { Phrase } from '../core/phrase.ts'
 import type { Measured } from '../core/prometheus.ts'
-import type { Impact } from '../core/rule.ts'
+import type { Impact, RuleId } from '../core/rule.ts'
 import type { State } from '../core/state.ts'
 import type { Method } from '../parsers/keepalived/model.ts'
 
@@ -93,7 +93,8 @@ export interface ProblemData {
 
 /** A finding that is not OK. Agents before 0.4.0 send no ProblemData. */
 export interface Problem extends Partial<ProblemData> {
-  readonly rule: string
+  /** A later agent may send an id that this version does not have. */
+  readonly rule: RuleId
   readonly variant?: string
   readonly state: State
   /** The sentence as the check prints it. */

@@ -14,8 +14,8 @@ export interface Action {
   readonly isElsewhere?: true
 }
 
-/** One or two actions. A plain text is not converted yet. */
-export type Hint = readonly Action[] | string
+/** One or two actions. */
+export type Hint = readonly Action[]
 
 export function fix(text: string, command?: string): Action {
   return { kind: 'fix', text, command }
@@ -46,10 +46,5 @@ export function spellAction({ text, command, isAlternative }: Action): string {
 
 /** All actions in one line, as the key `hint` has them in JSON. */
 export function spellHint(hint: Hint = []): string | undefined {
-  return actionsOf(hint).map(spellAction).join('. ') || undefined
-}
-
-/** Only until all hints are converted. */
-export function actionsOf(hint: Hint = []): readonly Action[] {
-  return typeof hint === 'string' ? hint.split(/\. (?=[A-Z])/).map(text => fix(text)) : hint
+  return hint.map(spellAction).join('. ') || undefined
 }

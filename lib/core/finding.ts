@@ -1,8 +1,8 @@
-import { type Action, actionsOf, type Hint } from './action.ts'
+import type { Action } from './action.ts'
 import { judgeMetric, type Metric } from './metric.ts'
 import { type Phrase, say } from './phrase.ts'
 import { describeRange } from './range.ts'
-import type { Impact, Rule, Rules } from './rule.ts'
+import type { Impact, Rule, RuleId, Rules } from './rule.ts'
 import { type Level, type State, severity, worst } from './state.ts'
 
 /** A place in a text file; line and column count from 1. */
@@ -44,7 +44,7 @@ export interface Finding {
   /** One sentence, subject first, no full stop. The text of a group must be true for any state of its children. */
   readonly text: Phrase
   /** The id of the rule (`no-reply`), for `--state`, the docs and the JSON. */
-  readonly rule?: string
+  readonly rule?: RuleId
   /** Which kind of problem it is, if its rule has several: `passwords-differ` for `log-errors`. */
   readonly variant?: string
   readonly span?: Span
@@ -64,22 +64,12 @@ export interface Finding {
 }
 
 /** The optional parts of a statement. */
-export type Extras = Partial<Pick<Finding, 'span' | 'details' | 'metrics' | 'children'>> & {
-  readonly actions?: Hint
-}
-
-/** Only until all judges use report(). */
-type Legacy = Partial<Pick<Finding, 'rule' | 'variant'>> & { readonly hint?: Hint }
+export type Extras = Partial<Pick<Finding, 'span' | 'actions' | 'details' | 'metrics' | 'children'>>
 
 /** Makes a statement without a rule. */
-export function state(
-  level: Level,
-  text: Phrase,
-  { hint, actions = hint, ...extras }: Extras & Legacy = {},
-): Finding {
+export function state(level: Level, text: Phrase, extras: Extras = {}): Finding {
   const verdict = level === 'advice' ? ({ state: 'OK', advice: true } as const) : { state: level }
-  const todo = actions === undefined ? {} : { actions: actionsOf(actions) }
-  return { kind: 'statement', ...verdict, text, details: [], metrics: [], children: [], ...extras, ...todo }
+  return { kind: 'statement', ...verdict, text, details: [], metrics: [], children: [], ...extras }
 }
 
 /** The facts of a problem. Only a rule with thresholds or an option lets the judge choose the state. */
@@ -112,28 +102,20 @@ export function makeReporter<Table extends Rules>(table: Table): Reporter<Table>
         : measure(text, metric, extras)
     const impact =
       made.state === 'UNKNOWN' ? 'unknown' : made.state === 'OK' ? 'nothing yet' : (clients ?? expected)
-    return { actions: [], ...made, rule, variant, about, clients: impact, values }
+    return {
+      ...made,
+      actions: made.actions ?? [],
+      rule: rule as RuleId,
+      variant,
+      about,
+      clients: impact,
+      values,
+    }
   }
 }
 
-/**
- * Only until all judges use report().
- * @param subject comes before the reason: `the load is unknown`
- */
-export function reportUnknown(
-  rule: string,
-  { text, hint }: { readonly text: string; readonly hint?: Hint },
-  subject?: string,
-): Finding {
-  return state('UNKNOWN', subject === undefined ? text : `${subject}: ${text}`, { rule, hint })
-}
-
 /** Makes a group. The first line shows `text` if all children are OK. */
-export function group(
-  text: Phrase,
-  children: readonly Finding[],
-  extras: Omit<Extras, 'actions'> = {},
-): Finding {
+export function group(text: Phrase, children: readonly Finding[], extras: Extras = {}): Finding {
   return {
     kind: 'group',
     state: worst(children.map(child => child.state)),
@@ -149,7 +131,7 @@ export function group(
  * Makes a statement whose state follows from a metric. One call for state and perfdata: no threshold is judged without
  * being plotted. If the value is out of range, the text ends with the expected one.
  */
-export function measure(text: Phrase, metric: Metric, extras: Extras & Legacy = {}): Finding {
+export function measure(text: Phrase, metric: Metric, extras: Extras = {}): Finding {
   const verdict = judgeMetric(metric)
   const broken = verdict === 'CRITICAL' ? metric.critical : verdict === 'WARNING' ? metric.warning : undefined
   const expected = broken === undefined ? '' : `, expected ${describeRange(broken, metric.unit)}`
@@ -240,4 +222,10 @@ export function joinAbout(all: readonly (About | undefined)[]): About {
 /** For output whose size is limited. */
 export function cutLists(about: About, longest: number): About {
   return { ...about, ...Object.fromEntries(aboutLists.map(key => [key, about[key]?.slice(0, longest)])) }
+}
+
+/** Names the host in each problem of a tree that names none. */
+export function withHost(finding: Finding, host: string): Finding {
+  const about = finding.about && { ...finding.about, host: finding.about.host ?? host }
+  return { ...finding, about, children: finding.children.map(each => withHost(each, host)) }
 }

@@ -39,6 +39,13 @@ export interface Rule extends Links {
 
 export type Rules = Readonly<Record<string, Rule>>
 
+/** The table of each check, by its name. lib/cluster/diagnose/rule-index.ts adds them, because core/ knows no check. */
+// biome-ignore lint/suspicious/noEmptyInterface: a type alias cannot be extended from outside
+export interface RuleTables {}
+
+/** The id of a rule of any check. */
+export type RuleId = { [Check in keyof RuleTables]: keyof RuleTables[Check] & string }[keyof RuleTables]
+
 /** The id of the rule that a user means with this one, which may be a former id. */
 export function findRuleId(rules: Rules, written: string): string | undefined {
   return Object.hasOwn(rules, written)

@@ -30,6 +30,8 @@ export interface Mode<T extends Table, Facts> {
   validate?(options: Given<T>): string | undefined
   /** True if this call mostly waits for the network. `lvs-checks serve` gives all other calls a thread of their own. */
   isLight?(options: Given<T>): boolean
+  /** True if this call checks the host that it runs on. Its findings in JSON then name this host. */
+  isAboutItsHost?(options: Given<T>): boolean
   /** Collects facts as plain JSON, without judging them. */
   gather(options: Given<T>, probes: Probes, deadline: Deadline): Promise<Facts>
   /** Judges the facts, without a clock or I/O. */

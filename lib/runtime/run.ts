@@ -1,5 +1,5 @@
 import type { Hint } from '../core/action.ts'
-import { type Finding, metricsOf, override, state, statementsOf } from '../core/finding.ts'
+import { type Finding, metricsOf, override, state, statementsOf, withHost } from '../core/finding.ts'
 import { advise } from '../core/nearest.ts'
 import { listSamples, renderPrometheus } from '../core/prometheus.ts'
 import { renderJson, renderLine, renderText } from '../core/render.ts'
@@ -258,7 +258,11 @@ function present(call: Call, examined: Examined, surroundings?: Surroundings): R
   }
   const facts = values.verbose > 2 ? examined.facts : undefined
   if (values.output === 'json') {
-    return { exitCode, stdout: renderJson(finding, { check: check.name, version }, facts) }
+    // Not imported: it would slow down each start.
+    const located = mode.isAboutItsHost?.(values)
+      ? withHost(finding, process.getBuiltinModule('node:os').hostname())
+      : finding
+    return { exitCode, stdout: renderJson(located, { check: check.name, version }, facts) }
   }
   const style = { service: check.service, verbosity: values.verbose, colour: surroundings?.colour === true }
   return { exitCode, stdout: renderText(finding, style, facts) }

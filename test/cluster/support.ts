@@ -2,6 +2,7 @@ import { findRule } from '../../lib/cluster/diagnose/rule-index.ts'
 import type { ClusterFacts, Problem, Report } from '../../lib/cluster/facts.ts'
 import { makeStatus } from '../../lib/commands/status/output/status.ts'
 import { renderStatus } from '../../lib/commands/status/output/text.ts'
+import type { RuleId } from '../../lib/core/rule.ts'
 import { recorded } from '../lab/status/recordings.ts'
 
 export { recorded }
@@ -22,7 +23,15 @@ export function reportOf(
   more: Partial<Problem> = {},
 ): Report {
   const clients = findRule(about.check, rule)?.clients ?? 'nothing yet'
-  const problem: Problem = { rule, state: 'CRITICAL', text, mentions: [], about: {}, clients, ...more }
+  const problem: Problem = {
+    rule: rule as RuleId,
+    state: 'CRITICAL',
+    text,
+    mentions: [],
+    about: {},
+    clients,
+    ...more,
+  }
   return { ...about, target: '', state: problem.state, problems: [problem], metrics: [] }
 }
 

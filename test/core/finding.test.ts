@@ -16,10 +16,9 @@ import { atLeast, parseRange } from '../../lib/core/range.ts'
 import type { State } from '../../lib/core/state.ts'
 
 const report = makeReporter({
-  refused: { state: 'CRITICAL', when: '' },
   slow: { state: 'range', when: '' },
   prefix: { state: 'advice', when: '' },
-  down: { state: 'CRITICAL', cases: { 'on a standby': 'WARNING' }, when: '' },
+  refused: { state: 'CRITICAL', cases: { 'on a standby': 'WARNING' }, when: '' },
 })
 const dead = report('refused', '192.0.2.12 refuses')
 const slow = report('slow', '192.0.2.11 is slow')
@@ -119,13 +118,16 @@ describe('override', () => {
 })
 
 describe('one cause, one statement', () => {
-  const [down, slow] = [report('down', 'a is down', { case: 'on a standby' }), report('down', 'b is down')]
-  const fine = { ...state('OK', 'c is up'), rule: 'down' }
+  const [down, slow] = [
+    report('refused', 'a is down', { case: 'on a standby' }),
+    report('refused', 'b is down'),
+  ]
+  const fine = { ...state('OK', 'c is up'), rule: 'refused' } as const
   const other = report('slow', 'd is slow')
   const join = (...findings: Finding[]) =>
     joinAlike(
       findings,
-      ({ rule }) => (rule === 'down' ? rule : undefined),
+      ({ rule }) => (rule === 'refused' ? rule : undefined),
       number => `${number} more`,
     )
 

@@ -13,7 +13,11 @@ const renamed = [
 test.each(renamed)('%s --state %s changes the state of %s', async (name, former, rule, target) => {
   const [check] = checks.filter(each => each.name === name)
   if (check === undefined) throw new Error(name)
-  const mode = { ...check.modes[0], gather: async () => ({}), judge: () => state('CRITICAL', 'x', { rule }) }
+  const mode = {
+    ...check.modes[0],
+    gather: async () => ({}),
+    judge: () => ({ ...state('CRITICAL', 'x'), rule }),
+  }
   const words = [target, '--state', `${former}=warning`]
   const surroundings = { probes: deafProbes, colour: false }
   const result = await run({ ...check, modes: [mode] }, words, new AbortController().signal, surroundings)

@@ -58,7 +58,7 @@ const sample: Required<Finding> = {
   kind: 'statement',
   state: 'WARNING',
   text: 'x',
-  rule: 'x',
+  rule: 'slow',
   variant: 'x',
   span: { file: 'x', line: 1, column: 1 },
   advice: true,

@@ -1,4 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs'
+import { hostname } from 'node:os'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, test } from 'vitest'
 import { spellAction } from '../../lib/core/action.ts'
@@ -153,5 +154,7 @@ function describeFacts({ clients, about = {}, values = {}, actions = [] }: Publi
   const list = (all: object) =>
     Object.entries(all).map(([key, value]) => `${key}=${String(value).slice(0, 200)}`)
   const todo = actions.map(({ kind, isElsewhere }) => (isElsewhere ? `${kind} elsewhere` : kind))
-  return [[clients], list(about), list(values), todo].map(each => each.join(' ') || '-').join(' | ')
+  return [[clients], list(about).filter(each => each !== `host=${hostname()}`), list(values), todo]
+    .map(each => each.join(' ') || '-')
+    .join(' | ')
 }

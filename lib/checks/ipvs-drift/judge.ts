@@ -89,7 +89,7 @@ function judgeTable(
     ...judgeTimeouts(inconsistentTimeouts, config),
   ]
   const rules = Object.keys(driftRules)
-  const rankOf = ({ rule = '' }: Finding) => rules.indexOf(rule)
+  const rankOf = ({ rule }: Finding) => rules.indexOf(rule ?? '')
   return findings.toSorted((a, b) => rankOf(a) - rankOf(b))
 }
 

@@ -1,5 +1,6 @@
 import { familyOf } from '../../core/address.ts'
 import { type Finding, joinAlike } from '../../core/finding.ts'
+import type { RuleId } from '../../core/rule.ts'
 import { count } from '../../core/text.ts'
 import { judgeDirectorLoop } from './also-director/judge.ts'
 import { judgeArp, quietArpCommand } from './arp/judge.ts'
@@ -89,7 +90,7 @@ function judgeLocal(facts: LocalFacts, options: RealServerOptions): Finding {
 
 /** A stopped service, or a drained real server, usually concerns several VIPs. */
 function joinServices(problems: readonly Finding[]): Finding[] {
-  const ofService = ['service-down', 'service-not-on-vip', 'drained']
-  const keyOf = ({ rule = '' }: Finding) => (ofService.includes(rule) ? rule : undefined)
+  const ofService: readonly RuleId[] = ['service-down', 'service-not-on-vip', 'drained']
+  const keyOf = ({ rule }: Finding) => ofService.find(each => each === rule)
   return joinAlike(problems, keyOf, number => `the same for ${count(number, 'more VIP')}`)
 }

@@ -1,6 +1,6 @@
 import { parseAddress } from '../../core/address.ts'
 import { warnsFirst } from '../../core/range.ts'
-import { familyOf, type Given } from '../../runtime/cli/common.ts'
+import { chosenFamily, type Given } from '../../runtime/cli/common.ts'
 import { flag, many, single, withDefault } from '../../runtime/cli/option.ts'
 import { address, choice, host, integer, interfaceName, text } from '../../runtime/cli/option-types.ts'
 import { checkConfigId, configOptionsFor } from '../config-options.ts'
@@ -142,7 +142,7 @@ function validateLocal(options: RealServerOptions): string | undefined {
     return '--method requires --vip VIP: with --config, the file contains the method'
   if (gateway.length > 0 && !isNat && config === undefined)
     return '--gateway requires --method NAT: with DR and TUN, answers do not return through the director'
-  const family = familyOf(options)
+  const family = chosenFamily(options)
   const other = vip.find(each => family !== undefined && parseAddress(each)?.family !== family)
   if (other !== undefined) return `--vip: ${other} is not an IPv${family} address, but -${family} is given`
   const isLate = warning?.some(

@@ -1,7 +1,7 @@
 import { parseAddress } from '../../core/address.ts'
 import { count } from '../../core/text.ts'
 import type { Given } from '../../runtime/cli/common.ts'
-import { familyOf } from '../../runtime/cli/common.ts'
+import { chosenFamily } from '../../runtime/cli/common.ts'
 import { many, single, withDefault } from '../../runtime/cli/option.ts'
 import { integer, interfaceName } from '../../runtime/cli/option-types.ts'
 import { checkConfigId, configFile, configOptionsFor } from '../config-options.ts'
@@ -80,7 +80,7 @@ function validateTargets(options: ConflictOptions): string | undefined {
   }
   const repeated = hostname.find((each, at) => hostname.indexOf(each) !== at)
   if (repeated !== undefined) return `-H: ${repeated} is given twice`
-  const family = familyOf(options)
+  const family = chosenFamily(options)
   const other = hostname.find(each => family !== undefined && parseAddress(each)?.family !== family)
   if (other !== undefined) return `-H: ${other} is not an IPv${family} address, but -${family} is given`
   return checkConfigId(options)

@@ -6,7 +6,7 @@ import type { Deadline } from '../../probe/deadline.ts'
 import { readModel } from '../../probe/host/config-model.ts'
 import { failure, type Outcome, success } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
-import { familyOf } from '../../runtime/cli/common.ts'
+import { chosenFamily } from '../../runtime/cli/common.ts'
 
 /** The options that name targets. */
 export interface TargetOptions {
@@ -31,7 +31,7 @@ export async function listTargets(
   const model = await readModel(config, options['config-id'], probes, deadline)
   if (!model.ok) return model
   const vips = model.value.instances.flatMap(({ vips: each }) => each.map(({ address }) => address))
-  const family = familyOf(options)
+  const family = chosenFamily(options)
   const selected = vips.filter(each => family === undefined || parseAddress(each)?.family === family)
   if (selected.length === 0) {
     const kind = family === undefined ? 'VIP' : `IPv${family} VIP`

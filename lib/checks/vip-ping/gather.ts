@@ -4,7 +4,7 @@ import type { Deadline } from '../../probe/deadline.ts'
 import { findOwnAddresses, isOfLoopback } from '../../probe/host/own-address.ts'
 import { failure } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
-import { familyOf } from '../../runtime/cli/common.ts'
+import { chosenFamily } from '../../runtime/cli/common.ts'
 import { addressOf, type PingFacts, type TargetFacts } from './facts.ts'
 import { listTargets } from './gather-targets.ts'
 import type { PingOptions } from './options.ts'
@@ -27,7 +27,7 @@ export async function gatherPing(
   }
   const { interval, size, source, ttl } = options
   const request = {
-    family: familyOf(options),
+    family: chosenFamily(options),
     packets: packetsOf(options),
     interval,
     seconds,

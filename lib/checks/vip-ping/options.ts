@@ -1,6 +1,6 @@
 import { parseAddress } from '../../core/address.ts'
 import { count } from '../../core/text.ts'
-import { familyOf, type Given } from '../../runtime/cli/common.ts'
+import { chosenFamily, type Given } from '../../runtime/cli/common.ts'
 import { many, single, withDefault } from '../../runtime/cli/option.ts'
 import { host, integer } from '../../runtime/cli/option-types.ts'
 import { checkConfigId, configOptionsFor } from '../config-options.ts'
@@ -85,7 +85,7 @@ function validateTargets(options: PingOptions): string | undefined {
   const names = targets.map(target => target.toLowerCase().replace(/\.$/, ''))
   const twice = targets.find((_, at) => names.indexOf(names[at] ?? '') !== at)
   if (twice !== undefined) return `-H: ${twice} is given twice`
-  const family = familyOf(options)
+  const family = chosenFamily(options)
   const other = targets.find(
     target => family !== undefined && (parseAddress(target)?.family ?? family) !== family,
   )

@@ -5,14 +5,14 @@ import { isOfLoopback } from '../../probe/host/own-address.ts'
 import { resolve } from '../../probe/net/resolve.ts'
 import { waitAtMost } from '../../probe/pause.ts'
 import type { Probes } from '../../probe/probes.ts'
-import { familyOf } from '../../runtime/cli/common.ts'
+import { chosenFamily } from '../../runtime/cli/common.ts'
 import { isUnheard } from './connection/no-connection.ts'
 import type { Conversation, ServiceFacts } from './facts.ts'
 import { listRealServers, type RealServerOptions, type Vip } from './real-servers/gather.ts'
 import { findOwnVip } from './vip/gather.ts'
 
 type Options = RealServerOptions &
-  Parameters<typeof familyOf>[0] & { readonly connections: number; readonly certificate: unknown }
+  Parameters<typeof chosenFamily>[0] & { readonly connections: number; readonly certificate: unknown }
 
 /** `total` is the number of all connections, which share the memory. */
 export type Ask<Attempt> = (host: string, port: number, deadline: Deadline, total: number) => Promise<Attempt>
@@ -40,7 +40,7 @@ export async function askService<Attempt extends Conversation>(
   const listed = await listRealServers(options, vip, probes, deadline)
   if (!listed.ok) return { problem: listed, vip: [], realServers: [] }
   // First, because a silent VIP takes all the time.
-  const own = await findOwnVip(vip, familyOf(options), probes, deadline)
+  const own = await findOwnVip(vip, chosenFamily(options), probes, deadline)
   const total = options.connections + listed.value.length
   const askServer = ({ host, port = vip.port }: Endpoint, until: Deadline) => ask(host, port, until, total)
   const asked = Promise.all(
@@ -56,7 +56,7 @@ export async function askService<Attempt extends Conversation>(
     asked,
     askInTurn(listed.value, Math.max(fewestDirect, mostAtOnce - options.connections), deadline, askServer),
     Promise.all(samples),
-    own === undefined ? lookIfSilent(asked, vip, familyOf(options), probes, deadline) : undefined,
+    own === undefined ? lookIfSilent(asked, vip, chosenFamily(options), probes, deadline) : undefined,
   ])
   return {
     vip: throughVip,

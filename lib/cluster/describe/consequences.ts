@@ -1,4 +1,5 @@
 import { formatEndpoint } from '../../core/endpoint.ts'
+import type { RuleId } from '../../core/rule.ts'
 import { joinWords, plural, shorten, withVerb } from '../../core/text.ts'
 import type { Graph } from '../diagnose/graph.ts'
 import { hostsOf, type Statement } from '../diagnose/statements.ts'
@@ -20,7 +21,7 @@ interface Kind {
 }
 
 const has =
-  (...rules: readonly string[]) =>
+  (...rules: readonly RuleId[]) =>
   ({ rule }: Statement) =>
     rules.includes(rule)
 

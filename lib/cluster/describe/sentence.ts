@@ -1,12 +1,13 @@
 import { describeAge } from '../../core/days.ts'
 import { type Placeholder, partsOf, spell } from '../../core/phrase.ts'
+import type { RuleId } from '../../core/rule.ts'
 import { count, joinWords } from '../../core/text.ts'
 import type { Graph } from '../diagnose/graph.ts'
 import { type Incident, isUnexplained } from '../diagnose/incidents.ts'
 import { hostsOf, type Statement } from '../diagnose/statements.ts'
 
 /** Short forms of the most frequent causes. They fit any number of hosts. */
-const shortForms: ReadonlyMap<string, (hosts: string, alike: readonly Statement[]) => string> = new Map([
+const shortForms: ReadonlyMap<RuleId, (hosts: string, alike: readonly Statement[]) => string> = new Map([
   ['vip-bound-without-keepalived', hosts => `keepalived on ${hosts} has ended and left its VIPs behind`],
   ['keepalived-not-running', (hosts, alike) => `keepalived on ${hosts} ${describeEnd(alike)}`],
 ])

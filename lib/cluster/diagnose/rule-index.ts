@@ -10,20 +10,24 @@ import type { Links, Rule, Rules } from '../../core/rule.ts'
 import type { Problem } from '../facts.ts'
 import { clusterRules } from '../rules.ts'
 
-const tables: ReadonlyMap<string, Rules> = new Map<string, Rules>([
-  ['check_ipvs_drift', driftRules],
-  ['check_keepalived_config', configRules],
-  ['check_lvs_cluster', clusterRules],
-  ['check_lvs_director', directorRules],
-  ['check_lvs_realserver', realServerRules],
-  ['check_vip_conflict', conflictRules],
-  ['check_vip_ping', pingRules],
-  ['check_vip_service', serviceRules],
-])
+const tables = {
+  check_ipvs_drift: driftRules,
+  check_keepalived_config: configRules,
+  check_lvs_cluster: clusterRules,
+  check_lvs_director: directorRules,
+  check_lvs_realserver: realServerRules,
+  check_vip_conflict: conflictRules,
+  check_vip_ping: pingRules,
+  check_vip_service: serviceRules,
+} as const
+
+declare module '../../core/rule.ts' {
+  interface RuleTables extends Readonly<typeof tables> {}
+}
 
 /** undefined for a rule that only a later agent knows. */
 export function findRule(check: string, id: string): Rule | undefined {
-  const table = tables.get(check) ?? {}
+  const table: Rules = Object.hasOwn(tables, check) ? tables[check as keyof typeof tables] : {}
   return Object.hasOwn(table, id) ? table[id] : undefined
 }
 

@@ -18,14 +18,15 @@ export function addOwnership(
   const doubled = vips.filter(vip => holders.of(vip).length > 1)
   const isDoubled = ({ vips: own = new Set() }: Statement) => [...own].some(vip => holders.of(vip).length > 1)
   const isDuplicate = ({ rule }: Statement) => rule === 'split-brain' || rule === 'duplicate-on-holder'
-  const kept = statements.flatMap(each => {
+  const kept = statements.flatMap((each): Statement | Statement[] => {
     if (each.rule === 'address-conflict' && isAboutHolder(each, statements, holders)) return []
     if (!isDuplicate(each)) return each
     if (isDoubled(each)) return []
     const [vip = ''] = each.vips ?? []
     const [holder] = holders.of(vip)
     if (!holders.isCertain(vip) || holder === undefined) return each
-    const rule = each.servers !== undefined || each.values.isRealServer ? 'realserver-answers' : 'address-conflict'
+    const rule =
+      each.servers !== undefined || each.values.isRealServer ? 'realserver-answers' : 'address-conflict'
     // The holder describes it best: to the others, it is one of two unknown hosts.
     const isToldBetter = statements.some(
       other => other.host === holder && isDuplicate(other) && other.vips?.has(vip),

@@ -7,7 +7,7 @@ import { installCommand } from '../../probe/host/install-command.ts'
 import { type Failure, failure, type Outcome } from '../../probe/outcome.ts'
 import { waitAtMost } from '../../probe/pause.ts'
 import type { CommandResult } from '../../probe/programs/command.ts'
-import { familyOf } from '../../runtime/cli/common.ts'
+import { chosenFamily } from '../../runtime/cli/common.ts'
 import { splitOlderHint } from '../diagnose/older-agents.ts'
 import type { Report, View } from '../facts.ts'
 import type { ClusterOptions } from '../options.ts'
@@ -134,7 +134,7 @@ function listPluginFolders({ nrpe }: Site): string[] {
 }
 
 function familyWords(options: ClusterOptions): string[] {
-  const family = familyOf(options)
+  const family = chosenFamily(options)
   return family === undefined ? [] : [`-${family}`]
 }
 

@@ -1,3 +1,4 @@
+import type { RuleId } from '../../core/rule.ts'
 import { splitWords } from '../../core/shell-word.ts'
 import type { Layout, Report } from '../facts.ts'
 import type { ClusterOptions } from '../options.ts'
@@ -25,7 +26,7 @@ export interface Tasks {
 }
 
 /** Rules of a host that does not answer at all. */
-const silence = ['host-down', 'host-silent', 'no-reply', 'unreachable']
+const silence: readonly RuleId[] = ['host-down', 'host-silent', 'no-reply', 'unreachable']
 
 export async function listTasks(plan: Plan, layout: Layout, asking: Asking): Promise<Tasks> {
   const { options } = asking

@@ -1,6 +1,7 @@
 import { inflateSync } from 'node:zlib'
 import * as z from 'zod'
 import { spell } from '../../core/phrase.ts'
+import type { RuleId } from '../../core/rule.ts'
 
 const text = z.string().max(2_000)
 const name = z.string().max(300)
@@ -47,7 +48,7 @@ const values = z
   .refine(each => Object.keys(each).length <= 30)
 
 const problem = z.object({
-  rule: id,
+  rule: id as z.ZodType<RuleId>,
   variant: id.optional(),
   state,
   text,

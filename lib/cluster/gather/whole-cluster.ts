@@ -1,4 +1,4 @@
-import { actionsOf, look } from '../../core/action.ts'
+import { look } from '../../core/action.ts'
 import { waitAtMost } from '../../probe/pause.ts'
 import { AddressIndex } from '../address-index.ts'
 import type { Layout, Report } from '../facts.ts'
@@ -37,10 +37,7 @@ export async function gatherWhole(options: ClusterOptions, context: Context): Pr
     return await runPlan(plan, layout, { ...context, probes, site, options })
   } catch (error) {
     if (!(error instanceof Refusal || error instanceof RangeError)) throw error
-    const problem = describeFailure(
-      error.message,
-      error instanceof Refusal ? actionsOf(error.hint) : undefined,
-    )
+    const problem = describeFailure(error.message, error instanceof Refusal ? error.hint : undefined)
     return { problem, layout: emptyLayout(options.cluster ?? 'lvs'), reports: [], views: [] }
   }
 }

@@ -1,4 +1,5 @@
 import { stringify } from 'yaml'
+import { familyOf } from '../../core/address.ts'
 import { formatEndpoint } from '../../core/endpoint.ts'
 import { type Director, type VirtualService, vipsOf } from './directors.ts'
 import { guessAddresses } from './dual-stack.ts'
@@ -59,7 +60,7 @@ function adviseVip(vip: string): Advice {
 
 function adviseUnchecked({ key, service }: VirtualService, vips: readonly string[]): Advice {
   if (service.kind === 'fwmark') {
-    const vip = vips.find(each => each.includes(':') === (service.family === 6)) ?? 'VIP'
+    const vip = vips.find(each => familyOf(each) === service.family) ?? 'VIP'
     return {
       section: 'services',
       why: 'Nothing checks what is behind these firewall marks. Name a VIP and a port of each',

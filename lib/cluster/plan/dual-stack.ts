@@ -1,3 +1,4 @@
+import { familyOf } from '../../core/address.ts'
 import type { VirtualService } from './directors.ts'
 
 /** The IPv4 address of a real server and its IPv6 address. */
@@ -59,7 +60,7 @@ function pairServers({ ipv4, ipv6 }: ServicePair): AddressPair[] {
   return ipv4.block.realServers.flatMap(({ address }, at) => {
     const other = ipv6.block.realServers[at]?.address ?? ''
     // An IPv4 service may have IPv6 real servers behind a tunnel.
-    return address.includes(':') || !other.includes(':') ? [] : [[address, other] as const]
+    return familyOf(address) === 6 || familyOf(other) === 4 ? [] : [[address, other] as const]
   })
 }
 

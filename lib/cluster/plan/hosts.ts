@@ -1,5 +1,5 @@
 import { fix } from '../../core/action.ts'
-import { parseAddress } from '../../core/address.ts'
+import { familyOf, parseAddress } from '../../core/address.ts'
 import type { Call } from './call.ts'
 import { type Director, serversOf, type VirtualService } from './directors.ts'
 import { joinAddresses } from './dual-stack.ts'
@@ -60,7 +60,7 @@ export function listRealServers(
     for (const address of pair) if (nameOf(address) === undefined) names.set(address, name)
   }
   const byName = Map.groupBy(
-    addresses.toSorted((one, other) => Number(one.includes(':')) - Number(other.includes(':'))),
+    addresses.toSorted((one, other) => familyOf(one) - familyOf(other)),
     hostOf,
   )
   return [...byName].map(([name, own]) => ({

@@ -1,4 +1,5 @@
 import { fix } from '../../core/action.ts'
+import { familyOf } from '../../core/address.ts'
 import { formatEndpoint, parseEndpoint } from '../../core/endpoint.ts'
 import { type Director, type VirtualService, vipsOf } from './directors.ts'
 import { Refusal, refuseUnknown } from './refusal.ts'
@@ -19,7 +20,7 @@ export function listLocalServices(
     const { host: address = '', port } = parseEndpoint(key) ?? {}
     if (port === undefined || !vips.has(address) || balanced.some(each => each.key === key)) return []
     if (balancedVips.has(address) && check === undefined) return []
-    const family = address.includes(':') ? 6 : 4
+    const family = familyOf(address)
     const service = { kind: 'address', protocol: 'TCP', family, address, port } as const
     const block = {
       protocol: 'TCP',

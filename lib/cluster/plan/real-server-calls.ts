@@ -1,6 +1,6 @@
 import { targetsOfModel } from '../../checks/lvs-realserver/expected/targets.ts'
 import type { Target } from '../../checks/lvs-realserver/facts.ts'
-import { parseAddress } from '../../core/address.ts'
+import { familyOf, parseAddress } from '../../core/address.ts'
 import { isInSubnet } from '../../core/subnet.ts'
 import type { Model } from '../../parsers/keepalived/model.ts'
 import type { Call } from './call.ts'
@@ -65,7 +65,7 @@ export function callsOf(
 
 /** They stand for the clients, whose answers must find their way back. */
 function firstOfEachFamily(vips: readonly string[]): string[] {
-  return [false, true].flatMap(is6 => vips.find(vip => vip.includes(':') === is6) ?? [])
+  return [4, 6].flatMap(family => vips.find(vip => familyOf(vip) === family) ?? [])
 }
 
 /** The VIPs in the network of a real server behind NAT: its default route must lead to one of them. */

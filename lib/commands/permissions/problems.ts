@@ -6,14 +6,14 @@ import type { Closed, Lacks } from './lacks.ts'
 import { isNeeded } from './packages.ts'
 
 /** Something that the user of the agent lacks, and what the checks do not see without it. Two sentences. */
-export interface Problem {
+export interface Obstacle {
   readonly text: string
   readonly effect: string
 }
 
-export function listProblems(lacks: Lacks, { account, agents }: Host): Problem[] {
+export function listProblems(lacks: Lacks, { account, agents }: Host): Obstacle[] {
   const { name } = account
-  const problems: Problem[] = []
+  const problems: Obstacle[] = []
   const add = (text: string, effect: string) => problems.push({ text, effect })
   for (const [effect, files] of Map.groupBy(lacks.closed, effectOf))
     add(`${name} cannot read ${joinWords(files.map(({ path }) => path))}`, effect)

@@ -39,7 +39,7 @@ export function follow(ruleset: Ruleset, hooks: readonly Hook[], packet: Packet)
 }
 
 /** A rule with its chain. */
-export interface Place {
+export interface FilterPosition {
   readonly chain: Chain
   readonly rule: Rule
 }
@@ -49,7 +49,7 @@ export function followMark(
   ruleset: Ruleset,
   hooks: readonly Hook[],
   packet: Packet,
-): (Place & { readonly mark: number }) | undefined {
+): (FilterPosition & { readonly mark: number }) | undefined {
   const walk = new Walk(ruleset, packet)
   for (const chain of hooks.flatMap(hook => listBases(ruleset, hook, packet.family))) {
     if (walk.enter(chain) !== undefined) return undefined
@@ -109,7 +109,7 @@ class Walk {
   #packet: Traced
   #met = 0
   /** The rule that has changed the mark last. */
-  marker?: Place
+  marker?: FilterPosition
 
   constructor(ruleset: Ruleset, packet: Packet) {
     this.#ruleset = ruleset
@@ -193,7 +193,7 @@ class Walk {
     }
   }
 
-  #change(action: Action, match: Match, place: Place): void {
+  #change(action: Action, match: Match, place: FilterPosition): void {
     const packet = this.#packet
     if (action.do === 'notrack') {
       const others = match === 'yes' ? [] : (packet.states ?? [])

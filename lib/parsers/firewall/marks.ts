@@ -1,4 +1,4 @@
-import { followMark, type Place } from './follow.ts'
+import { type FilterPosition, followMark } from './follow.ts'
 import type { Packet } from './packet.ts'
 import type { Action, Chain, Condition, Range, Rule, Ruleset } from './ruleset.ts'
 
@@ -53,7 +53,7 @@ export function findOverwriter(
   family: 4 | 6,
   mark: number,
   findLinks: (address: string | undefined) => readonly string[] | undefined,
-): (Place & { readonly mark: number }) | undefined {
+): (FilterPosition & { readonly mark: number }) | undefined {
   const ends = findSetters(ruleset, family, mark).map(({ conditions }) =>
     followMark(ruleset, ['prerouting', 'input'], packetFor(conditions, family, findLinks)),
   )

@@ -1,3 +1,4 @@
+import { familyOf } from '../../core/address.ts'
 import { nameProtocol } from './protocols.ts'
 import type { Condition, Hook, Rule, Ruleset } from './ruleset.ts'
 
@@ -24,7 +25,7 @@ function readPolicy(text: string, hasKeys: boolean) {
   const hook = hooks[direction]
   if (hook === undefined) return undefined
   const conditions: Condition[] = [
-    { on: 'family', values: [selector.includes(':') ? '6' : '4'] },
+    { on: 'family', values: [String(familyOf(selector))] },
     ...[...selector.matchAll(/(?<!\S)(\S+) (\S+)/g)].flatMap(
       ([, name = '', value = '']) => readSelector(name, value) ?? [],
     ),

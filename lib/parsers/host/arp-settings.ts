@@ -16,7 +16,7 @@ export function effective({ all, own }: InterfaceSetting): number {
 }
 
 /** Where a local address is, seen from an interface that receives an ARP request for it. */
-export interface Place {
+export interface AddressLocation {
   /** On this interface. */
   readonly onInterface: boolean
   /** Scope of the address; undefined if no interface has it, and only a local route covers it. */
@@ -27,7 +27,7 @@ export interface Place {
  * Does the kernel answer an ARP request for a local address? See arp_ignore() in its net/ipv4/arp.c: with 1 and 2 not for
  * addresses on other interfaces, with 3 not for addresses with the scope host, with 8 never. Other values have no effect.
  */
-export function answersArp(ignore: number, { onInterface, scope }: Place): boolean {
+export function answersArp(ignore: number, { onInterface, scope }: AddressLocation): boolean {
   if (ignore === 1 || ignore === 2) return onInterface
   if (ignore === 3) return scope !== undefined && scope !== 'host'
   return ignore !== 8

@@ -1,4 +1,4 @@
-import { parseAddress } from '../../core/address.ts'
+import { familyOf, parseAddress } from '../../core/address.ts'
 import type { Protocol } from '../../core/service.ts'
 import type { Socket } from './socket.ts'
 
@@ -41,7 +41,7 @@ export function readHexEndpoint(
 export function toSocket(protocol: Protocol, shown: string, port: number): Socket | undefined {
   const address = parseAddress(shown.replace(/%.*/, ''))?.text.replace(/^::ffff:(?=\d+\.)/, '')
   if (address === undefined || !Number.isInteger(port) || port < 1 || port > 65_535) return undefined
-  return { protocol, family: address.includes(':') ? 6 : 4, address, port }
+  return { protocol, family: familyOf(address), address, port }
 }
 
 /**

@@ -1,3 +1,4 @@
+import { familyOf } from '../../core/address.ts'
 import type { Protocol } from '../../core/service.ts'
 
 /** An open port: a listening socket of TCP or SCTP, or an unconnected socket of UDP. Plain JSON. */
@@ -32,7 +33,7 @@ export function isLoopbackAddress(address: string): boolean {
 export function servesAddress(socket: Socket, expected: Expected): 'yes' | 'no' | 'perhaps' {
   if (socket.protocol !== expected.protocol || socket.port !== expected.port) return 'no'
   if (socket.address === expected.address) return 'yes'
-  const family = expected.address.includes(':') ? 6 : 4
+  const family = familyOf(expected.address)
   if (socket.address === '0.0.0.0') return family === 4 ? 'yes' : 'no'
   if (socket.address !== '::') return 'no'
   if (family === 6) return 'yes'

@@ -86,7 +86,7 @@ async function runRaw(
   deadline: Deadline,
 ): Promise<CommandOutcome> {
   const answer = await runPrivileged(program, argv, probes, deadline, ({ stderr }) => lacksPermission(stderr))
-  if (answer.ok || answer.kind !== 'denied' || typeof answer.hint !== 'object') return answer
+  if (answer.ok || answer.kind !== 'denied' || answer.hint === undefined) return answer
   const found = await probes.findProgram(program)
   const path = found.ok ? found.value : program
   return {

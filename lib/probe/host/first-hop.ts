@@ -1,3 +1,4 @@
+import { familyOf } from '../../core/address.ts'
 import { isInSubnet } from '../../core/subnet.ts'
 import { macsOf } from '../../parsers/arp/round.ts'
 import { type Interface, isLoopback, isRunning } from '../../parsers/host/interface.ts'
@@ -130,7 +131,7 @@ export async function askWhoAnswers(
 ): Promise<readonly string[] | undefined> {
   const { askArp, askNdisc, findArping } = await import('./arp.ts')
   const request = { address, interface: device, count: 1 }
-  if (address.includes(':')) {
+  if (familyOf(address) === 6) {
     const round = await askNdisc('ndisc6', request, probes, deadline)
     return round.ok ? macsOf(round.value) : undefined
   }

@@ -1,4 +1,4 @@
-import { parseAddress } from '../../core/address.ts'
+import { familyOf, parseAddress } from '../../core/address.ts'
 import { isInSubnet } from '../../core/subnet.ts'
 import { type Outcome, success } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
@@ -53,7 +53,7 @@ export async function selectLocal(
   probes: Pick<Probes, 'readFile'>,
 ): Promise<string[]> {
   const [ipv6 = [], ipv4 = []] = [true, false].map(is6 =>
-    addresses.filter(each => each.includes(':') === is6),
+    addresses.filter(each => familyOf(each) === (is6 ? 6 : 4)),
   )
   return [
     ...selectCovered(ipv4, await readNetworks(ipv4, '/proc/net/fib_trie', readLocalRoutes4, probes)),
@@ -80,7 +80,7 @@ const parsed = new WeakMap<Buffer, Network[]>()
 function selectCovered(addresses: readonly string[], networks: readonly Network[]): string[] {
   if (addresses.length === 0) return []
   const single = new Set(networks.map(({ address }) => address))
-  const wide = networks.filter(({ address, prefix }) => prefix < (address.includes(':') ? 128 : 32))
+  const wide = networks.filter(({ address, prefix }) => prefix < (familyOf(address) === 6 ? 128 : 32))
   return addresses.filter(
     each => single.has(each) || wide.some(({ address, prefix }) => isInSubnet(each, address, prefix)),
   )

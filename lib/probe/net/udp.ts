@@ -1,4 +1,5 @@
 import { createSocket } from 'node:dgram'
+import { familyOf } from '../../core/address.ts'
 import { type Deadline, raceDeadline } from '../deadline.ts'
 import { type Outcome, success } from '../outcome.ts'
 import { explainSocketError, noAnswer } from './socket-error.ts'
@@ -21,7 +22,7 @@ export interface UdpRequest {
  */
 export async function askByUdp(request: UdpRequest, deadline: Deadline): Promise<Outcome<Buffer>> {
   const { address, port, payload, source, isAnswer = () => true } = request
-  const socket = createSocket(address.includes(':') ? 'udp6' : 'udp4')
+  const socket = createSocket(`udp${familyOf(address)}`)
   const expire = () => noAnswer(deadline)
   const outcome = await raceDeadline<Outcome<Buffer>>(deadline, expire, settle => {
     const fail = (error: Error) => settle(explainSocketError(error, deadline))

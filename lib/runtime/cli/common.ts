@@ -48,7 +48,7 @@ export function validateCommon(values: CommonValues): string | undefined {
 }
 
 /** The family that -4 or -6 selects; undefined without them. */
-export function familyOf(values: Pick<CommonValues, 'use-ipv4' | 'use-ipv6'>): 4 | 6 | undefined {
+export function chosenFamily(values: Pick<CommonValues, 'use-ipv4' | 'use-ipv6'>): 4 | 6 | undefined {
   return values['use-ipv4'] ? 4 : values['use-ipv6'] ? 6 : undefined
 }
 

@@ -1,5 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
+import { runCommand } from '../../../lib/core/action.ts'
 import { exitCodes } from '../../../lib/core/state.ts'
 import { failure, success } from '../../../lib/probe/outcome.ts'
 import { run } from '../../../lib/runtime/run.ts'
@@ -46,7 +47,7 @@ const reading: Scenarios = {
     names: [mainPath],
   },
   'keepalived.conf cannot be read by this user': {
-    ...unreadable('denied', `cannot read '${mainPath}': permission denied`, hint),
+    ...unreadable('denied', `cannot read '${mainPath}': permission denied`, [runCommand(hint)]),
     state: 'UNKNOWN',
     rules: ['config-unreadable'],
     names: [mainPath],

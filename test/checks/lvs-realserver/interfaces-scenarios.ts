@@ -1,3 +1,4 @@
+import { fix } from '../../../lib/core/action.ts'
 import { failure } from '../../../lib/probe/outcome.ts'
 import type { Scenarios } from '../../support/scenario.ts'
 import { addAddress, editInterface, expectOnly, listenOn, replace, scene, unplug, vip } from './edit-facts.ts'
@@ -33,7 +34,9 @@ export const interfaceScenarios: Scenarios = {
     facts: scene(
       'dr-well',
       replace({
-        routes: { 4: failure('missing', 'ip is not installed', 'Install it: apt-get install iproute2') },
+        routes: {
+          4: failure('missing', 'ip is not installed', [fix('Install it', 'apt-get install iproute2')]),
+        },
       }),
       expectOnly(vip),
     ),
@@ -46,7 +49,9 @@ export const interfaceScenarios: Scenarios = {
     facts: scene(
       'dr-well',
       replace({
-        interfaces: failure('missing', 'ip is not installed', 'Install it: apt-get install iproute2'),
+        interfaces: failure('missing', 'ip is not installed', [
+          fix('Install it', 'apt-get install iproute2'),
+        ]),
       }),
     ),
     state: 'UNKNOWN',

@@ -43,9 +43,9 @@ export function judgePeer({ path, reading, differences = [], same, ids }: PeerFa
 
 /** The directors often differ in the same way in several places, and the same action fixes all of them. */
 export function joinDifferences(findings: readonly Finding[]): Finding[] {
-  const keyOf = ({ rule = '', values: { setting, missingFrom, key, source } = {} }: Finding) => {
+  const keyOf = ({ rule, values: { setting, missingFrom, key, source } = {} }: Finding) => {
     const isOfVirtualServer = rule === 'pair-setting' && setting !== 'weight'
-    return rule in differenceRules
+    return rule !== undefined && rule in differenceRules
       ? [rule, isOfVirtualServer || setting, missingFrom, key, source].join(' ')
       : undefined
   }

@@ -4,7 +4,7 @@ import { askNrpeVersion } from '../../../probe/net/nrpe.ts'
 import type { TcpReply } from '../../../probe/net/tcp.ts'
 import { type Outcome, success } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'
-import { familyOf } from '../../../runtime/cli/common.ts'
+import { chosenFamily } from '../../../runtime/cli/common.ts'
 import { type DirectorOptions, usual } from '../options.ts'
 import type { RemoteFacts } from './facts.ts'
 
@@ -24,7 +24,7 @@ export async function gatherRemote(
 ): Promise<RemoteFacts> {
   const { hostname: target = '', timeout } = options
   const port = options.port ?? usual.port
-  const family = familyOf(options)
+  const family = chosenFamily(options)
   const endpoint = { host: target, port, family }
   const seconds = Math.max(1, Math.min(patience, Math.floor(timeout - 0.5)))
   const connect = () => {

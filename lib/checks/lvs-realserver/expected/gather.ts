@@ -3,7 +3,7 @@ import type { Deadline } from '../../../probe/deadline.ts'
 import { readModel } from '../../../probe/host/config-model.ts'
 import { type Outcome, success } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'
-import { familyOf } from '../../../runtime/cli/common.ts'
+import { chosenFamily } from '../../../runtime/cli/common.ts'
 import type { Expected } from '../facts.ts'
 import type { RealServerOptions } from '../options.ts'
 import { listLikely, type Named, targetLimit, targetsOfModel, targetsOfOptions } from './targets.ts'
@@ -15,7 +15,7 @@ export async function listExpected(
   deadline: Deadline,
 ): Promise<Outcome<Expected>> {
   const { vip: vips, port: ports, method = 'DR', gateway, config } = options
-  const named: Named = { vips, ports, method, family: familyOf(options) }
+  const named: Named = { vips, ports, method, family: chosenFamily(options) }
   if (config === undefined) {
     const targets = targetsOfOptions(named)
     const excess = targets.length > targetLimit

@@ -1,6 +1,6 @@
 import type { Deadline } from '../../../probe/deadline.ts'
 import type { Probes } from '../../../probe/probes.ts'
-import { familyOf } from '../../../runtime/cli/common.ts'
+import { chosenFamily } from '../../../runtime/cli/common.ts'
 import { planFor } from '../../vip-ping/plan.ts'
 import { gatherHttp } from '../../vip-service/http/gather/gather.ts'
 import { askTcp } from '../../vip-service/tcp/gather.ts'
@@ -15,7 +15,7 @@ export async function gatherRemote(
   deadline: Deadline,
 ): Promise<RemoteFacts> {
   const { hostname: target = '', packets, url } = options
-  const family = familyOf(options)
+  const family = chosenFamily(options)
   const ping = async () => {
     const asked = pingOptionsOf(options)
     const { interval, size } = asked

@@ -2,7 +2,7 @@ import { formatEndpoint } from '../../../core/endpoint.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
 import type { TcpRequest } from '../../../probe/net/tcp.ts'
 import type { Probes } from '../../../probe/probes.ts'
-import { familyOf } from '../../../runtime/cli/common.ts'
+import { chosenFamily } from '../../../runtime/cli/common.ts'
 import type { ServiceFacts, TcpAttempt } from '../facts.ts'
 import { askService } from '../gather.ts'
 import { usesTls } from '../http/request.ts'
@@ -19,7 +19,7 @@ export async function gatherTcp(
   if (!files.ok) return { problem: files, vip: [], realServers: [] }
   const vip = vipOf(options)
   const { sni = vip.host, expect, all, delay } = options
-  const family = familyOf(options)
+  const family = chosenFamily(options)
   const tls = usesTls(options) ? buildTlsRequest(options, sni, files.value) : undefined
   const send = options.escape ? unescapeText(options.send) : options.send
   const quit = options.escape ? unescapeText(options.quit) : options.quit

@@ -18,7 +18,7 @@ import { quotePath, Refusal, refuseAfter } from '../../../cluster/plan/refusal.t
 import { fix } from '../../../core/action.ts'
 import { codeOf } from '../../../probe/system-error.ts'
 import { inFolderOf } from './in-folder.ts'
-import { type Change, type Place, stampOf, statFile } from './survey.ts'
+import { type Change, type Destination, stampOf, statFile } from './survey.ts'
 import { besideOf } from './temporary-files.ts'
 
 const isRoot = process.getuid?.() === 0
@@ -78,7 +78,7 @@ function give(descriptor: number, { uid, gid }: NonNullable<Change['owner']>, mo
 }
 
 /** Renames the new files into their places and removes the obsolete ones. If one step fails, all are undone. */
-export function commit(changes: readonly Change[], removals: readonly Place[]): void {
+export function commit(changes: readonly Change[], removals: readonly Destination[]): void {
   const all = [...changes, ...removals]
   const changed = all.find(({ path, stamp }) => stampOf(statFile(path)) !== stamp)
   if (changed !== undefined)

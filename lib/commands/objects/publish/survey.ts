@@ -10,14 +10,14 @@ import type { Publication, PublishSettings } from './publication.ts'
 import { isTemporary } from './temporary-files.ts'
 
 /** A file to write or to remove. */
-export interface Place {
+export interface Destination {
   /** Absolute. */
   readonly path: string
   /** stampOf() before the file was read. */
   readonly stamp: string
 }
 
-export interface Change extends Place {
+export interface Change extends Destination {
   readonly text: string
   readonly mode: number
   /** Owner of the file that is replaced. */
@@ -32,7 +32,7 @@ export interface Survey {
   /** Paths relative to the folder. */
   readonly unchanged: readonly string[]
   /** Files of an earlier run that this one does not make. */
-  readonly removals: readonly Place[]
+  readonly removals: readonly Destination[]
   /** Files that were made for another place: somebody keeps them, or a run for a folder below this one has made them. */
   readonly copies: readonly string[]
   /** Temporary files of a run that was killed. */
@@ -130,7 +130,7 @@ function findObsolete(
 ): Pick<Survey, 'removals' | 'copies' | 'leftovers' | 'remarks'> & { readonly renamed: Refusal[] } {
   const renamed: Refusal[] = []
   const hosts = new Set(files.flatMap(({ text }) => listHosts(text, format)))
-  const removals: Place[] = []
+  const removals: Destination[] = []
   const remarks: string[] = []
   const copies: string[] = []
   const made = new Set(files.map(({ path }) => join(folder, path)))

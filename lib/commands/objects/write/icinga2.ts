@@ -8,6 +8,7 @@ import {
 } from '../../../cluster/plan/call.ts'
 import type { Plan, PlanHost, PlanService } from '../../../cluster/plan/plan.ts'
 import type { Site } from '../../../cluster/plan/site.ts'
+import { familyOf } from '../../../core/address.ts'
 import { icingaString, macroFree } from './escape.ts'
 
 /** The objects of a cluster for Icinga 2.12 and later: in older versions, a VIP would keep quiet if one director is down. */
@@ -105,7 +106,7 @@ function renderHost(host: PlanHost, { cluster }: Site, checks: Checks): string {
   return object('Host', host.name, [
     `import ${icingaString(`lvs-${cluster}-host`)}`,
     assign('display_name', host.alias),
-    assign(host.address.includes(':') ? 'address6' : 'address', host.address),
+    assign(familyOf(host.address) === 6 ? 'address6' : 'address', host.address),
     assign('groups', host.groups),
     ...renderCall(host.call, checks),
   ])

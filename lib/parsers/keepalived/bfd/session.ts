@@ -4,7 +4,7 @@ import type { BlockDraft, Value, Written } from '../keyword.ts'
 import { nameOf, quoted } from '../report.ts'
 import type { Statement, Word } from '../tree.ts'
 import { inBlock, refuseLine, takeNumber } from '../value.ts'
-import { type Place, readPlace } from '../values/address.ts'
+import { readPlace, type SocketAddress } from '../values/address.ts'
 import { readInt } from '../values/numbers.ts'
 
 /** What the BFD process reads. */
@@ -16,8 +16,8 @@ export interface BfdWorld extends BlockDraft {
 /** A bfd_instance while it is read. */
 export interface SessionDraft extends BlockDraft {
   readonly name: Word
-  neighbour?: Place
-  source?: Place
+  neighbour?: SocketAddress
+  source?: SocketAddress
   hops?: Written<number>
   ttl?: Written<number>
 }

@@ -1,4 +1,4 @@
-import { type Address, parseAddress } from '../../../core/address.ts'
+import { type Address, familyOf, parseAddress } from '../../../core/address.ts'
 import { quote } from '../../../core/text.ts'
 import type { Word } from '../tree.ts'
 import { readUnsigned } from './numbers.ts'
@@ -25,7 +25,7 @@ function endOfAddress(text: string): number {
 }
 
 /** An address with a port (0 for none) as keepalived uses it. */
-export interface Place {
+export interface SocketAddress {
   readonly family: 4 | 6
   /** Canonical text. */
   readonly address: string
@@ -40,7 +40,7 @@ export interface Place {
  * Reads an address and a port as inet_stosockaddr() of keepalived's lib/utils.c does. It does not accept names
  * of hosts and services. A port of zeros means no port (check_data.c).
  */
-export function readPlace(address: Word, port?: Word): Place | { readonly refused: string } {
+export function readPlace(address: Word, port?: Word): SocketAddress | { readonly refused: string } {
   const reading = port === undefined || /^0*$/.test(port.text) ? { value: 0 } : readUnsigned(port, 1, 65_535)
   const { value = reading.lenient, problem } = reading
   if (value === undefined) return { refused: `its port ${problem}` }
@@ -64,7 +64,7 @@ function explainAddress(text: string): string {
 
 /** Converts an address to a number of 32 or 128 bits. */
 export function toBits(address: string): bigint {
-  if (!address.includes(':')) return fromGroups(address.split('.').map(Number), 8n)
+  if (familyOf(address) === 4) return fromGroups(address.split('.').map(Number), 8n)
   const dotted = /(?<!\d)(\d+)\.(\d+)\.(\d+)\.(\d+)$/.exec(address)
   const [, a = 0, b = 0, c = 0, d = 0] = dotted?.map(Number) ?? []
   const tail = `${(a * 256 + b).toString(16)}:${(c * 256 + d).toString(16)}`

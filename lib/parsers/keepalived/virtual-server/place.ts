@@ -2,7 +2,7 @@ import { quote } from '../../../core/text.ts'
 import type { BlockDraft } from '../keyword.ts'
 import type { Statement } from '../tree.ts'
 import { inBlock } from '../value.ts'
-import type { Place } from '../values/address.ts'
+import type { SocketAddress } from '../values/address.ts'
 
 /** The first two words after the keyword: an address and a port, `fwmark 5`, `group WEB`. */
 export function placeOf({ words }: Pick<Statement, 'words'>): string {
@@ -15,7 +15,7 @@ export function joinWords(words: Statement['words'] | readonly Statement['words'
 
 /** Reports parts of an address and port that keepalived does not read as they are written. */
 export function remarkPlace(
-  place: Place,
+  place: SocketAddress,
   { words }: Statement,
   draft: Pick<BlockDraft, 'owner' | 'report'>,
 ): void {

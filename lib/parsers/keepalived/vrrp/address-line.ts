@@ -1,3 +1,4 @@
+import { familyOf } from '../../../core/address.ts'
 import { countBytes } from '../../../core/bytes.ts'
 import type { Value, Written } from '../keyword.ts'
 import { quoted, type Report } from '../report.ts'
@@ -117,7 +118,7 @@ export function readAddressLine(
   report: Report,
   groups?: ReadonlySet<string>,
 ): AddressLine | undefined {
-  const family = word.text.includes(':') ? 6 : 4
+  const family = familyOf(word.text)
   const draft: LineDraft = { report, title: quoted(word), family, prefix: readPrefix(word, family, report) }
   const address = parsePlain(word.text.split('/', 1)[0] ?? '')
   if (address?.family !== family) {

@@ -1,3 +1,4 @@
+import { familyOf } from '../../../core/address.ts'
 import type { Value } from '../keyword.ts'
 import { quoted, type Report } from '../report.ts'
 import type { Statement, Word } from '../tree.ts'
@@ -156,7 +157,7 @@ function judge(value: Word, operand: Operand): string | undefined {
 function parseNetwork(text: string): { family: 4 | 6 | undefined } | undefined {
   if (['default', 'any', 'all'].includes(text)) return { family: undefined }
   const [address = '', prefix] = text.split('/', 2)
-  const longest = address.includes(':') ? 128 : 32
+  const longest = familyOf(address) === 6 ? 128 : 32
   const length = prefix === undefined ? longest : Number(prefix)
   return length >= 0 && length <= longest ? parsePlain(address) : undefined
 }

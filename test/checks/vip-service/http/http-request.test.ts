@@ -3,8 +3,8 @@ import {
   buildRequest,
   firstStep,
   formatUrl,
+  type HttpHop,
   nextStep,
-  type Step,
 } from '../../../../lib/checks/vip-service/http/gather/http-request.ts'
 import { addressOf, portOf } from '../../../../lib/checks/vip-service/http/request.ts'
 import { httpGiven } from '../../../support/vip-service.ts'
@@ -57,7 +57,7 @@ describe('a redirect to the port that -H names', () => {
     ['http://www.example.com:9090/next', 9090],
     ['https://www.example.com/next', 443],
   ])('%s', (location, port) => {
-    expect((nextStep(options, first, location, 302) as Step).target.port).toBe(port)
+    expect((nextStep(options, first, location, 302) as HttpHop).target.port).toBe(port)
   })
 })
 

@@ -1,4 +1,4 @@
-import { type Action, actionsOf, fix, look } from '../../../../core/action.ts'
+import { type Action, fix, look } from '../../../../core/action.ts'
 import { describeAge } from '../../../../core/days.ts'
 import { type Finding, joinAbout, joinAlike, type ProblemFacts, state } from '../../../../core/finding.ts'
 import { judgeMetric, type Metric } from '../../../../core/metric.ts'
@@ -74,7 +74,7 @@ function reportUnread({
 }: Unread): Finding {
   return report('log-unreadable', `${what} was not checked: ${text}`, {
     values: { log: what, failure: kind },
-    actions: [...actionsOf(hint), fix('To ignore the log, use --no-log')],
+    actions: [...(hint ?? []), fix('To ignore the log, use --no-log')],
   })
 }
 
@@ -188,7 +188,7 @@ function reportTrouble(
     // The log shows the error, but not whether clients fail now.
     clients: trouble.state === 'critical' || id === 'no-destination' ? 'unknown' : undefined,
     about,
-    actions: nameInterface(instances.length > 0 ? instances : view.instances, actionsOf(trouble.hint)),
+    actions: nameInterface(instances.length > 0 ? instances : view.instances, trouble.hint ?? []),
     ...facts,
     values: { subject: isNamed ? undefined : subject, sender, logged: logged?.join(', '), ...facts.values },
   })

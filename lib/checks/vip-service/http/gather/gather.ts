@@ -6,7 +6,7 @@ import type { Target } from '../../../../probe/net/connection.ts'
 import type { ConnectionFacts } from '../../../../probe/net/connection-facts.ts'
 import type { Failure } from '../../../../probe/outcome.ts'
 import type { Probes } from '../../../../probe/probes.ts'
-import { familyOf } from '../../../../runtime/cli/common.ts'
+import { chosenFamily } from '../../../../runtime/cli/common.ts'
 import type { Hop, HttpAttempt, ServiceFacts } from '../../facts.ts'
 import { type Ask, askService, mostAtOnce } from '../../gather.ts'
 import { askTcp } from '../../tcp/gather.ts'
@@ -41,7 +41,7 @@ export async function gatherHttp(
   const secrets = await readHttpSecrets(options, probes)
   if (!secrets.ok) return { problem: secrets, vip: [], realServers: [] }
   const vip = { host: addressOf(options), port: portOf(options) }
-  const family = familyOf(options)
+  const family = chosenFamily(options)
   const hideSecrets = await makeHider(options, secrets.value)
   const asking =
     (ask: typeof followRedirects): Ask<HttpAttempt> =>

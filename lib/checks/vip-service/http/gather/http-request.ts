@@ -12,7 +12,7 @@ import type { Secrets } from './secrets.ts'
 /** The requests of one attempt: the first one, and one for each redirect that is followed. Pure. */
 
 /** One request: what is sent, and where. */
-export interface Step {
+export interface HttpHop {
   readonly target: Target
   readonly secure: boolean
   /** The host of the URL, for the Host header, SNI and the certificate. */
@@ -26,7 +26,7 @@ export interface Step {
   readonly trusted: boolean
 }
 
-export function firstStep(options: HttpGiven, target: Target, query?: string): Step {
+export function firstStep(options: HttpGiven, target: Target, query?: string): HttpHop {
   const path = pathOf(options)
   const method = options.method ?? (options.post === undefined ? 'GET' : 'POST')
   return {
@@ -45,7 +45,12 @@ export function firstStep(options: HttpGiven, target: Target, query?: string): S
 const longestUrl = 8192
 
 /** The request that a redirect asks for, or why it cannot be sent. */
-export function nextStep(options: HttpGiven, from: Step, location: string, status: number): Step | string {
+export function nextStep(
+  options: HttpGiven,
+  from: HttpHop,
+  location: string,
+  status: number,
+): HttpHop | string {
   if (location.length > longestUrl) return `redirects to a URL with more than ${longestUrl} characters`
   if (!URL.canParse(location, formatUrl(from))) return 'redirects to an invalid URL'
   const url = new URL(location, formatUrl(from))
@@ -74,16 +79,16 @@ export function nextStep(options: HttpGiven, from: Step, location: string, statu
 }
 
 /** Tells two requests apart: a POST and then a GET of the same URL are no circle. */
-export function describeStep(step: Step): string {
+export function describeStep(step: HttpHop): string {
   return `${step.method} ${formatUrl(step)}`
 }
 
-export function formatUrl(step: Step): string {
+export function formatUrl(step: HttpHop): string {
   const scheme = step.secure ? 'https' : 'http'
   return `${scheme}://${authorityOf(step)}${step.path}`
 }
 
-function authorityOf(step: Step): string {
+function authorityOf(step: HttpHop): string {
   const usual = step.namedPort === (step.secure ? 443 : 80)
   const host = step.host.replace(/%.*/, '')
   if (usual) return host.includes(':') ? `[${host}]` : host
@@ -92,7 +97,7 @@ function authorityOf(step: Step): string {
 
 export function buildRequest(
   options: HttpGiven,
-  step: Step,
+  step: HttpHop,
   secrets: Secrets,
   { maxKept, maxHead }: Pick<HttpRequest, 'maxKept' | 'maxHead'> = {},
 ): HttpRequest {
