@@ -8,4 +8,9 @@ export const kernelRules = {
     when: 'an interface of the service has half duplex, or somebody has limited it with tc',
     reads: ['ip address', 'link speed'],
   },
+  'conntrack-full': {
+    state: 'range',
+    when: 'the connection tracking table of the kernel is nearly full',
+    reads: ['sysctls'],
+  },
 } as const satisfies Rules

@@ -1,5 +1,5 @@
 import type { Remedies } from '../../../core/remedy.ts'
-import { conntrackRemedy } from '../../packet-filter/conntrack-remedy.ts'
+import { kernelRemedies } from '../../kernel/remedies.ts'
 import { keepalivedLog, onEachSystem, restart, showTable } from '../../remedy-steps.ts'
 import type { ipvsRules } from './rules.ts'
 
@@ -135,5 +135,5 @@ export const ipvsRemedies = {
       },
     ],
   },
-  'conntrack-full': conntrackRemedy,
+  'conntrack-full': kernelRemedies['conntrack-full'],
 } as const satisfies Remedies<typeof ipvsRules>

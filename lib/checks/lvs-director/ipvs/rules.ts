@@ -1,5 +1,6 @@
 import { makeReporter } from '../../../core/finding.ts'
 import type { Rules } from '../../../core/rule.ts'
+import { kernelRules } from '../../kernel/rules.ts'
 import { softerCases } from '../softer-cases.ts'
 
 /** The IPVS table, the sync daemon and the settings of the kernel. */
@@ -46,11 +47,9 @@ export const ipvsRules = {
     reads: ['keepalived.conf', 'sysctls'],
   },
   'conntrack-full': {
-    state: 'range',
+    ...kernelRules['conntrack-full'],
     cases: { 'if it is unreadable': 'UNKNOWN' },
     breaks: ['forwarding'],
-    when: 'the connection tracking table of the kernel is nearly full',
-    reads: ['sysctls'],
   },
 } as const satisfies Rules
 

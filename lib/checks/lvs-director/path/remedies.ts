@@ -1,5 +1,5 @@
 import type { Remedies } from '../../../core/remedy.ts'
-import { slowLinkRemedy } from '../../kernel/remedies.ts'
+import { kernelRemedies } from '../../kernel/remedies.ts'
 import { networkFolders } from '../../remedy-steps.ts'
 import type { pathRules } from './rules.ts'
 
@@ -151,7 +151,7 @@ export const pathRemedies = {
       { text: 'If the real server still does not answer, it is switched off or has lost its network.' },
     ],
   },
-  'slow-link': slowLinkRemedy,
+  'slow-link': kernelRemedies['slow-link'],
   'large-packets-lost': {
     means:
       'Health checks and short requests pass, but uploads and long requests may hang. A network card or a switch port drops packets that exceed its MTU, and tells nobody.',

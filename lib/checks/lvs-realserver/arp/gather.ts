@@ -3,8 +3,8 @@ import type { ArpSettings } from '../../../parsers/host/arp-settings.ts'
 import { type Interface, isLoopback } from '../../../parsers/host/interface.ts'
 import { success } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'
+import { readSetting } from '../../kernel/gather.ts'
 import type { LocalFacts } from '../facts.ts'
-import { readSetting } from '../settings/gather.ts'
 
 /** Of the interfaces to the directors and of lo. IPv6 has no such settings. */
 export async function readArpSettings(

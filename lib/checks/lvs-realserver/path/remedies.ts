@@ -1,6 +1,5 @@
 import type { Remedies } from '../../../core/remedy.ts'
-import { slowLinkRemedy } from '../../kernel/remedies.ts'
-import { conntrackRemedy } from '../../packet-filter/conntrack-remedy.ts'
+import { kernelRemedies } from '../../kernel/remedies.ts'
 import type { pathRules } from './rules.ts'
 
 export const pathRemedies = {
@@ -110,7 +109,6 @@ export const pathRemedies = {
       { text: 'If this host must not use IPv6, remove it from the IPv6 services in keepalived.conf.' },
     ],
   },
-  'slow-link': slowLinkRemedy,
   'no-files': {
     means:
       'Each connection needs a file descriptor. The process has none left: new clients are closed at once, or wait until they give up.',
@@ -130,5 +128,5 @@ export const pathRemedies = {
       { text: 'If the program leaks file descriptors, restart it and report the error to its authors.' },
     ],
   },
-  'conntrack-full': conntrackRemedy,
+  ...kernelRemedies,
 } as const satisfies Remedies<typeof pathRules>

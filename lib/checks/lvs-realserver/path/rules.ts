@@ -1,5 +1,7 @@
 import { makeReporter } from '../../../core/finding.ts'
 import type { Rules } from '../../../core/rule.ts'
+import { conntrackLimits } from '../../kernel/limits.ts'
+import { kernelRules } from '../../kernel/rules.ts'
 
 export const pathRules = {
   'rp-filter': {
@@ -40,13 +42,7 @@ export const pathRules = {
     when: 'IPv6 is disabled on this host, or the MTU is too small for it, but services need it',
     reads: ['keepalived.conf', 'ip address', 'sysctls'],
   },
-  'slow-link': {
-    state: 'WARNING',
-    clients: 'slow',
-    breaks: ['delivery'],
-    when: 'an interface of the service has half duplex, or somebody has limited it with tc',
-    reads: ['ip address', 'link speed'],
-  },
+  'slow-link': { ...kernelRules['slow-link'], breaks: ['delivery'] },
   'no-files': {
     state: 'CRITICAL',
     cases: { 'while some are free': 'WARNING' },
@@ -56,9 +52,9 @@ export const pathRules = {
     reads: ['open files'],
   },
   'conntrack-full': {
-    state: 'range',
+    ...kernelRules['conntrack-full'],
     breaks: ['host'],
-    when: 'the connection tracking table of the kernel is fuller than 80 % (95 %: CRITICAL)',
+    when: `the connection tracking table of the kernel is fuller than ${conntrackLimits.warning} % (${conntrackLimits.critical} %: CRITICAL)`,
     reads: ['sysctls', 'counters'],
   },
 } as const satisfies Rules

@@ -1,8 +1,8 @@
 import type { Interface } from '../../../parsers/host/interface.ts'
 import type { Probes } from '../../../probe/probes.ts'
+import { readSetting } from '../../kernel/gather.ts'
 import type { LocalFacts, Target } from '../facts.ts'
 import { isTunnel } from '../interfaces/director-links.ts'
-import { readSetting } from '../settings/gather.ts'
 
 /** The kernel checks unpacked packets as if the tunnel interface had received them. */
 export async function readRpFilter(

@@ -4,8 +4,9 @@ import type { About, Finding } from '../../../core/finding.ts'
 import { say, thisHost } from '../../../core/phrase.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { joinWords } from '../../../core/text.ts'
-import { effective, sysctlName } from '../../../parsers/host/arp-settings.ts'
+import { effective } from '../../../parsers/host/arp-settings.ts'
 import type { Interface } from '../../../parsers/host/interface.ts'
+import { looseRpFilter } from '../../kernel/commands.ts'
 import { aboutTargets } from '../about.ts'
 import type { LocalFacts, Target } from '../facts.ts'
 import { report as reportPath } from '../path/rules.ts'
@@ -100,7 +101,7 @@ function judgeRpFilter(
   const expected = hasAddress ? '0 or 2' : `0, or 2 and an address on ${name}`
   const text = `${name} drops packets for ${joinWords(vips)}: rp_filter is ${value} (all ${setting.value.all}, ${name} ${setting.value.own}), expected ${expected}`
   const first = hasAddress ? '' : `ip address add ${vips[0]}/32 dev ${quoteWord(name)} && `
-  const actions = [setSysctls([`${sysctlName(4, name, 'rp_filter')}=2`], first)]
+  const actions = [setSysctls([looseRpFilter(name)], first)]
   return [reportPath('rp-filter', text, { about, values: { interface: name, rpFilter: value }, actions })]
 }
 

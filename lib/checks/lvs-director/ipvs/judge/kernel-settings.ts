@@ -140,7 +140,7 @@ function judgeConntrack(view: DirectorView): Finding[] {
     report('conntrack-full', text, {
       metric,
       clients: used.value < most.value ? 'nothing yet' : ifServing(view, 'some fail'),
-      values: { entries: used.value, limit: most.value },
+      values: { used: used.value, limit: most.value },
       actions: [runCommand(`sysctl -w ${largerConntrack(most.value)}`), listConntrack],
     }),
   ]

@@ -7,7 +7,7 @@ import { askIp } from '../../../../probe/host/iproute.ts'
 import { readNeighbours } from '../../../../probe/host/neighbours.ts'
 import type { Outcome } from '../../../../probe/outcome.ts'
 import type { Probes } from '../../../../probe/probes.ts'
-import { readSetting } from '../../settings/gather.ts'
+import { readSetting } from '../../../kernel/gather.ts'
 import type { Way } from '../facts.ts'
 import type { Question } from './choose-clients.ts'
 

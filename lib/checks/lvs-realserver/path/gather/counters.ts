@@ -1,8 +1,6 @@
 import { parseCounters, parseCounters6, parseStatistics } from '../../../../parsers/host/counters.ts'
-import { readSysctl } from '../../../../probe/host/sysctl.ts'
 import { readTextFile } from '../../../../probe/host/text-file.ts'
 import type { Probes } from '../../../../probe/probes.ts'
-import type { PathFacts } from '../facts.ts'
 
 type Asking = Pick<Probes, 'readFile'>
 export type Counters = ReadonlyMap<string, number>
@@ -39,12 +37,4 @@ export async function readCounters(probes: Asking): Promise<Counters> {
 export function compareCounters(first: Counters, second: Counters): Record<string, number> {
   const rises = [...second].map(([name, value]) => [name, value - (first.get(name) ?? value)] as const)
   return Object.fromEntries(rises.filter(([, rise]) => rise > 0))
-}
-
-/** undefined if the table is at most half full, or if this host does not track connections. */
-export async function readConntrack(probes: Asking): Promise<PathFacts['conntrack']> {
-  const read = (name: string) => readSysctl(['net', 'netfilter', name], probes)
-  const [count, max] = await Promise.all([read('nf_conntrack_count'), read('nf_conntrack_max')])
-  if (!count.ok || !max.ok || max.value <= 0 || count.value * 2 <= max.value) return undefined
-  return { count: count.value, max: max.value }
 }

@@ -1,18 +1,18 @@
 import { familyOf, parseAddress } from '../../../../core/address.ts'
 import { isInSubnet } from '../../../../core/subnet.ts'
 import type { Interface } from '../../../../parsers/host/interface.ts'
+import { isPermanent } from '../../../../parsers/host/neighbour.ts'
 import { type Deadline, withinSeconds } from '../../../../probe/deadline.ts'
 import { readNeighbours } from '../../../../probe/host/neighbours.ts'
 import { readSysctl } from '../../../../probe/host/sysctl.ts'
 import type { Outcome } from '../../../../probe/outcome.ts'
 import { pause } from '../../../../probe/pause.ts'
 import type { Probes } from '../../../../probe/probes.ts'
-import { findSlowLinks } from '../../../kernel/gather.ts'
+import { findSlowLinks, readConntrack, readSetting } from '../../../kernel/gather.ts'
 import type { SocketFacts, Target } from '../../facts.ts'
-import { readSetting } from '../../settings/gather.ts'
 import type { Beyond, PathFacts } from '../facts.ts'
 import type { Served } from './choose-clients.ts'
-import { type Counters, compareCounters, readConntrack, readCounters } from './counters.ts'
+import { type Counters, compareCounters, readCounters } from './counters.ts'
 import { findMissingIpv6 } from './ipv6.ts'
 import { findLostAnswers } from './lost-answers.ts'
 import { findBusyProcesses } from './open-files.ts'
@@ -78,7 +78,7 @@ export async function gatherPath(request: PathRequest, probes: Probes, whole: De
       routing,
       probes,
     ),
-    readConntrack(probes),
+    findCrowdedConntrack(probes),
     findMissingIpv6({ missing, likely, interfaces, links: [...links] }, probes),
     findBusyProcesses(targets, probes, deadline),
     findSlowLinks(names, probes, deadline),
@@ -96,7 +96,7 @@ export async function gatherPath(request: PathRequest, probes: Probes, whole: De
     slow: unlessEmpty(slow),
     lost,
     pinned: neighbours?.ok
-      ? unlessEmpty(neighbours.value.filter(({ state }) => state === 'PERMANENT'))
+      ? unlessEmpty(neighbours.value.filter(({ state }) => isPermanent(state)))
       : undefined,
     ...(ttl.ok && ttl.value < shortestTtl ? { ttl: ttl.value } : {}),
   }
@@ -167,4 +167,11 @@ async function findBeyond(
     return isStrict ? [{ family, link, leaves, rpFilter: rpFilter.value }] : []
   })
   return (await Promise.all(found)).flat()
+}
+
+/** undefined if the table is at most half full, or if this host does not track connections. */
+async function findCrowdedConntrack(probes: Probes): Promise<PathFacts['conntrack']> {
+  const { count, max } = (await readConntrack(probes)) ?? {}
+  if (!count?.ok || !max?.ok || max.value <= 0 || count.value * 2 <= max.value) return undefined
+  return { count: count.value, max: max.value }
 }

@@ -1,10 +1,8 @@
 import { holdingsOf, type Interface } from '../../../../parsers/host/interface.ts'
-import { readSysctl } from '../../../../probe/host/sysctl.ts'
 import type { Probes } from '../../../../probe/probes.ts'
+import { readDisableIpv6 } from '../../../kernel/gather.ts'
+import { smallestIpv6Mtu } from '../../../kernel/limits.ts'
 import type { Ipv6Facts } from '../facts.ts'
-
-/** The smallest MTU with which the kernel uses IPv6 on an interface. */
-const smallest = 1280
 
 export interface Ipv6Request {
   /** VIPs that the kernel does not accept. */
@@ -25,7 +23,7 @@ export async function findMissingIpv6(
   if (vips.length === 0) return undefined
   const settings = await Promise.all(
     ['lo', ...links.map(({ name }) => name)].map(async name => {
-      const setting = await readSysctl(['net', 'ipv6', 'conf', name, 'disable_ipv6'], probes)
+      const setting = await readDisableIpv6(name, probes)
       return [name, setting.ok ? setting.value : setting.kind === 'missing' ? undefined : 0] as const
     }),
   )
@@ -41,6 +39,8 @@ export async function findMissingIpv6(
       ? undefined
       : { vips: held, disabled: {}, narrow: {}, lacking }
   }
-  const narrow = links.filter(({ mtu }) => mtu > 0 && mtu < smallest).map(({ name, mtu }) => [name, mtu])
+  const narrow = links
+    .filter(({ mtu }) => mtu > 0 && mtu < smallestIpv6Mtu)
+    .map(({ name, mtu }) => [name, mtu])
   return { vips, disabled: Object.fromEntries(off), narrow: Object.fromEntries(narrow) }
 }

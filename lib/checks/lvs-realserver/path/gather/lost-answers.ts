@@ -1,3 +1,4 @@
+import { isUnanswered } from '../../../../parsers/host/neighbour.ts'
 import { type Deadline, remaining } from '../../../../probe/deadline.ts'
 import { readNeighbours } from '../../../../probe/host/neighbours.ts'
 import { pause } from '../../../../probe/pause.ts'
@@ -28,7 +29,7 @@ export async function findLostAnswers(
   const silent = neighbours.ok
     ? neighbours.value.find(
         ({ device, state, updated = Number.POSITIVE_INFINITY }) =>
-          links.includes(device) && /FAILED|INCOMPLETE/.test(state) && updated <= recently,
+          links.includes(device) && isUnanswered(state) && updated <= recently,
       )
     : undefined
   if (silent === undefined) return undefined

@@ -1,5 +1,6 @@
 import type { Client } from '../../../../parsers/host/clients.ts'
 import { type Interface, isLoopback } from '../../../../parsers/host/interface.ts'
+import { isUnanswered } from '../../../../parsers/host/neighbour.ts'
 import type { Deadline } from '../../../../probe/deadline.ts'
 import { readClients } from '../../../../probe/host/clients.ts'
 import type { Probes } from '../../../../probe/probes.ts'
@@ -47,7 +48,7 @@ export async function gatherWays(
       const far = earlier.filter(
         ({ address }) => routing.find(address)?.network !== routing.find(way.served)?.network,
       )
-      const isLost = !way.answer.ok || way.isDead || /FAILED|INCOMPLETE/.test(way.nextHop ?? '')
+      const isLost = !way.answer.ok || way.isDead || isUnanswered(way.nextHop)
       return isLost && far.every(isTaken) ? way : []
     }
     return way.waitsFor !== undefined && doAllWait(earlier, clients)

@@ -7,7 +7,9 @@ import { say, thisHost } from '../../../../core/phrase.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
 import { count, joinWords } from '../../../../core/text.ts'
 import { effective, sysctlName } from '../../../../parsers/host/arp-settings.ts'
+import { largerConntrack, listConntrack, looseRpFilter, mtuReset } from '../../../kernel/commands.ts'
 import { judgeSlowLink } from '../../../kernel/judge.ts'
+import { conntrackLimits, smallestIpv6Mtu } from '../../../kernel/limits.ts'
 import { impactOf } from '../../about.ts'
 import type { Target } from '../../facts.ts'
 import { setSysctls } from '../../words.ts'
@@ -101,11 +103,8 @@ function judgeIpv6({ vips, disabled, narrow, lacking }: Ipv6Facts, targets: read
   const [first] = Object.entries(narrow)
   if (first !== undefined) {
     const [name, mtu] = first
-    const text = say`${name} has an MTU of ${mtu}, but IPv6 needs 1280: ${effect}`
-    const action = fix(
-      `Run this, then add the IPv6 addresses of ${quoteWord(name)} again`,
-      `ip link set ${quoteWord(name)} mtu 1500`,
-    )
+    const text = say`${name} has an MTU of ${mtu}, but IPv6 needs ${smallestIpv6Mtu}: ${effect}`
+    const action = fix(`Run this, then add the IPv6 addresses of ${quoteWord(name)} again`, mtuReset(name))
     return reportIpv6(text, `MTU ${mtu}`, [name], action)
   }
   const names = Object.keys(disabled)
@@ -122,9 +121,6 @@ function judgeIpv6({ vips, disabled, narrow, lacking }: Ipv6Facts, targets: read
   )
 }
 
-/** As check_lvs_director: a table that is nearly full is full at the next peak. */
-const conntrackLimits = { warning: 80, critical: 95 }
-
 function judgeConntrack({ conntrack, rises }: PathFacts): Finding[] {
   if (conntrack === undefined) return []
   const { count: used, max } = conntrack
@@ -139,10 +135,7 @@ function judgeConntrack({ conntrack, rises }: PathFacts): Finding[] {
       state: share > conntrackLimits.critical ? 'CRITICAL' : 'WARNING',
       clients: isFull ? 'some fail' : undefined,
       values: { used, limit: max, dropped },
-      actions: [
-        setSysctls([`net.netfilter.nf_conntrack_max=${max * 2}`]),
-        look('Find out what fills it', 'conntrack -L'),
-      ],
+      actions: [setSysctls([largerConntrack(max)]), listConntrack],
     }),
   ]
 }
@@ -172,7 +165,7 @@ function judgeBeyond({ beyond, rises, ways }: PathFacts): Finding[] {
       const text = `${link} drops packets from other networks: rp_filter is ${effective(rpFilter)}, and the default route leads to ${leaves} (${count(dropped, 'packet')} just now)`
       return report('rp-filter', text, {
         values: { interface: link, rpFilter: effective(rpFilter), leavesBy: leaves, dropped },
-        actions: [setSysctls([`${sysctlName(4, link, 'rp_filter')}=2`])],
+        actions: [setSysctls([looseRpFilter(link)])],
       })
     }
     // Programs of this host also ask for routes, and a full queue also drops connections: neither is a client without a route.

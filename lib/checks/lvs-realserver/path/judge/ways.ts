@@ -5,7 +5,10 @@ import type { Phrase } from '../../../../core/phrase.ts'
 import { say, spell, thisHost } from '../../../../core/phrase.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
 import { count } from '../../../../core/text.ts'
-import { effective, sysctlName } from '../../../../parsers/host/arp-settings.ts'
+import { effective } from '../../../../parsers/host/arp-settings.ts'
+import { isPermanent, isUnanswered } from '../../../../parsers/host/neighbour.ts'
+import { parseRouteError } from '../../../../parsers/host/route.ts'
+import { looseRpFilter, neighbourRemoval } from '../../../kernel/commands.ts'
 import { ipFor, setSysctls } from '../../words.ts'
 import type { Way } from '../facts.ts'
 import { report } from '../rules.ts'
@@ -82,7 +85,7 @@ function judgeArrival(way: Way): Obstacle | undefined {
     action:
       way.isNear && removal !== undefined
         ? fix(`Remove the route, because ${way.client} is in the network of ${quoteWord(link)}`, removal)
-        : setSysctls([`${sysctlName(4, link, 'rp_filter')}=2`]),
+        : setSysctls([looseRpFilter(link)]),
   }
 }
 
@@ -98,15 +101,8 @@ function leadsAway(way: Way): boolean {
 
 /** Nobody receives the answer. */
 function isLost({ nextHop, isDead }: Way): boolean {
-  return isDead === true || nextHop === 'FAILED' || nextHop === 'INCOMPLETE'
+  return isDead === true || isUnanswered(nextHop)
 }
-
-/** What ip(8) prints if the kernel refuses, and the type of route that causes it (fib_props in net/ipv4/fib_semantics.c). */
-const refusals = [
-  ['Invalid argument', 'blackhole'],
-  ['No route to host', 'unreachable'],
-  ['Permission denied', 'prohibit'],
-] as const
 
 /** The answers do not leave this host, or leave it for nowhere. */
 function judgeAnswer(way: Way): Obstacle | undefined {
@@ -118,7 +114,7 @@ function judgeAnswer(way: Way): Obstacle | undefined {
   )
   if (!answer.ok) {
     if (answer.kind !== 'unreachable') return undefined
-    const [, type] = refusals.find(([text]) => answer.text.includes(text)) ?? []
+    const type = parseRouteError(answer.text)
     if (type === undefined) {
       const text = say`${thisHost} has no route to ${who}: answers from ${served} do not leave`
       return {
@@ -136,14 +132,14 @@ function judgeAnswer(way: Way): Obstacle | undefined {
   // The VIP has the prefix length of a network: judgeNetmasks() reports this.
   if (type === 'local') return undefined
   // Without the client that waits, nothing proves that the entry is wrong: many hosts ignore ping.
-  if (nextHop === 'PERMANENT' && way.waitsFor !== undefined) {
+  if (isPermanent(nextHop) && way.waitsFor !== undefined) {
     const hop = gateway ?? client
     const text = `answers to ${who} get lost: the MAC address of ${hop} was entered by hand, and ${hop} does not answer`
     return {
       rule,
       cause: `permanent ${hop}`,
       text,
-      action: runCommand(`ip neigh del ${hop} dev ${quoteWord(device)}`),
+      action: runCommand(neighbourRemoval(hop, device)),
     }
   }
   const removal = removeRoute(way)
