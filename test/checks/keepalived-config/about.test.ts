@@ -15,7 +15,7 @@ import {
   probesOf,
 } from '../../support/keepalived-config.ts'
 import { judge } from '../../support/scenario.ts'
-import { pair } from './mistakes/peer.ts'
+import { pair } from './mistakes/pair.ts'
 
 const on = (text: string, includes: Readonly<Record<string, string>> = {}) => ({
   probes: probesOf({ configs: { [mainPath]: success(configFiles(text, { includes })) } }),

@@ -1,243 +1,34 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { runCommand } from '../../../lib/core/action.ts'
 import { exitCodes } from '../../../lib/core/state.ts'
-import { failure, success } from '../../../lib/probe/outcome.ts'
+import { success } from '../../../lib/probe/outcome.ts'
 import { run } from '../../../lib/runtime/run.ts'
 import { check } from '../../../plugins/check_keepalived_config.ts'
 import {
   configFiles,
   edit,
   goodConfig,
-  inInstance,
   inVirtualServer,
   mainPath,
   peerConfig,
   probesOf,
   signed,
-  type World,
 } from '../../support/keepalived-config.ts'
 import { parseOutput } from '../../support/output.ts'
-import { type Scenarios, testScenarios } from '../../support/scenario.ts'
+import { testScenarios } from '../../support/scenario.ts'
+import { backup, backupMistakes } from './mistakes/backup.ts'
 import { fileMistakes } from './mistakes/file.ts'
 import { globalMistakes } from './mistakes/global.ts'
 import { hostMistakes } from './mistakes/host.ts'
-import { pair, peerMistakes, peerPath } from './mistakes/peer.ts'
+import { testMistakes } from './mistakes/keepalived-test.ts'
+import { pair, peerMistakes, peerPath } from './mistakes/pair.ts'
+import { readingMistakes } from './mistakes/reading.ts'
 import { syntaxMistakes } from './mistakes/syntax.ts'
 import { virtualServerMistakes } from './mistakes/virtual-server.ts'
 import { vrrpMistakes } from './mistakes/vrrp.ts'
 
-const day = 86_400_000
-const configs = { [mainPath]: success(configFiles(goodConfig)) }
-const hint = `setfacl -m u:nagios:r ${mainPath}`
-const unreadable = (...answer: Parameters<typeof failure>) => ({
-  probes: probesOf({ configs: { [mainPath]: failure(...answer) } }),
-})
-
-const reading: Scenarios = {
-  'a good configuration': {
-    probes: probesOf({ configs }),
-    state: 'OK',
-    names: [mainPath, '1 VRRP instance', '1 virtual server', '2 real servers'],
-  },
-  'keepalived.conf does not exist': {
-    ...unreadable('missing', `cannot read '${mainPath}': no such file`),
-    state: 'UNKNOWN',
-    rules: ['config-missing'],
-    names: [mainPath],
-  },
-  'keepalived.conf cannot be read by this user': {
-    ...unreadable('denied', `cannot read '${mainPath}': permission denied`, [runCommand(hint)]),
-    state: 'UNKNOWN',
-    rules: ['config-unreadable'],
-    names: [mainPath],
-    hints: [hint],
-  },
-  'keepalived.conf is too long': {
-    ...unreadable('malformed', `'${mainPath}' has 2147483648 bytes`),
-    state: 'UNKNOWN',
-    rules: ['config-unreadable'],
-  },
-  'keepalived.conf is not read in time': {
-    ...unreadable('timeout', `cannot read '${mainPath}': no answer within 10 s`),
-    state: 'UNKNOWN',
-    rules: ['config-unreadable'],
-  },
-  ...conditions(),
-}
-
-/** Lines with @, which are for one director each. */
-function conditions(): Scenarios {
-  const on = (text: string) => ({ probes: probesOf({ configs: { [mainPath]: success(configFiles(text)) } }) })
-  const both = edit('    priority 200', '    @lvs1 priority 200\n    @lvs2 priority 100')
-  return {
-    'lines with @ for both directors': { ...on(both), state: 'OK' },
-    'lines with @ for the other director only': {
-      ...on(edit('    priority 200', '    priority 200\n    @lvs2 priority 100')),
-      state: 'OK',
-    },
-    'a copy on the monitoring host, with lines for two directors': {
-      argv: ['--copy'],
-      ...on(both.replaceAll('@lvs1', '@d1')),
-      state: 'UNKNOWN',
-      rules: ['config-id'],
-      names: ['d1', 'lvs2'],
-      hints: ['--config-id d1'],
-    },
-    '--config-id that no line has': {
-      argv: ['--config-id', 'lvs3'],
-      ...on(both),
-      state: 'UNKNOWN',
-      rules: ['config-id', 'priority-missing'],
-      names: ['lvs3', '@lvs1', '@lvs2'],
-    },
-    'all lines are for other directors': {
-      ...on('@a global_defs {\n@b }\n'),
-      state: 'UNKNOWN',
-      rules: ['config-id'],
-      names: ['lvs1', '@a', '@b'],
-      hints: ['ps -C keepalived -o args='],
-    },
-  }
-}
-
-const backupPath = '/var/backups/keepalived.conf'
-const backup = (content: string, ...argv: readonly string[]) => ({
-  argv: ['--backup', backupPath, ...argv],
-  probes: probesOf({
-    configs,
-    files: { [backupPath]: { modified: Date.now() - 3 * day } },
-    contents: { [backupPath]: success(content) },
-  }),
-})
-
-const backups: Scenarios = {
-  'a backup with the same content': { ...backup(goodConfig), state: 'OK' },
-  'a backup with another content': {
-    ...backup(peerConfig),
-    state: 'WARNING',
-    rules: ['backup-differs'],
-    names: [backupPath, 'line 2'],
-    hints: [`diff ${backupPath} ${mainPath}`],
-  },
-  'a backup with CR LF': {
-    ...backup(goodConfig.replaceAll('\n', '\r\n')),
-    state: 'WARNING',
-    rules: ['backup-line-ends'],
-    names: [backupPath],
-  },
-  'a backup of 3 days, with --backup-age 7': { ...backup(goodConfig, '--backup-age', '7'), state: 'OK' },
-  'a backup of 3 days, with --backup-age 26h': {
-    ...backup(goodConfig, '--backup-age', '26h'),
-    state: 'WARNING',
-    rules: ['backup-age'],
-    names: ['3 days', '26 hours'],
-  },
-  'no backup': {
-    argv: ['--backup', backupPath],
-    probes: probesOf({ configs }),
-    state: 'WARNING',
-    rules: ['backup-missing'],
-    names: [backupPath],
-  },
-  'a backup that cannot be read': {
-    argv: ['--backup', backupPath],
-    probes: probesOf({
-      configs,
-      files: { [backupPath]: {} },
-      contents: { [backupPath]: failure('denied', `cannot read '${backupPath}': permission denied`) },
-    }),
-    state: 'UNKNOWN',
-    rules: ['backup-unreadable'],
-    names: [backupPath],
-  },
-  'a folder of backups without that of an include': {
-    argv: ['--backup', '/backup'],
-    probes: probesOf({
-      configs: {
-        [mainPath]: success(
-          configFiles(`${goodConfig}include web.conf\n`, { includes: { 'web.conf': '# web\n' } }),
-        ),
-      },
-      files: { '/backup': { type: 'directory' }, '/backup/keepalived.conf': {} },
-      contents: { '/backup/keepalived.conf': success(`${goodConfig}include web.conf\n`) },
-    }),
-    state: 'WARNING',
-    rules: ['backup-missing'],
-    names: ['/backup/web.conf'],
-  },
-}
-
-const test7 = `(${mainPath}: Line 7) WARNING - interface eth0 for vrrp_instance VI_1 doesn't exist\n`
-const keepalived = (printed: NonNullable<World['commands']>[string], config = goodConfig) => ({
-  argv: ['--keepalived-test'],
-  probes: probesOf({
-    configs: { [mainPath]: success(configFiles(config)) },
-    files: { '/bin/true': { mode: 0o755 } },
-    contents: { '/etc/passwd': success('nobody:x:65534:65534::/:/usr/sbin/nologin\n') },
-    commands: { keepalived: printed },
-  }),
-})
-
-const keepalivedTest: Scenarios = {
-  'keepalived -t reports nothing': { ...keepalived(success({})), state: 'OK' },
-  'keepalived -t reports something that no rule reports': {
-    ...keepalived(success({ exitCode: 5, stderr: test7.repeat(3) })),
-    state: 'WARNING',
-    rules: ['keepalived-says'],
-    names: ['interface eth0 for vrrp_instance VI_1'],
-  },
-  'keepalived -t reports an interface, with --copy': {
-    ...keepalived(success({ exitCode: 5, stderr: test7 })),
-    argv: ['--keepalived-test', '--copy'],
-    state: 'OK',
-  },
-  'keepalived -t reports the same as a rule': {
-    ...keepalived(
-      success({
-        exitCode: 5,
-        stderr: `${test7.replace('eth0', 'eht0')}Non-existent interface specified in configuration\n`,
-      }),
-      edit('interface eth0', 'interface eht0'),
-    ),
-    state: 'CRITICAL',
-    rules: ['interface-missing'],
-  },
-  'keepalived -t fails without a message': {
-    ...keepalived(success({ exitCode: 4 })),
-    state: 'WARNING',
-    rules: ['keepalived-says'],
-    names: ['4'],
-  },
-  'keepalived is not installed': {
-    ...keepalived(failure('missing', 'keepalived is not installed')),
-    state: 'UNKNOWN',
-    rules: ['keepalived-test-failed'],
-    hints: ['apt-get install keepalived'],
-  },
-  'keepalived -t crashes': {
-    ...keepalived(success({ exitCode: undefined, signal: 'SIGSEGV' })),
-    state: 'UNKNOWN',
-    rules: ['keepalived-test-failed'],
-    names: ['SIGSEGV'],
-  },
-  'keepalived -t is ended by a signal': {
-    ...keepalived(success({ exitCode: undefined, signal: 'SIGTERM' })),
-    state: 'UNKNOWN',
-    rules: ['keepalived-test-failed'],
-    names: ['SIGTERM'],
-  },
-  'keepalived -t ends itself at a script of another user, as 2.2.7 does': {
-    ...keepalived(
-      success({ exitCode: undefined, signal: 'SIGTERM' }),
-      inInstance('notify "/bin/true" nobody'),
-    ),
-    state: 'OK',
-  },
-}
-
 testScenarios(check, import.meta.dirname, {
-  ...reading,
+  ...readingMistakes,
   ...fileMistakes,
   ...syntaxMistakes,
   ...globalMistakes,
@@ -245,8 +36,8 @@ testScenarios(check, import.meta.dirname, {
   ...virtualServerMistakes,
   ...hostMistakes,
   ...peerMistakes,
-  ...backups,
-  ...keepalivedTest,
+  ...backupMistakes,
+  ...testMistakes,
 })
 
 async function call(

@@ -3,7 +3,7 @@ import { type Config, filesOf } from '../../../parsers/keepalived/read-config.ts
 import type { Deadline } from '../../../probe/deadline.ts'
 import { success } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'
-import type { BackupFact, ConfigFacts } from '../facts.ts'
+import type { BackupFact, Backups } from './facts.ts'
 
 /** A backup is as long as its file, apart from line ends. */
 const backupLimit = 128 * 1024 * 1024
@@ -14,7 +14,7 @@ export async function gatherBackup(
   backup: string,
   probes: Probes,
   deadline: Deadline,
-): Promise<NonNullable<ConfigFacts['backup']>> {
+): Promise<Backups> {
   const about = await probes.describeFile(backup)
   if (!about.ok) return about
   const [main] = files.sources.main

@@ -5,12 +5,12 @@ import type { Metric } from '../../../core/metric.ts'
 import { alerts, describeRange } from '../../../core/range.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import type { Failure } from '../../../probe/outcome.ts'
-import type { BackupFact, ConfigFacts } from '../facts.ts'
 import { type AgeRange, type ConfigGiven, toSeconds } from '../options.ts'
+import type { BackupFact, Backups } from './facts.ts'
 import { report } from './rules.ts'
 
 export function judgeBackup(
-  backup: ConfigFacts['backup'],
+  backup: Backups | undefined,
   { backup: path = '', 'backup-age': age }: ConfigGiven,
 ): Finding[] {
   if (backup === undefined) return []

@@ -3,9 +3,9 @@ import type { Finding } from '../../../core/finding.ts'
 import { say, thisHost } from '../../../core/phrase.ts'
 import { count, joinWords } from '../../../core/text.ts'
 import type { Failure } from '../../../probe/outcome.ts'
-import type { Reading, Remark } from '../facts.ts'
 import type { ConfigGiven } from '../options.ts'
 import { type RuleId, report, rules } from '../rules.ts'
+import type { Reading, Remark } from './facts.ts'
 
 export function judgeUnreadable({ kind, text, hint }: Failure, path: string): Finding {
   return report(kind === 'missing' ? 'config-missing' : 'config-unreadable', text, {

@@ -9,13 +9,14 @@ import type { Deadline } from '../../../probe/deadline.ts'
 import { installCommand } from '../../../probe/host/install-command.ts'
 import { type Outcome, success } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'
-import type { ConfigDiagnostic, TestFacts } from '../facts.ts'
+import type { ConfigDiagnostic } from '../file/facts.ts'
 import { listLimit } from '../file/gather/about.ts'
 import { indexNestings } from '../file/gather/enclosing-blocks.ts'
 import { toRemarks } from '../file/gather/remarks.ts'
 import type { CheckedConfig } from '../file/gather/unknown-files.ts'
 import { otherUserOf } from '../host/gather/accounts.ts'
 import type { ConfigGiven } from '../options.ts'
+import type { TestFacts } from './facts.ts'
 
 /** Runs `keepalived -t`, and keeps what no rule of this check reports. */
 export async function runTest(

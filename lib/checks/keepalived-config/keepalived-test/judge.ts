@@ -1,8 +1,8 @@
 import { look } from '../../../core/action.ts'
 import { type Finding, state } from '../../../core/finding.ts'
 import type { Outcome } from '../../../probe/outcome.ts'
-import type { TestFacts } from '../facts.ts'
 import { toFinding } from '../file/judge.ts'
+import type { TestFacts } from './facts.ts'
 import { report } from './rules.ts'
 
 /** Exit codes of `keepalived -t`. */

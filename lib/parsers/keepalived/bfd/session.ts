@@ -4,7 +4,7 @@ import type { BlockDraft, Value, Written } from '../keyword.ts'
 import { nameOf, quoted } from '../report.ts'
 import type { Statement, Word } from '../tree.ts'
 import { inBlock, refuseLine, takeNumber } from '../value.ts'
-import { readPlace, type SocketAddress } from '../values/address.ts'
+import { readSocketAddress, type SocketAddress } from '../values/address.ts'
 import { readInt } from '../values/numbers.ts'
 
 /** What the BFD process reads. */
@@ -48,7 +48,7 @@ export const neighbour: SessionValue = {
   expected: 'an IP address',
   take: (draft, { keyword, words: [, word] }) => {
     if (word === undefined) return
-    const place = readPlace(word)
+    const place = readSocketAddress(word)
     if ('refused' in place)
       drop(draft, word.mark, `has the invalid ${keyword} ${quoted(word)}`, `Write: ${keyword} ADDRESS`)
     else draft.neighbour = place
@@ -59,7 +59,7 @@ export const source: SessionValue = {
   expected: 'an IP address',
   take: (draft, { keyword, words: [, word] }) => {
     if (word === undefined) return
-    const place = readPlace(word)
+    const place = readSocketAddress(word)
     if ('refused' in place)
       refuseLine(draft, word, `${keyword} ${place.refused}`, `Write: ${keyword} ADDRESS`)
     else draft.source = place

@@ -4,7 +4,7 @@ import { count, quote } from '../../../core/text.ts'
 import type { Diagnostic } from '../diagnostic.ts'
 import type { RootKeywords } from '../keyword.ts'
 import { type Cause, titleOf, titleOfStatement } from './cause.ts'
-import { collectStrangers, extraBrace, type Places } from './misplaced-keywords.ts'
+import { collectStrangers, extraBrace, type KeywordBlocks } from './misplaced-keywords.ts'
 import type { Reading } from './reading.ts'
 import { markOf, type TextLine } from './text-line.ts'
 import { findUnclosed, type Suspect } from './unclosed-blocks.ts'
@@ -39,7 +39,7 @@ export function describeStrayBrace(
   at: number,
   mark: Mark,
   before: TextLine | undefined,
-  places: Places,
+  places: KeywordBlocks,
 ): Cause {
   const last = /(?<![^ \t"])[^ \t"]+$/.exec(before?.text ?? '')?.[0]
   const hint =

@@ -1,10 +1,8 @@
-import type { Mark } from '../../../core/mark.ts'
 import { quote } from '../../../core/text.ts'
 import type { Diagnostic } from '../diagnostic.ts'
 import { maskSecrets } from '../file/secrets.ts'
+import type { Note } from '../report.ts'
 import type { Statement } from '../tree.ts'
-
-export type Note = { readonly mark: Mark; readonly text: string }
 
 /** A mistake, the index of its line, and its consequences. */
 export interface Cause {

@@ -1,8 +1,8 @@
 import type { Mark } from '../../../core/mark.ts'
 import type { Diagnostic } from '../diagnostic.ts'
 import type { Parsed } from '../parse.ts'
+import type { Note } from '../report.ts'
 import type { ParserRule } from '../rules.ts'
-import type { Note } from './cause.ts'
 
 /** The lines that a missing brace moves into another block. */
 interface Region {

@@ -9,9 +9,9 @@ import { type Cause, titleOfStatement } from './cause.ts'
 import type { Reading, Stranger } from './reading.ts'
 
 /** Maps each keyword to the blocks that may contain it. The top level is ''. */
-export type Places = ReadonlyMap<string, readonly string[]>
+export type KeywordBlocks = ReadonlyMap<string, readonly string[]>
 
-export function indexKeywords(root: Keywords): Places {
+export function indexKeywords(root: Keywords): KeywordBlocks {
   const places = new Map<string, string[]>()
   const walk = (keywords: Keywords, block: string) => {
     for (const [name, { children }] of Object.entries(keywords)) {
@@ -38,7 +38,7 @@ export function collectStrangers(readings: readonly Reading[]): Stranger[] {
  * True for a keyword of another block, a value of a list, or a brace. An earlier mistake has moved such a line
  * here.
  */
-export function isDisplaced({ word }: Stranger, places: Places): boolean {
+export function isDisplaced({ word }: Stranger, places: KeywordBlocks): boolean {
   return word.text === '}' || places.has(word.text) || isValue(word.text)
 }
 
@@ -54,7 +54,7 @@ export const extraBrace = {
 } as const
 
 /** Reports a line that keepalived ignores. */
-export function describeUnknownKeyword(stranger: Stranger, places: Places): Diagnostic {
+export function describeUnknownKeyword(stranger: Stranger, places: KeywordBlocks): Diagnostic {
   const { word, path } = stranger
   if (word.text === '}') return { ...extraBrace, mark: word.mark }
   return {
@@ -70,7 +70,7 @@ export function describeUnknownKeyword(stranger: Stranger, places: Places): Diag
  * Reports an unknown keyword with a block after it. keepalived ignores the keyword, and reads the block as part
  * of the enclosing block.
  */
-export function describeUnknownBlock(stranger: Stranger, places: Places): Cause {
+export function describeUnknownBlock(stranger: Stranger, places: KeywordBlocks): Cause {
   const { word, path, at } = stranger
   const outer = path.at(-1)
   const effect =
@@ -94,7 +94,7 @@ function listPlaces(blocks: readonly string[]): string {
 /**
  * Suggests a similar keyword of this block, the block where the word belongs, or the keyword that replaced it.
  */
-function suggest({ word, keywords }: Stranger, places: Places): Action {
+function suggest({ word, keywords }: Stranger, places: KeywordBlocks): Action {
   const here = Object.keys(keywords)
   const since = Object.hasOwn(keywords, word.text) ? keywords[word.text]?.since : undefined
   if (isNewer(since, newestVersion)) return fix(`keepalived ${newestVersion} does not know it yet: remove it`)

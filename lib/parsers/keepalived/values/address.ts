@@ -40,7 +40,7 @@ export interface SocketAddress {
  * Reads an address and a port as inet_stosockaddr() of keepalived's lib/utils.c does. It does not accept names
  * of hosts and services. A port of zeros means no port (check_data.c).
  */
-export function readPlace(address: Word, port?: Word): SocketAddress | { readonly refused: string } {
+export function readSocketAddress(address: Word, port?: Word): SocketAddress | { readonly refused: string } {
   const reading = port === undefined || /^0*$/.test(port.text) ? { value: 0 } : readUnsigned(port, 1, 65_535)
   const { value = reading.lenient, problem } = reading
   if (value === undefined) return { refused: `its port ${problem}` }

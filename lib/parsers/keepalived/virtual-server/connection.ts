@@ -3,7 +3,7 @@ import { quote } from '../../../core/text.ts'
 import type { Value } from '../keyword.ts'
 import type { Word } from '../tree.ts'
 import { inBlock, refuseLine, refuseWord } from '../value.ts'
-import { readPlace } from '../values/address.ts'
+import { readSocketAddress } from '../values/address.ts'
 import type { CheckerDraft } from './draft.ts'
 
 /** Lines about the connection of a check, from check_api.c of keepalived. */
@@ -11,7 +11,7 @@ type CheckerValue = Value<CheckerDraft>
 
 /** Reads an address that must have the family of the other one. If keepalived refuses it, returns the reason. */
 function readAddress(word: Word, other: 4 | 6 | undefined) {
-  const place = readPlace(word)
+  const place = readSocketAddress(word)
   if ('refused' in place || other === undefined || other === place.family) return place
   return { refused: `${quote(word.text)} is IPv${place.family}, but the other address is IPv${other}` }
 }

@@ -3,10 +3,10 @@ import type { BlockDraft, Value } from '../keyword.ts'
 import { endOf } from '../report.ts'
 import type { Word } from '../tree.ts'
 import { inBlock, takeNumber, unsignedMax } from '../value.ts'
-import { fromBits, parsePlain, readPlace, toBits } from '../values/address.ts'
+import { fromBits, parsePlain, readSocketAddress, toBits } from '../values/address.ts'
 import { readUnsigned } from '../values/numbers.ts'
+import { joinWords } from './block-name.ts'
 import type { CheckerWorld, GroupEntry } from './draft.ts'
-import { joinWords } from './place.ts'
 
 type Owner = Pick<BlockDraft, 'owner' | 'report'>
 
@@ -49,7 +49,7 @@ function readEntry([word, value, ...extra]: readonly Word[], owner: Owner): Grou
   if (word === undefined) return undefined
   const name = joinWords(value === undefined ? [word] : [word, value])
   if (word.text === 'fwmark') return value && readMark(word, value, extra, name, owner)
-  const place = readPlace(word, value)
+  const place = readSocketAddress(word, value)
   if ('refused' in place) return refuseEntry(owner, word, name, place.refused)
   if (place.problem !== undefined) {
     const text = `port ${place.problem}: keepalived uses ${place.port} for ${quote(name)}${inBlock(owner)}`

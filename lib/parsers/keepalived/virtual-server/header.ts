@@ -4,10 +4,10 @@ import { quote } from '../../../core/text.ts'
 import type { Diagnostic } from '../diagnostic.ts'
 import type { Statement } from '../tree.ts'
 import { inBlock, takeNumber, unsignedMax } from '../value.ts'
-import { readPlace } from '../values/address.ts'
+import { readSocketAddress } from '../values/address.ts'
 import { readUnsigned } from '../values/numbers.ts'
+import { joinWords, nameBlock, remarkSocketAddress } from './block-name.ts'
 import type { CheckerWorld, Front, VirtualServerDraft } from './draft.ts'
-import { joinWords, placeOf, remarkPlace } from './place.ts'
 
 /** Returns the reason if keepalived skips a whole virtual_server block, like alloc_vs() of check_data.c. */
 export function refuseVirtualServer(words: Statement['words']): Diagnostic | undefined {
@@ -15,7 +15,7 @@ export function refuseVirtualServer(words: Statement['words']): Diagnostic | und
   if (front === undefined || !('refused' in front)) return undefined
   return {
     rule: 'invalid-virtual-server',
-    text: `keepalived skips the whole block of virtual server ${quote(placeOf({ words }))}: ${front.refused}`,
+    text: `keepalived skips the whole block of virtual server ${quote(nameBlock({ words }))}: ${front.refused}`,
     mark: front.mark,
     hint: [
       fix('Write virtual_server ADDRESS PORT, virtual_server fwmark NUMBER or virtual_server group NAME'),
@@ -31,7 +31,7 @@ function readFront([, first, second]: Statement['words']):
   if (first === undefined) return undefined
   const { text, mark } = first
   if (text !== 'group' && text !== 'fwmark') {
-    const place = readPlace(first, second)
+    const place = readSocketAddress(first, second)
     if ('refused' in place) return { ...place, mark }
     const { address, family, port } = place
     return { kind: 'address', address, family, port }
@@ -50,7 +50,7 @@ export function openVirtualServer(world: CheckerWorld, statement: Statement): Vi
   const { words } = statement
   const front = readFront(words)
   if (front === undefined || 'refused' in front) return undefined
-  const name = placeOf(statement)
+  const name = nameBlock(statement)
   const draft: VirtualServerDraft = {
     owner: `virtual server ${name}`,
     taken: new Map(),
@@ -76,8 +76,8 @@ function remarkFront(draft: VirtualServerDraft): void {
   const [, first, second, ...extra] = statement.words
   if (first === undefined) return
   if (front.kind === 'address') {
-    const place = readPlace(first, second)
-    if ('address' in place) remarkPlace(place, statement, draft)
+    const place = readSocketAddress(first, second)
+    if ('address' in place) remarkSocketAddress(place, statement, draft)
     return
   }
   if (front.kind === 'fwmark' && second !== undefined)

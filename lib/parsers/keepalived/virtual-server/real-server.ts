@@ -2,10 +2,10 @@ import { fix } from '../../../core/action.ts'
 import { quote } from '../../../core/text.ts'
 import type { Diagnostic } from '../diagnostic.ts'
 import type { Statement } from '../tree.ts'
-import { readPlace } from '../values/address.ts'
+import { readSocketAddress } from '../values/address.ts'
+import { nameBlock, remarkSocketAddress } from './block-name.ts'
 import type { RealServerDraft, VirtualServerDraft } from './draft.ts'
 import { fitsFamily } from './family.ts'
-import { placeOf, remarkPlace } from './place.ts'
 
 /**
  * Returns the reason if keepalived skips a whole real_server block, like alloc_rs() of check_data.c.
@@ -17,13 +17,13 @@ export function refuseRealServer(
   outer: readonly Statement[] = [],
 ): Diagnostic | undefined {
   const [, address, port] = words
-  const place = address === undefined ? undefined : readPlace(address, port)
+  const place = address === undefined ? undefined : readSocketAddress(address, port)
   if (address === undefined || place === undefined || !('refused' in place)) return undefined
   const server = outer.find(({ keyword }) => keyword === 'virtual_server')
-  const of = server === undefined ? '' : ` (virtual server ${placeOf(server)})`
+  const of = server === undefined ? '' : ` (virtual server ${nameBlock(server)})`
   return {
     rule: 'invalid-real-server',
-    text: `keepalived skips the whole block of real server ${quote(placeOf({ words }))}: ${place.refused}${of}`,
+    text: `keepalived skips the whole block of real server ${quote(nameBlock({ words }))}: ${place.refused}${of}`,
     mark: address.mark,
     hint: [fix('Write real_server ADDRESS PORT, both in numbers')],
   }
@@ -35,9 +35,9 @@ export function refuseRealServer(
  */
 export function openRealServer(outer: VirtualServerDraft, statement: Statement): RealServerDraft | undefined {
   const [{ mark }, word, port] = statement.words
-  const place = word === undefined ? undefined : readPlace(word, port)
+  const place = word === undefined ? undefined : readSocketAddress(word, port)
   if (place === undefined || 'refused' in place) return undefined
-  const name = placeOf(statement)
+  const name = nameBlock(statement)
   const draft: RealServerDraft = {
     owner: `real server ${name} of ${outer.owner}`,
     taken: new Map(),
@@ -54,7 +54,7 @@ export function openRealServer(outer: VirtualServerDraft, statement: Statement):
     checkBlocks: 0,
     bound: new Set(),
   }
-  remarkPlace(place, statement, draft)
+  remarkSocketAddress(place, statement, draft)
   return draft
 }
 

@@ -2,10 +2,10 @@ import { quote } from '../../../core/text.ts'
 import type { Value } from '../keyword.ts'
 import type { Statement } from '../tree.ts'
 import { inBlock } from '../value.ts'
-import { readPlace } from '../values/address.ts'
+import { readSocketAddress } from '../values/address.ts'
+import { nameBlock, remarkSocketAddress } from './block-name.ts'
 import type { SorryDraft, VirtualServerDraft } from './draft.ts'
 import { takeMethod } from './forwarding.ts'
-import { placeOf, remarkPlace } from './place.ts'
 
 type ServerValue = Value<VirtualServerDraft>
 
@@ -14,15 +14,15 @@ export const sorryServer: ServerValue = {
   take: (draft, statement) => {
     const [, word, port] = statement.words
     if (word === undefined) return false
-    const place = readPlace(word, port)
-    const name = placeOf(statement)
+    const place = readSocketAddress(word, port)
+    const name = nameBlock(statement)
     const { mark } = word
     if ('refused' in place) {
       const text = `keepalived ignores sorry server ${quote(name)}: ${place.refused}${inBlock(draft)}`
       draft.report('invalid-sorry-server', mark, text, 'Write sorry_server ADDRESS PORT, both in numbers')
       return false
     }
-    remarkPlace(place, statement, { ...draft, owner: `sorry server ${name} of ${draft.owner}` })
+    remarkSocketAddress(place, statement, { ...draft, owner: `sorry server ${name} of ${draft.owner}` })
     const { family, address, port: number } = place
     draft.sorry = { name, mark, family, address, port: number, method: draft.method, inhibit: false }
     return true

@@ -5,9 +5,9 @@ import type { Model, VirtualServer, VrrpInstance } from '../../../../parsers/kee
 import type { Config } from '../../../../parsers/keepalived/read-config.ts'
 import { servicesOf } from '../../../../parsers/keepalived/services.ts'
 import type { Statement } from '../../../../parsers/keepalived/tree.ts'
-import { readPlace } from '../../../../parsers/keepalived/values/address.ts'
-import type { ConfigDiagnostic } from '../../facts.ts'
+import { readSocketAddress } from '../../../../parsers/keepalived/values/address.ts'
 import { rules } from '../../rules.ts'
+import type { ConfigDiagnostic } from '../facts.ts'
 import { indexNestings, type Nesting } from './enclosing-blocks.ts'
 
 /** A longer list is omitted, as if the problem concerned everything: one line can make millions of services. */
@@ -94,7 +94,7 @@ function findDefined(nesting: Nesting, known: ReadonlyMap<Mark, Defined>): Defin
 
 /** The model lacks the virtual servers that keepalived ignores. */
 function readIgnoredServer({ words: [{ mark }, address, port], block }: Statement): Defined {
-  const place = address && readPlace(address, port)
+  const place = address && readSocketAddress(address, port)
   if (place === undefined || 'refused' in place) return {}
   const written = block?.statements
     .findLast(({ keyword }) => keyword === 'protocol')

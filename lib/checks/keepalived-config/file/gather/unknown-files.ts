@@ -1,8 +1,8 @@
 import { fix } from '../../../../core/action.ts'
 import { quote } from '../../../../core/text.ts'
 import type { Config } from '../../../../parsers/keepalived/read-config.ts'
-import type { ConfigDiagnostic } from '../../facts.ts'
 import type { RuleId } from '../../rules.ts'
+import type { ConfigDiagnostic } from '../facts.ts'
 
 /** A configuration with the problems that the check reports of it. */
 export interface CheckedConfig extends Omit<Config, 'diagnostics'> {

@@ -5,7 +5,7 @@ import { inBlock } from '../value.ts'
 import type { SocketAddress } from '../values/address.ts'
 
 /** The first two words after the keyword: an address and a port, `fwmark 5`, `group WEB`. */
-export function placeOf({ words }: Pick<Statement, 'words'>): string {
+export function nameBlock({ words }: Pick<Statement, 'words'>): string {
   return joinWords(words.slice(1, 3))
 }
 
@@ -14,7 +14,7 @@ export function joinWords(words: Statement['words'] | readonly Statement['words'
 }
 
 /** Reports parts of an address and port that keepalived does not read as they are written. */
-export function remarkPlace(
+export function remarkSocketAddress(
   place: SocketAddress,
   { words }: Statement,
   draft: Pick<BlockDraft, 'owner' | 'report'>,

@@ -1,0 +1,29 @@
+import type { Phrase } from '../../../core/phrase.ts'
+import type { Diagnostic } from '../../../parsers/keepalived/diagnostic.ts'
+import type { RuleId } from '../rules.ts'
+
+/** A problem in a configuration. It may contain secrets. */
+export type ConfigDiagnostic = Diagnostic<RuleId, Phrase>
+
+/** A problem in a configuration, with the lines it is about. Contains no secrets. */
+export interface Remark
+  extends Pick<ConfigDiagnostic, 'rule' | 'text' | 'mark' | 'hint' | 'about' | 'values'> {
+  /** The line with a caret, and the other places that belong to it. */
+  readonly details: readonly string[]
+}
+
+/** What the check found in a keepalived.conf. */
+export interface Reading {
+  readonly configId: string
+  /** Words after `@` and `@^`, and whether keepalived reads a line with them. */
+  readonly conditions: Readonly<Record<string, boolean>>
+  readonly files: number
+  /** Lines that are not comments. */
+  readonly lines: number
+  readonly instances: number
+  readonly virtualServers: number
+  readonly realServers: number
+  readonly remarks: readonly Remark[]
+  /** How many more remarks each rule has. */
+  readonly omitted: Readonly<Partial<Record<RuleId, number>>>
+}
