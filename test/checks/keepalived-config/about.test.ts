@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest'
+import { toReading } from '../../../lib/checks/keepalived-config/file/gather/remarks.ts'
 import { statementsOf } from '../../../lib/core/finding.ts'
+import { readFiles } from '../../../lib/parsers/keepalived/read-config.ts'
 import { success } from '../../../lib/probe/outcome.ts'
 import { check } from '../../../plugins/check_keepalived_config.ts'
 import {
@@ -126,4 +128,15 @@ test('a secret is neither a name nor a value', async () => {
   const finding = await judge(check, on(text))
   expect(statementsOf(finding).map(({ rule }) => rule)).toEqual(['script-missing', 'unknown-keyword'])
   expect(JSON.stringify(finding)).not.toContain('hunter2')
+})
+
+test('all lists together have a limit, and the first problems keep theirs', async () => {
+  const real = (at: number) => `real_server 2001:db8:1::${at} 80 {\nnonsense\n}\n`
+  const servers = Array.from({ length: 40 }, (_, at) => real(at + 1)).join('')
+  const text = `virtual_server_group G {\n2001:db8::1-3ff 80\n}\nvirtual_server group G {\n${servers}}\n`
+  const { remarks } = toReading(readFiles(configFiles(text)), [])
+  const sizes = remarks.flatMap(({ rule, about }) =>
+    rule === 'unknown-keyword' ? [about?.services?.length] : [],
+  )
+  expect([sizes.length, sizes[0], sizes.at(-1)]).toEqual([40, 1023, undefined])
 })

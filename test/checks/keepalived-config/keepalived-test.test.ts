@@ -34,7 +34,7 @@ function mark(line: number, file = path) {
 }
 
 describe('messages that no rule reports', () => {
-  const config = readFiles(configFiles(`${goodConfig}virtual_server fwmark 5 {\n}\n`))
+  const config = readFiles(configFiles(`${goodConfig}virtual_server fwmark 5 {\n}\nbfd_instance B {\n}\n`))
   const unreported = (diagnostics: readonly Diagnostic[], text = output, elsewhere = false) =>
     findUnreported(readMessages(text, path), diagnostics, path, config, elsewhere).map(each => each.text)
 
@@ -58,6 +58,14 @@ describe('messages that no rule reports', () => {
     const message = 'VI_1 and VI_2 both use VRID 51 with IPv4 on interface eth0\n'
     expect(unreported([{ rule: 'duplicate-vrid', text: '', mark: mark(8) }], message)).toEqual([])
     expect(unreported([{ rule: 'global-value', text: 'VI_1', mark: mark(2) }], message)).toHaveLength(1)
+  })
+  test('not those about a BFD instance or a keyword that a rule reports', () => {
+    const lost: Diagnostic = { rule: 'bfd-instance-lost', text: '', mark: mark(36) }
+    expect(
+      unreported([lost], '(Line 37) Configuration error: BFD instance B has no neighbor address set\n'),
+    ).toEqual([])
+    const unknown: Diagnostic = { rule: 'unknown-block', text: '', values: { keyword: 'foo' } }
+    expect(unreported([unknown], "Unknown keyword 'foo'\nUnknown keyword 'bar'\n")).toHaveLength(1)
   })
   test('a firewall mark has two names', () => {
     const diagnostic: Diagnostic = { rule: 'no-scheduler', text: '', mark: mark(34) }

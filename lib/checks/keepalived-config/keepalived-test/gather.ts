@@ -3,7 +3,7 @@ import { fix } from '../../../core/action.ts'
 import { parseAddress } from '../../../core/address.ts'
 import { clean, shorten } from '../../../core/text.ts'
 import { maskMessage } from '../../../parsers/keepalived/file/messages.ts'
-import type { Model } from '../../../parsers/keepalived/model.ts'
+import type { ReadConfig } from '../../../parsers/keepalived/read.ts'
 import type { Statement } from '../../../parsers/keepalived/tree.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
 import { installCommand } from '../../../probe/host/install-command.ts'
@@ -55,8 +55,9 @@ export async function runTest(
 }
 
 /** Names that keepalived uses in messages without a line. */
-function namesOf({ scripts, instances, syncGroups }: Model): string[] {
-  return [...instances, ...syncGroups, ...scripts].flatMap(({ name }) => name ?? [])
+function namesOf({ model: { scripts, instances, syncGroups }, parsed }: ReadConfig): string[] {
+  const sessions = parsed.trees.bfd.statements.map(({ words }) => ({ name: words[1]?.text }))
+  return [...instances, ...syncGroups, ...scripts, ...sessions].flatMap(({ name }) => name ?? [])
 }
 
 /** A message of `keepalived -t`, without its prefix. */
@@ -123,7 +124,7 @@ export function findUnreported(
   isCopy: boolean,
 ): ConfigDiagnostic[] {
   if (diagnostics.some(({ rule }) => wrongBytes.test(rule))) return []
-  const known = new Set(namesOf(config.read.model))
+  const known = new Set(namesOf(config.read))
   const marks = diagnostics.flatMap(({ mark, related = [] }) =>
     [mark ?? [], related.map(each => each.mark)].flat(),
   )
@@ -131,6 +132,7 @@ export function findUnreported(
   const rules = [...new Set(diagnostics.map(({ rule }) => rule))]
   const nestings = new Set(marks.map(indexNestings([config], marks, listLimit)))
   const words = new Set([...new Set([...nestings].flat(2))].flatMap(listWords))
+  for (const { values } of diagnostics) if (values?.keyword !== undefined) words.add(String(values.keyword))
   const isReported = ({ line, file, text }: Message) =>
     (line !== undefined && places.has(`${posix.basename(file ?? path)}:${line}`)) ||
     equivalents.some(([message, rule]) => message.test(text) && rules.some(each => rule.test(each))) ||

@@ -12,6 +12,8 @@ import { indexNestings, type Nesting } from './enclosing-blocks.ts'
 
 /** A longer list is omitted, as if the problem concerned everything: one line can make millions of services. */
 export const listLimit = 2048
+/** For all lists together. The worst problems come first, so they keep theirs. */
+const totalLimit = 16 * listLimit
 
 /** The things that a block or a line defines. */
 interface Defined {
@@ -32,6 +34,7 @@ export function addAbout(
   const find = indexNestings(configs, marks, listLimit + 1)
   const known = new Map<Mark, Defined>()
   for (const { read } of configs) indexModel(read.model, known)
+  const budget = { names: totalLimit }
   return diagnostics.map(diagnostic => {
     const { mark, about, values } = diagnostic
     const lines = listAffected(diagnostic).map(find)
@@ -41,7 +44,13 @@ export function addAbout(
       .flatMap(each => (each.length === 0 ? [[]] : each))
       .take(listLimit + 1)
       .toArray()
-    const lists = nestings.length > listLimit ? {} : listNames(nestings.map(each => findDefined(each, known)))
+    const lists =
+      nestings.length > listLimit
+        ? {}
+        : listNames(
+            nestings.map(each => findDefined(each, known)),
+            budget,
+          )
     return {
       ...diagnostic,
       about: { ...lists, ...about },
@@ -104,7 +113,7 @@ function readIgnoredServer({ words: [{ mark }, address, port], block }: Statemen
   return { servers: [{ targets: [target], protocol }] }
 }
 
-function listNames(all: readonly Defined[]): About {
+function listNames(all: readonly Defined[], budget: { names: number }): About {
   /** A block without such a list concerns all of these things, so the whole problem does. */
   const list = <Key extends keyof Defined>(
     key: Key,
@@ -112,12 +121,14 @@ function listNames(all: readonly Defined[]): About {
   ) => {
     const things = all.map(each => each[key]).filter(each => each !== undefined)
     if (things.length < all.length) return undefined
+    const limit = Math.max(0, Math.min(listLimit, budget.names))
     const names = new Set(things)
       .values()
       .flatMap(name)
-      .take(listLimit + 1)
+      .take(limit + 1)
       .toArray()
-    return names.length === 0 || names.length > listLimit ? undefined : [...new Set(names)]
+    budget.names -= names.length
+    return names.length === 0 || names.length > limit ? undefined : [...new Set(names)]
   }
   return {
     instances: list('instances', instances => instances.values().map(({ name }) => name)),

@@ -9,7 +9,7 @@ export type Nesting = readonly Statement[]
 export type FindNestings = (mark: Mark) => readonly Nesting[]
 
 /**
- * Finds the blocks of VRRP and of virtual servers that enclose some marks, in one pass over the statements.
+ * Finds the blocks that enclose some marks, in one pass over the statements.
  * @param limit a line keeps at most this many statements
  */
 export function indexNestings(
@@ -36,8 +36,8 @@ export function indexNestings(
     open.pop()
   }
   for (const { read } of marks.length === 0 ? [] : configs) {
-    const { vrrp, checker } = read.parsed.trees
-    for (const statement of [...vrrp.statements, ...checker.statements]) visit(statement)
+    const { vrrp, checker, bfd } = read.parsed.trees
+    for (const statement of [vrrp, checker, bfd].flatMap(tree => tree.statements)) visit(statement)
   }
   return ({ file, line }) => files.get(file)?.get(line) ?? []
 }
