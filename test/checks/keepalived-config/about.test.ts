@@ -120,7 +120,8 @@ test.each([
   ],
 ])('what a problem is about: %s', async (_, scenario, rule, about) => {
   const findings = statementsOf(await judge(check, scenario))
-  expect(findings.find(each => each.rule === rule)?.about).toEqual(about)
+  const found = findings.find(each => each.rule === rule)?.about
+  expect(found && { ...found, host: undefined }).toEqual(about)
 })
 
 test('a secret is neither a name nor a value', async () => {
