@@ -1,5 +1,5 @@
 import { formatEndpoint } from '../core/endpoint.ts'
-import type { About } from '../core/finding.ts'
+import type { About, Values } from '../core/finding.ts'
 import type { Layout, Report, VirtualService } from './facts.ts'
 
 /** The parts of a cluster that a problem is about. undefined: it names none, so it may concern all of them. */
@@ -17,6 +17,8 @@ export interface Subjects {
 export class AddressIndex {
   readonly #names: ReadonlyMap<string, string>
   readonly #vips: ReadonlySet<string>
+  /** By the name of a real server and its port: `web1 80`, `web1 53/udp`. */
+  readonly #served = new Map<string, VirtualService[]>()
   readonly #services = new Map<string, VirtualService[]>()
 
   constructor({ directors, realServers, vips, services }: Layout) {
@@ -30,6 +32,9 @@ export class AddressIndex {
     this.#vips = new Set(vips)
     for (const service of services) {
       const { key, vip, port } = service
+      const suffix = /^(?:UDP|SCTP) /.test(key) ? `/${key.split(' ', 1)[0]?.toLowerCase()}` : ''
+      for (const server of service.servers)
+        this.#served.getOrInsert(`${this.nameOf(server.address)} ${server.port}${suffix}`, []).push(service)
       // Clients and real servers know a firewall mark only by its address and port.
       const isMark = key.startsWith('FWM') && vip !== undefined
       for (const each of isMark ? [key, `TCP ${formatEndpoint(vip, port)}`] : [key])
@@ -57,6 +62,15 @@ export class AddressIndex {
 
   findServices(key: string): readonly VirtualService[] {
     return this.#services.get(key) ?? []
+  }
+
+  /** A real server behind NAT knows its ports, but not the services that lead there. */
+  findServed(server: string, { port, ports = port }: Values): Set<VirtualService> | undefined {
+    return setOf(
+      String(ports)
+        .split(' ')
+        .flatMap(each => this.#served.get(`${server} ${each}`) ?? []),
+    )
   }
 
   /** The service that a check has connected to. */

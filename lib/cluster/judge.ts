@@ -1,5 +1,5 @@
 import { spellAction } from '../core/action.ts'
-import { type Finding, joinAbout, state } from '../core/finding.ts'
+import { aboutAll, type Finding, state } from '../core/finding.ts'
 import type { Metric } from '../core/metric.ts'
 import { count, shorten } from '../core/text.ts'
 import { describeStatement } from './describe/sentence.ts'
@@ -51,7 +51,7 @@ function reportCause(
   return {
     ...reportStatement(cause, sentence),
     state: level,
-    about: joinAbout(alike.map(aboutOf)),
+    about: aboutAll(alike.map(aboutOf)),
     clients,
     actions: steps.map(({ action }) => action),
     children: [...listed, ...more],

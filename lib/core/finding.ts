@@ -207,13 +207,19 @@ export function joinAlike(
     if (first === undefined || others.length === 0) return first ?? []
     const text = say`${first.text} (and ${more(others.length)})`
     return withEffects(
-      { ...first, text, about: joinAbout([first, ...others].map(each => each.about)) },
+      { ...first, text, about: aboutAll([first, ...others].map(each => each.about)) },
       others,
     )
   })
 }
 
-/** Everything that some problems are about. */
+/** What several problems are about together. One without a list may concern everything, so the list is omitted. */
+export function aboutAll(all: readonly (About | undefined)[]): About {
+  const open = aboutLists.filter(key => all.some(each => !each?.[key]?.length))
+  return { ...joinAbout(all), ...Object.fromEntries(open.map(key => [key, undefined])) }
+}
+
+/** Merges the parts of what one problem is about. */
 export function joinAbout(all: readonly (About | undefined)[]): About {
   const lists = aboutLists.map(key => [key, [...new Set(all.flatMap(each => each?.[key] ?? []))]] as const)
   return { host: all[0]?.host, ...Object.fromEntries(lists.filter(([, list]) => list.length > 0)) }

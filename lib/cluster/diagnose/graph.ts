@@ -101,11 +101,16 @@ export class Graph {
   }
 
   /** The subjects that need a dependency; undefined if none does. */
-  #narrow({ part, hosts = [], subjects }: Node, { on, if: condition }: Dependency): Subjects | undefined {
+  #narrow(
+    { part, hosts = [], subjects, isCertain }: Node,
+    { on, if: condition }: Dependency,
+  ): Subjects | undefined {
     switch (condition) {
       case undefined:
-        // A health check may use another port than its service.
-        return part === 'health check' && on === 'program' ? { ...subjects, services: undefined } : subjects
+        // A health check may use another port than its service. That is not enough for a guess about clients.
+        return part === 'health check' && on === 'program' && isCertain
+          ? { ...subjects, services: undefined }
+          : subjects
       case 'no director is MASTER':
         return this.#listVips(subjects).some(vip => this.holders.hasNoMaster(vip)) ? subjects : undefined
       case 'behind NAT':

@@ -42,6 +42,11 @@ export function linkCauses(statements: readonly Statement[], graph: Graph): Map<
   const findAt = ({ part, hosts = [] }: Node) =>
     (isShared(part) ? [undefined] : hosts).flatMap(host => located.get(keyOf(part, host)) ?? [])
   const naming = statements.filter(({ explains }) => explains !== undefined)
+  const unhealthy = new Set(
+    statements.flatMap(({ shows, servers = [] }) =>
+      shows === 'member' || shows === 'pool' ? [...servers] : [],
+    ),
+  )
 
   const findGaps = (symptom: Statement): Gap[] => {
     const named = naming.filter(cause => cause !== symptom && isNamed(cause, symptom))
@@ -49,7 +54,13 @@ export function linkCauses(statements: readonly Statement[], graph: Graph): Map<
     return listShares(symptom).map(share => {
       const subjects = graph.complete(share)
       const start = findStart(symptom, subjects)
-      const nodes = start === undefined ? [] : [...graph.walk(start)]
+      // If the directors do not reach a real server either, the way from the monitoring host is not the cause.
+      const isDown =
+        symptom.shows === 'reach' && symptom.place === 'real server' && unhealthy.has(symptom.host)
+      const nodes =
+        start === undefined
+          ? []
+          : [...graph.walk(start)].filter(({ hosts }) => !isDown || hosts === start.hosts)
       const links = [
         ...nodes.flatMap(node => findAt(node).flatMap(cause => linkAt(node, cause, symptom) ?? [])),
         ...named.flatMap(cause => linkByName(cause, symptom, subjects) ?? []),
@@ -100,7 +111,9 @@ function linkAt({ part, subjects, isCertain }: Node, cause: Statement, symptom: 
     ...(['services'] as const),
     ...(isPartial ? (['servers'] as const) : []),
     ...(forAllVips.includes(part) ? [] : (['vips', 'instances'] as const)),
-    ...(part === 'interface' || part === 'tracker' || (part === 'other' && cause.place === 'director') ? tracked : []),
+    ...(part === 'interface' || part === 'tracker' || (part === 'other' && cause.place === 'director')
+      ? tracked
+      : []),
   ]
   if (part !== 'file' && !doOverlap(cause, subjects, kinds)) return undefined
   const servers = isPartial ? cause.servers : undefined
@@ -122,14 +135,24 @@ function linkByName(cause: Statement, effect: Statement, subjects: Subjects): Li
   const staysOnHost =
     effect.place === 'real server' ||
     (isOfHost(cause) && isOfHost(effect) && !isShared(effect.shows) && !isAboutServers)
+  // A real server may fail on one port only.
+  if (cause.place === 'service' && effect.place === 'service' && effect.servers === undefined)
+    return undefined
   if (staysOnHost && cause.host !== effect.host) return undefined
   if (!doOverlap(cause, subjects, isAboutServers ? ['servers'] : ['vips', 'instances'])) return undefined
   return { cause, certainty: 'certain', servers: isAboutServers ? cause.servers : undefined }
 }
 
-function listNeeded(symptom: Statement, { services = new Set() }: Subjects, { index }: Graph): ReadonlySet<string> {
+function listNeeded(
+  symptom: Statement,
+  { services = new Set() }: Subjects,
+  { index }: Graph,
+): ReadonlySet<string> {
   // A scheduler that hashes sends all connections of one client to the same real server.
   const isSpread = [...services].every(({ scheduler = '' }) => !/^[smd]h$|^lblc/.test(scheduler))
-  const needsAll = (isOutage(symptom) && isSpread) || (symptom.shows === 'pool' && symptom.servers === undefined)
-  return needsAll ? new Set([...services].flatMap(each => index.serversOf(each))) : (symptom.servers ?? new Set())
+  const needsAll =
+    (isOutage(symptom) && isSpread) || (symptom.shows === 'pool' && symptom.servers === undefined)
+  return needsAll
+    ? new Set([...services].flatMap(each => index.serversOf(each)))
+    : (symptom.servers ?? new Set())
 }

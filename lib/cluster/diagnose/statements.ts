@@ -60,7 +60,10 @@ export function listStatements(
       const place = placeOf(report, problem)
       const data = readData(problem, check, index)
       const subjects = index.findSubjects(report, data.about)
-      const servers = place === 'real server' ? new Set([host]) : subjects.servers
+      const own = place === 'real server' && {
+        servers: new Set([host]),
+        services: subjects.services ?? index.findServed(host, data.values),
+      }
       return [
         {
           rule,
@@ -73,7 +76,7 @@ export function listStatements(
           place,
           ...data,
           ...subjects,
-          servers,
+          ...own,
           ...findLinks(check, problem),
         },
       ]

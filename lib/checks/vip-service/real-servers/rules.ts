@@ -21,8 +21,7 @@ export const realServerRules = {
         breaks: [],
         explains: [
           ...['real-server-missing', 'real-server-inhibited', 'real-server-restless', 'clients-unanswered'],
-          ...['realserver-failed', 'vip-failed', 'connections-failed'],
-          ...['no-answer', 'refused', 'unreachable', 'broken-off', 'slow'],
+          ...['realserver-failed', 'vip-failed'],
         ],
       },
     },
