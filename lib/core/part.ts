@@ -4,7 +4,7 @@ export type Part =
   | 'host' // it runs, and is connected to its network
   | 'reach' // the monitoring host reaches it
   | 'agent' // its NRPE or ssh answers
-  | 'other' // any other problem on it
+  | 'other' // anything else: such a problem is a possible cause of a failing service
   // Of a director
   | 'file' // keepalived and the checks understand keepalived.conf
   | 'loaded file' // keepalived and the kernel use what this file says

@@ -117,8 +117,13 @@ function linkAt({ part, subjects, isCertain }: Node, cause: Statement, symptom: 
   ]
   if (part !== 'file' && !doOverlap(cause, subjects, kinds)) return undefined
   const servers = isPartial ? cause.servers : undefined
-  if (part === 'other' && cause.breaks !== undefined) return { cause, certainty: 'none' }
-  if (isCertain || (part === 'other' && doClientsNotice(cause) && ofClients.includes(symptom.shows)))
+  if (part === 'other' && cause.breaks?.includes('other') === false) return { cause, certainty: 'none' }
+  // A notify script is not tracked.
+  const isGuess = part === 'tracker' && cause.trackers === undefined && symptom.shows !== 'tracker'
+  if (
+    (isCertain && !isGuess) ||
+    (part === 'other' && doClientsNotice(cause) && ofClients.includes(symptom.shows))
+  )
     return { cause, certainty: 'certain', servers }
   // A real server that fails when it is asked directly needs no guess about the director.
   const isUseful =

@@ -15,6 +15,6 @@ export type ConfigRules = Readonly<Record<string, ConfigRule>>
 
 /** The links of a mistake because of which keepalived may lose whole blocks. */
 export const losesBlocks = {
-  breaks: ['adverts'],
+  breaks: ['adverts', 'other'],
   explains: ['virtual-server-stray', 'real-server-stray'],
 } as const satisfies Links
