@@ -7,7 +7,14 @@ import { join, relative } from 'node:path'
 import { parseArgs, promisify } from 'node:util'
 import { Turns } from '../lib/probe/turns.ts'
 import { registry } from '../plugins/index.ts'
-import { type Bundle, bundleCheck, bundleProgram, bundleSeaMain, root } from './build/bundle.ts'
+import {
+  type Bundle,
+  bundleCheck,
+  bundleConfigReader,
+  bundleProgram,
+  bundleSeaMain,
+  root,
+} from './build/bundle.ts'
 import { PARSER, parserBytes } from './build/http-parser.ts'
 import { ignoreVariable } from './build/ignore-variable.ts'
 import {
@@ -43,7 +50,7 @@ interface Options {
 }
 
 interface Parts {
-  /** The program and each check, by name. */
+  /** The program, each check, and the reader of keepalived.conf, by name. */
   readonly scripts: ReadonlyMap<string, Bundle>
   readonly seaMain: Bundle
 }
@@ -83,7 +90,10 @@ async function build(options: Options): Promise<void> {
   const say = (text: string) => options.quiet || process.stdout.write(`${text}\n`)
   const dist = options.arch === process.arch ? join(root, 'dist') : join(root, 'dist', options.arch)
   const names = Object.keys(registry)
-  const scripts = new Map<string, Bundle>([[program, await bundleProgram()]])
+  const scripts = new Map<string, Bundle>([
+    [program, await bundleProgram()],
+    ['config-reader', await bundleConfigReader()],
+  ])
   for (const name of names) scripts.set(name, await bundleCheck(name))
   const parts: Parts = { scripts, seaMain: await bundleSeaMain() }
   const key = describeInput(options, names, parts)

@@ -36,6 +36,10 @@ const asFunction = {
   plugins: [parserAsAsset],
 } satisfies BuildOptions
 
+/** The reader of keepalived.conf would be half of the bundle of these checks, but they need it only for --config. */
+const seldomReadConfig = ['check_vip_service', 'check_vip_ping']
+const configReader = ['keepalived/read.ts', 'files/config-files.ts'] as const
+
 /** The program, with all commands and checks. */
 export function bundleProgram(): Promise<Bundle> {
   return bundle({ ...asFunction, entryPoints: [join(root, 'plugins/lvs-checks.ts')] })
@@ -43,10 +47,26 @@ export function bundleProgram(): Promise<Bundle> {
 
 /** One check alone starts faster, because V8 prepares each function of a script. Only `lvs-checks explain` loads remedies. */
 export function bundleCheck(name: string): Promise<Bundle> {
+  const external = [
+    '*/remedies.ts',
+    ...(seldomReadConfig.includes(name) ? configReader.map(file => `*/${file}`) : []),
+  ]
   const contents = `import { mainOf } from './lib/runtime/main.ts'
     import { check } from './plugins/${name}.ts'
     mainOf(check)`
-  return bundle({ ...asFunction, stdin: { contents, resolveDir: root }, external: ['*/remedies.ts'] })
+  return bundle({ ...asFunction, stdin: { contents, resolveDir: root }, external })
+}
+
+/** sea-main.ts loads this bundle when a check requires one of its files. */
+export function bundleConfigReader(): Promise<Bundle> {
+  const contents = `export * from './lib/parsers/${configReader[0]}'
+    export * from './lib/probe/${configReader[1]}'`
+  return bundle({
+    ...asFunction,
+    stdin: { contents, resolveDir: root },
+    banner: { js: `${asFunction.banner.js}var module={};` },
+    footer: { js: `return module.exports${asFunction.footer.js}` },
+  })
 }
 
 /** The first lines of the binary. */

@@ -30,7 +30,7 @@ function silenceStderr(): void {
   }
 }
 
-function startScript(name: string): void {
+function runScript(name: string): unknown {
   const { Script } = getBuiltinModule('node:vm')
   const asset = (key: string): Buffer => Buffer.from(getRawAsset(key) as ArrayBuffer)
   // Some options (--tcp, --help) select another path through the check, which has its own cache.
@@ -41,8 +41,16 @@ function startScript(name: string): void {
     filename: 'lvs-checks.js',
     ...(cache !== undefined && { cachedData: asset(cache) }),
   })
-  // `require` would also build an ES module for each module of Node.
-  script.runInThisContext()(getBuiltinModule, asset)
+  return script.runInThisContext()(load, asset)
+}
+
+let configReader: unknown
+
+/** The `require` of the scripts. That of Node would also build an ES module for each of its modules. */
+function load(name: string): unknown {
+  if (!name.endsWith('.ts')) return getBuiltinModule(name)
+  configReader ??= runScript('config-reader')
+  return configReader
 }
 
 process.removeAllListeners('warning')
@@ -50,6 +58,6 @@ const check: string | undefined = takeCheck()
 if (check !== undefined) silenceStderr()
 // Otherwise Node writes coverage files when it exits, and hangs if it cannot.
 if (NODE_V8_COVERAGE) getBuiltinModule('node:v8').stopCoverage()
-startScript(check ?? 'lvs-checks')
+runScript(check ?? 'lvs-checks')
 
 export {}

@@ -6,6 +6,7 @@ import { promisify } from 'node:util'
 import { describe, expect, test } from 'vitest'
 import { registry } from '../../plugins/index.ts'
 import { runBinary, runProgram } from '../support/binary.ts'
+import { behaviours, startTcp } from '../support/tcp-server.ts'
 import { makeFolder } from '../support/temporary.ts'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
@@ -53,6 +54,14 @@ describe('lvs-checks', () => {
     expect(stdout).toContain(`'${folder}/check_vip_service'`)
     expect(exitCode).toBe(3)
     expect(existsSync(join(folder, 'check_vip_ping'))).toBe(false)
+  })
+  test('check_vip_service loads the reader of keepalived.conf for --config', async () => {
+    using folder = makeFolder()
+    await using server = await startTcp(behaviours.silent)
+    const { port } = server
+    const config = `virtual_server 127.0.0.1 ${port} {\n protocol TCP\n real_server 127.0.0.2 ${port} {\n }\n}\n`
+    const words = ['--tcp', '-H', '127.0.0.1', '-p', `${port}`, '--config', folder.write('k.conf', config)]
+    expect((await runBinary('check_vip_service', words)).stdout).toContain(`127.0.0.2:${port}`)
   })
   test('SHA256SUMS matches the files', async () => {
     await run('sha256sum', ['--check', '--quiet', 'SHA256SUMS'], { cwd: join(root, 'dist') })
