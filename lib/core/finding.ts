@@ -235,3 +235,16 @@ export function withHost(finding: Finding, host: string): Finding {
   const about = finding.about && { ...finding.about, host: finding.about.host ?? host }
   return { ...finding, about, children: finding.children.map(each => withHost(each, host)) }
 }
+
+/** For a part of a finding: its metrics are in the whole. */
+export function withoutMetrics(finding: Finding): Finding {
+  return { ...finding, metrics: [], children: finding.children.map(withoutMetrics) }
+}
+
+/** `well` if all these findings are OK. Otherwise the only problem, or a group of them, with the metrics and details of `well`. */
+export function combineProblems(well: Finding, judged: readonly Finding[]): Finding {
+  const problems = judged.filter(each => each.state !== 'OK')
+  const { metrics, details } = well
+  if (problems.length < 2) return { ...(problems[0] ?? well), metrics, details }
+  return group(well.text, problems.map(withoutMetrics), { metrics, details })
+}

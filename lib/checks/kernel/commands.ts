@@ -1,4 +1,5 @@
 import { type Action, look } from '../../core/action.ts'
+import { familyOf } from '../../core/address.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { sysctlName } from '../../parsers/host/arp-settings.ts'
 
@@ -20,4 +21,9 @@ export function neighbourRemoval(address: string, link: string): string {
 
 export function mtuReset(link: string): string {
   return `ip link set ${quoteWord(link)} mtu 1500`
+}
+
+/** The program for the routes to an address. */
+export function ipFor(address: string): string {
+  return familyOf(address) === 6 ? 'ip -6' : 'ip'
 }

@@ -1,8 +1,5 @@
-import type { Action } from '../../core/action.ts'
-import { fix } from '../../core/action.ts'
-import { familyOf } from '../../core/address.ts'
-import type { Phrase } from '../../core/phrase.ts'
-import { placeholder } from '../../core/phrase.ts'
+import { type Action, fix } from '../../core/action.ts'
+import { type Phrase, placeholder } from '../../core/phrase.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { joinWords, plural } from '../../core/text.ts'
 import type { ServicePort } from './option-types.ts'
@@ -42,9 +39,4 @@ export function forecast(effect: string, checksPass?: boolean): Phrase {
 export function setSysctls(assignments: readonly string[], first = ''): Action {
   const command = `${first}sysctl -w ${assignments.map(quoteWord).join(' ')}`
   return fix('Run this, and add the settings to /etc/sysctl.d', command)
-}
-
-/** The program for the routes to an address. */
-export function ipFor(address: string): string {
-  return familyOf(address) === 6 ? 'ip -6' : 'ip'
 }

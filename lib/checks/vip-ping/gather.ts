@@ -1,12 +1,14 @@
-import { fix } from '../../core/action.ts'
+import { fix, look } from '../../core/action.ts'
 import { parseAddress } from '../../core/address.ts'
+import { quoteWord } from '../../core/shell-word.ts'
+import { quote } from '../../core/text.ts'
 import type { Deadline } from '../../probe/deadline.ts'
+import { readModel } from '../../probe/host/config-model.ts'
 import { findOwnAddresses, isOfLoopback } from '../../probe/host/own-address.ts'
-import { failure } from '../../probe/outcome.ts'
+import { failure, type Outcome, success } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
 import { chosenFamily } from '../../runtime/cli/common.ts'
 import { addressOf, type PingFacts, type TargetFacts } from './facts.ts'
-import { listTargets } from './gather-targets.ts'
 import type { PingOptions } from './options.ts'
 import { packetsOf, planFor, sideBySide } from './plan.ts'
 
@@ -26,15 +28,8 @@ export async function gatherPing(
     return { problem: failure('timeout', text, [fix(`Use -t ${needed}`)]), targets: [] }
   }
   const { interval, size, source, ttl } = options
-  const request = {
-    family: chosenFamily(options),
-    packets: packetsOf(options),
-    interval,
-    seconds,
-    size,
-    source,
-    ttl,
-  }
+  const family = chosenFamily(options)
+  const request = { family, packets: packetsOf(options), interval, seconds, size, source, ttl }
   const queue = names.entries()
   const work = async () => {
     // All workers share the queue: each takes the next target as soon as it is ready.
@@ -87,4 +82,28 @@ async function markOwn(
     const isVip = found !== undefined && !(found.ordinary && hostname.includes(each.target))
     return isVip ? { ...each, own: found } : each
   })
+}
+
+/**
+ * The targets of the command line, then the VIPs of all VRRP instances in keepalived.conf, without repetition. A file
+ * without a VIP is a failure, because a check of nothing would always be OK.
+ */
+export async function listTargets(
+  options: Pick<PingOptions, 'hostname' | 'config' | 'config-id' | 'use-ipv4' | 'use-ipv6'>,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Outcome<readonly string[]>> {
+  const { hostname, config } = options
+  if (config === undefined) return success(hostname)
+  const model = await readModel(config, options['config-id'], probes, deadline)
+  if (!model.ok) return model
+  const vips = model.value.instances.flatMap(({ vips: each }) => each.map(({ address }) => address))
+  const family = chosenFamily(options)
+  const selected = vips.filter(each => family === undefined || parseAddress(each)?.family === family)
+  if (selected.length === 0) {
+    const kind = family === undefined ? 'VIP' : `IPv${family} VIP`
+    const hint = [look('Check the file', `check_keepalived_config --copy ${quoteWord(config)}`)]
+    return failure('missing', `${quote(config)} contains no ${kind}`, hint)
+  }
+  return success([...new Set([...hostname, ...selected])])
 }

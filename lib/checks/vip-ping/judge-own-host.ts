@@ -1,5 +1,4 @@
 import { type Action, elsewhere, fix, look } from '../../core/action.ts'
-import { familyOf } from '../../core/address.ts'
 import type { About, Extras, Finding } from '../../core/finding.ts'
 import type { Metric } from '../../core/metric.ts'
 import { askingHost, say } from '../../core/phrase.ts'
@@ -8,6 +7,7 @@ import { joinWords } from '../../core/text.ts'
 import { isPermanent, isUnanswered } from '../../parsers/host/neighbour.ts'
 import type { FirstHop } from '../../probe/host/first-hop.ts'
 import type { OwnAddress } from '../../probe/host/own-address.ts'
+import { ipFor, neighbourRemoval } from '../kernel/commands.ts'
 import { addressOf, type TargetFacts } from './facts.ts'
 import { report } from './rules.ts'
 
@@ -66,10 +66,7 @@ export function blameOwnHost(hop: FirstHop | undefined): OwnFault | undefined {
   const [mac] = hop.macs ?? []
   if (mac === undefined || neighbour.mac === undefined || hop.macs?.includes(neighbour.mac)) return undefined
   const text = `this monitoring host has a permanent neighbour entry for ${neighbour.address} with ${neighbour.mac}, but ${mac} answers`
-  return {
-    text,
-    hint: [fix('Remove the entry', `ip neigh del ${neighbour.address} dev ${quoteWord(neighbour.device)}`)],
-  }
+  return { text, hint: [fix('Remove the entry', neighbourRemoval(neighbour.address, neighbour.device))] }
 }
 
 /** The address is on a link of this host, and no host there answers for it: no director has this VIP. */
@@ -114,8 +111,4 @@ export function adviseNext(finding: Finding, targets: readonly TargetFacts[]): F
   if (!isSilent || finding.actions?.length !== 0) return finding
   const suspicions = targets.flatMap(({ firstHop }) => suspectOwnHost(firstHop) ?? [])
   return { ...finding, actions: [...suspicions.slice(0, 1), checkBothDirectors] }
-}
-
-function ipFor(address: string): string {
-  return familyOf(address) === 6 ? 'ip -6' : 'ip'
 }

@@ -1,40 +1,27 @@
 import { elsewhere, look } from '../../core/action.ts'
 import { parseAddress } from '../../core/address.ts'
-import { type About, type Extras, type Finding, group, state } from '../../core/finding.ts'
+import { type About, combineProblems, type Extras, type Finding, group, state } from '../../core/finding.ts'
 import type { Metric } from '../../core/metric.ts'
 import { hostAt, type Phrase, say } from '../../core/phrase.ts'
 import { atLeast, formatNumber } from '../../core/range.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { count } from '../../core/text.ts'
 import type { PingReply } from '../../probe/net/ping.ts'
-import { type Failure, type FailureKind, failure, type Outcome } from '../../probe/outcome.ts'
+import type { Failure, FailureKind } from '../../probe/outcome.ts'
 import { addressOf, type PingFacts, type TargetFacts } from './facts.ts'
 import { adviseNext, blameOwnHost, reportAskedItself, reportOwnNetwork } from './judge-own-host.ts'
-import type { Limits } from './option-types.ts'
+import type { PingOptions } from './options.ts'
 import { type pingRules, report } from './rules.ts'
-
-/** A value that reaches its limit is too high, as in check_ping and check_icmp. */
-export interface Thresholds {
-  readonly warning: Limits
-  readonly critical: Limits
-}
 
 type Facts = Extras & { readonly about: About }
 
-interface Metrics {
-  readonly rta: Metric
-  readonly pl: Metric
-  readonly rtmin: Metric
-  readonly rtmax: Metric
-}
-
-export function judgePing({ problem, targets }: PingFacts, thresholds: Thresholds): Finding {
+export function judgePing({ problem, targets }: PingFacts, thresholds: PingOptions): Finding {
   if (problem !== undefined) return report('no-targets', problem.text, { actions: problem.hint })
   const own = targets.filter(each => each.own !== undefined)
   const unreached = targets.filter(({ firstHop }) => blameOwnHost(firstHop) !== undefined)
   const others = targets.filter(each => !own.includes(each) && !unreached.includes(each))
   const prefixOf = ({ target }: TargetFacts) => (targets.length === 1 ? '' : `${target}_`)
-  const leaveOut = (each: TargetFacts) => Object.values(measureAnswer(unmeasured, thresholds, prefixOf(each)))
+  const leaveOut = (each: TargetFacts) => measureAnswer(undefined, thresholds, prefixOf(each))
   const itself = reportAskedItself(
     own.flatMap(each => each.own ?? []),
     'the ping did not leave it',
@@ -50,8 +37,6 @@ export function judgePing({ problem, targets }: PingFacts, thresholds: Threshold
   const [only] = findings
   return only !== undefined && findings.length === 1 ? only : group(describeTargets(others), findings)
 }
-
-const unmeasured = failure('missing', 'not asked')
 
 /** `2 of 3 targets answer within 0.2 ms, loss at most 0 %` */
 function describeTargets(targets: readonly TargetFacts[]): string {
@@ -72,12 +57,12 @@ function describeTargets(targets: readonly TargetFacts[]): string {
  */
 export function judgeTarget(
   { target, answer, firstHop }: TargetFacts,
-  thresholds: Thresholds,
+  thresholds: PingOptions,
   about: About,
   prefix = '',
 ): Finding {
-  const { rta, pl, rtmin, rtmax } = measureAnswer(answer, thresholds, prefix)
-  const metrics = [rta, pl, rtmin, rtmax]
+  const metrics = measureAnswer(answer.ok ? answer.value : undefined, thresholds, prefix)
+  const [rta, pl] = metrics
   const name = about.host === undefined ? target : hostAt(about.host, target)
   if (!answer.ok) return judgeFailure(name, target, answer, { about, metrics })
   const reply = answer.value
@@ -89,7 +74,7 @@ export function judgeTarget(
     return judgeSilence(subject, reply, firstHop?.answersArp === true, { about, ...extras })
   const time = say`${subject} answers in ${formatMs(rta.value)}`
   const { sent, received } = reply
-  const problems = [
+  const judged = [
     sent === undefined
       ? judgeUnfinished(subject, reply, about)
       : report('loss', say`${subject}: ${formatPercent(pl.value)} packet loss`, {
@@ -99,45 +84,31 @@ export function judgeTarget(
         }),
     report('slow', time, { about, values: { roundTripMs: rta.value }, metric: rta }),
     ...judgeDuplicates(subject, target, reply, about),
-  ].filter(each => each.state !== 'OK')
-  const text = say`${time}, loss ${formatPercent(pl.value)}`
-  const [first = state('OK', text)] = problems
-  if (problems.length < 2) return { ...first, ...extras }
-  return group(
-    text,
-    problems.map(each => ({ ...each, metrics: [] })),
-    extras,
-  )
+  ]
+  return combineProblems(state('OK', say`${time}, loss ${formatPercent(pl.value)}`, extras), judged)
 }
 
-/** A value that was not measured stays undefined. If no packet was answered, only the loss is known. */
+/**
+ * If no packet was answered, only the loss is known. A value that reaches its limit is too high, as in check_ping and check_icmp.
+ */
 function measureAnswer(
-  answer: Outcome<PingReply>,
-  { warning, critical }: Thresholds,
+  reply: PingReply | undefined,
+  { warning, critical }: PingOptions,
   prefix: string,
-): Metrics {
-  const reply = answer.ok ? answer.value : undefined
-  const isAnswered = reply !== undefined && reply.received > 0
-  const time = (label: string, value: number | undefined): Metric => ({
+): [rta: Metric, pl: Metric, ...others: Metric[]] {
+  const time = (label: 'rta' | 'rtmin' | 'rtmax'): Metric => ({
     label: prefix + label,
-    value: isAnswered ? value : undefined,
+    value: reply?.received ? reply[label] : undefined,
     unit: 'ms',
     min: 0,
   })
-  return {
-    rta: { ...time('rta', reply?.rta), warning: atLeast(warning.rta), critical: atLeast(critical.rta) },
-    pl: {
-      label: `${prefix}pl`,
-      value: reply === undefined ? undefined : lossOf(reply),
-      unit: '%',
-      warning: atLeast(warning.loss),
-      critical: atLeast(critical.loss),
-      min: 0,
-      max: 100,
-    },
-    rtmin: time('rtmin', reply?.rtmin),
-    rtmax: time('rtmax', reply?.rtmax),
-  }
+  const limit = (of: 'rta' | 'loss') => ({ warning: atLeast(warning[of]), critical: atLeast(critical[of]) })
+  return [
+    { ...time('rta'), ...limit('rta') },
+    { label: `${prefix}pl`, value: reply && lossOf(reply), unit: '%', ...limit('loss'), min: 0, max: 100 },
+    time('rtmin'),
+    time('rtmax'),
+  ]
 }
 
 function lossOf({ sent, received }: PingReply): number | undefined {
@@ -192,23 +163,19 @@ function judgeDuplicates(
   return [report('duplicates', text, { about, values: { duplicates }, actions })]
 }
 
-const ruleOf: Readonly<Record<FailureKind, keyof typeof pingRules>> = {
+const ruleOf: Partial<Record<FailureKind, keyof typeof pingRules>> = {
   missing: 'no-ping',
   denied: 'not-permitted',
   unresolved: 'name-not-resolved',
   unreachable: 'own-network',
   timeout: 'ping-hung',
-  refused: 'ping-failed',
-  closed: 'ping-failed',
-  malformed: 'ping-failed',
-  untrusted: 'ping-failed',
 }
 
 /** Ping could not do its work. That proves nothing about the target. */
 function judgeFailure(name: Phrase, target: string, { kind, text, hint }: Failure, facts: Facts): Finding {
   // Ping waits for the name server and prints nothing.
   const isName = kind === 'timeout' && parseAddress(target) === undefined
-  return report(ruleOf[kind], say`${name} could not be pinged: ${text}`, {
+  return report(ruleOf[kind] ?? 'ping-failed', say`${name} could not be pinged: ${text}`, {
     ...facts,
     actions: isName ? [look('Check the name', `getent hosts ${quoteWord(target)}`)] : hint,
   })

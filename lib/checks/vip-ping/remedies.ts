@@ -39,7 +39,7 @@ export const monitoringHostRemedies = {
   'no-ping': {
     means: 'The monitoring host has no ping program. The check could not ping the target.',
     confirm: [{ run: 'ls -l /usr/bin/ping /bin/ping', text: 'Both files are missing.' }],
-    fix: [...onEachSystem(install('ping'), 'run this on the host where the check runs.')],
+    fix: onEachSystem(install('ping'), 'run this on the host where the check runs.'),
   },
   'not-permitted': {
     means:
@@ -91,8 +91,9 @@ export const monitoringHostRemedies = {
   },
 } as const satisfies Readonly<Record<string, Remedy>>
 
-/** The same in every check that asks VIPs from outside. */
-export const askedItself = {
+/** The remedies of check_vip_ping. */
+export const pingRemedies = {
+  ...monitoringHostRemedies,
   'asked-itself': {
     means:
       'The check runs on a host that has the VIP: the active director, or a real server. Its packets to the VIP never leave this host, so the check cannot see what clients see.',
@@ -105,10 +106,6 @@ export const askedItself = {
       { run: 'check_lvs_realserver --vip VIP', text: 'Run this on the real servers instead.' },
     ],
   },
-} as const satisfies Readonly<Record<string, Remedy>>
-
-/** The same in every check that asks VIPs from outside. */
-export const ownNetwork = {
   'own-network': {
     means:
       'The monitoring host does not reach the VIP, because of its own route, router, neighbour entry or packet filter. Users may notice nothing.',
@@ -132,13 +129,6 @@ export const ownNetwork = {
     ],
     never: 'Do not change the directors: they have not seen the packets.',
   },
-} as const satisfies Readonly<Record<string, Remedy>>
-
-/** The remedies of check_vip_ping. */
-export const pingRemedies = {
-  ...monitoringHostRemedies,
-  ...askedItself,
-  ...ownNetwork,
   'no-reply': {
     means:
       'The VIP does not answer ping. Either no director has the VIP and its services are down, or only ping is blocked and users notice nothing.',

@@ -30,16 +30,6 @@ export const hostRules = {
   'ping-failed': { state: 'UNKNOWN', when: 'ping failed, or its output is not understood' },
 } as const satisfies Rules
 
-/** The same in every check that asks VIPs from outside. */
-export const ownNetworkRule = {
-  state: 'UNKNOWN',
-  when: 'the VIP does not answer, because of this host: its route, its router, its neighbour entry or its packet filter',
-  reads: ['connections', 'ping', 'ip route get', 'ip address', 'ip neighbour', 'arping', 'ndisc6'],
-  shows: 'holder',
-  breaks: [],
-  explains: ['agent-silent', 'cannot-ask'],
-} as const satisfies Rules[string]
-
 /** All rules of check_vip_ping. */
 export const pingRules = {
   ...hostRules,
@@ -48,7 +38,14 @@ export const pingRules = {
     when: 'this host has the VIP itself, so the ping did not leave it',
     reads: ['ping', 'ip address'],
   },
-  'own-network': ownNetworkRule,
+  'own-network': {
+    state: 'UNKNOWN',
+    when: 'the VIP does not answer, because of this host: its route, its router, its neighbour entry or its packet filter',
+    reads: ['connections', 'ping', 'ip route get', 'ip address', 'ip neighbour', 'arping', 'ndisc6'],
+    shows: 'holder',
+    breaks: [],
+    explains: ['agent-silent', 'cannot-ask'],
+  },
   'no-targets': {
     state: 'UNKNOWN',
     when: 'keepalived.conf cannot be read or contains no VIP, or the deadline is too short for all VIPs',

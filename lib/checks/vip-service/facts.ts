@@ -88,3 +88,9 @@ export interface HttpAttempt extends Conversation {
   readonly firstByteMs?: number
   readonly totalMs?: number
 }
+
+/** No connection was made: the packets stop somewhere on their way to the service and back. */
+export function isUnheard({ trouble, connection, firstConnection }: Conversation): boolean {
+  if (trouble === undefined || (connection ?? firstConnection) !== undefined) return false
+  return ['timeout', 'refused', 'unreachable'].includes(trouble.kind)
+}

@@ -2,20 +2,18 @@ import type { Endpoint } from '../../core/endpoint.ts'
 import { type Deadline, remaining, withinSeconds } from '../../probe/deadline.ts'
 import type { FirstHop } from '../../probe/host/first-hop.ts'
 import { isOfLoopback } from '../../probe/host/own-address.ts'
+import type { Target } from '../../probe/net/connection.ts'
 import { resolve } from '../../probe/net/resolve.ts'
 import { waitAtMost } from '../../probe/pause.ts'
 import type { Probes } from '../../probe/probes.ts'
 import { chosenFamily } from '../../runtime/cli/common.ts'
-import { isUnheard } from './connection/no-connection.ts'
-import type { Conversation, ServiceFacts } from './facts.ts'
-import { listRealServers, type RealServerOptions, type Vip } from './real-servers/gather.ts'
+import { type Conversation, isUnheard, type ServiceFacts } from './facts.ts'
+import type { ServiceOptions } from './options.ts'
+import { listRealServers } from './real-servers/gather.ts'
 import { findOwnVip } from './vip/gather.ts'
 
-type Options = RealServerOptions &
-  Parameters<typeof chosenFamily>[0] & { readonly connections: number; readonly certificate: unknown }
-
 /** `total` is the number of all connections, which share the memory. */
-export type Ask<Attempt> = (host: string, port: number, deadline: Deadline, total: number) => Promise<Attempt>
+export type Ask<Attempt> = (target: Target, deadline: Deadline, total: number) => Promise<Attempt>
 
 /** Real servers wait for their turn while so many connections are open. */
 export const mostAtOnce = 100
@@ -30,33 +28,33 @@ const sampledCertificates = 3
  * @param readCertificate makes a TLS connection and asks for nothing
  */
 export async function askService<Attempt extends Conversation>(
-  options: Options,
-  vip: Vip,
+  options: ServiceOptions,
+  place: Pick<Target, 'host' | 'port'>,
   probes: Probes,
   deadline: Deadline,
   ask: Ask<Attempt>,
   readCertificate: Ask<Attempt>,
 ): Promise<ServiceFacts<Attempt>> {
+  const vip = { ...place, family: chosenFamily(options) }
   const listed = await listRealServers(options, vip, probes, deadline)
   if (!listed.ok) return { problem: listed, vip: [], realServers: [] }
   // First, because a silent VIP takes all the time.
-  const own = await findOwnVip(vip, chosenFamily(options), probes, deadline)
+  const own = await findOwnVip(vip, probes, deadline)
   const total = options.connections + listed.value.length
-  const askServer = ({ host, port = vip.port }: Endpoint, until: Deadline) => ask(host, port, until, total)
-  const asked = Promise.all(
-    Array.from({ length: options.connections }, () => ask(vip.host, vip.port, deadline, total)),
-  )
+  const askServer = ({ host, port = vip.port }: Endpoint, until: Deadline) =>
+    ask({ ...vip, host, port }, until, total)
+  const asked = Promise.all(Array.from({ length: options.connections }, () => ask(vip, deadline, total)))
   // Otherwise this check would report an old certificate of one real server only now and then.
   const isSampled =
     options.certificate !== undefined && options.connections === 1 && listed.value.length === 0
   const samples = Array.from({ length: isSampled ? sampledCertificates : 0 }, () =>
-    readCertificate(vip.host, vip.port, deadline, total),
+    readCertificate(vip, deadline, total),
   )
   const [throughVip, realServers, certificates, firstHop] = await Promise.all([
     asked,
     askInTurn(listed.value, Math.max(fewestDirect, mostAtOnce - options.connections), deadline, askServer),
     Promise.all(samples),
-    own === undefined ? lookIfSilent(asked, vip, chosenFamily(options), probes, deadline) : undefined,
+    own === undefined ? lookIfSilent(asked, vip, probes, deadline) : undefined,
   ])
   return {
     vip: throughVip,
@@ -96,8 +94,7 @@ const patience = 2_000
 /** Looks at the own path of this host if the VIP does not answer, even before the connections have used up all the time. */
 async function lookIfSilent(
   asked: Promise<readonly Conversation[]>,
-  { host }: Vip,
-  family: 4 | 6 | undefined,
+  { host, family }: Target,
   probes: Probes,
   deadline: Deadline,
 ): Promise<FirstHop | undefined> {

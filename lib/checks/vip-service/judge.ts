@@ -2,10 +2,16 @@ import { familyOf, parseAddress } from '../../core/address.ts'
 import { formatEndpoint, parseEndpoint } from '../../core/endpoint.ts'
 import { type About, type Finding, override } from '../../core/finding.ts'
 import { formatService } from '../../core/service.ts'
+import type { Target } from '../../probe/net/connection.ts'
 import { blameOwnHost } from '../vip-ping/judge-own-host.ts'
 import type { Verdict } from './connection/judge.ts'
-import { isUnheard } from './connection/no-connection.ts'
-import type { Conversation, HttpAttempt, ServiceFacts, TcpAttempt } from './facts.ts'
+import {
+  type Conversation,
+  type HttpAttempt,
+  isUnheard,
+  type ServiceFacts,
+  type TcpAttempt,
+} from './facts.ts'
 import { judgeHttp } from './http/judge.ts'
 import type { HttpGiven } from './http/options.ts'
 import { addressOf, portOf } from './http/request.ts'
@@ -13,39 +19,29 @@ import { judgeRealServers } from './real-servers/judge.ts'
 import { report } from './rules.ts'
 import { judgeTcp } from './tcp/judge.ts'
 import { type TcpGiven, vipOf } from './tcp/options.ts'
-import { judgeSample, judgeSamples } from './tls/judge/samples.ts'
+import { judgeSample, judgeSamples } from './tls/judge/old-certificates.ts'
 import { judgeConnections } from './vip/judge/connections.ts'
-import { judgeOwnVip } from './vip/judge/own-vip.ts'
-import { adviseNext, nameCause, reportOwnNetwork } from './vip/judge/way.ts'
+import { adviseNext, judgeOwnVip, nameCause, reportOwnNetwork } from './vip/judge/way.ts'
 
 /** The verdict on an HTTP service, asked through its VIP and at its real servers. */
 export function judgeHttpService(facts: ServiceFacts<HttpAttempt>, options: HttpGiven): Finding {
-  return judgeService(addressOf(options), portOf(options), facts, options, (attempt, about) =>
-    judgeHttp(attempt, options, about),
-  )
+  return judgeService({ host: addressOf(options), port: portOf(options) }, facts, options, judgeHttp)
 }
 
 /** The same for a TCP service. */
 export function judgeTcpService(facts: ServiceFacts<TcpAttempt>, options: TcpGiven): Finding {
-  const { host, port } = vipOf(options)
-  return judgeService(host, port, facts, options, (attempt, about) => judgeTcp(attempt, options, about))
+  return judgeService(vipOf(options), facts, options, judgeTcp)
 }
 
-function judgeService<Attempt extends Conversation>(
-  host: string,
-  port: number,
+function judgeService<Attempt extends Conversation, Options extends HttpGiven | TcpGiven>(
+  { host, port }: Target,
   { problem, vip: throughVip, realServers, skipped, certificates = [], own, firstHop }: ServiceFacts<Attempt>,
-  options: HttpGiven | TcpGiven,
-  judge: (attempt: Attempt, about: About) => Verdict,
+  options: Options,
+  judge: (attempt: Attempt, options: Options, about: About) => Verdict,
 ): Finding {
   const address = findAddress(host, throughVip, own?.address ?? firstHop?.address)
-  const service = formatService({
-    kind: 'address',
-    protocol: 'TCP',
-    family: familyOf(address),
-    address,
-    port,
-  })
+  const family = familyOf(address)
+  const service = formatService({ kind: 'address', protocol: 'TCP', family, address, port })
   const about = { vips: [address], services: [service] }
   const vip = { name: formatEndpoint(host, port), about }
   if (problem !== undefined)
@@ -55,19 +51,14 @@ function judgeService<Attempt extends Conversation>(
     })
   // --state counts here already: it decides which attempts have failed.
   const states = new Map(options.state.map(each => [each.rule, each.state]))
-  const judgeAttempt = (attempt: Attempt, verdict = judge(attempt, about)) => {
+  const judgeAttempt = (attempt: Attempt, verdict = judge(attempt, options, about)) => {
     const { tls } = attempt.firstConnection ?? attempt.connection ?? {}
-    return {
-      finding: override(verdict.finding, states),
-      reason: verdict.reason,
-      seconds: verdict.seconds,
-      tls,
-    }
+    return { ...verdict, finding: override(verdict.finding, states), tls }
   }
   const asked = throughVip.map(each => judgeAttempt(nameCause(each, firstHop)))
   const direct = realServers.map(each => {
     const address = findAddress(parseEndpoint(each.endpoint)?.host ?? each.endpoint, [each])
-    const verdict = judge(each, { host: address, ...about, realServers: [address] })
+    const verdict = judge(each, options, { host: address, ...about, realServers: [address] })
     return { name: each.endpoint, address, ...judgeAttempt(each, verdict) }
   })
   const isRefused = throughVip.every(({ trouble }) => trouble?.kind === 'refused')

@@ -1,6 +1,5 @@
 import { type Endpoint, parseEndpoint, parseHost } from '../../core/endpoint.ts'
-import type { Range } from '../../core/range.ts'
-import { parseRange } from '../../core/range.ts'
+import { parseRange, type Range } from '../../core/range.ts'
 import type { TlsVersion } from '../../probe/net/tls.ts'
 import type { Kind } from '../../runtime/cli/option.ts'
 import { choice } from '../../runtime/cli/option-types.ts'
@@ -138,12 +137,10 @@ export const pageSize: Kind<Range> = {
   placeholder: 'MIN[:MAX]',
   expected: 'bytes such as 1000 (at least) or 1000:50000',
   example: '1000:50000',
-  parse: text =>
-    /^\d{1,12}$/.test(text)
-      ? parseRange(`${text}:`)
-      : /^\d{1,12}:\d{1,12}$/.test(text)
-        ? parseRange(text)
-        : undefined,
+  parse: text => {
+    const [, least, most = ''] = /^(\d{1,12})(?::(\d{1,12}))?$/.exec(text) ?? []
+    return least === undefined ? undefined : parseRange(`${least}:${most}`)
+  },
 }
 
 const ageUnits: Readonly<Record<string, number>> = { '': 1, m: 60, h: 3600, d: 86_400 }

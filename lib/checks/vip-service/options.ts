@@ -1,11 +1,12 @@
-import { type Range, warnsFirst } from '../../core/range.ts'
+import { warnsFirst } from '../../core/range.ts'
+import type { Given } from '../../runtime/cli/common.ts'
 import { flag, many, maybe, single, withDefault } from '../../runtime/cli/option.ts'
 import { endpoint, file, integer, range } from '../../runtime/cli/option-types.ts'
 import { checkConfigId, configOptionsFor } from '../config-options.ts'
 import { certificateDays, tlsVersion } from './option-types.ts'
 
 /** The options that both modes of check_vip_service have. */
-export const thresholdOptions = {
+export const serviceOptions = {
   warning: single(range('seconds', '2'), {
     short: 'w',
     help: 'WARNING if the answer takes longer, in seconds.',
@@ -18,9 +19,6 @@ export const thresholdOptions = {
     section: 'Thresholds',
     main: true,
   }),
-} as const
-
-export const balanceOptions = {
   connections: withDefault(integer(1, 200), '1', {
     help: 'Open this many connections through the VIP at the same time. If one of four real servers is broken, a quarter of them fails, but a single connection usually succeeds. With persistence, all of them reach the same real server.',
     section: 'Behind the VIP',
@@ -77,31 +75,19 @@ export function certificateOption(short: string) {
   } as const
 }
 
+export type ServiceOptions = Given<
+  typeof serviceOptions & typeof tlsOptions & ReturnType<typeof certificateOption>
+>
+
 /** Reports thresholds that contradict each other, in one sentence. */
-export function checkThresholds(options: {
-  readonly warning: Range | undefined
-  readonly critical: Range | undefined
-  readonly 'failed-warning': Range
-  readonly 'failed-critical': Range
-  readonly certificate: { readonly warning: Range; readonly critical: Range } | undefined
-  readonly 'client-cert': string | undefined
-  readonly 'private-key': string | undefined
-  readonly config: string | undefined
-  readonly 'config-id': string | undefined
-}): string | undefined {
+export function checkThresholds(options: ServiceOptions): string | undefined {
+  const { warning, critical, certificate } = options
   const stray = checkConfigId(options)
   if (stray !== undefined) return stray
-  if (
-    options.warning !== undefined &&
-    options.critical !== undefined &&
-    !warnsFirst(options.warning, options.critical)
-  ) {
-    return '-w must not be looser than -c'
-  }
+  if (warning && critical && !warnsFirst(warning, critical)) return '-w must not be looser than -c'
   if (!warnsFirst(options['failed-warning'], options['failed-critical'])) {
     return '--failed-warning must not be looser than --failed-critical'
   }
-  const { certificate } = options
   if (certificate !== undefined && !warnsFirst(certificate.warning, certificate.critical)) {
     return 'the days for WARNING come first and must not be fewer than those for CRITICAL, such as 30,14'
   }

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { listTargets } from '../../../lib/checks/vip-ping/gather-targets.ts'
+import { listTargets } from '../../../lib/checks/vip-ping/gather.ts'
 import { newestVersion } from '../../../lib/parsers/keepalived/version.ts'
 import { failure, success } from '../../../lib/probe/outcome.ts'
 import { sourcesOf } from '../../support/config-sources.ts'

@@ -21,6 +21,12 @@ testScenarios(check, import.meta.dirname, {
   ...tlsScenarios,
 })
 
+test('-r counts for the connections that only read the certificate too', () => {
+  const facts = { vip: [refused], realServers: [], certificates: [refused, refused, refused] }
+  const options = tcpGiven('-H', vip, '-p', '993', '-D', '30', '-r', 'ok')
+  expect(judgeTcpService(facts, options).state).toBe('OK')
+})
+
 describe('performance data', () => {
   const measureHttp = (argv: readonly string[], through: HttpAttempt[], realServers: HttpAttempt[] = []) =>
     metricsOf(judgeHttpService({ vip: through, realServers }, httpGiven('-H', vip, ...argv))).map(

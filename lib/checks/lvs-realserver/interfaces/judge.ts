@@ -1,7 +1,6 @@
 import { fix, look, runCommand } from '../../../core/action.ts'
 import type { Finding } from '../../../core/finding.ts'
-import type { Phrase } from '../../../core/phrase.ts'
-import { say, thisHost } from '../../../core/phrase.ts'
+import { type Phrase, say, thisHost } from '../../../core/phrase.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { joinWords } from '../../../core/text.ts'
 import { holdingsOf, isLoopback } from '../../../parsers/host/interface.ts'

@@ -1,7 +1,6 @@
 import { familyOf } from '../../../core/address.ts'
 import type { About } from '../../../core/finding.ts'
-import type { Phrase } from '../../../core/phrase.ts'
-import { say, thisHost } from '../../../core/phrase.ts'
+import { type Phrase, say, thisHost } from '../../../core/phrase.ts'
 import { joinWords } from '../../../core/text.ts'
 import { type Holding, holdingsOf, isRunning } from '../../../parsers/host/interface.ts'
 import { type LocalRoute, localRouteOf } from '../../../parsers/host/local-route.ts'

@@ -6,64 +6,34 @@ import { type Phrase, say } from '../../../core/phrase.ts'
 import { alerts, describeRange, formatNumber } from '../../../core/range.ts'
 import { count, quote, shorten } from '../../../core/text.ts'
 import {
-  combineProblems,
   describeServer,
-  findReason,
   formatSeconds,
-  judgeFailure,
+  judgeAnswer,
   measureTime,
   type Server,
-  type TimeLimits,
   type Verdict,
 } from '../connection/judge.ts'
+import { judgeFailure } from '../connection/judge-failure.ts'
 import type { HttpAttempt } from '../facts.ts'
-import { addCertificate, judgeCertificate } from '../tls/judge/certificate.ts'
+import { judgeCertificate } from '../tls/judge/certificate.ts'
 import { adviseTls } from '../tls/judge/tls-advice.ts'
 import type { HttpGiven } from './options.ts'
 import { asksForPage, followsRedirects, isRedirect, virtualHostOf } from './request.ts'
 
-/** What is expected of an answer. */
-export type HttpExpectations = TimeLimits &
-  Pick<
-    HttpGiven,
-    | 'hostname'
-    | 'IP-address'
-    | 'ssl'
-    | 'expect'
-    | 'onredirect'
-    | 'invert-regex'
-    | 'max-body'
-    | 'pagesize'
-    | 'max-age'
-    | 'certificate'
-    | 'continue-after-certificate'
-    | 'extended-perfdata'
-    | 'show-body'
-  >
-
 /** Judges one request. @param about has `host` if the server is not a VIP */
-export function judgeHttp(attempt: HttpAttempt, options: HttpExpectations, about: About): Verdict {
+export function judgeHttp(attempt: HttpAttempt, options: HttpGiven, about: About): Verdict {
   const server = describeVirtualHost(attempt, options, about)
-  const { trouble, firstConnection, connection } = attempt
-  const { finding: certificate, reason: expiry = '' } =
-    judgeCertificate(server, firstConnection ?? connection, options.certificate) ?? {}
-  if (trouble !== undefined) {
-    const actions = adviseTls(attempt, options) ?? trouble.hint
-    const failed = judgeFailure(server, trouble, { actions, metrics: [measureTime(options, undefined)] })
-    const expired = firstConnection === undefined && (connection?.tls?.daysLeft ?? 0) < 0
-    const finding = addCertificate(failed, certificate, expired)
-    return { finding, reason: trouble.text, seconds: undefined }
-  }
-  const seconds = secondsOf(attempt)
-  if (!asksForPage(options) && certificate !== undefined)
-    return { finding: certificate, reason: expiry, seconds }
+  if (attempt.trouble !== undefined) return judgeFailure(server, attempt, attempt.trouble, options)
+  const certificate = judgeCertificate(server, attempt, options)
+  const seconds = attempt.totalMs === undefined ? undefined : attempt.totalMs / 1000
+  if (!asksForPage(options) && certificate !== undefined) return { ...certificate, seconds }
   const time = server.report('slow', say`${server.name} answers in ${formatSeconds(seconds)}`, {
     metric: measureTime(options, seconds),
     values: { seconds },
   })
   const size = describeWrongSize(attempt, options)
   const age = describeWrongAge(attempt, options)
-  const problems = [
+  const judged = [
     ...judgeStatus(server, attempt, options),
     ...judgeRedirect(server, attempt, options),
     ...judgeContent(server, attempt, options),
@@ -71,14 +41,14 @@ export function judgeHttp(attempt: HttpAttempt, options: HttpExpectations, about
       ? []
       : [server.report('size', say`${server.name}: ${size}`, { values: { bytes: attempt.bodyBytes } })]),
     ...(age === undefined ? [] : [server.report('document-age', say`${server.name}: ${age}`)]),
+    time,
+    ...(certificate === undefined ? [] : [certificate.finding]),
   ]
-    .concat(time, certificate ?? [])
-    .filter(each => each.state !== 'OK')
-  const metrics = time.metrics.concat(certificate?.metrics ?? [], measureAnswer(attempt, options))
-  const well = state('OK', describeAnswer(server.name, attempt))
-  const finding = combineProblems(well, problems, { metrics, details: listDetails(attempt, options) })
-  if (problems.length === 0) return { finding, reason: '', seconds }
-  const reason = findReason(problems, {
+  const well = state('OK', describeAnswer(server.name, attempt, seconds), {
+    metrics: time.metrics.concat(certificate?.finding.metrics ?? [], measureAnswer(attempt, options)),
+    details: listDetails(attempt, options),
+  })
+  const verdict = judgeAnswer(well, judged, {
     status: describeStatus(attempt),
     redirect: attempt.redirectProblem ?? 'unexpected redirect',
     content: [301, 302, 303, 307, 308].includes(attempt.status ?? 0)
@@ -87,20 +57,20 @@ export function judgeHttp(attempt: HttpAttempt, options: HttpExpectations, about
     size,
     'document-age': age,
     slow: 'too slow',
-    'certificate-expires': expiry,
+    'certificate-expires': certificate?.reason,
   })
-  return { finding, reason, seconds }
+  return { ...verdict, seconds }
 }
 
 /** `www.example.com at 192.0.2.10:80`, or the endpoint alone if the request names no other host. */
-function describeVirtualHost({ endpoint }: HttpAttempt, options: HttpExpectations, about: About): Server {
+function describeVirtualHost({ endpoint }: HttpAttempt, options: HttpGiven, about: About): Server {
   const server = describeServer(endpoint, about)
   const name = virtualHostOf(options)
   const isKnown = parseAddress(name) !== undefined || endpoint.startsWith(`${name}:`)
   return isKnown ? server : { ...server, name: say`${name} at ${server.name}` }
 }
 
-function judgeStatus({ name, report }: Server, attempt: HttpAttempt, options: HttpExpectations): Finding[] {
+function judgeStatus({ name, report }: Server, attempt: HttpAttempt, options: HttpGiven): Finding[] {
   const { status = 0, statusLine = '' } = attempt
   const { expect } = options
   const fail = (expected: string, isClientError = false) => [
@@ -118,7 +88,7 @@ function judgeStatus({ name, report }: Server, attempt: HttpAttempt, options: Ht
   return fail('a status below 400', status >= 400 && status < 500)
 }
 
-function judgeRedirect({ name, report }: Server, attempt: HttpAttempt, options: HttpExpectations): Finding[] {
+function judgeRedirect({ name, report }: Server, attempt: HttpAttempt, options: HttpGiven): Finding[] {
   const { status = 0, redirectProblem, headers } = attempt
   const fail = (text: string, state?: 'WARNING') => [
     report('redirect', say`${name} ${text}`, { state, values: { status } }),
@@ -136,7 +106,7 @@ function judgeRedirect({ name, report }: Server, attempt: HttpAttempt, options: 
   )
 }
 
-function judgeContent({ name, report }: Server, attempt: HttpAttempt, options: HttpExpectations): Finding[] {
+function judgeContent({ name, report }: Server, attempt: HttpAttempt, options: HttpGiven): Finding[] {
   const fail = (text: string) => report('content', say`${name}: ${text}`)
   const doubt = (text: string, advice: string) =>
     report('content', say`${name}: ${text}`, {
@@ -172,12 +142,12 @@ function judgeContent({ name, report }: Server, attempt: HttpAttempt, options: H
   return findings
 }
 
-function describeWrongSize({ bodyBytes }: HttpAttempt, { pagesize }: HttpExpectations): string | undefined {
+function describeWrongSize({ bodyBytes }: HttpAttempt, { pagesize }: HttpGiven): string | undefined {
   if (pagesize === undefined || bodyBytes === undefined || !alerts(pagesize, bodyBytes)) return undefined
   return `the page has ${count(bodyBytes, 'byte')}, expected ${describeRange(pagesize, 'bytes')}`
 }
 
-function describeWrongAge(attempt: HttpAttempt, { 'max-age': limit }: HttpExpectations): string | undefined {
+function describeWrongAge(attempt: HttpAttempt, { 'max-age': limit }: HttpGiven): string | undefined {
   if (limit === undefined) return undefined
   const dateOf = (header: string) => Date.parse(attempt.headers?.find(([name]) => name === header)?.[1] ?? '')
   const [modified, now] = [dateOf('last-modified'), dateOf('date')]
@@ -191,17 +161,13 @@ function describeWrongAge(attempt: HttpAttempt, { 'max-age': limit }: HttpExpect
   return age > limit ? `the page is ${formatNumber(age)} s old, expected at most ${limit} s` : undefined
 }
 
-function describeAnswer(subject: Phrase, attempt: HttpAttempt): Phrase {
+function describeAnswer(subject: Phrase, attempt: HttpAttempt, seconds: number | undefined): Phrase {
   const { bodyBytes, bodyCut, hops } = attempt
   const size = bodyBytes === undefined ? '' : `, ${bodyCut ? 'more than ' : ''}${count(bodyBytes, 'byte')}`
   const last = hops.at(-1)
   const path =
     last === undefined ? '' : `, after ${count(hops.length, 'redirect')} to ${shorten(last.to, 80)}`
-  return say`${subject} answers ${describeStatus(attempt)} in ${formatSeconds(secondsOf(attempt))}${size}${path}`
-}
-
-function secondsOf({ totalMs }: HttpAttempt): number | undefined {
-  return totalMs === undefined ? undefined : totalMs / 1000
+  return say`${subject} answers ${describeStatus(attempt)} in ${formatSeconds(seconds)}${size}${path}`
 }
 
 /** `503 Service Unavailable` */
@@ -209,7 +175,7 @@ function describeStatus({ statusLine = '' }: HttpAttempt): string {
   return shorten(statusLine.replace(/^HTTP\/\S+ /, ''), 60)
 }
 
-function measureAnswer(attempt: HttpAttempt, options: HttpExpectations): Metric[] {
+function measureAnswer(attempt: HttpAttempt, options: HttpGiven): Metric[] {
   const { bodyBytes, connection, firstByteMs = 0, totalMs = 0 } = attempt
   const size: Metric = { label: 'size', value: bodyBytes, unit: 'B', warning: options.pagesize, min: 0 }
   if (!options['extended-perfdata']) return [size]
@@ -223,7 +189,7 @@ function measureAnswer(attempt: HttpAttempt, options: HttpExpectations): Metric[
   ]
 }
 
-function listDetails(attempt: HttpAttempt, options: HttpExpectations): string[] {
+function listDetails(attempt: HttpAttempt, options: HttpGiven): string[] {
   const { hops, connection, statusLine = '', headers = [], excerpt } = attempt
   const tls = connection?.tls
   return [

@@ -15,13 +15,7 @@ import {
   site,
   statusTexts,
 } from '../option-types.ts'
-import {
-  balanceOptions,
-  certificateOption,
-  checkThresholds,
-  thresholdOptions,
-  tlsOptions,
-} from '../options.ts'
+import { certificateOption, checkThresholds, serviceOptions, tlsOptions } from '../options.ts'
 
 /** The options of `check_vip_service`. They have the letters and names of check_http and check_curl. */
 export const httpOptions = {
@@ -43,8 +37,7 @@ export const httpOptions = {
     section: 'Where',
     main: true,
   }),
-  ...thresholdOptions,
-  ...balanceOptions,
+  ...serviceOptions,
   url: single(path, {
     short: 'u',
     help: 'Path of the page. Default: that of the URL in -H, or /.',

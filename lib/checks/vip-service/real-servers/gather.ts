@@ -3,28 +3,18 @@ import { type Endpoint, formatEndpoint } from '../../../core/endpoint.ts'
 import { quote } from '../../../core/text.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
 import { readModel } from '../../../probe/host/config-model.ts'
+import type { Target } from '../../../probe/net/connection.ts'
 import { failure, type Outcome, success } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'
-
-export interface Vip {
-  readonly host: string
-  readonly port: number
-}
-
-/** The options that name real servers. */
-export interface RealServerOptions {
-  readonly realserver: readonly Endpoint[]
-  readonly config: string | undefined
-  readonly 'config-id': string | undefined
-}
+import type { ServiceOptions } from '../options.ts'
 
 /**
  * The real servers to ask directly: those of --realserver, then those of the VIP in keepalived.conf, without repetition.
  * If the file has no virtual server with this VIP, the file or the VIP is wrong: that is a failure.
  */
 export async function listRealServers(
-  options: RealServerOptions,
-  vip: Vip,
+  options: Pick<ServiceOptions, 'realserver' | 'config' | 'config-id'>,
+  vip: Target,
   probes: Probes,
   deadline: Deadline,
 ): Promise<Outcome<readonly Endpoint[]>> {

@@ -1,6 +1,14 @@
 import { type Action, elsewhere, fix, look } from '../../../core/action.ts'
 import { parseEndpoint } from '../../../core/endpoint.ts'
-import { type About, type Finding, group, state, statementsOf, worstFirst } from '../../../core/finding.ts'
+import {
+  type About,
+  type Finding,
+  group,
+  state,
+  statementsOf,
+  withoutMetrics,
+  worstFirst,
+} from '../../../core/finding.ts'
 import { hostAt, listPhrases, type Phrase, say } from '../../../core/phrase.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { count, joinWords, plural } from '../../../core/text.ts'
@@ -9,10 +17,9 @@ import {
   hasFailed,
   measureTime,
   type RealServerVerdict,
-  type TimeLimits,
   type Verdict,
-  withoutMetrics,
 } from '../connection/judge.ts'
+import type { ServiceOptions } from '../options.ts'
 import { report } from '../rules.ts'
 import { judgeCertificates } from '../tls/judge/old-certificates.ts'
 import { describeFailures, sumUp, type VirtualService } from '../vip/judge/connections.ts'
@@ -28,7 +35,7 @@ interface VipVerdict extends Way, VirtualService {
 export function judgeRealServers(
   vip: VipVerdict,
   realServers: readonly RealServerVerdict[],
-  limits: TimeLimits,
+  limits: ServiceOptions,
   skipped = 0,
 ): Finding {
   const unasked = realServers.filter(({ finding }) => finding.state === 'UNKNOWN')
@@ -51,7 +58,9 @@ export function judgeRealServers(
     ...reportUnasked(unasked, vip.about),
     ...reportSkipped(skipped, vip.about),
     // Nothing else names them if the VIP is unknown.
-    ...(vip.finding.state === 'UNKNOWN' ? reportFailing(failing, vip.about) : []),
+    ...(vip.finding.state === 'UNKNOWN' && failing.length > 0
+      ? [reportFailing(count(failing.length, 'real server'), failing, vip.about)]
+      : []),
   ]
   return others.length === 0 ? verdict : group(verdict.text, [verdict, ...others])
 }
@@ -72,15 +81,17 @@ function reportSkipped(skipped: number, about: About): Finding[] {
   return [report('cannot-ask', text, { about, values: { skipped }, actions })]
 }
 
-function reportFailing(failing: readonly RealServerVerdict[], about: About): Finding[] {
-  if (failing.length === 0) return []
-  return [
-    report('realserver-failed', say`${count(failing.length, 'real server')} ${describeFailing(failing)}`, {
-      about: addRealServers(about, failing),
-      values: { reason: sumUp(failing).values?.reason },
-      actions: [checkService(failing)],
-    }),
-  ]
+function reportFailing(
+  subject: string,
+  failing: readonly RealServerVerdict[],
+  about: About,
+  ...more: Action[]
+): Finding {
+  return report('realserver-failed', say`${subject} ${describeFailing(failing)}`, {
+    about: addRealServers(about, failing),
+    values: { reason: sumUp(failing).values?.reason },
+    actions: [checkService(failing), ...more],
+  })
 }
 
 /** One sentence about both, and where to look. */
@@ -93,32 +104,20 @@ function compare(
   const verdict = vip.finding.state
   const [cause = vip.finding] = worstFirst(statementsOf(vip.finding))
   if (verdict === 'UNKNOWN') return { ...cause, metrics: [], details: [] }
-  const every =
-    asked === 1
-      ? 'the real server'
-      : asked === 2
-        ? 'both real servers'
-        : `${skipped > 0 ? 'the first' : 'all'} ${asked} real servers`
+  const all = asked === 2 ? 'both' : `${skipped > 0 ? 'the first' : 'all'} ${asked}`
+  const every = asked === 1 ? 'the real server' : `${all} real servers`
   const answers = `${every} ${plural(asked, 'answers', 'answer')} directly`
   const some = failing.length === asked ? every : `${failing.length} of ${count(asked, 'real server')}`
-  const fails = say`${some} ${describeFailing(failing)}`
-  const about = addRealServers(vip.about, failing)
   if (verdict === 'OK') {
     if (asked === 0) return state(verdict, vip.finding.text)
     if (failing.length === 0) return state(verdict, say`${vip.finding.text}, and ${answers}`)
-    return report('realserver-failed', say`${vip.name} answers, but ${fails}`, {
-      about,
-      values: { reason: sumUp(failing).values?.reason },
-      actions: [
-        checkService(failing),
-        elsewhere(look('Check whether the director still uses it', 'ipvsadm -Ln')),
-      ],
-    })
+    const isUsed = elsewhere(look('Check whether the director still uses it', 'ipvsadm -Ln'))
+    return reportFailing(`${vip.name} answers, but ${some}`, failing, vip.about, isUsed)
   }
   const { name, verdicts } = vip
   const facts = {
     case: verdict === 'WARNING' ? 'if the connections only cause a warning' : undefined,
-    about,
+    about: addRealServers(vip.about, failing),
     ...sumUp(verdicts),
   } as const
   if (asked === 0) return report('vip-failed', cause.text, facts)
@@ -134,7 +133,8 @@ function compare(
       : isPartly
         ? [checkService(failing, ' and its health check: the director still sends clients there')]
         : adviseWalk(name, vip)
-  return report('vip-failed', say`${problem}, and ${fails}`, { ...facts, variant: 'real-servers', actions })
+  const text = say`${problem}, and ${some} ${describeFailing(failing)}`
+  return report('vip-failed', text, { ...facts, variant: 'real-servers', actions })
 }
 
 function addRealServers(about: About, servers: readonly RealServerVerdict[]): About {

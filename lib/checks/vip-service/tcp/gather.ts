@@ -1,8 +1,8 @@
 import { formatEndpoint } from '../../../core/endpoint.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
+import type { Target } from '../../../probe/net/connection.ts'
 import type { TcpRequest } from '../../../probe/net/tcp.ts'
 import type { Probes } from '../../../probe/probes.ts'
-import { chosenFamily } from '../../../runtime/cli/common.ts'
 import type { ServiceFacts, TcpAttempt } from '../facts.ts'
 import { askService } from '../gather.ts'
 import { usesTls } from '../http/request.ts'
@@ -19,13 +19,12 @@ export async function gatherTcp(
   if (!files.ok) return { problem: files, vip: [], realServers: [] }
   const vip = vipOf(options)
   const { sni = vip.host, expect, all, delay } = options
-  const family = chosenFamily(options)
   const tls = usesTls(options) ? buildTlsRequest(options, sni, files.value) : undefined
   const send = options.escape ? unescapeText(options.send) : options.send
   const quit = options.escape ? unescapeText(options.quit) : options.quit
   const conversation = { send, expect, all, quit, maxBytes: options.maxbytes, delay }
-  const asking = (words: Partial<TcpRequest>) => (host: string, port: number, until: Deadline) =>
-    askTcp({ target: { host, port, family, tls }, ...words }, probes, until)
+  const asking = (words: Partial<TcpRequest>) => (target: Target, until: Deadline) =>
+    askTcp({ target: { ...target, tls }, ...words }, probes, until)
   return askService(options, vip, probes, deadline, asking(conversation), asking({}))
 }
 

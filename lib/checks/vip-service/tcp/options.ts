@@ -1,13 +1,7 @@
 import type { Given } from '../../../runtime/cli/common.ts'
 import { flag, many, single, withDefault } from '../../../runtime/cli/option.ts'
 import { choice, endpoint, host, integer, port, seconds, text } from '../../../runtime/cli/option-types.ts'
-import {
-  balanceOptions,
-  certificateOption,
-  checkThresholds,
-  thresholdOptions,
-  tlsOptions,
-} from '../options.ts'
+import { certificateOption, checkThresholds, serviceOptions, tlsOptions } from '../options.ts'
 
 /** The options of `check_vip_service --tcp`. They have the letters and names of check_tcp. */
 export const tcpOptions = {
@@ -21,8 +15,7 @@ export const tcpOptions = {
     },
   ),
   port: single(port, { short: 'p', help: 'TCP port.', section: 'Where', main: true }),
-  ...thresholdOptions,
-  ...balanceOptions,
+  ...serviceOptions,
   escape: flag({
     short: 'E',
     help: 'Interpret \\n, \\r, \\t and \\\\ in -s and -q.',
@@ -73,6 +66,9 @@ export const tcpOptions = {
 } as const
 
 export type TcpGiven = Given<typeof tcpOptions>
+
+/** The words of -r and -M. */
+export const chosenStates = { ok: 'OK', warn: 'WARNING', crit: 'CRITICAL' } as const
 
 /** Where to connect to. -p has priority over a port in -H. */
 export function vipOf({ hostname, port }: Pick<TcpGiven, 'hostname' | 'port'>) {

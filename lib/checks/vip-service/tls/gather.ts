@@ -2,16 +2,14 @@ import { quote } from '../../../core/text.ts'
 import type { TlsRequest } from '../../../probe/net/tls.ts'
 import { failure, type Outcome, success } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'
-import type { HttpGiven } from '../http/options.ts'
+import type { ServiceOptions } from '../options.ts'
 
 /** The PEM texts of a TLS connection. */
 export type TlsFiles = Pick<TlsRequest, 'ca' | 'certificate' | 'key'>
 
-type TlsOptions = Pick<HttpGiven, 'ssl' | 'no-verify' | 'ca-cert' | 'client-cert' | 'private-key'>
-
 const pemLimit = 4_194_304
 
-export async function readTlsFiles(options: TlsOptions, probes: Probes): Promise<Outcome<TlsFiles>> {
+export async function readTlsFiles(options: ServiceOptions, probes: Probes): Promise<Outcome<TlsFiles>> {
   const names = [
     ['ca', options['ca-cert']],
     ['certificate', options['client-cert']],
@@ -29,7 +27,7 @@ export async function readTlsFiles(options: TlsOptions, probes: Probes): Promise
   return success(texts)
 }
 
-export function buildTlsRequest(options: TlsOptions, serverName: string, files: TlsFiles): TlsRequest {
+export function buildTlsRequest(options: ServiceOptions, serverName: string, files: TlsFiles): TlsRequest {
   const version = typeof options.ssl === 'object' ? options.ssl : undefined
   return {
     serverName,

@@ -1,18 +1,17 @@
 import type { Table } from '../../../parsers/ipvs/table.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
 import { findOwnAddresses } from '../../../probe/host/own-address.ts'
+import type { Target } from '../../../probe/net/connection.ts'
 import { resolve } from '../../../probe/net/resolve.ts'
 import type { Probes } from '../../../probe/probes.ts'
 import type { OwnVip } from '../facts.ts'
-import type { Vip } from '../real-servers/gather.ts'
 
 /**
  * Finds out whether this host has the VIP itself, and what its IPVS does with its own connections. A name counts if all its
  * addresses are here.
  */
 export async function findOwnVip(
-  { host, port }: Vip,
-  family: 4 | 6 | undefined,
+  { host, port, family }: Target,
   probes: Probes,
   deadline: Deadline,
 ): Promise<OwnVip | undefined> {

@@ -1,5 +1,5 @@
 import type { Remedies } from '../../../core/remedy.ts'
-import { askedItself, ownNetwork } from '../../vip-ping/remedies.ts'
+import { pingRemedies } from '../../vip-ping/remedies.ts'
 import { compareServers, onRealServer, table } from '../remedy-steps.ts'
 import type { vipRules } from './rules.ts'
 
@@ -20,6 +20,6 @@ export const vipRemedies = {
     ],
     never: 'Do not raise the thresholds: one failure in ten connections is one user in ten.',
   },
-  ...askedItself,
-  ...ownNetwork,
+  'asked-itself': pingRemedies['asked-itself'],
+  'own-network': pingRemedies['own-network'],
 } as const satisfies Remedies<typeof vipRules>

@@ -1,5 +1,5 @@
 import type { Rules } from '../../../core/rule.ts'
-import { ownNetworkRule } from '../../vip-ping/rules.ts'
+import { pingRules } from '../../vip-ping/rules.ts'
 import { noService } from '../connection/rules.ts'
 
 /** All connections through the VIP, and their way from this host. */
@@ -15,5 +15,5 @@ export const vipRules = {
     when: 'this host has the VIP itself, so its own connections do not show what clients get',
     reads: ['connections', 'ip address', 'ip_vs table'],
   },
-  'own-network': ownNetworkRule,
+  'own-network': pingRules['own-network'],
 } as const satisfies Rules

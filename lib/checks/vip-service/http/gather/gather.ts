@@ -6,7 +6,6 @@ import type { Target } from '../../../../probe/net/connection.ts'
 import type { ConnectionFacts } from '../../../../probe/net/connection-facts.ts'
 import type { Failure } from '../../../../probe/outcome.ts'
 import type { Probes } from '../../../../probe/probes.ts'
-import { chosenFamily } from '../../../../runtime/cli/common.ts'
 import type { Hop, HttpAttempt, ServiceFacts } from '../../facts.ts'
 import { type Ask, askService, mostAtOnce } from '../../gather.ts'
 import { askTcp } from '../../tcp/gather.ts'
@@ -41,26 +40,14 @@ export async function gatherHttp(
   const secrets = await readHttpSecrets(options, probes)
   if (!secrets.ok) return { problem: secrets, vip: [], realServers: [] }
   const vip = { host: addressOf(options), port: portOf(options) }
-  const family = chosenFamily(options)
   const hideSecrets = await makeHider(options, secrets.value)
-  const asking =
-    (ask: typeof followRedirects): Ask<HttpAttempt> =>
-    (host, port, until, total) =>
-      ask(options, { host, port, family }, secrets.value, probes, until, total).then(hideSecrets)
-  const ask = asking(asksForPage(options) ? followRedirects : readCertificate)
-  return askService(options, vip, probes, deadline, ask, asking(readCertificate))
-}
-
-/** Connects and sends nothing: only the certificate is judged. */
-async function readCertificate(
-  options: HttpGiven,
-  target: Target,
-  secrets: Secrets,
-  probes: Probes,
-  deadline: Deadline,
-): Promise<HttpAttempt> {
-  const tls = buildHttpsRequest(options, virtualHostOf(options), secrets)
-  return { hops: [], ...(await askTcp({ target: { ...target, tls } }, probes, deadline)) }
+  const tls = buildHttpsRequest(options, virtualHostOf(options), secrets.value)
+  const readCertificate: Ask<HttpAttempt> = async (target, until) =>
+    hideSecrets({ hops: [], ...(await askTcp({ target: { ...target, tls } }, probes, until)) })
+  const readPage: Ask<HttpAttempt> = async (target, until, total) =>
+    hideSecrets(await followRedirects(options, target, secrets.value, probes, until, total))
+  const ask = asksForPage(options) ? readPage : readCertificate
+  return askService(options, vip, probes, deadline, ask, readCertificate)
 }
 
 async function followRedirects(
@@ -85,20 +72,13 @@ async function followRedirects(
   const seen: string[] = []
   for (;;) {
     const outcome = await probes.http(buildRequest(options, step, secrets, limits), deadline)
+    const soFar = { endpoint, hops, firstConnection }
     if (!outcome.ok)
-      return {
-        endpoint,
-        hops,
-        firstConnection,
-        trouble: explainFailure(outcome, hops),
-        connection: outcome.connection,
-      }
+      return { ...soFar, trouble: explainFailure(outcome, hops), connection: outcome.connection }
     const reply = outcome.value
     const { connection, status, statusLine, body, bodyBytes, bodyCut, decodeProblem } = reply
     const attempt: HttpAttempt = {
-      endpoint,
-      hops,
-      firstConnection,
+      ...soFar,
       connection,
       status,
       statusLine,

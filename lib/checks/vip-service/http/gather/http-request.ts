@@ -9,9 +9,7 @@ import type { HttpGiven } from '../options.ts'
 import { followsRedirects, isRedirect, pathOf, usesTls, virtualHostOf } from '../request.ts'
 import type { Secrets } from './secrets.ts'
 
-/** The requests of one attempt: the first one, and one for each redirect that is followed. Pure. */
-
-/** One request: what is sent, and where. */
+/** One request of an attempt: the first one, or one for a redirect. */
 export interface HttpHop {
   readonly target: Target
   readonly secure: boolean

@@ -64,11 +64,7 @@ export async function makeHider(
       decodeProblem: hideIn(attempt.decodeProblem),
       trouble:
         trouble && hops.length > 0
-          ? {
-              ...trouble,
-              text: hide(trouble.text),
-              hint: trouble.hint?.map(hideInAction),
-            }
+          ? { ...trouble, text: hide(trouble.text), hint: trouble.hint?.map(hideInAction) }
           : trouble,
     }
   }

@@ -1,25 +1,20 @@
 import { describeDays } from '../../../../core/days.ts'
-import { type Finding, group } from '../../../../core/finding.ts'
 import { judgeMetric, type Metric } from '../../../../core/metric.ts'
 import { say } from '../../../../core/phrase.ts'
-import { describeRange, type Range } from '../../../../core/range.ts'
+import { describeRange } from '../../../../core/range.ts'
 import { quote } from '../../../../core/text.ts'
-import type { ConnectionFacts, TlsFacts } from '../../../../probe/net/connection-facts.ts'
-import { type Server, type Verdict, withoutMetrics } from '../../connection/judge.ts'
-
-/** The days that a certificate must still be valid, as -C and -D give them. */
-export interface CertificateLimits {
-  readonly warning: Range
-  readonly critical: Range
-}
+import type { TlsFacts } from '../../../../probe/net/connection-facts.ts'
+import type { Server, Verdict } from '../../connection/judge.ts'
+import type { Conversation } from '../../facts.ts'
+import type { ServiceOptions } from '../../options.ts'
 
 /** Judges the days a certificate has left; undefined if nobody asks for them, or if no certificate was seen. */
 export function judgeCertificate(
   { name, report }: Server,
-  connection: ConnectionFacts | undefined,
-  limits: CertificateLimits | undefined,
-): Pick<Verdict, 'finding' | 'reason'> | undefined {
-  const tls = connection?.tls
+  { connection, firstConnection = connection }: Conversation,
+  { certificate: limits }: ServiceOptions,
+): Verdict | undefined {
+  const tls = firstConnection?.tls
   if (limits === undefined || tls === undefined) return undefined
   const metric: Metric = { label: 'certificate_days', value: Math.floor(tls.daysLeft), unit: '', ...limits }
   const isExpired = tls.daysLeft < 0
@@ -41,11 +36,24 @@ export function describeEnd({ daysLeft }: TlsFacts): string {
   return daysLeft < 0 ? `expired ${describeDays(-daysLeft)} ago` : `expires in ${describeDays(daysLeft)}`
 }
 
-/** A failed connection together with its certificate, which is not reported twice if it has expired. */
-export function addCertificate(failed: Finding, certificate: Finding | undefined, expired: boolean): Finding {
-  if (certificate === undefined) return failed
-  const metrics = [...failed.metrics, ...certificate.metrics]
-  if (failed.rule === 'certificate-untrusted' && expired) return { ...certificate, metrics }
-  if (certificate.state === 'OK') return { ...failed, metrics }
-  return group('the connection and its certificate', [failed, certificate].map(withoutMetrics), { metrics })
+const rules = ['certificate-expires', 'certificate-untrusted']
+
+/** Only its certificate is wrong. */
+export function hasBadCertificate({ finding, tls }: Verdict): boolean {
+  return finding.state !== 'OK' && tls !== undefined && rules.includes(finding.rule ?? '')
+}
+
+/** `1 of 2 certificates expired 3 days ago`; undefined if all connections got the same one, or if something else is wrong too. */
+export function countCertificates(verdicts: readonly Verdict[]): string | undefined {
+  const identify = ({ tls }: Verdict) => `${tls?.subject} ${tls?.issuer} ${tls?.validFrom} ${tls?.validTo}`
+  const failed = verdicts.filter(({ finding }) => finding.state !== 'OK')
+  const [first] = failed
+  const all = new Set(verdicts.map(identify)).size
+  const bad = new Set(failed.map(identify)).size
+  if (first?.tls === undefined || !failed.every(hasBadCertificate) || bad === all) return undefined
+  const what =
+    first.finding.rule === 'certificate-expires'
+      ? describeEnd(first.tls)
+      : `is rejected by clients (${first.reason})`
+  return `${bad} of ${all} certificates ${what}`
 }

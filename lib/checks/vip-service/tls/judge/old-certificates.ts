@@ -1,22 +1,27 @@
-import { elsewhere, fix } from '../../../../core/action.ts'
+import { elsewhere, fix, look } from '../../../../core/action.ts'
 import { parseEndpoint } from '../../../../core/endpoint.ts'
-import type { About, Finding, ProblemFacts } from '../../../../core/finding.ts'
+import {
+  type About,
+  type Finding,
+  type ProblemFacts,
+  state,
+  withoutMetrics,
+} from '../../../../core/finding.ts'
 import { hostAt, joinPhrases, listPhrases, type Phrase, say } from '../../../../core/phrase.ts'
-import { worst } from '../../../../core/state.ts'
+import { severity, worst } from '../../../../core/state.ts'
 import { joinWords, plural } from '../../../../core/text.ts'
-import type { RealServerVerdict, Verdict } from '../../connection/judge.ts'
+import { describeServer, hasFailed, type RealServerVerdict, type Verdict } from '../../connection/judge.ts'
+import { judgeFailure } from '../../connection/judge-failure.ts'
+import type { Conversation } from '../../facts.ts'
+import type { HttpGiven } from '../../http/options.ts'
+import type { ServiceOptions } from '../../options.ts'
 import { report } from '../../rules.ts'
-import { describeEnd } from './certificate.ts'
-
-const rules = ['certificate-expires', 'certificate-untrusted']
-
-/** Only its certificate is wrong. */
-export function hasBadCertificate({ finding, tls }: Verdict): boolean {
-  return finding.state !== 'OK' && tls !== undefined && rules.includes(finding.rule ?? '')
-}
+import type { TcpGiven } from '../../tcp/options.ts'
+import { judgeShare, sumUp, type VirtualService } from '../../vip/judge/connections.ts'
+import { countCertificates, describeEnd, hasBadCertificate, judgeCertificate } from './certificate.ts'
 
 /** Reports bad certificates under the rule of the first one. */
-export function reportCertificates(
+function reportCertificates(
   bad: readonly Verdict[],
   text: Phrase,
   facts: Omit<ProblemFacts, 'case' | 'state' | 'metric'>,
@@ -78,17 +83,45 @@ function hasOf(servers: readonly RealServerVerdict[], still = false): Phrase {
   return say`${names} ${still ? 'still ' : ''}${plural(servers.length, 'has', 'have')}`
 }
 
-/** `1 of 2 certificates expired 3 days ago`; undefined if all connections got the same one, or if something else is wrong too. */
-export function countCertificates(verdicts: readonly Verdict[]): string | undefined {
-  const identify = ({ tls }: Verdict) => `${tls?.subject} ${tls?.issuer} ${tls?.validFrom} ${tls?.validTo}`
-  const failed = verdicts.filter(({ finding }) => finding.state !== 'OK')
-  const [first] = failed
-  const all = new Set(verdicts.map(identify)).size
-  const bad = new Set(failed.map(identify)).size
-  if (first?.tls === undefined || !failed.every(hasBadCertificate) || bad === all) return undefined
-  const what =
-    first.finding.rule === 'certificate-expires'
-      ? describeEnd(first.tls)
-      : `is rejected by clients (${first.reason})`
-  return `${bad} of ${all} certificates ${what}`
+/** The verdict on a connection that has only read the certificate. */
+export function judgeSample(attempt: Conversation, options: HttpGiven | TcpGiven, about: About): Verdict {
+  const server = describeServer(attempt.endpoint, about)
+  if (attempt.trouble !== undefined) return judgeFailure(server, attempt, attempt.trouble, options)
+  return judgeCertificate(server, attempt, options) ?? { finding: state('OK', attempt.endpoint), reason: '' }
+}
+
+const advice = [look('Add --realserver RIP for each real server, or --config FILE, to see which one it is')]
+
+/**
+ * Adds what further connections through the VIP have seen. A single connection meets the one real server that has an old
+ * certificate, or no TLS at all, only now and then.
+ * @param answered the verdict without them
+ */
+export function judgeSamples(
+  vip: VirtualService,
+  answered: Finding,
+  asked: readonly Verdict[],
+  samples: readonly Verdict[],
+  limits: ServiceOptions,
+): Finding {
+  if (samples.length === 0) return answered
+  const all = [...asked, ...samples]
+  const text = countCertificates(all.filter(each => each.finding.state === 'OK' || hasBadCertificate(each)))
+  const [worstOne] = all
+    .filter(hasBadCertificate)
+    .toSorted((one, other) => severity(one.finding.state) - severity(other.finding.state))
+  const children = [withoutMetrics(answered)]
+  if (text !== undefined && worstOne !== undefined) {
+    const days = worstOne.finding.metrics.find(({ label }) => label === 'certificate_days')
+    return reportCertificates([worstOne], `${vip.name}: ${text}`, {
+      about: vip.about,
+      ...sumUp(all),
+      actions: advice,
+      metrics: answered.metrics.map(each => (each.label === days?.label ? days : each)),
+      children,
+    })
+  }
+  const isBroken = samples.some(({ finding }) => hasFailed(finding))
+  if (answered.state !== 'OK' || !isBroken) return answered
+  return { ...judgeShare(vip, all, limits, advice), metrics: answered.metrics }
 }

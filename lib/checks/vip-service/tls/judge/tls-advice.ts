@@ -1,8 +1,7 @@
 import { type Action, fix } from '../../../../core/action.ts'
 import { parseEndpoint } from '../../../../core/endpoint.ts'
 import type { HttpAttempt, TcpAttempt } from '../../facts.ts'
-import type { HttpGiven } from '../../http/options.ts'
-import { usesTls } from '../../http/request.ts'
+import { type TlsChoice, usesTls } from '../../http/request.ts'
 
 /** Ports with TLS from the first byte (IANA), and 8443 and its like for servers that may not open 443. */
 const tlsPorts = /443$|^(?:465|563|636|853|989|99[0-5]|5061|5671|8883)$/
@@ -17,7 +16,7 @@ const tlsAlert = '\x15\x03'
 /** What to do if the server seems to expect TLS, but the check did not use it. */
 export function adviseTls(
   attempt: Partial<HttpAttempt> & TcpAttempt,
-  options: Pick<HttpGiven, 'hostname' | 'ssl' | 'certificate'>,
+  options: TlsChoice,
 ): Action[] | undefined {
   const { endpoint, trouble, connection, excerpt, received, hops = [] } = attempt
   if (usesTls(options) || hops.length > 0) return undefined

@@ -5,25 +5,17 @@ import {
   group,
   measure,
   statementsOf,
+  withoutMetrics,
   worstFirst,
 } from '../../../../core/finding.ts'
 import type { Metric } from '../../../../core/metric.ts'
 import type { Impact } from '../../../../core/rule.ts'
 import { severity, worst } from '../../../../core/state.ts'
 import { count, shorten } from '../../../../core/text.ts'
-import {
-  formatSeconds,
-  hasFailed,
-  measureTime,
-  type TimeLimits,
-  type Verdict,
-  withoutMetrics,
-} from '../../connection/judge.ts'
+import { formatSeconds, hasFailed, measureTime, type Verdict } from '../../connection/judge.ts'
+import type { ServiceOptions } from '../../options.ts'
 import { report } from '../../rules.ts'
-import type { TcpGiven } from '../../tcp/options.ts'
-import { countCertificates } from '../../tls/judge/old-certificates.ts'
-
-export type ConnectionLimits = TimeLimits & Pick<TcpGiven, 'failed-warning' | 'failed-critical'>
+import { countCertificates } from '../../tls/judge/certificate.ts'
 
 /** The service behind a VIP. */
 export interface VirtualService {
@@ -40,7 +32,7 @@ export interface VirtualService {
 export function judgeConnections(
   vip: VirtualService,
   verdicts: readonly Verdict[],
-  options: ConnectionLimits,
+  options: ServiceOptions,
   actions?: readonly Action[],
 ): Finding {
   const [first] = verdicts
@@ -85,7 +77,7 @@ export function sumUp(verdicts: readonly Verdict[]): Pick<Finding, 'clients' | '
 export function judgeShare(
   { name: vip, about }: VirtualService,
   tried: readonly Verdict[],
-  options: ConnectionLimits,
+  options: ServiceOptions,
   actions: readonly Action[] | undefined,
 ): Finding {
   const failed = tried.filter(each => each.finding.state !== 'OK')

@@ -1,18 +1,19 @@
 import { type Action, elsewhere, look } from '../../../../core/action.ts'
 import { parseEndpoint } from '../../../../core/endpoint.ts'
-import type { About, Finding } from '../../../../core/finding.ts'
+import { type About, type Finding, withoutMetrics } from '../../../../core/finding.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
 import type { FirstHop } from '../../../../probe/host/first-hop.ts'
 import {
   checkBothDirectors,
   isUnclaimed,
   type OwnFault,
+  reportAskedItself,
   suspectOwnHost,
 } from '../../../vip-ping/judge-own-host.ts'
-import { type Verdict, withoutMetrics } from '../../connection/judge.ts'
-import type { Conversation } from '../../facts.ts'
+import type { Verdict } from '../../connection/judge.ts'
+import type { Conversation, OwnVip } from '../../facts.ts'
+import type { ServiceOptions } from '../../options.ts'
 import { report } from '../../rules.ts'
-import type { TcpGiven } from '../../tcp/options.ts'
 
 /** The way of the packets to the VIP. */
 export interface Way {
@@ -50,7 +51,7 @@ export function adviseNext(
   vip: string,
   verdicts: readonly Verdict[],
   way: Way,
-  { realserver, config }: Pick<TcpGiven, 'realserver' | 'config'>,
+  { realserver, config }: ServiceOptions,
 ): Action[] | undefined {
   if (way.isUnheard) return adviseWalk(vip, way)
   if (realserver.length > 0 || config !== undefined) return undefined
@@ -86,4 +87,32 @@ export function adviseWalk(vip: string, { firstHop, isRefused }: Way): Action[] 
   const { host } = parseEndpoint(vip) ?? { host: vip }
   const conflict = look('If it finds nothing, run on this host', `check_vip_conflict -H ${quoteWord(host)}`)
   return isNear ? [walk, elsewhere(conflict)] : [walk]
+}
+
+/**
+ * Whether the answer of a VIP on this host shows nothing about clients. Without IPVS, a program on this host answers clients
+ * too, such as HAProxy. So its answer counts, but not its silence if there are real servers.
+ */
+function isMisleading({ quiet, ipvs }: OwnVip, vip: Finding, realServers: readonly Verdict[]): boolean {
+  // Then no client can get an answer either.
+  const isOutage = realServers.length > 0 && realServers.every(({ finding }) => finding.state === 'CRITICAL')
+  if (isOutage) return false
+  if (quiet || ipvs === 'direct') return true
+  if (vip.state === 'OK' || ipvs === 'NAT') return false
+  return ipvs === 'marks' || realServers.length > 0
+}
+
+/** Replaces the verdict on a VIP if this host has only asked itself. */
+export function judgeOwnVip(
+  own: OwnVip | undefined,
+  vip: Finding,
+  realServers: readonly Verdict[],
+  about: About,
+): Finding {
+  if (own === undefined || !isMisleading(own, vip, realServers)) return vip
+  return reportAskedItself([own], 'its own connections do not show what clients get', {
+    about,
+    metrics: vip.metrics.map(each => ({ ...each, value: undefined })),
+    children: [withoutMetrics(vip)],
+  })
 }

@@ -1,0 +1,48 @@
+import { group, withoutMetrics } from '../../../core/finding.ts'
+import { say } from '../../../core/phrase.ts'
+import type { Failure, FailureKind } from '../../../probe/outcome.ts'
+import type { Conversation } from '../facts.ts'
+import type { HttpGiven } from '../http/options.ts'
+import type { serverRules } from '../rules.ts'
+import { chosenStates, type TcpGiven } from '../tcp/options.ts'
+import { judgeCertificate } from '../tls/judge/certificate.ts'
+import { adviseTls } from '../tls/judge/tls-advice.ts'
+import { measureTime, type Server, type Verdict } from './judge.ts'
+
+const ruleOfFailure: Readonly<Record<FailureKind, keyof typeof serverRules>> = {
+  timeout: 'no-answer',
+  refused: 'refused',
+  unreachable: 'unreachable',
+  closed: 'broken-off',
+  malformed: 'malformed',
+  untrusted: 'certificate-untrusted',
+  denied: 'cannot-ask',
+  missing: 'cannot-ask',
+  unresolved: 'cannot-ask',
+}
+
+/** No usable answer: CRITICAL if the server is at fault, UNKNOWN if this host could not ask. Its certificate is judged too. */
+export function judgeFailure(
+  server: Server,
+  attempt: Conversation,
+  { kind, text: reason, hint, code }: Failure,
+  options: HttpGiven | TcpGiven,
+): Verdict {
+  const { connection, firstConnection } = attempt
+  const rule = code === undefined ? ruleOfFailure[kind] : 'cannot-ask'
+  const isChosen = rule === 'refused' && connection === undefined && 'refuse' in options
+  const failed = server.report(rule, say`${server.name}: ${reason}`, {
+    state: isChosen ? chosenStates[options.refuse] : undefined,
+    actions: adviseTls(attempt, options) ?? hint,
+    metrics: [measureTime(options, undefined)],
+  })
+  const certificate = judgeCertificate(server, attempt, options)?.finding
+  if (certificate === undefined) return { finding: failed, reason }
+  const metrics = [...failed.metrics, ...certificate.metrics]
+  // An expired certificate is untrusted too: that is one problem.
+  const isExpired = firstConnection === undefined && (connection?.tls?.daysLeft ?? 0) < 0
+  if (rule === 'certificate-untrusted' && isExpired) return { finding: { ...certificate, metrics }, reason }
+  if (certificate.state === 'OK') return { finding: { ...failed, metrics }, reason }
+  const both = [failed, certificate].map(withoutMetrics)
+  return { finding: group('the connection and its certificate', both, { metrics }), reason }
+}
