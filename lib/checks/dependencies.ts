@@ -45,7 +45,10 @@ export const dependencies: Readonly<Partial<Record<Part, readonly Dependency[]>>
     ...at('holder', 'arrival'),
     ...perhaps(at('holder', 'instance', 'other')),
   ],
-  holder: [{ on: 'instance', at: 'each director', if: 'no director is MASTER' }],
+  holder: [
+    { on: 'instance', at: 'each director', if: 'no director is MASTER' },
+    { on: 'other', at: 'each director', if: 'no director is MASTER', isUncertain: true },
+  ],
   'sole holder': at('anywhere', 'adverts'),
   roles: [...at('each director', 'instance'), ...at('anywhere', 'sole holder')],
 
@@ -57,7 +60,11 @@ export const dependencies: Readonly<Partial<Record<Part, readonly Dependency[]>>
   ],
   pool: here('health check'),
   member: here('health check'),
-  'health check': [...here('way'), ...at('each real server', 'program')],
+  'health check': [
+    ...here('way'),
+    ...at('each real server', 'program'),
+    ...perhaps([...here('other'), ...at('each real server', 'other')]),
+  ],
   way: at('each real server', 'host'),
   entry: here('table', 'loaded file'),
   table: here('keepalived'),

@@ -31,6 +31,13 @@ describe('a cause explains only what it can cause', () => {
     expect(causesWith(refused(80), empty('d2'))).toEqual(['192.0.2.10 refused', 'd2 table-empty'])
   })
 
+  test('lost braces in the log of the standby do not explain an outage', () => {
+    const braces = (host: string) =>
+      reportOf(director(host), 'log-errors', 'logged', { variant: 'config-braces' })
+    expect(causesWith(refused(80), braces('d1'))).toEqual(['d1 log-errors'])
+    expect(causesWith(refused(80), braces('d2'))).toEqual(['192.0.2.10 refused', 'd2 log-errors'])
+  })
+
   test('a missing virtual server does not explain another service', () => {
     const missing = reportOf(
       drift('d1'),
@@ -180,6 +187,7 @@ describe('a rule that says nothing about its links', () => {
 
   test.each([
     ['the standby', later('d2', {})],
+    ['no block of keepalived.conf', later('d1', {}, 'check_keepalived_config')],
     ['another VIP', later('d1', { about: { vips: ['192.0.2.11'] } })],
     ['another instance', later('d1', { about: { instances: ['VI_WEB6'] } })],
     ['another virtual server', later('d1', { about: { services: ['TCP 192.0.2.10:80'] } })],
@@ -190,6 +198,17 @@ describe('a rule that says nothing about its links', () => {
       '192.0.2.10:8080: connection refused. No check has found the cause',
       `on ${report.host}, something is odd`,
     ])
+  })
+
+  test('leads before the symptoms that a director sees', () => {
+    const unanswered = reportOf(director('d1'), 'clients-unanswered', 'no answer', {
+      about: { services: ['TCP 192.0.2.10:8080'] },
+    })
+    expect(causesWith(refused(8080), unanswered, later('d1', {}))).toEqual(['d1 later-rule'])
+    const missing = reportOf(drift('d1'), 'real-server-missing', 'missing', {
+      about: { realServers: ['192.0.2.21'] },
+    })
+    expect(causesWith(missing, later('r1', {}, 'check_lvs_realserver'))).toEqual(['r1 later-rule'])
   })
 
   test('is the cause if it says that clients fail', () => {

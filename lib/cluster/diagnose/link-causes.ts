@@ -28,8 +28,6 @@ const ofSomeServers: readonly Part[] = [
 ]
 /** A problem of these parts hurts all VIPs, even if it names one. */
 const forAllVips: readonly Part[] = ['host', 'reach', 'way', 'health check', 'gateway']
-/** What clients get deserves even an uncertain cause. */
-const ofClients: readonly (Part | undefined)[] = ['service', 'content', 'VIP']
 
 /** Finds the possible causes of each statement. */
 export function linkCauses(statements: readonly Statement[], graph: Graph): Map<Statement, Gap[]> {
@@ -53,16 +51,13 @@ export function linkCauses(statements: readonly Statement[], graph: Graph): Map<
     if (symptom.shows === undefined && named.length === 0) return []
     return listShares(symptom).map(share => {
       const subjects = graph.complete(share)
-      const start = findStart(symptom, subjects)
-      // If the directors do not reach a real server either, the way from the monitoring host is not the cause.
-      const isDown =
-        symptom.shows === 'reach' && symptom.place === 'real server' && unhealthy.has(symptom.host)
-      const nodes =
-        start === undefined
-          ? []
-          : [...graph.walk(start)].filter(({ hosts }) => !isDown || hosts === start.hosts)
+      const nodes = listNodes(symptom, subjects, unhealthy, graph)
       const links = [
-        ...nodes.flatMap(node => findAt(node).flatMap(cause => linkAt(node, cause, symptom) ?? [])),
+        ...nodes.flatMap(node =>
+          findAt(node)
+            .filter(cause => liesOn(node, cause, symptom, graph))
+            .map(cause => linkAt(node, cause, symptom)),
+        ),
         ...named.flatMap(cause => linkByName(cause, symptom, subjects) ?? []),
       ]
       return { links, servers: listNeeded(symptom, subjects, graph) }
@@ -71,14 +66,29 @@ export function linkCauses(statements: readonly Statement[], graph: Graph): Map<
   return new Map(statements.map(each => [each, findGaps(each)]))
 }
 
-function listBroken({ breaks, state, check, rule, peer, place }: Statement): Part[] {
-  const file = peer === undefined && isMistakeInFile(check, rule) ? (['file'] as const) : []
-  if (state === 'UNKNOWN' || place === 'service') return [...(breaks ?? []), ...file]
-  return [
-    ...(breaks ?? (place === 'VIP' ? ['VIP' as const] : [])),
-    ...file,
-    ...(place === 'VIP' ? [] : ['other' as const]),
-  ]
+/** The parts on which a problem lies. */
+function listBroken(statement: Statement): Set<Part> {
+  const {
+    breaks = [],
+    state,
+    check,
+    rule,
+    peer,
+    place,
+    vips,
+    services,
+    servers,
+    instances,
+    trackers,
+  } = statement
+  const parts = new Set(breaks)
+  if (peer === undefined && isMistakeInFile(check, rule)) parts.add('file')
+  if (state === 'UNKNOWN' || place === 'service') return parts
+  if (place === 'VIP') return statement.breaks === undefined ? parts.add('VIP') : parts
+  // No service depends on a backup, or on a line outside the blocks of instances and servers.
+  const isAside =
+    check === 'check_keepalived_config' && !(vips ?? services ?? servers ?? instances ?? trackers)
+  return isAside ? parts : parts.add('other')
 }
 
 /** A statement about real servers is explained server by server, and any other one by service or by VIP. */
@@ -94,41 +104,58 @@ function listShares(symptom: Statement): Subjects[] {
   return vips === undefined ? [symptom] : [...vips].map(vip => ({ ...symptom, vips: new Set([vip]) }))
 }
 
-function findStart({ shows: part, host, place }: Statement, subjects: Subjects): Node | undefined {
-  if (part === undefined) return undefined
+/**
+ * The part that a symptom shows, and all that it depends on.
+ * @param unhealthy real servers that fail their health checks
+ */
+function listNodes(
+  { shows: part, host, place }: Statement,
+  subjects: Subjects,
+  unhealthy: ReadonlySet<string>,
+  graph: Graph,
+): Node[] {
+  if (part === undefined) return []
   const hosts = place === 'service' ? [...(subjects.servers ?? [])] : [host]
-  return { part, hosts, subjects, isCertain: true }
+  const nodes = [...graph.walk({ part, hosts, subjects, isCertain: true })]
+  if (part !== 'reach' && part !== 'agent') return nodes
+  // If the directors do not reach a real server either, the way from the monitoring host is not the cause.
+  return nodes.filter(node => (unhealthy.has(host) ? node.hosts === hosts : node.isCertain))
 }
 
-function linkAt({ part, subjects, isCertain }: Node, cause: Statement, symptom: Statement): Link | undefined {
+/** True if a problem of this part is about the same things as the symptom. */
+function liesOn({ part, subjects }: Node, cause: Statement, symptom: Statement, { holders }: Graph): boolean {
   // Two symptoms of one part do not explain each other.
-  if (cause.shows === symptom.shows || isNamed(symptom, cause)) return undefined
-  const isPartial = ofSomeServers.includes(part)
+  if (cause.shows === symptom.shows || isNamed(symptom, cause)) return false
+  if (part === 'file') return true
+  const isStandby = (vip: string) => holders.of(vip).length > 0 && !holders.of(vip).includes(cause.host)
+  if (part === 'holder' && cause.place === 'director' && subjects.vips?.values().every(isStandby))
+    return false
   // The instances of a problem already tell which VIPs need its interface or tracker.
-  const tracked =
-    cause.instances !== undefined && isShared(symptom.shows) ? [] : (['interfaces', 'trackers'] as const)
-  const kinds = [
-    ...(['services'] as const),
-    ...(isPartial ? (['servers'] as const) : []),
+  const isTracked =
+    cause.place === 'director' &&
+    (part === 'interface' || part === 'tracker' || part === 'other') &&
+    (cause.instances === undefined || !isShared(symptom.shows))
+  return doOverlap(cause, subjects, [
+    'services',
+    ...(ofSomeServers.includes(part) ? (['servers'] as const) : []),
     ...(forAllVips.includes(part) ? [] : (['vips', 'instances'] as const)),
-    ...(part === 'interface' || part === 'tracker' || (part === 'other' && cause.place === 'director')
-      ? tracked
-      : []),
-  ]
-  if (part !== 'file' && !doOverlap(cause, subjects, kinds)) return undefined
-  const servers = isPartial ? cause.servers : undefined
+    ...(isTracked ? (['interfaces', 'trackers'] as const) : []),
+  ])
+}
+
+function linkAt({ part, isCertain }: Node, cause: Statement, symptom: Statement): Link {
+  const servers = ofSomeServers.includes(part) ? cause.servers : undefined
   if (part === 'other' && cause.breaks?.includes('other') === false) return { cause, certainty: 'none' }
   // A notify script is not tracked.
-  const isGuess = part === 'tracker' && cause.trackers === undefined && symptom.shows !== 'tracker'
-  if (
-    (isCertain && !isGuess) ||
-    (part === 'other' && doClientsNotice(cause) && ofClients.includes(symptom.shows))
-  )
-    return { cause, certainty: 'certain', servers }
-  // A real server that fails when it is asked directly needs no guess about the director.
-  const isUseful =
-    ofClients.includes(symptom.shows) && (symptom.servers === undefined || servers !== undefined)
-  return { cause, certainty: isUseful ? 'possible' : 'none', servers }
+  const isUntracked = part === 'tracker' && cause.trackers === undefined && symptom.shows !== 'tracker'
+  const isForeseen = part === 'other' && doClientsNotice(cause) && doClientsNotice(symptom)
+  if ((isCertain && !isUntracked) || isForeseen) return { cause, certainty: 'certain', servers }
+  // A problem of the whole director is no good guess if only some real servers fail.
+  return {
+    cause,
+    certainty: symptom.servers !== undefined && servers === undefined ? 'none' : 'possible',
+    servers,
+  }
 }
 
 /** For the effects that a rule names itself. */
