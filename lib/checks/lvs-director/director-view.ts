@@ -3,18 +3,25 @@ import { familyOf } from '../../core/address.ts'
 import { describeAge } from '../../core/days.ts'
 import { type About, joinAbout, type Values } from '../../core/finding.ts'
 import { type Phrase, say } from '../../core/phrase.ts'
+import type { Impact } from '../../core/rule.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import type { Trouble } from '../../parsers/log/event.ts'
 import type { Keepalived } from '../../probe/host/keepalived.ts'
-import { findLoaded, type Loaded } from './daemon/config-loaded.ts'
-import { findStartTime } from './daemon/start-time.ts'
+import { findLoaded, findStartTime, type Loaded } from './daemon/config-loaded.ts'
 import type { ExpectedFacts, ExpectedInstance, LocalFacts, NetworkFacts } from './facts.ts'
 import type { InstanceLog, LogFacts } from './log/facts.ts'
 import { type DirectorOptions, usual } from './options.ts'
 import type { Ipv6Loss } from './path/facts.ts'
-import { failedScriptsOf, locateVips, type Role, roleOf, type VipLocation } from './roles/vip-locations.ts'
+import {
+  failedScriptsOf,
+  listIpv6Interfaces,
+  locateVips,
+  type Role,
+  roleOf,
+  type VipLocation,
+} from './roles/vip-locations.ts'
 import type { softerCases } from './softer-cases.ts'
-import { addressesOf, type LastRole } from './words.ts'
+import { addressesOf, type LastRole, vipsOf } from './words.ts'
 
 /** The facts, and what several rules conclude from them. */
 export interface DirectorView {
@@ -68,12 +75,13 @@ export function viewDirector(facts: LocalFacts, options: DirectorOptions): Direc
     instances: (expected?.instances ?? []).map(instance => {
       const locations = network === undefined ? [] : locateVips(instance, network.holdings)
       const logged = log?.instances.find(each => each.instance === instance.name)
+      const members = membersOf(instance, expected)
       return {
         expected: instance,
         locations,
         role: roleOf(locations),
-        downInterfaces: findDown(membersOf(instance, expected), network),
-        withoutIpv6: findIpv6Loss(membersOf(instance, expected), network),
+        downInterfaces: findDown(members, network),
+        withoutIpv6: network?.withoutIpv6?.find(loss => listIpv6Interfaces(members).includes(loss.interface)),
         log: logged,
         failedScripts: log === undefined ? [] : failedScriptsOf(instance, log),
         lastRole: findLastRole(facts, logged),
@@ -86,10 +94,9 @@ export function viewDirector(facts: LocalFacts, options: DirectorOptions): Direc
 /** An instance, and those of its sync group: if one of them is in FAULT state, all are. */
 function membersOf(instance: ExpectedInstance, expected: ExpectedFacts | undefined): ExpectedInstance[] {
   const group = expected?.groups?.find(({ members }) => members.includes(instance.name))
-  if (group === undefined) return [instance]
+  if (expected === undefined || group === undefined) return [instance]
   const names = new Set(group.members)
-  const others = expected?.instances.filter(({ name }) => names.has(name)) ?? []
-  return others.length === 0 ? [instance] : others
+  return expected.instances.filter(({ name }) => names.has(name))
 }
 
 function findDown(instances: readonly ExpectedInstance[], network: NetworkFacts | undefined): string[] {
@@ -102,16 +109,6 @@ function findDown(instances: readonly ExpectedInstance[], network: NetworkFacts 
     return vmac !== undefined && stateOf(vmac) === 'down' ? [...down, vmac] : down
   })
   return [...new Set(found.flatMap(name => name ?? []))]
-}
-
-function findIpv6Loss(
-  instances: readonly ExpectedInstance[],
-  network: NetworkFacts | undefined,
-): Ipv6Loss | undefined {
-  const devices = instances.flatMap(({ interface: own, vips }) =>
-    vips.flatMap(({ address, device = own }) => (familyOf(address) === 6 ? (device ?? []) : [])),
-  )
-  return network?.withoutIpv6?.find(loss => devices.includes(loss.interface))
 }
 
 /** The check reads addresses before the log: the VIPs may not show a change of role that has just happened. */
@@ -175,4 +172,21 @@ export function allowForChange<const Facts extends { readonly values?: Values; r
     say`${text}; ${path} was changed ${describeAge((now - modified) / 1000)} ago and may not be loaded`,
     { ...facts, values: { ...facts.values, changedFile: path }, case: 'if a change may not be loaded' },
   ]
+}
+
+/** Without VRRP, every director serves. */
+export function holdsVips({ network, instances }: DirectorView, vip?: string): boolean {
+  if (instances.length === 0 || network === undefined) return true
+  return network.holdings.some(({ address, quiet }) => !quiet && (vip === undefined || vip === address))
+}
+
+/** Clients do not notice the problems of a standby. */
+export function ifServing(view: DirectorView, impact: Impact): Impact {
+  return holdsVips(view) ? impact : 'nothing yet'
+}
+
+/** The configured VIPs of one family; undefined if there are none. */
+export function listVips({ expected }: DirectorView, family: 4 | 6): string[] | undefined {
+  const own = vipsOf(expected?.instances ?? []).filter(address => familyOf(address) === family)
+  return own.length === 0 ? undefined : own
 }

@@ -6,11 +6,11 @@ import { readLastReload } from '../../probe/host/systemd.ts'
 import type { Probes } from '../../probe/probes.ts'
 import { readSettled } from '../../probe/second-look.ts'
 import { gatherPacketFilter } from '../packet-filter/gather.ts'
-import { findOtherConfig, gatherExpected, isNewer } from './daemon/gather/config.ts'
+import { findStartTime } from './daemon/config-loaded.ts'
+import { findOtherConfig, gatherExpected, isNewer } from './daemon/gather/expected.ts'
 import { findNamespace, findTable } from './daemon/gather/namespace.ts'
 import { findSecondKeepalived } from './daemon/gather/second-keepalived.ts'
-import { findStartTime } from './daemon/start-time.ts'
-import type { ExpectedFacts, LocalFacts } from './facts.ts'
+import type { LocalFacts } from './facts.ts'
 import { gatherSettings, gatherTable } from './ipvs/gather.ts'
 import { gatherLog } from './log/gather.ts'
 import { type DirectorOptions, usual } from './options.ts'
@@ -19,6 +19,7 @@ import { gatherPath } from './path/gather/path.ts'
 import { gatherRoles } from './roles/gather/roles.ts'
 import { askSenders } from './roles/gather/senders.ts'
 import { findElsewhere } from './roles/gather/vip-takeover.ts'
+import { addressesOf } from './words.ts'
 
 /** Milliseconds until keepalived has ended. */
 const settling = 1_000
@@ -45,7 +46,8 @@ function mayBeEnding({ expected, keepalived, ipvs }: LocalFacts): boolean {
 async function readLocal(options: DirectorOptions, probes: Probes, deadline: Deadline): Promise<LocalFacts> {
   const config = options.config ?? usual.config
   const firewall = await gatherPacketFilter(options.firewall, probes, deadline)
-  const { expected, read } = await gatherExpected(config, options, firewall !== 'not asked', probes, deadline)
+  const isPrivileged = firewall !== 'not asked'
+  const { expected, read } = await gatherExpected(config, options, isPrivileged, probes, deadline)
   const known = expected.ok ? expected.value : undefined
   const pidFile = options['pid-file']
   const keepalived = await findKeepalived({ pidFile, config, namespace: known?.netNamespace }, probes)
@@ -62,12 +64,12 @@ async function readLocal(options: DirectorOptions, probes: Probes, deadline: Dea
     read === undefined
       ? []
       : (await import('./daemon/gather/adopted.ts')).selectAdopted(lines, read, table, probes)
-  const present = { now, intervals: listIntervals(known) }
+  const intervals = new Map(known?.instances.map(({ name, advertInterval = 1 }) => [name, advertInterval]))
   // The log comes after the addresses: it then contains every change of role that the addresses may not show yet.
   const [log, reloaded, rivals] = await Promise.all([
     options['no-log']
       ? undefined
-      : gatherLog(options, present, started, running, selectAdopted, probes, deadline),
+      : gatherLog(options, { now, intervals }, started, running, selectAdopted, probes, deadline),
     isNewer(known, started) ? readLastReload('keepalived.service', probes, deadline) : undefined,
     running === undefined ? undefined : findSecondKeepalived(options, running, probes, deadline),
   ])
@@ -82,31 +84,18 @@ async function readLocal(options: DirectorOptions, probes: Probes, deadline: Dea
         ])
       : []
   const { ipvs, table: found } = hasServers ? await gatherTable(table, known?.ipvsNamespace, probes) : {}
-  const held = network.ok ? network.value.holdings.filter(({ quiet }) => !quiet) : []
-  const isPrivileged = firewall !== 'not asked'
-  const restless = log?.ok === true ? log.value.restless.map(({ address }) => address) : []
+  const vips = network.ok ? network.value.holdings.filter(({ quiet }) => !quiet) : []
+  const restless = log?.ok === true ? addressesOf(log.value.restless) : []
+  const request = { vips, isPrivileged, restless, skipsCables: options['no-ping'] }
   const path =
     found === undefined || known === undefined || table === 'unseen'
       ? undefined
-      : await gatherPath(
-          {
-            expected: known,
-            vips: held,
-            table: found,
-            pid: table,
-            isPrivileged,
-            restless,
-            skipsCables: options['no-ping'],
-          },
-          probes,
-          deadline,
-        )
-  const otherConfig = await findOtherConfig(config, running, probes)
+      : await gatherPath({ ...request, expected: known, table: found, pid: table }, probes, deadline)
   return {
     now,
     uptime,
     config,
-    ...(otherConfig === undefined ? {} : { otherConfig }),
+    otherConfig: await findOtherConfig(config, running, probes),
     expected,
     keepalived,
     rivals,
@@ -121,9 +110,4 @@ async function readLocal(options: DirectorOptions, probes: Probes, deadline: Dea
     senders,
     reloaded,
   }
-}
-
-/** Seconds between the adverts of each instance. */
-function listIntervals(expected: ExpectedFacts | undefined): ReadonlyMap<string, number> {
-  return new Map(expected?.instances.map(({ name, advertInterval = 1 }) => [name, advertInterval]))
 }

@@ -41,12 +41,9 @@ function judgeLocal(facts: LocalFacts, options: DirectorOptions): Finding {
   const own = isWithoutModule(view)
     ? [...ipvs, ...processes, ...instances]
     : [...processes, ...instances, ...ipvs]
-  const rivals = judgeSecondKeepalived(view)
-  const others = [...own, ...judgeConfig(view), ...judgeLog(view, [...rivals, ...own])]
-  const findings = joinEffects(
-    [...rivals, ...others],
-    options.state.map(({ rule }) => rule),
-  )
+  const reported = [...judgeSecondKeepalived(view), ...own]
+  const restated = options.state.map(({ rule }) => rule)
+  const findings = joinEffects([...reported, ...judgeConfig(view), ...judgeLog(view, reported)], restated)
   const details = [...describeConfig(view), ...describeScripts(view), ...describeSettings(view)]
   const metrics = [...vipMetrics(view), ...trafficMetrics(view), ...errorsMetric(view)]
   return group(summarize(view), findings, { metrics, details })

@@ -3,7 +3,7 @@ import { describeAge } from '../../core/days.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { joinWords } from '../../core/text.ts'
 import type { VrrpState } from '../../parsers/log/event.ts'
-import type { ExpectedVip, Holding } from './facts.ts'
+import type { ExpectedInstance, ExpectedVip, Holding } from './facts.ts'
 import type { VipLocation } from './roles/vip-locations.ts'
 
 export const restartKeepalived = 'systemctl restart keepalived'
@@ -23,6 +23,10 @@ export function describeLastRole(instance: string, { role, seconds }: LastRole):
 
 export function addressesOf(all: readonly { readonly address: string }[]): string[] {
   return all.map(({ address }) => address)
+}
+
+export function vipsOf(instances: readonly ExpectedInstance[]): string[] {
+  return instances.flatMap(({ vips }) => addressesOf(vips))
 }
 
 export function nameAddresses(holdings: readonly Holding[]): string {

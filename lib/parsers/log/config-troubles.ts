@@ -1,7 +1,7 @@
 import { fix, look } from '../../core/action.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { entryExists } from './existing-entries.ts'
-import { newConfiguration, newProcess } from './reloads.ts'
+import { newConfiguration, newProcess, untilReload } from './reloads.ts'
 import { aboutService, aboutTracker } from './subjects.ts'
 import type { TroubleKind } from './trouble-kind.ts'
 
@@ -28,8 +28,7 @@ export const configTroubles: readonly TroubleKind[] = [
   {
     id: 'config-missing',
     state: 'critical',
-    lasts: 'until ended',
-    endedBy: newConfiguration,
+    ...untilReload,
     patterns: [
       /^Config files missing '?([^']{1,200})'/,
       /^Unable to (?:find|read) configuration file (\S{1,200})/,
@@ -37,9 +36,9 @@ export const configTroubles: readonly TroubleKind[] = [
       /^Failed to open configuration file()$/,
     ],
     text: path =>
-      path === undefined || path === ''
-        ? 'keepalived cannot open its configuration file, so it runs without one'
-        : `keepalived ignores ${path}: this file is missing or executable`,
+      path
+        ? `keepalived ignores ${path}: this file is missing or executable`
+        : 'keepalived cannot open its configuration file, so it runs without one',
     hint: path =>
       path?.startsWith('/') === true
         ? [
@@ -53,8 +52,7 @@ export const configTroubles: readonly TroubleKind[] = [
   {
     id: 'config-braces',
     state: 'critical',
-    lasts: 'until ended',
-    endedBy: newConfiguration,
+    ...untilReload,
     patterns: [
       /^There are \d+ missing '\}'s or extra '\{'s/,
       /^\((?:.{0,200}: )?Line (\d+)\) (?:Extra '\}' found|Unexpected '\{' - ignoring)/,
@@ -69,17 +67,14 @@ export const configTroubles: readonly TroubleKind[] = [
   {
     id: 'config-error',
     state: 'warning',
-    lasts: 'until ended',
-    endedBy: newConfiguration,
+    ...untilReload,
     patterns: [
       new RegExp(String.raw`^\((?:(.{1,200}): )?Line (\d+)\) (?!${harmless.join('|')})(.{1,200})`),
       /^()()(New config failed validation.{0,200})/,
       /^()()(Non-existent interface specified in configuration)/,
     ],
-    text: (path, line, what) => {
-      const file = path === undefined || path === '' ? 'its configuration' : path
-      return `keepalived reports an error in ${file}${line === '' ? '' : `, line ${line}`}: ${what}`
-    },
+    text: (path, line, what) =>
+      `keepalived reports an error in ${path || 'its configuration'}${line ? `, line ${line}` : ''}: ${what}`,
     hint: [check],
     subject: () => '',
     identity: (_, line, what) => `${line} ${what}`,
@@ -89,8 +84,7 @@ export const configTroubles: readonly TroubleKind[] = [
   {
     id: 'script-disabled',
     state: 'warning',
-    lasts: 'until ended',
-    endedBy: newConfiguration,
+    ...untilReload,
     patterns: [
       /^WARNING - script ['`]([^'`]{1,200})['`] is not executable/,
       /^Script (\S{1,200}) cannot be accessed/,
@@ -113,8 +107,7 @@ export const configTroubles: readonly TroubleKind[] = [
   {
     id: 'script-user-missing',
     state: 'warning',
-    lasts: 'until ended',
-    endedBy: newConfiguration,
+    ...untilReload,
     // Without script security keepalived runs scripts as root if the user keepalived_script does not exist.
     patterns: [/^Script (user|group) '(?!keepalived_script')([^']{1,120})' does not exist/],
     text: (noun, name) => `keepalived cannot run scripts as ${noun} ${name}: this ${noun} does not exist`,
@@ -127,8 +120,7 @@ export const configTroubles: readonly TroubleKind[] = [
   {
     id: 'script-unused',
     state: 'warning',
-    lasts: 'until ended',
-    endedBy: newConfiguration,
+    ...untilReload,
     patterns: [/^Disabling (?:track|misc) script (\S{1,200}) (?:since|due)/],
     text: script => `keepalived does not run the script ${script}: it is missing or has unsafe permissions`,
     hint: [check],
@@ -199,7 +191,7 @@ export const configTroubles: readonly TroubleKind[] = [
       /^IPVS ?: Scheduler (?:or persistence engine )?not found()/,
     ],
     text: service =>
-      `${service === undefined || service === '' ? 'a virtual server' : `the virtual server ${service}`} is missing from the IPVS table: the kernel cannot load its scheduler`,
+      `${service ? `the virtual server ${service}` : 'a virtual server'} is missing from the IPVS table: the kernel cannot load its scheduler`,
     hint: [fix('Load the module for its lb_algo', 'modprobe ip_vs_SCHEDULER'), fix('Then run', restart)],
   },
   {
@@ -237,7 +229,7 @@ export const configTroubles: readonly TroubleKind[] = [
     endedBy: newProcess,
     patterns: [entryExists],
     text: service =>
-      `the IPVS table already contained ${service === undefined ? 'a virtual server' : service} when keepalived added it: it was added by hand, configured twice, or left by a killed keepalived`,
+      `the IPVS table already contained ${service ?? 'a virtual server'} when keepalived added it: it was added by hand, configured twice, or left by a killed keepalived`,
     hint: [look('Check the table', 'check_ipvs_drift'), check],
     subject: () => '',
     explainedBy: { 'unclean-end': '*', 'child-died': '*' },

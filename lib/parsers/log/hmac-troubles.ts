@@ -1,8 +1,8 @@
 import { elsewhere, fix, look } from '../../core/action.ts'
 import { hostAt, say } from '../../core/phrase.ts'
 import { from, ofInstance, sender, thisDirector } from './instance-line.ts'
-import { accepted, compareFiles, findSender, orOtherCluster, rejectsAdverts } from './rejection-troubles.ts'
-import { newConfiguration } from './reloads.ts'
+import { compareFiles, findSender, orOtherCluster, rejection, rejectsAdverts } from './rejection-troubles.ts'
+import { untilReload } from './reloads.ts'
 import type { TroubleKind } from './trouble-kind.ts'
 
 const check = look('Check auth_hmac', 'check_keepalived_config')
@@ -22,8 +22,7 @@ export const hmacTroubles: readonly TroubleKind[] = [
   {
     id: 'signing-off',
     state: 'critical',
-    lasts: 'until ended',
-    endedBy: newConfiguration,
+    ...untilReload,
     patterns: [ofInstance(String.raw`auth_hmac active_key (\d+) is not defined, disabling extension`)],
     text: (name, key) =>
       `${name} does not sign its adverts: active_key ${key === '0' ? 'is missing' : `${key} has no valid key`}`,
@@ -32,8 +31,7 @@ export const hmacTroubles: readonly TroubleKind[] = [
   {
     id: 'signing-key-refused',
     state: 'warning',
-    lasts: 'until ended',
-    endedBy: newConfiguration,
+    ...untilReload,
     patterns: [/^\((?:.{1,200}: )?Line (\d+)\) \(([^()\s]{1,200})\) auth_hmac (.{1,200})/],
     text: (line, name, what) => `keepalived reports an error in auth_hmac of ${name}, line ${line}: ${what}`,
     hint: [check],
@@ -43,18 +41,14 @@ export const hmacTroubles: readonly TroubleKind[] = [
   },
   {
     id: 'signature-missing',
-    state: 'critical',
-    lasts: 'rejected',
-    endedBy: accepted,
+    ...rejection,
     patterns: [ofInstance(`missing authentication trailer from ${sender}`)],
     text: (name, address) => say`${rejectsAdverts(name, address)}: they are not signed with auth_hmac`,
     hint: (_, address) => [compare, orOtherCluster(address)],
   },
   {
     id: 'advert-too-long',
-    state: 'critical',
-    lasts: 'rejected',
-    endedBy: accepted,
+    ...rejection,
     patterns: [ofInstance(String.raw`vrrp packet${from} too long, length (\d+) and expect (\d+)`)],
     text: (name, address, ...lengths) =>
       isSigned(lengths)
@@ -66,9 +60,7 @@ export const hmacTroubles: readonly TroubleKind[] = [
   },
   {
     id: 'signature-invalid',
-    state: 'critical',
-    lasts: 'rejected',
-    endedBy: accepted,
+    ...rejection,
     patterns: [
       ofInstance(`invalid authentication H?MAC from ${sender}`),
       ofInstance(`malformed authentication trailer from ${sender}`),
@@ -79,9 +71,7 @@ export const hmacTroubles: readonly TroubleKind[] = [
   },
   {
     id: 'signing-key-unknown',
-    state: 'critical',
-    lasts: 'rejected',
-    endedBy: accepted,
+    ...rejection,
     patterns: [ofInstance(String.raw`unknown authentication key id (\d+) from ${sender}`)],
     text: (name, key = '', address) =>
       say`${rejectsAdverts(name, address)}: they are signed with key ${key}, which is missing from auth_hmac here`,
@@ -89,9 +79,7 @@ export const hmacTroubles: readonly TroubleKind[] = [
   },
   {
     id: 'clocks-differ',
-    state: 'critical',
-    lasts: 'rejected',
-    endedBy: accepted,
+    ...rejection,
     patterns: [
       ofInstance(
         String.raw`stale authentication trailer from ${sender}, clock skew -?(\d+) sec exceeds window (\d+) sec`,
@@ -120,9 +108,7 @@ export const hmacTroubles: readonly TroubleKind[] = [
   },
   {
     id: 'advert-repeated',
-    state: 'critical',
-    lasts: 'rejected',
-    endedBy: accepted,
+    ...rejection,
     patterns: [ofInstance(`replayed authentication trailer from ${sender}`)],
     text: (name, address) =>
       say`${rejectsAdverts(name, address)}: its clock was set back, or somebody repeats old adverts`,

@@ -10,6 +10,10 @@ const childNames: Readonly<Record<string, string>> = { Healthcheck: 'checkers', 
 const readLog = 'journalctl -u keepalived -n 100 --no-pager'
 const findStall = look('Check whether this host was overloaded, paused or migrated', 'uptime; vmstat 1 5')
 const findCause = look('Find the cause', `${readLog}; dmesg -T`)
+const findKiller = {
+  ...findCause,
+  text: 'Find out who killed it (the kernel when memory ran out, rlimit_rttime or a person)',
+}
 
 export const findMemoryUser = look('Find what uses the memory', 'ps -eo rss,pid,args --sort=-rss')
 export const findMemory = [
@@ -85,14 +89,7 @@ export const processTroubles: readonly TroubleKind[] = [
     },
     hint: (_, __, how = '') => {
       if (how === '') return [findCause]
-      return how.includes('Killed')
-        ? [
-            look(
-              'Find out who killed it (the kernel when memory ran out, rlimit_rttime or a person)',
-              `${readLog}; dmesg -T`,
-            ),
-          ]
-        : updateKeepalived
+      return how.includes('Killed') ? [findKiller] : updateKeepalived
     },
     subject: () => '',
     identity: (_, pid = '') => pid,

@@ -30,25 +30,35 @@ export function fromSender(address: string | undefined): Phrase {
 
 /** `VI_1 rejects adverts from 192.0.2.3`. Some lines contain neither the name of the instance nor the sender. */
 export function rejectsAdverts(name: string | undefined, address: string | undefined): Phrase {
-  return say`${owner(name)} rejects adverts${fromSender(address)}`
+  return say`${name || 'a VRRP instance'} rejects adverts${fromSender(address)}`
 }
 
 /**
  * keepalived loads its configuration, or accepts an advert of the same sender. A change of role ends nothing: an instance that
  * rejects the adverts of the other director becomes MASTER, and one that rejects those of another cluster changes it often.
  */
-export const accepted = new RegExp(
+const accepted = new RegExp(
   `${newConfiguration.source}|^${instanceName} (?:Master r|R)eceived advert from ${sender} with `,
 )
+export const rejection = { state: 'critical', lasts: 'rejected', endedBy: accepted } as const
+
 const authentication: Readonly<Record<string, string>> = { '0': 'none', '1': 'PASS', '2': 'AH' }
+
+/** These troubles name the reason for which keepalived rejects a packet. */
+const preciseCauses = [
+  'vrid-taken',
+  'passwords-differ',
+  'authentication-differs',
+  'advert-int-differs',
+  'version-differs',
+  'advert-ttl',
+]
 
 /** A director rejects the adverts of another one, so both become MASTER. keepalived reports only the first difference. */
 export const rejectionTroubles: readonly TroubleKind[] = [
   {
     id: 'vrid-taken',
-    state: 'critical',
-    lasts: 'rejected',
-    endedBy: accepted,
+    ...rejection,
     patterns: [
       ofInstance('ip address associated with VRID(?: \\d+)? not present in MASTER advert'),
       ofInstance(String.raw`receiv\w+ an (?:unexpected|invalid) ip number count \d+, expected \d+`),
@@ -60,9 +70,7 @@ export const rejectionTroubles: readonly TroubleKind[] = [
   },
   {
     id: 'passwords-differ',
-    state: 'critical',
-    lasts: 'rejected',
-    endedBy: accepted,
+    ...rejection,
     patterns: [
       ofInstance(String.raw`receiv\w+ an invalid passwd${from}`),
       ofInstance('IPSEC-AH : invalid IPSEC HMAC-MD5 value'),
@@ -76,9 +84,7 @@ export const rejectionTroubles: readonly TroubleKind[] = [
   },
   {
     id: 'authentication-differs',
-    state: 'critical',
-    lasts: 'rejected',
-    endedBy: accepted,
+    ...rejection,
     patterns: [
       ofInstance(String.raw`receiv\w+ a (\d+) auth${from}, expecting (\d+)`),
       ofInstance(`(?:Received AH header but auth type not AH|No AH header but auth type is AH)()${from}`),
@@ -93,9 +99,7 @@ export const rejectionTroubles: readonly TroubleKind[] = [
   },
   {
     id: 'advert-int-differs',
-    state: 'critical',
-    lasts: 'rejected',
-    endedBy: accepted,
+    ...rejection,
     patterns: [
       ofInstance(
         String.raw`advertisement interval mismatch(?: with ${sender})? mine ?= ?(\d+)(?: sec)? (?:rcv'd|rcved) ?= ?(\d+)`,
@@ -107,9 +111,7 @@ export const rejectionTroubles: readonly TroubleKind[] = [
   },
   {
     id: 'version-differs',
-    state: 'critical',
-    lasts: 'rejected',
-    endedBy: accepted,
+    ...rejection,
     patterns: [
       ofInstance(String.raw`(?:wrong|invalid) (?:VRRP )?version${from}\. Received (\d+) and expect (\d+)`),
       /^()invalid version()\. (\d+) and expect (\d+)/,
@@ -120,21 +122,17 @@ export const rejectionTroubles: readonly TroubleKind[] = [
   },
   {
     id: 'advert-ttl',
-    state: 'critical',
-    lasts: 'rejected',
-    endedBy: accepted,
+    ...rejection,
     patterns: [
       ofInstance(String.raw`(?:invalid|wrong) (?:TTL|ttl)(?:/HL)?${from}\. Received (\d+) and expect (\d+)`),
       /^()invalid ttl()\. (\d+) and expect (\d+)/,
     ],
-    text: (name, address, received, expected) => describeTtl(name, address, received, expected),
+    text: describeTtl,
     hint: (_, address) => findSender(address),
   },
   {
     id: 'advert-ttl',
-    state: 'critical',
-    lasts: 'rejected',
-    endedBy: accepted,
+    ...rejection,
     // The range is min_ttl and max_ttl of the unicast_peer.
     patterns: [ofInstance(String.raw`TTL/HL (\d+)${from} not in range \[?(\d+)(?: -|,) (\d+)`)],
     text: (name, received, address, least, most) =>
@@ -143,9 +141,7 @@ export const rejectionTroubles: readonly TroubleKind[] = [
   },
   {
     id: 'peer-unknown',
-    state: 'critical',
-    lasts: 'rejected',
-    endedBy: accepted,
+    ...rejection,
     patterns: [ofInstance(`unicast source address ${sender} not a unicast peer`)],
     text: (name, address) => say`${rejectsAdverts(name, address)}: this address is missing from unicast_peer`,
     hint: [fix('Add the unicast_src_ip of the other director to unicast_peer')],
@@ -153,9 +149,7 @@ export const rejectionTroubles: readonly TroubleKind[] = [
   },
   {
     id: 'cast-differs',
-    state: 'critical',
-    lasts: 'rejected',
-    endedBy: accepted,
+    ...rejection,
     patterns: [
       ofInstance(String.raw`Expected (\w{2,5})icast packet but received (\w{2,5})icast packet${from}`),
     ],
@@ -165,9 +159,8 @@ export const rejectionTroubles: readonly TroubleKind[] = [
   },
   {
     id: 'advert-refused',
+    ...rejection,
     state: 'warning',
-    lasts: 'rejected',
-    endedBy: accepted,
     patterns: [
       /^bogus VRRP packet received on (\S{1,40})/,
       ofInstance(
@@ -187,29 +180,10 @@ export const rejectionTroubles: readonly TroubleKind[] = [
       const [, device] = subject.split(' ')
       return device === undefined ? aboutInstance(subject) : aboutInterface(device)
     },
-    explainedBy: Object.fromEntries(
-      [
-        'vrid-taken',
-        'passwords-differ',
-        'authentication-differs',
-        'advert-int-differs',
-        'version-differs',
-        'advert-ttl',
-      ].map(id => [id, '*' as const]),
-    ),
+    explainedBy: Object.fromEntries(preciseCauses.map(id => [id, '*' as const])),
   },
 ]
 
-/** Some lines do not contain the name of the instance. */
-function owner(name: string | undefined): string {
-  return name === undefined || name === '' ? 'a VRRP instance' : name
-}
-
-function describeTtl(
-  name: string | undefined,
-  address: string | undefined,
-  received = '',
-  expected = '',
-): Phrase {
+function describeTtl(name?: string, address?: string, received = '', expected = ''): Phrase {
   return say`${rejectsAdverts(name, address)}: TTL ${received}, expected ${expected}. A router or firewall has probably changed it`
 }

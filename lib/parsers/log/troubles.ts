@@ -151,8 +151,7 @@ function findKind(line: LogLine): Match | undefined {
 
 /** Makes a group safe and short enough for the output. */
 function tidy(group: string | undefined): string | undefined {
-  if (group === undefined) return undefined
-  return shorten(clean(group), 160)
+  return group && shorten(clean(group), 160)
 }
 
 /** Removes the troubles that are over after this line. */

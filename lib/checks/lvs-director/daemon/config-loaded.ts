@@ -1,5 +1,4 @@
 import type { LocalFacts } from '../facts.ts'
-import { findStartTime } from './start-time.ts'
 
 /**
  * Whether keepalived has loaded its configuration files. `soon`: they were changed so recently that the change may wait.
@@ -26,4 +25,14 @@ export function findLoaded(facts: LocalFacts, patience: number): Loaded {
   if (facts.now - modified < patience * 1000) return 'soon'
   const completeSince = log?.knowsKeepalived === true ? log.completeSince : undefined
   return completeSince !== undefined && completeSince <= modified ? 'no' : 'unknown'
+}
+
+/** When keepalived was started, in milliseconds since the epoch; undefined if it does not run or its start is unknown. */
+export function findStartTime({
+  now,
+  uptime,
+  keepalived,
+}: Pick<LocalFacts, 'now' | 'uptime' | 'keepalived'>): number | undefined {
+  if (!uptime.ok || !keepalived.ok || keepalived.value.running === undefined) return undefined
+  return now - (uptime.value - keepalived.value.running.parent.started) * 1000
 }

@@ -32,6 +32,10 @@ const announce = {
   run: 'arping -A -c 3 -I IFACE VIP',
   text: 'On the MASTER, this tells the network where the VIP is. It requires the arping of iputils.',
 } as const
+const compareVips = {
+  run: 'check_keepalived_config --peer FILE',
+  text: 'FILE is a copy from the other director. Both must have the same VIPs.',
+} as const
 const showScript = {
   run: 'grep -rn -A 6 vrrp_script /etc/keepalived',
   text: 'The command that keepalived runs. Run it as its script_user, and look at its exit code: 0 is success.',
@@ -199,10 +203,7 @@ export const rolesRemedies = {
     means:
       'Another cluster in this network uses the same virtual_router_id with a higher priority. Since version 2.3.3, keepalived accepts its adverts: both directors become BACKUP and give up the VIPs. Or virtual_ipaddress differs between the directors.',
     confirm: [
-      {
-        run: 'check_keepalived_config --peer FILE',
-        text: 'FILE is a copy from the other director. Both must have the same VIPs.',
-      },
+      compareVips,
       {
         run: 'tcpdump -c 20 -nni IFACE vrrp',
         text: 'Each line shows a sender, its vrid and its priority. "No host answers" means that this sender does not have your VIPs.',
@@ -224,12 +225,7 @@ export const rolesRemedies = {
   'vips-differ': {
     means:
       'virtual_ipaddress differs between the directors, or differed until a moment ago. After a failover, a VIP that only one of them has does not answer.',
-    confirm: [
-      {
-        run: 'check_keepalived_config --peer FILE',
-        text: 'FILE is a copy from the other director. Both must have the same VIPs.',
-      },
-    ],
+    confirm: [compareVips],
     fix: [
       { text: 'Write the same VIPs on both directors, then reload both.' },
       {
@@ -296,7 +292,7 @@ export const rolesRemedies = {
       { run: 'ip -j -d address show', text: 'Run it as the user of the check. It must print JSON.' },
       { run: 'ip -V', text: 'Option -j requires iproute2 4.14 (ss171112) or later.' },
     ],
-    fix: [...onEachSystem(install('ip'), 'if ip is missing or too old.')],
+    fix: onEachSystem(install('ip'), 'if ip is missing or too old.'),
   },
   'role-unexpected': {
     means:

@@ -1,3 +1,4 @@
+import { familyOf } from '../../../core/address.ts'
 import type { Trouble } from '../../../parsers/log/event.ts'
 import type { ExpectedGroup, ExpectedInstance, ExpectedVip, Holding } from '../facts.ts'
 import type { LogFacts } from '../log/facts.ts'
@@ -36,6 +37,12 @@ export function roleOf(locations: readonly VipLocation[]): Role {
   const held = holdingsOf(locations).length
   if (locations.length === 0) return 'unknown'
   return held === locations.length ? 'MASTER' : held === 0 ? 'BACKUP' : 'partly'
+}
+
+export function listIpv6Interfaces(instances: readonly ExpectedInstance[]): string[] {
+  return instances.flatMap(({ interface: own, vips }) =>
+    vips.flatMap(({ address, device = own }) => (familyOf(address) === 6 ? (device ?? []) : [])),
+  )
 }
 
 /** The tracked scripts of an instance that have failed and not succeeded since. */

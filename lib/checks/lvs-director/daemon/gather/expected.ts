@@ -3,8 +3,13 @@ import type { Model, SyncGroup, VirtualServer, VrrpInstance } from '../../../../
 import type { ReadConfig } from '../../../../parsers/keepalived/read.ts'
 import { servicesOf } from '../../../../parsers/keepalived/services.ts'
 import type { ConfigFiles } from '../../../../parsers/keepalived/sources.ts'
+import type { Deadline } from '../../../../probe/deadline.ts'
+import { readWhole } from '../../../../probe/host/config-model.ts'
+import type { Keepalived } from '../../../../probe/host/keepalived.ts'
+import { type Outcome, success } from '../../../../probe/outcome.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import type { ExpectedFacts } from '../../facts.ts'
+import type { DirectorOptions } from '../../options.ts'
 import { listServices } from '../../packet-filter/gather/packet-filter.ts'
 import { listRealServers } from '../../path/gather/real-servers.ts'
 
@@ -23,19 +28,17 @@ export async function readExpected(
     configId,
     conditional: parsed.conditions.size > 0,
     newest: await findNewest([...paths], probes),
-    instances: model.instances.map(
-      ({ name, interface: device, ownInterface, vips, advertInterval, routerId, state, multicastGroup }) => ({
-        ...(state.value === 'BACKUP' && { isBackup: true as const }),
-        name,
-        interface: device?.value,
-        ownInterface,
-        ...(tracked.get(name) ?? listTracked([])),
-        advertInterval: advertInterval.value,
-        group: multicastGroup,
-        routerId: routerId?.value,
-        vips: vips.map(each => ({ address: each.address, device: each.device, prefix: each.prefix })),
-      }),
-    ),
+    instances: model.instances.map(each => ({
+      ...(each.state.value === 'BACKUP' && { isBackup: true as const }),
+      name: each.name,
+      interface: each.interface?.value,
+      ownInterface: each.ownInterface,
+      ...(tracked.get(each.name) ?? listTracked([])),
+      advertInterval: each.advertInterval.value,
+      group: each.multicastGroup,
+      routerId: each.routerId?.value,
+      vips: each.vips.map(({ address, device, prefix }) => ({ address, device, prefix })),
+    })),
     groups: model.syncGroups.map(({ name, members }) => ({
       name,
       members: members.map(({ value }) => value),
@@ -110,4 +113,37 @@ function countNat(servers: readonly VirtualServer[], family: 4 | 6): number {
     if (!targets.some(target => target.family === family)) return sum
     return sum + realServers.filter(real => real.method === 'NAT' && real.family === family).length
   }, 0)
+}
+
+/** The configuration itself is too long for the facts, and contains passwords. */
+export async function gatherExpected(
+  config: string,
+  options: DirectorOptions,
+  withServices: boolean,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<{ readonly expected: Outcome<ExpectedFacts>; readonly read?: ReadConfig }> {
+  const files = await probes.configFiles(config, options['config-id'], deadline)
+  if (!files.ok) return { expected: files }
+  const read = await readWhole(files.value)
+  if (!read.ok) return { expected: read }
+  const expected = await readExpected(files.value, read.value, withServices, probes)
+  return { expected: success(expected), read: read.value }
+}
+
+/** The file of the option -f, if it is not this one under another name. */
+export async function findOtherConfig(
+  config: string,
+  running: Keepalived | undefined,
+  probes: Probes,
+): Promise<string | undefined> {
+  const given = running?.arguments.config
+  if (given === undefined || given === config || running?.contained === true) return undefined
+  const [own, other] = await Promise.all([probes.describeFile(config), probes.describeFile(given)])
+  return own.ok && other.ok && own.value.inode !== other.value.inode ? given : undefined
+}
+
+export function isNewer(expected: ExpectedFacts | undefined, started: number | undefined): boolean {
+  const modified = expected?.newest?.modified
+  return modified !== undefined && started !== undefined && modified > started
 }

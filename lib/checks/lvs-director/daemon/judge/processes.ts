@@ -4,7 +4,7 @@ import { type Finding, state, type Values } from '../../../../core/finding.ts'
 import { type Phrase, say, thisHost } from '../../../../core/phrase.ts'
 import { count, joinWords } from '../../../../core/text.ts'
 import { isStopped } from '../../../../parsers/host/processes.ts'
-import type { ChildRole, KeepalivedChild } from '../../../../probe/host/keepalived.ts'
+import type { Keepalived, KeepalivedReading } from '../../../../probe/host/keepalived.ts'
 import { allowForChange, type DirectorView, isWithoutModule } from '../../director-view.ts'
 import { usual } from '../../options.ts'
 import { judgeLeftVips } from '../../roles/judge/vips.ts'
@@ -15,24 +15,18 @@ import { report } from '../rules.ts'
 export function judgeProcesses(view: DirectorView): Finding[] {
   const { facts, keepalived } = view
   if (!facts.keepalived.ok) {
-    const { text, hint, kind } = facts.keepalived
-    return [
-      report('keepalived-unknown', `cannot tell whether keepalived is running: ${text}`, {
-        values: { failure: kind },
-        actions: hint,
-      }),
-    ]
+    const { text, hint: actions, kind } = facts.keepalived
+    const problem = `cannot tell whether keepalived is running: ${text}`
+    return [report('keepalived-unknown', problem, { values: { failure: kind }, actions })]
   }
-  if (keepalived === undefined) return [...judgeLeftVips(view), reportAbsence(view)]
-  const problems = [...judgeSuspended(view), ...judgeMissing(view), ...judgeRestarted(view)]
-  if (problems.length > 0) return problems
-  return [state('OK', `keepalived is running${describeChildren(view)}`, { details: describeFound(view) })]
+  if (keepalived === undefined) return [...judgeLeftVips(view), reportAbsence(view, facts.keepalived.value)]
+  const problems = [judgeSuspended, judgeMissing, judgeRestarted].flatMap(judge => judge(view, keepalived))
+  return problems.length > 0 ? problems : [describeRunning(view, keepalived)]
 }
 
-function reportAbsence(view: DirectorView): Finding {
-  const { facts, options } = view
-  const { leftBehind, elsewhere: [other] = [] } = facts.keepalived.ok ? facts.keepalived.value : {}
-  const file = options['pid-file']
+function reportAbsence(view: DirectorView, reading: KeepalivedReading): Finding {
+  const { leftBehind, elsewhere: [other] = [] } = reading
+  const file = view.options['pid-file']
   const according = file === undefined ? '' : `, according to ${file}`
   const { how, ...values } = describeEnding(view, leftBehind?.pid)
   return report('keepalived-not-running', `keepalived is not running${according}${how}`, {
@@ -65,16 +59,11 @@ function hasTrouble({ log }: DirectorView, expected: string): boolean {
   return log?.troubles.some(({ id }) => id === expected) === true
 }
 
-interface Ending {
-  readonly ending: 'stopped' | 'unclean' | 'unknown'
-  /** Since it was stopped. */
-  readonly seconds?: number
-  /** The end of the sentence. */
-  readonly how: string
-}
-
-/** @param stale the process id in a pid file that keepalived has left behind */
-function describeEnding(view: DirectorView, stale: number | undefined): Ending {
+/**
+ * `how` is the end of the sentence.
+ * @param stale the process id in a pid file that keepalived has left behind
+ */
+function describeEnding(view: DirectorView, stale: number | undefined): Values & { readonly how: string } {
   const { facts, log } = view
   if (stale !== undefined)
     return { ending: 'unclean', how: `: it did not shut down cleanly (stale pid file, process ${stale})` }
@@ -84,64 +73,42 @@ function describeEnding(view: DirectorView, stale: number | undefined): Ending {
   if (hasTrouble(view, 'ipvs-missing') || last?.kind !== 'stop' || last.time === undefined)
     return { ending: 'unknown', how: '' }
   const seconds = (facts.now - last.time) / 1000
-  return {
-    ending: 'stopped',
-    seconds: Math.round(seconds),
-    how: `: it was stopped ${describeAge(seconds)} ago, according to the log`,
-  }
+  const how = `: it was stopped ${describeAge(seconds)} ago, according to the log`
+  return { ending: 'stopped', seconds: Math.round(seconds), how }
 }
 
-const names: Readonly<Record<ChildRole, string>> = { vrrp: 'VRRP', checkers: 'checkers', bfd: 'BFD' }
-
-function nameChild({ role, pid }: KeepalivedChild): string {
-  return `the ${role === undefined ? 'child' : names[role]} process ${pid} of keepalived`
-}
+const names = { vrrp: 'VRRP', checkers: 'checkers', bfd: 'BFD', child: 'child', parent: 'parent' }
 
 const withoutChecks = 'health checks do not run, so failed real servers stay in the IPVS table'
-const withoutBfd = 'BFD does not monitor its neighbours'
 
 /** Processes that exist but do nothing, for example after kill -STOP. */
-function judgeSuspended({ keepalived, instances }: DirectorView): Finding[] {
-  if (keepalived === undefined) return []
-  const { parent, children } = keepalived
+function judgeSuspended({ instances }: DirectorView, { parent, children }: Keepalived): Finding[] {
   const holdsVips = instances.some(({ locations }) => holdingsOf(locations).length > 0)
-  const withoutParent = 'it neither restarts its other processes nor reloads'
-  const effects: Readonly<Record<ChildRole, string>> = {
+  const effects = {
     vrrp: holdsVips
       ? 'it keeps its VIPs but sends no adverts, so the other director takes them too'
       : 'it will not take over the VIPs when the MASTER fails',
     checkers: withoutChecks,
-    bfd: withoutBfd,
+    bfd: 'BFD does not monitor its neighbours',
+    child: 'a part of keepalived does not work',
+    parent: 'it neither restarts its other processes nor reloads',
   }
-  const reportOne = (pid: number, process: string, name: string, effect: string) =>
-    report('keepalived-stopped', `${name} is suspended: ${effect}`, {
+  const processes = [...children, { ...parent, role: 'parent' as const }]
+  return processes.filter(isStopped).map(({ pid, role }) => {
+    const process = role ?? 'child'
+    const text = `the ${names[process]} process ${pid} of keepalived is suspended: ${effects[process]}`
+    return report('keepalived-stopped', text, {
       clients: process === 'vrrp' && holdsVips ? 'unknown' : undefined,
       values: { process, pid },
       actions: [fix('Resume it', `kill -CONT ${pid}`)],
     })
-  return [
-    ...children
-      .filter(isStopped)
-      .map(child =>
-        reportOne(
-          child.pid,
-          child.role ?? 'child',
-          nameChild(child),
-          child.role ? effects[child.role] : 'a part of keepalived does not work',
-        ),
-      ),
-    ...(isStopped(parent)
-      ? [reportOne(parent.pid, 'parent', `the parent process ${parent.pid} of keepalived`, withoutParent)]
-      : []),
-  ]
+  })
 }
 
 /** Processes that the configuration needs. */
-function judgeMissing(view: DirectorView): Finding[] {
-  const { keepalived, expected } = view
-  if (keepalived === undefined) return []
-  const { children, arguments: given } = keepalived
-  const needed: ChildRole[] = []
+function judgeMissing(view: DirectorView, { children, arguments: given }: Keepalived): Finding[] {
+  const { expected } = view
+  const needed: ('vrrp' | 'checkers')[] = []
   if ((expected?.instances.length ?? 0) > 0 && given.only !== 'checkers') needed.push('vrrp')
   if ((expected?.virtualServers ?? 0) > 0 && given.only !== 'vrrp') needed.push('checkers')
   const missing = needed.filter(role => children.every(child => child.role !== role))
@@ -153,18 +120,10 @@ function judgeMissing(view: DirectorView): Finding[] {
     report('child-missing', ...allowForChange(view, text, { values, actions }))
   if (nameless > 0) {
     const list = joinWords(needed.map(role => names[role]))
-    return [
-      reportOne(
-        `keepalived has ${count(children.length, 'child process', 'child processes')}, expected ${needed.length} (${list})`,
-        { children: children.length, expected: needed.length },
-      ),
-    ]
+    const text = `keepalived has ${countChildren(children)}, expected ${needed.length} (${list})`
+    return [reportOne(text, { children: children.length, expected: needed.length })]
   }
-  const effects = {
-    vrrp: say`${thisHost} neither takes nor releases VIPs`,
-    checkers: withoutChecks,
-    bfd: withoutBfd,
-  }
+  const effects = { vrrp: say`${thisHost} neither takes nor releases VIPs`, checkers: withoutChecks }
   return missing.map(role =>
     reportOne(say`the ${names[role]} process of keepalived is missing: ${effects[role]}`, { process: role }),
   )
@@ -176,10 +135,9 @@ const respawn = 3
 const startUp = 10
 
 /** A process that is much younger than its parent was restarted, unless a reload has started it. */
-function judgeRestarted({ keepalived, facts, options, log }: DirectorView): Finding[] {
-  if (keepalived === undefined || !facts.uptime.ok) return []
+function judgeRestarted({ facts, options, log }: DirectorView, { parent, children }: Keepalived): Finding[] {
+  if (!facts.uptime.ok) return []
   const uptime = facts.uptime.value
-  const { parent, children } = keepalived
   const died = log?.troubles.find(({ id }) => id === 'child-died')
   return children.flatMap(child => {
     const age = uptime - child.started
@@ -193,43 +151,32 @@ function judgeRestarted({ keepalived, facts, options, log }: DirectorView): Find
     if (died === undefined && log?.reloads.some(({ time }) => isNear(time, startUp)) === true) return []
     const name = child.role === undefined ? 'a child' : `its ${names[child.role]}`
     const reason = died === undefined ? '' : say`: ${died.text}`
-    return [
-      report('child-respawning', say`keepalived restarted ${name} process ${describeAge(age)} ago${reason}`, {
-        values: {
-          process: child.role ?? 'child',
-          seconds: Math.round(age),
-          logged: died?.logged?.join(', '),
-        },
-        actions: died?.hint ?? [look('Find out why it ended', `${readLog}; coredumpctl list keepalived`)],
-        details: [
-          `its process id is ${child.pid}`,
-          `keepalived has been running for ${describeAge(uptime - parent.started)}`,
-        ],
-      }),
-    ]
+    const text = say`keepalived restarted ${name} process ${describeAge(age)} ago${reason}`
+    const running = `keepalived has been running for ${describeAge(uptime - parent.started)}`
+    return report('child-respawning', text, {
+      values: { process: child.role ?? 'child', seconds: Math.round(age), logged: died?.logged?.join(', ') },
+      actions: died?.hint ?? [look('Find out why it ended', `${readLog}; coredumpctl list keepalived`)],
+      details: [`its process id is ${child.pid}`, running],
+    })
   })
 }
 
-function describeChildren({ keepalived }: DirectorView): string {
-  const number = keepalived?.children.length ?? 0
-  return number === 0 ? '' : ` with ${count(number, 'child process', 'child processes')}`
+function countChildren(children: Keepalived['children']): string {
+  return count(children.length, 'child process', 'child processes')
 }
 
-function describeFound({ keepalived, age }: DirectorView): string[] {
-  if (keepalived === undefined) return []
+function describeRunning({ age }: DirectorView, keepalived: Keepalived): Finding {
   const { parent, children, from, others, network, contained } = keepalived
   const since = age === undefined ? '' : `, running for ${describeAge(age)}`
-  return [
-    `the parent process of keepalived is ${parent.pid}${since} (found in ${from})`,
-    ...children.map(
-      ({ role, pid }) => `${role === undefined ? 'a child' : `the ${names[role]}`} process is ${pid}`,
-    ),
-    ...(network === 'other' ? ['keepalived is in another network namespace than this check'] : []),
-    ...(contained ? ['keepalived is in a container'] : []),
-    ...(others.length === 0
-      ? []
-      : [
-          `other parent processes of keepalived: ${others.join(', ')}. To check one of them, use --pid-file FILE`,
-        ]),
-  ]
+  const details = [`the parent process of keepalived is ${parent.pid}${since} (found in ${from})`]
+  for (const { role, pid } of children)
+    details.push(`${role === undefined ? 'a child' : `the ${names[role]}`} process is ${pid}`)
+  if (network === 'other') details.push('keepalived is in another network namespace than this check')
+  if (contained) details.push('keepalived is in a container')
+  if (others.length > 0)
+    details.push(
+      `other parent processes of keepalived: ${others.join(', ')}. To check one of them, use --pid-file FILE`,
+    )
+  const text = `keepalived is running${children.length === 0 ? '' : ` with ${countChildren(children)}`}`
+  return state('OK', text, { details })
 }

@@ -18,13 +18,9 @@ export function judgeSecondKeepalived({ facts }: DirectorView): Finding[] {
   const uptime = facts.uptime.value
   const unknown = others.flatMap(({ pid, shared }) => {
     if (shared === undefined || shared.ok) return []
-    return [
-      report('started-twice', `the VIPs of another keepalived, process ${pid}, are unknown: ${shared.text}`, {
-        case: 'if the file of the other is unreadable',
-        values: { pids: String(pid) },
-        actions: shared.hint,
-      }),
-    ]
+    const text = `the VIPs of another keepalived, process ${pid}, are unknown: ${shared.text}`
+    const facts = { values: { pids: String(pid) }, actions: shared.hint }
+    return report('started-twice', text, { ...facts, case: 'if the file of the other is unreadable' })
   })
   const same = others.filter(({ shared }) => shared?.ok === true && shared.value.length > 0)
   const claims = new Set(same.flatMap(({ shared }) => (shared?.ok === true ? shared.value : [])))
@@ -65,11 +61,8 @@ function describe({ pid, startedBy, command }: Launch): string {
 /** When one of them ends, it removes the VIPs and virtual servers of the other, so that one needs a restart. */
 function hintToStop([kept, ...extra]: readonly Launch[]): Action[] {
   if (!isService(kept?.startedBy)) {
-    const pids = [kept, ...extra].map(each => each?.pid)
-    return [
-      fix('Stop all of them', `kill ${pids.join(' ')}`),
-      fix('When they have ended, run', startKeepalived),
-    ]
+    const pids = [kept, ...extra].map(each => each?.pid).join(' ')
+    return [fix('Stop all of them', `kill ${pids}`), fix('When they have ended, run', startKeepalived)]
   }
   const services = extra.flatMap(({ startedBy }) => (isService(startedBy) ? [startedBy] : []))
   const pids = extra.flatMap(({ pid, startedBy }) => (isService(startedBy) ? [] : [pid]))

@@ -26,22 +26,26 @@ export function judgeReach(
     const action = log.isFile
       ? fix('Let syslog write the lines of keepalived to /var/log/keepalived.log')
       : look('Find out what fills it', 'journalctl -u keepalived -n 100')
-    found.push(
-      report('log-unreadable', text, {
-        values: { log: log.from, seconds: Math.round((now - keepalived) / 1000) },
-        actions: [action, orElse(fix('Use a shorter --since'))],
-      }),
-    )
+    const values = { log: log.from, seconds: Math.round((now - keepalived) / 1000) }
+    const actions = [action, orElse(fix('Use a shorter --since'))]
+    found.push(report('log-unreadable', text, { values, actions }))
   } else if (keepalived > started)
     found.push(state('OK', `${onlySince(keepalived)} of ${log.from}, not the start of keepalived`))
   // Anybody in the network can fill it through a rule of the packet filter. That is not worth an alarm.
   if (kernel > needed) found.push(state('OK', `too many lines of the kernel: ${onlySince(kernel)}`))
-  if (log.isFile)
-    found.push(
-      state(
-        'OK',
-        `the check cannot tell who wrote a line of ${log.from}: any local user can add one through syslog`,
-      ),
-    )
+  const forgery = `the check cannot tell who wrote a line of ${log.from}: any local user can add one through syslog`
+  if (log.isFile) found.push(state('OK', forgery))
   return found
+}
+
+/** Reports a log that nobody writes any more. `no errors` would then contradict it. */
+export function allowForSilence(found: readonly Finding[], { silence }: LogFacts): readonly Finding[] {
+  if (silence === undefined) return found
+  const good = found.filter(each => each.state === 'OK' && each.advice !== true)
+  const metrics = good.flatMap(each => each.metrics).map(each => ({ ...each, value: undefined }))
+  const text = `new messages of keepalived do not reach the log: ${silence.text}`
+  return [
+    ...found.filter(each => !good.includes(each)),
+    report('log-silent', text, { values: { cause: silence.cause }, actions: silence.hint, metrics }),
+  ]
 }

@@ -13,8 +13,7 @@ import { limitsOf } from '../../options.ts'
 import type { DirectorRule } from '../../rules.ts'
 import type { LogFacts } from '../facts.ts'
 import { type logRules, report } from '../rules.ts'
-import { describeWindow, judgeReach } from './covered-time.ts'
-import { allowForSilence } from './silent-log.ts'
+import { allowForSilence, describeWindow, judgeReach } from './covered-time.ts'
 
 /**
  * Errors and changes of role in the log.
@@ -34,7 +33,6 @@ export function judgeLog(view: DirectorView, reported: readonly Finding[]): Find
     (rules.has('started-twice') && causedBySecond.includes(id)) ||
     // Its health checks fail for want of a route or of a port.
     (id === 'no-sockets' && (rules.has('real-server-unroutable') || rules.has('few-local-ports'))) ||
-    (rules.has('interface-without-ipv6') && causedByIpv6.includes(id)) ||
     // The kernel removes the addresses of an interface that goes down or loses IPv6.
     (removals.includes(id) && lossOfAddresses.some(rule => rules.has(rule))) ||
     (id === 'link-down' && rules.has('interface-down') && down.has(subject ?? ''))
@@ -57,25 +55,19 @@ function joinInstances(findings: readonly Finding[]): Finding[] {
     if (rule !== 'log-errors' || about?.instances === undefined) return undefined
     // Priorities and times differ for each instance. But keepalived logs auth_type as a number too.
     const logged = String(values.logged ?? '')
-    return JSON.stringify([
-      variant,
-      variant === 'authentication-differs' ? logged : logged.replace(/\S*\d\S*/g, ''),
-      values.lasts,
-    ])
+    const words = variant === 'authentication-differs' ? logged : logged.replace(/\S*\d\S*/g, '')
+    return JSON.stringify([variant, words, values.lasts])
   }
   return joinAlike(findings, keyOf, number => `the same for ${count(number, 'more instance')}`)
 }
 
-function reportUnread({
-  what,
-  kind,
-  text,
-  hint = [fix('For another log, use --log FILE')],
-}: Unread): Finding {
-  return report('log-unreadable', `${what} was not checked: ${text}`, {
-    values: { log: what, failure: kind },
-    actions: [...(hint ?? []), fix('To ignore the log, use --no-log')],
-  })
+function reportUnread({ what, kind, text, hint }: Unread): Finding {
+  const actions = [
+    ...(hint ?? [fix('For another log, use --log FILE')]),
+    fix('To ignore the log, use --no-log'),
+  ]
+  const values = { log: what, failure: kind }
+  return report('log-unreadable', `${what} was not checked: ${text}`, { values, actions })
 }
 
 /** keepalived then forgets what it has logged. */
@@ -88,9 +80,6 @@ const lossOfAddresses: readonly DirectorRule[] = ['interface-down', 'interface-w
 
 /** A second keepalived adds the same virtual servers again, and removes those of the first one. */
 const causedBySecond = ['already-running', 'already-there', 'ipvs-refused', 'ipvs-error']
-
-/** The kernel removes the VIPs, and keepalived cannot remove them again. */
-const causedByIpv6 = ['vip-removed', 'netlink-error']
 
 /** The number of errors. Its thresholds decide whether they matter; each trouble has its own state. */
 export function errorsMetric({ log, options }: DirectorView): Metric[] {
@@ -110,32 +99,21 @@ function judgeLasting(
 ): Finding[] {
   const { now, senders = [] } = view.facts
   return lasting.flatMap(trouble => {
-    const { id, subject, sender, state: own, since = now, unsure } = trouble
+    const { id, subject, sender, since = now, unsure } = trouble
     if (reportedElsewhere.includes(id) || isReported(trouble)) return []
     const seconds = (now - since) / 1000
     const age = describeAge(seconds)
-    const deserved = own === 'critical' ? 'CRITICAL' : 'WARNING'
     const isSame = (name: string) => name === subject?.split(' ')[0]
     const found = senders.find(({ instance, address }) => isSame(instance) && address === sender)
     // An instance that rejects the adverts of another cluster often loses those of its own.
     const isTroubled = lasting.some(other => other.id === 'two-masters' && isSame(other.subject ?? ''))
-    if (unsure !== true || found?.hasVips === true || isTroubled) {
-      return [
-        reportTrouble(view, trouble, `for ${age}`, {
-          state: deserved,
-          values: { seconds: Math.round(seconds), lasts: 'yes' },
-        }),
-      ]
-    }
+    const isSure = unsure !== true || found?.hasVips === true || isTroubled
+    const values = { seconds: Math.round(seconds), lasts: isSure ? 'yes' : 'maybe' }
+    if (isSure) return reportTrouble(view, trouble, `for ${age}`, { state: stateOf(trouble), values })
     // Other multicast packets may arrive too, so these prove nothing.
     if (found?.hasVips === false && found.sends !== true) return []
-    return [
-      reportTrouble(view, trouble, `logged ${age} ago, it may be over`, {
-        state: 'WARNING',
-        values: { seconds: Math.round(seconds), lasts: 'maybe' },
-        actions: findOut,
-      }),
-    ]
+    const when = `logged ${age} ago, it may be over`
+    return reportTrouble(view, trouble, when, { state: 'WARNING', values, actions: findOut })
   })
 }
 
@@ -157,18 +135,16 @@ function judgeTroubles(
   return log.troubles
     .filter(trouble => !isReported(trouble))
     .map(trouble => {
-      const own = trouble.state === 'critical' ? 'CRITICAL' : 'WARNING'
       // --errors-critical applies to all of them. Without it, a trouble may be CRITICAL by itself.
-      const deserved = options['errors-critical'] === undefined ? worst([own, verdict]) : verdict
+      const deserved = options['errors-critical'] === undefined ? worst([stateOf(trouble), verdict]) : verdict
       const { count: times, time } = trouble
       const values = { times, seconds: time && Math.round((facts.now - time) / 1000) }
-      return reportTrouble(view, trouble, describeTimes(trouble, facts.now, window), {
-        state: deserved,
-        values,
-        details,
-      })
+      const when = describeTimes(trouble, facts.now, window)
+      return reportTrouble(view, trouble, when, { state: deserved, values, details })
     })
 }
+
+const stateOf = ({ state }: Trouble) => (state === 'critical' ? 'CRITICAL' : 'WARNING')
 
 /** @param when the words in parentheses */
 function reportTrouble(
@@ -214,13 +190,8 @@ function judgeFlapping(view: DirectorView, log: LogFacts): Finding {
   const window = describeWindow(view, log)
   const busiest = log.instances.toSorted((one, other) => other.changes - one.changes)[0]
   const changes = busiest?.changes ?? 0
-  const metric: Metric = {
-    label: 'transitions',
-    value: changes,
-    unit: '',
-    ...limitsOf('transitions', options),
-    min: 0,
-  }
+  const limits = limitsOf('transitions', options)
+  const metric: Metric = { label: 'transitions', value: changes, unit: '', ...limits, min: 0 }
   const text =
     busiest === undefined || changes === 0
       ? `no instance changed its role within ${window}`
@@ -241,20 +212,14 @@ function judgeFlapping(view: DirectorView, log: LogFacts): Finding {
   const details = log.instances
     .filter(each => each.changes > 0)
     .map(({ instance, changes }) => `${instance}: ${changes}`)
-  return report('flapping', text, {
-    metric,
-    about,
-    values: { instance: busiest?.instance, changes },
-    actions,
-    details,
-  })
+  const values = { instance: busiest?.instance, changes }
+  return report('flapping', text, { metric, about, values, actions, details })
 }
 
 /** If the log goes back to the start of keepalived but does not contain it, keepalived writes to another log. */
 function judgeOtherLog({ started, keepalived }: DirectorView, log: LogFacts): Finding[] {
   if (log.knowsKeepalived || keepalived === undefined || started === undefined) return []
   if (log.completeSince === undefined || log.completeSince > started) return []
-  return [
-    reportUnread({ what: 'the log of keepalived', text: `${log.from} contains no lines from keepalived` }),
-  ]
+  const text = `${log.from} contains no lines from keepalived`
+  return [reportUnread({ what: 'the log of keepalived', text })]
 }

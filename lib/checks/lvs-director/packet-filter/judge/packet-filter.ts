@@ -11,8 +11,7 @@ import {
   ruleOfStop,
   valuesOfStop,
 } from '../../../packet-filter/words.ts'
-import type { DirectorView } from '../../director-view.ts'
-import { holdsVips } from '../../impact.ts'
+import { type DirectorView, holdsVips } from '../../director-view.ts'
 import type { BalancedService } from '../facts.ts'
 import { type DirectorJourney, listJourneys } from '../packets-to-follow.ts'
 import { report } from '../rules.ts'

@@ -2,8 +2,7 @@ import { fix, look } from '../../../../core/action.ts'
 import type { Finding } from '../../../../core/finding.ts'
 import { hostAt, listPhrases, placeholder, say } from '../../../../core/phrase.ts'
 import { clean } from '../../../../core/text.ts'
-import { allowForChange, type DirectorView } from '../../director-view.ts'
-import { ifServing } from '../../impact.ts'
+import { allowForChange, type DirectorView, ifServing } from '../../director-view.ts'
 import { report } from '../rules.ts'
 
 /** Real servers with DR behind a router. Health checks are routed there, but what clients send is not. */

@@ -1,7 +1,6 @@
 import type { Finding } from '../../../../core/finding.ts'
 import { judgeSlowLink } from '../../../kernel/judge.ts'
-import type { DirectorView } from '../../director-view.ts'
-import { ifServing } from '../../impact.ts'
+import { type DirectorView, ifServing } from '../../director-view.ts'
 import { judgeAnswers } from './answers.ts'
 import { judgeArrival } from './arrival.ts'
 import { judgeOffLink } from './off-link.ts'

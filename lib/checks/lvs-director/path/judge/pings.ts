@@ -3,8 +3,7 @@ import type { Finding } from '../../../../core/finding.ts'
 import { hostAt, listPhrases, type Phrase, say, thisHost } from '../../../../core/phrase.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
 import { mtuReset } from '../../../kernel/commands.ts'
-import type { DirectorView } from '../../director-view.ts'
-import { ifServing } from '../../impact.ts'
+import { type DirectorView, ifServing } from '../../director-view.ts'
 import { report } from '../rules.ts'
 
 /** What pings to real servers show about the network. */

@@ -1,11 +1,27 @@
+import { type Interface, isLoopback, isRunning } from '../../../../parsers/host/interface.ts'
+import { parseNetDev } from '../../../../parsers/host/parse-net-dev.ts'
 import type { Deadline } from '../../../../probe/deadline.ts'
+import { readInterfaces } from '../../../../probe/host/iproute.ts'
+import { readLocalAddresses } from '../../../../probe/host/local-addresses.ts'
+import { type Outcome, success } from '../../../../probe/outcome.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import { readSettled } from '../../../../probe/second-look.ts'
 import type { TableLocation } from '../../daemon/gather/namespace.ts'
-import type { ExpectedFacts, LocalFacts } from '../../facts.ts'
+import type {
+  ExpectedFacts,
+  ExpectedInstance,
+  Holding,
+  InterfaceFacts,
+  LocalFacts,
+  NetworkFacts,
+} from '../../facts.ts'
 import { gatherSyncDaemons } from '../../ipvs/gather.ts'
-import { locateVips, roleOf } from '../vip-locations.ts'
-import { gatherNetwork } from './network.ts'
+import type { RealServer } from '../../path/facts.ts'
+import { findIpv6Losses } from '../../path/gather/ipv6.ts'
+import { findMisplacedVips } from '../../path/gather/misplaced.ts'
+import { findOffLink } from '../../path/gather/off-link.ts'
+import { vipsOf } from '../../words.ts'
+import { isChangingRole, locateVips, roleOf } from '../vip-locations.ts'
 
 /** Milliseconds until a failover is complete. */
 const settling = 1_000
@@ -39,4 +55,85 @@ function doRolesFit(
   const role = roleOf(locateVips(leading, network.value.holdings))
   if (role !== 'MASTER' && role !== 'BACKUP') return true
   return syncDaemons.value.includes(role === 'MASTER' ? 'master' : 'backup')
+}
+
+/**
+ * Reads where the VIPs are. If an instance or a sync group has only some of its VIPs here, a failover may be under way:
+ * the addresses are read again.
+ * @param pid a process in the network namespace of keepalived, if that is another one
+ */
+async function gatherNetwork(
+  { instances, groups = [], realServers = [] }: Pick<ExpectedFacts, 'instances' | 'groups' | 'realServers'>,
+  pid: number | undefined,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Outcome<NetworkFacts>> {
+  const read = () =>
+    pid === undefined ? readOwn(instances, realServers, probes, deadline) : readOther(instances, pid, probes)
+  const isChanging = (first: Outcome<NetworkFacts>) =>
+    first.ok && isChangingRole(instances, groups, first.value.holdings)
+  return readSettled(read, isChanging, settling, deadline)
+}
+
+async function readOwn(
+  instances: readonly ExpectedInstance[],
+  servers: readonly RealServer[],
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Outcome<NetworkFacts>> {
+  const found = await readInterfaces(probes, deadline)
+  if (!found.ok) return found
+  const vips = new Set(vipsOf(instances))
+  const names = interfacesOf(instances)
+  const holdings = found.value.flatMap(each =>
+    each.addresses
+      .filter(({ address }) => vips.has(address))
+      .map(({ address, prefix, dadFailed }): Holding => {
+        const quiet = isLoopback(each) || each.kind === 'dummy'
+        return { address, interface: each.name, prefix, quiet, dadFailed }
+      }),
+  )
+  const interfaces = found.value.filter(({ name }) => names.has(name)).map(toFacts)
+  const offLink = await findOffLink(servers, found.value, probes, deadline)
+  const withoutIpv6 = await findIpv6Losses(instances, found.value, probes)
+  const misplaced = findMisplacedVips(holdings, found.value)
+  const own = new Set(found.value.flatMap(each => each.addresses.map(({ address }) => address)))
+  const isRealServer = servers.some(({ address }) => own.has(address))
+  const strange = { ...(misplaced.length > 0 && { misplaced }), ...(isRealServer && { isRealServer }) }
+  return success({ from: 'ip address', holdings, interfaces, withoutIpv6, offLink, ...strange })
+}
+
+function toFacts(found: Interface): InterfaceFacts {
+  const isUp = found.flags.includes('UP')
+  return { name: found.name, state: isRunning(found) ? 'up' : isUp ? 'no-carrier' : 'down' }
+}
+
+/** /proc shows the addresses and interfaces of another network namespace, but not which interfaces are up. */
+async function readOther(
+  instances: readonly ExpectedInstance[],
+  pid: number,
+  probes: Probes,
+): Promise<Outcome<NetworkFacts>> {
+  const net = `/proc/${pid}/net`
+  const addresses = await readLocalAddresses(net, probes)
+  if (!addresses.ok) return addresses
+  const devices = await probes.readFile(`${net}/dev`, 16 * 1024 * 1024)
+  if (!devices.ok) return devices
+  const existing = [...parseNetDev(devices.value.toString('latin1'))]
+  const [vips, names] = [new Set(vipsOf(instances)), interfacesOf(instances)]
+  return success({
+    from: net,
+    holdings: addresses.value
+      .filter(address => vips.has(address))
+      .map(address => ({ address, interface: undefined, prefix: undefined, quiet: false, dadFailed: false })),
+    interfaces: existing.filter(name => names.has(name)).map(name => ({ name, state: 'unknown' })),
+  })
+}
+
+function interfacesOf(instances: readonly ExpectedInstance[]): ReadonlySet<string> {
+  return new Set(
+    instances.flatMap(({ interface: own, ownInterface: vmac, trackedInterfaces = [] }) =>
+      [own, vmac, ...trackedInterfaces].flatMap(name => name ?? []),
+    ),
+  )
 }

@@ -1,5 +1,6 @@
 import { elsewhere, look } from '../../../../core/action.ts'
-import type { Finding } from '../../../../core/finding.ts'
+import { describeAge } from '../../../../core/days.ts'
+import { type Finding, state } from '../../../../core/finding.ts'
 import { joinWords, withVerb } from '../../../../core/text.ts'
 import { aboutInstances, type DirectorView, type InstanceView, namesOf } from '../../director-view.ts'
 import type { ExpectedRole } from '../../option-types.ts'
@@ -8,7 +9,6 @@ import { report } from '../rules.ts'
 import type { Role } from '../vip-locations.ts'
 import { isExplained } from './faults.ts'
 import { findLostVips } from './other-masters.ts'
-import { isDelayed } from './start-delay.ts'
 
 interface OtherRole {
   /** undefined if it is unknown. */
@@ -23,29 +23,17 @@ export function findOtherRole(view: DirectorView, instance: InstanceView): Other
   const expected = (named ?? view.options.role.find(each => each.instance === undefined))?.role
   const actual = role === 'unknown' ? logged?.last?.to : role
   if (expected === undefined || actual === expected || actual === 'partly') return undefined
-  if (expected === 'MASTER' && isDelayed(view)) return undefined
-  const isKnown = isExplained(instance) || findLostVips(view, instance).length > 0
+  const isDelayed = findRemaining(view) !== undefined
+  const isKnown = isDelayed || isExplained(instance) || findLostVips(view, instance).length > 0
   return expected === 'MASTER' && isKnown ? undefined : { actual, expected }
 }
 
 /** Compares the roles with --role. Instances that have moved together have one cause, so they are one statement. */
 export function judgeRoles(view: DirectorView): Finding[] {
-  const found = view.instances.flatMap(instance => {
-    const other = findOtherRole(view, instance)
-    return other === undefined ? [] : [{ instance, ...other }]
-  })
-  const alike = Map.groupBy(found, ({ actual, expected }) => `${actual} ${expected}`)
-  return [...alike.values()].flatMap(all => {
-    const [first] = all
-    return first === undefined
-      ? []
-      : [
-          reportRole(
-            view,
-            all.map(({ instance }) => instance),
-            first,
-          ),
-        ]
+  const alike = Map.groupBy(view.instances, each => JSON.stringify(findOtherRole(view, each)))
+  return [...alike.values()].flatMap(instances => {
+    const other = instances[0] && findOtherRole(view, instances[0])
+    return other === undefined ? [] : reportRole(view, instances, other)
   })
 }
 
@@ -71,9 +59,28 @@ function reportRole(
           elsewhere(look('Check the other director', 'systemctl status keepalived')),
           elsewhere(look('If it is MASTER too, run on a third host', 'check_vip_conflict -H VIP')),
         ]
-  return report('role-unexpected', `${withVerb(names)} ${actual}, expected ${expected}`, {
-    about,
-    values: { role: actual, expected },
-    actions,
-  })
+  const text = `${withVerb(names)} ${actual}, expected ${expected}`
+  return report('role-unexpected', text, { about, values: { role: actual, expected }, actions })
+}
+
+/** Seconds that an election takes after the delay. */
+const election = 10
+
+/**
+ * Seconds until vrrp_startup_delay or vrrp_delay_after_boot ends; undefined if no instance waits any more. Negative during the
+ * election after it.
+ */
+function findRemaining({ expected, age, facts }: DirectorView): number | undefined {
+  const { startup = 0, afterBoot = 0 } = expected?.delays ?? {}
+  if (age === undefined || !facts.uptime.ok || (startup === 0 && afterBoot === 0)) return undefined
+  // keepalived compares the time since the boot only when it starts.
+  const delay = Math.max(startup, afterBoot - (facts.uptime.value - age))
+  return delay > 0 && age < delay + election ? delay - age : undefined
+}
+
+export function describeDelay(view: DirectorView): Finding[] {
+  const remaining = findRemaining(view)
+  if (remaining === undefined || remaining <= 0) return []
+  const text = `keepalived waits another ${describeAge(remaining)} before an instance can become MASTER, as configured`
+  return [state('OK', text)]
 }

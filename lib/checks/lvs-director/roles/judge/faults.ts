@@ -23,12 +23,11 @@ export function isInFault({ role, lastRole }: InstanceView): boolean {
 
 /** Another statement already names the cause for which it cannot become MASTER. */
 export function isExplained(instance: InstanceView): boolean {
-  return (
-    instance.downInterfaces.length > 0 ||
-    instance.withoutIpv6 !== undefined ||
-    instance.failedScripts.length > 0 ||
-    isInFault(instance)
-  )
+  return hasVisibleCause(instance) || isInFault(instance)
+}
+
+function hasVisibleCause({ downInterfaces, withoutIpv6, failedScripts }: InstanceView): boolean {
+  return downInterfaces.length > 0 || withoutIpv6 !== undefined || failedScripts.length > 0
 }
 
 /** `VI_1 and VI_2 are in FAULT state` */
@@ -38,13 +37,7 @@ export function describeFaults(instances: readonly InstanceView[]): string {
 
 /** Why instances are in FAULT state, each cause once. Tracked scripts have their own statements. */
 export function judgeFaults(view: DirectorView): Finding[] {
-  const others = view.instances.filter(
-    each =>
-      isInFault(each) &&
-      each.failedScripts.length === 0 &&
-      each.downInterfaces.length === 0 &&
-      each.withoutIpv6 === undefined,
-  )
+  const others = view.instances.filter(each => isInFault(each) && !hasVisibleCause(each))
   const causes = Map.groupBy(others, each => findCause(view, each))
   return [
     ...judgeInterfaces(view),
@@ -65,12 +58,8 @@ function reportFault(cause: Trouble | undefined, users: readonly InstanceView[])
     lastRole === undefined ? [] : [describeLastRole(expected.name, lastRole)],
   )
   const about = { ...aboutInstances(users), ...(cause && aboutFaultCause(cause)) }
-  return report('instance-fault', say`${describeFaults(users)}${why}`, {
-    about,
-    values: { cause: cause?.logged?.[0] },
-    actions,
-    details,
-  })
+  const values = { cause: cause?.logged?.[0] }
+  return report('instance-fault', say`${describeFaults(users)}${why}`, { about, values, actions, details })
 }
 
 /** The lines are milliseconds apart, but the log is exact to a second. */
@@ -91,37 +80,26 @@ function findCause(
 }
 
 function judgeInterfaces(view: DirectorView): Finding[] {
-  const uses = view.instances.flatMap(user =>
-    [...new Set(user.downInterfaces)].map(device => ({ device, user })),
-  )
-  return [...Map.groupBy(uses, ({ device }) => device)].map(([device, alike]) => {
-    const found = view.network?.interfaces.find(({ name }) => name === device)
-    const users = alike.map(({ user }) => user)
-    // With dont_track_primary, an instance can be MASTER without its interface.
-    const isFault = users.every(({ role }) => role === 'BACKUP')
+  return [...new Set(view.instances.flatMap(each => each.downInterfaces))].map(device => {
+    const users = view.instances.filter(each => each.downInterfaces.includes(device))
+    const link = view.network?.interfaces.find(({ name }) => name === device)?.state ?? 'missing'
     const isLoaded = view.loaded === 'yes' || users.some(isInFault)
-    const subject =
-      isFault && isLoaded
-        ? `${describeFaults(users)}: interface ${device}`
-        : `interface ${device} of ${joinWords(namesOf(users))}`
-    const facts = {
-      about: { ...aboutInstances(users), interfaces: [device] },
-      values: { link: found?.state ?? 'missing', isFault: isFault && isLoaded },
-    }
-    if (found === undefined) {
+    // With dont_track_primary, an instance can be MASTER without its interface.
+    const isFault = isLoaded && users.every(({ role }) => role === 'BACKUP')
+    const subject = isFault
+      ? `${describeFaults(users)}: interface ${device}`
+      : `interface ${device} of ${joinWords(namesOf(users))}`
+    const facts = { about: { ...aboutInstances(users), interfaces: [device] }, values: { link, isFault } }
+    if (link === 'missing') {
+      const text = `${subject} does not exist`
       const actions = [look('List the interfaces', 'ip -br link')]
-      return report(
-        'interface-down',
-        ...allowForChange(view, `${subject} does not exist`, { ...facts, actions }),
-      )
+      return report('interface-down', ...allowForChange(view, text, { ...facts, actions }))
     }
+    const word = quoteWord(device)
     const [problem, action] =
-      found.state === 'down'
-        ? ['is down', runCommand(`ip link set ${quoteWord(device)} up`)]
-        : [
-            'has no carrier',
-            look('Check the cable and the switch port', `ip -br link show ${quoteWord(device)}`),
-          ]
+      link === 'down'
+        ? ['is down', runCommand(`ip link set ${word} up`)]
+        : ['has no carrier', look('Check the cable and the switch port', `ip -br link show ${word}`)]
     return report('interface-down', `${subject} ${problem}`, { ...facts, actions: [action] })
   })
 }

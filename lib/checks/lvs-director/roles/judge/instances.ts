@@ -13,9 +13,8 @@ import type { DirectorRule } from '../../rules.ts'
 import { describeLocation, restartKeepalived } from '../../words.ts'
 import { report } from '../rules.ts'
 import { isSplit, type Role } from '../vip-locations.ts'
-import { findOtherRole, judgeRoles } from './expected-roles.ts'
+import { describeDelay, findOtherRole, judgeRoles } from './expected-roles.ts'
 import { isExplained, judgeFaults } from './faults.ts'
-import { describeDelay } from './start-delay.ts'
 import { nameRole } from './summary.ts'
 import { judgeDuplicates, judgeVips } from './vips.ts'
 
@@ -25,13 +24,9 @@ export function judgeInstances(view: DirectorView): Finding[] {
   // Without keepalived there are no roles.
   if (instances.length === 0 || (absent && facts.network.ok)) return judgeUnknownNames(view)
   if (!facts.network.ok) {
-    const { text, hint, kind } = facts.network
-    return [
-      report('addresses-unreadable', say`the addresses of ${thisHost} are unknown: ${text}`, {
-        values: { failure: kind },
-        actions: hint,
-      }),
-    ]
+    const { text, hint: actions, kind } = facts.network
+    const problem = say`the addresses of ${thisHost} are unknown: ${text}`
+    return [report('addresses-unreadable', problem, { values: { failure: kind }, actions })]
   }
   const found = instances.flatMap(each => judgeInstance(view, each))
   const isGroupExplained = found.some(({ rule }) => rule !== undefined && splitsGroup.has(rule))
@@ -63,12 +58,8 @@ function judgeGroups(view: DirectorView): Finding[] {
       look('Find the cause', 'journalctl -u keepalived -n 100'),
     ]
     const values = { group: name, masters: joinWords(having('MASTER')) }
-    return [
-      report(
-        'sync-group-torn',
-        ...allowForChange(view, text, { about: aboutInstances(instances), values, actions }),
-      ),
-    ]
+    const facts = { about: aboutInstances(instances), values, actions }
+    return report('sync-group-torn', ...allowForChange(view, text, facts))
   })
 }
 

@@ -6,6 +6,8 @@ import { quoteWord } from '../../../../core/shell-word.ts'
 import { joinWords, plural } from '../../../../core/text.ts'
 import type { Trouble } from '../../../../parsers/log/event.ts'
 import { aboutInstances, type DirectorView, type InstanceView } from '../../director-view.ts'
+import { addressesOf, vipsOf } from '../../words.ts'
+import type { VipElsewhere } from '../facts.ts'
 import { report } from '../rules.ts'
 import { findOtherVips } from '../vip-locations.ts'
 import { isExplained } from './faults.ts'
@@ -27,7 +29,8 @@ export function judgeOtherMasters(view: DirectorView): Finding[] {
     const { name, interface: device = 'INTERFACE', routerId } = instance.expected
     const { sender } = trouble
     const about = { instances: [name], vips: lost }
-    if (isAnswered(view, instance)) {
+    // Another host has some of the VIPs, so it belongs to this cluster.
+    if (listVipsAnsweredBy('another host', view, [instance]).length > 0) {
       const text = `the MASTER of ${name} does not have ${joinWords(lost)}: no host answers for ${plural(lost.length, 'it', 'them')}`
       return [report('vrid-taken', text, { about, actions: [compare] })]
     }
@@ -58,21 +61,21 @@ function adviseComparison({ facts }: DirectorView, instance: InstanceView, troub
 }
 
 /** VIPs for which no host answers, because the MASTER does not have them. */
-export function findLostVips({ facts, log }: DirectorView, instance: InstanceView): string[] {
-  const { expected, role } = instance
-  const trouble = log && findOtherVips(expected, log)
-  if (trouble === undefined || role !== 'BACKUP' || isExplained(instance)) return []
-  const isRecent = (facts.now - (trouble.since ?? 0)) / 1000 < settling
-  if (isRecent) return []
-  return expected.vips.flatMap(({ address }) =>
-    facts.elsewhere?.some(each => each.address === address && each.answeredBy === 'nobody') === true
-      ? [address]
-      : [],
-  )
+export function findLostVips(view: DirectorView, instance: InstanceView): string[] {
+  const trouble = view.log && findOtherVips(instance.expected, view.log)
+  if (trouble === undefined || instance.role !== 'BACKUP' || isExplained(instance)) return []
+  const isRecent = (view.facts.now - (trouble.since ?? 0)) / 1000 < settling
+  return isRecent ? [] : listVipsAnsweredBy('nobody', view, [instance])
 }
 
-/** Another host has some of the VIPs, so it belongs to this cluster. */
-function isAnswered({ facts }: DirectorView, { expected }: InstanceView): boolean {
-  const found = facts.elsewhere?.filter(each => expected.vips.some(({ address }) => address === each.address))
-  return found?.some(({ answeredBy }) => answeredBy === 'another host') === true
+/** Only some VIPs were asked. */
+export function listVipsAnsweredBy(
+  who: VipElsewhere['answeredBy'],
+  { facts }: DirectorView,
+  instances: readonly InstanceView[],
+): string[] {
+  const vips = vipsOf(instances.map(({ expected }) => expected))
+  return addressesOf(
+    facts.elsewhere?.filter(each => each.answeredBy === who && vips.includes(each.address)) ?? [],
+  )
 }

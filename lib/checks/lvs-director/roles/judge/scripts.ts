@@ -8,6 +8,7 @@ import { addressesOf, nameAddresses } from '../../words.ts'
 import { report } from '../rules.ts'
 import { holdingsOf } from '../vip-locations.ts'
 import { describeFaults, isInFault } from './faults.ts'
+import { listVipsAnsweredBy } from './other-masters.ts'
 
 /**
  * Tracked scripts that fail. The FAULT state and the missing VIPs of their instances have the same cause, so they are part
@@ -55,7 +56,7 @@ function judgeFailed(
   scripts: readonly Trouble[],
   users: readonly InstanceView[],
 ): Finding {
-  const { now, elsewhere = [] } = view.facts
+  const { now } = view.facts
   const names = scripts.flatMap(({ subject }) => subject ?? [])
   const seconds = Math.min(...scripts.map(({ since = now }) => (now - since) / 1000))
   const inFault = users.filter(isInFault)
@@ -68,23 +69,13 @@ function judgeFailed(
     each => `${spell(each.text)}, for ${describeAge((now - (each.since ?? now)) / 1000)}`,
   )
   const about = { ...aboutInstances(users), trackers: names }
-  const values = {
-    seconds: Math.round(seconds),
-    isFault: inFault.length > 0,
-    logged: only?.logged?.join(', '),
-  }
+  const logged = only?.logged?.join(', ')
+  const values = { seconds: Math.round(seconds), isFault: inFault.length > 0, logged }
   const facts = { about, values, actions: only?.hint, details }
   const held = users.flatMap(user => (isMaster(user) ? holdingsOf(user.locations) : []))
-  const having = (who: (typeof elsewhere)[number]['answeredBy']) =>
-    elsewhere.flatMap(({ address, answeredBy }) =>
-      answeredBy === who &&
-      users.some(
-        user => user.downInterfaces.length === 0 && user.locations.some(({ vip }) => vip.address === address),
-      )
-        ? [address]
-        : [],
-    )
-  const [silent, answered] = [having('nobody'), having('another host')]
+  const connected = users.filter(({ downInterfaces }) => downInterfaces.length === 0)
+  const silent = listVipsAnsweredBy('nobody', view, connected)
+  const answered = listVipsAnsweredBy('another host', view, connected)
   const isFinal = seconds >= timeToTakeOver(users)
   if (isFinal && silent.length > 0) {
     return report('no-takeover', say`${text}, and ${withVerb(silent, 'does not answer', 'do not answer')}`, {

@@ -23,23 +23,15 @@ export function judgeLeftVips({ instances }: DirectorView): Finding[] {
   const locations = instances.flatMap(each => each.locations)
   const left = holdingsOf(locations)
   if (left.length === 0) return []
-  return [
-    report(
-      'vip-bound-without-keepalived',
-      say`keepalived is not running, but ${thisHost} still answers for ${nameAddresses(left)}`,
-      {
-        about: {
-          instances: namesOf(instances.filter(each => holdingsOf(each.locations).length > 0)),
-          vips: addressesOf(left),
-        },
-        actions: [
-          runCommand(startKeepalived, 'Start keepalived'),
-          orElse(fix('Remove the VIPs', removalCommand(left))),
-        ],
-        details: locations.map(describeLocation),
-      },
-    ),
+  const text = say`keepalived is not running, but ${thisHost} still answers for ${nameAddresses(left)}`
+  const holders = instances.filter(each => holdingsOf(each.locations).length > 0)
+  const about = { instances: namesOf(holders), vips: addressesOf(left) }
+  const actions = [
+    runCommand(startKeepalived, 'Start keepalived'),
+    orElse(fix('Remove the VIPs', removalCommand(left))),
   ]
+  const details = locations.map(describeLocation)
+  return [report('vip-bound-without-keepalived', text, { about, actions, details })]
 }
 
 /** Compares the VIPs on this host with the role that the instance has according to the log. */
@@ -55,14 +47,8 @@ export function judgeVips(view: DirectorView, instance: InstanceView): Finding[]
     if (held.length === 0) return []
     const text = say`${describeLastRole(expected.name, lastRole)}, but ${thisHost} still answers for ${nameAddresses(held)}`
     const actions = [runCommand(removalCommand(held))]
-    return [
-      report('vip-bound-on-backup', text, {
-        about: { instances, vips: addressesOf(held) },
-        values: logged,
-        actions,
-        details,
-      }),
-    ]
+    const about = { instances, vips: addressesOf(held) }
+    return [report('vip-bound-on-backup', text, { about, values: logged, actions, details })]
   }
   const about = { instances, vips: addressesOf(missing) }
   const restore = [runCommand(add), findRemover]
@@ -78,9 +64,8 @@ export function judgeVips(view: DirectorView, instance: InstanceView): Finding[]
         : restore
     // If this director is BACKUP, the MASTER has the missing VIPs.
     const clients = lastRole === undefined ? 'unknown' : undefined
-    return [
-      report('vip-partly-bound', ...allowForChange(view, text, { about, clients, values, actions, details })),
-    ]
+    const facts = { about, clients, values, actions, details } as const
+    return [report('vip-partly-bound', ...allowForChange(view, text, facts))]
   }
   if (role === 'BACKUP' && lastRole !== undefined && instance.downInterfaces.length === 0) {
     const text = say`${describeLastRole(expected.name, lastRole)}, but ${withVerb(about.vips)} missing from ${thisHost}`
@@ -95,17 +80,11 @@ export function judgeDuplicates({ expected, locations }: InstanceView): Finding[
   if (first === undefined) return []
   const device = first.interface ?? 'INTERFACE'
   const text = `another host uses ${nameAddresses(refused)} of ${expected.name}, so the kernel disabled ${plural(refused.length, 'it', 'them')} on ${device} (dadfailed)`
-  return [
-    report('vip-duplicate', text, {
-      about: {
-        instances: [expected.name],
-        vips: addressesOf(refused),
-        interfaces: [...new Set(refused.map(each => each.interface ?? device))],
-      },
-      actions: [
-        look('Find that host', `ndisc6 ${first.address} ${quoteWord(device)}`),
-        orElse(elsewhere(look('Run on the other director', `check_vip_conflict -H ${first.address}`))),
-      ],
-    }),
+  const interfaces = [...new Set(refused.map(each => each.interface ?? device))]
+  const about = { instances: [expected.name], vips: addressesOf(refused), interfaces }
+  const actions = [
+    look('Find that host', `ndisc6 ${first.address} ${quoteWord(device)}`),
+    orElse(elsewhere(look('Run on the other director', `check_vip_conflict -H ${first.address}`))),
   ]
+  return [report('vip-duplicate', text, { about, actions })]
 }
