@@ -116,3 +116,8 @@ export interface RemoteFacts {
   readonly ports: readonly TcpAttempt[]
   readonly page?: HttpAttempt
 }
+
+/** Empty if they cannot be read: the topic `interfaces` reports that. */
+export function interfacesOf({ interfaces }: Pick<LocalFacts, 'interfaces'>): readonly Interface[] {
+  return interfaces.ok ? interfaces.value : []
+}

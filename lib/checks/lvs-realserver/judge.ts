@@ -8,13 +8,7 @@ import { reportLimits, reportNoEntry, reportUnreadable } from './expected/judge.
 import type { LocalFacts, RealServerFacts } from './facts.ts'
 import { judgeRemote } from './from-outside/judge.ts'
 import { judgeGateways } from './gateway/judge.ts'
-import {
-  isLoopbackDown,
-  judgeLinks,
-  judgeLoopback,
-  judgeOwnAddresses,
-  judgeUnreadableAddresses,
-} from './interfaces/judge.ts'
+import { isLoopbackDown, judgeInterfaces, judgeUnreadableAddresses } from './interfaces/judge.ts'
 import { judgeLoad, loadMetrics } from './load/judge.ts'
 import type { RealServerOptions } from './options.ts'
 import { judgePacketFilter } from './packet-filter/judge.ts'
@@ -33,16 +27,15 @@ export function judgeRealServer(facts: RealServerFacts, options: RealServerOptio
 }
 
 function judgeLocal(facts: LocalFacts, options: RealServerOptions): Finding {
-  const { expected, interfaces } = facts
+  const { expected, path } = facts
   if (!expected.ok) return reportUnreadable(expected, facts)
   const { targets, gateways } = expected.value
   if (targets.length === 0) return reportLimits(facts, expected.value)[0] ?? reportNoEntry(facts)
   const sockets = facts.sockets?.ok === true ? facts.sockets.value : undefined
   const ports = sockets === undefined ? [] : findListening(targets, sockets)
   const vips = listVips(targets, facts)
-  const { path } = facts
   // Without IPv6, or after lo was down, no IPv6 VIP can be here: that is one problem.
-  const isWithoutLo = isLoopbackDown(interfaces)
+  const isWithoutLo = isLoopbackDown(facts)
   const possible = vips.filter(
     ({ address }) => !(familyOf(address) === 6 && isWithoutLo) && path?.ipv6?.vips.includes(address) !== true,
   )
@@ -54,9 +47,7 @@ function judgeLocal(facts: LocalFacts, options: RealServerOptions): Finding {
   const gateway = judgeGateways(targets, gateways, facts)
   const load = loadMetrics(facts, options)
   const problems = [
-    ...judgeLinks(targets, facts),
-    ...judgeLoopback(vips, facts),
-    ...judgeOwnAddresses(targets, facts),
+    ...judgeInterfaces(targets, vips, facts),
     ...judgeMissingVips(possible, ports, quietArpCommand(facts)),
     ...way.arriving,
     ...judgeClosedPorts(reachable),

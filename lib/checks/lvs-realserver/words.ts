@@ -40,3 +40,9 @@ export function setSysctls(assignments: readonly string[], first = ''): Action {
   const command = `${first}sysctl -w ${assignments.map(quoteWord).join(' ')}`
   return fix('Run this, and add the settings to /etc/sysctl.d', command)
 }
+
+/** The kernel looks for duplicates of an address, and makes its local route, only when the address is added. */
+export function addAgain(address: string, prefix: number, link: string): string {
+  const place = `${address}/${prefix} dev ${quoteWord(link)}`
+  return `ip address del ${place} && ip address add ${place}`
+}

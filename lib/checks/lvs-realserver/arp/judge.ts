@@ -1,7 +1,6 @@
 import { runCommand } from '../../../core/action.ts'
 import { familyOf } from '../../../core/address.ts'
 import type { Finding } from '../../../core/finding.ts'
-import { isInSubnet } from '../../../core/subnet.ts'
 import { plural } from '../../../core/text.ts'
 import {
   type ArpSettings,
@@ -12,7 +11,8 @@ import {
   sysctlName,
 } from '../../../parsers/host/arp-settings.ts'
 import { isLoopback } from '../../../parsers/host/interface.ts'
-import type { LocalFacts } from '../facts.ts'
+import { interfacesOf, type LocalFacts } from '../facts.ts'
+import { isInNetwork } from '../interfaces/director-links.ts'
 import { reportUnreadableSetting } from '../settings/judge.ts'
 import { moveToLoopback } from '../vips/judge.ts'
 import { aboutVips, fullLength, groupByProblem, isInUse, type Vip } from '../vips/vip-state.ts'
@@ -58,8 +58,9 @@ function findProblem(
   { address: vip, holdings }: Vip,
   name: string,
   settings: readonly ArpSettings[],
-  { director, interfaces }: LocalFacts,
+  facts: LocalFacts,
 ): ArpProblem | undefined {
+  const { director } = facts
   const here = holdings.find(each => each.interface.name === name)?.address
   // An active director that is a real server too has the VIP there.
   if (here !== undefined && (director?.vips.includes(vip) === true || director?.marks === true))
@@ -74,9 +75,9 @@ function findProblem(
   const scopes = holdings.map(({ address }) => address.scope)
   const scope = scopes.find(each => each !== 'host') ?? scopes[0]
   const answers = answersArp(effective(setting.ignore), { onInterface: here !== undefined, scope })
-  const own = interfaces.ok ? interfaces.value.find(each => each.name === name) : undefined
-  const isInNetwork = own?.addresses.some(({ address, prefix }) => isInSubnet(vip, address, prefix)) ?? false
-  const announces = here === undefined && announcesArp(effective(setting.announce), isInNetwork)
+  const own = interfacesOf(facts).find(each => each.name === name)
+  const isNear = own !== undefined && isInNetwork(vip, own)
+  const announces = here === undefined && announcesArp(effective(setting.announce), isNear)
   return answers || announces ? { name, prefix: here?.prefix, answers, announces } : undefined
 }
 
@@ -90,9 +91,8 @@ function reportAnswers(
   const about = aboutVips(found)
   const values = { interface: name, answers, announces }
   const protocol = familyOf(vips[0] ?? '') === 6 ? 'NDP' : 'ARP'
-  const does = answers
-    ? `answers ${protocol} for ${nameVips(vips)}`
-    : `announces ${nameVips(vips)} in ARP requests`
+  const named = nameVips(vips)
+  const does = answers ? `answers ${protocol} for ${named}` : `announces ${named} in ARP requests`
   const text = `${name} ${does}, so clients may bypass the director`
   const setting = settings.find(each => each.interface === name)
   if (prefix !== undefined || setting === undefined) {
@@ -123,11 +123,10 @@ function describe(setting: InterfaceSetting, name: string): string {
 }
 
 /** A common mistake: no request for the VIP ever arrives on lo. */
-function isSetForLoopback(settings: readonly ArpSettings[], { interfaces }: LocalFacts): boolean {
-  const names = (interfaces.ok ? interfaces.value : []).filter(isLoopback).map(({ name }) => name)
-  return settings.some(
-    each => names.includes(each.interface) && (each.ignore.own > 0 || each.announce.own > 0),
-  )
+function isSetForLoopback(settings: readonly ArpSettings[], facts: LocalFacts): boolean {
+  const isOfLoopback = (name: string) =>
+    interfacesOf(facts).some(each => each.name === name && isLoopback(each))
+  return settings.some(each => isOfLoopback(each.interface) && (each.ignore.own > 0 || each.announce.own > 0))
 }
 
 /** The assignments that make `value` the effective one: the larger of all and own counts. */

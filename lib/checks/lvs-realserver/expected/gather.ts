@@ -21,14 +21,13 @@ export async function listExpected(
     const excess = targets.length > targetLimit
     return success({ targets: targets.slice(0, targetLimit), gateways: gateway, marks: [], excess })
   }
-  const model = await readModel(config, options['config-id'], probes, deadline)
-  if (!model.ok) return model
   // The addresses of this host decide which real server of the file it is.
   if (!interfaces.ok) return interfaces
-  const own = interfaces.value.flatMap(each => each.addresses.map(({ address }) => address))
-  const known = new Set(own)
-  const expected = targetsOfModel(model.value, known, named)
-  const likely = listLikely(model.value, known, vips)
+  const model = await readModel(config, options['config-id'], probes, deadline)
+  if (!model.ok) return model
+  const own = new Set(interfaces.value.flatMap(each => each.addresses.map(({ address }) => address)))
+  const expected = targetsOfModel(model.value, own, named)
+  const likely = listLikely(model.value, own, vips)
   const all = likely.length > 0 ? { ...expected, likely } : expected
   return success(gateway.length > 0 ? { ...all, gateways: gateway } : all)
 }

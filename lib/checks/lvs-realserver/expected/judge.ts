@@ -3,7 +3,8 @@ import type { Finding } from '../../../core/finding.ts'
 import { say, thisHost } from '../../../core/phrase.ts'
 import { count, joinWords, plural, withVerb } from '../../../core/text.ts'
 import type { Failure } from '../../../probe/outcome.ts'
-import type { Expected, LocalFacts } from '../facts.ts'
+import { type Expected, interfacesOf, type LocalFacts } from '../facts.ts'
+import { listGlobal } from '../interfaces/director-links.ts'
 import { report as reportInterface } from '../interfaces/rules.ts'
 import { report } from './rules.ts'
 
@@ -19,18 +20,16 @@ export function reportLimits({ from }: LocalFacts, { marks, excess, targets }: E
   const actions = [fix('Name the VIPs and ports: --vip VIP -p PORT')]
   const unnamed = `firewall ${plural(marks.length, 'mark', 'marks')} ${withVerb(marks.map(String))} not checked: ${from} does not contain the VIPs`
   const tooMany = say`${from} has more than ${count(targets.length, 'service')} for ${thisHost}: the others are not checked`
-  return [
-    ...(marks.length > 0
-      ? [report('mark-without-vip', unnamed, { values: { marks: marks.join(' ') }, actions })]
-      : []),
-    ...(excess ? [report('too-many', tooMany, { values: { checked: targets.length }, actions })] : []),
-  ]
+  const found: Finding[] = []
+  if (marks.length > 0)
+    found.push(report('mark-without-vip', unnamed, { values: { marks: marks.join(' ') }, actions }))
+  if (excess) found.push(report('too-many', tooMany, { values: { checked: targets.length }, actions }))
+  return found
 }
 
-export function reportNoEntry({ from, interfaces }: LocalFacts): Finding {
-  const own = (interfaces.ok ? interfaces.value : [])
-    .flatMap(each => each.addresses)
-    .flatMap(({ scope, address }) => (scope === 'global' ? [address] : []))
+export function reportNoEntry(facts: LocalFacts): Finding {
+  const { from } = facts
+  const own = interfacesOf(facts).flatMap(listGlobal)
   const shown = own.length === 0 ? '' : ` (${joinWords(own)})`
   return report('no-entry', say`${from} has no real server with an address of ${thisHost}${shown}`, {
     values: { file: from, addresses: own.slice(0, 20).join(' ') },

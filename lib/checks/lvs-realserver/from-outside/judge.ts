@@ -20,10 +20,10 @@ export function judgeRemote(facts: RemoteFacts, options: RealServerOptions): Fin
     return { port, finding: label(judgeTcp(attempt, tcpOptionsOf(options), about).finding, `port${port}_`) }
   })
   const page = facts.page && label(judgeHttp(facts.page, httpOptionsOf(options), about).finding, 'http_')
-  const services = [...ports.map(({ finding }) => finding), ...(page === undefined ? [] : [page])]
-  const isAlive = [...facts.ports, ...(facts.page === undefined ? [] : [facts.page])].some(
-    ({ trouble }) => trouble === undefined || trouble.kind === 'refused',
-  )
+  const services = ports.map(({ finding }) => finding).concat(page ?? [])
+  const isAlive = facts.ports
+    .concat(facts.page ?? [])
+    .some(({ trouble }) => trouble === undefined || trouble.kind === 'refused')
   // If the host is down or cannot be asked, its services are no problems of their own.
   if ((host?.state === 'CRITICAL' || host?.rule === 'own-network') && services.length > 0 && !isAlive) {
     const metrics = [host, ...services].flatMap(each => each.metrics)

@@ -6,9 +6,9 @@ import { quoteWord } from '../../../core/shell-word.ts'
 import { isInSubnet } from '../../../core/subnet.ts'
 import { joinWords } from '../../../core/text.ts'
 import type { DefaultRoute } from '../../../parsers/host/route.ts'
-import { ipFor } from '../../kernel/commands.ts'
+import { ipFor, neighbourRemoval } from '../../kernel/commands.ts'
 import { aboutTargets } from '../about.ts'
-import type { LocalFacts, Target } from '../facts.ts'
+import { interfacesOf, type LocalFacts, type Target } from '../facts.ts'
 import { reportUnreadableSetting } from '../settings/judge.ts'
 import { forecast } from '../words.ts'
 import { report } from './rules.ts'
@@ -33,11 +33,13 @@ export function judgeGateways(
     const routes = facts.defaultRoutes?.[family]
     if (routes === undefined) return {}
     if (!routes.ok)
-      return {
-        findings: [reportUnreadableSetting(`the IPv${family} default route is unknown`, routes)],
-      }
-    const own = rips.filter(rip => familyOf(rip) === family)
-    const expected = gateways.filter(each => familyOf(each) === family && isReachable(each, own, facts))
+      return { findings: [reportUnreadableSetting(`the IPv${family} default route is unknown`, routes)] }
+    const expected = listReachable(
+      gateways,
+      rips.filter(rip => familyOf(rip) === family),
+      family,
+      facts,
+    )
     const served = targets.filter(
       ({ method, vip = '', rip = vip }) => method === 'NAT' && familyOf(rip) === family,
     )
@@ -49,15 +51,11 @@ export function judgeGateways(
     )
     return judgeRoute(family, ruled?.[0] ?? routes.value[0], expected, aboutTargets(served))
   })
+  const findings = verdicts.flatMap(each => each.findings ?? [])
   // If the default route is wrong, this is the problem.
-  const isRight = verdicts.every(({ findings = [] }) => findings.length === 0)
-  const detours = isRight ? judgeDetours(gateways, rips, facts) : []
+  if (findings.length === 0) findings.push(...judgeDetours(gateways, rips, facts))
   return {
-    findings: [
-      ...verdicts.flatMap(({ findings = [] }) => findings),
-      ...detours,
-      ...judgePinned(gateways, facts),
-    ],
+    findings: [...findings, ...judgePinned(gateways, facts)],
     words: verdicts.flatMap(({ words = [] }) => words),
     details: verdicts.flatMap(({ details = [] }) => details),
   }
@@ -71,22 +69,15 @@ function judgePinned(gateways: readonly string[], { path }: LocalFacts): Finding
   if (pinned === undefined) return []
   const { address, mac, device } = pinned
   const text = `a permanent neighbour entry binds the gateway ${address} to ${mac}: answers do not follow a failover`
-  return [
-    report('gateway', text, {
-      clients: 'nothing yet',
-      values: { gateway: address, mac },
-      actions: [runCommand(`ip neigh del ${address} dev ${quoteWord(device)}`)],
-    }),
-  ]
+  const actions = [runCommand(neighbourRemoval(address, device))]
+  return [report('gateway', text, { clients: 'nothing yet', values: { gateway: address, mac }, actions })]
 }
 
 /** The default route is right, but another route takes some clients past the director. */
 function judgeDetours(gateways: readonly string[], rips: readonly string[], facts: LocalFacts): Finding[] {
   const found = (facts.path?.ways ?? []).flatMap(way => {
     const { client, isKnown, served, answer, special, isBehindNat } = way
-    const expected = gateways.filter(
-      each => familyOf(each) === familyOf(served) && isReachable(each, rips, facts),
-    )
+    const expected = listReachable(gateways, rips, familyOf(served), facts)
     if (isBehindNat !== true || !answer.ok || expected.length === 0) return []
     const { gateway, device = 'nowhere' } = answer.value
     if (gateway !== undefined && expected.includes(gateway)) return []
@@ -105,11 +96,18 @@ function judgeDetours(gateways: readonly string[], rips: readonly string[], fact
 }
 
 /** A gateway is in a network of the real server; one of IPv6 may be link-local. */
-function isReachable(gateway: string, rips: readonly string[], { interfaces }: LocalFacts): boolean {
-  if (rips.length === 0 || /^fe[89ab]/.test(gateway)) return true
-  const addresses = interfaces.ok ? interfaces.value.flatMap(each => each.addresses) : []
-  return addresses.some(
-    ({ address, prefix }) => rips.includes(address) && isInSubnet(gateway, address, prefix),
+function listReachable(
+  gateways: readonly string[],
+  rips: readonly string[],
+  family: 4 | 6,
+  facts: LocalFacts,
+): string[] {
+  const own = interfacesOf(facts).flatMap(each =>
+    each.addresses.filter(({ address }) => rips.includes(address)),
+  )
+  const isNear = (gateway: string) => own.some(({ address, prefix }) => isInSubnet(gateway, address, prefix))
+  return gateways.filter(
+    each => familyOf(each) === family && (rips.length === 0 || /^fe[89ab]/.test(each) || isNear(each)),
   )
 }
 
@@ -132,13 +130,10 @@ function judgeRoute(
       `${ip} route add default via ${first}`,
     )
   const { gateway, device } = route
-  const place = gateway === undefined ? (device ?? 'nowhere') : gateway
+  const place = gateway ?? device ?? 'nowhere'
+  const advice = 'use --gateway ADDRESS to check whether that is the director'
   if (expected.length === 0)
-    return {
-      details: [
-        `the IPv${family} default route leads to ${place}: use --gateway ADDRESS to check whether that is the director`,
-      ],
-    }
+    return { details: [`the IPv${family} default route leads to ${place}: ${advice}`] }
   if (gateway !== undefined && expected.includes(gateway)) return { words: [`default route to ${gateway}`] }
   const through = gateway === undefined || device === undefined ? '' : ` (${device})`
   return reportRoute(

@@ -1,4 +1,4 @@
-import { parseAddress } from '../../../core/address.ts'
+import { familyOf } from '../../../core/address.ts'
 import { isInSubnet } from '../../../core/subnet.ts'
 import { type Interface, isLoopback, isRunning } from '../../../parsers/host/interface.ts'
 
@@ -9,12 +9,20 @@ export function isTunnel({ kind }: Pick<Interface, 'kind'>): boolean {
   return kind !== undefined && tunnelKinds.includes(kind)
 }
 
+export function listGlobal({ addresses }: Interface): string[] {
+  return addresses.flatMap(({ address, scope }) => (scope === 'global' ? address : []))
+}
+
+export function hasAddress({ addresses }: Interface, sought: string): boolean {
+  return addresses.some(({ address }) => address === sought)
+}
+
 /** The interface uses ARP, or neighbour discovery. */
 function hasNeighbours(each: Interface): boolean {
   return !isLoopback(each) && !each.flags.includes('NOARP') && !isTunnel(each)
 }
 
-function isInNetwork(address: string, { addresses }: Interface): boolean {
+export function isInNetwork(address: string, { addresses }: Interface): boolean {
   return addresses.some(each => isInSubnet(address, each.address, each.prefix))
 }
 
@@ -27,13 +35,9 @@ export function findDeadLinks(
   rip: string | undefined,
   interfaces: readonly Interface[],
 ): readonly Interface[] {
-  const links = interfaces.filter(
-    each =>
-      hasNeighbours(each) &&
-      (rip === undefined
-        ? vip !== undefined && isInNetwork(vip, each)
-        : each.addresses.some(({ address }) => address === rip)),
-  )
+  const isLink = (each: Interface) =>
+    rip === undefined ? vip !== undefined && isInNetwork(vip, each) : hasAddress(each, rip)
+  const links = interfaces.filter(each => hasNeighbours(each) && isLink(each))
   return links.some(isRunning) ? [] : links
 }
 
@@ -47,12 +51,7 @@ export function findFacing(
   interfaces: readonly Interface[],
 ): readonly string[] {
   const links = interfaces.filter(each => isRunning(each) && hasNeighbours(each))
-  const near = links.filter(
-    each => isInNetwork(vip, each) || each.addresses.some(({ address }) => rips.includes(address)),
-  )
-  const family = parseAddress(vip)?.family
-  const global = links.filter(({ addresses }) =>
-    addresses.some(each => each.family === family && each.scope === 'global'),
-  )
+  const near = links.filter(each => isInNetwork(vip, each) || rips.some(rip => hasAddress(each, rip)))
+  const global = links.filter(each => listGlobal(each).some(address => familyOf(address) === familyOf(vip)))
   return (near.length > 0 ? near : global).map(({ name }) => name)
 }

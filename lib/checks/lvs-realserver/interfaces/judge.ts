@@ -5,17 +5,26 @@ import { quoteWord } from '../../../core/shell-word.ts'
 import { joinWords } from '../../../core/text.ts'
 import { holdingsOf, isLoopback } from '../../../parsers/host/interface.ts'
 import type { Failure } from '../../../probe/outcome.ts'
-import type { LocalFacts, Target } from '../facts.ts'
+import { interfacesOf, type LocalFacts, type Target } from '../facts.ts'
 import { belongsHere, fullLength, isInUse, type Vip } from '../vips/vip-state.ts'
-import { findDeadLinks } from './director-links.ts'
+import { addAgain } from '../words.ts'
+import { findDeadLinks, listGlobal } from './director-links.ts'
 import { report } from './rules.ts'
 
+export function judgeInterfaces(
+  targets: readonly Target[],
+  vips: readonly Vip[],
+  facts: LocalFacts,
+): Finding[] {
+  return [...judgeLinks(targets, facts), ...judgeLoopback(vips, facts), ...judgeOwnAddresses(targets, facts)]
+}
+
 /** Without a link to the directors nothing else on this host matters. */
-export function judgeLinks(targets: readonly Target[], { interfaces }: LocalFacts): Finding[] {
-  if (!interfaces.ok) return []
-  const dead = new Set(targets.flatMap(({ vip, rip }) => findDeadLinks(vip, rip, interfaces.value)))
-  return [...dead].map(({ name, flags, addresses }) => {
-    const own = addresses.flatMap(({ address, scope }) => (scope === 'global' ? [address] : []))
+function judgeLinks(targets: readonly Target[], facts: LocalFacts): Finding[] {
+  const dead = new Set(targets.flatMap(({ vip, rip }) => findDeadLinks(vip, rip, interfacesOf(facts))))
+  return [...dead].map(link => {
+    const { name, flags } = link
+    const own = listGlobal(link)
     const isUp = flags.includes('UP')
     const place = own.length === 0 ? name : `${name} (${joinWords(own)})`
     const text = say`${place} ${isUp ? 'has no link' : 'is down'}: the directors cannot reach ${thisHost}`
@@ -27,13 +36,13 @@ export function judgeLinks(targets: readonly Target[], { interfaces }: LocalFact
   })
 }
 
-export function isLoopbackDown(interfaces: LocalFacts['interfaces']): boolean {
-  return interfaces.ok && interfaces.value.some(each => isLoopback(each) && !each.flags.includes('UP'))
+export function isLoopbackDown(facts: LocalFacts): boolean {
+  return interfacesOf(facts).some(each => isLoopback(each) && !each.flags.includes('UP'))
 }
 
 /** The kernel removes the IPv6 addresses of lo, and local programs cannot reach each other. */
-export function judgeLoopback(vips: readonly Vip[], { interfaces }: LocalFacts): Finding[] {
-  if (!isLoopbackDown(interfaces)) return []
+function judgeLoopback(vips: readonly Vip[], facts: LocalFacts): Finding[] {
+  if (!isLoopbackDown(facts)) return []
   const lost = vips.filter(each => belongsHere(each) && !isInUse(each)).map(({ address }) => address)
   const shown = lost.length === 0 ? '' : `, and it drops packets for ${joinWords(lost)}`
   const text = say`lo is down: programs on ${thisHost} cannot reach each other${shown}`
@@ -48,30 +57,29 @@ export function judgeLoopback(vips: readonly Vip[], { interfaces }: LocalFacts):
 }
 
 /** The directors must find the address of the real server, for health checks and for clients. */
-export function judgeOwnAddresses(targets: readonly Target[], { interfaces }: LocalFacts): Finding[] {
+function judgeOwnAddresses(targets: readonly Target[], facts: LocalFacts): Finding[] {
   const rips = new Set(targets.flatMap(({ rip }) => rip ?? []))
-  const held = [...rips].flatMap(rip => holdingsOf(rip, interfaces.ok ? interfaces.value : []))
+  const held = [...rips].flatMap(rip => holdingsOf(rip, interfacesOf(facts)))
   const twice = held.filter(({ address }) => address.dadFailed)
   const mute = held.filter(({ interface: each }) => each.flags.includes('NOARP') && each.mac !== undefined)
   return [
     ...twice.map(({ interface: { name }, address: { address, prefix } }) => {
       const text = `another host has ${address} too: the kernel does not use this address on ${name} (dadfailed)`
-      const again = `ip address del ${address}/${prefix} dev ${quoteWord(name)} && ip address add ${address}/${prefix} dev ${quoteWord(name)}`
       return report('address-twice', text, {
         about: { realServers: [address] },
         values: { interface: name },
         actions: [
           fix('Remove the address from the other host, such as a cloned machine'),
-          fix('Then run', again),
+          fix('Then run', addAgain(address, prefix, name)),
         ],
       })
     }),
-    ...[...new Set(mute.map(each => each.interface.name))].map(name => {
-      return report('link-down', say`ARP is switched off on ${name}: the directors cannot find ${thisHost}`, {
+    ...[...new Set(mute.map(each => each.interface.name))].map(name =>
+      report('link-down', say`ARP is switched off on ${name}: the directors cannot find ${thisHost}`, {
         values: { interface: name, status: 'no ARP' },
         actions: [runCommand(`ip link set ${quoteWord(name)} arp on`)],
-      })
-    }),
+      }),
+    ),
   ]
 }
 

@@ -19,14 +19,10 @@ export function judgePacketFilter(
 ): Finding[] {
   const { firewall } = facts
   if (firewall === 'not asked') return []
-  if (!firewall.ok)
-    return options.firewall
-      ? [
-          report('firewall-unreadable', `the packet filter rules are unknown: ${firewall.text}`, {
-            actions: firewall.hint,
-          }),
-        ]
-      : []
+  if (!firewall.ok) {
+    const text = `the packet filter rules are unknown: ${firewall.text}`
+    return options.firewall ? [report('firewall-unreadable', text, { actions: firewall.hint })] : []
+  }
   const journeys = listJourneys(targets, facts)
   const blockades = findBlockades(firewall.value.ruleset, journeys, subjectOf)
   const found = blockades.flatMap(each => describeBlockade(each, facts) ?? [])
@@ -59,9 +55,10 @@ function describeBlockade(
   facts: LocalFacts,
 ): Finding | undefined {
   const clients = journeys.filter(({ kind }) => kind !== 'health check')
-  const [first] = clients.length === 0 ? journeys : clients
+  const blocked = clients.length === 0 ? journeys : clients
+  const [first] = blocked
   if (first === undefined) return undefined
-  const place = namePlace(clients.length === 0 ? journeys : clients)
+  const place = namePlace(blocked)
   const actions = hintToPass(stop, [first.packet, ...journeys.map(({ packet }) => packet)])
   const about = aboutTargets(journeys.map(({ target }) => target))
   const values = { blocks: first.kind, filterRule: nameRule(stop) }
@@ -78,14 +75,9 @@ function describeBlockade(
     const text = say`the packet filter blocks neighbour discovery${describeRule(stop)}: the directors cannot find ${thisHost} by IPv6`
     return report(rule, text, { about, clients: 'nothing yet', values, actions })
   }
-  const what = {
-    request: '',
-    answer: 'answers from ',
-    tunnel: 'the tunnel to ',
-    'health check': '',
-  }[first.kind]
+  const what = { request: '', answer: 'answers from ', tunnel: 'the tunnel to ', 'health check': '' }
   const director = clients.length === 0 ? first.packet.source : undefined
-  const subject = director === undefined ? `${what}${place}` : `the director ${director}`
+  const subject = director === undefined ? `${what[first.kind]}${place}` : `the director ${director}`
   const problem = `the packet filter blocks ${subject}${describeRule(stop)}`
   const hasOwnChecks = clients.some(
     ({ target }) => target.rip !== undefined && target.rip !== servedAddress(target),
@@ -96,10 +88,6 @@ function describeBlockade(
     clients.length === 0
       ? ': health checks fail, so clients are sent to other real servers'
       : forecast('do not reach the service', checksPass)
-  return report(rule, say`${problem}${effect}`, {
-    about,
-    clients: impactOf(checksPass),
-    values: { ...values, checksPass },
-    actions,
-  })
+  const found = { about, clients: impactOf(checksPass), values: { ...values, checksPass }, actions }
+  return report(rule, say`${problem}${effect}`, found)
 }

@@ -4,7 +4,7 @@ import { networkOf } from '../../../core/subnet.ts'
 import { contains, spanOf } from '../../../parsers/firewall/span.ts'
 import type { Interface } from '../../../parsers/host/interface.ts'
 import type { Journey } from '../../packet-filter/packet-to-follow.ts'
-import { type LocalFacts, servedAddress, type Target } from '../facts.ts'
+import { interfacesOf, type LocalFacts, servedAddress, type Target } from '../facts.ts'
 import { isTunnel } from '../interfaces/director-links.ts'
 
 /** A packet of the service, and whose it is. */
@@ -19,14 +19,10 @@ export interface ServerJourney extends Journey {
  */
 export function listJourneys(
   targets: readonly Target[],
-  {
-    facing,
-    interfaces,
-    directors = [],
-    clients = {},
-  }: Pick<LocalFacts, 'facing' | 'interfaces' | 'directors' | 'clients'>,
+  facts: Pick<LocalFacts, 'facing' | 'interfaces' | 'directors' | 'clients'>,
 ): ServerJourney[] {
-  const all = interfaces.ok ? interfaces.value : []
+  const { facing, directors = [], clients = {} } = facts
+  const all = interfacesOf(facts)
   const tunnels = all.filter(isTunnel).map(({ name }) => name)
   return targets.flatMap(target => {
     const { method, rip, vip = '', service } = target
@@ -42,13 +38,9 @@ export function listJourneys(
     const incoming = { family, protocol, address, place: 'local', port: service.port, mark: 0 } as const
     const arrival = { in: method === 'TUN' ? tunnels : links, outside, isUnpacked: method === 'TUN' }
     const into = { kind: 'request', target, hooks: ['prerouting', 'input'] } as const
+    const opening = { states: ['new'], flags: isTcp ? ['syn'] : undefined }
     const journeys: ServerJourney[] = [
-      {
-        ...into,
-        clients: known,
-        mayHaveOthers: true,
-        packet: { ...incoming, ...arrival, states: ['new'], flags: isTcp ? ['syn'] : undefined },
-      },
+      { ...into, clients: known, mayHaveOthers: true, packet: { ...incoming, ...arrival, ...opening } },
     ]
     if (isTcp) {
       const next = { ...incoming, ...arrival, states: ['established'], flags: ['ack'] }
@@ -64,12 +56,9 @@ export function listJourneys(
       packet: { ...answer, states: ['established'], flags },
     })
     if (method === 'TUN' && rip !== undefined) {
-      const outer = { family, protocol: family === 4 ? 'ipencap' : 'ipv6', address: rip, place: 'local' }
-      journeys.push({
-        ...into,
-        kind: 'tunnel',
-        packet: { ...outer, family, in: links, states: ['new'], mark: 0 },
-      })
+      const protocol = family === 4 ? 'ipencap' : 'ipv6'
+      const packet = { family, protocol, address: rip, place: 'local', in: links, states: ['new'], mark: 0 }
+      journeys.push({ ...into, kind: 'tunnel', packet })
     }
     if (family === 6) {
       // Connection tracking ignores neighbour discovery. Its packets have other addresses.
@@ -77,13 +66,7 @@ export function listJourneys(
       journeys.push({ ...into, kind: 'discovery', packet: about })
     }
     if (rip !== undefined) {
-      const check = {
-        ...incoming,
-        address: rip,
-        in: links,
-        states: ['new'],
-        flags: isTcp ? ['syn'] : undefined,
-      }
+      const check = { ...incoming, address: rip, in: links, ...opening }
       // With NAT, they meet the same rules as clients.
       if (rip !== address) journeys.push({ ...into, kind: 'health check', packet: check })
       for (const source of directors.filter(each => familyOf(each) === familyOf(rip)))
@@ -102,10 +85,8 @@ function listCheckers({ vip = '', rip = '' }: Target, clients: NonNullable<Local
  * Behind NAT, clients are never in the network of the real server: the answers would not return through the director.
  */
 function listNetworks(interfaces: readonly Interface[], rip: string): string[] {
-  const own = interfaces.filter(({ addresses }) => addresses.some(({ address }) => address === rip))
-  return own.flatMap(({ addresses }) =>
-    addresses.flatMap(({ address, prefix }) => (address === rip ? (networkOf(address, prefix) ?? []) : [])),
-  )
+  const own = interfaces.flatMap(({ addresses }) => addresses.filter(({ address }) => address === rip))
+  return own.flatMap(({ prefix }) => networkOf(rip, prefix) ?? [])
 }
 
 /** Where a rule sends clients: `192.0.2.30:8080`, `port 3128`. undefined if the check cannot connect to it. */

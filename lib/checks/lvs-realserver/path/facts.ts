@@ -94,3 +94,8 @@ export interface Ipv6Facts {
   /** IPv6 is on, but these interfaces to the directors have no IPv6 address. */
   readonly lacking?: readonly string[]
 }
+
+/** Connections that a listening socket has dropped, although its queues had room. */
+export function countRefused(rises: Readonly<Record<string, number>>): number {
+  return (rises.ListenDrops ?? 0) - (rises.ListenOverflows ?? 0) - (rises.TCPReqQFullDrop ?? 0)
+}

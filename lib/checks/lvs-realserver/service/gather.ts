@@ -5,7 +5,7 @@ import { askIpv6Wildcards, readSockets } from '../../../probe/host/sockets.ts'
 import { type Outcome, success } from '../../../probe/outcome.ts'
 import { pause } from '../../../probe/pause.ts'
 import type { Probes } from '../../../probe/probes.ts'
-import { type SocketFacts, servedAddress, type Target, waitingSeconds } from '../facts.ts'
+import { type Answer, type SocketFacts, servedAddress, type Target, waitingSeconds } from '../facts.ts'
 
 /** How often the check looks for waiting connections during `waitingSeconds`. */
 const looks = 5
@@ -34,15 +34,23 @@ export async function gatherSockets(
   const waited = await watchQueues(select(first.value.sockets), again, deadline)
   const sockets = await resolveWildcards(waited, targets, probes, deadline)
   const invisible = targets.flatMap(target => findInvisible(target, sockets, isLocal) ?? [])
-  const places = new Map(invisible.map(each => [formatEndpoint(each.host, each.port), each] as const))
-  const asked = await Promise.all(
-    [...places].slice(0, askedLimit).map(async ([name, target]) => {
-      const outcome = await probes.tcp({ target, expect: [], all: false, maxBytes: 1, delay: 0 }, deadline)
-      const answer = outcome.ok ? 'answers' : outcome.kind === 'refused' ? 'refuses' : 'no answer'
-      return [name, answer] as const
-    }),
-  )
-  return success({ from: first.value.from, sockets, asked: Object.fromEntries(asked) })
+  const asked = await tryPorts(invisible, askedLimit, probes, deadline)
+  return success({ from: first.value.from, sockets, asked })
+}
+
+/** Connects once to each of the first `most` endpoints. */
+export async function tryPorts(
+  endpoints: readonly { readonly host: string; readonly port: number }[],
+  most: number,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Record<string, Answer>> {
+  const byName = new Map(endpoints.map(({ host, port }) => [formatEndpoint(host, port), { host, port }]))
+  const answers = [...byName].slice(0, most).map(async ([name, target]) => {
+    const outcome = await probes.tcp({ target }, deadline)
+    return [name, outcome.ok ? 'answers' : outcome.kind === 'refused' ? 'refuses' : 'no answer'] as const
+  })
+  return Object.fromEntries(await Promise.all(answers))
 }
 
 function portOf({ protocol, port }: Pick<Socket, 'protocol' | 'port'>): string {

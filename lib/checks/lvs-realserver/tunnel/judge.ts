@@ -1,14 +1,14 @@
 import { runCommand } from '../../../core/action.ts'
 import { familyOf } from '../../../core/address.ts'
 import type { About, Finding } from '../../../core/finding.ts'
-import { say, thisHost } from '../../../core/phrase.ts'
+import { type Phrase, say, thisHost } from '../../../core/phrase.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { joinWords } from '../../../core/text.ts'
 import { effective } from '../../../parsers/host/arp-settings.ts'
 import type { Interface } from '../../../parsers/host/interface.ts'
 import { looseRpFilter } from '../../kernel/commands.ts'
 import { aboutTargets } from '../about.ts'
-import type { LocalFacts, Target } from '../facts.ts'
+import { interfacesOf, type LocalFacts, type Target } from '../facts.ts'
 import { report as reportPath } from '../path/rules.ts'
 import { reportUnreadableSetting } from '../settings/judge.ts'
 import { setSysctls } from '../words.ts'
@@ -58,23 +58,25 @@ function judgeTunnel(tunnel: Tunnel, tunnelled: Tunnelled, facts: LocalFacts): F
   const kinds: readonly (string | undefined)[] = [tunnel.kind, 'gre', 'ip6gre']
   const all = facts.interfaces.value.filter(({ kind }) => kinds.includes(kind))
   const up = all.filter(({ flags }) => flags.includes('UP'))
-  if (up.length === 0) {
-    const [down] = all
-    const name = down?.name ?? tunnel.name
-    const problem = down === undefined ? `the ${tunnel.kind} interface ${name} is missing` : `${name} is down`
-    const command = `${down === undefined ? `modprobe ${tunnel.module} && ` : ''}ip link set ${quoteWord(name)} up`
-    const text = say`${problem}: ${thisHost} drops all packets for ${joinWords(vips)}`
-    const values = { interface: name, status: down === undefined ? 'missing' : 'down' }
-    return [report('tunnel-down', text, { about, values, actions: [runCommand(command)] })]
+  const name = (up[0] ?? all[0] ?? tunnel).name
+  const reportDown = (text: Phrase, status: string, command: string) => [
+    report('tunnel-down', text, {
+      about,
+      values: { interface: name, status },
+      actions: [runCommand(command)],
+    }),
+  ]
+  const start = `ip link set ${quoteWord(name)} up`
+  const drops = say`${thisHost} drops all packets for ${joinWords(vips)}`
+  if (all.length === 0) {
+    const text = say`the ${tunnel.kind} interface ${name} is missing: ${drops}`
+    return reportDown(text, 'missing', `modprobe ${tunnel.module} && ${start}`)
   }
+  if (up.length === 0) return reportDown(say`${name} is down: ${drops}`, 'down', start)
   const family = familyOf(vips[0] ?? '')
   if (up.every(({ carries = family }) => carries !== family)) {
-    const name = up[0]?.name ?? tunnel.name
     const text = say`the mode of ${name} does not allow IPv${family}: ${thisHost} drops all tunnel packets for ${joinWords(vips)}`
-    const actions = [runCommand(`ip -6 tunnel change ${quoteWord(name)} mode any`)]
-    return [
-      report('tunnel-down', text, { about, values: { interface: name, status: 'wrong mode' }, actions }),
-    ]
+    return reportDown(text, 'wrong mode', `ip -6 tunnel change ${quoteWord(name)} mode any`)
   }
   return up.flatMap(each => [
     ...judgeRpFilter(each, tunnelled, facts),
@@ -109,15 +111,13 @@ function judgeMtu(
   { name, mtu }: Interface,
   { header }: Tunnel,
   { vips, about }: Tunnelled,
-  { facing, interfaces, path }: LocalFacts,
+  facts: LocalFacts,
 ): Finding[] {
-  const names = vips.flatMap(vip => facing[vip] ?? [])
-  const outer = (interfaces.ok ? interfaces.value : []).filter(
-    each => names.includes(each.name) && each.mtu > 0,
-  )
+  const names = vips.flatMap(vip => facts.facing[vip] ?? [])
+  const outer = interfacesOf(facts).filter(each => names.includes(each.name) && each.mtu > 0)
   const [narrowest] = outer.toSorted((one, other) => one.mtu - other.mtu)
   // If the outer interface is too narrow even for IPv6, this is the problem.
-  const isNarrow = Object.keys(path?.ipv6?.narrow ?? {}).includes(narrowest?.name ?? '')
+  const isNarrow = Object.keys(facts.path?.ipv6?.narrow ?? {}).includes(narrowest?.name ?? '')
   if (narrowest === undefined || isNarrow || mtu <= narrowest.mtu - header) return []
   const expected = narrowest.mtu - header
   const text = `${name} has an MTU of ${mtu}, expected at most ${expected}: ${narrowest.name} has ${narrowest.mtu}, and the tunnel header needs ${header} bytes`

@@ -9,7 +9,7 @@ import { impactOf } from '../about.ts'
 import { isTunnel } from '../interfaces/director-links.ts'
 import type { Way } from '../path/facts.ts'
 import type { Listening } from '../service/listening.ts'
-import { forecast, namePorts, nameVips } from '../words.ts'
+import { addAgain, forecast, namePorts, nameVips } from '../words.ts'
 import { report } from './rules.ts'
 import {
   aboutVips,
@@ -66,7 +66,7 @@ export function judgeMissingVips(
   })
 }
 
-/** Then lo is the problem, which judgeLinks() reports with all its VIPs. */
+/** Then lo is the problem, which judgeLoopback() reports with all its VIPs. */
 function isOnDeadLoopback({ holdings }: Vip): boolean {
   return holdings.length > 0 && holdings.every(({ interface: own }) => isLoopback(own) && !isRunning(own))
 }
@@ -76,15 +76,10 @@ function activateVip({ address, holdings }: Vip): string {
   const [holding] = holdings
   if (holding === undefined) return `ip address add ${address}/${fullLength(address)} dev lo`
   const { name } = holding.interface
-  const isRightPlace = isLoopback(holding.interface) || isTunnel(holding.interface)
-  if (isRightPlace && isRunning(holding.interface)) {
-    // The kernel adds the local route together with the address.
-    const place = `${address}/${holding.address.prefix} dev ${quoteWord(name)}`
-    return `ip address del ${place} && ip address add ${place}`
-  }
-  return isRightPlace
-    ? `ip link set ${quoteWord(name)} up`
-    : moveToLoopback(address, holding.address.prefix, name)
+  const { prefix } = holding.address
+  if (!isLoopback(holding.interface) && !isTunnel(holding.interface))
+    return moveToLoopback(address, prefix, name)
+  return isRunning(holding.interface) ? addAgain(address, prefix, name) : `ip link set ${quoteWord(name)} up`
 }
 
 /** On other interfaces than lo this host would answer ARP for the VIP. */

@@ -5,7 +5,7 @@ import { joinWords } from '../../../core/text.ts'
 import { type Holding, holdingsOf, isRunning } from '../../../parsers/host/interface.ts'
 import { type LocalRoute, localRouteOf } from '../../../parsers/host/local-route.ts'
 import { aboutTargets } from '../about.ts'
-import type { LocalFacts, Target } from '../facts.ts'
+import { interfacesOf, type LocalFacts, type Target } from '../facts.ts'
 
 /** A VIP of the expected services, and its state on this host. */
 export interface Vip {
@@ -23,17 +23,12 @@ export function fullLength(address: string): 32 | 128 {
 }
 
 /** The VIPs of the targets, each once, in their order. */
-export function listVips(targets: readonly Target[], { interfaces, routes }: LocalFacts): Vip[] {
+export function listVips(targets: readonly Target[], facts: LocalFacts): Vip[] {
   return [...Map.groupBy(targets, ({ vip }) => vip)].flatMap(([address, own]) => {
     if (address === undefined) return []
-    const local = routes[familyOf(address)]
+    const local = facts.routes[familyOf(address)]
     const route = local?.ok === true ? (localRouteOf(address, local.value) ?? 'missing') : 'unknown'
-    return {
-      address,
-      targets: own,
-      holdings: holdingsOf(address, interfaces.ok ? interfaces.value : []),
-      route,
-    }
+    return { address, targets: own, holdings: holdingsOf(address, interfacesOf(facts)), route }
   })
 }
 
@@ -89,10 +84,9 @@ export function describeLocation({ status, interfaces, network }: VipLocation): 
 export function groupByProblem<Thing, T>(
   found: readonly { readonly thing: Thing; readonly problem: T }[],
 ): { readonly things: readonly Thing[]; readonly problem: T }[] {
-  return [...Map.groupBy(found, ({ problem }) => JSON.stringify(problem)).values()].flatMap(same =>
-    same
-      .slice(0, 1)
-      .map(({ problem }) => ({ things: [...new Set(same.map(({ thing }) => thing))], problem })),
+  const groups = [...Map.groupBy(found, ({ problem }) => JSON.stringify(problem)).values()]
+  return groups.flatMap(same =>
+    same[0] ? { things: [...new Set(same.map(({ thing }) => thing))], problem: same[0].problem } : [],
   )
 }
 

@@ -1,5 +1,4 @@
 import { familyOf } from '../../../../core/address.ts'
-import { isInSubnet } from '../../../../core/subnet.ts'
 import type { Ruleset } from '../../../../parsers/firewall/ruleset.ts'
 import type { Interface } from '../../../../parsers/host/interface.ts'
 import type { Deadline } from '../../../../probe/deadline.ts'
@@ -7,6 +6,7 @@ import { askArp, findArping } from '../../../../probe/host/arp.ts'
 import { readNeighbours } from '../../../../probe/host/neighbours.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import type { LocalFacts, Target } from '../../facts.ts'
+import { hasAddress, isInNetwork } from '../../interfaces/director-links.ts'
 
 /** More banned neighbours are probably a list of strangers. */
 const limit = 20
@@ -29,11 +29,7 @@ export async function findBannedDirectors(
   const vip = target?.vip ?? ''
   const link = interfaces.find(({ name }) => name === facing[vip]?.[0])
   if (link === undefined) return []
-  const banned = listBanned(ruleset).filter(
-    source =>
-      link.addresses.some(({ address, prefix }) => isInSubnet(source, address, prefix)) &&
-      !link.addresses.some(({ address }) => address === source),
-  )
+  const banned = listBanned(ruleset).filter(source => isInNetwork(source, link) && !hasAddress(link, source))
   if (banned.length === 0 || banned.length > limit) return []
   const arping = await findArping('arping', probes, deadline)
   if (!arping.ok) return []

@@ -1,11 +1,10 @@
-import type { Interface } from '../../../../parsers/host/interface.ts'
 import type { Deadline } from '../../../../probe/deadline.ts'
 import { readClients } from '../../../../probe/host/clients.ts'
-import type { Outcome } from '../../../../probe/outcome.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import type { FirewallFacts } from '../../../packet-filter/facts.ts'
 import { fewClients, trimPacketFilter } from '../../../packet-filter/gather.ts'
-import type { LocalFacts, Target } from '../../facts.ts'
+import { interfacesOf, type LocalFacts, type Target } from '../../facts.ts'
+import { tryPorts } from '../../service/gather.ts'
 
 /** A few ports that lead to other places show what is wrong. */
 const limit = 5
@@ -14,18 +13,14 @@ const limit = 5
 export async function selectPacketFilter(
   read: FirewallFacts,
   targets: readonly Target[],
-  about: {
-    readonly facing: LocalFacts['facing']
-    readonly interfaces: Outcome<readonly Interface[]>
-    readonly directors: readonly string[]
-  },
+  about: Required<Pick<LocalFacts, 'facing' | 'interfaces' | 'directors'>>,
   probes: Probes,
   deadline: Deadline,
 ): Promise<Pick<LocalFacts, 'firewall' | 'directors' | 'clients' | 'redirects'>> {
   if (read === 'not asked' || !read.ok) return { firewall: read }
   const { listJourneys, placeOf } = await import('../packets-to-follow.ts')
   const { findBlockades } = await import('../../../packet-filter/packet-to-follow.ts')
-  const all = about.interfaces.ok ? about.interfaces.value : []
+  const all = interfacesOf(about)
   const { findBannedDirectors } = await import('./banned-directors.ts')
   const { ruleset } = read.value
   const banned = await findBannedDirectors(ruleset, targets, about.facing, all, probes, deadline)
@@ -38,15 +33,7 @@ export async function selectPacketFilter(
   const places = found.flatMap(({ stop, journeys: own }) =>
     stop.how === 'redirected' ? own.flatMap(each => placeOf(stop.to, each) ?? []) : [],
   )
-  const asked = [...new Map(places.map(place => [place.name, place])).values()].slice(0, limit)
-  const answers = await Promise.all(
-    asked.map(async ({ name, host, port }) => {
-      const target = { host, port }
-      const outcome = await probes.tcp({ target, expect: [], all: false, maxBytes: 1, delay: 0 }, deadline)
-      return [name, outcome.ok ? 'answers' : outcome.kind === 'refused' ? 'refuses' : 'no answer'] as const
-    }),
-  )
-  return { firewall, directors, clients, redirects: Object.fromEntries(answers) }
+  return { firewall, directors, clients, redirects: await tryPorts(places, limit, probes, deadline) }
 }
 
 async function findFewClients(probes: Probes, deadline: Deadline): Promise<LocalFacts['clients']> {

@@ -1,7 +1,7 @@
-import { isInSubnet } from '../../../../core/subnet.ts'
 import type { Client } from '../../../../parsers/host/clients.ts'
 import type { Interface } from '../../../../parsers/host/interface.ts'
 import type { RouteEntry } from '../../../../parsers/host/route-table.ts'
+import { isInNetwork } from '../../interfaces/director-links.ts'
 import type { Way } from '../facts.ts'
 
 /** An address of this host that clients use, and the interface on which their packets arrive. */
@@ -36,7 +36,7 @@ export function chooseClients(
     const place = places.get(used)
     if (place === undefined || places.has(address)) continue
     const { link, isTunnelled } = place
-    const isNear = link.addresses.some(each => isInSubnet(address, each.address, each.prefix))
+    const isNear = isInNetwork(address, link)
     if (place.onlyNear === true && !isNear) continue
     const route = findRoute(address)
     // A client in the network of the interface needs no router.
@@ -47,17 +47,8 @@ export function chooseClients(
     const group = groups.get(key)
     group?.members.add(address)
     if (group !== undefined) continue
-    const about = {
-      isTunnelled,
-      client: address,
-      isKnown: true,
-      waitsFor,
-      served: used,
-      link: link.name,
-      isNear,
-      special,
-    }
-    groups.set(key, { ...about, clients: 0, all: 0, members: new Set([address]) })
+    const about = { client: address, isKnown: true, waitsFor, served: used, link: link.name, isNear, special }
+    groups.set(key, { isTunnelled, ...about, clients: 0, all: 0, members: new Set([address]) })
   }
   // Routes that lead elsewhere say the most.
   const sorted = [...groups.values()].toSorted((one, other) => rank(one) - rank(other))

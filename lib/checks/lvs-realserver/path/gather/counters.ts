@@ -1,8 +1,12 @@
 import { parseCounters, parseCounters6, parseStatistics } from '../../../../parsers/host/counters.ts'
+import { isUnanswered } from '../../../../parsers/host/neighbour.ts'
+import { type Deadline, remaining } from '../../../../probe/deadline.ts'
+import { readNeighbours } from '../../../../probe/host/neighbours.ts'
 import { readTextFile } from '../../../../probe/host/text-file.ts'
+import { pause } from '../../../../probe/pause.ts'
 import type { Probes } from '../../../../probe/probes.ts'
+import { countRefused, type LostAnswers } from '../facts.ts'
 
-type Asking = Pick<Probes, 'readFile'>
 export type Counters = ReadonlyMap<string, number>
 
 /** Packets that the kernel drops between the interface and the service, or on the way back. */
@@ -19,7 +23,7 @@ const watched = [
   'drop',
 ]
 
-export async function readCounters(probes: Asking): Promise<Counters> {
+export async function readCounters(probes: Pick<Probes, 'readFile'>): Promise<Counters> {
   const read = async (name: string, parse: (text: string) => Counters) => {
     const text = await readTextFile(`/proc/net/${name}`, 1_000_000, probes)
     return text.ok ? [...parse(text.value)] : []
@@ -37,4 +41,39 @@ export async function readCounters(probes: Asking): Promise<Counters> {
 export function compareCounters(first: Counters, second: Counters): Record<string, number> {
   const rises = [...second].map(([name, value]) => [name, value - (first.get(name) ?? value)] as const)
   return Object.fromEntries(rises.filter(([, rise]) => rise > 0))
+}
+
+/** Seconds. Clients that wait repeat their first packet at least that often. */
+const recently = 10
+/** The kernel looks for a neighbour for three seconds. Then it drops the connection that waits for it. */
+const looks = 5
+/** Milliseconds between two looks, and for everything after the last one. */
+const [interval, reserve] = [1_000, 1_500]
+
+/**
+ * Finds a neighbour that does not answer ARP while connections get lost because of that: a client that the switch separates
+ * from this host, or a gateway that does not exist. Such connections leave no trace but a counter.
+ * @param links the interfaces on which answers may leave
+ */
+export async function findLostAnswers(
+  links: readonly string[],
+  first: Counters,
+  probes: Pick<Probes, 'command' | 'readFile' | 'thisHost'>,
+  deadline: Deadline,
+): Promise<LostAnswers | undefined> {
+  if ((first.get('ListenDrops') ?? 0) === 0) return undefined
+  const neighbours = await readNeighbours(probes, deadline, 'with times')
+  const silent = neighbours.ok
+    ? neighbours.value.find(
+        ({ device, state, updated = Number.POSITIVE_INFINITY }) =>
+          links.includes(device) && isUnanswered(state) && updated <= recently,
+      )
+    : undefined
+  if (silent === undefined) return undefined
+  for (let look = 0; look < looks && remaining(deadline) > interval + reserve; look++) {
+    await pause(interval, deadline)
+    const lost = countRefused(compareCounters(first, await readCounters(probes)))
+    if (lost > 0) return { neighbour: silent.address, link: silent.device, connections: lost }
+  }
+  return undefined
 }

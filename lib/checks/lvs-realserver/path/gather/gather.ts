@@ -1,5 +1,6 @@
 import { familyOf, parseAddress } from '../../../../core/address.ts'
 import { isInSubnet } from '../../../../core/subnet.ts'
+import { effective } from '../../../../parsers/host/arp-settings.ts'
 import type { Interface } from '../../../../parsers/host/interface.ts'
 import { isPermanent } from '../../../../parsers/host/neighbour.ts'
 import { type Deadline, withinSeconds } from '../../../../probe/deadline.ts'
@@ -10,11 +11,11 @@ import { pause } from '../../../../probe/pause.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import { findSlowLinks, readConntrack, readSetting } from '../../../kernel/gather.ts'
 import type { SocketFacts, Target } from '../../facts.ts'
+import { hasAddress } from '../../interfaces/director-links.ts'
 import type { Beyond, PathFacts } from '../facts.ts'
 import type { Served } from './choose-clients.ts'
-import { type Counters, compareCounters, readCounters } from './counters.ts'
+import { type Counters, compareCounters, findLostAnswers, readCounters } from './counters.ts'
 import { findMissingIpv6 } from './ipv6.ts'
-import { findLostAnswers } from './lost-answers.ts'
 import { findBusyProcesses } from './open-files.ts'
 import { type Routing, readRouting } from './routing.ts'
 import { type BehindNat, gatherWays } from './ways.ts'
@@ -51,7 +52,7 @@ export async function gatherPath(request: PathRequest, probes: Probes, whole: De
   // Health checks of the directors use the address of the real server.
   const rips = new Set(targets.flatMap(({ method, rip }) => (method === 'NAT' ? [] : (rip ?? []))))
   const checked = [...rips].flatMap((address): Served[] => {
-    const link = interfaces.find(each => each.addresses.some(held => held.address === address))
+    const link = interfaces.find(each => hasAddress(each, address))
     return link === undefined ? [] : [{ address, link, onlyNear: true }]
   })
   const missing = vips.filter(vip => familyOf(vip) === 6 && !isLocal(vip))
@@ -63,21 +64,8 @@ export async function gatherPath(request: PathRequest, probes: Probes, whole: De
   const names = [...links].map(({ name }) => name)
   const routing = await readRouting(probes)
   const [ways, beyond, conntrack, ipv6, files, slow, lost, ttl, neighbours, sockets] = await Promise.all([
-    gatherWays(
-      {
-        served: [...served, ...checked],
-        behindNat,
-        interfaces,
-        routing,
-      },
-      probes,
-      deadline,
-    ),
-    findBeyond(
-      served.filter(({ isTunnelled }) => isTunnelled !== true),
-      routing,
-      probes,
-    ),
+    gatherWays({ served: [...served, ...checked], behindNat, interfaces, routing }, probes, deadline),
+    findBeyond(served, routing, probes),
     findCrowdedConntrack(probes),
     findMissingIpv6({ missing, likely, interfaces, links: [...links] }, probes),
     findBusyProcesses(targets, probes, deadline),
@@ -87,6 +75,7 @@ export async function gatherPath(request: PathRequest, probes: Probes, whole: De
     behindNat.length === 0 ? undefined : readNeighbours(probes, deadline),
     request.sockets,
   ])
+  const pinned = neighbours?.ok ? neighbours.value.filter(({ state }) => isPermanent(state)) : []
   const facts = {
     ways,
     beyond,
@@ -95,9 +84,7 @@ export async function gatherPath(request: PathRequest, probes: Probes, whole: De
     files: unlessEmpty(files),
     slow: unlessEmpty(slow),
     lost,
-    pinned: neighbours?.ok
-      ? unlessEmpty(neighbours.value.filter(({ state }) => isPermanent(state)))
-      : undefined,
+    pinned: unlessEmpty(pinned),
     ...(ttl.ok && ttl.value < shortestTtl ? { ttl: ttl.value } : {}),
   }
   const waits = sockets.ok && sockets.value.sockets.some(({ waiting }) => waiting !== undefined)
@@ -140,7 +127,7 @@ function listBehindNat({ targets, gateways, interfaces }: PathRequest): BehindNa
   for (const { method, vip, rip: named } of targets) {
     const rip = named ?? near.find(({ family }) => family === parseAddress(vip ?? '')?.family)?.address
     if (method !== 'NAT' || rip === undefined || found.has(rip)) continue
-    const link = interfaces.find(each => each.addresses.some(({ address }) => address === rip))
+    const link = interfaces.find(each => hasAddress(each, rip))
     const isSame = parseAddress(vip ?? '')?.family === parseAddress(rip)?.family
     if (link !== undefined) found.set(rip, { address: rip, link, vip: isSame ? vip : undefined })
   }
@@ -153,8 +140,9 @@ async function findBeyond(
   { find, refusing, hasPolicies }: Routing,
   probes: Probes,
 ): Promise<Beyond[]> {
+  const plain = served.filter(({ isTunnelled }) => isTunnelled !== true)
   const links = new Map(
-    served.map(({ address, link }) => [`${link.name} ${familyOf(address)}`, { address, link }]),
+    plain.map(({ address, link }) => [`${link.name} ${familyOf(address)}`, { address, link }]),
   )
   const found = [...links.values()].map(async ({ address, link: { name: link } }): Promise<Beyond[]> => {
     const family = familyOf(address)
@@ -163,7 +151,7 @@ async function findBeyond(
     if (leaves === undefined) return refusing.has(family) || hasPolicies ? [] : [{ family, link }]
     if (leaves === link || family === 6) return []
     const rpFilter = await readSetting(link, 'rp_filter', probes)
-    const isStrict = rpFilter.ok && Math.max(rpFilter.value.all, rpFilter.value.own) === 1
+    const isStrict = rpFilter.ok && effective(rpFilter.value) === 1
     return isStrict ? [{ family, link, leaves, rpFilter: rpFilter.value }] : []
   })
   return (await Promise.all(found)).flat()

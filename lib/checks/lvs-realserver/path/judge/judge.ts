@@ -11,7 +11,7 @@ import { conntrackLimits, smallestIpv6Mtu } from '../../../kernel/limits.ts'
 import { impactOf } from '../../about.ts'
 import type { Target } from '../../facts.ts'
 import { setSysctls } from '../../words.ts'
-import type { Ipv6Facts, LostAnswers, OpenFiles, PathFacts } from '../facts.ts'
+import { countRefused, type Ipv6Facts, type LostAnswers, type OpenFiles, type PathFacts } from '../facts.ts'
 import { report } from '../rules.ts'
 import { judgeWays } from './ways.ts'
 
@@ -27,15 +27,7 @@ export function judgePath(
   path: PathFacts = { ways: [], beyond: [] },
   targets: readonly Target[] = [],
 ): PathVerdict {
-  const found = [
-    ...judgeWays(
-      path.ways.filter(
-        ({ isBehindNat, isKnown, special, answer }) =>
-          !isBehindNat || (isKnown && special !== undefined && !answer.ok),
-      ),
-    ),
-    ...judgeBeyond(path),
-  ]
+  const found = [...judgeWays(path.ways), ...judgeBeyond(path)]
   // What has a cause already needs no second statement.
   if (found.length === 0 && path.lost !== undefined) found.push(judgeLost(path.lost))
   const isAnswer = ({ rule }: Finding) => rule === 'no-route-back'
@@ -64,15 +56,11 @@ function judgeFiles({ pid, name, open, most }: OpenFiles): Finding {
   const isFull = open >= most
   const effect = isFull ? 'it cannot accept connections' : 'without a free one it cannot accept connections'
   const text = `${name} (process ${pid}) uses ${open} of ${most} file descriptors: ${effect}`
+  const raise = `prlimit --pid ${pid} --nofile=${most * 4}:${most * 4}`
   return report('no-files', text, {
     ...(!isFull && { case: 'while some are free', clients: 'nothing yet' }),
     values: { program: name, pid, open, limit: most },
-    actions: [
-      fix(
-        'Run this, and increase LimitNOFILE of its unit',
-        `prlimit --pid ${pid} --nofile=${most * 4}:${most * 4}`,
-      ),
-    ],
+    actions: [fix('Run this, and increase LimitNOFILE of its unit', raise)],
   })
 }
 
@@ -90,12 +78,8 @@ function judgeIpv6({ vips, disabled, narrow, lacking }: Ipv6Facts, targets: read
   if (lacking !== undefined) {
     const text = say`${joinWords(lacking)} has no IPv6 address: the directors cannot reach ${thisHost} for ${joinWords(vips)}`
     const add = `ip address add ADDRESS/64 dev ${quoteWord(lacking[0])}`
-    return reportIpv6(
-      text,
-      'no address',
-      lacking,
-      fix('Add the address of this real server from keepalived.conf', add),
-    )
+    const action = fix('Add the address of this real server from keepalived.conf', add)
+    return reportIpv6(text, 'no address', lacking, action)
   }
   const effect = say`${thisHost} drops all packets for ${joinWords(vips)}`
   const [first] = Object.entries(narrow)
@@ -166,12 +150,8 @@ function judgeBeyond({ beyond, rises, ways }: PathFacts): Finding[] {
         actions: [setSysctls([looseRpFilter(link)])],
       })
     }
-    // Programs of this host also ask for routes, and a full queue also drops connections: neither is a client without a route.
-    const full = (rises.ListenOverflows ?? 0) + (rises.TCPReqQFullDrop ?? 0)
-    const refused = Math.min(
-      (rises.ListenDrops ?? 0) - full,
-      rises[family === 4 ? 'OutNoRoutes' : 'Ip6OutNoRoutes'] ?? 0,
-    )
+    // Programs of this host also ask for routes: only a dropped connection shows a client without a route.
+    const refused = Math.min(countRefused(rises), rises[family === 4 ? 'OutNoRoutes' : 'Ip6OutNoRoutes'] ?? 0)
     if (refused <= 0) return []
     const text = say`${thisHost} has no IPv${family} default route: answers to other networks do not leave (${count(refused, 'connection')} just now)`
     const actions = [runCommand(`${family === 6 ? 'ip -6' : 'ip'} route add default via GATEWAY`)]

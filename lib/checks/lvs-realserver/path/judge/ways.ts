@@ -22,7 +22,7 @@ interface Obstacle {
 
 /** Reports where packets of clients stop on this host, with DR and TUN. */
 export function judgeWays(ways: readonly Way[]): Finding[] {
-  const found = ways.flatMap(way => {
+  const found = ways.filter(isJudgedHere).flatMap(way => {
     const problem = isBan(way) ? undefined : (judgeArrival(way) ?? judgeAnswer(way))
     return problem === undefined ? [] : { way, problem }
   })
@@ -54,6 +54,11 @@ export function judgeHalfOpen(ways: readonly Way[] = []): Finding[] {
   return [
     report('no-route-back', text, { case: 'behind this host', values: { address: way.served }, actions }),
   ]
+}
+
+/** Behind NAT, the topic `gateway` judges the way back, unless a route drops the answers to a known client. */
+function isJudgedHere({ isBehindNat, isKnown, special, answer }: Way): boolean {
+  return !isBehindNat || (isKnown && special !== undefined && !answer.ok)
 }
 
 /** Somebody has blocked a few clients from elsewhere: this is done on purpose. */
@@ -106,21 +111,17 @@ function isLost({ nextHop, isDead }: Way): boolean {
 function judgeAnswer(way: Way): Obstacle | undefined {
   const { answer, client, served, link, nextHop, isDead, special } = way
   const [rule, who] = ['no-route-back', nameClients(way)] as const
+  const ip = ipFor(client)
   const find = look(
     'Find out which rule or route leads there',
-    `ip rule; ip route get ${client} from ${served}`,
+    `${ip} rule; ${ip} route get ${client} from ${served}`,
   )
   if (!answer.ok) {
     if (answer.kind !== 'unreachable') return undefined
     const type = parseRouteError(answer.text)
     if (type === undefined) {
       const text = say`${thisHost} has no route to ${who}: answers from ${served} do not leave`
-      return {
-        rule,
-        cause: 'no route',
-        text,
-        action: runCommand(`${ipFor(client)} route add default via GATEWAY`),
-      }
+      return { rule, cause: 'no route', text, action: runCommand(`${ip} route add default via GATEWAY`) }
     }
     const text = `${type === 'unreachable' ? 'an' : 'a'} ${type} route drops all answers to ${who}`
     const action = special === undefined ? find : runCommand(`ip route del ${type} ${special}`)
@@ -133,12 +134,7 @@ function judgeAnswer(way: Way): Obstacle | undefined {
   if (isPermanent(nextHop) && way.waitsFor !== undefined) {
     const hop = gateway ?? client
     const text = `answers to ${who} get lost: the MAC address of ${hop} was entered by hand, and ${hop} does not answer`
-    return {
-      rule,
-      cause: `permanent ${hop}`,
-      text,
-      action: runCommand(neighbourRemoval(hop, device)),
-    }
+    return { rule, cause: `permanent ${hop}`, text, action: runCommand(neighbourRemoval(hop, device)) }
   }
   const removal = removeRoute(way)
   const action = removal === undefined ? find : fix('Remove the route', removal)
