@@ -14,8 +14,10 @@ test('after many bytes, the collector runs at once', async () => {
 test('in serve, it runs after the old objects have grown', async () => {
   vi.useFakeTimers({ toFake: ['setInterval'] })
   collectInThread()
-  // They are too many for the young generation.
-  const kept = Array.from({ length: 3_000_000 }, (_, at) => ({ at }))
+  const kept = Array.from({ length: 400_000 }, (_, at) => ({ at }))
+  // Objects that survive two collections are old.
+  countGarbage(2_000_000)
+  countGarbage(2_000_000)
   const garbage = new WeakRef({ kept })
   await nextLoop()
   vi.advanceTimersByTime(5_000)
