@@ -1,5 +1,5 @@
 import { type Finding, group } from '../../core/finding.ts'
-import { compare, type Drift, type ServiceDrift } from './compare/compare.ts'
+import { compare, type Drift, isFailed, isHealthy, listServers } from './compare/compare.ts'
 import { judgeServers } from './differences/judge/real-servers.ts'
 import {
   judgeSettings,
@@ -8,16 +8,14 @@ import {
   judgeTimeouts,
 } from './differences/judge/virtual-servers.ts'
 import type { DriftFacts, TableFacts } from './facts.ts'
-import { type FailedHosts, findFailedHosts, isFailed } from './health/judge/failed-hosts.ts'
-import { judgeHosts } from './health/judge/hosts.ts'
+import { findFailedHosts, judgeHosts } from './health/judge/failed-hosts.ts'
 import { attachHealth } from './health/judge/reasons.ts'
 import { judgeIgnored } from './health/judge/still-used.ts'
 import { judgeErrors, judgeNothing, reportExcess, reportUnreadable } from './inputs/judge.ts'
 import { metricsOf } from './metrics.ts'
 import { hostOf } from './names.ts'
 import { type DriftOptions, isSelected } from './options.ts'
-import { findOutage } from './outages/judge/find-outage.ts'
-import { judgeOutages } from './outages/judge/outages.ts'
+import { findOutages, judgeOutages } from './outages/judge/outages.ts'
 import { judgeRefusals } from './outages/judge/refused-clients.ts'
 import { judgeEmpty, judgeForeign } from './outages/judge/whole-table.ts'
 import { driftRules } from './rules.ts'
@@ -67,22 +65,17 @@ function judgeTable(
   if (foreign !== undefined) return [foreign]
   const canRepair = table.saved !== true && !hasErrors
   const hosts = findFailedHosts(services)
-  const outages = new Map(
-    services.flatMap(each => {
-      const outage = findOutage(each)
-      return outage === undefined ? [] : [[each, outage]]
-    }),
+  const outages = findOutages(services)
+  // The findings about outages and about hosts already name their real servers that are down.
+  const unreported = listServers(services).filter(({ drift, pair }) =>
+    outages.has(drift) ? isHealthy(pair) : !(isFailed(pair) && hosts.get(hostOf(pair))?.isSpread),
   )
   const findings = [
     ...judgeOutages(outages, hosts, canRepair),
     ...judgeRefusals(services),
     ...judgeIgnored(services),
     ...judgeHosts(hosts, outages, options, canRepair),
-    ...judgeServers(
-      services.map(each => (outages.has(each) ? ignoreDown(each) : ignoreHosts(each, hosts))),
-      options,
-      canRepair,
-    ),
+    ...judgeServers(unreported, options, canRepair),
     ...judgeSettings(services, canRepair),
     ...judgeStrayServers(services, canRepair),
     ...judgeStrays(strays, config, canRepair, hasErrors),
@@ -91,17 +84,4 @@ function judgeTable(
   const rules = Object.keys(driftRules)
   const rankOf = ({ rule }: Finding) => rules.indexOf(rule ?? '')
   return findings.toSorted((a, b) => rankOf(a) - rankOf(b))
-}
-
-/** An outage already names the real servers that are down. */
-function ignoreDown(drift: ServiceDrift): ServiceDrift {
-  return { ...drift, pairs: drift.pairs.filter(({ status }) => status === 'up' || status === 'drained') }
-}
-
-/** The findings about hosts name them already. */
-function ignoreHosts(drift: ServiceDrift, hosts: FailedHosts): ServiceDrift {
-  return {
-    ...drift,
-    pairs: drift.pairs.filter(pair => !isFailed(pair) || hosts.get(hostOf(pair))?.isSpread !== true),
-  }
 }

@@ -1,5 +1,5 @@
 import type { Metric } from '../../core/metric.ts'
-import { countUp, type Drift, type ServiceDrift } from './compare/compare.ts'
+import { countUp, type Drift, isHealthy, type ServiceDrift } from './compare/compare.ts'
 import type { TableFacts } from './facts.ts'
 import { nameService } from './names.ts'
 import type { DriftOptions } from './options.ts'
@@ -8,20 +8,13 @@ import type { DriftOptions } from './options.ts'
 export function metricsOf({ services, strays }: Drift, table: TableFacts, options: DriftOptions): Metric[] {
   const servers = sum(services, countServers)
   const count = (label: string, value: number): Metric => ({ label, value, unit: '', min: 0 })
-  // ipvsadm -Sn shows no connections.
-  const connectionsOf = (drifts: readonly ServiceDrift[], prefix = '') =>
-    table.source === 'save'
-      ? []
-      : [
-          count(
-            `${prefix}active_connections`,
-            sumServers(drifts, ({ active }) => active),
-          ),
-          count(
-            `${prefix}inactive_connections`,
-            sumServers(drifts, ({ inactive }) => inactive),
-          ),
-        ]
+  const connectionsOf = (drifts: readonly ServiceDrift[], prefix = '') => {
+    // ipvsadm -Sn shows no connections.
+    if (table.source === 'save') return []
+    const found = drifts.flatMap(drift => drift.found?.servers ?? [])
+    const total = (kind: 'active' | 'inactive') => sum(found, server => server[kind] ?? 0)
+    return (['active', 'inactive'] as const).map(kind => count(`${prefix}${kind}_connections`, total(kind)))
+  }
   return [
     count('virtual_servers', services.length),
     count('real_servers', servers),
@@ -37,7 +30,7 @@ export function metricsOf({ services, strays }: Drift, table: TableFacts, option
 
 /** The share of real servers that are up, or have weight 0 as configured. */
 export function shareOf(drift: ServiceDrift, { warning, critical }: Thresholds): Metric {
-  const good = drift.pairs.filter(({ status }) => status === 'up' || status === 'drained').length
+  const good = drift.pairs.filter(isHealthy).length
   const all = countServers(drift)
   const value = all === 0 ? undefined : Math.round((1000 * good) / all) / 10
   return { label: '', value, unit: '%', warning, critical, min: 0, max: 100 }
@@ -54,13 +47,6 @@ function countDifferences({ found, pairs, strays, sorry, differences }: ServiceD
   if (found === undefined) return 1
   const isSorry = sorry !== undefined && sorry.weight > 0
   return sum(pairs, pair => pair.differences.length) + strays.length + differences.length + (isSorry ? 1 : 0)
-}
-
-function sumServers(
-  services: readonly ServiceDrift[],
-  of: (server: NonNullable<ServiceDrift['found']>['servers'][number]) => number | undefined,
-): number {
-  return sum(services, ({ found }) => sum(found?.servers ?? [], server => of(server) ?? 0))
 }
 
 export function sum<T>(items: readonly T[], of: (item: T) => number): number {

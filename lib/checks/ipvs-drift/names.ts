@@ -3,13 +3,19 @@ import type { About } from '../../core/finding.ts'
 import type { Mark } from '../../core/mark.ts'
 import { hostAt, listPhrases, type Phrase, say } from '../../core/phrase.ts'
 import { formatService, type Service } from '../../core/service.ts'
-import { plural } from '../../core/text.ts'
-import type { ServerPair, ServiceDrift } from './compare/compare.ts'
+import { count, plural } from '../../core/text.ts'
+import type { ServerInService, ServerPair, ServiceDrift } from './compare/compare.ts'
+import { countUp } from './compare/compare.ts'
 
 /** `192.0.2.10:80 TCP`, `FWM 5`, `FWM 5 IPv6`. The address comes first, because readers search for it. */
 export function nameService(service: Service): string {
   if (service.kind === 'fwmark') return formatService(service)
   return `${formatEndpoint(service.address, service.port)} ${service.protocol}`
+}
+
+/** Each virtual server once. */
+export function nameServices(drifts: readonly ServiceDrift[]): string[] {
+  return [...new Set(drifts)].map(({ expected }) => nameService(expected.service))
 }
 
 export function hostOf({ expected }: ServerPair): string {
@@ -42,4 +48,16 @@ export function placeOf({ file, line }: Mark): string {
 export function aboutServices(drifts: readonly ServiceDrift[], addresses: readonly string[] = []): About {
   const services = [...new Set(drifts)].map(({ expected }) => formatService(expected.service))
   return addresses.length === 0 ? { services } : { services, realServers: [...new Set(addresses)] }
+}
+
+export function aboutServers(servers: readonly ServerInService[]): About {
+  return aboutServices(
+    servers.map(({ drift }) => drift),
+    servers.map(({ pair }) => hostOf(pair)),
+  )
+}
+
+/** `3 of 4 real servers up` */
+export function describeUp(drift: ServiceDrift): string {
+  return `${countUp(drift)} of ${count(drift.expected.servers.length, 'real server')} up`
 }

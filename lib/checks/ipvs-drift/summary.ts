@@ -3,7 +3,7 @@ import { count } from '../../core/text.ts'
 import { countUp, isAsConfigured, type ServerPair, type ServiceDrift } from './compare/compare.ts'
 import type { TableFacts } from './facts.ts'
 import { sum } from './metrics.ts'
-import { nameService, placeOf } from './names.ts'
+import { describeUp, nameService, placeOf } from './names.ts'
 
 /** The result of the check: its problems, and an overview of the table for -v. */
 export function summarize(
@@ -53,11 +53,11 @@ function describePair({ expected, found, status }: ServerPair): string {
 /** Lines for -v about a virtual server, and about its real servers if one of them has a problem. */
 function describeService(drift: ServiceDrift): string[] {
   const { expected, found, pairs } = drift
-  const { block, service, servers } = expected
+  const { block, service } = expected
   const timeout = block.persistence?.timeout
   const facts = [
-    `${countUp(drift)} of ${count(servers.length, 'real server')} up`,
-    ...(found === undefined ? ['missing'] : [found.scheduler]),
+    describeUp(drift),
+    found?.scheduler ?? 'missing',
     ...new Set(pairs.flatMap(pair => pair.found?.forward ?? [])),
     ...(found?.persistence === undefined || timeout === undefined ? [] : [`persistent for ${timeout} s`]),
     ...(block.haSuspend ? ['checked only while its VIP is on this host (ha_suspend)'] : []),

@@ -7,7 +7,7 @@ export function findByMac(device: string, mac: string | undefined): Action {
   return look('Find the host by its MAC', `tcpdump -nei ${quoteWord(device)} ether host ${mac}`)
 }
 
-export function checkRealServer(vip: string | undefined, text = 'Run on the real server'): Action {
+export function checkRealServer(vip: string, text = 'Run on the real server'): Action {
   return elsewhere(look(text, `check_lvs_realserver --vip ${vip}`))
 }
 

@@ -1,11 +1,20 @@
+import { joinWords } from '../../core/text.ts'
 import { isAnsweredTwice, macsOf, type Round } from '../../parsers/arp/round.ts'
 import type { ConflictFacts, VipFacts, VipPlace } from './facts.ts'
 import { findOwner, type MacOwner } from './mac-owner.ts'
 import type { ConflictOptions } from './options.ts'
 import { instanceOf, listForeign, mergeRouters } from './virtual-router.ts'
 
+/** The VIPs that one finding names. */
+export interface NamedVips {
+  /** `192.0.2.10`, `192.0.2.10 and 2001:db8::10` */
+  readonly names: string
+  /** The same as a list, for commands. */
+  readonly vips: readonly string[]
+}
+
 /** A VIP that the check asked for, and the hosts that answered. */
-export interface AskedVip {
+export interface AskedVip extends NamedVips {
   readonly vip: VipFacts
   readonly place: VipPlace
   /** The last round of requests. */
@@ -17,11 +26,16 @@ export interface AskedVip {
   readonly options: ConflictOptions
 }
 
+export function nameVips(vips: readonly string[]): NamedVips {
+  return { names: joinWords(vips, 4), vips }
+}
+
 /** Undefined if the check could not ask for it. */
 export function describeAnswers(
   vip: VipFacts,
   facts: ConflictFacts,
   options: ConflictOptions,
+  named = nameVips([vip.vip]),
 ): AskedVip | undefined {
   const round = vip.rounds?.at(-1)
   if (round === undefined || !vip.place.ok) return undefined
@@ -36,6 +50,7 @@ export function describeAnswers(
   const rank = ({ vrid, mac, name }: MacOwner) =>
     `${vrid !== undefined && vrid === own ? 0 : 1}${mac.startsWith(ofFamily) ? 0 : 1}${name}`
   return {
+    ...named,
     vip,
     place: vip.place.value,
     round,

@@ -84,6 +84,14 @@ export function allVipsOf({ vips, excluded }: InstanceFacts): readonly string[] 
   return [...vips, ...excluded]
 }
 
+/** The instances of --config with this virtual router. Instances in different networks may have the same VRID. */
+export function instancesOf(
+  router: Pick<InstanceFacts, 'vrid' | 'family'>,
+  { instances }: ConflictFacts,
+): InstanceFacts[] {
+  return instances.filter(({ vrid, family }) => vrid === router.vrid && family === router.family)
+}
+
 export interface AdvertFacts {
   readonly interface: string
   readonly seconds: number

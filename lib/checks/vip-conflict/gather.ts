@@ -47,12 +47,10 @@ export async function gatherConflict(
 
   const known = listKnownHosts(options, model, peer)
   const directors = known.filter(({ role }) => role === 'director')
+  const places = placed.map(({ place }) => place)
   const [asked, adverts] = await Promise.all([
     mapSideBySide(placed, ({ vip, place }) => askForVip(vip, place, context)),
-    listenForVips(
-      placed.map(({ place }) => place),
-      context,
-    ),
+    listenForVips(places, context),
     findMacs(directors, context.neighbours, context),
   ])
   const hosts = await identifyHosts(known, asked, context)

@@ -1,4 +1,5 @@
 import { type Finding, group, state } from '../../core/finding.ts'
+import { groupAlike } from '../../core/group-alike.ts'
 import type { Metric } from '../../core/metric.ts'
 import { type Phrase, say, spell } from '../../core/phrase.ts'
 import { count } from '../../core/text.ts'
@@ -6,58 +7,54 @@ import { macsOf } from '../../parsers/arp/round.ts'
 import { judgeOtherClusters } from './adverts/judge/other-clusters.ts'
 import { judgeAdverts } from './adverts/judge/senders.ts'
 import { judgeAnswers } from './answers/judge/answers.ts'
-import { judgeOwner } from './answers/judge/directors.ts'
-import { showThisHost } from './answers/judge/held-here.ts'
-import { type AskedVip, countHolders, describeAnswers } from './asked-vip.ts'
+import { judgeOwner, showThisHost } from './answers/judge/directors.ts'
+import { type AskedVip, countHolders, describeAnswers, nameVips } from './asked-vip.ts'
 import type { ConflictFacts, VipFacts } from './facts.ts'
 import type { ConflictOptions } from './options.ts'
-import { judgeNotAsked } from './requests/judge.ts'
-import { report } from './rules.ts'
-import { reportVips } from './vip-problem.ts'
+import { findReason, judgeNotAsked } from './requests/judge.ts'
+import { reportFailure } from './rules.ts'
 
 /** Decides whether one director, and no other host, holds each VIP. */
 export function judgeConflict(facts: ConflictFacts, options: ConflictOptions): Finding {
   const { problem, peerProblem, vips } = facts
-  if (problem !== undefined)
-    return report('nothing-to-ask', problem.text, {
-      values: { failure: problem.kind },
-      actions: problem.hint,
-    })
+  if (problem !== undefined) return reportFailure('nothing-to-ask', '', problem)
   const asked = vips.flatMap(vip => describeAnswers(vip, facts, options) ?? [])
-  const judged = asked.map(each => ({ each, problems: judgeAnswers(each) }))
   const findings = [
-    ...reportVips([
-      ...judged.flatMap(({ each, problems }) => problems.map(problem => [each.vip.vip, problem] as const)),
-      ...vips.flatMap(vip => judgeNotAsked(vip, facts).map(problem => [vip.vip, problem] as const)),
-    ]),
-    ...judged.flatMap(({ each, problems }) => (problems.length === 0 ? describeHolder(each) : [])),
+    ...judgeVips(facts, options),
+    ...asked.filter(each => judgeAnswers(each).length === 0).map(describeHolder),
     ...judgeOwner(facts, options),
     ...(facts.adverts ?? []).flatMap(heard => judgeAdverts(heard, facts)),
     ...judgeOtherClusters(facts),
-    ...(peerProblem === undefined
-      ? []
-      : [
-          report('file-unreadable', `--peer: ${peerProblem.text}`, {
-            values: { file: options.peer, failure: peerProblem.kind },
-            actions: peerProblem.hint,
-          }),
-        ]),
+    ...(peerProblem
+      ? [reportFailure('file-unreadable', '--peer: ', peerProblem, { file: options.peer })]
+      : []),
   ]
-  const metrics = vips.flatMap(vip =>
-    metricsFor(
-      vip,
-      asked.find(each => each.vip === vip),
-      vips.length === 1 ? '' : `${vip.vip}_`,
-    ),
-  )
+  const metrics = vips.flatMap(vip => metricsFor(vip, asked, vips.length === 1 ? '' : `${vip.vip}_`))
   const [first] = findings
   if (first !== undefined && findings.length === 1) return { ...first, metrics }
   const isFine = findings.every(each => each.state === 'OK')
-  return group(isFine ? describeHolders(asked) : nameVips(vips), findings, { metrics })
+  const subject = vips.length === 1 ? `${vips[0]?.vip}` : `${vips.length} VIPs`
+  return group(isFine ? describeHolders(asked) : subject, findings, { metrics })
 }
 
-function nameVips(vips: readonly VipFacts[]): string {
-  return vips.length === 1 ? `${vips[0]?.vip}` : `${vips.length} VIPs`
+/** VIPs whose problems have the same facts get one finding: the first is judged again, with the names of all. */
+function judgeVips(facts: ConflictFacts, options: ConflictOptions): Finding[] {
+  const judge = (vip: VipFacts, vips: readonly string[]) => {
+    const asked = describeAnswers(vip, facts, options, nameVips(vips))
+    return asked === undefined ? judgeNotAsked(vip, facts, nameVips(vips)) : judgeAnswers(asked)
+  }
+  const problems = facts.vips.flatMap(vip =>
+    judge(vip, [vip.vip]).map((finding, at) => ({ vip, finding, at })),
+  )
+  const groups = groupAlike(problems, ({ vip, finding: { rule, about, values, state } }) =>
+    // The values contain only the kind of a failure, but not its message.
+    JSON.stringify([rule, about, values, state === 'UNKNOWN' && findReason(vip)?.[1].text]),
+  )
+  return groups.map(same => {
+    const [{ vip, finding, at }] = same
+    const vips = same.map(each => each.vip.vip)
+    return { ...(judge(vip, vips)[at] ?? finding), about: { vips, ...finding.about } }
+  })
 }
 
 /** A VIP without problems. */
@@ -87,8 +84,9 @@ function describeHolders(asked: readonly AskedVip[]): Phrase {
   return `${asked.length} VIPs, each held by only one host${holders}`
 }
 
-function metricsFor({ rounds }: VipFacts, asked: AskedVip | undefined, prefix: string): Metric[] {
-  const round = rounds?.at(-1)
+function metricsFor(vip: VipFacts, all: readonly AskedVip[], prefix: string): Metric[] {
+  const asked = all.find(each => each.vip === vip)
+  const round = vip.rounds?.at(-1)
   const time = round?.answers[0]?.time
   return [
     { label: `${prefix}holders`, value: asked && countHolders(asked), unit: '', min: 0 },

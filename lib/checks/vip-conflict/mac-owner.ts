@@ -3,6 +3,7 @@ import { hostAt, listPhrases, type Phrase, say, thisHost } from '../../core/phra
 import { clean, listSome } from '../../core/text.ts'
 import { describeOrigin, linkLocalOf, readVirtualMac } from '../../parsers/arp/mac.ts'
 import type { ConflictFacts } from './facts.ts'
+import { instancesOf } from './facts.ts'
 
 /** The host or the virtual router that a MAC belongs to. */
 export interface MacOwner {
@@ -26,32 +27,26 @@ export function findOwner(mac: string, facts: ConflictFacts): MacOwner {
     const { role, address } = known
     const name = clean(known.name)
     const title = role === 'realserver' ? 'real server ' : ''
-    return {
-      mac,
-      kind: role,
-      name,
-      address,
-      shown: say`${title}${name === address ? hostAt(name) : name} (${mac})`,
-    }
+    const shown = say`${title}${name === address ? hostAt(name) : name} (${mac})`
+    return { mac, kind: role, name, address, shown }
   }
   if (facts.ownMacs.includes(mac))
     return { mac, kind: 'this-host', name: 'this host', shown: say`${thisHost} (${mac})` }
   const virtual = readVirtualMac(mac)
   if (virtual !== undefined) {
-    const { vrid, family } = virtual
-    const instance = facts.instances.find(each => each.vrid === vrid && each.family === family)
+    const { vrid } = virtual
+    const instance = instancesOf(virtual, facts)[0]
     const name = `virtual router ${vrid}${instance === undefined ? '' : ` of ${clean(instance.name)}`}`
     return { mac, kind: 'virtual', name, shown: `${name} (${mac})`, vrid }
   }
   const other = facts.otherAddresses.find(each => each.mac === mac)
   const about = other === undefined ? describeOrigin(mac) : say`also has ${hostAt(other.address)}`
-  return {
-    mac,
-    kind: 'unknown',
-    name: mac,
-    address: other?.address,
-    shown: say`unknown host ${mac} (${about})`,
-  }
+  const shown = say`unknown host ${mac} (${about})`
+  return { mac, kind: 'unknown', name: mac, address: other?.address, shown }
+}
+
+export function isDirector({ kind }: MacOwner): boolean {
+  return kind === 'director' || kind === 'virtual'
 }
 
 export function isRealServer({ kind }: MacOwner): boolean {
@@ -60,18 +55,14 @@ export function isRealServer({ kind }: MacOwner): boolean {
 
 /** `A and B`, `A, B, C, D and 3 more`. */
 export function listOwners(owners: readonly MacOwner[]): Phrase {
-  return listPhrases(
-    owners.map(({ shown }) => shown),
-    4,
-  )
+  const shown = owners.map(each => each.shown)
+  return listPhrases(shown, 4)
 }
 
 /** The MACs, as a value of a finding. A host with proxy ARP can have any number of them. */
 export function listMacs(owners: readonly MacOwner[]): string {
-  return listSome(
-    owners.map(({ mac }) => mac),
-    10,
-  )
+  const macs = owners.map(({ mac }) => mac)
+  return listSome(macs, 10)
 }
 
 /** The real servers among these hosts. `--realserver NAME=MAC` gives one no address. */

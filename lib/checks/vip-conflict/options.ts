@@ -1,12 +1,51 @@
-import { parseAddress } from '../../core/address.ts'
+import { familyOf } from '../../core/address.ts'
 import { count } from '../../core/text.ts'
+import { parseMac } from '../../parsers/arp/mac.ts'
 import type { Given } from '../../runtime/cli/common.ts'
 import { chosenFamily } from '../../runtime/cli/common.ts'
+import type { Kind } from '../../runtime/cli/option.ts'
 import { many, single, withDefault } from '../../runtime/cli/option.ts'
-import { integer, interfaceName } from '../../runtime/cli/option-types.ts'
+import { address, integer, interfaceName } from '../../runtime/cli/option-types.ts'
 import { checkConfigId, configFile, configOptionsFor } from '../config-options.ts'
-import { hostName, namedHost, program, vip } from './option-types.ts'
 import { planRound } from './plan.ts'
+
+/** A host with its MAC, or with an address in this network that leads to its MAC. */
+export interface NamedHost {
+  readonly name: string
+  readonly mac?: string
+  readonly address?: string
+}
+
+/** `lvs1=00:00:5e:00:53:01`, `lvs1=192.0.2.2`. */
+const namedHost: Kind<NamedHost> = {
+  placeholder: 'NAME=MAC|ADDRESS',
+  expected: 'NAME=MAC or NAME=ADDRESS such as lvs1=00:00:5e:00:53:01 or lvs1=192.0.2.2',
+  example: 'lvs1=192.0.2.2',
+  parse: text => {
+    const [, name = '', value = ''] = /^([A-Za-z0-9_][\w.-]{0,62})=(\S{1,60})$/.exec(text) ?? []
+    const mac = parseMac(value)
+    if (mac !== undefined) return { name, mac }
+    const found = address.parse(value)
+    return name === '' || found === undefined ? undefined : { name, address: found }
+  },
+}
+
+const hostName: Kind<string> = {
+  placeholder: 'NAME',
+  expected: 'the name of a director, as in --director NAME=ADDRESS',
+  example: 'lvs1',
+  parse: text => (/^[A-Za-z0-9_][\w.:-]{0,62}$/.test(text) ? text : undefined),
+}
+
+const vip: Kind<string> = { ...address, placeholder: 'VIP' }
+
+/** The name or the path of a program. */
+const program: Kind<string> = {
+  placeholder: 'PROGRAM',
+  expected: 'the name or the full path of a program',
+  example: '/usr/sbin/arping',
+  parse: text => (/^(?:\/[^\0]+|[A-Za-z0-9][\w.+-]*)$/.test(text) ? text : undefined),
+}
 
 export const conflictOptions = {
   hostname: many(vip, {
@@ -81,7 +120,7 @@ function validateTargets(options: ConflictOptions): string | undefined {
   const repeated = hostname.find((each, at) => hostname.indexOf(each) !== at)
   if (repeated !== undefined) return `-H: ${repeated} is given twice`
   const family = chosenFamily(options)
-  const other = hostname.find(each => family !== undefined && parseAddress(each)?.family !== family)
+  const other = hostname.find(each => family !== undefined && familyOf(each) !== family)
   if (other !== undefined) return `-H: ${other} is not an IPv${family} address, but -${family} is given`
   return checkConfigId(options)
 }

@@ -1,7 +1,6 @@
 import type { Remedies } from '../../core/remedy.ts'
 import { advertRemedies } from './adverts/remedies.ts'
 import { answerRemedies } from './answers/remedies.ts'
-import { neighbourEntryRemedies } from './neighbour-entry/remedies.ts'
 import { requestRemedies } from './requests/remedies.ts'
 import type { conflictRules } from './rules.ts'
 
@@ -9,6 +8,5 @@ import type { conflictRules } from './rules.ts'
 export const conflictRemedies = {
   ...answerRemedies,
   ...advertRemedies,
-  ...neighbourEntryRemedies,
   ...requestRemedies,
 } as const satisfies Remedies<typeof conflictRules>

@@ -1,18 +1,28 @@
+import type { Finding, Values } from '../../core/finding.ts'
 import { makeReporter } from '../../core/finding.ts'
 import type { Rules } from '../../core/rule.ts'
+import type { Failure } from '../../probe/outcome.ts'
 import { advertRules } from './adverts/rules.ts'
 import { answerRules } from './answers/rules.ts'
-import { neighbourEntryRules } from './neighbour-entry/rules.ts'
 import { requestRules } from './requests/rules.ts'
 
 /** What check_vip_conflict can report. */
 export const conflictRules = {
   ...answerRules,
   ...advertRules,
-  ...neighbourEntryRules,
   ...requestRules,
 } as const satisfies Rules
 
 export type ConflictRule = keyof typeof conflictRules
 
 export const report = makeReporter(conflictRules)
+
+/** Reports a probe that has failed. @param subject what could not be done, with a colon */
+export function reportFailure(
+  rule: ConflictRule,
+  subject: string,
+  { kind, text, hint }: Failure,
+  values?: Values,
+): Finding {
+  return report(rule, subject + text, { values: { ...values, failure: kind }, actions: hint })
+}

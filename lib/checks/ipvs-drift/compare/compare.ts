@@ -30,6 +30,12 @@ export interface ServiceDrift {
   readonly differences: readonly Difference[]
 }
 
+/** A real server, and the virtual server that should have it. */
+export interface ServerInService {
+  readonly drift: ServiceDrift
+  readonly pair: ServerPair
+}
+
 export interface Drift {
   readonly services: readonly ServiceDrift[]
   /** Virtual servers of the kernel that are not configured. */
@@ -70,6 +76,10 @@ export function compare(
 export function isAsConfigured({ found, pairs, strays, differences }: ServiceDrift): boolean {
   const isSame = found !== undefined && strays.length === 0 && differences.length === 0
   return isSame && pairs.every(pair => pair.differences.length === 0)
+}
+
+export function listServers(services: readonly ServiceDrift[]): ServerInService[] {
+  return services.flatMap(drift => drift.pairs.map(pair => ({ drift, pair })))
 }
 
 export function countUp({ pairs }: ServiceDrift): number {
@@ -174,6 +184,16 @@ function isSuspended({ service, block }: ExpectedService, addresses: DriftFacts[
   if (!alpha && !realServers.some(({ checkers }) => checkers.some(checker => checker.alpha))) return false
   // If nobody knows where the VIP is, a missing real server is not an alarm.
   return service.kind === 'fwmark' || addresses?.ok !== true || !addresses.value.includes(service.address)
+}
+
+/** Its health check has probably failed. */
+export function isFailed({ status }: ServerPair): boolean {
+  return status === 'missing' || status === 'inhibited'
+}
+
+/** It is up, or has weight 0 as configured. */
+export function isHealthy({ status }: ServerPair): boolean {
+  return status === 'up' || status === 'drained'
 }
 
 /** `192.0.2.11:80` */

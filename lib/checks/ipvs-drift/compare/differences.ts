@@ -38,27 +38,17 @@ export function compareServer(
 ): Difference[] {
   if (found === undefined) return [{ rule: 'real-server-missing' }]
   const differences: Difference[] = []
-  if (found.port !== port) {
-    differences.push({ rule: 'port-differs', setting: 'port', expected: port })
-  }
+  const add = (rule: Difference['rule'], setting: string, values: Pick<Difference, 'found' | 'expected'>) =>
+    differences.push({ rule, setting, ...values })
+  if (found.port !== port) add('port-differs', 'port', { expected: port })
   // `Local` is a real server that is the director itself, whatever method is configured.
   if (found.forward !== 'Local' && found.forward !== real.method) {
-    differences.push({
-      rule: 'forward-differs',
-      setting: 'forwarding method',
-      found: found.forward,
-      expected: real.method,
-    })
+    add('forward-differs', 'forwarding method', { found: found.forward, expected: real.method })
   }
-  if (status === 'inhibited') differences.push({ rule: 'real-server-inhibited', setting: 'weight', found: 0 })
-  else if (status === 'weightless') differences.push({ rule: 'weight-differs', setting: 'weight', found: 0 })
+  if (status === 'inhibited') add('real-server-inhibited', 'weight', { found: 0 })
+  else if (status === 'weightless') add('weight-differs', 'weight', { found: 0 })
   else if (!real.dynamicWeight && found.weight !== real.weight) {
-    differences.push({
-      rule: 'weight-differs',
-      setting: 'weight',
-      found: found.weight,
-      expected: real.weight,
-    })
+    add('weight-differs', 'weight', { found: found.weight, expected: real.weight })
   }
   return differences
 }
@@ -92,12 +82,8 @@ export function compareService(
     compare('netmask-differs', 'persistence netmask', showMask(there.granularity), mask)
   }
   if (found.onePacket !== undefined) {
-    compare(
-      'flags-differ',
-      'one-packet scheduling',
-      found.onePacket ? 'on' : 'off',
-      block.onePacket ? 'on' : 'off',
-    )
+    const show = (isOn: boolean) => (isOn ? 'on' : 'off')
+    compare('flags-differ', 'one-packet scheduling', show(found.onePacket), show(block.onePacket))
   }
   // Another scheduler has other flags.
   if (found.flags !== undefined && found.scheduler === block.scheduler) {

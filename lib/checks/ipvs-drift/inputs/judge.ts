@@ -14,12 +14,9 @@ const shownErrors = 3
 export function judgeErrors({ errors }: ExpectedFacts, config: string): Finding[] {
   const advice = [look('Show all errors', `check_keepalived_config --config ${quoteWord(config)}`)]
   const findings = errors.slice(0, shownErrors).map(({ rule, text, mark, hint = advice }) => {
-    const span = mark === undefined ? undefined : { file: mark.file, line: mark.line, column: mark.column }
-    return report('config-error', `${text}; the comparison is incomplete`, {
-      values: { error: rule, line: mark?.line },
-      actions: hint,
-      span,
-    })
+    const span = mark && { file: mark.file, line: mark.line, column: mark.column }
+    const values = { error: rule, line: mark?.line }
+    return report('config-error', `${text}; the comparison is incomplete`, { values, actions: hint, span })
   })
   const left = errors.length - findings.length
   if (left === 0) return findings

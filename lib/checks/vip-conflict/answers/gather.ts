@@ -6,15 +6,12 @@ import type { Model } from '../../../parsers/keepalived/model.ts'
 import { readNeighbours } from '../../../probe/host/neighbours.ts'
 import type { ConflictFacts, HostFacts, VipFacts } from '../facts.ts'
 import type { Context } from '../gather-context.ts'
-import type { ConflictOptions } from '../options.ts'
+import type { ConflictOptions, NamedHost } from '../options.ts'
 import { mapSideBySide } from '../plan.ts'
 
 /** A director or a real server, before the check knows its MAC. */
-export interface KnownHost {
-  readonly role: 'director' | 'realserver'
-  readonly name: string
-  readonly mac?: string
-  readonly address?: string
+interface KnownHost extends NamedHost {
+  readonly role: HostFacts['role']
   /** Its address is that of its adverts, which may use another network than the VIPs. */
   readonly isUnicastPeer?: true
 }

@@ -2,16 +2,15 @@ import type { Remedies } from '../../../core/remedy.ts'
 import { adverts, announce, answers, byMac, firewall, flush, onDirectors } from '../remedy-steps.ts'
 import type { answerRules } from './rules.ts'
 
+const showStates = (text: string) => ({ run: 'journalctl -u keepalived -g STATE -n 20', text })
+
 export const answerRemedies = {
   'vip-unanswered': {
     means: 'No director holds the VIP. All its services are down.',
     confirm: [
       onDirectors,
       { run: 'systemctl status keepalived', text: 'On both directors: keepalived should be running.' },
-      {
-        run: 'journalctl -u keepalived -g STATE -n 20',
-        text: 'On both directors: shows when it became MASTER, BACKUP or FAULT.',
-      },
+      showStates('On both directors: shows when it became MASTER, BACKUP or FAULT.'),
     ],
     fix: [
       {
@@ -134,14 +133,37 @@ export const answerRemedies = {
       announce,
     ],
   },
+  'stale-neighbour': {
+    means:
+      'This host had a wrong MAC for the VIP. Its own entry is correct now, but routers and clients may still send packets to the wrong host.',
+    confirm: [
+      {
+        run: 'ip neigh show to VIP',
+        text: 'On routers and clients: should show the MAC of the director that holds the VIP.',
+      },
+      answers,
+      showStates('On the directors: shows when the VIP moved.'),
+    ],
+    fix: [
+      flush,
+      announce,
+      {
+        run: 'ip neigh del VIP dev IFACE',
+        text: 'If the entry is PERMANENT: somebody added it by hand, and no failover changes it.',
+      },
+      {
+        text: 'Add vrrp_garp_master_refresh 60 to global_defs on both directors, then reload keepalived. The MASTER then repeats its gratuitous ARP every minute.',
+      },
+      {
+        text: 'If a switch filters gratuitous ARP (dynamic ARP inspection, port security), allow it for the directors.',
+      },
+    ],
+  },
   'unexpected-owner': {
     means:
       'The VIP is not on the director that you expect. Users are served, but the expected director may be unable to take over.',
     confirm: [
-      {
-        run: 'journalctl -u keepalived -g STATE -n 20',
-        text: 'On the expected director: shows when it lost the VIP, and what happened before.',
-      },
+      showStates('On the expected director: shows when it lost the VIP, and what happened before.'),
       { run: 'check_lvs_director', text: 'On the expected director: shows why it is not MASTER.' },
       {
         run: 'grep -rn -E "priority|nopreempt" /etc/keepalived',
@@ -167,10 +189,7 @@ export const answerRemedies = {
         run: 'check_vip_conflict -H VIP',
         text: 'Run it again: after a failover, one director holds the VIP.',
       },
-      {
-        run: 'journalctl -u keepalived -g STATE -n 20',
-        text: 'On the directors: shows whether the VIP moved at that time.',
-      },
+      showStates('On the directors: shows whether the VIP moved at that time.'),
     ],
     fix: [
       { text: 'If the VIP moved once, there is nothing to fix here. Look for the cause on the directors.' },

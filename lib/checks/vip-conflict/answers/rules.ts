@@ -47,6 +47,12 @@ export const answerRules = {
     when: 'this host holds the VIP, but another host answers for it too, or the kernel found a duplicate (IPv6)',
     reads: requests,
   },
+  'stale-neighbour': {
+    state: 'WARNING',
+    breaks: ['VIP'],
+    when: 'this host sent packets for the VIP to a wrong MAC: it missed the gratuitous ARP of a failover (IPv6: the unsolicited neighbour advertisement), or a wrong host answered before',
+    reads: ['ip neighbour', 'arping', 'ndisc6'],
+  },
   'unexpected-owner': {
     state: 'WARNING',
     shows: 'roles',

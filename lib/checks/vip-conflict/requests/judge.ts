@@ -1,33 +1,31 @@
+import type { Hint } from '../../../core/action.ts'
 import { look } from '../../../core/action.ts'
+import type { Finding } from '../../../core/finding.ts'
 import { type Phrase, say, thisHost } from '../../../core/phrase.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { type Failure, type FailureKind, failure } from '../../../probe/outcome.ts'
 import { checkRealServer, findByMac } from '../actions.ts'
+import type { NamedVips } from '../asked-vip.ts'
 import type { ConflictFacts, VipFacts } from '../facts.ts'
 import { aboutRealServers, directorsWithoutMac, findOwner, knowsDirectors } from '../mac-owner.ts'
 import type { ConflictRule } from '../rules.ts'
-import type { VipProblem } from '../vip-problem.ts'
+import { report } from '../rules.ts'
 
 /** Why the check could not ask for a VIP, and what the kernel knows about it instead. */
-export function judgeNotAsked(vip: VipFacts, facts: ConflictFacts): VipProblem[] {
+export function judgeNotAsked(vip: VipFacts, facts: ConflictFacts, { names }: NamedVips): Finding[] {
   const reason = findReason(vip)
   if (reason === undefined) return []
   const [rule, { kind, text, hint }] = reason
   const { mac, state } = vip.byKernel?.entry ?? {}
   const isDown = rule === 'no-link-to-vip' && vip.place.ok
   return [
-    ...judgeEntry(vip, facts),
-    {
-      rule,
+    ...judgeEntry(vip, facts, names),
+    report(rule, say`the holder of ${names} is unknown: ${text}${describeEntry(vip, facts)}`, {
       about: isDown ? { interfaces: [vip.place.value.interface] } : undefined,
       values: { failure: kind, entry: mac ?? (state === 'FAILED' ? state : undefined) },
-      error: text,
       // A line for sudoers contains the VIP: that of the first one is enough.
-      explain: vips => ({
-        text: say`the holder of ${vips} is unknown: ${text}${describeEntry(vip, facts)}`,
-        actions: hint,
-      }),
-    },
+      actions: hint,
+    }),
   ]
 }
 
@@ -36,15 +34,13 @@ export const rulesOfPrograms: Readonly<Partial<Record<FailureKind, ConflictRule>
   missing: 'no-program',
 }
 
-function findReason({ place, problem }: VipFacts): [ConflictRule, Failure] | undefined {
+export function findReason({ place, problem }: VipFacts): [ConflictRule, Failure] | undefined {
   if (!place.ok) return [place.kind === 'unreachable' ? 'off-link' : 'cannot-ask', place]
   const { interface: name, running } = place.value
   if (!running) {
     const command = `ip -br link show dev ${quoteWord(name)}; ethtool ${quoteWord(name)}`
-    return [
-      'no-link-to-vip',
-      failure('unreachable', `${name} is down`, [{ ...look('Run', command), isSelfEvident: true }]),
-    ]
+    const hint: Hint = [{ ...look('Run', command), isSelfEvident: true }]
+    return ['no-link-to-vip', failure('unreachable', `${name} is down`, hint)]
   }
   return problem === undefined ? undefined : [rulesOfPrograms[problem.kind] ?? 'cannot-ask', problem]
 }
@@ -56,7 +52,7 @@ function describeEntry({ byKernel }: VipFacts, facts: ConflictFacts): Phrase {
 }
 
 /** The neighbour table has one MAC for each VIP. If it is a wrong one, that is a problem whichever other hosts answer. */
-function judgeEntry({ place, byKernel }: VipFacts, facts: ConflictFacts): VipProblem[] {
+function judgeEntry({ vip, place, byKernel }: VipFacts, facts: ConflictFacts, names: string): Finding[] {
   const { answered = false, entry } = byKernel ?? {}
   if (entry?.mac === undefined || !place.ok) return []
   // A stale entry that no answer has confirmed may be a week old.
@@ -68,15 +64,12 @@ function judgeEntry({ place, byKernel }: VipFacts, facts: ConflictFacts): VipPro
     knowsDirectors(facts, place.value.interface) &&
     directorsWithoutMac(facts).length === 0
   if (kind !== 'realserver' && !isStranger) return []
+  const text = say`${shown} answers for ${names}, according to the neighbour table of ${thisHost}, expected a director`
   return [
-    {
-      rule: isStranger ? 'address-conflict' : 'realserver-answers',
+    report(isStranger ? 'address-conflict' : 'realserver-answers', text, {
       about: aboutRealServers([owner]),
       values: { macs: mac, interface: place.value.interface, source: 'neighbour table' },
-      explain: (vips, [first]) => ({
-        text: say`${shown} answers for ${vips}, according to the neighbour table of ${thisHost}, expected a director`,
-        actions: [isStranger ? findByMac(place.value.interface, mac) : checkRealServer(first)],
-      }),
-    },
+      actions: [isStranger ? findByMac(place.value.interface, mac) : checkRealServer(vip)],
+    }),
   ]
 }

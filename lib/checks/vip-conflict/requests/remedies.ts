@@ -24,12 +24,10 @@ export const requestRemedies = {
         text: 'Shows which of them are installed.',
       },
     ],
-    fix: [
-      ...onEachSystem(
-        install('arping', 'ndisc6', 'tcpdump'),
-        'ndisc6 is for IPv6 VIPs, tcpdump for --listen.',
-      ),
-    ],
+    fix: onEachSystem(
+      install('arping', 'ndisc6', 'tcpdump'),
+      'ndisc6 is for IPv6 VIPs, tcpdump for --listen.',
+    ),
   },
   'cannot-ask': {
     means:

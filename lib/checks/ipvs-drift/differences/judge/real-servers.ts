@@ -1,20 +1,23 @@
 import type { Finding } from '../../../../core/finding.ts'
+import { measure } from '../../../../core/finding.ts'
+import type { Group } from '../../../../core/group-alike.ts'
+import { groupAlike } from '../../../../core/group-alike.ts'
 import { judgeMetric } from '../../../../core/metric.ts'
 import { type Phrase, say } from '../../../../core/phrase.ts'
-import { describeRange, formatNumber } from '../../../../core/range.ts'
+import { formatNumber } from '../../../../core/range.ts'
 import { worst } from '../../../../core/state.ts'
 import { count, listSome } from '../../../../core/text.ts'
+import type { ServerInService, ServerPair } from '../../compare/compare.ts'
 import { countUp, nameOf, type ServiceDrift } from '../../compare/compare.ts'
 import type { Difference } from '../../compare/differences.ts'
 import { adviseDown } from '../../health/judge/actions.ts'
-import { aboutServers, type DownServer } from '../../health/judge/failed-hosts.ts'
 import { describeReason, findCommonReason, isPassing, valuesOf } from '../../health/judge/reasons.ts'
 import { adviseUndo, putServer, removeServer } from '../../ipvsadm.ts'
 import { shareOf, type Thresholds } from '../../metrics.ts'
-import { hostOf, nameServers, nameService, serversWithVerb } from '../../names.ts'
+import { aboutServers, describeUp, hostOf, nameServers, nameServices, serversWithVerb } from '../../names.ts'
 import { report } from '../../rules.ts'
 
-interface DifferingServer extends DownServer {
+interface DifferingServer extends ServerInService {
   readonly difference: Difference
 }
 
@@ -23,22 +26,15 @@ interface DifferingServer extends DownServer {
  * several real servers with the same problem in one virtual server.
  */
 export function judgeServers(
-  services: readonly ServiceDrift[],
+  servers: readonly ServerInService[],
   thresholds: Thresholds,
   canRepair: boolean,
 ): Finding[] {
-  const problems = services.flatMap(drift =>
-    drift.pairs.flatMap(pair => pair.differences.map(difference => ({ drift, pair, difference }))),
-  )
-  const alike = Map.groupBy(problems, ({ difference }) => JSON.stringify(difference))
-  return [...alike.values()].flatMap(group => {
+  const problems = servers.flatMap(each => each.pair.differences.map(difference => ({ ...each, difference })))
+  return groupAlike(problems, ({ difference }) => JSON.stringify(difference)).flatMap(group => {
     const spread = findSpread(group)
-    const places = Map.groupBy(group, each =>
-      spread.has(hostOf(each.pair)) ? hostOf(each.pair) : each.drift,
-    )
-    return ([...places.values()] as [DifferingServer, ...DifferingServer[]][]).map(same =>
-      reportServers(same, thresholds, canRepair),
-    )
+    const places = groupAlike(group, ({ pair, drift }) => (spread.has(hostOf(pair)) ? hostOf(pair) : drift))
+    return places.map(same => reportServers(same, thresholds, canRepair))
   })
 }
 
@@ -51,14 +47,14 @@ function findSpread(problems: readonly DifferingServer[]): ReadonlySet<string> {
 }
 
 function reportServers(
-  problems: readonly [DifferingServer, ...DifferingServer[]],
+  problems: Group<DifferingServer>,
   thresholds: Thresholds,
   canRepair: boolean,
 ): Finding {
   const [first] = problems
   const { rule, setting, found, expected } = first.difference
   const pairs = problems.map(({ pair }) => pair)
-  const services = [...new Set(problems.map(({ drift }) => nameService(drift.expected.service)))]
+  const services = nameServices(problems.map(({ drift }) => drift))
   const isSpread = services.length > 1
   const names = nameServers(pairs, isSpread)
   const head =
@@ -67,16 +63,17 @@ function reportServers(
       : say`${serversWithVerb(names, 'has', 'have')} ${found === undefined ? `the wrong ${setting}` : `${setting} ${found}`} in`
   const place = isSpread ? count(services.length, 'virtual server') : services.join()
   const wish = expected === undefined ? '' : `, expected ${expected}`
-  const more = isSpread ? `: ${listSome(services)}` : isDown(first) ? explainDown(problems, thresholds) : ''
+  const more = isSpread
+    ? `: ${listSome(services)}`
+    : isDown(first)
+      ? explainDown(first.drift, pairs, thresholds)
+      : ''
   const text = say`${head} ${place}${wish}${more}`
   const about = aboutServers(problems)
   if (!isDown(first)) {
     const actions = canRepair ? adviseUndo(...problems.flatMap(commandsFor)) : undefined
-    return report(rule, text, {
-      about,
-      values: { setting, found: found ?? first.pair.found?.port, expected },
-      actions,
-    })
+    const values = { setting, found: found ?? first.pair.found?.port, expected }
+    return report(rule, text, { about, values, actions })
   }
   const share = isSpread ? {} : { up: countUp(first.drift), configured: first.drift.expected.servers.length }
   const facts = { about, values: { ...valuesOf(pairs), ...share }, actions: adviseDown(problems, canRepair) }
@@ -88,16 +85,11 @@ function reportServers(
 }
 
 /** `: /health answers 404, expected 200 (3 of 4 real servers up)`, or only the share if the cause is unknown. */
-function explainDown(
-  problems: readonly [DifferingServer, ...DifferingServer[]],
-  thresholds: Thresholds,
-): Phrase {
-  const [{ drift }] = problems
-  const pairs = problems.map(({ pair }) => pair)
+function explainDown(drift: ServiceDrift, pairs: readonly ServerPair[], thresholds: Thresholds): Phrase {
   const reason = findCommonReason(pairs)
   if (reason !== undefined) return say`: ${describeReason(reason)} (${describeUp(drift)})`
   const contrast = pairs.every(isPassing) ? ' although the health check passes' : ''
-  return `${contrast}: ${describeShare(drift, thresholds)}`
+  return say`${contrast}: ${describeShare(drift, thresholds)}`
 }
 
 /** It is missing or has weight 0, and so counts for the thresholds. */
@@ -106,16 +98,9 @@ function isDown({ difference }: DifferingServer): boolean {
 }
 
 /** `3 of 4 real servers up (75 %), expected at least 100 %` */
-function describeShare(drift: ServiceDrift, thresholds: Thresholds): string {
+function describeShare(drift: ServiceDrift, thresholds: Thresholds): Phrase {
   const share = shareOf(drift, thresholds)
-  const verdict = judgeMetric(share)
-  const broken = verdict === 'CRITICAL' ? share.critical : verdict === 'WARNING' ? share.warning : undefined
-  const expected = broken === undefined ? '' : `, expected ${describeRange(broken, '%')}`
-  return `${describeUp(drift)} (${formatNumber(share.value ?? 0)} %)${expected}`
-}
-
-function describeUp(drift: ServiceDrift): string {
-  return `${countUp(drift)} of ${count(drift.expected.servers.length, 'real server')} up`
+  return measure(`${describeUp(drift)} (${formatNumber(share.value ?? 0)} %)`, share).text
 }
 
 function commandsFor({ drift, pair, difference }: DifferingServer): string[] {

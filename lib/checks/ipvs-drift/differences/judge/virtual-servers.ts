@@ -1,14 +1,14 @@
 import { fix, look } from '../../../../core/action.ts'
 import type { Finding } from '../../../../core/finding.ts'
+import { groupAlike } from '../../../../core/group-alike.ts'
 import { hostAt, say } from '../../../../core/phrase.ts'
 import { formatService, type Service } from '../../../../core/service.ts'
 import { count, joinWords, listSome, withVerb } from '../../../../core/text.ts'
 import type { TableService } from '../../../../parsers/ipvs/table.ts'
 import { nameOf, type ServiceDrift } from '../../compare/compare.ts'
 import type { Difference } from '../../compare/differences.ts'
-import { groupAlike } from '../../group-alike.ts'
 import { adviseUndo, editService, ipvsadmWords, removeServer } from '../../ipvsadm.ts'
-import { aboutServices, nameService, placeOf, serversWithVerb } from '../../names.ts'
+import { aboutServices, nameService, nameServices, placeOf, serversWithVerb } from '../../names.ts'
 import { report } from '../../rules.ts'
 
 /** Judges the settings of virtual servers: scheduler, persistence, flags. Those with the same difference are one finding. */
@@ -17,13 +17,9 @@ export function judgeSettings(services: readonly ServiceDrift[], canRepair: bool
   return groupAlike(problems, ({ difference }) => JSON.stringify(difference)).map(same => {
     const { rule, ...values } = same[0].difference
     const drifts = same.map(({ drift }) => drift)
-    const names = joinWords(drifts.map(({ expected }) => nameService(expected.service)))
+    const text = `${joinWords(nameServices(drifts))}: ${describeSetting(same[0].difference)}`
     const actions = canRepair ? adviseUndo(...drifts.map(({ expected }) => editService(expected))) : undefined
-    return report(rule, `${names}: ${describeSetting(same[0].difference)}`, {
-      about: aboutServices(drifts),
-      values,
-      actions,
-    })
+    return report(rule, text, { about: aboutServices(drifts), values, actions })
   })
 }
 
@@ -45,18 +41,14 @@ export function judgeStrayServers(services: readonly ServiceDrift[], canRepair: 
     const names = strays.map(each =>
       isOne ? say`${hostAt(each.address, nameOf(each))} (weight ${each.weight})` : hostAt(each.address),
     )
-    const place = isOne
-      ? `at ${placeOf(expected.block.mark)}`
-      : `in ${listSome(same.map(each => nameService(each.expected.service)))}`
+    const place = isOne ? `at ${placeOf(expected.block.mark)}` : `in ${listSome(nameServices(same))}`
     const text = say`${subject} ${count(strays.length, 'real server')} too many: ${serversWithVerb(names)} not configured ${place}`
     const commands = same.flatMap(each =>
       each.strays.map(server => removeServer(each.expected.service, nameOf(server))),
     )
     const actions = canRepair ? adviseUndo(...commands) : undefined
-    const about = aboutServices(
-      same,
-      strays.map(({ address }) => address),
-    )
+    const addresses = strays.map(({ address }) => address)
+    const about = aboutServices(same, addresses)
     return report('real-server-stray', text, { about, values: { strays: strays.length }, actions })
   })
 }
@@ -92,11 +84,6 @@ export function judgeTimeouts(services: readonly Service[], config: string): Fin
   if (services.length === 0) return []
   const text = `${joinWords(services.map(nameService))}: at least one persistence timeout differs from ${config}`
   const actions = [look('Show the timeouts in seconds', 'sudo ipvsadm -Ln')]
-  return [
-    report('persistence-differs', text, {
-      about: { services: services.map(formatService) },
-      values: { config },
-      actions,
-    }),
-  ]
+  const about = { services: services.map(formatService) }
+  return [report('persistence-differs', text, { about, values: { config }, actions })]
 }

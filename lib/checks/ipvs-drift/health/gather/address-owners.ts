@@ -6,7 +6,7 @@ import { type Deadline, remaining } from '../../../../probe/deadline.ts'
 import type { Verdict } from '../../../../probe/host/health/verdict.ts'
 import { readNeighbours } from '../../../../probe/host/neighbours.ts'
 import type { Probes } from '../../../../probe/probes.ts'
-import { type Answer, isUnreached } from './contradiction.ts'
+import { type Answer, failsWith, isUnreached } from './contradiction.ts'
 
 /** Who answers for the address of a real server that fails. */
 export type Owners = ReadonlyMap<string, Owner>
@@ -36,7 +36,9 @@ export async function findOwners(
   const listAddresses = (wanted: (answer: Answer) => boolean) =>
     new Set(answers.flatMap(answer => (wanted(answer) ? (answer.candidate.checker.address ?? []) : [])))
   const silent = listAddresses(mayBeAbsent)
-  const doubtful = listAddresses(answer => mayBeAbsent(answer) || isRefused(answer))
+  const doubtful = listAddresses(
+    answer => mayBeAbsent(answer) || (!answer.candidate.isUp && failsWith(answer, 'refused')),
+  )
   const neighbours = doubtful.size === 0 ? undefined : await readNeighbours(probes, deadline)
   if (neighbours?.ok !== true) return new Map()
   // If nobody else answers on an interface in this family either, this director may be at fault.
@@ -45,23 +47,18 @@ export async function findOwners(
     ({ address, state }) => state === 'REACHABLE' && !silent.has(address),
   )
   const reached = new Set(others.map(({ device, address }) => linkOf(device, address)))
-  const absent = neighbours.value.filter(
-    ({ address, device, state }) =>
-      silent.has(address) && isMissing.test(state) && reached.has(linkOf(device, address)),
-  )
+  const mayBeGone = ({ address, device }: Neighbour) =>
+    silent.has(address) && reached.has(linkOf(device, address))
+  const absent = neighbours.value.filter(each => mayBeGone(each) && /FAILED|INCOMPLETE/.test(each.state))
   // If the address is silent on another interface, a route may lead there.
   const lost = new Set(neighbours.value.flatMap(({ address, mac }) => (mac === undefined ? [address] : [])))
   const known = neighbours.value.filter(({ address }) => doubtful.has(address) && !lost.has(address))
   const { askWhoAnswers } = await import('../../../../probe/host/first-hop.ts')
   const canAsk = known.length <= limit && remaining(deadline) > needed
   const asked = (canAsk ? known : []).map(async (neighbour): Promise<[string, Owner][]> => {
-    const { address, device } = neighbour
+    const { address } = neighbour
     const macs = await askWhoAnswers(neighbour, probes, deadline)
-    if (
-      macs === undefined ||
-      (macs.length === 0 && !(silent.has(address) && reached.has(linkOf(device, address))))
-    )
-      return []
+    if (macs === undefined || (macs.length === 0 && !mayBeGone(neighbour))) return []
     const isDoubtful = macs.length === 1 && silent.has(address) && remaining(deadline) > needed + 1_000
     const [isMisdelivered, ignoresPing] = await Promise.all(
       [missesUnicast, missesPing].map(ask => isDoubtful && ask(neighbour, probes, deadline)),
@@ -90,45 +87,27 @@ async function missesPing({ address }: Neighbour, probes: Probes, deadline: Dead
   return answer.ok && answer.value.stdout.includes(' 100% packet loss')
 }
 
-const isMissing = /FAILED|INCOMPLETE/
-
 function mayBeAbsent(answer: Answer): boolean {
-  const { verdict } = answer
-  return isUnreached(answer) || (verdict.result === 'failed' && verdict.kind === 'unreachable')
+  return isUnreached(answer) || failsWith(answer, 'unreachable')
 }
 
-function isRefused({ verdict, candidate }: Answer): boolean {
-  return !candidate.isUp && verdict.result === 'failed' && verdict.kind === 'refused'
-}
-
+/** Replaces the cause of a failure if not exactly one host has the address. */
 export function reportOwners(verdict: Verdict, address: string, { macs, isMisdelivered }: Owner): Verdict {
   if (verdict.result !== 'failed') return verdict
   if (isMisdelivered) {
     const text = `only broadcasts reach ${macs[0]}: another host or switch port may have this MAC address`
-    return {
-      ...verdict,
-      cause: 'misdelivered',
-      text,
-      hint: [look(`Look up ${macs[0]} in the switch: a cloned machine may have it, or port security`)],
-    }
+    const hint = [look(`Look up ${macs[0]} in the switch: a cloned machine may have it, or port security`)]
+    return { ...verdict, cause: 'misdelivered', text, hint }
   }
   if (macs.length === 1) return verdict
   if (macs.length === 0) {
+    const text = 'no host answers ARP or NDP: switched off, or not in this VLAN'
     const hint = [
       look(`Check whether ${address} is switched on, its network settings, and its cable or VLAN`),
     ]
-    return {
-      ...verdict,
-      cause: 'no-host',
-      text: 'no host answers ARP or NDP: switched off, or not in this VLAN',
-      hint,
-    }
+    return { ...verdict, cause: 'no-host', text, hint }
   }
-  const text = `${macs.length} hosts have this address: ${joinWords([...macs])}`
-  return {
-    ...verdict,
-    cause: 'several-hosts',
-    text,
-    hint: [elsewhere(fix(`Find the host that should not have ${address}, and remove it there`))],
-  }
+  const text = `${macs.length} hosts have this address: ${joinWords(macs)}`
+  const hint = [elsewhere(fix(`Find the host that should not have ${address}, and remove it there`))]
+  return { ...verdict, cause: 'several-hosts', text, hint }
 }

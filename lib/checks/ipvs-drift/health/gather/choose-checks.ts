@@ -2,6 +2,7 @@ import { formatEndpoint } from '../../../../core/endpoint.ts'
 import { formatService } from '../../../../core/service.ts'
 import type { Checker } from '../../../../parsers/keepalived/model.ts'
 import type { ServerPair, ServiceDrift } from '../../compare/compare.ts'
+import { isFailed } from '../../compare/compare.ts'
 import type { HealthFact } from '../../facts.ts'
 
 /** A health check to repeat, and the real server that it decides about. */
@@ -31,35 +32,28 @@ export function chooseChecks(
   runsScripts: boolean,
 ): Candidate[] {
   const turn = makeTurn(now)
-  const list = (drift: ServiceDrift, wanted: (pair: ServerPair) => boolean) =>
-    drift.pairs.filter(wanted).flatMap(pair => pickCheck(drift, pair, turn, runsScripts) ?? [])
   const down = services.map(drift =>
-    list(drift, ({ status }) => status === 'missing' || status === 'inhibited'),
+    drift.pairs.filter(isFailed).flatMap(pair => pickCheck(drift, pair, turn, runsScripts) ?? []),
   )
   // The first of each virtual server, then the second of each, and so on.
   const longest = Math.max(0, ...down.map(({ length }) => length))
   const inTurns = Array.from({ length: longest }, (_, at) => down.flatMap(each => each[at] ?? [])).flat()
-  const isReady = ({ isUp, checker }: Candidate) => !isUp || isQuick(checker)
   const up = rotate(services, turn)
     .slice(0, sampledServices)
     .flatMap(drift => {
       const own = drift.pairs.filter(({ status }) => status === 'up')
       const pair = own[turn(own.length)]
       const candidate = pair === undefined ? undefined : pickCheck(drift, pair, turn, runsScripts)
-      return candidate === undefined || !isReady(candidate) ? [] : [candidate]
+      return candidate === undefined || !isQuick(candidate.checker) ? [] : [candidate]
     })
   const chosen = limitTo(totalLimit - 1, inTurns)
-  return [...chosen, ...limitTo(Math.min(sampleLimit, totalLimit - countKeys(chosen)), up)]
+  return [...chosen, ...limitTo(Math.min(sampleLimit, totalLimit - new Set(chosen.map(keyOf)).size), up)]
 }
 
 /** The same for all virtual servers that ask the same: one answer is enough. */
 export function keyOf({ checker }: Candidate): string {
   const { type, address, port, question } = checker
   return JSON.stringify([type, address, port, question])
-}
-
-function countKeys(candidates: readonly Candidate[]): number {
-  return new Set(candidates.map(keyOf)).size
 }
 
 function limitTo(limit: number, candidates: readonly Candidate[]): Candidate[] {

@@ -1,4 +1,4 @@
-import type { Verdict } from '../../../../probe/host/health/verdict.ts'
+import type { FailedVerdict, Verdict } from '../../../../probe/host/health/verdict.ts'
 import type { Candidate } from './choose-checks.ts'
 
 /** A health check that was repeated. */
@@ -21,12 +21,13 @@ export function isTrusted(answers: readonly Answer[]): boolean {
   return up.length === 0 || up.some(({ verdict }) => verdict.result !== 'failed' || verdict.kind === 'answer')
 }
 
+export function failsWith({ verdict }: Answer, ...kinds: FailedVerdict['kind'][]): boolean {
+  return verdict.result === 'failed' && kinds.includes(verdict.kind)
+}
+
 /** The service has not accepted a connection. */
 export function isUnconnected(answer: Answer): boolean {
-  const { verdict } = answer
-  return (
-    isUnreached(answer) || (verdict.result === 'failed' && ['refused', 'unreachable'].includes(verdict.kind))
-  )
+  return isUnreached(answer) || failsWith(answer, 'refused', 'unreachable')
 }
 
 /** Not even a connection was possible: the network may be at fault, not the service. */
@@ -36,15 +37,10 @@ export function isUnreached({ verdict }: Answer): boolean {
 
 /** keepalived uses a real server that fails, or does not use one that passes. */
 export function contradictsTable(answer: Answer): boolean {
-  const { candidate, verdict } = answer
-  const { isUp, isOnly } = candidate
-  if (verdict.result === 'passed') return !isUp && isOnly
+  const { isUp, isOnly } = answer.candidate
+  if (answer.verdict.result === 'passed') return !isUp && isOnly
   // keepalived may have a client certificate, or more permissions.
-  return (
-    isUp &&
-    verdict.result === 'failed' &&
-    ['refused', 'timeout', 'unreachable', 'answer'].includes(verdict.kind)
-  )
+  return isUp && failsWith(answer, 'refused', 'timeout', 'unreachable', 'answer')
 }
 
 /**
@@ -58,12 +54,10 @@ export function patienceFor({ checker, isUp }: Candidate): number {
 
 /** Seconds in which keepalived notices the same and changes the table: until its next check, and for all retries. */
 export function reactionTime(answer: Answer): number {
-  const { candidate, verdict } = answer
-  const { checker, isUp } = candidate
+  const { checker, isUp } = answer.candidate
   const { delayLoop = 60, timeout = 5, retry = 1, delayBeforeRetry = 1 } = checker
   if (!isUp) return delayLoop + margin
   // It waits for a connection, and then again for an answer. A lost route ends our attempt at once, but not one that has begun.
-  const isSlow = verdict.result === 'failed' && ['timeout', 'unreachable'].includes(verdict.kind)
-  const attempt = isSlow ? 2 * timeout : 0
+  const attempt = failsWith(answer, 'timeout', 'unreachable') ? 2 * timeout : 0
   return delayLoop + attempt + retry * (delayBeforeRetry + attempt) + margin
 }

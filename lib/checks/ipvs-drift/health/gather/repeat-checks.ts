@@ -1,11 +1,10 @@
 import { formatService } from '../../../../core/service.ts'
-import type { Connection } from '../../../../parsers/ipvs/connections.ts'
 import { type Deadline, remaining } from '../../../../probe/deadline.ts'
 import type { Verdict } from '../../../../probe/host/health/verdict.ts'
 import { readNetwork } from '../../../../probe/host/processes.ts'
 import { pause } from '../../../../probe/pause.ts'
 import type { Probes } from '../../../../probe/probes.ts'
-import { compare, type ServiceDrift } from '../../compare/compare.ts'
+import { compare, listServers, type ServiceDrift } from '../../compare/compare.ts'
 import type { DriftFacts, HealthFact } from '../../facts.ts'
 import { type DriftOptions, isSelected } from '../../options.ts'
 import { findOwners, type Owners, reportOwners } from './address-owners.ts'
@@ -19,7 +18,7 @@ import {
   patienceFor,
   reactionTime,
 } from './contradiction.ts'
-import { findAnswering, none, readCopies } from './synced-connections.ts'
+import { findReached, readCopies } from './synced-connections.ts'
 
 /** Milliseconds that remain for everything after the health checks. */
 const reserve = 1_000
@@ -73,12 +72,9 @@ export async function repeatChecks(
   }
   const ignored = findIgnored(doubtful, later)
   // Each service gets one connection. So only those are asked again that have not accepted one.
-  const [closed, open] = [ignored.filter(isUnconnected), ignored.filter(each => !isUnconnected(each))]
-  const again = await ask(
-    closed.map(({ candidate }) => candidate),
-    probes,
-    deadline,
-  )
+  const closed = ignored.filter(isUnconnected).map(({ candidate }) => candidate)
+  const open = ignored.filter(each => !isUnconnected(each))
+  const again = await ask(closed, probes, deadline)
   const health = [
     ...answers.filter(each => !ignored.includes(each)).map(toFact),
     ...again.filter(contradictsTable).map(answer => ({ ...toFact(answer), ignoredFor: seconds })),
@@ -89,48 +85,15 @@ export async function repeatChecks(
 
 /** The answers whose real servers keepalived has neither added nor removed since. */
 function findIgnored(answers: readonly Answer[], later: DriftFacts): Answer[] {
-  const up = listUp(later)
-  return answers.filter(({ candidate }) => up.has(nameOf(candidate)) === candidate.isUp)
-}
-
-/** Seconds to wait for a client of the other director, if no real server answers this one. */
-const waitingForClients = 4
-
-/** The silent real servers that answer clients of the other director. */
-async function findReached(
-  answers: readonly Answer[],
-  before: readonly Connection[],
-  read: () => Promise<readonly Connection[]>,
-  deadline: Deadline,
-): Promise<ReadonlySet<string>> {
-  if (!answers.some(isUnreached)) return none
-  let reached = findAnswering(before, await read())
-  // A standby director has few other ways to find out that only it is cut off.
-  const isCutOff = answers.every(isUnreached)
-  for (let left = waitingForClients; isCutOff && reached.size === 0 && left > 0; left--) {
-    if (remaining(deadline) < 2 * waitingForClients * 1000) break
-    await pause(1000, deadline)
-    reached = findAnswering(before, await read())
-  }
-  return reached
+  const used = listServers(listServices(later)).filter(({ pair }) => pair.status === 'up')
+  const up = new Set(
+    used.map(({ drift, pair }) => `${formatService(drift.expected.service)} ${pair.expected.name}`),
+  )
+  return answers.filter(({ candidate: { service, server, isUp } }) => up.has(`${service} ${server}`) === isUp)
 }
 
 function listServices({ expected, table, addresses }: DriftFacts): readonly ServiceDrift[] {
   return expected.ok && table.ok ? compare(expected.value, table.value, addresses).services : []
-}
-
-/** The real servers that the table uses, each with its virtual server. */
-function listUp(facts: DriftFacts): ReadonlySet<string> {
-  const names = listServices(facts).flatMap(({ expected: { service }, pairs }) =>
-    pairs
-      .filter(({ status }) => status === 'up')
-      .map(({ expected }) => nameOf({ service: formatService(service), server: expected.name })),
-  )
-  return new Set(names)
-}
-
-function nameOf({ service, server }: Pick<HealthFact, 'service' | 'server'>): string {
-  return `${service} ${server}`
 }
 
 async function ask(candidates: readonly Candidate[], probes: Probes, deadline: Deadline): Promise<Answer[]> {
@@ -155,18 +118,13 @@ async function ask(candidates: readonly Candidate[], probes: Probes, deadline: D
 }
 
 function makeFact(answer: Answer, reached: ReadonlySet<string>, owners: Owners): HealthFact {
-  const { candidate } = answer
-  const { service, server, check, port, elsewhere, checker, isUp, isOnly } = candidate
+  const { checker, isUp, isOnly, ...identity } = answer.candidate
   const { address = '' } = checker
   const owner = owners.get(address)
   const verdict = owner === undefined ? answer.verdict : reportOwners(answer.verdict, address, owner)
   const proves = verdict.result !== 'passed' || isUp || isOnly
   return {
-    service,
-    server,
-    check,
-    port,
-    ...(elsewhere === undefined ? {} : { elsewhere }),
+    ...identity,
     verdict: proves ? verdict : { result: 'unknown', text: 'it has other checks' },
     ...(isUnreached(answer) && owner?.macs.length === 1 && !owner.isMisdelivered
       ? { answersArp: true, ignoresPing: owner.ignoresPing }

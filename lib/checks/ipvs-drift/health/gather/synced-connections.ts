@@ -1,9 +1,12 @@
 import { type Connection, formatPlace } from '../../../../parsers/ipvs/connections.ts'
+import type { Deadline } from '../../../../probe/deadline.ts'
+import { remaining } from '../../../../probe/deadline.ts'
 import { readConnections } from '../../../../probe/host/ipvs.ts'
+import { pause } from '../../../../probe/pause.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import type { Candidate } from './choose-checks.ts'
-
-export const none: ReadonlySet<string> = new Set()
+import type { Answer } from './contradiction.ts'
+import { isUnreached } from './contradiction.ts'
 
 /** A single new connection may be an old one that was idle. */
 const enough = 2
@@ -25,14 +28,33 @@ export async function readCopies(
  * The hosts that answer clients of the other director: clients have opened connections to them between the two readings. IPVS copies
  * a connection only after the client has confirmed the answer of the real server.
  */
-export function findAnswering(
-  before: readonly Connection[],
-  after: readonly Connection[],
-): ReadonlySet<string> {
+function findAnswering(before: readonly Connection[], after: readonly Connection[]): ReadonlySet<string> {
   const keyOf = ({ client, port, virtual }: Connection) => `${client} ${port} ${virtual}`
   const known = new Set(before.map(keyOf))
   // The end of a long list may be cut at another place than before: entries there are not new.
   const certain = after.length < whole ? after : after.slice(0, after.length * 0.9)
   const fresh = certain.filter(each => each.state !== 'SYN_RECV' && !known.has(keyOf(each)))
   return new Set(fresh.length < enough ? [] : fresh.map(({ server }) => formatPlace(server)))
+}
+
+/** Seconds to wait for a client of the other director, if no real server answers this one. */
+const waitingForClients = 4
+
+/** The silent real servers that answer clients of the other director. */
+export async function findReached(
+  answers: readonly Answer[],
+  before: readonly Connection[],
+  read: () => Promise<readonly Connection[]>,
+  deadline: Deadline,
+): Promise<ReadonlySet<string>> {
+  if (!answers.some(isUnreached)) return new Set()
+  let reached = findAnswering(before, await read())
+  // A standby director has few other ways to find out that only it is cut off.
+  const isCutOff = answers.every(isUnreached)
+  for (let left = waitingForClients; isCutOff && reached.size === 0 && left > 0; left--) {
+    if (remaining(deadline) < 2 * waitingForClients * 1000) break
+    await pause(1000, deadline)
+    reached = findAnswering(before, await read())
+  }
+  return reached
 }

@@ -1,21 +1,21 @@
 import { type Action, elsewhere, fix, type Hint, look } from '../../../../core/action.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
-import type { ServerPair } from '../../compare/compare.ts'
+import type { ServerInService, ServerPair } from '../../compare/compare.ts'
+import { isFailed } from '../../compare/compare.ts'
+import type { ServerStatus } from '../../compare/differences.ts'
 import { adviseUndo, commandLimit, putServer, reloadIfChanged, undo } from '../../ipvsadm.ts'
 import { placeOf } from '../../names.ts'
-import type { DownServer } from './failed-hosts.ts'
 import { isOwnFault, isPassing } from './reasons.ts'
 
 /**
  * For real servers that are down. Only the first one is to be looked at: the others mostly have the same cause.
  * @param canRepair commands may change the table: it is that of this host, and no error hides what belongs there
  */
-export function adviseDown(down: readonly DownServer[], canRepair: boolean): Hint | undefined {
-  const having = (...statuses: ServerPair['status'][]) =>
-    down.filter(({ pair }) => statuses.includes(pair.status))
-  const put = (letter: '-a' | '-e', servers: readonly DownServer[]) =>
+export function adviseDown(down: readonly ServerInService[], canRepair: boolean): Hint | undefined {
+  const having = (status: ServerStatus) => down.filter(({ pair }) => pair.status === status)
+  const put = (letter: '-a' | '-e', servers: readonly ServerInService[]) =>
     servers.map(({ drift, pair }) => putServer(letter, drift.expected.service, pair.expected))
-  const failures = having('missing', 'inhibited')
+  const failures = down.filter(({ pair }) => isFailed(pair))
   const [failed] = failures
   const missing = having('missing')
   if (failed !== undefined) {
@@ -34,12 +34,8 @@ export function adviseDown(down: readonly DownServer[], canRepair: boolean): Hin
   if (emptied.length > 0) return canRepair ? adviseUndo(...put('-e', emptied)) : undefined
   const [drained] = down
   if (drained === undefined) return undefined
-  return [
-    fix(
-      `Set a weight above 0 at ${placeOf(drained.pair.expected.real.mark)}, then run`,
-      'systemctl reload keepalived',
-    ),
-  ]
+  const place = placeOf(drained.pair.expected.real.mark)
+  return [fix(`Set a weight above 0 at ${place}, then run`, 'systemctl reload keepalived')]
 }
 
 /** What to do about a health check that was repeated and fails here, too. */

@@ -1,17 +1,22 @@
-import type { About } from '../../../../core/finding.ts'
-import type { ServerPair, ServiceDrift } from '../../compare/compare.ts'
-import { aboutServices, hostOf } from '../../names.ts'
-
-/** A real server, and the virtual server that lacks it. */
-export interface DownServer {
-  readonly drift: ServiceDrift
-  readonly pair: ServerPair
-}
+import type { Finding } from '../../../../core/finding.ts'
+import { groupAlike } from '../../../../core/group-alike.ts'
+import { judgeMetric } from '../../../../core/metric.ts'
+import { hostAt, listPhrases, say } from '../../../../core/phrase.ts'
+import { worst } from '../../../../core/state.ts'
+import { count, listSome } from '../../../../core/text.ts'
+import type { ServerInService, ServiceDrift } from '../../compare/compare.ts'
+import { isFailed, listServers } from '../../compare/compare.ts'
+import type { Thresholds } from '../../metrics.ts'
+import { shareOf } from '../../metrics.ts'
+import { aboutServers, hostOf, nameServices, serversWithVerb } from '../../names.ts'
+import { report } from '../../rules.ts'
+import { adviseDown } from './actions.ts'
+import { isPassing, listReasons, valuesOf } from './reasons.ts'
 
 /** A host with a failed health check. */
-export interface FailedHost {
+interface FailedHost {
   readonly address: string
-  readonly failures: readonly DownServer[]
+  readonly failures: readonly ServerInService[]
   /** It has failed in several virtual servers. */
   readonly isSpread: boolean
   /** The number of virtual servers that should use it. */
@@ -22,14 +27,8 @@ export interface FailedHost {
 
 export type FailedHosts = ReadonlyMap<string, FailedHost>
 
-/** Its health check has probably failed. */
-export function isFailed({ status }: ServerPair): boolean {
-  return status === 'missing' || status === 'inhibited'
-}
-
 export function findFailedHosts(services: readonly ServiceDrift[]): FailedHosts {
-  const all = services.flatMap(drift => drift.pairs.map(pair => ({ drift, pair })))
-  const places = Map.groupBy(all, ({ pair }) => hostOf(pair))
+  const places = Map.groupBy(listServers(services), ({ pair }) => hostOf(pair))
   const hosts = [...places].map(([address, own]): FailedHost => {
     const failures = own.filter(({ pair }) => isFailed(pair))
     return {
@@ -44,13 +43,73 @@ export function findFailedHosts(services: readonly ServiceDrift[]): FailedHosts 
   return new Map(hosts.filter(({ failures }) => failures.length > 0).map(host => [host.address, host]))
 }
 
-export function countServices(servers: readonly DownServer[]): number {
+/**
+ * Judges the hosts that have failed in several virtual servers. All hosts that are down are one finding: they often have the
+ * same cause, or are the IPv4 and IPv6 address of one host. So are those of which the same services have failed.
+ * @param outages virtual servers that are out of service. Their findings already name the hosts that are down
+ */
+export function judgeHosts(
+  hosts: FailedHosts,
+  outages: ReadonlyMap<ServiceDrift, unknown>,
+  thresholds: Thresholds,
+  canRepair: boolean,
+): Finding[] {
+  const reported = new Set([...outages.keys()].flatMap(({ pairs }) => pairs.map(hostOf)))
+  const open = [...hosts.values()].filter(({ address, isSpread, isDown, failures }) => {
+    const isOpen = isDown ? !reported.has(address) : failures.some(({ drift }) => !outages.has(drift))
+    return isSpread && isOpen
+  })
+  return groupAlike(open, placesOf).map(same => {
+    const [first] = same
+    const names = same.map(({ address }) => hostAt(address))
+    const failures = same.flatMap(host => host.failures)
+    const pairs = failures.map(({ pair }) => pair)
+    const reasons = listReasons(pairs)
+    const reason = reasons === undefined ? '' : say` (${reasons})`
+    const text = pairs.every(isPassing)
+      ? say`${listPhrases(names)}: ${describeFailures(failures)} although all health checks pass`
+      : first.isDown
+        ? say`${serversWithVerb(names)} down${reason}: ${describeFailures(failures)}`
+        : say`${serversWithVerb(names)} down in ${describePlaces(first)}${reason}`
+    const verdict = worst(
+      failures.map(({ drift }) => (outages.has(drift) ? 'OK' : judgeMetric(shareOf(drift, thresholds)))),
+    )
+    const isMissing = failures.some(({ pair }) => pair.status === 'missing')
+    const rule = isMissing ? 'real-server-missing' : 'real-server-inhibited'
+    return report(rule, text, {
+      state: verdict,
+      about: aboutServers(failures),
+      values: valuesOf(pairs),
+      actions: adviseDown(failures, canRepair),
+      details: servicesOf(failures),
+    })
+  })
+}
+
+function placesOf({ failures, expectedIn, isDown }: FailedHost): string {
+  return isDown ? 'down' : [expectedIn, ...servicesOf(failures)].join()
+}
+
+function servicesOf(servers: readonly ServerInService[]): string[] {
+  return nameServices(servers.map(({ drift }) => drift))
+}
+
+function countServices(servers: readonly ServerInService[]): number {
   return new Set(servers.map(({ drift }) => drift)).size
 }
 
-export function aboutServers(servers: readonly DownServer[]): About {
-  return aboutServices(
-    servers.map(({ drift }) => drift),
-    servers.map(({ pair }) => hostOf(pair)),
-  )
+/** `missing from 6 virtual servers`, `weight 0 in 2 virtual servers`, `missing from 6 virtual servers, weight 0 in 2` */
+function describeFailures(failures: readonly ServerInService[]): string {
+  const { missing = [], inhibited = [] } = Object.groupBy(failures, ({ pair }) => pair.status)
+  const removed = `missing from ${count(countServices(missing), 'virtual server')}`
+  if (inhibited.length === 0) return removed
+  const number = countServices(inhibited)
+  return missing.length === 0
+    ? `weight 0 in ${count(number, 'virtual server')}`
+    : `${removed}, weight 0 in ${number}`
+}
+
+/** `2 of 5 virtual servers: 192.0.2.10:80 TCP, FWM 1` */
+function describePlaces({ failures, expectedIn }: FailedHost): string {
+  return `${countServices(failures)} of ${count(expectedIn, 'virtual server')}: ${listSome(servicesOf(failures))}`
 }

@@ -1,11 +1,11 @@
 import type { Values } from '../../../../core/finding.ts'
+import { groupAlike } from '../../../../core/group-alike.ts'
 import { joinPhrases, listPhrases, type Phrase, placeholder, say, thisHost } from '../../../../core/phrase.ts'
 import { formatService } from '../../../../core/service.ts'
 import { count, plural } from '../../../../core/text.ts'
 import type { Cause, FailedVerdict } from '../../../../probe/host/health/verdict.ts'
 import type { ServerPair, ServiceDrift } from '../../compare/compare.ts'
 import type { HealthFact } from '../../facts.ts'
-import { groupAlike } from '../../group-alike.ts'
 import { nameServers } from '../../names.ts'
 
 /** Adds the repeated health checks to the real servers that they belong to. */

@@ -1,10 +1,10 @@
 import { fix, look } from '../../../../core/action.ts'
 import type { Finding } from '../../../../core/finding.ts'
 import { hostAt, listPhrases, type Phrase, say } from '../../../../core/phrase.ts'
-import type { ServerPair, ServiceDrift } from '../../compare/compare.ts'
-import { hostOf, nameServer } from '../../names.ts'
+import type { ServerInService, ServerPair, ServiceDrift } from '../../compare/compare.ts'
+import { listServers } from '../../compare/compare.ts'
+import { aboutServers, hostOf, nameServer } from '../../names.ts'
 import { report } from '../../rules.ts'
-import { aboutServers, type DownServer } from './failed-hosts.ts'
 import { failureOf, listReasons, valuesOf } from './reasons.ts'
 
 /**
@@ -12,9 +12,7 @@ import { failureOf, listReasons, valuesOf } from './reasons.ts'
  * hangs.
  */
 export function judgeIgnored(services: readonly ServiceDrift[]): Finding[] {
-  const used = services.flatMap(drift =>
-    drift.pairs.flatMap(pair => (pair.status === 'up' ? { drift, pair } : [])),
-  )
+  const used = listServers(services).filter(({ pair }) => pair.status === 'up')
   const ignored = used.filter(({ pair }) => pair.health?.ignoredFor !== undefined)
   if (ignored.length === 0) return judgeEarly(used.filter(({ pair }) => pair.health?.needs !== undefined))
   const pairs = ignored.map(({ pair }) => pair)
@@ -42,7 +40,7 @@ export function judgeIgnored(services: readonly ServiceDrift[]): Finding[] {
 }
 
 /** keepalived checks so rarely that the check cannot wait for it. */
-function judgeEarly(failed: readonly DownServer[]): Finding[] {
+function judgeEarly(failed: readonly ServerInService[]): Finding[] {
   const pairs = failed.map(({ pair }) => pair)
   const needs = pairs[0]?.health?.needs
   if (needs === undefined) return []

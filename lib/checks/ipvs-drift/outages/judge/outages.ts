@@ -1,19 +1,65 @@
 import { type Finding, joinAbout } from '../../../../core/finding.ts'
+import type { Group } from '../../../../core/group-alike.ts'
+import { groupAlike } from '../../../../core/group-alike.ts'
 import { hostAt, type Phrase, say } from '../../../../core/phrase.ts'
 import type { Impact } from '../../../../core/rule.ts'
 import { count, listSome } from '../../../../core/text.ts'
-import { nameOf, type ServiceDrift } from '../../compare/compare.ts'
-import { groupAlike } from '../../group-alike.ts'
+import type { ServerPair } from '../../compare/compare.ts'
+import { listServers, nameOf, type ServiceDrift } from '../../compare/compare.ts'
 import { adviseDown } from '../../health/judge/actions.ts'
 import type { FailedHosts } from '../../health/judge/failed-hosts.ts'
 import { findCommonReason, valuesOf } from '../../health/judge/reasons.ts'
 import { adviseUndo } from '../../ipvsadm.ts'
-import { aboutServices, hostOf, nameService, placeOf } from '../../names.ts'
+import { sum } from '../../metrics.ts'
+import { aboutServices, hostOf, nameService, nameServices, placeOf } from '../../names.ts'
 import { report } from '../../rules.ts'
 import { describeDown } from './describe-down.ts'
-import { findDown, type OutageKind, outageKinds, totalWeight } from './find-outage.ts'
+
+/** Why a virtual server can be out of service, worst first. */
+const outageKinds = [
+  'virtual-server-missing',
+  'no-real-server',
+  'sorry-server-active',
+  'quorum-lost',
+] as const
+
+type OutageKind = (typeof outageKinds)[number]
 
 type Outage = readonly [ServiceDrift, OutageKind]
+
+/** The virtual servers that are out of service. */
+export function findOutages(services: readonly ServiceDrift[]): ReadonlyMap<ServiceDrift, OutageKind> {
+  return new Map(
+    services.flatMap(drift => {
+      const kind = findOutage(drift)
+      return kind === undefined ? [] : [[drift, kind]]
+    }),
+  )
+}
+
+function findOutage(drift: ServiceDrift): OutageKind | undefined {
+  const { expected, found, sorry, pairs } = drift
+  if (found === undefined) return 'virtual-server-missing'
+  if (isSuspended(drift)) return undefined
+  if (sorry !== undefined && sorry.weight > 0) return 'sorry-server-active'
+  if (pairs.length > 0 && findDown(drift).length === pairs.length) return 'no-real-server'
+  // Only below this does keepalived regard a quorum as lost.
+  return totalWeight(drift) < expected.block.quorum - expected.block.hysteresis ? 'quorum-lost' : undefined
+}
+
+/** Its health checks wait for its VIP, which is on another host. */
+export function isSuspended({ pairs }: ServiceDrift): boolean {
+  return pairs.some(({ status }) => status === 'suspended')
+}
+
+/** The real servers that get no clients. */
+function findDown({ pairs }: ServiceDrift): ServerPair[] {
+  return pairs.filter(({ status }) => status !== 'up')
+}
+
+function totalWeight({ pairs }: ServiceDrift): number {
+  return sum(pairs, ({ found }) => found?.weight ?? 0)
+}
 
 /**
  * Outages with the same cause are one finding. It names the real servers that are down, so that they need none themselves.
@@ -56,14 +102,10 @@ function listHosts(outages: readonly Outage[]): Set<string> {
   return new Set(outages.flatMap(([drift]) => findDown(drift).map(hostOf)))
 }
 
-function reportOutages(
-  same: readonly [Outage, ...Outage[]],
-  hosts: FailedHosts,
-  canRepair: boolean,
-): Finding {
+function reportOutages(same: Group<Outage>, hosts: FailedHosts, canRepair: boolean): Finding {
   const [[first, kind]] = same
   const drifts = same.map(([drift]) => drift)
-  const down = drifts.flatMap(drift => findDown(drift).map(pair => ({ drift, pair })))
+  const down = listServers(drifts).filter(({ pair }) => pair.status !== 'up')
   const pairs = down.map(({ pair }) => pair)
   const isOne = same.length === 1
   const restart = canRepair ? adviseUndo('systemctl restart keepalived') : undefined
@@ -119,7 +161,7 @@ const predicates: Readonly<Record<OutageKind, string>> = {
 function describeOutages(drifts: readonly ServiceDrift[], kind: OutageKind, hosts: FailedHosts): Phrase {
   const down = drifts.flatMap(findDown)
   const all = new Set(drifts.flatMap(({ pairs }) => pairs.map(hostOf))).size
-  const names = listSome(drifts.map(({ expected }) => nameService(expected.service)))
+  const names = listSome(nameServices(drifts))
   const head = `${count(drifts.length, 'virtual server')} ${predicates[kind]}`
   return down.length === 0
     ? `${head}: ${names}`

@@ -1,13 +1,13 @@
 import { elsewhere, fix } from '../../../../core/action.ts'
 import type { Finding } from '../../../../core/finding.ts'
+import { groupAlike } from '../../../../core/group-alike.ts'
 import { hostAt, listPhrases, say } from '../../../../core/phrase.ts'
 import { count, listSome, plural } from '../../../../core/text.ts'
 import type { TableServer } from '../../../../parsers/ipvs/table.ts'
 import { nameOf, type ServiceDrift } from '../../compare/compare.ts'
-import { groupAlike } from '../../group-alike.ts'
-import { aboutServices, nameService, placeOf } from '../../names.ts'
+import { aboutServices, nameService, nameServices, placeOf } from '../../names.ts'
 import { report } from '../../rules.ts'
-import { isSuspended } from './find-outage.ts'
+import { isSuspended } from './outages.ts'
 
 /** The flag that makes a scheduler skip real servers of weight 0. */
 const fallbackOf: Readonly<Record<string, string>> = { sh: 'sh-fallback', mh: 'mh-fallback' }
@@ -29,12 +29,14 @@ export function judgeRefusals(services: readonly ServiceDrift[]): Finding[] {
   return groupAlike(refusals, causeOf).map(same => {
     const [{ drift, scheduler, fallback, refusing }] = same
     const { block, service } = drift.expected
+    const drifts = same.map(each => each.drift)
+    const addresses = refusing.map(({ address }) => address)
     const isOne = same.length === 1
     const subject = isOne
       ? `${nameService(service)} refuses`
       : `${count(same.length, 'virtual server')} refuse`
     const names = refusing.map(each => hostAt(each.address, isOne ? nameOf(each) : undefined))
-    const list = isOne ? '' : `: ${listSome(same.map(each => nameService(each.drift.expected.service)))}`
+    const list = isOne ? '' : `: ${listSome(nameServices(drifts))}`
     const text = say`${subject} some clients: ${scheduler} sends them to ${listPhrases(names)}, which ${plural(names.length, 'has', 'have')} weight 0, because ${fallback} is not set${list}`
     // Another scheduler or a missing flag is a difference, with its own hint.
     const isWritten = block.scheduler !== scheduler || block.flags.includes(fallback)
@@ -43,13 +45,11 @@ export function judgeRefusals(services: readonly ServiceDrift[]): Finding[] {
       `Add ${fallback} to ${where} on both directors, then run`,
       'systemctl reload keepalived',
     )
+    const actions = isWritten ? [] : [elsewhere(addFlag)]
     return report('clients-refused', text, {
-      about: aboutServices(
-        same.map(each => each.drift),
-        refusing.map(({ address }) => address),
-      ),
+      about: aboutServices(drifts, addresses),
       values: { scheduler },
-      actions: isWritten ? [] : [elsewhere(addFlag)],
+      actions,
     })
   })
 }
@@ -68,11 +68,7 @@ function findRefusal(drift: ServiceDrift): Refusal | undefined {
   if (flags === undefined || flags.includes(fallback)) return undefined
   // mh sends no clients to a real server that never had another weight.
   const hashed = pairs.filter(({ status }) => found.scheduler !== 'mh' || status !== 'drained')
-  const servers = [
-    ...hashed.flatMap(pair => pair.found ?? []),
-    ...strays,
-    ...(sorry === undefined ? [] : [sorry]),
-  ]
+  const servers = [...hashed.map(pair => pair.found), ...strays, sorry].filter(each => each !== undefined)
   const refusing = servers.filter(({ weight }) => weight === 0)
   // If all have weight 0, that is another problem.
   if (refusing.length === 0 || refusing.length === servers.length) return undefined

@@ -49,11 +49,9 @@ function targetOf(service: Service): string {
 
 /** An empty table is one problem, however many virtual servers are missing. */
 export function judgeEmpty(services: readonly ServiceDrift[], table: TableFacts, config: string): Finding {
-  const [first] = services
-  const { service, block } = first?.expected ?? {}
-  const isOne = services.length === 1 && service !== undefined && block !== undefined
-  const expected = isOne
-    ? `${nameService(service)} (${placeOf(block.mark)})`
+  const only = services.length === 1 ? services[0]?.expected : undefined
+  const expected = only
+    ? `${nameService(only.service)} (${placeOf(only.block.mark)})`
     : `${count(services.length, 'virtual server')} from ${config}`
   const reason = table.noModule === true ? 'the kernel module ip_vs is not loaded' : 'the IPVS table is empty'
   return report('virtual-server-missing', `${reason}, expected ${expected}`, {

@@ -3,16 +3,12 @@ import type { Finding } from '../../../../core/finding.ts'
 import { clean, quote } from '../../../../core/text.ts'
 import { showAdverts } from '../../actions.ts'
 import { allVipsOf, type ConflictFacts, type InstanceFacts } from '../../facts.ts'
-import { report } from '../../rules.ts'
+import { report, reportFailure } from '../../rules.ts'
 
 /** VRIDs that this cluster and one of --neighbour both use. */
 export function judgeOtherClusters({ instances, otherClusters }: ConflictFacts): Finding[] {
   return otherClusters.flatMap(({ file, instances: read }) => {
-    if (!read.ok)
-      return report('file-unreadable', `--neighbour: ${read.text}`, {
-        values: { file, failure: read.kind },
-        actions: read.hint,
-      })
+    if (!read.ok) return reportFailure('file-unreadable', '--neighbour: ', read, { file })
     return instances.flatMap(own =>
       read.value.filter(other => conflicts(own, other)).map(other => explainConflict(own, other, file)),
     )

@@ -3,10 +3,10 @@ import { type About, type Finding, joinAbout, state } from '../../../../core/fin
 import { hostAt, type Phrase, say, spell } from '../../../../core/phrase.ts'
 import { clean, joinWords } from '../../../../core/text.ts'
 import { type Sender, sendAtOnce } from '../../../../parsers/arp/advert.ts'
-import { type AdvertFacts, allVipsOf, type ConflictFacts, type VipFacts } from '../../facts.ts'
+import { type AdvertFacts, allVipsOf, type ConflictFacts, instancesOf, type VipFacts } from '../../facts.ts'
 import { directorAt, findOwner } from '../../mac-owner.ts'
 import { rulesOfPrograms } from '../../requests/judge.ts'
-import { report } from '../../rules.ts'
+import { report, reportFailure } from '../../rules.ts'
 import { instanceOf } from '../../virtual-router.ts'
 import { adviseVrid } from './other-clusters.ts'
 
@@ -14,14 +14,9 @@ import { adviseVrid } from './other-clusters.ts'
 export function judgeAdverts(heard: AdvertFacts, facts: ConflictFacts): Finding[] {
   const { interface: device } = heard
   if (!heard.senders.ok) {
-    const { kind, text, hint } = heard.senders
-    return [
-      report(
-        rulesOfPrograms[kind] ?? 'cannot-ask',
-        `the VRRP adverts on ${device} were not checked: ${text}`,
-        { values: { interface: device, failure: kind }, actions: hint },
-      ),
-    ]
+    const rule = rulesOfPrograms[heard.senders.kind] ?? 'cannot-ask'
+    const subject = `the VRRP adverts on ${device} were not checked: `
+    return [reportFailure(rule, subject, heard.senders, { interface: device })]
   }
   const senders = heard.senders.value
   const ours = senders.filter(each => isOurs(each, facts))
@@ -38,11 +33,12 @@ export function judgeAdverts(heard: AdvertFacts, facts: ConflictFacts): Finding[
 }
 
 /** An advert with one of the VIPs, or with the VRID of an instance of --config. */
-function isOurs({ addresses, vrid, family }: Sender, { vips, instances }: ConflictFacts): boolean {
-  return (
-    vips.some(({ vip }) => addresses.includes(vip)) ||
-    instances.some(each => each.vrid === vrid && each.family === family)
-  )
+function isOurs(sender: Sender, facts: ConflictFacts): boolean {
+  return hasOurVip(sender, facts) || instancesOf(sender, facts).length > 0
+}
+
+function hasOurVip({ addresses }: Sender, { vips }: ConflictFacts): boolean {
+  return vips.some(({ vip }) => addresses.includes(vip))
 }
 
 /**
@@ -74,27 +70,22 @@ function explainPair(one: Sender, other: Sender, device: string, facts: Conflict
       look('Compare both configurations', 'check_keepalived_config --peer FILE'),
       look('Check VRRP (protocol 112) between the directors', 'nft list ruleset'),
     ]
-    return report('split-brain', text, {
-      about: aboutRouter(one, [...one.addresses, ...other.addresses], facts),
-      values,
-      actions,
-    })
+    const about = aboutRouter(one, [...one.addresses, ...other.addresses], facts)
+    return report('split-brain', text, { about, values, actions })
   }
   const withVips = (each: Sender) => say`${show(each)} for ${each.addresses.join(', ')}`
   const text = say`two clusters use VRID ${one.vrid} on ${device}: ${withVips(one)}, and ${withVips(other)}, expected one`
-  const ours = [one, other].filter(({ addresses }) => facts.vips.some(({ vip }) => addresses.includes(vip)))
-  const about = aboutRouter(
-    one,
-    ours.flatMap(({ addresses }) => addresses),
-    facts,
-  )
-  return report('vrid-twice', text, { about, values, actions: adviseVrid(device) })
+  const ours = [one, other].flatMap(each => (hasOurVip(each, facts) ? each.addresses : []))
+  return report('vrid-twice', text, {
+    about: aboutRouter(one, ours, facts),
+    values,
+    actions: adviseVrid(device),
+  })
 }
 
 /** These VIPs, and the instances of --config that have the VRID of a sender. Adverts do not contain their excluded VIPs. */
-function aboutRouter({ vrid, family }: Sender, advertised: readonly string[], facts: ConflictFacts): About {
-  const same = facts.instances.filter(each => each.vrid === vrid && each.family === family)
-  // Instances in different networks may have the same VRID.
+function aboutRouter(sender: Sender, advertised: readonly string[], facts: ConflictFacts): About {
+  const same = instancesOf(sender, facts)
   const heard = same.filter(({ vips }) => vips.some(vip => advertised.includes(vip)))
   const instances = heard.length > 0 ? heard : same
   return joinAbout([
@@ -105,20 +96,15 @@ function aboutRouter({ vrid, family }: Sender, advertised: readonly string[], fa
 
 /** Another cluster can silence ours: each drops the adverts of the other, and the lower priority gives up. */
 function judgeForeign(sender: Sender, device: string, facts: ConflictFacts): Finding[] {
-  const { vrid, family, addresses } = sender
-  const instances = facts.instances.filter(each => each.vrid === vrid && each.family === family)
+  const { vrid, addresses } = sender
+  const instances = instancesOf(sender, facts)
   const [first] = instances
   const isKnown = instances.some(({ vips }) => vips.some(vip => addresses.includes(vip)))
   if (first === undefined || isKnown || addresses.length === 0) return []
   const text = say`another cluster uses VRID ${vrid} of ${clean(first.name)} on ${device}: ${describeSender(sender, facts)} for ${addresses.join(', ')}, expected a different VRID`
   const values = { vrid, interface: device, senders: sender.source }
-  return [
-    report('vrid-twice', text, {
-      about: aboutRouter(sender, [], facts),
-      values,
-      actions: adviseVrid(device),
-    }),
-  ]
+  const about = aboutRouter(sender, [], facts)
+  return [report('vrid-twice', text, { about, values, actions: adviseVrid(device) })]
 }
 
 /** `lvs1 (192.0.2.1, priority 150)` */

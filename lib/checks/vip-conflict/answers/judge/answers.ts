@@ -1,26 +1,28 @@
 import { type Action, elsewhere, fix, look } from '../../../../core/action.ts'
+import type { Finding } from '../../../../core/finding.ts'
 import { type Phrase, say } from '../../../../core/phrase.ts'
 import { clean, count, plural } from '../../../../core/text.ts'
 import { mayHaveMoved } from '../../../../parsers/arp/round.ts'
 import { checkRealServer, findByMac, showAdverts } from '../../actions.ts'
 import type { AskedVip } from '../../asked-vip.ts'
+import type { VipFacts } from '../../facts.ts'
 import {
   aboutRealServers,
   directorsWithoutMac,
+  isDirector,
   isRealServer,
   knowsDirectors,
   listMacs,
   listOwners,
   type MacOwner,
 } from '../../mac-owner.ts'
-import { judgeNeighbourEntry } from '../../neighbour-entry/judge.ts'
-import type { VipProblem } from '../../vip-problem.ts'
+import { report } from '../../rules.ts'
 import { instanceOf } from '../../virtual-router.ts'
-import { judgeDirectors } from './directors.ts'
-import { judgeHeldHere } from './held-here.ts'
+import { judgeDirectors, judgeHeldHere } from './directors.ts'
+import { judgeNeighbourEntry } from './neighbour-entry.ts'
 
 /** What is wrong with the answers for a VIP; nothing if one director alone answers. */
-export function judgeAnswers(asked: AskedVip): VipProblem[] {
+export function judgeAnswers(asked: AskedVip): Finding[] {
   const { place, round, owners } = asked
   if (place.held) return judgeHeldHere(asked)
   if (owners.length === 0) return [explainSilence(asked)]
@@ -33,58 +35,42 @@ export function judgeAnswers(asked: AskedVip): VipProblem[] {
   ]
 }
 
-function explainSilence({ vip, place }: AskedVip): VipProblem {
+function explainSilence({ vip, place, names }: AskedVip): Finding {
   const sent = vip.rounds?.reduce((sum, round) => sum + (round.sent ?? 0), 0) ?? 0
-  return {
-    rule: 'vip-unanswered',
+  const text = `no host answers for ${names} on ${place.interface} after ${count(sent, 'request')}, expected one director`
+  return report('vip-unanswered', text, {
     values: { interface: place.interface, requests: sent },
-    explain: vips => ({
-      text: `no host answers for ${vips} on ${place.interface} after ${count(sent, 'request')}, expected one director`,
-      actions: [elsewhere(look('Run on both directors', 'systemctl status keepalived; check_lvs_director'))],
-    }),
-  }
+    actions: [elsewhere(look('Run on both directors', 'systemctl status keepalived; check_lvs_director'))],
+  })
 }
 
-function explainMove({ vip, owners, options }: AskedVip): VipProblem {
+function explainMove({ vip, owners, options, names }: AskedVip): Finding {
   const rounds = vip.rounds?.length ?? 1
-  return {
-    rule: 'hand-over',
-    values: { macs: listMacs(owners), rounds },
-    explain: vips => ({
-      text: say`${listOwners(owners)} answered for ${vips} one after the other: a failover, or two MASTERs`,
-      actions:
-        rounds > 1
-          ? [
-              look('Run the check again'),
-              elsewhere(
-                look('If the result is the same, run on both directors', 'journalctl -u keepalived -n 50'),
-              ),
-            ]
-          : [fix(`Use -t ${2 * options.count + 4}, so that the check can ask twice`)],
-    }),
-  }
+  const text = say`${listOwners(owners)} answered for ${names} one after the other: a failover, or two MASTERs`
+  const showLogs = look('If the result is the same, run on both directors', 'journalctl -u keepalived -n 50')
+  const actions =
+    rounds > 1
+      ? [look('Run the check again'), elsewhere(showLogs)]
+      : [fix(`Use -t ${2 * options.count + 4}, so that the check can ask twice`)]
+  return report('hand-over', text, { values: { macs: listMacs(owners), rounds }, actions })
 }
 
-function judgeRealServers({ vip, owners, facts }: AskedVip): VipProblem[] {
+function judgeRealServers({ vip, owners, facts, names }: AskedVip): Finding[] {
   const servers = owners.filter(isRealServer)
   const [server] = servers
   if (server === undefined) return []
   const isTold = facts.hosts.some(({ role }) => role === 'director')
   const both = isTold ? [] : [fix(`If this host is also a director, use --director NAME=${server.mac}`)]
   return [
-    {
-      rule: 'realserver-answers',
+    report('realserver-answers', describeWrong(names, servers, owners), {
       about: aboutRealServers(servers),
       values: { macs: listMacs(owners), family: vip.family },
-      explain: (vips, [first]) => ({
-        text: describeWrong(vips, servers, owners),
-        actions: [...adviseRealServer(first, vip.family), ...both],
-      }),
-    },
+      actions: [...adviseRealServer(vip), ...both],
+    }),
   ]
 }
 
-function adviseRealServer(vip: string | undefined, family: 4 | 6): Action[] {
+function adviseRealServer({ vip, family }: VipFacts): Action[] {
   if (family === 6)
     return [
       elsewhere(fix('Move the VIP to lo on the real server')),
@@ -98,62 +84,47 @@ function adviseRealServer(vip: string | undefined, family: 4 | 6): Action[] {
 }
 
 /** Hosts that are no director and no real server, and virtual routers of other instances. */
-function judgeStrangers(asked: AskedVip): VipProblem[] {
-  const { vip, place, owners, foreign, facts } = asked
+function judgeStrangers(asked: AskedVip): Finding[] {
+  const { vip, place, owners, foreign, facts, names } = asked
   const strangers = owners.filter(({ kind }) => kind === 'unknown' || kind === 'this-host')
   const wrong = [...strangers, ...foreign]
   const [first] = wrong
   if (first === undefined) return []
-  const rightful = owners.filter(({ kind }) => kind === 'director' || kind === 'virtual')
-  if (!knowsDirectors(facts, place.interface) && rightful.length === 0)
+  if (!knowsDirectors(facts, place.interface) && !owners.some(isDirector))
     return strangers.length === 1 ? judgeUnnamed(first, asked) : [explainTwoHosts(asked, strangers)]
   const hidden = directorsWithoutMac(facts)
   if (strangers.length === 1 && owners.length === 1 && hidden.length > 0) {
-    return [
-      explainUnknown(first, `${hidden.join(' or ')}, whose ${plural(hidden.length, 'MAC is', 'MACs are')}`),
-    ]
+    const guess = `${hidden.join(' or ')}, whose ${plural(hidden.length, 'MAC is', 'MACs are')}`
+    return [explainUnknown(first, names, guess)]
   }
   const own = foreign.length === 0 ? undefined : instanceOf(vip.vip, facts)
   const expected = own === undefined ? undefined : `virtual router ${own.vrid} of ${clean(own.name)}`
   const { mac, kind, address } = first
   const naming = fix(`If it belongs to the cluster, use --director NAME=${mac} or --realserver NAME=${mac}`)
   return [
-    {
-      rule: 'address-conflict',
-      values: {
-        macs: listMacs(owners),
-        address,
-        interface: place.interface,
-        expectedVrid: own?.vrid,
-      },
-      explain: vips => ({
-        text: describeWrong(vips, wrong, owners, expected),
-        actions: [findByMac(place.interface, mac), ...(kind === 'virtual' ? [] : [naming])],
-      }),
-    },
+    report('address-conflict', describeWrong(names, wrong, owners, expected), {
+      values: { macs: listMacs(owners), address, interface: place.interface, expectedVrid: own?.vrid },
+      actions: [findByMac(place.interface, mac), ...(kind === 'virtual' ? [] : [naming])],
+    }),
   ]
 }
 
 /** One host answers, and it may be any director. */
-function judgeUnnamed(host: MacOwner, { place, facts, options }: AskedVip): VipProblem[] {
+function judgeUnnamed(host: MacOwner, { place, facts, options, names }: AskedVip): Finding[] {
   const owner = facts.hosts.find(({ name, seenOn }) => name === options.owner && seenOn !== undefined)?.name
   if (owner === undefined) return []
-  return [explainUnknown(host, `${clean(owner)}, whose MAC on ${place.interface} is`, place.interface)]
+  return [explainUnknown(host, names, `${clean(owner)}, whose MAC on ${place.interface} is`, place.interface)]
 }
 
 /** @param guess the directors that it may be: `lvs1, whose MAC is` */
-function explainUnknown({ mac, shown }: MacOwner, guess: string, device?: string): VipProblem {
-  return {
-    rule: 'director-unknown',
+function explainUnknown({ mac, shown }: MacOwner, names: string, guess: string, device?: string): Finding {
+  return report('director-unknown', say`${shown} answers for ${names}: perhaps ${guess} unknown`, {
     values: { macs: mac, interface: device },
-    explain: vips => ({
-      text: say`${shown} answers for ${vips}: perhaps ${guess} unknown`,
-      actions: [
-        elsewhere(look('Run on the directors', 'ip -br link')),
-        fix(`If one of them has this MAC, use --director NAME=${mac}`),
-      ],
-    }),
-  }
+    actions: [
+      elsewhere(look('Run on the directors', 'ip -br link')),
+      fix(`If one of them has this MAC, use --director NAME=${mac}`),
+    ],
+  })
 }
 
 /** `A answers for VIP, expected a director`, `A and B answer for VIP, expected only a director`. */
@@ -169,16 +140,13 @@ function describeWrong(
   return say`${listOwners([...wrong, ...right])} ${verb} for ${vips}, expected ${only}${expected}`
 }
 
-function explainTwoHosts({ place }: AskedVip, hosts: readonly MacOwner[]): VipProblem {
-  return {
-    rule: 'split-brain',
+function explainTwoHosts({ place, names }: AskedVip, hosts: readonly MacOwner[]): Finding {
+  const text = say`${hosts.length === 2 ? 'two' : hosts.length} hosts answer for ${names}: ${listOwners(hosts)}, expected one`
+  return report('split-brain', text, {
     values: { macs: listMacs(hosts), interface: place.interface },
-    explain: vips => ({
-      text: say`${hosts.length === 2 ? 'two' : hosts.length} hosts answer for ${vips}: ${listOwners(hosts)}, expected one`,
-      actions: [
-        fix('Use --director NAME=MAC and --realserver NAME=MAC: then the check can name the wrong host'),
-        look('If both are directors', showAdverts(place.interface)),
-      ],
-    }),
-  }
+    actions: [
+      fix('Use --director NAME=MAC and --realserver NAME=MAC: then the check can name the wrong host'),
+      look('If both are directors', showAdverts(place.interface)),
+    ],
+  })
 }

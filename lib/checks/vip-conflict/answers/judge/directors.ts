@@ -1,76 +1,62 @@
 import { elsewhere, fix, look, orElse } from '../../../../core/action.ts'
 import type { Finding } from '../../../../core/finding.ts'
-import { type Phrase, say } from '../../../../core/phrase.ts'
+import { type Phrase, placeholder, say, thisHost } from '../../../../core/phrase.ts'
+import { quoteWord } from '../../../../core/shell-word.ts'
+import { clean, plural } from '../../../../core/text.ts'
 import { isAnsweredTwice } from '../../../../parsers/arp/round.ts'
-import { adviseSplitBrain } from '../../actions.ts'
+import { adviseSplitBrain, checkRealServer, findByMac, showAdverts } from '../../actions.ts'
 import type { AskedVip } from '../../asked-vip.ts'
 import type { ConflictFacts } from '../../facts.ts'
-import { directorAt, listMacs, listOwners, type MacOwner } from '../../mac-owner.ts'
+import {
+  aboutRealServers,
+  directorAt,
+  isDirector,
+  isRealServer,
+  listMacs,
+  listOwners,
+  type MacOwner,
+} from '../../mac-owner.ts'
 import type { ConflictOptions } from '../../options.ts'
 import { report } from '../../rules.ts'
-import type { VipProblem } from '../../vip-problem.ts'
 import { mergeRouters } from '../../virtual-router.ts'
 
 /** Exactly one director should answer, and it should be that of --owner. */
-export function judgeDirectors(asked: AskedVip): VipProblem[] {
-  const { place, round, owners, foreign, facts } = asked
-  const rightful = owners.filter(
-    each => (each.kind === 'director' || each.kind === 'virtual') && !foreign.includes(each),
-  )
+export function judgeDirectors(asked: AskedVip): Finding[] {
+  const { place, round, owners, foreign, facts, names } = asked
+  const rightful = owners.filter(each => isDirector(each) && !foreign.includes(each))
   const [holder, ...others] = mergeRouters(rightful, facts)
   if (holder === undefined) return []
   const doubled = rightful.find(({ kind, mac }) => kind === 'virtual' && isAnsweredTwice(round, mac))
   if (doubled === undefined && others.length === 0) return judgeExpected(holder, asked)
   const number = others.length === 1 ? 'two' : others.length + 1
-  return [
-    {
-      rule: 'split-brain',
-      values: {
-        macs: listMacs(doubled === undefined ? [holder, ...others] : [doubled]),
-        interface: place.interface,
-        requests: doubled && round.sent,
-      },
-      explain: vips => ({
-        text:
-          doubled === undefined
-            ? say`${number} directors answer for ${vips}: ${listOwners([holder, ...others])}, expected one`
-            : say`two directors answer for ${vips} with the MAC of ${doubled.shown}: ${round.sent ?? 0} requests got two answers each, expected one`,
-        actions: adviseSplitBrain(place.interface),
-      }),
-    },
-  ]
+  const text =
+    doubled === undefined
+      ? say`${number} directors answer for ${names}: ${listOwners([holder, ...others])}, expected one`
+      : say`two directors answer for ${names} with the MAC of ${doubled.shown}: ${round.sent ?? 0} requests got two answers each, expected one`
+  const macs = listMacs(doubled === undefined ? [holder, ...others] : [doubled])
+  const values = { macs, interface: place.interface, requests: doubled && round.sent }
+  return [report('split-brain', text, { values, actions: adviseSplitBrain(place.interface) })]
 }
 
-function judgeExpected(holder: MacOwner, { facts, options }: AskedVip): VipProblem[] {
+function judgeExpected(holder: MacOwner, { facts, options, names }: AskedVip): Finding[] {
   const { owner } = options
   if (owner === undefined || !facts.hosts.some(({ name }) => name === owner)) return []
   const name = holder.kind === 'director' ? holder.name : senderOf(holder.mac, facts)
   if (name === owner) return []
-  if (name !== undefined) return [explainUnexpected(name, owner)]
-  return [
-    {
-      rule: 'director-unknown',
-      values: { macs: holder.mac, expected: owner },
-      explain: vips => ({
-        text: say`the holder of ${vips} is unknown, expected ${owner}: all directors use the MAC of ${holder.shown}`,
-        actions: [
-          look('Use --listen 4: adverts show their sender'),
-          orElse(elsewhere(look(`Run on ${owner}`, 'check_lvs_director --role master'))),
-        ],
-      }),
-    },
+  if (name !== undefined) return [explainUnexpected(names, name, owner)]
+  const text = say`the holder of ${names} is unknown, expected ${owner}: all directors use the MAC of ${holder.shown}`
+  const actions = [
+    look('Use --listen 4: adverts show their sender'),
+    orElse(elsewhere(look(`Run on ${owner}`, 'check_lvs_director --role master'))),
   ]
+  return [report('director-unknown', text, { values: { macs: holder.mac, expected: owner }, actions })]
 }
 
-export function explainUnexpected(holder: string, owner: string, shown: Phrase = holder): VipProblem {
-  return {
-    rule: 'unexpected-owner',
+function explainUnexpected(names: string, holder: string, owner: string, shown: Phrase = holder): Finding {
+  return report('unexpected-owner', say`${shown} holds ${names}, expected ${owner}`, {
     values: { holder, expected: owner },
-    explain: vips => ({
-      text: say`${shown} holds ${vips}, expected ${owner}`,
-      actions: [elsewhere(look(`Run on ${owner}`, 'check_lvs_director; journalctl -u keepalived -n 50'))],
-    }),
-  }
+    actions: [elsewhere(look(`Run on ${owner}`, 'check_lvs_director; journalctl -u keepalived -n 50'))],
+  })
 }
 
 /** The director that sends adverts with a virtual MAC, if only one does. */
@@ -87,10 +73,61 @@ export function judgeOwner({ hosts }: ConflictFacts, { owner }: ConflictOptions)
   if (owner === undefined || directors.includes(owner)) return []
   const known = directors.length === 0 ? '' : `, expected ${directors.join(' or ')}`
   const text = `--owner names the unknown director ${owner}${known}`
+  const actions = [fix(`Use --director ${owner}=ADDRESS too`)]
+  return [report('no-such-director', text, { values: { owner }, actions })]
+}
+
+/** This host holds the VIP itself, so no other host should answer. */
+export function judgeHeldHere(asked: AskedVip): Finding[] {
+  const { place, owners, facts, options, names } = asked
+  const others = owners.filter(({ kind }) => kind !== 'this-host')
+  const { owner } = options
+  const name = nameOfThisHost(facts)
+  const isUnexpected = owner !== undefined && name !== undefined && name !== owner
   return [
-    report('no-such-director', text, {
-      values: { owner },
-      actions: [fix(`Use --director ${owner}=ADDRESS too`)],
-    }),
+    ...(others.length > 0 ? [explainDuplicate(others, asked)] : []),
+    ...(others.length === 0 && place.dadFailed ? [explainDadFailed(asked)] : []),
+    ...(isUnexpected ? [explainUnexpected(names, name, owner, showThisHost(facts))] : []),
   ]
+}
+
+/** `this host (lvs1)` */
+export function showThisHost(facts: ConflictFacts): Phrase {
+  const name = nameOfThisHost(facts)
+  return name === undefined ? thisHost : placeholder('host', `this host (${clean(name)})`)
+}
+
+function nameOfThisHost({ hosts }: ConflictFacts): string | undefined {
+  return hosts.find(({ role, isThisHost }) => role === 'director' && isThisHost)?.name
+}
+
+function explainDuplicate(others: readonly MacOwner[], { vip, place, facts, names }: AskedVip): Finding {
+  const { interface: device } = place
+  const isServer = others.some(isRealServer)
+  const [other] = others
+  const text = say`${showThisHost(facts)} holds ${names}, but ${listOwners(others)} ${plural(others.length, 'answers', 'answer')} too, expected only ${thisHost}`
+  return report('duplicate-on-holder', text, {
+    about: aboutRealServers(others),
+    values: { macs: listMacs(others), address: other?.address, interface: device, isRealServer: isServer },
+    // `lvs-checks status` keeps only the first action if it knows that the other director does not have the VIP.
+    actions: isServer
+      ? [checkRealServer(vip.vip)]
+      : others.some(isDirector)
+        ? adviseSplitBrain(device)
+        : [findByMac(device, other?.mac), look('If it is the other director', showAdverts(device))],
+  })
+}
+
+/** Duplicate address detection of IPv6: the kernel keeps the address, but does not use it. */
+function explainDadFailed({ place, facts, names, vips }: AskedVip): Finding {
+  const { interface: device } = place
+  const text = say`${showThisHost(facts)} does not use ${names} on ${device}: the kernel found a duplicate on another host`
+  const removals = vips.map(vip => `ip -6 address del ${vip} dev ${quoteWord(device)}`)
+  return report('duplicate-on-holder', text, {
+    values: { interface: device, dadFailed: true },
+    actions: [
+      look('Find the MAC of the other host', 'dmesg'),
+      fix('Then run', `${removals.join('; ')}; systemctl reload keepalived`),
+    ],
+  })
 }

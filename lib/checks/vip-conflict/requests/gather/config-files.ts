@@ -8,7 +8,7 @@ import type { ConflictOptions } from '../../options.ts'
 import { mapSideBySide } from '../../plan.ts'
 
 /** The files of --config, --peer and --neighbour, as far as they are given. */
-export interface ConfigFiles {
+interface ConfigFiles {
   readonly model?: Model
   readonly peer?: Model
   readonly peerProblem?: Failure
