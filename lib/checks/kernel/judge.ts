@@ -14,9 +14,8 @@ export function judgeSlowLink(link: SlowLink): Finding[] {
     const text = `${name} has negotiated half duplex at ${link.halfDuplex} Mbit/s: it loses packets under load`
     const negotiate = `ethtool -s ${quoteWord(name)} autoneg on`
     const actions = [fix('Use autonegotiation on this host and on the switch port', negotiate)]
-    return [
-      report('slow-link', text, { about, values: { duplex: 'half', megabits: link.halfDuplex }, actions }),
-    ]
+    const values = { duplex: 'half', megabits: link.halfDuplex }
+    return [report('slow-link', text, { about, values, actions })]
   }
   const harm = describeHarm(link)
   if (harm === undefined) return []

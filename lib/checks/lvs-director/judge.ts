@@ -9,7 +9,8 @@ import type { DirectorFacts, LocalFacts } from './facts.ts'
 import { judgeRemote } from './from-outside/judge.ts'
 import { report } from './from-outside/rules.ts'
 import { judgeKernelSettings } from './ipvs/judge/kernel-settings.ts'
-import { judgeIpvs, trafficMetrics } from './ipvs/judge/table.ts'
+import { judgeSyncDaemon } from './ipvs/judge/sync-daemon.ts'
+import { judgeTable, trafficMetrics } from './ipvs/judge/table.ts'
 import { joinEffects } from './join-effects.ts'
 import { errorsMetric, judgeLog } from './log/judge/log.ts'
 import type { DirectorOptions } from './options.ts'
@@ -32,7 +33,8 @@ function judgeLocal(facts: LocalFacts, options: DirectorOptions): Finding {
   const processes = judgeProcesses(view)
   const instances = [...judgeOtherMasters(view), ...judgeScripts(view), ...judgeInstances(view)]
   const ipvs = [
-    ...judgeIpvs(view),
+    ...judgeTable(view),
+    ...judgeSyncDaemon(view),
     ...judgePacketFilter(view),
     ...judgeKernelSettings(view),
     ...judgePath(view),

@@ -1,7 +1,8 @@
 import { familyOf } from '../../core/address.ts'
 import { describeAge } from '../../core/days.ts'
+import { hostAt, listPhrases, type Phrase, say } from '../../core/phrase.ts'
 import { quoteWord } from '../../core/shell-word.ts'
-import { joinWords } from '../../core/text.ts'
+import { joinWords, plural } from '../../core/text.ts'
 import type { VrrpState } from '../../parsers/log/event.ts'
 import type { ExpectedInstance, ExpectedVip, Holding } from './facts.ts'
 import type { VipLocation } from './roles/vip-locations.ts'
@@ -31,6 +32,19 @@ export function vipsOf(instances: readonly ExpectedInstance[]): string[] {
 
 export function nameAddresses(holdings: readonly Holding[]): string {
   return joinWords(addressesOf(holdings))
+}
+
+/** `192.0.2.21 and 192.0.2.22`; `lvs-checks status` adds their names. */
+export function listHosts(addresses: readonly string[], most = 5): Phrase {
+  return listPhrases(
+    addresses.map(each => hostAt(each)),
+    most,
+  )
+}
+
+/** `real servers 192.0.2.21 and 192.0.2.22` */
+export function nameRealServers(addresses: readonly string[]): Phrase {
+  return say`${plural(addresses.length, 'real server', 'real servers')} ${listHosts(addresses)}`
 }
 
 /** `192.0.2.10 is on eth0` */

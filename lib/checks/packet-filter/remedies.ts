@@ -5,10 +5,7 @@ import type { packetFilterRules } from './rules.ts'
 const showRules: readonly Step[] = [
   { run: 'iptables -S', text: 'The rules of iptables. For another table: iptables -t mangle -S.' },
   { run: 'nft list ruleset', text: 'The rules of nftables.' },
-  {
-    run: 'tc filter show dev IFACE ingress',
-    text: 'The filters of traffic control.',
-  },
+  { run: 'tc filter show dev IFACE ingress', text: 'The filters of traffic control.' },
   { run: 'ip xfrm policy list', text: 'The policies of IPsec.' },
 ]
 const makeLasting: Step = {

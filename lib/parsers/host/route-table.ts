@@ -1,5 +1,5 @@
 import { parseAddress } from '../../core/address.ts'
-import { networkOf } from '../../core/subnet.ts'
+import { isInSubnet, networkOf } from '../../core/subnet.ts'
 
 /** A line of the routing table. Plain JSON. */
 export interface RouteEntry {
@@ -77,4 +77,10 @@ export function makeRouter(routes: readonly RouteEntry[]): (address: string) => 
     }
     return undefined
   }
+}
+
+/** The route leads to a part of the network of the other one. */
+export function isPartOf(route: RouteEntry, other: RouteEntry): boolean {
+  const [address = '', network = ''] = [route, other].map(each => each.network.split('/')[0])
+  return other.prefix < route.prefix && isInSubnet(address, network, other.prefix)
 }

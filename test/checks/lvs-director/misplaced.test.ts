@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Holding } from '../../../lib/checks/lvs-director/facts.ts'
-import { findMisplacedVips } from '../../../lib/checks/lvs-director/path/gather/misplaced.ts'
+import { findMisplacedVips } from '../../../lib/checks/lvs-director/path/gather/ipv6.ts'
 import type { Interface } from '../../../lib/parsers/host/interface.ts'
 
 const on = (name: string, own: string) =>

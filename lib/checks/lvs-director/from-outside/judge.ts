@@ -22,15 +22,11 @@ export function judgeRemote(
   const name = hostAt(about.host, host)
   const answersPing = ping.ok && ping.value.received > 0
   const refuses = !connection.ok && connection.kind === 'refused'
-  const notAsked = [ping, connection].flatMap(each =>
-    each.ok || isPeersFault(each.kind)
-      ? []
-      : report('cannot-ask', say`cannot check ${name}: ${each.text}`, {
-          about,
-          values: { reason: each.kind },
-          actions: each.hint,
-        }),
-  )
+  const notAsked = [ping, connection].flatMap(each => {
+    if (each.ok || isPeersFault(each.kind)) return []
+    const facts = { about, values: { reason: each.kind }, actions: each.hint }
+    return report('cannot-ask', say`cannot check ${name}: ${each.text}`, facts)
+  })
   if (!answersPing && !connection.ok && !refuses) {
     if (notAsked[0] !== undefined) return { ...notAsked[0], metrics }
     const blame =
@@ -48,12 +44,11 @@ export function judgeRemote(
       return report('host-silent', text, { ...silence, actions })
     }
     const text = say`${name} is down or cut off: it answers neither ping nor port ${port} (${connection.text})`
+    const ask = `ping ${quoteWord(host)}; arping ${quoteWord(host)}`
     const actions = [
-      elsewhere(
-        look('From a host of its network, run', `ping ${quoteWord(host)}; arping ${quoteWord(host)}`),
-      ),
-      elsewhere(look('Check its console and its power')),
-    ]
+      look('From a host of its network, run', ask),
+      look('Check its console and its power'),
+    ].map(elsewhere)
     return report('host-down', text, { ...silence, actions })
   }
   const problems = [
@@ -73,15 +68,9 @@ const checkFilter = elsewhere(look('On the director, check the packet filter', '
 
 function reportSilence(name: Phrase, about: About, { ping, port }: RemoteFacts, refuses: boolean): Finding {
   const answer = refuses ? `refuses connections to port ${port}, so it is up` : `port ${port} is open`
-  return report(
-    'no-ping-reply',
-    say`${name} does not answer ping${ping.ok ? '' : ` (${ping.text})`}, but ${answer}`,
-    {
-      about,
-      values: { port },
-      actions: [checkFilter, look('Check the kernel', 'sysctl net.ipv4.icmp_echo_ignore_all')],
-    },
-  )
+  const text = say`${name} does not answer ping${ping.ok ? '' : ` (${ping.text})`}, but ${answer}`
+  const actions = [checkFilter, look('Check the kernel', 'sysctl net.ipv4.icmp_echo_ignore_all')]
+  return report('no-ping-reply', text, { about, values: { port }, actions })
 }
 
 function reportPort(name: Phrase, about: About, port: number, { kind, text }: Failure): Finding {

@@ -15,16 +15,11 @@ import type { IpvsFacts, SettingsFacts } from './facts.ts'
 const socketLimit = 64 * 1024 * 1024
 
 /** The table itself is too long for the facts. */
-interface FoundIpvs {
-  readonly ipvs: Outcome<IpvsFacts>
-  readonly table?: Table
-}
-
 export async function gatherTable(
   place: TableLocation,
   namespace: string | undefined,
   probes: Probes,
-): Promise<FoundIpvs> {
+): Promise<{ readonly ipvs: Outcome<IpvsFacts>; readonly table?: Table }> {
   const pid = place === 'unseen' ? undefined : place
   const table = await readProcTable(pid, probes)
   if (!table.ok) return { ipvs: table }

@@ -18,6 +18,12 @@ const [into, out] = [
   ['output', 'postrouting'],
 ] as const satisfies Hook[][]
 
+/** A packet is on this interface; on any if it is unknown. */
+const on = (link: string | undefined) => (link === undefined ? undefined : [link])
+
+/** Connection tracking ignores neighbour discovery. Its packets have other addresses than the service. */
+const discovery = { family: 6, protocol: 'icmpv6', states: ['untracked'], mark: 0 } as const
+
 /** The packets of clients, answers that return through the director, and health checks. */
 export function listJourneys(
   facts: Omit<PacketFilterFacts, 'firewall'>,
@@ -64,96 +70,44 @@ function followClients(
   if (address === undefined) return []
   const protocol = service.protocol.toLowerCase()
   const port = service.port === 0 ? undefined : service.port
-  const arrival = arrivals.get(address)
-  const links = arrival === undefined ? undefined : [arrival]
-  const request = (states: Packet['states'], flags: Packet['flags']): Packet => {
-    return {
-      family,
-      protocol,
-      address,
-      place: 'local',
-      port,
-      mark: 0,
-      in: links,
-      outside: facts.own,
-      states,
-      flags,
-    }
-  }
   const method = servers[0]?.method ?? 'DR'
   const isTcp = protocol === 'tcp'
-  const first = request(['new'], isTcp ? ['syn'] : undefined)
+  const links = on(arrivals.get(address))
+  const opening = { states: ['new'], flags: isTcp ? ['syn'] : undefined } satisfies Partial<Packet>
+  const request = { family, protocol, address, port, outside: facts.own, ...opening }
+  const first: Packet = { ...request, place: 'local', mark: 0, in: links }
   const journeys: DirectorJourney[] = [
     { kind: 'first', service, hooks: into, packet: first, clients: service.clients },
   ]
-  if (isTcp) {
-    const next = request(statesOfNext(method, facts), ['ack'])
-    journeys.push({ kind: 'next', service, hooks: into, packet: next })
-  }
-  if (family === 6) {
-    // Connection tracking ignores neighbour discovery. Its packets have other addresses.
-    const about = { family, protocol: 'icmpv6', type: '135', states: ['untracked'], in: links, mark: 0 }
-    journeys.push({ kind: 'discovery', service, hooks: into, packet: about })
-  }
+  const add = (
+    kind: DirectorJourney['kind'],
+    hooks: readonly Hook[],
+    packet: Packet,
+    server?: BalancedServer,
+  ) => journeys.push({ kind, service, server, hooks, packet })
+  if (isTcp) add('next', into, { ...first, states: statesOfNext(method, facts), flags: ['ack'] })
+  if (family === 6) add('discovery', into, { ...discovery, type: '135', in: links })
   // With DR, packets keep the address of the service: for the rules, only their interface differs.
   const direct = new Set(servers.flatMap(each => (each.method === 'DR' ? [facts.links[each.address]] : [])))
   // Without net.ipv4.vs.conntrack, the tables of NAT do not see packets of IPVS.
-  const forwarded = {
-    family,
-    protocol,
-    address,
-    port,
-    outside: facts.own,
-    states: first.states,
-    flags: first.flags,
-    out: undefined,
-    mark: service.mark ?? 0,
-    skipsNat: facts.conntrack !== true,
-  }
-  for (const link of direct) {
-    const packet = { ...forwarded, out: link === undefined ? undefined : [link] }
-    journeys.push({ kind: 'forwarded', service, hooks: out, packet })
-  }
+  const forwarded = { ...request, mark: service.mark ?? 0, skipsNat: facts.conntrack !== true }
+  for (const link of direct) add('forwarded', out, { ...forwarded, out: on(link) })
   if (method === 'TUN') {
     // The tunnel adds a header, so full packets are too large for it. IPVS tells the client (ip_vs_xmit.c).
     const [name, type] = family === 4 ? (['icmp', '3'] as const) : (['icmpv6', '2'] as const)
-    const about = { family, protocol: name, type, mark: 0 }
-    journeys.push({ kind: 'error', service, hooks: ['output'], packet: about })
+    add('error', ['output'], { family, protocol: name, type, mark: 0 })
   }
   for (const server of servers) {
-    if (server.method === 'DR') continue
-    const link = facts.links[server.address]
-    const leaving = link === undefined ? undefined : [link]
+    const toServer = { address: server.address, out: on(facts.links[server.address]) }
     if (server.method === 'TUN') {
       const outer = familyOf(server.address) === 6 ? 'ipv6' : 'ipencap'
-      const packet = {
-        family,
-        protocol: outer,
-        address: server.address,
-        out: leaving,
-        states: ['new'],
-        mark: 0,
-      }
-      journeys.push({ kind: 'forwarded', service, server, hooks: ['output'], packet })
+      add('forwarded', ['output'], { ...toServer, family, protocol: outer, states: ['new'], mark: 0 }, server)
     }
     if (server.method === 'NAT') {
-      const packet = {
-        ...forwarded,
-        address: server.address,
-        port: server.port || port,
-        out: leaving,
-        skipsNat: true,
-      }
-      journeys.push({ kind: 'forwarded', service, server, hooks: out, packet })
-      const answer = { family, protocol, source: server.address, sourcePort: server.port, in: leaving }
+      add('forwarded', out, { ...forwarded, ...toServer, port: server.port || port, skipsNat: true }, server)
+      const answer = { family, protocol, source: server.address, sourcePort: server.port, in: toServer.out }
       for (const about of answersThroughNat(isTcp, facts.conntrack))
-        journeys.push({
-          kind: 'answer',
-          service,
-          server,
-          hooks: ['prerouting', 'forward'],
-          packet: { ...answer, ...about, mark: 0, skipsNat: true },
-        })
+        add('answer', ['prerouting', 'forward'], { ...answer, ...about, mark: 0, skipsNat: true }, server)
     }
   }
   return journeys
@@ -192,47 +146,26 @@ function followChecks(
   server: BalancedServer,
   links: PacketFilterFacts['links'],
 ): DirectorJourney[] {
-  if (server.checked === undefined) return []
-  const link = links[server.address]
   const { address, checked } = server
+  if (checked === undefined) return []
   const family = familyOf(address)
-  const device = link === undefined ? undefined : [link]
-  const request: Packet = {
-    family,
-    protocol: 'tcp',
-    mark: 0,
-    address,
-    port: checked,
-    out: device,
-    states: ['new'],
-    flags: ['syn'],
-  }
+  const link = on(links[address])
+  const tcp = { family, protocol: 'tcp', mark: 0 }
+  const request: Packet = { ...tcp, address, port: checked, out: link, states: ['new'], flags: ['syn'] }
   // Any port of a client.
-  const reply: Packet = {
-    family,
-    protocol: 'tcp',
-    mark: 0,
-    source: address,
-    sourcePort: checked,
-    port: 45_000,
-    in: device,
-    states: ['established'],
-    flags: ['syn', 'ack'],
-  }
-  const discovery: Packet = {
-    family,
-    protocol: 'icmpv6',
-    type: '136',
-    states: ['untracked'],
-    in: device,
-    mark: 0,
-  }
+  const fromServer = { source: address, sourcePort: checked, port: 45_000, in: link }
+  const reply: Packet = { ...tcp, ...fromServer, states: ['established'], flags: ['syn', 'ack'] }
+  const advertisement: Packet = { ...discovery, type: '136', in: link }
   return [
-    ...(family === 6 ? [{ kind: 'reply', service, server, hooks: into, packet: discovery } as const] : []),
+    ...(family === 6
+      ? [{ kind: 'reply', service, server, hooks: into, packet: advertisement } as const]
+      : []),
     { kind: 'check', service, server, hooks: out, packet: request },
     { kind: 'reply', service, server, hooks: into, packet: reply },
   ]
 }
+
+const betweenDirectors = { states: ['new'], mark: 0, skipsNat: true } as const
 
 /** An advert that this director receives or sends. */
 export interface AdvertJourney extends Journey {
@@ -247,7 +180,7 @@ export function listAdverts(instances: readonly ExpectedInstance[], way: 'in' | 
       protocol: 'vrrp',
       ...(group !== undefined && { address: group, place: 'multicast' }),
       [way]: links.length === 0 ? undefined : links,
-      ...{ states: ['new'], mark: 0, skipsNat: true },
+      ...betweenDirectors,
     }
     return { instance: name, hooks: way === 'in' ? into : out, packet }
   })
@@ -259,14 +192,12 @@ export function listCopies(daemon: ExpectedFacts['syncDaemon']): Journey[] {
   const { interface: link, group = '224.0.0.81', port = 8848 } = daemon
   const family = familyOf(group)
   const packet = {
+    ...betweenDirectors,
     family,
     protocol: 'udp',
     address: group,
     port,
     place: 'multicast',
-    skipsNat: true,
-    states: ['new'],
-    mark: 0,
   } as const
   return [
     { hooks: into, packet: { ...packet, in: [link] } },

@@ -22,7 +22,7 @@ export const pathRemedies = {
         text: 'Restore the IPv6 addresses of this host, for example with the tool that manages its network.',
       },
       { run: 'systemctl restart keepalived', text: 'The instance leaves the FAULT state.' },
-      { ...makeLasting },
+      makeLasting,
     ],
   },
   'clients-unanswered': {
@@ -172,10 +172,7 @@ export const pathRemedies = {
       'Packets wait in a queue between this director and a real server. A link is full, has negotiated a low speed, or has a limit.',
     confirm: [
       { run: 'ping -c 3 -s 1472 RIP', text: 'Compare the times with those of another real server.' },
-      {
-        run: 'tc -s qdisc show dev IFACE',
-        text: 'Run this on both hosts. It shows the limits.',
-      },
+      { run: 'tc -s qdisc show dev IFACE', text: 'Run this on both hosts. It shows the limits.' },
     ],
     fix: [{ text: 'Stop the transfer that fills the link, remove the limit, or replace the cable.' }],
   },

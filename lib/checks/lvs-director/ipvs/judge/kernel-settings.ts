@@ -4,9 +4,8 @@ import { type Finding, joinAbout } from '../../../../core/finding.ts'
 import type { Metric } from '../../../../core/metric.ts'
 import { placeholder, say } from '../../../../core/phrase.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
-import { clean, count, joinWords } from '../../../../core/text.ts'
+import { clean, count, withVerb } from '../../../../core/text.ts'
 import { sysctlName } from '../../../../parsers/host/arp-settings.ts'
-import type { Outcome } from '../../../../probe/outcome.ts'
 import { largerConntrack, listConntrack } from '../../../kernel/commands.ts'
 import { type DirectorView, hintToEnter, ifServing, listVips } from '../../director-view.ts'
 import { judgeFlappingServers } from '../../log/judge/flapping-real-servers.ts'
@@ -15,83 +14,58 @@ import { report } from '../rules.ts'
 
 /** Settings of the kernel that a director needs, and its connection tracking. */
 export function judgeKernelSettings(view: DirectorView): Finding[] {
-  return [
-    ...judgeForwarding(view),
-    ...judgeFlappingServers(view),
-    ...judgeLingering(view),
-    ...judgeConntrack(view),
-  ]
+  const forwarding = [judgeForwarding(view, 4), judgeForwarding(view, 6), judgeInterfaces(view)]
+  const others = [judgeFlappingServers(view), judgeLingering(view), judgeConntrack(view)]
+  return [...forwarding, ...others].flatMap(each => each ?? [])
 }
 
-function judgeForwarding(view: DirectorView): Finding[] {
-  const { settings } = view.facts
-  return [
-    ...judgeFamily(view, 4, 'net.ipv4.ip_forward', settings.forward4),
-    ...judgeFamily(view, 6, 'net.ipv6.conf.all.forwarding', settings.forward6),
-    ...judgeInterfaces(view),
-  ]
-}
+const unreadable = 'if it is unreadable'
 
-function judgeFamily(
-  view: DirectorView,
-  family: 4 | 6,
-  name: string,
-  setting: Outcome<number> | undefined,
-): Finding[] {
+function judgeForwarding(view: DirectorView, family: 4 | 6): Finding | undefined {
   const servers = view.expected?.natServers[family] ?? 0
-  if (servers === 0) return []
-  const unknown = (reason: string, actions: Hint | undefined) => [
-    report('ip-forward-off', `${name} is unknown: ${reason}`, {
-      case: 'if it is unreadable',
-      values: { setting: name },
-      actions,
-    }),
-  ]
+  if (servers === 0) return undefined
+  const name = family === 4 ? 'net.ipv4.ip_forward' : 'net.ipv6.conf.all.forwarding'
+  const setting = view.facts.settings[`forward${family}`]
+  const values = { setting: name }
+  const reportUnknown = (reason: string, actions: Hint | undefined) =>
+    report('ip-forward-off', `${name} is unknown: ${reason}`, { case: unreadable, values, actions })
   if (view.facts.settings.elsewhere === true)
-    return unknown('IPVS is in another network namespace', hintToEnter(view))
-  if (setting === undefined) return []
-  if (!setting.ok) return unknown(setting.text, setting.hint)
-  if (setting.value !== 0) return []
-  const forecast = placeholder(
-    'forecast',
-    `: the kernel drops packets of ${count(servers, 'real server')} behind NAT`,
-  )
+    return reportUnknown('IPVS is in another network namespace', hintToEnter(view))
+  if (setting?.ok === false) return reportUnknown(setting.text, setting.hint)
+  if (setting?.value !== 0) return undefined
+  const forecast = `: the kernel drops packets of ${count(servers, 'real server')} behind NAT`
   const realServers = view.expected?.realServers?.flatMap(({ address, method }) =>
     method === 'NAT' && familyOf(address) === family ? address : [],
   )
-  return [
-    report('ip-forward-off', say`${name} is 0, expected 1${forecast}`, {
-      about: joinAbout([{ realServers }]),
-      clients: ifServing(view, 'all fail'),
-      values: { setting: name },
-      actions: [runCommand(`sysctl -w ${name}=1`), fix(`Add ${name}=1 to /etc/sysctl.d/lvs.conf`)],
-    }),
-  ]
+  return report('ip-forward-off', say`${name} is 0, expected 1${placeholder('forecast', forecast)}`, {
+    about: joinAbout([{ realServers }]),
+    clients: ifServing(view, 'all fail'),
+    values,
+    actions: [runCommand(`sysctl -w ${name}=1`), fix(`Add ${name}=1 to /etc/sysctl.d/lvs.conf`)],
+  })
 }
 
 /** net.ipv4.ip_forward may be 1 although a single interface does not forward. */
-function judgeInterfaces(view: DirectorView): Finding[] {
+function judgeInterfaces(view: DirectorView): Finding | undefined {
   const { facts } = view
   const names = facts.path?.settings?.notForwarding ?? []
   const { forward4 } = facts.settings
-  if (names.length === 0 || forward4?.ok !== true || forward4.value === 0) return []
+  if (names.length === 0 || forward4?.ok !== true || forward4.value === 0) return undefined
   const settings = names.map(name => sysctlName(4, name, 'forwarding'))
-  const text = `${joinWords(names)} does not forward packets: answers of real servers behind NAT do not reach clients`
-  return [
-    report('ip-forward-off', text, {
-      about: { vips: listVips(view, 4), interfaces: names },
-      clients: ifServing(view, 'all fail'),
-      actions: [runCommand(`sysctl -w ${settings.map(each => quoteWord(`${each}=1`)).join(' ')}`)],
-    }),
-  ]
+  const text = `${withVerb(names, 'does', 'do')} not forward packets: answers of real servers behind NAT do not reach clients`
+  return report('ip-forward-off', text, {
+    about: { vips: listVips(view, 4), interfaces: names },
+    clients: ifServing(view, 'all fail'),
+    actions: [runCommand(`sysctl -w ${settings.map(each => quoteWord(`${each}=1`)).join(' ')}`)],
+  })
 }
 
 /** If expire_quiescent_template is 0, the kernel sends persistent clients to their real server even at weight 0. */
-function judgeLingering({ facts, expected }: DirectorView): Finding[] {
+function judgeLingering({ facts, expected }: DirectorView): Finding | undefined {
   const setting = facts.settings.expireQuiescent
   const lingering = expected?.lingering ?? []
   const [first, ...others] = lingering
-  if (first === undefined || setting?.ok !== true || setting.value !== 0) return []
+  if (first === undefined || setting?.ok !== true || setting.value !== 0) return undefined
   const more = others.length === 0 ? '' : ` (and ${count(others.length, 'other virtual server')})`
   const text = `persistent clients of ${clean(first.name)}${more} stay on a failed real server, because net.ipv4.vs.expire_quiescent_template is 0`
   const actions = [
@@ -102,45 +76,28 @@ function judgeLingering({ facts, expected }: DirectorView): Finding[] {
     ({ name, seconds }) => `clients of ${clean(name)} stay until they have sent nothing for ${seconds} s`,
   )
   const about = lingering.every(({ services }) => services !== undefined) ? joinAbout(lingering) : {}
-  return [
-    report('quiescent-template', text, {
-      about,
-      values: { virtualServers: lingering.length },
-      actions,
-      details,
-    }),
-  ]
+  const values = { virtualServers: lingering.length }
+  return report('quiescent-template', text, { about, values, actions, details })
 }
 
-function judgeConntrack(view: DirectorView): Finding[] {
+function judgeConntrack(view: DirectorView): Finding | undefined {
   const { facts, options } = view
   const { conntrackCount: used, conntrackMax: most } = facts.settings
-  if (used === undefined || most === undefined) return []
+  if (used === undefined || most === undefined) return undefined
   const failed = used.ok ? most : used
-  if (!failed.ok)
-    return [
-      report('conntrack-full', `the use of connection tracking is unknown: ${failed.text}`, {
-        case: 'if it is unreadable',
-        actions: failed.hint,
-      }),
-    ]
-  if (!used.ok || !most.ok || most.value <= 0) return []
-  const share = (used.value / most.value) * 100
-  const metric: Metric = {
-    label: 'conntrack',
-    value: Math.round(share * 100) / 100,
-    unit: '%',
-    ...limitsOf('conntrack', options),
-    min: 0,
-    max: 100,
+  if (!failed.ok) {
+    const text = `the use of connection tracking is unknown: ${failed.text}`
+    return report('conntrack-full', text, { case: unreadable, actions: failed.hint })
   }
+  if (!used.ok || !most.ok || most.value <= 0) return undefined
+  const share = (used.value / most.value) * 100
+  const limits = { ...limitsOf('conntrack', options), min: 0, max: 100 }
+  const metric: Metric = { label: 'conntrack', value: Math.round(share * 100) / 100, unit: '%', ...limits }
   const text = `the connection tracking table contains ${used.value} of ${most.value} entries, ${share.toFixed(share < 1 ? 2 : 0)} %`
-  return [
-    report('conntrack-full', text, {
-      metric,
-      clients: used.value < most.value ? 'nothing yet' : ifServing(view, 'some fail'),
-      values: { used: used.value, limit: most.value },
-      actions: [runCommand(`sysctl -w ${largerConntrack(most.value)}`), listConntrack],
-    }),
-  ]
+  return report('conntrack-full', text, {
+    metric,
+    clients: used.value < most.value ? 'nothing yet' : ifServing(view, 'some fail'),
+    values: { used: used.value, limit: most.value },
+    actions: [runCommand(`sysctl -w ${largerConntrack(most.value)}`), listConntrack],
+  })
 }

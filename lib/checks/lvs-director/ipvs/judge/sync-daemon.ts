@@ -52,10 +52,8 @@ function judgeSettings(view: DirectorView): Finding[] {
     const text = `the IPVS sync daemon uses sync ID ${found.id} on ${found.interface}, expected ${id} on ${link}: a failover will break open connections`
     const restart = `ipvsadm --stop-daemon ${role}; ipvsadm --start-daemon ${role} --mcast-interface ${quoteWord(link)} --syncid ${id}`
     const values = { syncId: found.id, interface: found.interface, expectedId: id, expectedInterface: link }
-    return report(
-      'sync-daemon-missing',
-      ...allowForChange(view, text, { values, actions: [runCommand(restart)] }),
-    )
+    const actions = [runCommand(restart)]
+    return report('sync-daemon-missing', ...allowForChange(view, text, { values, actions }))
   })
 }
 

@@ -5,25 +5,17 @@ import { count, plural } from '../../../../core/text.ts'
 import { allowForChange, type DirectorView, ifServing } from '../../director-view.ts'
 import { restartKeepalived } from '../../words.ts'
 import { report } from '../rules.ts'
-import { judgeSyncDaemon } from './sync-daemon.ts'
 
-/** The IPVS table of the kernel, and its sync daemon. */
-export function judgeIpvs(view: DirectorView): Finding[] {
-  return [...judgeTable(view), ...judgeSyncDaemon(view)]
-}
-
-function judgeTable(view: DirectorView): Finding[] {
+/** The IPVS table of the kernel. */
+export function judgeTable(view: DirectorView): Finding[] {
   const { facts, expected, keepalived, absent } = view
   const { ipvs } = facts
   const configured = expected?.virtualServers ?? 0
   if (ipvs === undefined || configured === 0) return []
-  if (!ipvs.ok)
-    return [
-      report('table-unreadable', `the IPVS table is unknown: ${ipvs.text}`, {
-        values: { reason: ipvs.kind },
-        actions: ipvs.hint,
-      }),
-    ]
+  if (!ipvs.ok) {
+    const text = `the IPVS table is unknown: ${ipvs.text}`
+    return [report('table-unreadable', text, { values: { reason: ipvs.kind }, actions: ipvs.hint })]
+  }
   const { noModule, services, destinations, from } = ipvs.value
   const outage = { clients: ifServing(view, 'all fail'), values: { configured } }
   if (noModule) {
@@ -51,14 +43,11 @@ function judgeTable(view: DirectorView): Finding[] {
     return [report('table-empty', ...allowForChange(view, text, { ...outage, values, actions }))]
   }
   const text = `the IPVS table is empty, expected ${count(configured, 'virtual server')}`
-  const empty = {
-    ...outage,
-    actions: [runCommand(restartKeepalived), fix('A reload does not restore the table')],
-  }
+  const actions = [runCommand(restartKeepalived), fix('A reload does not restore the table')]
   // keepalived has a checkers process only if it had virtual servers before the last change too.
   const hasCheckers = keepalived?.children.some(({ role }) => role === 'checkers') === true
-  if (hasCheckers && (view.age ?? 60) >= 10) return [report('table-empty', text, empty)]
-  return [report('table-empty', ...allowForChange(view, text, empty))]
+  if (hasCheckers && (view.age ?? 60) >= 10) return [report('table-empty', text, { ...outage, actions })]
+  return [report('table-empty', ...allowForChange(view, text, { ...outage, actions }))]
 }
 
 /** Counters of IPVS since they were last set to zero. */

@@ -1,13 +1,13 @@
 import { elsewhere, fix, look } from '../../../../core/action.ts'
 import { describeAge } from '../../../../core/days.ts'
 import { type About, type Finding, joinAbout } from '../../../../core/finding.ts'
-import { hostAt, listPhrases, type Phrase, say, spell } from '../../../../core/phrase.ts'
+import { hostAt, type Phrase, say, spell } from '../../../../core/phrase.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
 import { count, plural } from '../../../../core/text.ts'
 import { aboutService } from '../../../../parsers/log/subjects.ts'
 import type { DirectorView } from '../../director-view.ts'
 import { usual } from '../../options.ts'
-import { addressesOf } from '../../words.ts'
+import { addressesOf, nameRealServers } from '../../words.ts'
 import type { FlappingServer } from '../facts.ts'
 import { report } from '../rules.ts'
 
@@ -29,8 +29,7 @@ export function judgeFlappingServers(view: DirectorView): Finding[] {
   const [first] = often
   if (first === undefined) return isHanging ? restless.slice(0, 1).map(reportHanging) : []
   const number = often.length
-  const names = listPhrases(often.map(({ address }) => hostAt(address)))
-  const text = say`${plural(number, 'real server', 'real servers')} ${names} ${plural(number, 'comes and goes', 'come and go')}: keepalived removed ${plural(number, 'it', 'them up to')} ${first.removals} times within ${window}`
+  const text = say`${nameRealServers(addressesOf(often))} ${plural(number, 'comes and goes', 'come and go')}: keepalived removed ${plural(number, 'it', 'them up to')} ${first.removals} times within ${window}`
   const address = quoteWord(first.address)
   return [
     report('real-server-restless', text, {

@@ -17,10 +17,8 @@ const limit = 2
  * whether the service has this port.
  */
 export async function findMarks(
-  {
-    services,
-    instances,
-  }: { readonly services: readonly BalancedService[] } & Pick<ExpectedFacts, 'instances'>,
+  services: readonly BalancedService[],
+  instances: ExpectedFacts['instances'],
   ruleset: Ruleset,
   probes: Probes,
   deadline: Deadline,
@@ -62,12 +60,9 @@ export async function findMarks(
 
 function findReplacement(end: ReturnType<typeof findOverwriter>): MarkFacts['replaced'] {
   if (end === undefined) return undefined
-  const { chain, rule } = end
-  return {
-    mark: end.mark,
-    rule: `${chain.table} ${chain.name}: ${rule.text}`,
-    removal: removalOf(chain, rule),
-  }
+  const { mark, chain, rule } = end
+  const text = `${chain.table} ${chain.name}: ${rule.text}`
+  return { mark, rule: text, removal: removalOf(chain, rule) }
 }
 
 /** An interface was renamed, or a VIP has changed, but the rule has not. */
@@ -82,12 +77,8 @@ async function findForeign(
   if (devices?.ok && links.every(name => !name.endsWith('*') && ![...devices.value].includes(name)))
     return `interface ${links[0]}`
   const addresses = listValues('address').map(each => each.replace(/\/(?:32|128)$/, ''))
-  if (
-    vips.size === 0 ||
-    addresses.length === 0 ||
-    addresses.some(each => vips.has(each) || /[/-]/.test(each))
-  )
-    return undefined
+  const mayBeVip = (address: string) => vips.has(address) || /[/-]/.test(address)
+  if (vips.size === 0 || addresses.length === 0 || addresses.some(mayBeVip)) return undefined
   const own = await readLocalAddresses('/proc/net', probes)
   return own.ok && addresses.every(each => !own.value.includes(each)) ? `address ${addresses[0]}` : undefined
 }

@@ -13,6 +13,7 @@ import type { Probes } from '../../../../probe/probes.ts'
 import type { FirewallFacts } from '../../../packet-filter/facts.ts'
 import { fewClients, trimPacketFilter } from '../../../packet-filter/gather.ts'
 import type { ExpectedFacts } from '../../facts.ts'
+import { vipsOf } from '../../words.ts'
 import type { BalancedService, PacketFilterFacts } from '../facts.ts'
 
 /** A short line of keepalived.conf may contain thousands of addresses. */
@@ -48,13 +49,14 @@ export async function selectPacketFilter(
   deadline: Deadline,
 ): Promise<PacketFilterFacts> {
   if (read === 'not asked' || !read.ok) return { firewall: read, services: [], links: {} }
+  const { ruleset } = read.value
   const [conntrack, loose, own] = await Promise.all([
     readSysctl(['net', 'ipv4', 'vs', 'conntrack'], probes),
     readSysctl(['net', 'netfilter', 'nf_conntrack_tcp_loose'], probes),
-    findOwnSources(read.value.ruleset, probes),
+    findOwnSources(ruleset, probes),
   ])
-  const placed = await placeMarks(services, instances, read.value.ruleset)
-  const namesClients = read.value.ruleset.some(({ rules }) =>
+  const placed = await placeMarks(services, instances, ruleset)
+  const namesClients = ruleset.some(({ rules }) =>
     rules.some(({ conditions }) => conditions.some(({ on }) => on === 'source')),
   )
   const facts: PacketFilterFacts = {
@@ -67,14 +69,9 @@ export async function selectPacketFilter(
   }
   const hasMarks = services.some(({ mark }) => mark !== undefined)
   const marks = hasMarks
-    ? await (await import('./marks.ts')).findMarks(
-        { services, instances },
-        read.value.ruleset,
-        probes,
-        deadline,
-      )
+    ? await (await import('./marks.ts')).findMarks(services, instances, ruleset, probes, deadline)
     : undefined
-  if (read.value.ruleset.reduce((sum, { rules }) => sum + rules.length, 0) < 2 * services.length) {
+  if (ruleset.reduce((sum, { rules }) => sum + rules.length, 0) < 2 * services.length) {
     // So few rules are smaller than the services in the facts, and faster to follow than to select.
     return { ...facts, marks }
   }
@@ -94,7 +91,7 @@ async function placeMarks(
   ruleset: Ruleset,
 ): Promise<BalancedService[]> {
   const { findMarkedPackets } = await import('../../../../parsers/firewall/marks.ts')
-  const vips = new Set(instances.flatMap(each => each.vips.map(({ address }) => address)))
+  const vips = new Set(vipsOf(instances))
   return services.map(service => {
     if (service.mark === undefined) return service
     const found = findMarkedPackets(ruleset, service.family, service.mark).find(
@@ -125,17 +122,9 @@ async function addClients(services: readonly BalancedService[], probes: Probes):
  * matter, and a director may have hundreds.
  */
 async function findOwnSources(ruleset: Ruleset, probes: Pick<Probes, 'readFile'>): Promise<string[]> {
-  const excluded = new Set(
-    ruleset.flatMap(({ rules }) =>
-      rules.flatMap(({ conditions }) =>
-        conditions.flatMap(each =>
-          each.on === 'source' && each.not === true
-            ? each.values.map(value => value.replace(/\/(?:32|128)$/, ''))
-            : [],
-        ),
-      ),
-    ),
-  )
+  const conditions = ruleset.flatMap(({ rules }) => rules.flatMap(rule => rule.conditions))
+  const values = conditions.flatMap(each => (each.on === 'source' && each.not === true ? each.values : []))
+  const excluded = new Set(values.map(value => value.replace(/\/(?:32|128)$/, '')))
   if (excluded.size === 0) return []
   const own = await readLocalAddresses('/proc/net', probes)
   return own.ok ? own.value.filter(address => excluded.has(address)) : []

@@ -1,7 +1,8 @@
 import { formatEndpoint } from '../../../../core/endpoint.ts'
 import { type About, type Finding, joinAbout, state } from '../../../../core/finding.ts'
-import { hostAt, listPhrases, type Phrase, placeholder, say, thisHost } from '../../../../core/phrase.ts'
+import { type Phrase, placeholder, say, thisHost } from '../../../../core/phrase.ts'
 import { joinWords } from '../../../../core/text.ts'
+import type { Stop } from '../../../../parsers/firewall/follow.ts'
 import { judgeLimits } from '../../../packet-filter/judge.ts'
 import { type Blockade, findBlockades } from '../../../packet-filter/packet-to-follow.ts'
 import {
@@ -12,6 +13,7 @@ import {
   valuesOfStop,
 } from '../../../packet-filter/words.ts'
 import { type DirectorView, holdsVips } from '../../director-view.ts'
+import { listHosts } from '../../words.ts'
 import type { BalancedService } from '../facts.ts'
 import { type DirectorJourney, listJourneys } from '../packets-to-follow.ts'
 import { report } from '../rules.ts'
@@ -28,12 +30,10 @@ export function judgePacketFilter(view: DirectorView): Finding[] {
   // Nobody has asked for it: a missing permission is not a problem, but this hop is unknown.
   const isOptional = firewall === 'not asked' || (!firewall.ok && !view.options.firewall)
   if (isOptional) return [state('OK', describePacketFilter(firewall))]
-  if (!firewall.ok)
-    return [
-      report('firewall-unreadable', `the packet filter rules are unknown: ${firewall.text}`, {
-        actions: firewall.hint,
-      }),
-    ]
+  if (!firewall.ok) {
+    const text = `the packet filter rules are unknown: ${firewall.text}`
+    return [report('firewall-unreadable', text, { actions: firewall.hint })]
+  }
   const { ruleset } = firewall.value
   const journeys = listJourneys(packetFilter, view.expected?.instances ?? [])
   const blockades = findBlockades(ruleset, journeys, subjectOf)
@@ -81,7 +81,7 @@ function describeBlockade({ stop, journeys }: Blockade<DirectorJourney>, view: D
     actions: hintToPass(stop, [shown.packet, ...journeys.map(({ packet }) => packet)]),
   }
   const realServers = [...new Set(journeys.flatMap(({ server }) => server?.address ?? []))]
-  const servers = listPhrases(realServers.map(each => hostAt(each)))
+  const servers = listHosts(realServers)
   if (clients.length === 0) {
     const direction = shown.kind === 'check' ? 'to' : 'from'
     const text = say`the packet filter drops ${shown.packet.protocol === 'icmpv6' ? 'neighbour discovery' : 'packets'} ${direction} ${servers}${describeRule(stop)}: health checks fail`
@@ -91,20 +91,13 @@ function describeBlockade({ stop, journeys }: Blockade<DirectorJourney>, view: D
   const about = aboutClients(clients)
   const isServing = isActive(clients, view)
   if (shown.kind === 'error') {
-    const forecast = placeholder(
-      'forecast',
-      `: clients of ${services} never learn that large packets do not fit into the tunnel`,
-    )
-    const text = say`the packet filter drops ICMP errors of ${thisHost}${describeRule(stop)}${forecast}`
-    return report(ruleOfStop(stop), text, {
-      ...facts,
-      about,
-      case: 'for ICMP errors',
-      clients: isServing ? 'some fail' : 'nothing yet',
-    })
+    const forecast = `: clients of ${services} never learn that large packets do not fit into the tunnel`
+    const text = say`the packet filter drops ICMP errors of ${thisHost}${describeRule(stop)}${placeholder('forecast', forecast)}`
+    const impact = isServing ? 'some fail' : 'nothing yet'
+    return report(ruleOfStop(stop), text, { ...facts, about, case: 'for ICMP errors', clients: impact })
   }
   const effect = isServing ? 'get no answer' : 'will get no answer after a failover'
-  const text = describeStop(stop.how, stop.to, shown, { services, servers, rule: describeRule(stop) })
+  const text = say`the packet filter ${describeStop(stop, shown, services, servers)}${describeRule(stop)}`
   const impact = stopsAll(clients, view) ? 'all fail' : 'some fail'
   return report(ruleOfStop(stop), stop.how === 'redirected' ? text : say`${text}: they ${effect}`, {
     ...facts,
@@ -137,34 +130,21 @@ function aboutClients(journeys: readonly DirectorJourney[]): About {
   return joinAbout([...journeys.map(({ service }) => aboutService(service)), { realServers }])
 }
 
-interface Names {
-  readonly services: string
-  readonly servers: Phrase
-  readonly rule: string
-}
-
+/** What the packet filter does. */
 function describeStop(
-  how: 'dropped' | 'redirected' | 'masked',
-  to: string | undefined,
+  { how, to }: Stop,
   { kind }: DirectorJourney,
-  { services, servers, rule }: Names,
+  services: string,
+  servers: Phrase,
 ): Phrase {
-  if (how === 'redirected')
-    return `the packet filter sends clients of ${services} to ${to}, not to IPVS${rule}`
-  if (how === 'masked')
-    return `the packet filter replaces the addresses of clients of ${services}, so real servers answer the director${rule}`
-  switch (kind) {
-    case 'next':
-      return `the packet filter drops all but the first packet of clients of ${services}${rule}`
-    case 'forwarded':
-      return `the packet filter drops what IPVS forwards for clients of ${services}${rule}`
-    case 'answer':
-      return say`the packet filter drops answers of ${servers} to clients of ${services}${rule}`
-    case 'discovery':
-      return `the packet filter drops neighbour discovery for clients of ${services}${rule}`
-    default:
-      return `the packet filter drops packets of clients to ${services}${rule}`
-  }
+  const clients = `clients of ${services}`
+  if (how === 'redirected') return `sends ${clients} to ${to}, not to IPVS`
+  if (how === 'masked') return `replaces the addresses of ${clients}, so real servers answer the director`
+  if (kind === 'next') return `drops all but the first packet of ${clients}`
+  if (kind === 'forwarded') return `drops what IPVS forwards for ${clients}`
+  if (kind === 'answer') return say`drops answers of ${servers} to ${clients}`
+  if (kind === 'discovery') return `drops neighbour discovery for ${clients}`
+  return `drops packets of clients to ${services}`
 }
 
 function nameServices(journeys: readonly DirectorJourney[]): string {

@@ -1,12 +1,17 @@
-import type { Connection } from '../../../../parsers/ipvs/connections.ts'
+import { parseRouteGet } from '../../../../parsers/host/route.ts'
+import type { RouteEntry } from '../../../../parsers/host/route-table.ts'
+import type { Table } from '../../../../parsers/ipvs/table.ts'
 import { type Deadline, remaining } from '../../../../probe/deadline.ts'
+import { askIp } from '../../../../probe/host/iproute.ts'
 import { readConnections } from '../../../../probe/host/ipvs.ts'
+import { readNeighbours } from '../../../../probe/host/neighbours.ts'
 import { type Outcome, success } from '../../../../probe/outcome.ts'
 import { pause } from '../../../../probe/pause.ts'
 import type { Probes } from '../../../../probe/probes.ts'
-import { enoughWitnessed, type VirtualAnswers } from '../facts.ts'
+import { enoughWitnessed, type VirtualAnswers, type WayBack } from '../facts.ts'
 import { countAnswers, keyOf } from './count-answers.ts'
 import type { PathRequest } from './request.ts'
+import { listUsed } from './ways.ts'
 
 /** A client answers a SYN-ACK at once, even at the other end of the world. */
 const patience = 2_500
@@ -24,16 +29,14 @@ export async function gatherAnswers(
   if (!first.ok) return first
   const servers = [...table.services.values()].flatMap(service => service.servers)
   const behindNat = new Set(servers.flatMap(({ forward, address }) => (forward === 'NAT' ? [address] : [])))
-  const counted = countAnswers(first.value, behindNat)
-  if (!isUndecided(counted) || remaining(deadline) < 2 * patience) return success(counted)
-  await pause(patience, deadline)
-  const second = await readConnections(pid, probes)
-  const waiting = new Set(first.value.filter(isOpening).map(keyOf))
-  return second.ok ? success(countAnswers(second.value, behindNat, waiting)) : success(counted)
-}
-
-function isOpening({ state }: Connection): boolean {
-  return state === 'SYN_RECV'
+  let counted = countAnswers(first.value, behindNat)
+  if (isUndecided(counted) && remaining(deadline) >= 2 * patience) {
+    await pause(patience, deadline)
+    const second = await readConnections(pid, probes)
+    const waiting = new Set(first.value.filter(({ state }) => state === 'SYN_RECV').map(keyOf))
+    if (second.ok) counted = countAnswers(second.value, behindNat, waiting)
+  }
+  return success(selectUsed(counted, table))
 }
 
 function isUndecided(answers: readonly VirtualAnswers[]): boolean {
@@ -47,4 +50,49 @@ function isUndecided(answers: readonly VirtualAnswers[]): boolean {
     const pending = group.reduce((sum, each) => sum + each.pending, 0)
     return unanswered < enoughWitnessed && pending + unanswered >= enoughWitnessed
   })
+}
+
+/** Connections to a real server that keepalived has removed say nothing about the clients of today. */
+function selectUsed(answers: readonly VirtualAnswers[], table: Table): VirtualAnswers[] {
+  const services = [...table.services.values()]
+  const marked = services.filter(({ service }) => service.kind === 'fwmark')
+  return answers.flatMap(each => {
+    const own =
+      table.services.get(`TCP ${each.virtual}`) ??
+      table.services.get(`TCP ${each.virtual.replace(/:\d+$/, ':0')}`)
+    const used = new Set(listUsed(own === undefined ? marked : [own]))
+    const servers = each.servers.filter(({ address }) => used.has(address))
+    return servers.length === 0 ? [] : [{ ...each, servers, method: own?.servers[0]?.forward }]
+  })
+}
+
+/** With NAT, answers return through the director. If a service answers nobody any more, the kernel shows where it sends them. */
+export async function findWayBack(
+  answers: readonly VirtualAnswers[],
+  findRoute: (address: string) => RouteEntry | undefined,
+  probes: Pick<Probes, 'command' | 'thisHost'>,
+  deadline: Deadline,
+): Promise<WayBack | undefined> {
+  const silent = answers.find(
+    ({ method, regular, servers }) =>
+      method === 'NAT' && regular !== undefined && servers.every(each => each.unanswered + each.pending > 0),
+  )
+  const [client, server] = [silent?.regular, silent?.servers[0]?.address]
+  if (client === undefined || server === undefined) return undefined
+  const { device: link, network, hasGateway } = findRoute(server) ?? {}
+  if (link === undefined) return undefined
+  const about = { client, server, link }
+  if (!hasGateway && findRoute(client)?.network === network) return { ...about, end: 'same network' }
+  const argv = ['-j', 'route', 'get', client, 'from', server, 'iif', link]
+  const route = await askIp(argv, parseRouteGet, probes, deadline)
+  if (!route.ok) return route.kind === 'unreachable' ? { ...about, end: 'dropped' } : undefined
+  const { gateway = client, device } = route.value
+  const neighbours = await readNeighbours(probes, deadline)
+  const known = (neighbours.ok ? neighbours.value : []).filter(({ address }) => address === gateway)
+  const isSilent = known.some(each => each.device === device && each.mac === undefined)
+  // A client in a network of this host may simply be gone, unless it has answered on another interface.
+  const isAstray = gateway !== client || known.some(({ mac }) => mac !== undefined)
+  return isSilent && isAstray
+    ? { ...about, end: 'nobody', via: gateway === client ? device : gateway }
+    : undefined
 }

@@ -3,6 +3,7 @@ import { macsOf } from '../../../../parsers/arp/round.ts'
 import { type Deadline, remaining } from '../../../../probe/deadline.ts'
 import { readInterfaces } from '../../../../probe/host/iproute.ts'
 import type { Probes } from '../../../../probe/probes.ts'
+import { vipsOf } from '../../words.ts'
 import type { PathFacts, WayFacts } from '../facts.ts'
 import type { PathRequest } from './request.ts'
 
@@ -16,7 +17,7 @@ export async function findDuplicateAddress(
   probes: Probes,
   deadline: Deadline,
 ): Promise<PathFacts['twin']> {
-  const vips = new Set(expected.instances.flatMap(each => each.vips.map(({ address }) => address)))
+  const vips = new Set(vipsOf(expected.instances))
   const [own] = ways.flatMap(({ route }) => {
     const { source, device, type } = route.ok ? route.value : {}
     const isOwn = type === 'unicast' && source !== undefined && familyOf(source) === 4 && !vips.has(source)

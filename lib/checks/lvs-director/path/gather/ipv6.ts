@@ -1,10 +1,12 @@
 import { familyOf } from '../../../../core/address.ts'
-import { type Interface, isRunning } from '../../../../parsers/host/interface.ts'
+import { isInSubnet } from '../../../../core/subnet.ts'
+import { type Interface, isLoopback, isRunning } from '../../../../parsers/host/interface.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import { readDisableIpv6 } from '../../../kernel/gather.ts'
 import { smallestIpv6Mtu } from '../../../kernel/limits.ts'
-import type { ExpectedInstance } from '../../facts.ts'
-import type { Ipv6Loss } from '../facts.ts'
+import type { ExpectedInstance, Holding } from '../../facts.ts'
+import { listIpv6Interfaces } from '../../roles/vip-locations.ts'
+import type { Ipv6Loss, MisplacedVip } from '../facts.ts'
 
 /** An interface with IPv6 has at least a link-local address. */
 export async function findIpv6Losses(
@@ -12,11 +14,7 @@ export async function findIpv6Losses(
   interfaces: readonly Interface[],
   probes: Pick<Probes, 'readFile'>,
 ): Promise<Ipv6Loss[]> {
-  const names = new Set(
-    instances.flatMap(({ vips, interface: own }) =>
-      vips.flatMap(({ address, device = own }) => (familyOf(address) === 6 ? (device ?? []) : [])),
-    ),
-  )
+  const names = new Set(listIpv6Interfaces(instances))
   // VRRP for IPv6 sends its adverts from the link-local address.
   const suspects = interfaces.filter(
     each => names.has(each.name) && isRunning(each) && each.addresses.every(({ scope }) => scope !== 'link'),
@@ -38,4 +36,25 @@ function needsLinkLocal(name: string, instances: readonly ExpectedInstance[]): b
   return instances.some(
     ({ vips, interface: own }) => own === name && vips.every(({ address }) => familyOf(address) === 6),
   )
+}
+
+/**
+ * IPv6 VIPs on an interface whose networks do not contain them, although those of another one do. For IPv6, the kernel answers
+ * neighbour solicitations only on the interface that has the address. For IPv4 it answers ARP on all of them.
+ */
+export function findMisplacedVips(
+  holdings: readonly Holding[],
+  interfaces: readonly Interface[],
+): MisplacedVip[] {
+  const contains = ({ addresses }: Interface, vip: string) =>
+    addresses.some(
+      ({ address, family, prefix, scope }) =>
+        family === 6 && scope === 'global' && prefix < 128 && isInSubnet(vip, address, prefix),
+    )
+  return holdings.flatMap(({ address, interface: name, quiet }) => {
+    const place = interfaces.find(each => each.name === name)
+    if (quiet || place === undefined || familyOf(address) === 4 || contains(place, address)) return []
+    const home = interfaces.find(each => isRunning(each) && !isLoopback(each) && contains(each, address))
+    return home === undefined ? [] : [{ address, interface: place.name, network: home.name }]
+  })
 }

@@ -1,6 +1,6 @@
-import { isInSubnet, networkOf } from '../../../../core/subnet.ts'
+import { networkOf } from '../../../../core/subnet.ts'
 import type { Interface } from '../../../../parsers/host/interface.ts'
-import { makeRouter, type RouteEntry } from '../../../../parsers/host/route-table.ts'
+import { isPartOf, makeRouter, type RouteEntry } from '../../../../parsers/host/route-table.ts'
 import type { Deadline } from '../../../../probe/deadline.ts'
 import { readRoute } from '../../../../probe/host/iproute.ts'
 import { readAllRoutes } from '../../../../probe/host/routes.ts'
@@ -50,15 +50,7 @@ function findDetours(servers: readonly RealServer[], routes: readonly RouteEntry
   const near = routes.filter(({ hasGateway, device }) => !hasGateway && device !== undefined)
   // Hardly any host has a router for a part of one of its networks. A router of the Internet has too many routes to look.
   if (routes.length > most) return []
-  const suspects = routes.filter(
-    ({ hasGateway, network, prefix }) =>
-      hasGateway &&
-      near.some(
-        each =>
-          each.prefix < prefix &&
-          isInSubnet(network.replace(/\/.*/, ''), each.network.replace(/\/.*/, ''), each.prefix),
-      ),
-  )
+  const suspects = routes.filter(route => route.hasGateway && near.some(each => isPartOf(route, each)))
   const findEntry = makeRouter(routes)
   return suspects.length === 0
     ? []

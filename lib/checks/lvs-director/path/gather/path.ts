@@ -1,22 +1,18 @@
 import { makeRouter } from '../../../../parsers/host/route-table.ts'
-import type { Table } from '../../../../parsers/ipvs/table.ts'
 import type { Deadline } from '../../../../probe/deadline.ts'
 import { readIpvsLimits } from '../../../../probe/host/ipvs-limits.ts'
 import { readAllRoutes } from '../../../../probe/host/routes.ts'
-import { success } from '../../../../probe/outcome.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import { findSlowLinks } from '../../../kernel/gather.ts'
-import type { PathFacts, VirtualAnswers } from '../facts.ts'
-import { gatherAnswers } from './answers.ts'
+import type { PathFacts } from '../facts.ts'
+import { findWayBack, gatherAnswers } from './answers.ts'
 import { findDuplicateAddress } from './duplicate-address.ts'
 import { findUnrouted } from './local-routes.ts'
-import { findLosses } from './losses.ts'
-import { pingServers } from './pings.ts'
+import { findLosses, pingServers } from './pings.ts'
 import type { PathRequest } from './request.ts'
 import { findReversePathLoss } from './reverse-path.ts'
 import { readPathSettings } from './settings.ts'
 import { findSilentLinks } from './silent-links.ts'
-import { findWayBack } from './way-back.ts'
 import { findWays, listUsed } from './ways.ts'
 
 /** So many real servers show which interfaces lead to them. */
@@ -32,19 +28,19 @@ export async function gatherPath(asked: PathRequest, probes: Probes, deadline: D
   const { expected, vips, table, pid } = asked
   // The other director has the connections, and this one copies of them.
   const isServing = vips.length > 0 || expected.instances.length === 0
-  const answers = isServing ? findAnswers(asked, probes, deadline) : undefined
+  const answers = isServing ? gatherAnswers(asked, probes, deadline) : undefined
   // Programs and /proc/sys only show the network namespace of the check.
   if (pid !== undefined) return { answers: await answers }
   const { realServers = [], instances } = expected
   const routes = await readAllRoutes(probes)
   const findRoute = makeRouter(routes)
-  const used = new Set(listUsed(table))
+  const used = new Set(listUsed(table.services.values()))
   const working = new Set([...used].slice(0, sample).flatMap(address => findRoute(address)?.device ?? []))
   const links = new Set([...instances.flatMap(each => each.interface ?? []), ...working])
   const followLost = async () => {
     const found = await answers
     const counted = found?.ok === true ? found.value : []
-    const ways = await findWays(asked, counted, probes, deadline)
+    const ways = await findWays(asked, counted, routes, probes, deadline)
     const [losses, silentLinks, twin, wayBack] = await Promise.all([
       findLosses({ ways, ...compareUses(asked) }, probes, deadline),
       findSilentLinks(asked, ways, working, probes, deadline),
@@ -53,38 +49,22 @@ export async function gatherPath(asked: PathRequest, probes: Probes, deadline: D
     ])
     return { answers: found, ways, losses, silentLinks, twin, wayBack }
   }
+  const pinged = asked.skipsCables ? [] : realServers.filter(({ address }) => used.has(address))
   const [lost, unrouted, reversePath, cables, slow, settings, limits] = await Promise.all([
     followLost(),
     routes.length < manyRoutes ? findUnrouted(vips, probes, deadline) : undefined,
-    findReversePathLoss(vips, probes, deadline),
-    pingServers(
-      asked.skipsCables ? [] : realServers.filter(({ address }) => used.has(address)),
-      findRoute,
-      probes,
-      deadline,
-    ),
+    findReversePathLoss(vips, routes, probes, deadline),
+    pingServers(pinged, findRoute, probes, deadline),
     findSlowLinks([...links], probes, deadline),
-    readPathSettings(expected, probes),
+    readPathSettings(expected, findRoute, probes),
     asked.isPrivileged ? readIpvsLimits(expected.syncDaemon !== undefined, probes, deadline) : undefined,
   ])
   return { ...lost, unrouted, reversePath, cables, slow, settings, limits }
 }
 
-async function findAnswers(
-  asked: PathRequest,
-  probes: Probes,
-  deadline: Deadline,
-): Promise<PathFacts['answers']> {
-  const found = await gatherAnswers(asked, probes, deadline)
-  return found.ok ? success(selectUsed(found.value, asked.table)) : found
-}
-
 /** Real servers that get all their clients, and those that some virtual servers have left out, now or several times before. */
-function compareUses({ expected: { realServers = [] }, table, restless = [] }: PathRequest): {
-  readonly complete: string[]
-  readonly partial: string[]
-} {
-  const used = Map.groupBy(listUsed(table), address => address)
+function compareUses({ expected: { realServers = [] }, table, restless = [] }: PathRequest) {
+  const used = Map.groupBy(listUsed(table.services.values()), address => address)
   const expected = new Map(realServers.map(({ address, uses = 0 }) => [address, uses]))
   const isComplete = (address: string) =>
     !restless.includes(address) && (used.get(address)?.length ?? 0) >= (expected.get(address) ?? 0)
@@ -93,22 +73,4 @@ function compareUses({ expected: { realServers = [] }, table, restless = [] }: P
     complete: addresses.filter(isComplete),
     partial: addresses.filter(address => !isComplete(address)),
   }
-}
-
-/** Connections to a real server that keepalived has removed say nothing about the clients of today. */
-function selectUsed(answers: readonly VirtualAnswers[], table: Table): VirtualAnswers[] {
-  const services = [...table.services.values()]
-  const marked = services.filter(({ service }) => service.kind === 'fwmark')
-  return answers.flatMap(each => {
-    const own =
-      table.services.get(`TCP ${each.virtual}`) ??
-      table.services.get(`TCP ${each.virtual.replace(/:\d+$/, ':0')}`)
-    const used = new Set(
-      (own === undefined ? marked : [own]).flatMap(({ servers }) =>
-        servers.flatMap(({ address, weight }) => (weight > 0 ? [address] : [])),
-      ),
-    )
-    const servers = each.servers.filter(({ address }) => used.has(address))
-    return servers.length === 0 ? [] : [{ ...each, servers, method: own?.servers[0]?.forward }]
-  })
 }

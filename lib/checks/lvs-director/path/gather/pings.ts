@@ -4,7 +4,7 @@ import { type Deadline, remaining } from '../../../../probe/deadline.ts'
 import { readLink } from '../../../../probe/host/link.ts'
 import type { PingReply } from '../../../../probe/net/ping.ts'
 import type { Probes } from '../../../../probe/probes.ts'
-import type { PingedServer, RealServer } from '../facts.ts'
+import type { PingedServer, PingLoss, RealServer, WayFacts } from '../facts.ts'
 
 type Asking = Pick<Probes, 'ping' | 'readFile'>
 
@@ -15,7 +15,8 @@ const period = 600_000
 /** Bytes in the largest packets of clients. */
 const usual = 1500
 /** Packet filters often limit pings to one a second after the first five. */
-const few = 4
+const unlimited = 5
+const few = unlimited - 1
 /** A network that spans two data centres needs a tenth of this. */
 const slowMs = 150
 /** Milliseconds that all pings to one host, and the rest of the check, need. */
@@ -80,4 +81,50 @@ async function pingServer(
   // A limit for pings lets only a few pass. Late answers look like lost ones.
   const isLossy = sent - received >= 2 && received > sent * 0.45 && rtmax < slowMs
   return [isLossy ? { ...about, loss: { sent, received } } : about]
+}
+
+/** Real servers that work, to find out whether this host loses packets to everybody. */
+const controls = 2
+/** If many real servers lose packets, a few of them show it. */
+const mostSuspects = 8
+
+interface Request {
+  readonly ways: readonly WayFacts[]
+  /** Addresses of real servers that some virtual servers have left out. */
+  readonly partial: readonly string[]
+  /** Addresses of real servers that get all their clients. */
+  readonly complete: readonly string[]
+}
+
+/**
+ * Pings real servers that get too few clients although they can be reached. A cable that loses some packets makes health
+ * checks fail now and then. If one of them loses packets, the check also pings some that work.
+ */
+export async function findLosses(
+  { ways, partial, complete }: Request,
+  probes: Pick<Probes, 'ping'>,
+  deadline: Deadline,
+): Promise<PingLoss[] | undefined> {
+  const reachable = ways.filter(({ neighbour, isUsed }) => !isUsed && neighbour?.mac !== undefined)
+  const countAnswers = async (target: string): Promise<PingLoss[]> => {
+    const ping = await probes.ping(
+      { target, packets: unlimited, interval: 0.2, seconds: 3, size: 56 },
+      deadline,
+    )
+    if (!ping.ok) return []
+    return [{ address: target, sent: ping.value.sent ?? unlimited, received: ping.value.received }]
+  }
+  const ask = async (addresses: readonly string[]) => (await Promise.all(addresses.map(countAnswers))).flat()
+  const addresses = [...new Set([...reachable.map(({ address }) => address), ...partial])].slice(
+    0,
+    mostSuspects,
+  )
+  if (addresses.length === 0) return undefined
+  const suspects = await ask(addresses)
+  return suspects.some(isLossy) ? [...suspects, ...(await ask(complete.slice(0, controls)))] : []
+}
+
+/** A host that answers no ping at all has a packet filter, or is switched off. */
+function isLossy({ sent, received }: PingLoss): boolean {
+  return received > 0 && received < sent
 }

@@ -2,10 +2,9 @@ import { familyOf } from '../../../../core/address.ts'
 import { isInSubnet } from '../../../../core/subnet.ts'
 import { effective } from '../../../../parsers/host/arp-settings.ts'
 import { parseCounters } from '../../../../parsers/host/counters.ts'
-import type { RouteEntry } from '../../../../parsers/host/route-table.ts'
+import { isPartOf, type RouteEntry } from '../../../../parsers/host/route-table.ts'
 import type { Deadline } from '../../../../probe/deadline.ts'
 import { readNeighbours } from '../../../../probe/host/neighbours.ts'
-import { readRoutes } from '../../../../probe/host/routes.ts'
 import { readTextFile } from '../../../../probe/host/text-file.ts'
 import { pause } from '../../../../probe/pause.ts'
 import type { Probes } from '../../../../probe/probes.ts'
@@ -24,15 +23,14 @@ const interval = 1_000
  */
 export async function findReversePathLoss(
   vips: readonly Holding[],
-  probes: Pick<Probes, 'readFile' | 'readFileStart' | 'command' | 'thisHost'>,
+  routes: readonly RouteEntry[],
+  probes: Probes,
   deadline: Deadline,
 ): Promise<ReversePathLoss | undefined> {
   const names = vips.flatMap(({ address, interface: name }) => (familyOf(address) === 6 ? [] : (name ?? [])))
-  const devices = [...new Set(names)]
-  const routes = devices.length === 0 ? undefined : await readRoutes(4, probes)
-  if (routes?.ok !== true) return undefined
-  for (const device of devices) {
-    const detour = findDetour(device, routes.value)
+  const routes4 = routes.filter(({ network }) => familyOf(network) === 4)
+  for (const device of new Set(names)) {
+    const detour = findDetour(device, routes4)
     if (detour?.device === undefined || !(await isStrict(device, probes))) continue
     const loss = { interface: device, network: detour.network, via: detour.device }
     if (detour.prefix > 0 && (await isNeighbourThere(loss, probes, deadline))) return { ...loss, dropped: 0 }
@@ -49,13 +47,7 @@ export async function findReversePathLoss(
 function findDetour(name: string, routes: readonly RouteEntry[]): RouteEntry | undefined {
   const own = routes.filter(({ device, hasGateway, prefix }) => device === name && !hasGateway && prefix < 32)
   const others = routes.filter(({ device }) => device !== undefined && device !== name)
-  const inside = others.find(({ network, prefix }) =>
-    own.some(
-      each =>
-        each.prefix < prefix &&
-        isInSubnet(network.replace(/\/.*/, ''), each.network.replace(/\/.*/, ''), each.prefix),
-    ),
-  )
+  const inside = others.find(route => own.some(each => isPartOf(route, each)))
   const hasDefault = routes.some(({ prefix, device }) => prefix === 0 && device === name)
   return inside ?? (hasDefault ? undefined : others.find(({ prefix }) => prefix === 0))
 }

@@ -1,6 +1,5 @@
 import { familyOf } from '../../../../core/address.ts'
-import { makeRouter } from '../../../../parsers/host/route-table.ts'
-import { readRoutes } from '../../../../probe/host/routes.ts'
+import type { RouteEntry } from '../../../../parsers/host/route-table.ts'
 import { readSysctl } from '../../../../probe/host/sysctl.ts'
 import { readTextFile } from '../../../../probe/host/text-file.ts'
 import type { Probes } from '../../../../probe/probes.ts'
@@ -9,7 +8,8 @@ import type { PathSettings } from '../facts.ts'
 
 export async function readPathSettings(
   { instances, realServers = [] }: Pick<ExpectedFacts, 'instances' | 'realServers'>,
-  probes: Pick<Probes, 'readFile' | 'readFileStart'>,
+  findRoute: (address: string) => RouteEntry | undefined,
+  probes: Pick<Probes, 'readFile'>,
 ): Promise<PathSettings> {
   const ask = async (...words: readonly string[]) => {
     const answer = await readSysctl(['net', 'ipv4', ...words], probes)
@@ -18,13 +18,12 @@ export async function readPathSettings(
   const natServers = realServers.flatMap(({ method, address }) =>
     method === 'NAT' && familyOf(address) === 4 ? [address] : [],
   )
-  const devices = await findDevices(natServers, probes)
+  const devices = [...new Set(natServers.flatMap(address => findRoute(address)?.device ?? []))]
   const forwarding = await Promise.all(devices.map(device => ask('conf', device, 'forwarding')))
   const arriving = [...new Set(instances.flatMap(({ interface: own }) => own ?? []))]
-  const ignored = await Promise.all(
+  const [ignoredByAll = 0, ...ignoredByOne] = await Promise.all(
     ['all', ...arriving].map(async device => (await ask('conf', device, 'arp_ignore')) ?? 0),
   )
-  const [ignoredByAll = 0, ...ignoredByOne] = ignored
   const dropPacket = await ask('vs', 'drop_packet')
   return {
     dropPacket,
@@ -39,18 +38,6 @@ export async function readPathSettings(
     ...(await countLocalPorts(probes)),
     notForwarding: devices.filter((_, at) => forwarding[at] === 0),
   }
-}
-
-/** The interfaces that lead to these addresses. */
-async function findDevices(
-  addresses: readonly string[],
-  probes: Pick<Probes, 'readFileStart'>,
-): Promise<string[]> {
-  if (addresses.length === 0) return []
-  const routes = await readRoutes(4, probes)
-  if (!routes.ok) return []
-  const findEntry = makeRouter(routes.value)
-  return [...new Set(addresses.flatMap(address => findEntry(address)?.device ?? []))]
 }
 
 async function countLocalPorts(

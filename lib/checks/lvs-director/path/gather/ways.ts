@@ -1,13 +1,11 @@
-import { familyOf } from '../../../../core/address.ts'
 import { isInSubnet } from '../../../../core/subnet.ts'
 import { type Interface, isLoopback, isRunning } from '../../../../parsers/host/interface.ts'
 import { isPermanent, type Neighbour } from '../../../../parsers/host/neighbour.ts'
 import { makeRouter, type RouteEntry } from '../../../../parsers/host/route-table.ts'
-import type { Table } from '../../../../parsers/ipvs/table.ts'
+import type { TableService } from '../../../../parsers/ipvs/table.ts'
 import type { Deadline } from '../../../../probe/deadline.ts'
 import { readInterfaces, readRoute } from '../../../../probe/host/iproute.ts'
 import { readNeighbours } from '../../../../probe/host/neighbours.ts'
-import { readRoutes } from '../../../../probe/host/routes.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import type { VirtualAnswers, WayFacts } from '../facts.ts'
 import type { PathRequest } from './request.ts'
@@ -26,28 +24,24 @@ interface Suspect {
 export async function findWays(
   { expected, table }: PathRequest,
   answers: readonly VirtualAnswers[],
+  routes: readonly RouteEntry[],
   probes: Probes,
   deadline: Deadline,
 ): Promise<WayFacts[]> {
   const regular = (expected.realServers ?? []).filter(({ isSorry }) => isSorry !== true)
   const servers = [...new Set(regular.map(({ address }) => address))]
-  const used = new Set(listUsed(table))
+  const used = new Set(listUsed(table.services.values()))
   const silent = new Set(
     answers.flatMap(({ servers }) =>
       servers.flatMap(({ address, unanswered }) => (unanswered > 0 ? [address] : [])),
     ),
   )
-  const families = ([4, 6] as const).filter(family => servers.some(address => familyOf(address) === family))
-  const read = await Promise.all(families.map(family => readRoutes(family, probes)))
-  const routes = read.flatMap(each => (each.ok ? each.value : []))
   const findEntry = makeRouter(routes)
-  const isDropped = makeDropTest(routes, findEntry)
-  const [dropped, others] = [true, false].map(is => servers.filter(address => isDropped(address) === is)) as [
-    string[],
-    string[],
-  ]
-  const idle = others.filter(address => silent.has(address) || !used.has(address))
-  const all = [...dropped, ...idle]
+  const isDropped = (entry: RouteEntry | undefined) => entry !== undefined && entry.device === undefined
+  // Most hosts have no route that drops packets. Then thousands of real servers need no look at the table.
+  const dropped = routes.some(isDropped) ? servers.filter(address => isDropped(findEntry(address))) : []
+  const idle = servers.filter(address => silent.has(address) || !used.has(address))
+  const all = [...new Set([...dropped, ...idle])]
   const suspects = all
     .slice(0, limit)
     .map((address): Suspect => ({ address, isUsed: used.has(address), entry: findEntry(address) }))
@@ -68,22 +62,10 @@ export async function findWays(
 }
 
 /** The addresses of real servers that get clients. */
-export function listUsed(table: Table): string[] {
-  return [...table.services.values()].flatMap(({ servers }) =>
+export function listUsed(services: Iterable<TableService>): string[] {
+  return [...services].flatMap(({ servers }) =>
     servers.flatMap(({ address, weight }) => (weight > 0 ? [address] : [])),
   )
-}
-
-/** Most hosts have no route that drops packets. Then thousands of real servers need no look at the table. */
-function makeDropTest(
-  routes: readonly RouteEntry[],
-  findEntry: (address: string) => RouteEntry | undefined,
-): (address: string) => boolean {
-  if (routes.every(({ device }) => device !== undefined)) return () => false
-  return address => {
-    const entry = findEntry(address)
-    return entry !== undefined && entry.device === undefined
-  }
 }
 
 async function describe(

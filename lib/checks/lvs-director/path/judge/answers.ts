@@ -1,37 +1,42 @@
-import { elsewhere, look, orElse } from '../../../../core/action.ts'
+import { elsewhere, fix, look, orElse } from '../../../../core/action.ts'
 import { parseEndpoint } from '../../../../core/endpoint.ts'
 import { type About, type Finding, joinAbout } from '../../../../core/finding.ts'
-import { hostAt, listPhrases, say, thisHost } from '../../../../core/phrase.ts'
-import { count, joinWords, plural } from '../../../../core/text.ts'
+import { hostAt, placeholder, say, thisHost } from '../../../../core/phrase.ts'
+import { quoteWord } from '../../../../core/shell-word.ts'
+import { count, joinWords } from '../../../../core/text.ts'
 import type { DirectorView } from '../../director-view.ts'
 import type { LocalFacts } from '../../facts.ts'
+import { addressesOf, nameRealServers } from '../../words.ts'
 import { enough, enoughWitnessed, type ServerAnswers, type VirtualAnswers } from '../facts.ts'
 import { report } from '../rules.ts'
+
+/** The connections of the clients of one virtual server to one real server. */
+interface Connections {
+  readonly virtual: VirtualAnswers
+  readonly server: ServerAnswers
+}
 
 /** Health checks go to the address of the real server. Only the connections of clients show whether its VIP works. */
 export function judgeAnswers({ facts }: DirectorView): Finding[] {
   const answers = facts.path?.answers?.ok === true ? facts.path.answers.value : []
-  const silent = findSilentServers(answers)
-  const reported = new Set(silent.keys())
-  return [...reportServers(silent), ...reportVirtualServers(answers.filter(isSilent), reported, facts)]
+  const lost = findSilentServers(answers)
+  const reported = new Set(lost.map(({ server }) => server.address))
+  const others = answers.filter(
+    each => isSilent(each) && each.servers.some(({ address }) => !reported.has(address)),
+  )
+  return [judgeWayBack(facts), reportServers(lost), reportVirtualServers(others, facts)].flatMap(
+    each => each ?? [],
+  )
 }
 
-/** Real servers that do not answer clients, although others do, with the virtual servers concerned. */
-function findSilentServers(
-  answers: readonly VirtualAnswers[],
-): ReadonlyMap<string, readonly VirtualAnswers[]> {
+/** The connections to real servers that do not answer clients, although others do. */
+function findSilentServers(answers: readonly VirtualAnswers[]): Connections[] {
   const lost = answers.flatMap(virtual =>
     virtual.servers.flatMap(server => (server.unanswered > 0 ? [{ virtual, server }] : [])),
   )
-  const byAddress = Map.groupBy(lost, ({ server }) => server.address)
-  return new Map(
-    [...byAddress].flatMap(([address, own]): [string, readonly VirtualAnswers[]][] => {
-      const witnessed = own.reduce((total, { server }) => total + server.witnessed, 0)
-      const isSilent =
-        witnessed >= enoughWitnessed || own.some(({ virtual, server }) => isOdd(server, virtual))
-      return isSilent ? [[address, own.map(({ virtual }) => virtual)]] : []
-    }),
-  )
+  return [...Map.groupBy(lost, ({ server }) => server.address).values()]
+    .filter(own => sum(own, ({ server }) => server.witnessed) >= enoughWitnessed || own.some(isOdd))
+    .flat()
 }
 
 /** Fewer clients are no sample. */
@@ -43,7 +48,7 @@ const chance = 1e-6
  * With persistence, each client only knows one real server. Some clients never answer: those of a scan or a flood. But they
  * are spread over all real servers.
  */
-function isOdd(own: ServerAnswers, { servers }: VirtualAnswers): boolean {
+function isOdd({ server: own, virtual: { servers } }: Connections): boolean {
   const others = servers.filter(each => each !== own)
   const answered = sum(others, each => each.answeredClients)
   const lost = sum(others, each => each.lostClients)
@@ -51,8 +56,8 @@ function isOdd(own: ServerAnswers, { servers }: VirtualAnswers): boolean {
   return ((lost + 1) / (answered + lost + 1)) ** own.clients < chance
 }
 
-function sum(servers: readonly ServerAnswers[], read: (server: ServerAnswers) => number): number {
-  return servers.reduce((total, each) => total + read(each), 0)
+function sum<T>(all: readonly T[], read: (each: T) => number): number {
+  return all.reduce((total, each) => total + read(each), 0)
 }
 
 /** No real server answers any more, not even clients that had answers before. */
@@ -79,33 +84,26 @@ function aboutVirtuals(virtuals: readonly VirtualAnswers[]): About {
   return joinAbout([{ vips, services: isMarked ? [] : virtuals.map(({ virtual }) => `TCP ${virtual}`) }])
 }
 
-function reportServers(silent: ReadonlyMap<string, readonly VirtualAnswers[]>): Finding[] {
-  const realServers = [...silent.keys()]
-  const [first] = realServers
-  if (first === undefined) return []
-  const lost = [...silent].flatMap(([address, virtuals]) =>
-    virtuals.flatMap(({ virtual, servers }) =>
-      servers.flatMap(each => (each.address === address ? [{ virtual, ...each }] : [])),
-    ),
-  )
-  const busiest = lost.toSorted((one, other) => other.unanswered - one.unanswered)
-  const names = joinWords([...new Set(busiest.map(({ virtual }) => virtual))], 2)
-  const subject = plural(realServers.length, 'real server', 'real servers')
-  const number = sum(lost, each => each.unanswered)
-  const virtuals = [...silent.values()].flat()
+function reportServers(lost: readonly Connections[]): Finding | undefined {
+  const realServers = [...new Set(lost.map(({ server }) => server.address))]
+  if (realServers.length === 0) return undefined
+  const busiest = lost.toSorted((one, other) => other.server.unanswered - one.server.unanswered)
+  const names = joinWords([...new Set(busiest.map(({ virtual }) => virtual.virtual))], 2)
+  const number = sum(lost, ({ server }) => server.unanswered)
+  const virtuals = lost.map(({ virtual }) => virtual)
   const isTunnel = virtuals.every(({ method }) => method === 'TUN')
-  const text = say`clients of ${names} get no answer${isTunnel ? ' through the tunnel' : ''} from ${subject} ${listPhrases(realServers.map(each => hostAt(each)))}, but other real servers answer (${count(number, 'connection')})`
+  const text = say`clients of ${names} get no answer${isTunnel ? ' through the tunnel' : ''} from ${nameRealServers(realServers)}, but other real servers answer (${count(number, 'connection')})`
   const dropped = isTunnel ? 'packets of the tunnel (IP-in-IP)' : 'its answers from the VIP'
   const actions = [
-    elsewhere(look(`Run on ${first}`, realServerCommand(silent.get(first) ?? []))),
+    elsewhere(look(`Run on ${realServers[0]}`, realServerCommand(virtuals))),
     elsewhere(look(`If it finds nothing, check whether the switch drops ${dropped}`)),
   ]
   const details = lost.map(
-    ({ virtual, address, unanswered, clients }) =>
+    ({ virtual: { virtual }, server: { address, unanswered, clients } }) =>
       `${virtual}: ${address} has not answered ${count(unanswered, 'connection')} of ${count(clients, 'client')}`,
   )
   const about = { ...aboutVirtuals(virtuals), realServers }
-  return [report('clients-unanswered', text, { about, values: { connections: number }, actions, details })]
+  return report('clients-unanswered', text, { about, values: { connections: number }, actions, details })
 }
 
 /** The packet filter is the most frequent cause, but only root may read it. */
@@ -113,45 +111,58 @@ const findRule = look('Run as root', 'check_lvs_director --firewall')
 
 function reportVirtualServers(
   silent: readonly VirtualAnswers[],
-  reported: ReadonlySet<string>,
   { packetFilter }: LocalFacts,
-): Finding[] {
-  const others = silent.filter(({ servers }) => servers.some(({ address }) => !reported.has(address)))
-  if (others.length === 0) return []
-  const names = joinWords(
-    others.map(({ virtual }) => virtual),
-    2,
+): Finding | undefined {
+  if (silent.length === 0) return undefined
+  const virtuals = silent.map(({ virtual }) => virtual)
+  const names = joinWords(virtuals, 2)
+  const number = sum(silent, ({ servers }) => sum(servers, each => each.unanswered))
+  const details = silent.map(
+    each => `${each.virtual}: no answer from ${joinWords(addressesOf(each.servers))}`,
   )
-  const number = others.reduce((total, { servers }) => total + sum(servers, each => each.unanswered), 0)
-  const details = others.map(
-    ({ virtual, servers }) =>
-      `${virtual}: no answer from ${joinWords(servers.map(({ address }) => address))}`,
-  )
-  const facts = { about: aboutVirtuals(others), details }
-  if (others.some(({ cut }) => cut >= enough)) {
+  const facts = { about: aboutVirtuals(silent), details }
+  if (silent.some(({ cut }) => cut >= enough)) {
     const text = say`${thisHost} drops packets of clients to ${names}: IPVS gets only the first one of each connection`
     const actions = [
       findRule,
       orElse(look('Look for rules with NEW or INVALID', 'iptables-save; nft list ruleset')),
     ]
     const values = { connections: number, onlyFirstPacket: true }
-    return [report('clients-unanswered', text, { ...facts, clients: 'all fail', values, actions })]
+    return report('clients-unanswered', text, { ...facts, clients: 'all fail', values, actions })
   }
   // A single client may have lost its own network.
-  const isOne = others.every(each => each.regulars === 1 && each.answeredElsewhere === 0)
+  const isOne = silent.every(each => each.regulars === 1 && each.answeredElsewhere === 0)
   const text = `${isOne ? 'the only client' : 'no client'} of ${names} gets ${isOne ? 'no' : 'an'} answer any more (${count(number, 'connection')})`
   const firewall = packetFilter?.firewall ?? 'not asked'
   const isKnown = firewall !== 'not asked' && firewall.ok
-  return [
-    report('clients-unanswered', text, {
-      ...facts,
-      case: isOne ? 'for a single client' : undefined,
-      clients: isOne ? 'some fail' : 'all fail',
-      values: { connections: number },
-      actions: [
-        ...(isKnown ? [] : [findRule]),
-        elsewhere(look('Run on a real server', realServerCommand(others))),
-      ],
-    }),
-  ]
+  return report('clients-unanswered', text, {
+    ...facts,
+    case: isOne ? 'for a single client' : undefined,
+    clients: isOne ? 'some fail' : 'all fail',
+    values: { connections: number },
+    actions: [
+      ...(isKnown ? [] : [findRule]),
+      elsewhere(look('Run on a real server', realServerCommand(silent))),
+    ],
+  })
+}
+
+/** Why answers of real servers behind NAT do not reach clients. */
+function judgeWayBack({ path }: LocalFacts): Finding | undefined {
+  if (path?.wayBack === undefined) return undefined
+  const { client, server, link, end, via } = path.wayBack
+  // The check follows one answer, so it does not know which other services and real servers have this problem.
+  const values = { client, realServer: server, end, via }
+  if (end === 'same network') {
+    const text = say`IPVS forwards ${client} to ${hostAt(server)} with NAT, but both are in one network: answers bypass ${placeholder('host', 'this director')}`
+    const actions = [fix(`Use lb_kind DR, or route the answers of ${server} through the director`)]
+    return report('nat-answers-lost', text, { values, actions })
+  }
+  const answers = say`the answers of ${hostAt(server)} to client ${client} (NAT)`
+  const text =
+    end === 'dropped'
+      ? say`a route or routing rule of ${thisHost} drops ${answers}, or the route is missing`
+      : say`${thisHost} routes ${answers} through ${via ?? 'a router'}, where nobody receives them`
+  const follow = `ip rule; ip route get ${client} from ${server} iif ${quoteWord(link)}`
+  return report('nat-answers-lost', text, { values, actions: [look('Find the rule or route', follow)] })
 }

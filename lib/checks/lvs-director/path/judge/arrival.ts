@@ -8,19 +8,14 @@ import { answersArp, sysctlName } from '../../../../parsers/host/arp-settings.ts
 import type { DirectorView } from '../../director-view.ts'
 import { report as reportRole } from '../../roles/rules.ts'
 import { holdingsOf } from '../../roles/vip-locations.ts'
-import { nameAddresses, removalCommand } from '../../words.ts'
+import { addressesOf, nameAddresses, removalCommand } from '../../words.ts'
 import { report } from '../rules.ts'
 
 /** Whether packets of clients find this host, and whether it answers pings. */
 export function judgeArrival(view: DirectorView): Finding[] {
-  return [
-    ...judgeSilentLinks(view),
-    ...judgeDuplicateAddress(view),
-    ...judgeUnrouted(view),
-    ...judgeArp(view),
-    ...judgeLoopback(view),
-    ...judgeIgnoredPings(view),
-  ]
+  return [judgeSilentLinks, judgeTwin, judgeUnrouted, judgeArp, judgeLoopback, judgeIgnoredPings].flatMap(
+    judge => judge(view) ?? [],
+  )
 }
 
 function judgeSilentLinks(view: DirectorView): Finding[] {
@@ -39,25 +34,25 @@ function judgeUnrouted({ facts }: DirectorView): Finding[] {
   return unrouted.slice(0, 1).map(({ address, interface: device }) => {
     const text = say`VIP ${address} is on ${device ?? 'an interface'}, but its local route is missing: ${thisHost} does not answer for it`
     return report('vip-without-arp', text, {
-      about: { vips: unrouted.map(each => each.address) },
+      about: { vips: addressesOf(unrouted) },
       values: { cause: 'local route', interface: device },
       actions: [runCommand(`ip route add local ${address} dev ${quoteWord(device)}`)],
     })
   })
 }
 
-function judgeDuplicateAddress({ facts }: DirectorView): Finding[] {
-  if (facts.path?.twin === undefined) return []
+function judgeTwin({ facts }: DirectorView): Finding | undefined {
+  if (facts.path?.twin === undefined) return undefined
   const { address, mac } = facts.path.twin
   const text = say`another host (${mac}) has the address ${address} of ${placeholder('host', 'this director')} too: it may get the answers to health checks`
   const actions = [elsewhere(fix(`Find this host, such as a cloned machine, and remove ${address} there`))]
-  return [report('director-address-twice', text, { values: { address, mac }, actions })]
+  return report('director-address-twice', text, { values: { address, mac }, actions })
 }
 
 /** The kernel answers ARP for the addresses of all interfaces. A director that is a real server too has its own check for this. */
-function judgeLoopback({ facts, instances, network }: DirectorView): Finding[] {
+function judgeLoopback({ facts, instances, network }: DirectorView): Finding | undefined {
   const ignoring = facts.path?.settings?.arpIgnore
-  if (ignoring === undefined || network === undefined || network.isRealServer) return []
+  if (ignoring === undefined || network === undefined || network.isRealServer) return undefined
   const loud = instances.flatMap(({ role, expected }) =>
     role !== 'BACKUP' || ignoring.some(each => each.interface === expected.interface)
       ? []
@@ -65,13 +60,15 @@ function judgeLoopback({ facts, instances, network }: DirectorView): Finding[] {
           ({ address }) => familyOf(address) === 4 && expected.vips.some(vip => vip.address === address),
         ),
   )
-  if (loud.length === 0) return []
+  if (loud.length === 0) return undefined
   const text = `this BACKUP has ${nameAddresses(loud)} on ${loud[0]?.interface}, and answers ARP for it like the MASTER`
-  const about = { vips: loud.map(({ address }) => address) }
+  const about = { vips: addressesOf(loud) }
   const values = { interface: loud[0]?.interface }
-  return [
-    reportRole('vip-bound-on-backup', text, { about, values, actions: [runCommand(removalCommand(loud))] }),
-  ]
+  return reportRole('vip-bound-on-backup', text, {
+    about,
+    values,
+    actions: [runCommand(removalCommand(loud))],
+  })
 }
 
 /** Real servers must not answer ARP requests for a VIP, but the director must. Somebody may have copied their settings. */
@@ -88,7 +85,7 @@ function judgeArp({ facts, instances }: DirectorView): Finding[] {
       )
     if (silent.length === 0) return []
     const name = sysctlName(4, device, 'arp_ignore')
-    const vips = silent.map(({ address }) => address)
+    const vips = addressesOf(silent)
     const text = say`${thisHost} does not answer ARP requests for ${joinWords(vips)} on ${device}, because arp_ignore is ${value}`
     const actions = [runCommand(`sysctl -w net.ipv4.conf.all.arp_ignore=0 ${quoteWord(name)}=0`)]
     const values = { cause: 'arp_ignore', interface: device, arpIgnore: value }
@@ -97,10 +94,8 @@ function judgeArp({ facts, instances }: DirectorView): Finding[] {
 }
 
 /** Many administrators want this. But it explains why check_vip_ping gets no answer. */
-function judgeIgnoredPings({ facts }: DirectorView): Finding[] {
-  if (facts.path?.settings?.ignoresPings !== true) return []
+function judgeIgnoredPings({ facts }: DirectorView): Finding | undefined {
+  if (facts.path?.settings?.ignoresPings !== true) return undefined
   const text = say`${thisHost} ignores pings, because net.ipv4.icmp_echo_ignore_all is 1: VIPs seem to be down`
-  return [
-    report('pings-ignored', text, { actions: [runCommand('sysctl -w net.ipv4.icmp_echo_ignore_all=0')] }),
-  ]
+  return report('pings-ignored', text, { actions: [runCommand('sysctl -w net.ipv4.icmp_echo_ignore_all=0')] })
 }

@@ -6,7 +6,8 @@ import { joinWords } from '../../../../core/text.ts'
 import { sysctlName } from '../../../../parsers/host/arp-settings.ts'
 import { mtuReset } from '../../../kernel/commands.ts'
 import { smallestIpv6Mtu } from '../../../kernel/limits.ts'
-import type { DirectorView } from '../../director-view.ts'
+import { type DirectorView, namesOf } from '../../director-view.ts'
+import { restartKeepalived } from '../../words.ts'
 import type { Ipv6Loss } from '../facts.ts'
 import { report } from '../rules.ts'
 
@@ -14,59 +15,38 @@ import { report } from '../rules.ts'
 export function judgeMisplaced({ network }: DirectorView): Finding[] {
   return (network?.misplaced ?? []).map(({ address, interface: device, network: home }) => {
     const text = say`VIP ${address} is on ${device}, but its network is on ${home}${placeholder('forecast', ': clients do not find it')}`
-    return report('vip-misplaced', text, {
-      about: { vips: [address] },
-      values: { interface: device, expected: home },
-      actions: [
-        fix(
-          `Write it into virtual_ipaddress with dev ${quoteWord(home)}, then run`,
-          'systemctl reload keepalived',
-        ),
-      ],
-    })
+    const values = { interface: device, expected: home }
+    const move = `Write it into virtual_ipaddress with dev ${quoteWord(home)}, then run`
+    const actions = [fix(move, 'systemctl reload keepalived')]
+    return report('vip-misplaced', text, { about: { vips: [address] }, values, actions })
   })
 }
 
 /** Interfaces that have lost IPv6: their instances are in FAULT state, and often take others with them. */
 export function judgeIpv6({ instances }: DirectorView): Finding[] {
-  const losses = instances.flatMap(({ withoutIpv6: loss, expected }) =>
-    loss === undefined ? [] : [{ loss, name: expected.name }],
-  )
-  return [...Map.groupBy(losses, ({ loss }) => loss.interface).values()].map(all => {
-    const [{ loss }] = all as [(typeof all)[number]]
-    const names = all.map(({ name }) => name)
-    const { problem, action } = describe(loss)
-    const text = `${problem}, so ${joinWords(names)} cannot become MASTER`
-    return report('interface-without-ipv6', text, {
+  return [...Map.groupBy(instances, each => each.withoutIpv6)].flatMap(([loss, users]) => {
+    if (loss === undefined) return []
+    const names = namesOf(users)
+    const [problem, action] = describe(loss)
+    const restore = fix('Then restore the IPv6 addresses of this host, and run', restartKeepalived)
+    return report('interface-without-ipv6', `${problem}, so ${joinWords(names)} cannot become MASTER`, {
       about: { instances: names, interfaces: [loss.interface] },
       values: { cause: loss.cause, mtu: loss.mtu },
-      actions: [
-        action,
-        fix('Then restore the IPv6 addresses of this host, and run', 'systemctl restart keepalived'),
-      ],
+      actions: [action, restore],
     })
   })
 }
 
-function describe({ interface: device, cause, mtu }: Ipv6Loss): { problem: string; action: Action } {
+function describe({ interface: device, cause, mtu }: Ipv6Loss): [problem: string, action: Action] {
   if (cause === 'mtu') {
-    return {
-      problem: `${device} has no IPv6, because its MTU is ${mtu}, expected at least ${smallestIpv6Mtu}`,
-      action: runCommand(mtuReset(device)),
-    }
+    const problem = `${device} has no IPv6, because its MTU is ${mtu}, expected at least ${smallestIpv6Mtu}`
+    return [problem, runCommand(mtuReset(device))]
   }
   if (cause === 'link-local') {
-    return {
-      problem: `${device} has no link-local IPv6 address (fe80::)`,
-      action: fix(
-        'Run, with another number on each host',
-        `ip address add fe80::NUMBER/64 dev ${quoteWord(device)}`,
-      ),
-    }
+    const problem = `${device} has no link-local IPv6 address (fe80::)`
+    const add = `ip address add fe80::NUMBER/64 dev ${quoteWord(device)}`
+    return [problem, fix('Run, with another number on each host', add)]
   }
   const name = sysctlName(6, device, 'disable_ipv6')
-  return {
-    problem: `IPv6 is switched off on ${device} (${name} is 1)`,
-    action: runCommand(`sysctl -w ${quoteWord(name)}=0`),
-  }
+  return [`IPv6 is switched off on ${device} (${name} is 1)`, runCommand(`sysctl -w ${quoteWord(name)}=0`)]
 }

@@ -3,11 +3,9 @@ import { judgeSlowLink } from '../../../kernel/judge.ts'
 import { type DirectorView, ifServing } from '../../director-view.ts'
 import { judgeAnswers } from './answers.ts'
 import { judgeArrival } from './arrival.ts'
-import { judgeOffLink } from './off-link.ts'
 import { judgePings } from './pings.ts'
 import { judgePathSettings } from './settings.ts'
-import { judgeWayBack } from './way-back.ts'
-import { judgeWays } from './ways.ts'
+import { judgeOffLink, judgeWays } from './ways.ts'
 
 /** Where a packet of a client stops on this host: first the causes, and then what clients notice. */
 export function judgePath(view: DirectorView): Finding[] {
@@ -20,7 +18,6 @@ export function judgePath(view: DirectorView): Finding[] {
       .flatMap(judgeSlowLink)
       .map(each => ({ ...each, clients: ifServing(view, 'slow') })),
     ...judgePings(view),
-    ...judgeWayBack(view),
     ...judgeAnswers(view),
   ]
 }

@@ -11,19 +11,13 @@ import { report } from '../rules.ts'
 
 /** Settings with which the kernel drops packets although nothing else is wrong. */
 export function judgePathSettings(view: DirectorView): Finding[] {
-  return [
-    ...judgeReversePath(view),
-    ...judgeBackupOnly(view),
-    ...judgePorts(view),
-    ...judgeDrops(view),
-    ...judgeFull(view),
-    ...judgeTimeout(view),
-  ]
+  const judges = [judgeReversePath, judgeBackupOnly, judgePorts, judgeDrops, judgeFull, judgeTimeout]
+  return judges.flatMap(judge => judge(view) ?? [])
 }
 
-function judgeReversePath(view: DirectorView): Finding[] {
+function judgeReversePath(view: DirectorView): Finding | undefined {
   const loss = view.facts.path?.reversePath
-  if (loss === undefined) return []
+  if (loss === undefined) return undefined
   const { interface: device, network, via, dropped } = loss
   const isDefault = network.endsWith('/0')
   const clients = isDefault ? 'clients' : `clients of ${network.replace(/\/32$/, '')}`
@@ -37,14 +31,12 @@ function judgeReversePath(view: DirectorView): Finding[] {
         fix('If the route is wrong, run', `ip route del ${network} dev ${quoteWord(via)}`),
         fix('If it is right, run', accept),
       ]
-  return [
-    report('clients-filtered', text, {
-      about: { vips: listVips(view, 4), interfaces: [device] },
-      clients: isDefault ? 'all fail' : 'some fail',
-      values: { network, via, packetsPerSecond: dropped },
-      actions,
-    }),
-  ]
+  return report('clients-filtered', text, {
+    about: { vips: listVips(view, 4), interfaces: [device] },
+    clients: isDefault ? 'all fail' : 'some fail',
+    values: { network, via, packetsPerSecond: dropped },
+    actions,
+  })
 }
 
 /** The defence of IPVS against floods (ip_vs_ctl.c, update_defense_level). */
@@ -70,9 +62,9 @@ function judgeDrops(view: DirectorView): Finding[] {
   ]
 }
 
-function judgeFull(view: DirectorView): Finding[] {
+function judgeFull(view: DirectorView): Finding | undefined {
   const full = view.facts.path?.limits?.full ?? []
-  if (full.length === 0) return []
+  if (full.length === 0) return undefined
   const text = `IPVS refuses new clients of ${joinWords(full, 3)}: all real servers have reached their limit of connections`
   // These names have no protocol.
   const configured = Map.groupBy(view.expected?.services ?? [], ({ address = '', port, mark }) =>
@@ -81,73 +73,62 @@ function judgeFull(view: DirectorView): Finding[] {
   const services = full.every(name => configured.has(name))
     ? full.flatMap(name => configured.get(name) ?? [])
     : []
-  return [
-    report('real-servers-full', text, {
-      about: joinAbout(services.map(aboutService)),
-      clients: ifServing(view, 'some fail'),
-      values: { virtualServers: full.length },
-      actions: [
-        look('See the limits', 'ipvsadm -Ln --thresholds'),
-        fix('Raise uthreshold in keepalived.conf, or if somebody set them with ipvsadm, restart keepalived'),
-      ],
-    }),
-  ]
+  return report('real-servers-full', text, {
+    about: joinAbout(services.map(aboutService)),
+    clients: ifServing(view, 'some fail'),
+    values: { virtualServers: full.length },
+    actions: [
+      look('See the limits', 'ipvsadm -Ln --thresholds'),
+      fix('Raise uthreshold in keepalived.conf, or if somebody set them with ipvsadm, restart keepalived'),
+    ],
+  })
 }
 
 /** Browsers and pools keep connections without traffic for longer. The default is 900. */
 const shortestIdle = 20
 
-function judgeTimeout(view: DirectorView): Finding[] {
+function judgeTimeout(view: DirectorView): Finding | undefined {
   const seconds = view.facts.path?.limits?.idleSeconds
-  if (seconds === undefined || seconds >= shortestIdle) return []
+  if (seconds === undefined || seconds >= shortestIdle) return undefined
   const text = `the TCP timeout of IPVS is ${seconds} s: it forgets idle connections, so clients lose them`
   const actions = [
     runCommand('ipvsadm --set 900 120 300'),
     fix('If keepalived.conf has lvs_timeouts, change the times there too'),
   ]
-  return [
-    report('ipvs-timeout', text, {
-      clients: ifServing(view, 'some fail'),
-      values: { idleSeconds: seconds },
-      actions,
-    }),
-  ]
+  const clients = ifServing(view, 'some fail')
+  return report('ipvs-timeout', text, { clients, values: { idleSeconds: seconds }, actions })
 }
 
 /** It prevents loops between directors that are real servers too. But both sync daemons may run on one host. */
-function judgeBackupOnly({ facts, instances }: DirectorView): Finding[] {
+function judgeBackupOnly({ facts, instances }: DirectorView): Finding | undefined {
   const isBackup = facts.syncDaemons?.ok === true && facts.syncDaemons.value.includes('backup')
   const isMaster = instances.some(({ role }) => role === 'MASTER')
-  if (facts.path?.settings?.backupOnly !== 1 || !isBackup || !isMaster) return []
+  if (facts.path?.settings?.backupOnly !== 1 || !isBackup || !isMaster) return undefined
   const text =
     'IPVS forwards nothing, because net.ipv4.vs.backup_only is 1 and the sync daemon runs as backup on this MASTER'
-  return [
-    report('ipvs-drops', text, {
-      case: 'with backup_only',
-      clients: 'all fail',
-      values: { setting: 'net.ipv4.vs.backup_only', value: 1 },
-      actions: [runCommand('sysctl -w net.ipv4.vs.backup_only=0')],
-    }),
-  ]
+  return report('ipvs-drops', text, {
+    case: 'with backup_only',
+    clients: 'all fail',
+    values: { setting: 'net.ipv4.vs.backup_only', value: 1 },
+    actions: [runCommand('sysctl -w net.ipv4.vs.backup_only=0')],
+  })
 }
 
 /** Each health check needs a port, and the kernel keeps it for a minute after that. */
 const fewestPorts = 100
 
-function judgePorts({ facts, log }: DirectorView): Finding[] {
+function judgePorts({ facts, log }: DirectorView): Finding | undefined {
   const { localPorts: ports, reservedPorts: reserved = 0 } = facts.path?.settings ?? {}
-  if (ports === undefined || ports >= fewestPorts) return []
+  if (ports === undefined || ports >= fewestPorts) return undefined
   const isFailing = log?.lasting?.some(({ id }) => id === 'no-sockets') === true
   const isReserved = ports + reserved >= fewestPorts
   const few = ports === 0 ? 'no port' : `only ${count(ports, 'port')}`
   const cause = isReserved ? ' (net.ipv4.ip_local_reserved_ports)' : ''
   const text = say`${thisHost} may use ${few} for its own connections${cause}, so health checks ${isFailing ? '' : 'may '}fail`
   const setting = isReserved ? 'ip_local_reserved_ports=""' : 'ip_local_port_range="32768 60999"'
-  return [
-    report('few-local-ports', text, {
-      case: isFailing ? undefined : 'until a health check fails',
-      values: { ports, reserved, isFailing },
-      actions: [runCommand(`sysctl -w net.ipv4.${setting}`)],
-    }),
-  ]
+  return report('few-local-ports', text, {
+    case: isFailing ? undefined : 'until a health check fails',
+    values: { ports, reserved, isFailing },
+    actions: [runCommand(`sysctl -w net.ipv4.${setting}`)],
+  })
 }

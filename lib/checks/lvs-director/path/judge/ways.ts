@@ -1,18 +1,20 @@
 import { type Action, fix, look, runCommand } from '../../../../core/action.ts'
 import type { Finding, Values } from '../../../../core/finding.ts'
-import { hostAt, listPhrases, type Phrase, say, thisHost } from '../../../../core/phrase.ts'
+import { hostAt, type Phrase, placeholder, say, thisHost } from '../../../../core/phrase.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
-import { plural } from '../../../../core/text.ts'
+import { clean } from '../../../../core/text.ts'
 import { isUnanswered } from '../../../../parsers/host/neighbour.ts'
 import { dropsPackets, parseRouteError } from '../../../../parsers/host/route.ts'
 import { neighbourRemoval } from '../../../kernel/commands.ts'
 import { allowForChange, type DirectorView, ifServing } from '../../director-view.ts'
+import { addressesOf, listHosts, nameRealServers, vipsOf } from '../../words.ts'
 import type { WayFacts } from '../facts.ts'
 import { report } from '../rules.ts'
 
 /** Why packets do not reach a real server. Those with equal values are one problem. */
 interface Obstacle {
-  readonly rule: 'real-server-unroutable' | 'real-server-neighbour'
+  /** Default: real-server-unroutable. */
+  readonly rule?: 'real-server-neighbour'
   /** With `address`, it concerns only this real server. */
   readonly values: Values & { readonly cause: string; readonly address?: string }
   readonly text: (subject: Phrase) => Phrase
@@ -36,7 +38,7 @@ export function judgeWays(view: DirectorView): Finding[] {
   const ways = (view.facts.path?.ways ?? []).filter(
     ({ network }) => network === undefined || !reported.has(network.interface),
   )
-  const vips = new Set(view.instances.flatMap(({ expected }) => expected.vips.map(({ address }) => address)))
+  const vips = new Set(vipsOf(view.expected?.instances ?? []))
   // Real servers behind NAT do not have the VIPs: one of them may be the only address of this host there.
   const behindNat = new Set(
     view.expected?.realServers?.flatMap(({ address, method }) => (method === 'NAT' ? [address] : [])),
@@ -48,9 +50,8 @@ export function judgeWays(view: DirectorView): Finding[] {
   const byCause = Map.groupBy(problems, ({ problem }) => JSON.stringify(problem.values))
   return [...byCause.values()].map(all => {
     const [{ problem }] = all as [(typeof all)[number]]
-    const { rule, values, actions } = problem
-    const names = all.map(({ way }) => hostAt(way.address))
-    const subject = say`${plural(all.length, 'real server', 'real servers')} ${listPhrases(names)}`
+    const { rule = 'real-server-unroutable', values, actions } = problem
+    const subject = nameRealServers(all.map(({ way }) => way.address))
     // keepalived removes a real server if its health check fails. Then clients notice nothing.
     const isUsed = all.some(each => each.way.isUsed)
     const text = say`${problem.text(subject)}${isUsed ? ', but IPVS still sends clients there' : ''}`
@@ -69,12 +70,9 @@ export function judgeWays(view: DirectorView): Finding[] {
   })
 }
 
-const unroutable = 'real-server-unroutable'
-
 function findOwnAddress({ address, isHere }: WayFacts): Obstacle | undefined {
   if (isHere !== true) return undefined
   return {
-    rule: unroutable,
     text: subject => say`${thisHost} has the address of ${subject} itself, so packets never leave it`,
     values: { cause: 'own address', address },
     actions: [look('Find the interface, and remove the address there', `ip address show to ${address}`)],
@@ -84,7 +82,6 @@ function findOwnAddress({ address, isHere }: WayFacts): Obstacle | undefined {
 function findDownInterface({ network }: WayFacts): Obstacle | undefined {
   if (network === undefined || network.isRunning) return undefined
   return {
-    rule: unroutable,
     text: subject => say`${network.interface} is down or has no carrier: it leads to ${subject}`,
     values: { cause: 'interface down', interface: network.interface },
     actions: [
@@ -100,7 +97,6 @@ function findDrop({ route, entry }: WayFacts): Obstacle | undefined {
   if (type === undefined) {
     const actions = [look('Compare the routes with those of the other director', 'ip route; ip -6 route')]
     return {
-      rule: unroutable,
       text: subject => say`${thisHost} has no route to ${subject}`,
       values: { cause: 'no route' },
       actions,
@@ -111,7 +107,6 @@ function findDrop({ route, entry }: WayFacts): Obstacle | undefined {
       ? look('Find it in the other routing tables', `ip rule; ip route show table all type ${type}`)
       : runCommand(`ip route del ${type} ${entry}`)
   return {
-    rule: unroutable,
     text: subject => say`a route of type ${type} drops all packets to ${subject}`,
     values: { cause: type, route: entry },
     actions: [action],
@@ -125,14 +120,9 @@ function findDetour({ address, route, entry, network, neighbour }: WayFacts): Ob
   const { device, type } = route.value
   if (type !== 'unicast' || device === undefined || device === network.interface) return undefined
   return {
-    rule: unroutable,
     text: subject =>
       say`packets to ${subject} leave through ${device}, where nobody answers: its network is on ${network.interface}`,
-    values: {
-      cause: 'wrong interface',
-      interface: device,
-      ...(entry === undefined ? { address } : { route: entry }),
-    },
+    values: { cause: 'wrong interface', interface: device, ...(entry ? { route: entry } : { address }) },
     actions: [
       entry === undefined
         ? look('Find the rule that leads there', `ip rule; ip route get ${address}`)
@@ -146,7 +136,6 @@ function findSource({ route }: WayFacts, vips: ReadonlySet<string>): Obstacle | 
   const source = route.ok && route.value.type === 'unicast' ? route.value.source : undefined
   if (source === undefined || !vips.has(source)) return undefined
   return {
-    rule: unroutable,
     text: subject =>
       say`health checks of ${subject} leave with the VIP ${source} as their source, and real servers drop them`,
     values: { cause: 'VIP as source', source },
@@ -181,4 +170,26 @@ function findFixedNeighbour({ address, neighbour, isAlive }: WayFacts): Obstacle
       fix('Remove it, so that the kernel looks for the current one', neighbourRemoval(address, device)),
     ],
   }
+}
+
+/** Real servers with DR behind a router. Health checks are routed there, but what clients send is not. */
+export function judgeOffLink(view: DirectorView): Finding[] {
+  const all = view.network?.offLink ?? []
+  const [first, ...others] = all
+  if (first === undefined) return []
+  const more = others.length === 0 ? '' : say` (also ${listHosts(addressesOf(others))})`
+  const [verb, effect] = first.seen ? ['is', 'get'] : ['seems to be', 'may get']
+  const forecast = placeholder('forecast', `: clients ${effect} no answer, although health checks succeed`)
+  const text = say`real server ${hostAt(first.address)} of ${clean(first.of)}${more} uses DR but ${verb} behind the router ${first.gateway}${forecast}`
+  const facts = {
+    about: { realServers: all.flatMap(({ address, alike = [] }) => [address, ...alike]) },
+    case: first.seen ? undefined : 'if the router has not answered',
+    clients: first.seen ? ifServing(view, 'some fail') : 'nothing yet',
+    values: { gateway: first.gateway, isRouter: first.seen },
+    actions: [
+      look('Check the route', `ip route get ${first.address}`),
+      fix('Move the real server to a network of both directors, or use lb_kind TUN for it'),
+    ],
+  } as const
+  return [report('real-server-off-link', ...allowForChange(view, text, facts))]
 }
