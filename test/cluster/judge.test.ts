@@ -31,11 +31,11 @@ describe('a cause explains only what it can cause', () => {
     expect(causesWith(refused(80), empty('d2'))).toEqual(['192.0.2.10 refused', 'd2 table-empty'])
   })
 
-  test('lost braces in the log of the standby do not explain an outage', () => {
-    const braces = (host: string) =>
-      reportOf(director(host), 'log-errors', 'logged', { variant: 'config-braces' })
-    expect(causesWith(refused(80), braces('d1'))).toEqual(['d1 log-errors'])
-    expect(causesWith(refused(80), braces('d2'))).toEqual(['192.0.2.10 refused', 'd2 log-errors'])
+  test('a disabled VIP on the standby does not explain an outage', () => {
+    const disabled = (host: string) =>
+      reportOf(director(host), 'log-errors', 'logged', { variant: 'duplicate-address' })
+    expect(causesWith(refused(80), disabled('d1'))).toEqual(['d1 log-errors'])
+    expect(causesWith(refused(80), disabled('d2'))).toEqual(['192.0.2.10 refused', 'd2 log-errors'])
   })
 
   test('a missing virtual server does not explain another service', () => {

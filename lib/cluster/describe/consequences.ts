@@ -79,7 +79,7 @@ const kinds: readonly Kind[] = [
     isHeadline: true,
   },
   {
-    is: ({ shows }) => shows === 'VIP',
+    is: ({ shows, state }) => shows === 'VIP' && state === 'CRITICAL',
     say: all => `ping to ${listVips(all)} fails`,
     isHeadline: true,
   },

@@ -30,7 +30,7 @@ const troubleLinks: Readonly<Record<string, Links>> = {
   ),
   ...linkAll({ shows: 'sole holder', breaks: [] }, 'two-masters', 'equal-priority', 'two-owners'),
   ...linkAll({ shows: 'file', breaks: [] }, 'config-error', 'config-missing'),
-  'config-braces': { shows: 'file', breaks: ['holder'] },
+  'config-braces': { shows: 'file', breaks: ['other'] },
   ...linkAll({ shows: 'file', breaks: ['keepalived'] }, 'gave-up', 'service-failed'),
   ...linkAll({ breaks: ['keepalived'] }, 'out-of-memory', 'no-memory'),
   ...linkAll({ shows: 'keepalived' }, 'child-died', 'crashed'),
