@@ -9,7 +9,7 @@ import { judgeId, judgeOmitted, judgeUnnamedCopy, judgeUnreadable, toFinding } f
 import { judgeTest } from './keepalived-test/judge.ts'
 import type { ConfigGiven } from './options.ts'
 import { joinDifferences, judgePeer } from './pair/judge.ts'
-import { type RuleId, stateOf } from './rules.ts'
+import { type ConfigRuleId, stateOf } from './rules.ts'
 
 /** The verdict on a configuration, that of the other director, and the backup. */
 export function judgeConfig(facts: ConfigFacts, options: ConfigGiven): Finding {
@@ -48,7 +48,7 @@ function metricsOf(reading: Reading, findings: readonly Finding[]): Metric[] {
   const countOf = (expected: Level) =>
     findings.filter(each => levelOf(each) === expected).length +
     Object.entries(reading.omitted).reduce(
-      (sum, [rule, number]) => sum + (stateOf(rule as RuleId) === expected ? number - 1 : 0),
+      (sum, [rule, number]) => sum + (stateOf(rule as ConfigRuleId) === expected ? number - 1 : 0),
       0,
     )
   const values = {

@@ -13,12 +13,12 @@ export const checkRules = { ...readingRules, ...peerRules, ...backupRules, ...te
 /** Every rule of the check. */
 export const rules = { ...checkRules, ...parserRules, ...hostRules, ...differenceRules } as const
 
-export type RuleId = keyof typeof rules
+export type ConfigRuleId = keyof typeof rules
 
 export const report = makeReporter(rules)
 
 /** The state of a rule. Thresholds of `backup-age` only give a WARNING. */
-export function stateOf(rule: RuleId): Level {
+export function stateOf(rule: ConfigRuleId): Level {
   const { state } = rules[rule]
   return state === 'range' ? 'WARNING' : state
 }

@@ -42,13 +42,7 @@ export function collect(
   version: string,
 ): { readonly diagnostics: Diagnostic[]; readonly report: Report } {
   const diagnostics: Diagnostic[] = []
-  const add = (
-    rule: ParserRule,
-    mark: Mark | undefined,
-    text: string,
-    hint?: string | readonly Action[],
-    ...related: readonly Note[]
-  ) => {
+  const add = (...[rule, mark, text, hint, ...related]: Parameters<Report>) => {
     diagnostics.push({
       rule,
       text,

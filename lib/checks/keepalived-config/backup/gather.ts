@@ -51,11 +51,8 @@ async function readBackup(
   const content = await probes.readFile(backup, backupLimit)
   if (!content.ok) return { path, backup, answer: content }
   const age = Math.round((deadline.today() - about.value.modified) / 1000)
-  return {
-    path,
-    backup,
-    answer: success({ ...compareBackup(Buffer.from(text, 'latin1'), content.value), age }),
-  }
+  const comparison = compareBackup(Buffer.from(text, 'latin1'), content.value)
+  return { path, backup, answer: success({ ...comparison, age }) }
 }
 
 /** How a backup compares with the file in use. */

@@ -18,17 +18,12 @@ export function judgeBackup(
   return [...backup.map(judgeCopy), ...judgeAge(backup, age)]
 }
 
-function judgeFailure(path: string, { kind, text, hint }: Failure): Finding {
-  if (kind === 'missing') {
-    return report('backup-missing', `backup ${path} does not exist`, {
-      values: { backup: path },
-      actions: [look('Check the job that writes this backup')],
-    })
-  }
-  return report('backup-unreadable', `the backup is unknown: ${text}`, {
-    values: { backup: path },
-    actions: hint,
-  })
+function judgeFailure(backup: string, { kind, text, hint }: Failure): Finding {
+  const values = { backup }
+  if (kind !== 'missing')
+    return report('backup-unreadable', `the backup is unknown: ${text}`, { values, actions: hint })
+  const actions = [look('Check the job that writes this backup')]
+  return report('backup-missing', `backup ${backup} does not exist`, { values, actions })
 }
 
 function judgeCopy({ path, backup, answer }: BackupFact): Finding {

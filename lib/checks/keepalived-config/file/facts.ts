@@ -1,9 +1,9 @@
 import type { Phrase } from '../../../core/phrase.ts'
 import type { Diagnostic } from '../../../parsers/keepalived/diagnostic.ts'
-import type { RuleId } from '../rules.ts'
+import type { ConfigRuleId } from '../rules.ts'
 
 /** A problem in a configuration. It may contain secrets. */
-export type ConfigDiagnostic = Diagnostic<RuleId, Phrase>
+export type ConfigDiagnostic = Diagnostic<ConfigRuleId, Phrase>
 
 /** A problem in a configuration, with the lines it is about. Contains no secrets. */
 export interface Remark
@@ -25,5 +25,10 @@ export interface Reading {
   readonly realServers: number
   readonly remarks: readonly Remark[]
   /** How many more remarks each rule has. */
-  readonly omitted: Readonly<Partial<Record<RuleId, number>>>
+  readonly omitted: Readonly<Partial<Record<ConfigRuleId, number>>>
+}
+
+/** The ids that conditions such as `@lvs1` and `@^lvs1` name, each once. */
+export function listIds(conditions: Iterable<string>): string[] {
+  return [...new Set([...conditions].map(each => each.replace(/^@\^?/, '')))]
 }

@@ -4,8 +4,9 @@ import { say, thisHost } from '../../../core/phrase.ts'
 import { count, joinWords } from '../../../core/text.ts'
 import type { Failure } from '../../../probe/outcome.ts'
 import type { ConfigGiven } from '../options.ts'
-import { type RuleId, report, rules } from '../rules.ts'
+import { type ConfigRuleId, report, rules } from '../rules.ts'
 import type { Reading, Remark } from './facts.ts'
+import { listIds } from './facts.ts'
 
 export function judgeUnreadable({ kind, text, hint }: Failure, path: string): Finding {
   return report(kind === 'missing' ? 'config-missing' : 'config-unreadable', text, {
@@ -22,7 +23,7 @@ export function toFinding({ rule, text, mark, hint, ...facts }: Remark): Finding
 
 /** One finding stands for all omitted remarks of a rule. */
 export function judgeOmitted({ omitted }: Reading): Finding[] {
-  return (Object.entries(omitted) as [RuleId, number][]).map(([rule, places]) =>
+  return (Object.entries(omitted) as [ConfigRuleId, number][]).map(([rule, places]) =>
     report(rule, `${count(places, 'more place')} with the same problem: ${rules[rule].when}`, {
       values: { places },
     }),
@@ -38,7 +39,7 @@ export function judgeUnnamedCopy(
   { copy, 'config-id': given }: ConfigGiven,
   path: string,
 ): Finding | undefined {
-  const ids = [...new Set(Object.keys(conditions).map(each => each.replace(/^@\^?/, '')))]
+  const ids = listIds(Object.keys(conditions))
   if (!copy || given !== undefined || ids.length === 0 || ids.includes(configId)) return undefined
   const text = `${path} has lines for ${joinWords(ids, 10)}: the check does not know whose copy it is`
   return report('config-id', text, { actions: [fix(`Name the director, such as --config-id ${ids[0]}`)] })

@@ -10,7 +10,7 @@ import { installCommand } from '../../../probe/host/install-command.ts'
 import { type Outcome, success } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'
 import type { ConfigDiagnostic } from '../file/facts.ts'
-import { listLimit } from '../file/gather/about.ts'
+import { listLimit, listMarks } from '../file/gather/about.ts'
 import { indexNestings } from '../file/gather/enclosing-blocks.ts'
 import { toRemarks } from '../file/gather/remarks.ts'
 import type { CheckedConfig } from '../file/gather/unknown-files.ts'
@@ -26,20 +26,12 @@ export async function runTest(
   probes: Probes,
   deadline: Deadline,
 ): Promise<Outcome<TestFacts>> {
-  const outcome = await probes.command(
-    'keepalived',
-    ['-t', '-f', path, '-i', config.files.configId],
-    deadline,
-  )
+  const words = ['-t', '-f', path, '-i', config.files.configId]
+  const outcome = await probes.command('keepalived', words, deadline)
   if (!outcome.ok) {
     if (outcome.kind !== 'missing') return outcome
-    return {
-      ...outcome,
-      hint: [
-        fix('Install keepalived', await installCommand('keepalived', probes)),
-        fix('Otherwise remove --keepalived-test'),
-      ],
-    }
+    const install = fix('Install keepalived', await installCommand('keepalived', probes))
+    return { ...outcome, hint: [install, fix('Otherwise remove --keepalived-test')] }
   }
   const { exitCode, signal, stdout, stderr } = outcome.value
   const { model } = config.read
@@ -125,9 +117,7 @@ export function findUnreported(
 ): ConfigDiagnostic[] {
   if (diagnostics.some(({ rule }) => wrongBytes.test(rule))) return []
   const known = new Set(namesOf(config.read))
-  const marks = diagnostics.flatMap(({ mark, related = [] }) =>
-    [mark ?? [], related.map(each => each.mark)].flat(),
-  )
+  const marks = diagnostics.flatMap(listMarks)
   const places = new Set(marks.map(({ file, line }) => `${posix.basename(file)}:${line}`))
   const rules = [...new Set(diagnostics.map(({ rule }) => rule))]
   const nestings = new Set(marks.map(indexNestings([config], marks, listLimit)))

@@ -27,23 +27,14 @@ export function judgeTest(test: Outcome<TestFacts>, hasMistakes: boolean): Findi
   }
   if (signal !== undefined) {
     const text = `${signal} ended keepalived -t while it read the configuration`
-    return [
-      report('keepalived-test-failed', text, {
-        values: { signal },
-        actions: [look('Check how far it gets', 'keepalived -t -D')],
-      }),
-    ]
+    const actions = [look('Check how far it gets', 'keepalived -t -D')]
+    return [report('keepalived-test-failed', text, { values: { signal }, actions })]
   }
   if (remarks.length > 0) return remarks.map(toFinding)
   if (exitCode !== 0 && messages === 0 && !hasMistakes) {
     const meaning = meanings[exitCode] ?? 'the meaning is unknown'
-    return [
-      report(
-        'keepalived-says',
-        `keepalived -t ends with exit code ${exitCode} without a message: ${meaning}`,
-        { values: { exitCode } },
-      ),
-    ]
+    const text = `keepalived -t ends with exit code ${exitCode} without a message: ${meaning}`
+    return [report('keepalived-says', text, { values: { exitCode } })]
   }
   return [state('OK', `keepalived -t reports nothing more (exit code ${exitCode})`)]
 }

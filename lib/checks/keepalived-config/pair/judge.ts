@@ -11,18 +11,13 @@ import { differenceRules } from './rules.ts'
 export function judgePeer({ path, reading, differences = [], same, ids }: PeerFacts): Finding[] {
   if (!reading.ok) {
     const text = say`the configuration of ${directors.peer} is unknown: ${reading.text}`
-    return [
-      report('peer-unreadable', text, { values: { path, reason: reading.kind }, actions: reading.hint }),
-    ]
+    const values = { path, reason: reading.kind }
+    return [report('peer-unreadable', text, { values, actions: reading.hint })]
   }
   if (ids !== undefined) {
     const text = say`${path} has lines for ${joinWords(ids)}: which of them is ${directors.peer} is unknown`
-    return [
-      report('config-id', text, {
-        values: { path },
-        actions: [fix(`Name the other director, such as --peer-id ${ids[0]}`)],
-      }),
-    ]
+    const actions = [fix(`Name the other director, such as --peer-id ${ids[0]}`)]
+    return [report('config-id', text, { values: { path }, actions })]
   }
   if (same === true) {
     const text = `--peer ${path} is the same file as --config`
@@ -36,9 +31,8 @@ export function judgePeer({ path, reading, differences = [], same, ids }: PeerFa
   const broken = reading.value.remarks.filter(({ rule }) => ['CRITICAL', 'UNKNOWN'].includes(stateOf(rule)))
   const findings = [...differences, ...broken].map(toFinding)
   if (findings.length > 0) return findings
-  return [
-    state('OK', `${path} of the other director fits: ${count(reading.value.instances, 'VRRP instance')}`),
-  ]
+  const instances = count(reading.value.instances, 'VRRP instance')
+  return [state('OK', `${path} of the other director fits: ${instances}`)]
 }
 
 /** The directors often differ in the same way in several places, and the same action fixes all of them. */

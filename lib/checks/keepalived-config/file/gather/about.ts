@@ -44,13 +44,8 @@ export function addAbout(
       .flatMap(each => (each.length === 0 ? [[]] : each))
       .take(listLimit + 1)
       .toArray()
-    const lists =
-      nestings.length > listLimit
-        ? {}
-        : listNames(
-            nestings.map(each => findDefined(each, known)),
-            budget,
-          )
+    const defined = nestings.map(each => findDefined(each, known))
+    const lists = defined.length > listLimit ? {} : listNames(defined, budget)
     return {
       ...diagnostic,
       about: { ...lists, ...about },
@@ -59,9 +54,13 @@ export function addAbout(
   })
 }
 
-function listAffected({ rule, mark, related = [], affected }: ConfigDiagnostic): readonly Mark[] {
-  if ('leavesBlock' in rules[rule]) return []
-  return affected ?? [mark ?? [], related.map(each => each.mark)].flat()
+/** Its own place and the related ones. */
+export function listMarks({ mark, related = [] }: ConfigDiagnostic): Mark[] {
+  return [mark ?? [], related.map(each => each.mark)].flat()
+}
+
+function listAffected(diagnostic: ConfigDiagnostic): readonly Mark[] {
+  return 'leavesBlock' in rules[diagnostic.rule] ? [] : (diagnostic.affected ?? listMarks(diagnostic))
 }
 
 /** The marks of the model are those of the words in the trees. */

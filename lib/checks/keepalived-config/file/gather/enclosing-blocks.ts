@@ -5,18 +5,16 @@ import type { Statement } from '../../../../parsers/keepalived/tree.ts'
 /** A statement after the blocks that enclose it, the outermost first. */
 export type Nesting = readonly Statement[]
 
-/** The innermost statements at the line of a mark. A sequence or a definition can put several on one line. */
-export type FindNestings = (mark: Mark) => readonly Nesting[]
-
 /**
  * Finds the blocks that enclose some marks, in one pass over the statements.
  * @param limit a line keeps at most this many statements
+ * @returns the innermost statements at the line of a mark. A sequence or a definition can put several on one line
  */
 export function indexNestings(
   configs: readonly Pick<Config, 'read'>[],
   marks: readonly Mark[],
   limit: number,
-): FindNestings {
+): (mark: Mark) => readonly Nesting[] {
   const files = new Map<string, Map<number, Nesting[]>>()
   for (const { file, line } of marks) files.set(file, (files.get(file) ?? new Map()).set(line, []))
   const open: Statement[] = []

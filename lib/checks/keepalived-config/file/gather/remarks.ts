@@ -3,7 +3,7 @@ import { count } from '../../../../core/text.ts'
 import { conceal } from '../../../../parsers/keepalived/file/conceal.ts'
 import { type Lines, showLine } from '../../../../parsers/keepalived/file/lines.ts'
 import { type Config, filesOf, linesOf } from '../../../../parsers/keepalived/read-config.ts'
-import { type RuleId, stateOf } from '../../rules.ts'
+import { type ConfigRuleId, stateOf } from '../../rules.ts'
 import type { ConfigDiagnostic, Reading, Remark } from '../facts.ts'
 import { addAbout } from './about.ts'
 import type { CheckedConfig } from './unknown-files.ts'
@@ -37,7 +37,7 @@ export function toRemarks(
   configs: readonly Pick<Config, 'files' | 'read'>[],
 ): Pick<Reading, 'remarks' | 'omitted'> {
   const ordered = diagnostics.toSorted((a, b) => severity(stateOf(a.rule)) - severity(stateOf(b.rule)))
-  const omitted: Partial<Record<RuleId, number>> = {}
+  const omitted: Partial<Record<ConfigRuleId, number>> = {}
   for (const { rule } of ordered.slice(remarkLimit)) omitted[rule] = (omitted[rule] ?? 0) + 1
   const lines = linesOf(configs)
   return {
@@ -50,20 +50,13 @@ export function toRemarks(
 function toRemark(diagnostic: ConfigDiagnostic, lines: Lines): Remark {
   const { rule, text, mark, hint, about, values, related = [] } = conceal(diagnostic, lines)
   const more = related.length - placeLimit
-  return {
-    rule,
-    text,
-    mark,
-    hint,
-    about,
-    values,
-    details: [
-      ...(mark === undefined ? [] : showLine(mark, lines)),
-      ...related.slice(0, placeLimit).flatMap(each => {
-        const { file, line, column } = each.mark
-        return [`${file}:${line}:${column}: ${each.text}`, ...showLine(each.mark, lines)]
-      }),
-      ...(more > 0 ? [`… and ${count(more, 'more place')}`] : []),
-    ],
-  }
+  const details = [
+    ...(mark === undefined ? [] : showLine(mark, lines)),
+    ...related.slice(0, placeLimit).flatMap(each => {
+      const { file, line, column } = each.mark
+      return [`${file}:${line}:${column}: ${each.text}`, ...showLine(each.mark, lines)]
+    }),
+    ...(more > 0 ? [`… and ${count(more, 'more place')}`] : []),
+  ]
+  return { rule, text, mark, hint, about, values, details }
 }

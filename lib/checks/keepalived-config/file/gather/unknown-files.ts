@@ -1,7 +1,7 @@
 import { fix } from '../../../../core/action.ts'
 import { quote } from '../../../../core/text.ts'
 import type { Config } from '../../../../parsers/keepalived/read-config.ts'
-import type { RuleId } from '../../rules.ts'
+import type { ConfigRuleId } from '../../rules.ts'
 import type { ConfigDiagnostic } from '../facts.ts'
 
 /** A configuration with the problems that the check reports of it. */
@@ -10,7 +10,7 @@ export interface CheckedConfig extends Omit<Config, 'diagnostics'> {
 }
 
 /** The content of a file is unknown: anything may be defined there. */
-const ofUnknownFiles: ReadonlySet<RuleId> = new Set([
+const ofUnknownFiles: ReadonlySet<ConfigRuleId> = new Set([
   'include-unreadable',
   'include-not-copied',
   'include-not-seen',
@@ -18,7 +18,7 @@ const ofUnknownFiles: ReadonlySet<RuleId> = new Set([
 ])
 
 /** Problems with something that is missing. It may be in a file that the check does not know. */
-const ofAbsence: ReadonlySet<RuleId> = new Set([
+const ofAbsence: ReadonlySet<ConfigRuleId> = new Set([
   'empty-configuration',
   'empty-group',
   'no-forwarding',

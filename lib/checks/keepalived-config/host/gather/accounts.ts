@@ -1,4 +1,6 @@
 import { type Action, fix } from '../../../../core/action.ts'
+import type { Group } from '../../../../core/group-alike.ts'
+import { groupAlike } from '../../../../core/group-alike.ts'
 import { quote } from '../../../../core/text.ts'
 import type { Account, Model, Script } from '../../../../parsers/keepalived/model.ts'
 import type { Deadline } from '../../../../probe/deadline.ts'
@@ -51,8 +53,8 @@ export async function lintAccounts(model: Model, has: HasAccount): Promise<HostD
         ? [user]
         : [user, { ...user, table: 'group', name: account.group } as const]
     })
-  const groups = Map.groupBy(uses, ({ table, name }) => `${table} ${name}`)
-  return (await Promise.all([...groups.values()].map(each => lintAccount(each, has)))).flat()
+  const groups = groupAlike(uses, ({ table, name }) => `${table} ${name}`)
+  return (await Promise.all(groups.map(each => lintAccount(each, has)))).flat()
 }
 
 interface Use {
@@ -62,20 +64,16 @@ interface Use {
   readonly script: Script
 }
 
-async function lintAccount(uses: readonly Use[], has: HasAccount): Promise<HostDiagnostic[]> {
-  const [first] = uses
-  if (first === undefined) return []
-  const { table, name, account, script } = first
-  const subject = `${table === 'passwd' ? 'user' : 'group'} ${quote(name)}`
+async function lintAccount(uses: Group<Use>, has: HasAccount): Promise<HostDiagnostic[]> {
+  const [{ table, name, account, script }] = uses
+  const noun = table === 'passwd' ? 'user' : 'group'
+  const subject = `${noun} ${quote(name)}`
   const found = await has(table, name)
   const mark = account.mark ?? script.mark
-  const facts = {
-    affected: uses.map(each => each.script.mark),
-    values: { [table === 'passwd' ? 'user' : 'group']: name },
-  }
+  const facts = { mark, affected: uses.map(each => each.script.mark), values: { [noun]: name } }
   if (!found.ok) {
     const text = `cannot find out whether ${subject} exists: ${found.text}`
-    return [{ rule: 'script-user-unseen', text, mark, ...facts }]
+    return [{ rule: 'script-user-unseen', text, ...facts }]
   }
   if (found.value) return []
   const program = quote(script.words[0] ?? '')
@@ -86,14 +84,12 @@ async function lintAccount(uses: readonly Use[], has: HasAccount): Promise<HostD
     .slice(0, 5)
     .map(each => ({ mark: each.script.mark, text: 'keepalived does not run this script' }))
   const text = `${subject} does not exist: keepalived does not run ${scripts}`
-  return [{ rule: 'script-user-missing', text, mark, hint: [suggestAccount(table, name)], related, ...facts }]
+  return [{ rule: 'script-user-missing', text, hint: [suggestAccount(noun, name)], related, ...facts }]
 }
 
-function suggestAccount(table: Table, name: string): Action {
-  const [noun, command] =
-    table === 'group'
-      ? ['group', 'groupadd --system']
-      : ['user', 'useradd --system --no-create-home --shell /usr/sbin/nologin']
+function suggestAccount(noun: 'user' | 'group', name: string): Action {
+  const command =
+    noun === 'group' ? 'groupadd --system' : 'useradd --system --no-create-home --shell /usr/sbin/nologin'
   const correct =
     name === usualUser
       ? 'Write script_user with an existing user into global_defs'
@@ -139,12 +135,8 @@ async function readNames(table: Table, probes: Probes): Promise<Outcome<Readonly
 async function readRows(table: Table, probes: Probes): Promise<Outcome<readonly (readonly string[])[]>> {
   const file = await probes.readFile(`/etc/${table}`, fileLimit)
   if (!file.ok) return file
-  return success(
-    file.value
-      .toString()
-      .split('\n')
-      .map(line => line.split(':')),
-  )
+  const lines = file.value.toString().split('\n')
+  return success(lines.map(line => line.split(':')))
 }
 
 /**

@@ -1,10 +1,14 @@
 import { type Action, fix } from '../../../../core/action.ts'
+import type { Group } from '../../../../core/group-alike.ts'
+import { groupAlike } from '../../../../core/group-alike.ts'
 import { say, thisHost } from '../../../../core/phrase.ts'
 import { listSome, quote } from '../../../../core/text.ts'
 import type { Model, NamedInterface } from '../../../../parsers/keepalived/model.ts'
 import type { Outcome } from '../../../../probe/outcome.ts'
 import type { HostDiagnostic } from '../rules.ts'
-import { useCopy } from './other-host.ts'
+
+/** The file may be right, but belong to another director. */
+export const useCopy = fix('For a file of another host, use --copy')
 
 /**
  * Interfaces that keepalived does not find when it reads its configuration. Its VRRP process then ends
@@ -19,27 +23,21 @@ export function lintInterfaces(
   const { global, interfaces } = model
   // keepalived looks for them in its own namespace.
   if (global.netNamespace !== undefined) return []
-  if (here?.ok === false)
-    return [
-      {
-        rule: 'interface-unseen',
-        text: say`the interfaces of ${thisHost} are unknown: ${here.text}`,
-      },
-    ]
+  if (here?.ok === false) {
+    return [{ rule: 'interface-unseen', text: say`the interfaces of ${thisHost} are unknown: ${here.text}` }]
+  }
   const present = here?.value
-  const uses = global.dynamicInterfaces ? [] : [...Map.groupBy(interfaces, ({ name }) => name).values()]
+  const uses = global.dynamicInterfaces ? [] : groupAlike(interfaces, ({ name }) => name)
   const created = new Set(model.instances.flatMap(({ ownInterface }) => ownInterface ?? []))
   return [...uses.flatMap(each => lintUse(each, present, created)), ...lintSyncInterface(model, present)]
 }
 
 /** Each interface is reported once, with the other places that name it. */
 function lintUse(
-  [first, ...others]: readonly NamedInterface[],
+  [{ name, by, mark }, ...others]: Group<NamedInterface>,
   present: ReadonlySet<string> | undefined,
   created: ReadonlySet<string>,
 ): HostDiagnostic[] {
-  if (first === undefined) return []
-  const { name, by, mark } = first
   const isMissing = present?.has(name) === false
   const subject = `interface ${quote(name)} (${by})`
   const related = others.slice(0, 5).map(each => ({ mark: each.mark, text: 'the same interface' }))
@@ -48,14 +46,8 @@ function lintUse(
     const rule = isMissing ? 'interface-missing' : 'interface-made-later'
     const effect = isMissing ? 'does not start' : 'ends at its next start, for example after a reboot'
     const text = `${subject} does not exist yet when keepalived reads this line: keepalived ${effect}`
-    return [
-      {
-        rule,
-        text,
-        hint: [fix(`Remove ${name} from this line: use_vmac puts the VIPs on it anyway`)],
-        ...facts,
-      },
-    ]
+    const hint = [fix(`Remove ${name} from this line: use_vmac puts the VIPs on it anyway`)]
+    return [{ rule, text, hint, ...facts }]
   }
   if (!isMissing) return []
   const text = say`${subject} does not exist on ${thisHost}: VRRP ends or crashes at the next start or reload`

@@ -35,9 +35,8 @@ async function lintKeyFile(
   const unusable = (problem: string): HostDiagnostic[] => {
     const effect = isActive ? 'auth_hmac and does not sign its adverts' : 'this key'
     const text = `${subject} ${problem}: keepalived ignores ${effect} (${owner})`
-    return [
-      { rule: 'hmac-key-missing', text, hint: [look('Check the path after file: on this line')], ...facts },
-    ]
+    const hint = [look('Check the path after file: on this line')]
+    return [{ rule: 'hmac-key-missing', text, hint, ...facts }]
   }
   if (!about.ok) return about.kind === 'missing' ? unusable('does not exist') : []
   const { type, mode, size } = about.value
@@ -45,12 +44,6 @@ async function lintKeyFile(
   if (size < smallest || size > largest) return unusable(`has ${size} bytes, which cannot be a key`)
   if ((mode & 0o077) === 0) return []
   const text = `other users may access ${subject} (mode ${mode.toString(8).padStart(4, '0')}, ${owner})`
-  return [
-    {
-      rule: 'hmac-key-readable',
-      text,
-      hint: [fix('Allow only root to read it', 'chmod 600 FILE')],
-      ...facts,
-    },
-  ]
+  const hint = [fix('Allow only root to read it', 'chmod 600 FILE')]
+  return [{ rule: 'hmac-key-readable', text, hint, ...facts }]
 }

@@ -10,16 +10,6 @@ import type { HostDiagnostic } from '../rules.ts'
 /** Reads the attributes of a file. */
 export type DescribeFile = (path: string) => Promise<Outcome<FileFacts>>
 
-/** Folders in which keepalived's child processes look for a program without a path. */
-export const folders = [
-  '/usr/local/sbin',
-  '/usr/local/bin',
-  '/usr/sbin',
-  '/usr/bin',
-  '/sbin',
-  '/bin',
-] as const
-
 /** Scripts that keepalived cannot run. Each program is reported once, at its first place. */
 export async function lintScripts(model: Model, describeFile: DescribeFile): Promise<HostDiagnostic[]> {
   const uses = Map.groupBy(model.scripts, ({ words }) => words[0] ?? '')
@@ -29,12 +19,8 @@ export async function lintScripts(model: Model, describeFile: DescribeFile): Pro
     if (program === '') continue
     const problems = await lintProgram(program, model.global, describeFile)
     const related = others.slice(0, 5).map(({ mark }) => ({ mark, text: 'the same script' }))
-    const facts = {
-      mark: first?.mark,
-      related,
-      affected: scripts.map(({ mark }) => mark),
-      values: { script: program },
-    }
+    const affected = scripts.map(({ mark }) => mark)
+    const facts = { mark: first?.mark, related, affected, values: { script: program } }
     diagnostics.push(...problems.map(each => ({ ...each, ...facts })))
   }
   return diagnostics
@@ -45,17 +31,14 @@ async function lintProgram(
   { scriptSecurity, version }: GlobalModel,
   describeFile: DescribeFile,
 ): Promise<HostDiagnostic[]> {
-  if (!program.includes('/')) return findInFolders(program, describeFile)
+  if (!program.includes('/')) return lintBareName(program, describeFile)
   // keepalived takes these relative to a folder that is unknown here.
   if (!program.startsWith('/')) return []
   const script = `script ${quote(program)}`
   const found = await describeFile(program)
+  const hint = [look('Check the path', `ls -l ${quoteWord(program)}`)]
   const missing = (problem: string): HostDiagnostic[] => [
-    {
-      rule: 'script-missing',
-      text: `${script} ${problem}`,
-      hint: [look('Check the path', `ls -l ${quoteWord(program)}`)],
-    },
+    { rule: 'script-missing', text: `${script} ${problem}`, hint },
   ]
   if (!found.ok) {
     if (found.kind === 'missing') return missing('does not exist')
@@ -87,15 +70,20 @@ export function restrictToRoot(program: string, { path }: Changeable): Action {
     : fix('Move it to a folder that only root can change, such as /usr/local/sbin, and write its new path')
 }
 
-async function findInFolders(program: string, describeFile: DescribeFile): Promise<HostDiagnostic[]> {
-  for (const folder of folders) {
-    const found = await describeFile(`${folder}/${program}`)
+/** The paths at which keepalived looks for a program without a path, in its order. */
+export function listPaths(program: string): string[] {
+  const folders = ['/usr/local/sbin', '/usr/local/bin', '/usr/sbin', '/usr/bin', '/sbin', '/bin']
+  return folders.map(folder => `${folder}/${program}`)
+}
+
+async function lintBareName(program: string, describeFile: DescribeFile): Promise<HostDiagnostic[]> {
+  for (const path of listPaths(program)) {
+    const found = await describeFile(path)
     if (found.ok || found.kind !== 'missing') return []
   }
   const text = `keepalived does not find the script ${quote(program)}`
-  return [
-    { rule: 'script-missing', text, hint: [fix(`Write its full path, such as ${folders[1]}/${program}`)] },
-  ]
+  const hint = [fix(`Write its full path, such as /usr/local/bin/${program}`)]
+  return [{ rule: 'script-missing', text, hint }]
 }
 
 async function lintInterpreter(

@@ -1,8 +1,9 @@
+import { groupAlike } from '../../../../core/group-alike.ts'
 import { quote } from '../../../../core/text.ts'
 import type { Model, Script } from '../../../../parsers/keepalived/model.ts'
 import type { Changeable } from '../../../../probe/files/file-facts.ts'
 import type { HostDiagnostic } from '../rules.ts'
-import { type DescribeFile, folders, restrictToRoot } from './scripts.ts'
+import { type DescribeFile, listPaths, restrictToRoot } from './scripts.ts'
 
 /** What decides who can become root through a script. */
 export interface Powers {
@@ -29,8 +30,7 @@ export async function lintSecurity(
         uses.push({ path, script, changeable })
     }
   }
-  return [...Map.groupBy(uses, ({ path }) => path).values()].flatMap(([first, ...others]) => {
-    if (first === undefined) return []
+  return groupAlike(uses, ({ path }) => path).map(([first, ...others]) => {
     const { path, script, changeable } = first
     const what = changeable.path === path ? 'it' : quote(changeable.path)
     const isOfStart = ['startup_script', 'shutdown_script'].includes(script.keyword)
@@ -83,7 +83,6 @@ async function findPrograms(
 }
 
 async function findInFolders(program: string, describeFile: DescribeFile): Promise<string[]> {
-  for (const folder of folders)
-    if ((await describeFile(`${folder}/${program}`)).ok) return [`${folder}/${program}`]
+  for (const path of listPaths(program)) if ((await describeFile(path)).ok) return [path]
   return []
 }

@@ -5,7 +5,7 @@ import { holdingsOf, type Interface } from '../../../../parsers/host/interface.t
 import type { Model, VrrpInstance } from '../../../../parsers/keepalived/model.ts'
 import type { Outcome } from '../../../../probe/outcome.ts'
 import type { HostDiagnostic } from '../rules.ts'
-import { useCopy } from './other-host.ts'
+import { useCopy } from './interfaces.ts'
 
 /** Instances that send adverts to unicast peers: only they need the addresses of the host. */
 export function hasUnicast({ instances, global }: Model): boolean {
@@ -40,27 +40,16 @@ function lintInstance(
     useCopy,
   ]
   if (unicastSource !== undefined && !isHere(unicastSource.value)) {
-    const text = say`unicast_src_ip ${unicastSource.value} of ${name} is not an address of ${thisHost}: ${name} receives no adverts`
-    found.push({
-      rule: 'unicast-source-elsewhere',
-      text,
-      mark: unicastSource.mark,
-      hint,
-      values: { address: unicastSource.value },
-    })
+    const { value: address, mark } = unicastSource
+    const text = say`unicast_src_ip ${address} of ${name} is not an address of ${thisHost}: ${name} receives no adverts`
+    found.push({ rule: 'unicast-source-elsewhere', text, mark, hint, values: { address } })
   }
   const [first, ...others] = unicastPeers
   if (first !== undefined && unicastPeers.every(({ value }) => isHere(value))) {
-    found.push({
-      rule: 'unicast-peer-here',
-      text: say`unicast_peer ${first.value} of ${name} is ${thisHost} itself: both directors become MASTER`,
-      mark: first.mark,
-      hint,
-      values: { address: first.value },
-      related: others
-        .slice(0, 5)
-        .flatMap(({ mark }) => (mark === undefined ? [] : [{ mark, text: 'this host too' }])),
-    })
+    const { value: address, mark } = first
+    const text = say`unicast_peer ${address} of ${name} is ${thisHost} itself: both directors become MASTER`
+    const related = others.slice(0, 5).flatMap(({ mark }) => (mark ? { mark, text: 'this host too' } : []))
+    found.push({ rule: 'unicast-peer-here', text, mark, hint, related, values: { address } })
   }
   return found
 }

@@ -1,7 +1,7 @@
 import { say } from '../../../../core/phrase.ts'
 import type { VrrpInstance } from '../../../../parsers/keepalived/model.ts'
 import { directors } from '../directors.ts'
-import { type Difference, describe, difference, nameOf } from './difference.ts'
+import { contrast, type Difference, difference, nameOf } from './difference.ts'
 import { compareHmac } from './hmac.ts'
 
 /** An advert contains this many characters of auth_pass. */
@@ -11,9 +11,10 @@ const passwordLength = 8
 export function compareAuthentication(own: VrrpInstance, peer: VrrpInstance): Difference[] {
   // Another rule reports an auth_hmac block that keepalived ignores.
   if ([own, peer].some(({ hmac, hmacSecrets }) => hmac === undefined && hmacSecrets !== undefined)) return []
-  if (own.hmac !== undefined && peer.hmac !== undefined) return compareHmac(own, peer, own.hmac, peer.hmac)
+  const name = nameOf(own, peer)
+  if (own.hmac !== undefined && peer.hmac !== undefined) return compareHmac(name, own.hmac, peer.hmac)
   const [here, there] = [own.authentication, peer.authentication]
-  const [kind, otherKind] = [own, peer].map(nameKind)
+  const [kind, otherKind] = [nameKind(own), nameKind(peer)]
   const [password, otherPassword] = [here, there].map(each => each?.password.slice(0, passwordLength))
   const signing = own.hmac ?? peer.hmac
   // A director without auth_hmac accepts unsigned adverts only. This is the first step of a rollout.
@@ -23,16 +24,15 @@ export function compareAuthentication(own: VrrpInstance, peer: VrrpInstance): Di
     ({ hmac, authentication, mark }) => hmac?.mark ?? authentication?.mark ?? mark,
   )
   const values = { own: kind, peer: otherKind }
+  const text =
+    kind === otherKind
+      ? say`auth_pass of ${name} differs between ${directors.theTwo}`
+      : contrast(say`${name} has`, kind, otherKind)
   if (signing !== undefined) {
-    const text = describe(own, peer, `${kind}`, `${otherKind}`)
     const hint =
       'Copy the auth_hmac block from one director to the other, and remove its authentication block'
     return [difference('pair-hmac', text, hint, marks, { setting: 'auth_hmac', ...values })]
   }
-  const text =
-    kind === otherKind
-      ? say`auth_pass of ${nameOf(own, peer)} differs between ${directors.theTwo}`
-      : describe(own, peer, `${kind}`, `${otherKind}`)
   const hint = 'Copy the authentication block from one director to the other'
   return [difference('pair-authentication', text, hint, marks, values)]
 }

@@ -1,7 +1,7 @@
 import { say } from '../../../../core/phrase.ts'
 import type { GlobalModel, Model, SyncDaemon, VrrpInstance } from '../../../../parsers/keepalived/model.ts'
 import { directors } from '../directors.ts'
-import { type Difference, difference, missing } from './difference.ts'
+import { contrast, type Difference, difference, missing } from './difference.ts'
 import { compareGroups } from './groups.ts'
 import { compareInstances } from './instances.ts'
 import { matchInstances } from './match.ts'
@@ -29,11 +29,8 @@ function reportMissing({ name, routerId, mark }: VrrpInstance, has: 'own' | 'pee
 function compareRouterIds({ routerId: own }: GlobalModel, { routerId: peer }: GlobalModel): Difference[] {
   if (own === undefined || own.value !== peer?.value) return []
   const text = say`router_id is ${own.value} on ${directors.both}`
-  return [
-    difference('pair-host-name', text, 'Write the name of its host on each director', [own.mark, peer.mark], {
-      value: own.value,
-    }),
-  ]
+  const hint = 'Write the name of its host on each director'
+  return [difference('pair-host-name', text, hint, [own.mark, peer.mark], { value: own.value })]
 }
 
 function compareSyncDaemons(
@@ -47,14 +44,9 @@ function compareSyncDaemons(
     const has = own === undefined ? 'peer' : 'own'
     return [missing(rule, 'lvs_sync_daemon', { has, mark: (own ?? peer)?.mark })]
   }
+  const marks = [own.mark, peer.mark]
   const report = (here: string, there: string, hint: string) => [
-    difference(
-      rule,
-      say`lvs_sync_daemon has ${here} on ${directors.own}, but ${there} on ${directors.other}`,
-      hint,
-      [own.mark, peer.mark],
-      { own: here, peer: there },
-    ),
+    difference(rule, contrast('lvs_sync_daemon has', here, there), hint, marks, { own: here, peer: there }),
   ]
   const describeId = ({ id }: SyncDaemon) => (id === undefined ? 'no id' : `id ${id}`)
   const describePlace = ({ group = '224.0.0.81', port = 8848 }: SyncDaemon) => `group ${group} port ${port}`
@@ -67,11 +59,7 @@ function compareSyncDaemons(
   const same = pairs.flatMap(([a, b]) => (a.interface?.value === network ? (b.interface?.value ?? []) : []))
   const isKnown = pairs.some(([, b]) => b.interface?.value === other)
   if (same.length === 0 || !isKnown || same.includes(other)) return []
-  const text = say`lvs_sync_daemon uses ${network} on ${directors.own}, but ${other} on ${directors.other}: these are two networks`
-  return [
-    difference(rule, text, say`Use ${same[0] ?? ''} on ${directors.peer}`, [own.mark, peer.mark], {
-      own: network,
-      peer: other,
-    }),
-  ]
+  const text = say`${contrast('lvs_sync_daemon uses', network, other)}: these are two networks`
+  const hint = say`Use ${same[0] ?? ''} on ${directors.peer}`
+  return [difference(rule, text, hint, marks, { own: network, peer: other })]
 }

@@ -15,9 +15,9 @@ export function nameOf(own: VrrpInstance, peer: VrrpInstance): Phrase {
   return own.name === peer.name ? own.name : say`${own.name} (${peer.name} on ${directors.peer})`
 }
 
-/** `VI_1 has advert_int 1 on this director, but 2 on the other`. */
-export function describe(own: VrrpInstance, peer: VrrpInstance, here: string, there: string): Phrase {
-  return say`${nameOf(own, peer)} has ${here} on ${directors.own}, but ${there} on ${directors.other}`
+/** `VI_1 has advert_int 1 on this director, but 2 on the other`. @param subject `VI_1 has` */
+export function contrast(subject: Phrase, own: Phrase | number, peer: Phrase | number): Phrase {
+  return say`${subject} ${own} on ${directors.own}, but ${peer} on ${directors.other}`
 }
 
 /**
@@ -42,7 +42,7 @@ export function difference(
 }
 
 /** Something that only one director has. */
-export interface Surplus {
+interface Surplus {
   readonly has: 'own' | 'peer'
   readonly mark: Mark | undefined
   /** The block of each director that should contain it. */
@@ -56,13 +56,9 @@ export function missing(rule: DifferenceRule, subject: Phrase, surplus: Surplus,
   const lacks = has === 'own' ? 'peer' : 'own'
   const place = within?.[lacks].mark
   const marks = has === 'own' ? ([mark, place] as const) : ([place, mark] as const)
-  return difference(
-    rule,
-    say`${subject} is missing from ${directors[lacks]}${effect}`,
-    say`Add it to ${directors[lacks]}, or remove it from ${directors[has]}`,
-    marks,
-    { missingFrom: lacks, ...values },
-  )
+  const text = say`${subject} is missing from ${directors[lacks]}${effect}`
+  const hint = say`Add it to ${directors[lacks]}, or remove it from ${directors[has]}`
+  return difference(rule, text, hint, marks, { missingFrom: lacks, ...values })
 }
 
 /** What both directors have, and what only one of them has, by key. */

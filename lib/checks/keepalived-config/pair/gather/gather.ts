@@ -3,6 +3,7 @@ import type { ConfigFiles } from '../../../../parsers/keepalived/sources.ts'
 import type { Deadline } from '../../../../probe/deadline.ts'
 import { success } from '../../../../probe/outcome.ts'
 import type { Probes } from '../../../../probe/probes.ts'
+import { listIds } from '../../file/facts.ts'
 import { toReading, toRemarks } from '../../file/gather/remarks.ts'
 import { allowForUnknownFiles, type CheckedConfig, isPartial } from '../../file/gather/unknown-files.ts'
 import type { ConfigGiven } from '../../options.ts'
@@ -26,7 +27,8 @@ export async function gatherPeer(
   if (!first.ok) return { path, reading: first }
   let peer = read(first.value)
   if (id === undefined && peer.read.parsed.conditions.size > 0) {
-    const ids = listOtherIds(own.files.configId, peer)
+    // One of the other ids in @ lines is that of the other director.
+    const ids = listIds(peer.read.parsed.conditions.keys()).filter(each => each !== own.files.configId)
     if (ids.length > 1) return { path, reading: success(toReading(peer, [])), ids }
     const again = await ask(ids[0] ?? `peer-of-${own.files.configId}`)
     if (!again.ok) return { path, reading: again }
@@ -49,12 +51,6 @@ const ofOneSide: ReadonlySet<DifferenceRule> = new Set([
   'pair-virtual-server',
   'pair-real-server',
 ])
-
-/** Ids in @ lines besides that of this director: one of them is that of the other director. */
-function listOtherIds(id: string, { read }: CheckedConfig): string[] {
-  const ids = [...read.parsed.conditions.keys()].map(each => each.replace(/^@\^?/, ''))
-  return [...new Set(ids)].filter(each => each !== id)
-}
 
 function isSame({ files: a }: CheckedConfig, { files: b }: CheckedConfig): boolean {
   const [own, peer] = [a, b].map(({ sources }) => sources.main.map(({ identity }) => identity).join('\0'))

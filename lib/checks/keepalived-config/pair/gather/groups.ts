@@ -59,8 +59,6 @@ function describe({ name, names }: Group, has: 'own' | 'peer', other?: Group): P
 
 function report(text: Phrase, own: Group | undefined, peer: Group | undefined): Difference {
   const hint = 'Give both directors the same vrrp_sync_group'
-  return difference('pair-sync-group', text, hint, [own?.mark, peer?.mark], {
-    own: own?.name,
-    peer: peer?.name,
-  })
+  const values = { own: own?.name, peer: peer?.name }
+  return difference('pair-sync-group', text, hint, [own?.mark, peer?.mark], values)
 }

@@ -1,12 +1,12 @@
 import type { Mark } from '../../../../core/mark.ts'
 import { say } from '../../../../core/phrase.ts'
-import type { Sourced, Vip, VrrpInstance } from '../../../../parsers/keepalived/model.ts'
+import type { Vip, VrrpInstance } from '../../../../parsers/keepalived/model.ts'
 import { directors } from '../directors.ts'
 import { compareAuthentication } from './authentication.ts'
 import {
+  contrast,
   type Difference,
   type DifferenceRule,
-  describe,
   difference,
   missing,
   nameOf,
@@ -17,10 +17,19 @@ import {
 export function compareInstances(own: VrrpInstance, peer: VrrpInstance): Difference[] {
   const advertRule =
     own.version.value === 3 && peer.version.value === 3 ? 'pair-advert-interval-v3' : 'pair-advert-interval'
+  const compare = (rule: DifferenceRule, keyword: string, key: 'routerId' | 'version' | 'advertInterval') => {
+    const [here, there] = [own[key], peer[key]]
+    if (here?.value === there?.value) return []
+    const value = here === undefined ? `no ${keyword}` : `${keyword} ${here.value}`
+    const text = contrast(say`${nameOf(own, peer)} has`, value, there?.value ?? 'none')
+    const marks = [here?.mark ?? own.mark, there?.mark ?? peer.mark]
+    const values = { own: here?.value, peer: there?.value }
+    return [difference(rule, text, `Give both directors the same ${keyword}`, marks, values)]
+  }
   return [
-    ...compareValue('pair-vrid', 'virtual_router_id', own, peer, each => each.routerId),
-    ...compareValue('pair-version', 'version', own, peer, each => each.version),
-    ...compareValue(advertRule, 'advert_int', own, peer, each => each.advertInterval),
+    ...compare('pair-vrid', 'virtual_router_id', 'routerId'),
+    ...compare('pair-version', 'version', 'version'),
+    ...compare(advertRule, 'advert_int', 'advertInterval'),
     ...compareAuthentication(own, peer),
     ...compareVips(own, peer),
     ...compareUnicast(own, peer),
@@ -28,63 +37,29 @@ export function compareInstances(own: VrrpInstance, peer: VrrpInstance): Differe
   ]
 }
 
-function compareValue(
-  rule: DifferenceRule,
-  keyword: string,
-  own: VrrpInstance,
-  peer: VrrpInstance,
-  read: (instance: VrrpInstance) => Sourced<number> | undefined,
-): Difference[] {
-  const [here, there] = [read(own), read(peer)]
-  if (here?.value === there?.value) return []
-  const value = here === undefined ? `no ${keyword}` : `${keyword} ${here.value}`
-  const text = describe(own, peer, value, `${there?.value ?? 'none'}`)
-  const hint = `Give both directors the same ${keyword}`
-  return [
-    difference(rule, text, hint, [here?.mark ?? own.mark, there?.mark ?? peer.mark], {
-      own: here?.value,
-      peer: there?.value,
-    }),
-  ]
-}
-
 function compareVips(own: VrrpInstance, peer: VrrpInstance): Difference[] {
   const { both, surplus } = pairUp(own.vips, peer.vips, ({ address }) => address)
-  const name = nameOf(own, peer)
+  const nameVip = ({ address }: Vip) => say`VIP ${address} of ${nameOf(own, peer)}`
   return [
     ...both.flatMap(([here, there]) => {
+      const marks = [here.mark, there.mark]
       const [list, otherList] = [nameList(here), nameList(there)]
       if (list !== otherList) {
-        const text = say`VIP ${here.address} of ${name} is in ${list} on ${directors.own}, but in ${otherList} on ${directors.other}`
+        const text = contrast(say`${nameVip(here)} is`, `in ${list}`, `in ${otherList}`)
         const values = { vip: here.address, own: list, peer: otherList }
-        const found = difference(
-          'pair-vips',
-          text,
-          'Use the same list on both directors',
-          [here.mark, there.mark],
-          values,
-        )
+        const found = difference('pair-vips', text, 'Use the same list on both directors', marks, values)
         // Each director refuses the adverts of the other, so all VIPs of the instance suffer.
-        return [{ ...found, affected: [own.mark, peer.mark] }]
+        return { ...found, affected: [own.mark, peer.mark] }
       }
       if (here.prefix === there.prefix) return []
-      const text = say`VIP ${here.address} of ${name} has /${here.prefix} on ${directors.own}, but /${there.prefix} on ${directors.other}`
+      const text = contrast(say`${nameVip(here)} has`, `/${here.prefix}`, `/${there.prefix}`)
       const hint = 'Use the same prefix length on both directors'
-      return [
-        difference('pair-vip-prefix', text, hint, [here.mark, there.mark], {
-          own: here.prefix,
-          peer: there.prefix,
-        }),
-      ]
+      return difference('pair-vip-prefix', text, hint, marks, { own: here.prefix, peer: there.prefix })
     }),
-    ...surplus.map(({ item: { address, mark }, has }) =>
-      missing('pair-vips', say`VIP ${address} of ${name}`, {
-        has,
-        mark,
-        within: { own, peer },
-        values: { vip: address },
-      }),
-    ),
+    ...surplus.map(({ item, has }) => {
+      const values = { vip: item.address }
+      return missing('pair-vips', nameVip(item), { has, mark: item.mark, within: { own, peer }, values })
+    }),
   ]
 }
 
@@ -97,14 +72,10 @@ function compareUnicast(own: VrrpInstance, peer: VrrpInstance): Difference[] {
     unicastPeers.length > 0 ? 'unicast peers' : `the multicast group ${multicastGroup}`,
   )
   if (here === there) return [...findStrangeSource(own, peer, true), ...findStrangeSource(peer, own, false)]
-  const text = say`${nameOf(own, peer)} sends adverts to ${here} on ${directors.own}, but to ${there} on ${directors.other}`
+  const text = contrast(say`${nameOf(own, peer)} sends adverts`, `to ${here}`, `to ${there}`)
   const hint = 'Use unicast_peer on both directors, or the same multicast group'
-  return [
-    difference('pair-unicast', text, hint, [placeOfPeers(own), placeOfPeers(peer)], {
-      own: here,
-      peer: there,
-    }),
-  ]
+  const marks = [own, peer].map(placeOfPeers)
+  return [difference('pair-unicast', text, hint, marks, { own: here, peer: there })]
 }
 
 function placeOfPeers({ unicastPeers: [first], mark }: VrrpInstance): Mark {
@@ -119,11 +90,9 @@ function findStrangeSource(from: VrrpInstance, to: VrrpInstance, isOwn: boolean)
   const [sender, receiver] = isOwn ? [directors.own, directors.peer] : [directors.peer, directors.own]
   const text = say`${from.name} sends adverts from ${source.value} on ${sender}, but this is not a unicast_peer on ${receiver}`
   const marks = isOwn ? [source.mark, placeOfPeers(to)] : [placeOfPeers(to), source.mark]
+  const values = { source: source.value, missingFrom: isOwn ? 'peer' : 'own' }
   return [
-    difference('pair-unicast', text, say`Add ${source.value} to unicast_peer on ${receiver}`, marks, {
-      source: source.value,
-      missingFrom: isOwn ? 'peer' : 'own',
-    }),
+    difference('pair-unicast', text, say`Add ${source.value} to unicast_peer on ${receiver}`, marks, values),
   ]
 }
 

@@ -2,7 +2,7 @@ import { familyOf } from '../../../../core/address.ts'
 import type { VrrpInstance } from '../../../../parsers/keepalived/model.ts'
 
 /** The VRRP instances of two directors that belong together, and those that only one director has. */
-export interface Matched {
+interface Matched {
   readonly pairs: readonly (readonly [VrrpInstance, VrrpInstance])[]
   readonly ownOnly: readonly VrrpInstance[]
   readonly peerOnly: readonly VrrpInstance[]

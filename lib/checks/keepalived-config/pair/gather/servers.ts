@@ -1,8 +1,6 @@
 import { formatEndpoint } from '../../../../core/endpoint.ts'
-import { say } from '../../../../core/phrase.ts'
 import type { Model, RealServer, Target, VirtualServer } from '../../../../parsers/keepalived/model.ts'
-import { directors } from '../directors.ts'
-import { type Difference, type DifferenceRule, difference, missing, pairUp } from './difference.ts'
+import { contrast, type Difference, difference, missing, pairUp } from './difference.ts'
 
 /** A service of a director: one target of a virtual server. */
 interface Service {
@@ -49,14 +47,9 @@ function compareSettings(name: string, own: VirtualServer, peer: VirtualServer):
   return Object.entries(here).flatMap(([setting, value]) => {
     const other = there[setting] ?? ''
     if (value === other) return []
-    const text = say`${setting} of virtual server ${name} is ${value} on ${directors.own}, but ${other} on ${directors.other}`
-    return [
-      difference('pair-setting', text, 'Use the same setting on both directors', [own.mark, peer.mark], {
-        setting,
-        own: value,
-        peer: other,
-      }),
-    ]
+    const text = contrast(`${setting} of virtual server ${name} is`, value, other)
+    const hint = 'Use the same setting on both directors'
+    return difference('pair-setting', text, hint, [own.mark, peer.mark], { setting, own: value, peer: other })
   })
 }
 
@@ -78,32 +71,29 @@ function settingsOf(server: VirtualServer): Readonly<Record<string, string>> {
   }
 }
 
+const serverSettings = [
+  { key: 'method', setting: 'forwarding method', rule: 'pair-forwarding' },
+  { key: 'weight', setting: 'weight', rule: 'pair-setting' },
+] as const
+
 function compareRealServers(service: string, own: VirtualServer, peer: VirtualServer): Difference[] {
   const { both, surplus } = pairUp(own.realServers, peer.realServers, endpointOf)
   const describe = (server: RealServer) => `real server ${endpointOf(server)} of ${service}`
   return [
-    ...both.flatMap(([here, there]) => {
-      const compare = (
-        rule: DifferenceRule,
-        setting: string,
-        value: string | number,
-        other: string | number,
-      ) => {
-        if (value === other) return []
-        const text = say`${describe(here)} has ${setting} ${value} on ${directors.own}, but ${other} on ${directors.other}`
-        return [
-          difference(rule, text, `Use the same ${setting} on both directors`, [here.mark, there.mark], {
-            setting,
-            own: value,
-            peer: other,
-          }),
-        ]
-      }
-      return [
-        ...compare('pair-forwarding', 'forwarding method', here.method, there.method),
-        ...compare('pair-setting', 'weight', here.weight, there.weight),
-      ]
-    }),
+    ...both.flatMap(([here, there]) =>
+      serverSettings.flatMap(({ key, setting, rule }) => {
+        if (here[key] === there[key]) return []
+        const text = contrast(`${describe(here)} has ${setting}`, here[key], there[key])
+        const values = { setting, own: here[key], peer: there[key] }
+        return difference(
+          rule,
+          text,
+          `Use the same ${setting} on both directors`,
+          [here.mark, there.mark],
+          values,
+        )
+      }),
+    ),
     ...surplus.map(({ item, has }) => ({
       ...missing('pair-real-server', describe(item), { has, mark: item.mark, within: { own, peer } }),
       affected: [item.mark],
