@@ -243,3 +243,24 @@ test('the sentence of an older agent explains what it names, and its hint become
     ['also', 'look'],
   ])
 })
+
+test('"and 1 more" of an older agent means the other VIPs that no director has', () => {
+  const lost = ['192.0.2.11', '2001:db8::11']
+  const views = healthy.views.map(view => ({
+    ...view,
+    instances: view.instances?.map(({ held, notHeld, ...instance }) => ({
+      ...instance,
+      held: held.filter(vip => !lost.includes(vip)),
+      notHeld: [...notHeld, ...held.filter(vip => lost.includes(vip))],
+    })),
+  }))
+  const older = reportOf(director('d1'), 'vip-partly-bound', '192.0.2.11 and 1 more are missing', {
+    about: undefined,
+    mentions: ['192.0.2.11'],
+  })
+  const unanswered = reportOf({ host: '2001:db8::11', check: 'check_vip_ping' }, 'no-reply', 'no reply')
+  expect(causesOf(withReports({ ...healthy, views }, older, unanswered, refused(80)))).toEqual([
+    '192.0.2.10 refused',
+    'd1 vip-partly-bound',
+  ])
+})

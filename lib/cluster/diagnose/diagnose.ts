@@ -40,7 +40,7 @@ export function diagnose(facts: ClusterFacts, states: ReadonlyMap<string, State>
   const graph = new Graph(facts)
   const statements =
     problem === undefined
-      ? addOwnership(listStatements(facts, graph.index, states), layout.vips, graph.holders)
+      ? addOwnership(listStatements(facts, graph, states), layout.vips, graph.holders)
       : [reportUnreadable(problem)]
   const causes = findIncidents(statements, graph).map(each => explain(each, graph))
   return {

@@ -2,9 +2,9 @@ import type { About } from '../../core/finding.ts'
 import type { Phrase } from '../../core/phrase.ts'
 import type { Links } from '../../core/rule.ts'
 import type { State } from '../../core/state.ts'
-import type { AddressIndex, Subjects } from '../address-index.ts'
+import type { Subjects } from '../address-index.ts'
 import type { ClusterFacts, Problem, ProblemData, Report } from '../facts.ts'
-import { adaptOlder } from './older-agents.ts'
+import { adaptOlder, type Cluster } from './older-agents.ts'
 import { findLinks } from './rule-index.ts'
 
 /** In the order in which an operator looks for a fault. */
@@ -31,10 +31,11 @@ const mostOfHost = 200
  * @param states from --state
  */
 export function listStatements(
-  { layout, reports }: ClusterFacts,
-  index: AddressIndex,
+  { reports }: ClusterFacts,
+  cluster: Cluster,
   states: ReadonlyMap<string, State>,
 ): Statement[] {
+  const { layout, index } = cluster
   const kinds = new Map<string, Place>([
     ...layout.realServers.map(({ name }) => [name, 'real server'] as const),
     ...layout.directors.map(({ name }) => [name, 'director'] as const),
@@ -58,7 +59,7 @@ export function listStatements(
       const state = states.get(rule) ?? problem.state
       if (state === 'OK') return []
       const place = placeOf(report, problem)
-      const data = readData(problem, check, index)
+      const data = readData(problem, check, cluster)
       const subjects = index.findSubjects(report, data.about)
       const own = place === 'real server' && {
         servers: new Set([host]),
@@ -85,9 +86,9 @@ export function listStatements(
   return [...Map.groupBy(all, ({ host }) => host).values()].flatMap(own => own.slice(0, mostOfHost))
 }
 
-export function readData(problem: Problem, check: string, index: AddressIndex): ProblemData {
+export function readData(problem: Problem, check: string, cluster: Cluster): ProblemData {
   const { about, clients = 'unknown', values = {}, actions = [] } = problem
-  return about === undefined ? adaptOlder(problem, check, index) : { about, clients, values, actions }
+  return about === undefined ? adaptOlder(problem, check, cluster) : { about, clients, values, actions }
 }
 
 /** Several connections to a service were tried, and all have failed. */

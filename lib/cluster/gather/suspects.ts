@@ -1,11 +1,13 @@
 import type { AddressIndex } from '../address-index.ts'
 import { readData } from '../diagnose/statements.ts'
-import type { Report, VirtualService } from '../facts.ts'
+import type { Layout, Report, VirtualService } from '../facts.ts'
 
 /** The real servers and VIPs that some problem points to. Real servers that it names come first. */
-export function findSuspects(reports: readonly Report[], index: AddressIndex): string[] {
+export function findSuspects(reports: readonly Report[], layout: Layout, index: AddressIndex): string[] {
   const subjects = reports.flatMap(report =>
-    report.problems.map(problem => index.findSubjects(report, readData(problem, report.check, index).about)),
+    report.problems.map(problem =>
+      index.findSubjects(report, readData(problem, report.check, { layout, index }).about),
+    ),
   )
   const behind = subjects.flatMap(({ servers, services = [] }) =>
     servers !== undefined ? [] : [...services].flatMap(service => listHosts(service, index)),

@@ -73,7 +73,7 @@ async function runPlan(plan: Plan, layout: Layout, asking: Asking): Promise<Gath
     if (about !== undefined && (await waitAtMost(patience, running)) === undefined)
       lookEarly(listHosts(index.serviceOf(about), index))
     const heard = await running
-    lookEarly(findSuspects(heard.reports, index))
+    lookEarly(findSuspects(heard.reports, layout, index))
     return heard
   }
 
@@ -82,7 +82,7 @@ async function runPlan(plan: Plan, layout: Layout, asking: Asking): Promise<Gath
   await waitUntilIdle(patience, connecting, asking.deadline)
   mayStartPrograms.resolve()
   const first = (await Promise.all([runInTurns(few, host => follow(lookAt(host))), connecting])).flat()
-  const chosen = select(findSuspects(reportsOf(first), index)).slice(0, most)
+  const chosen = select(findSuspects(reportsOf(first), layout, index)).slice(0, most)
   const heard = [...first, ...(await runInTurns(chosen, lookOnce))]
   return {
     layout,
