@@ -7,6 +7,7 @@ import { readModel } from '../../probe/host/config-model.ts'
 import { findOwnAddresses, isOfLoopback } from '../../probe/host/own-address.ts'
 import { failure, type Outcome, success } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
+import { Turns } from '../../probe/turns.ts'
 import { chosenFamily } from '../../runtime/cli/common.ts'
 import { addressOf, type PingFacts, type TargetFacts } from './facts.ts'
 import type { PingOptions } from './options.ts'
@@ -21,7 +22,6 @@ export async function gatherPing(
   const listed = await listTargets(options, probes, deadline)
   if (!listed.ok) return { problem: listed, targets: [] }
   const names = listed.value
-  const targets: TargetFacts[] = []
   const { enough, needed, seconds } = planFor(options, names.length)
   if (!enough) {
     const text = `${options.timeout} s is too short for ${names.length} targets`
@@ -30,15 +30,12 @@ export async function gatherPing(
   const { interval, size, source, ttl } = options
   const family = chosenFamily(options)
   const request = { family, packets: packetsOf(options), interval, seconds, size, source, ttl }
-  const queue = names.entries()
-  const work = async () => {
-    // All workers share the queue: each takes the next target as soon as it is ready.
-    for (const [at, target] of queue) {
-      const answer = await probes.ping({ target, ...request }, deadline)
-      targets[at] = { target, answer }
-    }
-  }
-  await Promise.all(Array.from({ length: Math.min(sideBySide, names.length) }, work))
+  const turns = new Turns(sideBySide)
+  const ping = async (target: string) => ({
+    target,
+    answer: await probes.ping({ target, ...request }, deadline),
+  })
+  const targets = await Promise.all(names.map(name => turns.run(() => ping(name))))
   const marked = await markOwn(targets, options, probes, deadline)
   return { targets: await lookAtSilent(marked, probes, deadline) }
 }

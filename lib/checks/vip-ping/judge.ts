@@ -83,7 +83,7 @@ export function judgeTarget(
           metric: pl,
         }),
     report('slow', time, { about, values: { roundTripMs: rta.value }, metric: rta }),
-    ...judgeDuplicates(subject, target, reply, about),
+    ...judgeDuplicates(subject, target, reply.duplicates, about),
   ]
   return combineProblems(state('OK', say`${time}, loss ${formatPercent(pl.value)}`, extras), judged)
 }
@@ -117,12 +117,8 @@ function lossOf({ sent, received }: PingReply): number | undefined {
 }
 
 /** No packet was answered. If a router has reported why, the target is unreachable. */
-function judgeSilence(
-  subject: Phrase,
-  { sent, notices }: PingReply,
-  answersArp: boolean,
-  facts: Facts,
-): Finding {
+function judgeSilence(subject: Phrase, reply: PingReply, answersArp: boolean, facts: Facts): Finding {
+  const { sent, notices } = reply
   if (sent === 0) return report('ping-failed', say`${subject} was not pinged: ping sent no packet`, facts)
   const [notice] = notices
   if (notice !== undefined) {
@@ -139,11 +135,8 @@ function judgeSilence(
     'On the active director, find what drops packets from here',
     'check_lvs_director --firewall',
   )
-  return report('no-reply', say`${subject} ${silence}, but it answers ARP`, {
-    ...facts,
-    values: { sent, answersArp },
-    actions: [elsewhere(search)],
-  })
+  const text = say`${subject} ${silence}, but it answers ARP`
+  return report('no-reply', text, { ...facts, values: { sent, answersArp }, actions: [elsewhere(search)] })
 }
 
 function judgeUnfinished(subject: Phrase, { received }: PingReply, about: About): Finding {
@@ -151,12 +144,7 @@ function judgeUnfinished(subject: Phrase, { received }: PingReply, about: About)
   return report('ping-hung', text, { about, values: { received } })
 }
 
-function judgeDuplicates(
-  subject: Phrase,
-  target: string,
-  { duplicates }: PingReply,
-  about: About,
-): Finding[] {
+function judgeDuplicates(subject: Phrase, target: string, duplicates: number, about: About): Finding[] {
   if (duplicates === 0) return []
   const text = say`${subject} sent ${count(duplicates, 'duplicate answer')}: probably two hosts have this address`
   const actions = [look('Run', `check_vip_conflict -H ${quoteWord(target)}`)]

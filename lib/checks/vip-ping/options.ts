@@ -89,19 +89,14 @@ function validateTargets(options: PingOptions): string | undefined {
   const other = targets.find(
     target => family !== undefined && (parseAddress(target)?.family ?? family) !== family,
   )
-  return other === undefined
-    ? undefined
-    : `-H: ${other} is not an IPv${family} address, but -${family} is given`
+  return other && `-H: ${other} is not an IPv${family} address, but -${family} is given`
 }
 
 function validateThresholds({ warning, critical, packets, number }: PingOptions): string | undefined {
   if (packets !== undefined && number !== undefined) return 'use only one of -p and -n'
-  if (warning.rta > critical.rta) {
-    return `-w must not be looser than -c: ${warning.rta} ms is more than ${critical.rta} ms`
-  }
-  if (warning.loss > critical.loss) {
-    return `-w must not be looser than -c: ${warning.loss} % is more than ${critical.loss} %`
-  }
+  const looser = '-w must not be looser than -c'
+  if (warning.rta > critical.rta) return `${looser}: ${warning.rta} ms is more than ${critical.rta} ms`
+  if (warning.loss > critical.loss) return `${looser}: ${warning.loss} % is more than ${critical.loss} %`
   return undefined
 }
 

@@ -1,10 +1,14 @@
 import { expect, test } from 'vitest'
+import { listExpected } from '../../../lib/checks/lvs-realserver/expected/gather.ts'
 import { askedTwice } from '../../../lib/checks/lvs-realserver/gather.ts'
+import { realServerOptions } from '../../../lib/checks/lvs-realserver/options.ts'
 import { readClients } from '../../../lib/probe/host/clients.ts'
 import { readShapers, readTcFilters } from '../../../lib/probe/host/traffic-control.ts'
 import { failure } from '../../../lib/probe/outcome.ts'
 import type { Probes } from '../../../lib/probe/probes.ts'
 import { shareCommands } from '../../../lib/probe/programs/share-commands.ts'
+import { commonOptions } from '../../../lib/runtime/cli/common.ts'
+import { defaultsOf } from '../../../lib/runtime/cli/parse.ts'
 import { startDeadline } from '../../../lib/runtime/clock.ts'
 import { world } from '../../../lib/runtime/real-probes.ts'
 
@@ -24,4 +28,12 @@ test('shared commands run once, and all others each time', async () => {
   }
   deadline.stop()
   expect(started).toEqual(['tc', 'ss', 'ip', 'netstat', 'netstat'])
+})
+
+test('without the addresses of this host, an unreadable file is not the reason', async () => {
+  const noIp = failure('missing', 'ip is not installed')
+  const options = { ...defaultsOf(commonOptions), ...defaultsOf(realServerOptions), config: '/nowhere.conf' }
+  const deadline = startDeadline(5, new AbortController().signal)
+  expect(await listExpected(options, noIp, world, deadline)).toBe(noIp)
+  deadline.stop()
 })

@@ -89,6 +89,17 @@ export const pathScenarios: Scenarios = {
     names: ['prohibit'],
     hints: ['ip rule'],
   },
+  'policy routing refuses a client with IPv6': {
+    facts: withWays({
+      ...beyond,
+      client: '2001:db8:1::5',
+      served: vip6,
+      answer: refuse('Permission denied'),
+    }),
+    state: 'CRITICAL',
+    rules: ['no-route-back'],
+    hints: ['ip -6 rule; ip -6 route get 2001:db8:1::5 from'],
+  },
   'no default route': {
     facts: withWays({ ...beyond, answer: refuse('Network is unreachable') }),
     state: 'CRITICAL',

@@ -100,10 +100,8 @@ function judgeRedirect({ name, report }: Server, attempt: HttpAttempt, options: 
     return fail(`answers ${describeStatus(attempt)} without a Location header`)
   if (options.onredirect !== 'warning' && options.onredirect !== 'critical') return []
   const to = location === undefined ? '' : ` to ${quote(location)}`
-  return fail(
-    `redirects${to}, expected no redirect`,
-    options.onredirect === 'warning' ? 'WARNING' : undefined,
-  )
+  const level = options.onredirect === 'warning' ? 'WARNING' : undefined
+  return fail(`redirects${to}, expected no redirect`, level)
 }
 
 function judgeContent({ name, report }: Server, attempt: HttpAttempt, options: HttpGiven): Finding[] {

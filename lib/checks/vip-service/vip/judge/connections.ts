@@ -63,9 +63,7 @@ export function sumUp(verdicts: readonly Verdict[]): Pick<Finding, 'clients' | '
     .map(({ finding }) => worstFirst(statementsOf(finding).filter(hasFailed)))
     .filter(({ length }) => length > 0)
   const countWith = (impact: Impact) => failed.filter(all => all.some(each => each.clients === impact)).length
-  const [commonest] = [...Map.groupBy(failed, ([first]) => first?.rule)].toSorted(
-    ([, a], [, b]) => b.length - a.length,
-  )
+  const [commonest] = groupByFrequency(failed, ([first]) => first?.rule)
   const numbers = verdicts.length > 1 ? { connections: tried.length, failed: failed.length } : {}
   const values = { reason: commonest?.[0], ...numbers }
   const hurt = countWith('all fail')
@@ -84,15 +82,8 @@ export function judgeShare(
   const percent = Math.round((1000 * failed.length) / tried.length) / 10
   const seconds = tried.flatMap(each => each.seconds ?? []).toSorted((a, b) => a - b)
   const median = seconds[Math.floor((seconds.length - 1) / 2)]
-  const share: Metric = {
-    label: 'failed',
-    value: percent,
-    unit: '%',
-    warning: options['failed-warning'],
-    critical: options['failed-critical'],
-    min: 0,
-    max: 100,
-  }
+  const limits = { warning: options['failed-warning'], critical: options['failed-critical'] }
+  const share: Metric = { label: 'failed', value: percent, unit: '%', ...limits, min: 0, max: 100 }
   const text =
     failed.length === 0
       ? `${vip} answers on all ${tried.length} connections, median ${formatSeconds(median)}`
@@ -126,13 +117,16 @@ export function describeFailures(vip: string, verdicts: readonly Verdict[]): str
 
 /** `2 x connection refused, 1 x 404 Not Found`, the most frequent first; a single reason without its number. */
 function countReasons(failed: readonly Verdict[]): string {
-  const groups = [...Map.groupBy(failed, ({ reason }) => reason)]
-  const sorted = groups.toSorted(([, a], [, b]) => b.length - a.length)
-  const [[only] = ['']] = sorted
-  return shorten(
-    sorted.length === 1 ? only : sorted.map(([reason, { length }]) => `${length} x ${reason}`).join(', '),
-    200,
+  const groups = groupByFrequency(failed, ({ reason }) => reason)
+  const counted = groups.map(([reason, { length }]) =>
+    groups.length === 1 ? reason : `${length} x ${reason}`,
   )
+  return shorten(counted.join(', '), 200)
+}
+
+/** The largest group comes first. */
+function groupByFrequency<T, Key>(items: readonly T[], keyOf: (item: T) => Key): [Key, T[]][] {
+  return [...Map.groupBy(items, keyOf)].toSorted(([, a], [, b]) => b.length - a.length)
 }
 
 /** One finding for each reason, as evidence. */
