@@ -64,12 +64,14 @@ async function readLocal(options: DirectorOptions, probes: Probes, deadline: Dea
     read === undefined
       ? []
       : (await import('./daemon/gather/adopted.ts')).selectAdopted(lines, read, table, probes)
-  const intervals = new Map(known?.instances.map(({ name, advertInterval = 1 }) => [name, advertInterval]))
+  const instances = known?.instances ?? []
+  const intervals = new Map(instances.map(({ name, advertInterval = 1 }) => [name, advertInterval]))
+  const present = { now, intervals, interfaces: new Map(instances.map(each => [each.name, each.interface])) }
   // The log comes after the addresses: it then contains every change of role that the addresses may not show yet.
   const [log, reloaded, rivals] = await Promise.all([
     options['no-log']
       ? undefined
-      : gatherLog(options, { now, intervals }, started, running, selectAdopted, probes, deadline),
+      : gatherLog(options, present, started, running, selectAdopted, probes, deadline),
     isNewer(known, started) ? readLastReload('keepalived.service', probes, deadline) : undefined,
     running === undefined ? undefined : findSecondKeepalived(options, running, probes, deadline),
   ])

@@ -5,7 +5,27 @@ import { duration, file, host, port, range } from '../../runtime/cli/option-type
 import { configFile, configIdOption, pidFile } from '../config-options.ts'
 import { conntrackLimits } from '../kernel/limits.ts'
 import { firewallOption } from '../packet-filter/option.ts'
-import { expectedRole } from './option-types.ts'
+
+export interface ExpectedRole {
+  /** undefined for all instances. */
+  readonly instance: string | undefined
+  readonly role: 'MASTER' | 'BACKUP'
+}
+
+const expectedRole: Kind<ExpectedRole> = {
+  placeholder: '[INSTANCE=]ROLE',
+  expected: 'master, backup or INSTANCE=ROLE such as VI_1=master',
+  example: 'VI_1=master',
+  parse: words => {
+    // A list: the option table splits it.
+    if (/=(?:master|backup),/i.test(words)) return undefined
+    const at = words.lastIndexOf('=')
+    const [instance, role] = at < 0 ? [undefined, words] : [words.slice(0, at), words.slice(at + 1)]
+    const upper = role.toUpperCase()
+    if (instance === '' || (upper !== 'MASTER' && upper !== 'BACKUP')) return undefined
+    return { instance, role: upper }
+  },
+}
 
 const logFile: Kind<string> = { ...file, example: '/var/log/keepalived.log' }
 const onDirector = 'On the director'

@@ -10,6 +10,8 @@ export interface Present {
   readonly now: number
   /** Seconds between the adverts of each instance. Default: 1. */
   readonly intervals?: ReadonlyMap<string, number>
+  /** The interface of each instance. */
+  readonly interfaces?: ReadonlyMap<string, string | undefined>
 }
 
 /** `unsure`: keepalived has logged its beginning, and would not log its end. */

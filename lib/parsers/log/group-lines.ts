@@ -1,3 +1,4 @@
+import { quoteWord } from '../../core/shell-word.ts'
 import type { LogLine, Trouble } from './event.ts'
 import type { TroubleKind } from './trouble-kind.ts'
 
@@ -82,7 +83,10 @@ function isAtOnce(bundle: Bundle, other: Bundle): boolean {
   return since >= otherSince - atOnce && time <= otherTime + atOnce
 }
 
-export function describe({ kind, subject, groups, sender, count, since, time }: Bundle): Trouble {
+/** @param device the interface of its instance */
+export function describe(bundle: Bundle, device = 'INTERFACE'): Trouble {
+  const { kind, subject, groups, sender, count, since, time } = bundle
+  const hint = typeof kind.hint === 'function' ? kind.hint(...groups) : kind.hint
   const named = [subject, ...subject.split(' '), sender]
   const logged = groups.flatMap(each => (each && !named.includes(each) ? [each] : []))
   return {
@@ -92,7 +96,7 @@ export function describe({ kind, subject, groups, sender, count, since, time }: 
     state: count >= (kind.criticalFrom ?? Number.POSITIVE_INFINITY) ? 'critical' : kind.state,
     text: kind.text(...groups),
     logged: logged.length === 0 ? undefined : logged,
-    hint: typeof kind.hint === 'function' ? kind.hint(...groups) : kind.hint,
+    hint: hint?.map(action => (typeof action === 'function' ? action(quoteWord(device)) : action)),
     count,
     lasts: kind.lasts === undefined ? undefined : true,
     since,

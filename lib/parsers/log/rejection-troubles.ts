@@ -1,26 +1,29 @@
-import { type Action, elsewhere, fix, look } from '../../core/action.ts'
+import { elsewhere, fix, look } from '../../core/action.ts'
 import { hostAt, type Phrase, say } from '../../core/phrase.ts'
 import { from, instanceName, ofInstance, sender } from './instance-line.ts'
 import { newConfiguration } from './reloads.ts'
 import { aboutInstance, aboutInterface } from './subjects.ts'
-import type { TroubleKind } from './trouble-kind.ts'
+import type { LogAction, TroubleKind } from './trouble-kind.ts'
 
-const listen = 'tcpdump -nn -v -c 20 -i INTERFACE ip proto 112 or ip6 proto 112'
+function listen(text: string): LogAction {
+  return device => look(text, `tcpdump -nn -v -c 20 -i ${device} ip proto 112 or ip6 proto 112`)
+}
+
 export const compareFiles = 'check_keepalived_config --peer FILE'
 
 /** keepalived reports only the first difference. Adverts of another cluster can differ before their VIPs are compared. */
-export function orOtherCluster(address: string | undefined): Action {
+export function orOtherCluster(address: string | undefined): LogAction {
   return address === undefined
-    ? look('If they agree, find the other cluster with this virtual_router_id', listen)
-    : look(`If ${address} is not the other director, find out who uses this virtual_router_id`, listen)
+    ? listen('If they agree, find the other cluster with this virtual_router_id')
+    : listen(`If ${address} is not the other director, find out who uses this virtual_router_id`)
 }
 
-export function compareOrFind(address: string | undefined): Action[] {
+export function compareOrFind(address: string | undefined): LogAction[] {
   return [look('Compare both directors', compareFiles), orOtherCluster(address)]
 }
 
-export function findSender(address: string | undefined): Action[] {
-  return [look(address === undefined ? 'Find the sender' : `Look at the packets of ${address}`, listen)]
+export function findSender(address: string | undefined): LogAction[] {
+  return [listen(address === undefined ? 'Find the sender' : `Look at the packets of ${address}`)]
 }
 
 /** ` from 192.0.2.3`, if the line contains the sender. */

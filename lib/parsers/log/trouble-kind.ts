@@ -6,6 +6,9 @@ import type { LogChild, LogLine } from './event.ts'
 /** Makes a value from the groups of a pattern. They are safe and short enough for the output. */
 type Describe<T = string> = (...groups: (string | undefined)[]) => T
 
+/** The log does not name the interface of an instance. A function gets it as a word for the shell. */
+export type LogAction = Action | ((device: string) => Action)
+
 /** How to recognize a trouble in the log, and how to report it. */
 export interface TroubleKind {
   readonly id: string
@@ -17,7 +20,7 @@ export interface TroubleKind {
   /** A line must match one of them. Anchored or limited in length, so that each runs in linear time. */
   readonly patterns: readonly RegExp[]
   readonly text: Describe<Phrase>
-  readonly hint?: readonly Action[] | Describe<readonly Action[]>
+  readonly hint?: readonly LogAction[] | Describe<readonly LogAction[]>
   /** The instance, interface or script concerned: each subject is its own trouble. Default: the first group. */
   readonly subject?: Describe
   /** What its subject names. Without this, the trouble concerns the whole director. */

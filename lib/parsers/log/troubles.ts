@@ -90,11 +90,17 @@ export function findTroubles(
     if (course === 'over') return []
     // Only one of the two messages about other VIPs contains the sender.
     const sender = bundle.kind.id === 'other-vips' ? findMaster(lines, bundle) : undefined
-    const trouble = describe({ ...bundle, sender: bundle.sender ?? sender })
+    const trouble = describe({ ...bundle, sender: bundle.sender ?? sender }, findInterface(bundle, present))
     return [course === 'unsure' ? { ...trouble, unsure: true as const } : trouble]
   })
   const rank = ({ state }: Trouble) => (state === 'critical' ? 0 : 1)
   return reported.toSorted((one, another) => rank(one) - rank(another))
+}
+
+/** Some lines do not name their instance. Then the interface is known if all instances use the same. */
+function findInterface({ subject }: Bundle, { interfaces }: Present): string | undefined {
+  const [first, ...others] = new Set(interfaces?.values())
+  return interfaces?.get(subject.split(' ')[0] ?? '') ?? (others.length === 0 ? first : undefined)
 }
 
 /** A trouble that is logged again within so many milliseconds has not ended. */

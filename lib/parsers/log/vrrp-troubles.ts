@@ -86,7 +86,7 @@ export const vrrpTroubles: readonly TroubleKind[] = [
       say`${name} receives adverts from the address of ${thisDirector}: another host uses it, or unicast_peer contains it`,
     hint: [
       look('Check unicast_peer', 'check_keepalived_config'),
-      look('Find the other host', 'arping -D -c 3 -I INTERFACE ADDRESS'),
+      device => look('Find the other host', `arping -D -c 3 -I ${device} ADDRESS`),
     ],
   },
   {

@@ -103,6 +103,10 @@ export function inLog(...texts: readonly string[]): Edit {
       texts.map(text =>
         line(text, { time: facts.now, source: text.startsWith('IPVS:') ? 'kernel' : 'keepalived' }),
       ),
+      {
+        now: facts.now,
+        interfaces: new Map(known(facts.expected).instances.map(each => [each.name, each.interface])),
+      },
     )
     logged({ troubles: found.filter(each => !each.lasts), lasting: found.filter(each => each.lasts) })(facts)
   }

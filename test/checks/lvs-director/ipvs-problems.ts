@@ -59,6 +59,10 @@ export const ipvsProblems: Readonly<Record<keyof typeof ipvsRules, Readonly<Reco
     },
   },
   'ip-forward-off': {
+    'two interfaces do not forward': {
+      facts: master(withSetting('forward4', 1), withPath({ settings: { notForwarding: ['eth1', 'eth2'] } })),
+      names: ['eth1 and eth2 do not forward'],
+    },
     'a single interface does not forward': {
       facts: master(withSetting('forward4', 1), withPath({ settings: { notForwarding: ['eth1'] } })),
       names: ['eth1'],

@@ -114,11 +114,9 @@ export const logProblems: Record<keyof typeof logRules, Record<string, Problem>>
       names: [...refused, '4 times', '15 min', '60 s ago'],
     },
     'the hint contains the interface of the instance': {
-      facts: master(
-        troubled({ subject: 'VI_1', hint: [look('Find the sender', 'tcpdump -nn -i INTERFACE')] }),
-      ),
+      facts: master(inLog('(VI_1) Invalid VRRPv3 checksum')),
       state: 'WARNING',
-      hints: ['tcpdump -nn -i eth0'],
+      hints: ['-i eth0'],
     },
     'with --errors-critical 3': {
       argv: ['--errors-critical', '3'],

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { findTroubles, line } from './support.ts'
+import { clock, findTroubles, line } from './support.ts'
 
 type Case = readonly [text: string, id: string]
 
@@ -84,4 +84,29 @@ test('a sender that is not an address is not used', () => {
   expect(trouble).toMatchObject({ id: 'passwords-differ' })
   expect(trouble?.sender).toBeUndefined()
   expect(`${trouble?.text}${trouble?.hint}`).not.toContain('reboot')
+})
+
+describe('the interface in a command', () => {
+  const [first, second] = [
+    ['VI_1', 'eth0'],
+    ['VI_2', 'lan 2'],
+  ] as const
+  const [named, nameless] = ['(VI_2) received an invalid passwd!', 'receive an invalid passwd']
+  test.each([
+    ['is that of the instance', named, [first, second], "-i 'lan 2' "],
+    ['is the only one, if the line names no instance', nameless, [first], '-i eth0 '],
+    ['is unknown otherwise', nameless, [first, second], '-i INTERFACE '],
+    [
+      'does not replace a word from the log',
+      'Script /bin/INTERFACE cannot be accessed',
+      [first],
+      '/bin/INTERFACE',
+    ],
+  ] as const)('%s', (_, text, interfaces, expected) => {
+    const [trouble] = findTroubles([line(text)], {
+      now: clock.now,
+      interfaces: new Map<string, string>(interfaces),
+    })
+    expect(trouble?.hint).toContain(expected)
+  })
 })

@@ -22,7 +22,7 @@ const keptServers = 1_000
 /**
  * Reads the log since the start of keepalived, to find the last role of each instance and the troubles that last. Other
  * errors and changes of role only count within --since.
- * @param present the time, and the adverts of the instances
+ * @param present the time, and the adverts and interfaces of the instances
  * @param started start of keepalived, in milliseconds since the epoch
  * @param selectAdopted selects the harmless ones among the lines about existing IPVS entries
  */

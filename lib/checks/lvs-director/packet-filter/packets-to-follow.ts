@@ -168,7 +168,7 @@ function followChecks(
 const betweenDirectors = { states: ['new'], mark: 0, skipsNat: true } as const
 
 /** An advert that this director receives or sends. */
-export interface AdvertJourney extends Journey {
+interface AdvertJourney extends Journey {
   readonly instance: string
 }
 

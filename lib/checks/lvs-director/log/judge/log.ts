@@ -1,4 +1,4 @@
-import { type Action, fix, look } from '../../../../core/action.ts'
+import { fix, look } from '../../../../core/action.ts'
 import { describeAge } from '../../../../core/days.ts'
 import { type Finding, joinAbout, joinAlike, type ProblemFacts, state } from '../../../../core/finding.ts'
 import { judgeMetric, type Metric } from '../../../../core/metric.ts'
@@ -8,7 +8,7 @@ import { worst } from '../../../../core/state.ts'
 import { count } from '../../../../core/text.ts'
 import type { Trouble, Unread } from '../../../../parsers/log/event.ts'
 import { aboutTrouble } from '../../../../parsers/log/troubles.ts'
-import { aboutInstances, type DirectorView, type InstanceView } from '../../director-view.ts'
+import { aboutInstances, type DirectorView } from '../../director-view.ts'
 import { limitsOf } from '../../options.ts'
 import type { DirectorRule } from '../../rules.ts'
 import type { LogFacts } from '../facts.ts'
@@ -164,18 +164,10 @@ function reportTrouble(
     // The log shows the error, but not whether clients fail now.
     clients: trouble.state === 'critical' || id === 'no-destination' ? 'unknown' : undefined,
     about,
-    actions: nameInterface(instances.length > 0 ? instances : view.instances, trouble.hint ?? []),
+    actions: trouble.hint,
     ...facts,
     values: { subject: isNamed ? undefined : subject, sender, logged: logged?.join(', '), ...facts.values },
   })
-}
-
-/** The log does not name the interface, so commands contain the word INTERFACE. It is known if all instances use the same. */
-function nameInterface(instances: readonly InstanceView[], actions: readonly Action[]): readonly Action[] {
-  const [device, ...others] = new Set(instances.flatMap(({ expected }) => expected.interface ?? []))
-  // The word may be inside quotes, which other quotes would end.
-  if (device === undefined || others.length > 0 || quoteWord(device) !== device) return actions
-  return actions.map(each => ({ ...each, command: each.command?.replaceAll('INTERFACE', device) }))
 }
 
 /** `logged 4 times within 15 min, last 60 s ago`, `logged 60 s ago`, or `logged` if the lines have no time. */
