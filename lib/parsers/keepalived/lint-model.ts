@@ -1,9 +1,9 @@
 import { fix, look } from '../../core/action.ts'
 import { formatEndpoint } from '../../core/endpoint.ts'
-import type { Mark } from '../../core/mark.ts'
+import { type Group, groupAlike } from '../../core/group-alike.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import type { Diagnostic } from './diagnostic.ts'
-import type { Model, Target, VirtualServer } from './model.ts'
+import type { Model, Target } from './model.ts'
 import { nameOf } from './report.ts'
 
 /** Finds problems that no single block shows, only the whole configuration. */
@@ -21,7 +21,7 @@ export function emptyConfiguration(path: string): Diagnostic {
 }
 
 interface Use {
-  readonly server: VirtualServer
+  readonly address: string
   readonly target: Target & { readonly kind: 'address' }
 }
 
@@ -29,36 +29,27 @@ interface Use {
 function findStrayAddresses({ instances, virtualServers }: Model): Diagnostic[] {
   const vips = new Set(instances.flatMap(({ vips: each }) => each.map(({ address }) => address)))
   if (vips.size === 0) return []
-  const uses = new Map<string, Use[]>()
-  for (const server of virtualServers) {
-    for (const target of server.targets) {
-      if (target.kind !== 'address') continue
-      // Checks only the two ends of a range: VIPs are listed one by one, and a gap inside is rarely intended.
-      for (const address of new Set([target.first, target.last])) {
-        if (vips.has(address)) continue
-        const known = uses.get(address)
-        if (known === undefined) uses.set(address, [{ server, target }])
-        else known.push({ server, target })
-      }
-    }
-  }
-  return [...uses].map(([address, each]) => strayAddress(address, each))
+  const targets = virtualServers.flatMap(server => server.targets).filter(each => each.kind === 'address')
+  // Checks only the two ends of a range: VIPs are listed one by one, and a gap inside is rarely intended.
+  const uses = targets.flatMap(target =>
+    [...new Set([target.first, target.last])].map(address => ({ address, target })),
+  )
+  const strays = uses.filter(({ address }) => !vips.has(address))
+  return groupAlike(strays, ({ address }) => address).map(strayAddress)
 }
 
-function strayAddress(address: string, uses: readonly Use[]): Diagnostic {
-  const [first, ...others] = uses
-  const name = first === undefined ? address : formatEndpoint(address, first.target.port)
+function strayAddress(uses: Group<Use>): Diagnostic {
+  const [{ address, target: first }, ...others] = uses
+  const name = formatEndpoint(address, first.port)
   const more = others.length === 0 ? '' : ` (and ${others.length} more with that address)`
   return {
     rule: 'vip-in-no-instance',
     text: `no vrrp_instance has the address of virtual server ${name}${more} as a VIP: after a failover nobody answers for it`,
-    ...(first === undefined ? {} : { mark: first.target.mark }),
+    mark: first.mark,
     hint: [fix(`Write ${address} in virtual_ipaddress or virtual_ipaddress_excluded of a vrrp_instance`)],
     affected: uses.map(({ target }) => target.mark),
     about: { vips: [address] },
-    related: others
-      .slice(0, 5)
-      .map(({ target }) => ({ mark: target.mark as Mark, text: 'the same address' })),
+    related: others.slice(0, 5).map(({ target }) => ({ mark: target.mark, text: 'the same address' })),
   }
 }
 

@@ -1,5 +1,6 @@
 import { fix, look } from '../../../../core/action.ts'
 import type { Finding } from '../../../../core/finding.ts'
+import { groupAlike } from '../../../../core/group-alike.ts'
 import { hostAt, listPhrases, type Phrase, say } from '../../../../core/phrase.ts'
 import type { ServerInService, ServerPair, ServiceDrift } from '../../compare/compare.ts'
 import { listServers } from '../../compare/compare.ts'
@@ -56,8 +57,8 @@ function judgeEarly(failed: readonly ServerInService[]): Finding[] {
 }
 
 function nameHosts(pairs: readonly ServerPair[]): Phrase {
-  const hosts = [...Map.groupBy(pairs, hostOf)].map(([address, [first, ...others]]) =>
-    first === undefined || others.length > 0 ? hostAt(address) : nameServer(first),
+  const hosts = groupAlike(pairs, hostOf).map(([first, ...others]) =>
+    others.length > 0 ? hostAt(hostOf(first)) : nameServer(first),
   )
   return listPhrases(hosts)
 }
