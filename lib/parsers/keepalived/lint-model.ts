@@ -1,6 +1,6 @@
 import { fix, look } from '../../core/action.ts'
 import { formatEndpoint } from '../../core/endpoint.ts'
-import { type Group, groupAlike } from '../../core/group-alike.ts'
+import { groupAlike, type NonEmpty } from '../../core/group-alike.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import type { Diagnostic } from './diagnostic.ts'
 import type { Model, Target } from './model.ts'
@@ -38,7 +38,7 @@ function findStrayAddresses({ instances, virtualServers }: Model): Diagnostic[] 
   return groupAlike(strays, ({ address }) => address).map(strayAddress)
 }
 
-function strayAddress(uses: Group<Use>): Diagnostic {
+function strayAddress(uses: NonEmpty<Use>): Diagnostic {
   const [{ address, target: first }, ...others] = uses
   const name = formatEndpoint(address, first.port)
   const more = others.length === 0 ? '' : ` (and ${others.length} more with that address)`

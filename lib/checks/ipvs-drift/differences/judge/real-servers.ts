@@ -1,6 +1,6 @@
 import type { Finding } from '../../../../core/finding.ts'
 import { measure } from '../../../../core/finding.ts'
-import type { Group } from '../../../../core/group-alike.ts'
+import type { NonEmpty } from '../../../../core/group-alike.ts'
 import { groupAlike } from '../../../../core/group-alike.ts'
 import { judgeMetric } from '../../../../core/metric.ts'
 import { type Phrase, say } from '../../../../core/phrase.ts'
@@ -47,7 +47,7 @@ function findSpread(problems: readonly DifferingServer[]): ReadonlySet<string> {
 }
 
 function reportServers(
-  problems: Group<DifferingServer>,
+  problems: NonEmpty<DifferingServer>,
   thresholds: Thresholds,
   canRepair: boolean,
 ): Finding {

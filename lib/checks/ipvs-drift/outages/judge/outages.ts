@@ -1,5 +1,5 @@
 import { type Finding, joinAbout } from '../../../../core/finding.ts'
-import type { Group } from '../../../../core/group-alike.ts'
+import type { NonEmpty } from '../../../../core/group-alike.ts'
 import { groupAlike } from '../../../../core/group-alike.ts'
 import { hostAt, type Phrase, say } from '../../../../core/phrase.ts'
 import type { Impact } from '../../../../core/rule.ts'
@@ -102,7 +102,7 @@ function listHosts(outages: readonly Outage[]): Set<string> {
   return new Set(outages.flatMap(([drift]) => findDown(drift).map(hostOf)))
 }
 
-function reportOutages(same: Group<Outage>, hosts: FailedHosts, canRepair: boolean): Finding {
+function reportOutages(same: NonEmpty<Outage>, hosts: FailedHosts, canRepair: boolean): Finding {
   const [[first, kind]] = same
   const drifts = same.map(([drift]) => drift)
   const down = listServers(drifts).filter(({ pair }) => pair.status !== 'up')

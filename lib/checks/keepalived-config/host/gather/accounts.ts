@@ -1,5 +1,5 @@
 import { type Action, fix } from '../../../../core/action.ts'
-import type { Group } from '../../../../core/group-alike.ts'
+import type { NonEmpty } from '../../../../core/group-alike.ts'
 import { groupAlike } from '../../../../core/group-alike.ts'
 import { quote } from '../../../../core/text.ts'
 import type { Account, Model, Script } from '../../../../parsers/keepalived/model.ts'
@@ -64,7 +64,7 @@ interface Use {
   readonly script: Script
 }
 
-async function lintAccount(uses: Group<Use>, has: HasAccount): Promise<HostDiagnostic[]> {
+async function lintAccount(uses: NonEmpty<Use>, has: HasAccount): Promise<HostDiagnostic[]> {
   const [{ table, name, account, script }] = uses
   const noun = table === 'passwd' ? 'user' : 'group'
   const subject = `${noun} ${quote(name)}`

@@ -1,5 +1,5 @@
 import { type Action, fix } from '../../../../core/action.ts'
-import type { Group } from '../../../../core/group-alike.ts'
+import type { NonEmpty } from '../../../../core/group-alike.ts'
 import { groupAlike } from '../../../../core/group-alike.ts'
 import { say, thisHost } from '../../../../core/phrase.ts'
 import { listSome, quote } from '../../../../core/text.ts'
@@ -34,7 +34,7 @@ export function lintInterfaces(
 
 /** Each interface is reported once, with the other places that name it. */
 function lintUse(
-  [{ name, by, mark }, ...others]: Group<NamedInterface>,
+  [{ name, by, mark }, ...others]: NonEmpty<NamedInterface>,
   present: ReadonlySet<string> | undefined,
   created: ReadonlySet<string>,
 ): HostDiagnostic[] {
