@@ -1,6 +1,6 @@
 import { anchorOf } from '../../lib/cluster/plan/anchor.ts'
 import { type OrderOfWork, ordersOfWork } from '../../lib/commands/explain/order-of-work.ts'
-import { aboutAdvice, stateOf } from '../../lib/commands/explain/render.ts'
+import { aboutAdvice, describeCases, stateOf } from '../../lib/commands/explain/render.ts'
 import type { Remedy, Step } from '../../lib/core/remedy.ts'
 import type { Rule } from '../../lib/core/rule.ts'
 import type { Check } from '../../lib/runtime/check.ts'
@@ -110,7 +110,7 @@ function renderEntry({ check, rule, remedy }: Entry): string[] {
   const head: string[] = [
     `## ${check}`,
     '',
-    `${stateOf(rule)}: ${escapeText(rule.when)}.`,
+    escapeText([`${stateOf(rule)}: ${rule.when}.`, ...describeCases(rule)].join(' ')),
     '',
     ...(rule.silence === undefined ? [] : [escapeText(rule.silence), '']),
     ...(rule.state === 'advice' ? [aboutAdvice.replace('--strict', '`--strict`'), ''] : []),

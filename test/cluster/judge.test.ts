@@ -24,6 +24,19 @@ const causesOf = (facts: ClusterFacts) =>
   diagnose(facts).causes.map(({ cause }) => `${cause.host} ${cause.rule}`)
 const causesWith = (...reports: readonly Report[]) => causesOf(withReports(healthy, ...reports))
 
+/** No director has these VIPs. */
+function withoutVips(...lost: readonly string[]): ClusterFacts {
+  const views = healthy.views.map(view => ({
+    ...view,
+    instances: view.instances?.map(({ held, notHeld, ...instance }) => ({
+      ...instance,
+      held: held.filter(vip => !lost.includes(vip)),
+      notHeld: [...notHeld, ...held.filter(vip => lost.includes(vip))],
+    })),
+  }))
+  return { ...healthy, views }
+}
+
 describe('a cause explains only what it can cause', () => {
   test('an empty table hurts clients on the director with the VIPs, but not on the other one', () => {
     const empty = (host: string) => reportOf(director(host), 'table-empty', 'the IPVS table is empty')
@@ -63,7 +76,10 @@ describe('a cause explains only what it can cause', () => {
     })
     expect(
       diagnose(withReports(healthy, serviceDown('r4'), outage)).causes.map(({ sentence }) => sentence),
-    ).toEqual(['all fail. The other faults do not explain this', 'on r4, nothing listens on port 80'])
+    ).toEqual([
+      'all fail. Its cause is unknown, but other faults lie on its way',
+      'on r4, nothing listens on port 80',
+    ])
   })
 
   test('a statement about two real servers needs a cause for each', () => {
@@ -94,6 +110,19 @@ describe('a cause explains only what it can cause', () => {
       'd1 agent-silent',
     ])
   })
+})
+
+test('a VIP that the file of the MASTER lacks is lost because of that', () => {
+  const lost = '192.0.2.11'
+  const differs = {
+    ...reportOf({ host: 'd1', check: 'check_keepalived_config' }, 'pair-vips', 'differs', {
+      about: { vips: [lost] },
+    }),
+    peer: 'd2',
+  }
+  const silentVip = reportOf({ host: lost, check: 'check_vip_ping' }, 'no-reply', 'no reply')
+  expect(causesWith(differs, silentVip)).toHaveLength(2)
+  expect(causesOf(withReports(withoutVips(lost), differs, silentVip))).toEqual(['d1 pair-vips'])
 })
 
 test('a real server is not the cause of an outage while no director has the VIPs', () => {
@@ -245,22 +274,12 @@ test('the sentence of an older agent explains what it names, and its hint become
 })
 
 test('"and 1 more" of an older agent means the other VIPs that no director has', () => {
-  const lost = ['192.0.2.11', '2001:db8::11']
-  const views = healthy.views.map(view => ({
-    ...view,
-    instances: view.instances?.map(({ held, notHeld, ...instance }) => ({
-      ...instance,
-      held: held.filter(vip => !lost.includes(vip)),
-      notHeld: [...notHeld, ...held.filter(vip => lost.includes(vip))],
-    })),
-  }))
   const older = reportOf(director('d1'), 'vip-partly-bound', '192.0.2.11 and 1 more are missing', {
     about: undefined,
     mentions: ['192.0.2.11'],
   })
   const unanswered = reportOf({ host: '2001:db8::11', check: 'check_vip_ping' }, 'no-reply', 'no reply')
-  expect(causesOf(withReports({ ...healthy, views }, older, unanswered, refused(80)))).toEqual([
-    '192.0.2.10 refused',
-    'd1 vip-partly-bound',
-  ])
+  expect(
+    causesOf(withReports(withoutVips('192.0.2.11', '2001:db8::11'), older, unanswered, refused(80))),
+  ).toEqual(['192.0.2.10 refused', 'd1 vip-partly-bound'])
 })

@@ -30,7 +30,9 @@ export function describeIncident(
   const short = shortForms.get(cause.rule)?.(joinWords(hostsOf(alike), 3), alike)
   // A check says what clients would get. The headline says what they do get.
   const text = short ?? describeCause(incident, graph, headline !== undefined)
-  const doubt = hasOthersOnItsWay ? 'The other faults do not explain this' : 'No check has found the cause'
+  const doubt = hasOthersOnItsWay
+    ? 'Its cause is unknown, but other faults lie on its way'
+    : 'No check has found the cause'
   if (headline === undefined) return isUnexplained(cause) ? `${text}. ${doubt}` : text
   if (headline.statements.every(each => uncertain.has(each)))
     return `${text}. This may be why ${headline.text}`

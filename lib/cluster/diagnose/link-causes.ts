@@ -127,9 +127,10 @@ function liesOn({ part, subjects }: Node, cause: Statement, symptom: Statement, 
   // Two symptoms of one part do not explain each other.
   if (cause.shows === symptom.shows || isNamed(symptom, cause)) return false
   if (part === 'file') return true
-  const isStandby = (vip: string) => holders.of(vip).length > 0 && !holders.of(vip).includes(cause.host)
-  if (part === 'holder' && cause.place === 'director' && subjects.vips?.values().every(isStandby))
-    return false
+  // Neither a standby nor a difference between two files matters while a director has the VIP.
+  const isSafe = (vip: string) =>
+    holders.of(vip).length > 0 && (cause.peer !== undefined || !holders.of(vip).includes(cause.host))
+  if (part === 'holder' && cause.place === 'director' && subjects.vips?.values().every(isSafe)) return false
   // The instances of a problem already tell which VIPs need its interface or tracker.
   const isTracked =
     cause.place === 'director' &&

@@ -13,6 +13,7 @@ export const aboutAdvice = 'Advice does not change the state, unless you use --s
 /** Renders the explanation of a rule for a terminal. */
 export function renderRemedy(check: string, id: string, rule: Rule, remedy: Remedy | undefined): string {
   const lines = [`${id} of ${check}: ${stateOf(rule)}`, '', 'When', ...indent(rule.when, 2)]
+  for (const each of describeCases(rule)) lines.push(...indent(each, 2))
   if (rule.silence !== undefined) lines.push(...indent(rule.silence, 2))
   if (rule.state === 'advice') lines.push(...indent(aboutAdvice, 2))
   if (remedy === undefined) return `${lines.join('\n')}\n`
@@ -37,6 +38,11 @@ export function renderOrder({ title, about, stages }: OrderOfWork): string {
 /** The state of a rule, or `by thresholds`. */
 export function stateOf({ state }: Rule): string {
   return state === 'range' ? 'by thresholds' : state
+}
+
+/** `It is WARNING on a standby.` */
+export function describeCases({ cases = {} }: Rule): string[] {
+  return Object.entries(cases).map(([name, state]) => `It is ${state} ${name}.`)
 }
 
 function numbered(steps: readonly Step[]): string[] {

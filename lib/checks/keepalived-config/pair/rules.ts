@@ -15,7 +15,7 @@ export const differenceRules = {
   'pair-instance': differing(
     'CRITICAL',
     'only one director has a vrrp_instance: nobody takes over its VIPs',
-    { breaks: ['adverts'] },
+    { breaks: ['adverts', 'holder'] },
   ),
   'pair-vrid': differing(
     'CRITICAL',
@@ -25,7 +25,7 @@ export const differenceRules = {
   'pair-vips': differing(
     'CRITICAL',
     'only one director has a VIP in its instance, or only one excludes it from the adverts: the other refuses the adverts, or the VIP is lost at a failover',
-    { breaks: ['adverts'], explains: ['vip-in-no-instance'] },
+    { breaks: ['adverts', 'holder'], explains: ['vip-in-no-instance'] },
   ),
   'pair-vip-prefix': differing('WARNING', 'the prefix length of a VIP differs'),
   'pair-authentication': differing(
