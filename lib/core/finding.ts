@@ -102,15 +102,8 @@ export function makeReporter<Table extends Rules>(table: Table): Reporter<Table>
         : measure(text, metric, extras)
     const impact =
       made.state === 'UNKNOWN' ? 'unknown' : made.state === 'OK' ? 'nothing yet' : (clients ?? expected)
-    return {
-      ...made,
-      actions: made.actions ?? [],
-      rule: rule as RuleId,
-      variant,
-      about,
-      clients: impact,
-      values,
-    }
+    const { actions = [] } = made
+    return Object.assign(made, { actions, rule: rule as RuleId, variant, about, clients: impact, values })
   }
 }
 

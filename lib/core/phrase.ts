@@ -18,7 +18,13 @@ export interface Placeholder {
 
 /** A template that keeps the placeholders of its values: say`keepalived is not running on ${thisHost}`. */
 export function say(texts: TemplateStringsArray, ...values: readonly (Phrase | number)[]): Phrase {
+  // Most values are plain, and flatMap() is slow.
+  if (values.every(isPlain)) return texts.reduce((sum, text, at) => `${sum}${values[at - 1] ?? ''}${text}`)
   return joinPhrases(texts.flatMap((text, at) => [text, values[at] ?? '']))
+}
+
+function isPlain(phrase: Phrase | number): phrase is string | number {
+  return typeof phrase !== 'object'
 }
 
 export function joinPhrases(phrases: readonly (Phrase | number)[], separator = ''): Phrase {
@@ -56,7 +62,6 @@ export function partsOf(phrase: Phrase | number): readonly (string | Placeholder
 
 /** Fills in the placeholders; by default for the reader of a single check. */
 export function spell(phrase: Phrase, fill = ({ text }: Placeholder): string => text): string {
-  return partsOf(phrase)
-    .map(part => (typeof part === 'string' ? part : fill(part)))
-    .join('')
+  if (typeof phrase === 'string') return phrase
+  return phrase.parts.map(part => (typeof part === 'string' ? part : fill(part))).join('')
 }
