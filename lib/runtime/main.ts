@@ -2,6 +2,7 @@ import { fstatSync, writeSync } from 'node:fs'
 import { renderLine } from '../core/render.ts'
 import { exitCodes } from '../core/state.ts'
 import { withGuard } from '../probe/programs/kill-children.ts'
+import { Switch } from '../probe/signal.ts'
 import type { Check } from './check.ts'
 import { world } from './real-probes.ts'
 import { type Result, run, type Surroundings } from './run.ts'
@@ -15,18 +16,28 @@ const nullDevice = 0x103
  * Runs one check as a process: prints its result and exits with its code. Whatever happens, the process prints a first
  * line to stdout and exits with 0 to 3. Checks print nothing to stderr.
  */
-export async function main(start: (signal: AbortSignal) => Promise<Result> | Result): Promise<never> {
+export function main(start: (signal: AbortSignal) => Promise<Result> | Result): Promise<never> {
   const controller = new AbortController()
+  return runProcess(controller, () => start(controller.signal))
+}
+
+async function runProcess(
+  controller: { abort(): void },
+  start: () => Promise<Result> | Result,
+): Promise<never> {
   for (const name of ['SIGTERM', 'SIGINT', 'SIGHUP'] as const) process.once(name, () => controller.abort())
   process.on('uncaughtException', error => {
-    // Kills the children.
-    controller.abort()
-    finish(crashed(error))
+    try {
+      // Kills the children.
+      controller.abort()
+    } finally {
+      finish(crashed(error))
+    }
   })
   // Icinga would show a warning on stderr as the first line.
   process.removeAllListeners('warning')
   try {
-    return finish(await withGuard(() => start(controller.signal)))
+    return finish(await withGuard(start))
   } catch (error) {
     return finish(crashed(error))
   }
@@ -35,7 +46,9 @@ export async function main(start: (signal: AbortSignal) => Promise<Result> | Res
 /** Runs a check with the words of this process: in the executable, or from its source with `node plugins/check_x.ts`. */
 export function mainOf(check: Check): Promise<never> {
   const words = process.argv.slice(2)
-  return main(signal => run(check, words, signal, ownProcess()))
+  // Node would have to load AbortController first.
+  const signal = new Switch()
+  return runProcess(signal, () => run(check, words, signal, ownProcess()))
 }
 
 /** The surroundings of a check that has this process for itself. */
