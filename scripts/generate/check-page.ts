@@ -1,4 +1,4 @@
-import { aboutAdvice, stateOf } from '../../lib/commands/explain/render.ts'
+import { aboutAdvice, describeCases, stateOf } from '../../lib/commands/explain/render.ts'
 import { quoteWord } from '../../lib/core/shell-word.ts'
 import type { Check } from '../../lib/runtime/check.ts'
 import { commonOptionsBeside } from '../../lib/runtime/cli/common.ts'
@@ -36,7 +36,7 @@ export function renderCheckPage(check: Check): string {
     '|---|---|---|',
     ...Object.entries(check.rules).map(
       ([id, rule]) =>
-        `| [\`${id}\`](../${linkToRule(check.name, id)}) | ${stateOf(rule)} | ${escapeCell(rule.when)} |`,
+        `| [\`${id}\`](../${linkToRule(check.name, id)}) | ${stateOf(rule)} | ${escapeCell([`${rule.when}.`, ...describeCases(rule)].join(' ').slice(0, -1))} |`,
     ),
     '',
     ...renderSilence(check),

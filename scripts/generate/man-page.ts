@@ -1,5 +1,5 @@
 import { statusOptions } from '../../lib/cluster/options.ts'
-import { aboutAdvice, stateOf } from '../../lib/commands/explain/render.ts'
+import { aboutAdvice, describeCases, stateOf } from '../../lib/commands/explain/render.ts'
 import { formatSummaries, objectsOptions } from '../../lib/commands/objects/options.ts'
 import { permissionsOptions } from '../../lib/commands/permissions/options.ts'
 import { serveOptions } from '../../lib/commands/serve/options.ts'
@@ -41,7 +41,10 @@ function renderCheckPage(check: Check): string {
     `${bold('--state')} ${italic('RULE')}=${italic('STATE')} changes the state of a rule;\n${bold('lvs-checks explain')} ${italic('RULE')} explains what it means and how to fix it.`,
     ...(Object.values(check.rules).some(({ state }) => state === 'advice') ? roffLines(aboutAdvice) : []),
     ...Object.entries(check.rules).flatMap(([id, rule]) =>
-      tagged(`${bold(id)} (${stateOf(rule)})`, `${upperFirst(rule.when)}.`),
+      tagged(
+        `${bold(id)} (${stateOf(rule)})`,
+        [`${upperFirst(rule.when)}.`, ...describeCases(rule)].join(' '),
+      ),
     ),
     '.SH EXAMPLES',
     ...check.modes.flatMap(mode =>

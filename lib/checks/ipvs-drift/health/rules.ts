@@ -12,7 +12,7 @@ export const healthRules = {
     clients: 'some fail',
     shows: 'health check',
     breaks: ['choice'],
-    when: 'a real server fails its health check, but keepalived still sends clients to it (WARNING after one wrong answer; advice after one late answer, or if -t is too short to wait for keepalived)',
+    when: 'a real server fails its health check, but keepalived still sends clients to it',
     reads: ['keepalived.conf', 'ip_vs table', 'connections'],
   },
   'real-server-missing': {

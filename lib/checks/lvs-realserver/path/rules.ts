@@ -24,7 +24,7 @@ export const pathRules = {
     cases: { 'for a few clients': 'WARNING', 'behind this host': 'WARNING' },
     clients: 'some fail',
     breaks: ['host'],
-    when: 'DR, TUN: answers do not reach clients, because a route, a rule or a gateway leads nowhere (WARNING if this only concerns some of them)',
+    when: 'DR, TUN: answers do not reach clients, because a route, a rule or a gateway leads nowhere',
     reads: ['routes', 'ip route get', 'ip neighbour', 'clients', 'counters'],
   },
   vrf: {
@@ -48,7 +48,7 @@ export const pathRules = {
     cases: { 'while some are free': 'WARNING' },
     clients: 'some fail',
     breaks: ['program'],
-    when: 'a process of the service has no free file descriptor (WARNING: fewer than 10 % are free); only root can see this',
+    when: 'a process of the service has fewer than 10 % of its file descriptors free; only root can see this',
     reads: ['open files'],
   },
   'conntrack-full': {

@@ -20,7 +20,7 @@ export const vipRules = {
     state: 'WARNING',
     cases: { 'if answers get lost': 'CRITICAL' },
     breaks: ['host'],
-    when: 'the VIP on lo has a prefix length below 32 (IPv6: 128); CRITICAL if this host therefore cannot answer clients or directors',
+    when: 'the VIP on lo has a prefix length below 32 (IPv6: 128)',
     reads: ['ip address', 'ip route get', 'clients'],
   },
 } as const satisfies Rules

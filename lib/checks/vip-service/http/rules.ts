@@ -7,7 +7,7 @@ export const httpRules = {
     ...wrongAnswer,
     state: 'CRITICAL',
     cases: { 'for 4xx': 'WARNING' },
-    when: 'the status is 5xx (4xx: WARNING), or -e expects another one',
+    when: 'the status is 4xx or 5xx, or -e expects another one',
   },
   content: {
     ...wrongAnswer,
