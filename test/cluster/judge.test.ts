@@ -112,6 +112,20 @@ describe('a cause explains only what it can cause', () => {
   })
 })
 
+test('a certain consequence does not hide an outage that is only a possible one', () => {
+  const broken = reportOf(
+    { host: 'd1', check: 'check_keepalived_config' },
+    'missing-brace',
+    'a brace is missing',
+  )
+  const stray = reportOf(drift('d1'), 'real-server-stray', 'stray', {
+    about: { services: ['TCP 192.0.2.10:80'] },
+  })
+  expect(diagnose(withReports(healthy, broken, stray, refused(80), refused(8080))).sentence).toBe(
+    'on d1, a brace is missing. As a result, 192.0.2.10:80 fails. This may also be why 192.0.2.10:8080 fails',
+  )
+})
+
 test('a VIP that the file of the MASTER lacks is lost because of that', () => {
   const lost = '192.0.2.11'
   const differs = {

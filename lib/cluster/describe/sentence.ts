@@ -20,23 +20,29 @@ function describeEnd(alike: readonly Statement[]): string {
   return isEach('unclean') ? 'was killed or has crashed' : 'is not running'
 }
 
-/** The cause of an incident, and its main consequence. */
+/**
+ * The cause of an incident, and its main consequence.
+ * @param guess the main one of those that it may explain, but need not
+ */
 export function describeIncident(
   incident: Incident,
-  headline: { readonly text: string; readonly statements: readonly Statement[] } | undefined,
+  result: string | undefined,
+  guess: string | undefined,
   graph: Graph,
 ): string {
-  const { cause, alike, uncertain, hasOthersOnItsWay } = incident
+  const { cause, alike, hasOthersOnItsWay } = incident
   const short = shortForms.get(cause.rule)?.(joinWords(hostsOf(alike), 3), alike)
-  // A check says what clients would get. The headline says what they do get.
-  const text = short ?? describeCause(incident, graph, headline !== undefined)
+  const hasHeadline = (result ?? guess) !== undefined
   const doubt = hasOthersOnItsWay
     ? 'Its cause is unknown, but other faults lie on its way'
     : 'No check has found the cause'
-  if (headline === undefined) return isUnexplained(cause) ? `${text}. ${doubt}` : text
-  if (headline.statements.every(each => uncertain.has(each)))
-    return `${text}. This may be why ${headline.text}`
-  return `${text}${short === undefined ? '. As a result, ' : ', so '}${headline.text}`
+  return [
+    // A check says what clients would get. The headline says what they do get.
+    short ?? describeCause(incident, graph, hasHeadline),
+    result && `${short === undefined ? '. As a result, ' : ', so '}${result}`,
+    guess && `. This may ${result === undefined ? '' : 'also '}be why ${guess}`,
+    !hasHeadline && isUnexplained(cause) ? `. ${doubt}` : '',
+  ].join('')
 }
 
 function describeCause({ cause, alike }: Incident, graph: Graph, isShort: boolean): string {

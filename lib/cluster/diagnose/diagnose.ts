@@ -68,15 +68,25 @@ function reportUnreadable({ text, actions = [] }: NonNullable<ClusterFacts['prob
 }
 
 function explain(incident: Incident, graph: Graph): Cause {
-  const briefs = summarizeConsequences(incident.consequences, graph)
+  const { cause, consequences, uncertain } = incident
+  const [certain = [], possible = []] = [false, true].map(is =>
+    summarizeConsequences(
+      consequences.filter(each => uncertain.has(each) === is),
+      graph,
+    ),
+  )
   // The sentence about a service already says what clients get.
-  const headline =
-    incident.cause.place === 'service' ? undefined : briefs.find(({ isHeadline }) => isHeadline)
+  const [result, guess] = [certain, possible].map(all =>
+    all.find(({ isHeadline }) => isHeadline && cause.place !== 'service'),
+  )
   return {
     ...incident,
-    sentence: describeIncident(incident, headline, graph),
-    headline,
-    follows: briefs.filter(each => each !== headline),
+    sentence: describeIncident(incident, result?.text, guess?.text, graph),
+    headline: result ?? guess,
+    follows: [
+      ...certain.filter(each => each !== result),
+      ...possible.filter(each => each !== guess).map(each => ({ ...each, text: `perhaps: ${each.text}` })),
+    ],
     steps: listSteps(incident, graph),
   }
 }
