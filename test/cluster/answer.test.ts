@@ -45,6 +45,19 @@ test('a table that does not fit is left out, but not the problems', () => {
   )
 })
 
+test('values of a later agent do not spoil its answer', () => {
+  const later = writeAnswer(withTable([]))
+    .replace(/"clients":"[a-z ]+"/g, '"clients":"later"')
+    .replaceAll('"of":"host"', '"of":"later"')
+    .replaceAll('"kind":"fix"', '"kind":"later"')
+  const [problem] = readAnswer(later)?.reports.flatMap(({ problems }) => problems) ?? []
+  expect(problem).toMatchObject({
+    clients: 'unknown',
+    phrase: undefined,
+    text: expect.stringContaining('this host'),
+  })
+})
+
 const good = writeAnswer(withTable([]))
 test.each([
   ['nothing', ''],

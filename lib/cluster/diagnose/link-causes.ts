@@ -28,6 +28,8 @@ const ofSomeServers: readonly Part[] = [
 ]
 /** A problem of these parts hurts all VIPs, even if it names one. */
 const forAllVips: readonly Part[] = ['host', 'reach', 'way', 'health check', 'gateway']
+/** Services and VIPs of one host. A broken agent must not keep the judge busy, so its further symptoms get no cause. */
+const mostFollowed = 5_000
 
 /** Finds the possible causes of each statement. */
 export function linkCauses(statements: readonly Statement[], graph: Graph): Map<Statement, Gap[]> {
@@ -45,11 +47,16 @@ export function linkCauses(statements: readonly Statement[], graph: Graph): Map<
       shows === 'member' || shows === 'pool' ? [...servers] : [],
     ),
   )
+  const followed = new Map<string, number>()
 
   const findGaps = (symptom: Statement): Gap[] => {
     const named = naming.filter(cause => cause !== symptom && isNamed(cause, symptom))
     if (symptom.shows === undefined && named.length === 0) return []
-    return listShares(symptom).map(share => {
+    const before = followed.get(symptom.host) ?? 0
+    if (before >= mostFollowed) return []
+    const shares = listShares(symptom)
+    followed.set(symptom.host, before + shares.length)
+    return shares.map(share => {
       const subjects = graph.complete(share)
       const nodes = listNodes(symptom, subjects, unhealthy, graph)
       const links = [
