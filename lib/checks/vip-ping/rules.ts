@@ -44,7 +44,6 @@ export const pingRules = {
     reads: ['connections', 'ping', 'ip route get', 'ip address', 'ip neighbour', 'arping', 'ndisc6'],
     shows: 'holder',
     breaks: [],
-    explains: ['agent-silent', 'cannot-ask'],
   },
   'no-targets': {
     state: 'UNKNOWN',

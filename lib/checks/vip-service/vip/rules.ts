@@ -15,5 +15,5 @@ export const vipRules = {
     when: 'this host has the VIP itself, so its own connections do not show what clients get',
     reads: ['connections', 'ip address', 'ip_vs table'],
   },
-  'own-network': pingRules['own-network'],
+  'own-network': { ...pingRules['own-network'], explains: ['agent-silent', 'cannot-ask'] },
 } as const satisfies Rules
