@@ -1,7 +1,7 @@
 import { makePlan } from '../../lib/cluster/plan/make-plan.ts'
+import { directorsOptions } from '../../lib/cluster/plan/options.ts'
 import { readDirectors, readSiteFile } from '../../lib/cluster/plan/read-cluster.ts'
 import type { Format, GeneratedFile } from '../../lib/commands/objects/files.ts'
-import { directorsOptions } from '../../lib/cluster/plan/options.ts'
 import type { Earlier } from '../../lib/commands/objects/publish/earlier.ts'
 import { renderFiles } from '../../lib/commands/objects/write/render.ts'
 import { defaultsOf } from '../../lib/runtime/cli/parse.ts'

@@ -103,7 +103,10 @@ function doesHurt(statement: Statement, consequences: readonly Statement[], { ho
   const { place, host } = statement
   if (!doClientsNotice(statement)) return false
   if (place === 'director') return holders.isActive(host)
-  return place !== 'real server' || !consequences.some(({ shows, servers }) => shows === 'member' && servers?.has(host))
+  return (
+    place !== 'real server' ||
+    !consequences.some(({ shows, servers }) => shows === 'member' && servers?.has(host))
+  )
 }
 
 /** What the checks of services have seen counts more than what other checks expect. */

@@ -34,7 +34,8 @@ export function adaptOlder(
       realServers: addresses.filter(each => index.isRealServer(each)),
     },
     clients: state === 'UNKNOWN' ? 'unknown' : (findRule(check, rule)?.clients ?? 'nothing yet'),
-    values: {},
+    // Nothing else shows whether two hosts report the same.
+    values: { text },
     actions: splitOlderHint(hint),
   }
 }
