@@ -46,6 +46,11 @@ if (import.meta.main) {
         '--min-semi-space-size=16',
         '--max-semi-space-size=16',
         '--no-parallel-scavenge',
+        // Node prepares these at each start, but no check uses them.
+        '--no-warnings',
+        '--no-experimental-websocket',
+        '--no-experimental-global-navigator',
+        '--no-global-search-paths',
       ],
     },
   })

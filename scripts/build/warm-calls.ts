@@ -22,6 +22,7 @@ export const warmCalls: Readonly<Record<string, readonly string[]>> = {
     '-H 127.0.0.1 -p PORT -u /missing -e 200 -t 5',
   ],
   'check_vip_service --tcp': [
+    '--tcp -H 127.0.0.1 -p PORT',
     '--tcp -H 127.0.0.1 -p PORT -w 1 -c 2 -t 5',
     '--tcp -H 127.0.0.1 -p PORT -s hello -t 5',
   ],
