@@ -12,11 +12,15 @@ const longest = [
     'daemons/nagios-cluster',
   ],
   // It uses the binary for arm64 that e2e/build has built.
-  ...['daemons/icinga-cluster', 'oracle/oracle', 'probe/arp', 'packages/arm64', 'e2e/vip-ping'],
-  'status/command',
+  ...['daemons/icinga-cluster', 'oracle/oracle', 'probe/host/arp', 'packages/arm64', 'e2e/vip-ping'],
+  'commands/status/command',
 ]
   .map(name => `/test/${name}.system.test.ts`)
-  .concat(['contract/binary', 'e2e/vip-service', 'probe/health-check'].map(name => `/test/${name}.test.ts`))
+  .concat(
+    ['contract/binary', 'e2e/vip-service', 'probe/host/health-check', 'checks/ipvs-drift/judge'].map(
+      name => `/test/${name}.test.ts`,
+    ),
+  )
 
 /**
  * The longest files first, and those that share a process last, one after the other. Otherwise the order of Vitest, which knows only
