@@ -82,7 +82,9 @@ need('nagios4', 'root')('a real Nagios', () => {
   test('shows its results, alarms, reloads and refusals', async () => {
     using folder = makeFolder()
     const { program, say } = writePlugin(folder)
-    await using nagios = await startNagios({ files: { 'one.cfg': nagiosObjects(program) } })
+    // A host without a check stays UP. Otherwise its alarm may come instead of that of its service.
+    const objects = nagiosObjects(program).replace(/ +check_command +plugin\n/, '')
+    await using nagios = await startNagios({ files: { 'one.cfg': objects } })
     expect(await nagios.force('director1', 'plugin')).toMatchObject({ state: 0, output: 'fine' })
     say(2, 'down: it is | a=1\nC:\\new\n')
     const result = await nagios.force('director1', 'plugin')
