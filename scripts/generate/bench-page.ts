@@ -2,8 +2,6 @@ import { findText, type Row, readTables } from './read-tables.ts'
 
 /** Rows of the table "Figures", with their titles for users. */
 const starts: Readonly<Record<string, string>> = {
-  'TCP, ours': 'check_vip_service --tcp',
-  'TCP, check_tcp': 'for comparison: check_tcp',
   'HTTP, ours': 'check_vip_service',
   'HTTP, check_http': 'for comparison: check_http',
   'HTTPS, ours': 'check_vip_service with HTTPS',
@@ -26,6 +24,20 @@ export function renderBenchSummary(results: string): string {
 Each start of a check costs much more than that of a plugin in C, because the program contains Node.js.
 [\`lvs-checks serve\`](serve.md) avoids the start.
 
+## The targets
+
+From one run of \`npm run bench -- --short\` on 2026-12-26, on two quiet processors. The brackets contain the 95 % confidence interval.
+
+| CPU time of | compared with | target | measured |
+|---|---|---:|---:|
+| one start, TCP | an idle Node | 1.35 | 1.27 (1.26–1.28) |
+| one start, HTTP | an idle Node | 1.65 | 1.44 (1.42–1.45) |
+| \`serve\`, TCP, 300 checks a second | check_tcp | 0.12 | 0.085 |
+| \`serve\`, HTTP, 300 checks a second | check_http | 0.12 | 0.099 |
+
+The ratios of a start differ by about 0.1 from run to run.
+
+The next two tables are those of version 0.3.0.
 Measured by \`npm run bench -- --write\` on ${findText(results, /^\d{4}-\d\d-\d\d, .*/m)}
 A load above the number of processors distorts the times: read them as orders of magnitude.
 
