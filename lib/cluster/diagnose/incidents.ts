@@ -28,7 +28,7 @@ export function findIncidents(statements: readonly Statement[], graph: Graph): I
     origins.get(each)?.causes.has(each) ? 'causes' : 'explained',
   )
   const uncertain = new Set(explained.filter(each => origins.get(each)?.isCertain === false))
-  const ranked = groupAlike(causes.toSorted(byState))
+  const ranked = groupByFault(causes.toSorted(byState))
     .flatMap((alike): Incident[] => {
       const [cause] = alike
       if (cause === undefined) return []
@@ -67,7 +67,7 @@ export function findIncidents(statements: readonly Statement[], graph: Graph): I
 }
 
 /** Statements with the same key are one fault. A VIP that does not answer ping belongs to the outage of its services. */
-function groupAlike(causes: readonly Statement[]): Statement[][] {
+function groupByFault(causes: readonly Statement[]): Statement[][] {
   const outages = new Map(causes.filter(isOutage).map(each => [each.host, each]))
   const standsFor = (each: Statement) =>
     (each.check === 'check_vip_ping' && each.state === 'CRITICAL' ? outages.get(each.host) : undefined) ??

@@ -158,7 +158,7 @@ function linkAt({ part, isCertain }: Node, cause: Statement, symptom: Statement)
   const isUntracked = part === 'tracker' && cause.trackers === undefined && symptom.shows !== 'tracker'
   const isForeseen = part === 'other' && doClientsNotice(cause) && doClientsNotice(symptom)
   if ((isCertain && !isUntracked) || isForeseen) return { cause, certainty: 'certain', servers }
-  // A problem of the whole director is no good guess if only some real servers fail.
+  // If only some real servers fail, a problem of the whole director is an unlikely cause.
   return {
     cause,
     certainty: symptom.servers !== undefined && servers === undefined ? 'none' : 'possible',

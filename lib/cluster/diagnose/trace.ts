@@ -16,7 +16,7 @@ export interface Origin {
 export function traceOrigins(statements: readonly Statement[], graph: Graph): Map<Statement, Origin> {
   const gaps = linkCauses(statements, graph)
   const gapsOf = (statement: Statement) => gaps.get(statement) ?? []
-  // A possible cause only counts if there is no certain one.
+  // A possible cause only counts if no cause is certain.
   const certainties = new Map(
     statements.map(each => [
       each,
