@@ -2,6 +2,8 @@ import { findText, type Row, readTables } from './read-tables.ts'
 
 /** Rows of the table "Figures", with their titles for users. */
 const starts: Readonly<Record<string, string>> = {
+  'TCP, ours': 'check_vip_service --tcp',
+  'TCP, check_tcp': 'for comparison: check_tcp',
   'HTTP, ours': 'check_vip_service',
   'HTTP, check_http': 'for comparison: check_http',
   'HTTPS, ours': 'check_vip_service with HTTPS',
