@@ -6,10 +6,13 @@ import type { Phrase } from '../core/phrase.ts'
 import type { Measured } from '../core/prometheus.ts'
 import type { Impact, RuleId } from '../core/rule.ts'
 import type { State } from '../core/state.ts'
-import type { Candidate, Method, Tracker } from '../parsers/keepalived/model.ts'
+import type { Candidate, Tracker } from '../parsers/keepalived/candidate.ts'
+import type { Method } from '../parsers/keepalived/model.ts'
 import type { Cause } from '../parsers/log/event.ts'
 import type { Refusal } from '../parsers/log/tracking.ts'
 import type { Manager } from '../probe/host/keepalived-manager.ts'
+import type { Kernel } from '../simulation/ipvs/kernel.ts'
+import type { TableRow } from '../simulation/situation.ts'
 
 /** Everything that is known about a cluster at one moment, as plain JSON without passwords. */
 export interface ClusterFacts {
@@ -199,6 +202,8 @@ export interface View {
   /** undefined if it is not a director, or if the check cannot read its addresses. */
   readonly instances?: readonly Instance[]
   readonly table?: readonly TableRow[]
+  /** undefined without IPVS, and from agents before 0.9.0. */
+  readonly kernel?: Kernel
   /** The addresses of a director that are not VIPs of its keepalived.conf. undefined if they are unknown, or too many. */
   readonly addresses?: readonly string[]
   /** undefined for keepalived.service, and from agents before 0.8.0. */
@@ -279,19 +284,6 @@ export interface Upset extends Cause {
   readonly seconds: number
   /** If this director took over: when it gave the role back. */
   readonly ended: number
-}
-
-/** A virtual server in the kernel. */
-export interface TableRow {
-  readonly key: string
-  readonly scheduler: string
-  readonly servers: readonly (readonly [
-    address: string,
-    port: number,
-    method: string,
-    weight: number,
-    connections: number,
-  ])[]
 }
 
 export interface History {

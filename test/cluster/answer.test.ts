@@ -2,8 +2,9 @@ import { randomBytes } from 'node:crypto'
 import { deflateSync } from 'node:zlib'
 import { expect, test } from 'vitest'
 import { writeAnswer } from '../../lib/cluster/answer.ts'
-import type { ClusterFacts, TableRow } from '../../lib/cluster/facts.ts'
+import type { ClusterFacts } from '../../lib/cluster/facts.ts'
 import { readAnswer } from '../../lib/cluster/gather/read-answer.ts'
+import type { TableRow } from '../../lib/simulation/situation.ts'
 import { recorded } from './support.ts'
 
 const whole = recorded('keepalived-killed')

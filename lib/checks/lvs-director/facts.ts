@@ -1,5 +1,6 @@
 import type { SyncRole } from '../../parsers/host/sync-sockets.ts'
-import type { Candidate, GlobalModel, SyncDaemon } from '../../parsers/keepalived/model.ts'
+import type { Candidate } from '../../parsers/keepalived/candidate.ts'
+import type { GlobalModel, SyncDaemon } from '../../parsers/keepalived/model.ts'
 import type { KeepalivedReading } from '../../probe/host/keepalived.ts'
 import type { Manager } from '../../probe/host/keepalived-manager.ts'
 import type { Outcome } from '../../probe/outcome.ts'

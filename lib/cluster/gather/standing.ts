@@ -1,8 +1,8 @@
 import { findLoaded, findStartTime } from '../../checks/lvs-director/daemon/config-loaded.ts'
 import type { LocalFacts } from '../../checks/lvs-director/facts.ts'
 import type { LogFacts } from '../../checks/lvs-director/log/facts.ts'
+import type { Candidate, Tracker } from '../../parsers/keepalived/candidate.ts'
 import { findPriority } from '../../parsers/keepalived/election.ts'
-import type { Candidate, Tracker } from '../../parsers/keepalived/model.ts'
 import type { Refusal, TrackingLog } from '../../parsers/log/tracking.ts'
 import type { Standing, TrackerState } from '../facts.ts'
 

@@ -2,7 +2,7 @@ import { fix, look } from '../../core/action.ts'
 import { waitAtMost } from '../../probe/pause.ts'
 import type { Layout } from '../facts.ts'
 import type { ClusterOptions } from '../options.ts'
-import { type DirectorSource, hasOnlyCopies, nameDirectors } from '../plan/directors.ts'
+import { type Director, type DirectorSource, hasOnlyCopies, nameDirectors } from '../plan/directors.ts'
 import { addBoundServices, listBoundPorts, narrowToStandbys } from '../plan/local-calls.ts'
 import { makePlan } from '../plan/make-plan.ts'
 import type { Plan } from '../plan/plan.ts'
@@ -38,8 +38,19 @@ interface Planned {
   readonly layout: Layout
 }
 
+/** The results of a run, with all that is needed to ask further questions. */
+export interface Surveyed {
+  readonly gathered: Gathered
+  /** Absent if nothing was checked. */
+  readonly found?: { readonly directors: readonly Director[]; readonly plan: Plan; readonly asking: Asking }
+}
+
 /** Runs everything that `lvs-checks objects` would monitor. */
 export async function gatherWhole(given: ClusterOptions, context: Context): Promise<Gathered> {
+  return (await surveyWhole(given, context)).gathered
+}
+
+export async function surveyWhole(given: ClusterOptions, context: Context): Promise<Surveyed> {
   try {
     const urgency: Urgency = given.configuration ? 'at once' : 'after the checks have begun'
     const { site, options, survey } = await startSurvey(given, context, urgency)
@@ -51,25 +62,29 @@ export async function gatherWhole(given: ClusterOptions, context: Context): Prom
     if (options.configuration) await finishSurvey(site, survey)
     const round = await runRounds(survey, asking)
     const [planned, gathered] = await Promise.all([round.planned, round.gathered])
-    if (planned === undefined) return gathered
+    if (planned === undefined) return { gathered }
     const found = await finishSurvey(site, survey, 0)
     const reports = [
       ...gathered.reports,
       ...(await checkConfiguration(found, planned, gathered.reports, asking)),
     ]
-    const origins = listOrigins(nameDirectors(found.sources, new Set()))
+    const directors = nameDirectors(found.sources, new Set())
+    const origins = listOrigins(directors)
     const states = options.state.length === 0 ? undefined : options.state
     const isOnlyConfiguration = options.configuration || undefined
     return {
-      ...gathered,
-      reports,
-      origins,
-      states,
-      isOnlyConfiguration,
-      ...findPlannedHosts(options, planned.layout),
+      gathered: {
+        ...gathered,
+        reports,
+        origins,
+        states,
+        isOnlyConfiguration,
+        ...findPlannedHosts(options, planned.layout),
+      },
+      found: { directors, plan: planned.plan, asking },
     }
   } catch (error) {
-    return refuse(error, given)
+    return { gathered: refuse(error, given) }
   }
 }
 

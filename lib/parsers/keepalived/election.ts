@@ -1,5 +1,5 @@
 /** Whether a BACKUP takes the VIPs from a living MASTER, as in vrrp_track.c and vrrp_state_backup() of keepalived. */
-import type { Candidate, Tracker } from './model.ts'
+import type { Candidate, Tracker } from './candidate.ts'
 
 export const mostTrackers = 30
 /** Only such a word is shown as the program of a script. Arguments and variables may contain secrets. */

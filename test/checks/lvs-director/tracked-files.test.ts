@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { digest } from '../../../lib/checks/lvs-director/log/gather.ts'
 import { addTrackedFiles } from '../../../lib/checks/lvs-director/log/tracked-files.ts'
-import type { Tracker } from '../../../lib/parsers/keepalived/model.ts'
+import type { Tracker } from '../../../lib/parsers/keepalived/candidate.ts'
 import { world } from '../../../lib/runtime/real-probes.ts'
 import { clock, timed } from '../../parsers/log/support.ts'
 import { makeFolder } from '../../support/temporary.ts'

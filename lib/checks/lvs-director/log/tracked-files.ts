@@ -1,6 +1,6 @@
 import { fix, look } from '../../../core/action.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
-import type { Tracker } from '../../../parsers/keepalived/model.ts'
+import type { Tracker } from '../../../parsers/keepalived/candidate.ts'
 import type { Cause, Trouble } from '../../../parsers/log/event.ts'
 import type { Step } from '../../../parsers/log/role-history.ts'
 import type { Probes } from '../../../probe/probes.ts'

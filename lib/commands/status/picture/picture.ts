@@ -1,9 +1,10 @@
 import { nameService } from '../../../cluster/describe/consequences.ts'
 import type { Diagnosis } from '../../../cluster/diagnose/diagnose.ts'
 import type { Statement } from '../../../cluster/diagnose/statements.ts'
-import type { ClusterFacts, Server, TableRow, VirtualService } from '../../../cluster/facts.ts'
+import type { ClusterFacts, Server, VirtualService } from '../../../cluster/facts.ts'
 import { type State, severity } from '../../../core/state.ts'
 import { joinWords } from '../../../core/text.ts'
+import type { TableRow } from '../../../simulation/situation.ts'
 
 /** A cluster as operators sketch it, from the clients to the real servers. */
 export interface Picture {

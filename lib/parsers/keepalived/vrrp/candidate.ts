@@ -1,5 +1,6 @@
+import type { Candidate, Tracker } from '../candidate.ts'
 import { mostTrackers, plainProgram } from '../election.ts'
-import type { Candidate, Script, Tracker, VrrpInstance } from '../model.ts'
+import type { Script, VrrpInstance } from '../model.ts'
 import type { InstanceDraft, StateDraft, World } from './draft.ts'
 import type { LinkedGroup } from './group.ts'
 

@@ -1,0 +1,75 @@
+import type { Action } from '../../core/action.ts'
+import type { About, Values } from '../../core/finding.ts'
+import type { Gap } from '../../core/gap.ts'
+import { type State, worst } from '../../core/state.ts'
+import type { ServiceCourse } from '../../simulation/ipvs/course.ts'
+import type { Tracked } from '../../simulation/situation.ts'
+import type { VipCourse } from '../../simulation/vrrp/course.ts'
+
+/** The answer to one question of `lvs-checks what-if`. */
+export interface Prediction {
+  readonly question: Question
+  /** The question in words: `chk_haproxy fails on lvs1`, `you reload lvs2`. */
+  readonly condition: string
+  /** What happens if nothing is wrong: `192.0.2.10 moves to lvs2 within 3.6 s`. */
+  readonly outcome: string
+  /** The worst first. */
+  readonly concerns: readonly Concern[]
+  readonly vips: readonly VipCourse[]
+  /** Only those that the event changes. */
+  readonly services: readonly ServiceCourse[]
+  /** Open connections that break. Absent if that is unknown. */
+  readonly broken?: number
+  /** Further sentences, such as the order of a reload. */
+  readonly notes?: readonly string[]
+  /** Of a reload or a reboot: what differs afterwards. */
+  readonly changes?: readonly Change[]
+  /** Of planned work: all steps in their order. */
+  readonly steps?: readonly Step[]
+  /** What it could not see. A gap that could change the verdict is a concern too. */
+  readonly unseen: readonly Gap[]
+}
+
+export type Question =
+  /** Without a tracker, the director or real server dies. */
+  | { readonly kind: 'fail'; readonly host: string; readonly tracker?: Tracked }
+  | { readonly kind: 'stop' | 'reboot' | 'reload'; readonly host: string }
+
+/** One reason why the answer is not simply "safe". */
+export interface Concern {
+  /** Stable, as the id of a rule: `vip-would-stay`. */
+  readonly id: string
+  /** OK: advice. WARNING: clients are served, but something gets worse. CRITICAL: they are hurt. UNKNOWN: it cannot tell. */
+  readonly state: State
+  /** Follows "if CONDITION,": `192.0.2.10 stays there, and clients get no answer`. */
+  readonly text: string
+  /** Follows "because:". */
+  readonly because?: string
+  readonly actions: readonly Action[]
+  /** The line to change: `lvs1:/etc/keepalived/keepalived.conf:14`. */
+  readonly place?: string
+  readonly about: About
+  readonly values?: Values
+  /** The cluster is built that way, as with a service that has one real server. No fault or mistake is behind it. */
+  readonly isByDesign?: true
+}
+
+export interface Change {
+  /** `added`, `made again`, `not found` */
+  readonly effect: string
+  /** `real server 192.0.2.22:80 of TCP 192.0.2.10:80` */
+  readonly subject: string
+  /** `weight 1 becomes 0` */
+  readonly detail?: string
+}
+
+export interface Step {
+  readonly status: 'done' | 'next' | 'later' | 'unknown'
+  readonly action: Action
+  /** `12 connections are left` */
+  readonly detail?: string
+}
+
+export function stateOf({ concerns }: Pick<Prediction, 'concerns'>): State {
+  return worst(['OK', ...concerns.map(({ state }) => state)])
+}

@@ -1,0 +1,4 @@
+/** What IPVS on a director knows, apart from its table. */
+export interface Kernel {
+  readonly settings: Readonly<Record<string, number>>
+}
