@@ -195,6 +195,7 @@ need(
       const service = names[at]?.replace('check_', '').replaceAll('_', ' ').toUpperCase()
       const isAgent = names[at]?.startsWith('lvs_') === true
       if (names[at] === 'lvs_describe') expect(readDescription(stdout, new Map())).toMatchObject({ ok: true })
+      else if (names[at] === 'lvs_boot') expect(JSON.parse(stdout)).toBeTypeOf('object')
       else if (isAgent)
         expect(readAnswer(stdout)?.reports.map(({ check }) => check)).toContain('check_ipvs_drift')
       else expect(stdout).toMatch(new RegExp(`^${service} ${states[exitCode ?? 3]} - `))

@@ -124,8 +124,8 @@ describe.each(releases.filter(release => existsSync(join(fixtures, release, 'ans
       Object.keys(readCall(checkNamed(name), words).options).map(option => `option ${name}: --${option}`),
     )
     expect(used).toContain('option check_lvs_cluster: --call')
-    // Only lvs_describe has it. If an older agent refuses this command, the copy of keepalived.conf is used.
-    expect(used.filter(line => !known.has(line) && !line.endsWith('--describe'))).toEqual([])
+    // Only lvs_describe and lvs_boot have these. If an older agent refuses them, no service fails.
+    expect(used.filter(line => !known.has(line) && !/--(?:describe|boot)$/.test(line))).toEqual([])
   })
 })
 

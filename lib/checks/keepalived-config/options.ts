@@ -1,8 +1,8 @@
 import { parseRange, type Range } from '../../core/range.ts'
 import { newestVersion } from '../../parsers/keepalived/version.ts'
 import type { Given } from '../../runtime/cli/common.ts'
-import { flag, type Kind, single } from '../../runtime/cli/option.ts'
-import { file } from '../../runtime/cli/option-types.ts'
+import { flag, type Kind, many, single } from '../../runtime/cli/option.ts'
+import { file, text } from '../../runtime/cli/option-types.ts'
 import { configDefault, configFile, configId, configIdOption } from '../config-options.ts'
 
 const peerFile: Kind<string> = { ...file, example: '/var/backups/lvs2/keepalived.conf' }
@@ -79,6 +79,11 @@ export const configOptions = {
     help: 'Id of the other director, if its file has lines with @ID.',
     section: 'The other director',
   }),
+  preference: many(text('NAME', 'chk_disk'), {
+    help: 'The weight of this tracker is only a preference: its failure need not move a VIP. Repeatable.',
+    section: 'The other director',
+    since: '0.9.0',
+  }),
   backup: single(backupPath, {
     help: 'A backup that must be identical to the file, or a folder with backups of the file and its includes.',
     section: 'Backup',
@@ -98,6 +103,7 @@ export function validateConfig(options: ConfigGiven): string | undefined {
   if (options['peer-id'] !== undefined && options.peer === undefined) {
     return '--peer-id requires --peer FILE'
   }
+  if (options.preference.length > 0 && options.peer === undefined) return '--preference requires --peer FILE'
   if (options['backup-age'] !== undefined && options.backup === undefined) {
     return '--backup-age requires --backup FILE'
   }

@@ -3,6 +3,7 @@ import { quoteWord } from '../../core/shell-word.ts'
 /**
  * `status` runs all checks of a host. `history` adds the log of a director, and `describe` asks for its configuration.
  * `services` checks what a director serves itself, and `requests` asks these services on its loopback.
+ * `boot` asks what the host would restore after a reboot.
  */
 export const agentCommands = {
   status: 'lvs_status',
@@ -10,6 +11,7 @@ export const agentCommands = {
   describe: 'lvs_describe',
   services: 'lvs_services',
   requests: 'lvs_requests',
+  boot: 'lvs_boot',
 } as const
 
 /**
@@ -27,4 +29,9 @@ export function agentWords(calls: readonly (readonly string[])[], seconds: numbe
 /** The options of check_lvs_cluster for the description of a director. */
 export function describeWords(call: readonly string[], seconds: number): string[] {
   return [...agentWords(call.length === 0 ? [] : [call], seconds), '--describe']
+}
+
+/** The options of check_lvs_cluster for what a host would restore after a reboot. */
+export function bootWords(calls: readonly (readonly string[])[], seconds: number): string[] {
+  return [...agentWords(calls, seconds), '--boot']
 }

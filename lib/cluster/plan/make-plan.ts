@@ -56,7 +56,7 @@ export function makePlan(
 
   const services = [
     ...directors.flatMap(director => servicesOfDirector(director, balanced.length > 0, site)),
-    ...directors.flatMap(compareCopies),
+    ...directors.flatMap((director, at) => compareCopies(director, directors.slice(at + 1), site)),
     ...realServers.flatMap(server =>
       servicesOfRealServer(server, modelsOf(server.addresses), vipNames, site),
     ),
@@ -164,19 +164,21 @@ function servicesOfDirector(director: Director, hasVirtualServers: boolean, site
 /** Compares the copies on the monitoring host: each director with each later one. */
 function compareCopies(
   { name: host, given, copy }: Director,
-  at: number,
-  all: readonly Director[],
+  later: readonly Director[],
+  { preferences }: Site,
 ): PlanService[] {
   const [config, configId] = [given.copy, copy?.id ?? given['config-id']]
   if (config === undefined) return []
-  return all.slice(at + 1).flatMap(({ name, ...other }) => {
+  return later.flatMap(({ name, ...other }) => {
     const [peer, peerId] = [other.given.copy, other.copy?.id ?? other.given['config-id']]
     if (peer === undefined) return []
     const ids = {
       ...(configId === undefined ? {} : { 'config-id': configId }),
       ...(peerId === undefined ? {} : { 'peer-id': peerId }),
     }
-    const call = { check: 'check_keepalived_config', options: { config, copy: true as const, ...ids, peer } }
+    const preferred = preferences.length > 0 && { preference: preferences }
+    const options = { config, copy: true as const, ...ids, peer, ...preferred }
+    const call = { check: 'check_keepalived_config', options }
     return [{ host, name: `Pair with ${name}`, groups: [], call, peer: name }]
   })
 }

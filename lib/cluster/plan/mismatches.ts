@@ -5,6 +5,7 @@ import { type Director, serversOf, type VirtualService } from './directors.ts'
 import { adviseFloating, listMoving, refuseUnclearFloating } from './floating.ts'
 import { refuseUnknownServices } from './local-services.ts'
 import type { Mismatch, PlanHost, PlanService } from './plan.ts'
+import { refuseUnknownPreferences } from './preferences.ts'
 import { Refusal, refuseUnknown } from './refusal.ts'
 import type { Site } from './site.ts'
 
@@ -47,6 +48,7 @@ export function findMismatches(
     ),
     ...attempt(() => refuseUnknown('vips', named, vips)).map(each => ({ ...advise(each), lost: lostVips })),
     ...attempt(() => refuseUnclearFloating(directors, site)),
+    ...attempt(() => refuseUnknownPreferences(directors, site.preferences)),
     ...attempt(() =>
       refuseUnknown(
         'existing-hosts',

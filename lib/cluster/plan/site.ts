@@ -152,6 +152,13 @@ export const siteSchema = z.strictObject({
     .describe(
       'What is behind the VIPs, by 192.0.2.10:80, [2001:db8::10]:80, fwmark 1 or fwmark 1 IPv6: virtual servers, or programs on the directors.',
     ),
+  preferences: z
+    .array(text.regex(/^[^\s,]+$/, 'expected the name of a tracker as in keepalived.conf, such as chk_disk'))
+    .max(100)
+    .default([])
+    .describe(
+      'Tracked scripts, processes, files and interfaces whose weight is only a preference: their failure need not move a VIP.',
+    ),
   options: z
     .record(z.string(), options)
     .default({})

@@ -26,6 +26,10 @@ command[lvs_history]=${nrpeCall([...status, '--since', '7d'])}
 # On a director: its configuration without secrets, so that the monitoring host needs no copy.
 
 command[lvs_describe]=${nrpeCall([...status, '--describe'])}
+
+# On both: what this host would restore after a reboot, for lvs-checks what-if --reboot.
+
+command[lvs_boot]=${nrpeCall([...status, '--boot'])}
 `
 
 /** NRPE commands without arguments, because Debian's NRPE accepts none. */

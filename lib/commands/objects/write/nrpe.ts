@@ -1,4 +1,4 @@
-import { agentCommands, agentWords, describeWords } from '../../../cluster/plan/agent-commands.ts'
+import { agentCommands, agentWords, bootWords, describeWords } from '../../../cluster/plan/agent-commands.ts'
 import { systemOf } from '../../../cluster/plan/agent-system.ts'
 import { type Call, type Checks, checkOf, wordsOf } from '../../../cluster/plan/call.ts'
 import { withoutFirewall } from '../../../cluster/plan/firewall.ts'
@@ -36,15 +36,17 @@ export function renderNrpe({ hosts, services }: Plan, site: Site, checks: Checks
       const calls = own.flatMap(({ call }) =>
         call ? [[call.check, ...wordsOf(call, checkOf(call, checks))]] : [],
       )
-      const status = renderAll(agentCommands.status, calls, folder, site)
-      const history = directors.has(host) ? renderAll(agentCommands.history, calls, folder, site, week) : ''
+      const seconds = secondsOf(site)
+      const status = renderAll(agentCommands.status, calls, folder, each => agentWords(each, seconds))
+      const history = directors.has(host)
+        ? renderAll(agentCommands.history, calls, folder, each => agentWords(each, seconds, week))
+        : ''
+      const boot = renderAll(agentCommands.boot, calls, folder, each => bootWords(each, seconds))
       const described = directors.get(host)
       const describe =
         described === undefined
           ? ''
-          : omitIfTooLong(
-              renderLine(agentCommands.describe, describeWords(described, secondsOf(site)), folder),
-            )
+          : omitIfTooLong(renderLine(agentCommands.describe, describeWords(described, seconds), folder))
       return [
         host,
         head +
@@ -53,6 +55,7 @@ export function renderNrpe({ hosts, services }: Plan, site: Site, checks: Checks
           status +
           history +
           describe +
+          boot +
           renderLocal(hosts.find(({ name }) => name === host)?.local, folder, site, checks),
       ]
     }),
@@ -72,11 +75,9 @@ function renderAll(
   command: string,
   calls: readonly (readonly string[])[],
   folder: string | undefined,
-  site: Site,
-  since?: number,
+  toWords: (named: typeof calls) => string[],
 ): string {
-  const render = (named: typeof calls) =>
-    renderLine(command, agentWords(named, secondsOf(site), since), folder)
+  const render = (named: typeof calls) => renderLine(command, toWords(named), folder)
   const line = render(calls)
   return Buffer.byteLength(line.trimEnd()) > nrpeLineBytes ? render([]) : line
 }

@@ -19,6 +19,7 @@ describe('commands of NRPE', () => {
       'lvs_status',
       'lvs_history',
       'lvs_describe',
+      'lvs_boot',
     ])
   })
 
