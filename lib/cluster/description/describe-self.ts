@@ -5,12 +5,13 @@ import { directorOptions } from '../../checks/lvs-director/options.ts'
 import { fix, look } from '../../core/action.ts'
 import { quoteWord, splitWords } from '../../core/shell-word.ts'
 import { isLoopbackAddress } from '../../parsers/host/socket.ts'
-import type { Model } from '../../parsers/keepalived/model.ts'
+import type { ReadConfig } from '../../parsers/keepalived/read.ts'
 import { filesOf } from '../../parsers/keepalived/read-config.ts'
 import type { ConfigFiles } from '../../parsers/keepalived/sources.ts'
 import { findReloads } from '../../parsers/log/reloads.ts'
 import type { Deadline } from '../../probe/deadline.ts'
 import { readWhole } from '../../probe/host/config-model.ts'
+import { readDevices } from '../../probe/host/devices.ts'
 import type { KeepalivedReading } from '../../probe/host/keepalived.ts'
 import {
   findKeepalivedOf,
@@ -30,7 +31,9 @@ import type { Probes } from '../../probe/probes.ts'
 import { commonOptions } from '../../runtime/cli/common.ts'
 import type { Values } from '../../runtime/cli/option.ts'
 import { parseOptions } from '../../runtime/cli/parse.ts'
-import { type Description, mostListed } from './description.ts'
+import { type Description, mostListed, type OwnDescription } from './description.ts'
+import { makeOutline } from './outline.ts'
+import { findRefusal } from './refused-reload.ts'
 import { withoutSecrets } from './without-secrets.ts'
 
 type Options = Values<typeof directorOptions>
@@ -43,7 +46,7 @@ export async function describeSelf(
   call: string | undefined,
   probes: Probes,
   deadline: Deadline,
-): Promise<Outcome<Description>> {
+): Promise<Outcome<OwnDescription>> {
   const parsed = parseOptions({ ...commonOptions, ...directorOptions }, splitWords(call ?? '').slice(1))
   if (!parsed.ok) return failure('malformed', `--call: ${parsed.problem}`)
   const options = parsed.values
@@ -65,14 +68,19 @@ export async function describeSelf(
     readTextFile('/proc/sys/kernel/hostname', 1_000, probes),
   ])
   if (!files.ok) return mismatch ?? files
-  const model = await readComplete(file, files.value)
-  if (!model.ok) return mismatch ?? model
-  const keepalived = await findKeepalivedOf(location.value, pidFile, model.value.global, probes)
+  const read = await readComplete(file, files.value)
+  if (!read.ok) return mismatch ?? read
+  const {
+    model,
+    parsed: { trees },
+  } = read.value
+  const keepalived = await findKeepalivedOf(location.value, pidFile, model.global, probes)
   const own = keepalived.ok ? keepalived.value.running : undefined
   // With `instance`, the other keepalived runs beside this one.
   if (mismatch !== undefined && own !== undefined) return mismatch
-  const manager = findManager(location.value, model.value.global, own)
-  const vips = new Set(model.value.instances.flatMap(({ vips }) => vips.map(({ address }) => address)))
+  const manager = findManager(location.value, model.global, own)
+  const vips = new Set(model.instances.flatMap(({ vips }) => vips.map(({ address }) => address)))
+  const devices = own && (await readDevices(`/proc/${own.parent.pid}/net`, probes))
   const isPublic = (address: string) => !isLoopbackAddress(address) && !address.startsWith('fe80:')
   return success({
     file,
@@ -86,12 +94,14 @@ export async function describeSelf(
       .filter(({ protocol, address }) => protocol === 'TCP' && isPublic(address))
       .map(({ address, port }) => ({ address, port }))
       .slice(0, mostListed.listening),
-    model: withoutSecrets(model.value),
+    model: withoutSecrets(model),
+    interfaces: devices?.ok && devices.value.size <= mostListed.interfaces ? [...devices.value] : undefined,
+    outline: makeOutline(trees),
   })
 }
 
 /** The monitoring host must not forget a part of the cluster because this user cannot read it. */
-async function readComplete(file: string, files: ConfigFiles): Promise<Outcome<Model>> {
+async function readComplete(file: string, files: ConfigFiles): Promise<Outcome<ReadConfig>> {
   const read = await readWhole(files)
   if (!read.ok) return read
   const { model } = read.value
@@ -100,7 +110,7 @@ async function readComplete(file: string, files: ConfigFiles): Promise<Outcome<M
     ({ rule }) => rule === 'include-unreadable',
   )
   if (denied !== undefined) return failure('denied', denied.text, denied.hint ?? lint)
-  if (model.instances.length + model.virtualServers.length > 0) return success(model)
+  if (model.instances.length + model.virtualServers.length > 0) return read
   return failure('malformed', `${file} contains neither an instance nor a virtual server`, lint)
 }
 
@@ -112,7 +122,7 @@ async function findLoad(
   options: Options,
   probes: Probes,
   deadline: Deadline,
-): Promise<Pick<Description, 'loaded' | 'loadedAgo' | 'manager'>> {
+): Promise<Pick<Description, 'loaded' | 'loadedAgo' | 'manager' | 'refusedFor'>> {
   if (keepalived.ok && keepalived.value.running === undefined) return { loaded: 'stopped' }
   const newest = await findNewest(
     filesOf(sources).map(({ path }) => path),
@@ -140,6 +150,11 @@ async function findLoad(
     ...known,
     reloaded,
     log: log?.ok ? success({ ...log.value, reloads: findReloads(log.value.lines) }) : log,
+  }
+  const refusal = log?.ok ? findRefusal(log.value.lines, newest?.modified ?? 0) : undefined
+  if (refusal !== undefined) {
+    const loadedAgo = (facts.now - Math.max(since, refusal.lastLoad)) / 1000
+    return { loaded: 'no', manager, loadedAgo, refusedFor: refusal.reason }
   }
   const loaded = findLoaded(facts, 0)
   if (loaded !== 'no') return { loaded: loaded === 'yes' ? loaded : 'unknown' }

@@ -1,10 +1,14 @@
 import type { Model } from '../../parsers/keepalived/model.ts'
 import type { Manager } from '../../probe/host/keepalived-manager.ts'
+import type { Outline } from '../../simulation/reload/outline.ts'
 
 /** A later agent may add keys. Any other change needs a new number. */
 export const descriptionFormat = 1
 
-export const mostListed = { addresses: 100, listening: 200 } as const
+export const mostListed = { addresses: 100, listening: 200, interfaces: 500 } as const
+
+/** check_nrpe cuts an answer shortly before 64 KiB. */
+export const nrpeBytes = 65_000
 
 /** What a director tells the monitoring host about itself. It contains no secret. */
 export interface Description {
@@ -18,6 +22,8 @@ export interface Description {
   readonly loadedAgo?: number
   /** With `no`: how to reload it, unless it is keepalived.service. */
   readonly manager?: Manager
+  /** With `no`: keepalived has refused them. `setting`: it cannot change one at a reload. `test`: reload_check_config. */
+  readonly refusedFor?: 'setting' | 'test'
   readonly hostName: string
   /** Without its VIPs, and without those of the loopback and of a single link. */
   readonly addresses: readonly string[]
@@ -25,4 +31,15 @@ export interface Description {
   readonly listening: readonly { readonly address: string; readonly port: number }[]
   /** As withoutSecrets() returns it. `global.version` is the version of its keepalived. */
   readonly model: Model
+  /** Those in the network namespace of its keepalived. Absent if they are unknown or too many, and before 0.9.0. */
+  readonly interfaces?: readonly string[]
+  /** As packOutline() writes it. Absent before 0.9.0, and if the description would be too long. */
+  readonly outline?: string
+  /** The monitoring host adds this to an earlier description: that of the files which keepalived has not loaded. */
+  readonly edited?: Description
+}
+
+/** What a director knows about itself, before writeDescription() decides how much of it fits. */
+export interface OwnDescription extends Omit<Description, 'outline' | 'edited'> {
+  readonly outline?: Outline
 }

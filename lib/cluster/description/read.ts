@@ -1,17 +1,15 @@
-import { brotliDecompressSync } from 'node:zlib'
 import * as z from 'zod'
 import { fix } from '../../core/action.ts'
 import type { Model } from '../../parsers/keepalived/model.ts'
 import { toBits } from '../../parsers/keepalived/values/address.ts'
 import { failure, type Outcome, success } from '../../probe/outcome.ts'
 import { managerSchema } from '../manager-schema.ts'
-import { type Description, descriptionFormat, mostListed } from './description.ts'
+import { addBalancing } from './balancing.ts'
+import { type Description, descriptionFormat, mostListed, nrpeBytes } from './description.ts'
 import { address, list, modelSchema, path, port, word } from './model-schema.ts'
+import { unpack } from './pack.ts'
 
-/** Enough for 20,000 real servers with a health check each. */
-const limits = { bytes: 8_000_000, objects: 200_000, services: 20_000, members: 100_000 }
-/** check_nrpe cuts an answer shortly before 64 KiB. */
-const nrpeBytes = 65_000
+const limits = { services: 20_000, members: 100_000 }
 
 const sentence = z.string().max(2_000)
 const action = z.object({ kind: z.enum(['fix', 'look']), text: sentence, command: sentence.optional() })
@@ -28,10 +26,14 @@ const content = z.object({
   loaded: z.enum(['yes', 'no', 'unknown', 'stopped']).catch('unknown'),
   loadedAgo: z.number().optional(),
   manager: managerSchema,
+  refusedFor: z.enum(['setting', 'test']).optional().catch(undefined),
   hostName: word,
   addresses: list(address, mostListed.addresses),
   listening: list(z.object({ address, port }), mostListed.listening),
   model: z.string(),
+  balancing: z.string().optional(),
+  interfaces: list(word, mostListed.interfaces).optional(),
+  outline: z.string().optional(),
 })
 
 /** The same text gives the same object, so that a caller sees at once that a model is unchanged. */
@@ -52,8 +54,11 @@ export function readDescription(
         fix('Upgrade nagios-plugins-lvs on the monitoring host'),
       ])
     if (problem !== undefined) return failure('missing', problem.text, problem.actions)
-    const { model, ...rest } = content.parse(sent)
-    const unpacked = models.getOrInsertComputed(model, unpackModel)
+    const { model, balancing, ...rest } = content.parse(sent)
+    const unpacked = models.getOrInsertComputed(`${model} ${balancing}`, () => {
+      const plain = unpackModel(model)
+      return balancing === undefined ? plain : addBalancing(plain, balancing)
+    })
     if (!hasTooManyServices(unpacked)) return success({ ...rest, model: unpacked })
     return failure(
       'missing',
@@ -69,10 +74,7 @@ export function readDescription(
 }
 
 function unpackModel(packed: string): Model {
-  const text = brotliDecompressSync(Buffer.from(packed, 'base64'), {
-    maxOutputLength: limits.bytes,
-  }).toString()
-  if (hasTooManyObjects(text)) throw new RangeError('the model is too large')
+  const text = unpack(packed)
   const end = text.indexOf('\n')
   const files = list(path, 20_000).parse(JSON.parse(text.slice(0, end)))
   const last = new Map<string, unknown>()
@@ -86,12 +88,7 @@ function unpackModel(packed: string): Model {
     return { file: files[value[0]], line, column: value[2], length: 0 }
   })
   // The keys that it lacks are those that only the director's own checks use.
-  return { ...modelSchema.parse(model), scripts: [], interfaces: [] } as unknown as Model
-}
-
-/** Each costs far more memory than its two characters. */
-function hasTooManyObjects(json: string): boolean {
-  return !json.matchAll(/[[{]/g).drop(limits.objects).next().done
+  return { ...modelSchema.parse(model), scripts: [], interfaces: [], isAbridged: true } as unknown as Model
 }
 
 /** One range of addresses can stand for millions, and the plan handles each real server of each. */

@@ -1,7 +1,7 @@
 import type { Checker, Model, VrrpInstance } from '../../parsers/keepalived/model.ts'
 
 /** An advert contains this many characters of auth_pass. */
-const passwordLength = 8
+export const passwordLength = 8
 
 /** Replaces passwords and keys by checksums. Removes all that may contain one: scripts, queries, and the requests of health checks. */
 export function withoutSecrets(model: Model): Model {

@@ -1,9 +1,11 @@
-import { brotliCompressSync, constants } from 'node:zlib'
 import type { Mark } from '../../core/mark.ts'
 import type { Model } from '../../parsers/keepalived/model.ts'
 import type { Outcome } from '../../probe/outcome.ts'
 import { version } from '../../runtime/version.ts'
-import { type Description, descriptionFormat as format } from './description.ts'
+import { packBalancing } from './balancing.ts'
+import { descriptionFormat as format, nrpeBytes, type OwnDescription } from './description.ts'
+import { packOutline } from './outline.ts'
+import { pack } from './pack.ts'
 
 /** Only these keys of the model leave the director. So a key that the model gains later cannot reveal a secret. */
 const sent: ReadonlySet<string> = new Set(
@@ -19,11 +21,33 @@ const sent: ReadonlySet<string> = new Set(
 const repeated: ReadonlySet<string> = new Set(['address', 'port', 'subject', 'virtualHost'])
 
 /** The answer of `--describe`: one line of JSON. read.ts reads it. */
-export function writeDescription(described: Outcome<Description>): string {
+export function writeDescription(described: Outcome<OwnDescription>): string {
   const content = described.ok
-    ? { ...described.value, model: packModel(described.value.model) }
+    ? packDescription(described.value)
     : { problem: { text: described.text, actions: described.hint } }
   return `${JSON.stringify({ format, version, ...content })}\n`
+}
+
+/** Bytes for the format, the version and the names of further keys. */
+const frame = 200
+
+/** Only predictions need the additions. So they are dropped, the least useful first, if NRPE would cut the answer. */
+function packDescription({ model, outline, interfaces, ...rest }: OwnDescription): object {
+  const needed = { ...rest, model: packModel(model) }
+  const outlines = outline === undefined ? [] : packOutline(outline)
+  const additions = [
+    { balancing: packBalancing(model) },
+    { interfaces },
+    ...outlines.map(each => ({ outline: each })).toReversed(),
+  ]
+  const measure = (content: object) => Buffer.byteLength(JSON.stringify(content))
+  const needsSsh = measure(needed) > 2 ** 16
+  let sent: object = needed
+  for (const addition of additions) {
+    const more = { ...sent, ...addition }
+    if (needsSsh || measure(more) + frame < nrpeBytes) sent = more
+  }
+  return sent
 }
 
 /**
@@ -48,6 +72,5 @@ function packModel(model: Model): string {
     last.set(key, value)
     return value
   })
-  const params = { [constants.BROTLI_PARAM_QUALITY]: 5 }
-  return brotliCompressSync(`${JSON.stringify([...files.keys()])}\n${json}`, { params }).toString('base64')
+  return pack(`${JSON.stringify([...files.keys()])}\n${json}`)
 }

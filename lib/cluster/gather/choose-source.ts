@@ -25,7 +25,7 @@ export function chooseSource({ named, earlier, answer }: Heard, now: number): Di
     // Somebody has edited the file, but keepalived still uses what it had then.
     if (fresh?.loaded === 'no' && description.loaded !== 'no' && age < (fresh.loadedAgo ?? 0))
       return {
-        ...use({ ...description, loaded: 'no', manager: fresh.manager }),
+        ...use({ ...description, loaded: 'no', manager: fresh.manager, edited: fresh }),
         age,
         isCurrent: true,
         next: fresh.model,

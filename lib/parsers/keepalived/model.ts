@@ -15,6 +15,11 @@ export interface Model {
    * Interfaces that must exist when keepalived reads its configuration. Each place that names one has its own entry.
    */
   readonly interfaces: readonly NamedInterface[]
+  /**
+   * It comes from an agent before 0.9.0, or from a description that was too long. Then it lacks `alpha`, `inhibit`,
+   * `inhibitOnFailure`, `dynamicWeight`, `upper`, `lower`, and all times of health checks except `timeout`.
+   */
+  readonly isAbridged?: true
 }
 
 /** A value, and the place where it is written. Without a mark it is keepalived's default. */
@@ -107,7 +112,7 @@ export interface VrrpInstance {
   readonly vips: readonly Vip[]
   readonly trackScripts: readonly TrackedScript[]
   readonly trackInterfaces: readonly TrackedInterface[]
-  /** Absent in a description. */
+  /** Absent in the description of an agent before 0.9.0, and in one that was too long. */
   readonly candidate?: Candidate
 }
 

@@ -1,5 +1,6 @@
 import { brotliCompressSync, brotliDecompressSync } from 'node:zlib'
-import type { Description } from '../../../lib/cluster/description/description.ts'
+import type { OwnDescription } from '../../../lib/cluster/description/description.ts'
+import { makeOutline } from '../../../lib/cluster/description/outline.ts'
 import { withoutSecrets } from '../../../lib/cluster/description/without-secrets.ts'
 import { writeDescription } from '../../../lib/cluster/description/write.ts'
 import { readConfig } from '../../../lib/parsers/keepalived/read.ts'
@@ -11,10 +12,15 @@ export function modelOf(config: string, version = '2.2.7') {
 }
 
 /** The answer of a director with this keepalived.conf. */
-export function describeConfig(config: string, more: Partial<Description> = {}, version?: string): string {
-  const model = withoutSecrets(modelOf(config, version))
+export function describeConfig(
+  config: string,
+  more: Partial<OwnDescription> = {},
+  version = '2.2.7',
+): string {
+  const read = readConfig(sourcesOf(config), { configId: 'd1', version })
+  const [model, outline] = [withoutSecrets(read.model), makeOutline(read.parsed.trees)]
   const usual = { file: '/etc/keepalived/keepalived.conf', hostName: 'd1', addresses: [], listening: [] }
-  return writeDescription(success({ ...usual, loaded: 'yes', model, ...more }))
+  return writeDescription(success({ ...usual, loaded: 'yes', model, outline, ...more }))
 }
 
 /** The model of an answer as text. */

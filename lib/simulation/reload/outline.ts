@@ -1,0 +1,19 @@
+/** Each line of a configuration that keepalived reads, without its secrets. With it, a change of any keyword is found. */
+export type Outline = readonly Entry[]
+
+export type Entry = readonly [
+  /** Empty for a line of a list, such as a VIP or a route. */
+  keyword: string,
+  /** The words after the keyword, as far as they cannot be secret. */
+  shown: string,
+  /** A short checksum of the other words. Empty if there are none. */
+  checksum: string,
+  block?: Outline,
+]
+
+/** What is known about the lines of a configuration. */
+export interface Outlined {
+  readonly entries: Outline
+  /** The virtual_server blocks did not fit into the description. */
+  readonly lacksServers?: boolean
+}
