@@ -38,7 +38,7 @@ function readLogged(facts: LocalFacts): Logged {
   return { ...tracking, instances, isComplete, now: facts.now }
 }
 
-function findStanding(name: string, { notify, ...candidate }: Candidate, logged: Logged): Standing {
+function findStanding(name: string, { notify, conduct, ...candidate }: Candidate, logged: Logged): Standing {
   const change = logged.priorities.find(({ instance }) => instance === name)
   const effectivePriority = change?.to ?? (logged.isComplete ? candidate.priority : undefined)
   const trackers = candidate.trackers.map(each => ({ ...each, ...findState(each, logged) }))

@@ -1,3 +1,9 @@
+import type { Mark } from '../../core/mark.ts'
+
+export const mostTrackers = 30
+/** Only such a word is shown as the program of a script. Arguments and variables may contain secrets. */
+export const plainProgram = /^[\w./+-]{1,200}$/
+
 /** All that decides whether an instance wins the election against that of another director, with the share of its sync group. */
 export interface Candidate {
   readonly priority: number
@@ -14,6 +20,8 @@ export interface Candidate {
     /** The service, if the command does nothing but start it. */
     readonly starts?: string
   }
+  /** Only a prediction needs it, so the answer of an agent lacks it. */
+  readonly conduct?: Conduct
 }
 
 /** Something that an instance tracks. An interface is only listed if it has a weight. */
@@ -32,4 +40,49 @@ export interface Tracker {
   readonly program?: string
   readonly interval?: number
   readonly fall?: number
+}
+
+/** How an instance behaves over time, with the defaults of global_defs and the corrections of strict mode. */
+export interface Conduct {
+  /** All trackers, also the interfaces that keepalived tracks by itself. */
+  readonly watches: readonly Watch[]
+  /** down_timer_adverts: a BACKUP takes over if so many adverts are missing. */
+  readonly downAdverts: number
+  readonly switches: readonly Switch[]
+  /** The line of preempt_delay. */
+  readonly delayMark?: Mark
+  /** Keywords that change its elections in a way that predictions do not know. */
+  readonly unmodelled: readonly string[]
+}
+
+/** Keywords that are on or off. */
+export const switches = [
+  'skip_check_adv_addr',
+  'check_unicast_src',
+  'lower_prio_no_advert',
+  'higher_prio_send_advert',
+  'owner_ignore_adverts',
+  'v3_checksum_as_v2',
+  'unicast_fault_no_peer',
+] as const
+export type Switch = (typeof switches)[number]
+
+export interface Watch extends Tracker {
+  /** Its weight, or else the line that tracks it. */
+  readonly mark: Mark
+  /** Of a script: the successful runs that end a failure, and init_fail. */
+  readonly rise?: number
+  readonly startsFailed?: true
+  /** Of a process or an interface: seconds until keepalived reacts to its end, and to its return. */
+  readonly downDelay?: number
+  readonly upDelay?: number
+  /** The sync group tracks it. */
+  readonly isOfGroup?: true
+}
+
+/** The short form of the watches. */
+export function listTrackers(watches: readonly Watch[]): Tracker[] {
+  return watches
+    .filter(({ kind, weight, ignoredFor }) => kind !== 'interface' || (weight !== 0 && !ignoredFor))
+    .map(({ mark, rise, startsFailed, downDelay, upDelay, isOfGroup, ...tracker }) => tracker)
 }

@@ -1,9 +1,7 @@
 /** Whether a BACKUP takes the VIPs from a living MASTER, as in vrrp_track.c and vrrp_state_backup() of keepalived. */
 import type { Candidate, Tracker } from './candidate.ts'
 
-export const mostTrackers = 30
-/** Only such a word is shown as the program of a script. Arguments and variables may contain secrets. */
-export const plainProgram = /^[\w./+-]{1,200}$/
+export { mostTrackers, plainProgram } from './candidate.ts'
 
 /** One instance on the MASTER and on a BACKUP. */
 export interface Contest {

@@ -46,7 +46,7 @@ function readWithConsequences(sources: Sources, options: ParseOptions): ReadConf
   const parsed = parse(sources, options)
   const { parent, vrrp, checker, bfd } = parsed.trees
   const globals = readGlobals(parent, version)
-  const instances = readVrrp(vrrp, globals.global)
+  const instances = readVrrp(vrrp, globals.global, parent)
   const servers = readVirtualServers(checker, globals.global)
   return {
     model: {

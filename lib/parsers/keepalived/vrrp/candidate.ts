@@ -1,11 +1,11 @@
-import type { Candidate, Tracker } from '../candidate.ts'
-import { mostTrackers, plainProgram } from '../election.ts'
+import { type Candidate, listTrackers, mostTrackers, plainProgram, type Watch } from '../candidate.ts'
 import type { Script, VrrpInstance } from '../model.ts'
-import type { InstanceDraft, StateDraft, World } from './draft.ts'
+import { type Defaults, readConduct } from './conduct.ts'
+import type { InstanceDraft, World } from './draft.ts'
 import type { LinkedGroup } from './group.ts'
+import { countTracked, listWatches } from './watches.ts'
 
 const owner = 255
-const kinds = ['script', 'process', 'file', 'bfd', 'interface'] as const
 const startCommand = /^(?:systemctl (?:re)?start (\w[\w.-]{0,59})|service (\w[\w.-]{0,59}) (?:re)?start)$/
 
 /** Adds to each instance what decides its elections. One with too many trackers gets nothing. */
@@ -13,6 +13,7 @@ export function addCandidates(
   instances: readonly VrrpInstance[],
   world: World,
   linked: readonly LinkedGroup[],
+  defaults: Defaults,
 ): VrrpInstance[] {
   const groups = new Map(linked.flatMap(each => each.members.map(({ instance }) => [instance, each.group])))
   const owned = new Set(
@@ -22,59 +23,39 @@ export function addCandidates(
   )
   // Of two blocks with one name, the first counts.
   const scripts = new Map(world.scripts.toReversed().map(each => [each.name, each]))
-  const addTiming = (tracker: Tracker): Tracker => {
-    const found = tracker.kind === 'script' ? scripts.get(tracker.name) : undefined
-    if (found === undefined) return tracker
-    return { ...tracker, program: findProgram(found.script), interval: found.interval, fall: found.fall }
+  const addTiming = (watch: Watch): Watch => {
+    if (watch.kind === 'interface') return { ...watch, ...defaults.interfaceDelays.get(watch.name) }
+    const found = watch.kind === 'script' ? scripts.get(watch.name) : undefined
+    if (found === undefined) return watch
+    const { script, interval, fall, rise, startsFailed } = found
+    return {
+      ...watch,
+      program: findProgram(script),
+      interval,
+      fall,
+      rise,
+      startsFailed: startsFailed || undefined,
+    }
   }
   return instances.map((instance, at) => {
     const draft = world.instances[at] as InstanceDraft
     const group = groups.get(draft)
     if (countTracked(draft) + countTracked(group) > mostTrackers) return instance
     const priority = instance.priority.value
-    const isUnweighted = group !== undefined && group.weighted === undefined
-    const why = priority === owner ? 'priority 255' : isUnweighted ? 'sync group' : undefined
-    const own = listTrackers(draft).map(each => dropWeight(each, why))
-    const shared = listTrackers(group).map(each =>
-      group && owned.has(group) ? { ...each, weight: 0 } : each,
-    )
-    const trackers = new Map([...own, ...shared].map(each => [`${each.kind} ${each.name}`, each]))
+    const hasOwner = group !== undefined && owned.has(group)
+    const watches = listWatches(draft, priority === owner, group, hasOwner).map(addTiming)
     const mayWait = instance.state.value === 'BACKUP' && !instance.strict
     const candidate: Candidate = {
       priority,
       nopreempt: instance.nopreempt && true,
       preemptDelay: (mayWait && draft.preemptDelay?.value) || undefined,
       group: group?.name,
-      trackers: [...trackers.values()]
-        .filter(({ kind, weight, ignoredFor }) => kind !== 'interface' || (weight !== 0 && !ignoredFor))
-        .map(addTiming),
+      trackers: listTrackers(watches),
       notify: findNotify([...draft.scripts, ...(group?.scripts ?? [])]),
+      conduct: { ...readConduct(draft, group, instance, defaults), watches },
     }
     return { ...instance, candidate }
   })
-}
-
-function countTracked(draft: StateDraft | undefined): number {
-  return kinds.reduce((sum, kind) => sum + (draft?.tracks[kind].length ?? 0), 0)
-}
-
-function listTrackers(draft: StateDraft | undefined): Tracker[] {
-  return kinds.flatMap(kind =>
-    (draft?.tracks[kind] ?? []).map(({ name, weight, isReversed, path }) => ({
-      kind,
-      name,
-      path,
-      weight: isReversed ? 0 - weight : weight,
-      isReversed: isReversed || undefined,
-    })),
-  )
-}
-
-/** checkWeights() reports these cases. */
-function dropWeight(tracker: Tracker, why: Tracker['ignoredFor']): Tracker {
-  const { kind, weight } = tracker
-  if (why === undefined || weight === 0 || (kind === 'process' && why === 'sync group')) return tracker
-  return kind === 'file' && weight === 1 ? { ...tracker, weight: 0 } : { ...tracker, ignoredFor: why }
 }
 
 function findNotify(scripts: readonly Script[]): Candidate['notify'] {

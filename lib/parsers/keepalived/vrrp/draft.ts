@@ -33,6 +33,8 @@ interface TrackScript {
   readonly script: Script
   readonly interval: number
   readonly fall: number
+  readonly rise: number
+  readonly startsFailed: boolean
 }
 
 /** How the failure of something changes the priority of an instance. 0 means that the instance enters FAULT state. */
@@ -42,6 +44,11 @@ export interface Weight {
   readonly isReversed: boolean
   /** Of a tracked file. */
   readonly path?: string
+  /** Absent: the weight is a default. */
+  readonly weightMark?: Mark
+  /** Of a process: terminate_delay and fork_delay. */
+  readonly downDelay?: number
+  readonly upDelay?: number
 }
 
 /** Something that an instance or a sync group tracks. */

@@ -49,7 +49,8 @@ function readTrack(line: Statement, kind: TrackKind, draft: StateDraft): void {
   if (weight === undefined) return
   const isReversed = order === undefined ? own.isReversed : order.text === 'reverse'
   draft.listed.add(`${kind} ${word.text}`)
-  known[kind].push({ name: word.text, mark: word.mark, weight, isReversed, path: own.path })
+  const weightMark = option?.mark ?? own.weightMark
+  known[kind].push({ ...own, name: word.text, mark: word.mark, weight, isReversed, weightMark })
 }
 
 export function toTrackedScript({ name, mark, isReversed }: Tracked): TrackedScript {

@@ -151,12 +151,24 @@ export const initialFile: TrackedValue = {
 
 /** Makes the name available to the blocks below. If two blocks have the same name, only the first counts. */
 function define(draft: TrackedDraft, known: Map<string, Weight>, path?: string): void {
-  const { name, weight, isReversed, owner, report } = draft
-  if (!known.has(name.text)) known.set(name.text, { weight, isReversed, path })
+  const { name, weight, isReversed, owner, report, taken } = draft
+  const weightMark = taken.get('weight')?.words[0].mark
+  const [downDelay, upDelay] = ['terminate_delay', 'fork_delay'].map(keyword =>
+    findNumber(taken, keyword, 'delay'),
+  )
+  if (!known.has(name.text))
+    known.set(name.text, { weight, isReversed, path, weightMark, downDelay, upDelay })
   else {
     const text = `${owner} is defined twice: keepalived only uses the first one`
     report('track-name-twice', name.mark, text, 'Give each its own name')
   }
+}
+
+/** The value of the last line with one of these keywords. */
+function findNumber(taken: TrackedDraft['taken'], ...keywords: readonly string[]): number | undefined {
+  const last = [...taken].findLast(([keyword]) => keywords.includes(keyword))
+  const value = Number(last?.[1].words[1]?.text)
+  return value > 0 && value <= signedMax ? value : undefined
 }
 
 /** Completes a vrrp_script. keepalived removes it if it has no program. */
@@ -180,6 +192,8 @@ export function closeScript(draft: TrackedDraft, world: World, statement: Statem
     script: { ...script, ...runAs(account) },
     interval: draft.interval?.value || 1,
     fall: draft.fall?.value ?? 1,
+    rise: findNumber(draft.taken, 'rise') ?? 1,
+    startsFailed: statement.block?.statements.some(({ keyword }) => keyword === 'init_fail') === true,
   })
 }
 

@@ -10,6 +10,7 @@ import { readInt } from '../values/numbers.ts'
 import { addCandidates } from './candidate.ts'
 import { completeInstance } from './complete.ts'
 import { checkOwnInterface } from './complete-vmac.ts'
+import { readDefaults } from './conduct.ts'
 import { checkDoubleTracks, checkGroupWeights, checkRouterIds, checkWeights } from './conflict.ts'
 import type { World } from './draft.ts'
 import { checkOwners, type LinkedGroup, linkGroups } from './group.ts'
@@ -51,8 +52,9 @@ const keywords: Keywords<World> = {
  * vrrp_complete_init() of vrrp.c.
  * It does not check what depends on the host: whether interfaces, scripts and users exist.
  * keepalived stops at the first incomplete instance, but this function checks all instances.
+ * @param parent the tree with global_defs, which has defaults for instances
  */
-export function readVrrp(tree: Tree, global: GlobalModel): Vrrp {
+export function readVrrp(tree: Tree, global: GlobalModel, parent?: Tree): Vrrp {
   const rules = {
     value: 'vrrp-value',
     misread: 'vrrp-value',
@@ -86,7 +88,7 @@ export function readVrrp(tree: Tree, global: GlobalModel): Vrrp {
   lintDoubleVips(instances, report)
   lintSignature(instances, global, report)
   return {
-    instances: addCandidates(instances, world, linked),
+    instances: addCandidates(instances, world, linked, readDefaults(tree, parent, report.changes)),
     syncGroups: linked.map(toGroup),
     scripts: scriptsOf(world),
     interfaces: [...interfacesOf(world), ...world.interfaces],

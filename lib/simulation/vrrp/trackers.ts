@@ -1,0 +1,93 @@
+/**
+ * What it means that a tracker fails: it gets into the state that hurts.
+ * - A script exits with an error, a process ends, an interface loses its link.
+ * - If all its uses have `reverse`, it is the other way round, as with a script that succeeds during maintenance.
+ * - A file changes from 0 to 1. With only positive weights that would help, so it changes to -254, which causes the FAULT state.
+ */
+import type { Tracker, Watch } from '../../parsers/keepalived/candidate.ts'
+import type { Model, VrrpInstance } from '../../parsers/keepalived/model.ts'
+import type { Director, Seconds, Tracked } from '../situation.ts'
+
+/** The content of a file. For other trackers, 0 means success and 1 means an error. */
+export type Reading = number
+
+export interface Readings {
+  readonly healthy: Reading
+  readonly failed: Reading
+}
+
+/** A tracker of a director, with all its uses. */
+export interface Known extends Readings {
+  readonly tracked: Tracked
+  /** Seconds until keepalived has noticed a new reading. */
+  readonly noticed: (reading: Reading) => Seconds
+}
+
+const known = new WeakMap<Model, ReadonlyMap<string, Known>>()
+
+export function keyOf({ kind, name }: Tracked): string {
+  return `${kind} ${name}`
+}
+
+/** All that can fail on a director, also the interfaces of its instances. */
+export function listTracked({ model }: Pick<Director, 'model'>): Tracked[] {
+  return [...findTrackers(model).values()].map(({ tracked }) => tracked)
+}
+
+/** By keyOf(). */
+export function findTrackers(model: Model): ReadonlyMap<string, Known> {
+  return known.getOrInsertComputed(model, () => {
+    const uses = Map.groupBy(model.instances.flatMap(listUses), keyOf)
+    return new Map([...uses].map(([key, watches]) => [key, describe(watches)]))
+  })
+}
+
+/** Its watches, and the interfaces that it needs although it may not track them. */
+export function listUses(instance: VrrpInstance): Watch[] {
+  const devices = new Set([instance.interface?.value, ...instance.vips.map(({ device }) => device)])
+  const needed = [...devices].flatMap((name): Watch[] =>
+    name === undefined ? [] : [{ kind: 'interface', name, weight: 0, mark: instance.mark }],
+  )
+  return [...listWatches(instance), ...needed]
+}
+
+/** The description of an old agent has no candidates, but it names the scripts and interfaces. */
+export function listWatches({
+  candidate,
+  trackScripts,
+  trackInterfaces,
+  interface: own,
+  mark,
+}: VrrpInstance): readonly Watch[] {
+  if (candidate?.conduct !== undefined) return candidate.conduct.watches
+  const guess = (kind: Tracker['kind'], { value }: { readonly value: string }): Watch => ({
+    kind,
+    name: value,
+    weight: 0,
+    mark,
+  })
+  return [
+    ...trackScripts.map(each => guess('script', each)),
+    ...[...trackInterfaces, ...(own === undefined ? [] : [own])].map(each => guess('interface', each)),
+  ]
+}
+
+export function findReadings(uses: readonly Tracker[]): Readings {
+  const effective = uses.filter(({ ignoredFor }) => ignoredFor === undefined)
+  const all = effective.length > 0 ? effective : uses
+  const isFile = all[0]?.kind === 'file'
+  if (isFile && all.every(({ weight }) => weight > 0)) return { healthy: 0, failed: -254 }
+  const isInverted = all.every(({ isReversed, weight }) => isReversed && (!isFile || weight === 0))
+  return isInverted ? { healthy: 1, failed: 0 } : { healthy: 0, failed: 1 }
+}
+
+function describe(uses: readonly Watch[]): Known {
+  const { kind, name, interval = 1, fall = 1, rise = 1, downDelay = 0, upDelay = 0 } = uses[0] as Watch
+  const noticed = (reading: Reading): Seconds => {
+    const [runs, delay] = reading === 0 ? [rise, upDelay] : [fall, downDelay]
+    return kind === 'script'
+      ? { least: (runs - 1) * interval, most: runs * interval }
+      : { least: delay, most: delay }
+  }
+  return { tracked: { kind, name }, ...findReadings(uses), noticed }
+}
