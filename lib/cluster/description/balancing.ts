@@ -18,6 +18,7 @@ const setting = z.object({
   retry: amount.optional(),
   delayBeforeRetry: amount.optional(),
   warmup: amount.optional(),
+  edition: z.string().max(3).optional(),
 })
 type Setting = z.output<typeof setting>
 
@@ -30,12 +31,13 @@ export function packBalancing({ virtualServers }: Model): string {
     { alpha, inhibit: sorryServer?.inhibit },
     ...realServers.flatMap(({ inhibitOnFailure, dynamicWeight, upper, lower, checkers }) => [
       { inhibitOnFailure, dynamicWeight, upper, lower },
-      ...checkers.map(({ alpha, delayLoop, retry, delayBeforeRetry, warmup }) => ({
+      ...checkers.map(({ alpha, delayLoop, retry, delayBeforeRetry, warmup, edition }) => ({
         alpha,
         delayLoop,
         retry,
         delayBeforeRetry,
         warmup,
+        edition,
       })),
     ]),
   ])
@@ -58,8 +60,8 @@ export function addBalancing({ isAbridged: _, ...model }: Model, packed: string)
     const realServers = block.realServers.map(server => {
       const { inhibitOnFailure = false, dynamicWeight = false, upper = 0, lower = 0 } = takeNext()
       const checkers = server.checkers.map(checker => {
-        const { alpha = false, delayLoop, retry, delayBeforeRetry, warmup } = takeNext()
-        return { ...checker, alpha, delayLoop, retry, delayBeforeRetry, warmup }
+        const { alpha = false, delayLoop, retry, delayBeforeRetry, warmup, edition } = takeNext()
+        return { ...checker, alpha, delayLoop, retry, delayBeforeRetry, warmup, edition }
       })
       return { ...server, inhibitOnFailure, dynamicWeight, upper, lower, checkers }
     })

@@ -6,7 +6,7 @@ import { fix, look } from '../../core/action.ts'
 import { quoteWord, splitWords } from '../../core/shell-word.ts'
 import { isLoopbackAddress } from '../../parsers/host/socket.ts'
 import type { ReadConfig } from '../../parsers/keepalived/read.ts'
-import { filesOf } from '../../parsers/keepalived/read-config.ts'
+import { filesOf, readFiles } from '../../parsers/keepalived/read-config.ts'
 import type { ConfigFiles } from '../../parsers/keepalived/sources.ts'
 import { findReloads } from '../../parsers/log/reloads.ts'
 import type { Deadline } from '../../probe/deadline.ts'
@@ -32,6 +32,7 @@ import { commonOptions } from '../../runtime/cli/common.ts'
 import type { Values } from '../../runtime/cli/option.ts'
 import { parseOptions } from '../../runtime/cli/parse.ts'
 import { type Description, mostListed, type OwnDescription } from './description.ts'
+import { listMistakes } from './mistakes.ts'
 import { makeOutline } from './outline.ts'
 import { findRefusal } from './refused-reload.ts'
 import { withoutSecrets } from './without-secrets.ts'
@@ -81,6 +82,8 @@ export async function describeSelf(
   const manager = findManager(location.value, model.global, own)
   const vips = new Set(model.instances.flatMap(({ vips }) => vips.map(({ address }) => address)))
   const devices = own && (await readDevices(`/proc/${own.parent.pid}/net`, probes))
+  const interfaces =
+    devices?.ok && devices.value.size <= mostListed.interfaces ? [...devices.value] : undefined
   const isPublic = (address: string) => !isLoopbackAddress(address) && !address.startsWith('fe80:')
   return success({
     file,
@@ -95,7 +98,8 @@ export async function describeSelf(
       .map(({ address, port }) => ({ address, port }))
       .slice(0, mostListed.listening),
     model: withoutSecrets(model),
-    interfaces: devices?.ok && devices.value.size <= mostListed.interfaces ? [...devices.value] : undefined,
+    interfaces,
+    mistakes: listMistakes(readFiles({ ...files.value, read: read.value }), interfaces, false),
     outline: makeOutline(trees),
   })
 }

@@ -1,3 +1,4 @@
+import type { Action } from '../../core/action.ts'
 import type { Model } from '../../parsers/keepalived/model.ts'
 import type { Manager } from '../../probe/host/keepalived-manager.ts'
 import type { Outline } from '../../simulation/reload/outline.ts'
@@ -5,7 +6,13 @@ import type { Outline } from '../../simulation/reload/outline.ts'
 /** A later agent may add keys. Any other change needs a new number. */
 export const descriptionFormat = 1
 
-export const mostListed = { addresses: 100, listening: 200, interfaces: 500 } as const
+export const mostListed = {
+  addresses: 100,
+  listening: 200,
+  interfaces: 500,
+  mistakes: 40,
+  characters: 500,
+} as const
 
 /** check_nrpe cuts an answer shortly before 64 KiB. */
 export const nrpeBytes = 65_000
@@ -33,10 +40,24 @@ export interface Description {
   readonly model: Model
   /** Those in the network namespace of its keepalived. Absent if they are unknown or too many, and before 0.9.0. */
   readonly interfaces?: readonly string[]
+  /** Those of its files. Absent before 0.9.0, and if the description would be too long. */
+  readonly mistakes?: readonly Mistake[]
   /** As packOutline() writes it. Absent before 0.9.0, and if the description would be too long. */
   readonly outline?: string
   /** The monitoring host adds this to an earlier description: that of the files which keepalived has not loaded. */
   readonly edited?: Description
+}
+
+/** A finding of check_keepalived_config. */
+export interface Mistake {
+  /** A later agent may send an id that this version does not have. */
+  readonly rule: string
+  readonly text: string
+  /** `/etc/keepalived/keepalived.conf:14` */
+  readonly place?: string
+  readonly actions: readonly Action[]
+  /** keepalived ends if it reads the file. */
+  readonly isFatal?: true
 }
 
 /** What a director knows about itself, before writeDescription() decides how much of it fits. */

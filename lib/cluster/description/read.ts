@@ -5,6 +5,7 @@ import { toBits } from '../../parsers/keepalived/values/address.ts'
 import { failure, type Outcome, success } from '../../probe/outcome.ts'
 import { managerSchema } from '../manager-schema.ts'
 import { addBalancing } from './balancing.ts'
+import { addCandidates } from './candidates.ts'
 import { type Description, descriptionFormat, mostListed, nrpeBytes } from './description.ts'
 import { address, list, modelSchema, path, port, word } from './model-schema.ts'
 import { unpack } from './pack.ts'
@@ -13,6 +14,13 @@ const limits = { services: 20_000, members: 100_000 }
 
 const sentence = z.string().max(2_000)
 const action = z.object({ kind: z.enum(['fix', 'look']), text: sentence, command: sentence.optional() })
+const mistake = z.object({
+  rule: word,
+  text: sentence,
+  place: z.string().max(5_000).optional(),
+  actions: list(action, 10),
+  isFatal: z.literal(true).optional(),
+})
 const header = z.object({
   format: z.int(),
   problem: z.object({ text: sentence, actions: list(action, 10).optional() }).optional(),
@@ -31,8 +39,10 @@ const content = z.object({
   addresses: list(address, mostListed.addresses),
   listening: list(z.object({ address, port }), mostListed.listening),
   model: z.string(),
+  candidates: z.string().optional(),
   balancing: z.string().optional(),
   interfaces: list(word, mostListed.interfaces).optional(),
+  mistakes: list(mistake, mostListed.mistakes).optional(),
   outline: z.string().optional(),
 })
 
@@ -54,10 +64,11 @@ export function readDescription(
         fix('Upgrade nagios-plugins-lvs on the monitoring host'),
       ])
     if (problem !== undefined) return failure('missing', problem.text, problem.actions)
-    const { model, balancing, ...rest } = content.parse(sent)
-    const unpacked = models.getOrInsertComputed(`${model} ${balancing}`, () => {
+    const { model, candidates, balancing, ...rest } = content.parse(sent)
+    const unpacked = models.getOrInsertComputed(`${model} ${candidates} ${balancing}`, () => {
       const plain = unpackModel(model)
-      return balancing === undefined ? plain : addBalancing(plain, balancing)
+      const elected = candidates === undefined ? plain : addCandidates(plain, candidates)
+      return balancing === undefined ? elected : addBalancing(elected, balancing)
     })
     if (!hasTooManyServices(unpacked)) return success({ ...rest, model: unpacked })
     return failure(

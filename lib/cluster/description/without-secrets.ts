@@ -13,7 +13,7 @@ export function withoutSecrets(model: Model): Model {
       ...block,
       realServers: block.realServers.map(server => ({
         ...server,
-        checkers: server.checkers.map(hideInChecker),
+        checkers: server.checkers.map(each => ({ ...hideInChecker(each), edition: makeEdition(each) })),
       })),
     })),
     scripts: [],
@@ -48,6 +48,24 @@ export function hideInChecker({ subject, virtualHost, question, ...checker }: Ch
     subject: isPath ? subject?.replace(/[?#;&\s\\].*/s, '?') : undefined,
     virtualHost: /^[\w.:[\]-]+$/.test(virtualHost ?? '') ? virtualHost : undefined,
   }
+}
+
+/** It covers what keepalived compares at a reload, except for what a description shows anyway. */
+function makeEdition(checker: Checker): string {
+  const { question, source } = checker
+  if (question?.kind !== 'http')
+    return makeChecksum(
+      JSON.stringify([source, question?.kind === 'udp' ? {} : { ...question, account: undefined }]),
+    )
+  const { subject, virtualHost } = hideInChecker(checker)
+  const pages = question.pages.map(({ path, host, status, digest, hasRegex }) => [
+    path === subject || path,
+    host === virtualHost || host,
+    status,
+    digest,
+    hasRegex,
+  ])
+  return makeChecksum(JSON.stringify([source, pages]))
 }
 
 /**

@@ -3,6 +3,7 @@ import type { Model } from '../../parsers/keepalived/model.ts'
 import type { Outcome } from '../../probe/outcome.ts'
 import { version } from '../../runtime/version.ts'
 import { packBalancing } from './balancing.ts'
+import { packCandidates } from './candidates.ts'
 import { descriptionFormat as format, nrpeBytes, type OwnDescription } from './description.ts'
 import { packOutline } from './outline.ts'
 import { pack } from './pack.ts'
@@ -32,11 +33,13 @@ export function writeDescription(described: Outcome<OwnDescription>): string {
 const frame = 200
 
 /** Only predictions need the additions. So they are dropped, the least useful first, if NRPE would cut the answer. */
-function packDescription({ model, outline, interfaces, ...rest }: OwnDescription): object {
+function packDescription({ model, outline, interfaces, mistakes, ...rest }: OwnDescription): object {
   const needed = { ...rest, model: packModel(model) }
   const outlines = outline === undefined ? [] : packOutline(outline)
   const additions = [
+    { candidates: packCandidates(model) },
     { balancing: packBalancing(model) },
+    { mistakes },
     { interfaces },
     ...outlines.map(each => ({ outline: each })).toReversed(),
   ]

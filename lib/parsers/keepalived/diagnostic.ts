@@ -21,4 +21,6 @@ export interface Diagnostic<Rule extends string = ParserRule, Text extends Phras
   /** These lists replace those of its blocks. */
   readonly about?: About
   readonly values?: Values
+  /** keepalived exits because of it, although it survives other problems of the same rule. */
+  readonly isFatal?: boolean
 }

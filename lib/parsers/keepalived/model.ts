@@ -17,7 +17,7 @@ export interface Model {
   readonly interfaces: readonly NamedInterface[]
   /**
    * It comes from an agent before 0.9.0, or from a description that was too long. Then it lacks `alpha`, `inhibit`,
-   * `inhibitOnFailure`, `dynamicWeight`, `upper`, `lower`, and all times of health checks except `timeout`.
+   * `inhibitOnFailure`, `dynamicWeight`, `upper`, `lower`, `edition`, and all times of health checks except `timeout`.
    */
   readonly isAbridged?: true
 }
@@ -278,6 +278,8 @@ export interface Checker {
   readonly pageCount?: number
   /** It has a digest or a regular expression. */
   readonly comparesPage?: boolean
+  /** A description has this checksum instead of `source` and the rest of the question. It shows an edit of the check. */
+  readonly edition?: string
   /** Where its connections come from. Absent: the kernel chooses. */
   readonly source?: CheckerSource
 }

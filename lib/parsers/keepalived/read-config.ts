@@ -4,7 +4,7 @@ import { lintFiles, unreadableFiles } from './file/lint.ts'
 import { emptyConfiguration, lintModel } from './lint-model.ts'
 import { mergeDiagnostics } from './merge.ts'
 import type { Model } from './model.ts'
-import { type ReadConfig, readConfigOf } from './read.ts'
+import { type KnownFiles, type ReadConfig, readConfigOf } from './read.ts'
 import type { ParserRule } from './rules.ts'
 import type { ConfigFiles, SourceFile, Sources } from './sources.ts'
 
@@ -19,7 +19,7 @@ export interface Config {
 }
 
 /** Reads the configuration and finds all problems that its files show. */
-export function readFiles(files: ConfigFiles): Config {
+export function readFiles(files: ConfigFiles | KnownFiles): Config {
   const { sources, version } = files
   const read = readConfigOf(files)
   const ofFiles = lintFiles(sources, version)

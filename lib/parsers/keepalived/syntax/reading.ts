@@ -335,5 +335,6 @@ function describeMissingBrace(state: State, head: number, exits: boolean): Diagn
     text: `${line?.text.split(/\s/, 1)[0]} has no opening brace: keepalived ${effect}`,
     ...(line === undefined ? {} : { mark: markOf(line) }),
     hint: [fix('Write { after it')],
+    ...(exits && { isFatal: true }),
   }
 }
