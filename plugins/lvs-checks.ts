@@ -10,6 +10,7 @@ import { parts } from './parts.ts'
 const commands: Readonly<Record<string, (words: readonly string[], signal: AbortSignal) => Promise<Result>>> =
   {
     status,
+    'what-if': whatIf,
     init,
     explain,
     objects,
@@ -49,6 +50,11 @@ async function list(word: string | undefined): Promise<Result> {
 async function status(words: readonly string[], signal: AbortSignal): Promise<Result> {
   const { runStatus } = await import('../lib/commands/status/command.ts')
   return runStatus(words, signal, { ...ownProcess(), checks: parts, siteFolder })
+}
+
+async function whatIf(words: readonly string[], signal: AbortSignal): Promise<Result> {
+  const { runWhatIf } = await import('../lib/commands/what-if/command.ts')
+  return runWhatIf(words, signal, { ...ownProcess(), checks: parts, siteFolder })
 }
 
 async function init(words: readonly string[], signal: AbortSignal): Promise<Result> {

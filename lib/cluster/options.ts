@@ -56,6 +56,11 @@ export const clusterOptions = {
     section: 'Alarms',
     since: '0.5.0',
   }),
+  preference: many(text('NAME', 'chk_ingress'), {
+    help: 'The weight of this tracker is a mere preference: its failure need not move a VIP. Repeatable.',
+    section: 'Alarms',
+    since: '0.9.0',
+  }),
   configuration: flag({
     help: 'Only compare the directors: with each other, with their copies, with the site file and with --generated.',
     section: 'Alarms',
@@ -87,6 +92,11 @@ export const clusterOptions = {
     help: 'With --agent: print the configuration of this director instead, without secrets. One --call of check_lvs_director may name its file.',
     section: 'Agents',
     since: '0.6.0',
+  }),
+  boot: flag({
+    help: 'With --agent: print what this host would restore after a reboot instead.',
+    section: 'Agents',
+    since: '0.9.0',
   }),
   since: single(duration, {
     help: 'Also list what has happened within this time, according to the logs of the directors.',
@@ -125,6 +135,8 @@ export function validateCluster(options: ClusterOptions): string | undefined {
   )
     return '--agent only reports results: use --about and --planned on the monitoring host'
   if (options.describe && !options.agent) return '--describe requires --agent'
+  if (options.boot && (!options.agent || options.describe))
+    return '--boot requires --agent, without --describe'
   if (options.configuration && options.about !== undefined)
     return 'use only one of --about and --configuration'
   if (options.standby && (options.configuration || options.about !== undefined))
@@ -142,6 +154,7 @@ const {
   previous: _previous,
   alarm: _alarm,
   describe: _describe,
+  boot: _boot,
   configuration: _configuration,
   standby: _standby,
   generated: _generated,

@@ -5,6 +5,7 @@ import { formatSummaries, objectsOptions } from '../../lib/commands/objects/opti
 import { permissionsOptions } from '../../lib/commands/permissions/options.ts'
 import { serveOptions } from '../../lib/commands/serve/options.ts'
 import { sshSetupOptions } from '../../lib/commands/ssh/options.ts'
+import { whatIfOptions } from '../../lib/commands/what-if/options.ts'
 import type { Check } from '../../lib/runtime/check.ts'
 import { commonOptionsBeside } from '../../lib/runtime/cli/common.ts'
 import type { Option, Table } from '../../lib/runtime/cli/option.ts'
@@ -45,6 +46,7 @@ export function completedOf(checks: readonly Check[]): Completed[] {
   return [
     ...ofChecks,
     { key: 'status', table: statusOptions, rules: [], takesFiles: true },
+    { key: 'what-if', table: whatIfOptions, rules: [], takesFiles: true },
     { key: 'init', table: initOptions, rules: [], takesFiles: false },
     { key: 'objects', table: objectsOptions, rules: [], takesFiles: true },
     { key: 'permissions', table: permissionsOptions, rules: [], takesFiles: false },
@@ -61,6 +63,7 @@ export function programWords(checks: readonly Check[]) {
     names,
     subcommands: [
       'status',
+      'what-if',
       'init',
       'explain',
       'objects',

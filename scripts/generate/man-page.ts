@@ -5,6 +5,7 @@ import { formatSummaries, objectsOptions } from '../../lib/commands/objects/opti
 import { permissionsOptions } from '../../lib/commands/permissions/options.ts'
 import { serveOptions } from '../../lib/commands/serve/options.ts'
 import { sshCommandOptions, sshSetupOptions } from '../../lib/commands/ssh/options.ts'
+import { whatIfOptions } from '../../lib/commands/what-if/options.ts'
 import { quoteWord } from '../../lib/core/shell-word.ts'
 import type { AnyMode, Check } from '../../lib/runtime/check.ts'
 import { commonOptionsBeside } from '../../lib/runtime/cli/common.ts'
@@ -75,6 +76,7 @@ const exitStatus: readonly string[] = [
 function renderProgramPage(checks: readonly Check[]): string {
   const forms = [
     ['status', '[OPTIONS]', '[HOST ...]'],
+    ['what-if', '[OPTIONS]', '[HOST ...]'],
     ['init', '[OPTIONS]', 'HOST ...'],
     ['CHECK', '[OPTIONS]'],
     ['explain', '[CHECK]', '[RULE]'],
@@ -100,6 +102,10 @@ function renderProgramPage(checks: readonly Check[]): string {
     ...tagged(
       `${bold('status')} ${italic('[HOST ...]')}`,
       'Runs all checks of the cluster with these directors, or of a site file. Without either, it checks this host, or every cluster in /etc/lvs-checks. Shows the cause of each fault, its fix, and a picture.',
+    ),
+    ...tagged(
+      `${bold('what-if')} ${italic('[HOST ...]')}`,
+      'Predicts what clients get after each single failure, or after a stop, a reboot or a reload. It changes nothing.',
     ),
     ...tagged(
       `${bold('init')} ${italic('HOST ...')}`,
@@ -147,6 +153,7 @@ function renderProgramPage(checks: readonly Check[]): string {
     'These are the options of objects. Each check has a page of its own.',
     ...renderOptions(objectsOptions, ''),
     ...renderOptions(statusOptions, ' of status'),
+    ...renderOptions(whatIfOptions, ' of what-if'),
     ...renderOptions(initOptions, ' of init'),
     ...renderOptions(permissionsOptions, ' of permissions'),
     ...renderOptions(sshSetupOptions, ' of ssh-setup'),

@@ -25,6 +25,10 @@ export async function gatherCluster(
     const description = writeDescription(await describeSelf(options.call[0], probes, deadline))
     return { ...nothing, description }
   }
+  if (options.boot) {
+    const { answerBoot } = await import('../boot/answer.ts')
+    return { ...nothing, description: await answerBoot(options.call, probes, deadline) }
+  }
   const gather = namesCluster(options)
     ? (await import('./whole-cluster.ts')).gatherWhole
     : (await import('./own-host.ts')).gatherOwnHost

@@ -1,0 +1,157 @@
+/** Answers the questions of `lvs-checks what-if`. */
+import { advise } from '../../core/nearest.ts'
+import { quote } from '../../core/text.ts'
+import { listTracked } from '../../simulation/vrrp/trackers.ts'
+import type { Host } from '../facts.ts'
+import type { Context } from '../gather/run-check.ts'
+import { type Surveyed, surveyWhole } from '../gather/whole-cluster.ts'
+import type { ClusterOptions } from '../options.ts'
+import { refuseUnknownPreferences } from '../plan/preferences.ts'
+import { Refusal } from '../plan/refusal.ts'
+import type { Cluster } from './cluster.ts'
+import { type Failure, predictFailure, predictFailures } from './failures.ts'
+import { addReturn, predictReboot, predictStop } from './planned-work.ts'
+import type { Prediction } from './prediction.ts'
+import { makeCluster } from './read-cluster.ts'
+import { readFiles } from './read-files.ts'
+import { predictReturn } from './reboot/predict.ts'
+import { predictReload } from './reload/predict.ts'
+import { predictServerFailure, predictServerStop } from './services/real-server.ts'
+
+/** At most one of the first four is set. Without any, the question is about every single failure. */
+export interface Questions {
+  /** `HOST` or `HOST:TRACKER` */
+  readonly fail: readonly string[]
+  readonly stop: string | undefined
+  readonly reboot: string | undefined
+  readonly reload: readonly { readonly host: string; readonly file?: string }[]
+  readonly 'files-only': boolean
+  readonly 'keepalived-version': string | undefined
+}
+
+export interface Forecast {
+  readonly cluster: Cluster
+  readonly predictions: readonly Prediction[]
+}
+
+type Found = NonNullable<Surveyed['found']>
+
+/** @throws Refusal */
+export async function askWhatIf(
+  questions: Questions,
+  options: ClusterOptions,
+  context: Context,
+): Promise<Forecast> {
+  const { known, found } = questions['files-only']
+    ? { known: await readFiles(options, questions['keepalived-version'], context), found: undefined }
+    : await survey(options, context)
+  if (questions.reload.length === 0)
+    refuseUnknownPreferences(known.directors, options.preference, '--preference')
+  const cluster = { ...known, preferences: [...known.preferences, ...options.preference] }
+  return { cluster, predictions: await predict(questions, cluster, found, context) }
+}
+
+async function survey(options: ClusterOptions, context: Context): Promise<{ known: Cluster; found: Found }> {
+  const { gathered, found } = await surveyWhole(options, context)
+  if (gathered.problem !== undefined || found === undefined)
+    throw new Refusal(gathered.problem?.text ?? 'the cluster was not checked', gathered.problem?.actions)
+  return { known: makeCluster(found.directors, gathered, found.asking.site.preferences), found }
+}
+
+async function predict(
+  { fail, stop, reboot, reload }: Questions,
+  cluster: Cluster,
+  found: Found | undefined,
+  { probes, deadline }: Context,
+): Promise<Prediction[]> {
+  if (reload.length > 0) {
+    const requests = reload.map(each => ({
+      ...each,
+      host: findHost('--reload', each.host, cluster, true).host.name,
+    }))
+    if (new Set(requests.map(({ host }) => host)).size < requests.length)
+      throw new Refusal('--reload names a director twice')
+    return predictReload(cluster, requests, { probes, deadline, asking: found?.asking })
+  }
+  if (stop !== undefined) {
+    const { host, isDirector } = findHost('--stop', stop, cluster)
+    return [isDirector ? predictStop(cluster, host.name) : predictServerStop(cluster, host)]
+  }
+  if (reboot !== undefined) {
+    const { host, isDirector } = findHost('--reboot', reboot, cluster)
+    const planned = found?.plan.hosts.find(
+      each => each.kind !== 'VIP' && each.addresses[0] === host.addresses[0],
+    )
+    if (found === undefined || planned === undefined)
+      throw new Refusal('--reboot must ask the host: use --stop with --files-only')
+    const restored = await predictReturn(cluster, planned, found.asking)
+    return [
+      isDirector
+        ? predictReboot(cluster, host.name, restored)
+        : addReturn(predictServerStop(cluster, host), restored),
+    ]
+  }
+  return fail.length === 0 ? predictFailures(cluster) : [predictNamed(fail, cluster)]
+}
+
+function predictNamed(words: readonly string[], cluster: Cluster): Prediction {
+  const named = words.map(each => readFailure(each, cluster))
+  const [first, ...others] = named.flatMap(each => ('addresses' in each ? [] : each))
+  const [server] = named.flatMap(each => ('addresses' in each ? each : []))
+  if (server !== undefined && named.length === 1) return predictServerFailure(cluster, server)
+  if (server !== undefined || first === undefined)
+    throw new Refusal('--fail takes one real server, or any failures of directors')
+  return predictFailure(cluster, [first, ...others])
+}
+
+/** A failure of a director, or a real server. An IPv6 address and a tracker may both contain colons. */
+function readFailure(word: string, cluster: Cluster): Failure | Host {
+  const names = listNames(cluster)
+  const cuts = [word.length, ...[...word.matchAll(/:/g)].map(({ index }) => index).toReversed()]
+  const cut = cuts.find(at => names.has(word.slice(0, at))) ?? cuts[1] ?? word.length
+  const { host, isDirector } = findHost('--fail', word.slice(0, cut), cluster)
+  if (cut === word.length) return isDirector ? { host: host.name } : host
+  const name = word.slice(cut + 1)
+  const director = cluster.situation.directors.find(each => each.name === host.name)
+  if (!isDirector || director === undefined)
+    throw new Refusal(`--fail: ${host.name} is a real server, so it has no trackers`)
+  const tracked = listTracked(director)
+  const tracker = tracked.find(each => each.name === name)
+  if (tracker !== undefined) return { host: host.name, tracker }
+  if (tracked.length === 0)
+    throw new Refusal(
+      `--fail: the trackers of ${host.name} are unknown`,
+      cluster.directors.find(each => each.name === host.name)?.silence?.hint,
+    )
+  const advice = advise(
+    name,
+    tracked.map(each => each.name),
+    'lvs-checks what-if lists all failures',
+  )
+  throw new Refusal(`--fail: ${host.name} does not track ${quote(name)}, ${advice}`)
+}
+
+interface Named {
+  readonly host: Host
+  readonly isDirector: boolean
+}
+
+/** Each host by its name and its addresses. A director that is a real server too counts as a director. */
+function listNames({ facts: { layout } }: Cluster): Map<string, Named> {
+  const hosts = [
+    ...layout.realServers.map(host => ({ host, isDirector: false })),
+    ...layout.directors.map(host => ({ host, isDirector: true })),
+  ]
+  return new Map(
+    hosts.flatMap(each => [...each.host.addresses, each.host.name].map(name => [name, each] as const)),
+  )
+}
+
+function findHost(option: string, name: string, cluster: Cluster, mustBeDirector = false): Named {
+  const found = listNames(cluster).get(name)
+  if (found !== undefined && (found.isDirector || !mustBeDirector)) return found
+  const { directors, realServers } = cluster.facts.layout
+  const names = [...directors, ...(mustBeDirector ? [] : realServers)].map(each => each.name)
+  const advice = advise(name, names, 'lvs-checks status shows their names')
+  throw new Refusal(`${option}: unknown ${mustBeDirector ? 'director' : 'host'} ${quote(name)}, ${advice}`)
+}

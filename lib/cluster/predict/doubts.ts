@@ -1,0 +1,110 @@
+/** Sentences about what a prediction cannot tell. */
+import { type Action, elsewhere, fix, look } from '../../core/action.ts'
+import { quoteWord } from '../../core/shell-word.ts'
+import type { Doubt } from '../../simulation/vrrp/course.ts'
+import type { Cluster } from './cluster.ts'
+import type { Reason } from './obstacles.ts'
+import type { Concern } from './prediction.ts'
+import { listFilteredAdverts } from './read-cluster.ts'
+import { listTroubles, type Trouble } from './troubles.ts'
+
+export function explainDoubt({ director, kind, subject }: Doubt, cluster: Cluster): Reason {
+  const because = (text: string, ...actions: readonly Action[]) => ({
+    because: text,
+    actions: actions.map(elsewhere),
+  })
+  const findCause = look(`Find the cause on ${director}`, 'lvs-checks status')
+  switch (kind) {
+    case 'silent': {
+      const silence = listTroubles(cluster.facts).find(
+        each => each.host === director && each.state === 'UNKNOWN',
+      )
+      return because(
+        silence?.sentence ?? `${director} has not reported its roles`,
+        ...(silence?.actions ?? [findCause]),
+      )
+    }
+    case 'role unknown':
+      return because(`the role of ${subject ?? 'an instance'} on ${director} is unknown`, findCause)
+    case 'tracker unseen':
+      return because(
+        `no log shows whether ${subject ?? 'a tracker'} succeeds on ${director}`,
+        look(`Find out on ${director} why the agent has no log`, 'lvs-checks permissions'),
+      )
+    case 'no candidate':
+      return because(
+        `${director} has not described its trackers`,
+        fix(
+          `Install version 0.9.0 or later of nagios-plugins-lvs on ${director}. An instance may have 30 trackers`,
+        ),
+      )
+    case 'version unknown':
+      return because(
+        'the result depends on the version of keepalived',
+        fix('Use --keepalived-version VERSION'),
+      )
+    case 'address unknown':
+      return because(
+        'two directors have the same priority, so their addresses decide',
+        fix('Use priorities and weights that never lead to a tie'),
+      )
+    case 'race':
+      return because(
+        `the result depends on which timer expires first on ${director}`,
+        fix('Use priorities that differ more'),
+      )
+    case 'not modelled':
+      return because(`the prediction does not cover ${subject ?? 'a setting'}, which ${director} uses`)
+  }
+}
+
+/** What leaves every prediction for this cluster in doubt. */
+export function listGeneralDoubts(cluster: Cluster): Concern[] {
+  const { directors, facts, isFilesOnly } = cluster
+  const doubt = (because: string, actions: readonly Action[]): Concern => ({
+    id: 'cannot-predict',
+    state: 'UNKNOWN',
+    text: 'the result is unknown',
+    because,
+    actions: actions.map(elsewhere),
+    about: {},
+  })
+  const troubles = listTroubles(facts)
+  if (isFilesOnly)
+    return troubles
+      .flatMap(each => (each.state === 'WARNING' ? [] : doubt(each.sentence, each.actions)))
+      .slice(0, 1)
+  const ofDirectors = directors.flatMap(({ name, description, copy, next, silence }) => {
+    const isDown = cluster.situation.directors.some(
+      each => each.name === name && each.keepalived === 'host down',
+    )
+    if (description === undefined && copy === undefined && !isDown)
+      return doubt(
+        `${name} does not describe its configuration: ${silence?.text ?? 'no answer'}`,
+        silence?.hint ?? [],
+      )
+    if (description?.loaded !== 'no' || next !== undefined) return []
+    return doubt(`keepalived on ${name} has not loaded its edited file, and the loaded one is unknown`, [
+      fix('Restore the file, run this command, and edit the file again'),
+    ])
+  })
+  const ofOrigins = (facts.origins ?? []).flatMap(({ host, isAlone, strangers: [stranger] = [] }) => {
+    const addOthers = [fix('Name all directors', `lvs-checks what-if ${quoteWord(host)} OTHER`)]
+    if (isAlone) return doubt(`only ${host} is known, but it may have a standby`, addOthers)
+    const isMissing = stranger !== undefined && directors.length === 1
+    return isMissing
+      ? doubt(`the unicast peer ${stranger} of ${host} does not describe itself`, addOthers)
+      : []
+  })
+  const odd = [
+    ...troubles.filter(contradictsRoles),
+    ...(directors.length > 2 ? listFilteredAdverts(facts) : []),
+  ]
+  return [...ofDirectors, ...ofOrigins, ...odd.map(each => doubt(each.sentence, each.actions))]
+}
+
+/** The model assumes that one keepalived runs on a director, and that the VIPs follow its roles. */
+function contradictsRoles({ rule, place, state, breaks = [] }: Trouble): boolean {
+  if (place !== 'director' || state !== 'CRITICAL') return false
+  return breaks.includes('sole holder') || rule === 'vip-partly-bound' || rule === 'vip-missing-on-master'
+}

@@ -1,0 +1,139 @@
+/** Unplanned failures. */
+import { elsewhere, fix, look } from '../../core/action.ts'
+import { joinWords } from '../../core/text.ts'
+import type { Director, Event, Tracked } from '../../simulation/situation.ts'
+import { listTracked } from '../../simulation/vrrp/trackers.ts'
+import { nameService } from '../describe/consequences.ts'
+import type { Host } from '../facts.ts'
+import { assess, sortConcerns } from './assess.ts'
+import type { Cluster } from './cluster.ts'
+import { combine } from './combine.ts'
+import { listPrograms } from './judge-holders.ts'
+import type { Concern, Prediction } from './prediction.ts'
+import { predictServerFailure, predictServerFailures } from './services/real-server.ts'
+
+/** A director dies, or one of its trackers fails. */
+export interface Failure {
+  readonly host: string
+  readonly tracker?: Tracked
+}
+
+/** Every single failure: each director, all that it tracks, and each real server. */
+export function predictFailures(cluster: Cluster): Prediction[] {
+  const ofDirectors = cluster.situation.directors.flatMap(director =>
+    listFailures(director).map(each => predictFailure(cluster, [each])),
+  )
+  const both = new Set(
+    cluster.situation.directors.flatMap(({ name }) => findServerOn(name, cluster)?.name ?? []),
+  )
+  return [
+    ...ofDirectors,
+    ...predictServerFailures(cluster).filter(({ question }) => !both.has(question.host)),
+  ]
+}
+
+function listFailures(director: Director): Failure[] {
+  const { name: host, keepalived, failing } = director
+  if (keepalived === 'host down') return []
+  const isIntact = ({ kind, name }: Tracked) =>
+    !failing.some(each => each.kind === kind && each.name === name)
+  const trackers = keepalived === 'running' ? listTracked(director).filter(isIntact) : []
+  return [{ host }, ...trackers.map(tracker => ({ host, tracker }))]
+}
+
+/** What happens if all of these fail. */
+export function predictFailure(cluster: Cluster, failures: readonly [Failure, ...Failure[]]): Prediction {
+  const [first] = failures
+  const unnoticed = failures.flatMap(each => judgeUnnoticed(each, cluster))
+  const events = failures.flatMap(({ host: director, tracker }): Event[] => {
+    if (tracker === undefined) return [{ kind: 'dies', director }]
+    // keepalived does not run this script, so the event changes nothing.
+    const isUnnoticed = unnoticed.some(
+      ({ about }) => about.host === director && about.trackers?.includes(tracker.name),
+    )
+    return [{ kind: isUnnoticed ? 'recovers' : 'fails', director, tracker }]
+  })
+  const { after, ...prediction } = assess(cluster, {
+    question: { kind: 'fail', ...first },
+    condition: joinWords(failures.map(describeFailure)),
+    events,
+    isPlanned: false,
+  })
+  const dead = failures.flatMap(({ host, tracker }) => (tracker === undefined ? host : []))
+  const concerns = sortConcerns([
+    ...prediction.concerns,
+    ...unnoticed,
+    ...dead.flatMap(each => adviseTracking(each, cluster)),
+  ])
+  const servers = dead.flatMap(each => findServerOn(each, cluster) ?? [])
+  return combine(
+    { ...prediction, concerns },
+    servers.map(each => predictServerFailure({ ...cluster, situation: after }, each)),
+  )
+}
+
+function describeFailure({ host, tracker }: Failure): string {
+  if (tracker === undefined) return `${host} dies`
+  return `${tracker.name} ${tracker.kind === 'interface' ? 'goes down' : 'fails'} on ${host}`
+}
+
+/** The real server that a director is too. */
+export function findServerOn(director: string, { facts: { layout } }: Cluster): Host | undefined {
+  const own = layout.directors.find(({ name }) => name === director)?.addresses ?? []
+  return layout.realServers.find(
+    ({ name, addresses }) => name === director || addresses.some(each => own.includes(each)),
+  )
+}
+
+function judgeUnnoticed({ host, tracker }: Failure, { facts }: Cluster): Concern[] {
+  const { instances = [] } = facts.views.find(each => each.host === host) ?? {}
+  const users = instances.flatMap(({ name, held, standing }) => {
+    const found = standing?.trackers.find(each => each.name === tracker?.name && each.state === 'not run')
+    return found === undefined || held.length === 0 ? [] : { name, held, found }
+  })
+  const vips = users.flatMap(({ held }) => held)
+  return users.slice(0, 1).map(({ found }) => {
+    return {
+      id: 'vip-would-stay',
+      state: 'CRITICAL',
+      text: `keepalived does not notice it, and keeps ${joinWords(vips, 3)} there`,
+      because: `it does not run ${found.program ?? 'this script'}`,
+      actions: [elsewhere(look(`Find the cause on ${host}`, 'check_keepalived_config'))],
+      about: { host, vips, instances: users.map(({ name }) => name), trackers: [found.name] },
+      values: { reason: 'not run' },
+    }
+  })
+}
+
+/** The death of a host is rare. That of its program is not. */
+function adviseTracking(host: string, cluster: Cluster): Concern[] {
+  const director = cluster.situation.directors.find(({ name }) => name === host)
+  const blind = (director?.model.instances ?? []).filter(
+    ({ name, candidate }) =>
+      director?.instances[name]?.role === 'MASTER' &&
+      candidate?.trackers.every(({ kind }) => kind === 'interface' || kind === 'bfd') &&
+      candidate.group === undefined,
+  )
+  const services = listPrograms(
+    cluster,
+    new Set(blind.flatMap(({ vips }) => vips.map(({ address }) => address))),
+  )
+  if (services.length === 0) return []
+  const instances = blind.map(({ name }) => name)
+  return [
+    {
+      id: 'service-untracked',
+      state: 'OK',
+      text: `its VIP moves, but not if only the program behind ${joinWords(services.map(nameService), 3)} dies`,
+      because: 'keepalived does not track the service',
+      actions: [
+        elsewhere(
+          fix(
+            `Test the service in a vrrp_script, and add that to track_script of ${joinWords(instances, 3)} on all directors`,
+          ),
+        ),
+      ],
+      about: { host, instances, services: services.map(({ key }) => key) },
+    },
+  ]
+}

@@ -1,0 +1,65 @@
+/** What a prediction has assumed, because nobody could see it. */
+import { fix, runCommand } from '../../core/action.ts'
+import type { Gap } from '../../core/gap.ts'
+import { joinWords } from '../../core/text.ts'
+import type { Gathered } from '../gather/run-check.ts'
+import type { Cluster } from './cluster.ts'
+import { listUnlogged } from './read-cluster.ts'
+
+/** Each failure asks for them. */
+const known = new WeakMap<Gathered, readonly Gap[]>()
+
+export function listGeneralGaps(cluster: Cluster): readonly Gap[] {
+  return known.getOrInsertComputed(cluster.facts, () => (cluster.isFilesOnly ? [ofFiles] : findGaps(cluster)))
+}
+
+const ofFiles: Gap = {
+  subject: 'the hosts',
+  reason: 'the prediction assumes that all of them are healthy',
+  actions: [],
+}
+
+function findGaps({ directors, facts: { views, reports, layout } }: Cluster): Gap[] {
+  const gap = (subject: string, reason: string, ...actions: Gap['actions']): Gap[] => [
+    { subject, reason, actions },
+  ]
+  const ofDirectors = directors.flatMap(({ name, description, copy }) => {
+    const { instances = [], whyNoServices } = views.find(({ host }) => host === name) ?? {}
+    const trackers = [...new Set(instances.flatMap(listUnlogged).map(each => each.name))]
+    const grant = reports.find(each => each.host === name && each.filterGrant !== undefined)?.filterGrant
+    return [
+      description === undefined && copy
+        ? gap(`the configuration of ${name}`, `the copy ${copy.path} stands for it`)
+        : [],
+      description?.loaded === 'unknown'
+        ? gap(
+            `whether ${name} has loaded its files`,
+            'they are newer than its keepalived, and no log shows a reload',
+          )
+        : [],
+      trackers.length > 0
+        ? gap(
+            `the state of ${joinWords(trackers, 3)} on ${name}`,
+            'the log shows no failure, but no success either',
+          )
+        : [],
+      grant === undefined
+        ? []
+        : gap(
+            `the packet filter of ${name}`,
+            'its agent cannot read it',
+            ...(grant ? [runCommand(grant, 'Run there as root')] : []),
+          ),
+      whyNoServices === undefined ? [] : gap(`the services on ${name}`, whyNoServices),
+    ].flat()
+  })
+  if (layout.services.length > 0 || layout.vips.length === 0) return ofDirectors
+  return [
+    ...gap(
+      'the services behind the VIPs',
+      'none is known',
+      fix('Name them in a site file', 'lvs-checks docs site-file'),
+    ),
+    ...ofDirectors,
+  ]
+}

@@ -1,0 +1,184 @@
+/** Do clients reach each VIP afterwards? */
+import { elsewhere, fix } from '../../core/action.ts'
+import type { State } from '../../core/state.ts'
+import { joinWords, plural, withVerb } from '../../core/text.ts'
+import type { Cluster } from './cluster.ts'
+import { explainDoubt } from './doubts.ts'
+import { findGap, hasMoved, listNames, type Move } from './moves.ts'
+import { chooseObstacle, explainObstacle, type Reason } from './obstacles.ts'
+import type { Concern } from './prediction.ts'
+import { formatSeconds } from './words.ts'
+
+/** Seconds without an answer: a usual tracked script needs less than the first, and clients give up before the second. */
+const gaps = { slow: 30, harmful: 120 }
+/** With preemption, two directors have a VIP until the next advert. */
+const usualOverlap = 1.5
+
+/** A concern that VIPs with the same fate can share. */
+interface Fate extends Partial<Reason>, Pick<Concern, 'id' | 'state' | 'isByDesign' | 'values'> {
+  describe(names: readonly string[]): string
+}
+
+export function judgeVips(moves: readonly Move[], cluster: Cluster): Concern[] {
+  const fates = moves.flatMap(move => {
+    const fate = findFate(move, cluster)
+    return fate === undefined ? [] : { move, fate }
+  })
+  const alike = Map.groupBy(fates, ({ fate }) => `${fate.state} ${fate.describe(['VIP'])} ${fate.because}`)
+  return [...alike.values()].flatMap(same => {
+    const all = same.map(({ move }) => move)
+    const trackers = new Set(all.flatMap(({ failed }) => failed.map(({ tracker }) => tracker.name)))
+    const about = {
+      vips: all.flatMap(({ vips }) => vips),
+      instances: all.map(({ instance }) => instance),
+      ...(trackers.size > 0 && { trackers: [...trackers] }),
+    }
+    return same.slice(0, 1).map(({ fate: { describe, actions = [], ...fate } }) => ({
+      ...fate,
+      text: describe(all.flatMap(listNames)),
+      actions,
+      about,
+    }))
+  })
+}
+
+function findFate(move: Move, cluster: Cluster): Fate | undefined {
+  const { doubt, after, isRestless, shared } = move
+  if (doubt !== undefined) {
+    const describe = (names: readonly string[]) => `the next holder of ${joinWords(names, 3)} is unknown`
+    return {
+      id: 'cannot-predict',
+      state: 'UNKNOWN',
+      describe,
+      values: { reason: doubt.kind },
+      ...explainDoubt(doubt, cluster),
+    }
+  }
+  if (after.length === 0) return judgeVacancy(move, cluster)
+  const split = (state: State, describe: Fate['describe']): Fate => ({
+    id: 'vip-would-split',
+    state,
+    describe,
+    ...explain(move, cluster),
+  })
+  const holders = joinWords(after)
+  if (isRestless)
+    return split('CRITICAL', names => `${withVerb(names, 'keeps', 'keep', 3)} moving between ${holders}`)
+  if (after.length > 1) {
+    const verb = `${hasMoved(move) ? '' : 'still '}${after.length === 2 ? 'both' : 'all'} have`
+    return split('CRITICAL', names => `${holders} ${verb} ${joinWords(names, 3)}: a split brain`)
+  }
+  const stay = judgeStay(move, cluster)
+  if (stay !== undefined) return stay
+  if (shared !== undefined && shared.least > usualOverlap)
+    return split(
+      'WARNING',
+      names => `two directors have ${joinWords(names, 3)} for up to ${formatSeconds(shared.most)}`,
+    )
+  return judgeGap(move, cluster)
+}
+
+/** A single director is a decision, not a fault. */
+function explain(move: Move, cluster: Cluster): Partial<Reason> & Pick<Fate, 'isByDesign' | 'values'> {
+  const obstacle = chooseObstacle(move)
+  if (obstacle !== undefined)
+    return {
+      ...explainObstacle(obstacle, move, cluster),
+      values: { reason: obstacle.kind, director: obstacle.director },
+    }
+  const [only, other] = cluster.situation.directors
+  if (only === undefined || other !== undefined) return {}
+  return {
+    because: `${only.name} is the only director`,
+    actions: [elsewhere(fix('Add a second director'))],
+    isByDesign: true,
+  }
+}
+
+function judgeVacancy(move: Move, cluster: Cluster): Fate {
+  const start = move.before.length === 0 ? 'still no director has' : 'no director has'
+  return {
+    id: 'vip-would-vanish',
+    state: 'CRITICAL',
+    describe: names => `${start} ${joinWords(names, 3)}, and clients get no answer`,
+    ...explain(move, cluster),
+  }
+}
+
+function judgeStay(move: Move, cluster: Cluster): Fate | undefined {
+  const own = move.failed.filter(({ director }) => move.after.includes(director))
+  const [last] = own.filter(({ tracker }) => !cluster.preferences.includes(tracker.name)).slice(-1)
+  const place = own.length < move.failed.length ? `on ${move.after[0]}` : 'there'
+  const describeStay = (names: readonly string[]) =>
+    hasMoved(move)
+      ? `${withVerb(names, 'moves', 'move', 3)} to ${move.after[0]}`
+      : `${withVerb(names, 'stays', 'stay', 3)} ${place}`
+  if (last === undefined) {
+    const names = own.map(({ tracker }) => tracker.name)
+    const because = `you have declared ${joinWords(names)} as ${plural(names.length, 'a preference', 'preferences')}`
+    return own.length === 0
+      ? undefined
+      : { id: 'weight-is-preference', state: 'OK', describe: describeStay, because }
+  }
+  const reason = explain(move, cluster)
+  const { kind, name } = last.tracker
+  const declare = {
+    ...elsewhere(
+      fix(`If the weight is only a preference, use --preference ${name}, or preferences: in the site file`),
+    ),
+    isAlternative: true,
+  } as const
+  const mayBeMeant =
+    reason.values?.reason === 'weight' &&
+    reason.actions?.[0]?.kind === 'fix' &&
+    hasOtherTracker(move, last.director, name, cluster)
+  return {
+    id: 'vip-would-stay',
+    state: 'CRITICAL',
+    describe: names => `${describeStay(names)}${kind === 'interface' ? '' : ', and clients get no answer'}`,
+    ...reason,
+    ...(mayBeMeant && { actions: [...(reason.actions ?? []), { ...declare, isAlternative: undefined }] }),
+  }
+}
+
+/** The only tracker of an instance is hardly a mere preference. */
+function hasOtherTracker(
+  { instance }: Move,
+  director: string,
+  tracker: string,
+  { situation }: Cluster,
+): boolean {
+  const { model } = situation.directors.find(({ name }) => name === director) ?? {}
+  const { candidate } = model?.instances.find(({ name }) => name === instance) ?? {}
+  return candidate?.trackers.some(({ name }) => name !== tracker) === true
+}
+
+function judgeGap(move: Move, cluster: Cluster): Fate | undefined {
+  const { most = 0 } = findGap(move) ?? {}
+  const isPreferred =
+    move.failed.length > 0 && move.failed.every(({ tracker }) => cluster.preferences.includes(tracker.name))
+  if (most <= gaps.slow || isPreferred) return undefined
+  const delay = move.obstacles.find(({ kind }) => kind === 'preempt delay')
+  const tracker = move.failed.at(-1)?.tracker.name
+  const reason =
+    delay === undefined
+      ? {
+          because: `keepalived needs so long to notice ${tracker === undefined ? 'that the MASTER is gone' : `the failure of ${tracker}`}`,
+          actions: [
+            elsewhere(
+              fix(
+                `If that is too slow, lower ${tracker === undefined ? 'advert_int' : 'its interval or fall'}`,
+              ),
+            ),
+          ],
+          isByDesign: true as const,
+        }
+      : explainObstacle(delay, move, cluster)
+  return {
+    id: 'failover-slow',
+    state: most > gaps.harmful ? 'CRITICAL' : 'WARNING',
+    describe: names => `clients of ${joinWords(names, 3)} get no answer for up to ${formatSeconds(most)}`,
+    values: { seconds: Math.round(most) },
+    ...reason,
+  }
+}

@@ -1,0 +1,79 @@
+/** The VIPs in a series of events. */
+import type { Event, Seconds, Situation, Tracked } from '../../simulation/situation.ts'
+import type { Course, VipCourse } from '../../simulation/vrrp/course.ts'
+import { play } from '../../simulation/vrrp/play.ts'
+import { findInstance } from '../floating.ts'
+import type { Cluster } from './cluster.ts'
+
+export interface Move extends VipCourse {
+  /** The trackers that have failed for these VIPs. */
+  readonly failed: readonly { readonly director: string; readonly tracker: Tracked }[]
+}
+
+/** Plays the events one after the other. Only the beginning and the end count, and the times add up. */
+export function playAll(
+  cluster: Cluster,
+  events: readonly Event[],
+): Pick<Course, 'after'> & { readonly vips: readonly Move[] } {
+  let after: Situation = cluster.situation
+  let moves: readonly Move[] = []
+  for (const event of events) {
+    const course = play(after, event)
+    const earlier = new Map(moves.flatMap(move => listKeys(move).map(key => [key, move] as const)))
+    after = course.after
+    moves = course.vips.map(each => {
+      const failed = event.kind === 'fails' && each.isTracked ? [event] : []
+      const [first] = earlier.size === 0 ? [] : listKeys(each).flatMap(key => earlier.get(key) ?? [])
+      return first === undefined ? { ...each, failed } : join(first, { ...each, failed })
+    })
+  }
+  return {
+    after,
+    vips: cluster.facts.layout.floating ? moves.map(each => addFloating(each, cluster)) : moves,
+  }
+}
+
+function listKeys({ vips, instance }: VipCourse): readonly string[] {
+  return vips.length > 0 ? vips : [`instance ${instance}`]
+}
+
+function join(first: Move, second: Move): Move {
+  return {
+    ...second,
+    before: first.before,
+    settled: add(first.settled, second.settled),
+    vacant: add(first.vacant, second.vacant),
+    shared: add(first.shared, second.shared),
+    obstacles: second.obstacles.length > 0 || hasMoved(second) ? second.obstacles : first.obstacles,
+    doubt: first.doubt ?? second.doubt,
+    failed: [...first.failed, ...second.failed],
+  }
+}
+
+function add(one: Seconds | undefined, other: Seconds | undefined): Seconds | undefined {
+  return one && other ? { least: one.least + other.least, most: one.most + other.most } : (one ?? other)
+}
+
+/** A script moves these addresses to the MASTER of their instance. */
+function addFloating(move: Move, { facts, situation }: Cluster): Move {
+  const instances = situation.directors[0]?.model.instances ?? []
+  const own = (facts.layout.floating ?? []).filter(
+    each => findInstance(each, instances)?.name === move.instance,
+  )
+  return { ...move, vips: [...move.vips, ...own.map(({ address }) => address)] }
+}
+
+export function hasMoved({ before, after }: Pick<VipCourse, 'before' | 'after'>): boolean {
+  return before.length !== after.length || before.some(each => !after.includes(each))
+}
+
+/** Seconds in which clients get no answer. A service is dead from the moment at which its tracker begins to fail. */
+export function findGap(move: VipCourse): Seconds | undefined {
+  if (!hasMoved(move) || move.after.length === 0) return move.vacant
+  return move.isTracked ? (move.settled ?? move.vacant) : move.vacant
+}
+
+/** The VIPs, or the role if the instance has none. */
+export function listNames({ vips, instance }: VipCourse): readonly string[] {
+  return vips.length > 0 ? vips : [`the role MASTER of ${instance}`]
+}

@@ -1,0 +1,131 @@
+/** May I stop or reboot this director now? */
+import { fitToDirectors } from '../../checks/fit-hints.ts'
+import { type Action, elsewhere, fix, look } from '../../core/action.ts'
+import { joinWords } from '../../core/text.ts'
+import type { Director, Situation } from '../../simulation/situation.ts'
+import { assess, sortConcerns } from './assess.ts'
+import type { Cluster } from './cluster.ts'
+import { combine } from './combine.ts'
+import { findServerOn } from './failures.ts'
+import { hasMoved } from './moves.ts'
+import { type Prediction, type Step, stateOf } from './prediction.ts'
+import type { predictReturn } from './reboot/predict.ts'
+import { predictServerStop } from './services/real-server.ts'
+
+type Return = Awaited<ReturnType<typeof predictReturn>>
+
+export function predictStop(cluster: Cluster, host: string): Prediction {
+  const { after, ...prediction } = playStop(cluster, host, 'stop')
+  const start = playStart(cluster, host, 'stop', after)
+  const back = start.vips.some(hasMoved)
+    ? `when it starts again, ${start.outcome}`
+    : 'when it starts again, no VIP moves'
+  const steps = listSteps(
+    cluster,
+    host,
+    prediction,
+    fix('Do your work, then start keepalived', 'systemctl start keepalived'),
+  )
+  return {
+    ...prediction,
+    steps,
+    notes: [...(prediction.notes ?? []), ...(stateOf(prediction) === 'UNKNOWN' ? [] : [back])],
+  }
+}
+
+/** @param restored what its agent has found out about its next boot */
+export function predictReboot(cluster: Cluster, host: string, restored: Return): Prediction {
+  const { after, ...down } = playStop(cluster, host, 'reboot')
+  const last = fix('Reboot it. Afterwards, check the cluster', 'lvs-checks status')
+  const prediction = addReturn({ ...down, steps: listSteps(cluster, host, down, last) }, restored)
+  if (restored.startsKeepalived === false) return prediction
+  const { after: _, ...up } = playStart(cluster, host, 'reboot', after)
+  const later = (text: string) => `after the boot, ${text}`
+  const known = new Set(down.concerns.map(({ text }) => text))
+  const concerns = up.concerns.flatMap(each =>
+    known.has(each.text) ? [] : { ...each, text: later(each.text) },
+  )
+  const hasReturn = up.vips.some(hasMoved)
+  const both = combine(prediction, [{ ...up, concerns, outcome: later(up.outcome), services: [] }])
+  return hasReturn ? both : { ...both, outcome: down.outcome }
+}
+
+export function addReturn(prediction: Prediction, { concerns, changes, unseen }: Return): Prediction {
+  return {
+    ...prediction,
+    question: { kind: 'reboot', host: prediction.question.host },
+    condition: `you reboot ${prediction.question.host}`,
+    concerns: sortConcerns([...prediction.concerns, ...concerns]),
+    changes,
+    unseen: [...unseen, ...prediction.unseen],
+  }
+}
+
+type Work = 'stop' | 'reboot'
+
+function playStop(cluster: Cluster, host: string, kind: Work): Prediction & { readonly after: Situation } {
+  const { after, ...own } = assess(cluster, {
+    question: { kind, host },
+    condition: `you ${kind} ${host}`,
+    events: [{ kind: 'stops', director: host }],
+    isPlanned: true,
+  })
+  const running = after.directors.filter(({ keepalived }) => keepalived === 'running').map(({ name }) => name)
+  const notes = [
+    ...(own.notes ?? []),
+    ...(running.length === 1 ? [`${joinWords(running)} has no standby meanwhile`] : []),
+  ]
+  const server = findServerOn(host, cluster)
+  const others = server === undefined ? [] : [predictServerStop({ ...cluster, situation: after }, server)]
+  return { ...combine({ ...own, notes }, others), after }
+}
+
+/** keepalived starts with the files on its disk, and with an empty kernel. */
+function playStart(
+  cluster: Cluster,
+  host: string,
+  kind: Work,
+  stopped: Situation,
+): ReturnType<typeof assess> {
+  const next = cluster.directors.find(({ name }) => name === host)?.next
+  const renew = (each: Director): Director =>
+    each.name === host
+      ? {
+          ...each,
+          model: next ?? each.model,
+          keepalived: 'stopped',
+          instances: {},
+          table: undefined,
+          kernel: undefined,
+        }
+      : each
+  return assess(
+    { ...cluster, situation: { directors: stopped.directors.map(renew) } },
+    {
+      question: { kind, host },
+      condition: `you ${kind} ${host}`,
+      events: [{ kind: 'starts', director: host }],
+      isPlanned: true,
+    },
+  )
+}
+
+function listSteps(cluster: Cluster, host: string, prediction: Prediction, last: Action): Step[] {
+  const { keepalived } = cluster.situation.directors.find(({ name }) => name === host) ?? {}
+  const manager = cluster.facts.views.find(each => each.host === host)?.manager
+  const fit = (action: Action) => fitToDirectors([{ host, manager }], () => action)[0] ?? action
+  const isStopped = keepalived === 'stopped' || keepalived === 'host down'
+  const isReady = ['OK', 'WARNING'].includes(stateOf(prediction))
+  const steps: readonly Step[] = [
+    {
+      status: isReady ? 'done' : 'next',
+      action: look('Make sure that another director can serve all clients'),
+    },
+    {
+      status: isStopped ? 'done' : isReady ? 'next' : 'later',
+      action: fit(fix(`On ${host}, stop keepalived before any other service`, 'systemctl stop keepalived')),
+    },
+    { status: isStopped && isReady ? 'next' : 'later', action: fit(last) },
+  ]
+  return steps.map(each => ({ ...each, action: elsewhere(each.action) }))
+}

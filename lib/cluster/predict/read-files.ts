@@ -1,0 +1,71 @@
+/** A cluster of which only copies of keepalived.conf are known. No host is asked. */
+import { fix } from '../../core/action.ts'
+import { readWhole } from '../../probe/host/config-model.ts'
+import { settle } from '../../simulation/vrrp/settle.ts'
+import type { Report } from '../facts.ts'
+import { describeCluster } from '../gather/plan-layout.ts'
+import { type Context, runCheck } from '../gather/run-check.ts'
+import { type Director, nameDirectors } from '../plan/directors.ts'
+import { makePlan } from '../plan/make-plan.ts'
+import type { DirectorsOptions } from '../plan/options.ts'
+import { readCluster } from '../plan/read-cluster.ts'
+import { Refusal } from '../plan/refusal.ts'
+import type { Cluster } from './cluster.ts'
+
+/**
+ * @param version of the keepalived that will read the files
+ * @throws Refusal
+ */
+export async function readFiles(
+  options: DirectorsOptions,
+  version: string | undefined,
+  context: Context,
+): Promise<Cluster> {
+  const { site, named } = await readCluster(options, context.probes, context.deadline)
+  const directors = await Promise.all(
+    nameDirectors(named, new Set()).map(each => readFor(version, each, context)),
+  )
+  const layout = describeCluster(makePlan(directors, site), directors, site)
+  const reports = await Promise.all(directors.map(each => checkFile(each, version, context)))
+  const { after } = settle(
+    directors.map(({ name, model }) => ({
+      name,
+      model,
+      addresses: [...new Set(model.instances.flatMap(({ unicastSource }) => unicastSource?.value ?? []))],
+    })),
+  )
+  const facts = { layout, reports, views: [] }
+  return { situation: after, directors, facts, isFilesOnly: true, preferences: site.preferences }
+}
+
+async function readFor(
+  version: string | undefined,
+  director: Director,
+  { probes, deadline }: Context,
+): Promise<Director> {
+  const { name, copy } = director
+  if (copy === undefined)
+    throw new Refusal(`--files-only needs a copy of keepalived.conf for ${name}`, [
+      fix('Name each file', 'lvs-checks what-if --files-only lvs1=lvs1.conf lvs2=lvs2.conf'),
+    ])
+  if (version === undefined) return director
+  const files = await probes.configFiles(copy.path, copy.id, deadline, version, 'unknown')
+  const read = files.ok ? await readWhole(files.value) : files
+  if (!read.ok) throw new Refusal(read.text, read.hint)
+  const { model } = read.value
+  return { ...director, model, copy: { ...copy, model } }
+}
+
+/** The model of a file with an error may not be what keepalived does. */
+async function checkFile(
+  { name, copy }: Director,
+  version: string | undefined,
+  context: Context,
+): Promise<Report> {
+  const words = [
+    ...['check_keepalived_config', '--copy', `--config=${copy?.path}`],
+    ...(copy?.id === undefined ? [] : [`--config-id=${copy.id}`]),
+    ...(version === undefined ? [] : [`--keepalived-version=${version}`]),
+  ]
+  return { host: name, ...(await runCheck(words, context)).report }
+}

@@ -1,0 +1,93 @@
+import { type ClusterOptions, clusterOptions, namesCluster, validateCluster } from '../../cluster/options.ts'
+import { Refusal } from '../../cluster/plan/refusal.ts'
+import { askWhatIf, type Forecast } from '../../cluster/predict/ask.ts'
+import { fix } from '../../core/action.ts'
+import { exitCodes } from '../../core/state.ts'
+import { joinWords } from '../../core/text.ts'
+import { commonOptions, validateCommon } from '../../runtime/cli/common.ts'
+import { asksFor, defaultsOf, parseOptions } from '../../runtime/cli/parse.ts'
+import { startDeadline } from '../../runtime/clock.ts'
+import type { Result } from '../../runtime/run.ts'
+import type { Program } from '../status/command.ts'
+import { withProgress } from '../status/progress.ts'
+import { chooseSiteFiles, listSiteFiles, nameAfterFile } from '../status/site-files.ts'
+import { whatIfHelp } from './help.ts'
+import { listQuestions, validateWhatIf, type WhatIfOptions, whatIfOptions } from './options.ts'
+import { renderJson, renderJsonRefusal } from './output/json.ts'
+import { renderRefusal, renderText } from './output/text.ts'
+import { findVerdict } from './output/verdict.ts'
+
+/** `lvs-checks what-if`: will clients notice a failure, a stop, a reboot or a reload? */
+export async function runWhatIf(
+  words: readonly string[],
+  signal: AbortSignal,
+  program: Program,
+): Promise<Result> {
+  if (asksFor(whatIfOptions, words, 'help')) return { exitCode: exitCodes.UNKNOWN, stdout: whatIfHelp() }
+  const parsed = parseOptions(whatIfOptions, words, 'config')
+  if (!parsed.ok)
+    return { exitCode: exitCodes.UNKNOWN, stdout: renderRefusal(new Refusal(parsed.problem), program) }
+  const { values } = parsed
+  const isJson = values.output === 'json'
+  try {
+    const forecast = await ask(values, signal, program)
+    const style = {
+      colour: program.colour,
+      isVerbose: values.verbose > 0,
+      isTable: listQuestions(values).length === 0,
+    }
+    return {
+      exitCode: exitCodes[findVerdict(forecast.predictions)],
+      stdout: isJson ? renderJson(forecast, style) : renderText(forecast, style),
+    }
+  } catch (error) {
+    if (!(error instanceof Refusal || error instanceof RangeError)) throw error
+    const refusal = error instanceof Refusal ? error : new Refusal(error.message)
+    return {
+      exitCode: exitCodes.UNKNOWN,
+      stdout: isJson ? renderJsonRefusal(refusal) : renderRefusal(refusal, program),
+    }
+  }
+}
+
+/** @throws Refusal */
+async function ask(values: WhatIfOptions, signal: AbortSignal, program: Program): Promise<Forecast> {
+  const mistake = validateWhatIf(values)
+  if (mistake !== undefined) throw new Refusal(mistake)
+  const given = { ...defaultsOf({ ...commonOptions, ...clusterOptions }), ...values, help: undefined }
+  const options: ClusterOptions = namesCluster(given)
+    ? given
+    : { ...given, cluster: undefined, site: await findSite(given, program) }
+  const problem = validateCommon(options) ?? validateCluster(options)
+  if (problem !== undefined) throw new Refusal(problem)
+  const { checks, probes } = program
+  const deadline = startDeadline(options.timeout, signal)
+  try {
+    const forecast = await withProgress(values.output, progress =>
+      Promise.race([askWhatIf(values, options, { checks, probes, deadline, progress }), deadline.overdue]),
+    )
+    if (signal.aborted) throw new Refusal('lvs-checks what-if was stopped before it finished')
+    if (forecast === undefined)
+      throw new Refusal(`the checks did not finish within ${options.timeout} s`, [fix('Use a larger -t')])
+    return forecast
+  } finally {
+    deadline.stop()
+  }
+}
+
+/** The site file of a monitoring host. A host name could mean something else in each of several clusters. */
+async function findSite({ cluster }: ClusterOptions, { siteFolder, probes }: Program): Promise<string> {
+  const found = await listSiteFiles(siteFolder, probes)
+  if (!found.ok) throw new Refusal(found.text, found.hint)
+  if (found.value.length === 0)
+    throw new Refusal('no cluster is given', [
+      fix('Name its directors, or use --site FILE', 'lvs-checks what-if lvs1 lvs2 --ssh'),
+    ])
+  const paths = cluster === undefined ? found.value : await chooseSiteFiles(cluster, found.value, probes)
+  if (typeof paths === 'string') throw new Refusal(paths)
+  const [only = '', other] = paths
+  if (other === undefined) return only
+  throw new Refusal(`this host has several clusters: ${joinWords(paths.map(nameAfterFile))}`, [
+    fix('Choose one with --cluster NAME, or --site FILE'),
+  ])
+}

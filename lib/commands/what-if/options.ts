@@ -1,0 +1,75 @@
+import { configOptions } from '../../checks/keepalived-config/options.ts'
+import { clusterOptions, statusOptions } from '../../cluster/options.ts'
+import { directorsOptions } from '../../cluster/plan/options.ts'
+import { flag, type Kind, many, single, type Values, withDefault } from '../../runtime/cli/option.ts'
+import { choice, text } from '../../runtime/cli/option-types.ts'
+
+const reloaded: Kind<{ readonly host: string; readonly file?: string }> = {
+  placeholder: 'HOST[=FILE]',
+  expected: 'a director, with or without a file, such as lvs2=new.conf',
+  example: 'lvs2=new.conf',
+  parse(word) {
+    const [, host, file] = /^([^=]+)(?:=(.+))?$/s.exec(word) ?? []
+    return host === undefined ? undefined : { host, file }
+  },
+}
+
+const section = 'Questions'
+
+export const whatIfOptions = {
+  fail: many(text('HOST[:TRACKER]', 'lvs1:chk_haproxy'), {
+    help: 'This host dies, or a script, file, process or interface that it tracks fails. Repeatable for directors.',
+    section,
+  }),
+  stop: single(text('HOST', 'web2'), { help: 'May I take this director or real server out now?', section }),
+  reboot: single(text('HOST', 'lvs2'), { help: 'The same, and will it come back as it is?', section }),
+  reload: many(reloaded, {
+    help: 'What does loading this file do? Without FILE: the edited files on the director. Repeatable.',
+    section,
+  }),
+  preference: { ...clusterOptions.preference, section, since: undefined },
+  ...directorsOptions,
+  'files-only': flag({
+    help: 'Ask no host, but assume that all are healthy. Each director needs a file.',
+    section: 'Cluster',
+  }),
+  'keepalived-version': {
+    ...configOptions['keepalived-version'],
+    help: 'With --files-only: the version of keepalived on the directors.',
+    section: 'Cluster',
+  },
+  'max-hosts': clusterOptions['max-hosts'],
+  output: withDefault(choice('text', 'json'), 'text', {
+    help: 'Text for people, or JSON with everything.',
+    section: 'Output',
+  }),
+  verbose: { ...statusOptions.verbose, help: 'Shorten no list.' },
+  timeout: clusterOptions.timeout,
+  'use-ipv4': statusOptions['use-ipv4'],
+  'use-ipv6': statusOptions['use-ipv6'],
+  help: statusOptions.help,
+} as const
+
+export type WhatIfOptions = Values<typeof whatIfOptions>
+
+/** The options that ask a question of their own. */
+export function listQuestions(options: WhatIfOptions): string[] {
+  return (['fail', 'stop', 'reboot', 'reload'] as const).filter(
+    name => [options[name] ?? []].flat().length > 0,
+  )
+}
+
+/** What is wrong with these options together, in one sentence. */
+export function validateWhatIf(options: WhatIfOptions): string | undefined {
+  const [first, second] = listQuestions(options)
+  if (second !== undefined) return `use only one of --${first} and --${second}`
+  if (!options['files-only'])
+    return options['keepalived-version'] === undefined
+      ? undefined
+      : '--keepalived-version requires --files-only'
+  if (options.reboot !== undefined) return '--reboot must ask the host: with --files-only, use --stop'
+  const bare = options.reload.find(({ file }) => file === undefined)
+  if (bare !== undefined) return `--reload needs a file with --files-only: use ${bare.host}=FILE`
+  const isAsking = options.ssh || options['ssh-option'].length > 0 || options['check-nrpe'] !== undefined
+  return isAsking ? '--files-only asks no host: remove the options for ssh and NRPE' : undefined
+}

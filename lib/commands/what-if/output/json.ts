@@ -1,0 +1,86 @@
+import type { Refusal } from '../../../cluster/plan/refusal.ts'
+import type { Forecast } from '../../../cluster/predict/ask.ts'
+import { findGap, hasMoved } from '../../../cluster/predict/moves.ts'
+import { type Prediction, stateOf } from '../../../cluster/predict/prediction.ts'
+import { renderFacts } from '../../../core/render.ts'
+import { exitCodes, type State } from '../../../core/state.ts'
+import { version } from '../../../runtime/version.ts'
+import type { VipCourse } from '../../../simulation/vrrp/course.ts'
+import { findVerdict, type Style, verdicts } from './verdict.ts'
+
+/** Everything as one JSON object. It names each key itself, so that the model may change. */
+export function renderJson({ cluster, predictions }: Forecast, { isTable }: Style): string {
+  const gaps = new Map(predictions.flatMap(({ unseen }) => unseen.map(each => [each.subject, each] as const)))
+  return `${renderFacts({
+    cluster: cluster.facts.layout.name,
+    ...describeState(findVerdict(predictions)),
+    version,
+    predictions: predictions.map(each => describePrediction(each, isTable)),
+    unseen: [...gaps.values()],
+  })}\n`
+}
+
+export function renderJsonRefusal({ message, hint = [] }: Refusal): string {
+  const problem = { text: message, actions: hint }
+  return `${renderFacts({ ...describeState('UNKNOWN'), version, problem, predictions: [], unseen: [] })}\n`
+}
+
+function describeState(state: State): object {
+  return { verdict: verdicts[state], state, exitCode: exitCodes[state] }
+}
+
+/** With thousands of failures, each only lists the VIPs that it concerns. */
+function describePrediction(prediction: Prediction, isBrief: boolean): object {
+  const {
+    question,
+    condition,
+    outcome,
+    concerns,
+    vips,
+    services,
+    broken,
+    notes = [],
+    changes,
+    steps,
+  } = prediction
+  const isConcerned = (each: VipCourse) =>
+    hasMoved(each) || each.isTracked || each.doubt || each.after.length !== 1
+  return {
+    question,
+    condition,
+    ...describeState(stateOf(prediction)),
+    outcome: stateOf(prediction) === 'UNKNOWN' ? undefined : outcome,
+    concerns: concerns.map(({ id, state, text, because, actions, place, about, values }) => ({
+      id,
+      state,
+      text,
+      because,
+      actions,
+      place,
+      about,
+      values,
+    })),
+    vips: (isBrief ? vips.filter(isConcerned) : vips).map(each => ({
+      vips: each.vips,
+      instance: each.instance,
+      before: each.before,
+      after: each.doubt === undefined ? each.after : undefined,
+      secondsWithoutAnswer: each.doubt === undefined ? findGap(each) : undefined,
+      secondsWithTwoHolders: each.doubt === undefined ? each.shared : undefined,
+    })),
+    services: services.map(({ key, vip, director, before, after, outcome, noticed, broken }) => ({
+      key,
+      vip,
+      director,
+      before,
+      after,
+      outcome,
+      secondsUntilNoticed: noticed,
+      brokenConnections: broken,
+    })),
+    brokenConnections: broken,
+    notes,
+    changes,
+    steps,
+  }
+}

@@ -1,0 +1,112 @@
+/** The tables below the sentences. */
+import { nameService } from '../../../cluster/describe/consequences.ts'
+import type { Cluster } from '../../../cluster/predict/cluster.ts'
+import { findGap, hasMoved, listNames } from '../../../cluster/predict/moves.ts'
+import { type Prediction, stateOf } from '../../../cluster/predict/prediction.ts'
+import { formatSeconds } from '../../../cluster/predict/words.ts'
+import { paint } from '../../../core/render.ts'
+import { severity } from '../../../core/state.ts'
+import { clean, count, joinWords, listSome } from '../../../core/text.ts'
+import type { ServiceCourse } from '../../../simulation/ipvs/course.ts'
+import type { VipCourse } from '../../../simulation/vrrp/course.ts'
+import { alignColumns, cutList } from './columns.ts'
+import { type Style, verdicts } from './verdict.ts'
+
+const most = { failures: 20, rows: 10, names: 3 }
+
+/** One line for each failure. If there are too many, the harmless ones are cut. */
+export function renderFailures(predictions: readonly Prediction[], style: Style): string[] {
+  const isLong = !style.isVerbose && predictions.length > most.failures + 1
+  const ordered = isLong
+    ? predictions.toSorted((one, other) => severity(stateOf(one)) - severity(stateOf(other)))
+    : predictions
+  const { shown, rest } = cutList(ordered, most.failures, 'failure', style)
+  const rows = shown.map(each => {
+    const state = stateOf(each)
+    return [clean(each.condition), paint(state, style, verdicts[state]), ...summarize(each).map(clean)]
+  })
+  return [...alignColumns(['if', 'verdict', 'afterwards', 'no answer', 'connections'], rows), ...rest]
+}
+
+function summarize(prediction: Prediction): string[] {
+  const { vips, services, broken, concerns } = prediction
+  if (concerns.some(({ state }) => state === 'UNKNOWN') && stateOf(prediction) === 'UNKNOWN')
+    return ['unknown']
+  const concerned = vips.filter(
+    each => hasMoved(each) || each.after.length !== 1 || (each.isTracked && each.obstacles.length > 0),
+  )
+  const holders = [...Map.groupBy(concerned, describeHolders)].map(
+    ([holder, own]) => `${nameSome(own.flatMap(listNames), 'VIP')} on ${holder}`,
+  )
+  const left = services.map(({ after }) => after.length)
+  const pools = holders.length > 0 || left.length === 0 ? [] : [describePools(services, left)]
+  const gap = Math.max(0, ...vips.map(each => findGap(each)?.most ?? 0))
+  const noticed = services.reduce((longest, each) => Math.max(longest, each.noticed?.most ?? 0), 0)
+  const isLasting = stateOf(prediction) === 'CRITICAL' && concerns[0]?.id !== 'failover-slow'
+  const silence = gap > 0 ? formatSeconds(gap) : noticed > 0 ? `${formatSeconds(noticed)} for some` : ''
+  return [
+    [...holders, ...pools].join('; ') || 'no change',
+    isLasting ? 'until a fix' : silence,
+    broken ? `${broken} break` : '',
+  ]
+}
+
+function describePools(services: readonly ServiceCourse[], left: readonly number[]): string {
+  if (services.some(({ outcome }) => outcome === 'sorry server')) return 'the sorry server'
+  const least = left.reduce((one, other) => Math.min(one, other))
+  return `${left.some(each => each > least) && least > 0 ? 'at least ' : ''}${count(least, 'real server')}`
+}
+
+function nameSome(names: readonly string[], noun: string): string {
+  return names.length > 2 ? count(names.length, noun) : joinWords(names)
+}
+
+function describeHolders({ after, doubt }: VipCourse): string {
+  return doubt === undefined ? joinWords(after) || 'no director' : 'unknown'
+}
+
+/** Who has each VIP. VIPs with the same fate share a line. */
+export function renderVips({ vips }: Prediction, style: Style): string[] {
+  const describe = (each: VipCourse) => {
+    const gap = each.doubt === undefined ? findGap(each) : undefined
+    return [
+      joinWords(each.before) || 'no director',
+      describeHolders(each),
+      gap ? `up to ${formatSeconds(gap.most)}` : '',
+    ]
+  }
+  const alike = [...Map.groupBy(vips, each => describe(each).join()).values()]
+  const { shown, rest } = cutList(alike, most.rows, 'line', style)
+  const rows = shown.map(same => {
+    const names = listSome(same.flatMap(listNames), style.isVerbose ? Number.POSITIVE_INFINITY : most.names)
+    return [names, ...same.slice(0, 1).flatMap(describe)].map(clean)
+  })
+  return [...alignColumns(['VIP', 'now', 'afterwards', 'no answer'], rows), ...rest]
+}
+
+/** The real servers that remain. Services with the same ones share a line. */
+export function renderServices(
+  { services }: Prediction,
+  { facts: { layout } }: Cluster,
+  style: Style,
+): string[] {
+  const hosts = new Map(
+    layout.realServers.flatMap(({ name, addresses }) => addresses.map(each => [each, name] as const)),
+  )
+  const limit = style.isVerbose ? Number.POSITIVE_INFINITY : most.names
+  const describe = ({ outcome, before, after }: ServiceCourse) => {
+    const names = listSome([...new Set(after.map(each => hosts.get(each) ?? each))], limit)
+    if (outcome === 'unknown') return 'unknown'
+    if (outcome === 'sorry server') return 'only the sorry server'
+    return after.length === 0
+      ? 'none'
+      : `${names}${before.length > after.length ? ` (${after.length} of ${before.length})` : ''}`
+  }
+  const { shown, rest } = cutList([...Map.groupBy(services, describe)], most.rows, 'line', style)
+  const rows = shown.map(([servers, same]) =>
+    [listSome([...new Set(same.map(({ key }) => nameService({ key, servers: [] })))], limit), servers].map(
+      clean,
+    ),
+  )
+  return [...alignColumns(['service', 'real servers afterwards'], rows), ...rest]
+}

@@ -1,0 +1,130 @@
+import type { Refusal } from '../../../cluster/plan/refusal.ts'
+import type { Forecast } from '../../../cluster/predict/ask.ts'
+import type { Cluster } from '../../../cluster/predict/cluster.ts'
+import { type Concern, type Prediction, type Step, stateOf } from '../../../cluster/predict/prediction.ts'
+import { type Action, spellAction, spellHint } from '../../../core/action.ts'
+import type { Gap } from '../../../core/gap.ts'
+import { paint } from '../../../core/render.ts'
+import { type State, severity } from '../../../core/state.ts'
+import { clean, count, plural } from '../../../core/text.ts'
+import { alignColumns, cutList } from './columns.ts'
+import { renderFailures, renderServices, renderVips } from './tables.ts'
+import { findVerdict, type Style, verdicts } from './verdict.ts'
+
+const most = { concerns: 4, changes: 20, gaps: 6 }
+
+/** The verdict comes first. Sentences are not wrapped, so that commands can be pasted. */
+export function renderText({ cluster, predictions }: Forecast, style: Style): string {
+  const blocks = style.isTable
+    ? renderAll(predictions, style)
+    : predictions.flatMap(each => renderOne(each, cluster, style))
+  return joinBlocks([...blocks, renderGaps(predictions, style)])
+}
+
+export function renderRefusal({ message, hint }: Refusal, style: Pick<Style, 'colour'>): string {
+  return joinBlocks([[label('UNKNOWN', message, style), ...renderActions(hint ?? [])]])
+}
+
+function joinBlocks(blocks: readonly (readonly string[])[]): string {
+  return `${blocks.flatMap(lines => (lines.length === 0 ? [] : lines.join('\n'))).join('\n\n')}\n`
+}
+
+function label(state: State, text: string, style: Pick<Style, 'colour'>): string {
+  return `${paint(state, style, verdicts[state])}: ${clean(text)}`
+}
+
+function renderAll(predictions: readonly Prediction[], style: Style): (readonly string[])[] {
+  const isSafe = findVerdict(predictions) === 'OK'
+  const headline = label(
+    'OK',
+    `clients are served after each of ${count(predictions.length, 'single failure')}`,
+    style,
+  )
+  return [isSafe ? [headline] : [], ...renderConcerns(predictions, style), renderFailures(predictions, style)]
+}
+
+function renderOne(prediction: Prediction, cluster: Cluster, style: Style): (readonly string[])[] {
+  const { condition, outcome, broken, notes = [], concerns } = prediction
+  const state = stateOf(prediction)
+  const isBlind = concerns.some(({ id, about }) => id === 'cannot-predict' && about.vips === undefined)
+  const connections =
+    broken === undefined ? [] : [`${count(broken, 'open connection')} ${plural(broken, 'breaks', 'break')}`]
+  return [
+    state === 'OK' ? [label(state, `if ${condition}, ${outcome}`, style)] : [],
+    ...renderConcerns([prediction], style),
+    renderChanges(prediction, style),
+    ...(isBlind
+      ? []
+      : [
+          renderVips(prediction, style),
+          renderServices(prediction, cluster, style),
+          [...connections, ...notes].map(clean),
+        ]),
+    renderSteps(prediction.steps ?? []),
+  ]
+}
+
+/** One mistake that shows in several failures is one block. */
+function renderConcerns(predictions: readonly Prediction[], style: Style): (readonly string[])[] {
+  const all = predictions
+    .flatMap(({ condition, concerns }) => concerns.map(concern => ({ condition, concern })))
+    .toSorted((one, other) => severity(one.concern.state) - severity(other.concern.state))
+  const keyOf = ({ id, state, because, text }: Concern) =>
+    `${id} ${state} ${because ?? ''} ${style.isTable && because ? '' : text}`
+  const { shown, rest } = cutList(
+    [...Map.groupBy(all, ({ concern }) => keyOf(concern)).values()],
+    most.concerns,
+    'finding',
+    style,
+  )
+  const blocks = shown.flatMap(same =>
+    same.slice(0, 1).map(({ condition, concern: { state, text, because, actions, place } }) => {
+      const others = new Set(same.map(each => each.condition)).size - 1
+      const sentence = `if ${condition}, ${text}${others === 0 ? '' : ` (and in ${count(others, 'more failure')})`}`
+      return [
+        state === 'OK' ? `advice: ${clean(sentence)}` : label(state, sentence, style),
+        ...(because === undefined ? [] : [clean(`because: ${because}`)]),
+        ...renderActions(actions, place),
+      ]
+    }),
+  )
+  return [...blocks, rest]
+}
+
+function renderActions(actions: readonly Action[], place?: string): string[] {
+  const where = (text: string, at: number) => (at === 0 && place !== undefined ? `${text} (${place})` : text)
+  const lines = actions.map(({ kind, text, command, isAlternative }, at) => {
+    const start = isAlternative ? 'or' : kind === 'fix' ? 'fix it' : 'look next'
+    return `${start}: ${where(text.charAt(0).toLowerCase() + text.slice(1), at)}${command === undefined ? '' : `: ${command}`}`
+  })
+  return (lines.length === 0 && place !== undefined ? [`where: ${place}`] : lines).map(clean)
+}
+
+function renderChanges({ changes = [], question }: Prediction, style: Style): string[] {
+  const { shown, rest } = cutList(changes, most.changes, 'line', style)
+  const rows = shown.map(({ effect, subject, detail }) =>
+    [effect, detail ? `${subject}: ${detail}` : subject].map(clean),
+  )
+  return [...alignColumns([clean(`on ${question.host}`), ''], rows), ...rest]
+}
+
+function renderSteps(steps: readonly Step[]): string[] {
+  const rows = steps.map(({ status, action, detail }, at) =>
+    [
+      `${at + 1}.`,
+      status,
+      spellAction({ ...action, text: detail ? `${action.text} (${detail})` : action.text }),
+    ].map(clean),
+  )
+  return alignColumns(['', '', ''], rows).slice(1)
+}
+
+function renderGaps(predictions: readonly Prediction[], style: Style): string[] {
+  const distinct = new Map(
+    predictions.flatMap(({ unseen }) => unseen.map(each => [each.subject, each] as const)),
+  )
+  const { shown, rest } = cutList([...distinct.values()], most.gaps, 'gap', style)
+  const describe = ({ subject, reason, actions }: Gap) =>
+    clean([`not seen: ${subject}: ${reason}`, spellHint(actions) ?? []].flat().join('. '))
+  return [...shown.map(describe), ...rest]
+}
