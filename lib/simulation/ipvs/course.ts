@@ -7,13 +7,69 @@ export interface ServiceCourse {
   /** Absent for a firewall mark. */
   readonly vip?: string
   readonly director: string
+  /** The director that had its clients, if that is another one. */
+  readonly from?: string
   /** The addresses of the real servers that get new clients. */
   readonly before: readonly string[]
   readonly after: readonly string[]
-  /** `missing`: the director lacks this virtual server. */
-  readonly outcome: 'served' | 'some refused' | 'sorry server' | 'no server' | 'missing' | 'unknown'
+  readonly outcome: Outcome
+  /** The outcome before the event. Absent if no director had its clients. */
+  readonly was?: Outcome
+  readonly cause?: Cause
+  /** Real servers that get clients although they are dead or drained: until `noticed`, or else for good. */
+  readonly wrong?: readonly string[]
   /** How long some new clients fail, until a health check notices. */
   readonly noticed?: Seconds
+  /** With NAT: the real servers send their answers to this address, but another director has it. */
+  readonly gateway?: { readonly address: string; readonly director: string }
+  /** The weights of the remaining real servers add up to less than the quorum needs. */
+  readonly quorum?: { readonly weight: number; readonly needed: number }
   /** Open connections that break. Absent if that is unknown. */
   readonly broken?: number
+  /** Further connections without a copy. They may be so new that it is on its way. */
+  readonly young?: number
+  /** Why the director lacks connections. */
+  readonly loss?: Loss
+  /** The VIP of this firewall mark is unknown, and only some VIPs move. So its clients may stay where they are. */
+  readonly mayStay?: true
 }
+
+/**
+ * `missing`: the director lacks this virtual server. `some fail`: a dead real server keeps getting clients.
+ * `no way back`: the answers go to another director.
+ */
+export type Outcome =
+  | 'served'
+  | 'some refused'
+  | 'some fail'
+  | 'sorry server'
+  | 'no server'
+  | 'no way back'
+  | 'missing'
+  | 'unknown'
+
+export type Cause =
+  /** Of `some refused`: sh or mh meets weight 0, or all real servers reach their uthreshold. */
+  | 'hash'
+  | 'threshold'
+  /** Of `some fail`. `persistence`: remembered clients stay on an inhibited real server. */
+  | 'no health check'
+  | 'persistence'
+  /** Of `noticed` after a failover: the health checks of the director have not run yet. With alpha, it has no real server until then. */
+  | 'ha_suspend'
+  | 'start'
+  | 'alpha'
+  /** Of `missing`: its file lacks the virtual server too. */
+  | 'not configured'
+
+export type Loss =
+  /** One of the two directors has no lvs_sync_daemon. */
+  | 'no sync'
+  /** Both have one, but no copies arrive. */
+  | 'sync fails'
+  /** Copies arrive, but not of these connections. */
+  | 'not copied'
+  /** The director has just started. */
+  | 'start'
+  /** sloppy_tcp would continue them, but the director may choose other real servers. */
+  | 'other hash'

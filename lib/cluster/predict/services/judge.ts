@@ -1,0 +1,146 @@
+import { elsewhere, fix, look } from '../../../core/action.ts'
+import { joinWords, plural, withVerb } from '../../../core/text.ts'
+import type { Cause, ServiceCourse } from '../../../simulation/ipvs/course.ts'
+import type { Cluster } from '../cluster.ts'
+import type { Concern } from '../prediction.ts'
+import { formatPlace, formatSeconds } from '../words.ts'
+import { judgeLosses } from './losses.ts'
+import { doubtMark, judgeOutcomes } from './outcomes.ts'
+import { findPool, nameServers } from './places.ts'
+import { aboutServices, groupCourses, nameServices } from './words.ts'
+
+/** What gets worse for the clients of virtual servers that move to another director. */
+export function judgeServices(
+  cluster: Cluster,
+  courses: readonly ServiceCourse[],
+  { isPlanned }: { readonly isPlanned: boolean },
+): Concern[] {
+  if (courses.length === 0) return []
+  const served = courses.filter(({ outcome }) => outcome === 'served')
+  const mark = (concerns: (group: readonly [ServiceCourse, ...ServiceCourse[]]) => Concern) => {
+    return (group: readonly [ServiceCourse, ...ServiceCourse[]]) => {
+      const concern = concerns(group)
+      return group[0].mayStay ? { ...concern, ...doubtMark(concern) } : concern
+    }
+  }
+  const isDrained = ({ wrong, cause }: ServiceCourse) => wrong !== undefined && cause === undefined
+  return [
+    ...judgeOutcomes(cluster, courses),
+    ...groupCourses(served, ({ cause, wrong }) => cause && `${cause} ${wrong === undefined}`).map(
+      mark(group => judgeUnchecked(group, cluster)),
+    ),
+    ...groupCourses(served.filter(isDrained), () => 'drained').map(
+      mark(group => judgeDrained(group, cluster)),
+    ),
+    ...groupCourses(served, each => (listLacking(each).length > 0 ? 'fewer' : undefined)).map(
+      mark(group => judgeFewer(group, cluster)),
+    ),
+    ...judgeLosses(cluster, courses, isPlanned),
+    ...judgeUnread(cluster, courses),
+  ]
+}
+
+type Group = readonly [ServiceCourse, ...ServiceCourse[]]
+
+const remedies: Readonly<Partial<Record<Cause, readonly [because: string, fix: string]>>> = {
+  ha_suspend: ['with ha_suspend, its health checks only begin when it has the VIP', 'Remove ha_suspend'],
+  start: [
+    'after a start, keepalived uses all real servers until their health checks have failed',
+    'Set preempt_delay above that time, or use nopreempt,',
+  ],
+  alpha: [
+    'with alpha, keepalived uses a real server only after its health checks have passed',
+    'Set preempt_delay above that time, or lower warmup,',
+  ],
+}
+
+/** The health checks of the new director have not run yet. */
+function judgeUnchecked(group: Group, cluster: Cluster): Concern {
+  const [{ director, key, cause = 'start' }] = group
+  const block = findPool(cluster, director, key)?.block
+  const [because, action = ''] = remedies[block?.haSuspend ? 'ha_suspend' : cause] ?? []
+  const dead = [...new Set(group.flatMap(({ wrong = [] }) => wrong))]
+  const seconds = group.reduce((most, { noticed }) => Math.max(most, noticed?.most ?? Infinity), 0)
+  const time = Number.isFinite(seconds) ? `for up to ${formatSeconds(seconds)}` : 'at first'
+  const services = nameServices(group)
+  return {
+    id: dead.length > 0 ? 'dead-server-would-be-used' : 'servers-would-come-late',
+    state: 'WARNING',
+    text:
+      dead.length > 0
+        ? `${director} sends clients of ${services} to the dead ${joinWords(nameServers(cluster, dead), 3)} ${time}`
+        : `${director} has no real server for ${services} ${time}`,
+    because,
+    actions: [elsewhere(fix(`${action} on ${director}`))],
+    place: block?.haSuspend ? formatPlace(cluster, director, block.mark) : undefined,
+    about: aboutServices(group, director, dead.length > 0 ? dead : undefined),
+    values: { cause, seconds: Number.isFinite(seconds) ? seconds : undefined },
+  }
+}
+
+function judgeDrained(group: Group, cluster: Cluster): Concern {
+  const [{ director, from }] = group
+  const drained = [...new Set(group.flatMap(({ wrong = [] }) => wrong))]
+  const names = nameServers(cluster, drained)
+  return {
+    id: 'drained-server-would-be-used',
+    state: 'WARNING',
+    text: `${withVerb(names, 'gets', 'get', 3)} clients of ${nameServices(group)} again`,
+    because: `${plural(names.length, 'it has', 'they have')} weight 0 on ${from}, but not on ${director}`,
+    actions: [elsewhere(fix(`Use the same weights on ${director} as on ${from}`))],
+    about: aboutServices(group, director, drained),
+  }
+}
+
+/** A sorry server is no loss. */
+function listLacking({ before, after, was }: ServiceCourse): string[] {
+  if (was === 'sorry server' || before.length === 0) return []
+  const remaining = new Set(after)
+  return after.length < before.length ? before.filter(each => !remaining.has(each)) : []
+}
+
+function judgeFewer(group: Group, cluster: Cluster): Concern {
+  const [{ director, from }] = group
+  const lacking = [...new Set(group.flatMap(listLacking))]
+  const names = nameServers(cluster, lacking)
+  return {
+    id: 'fewer-servers-would-remain',
+    state: 'WARNING',
+    text: `fewer real servers remain for ${nameServices(group)}`,
+    because: `${withVerb(names, 'gets', 'get', 3)} clients from ${from}, but none from ${director}`,
+    actions: [
+      elsewhere(
+        cluster.isFilesOnly
+          ? fix('Use the same real servers and weights on all directors')
+          : look(`On ${director}, run`, 'check_ipvs_drift'),
+      ),
+    ],
+    about: aboutServices(group, director, lacking),
+  }
+}
+
+/** The configuration has stood for a table that nobody has seen. */
+function judgeUnread({ isFilesOnly, situation }: Cluster, courses: readonly ServiceCourse[]): Concern[] {
+  if (isFilesOnly) return []
+  const unread = situation.directors.filter(
+    ({ keepalived, table }) => keepalived === 'running' && table === undefined,
+  )
+  return unread.flatMap(({ name }) => {
+    const own = courses.filter(({ director }) => director === name)
+    return own.length === 0 ? [] : reportUnread(name, own)
+  })
+}
+
+export function reportUnread(
+  director: string,
+  services: readonly Pick<ServiceCourse, 'key' | 'vip'>[],
+): Concern {
+  return {
+    id: 'table-unknown',
+    state: 'UNKNOWN',
+    text: `the real servers of ${nameServices(services)} on ${director} are unknown`,
+    because: `the agent of ${director} has not sent its IPVS table`,
+    actions: [elsewhere(look(`On ${director}, run`, 'check_ipvs_drift'))],
+    about: aboutServices(services, director),
+  }
+}

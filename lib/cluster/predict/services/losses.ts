@@ -1,0 +1,134 @@
+/** Open connections that break in a failover. */
+import { elsewhere, fix, look } from '../../../core/action.ts'
+import { count, plural } from '../../../core/text.ts'
+import type { Loss, ServiceCourse } from '../../../simulation/ipvs/course.ts'
+import type { Cluster } from '../cluster.ts'
+import type { Concern } from '../prediction.ts'
+import { doubtMark } from './outcomes.ts'
+import { aboutServices, addUp, groupCourses } from './words.ts'
+
+/** In a failure, they are only a concern if a configured sync does not work. Planned work can wait. */
+export function judgeLosses(
+  cluster: Cluster,
+  courses: readonly ServiceCourse[],
+  isPlanned: boolean,
+): Concern[] {
+  const stopped = listStoppedDaemons(cluster)
+  const explain = (course: ServiceCourse): ServiceCourse => {
+    const { director, from = '', loss, broken, young = 0 } = course
+    const isFailing =
+      (stopped.has(director) || stopped.has(from)) && (loss === undefined || loss === 'not copied')
+    return isFailing && from !== ''
+      ? { ...course, loss: 'sync fails', broken: broken && broken + young }
+      : course
+  }
+  const moved = courses.filter(({ outcome }) => outcome !== 'missing').map(explain)
+  const concerns = groupCourses(moved, ({ loss, from }) => loss && `${loss} ${from}`).flatMap(group => {
+    const [{ director, from = '', loss = 'no sync', mayStay }] = group
+    const broken = addUp(group, each => each.broken)
+    if (loss !== 'sync fails' && !(isPlanned && broken > 0)) return []
+    const words = describeLoss(loss, from, director, cluster)
+    const concern: Concern = {
+      id: loss === 'sync fails' ? 'sync-would-not-help' : 'connections-would-break',
+      state: 'WARNING',
+      text: `${broken === 0 ? 'open connections' : count(broken, 'open connection')} ${plural(broken, 'breaks', 'break')}`,
+      ...words,
+      about: aboutServices(group, director),
+      values: { broken, loss },
+    }
+    return mayStay ? { ...concern, ...doubtMark(words) } : concern
+  })
+  return isPlanned ? [...concerns, ...judgeUncounted(cluster, moved), ...adviseYoung(moved)] : concerns
+}
+
+function listStoppedDaemons({ facts }: Cluster): ReadonlySet<string> {
+  const own = facts.reports.filter(({ check }) => check === 'check_lvs_director')
+  const stopped = own.filter(({ problems }) =>
+    problems.some(({ rule, state }) => rule === 'sync-daemon-missing' && state === 'WARNING'),
+  )
+  return new Set(stopped.map(({ host }) => host))
+}
+
+function describeLoss(
+  loss: Loss,
+  from: string,
+  to: string,
+  { situation }: Cluster,
+): Pick<Concern, 'because' | 'actions'> {
+  const addSync = elsewhere(
+    fix('Add lvs_sync_daemon to global_defs on all directors, or wait for a quiet hour'),
+  )
+  const period = situation.directors.find(({ name }) => name === from)?.kernel?.settings.sync_refresh_period
+  const refresh = fix(`Let ${from} repeat its copies`, 'sysctl -w net.ipv4.vs.sync_refresh_period=60')
+  switch (loss) {
+    case 'no sync':
+      return { because: `no lvs_sync_daemon copies them from ${from} to ${to}`, actions: [addSync] }
+    case 'other hash':
+      return {
+        because: `${to} has sloppy_tcp, but its real servers differ from those of ${from} in order or weight`,
+        actions: [addSync],
+      }
+    case 'sync fails':
+      return {
+        because: `lvs_sync_daemon is configured, but ${to} gets no copies from ${from}`,
+        actions: [
+          elsewhere(look(`On ${from} and ${to}, run`, 'ipvsadm -L --daemon')),
+          elsewhere(
+            look(`Check that the packet filter of ${to} accepts the copies, by default on UDP port 8848`),
+          ),
+        ],
+      }
+    case 'start':
+      return {
+        because: `${to} takes the VIP back after its start, and IPVS does not copy existing connections at once`,
+        actions: [
+          elsewhere(fix(`Use state BACKUP and nopreempt on ${to}, so that the VIP stays on ${from}`)),
+        ],
+      }
+    case 'not copied':
+      return {
+        because: `${to} has no copy of them: IPVS copies a connection at its third packet, and then only at every 50th`,
+        actions: [
+          elsewhere(fix('Wait until they have ended')),
+          ...(period === 0 ? [elsewhere(refresh)] : []),
+        ],
+      }
+  }
+}
+
+/** Before planned work, "safe" means that the connections were counted. */
+function judgeUncounted({ isFilesOnly, situation }: Cluster, courses: readonly ServiceCourse[]): Concern[] {
+  const uncounted = courses.filter(({ from, broken, gateway }) => from && broken === undefined && !gateway)
+  const [first] = uncounted
+  if (first === undefined || isFilesOnly) return []
+  const isBlind = (name: string) =>
+    situation.directors.some(each => each.name === name && !each.kernel?.services)
+  const host = isBlind(first.from ?? '') ? (first.from ?? '') : first.director
+  return [
+    {
+      id: 'connections-unknown',
+      state: 'UNKNOWN',
+      text: 'open connections may break',
+      because: `the agent of ${host} does not report the connections of IPVS`,
+      actions: [
+        elsewhere(look(`On ${host}, check that the version is 0.9.0 or later`, 'lvs-checks --version')),
+      ],
+      about: aboutServices(uncounted, host),
+    },
+  ]
+}
+
+/** A busy cluster always has some, so waiting would not help. */
+function adviseYoung(courses: readonly ServiceCourse[]): Concern[] {
+  const own = courses.filter(({ young, loss }) => young !== undefined && loss !== 'sync fails')
+  const young = addUp(own, each => each.young)
+  return own.slice(0, 1).map(({ director }) => ({
+    id: 'connections-may-break',
+    state: 'OK',
+    text: `${count(young, 'open connection')} may break`,
+    because: `${director} has no copy of ${plural(young, 'it', 'them')} yet. The copy of a new connection needs up to 3 s`,
+    actions: [],
+    about: aboutServices(own, director),
+    values: { young },
+  }))
+}

@@ -1,0 +1,44 @@
+import { count } from '../../../core/text.ts'
+import type { ServiceCourse } from '../../../simulation/ipvs/course.ts'
+import type { Host } from '../../facts.ts'
+import type { Cluster } from '../cluster.ts'
+import type { Prediction } from '../prediction.ts'
+import { formatSeconds } from '../words.ts'
+import { describeLoss } from './loss-of-server.ts'
+
+export { predictServerStop } from './stop/predict.ts'
+
+export function predictServerFailures(cluster: Cluster): Prediction[] {
+  return cluster.facts.layout.realServers.map(host => predictServerFailure(cluster, host))
+}
+
+export function predictServerFailure(cluster: Cluster, host: Host): Prediction {
+  const { services, concerns, broken, unseen } = describeLoss(cluster, host)
+  return {
+    question: { kind: 'fail', host: host.name },
+    condition: `${host.name} dies`,
+    outcome: describeOutcome(services, host),
+    concerns,
+    vips: [],
+    services,
+    broken,
+    unseen,
+  }
+}
+
+/** `the directors remove it within 5 s, and 3 real servers remain` */
+function describeOutcome(services: readonly ServiceCourse[], { name, addresses }: Host): string {
+  const own = services.filter(({ before }) => before.some(each => addresses.includes(each)))
+  if (own.length === 0) return `${name} gets no new clients anyway`
+  const seconds = own.reduce((most, { noticed }) => Math.max(most, noticed?.most ?? Infinity), 0)
+  const counts = own.map(({ after, outcome }) => (outcome === 'sorry server' ? 0 : after.length))
+  const least = counts.reduce((one, other) => Math.min(one, other))
+  const each = counts.some(number => number > least) ? (least > 0 ? 'at least ' : undefined) : ''
+  const rest =
+    each === undefined
+      ? 'some services have no real server left'
+      : `${each}${count(least, 'real server')} ${least === 1 ? 'remains' : 'remain'}`
+  return Number.isFinite(seconds)
+    ? `health checks remove ${name} within ${formatSeconds(seconds)}, and ${rest}`
+    : rest
+}

@@ -1,0 +1,221 @@
+import { elsewhere, fix, look, orElse } from '../../../../core/action.ts'
+import { count, joinWords, plural, withVerb } from '../../../../core/text.ts'
+import type { ServiceCourse } from '../../../../simulation/ipvs/course.ts'
+import { serve } from '../../../../simulation/ipvs/outcome.ts'
+import { isDown, isServing } from '../../../../simulation/ipvs/pool.ts'
+import type { Cluster } from '../../cluster.ts'
+import type { Concern } from '../../prediction.ts'
+import { formatSeconds } from '../../words.ts'
+import { nameServers } from '../places.ts'
+import { aboutServices, nameServices } from '../words.ts'
+import { keepsClients, type Progress, type Share } from './progress.ts'
+
+function describe(shares: readonly Share[], { host }: Progress) {
+  const pools = shares.map(({ pool }) => pool)
+  return {
+    services: nameServices(pools),
+    directors: joinWords([...new Set(shares.map(({ director }) => director.name))]),
+    about: aboutServices(pools, undefined, host.addresses),
+  }
+}
+
+/** It still gets new clients, or would get them after a failover. */
+export function judgeWeights(progress: Progress, courses: readonly ServiceCourse[]): Concern[] {
+  const { host, serving } = progress
+  const setWeight = (shares: readonly Share[]) =>
+    elsewhere(fix(`Set the weight of ${host.name} to 0 on ${describe(shares, progress).directors} first`))
+  if (serving.active.length > 0) {
+    const { services, directors, about } = describe(serving.active, progress)
+    const seconds = courses.reduce((most, { noticed }) => Math.max(most, noticed?.most ?? 0), 0)
+    const time = seconds > 0 ? ` for up to ${formatSeconds(seconds)}` : ''
+    return [
+      {
+        id: 'server-not-drained',
+        state: 'WARNING',
+        text: `some new clients of ${services} fail${time}`,
+        because: `${directors} sends them to ${host.name} until a health check has failed`,
+        actions: [setWeight([...serving.standby, ...serving.active])],
+        about,
+        values: { seconds: seconds || undefined },
+      },
+    ]
+  }
+  if (serving.standby.length === 0) return []
+  const { services, directors, about } = describe(serving.standby, progress)
+  return [
+    {
+      id: 'standby-not-drained',
+      state: 'WARNING',
+      text: `a failover may send clients of ${services} to ${host.name}`,
+      because: `it still has a weight on ${directors}`,
+      actions: [setWeight(serving.standby)],
+      about,
+    },
+  ]
+}
+
+/** Clients that it has, or that come back although it has weight 0. */
+export function judgeClients(progress: Progress): Concern[] {
+  const { host, shares, open, flows, sticky, remembered, reusable } = progress
+  const busy = shares.filter(({ isActive, own }) => isActive && own.some(({ entries }) => entries > 0))
+  const { directors, about } = describe(busy, progress)
+  const wait = elsewhere(fix('Wait, and ask again'))
+  const list = elsewhere(
+    look(
+      `List them on ${directors}`,
+      `ipvsadm -Lnc | grep -F${host.addresses.map(each => ` -e ' ${each.includes(':') ? `[${each}]` : each}:'`).join('')}`,
+    ),
+  )
+  const concerns: Concern[] = []
+  if (open === undefined)
+    concerns.push({
+      id: 'connections-unknown',
+      state: 'UNKNOWN',
+      text: 'open connections may break',
+      because: `${directors} has entries for ${host.name}, but its agent does not report which of them are open`,
+      actions: [list, wait],
+      about,
+    })
+  const left = [(open ?? 0) > 0 && count(open ?? 0, 'open connection'), flows > 0 && count(flows, 'UDP flow')]
+  if (left.some(Boolean))
+    concerns.push({
+      id: 'connections-would-break',
+      state: 'WARNING',
+      text: `${left.filter(Boolean).join(' and ')} ${plural((open ?? 0) + flows, 'breaks', 'break')}`,
+      because: `${directors} still forwards ${plural((open ?? 0) + flows, 'it', 'them')} to ${host.name}`,
+      actions: [wait, list],
+      about,
+      values: { broken: open, flows },
+    })
+  if (sticky.length > 0) {
+    const own = describe(sticky, progress)
+    const isKnown = sticky.every(({ director }) => director.kernel?.settings.expire_quiescent_template === 0)
+    concerns.push({
+      id: 'clients-would-stay',
+      state: isKnown && remembered !== undefined ? 'WARNING' : 'UNKNOWN',
+      text: `${remembered ? count(remembered.clients, 'persistent client') : 'persistent clients'} of ${own.services} may come back, and fail`,
+      because: `weight 0 does not keep them away unless net.ipv4.vs.expire_quiescent_template is 1 on ${own.directors}`,
+      actions: [elsewhere(fix('Run on all directors', 'sysctl -w net.ipv4.vs.expire_quiescent_template=1'))],
+      about: own.about,
+      values: { clients: remembered?.clients, seconds: remembered?.seconds },
+    })
+  }
+  if (reusable > 0)
+    concerns.push({
+      id: 'ports-would-be-reused',
+      state: 'WARNING',
+      text: 'a client that uses its source port again may fail',
+      because: `with net.ipv4.vs.conn_reuse_mode 0, ${directors} sends it to ${host.name} despite weight 0`,
+      actions: [
+        wait,
+        orElse(elsewhere(fix('Run on all directors', 'sysctl -w net.ipv4.vs.conn_reuse_mode=1'))),
+      ],
+      about,
+      values: { entries: reusable },
+    })
+  return concerns
+}
+
+/** Harm that an earlier step has already done. */
+export function judgeOrder(progress: Progress): Concern[] {
+  const { host, shares, serving, service, binding, open = 0 } = progress
+  const concerns: Concern[] = []
+  const isRemoved = binding === 'removed' || binding === 'partly removed'
+  if (isRemoved && service === 'runs') {
+    const isHurting = serving.active.length > 0 || open > 0
+    concerns.push({
+      id: 'vip-removed-first',
+      state: isHurting ? 'CRITICAL' : 'OK',
+      text: isHurting
+        ? `it is late: clients of ${host.name} already get no answer`
+        : 'the order is wrong, but no client notices',
+      because: `${host.name} lacks a VIP while its service runs, so its health checks still pass`,
+      actions: [elsewhere(fix(`Stop the service on ${host.name} now, or add the VIP again`))],
+      about: describe(serving.active, progress).about,
+    })
+  }
+  const drained = shares.filter(
+    ({ isActive, own, pool }) =>
+      isActive && own.some(each => each.real?.weight === 0 || (each.weight === 0 && !isDown(each, pool))),
+  )
+  for (const [outcome, same] of Map.groupBy(drained, ({ pool }) => serve(pool).outcome)) {
+    const { services, directors, about } = describe(same, progress)
+    const isOwn = same.some(({ own }) => own.some(({ weight }) => weight === 0))
+    if (outcome === 'some refused' && isOwn) {
+      const flag = `${same[0]?.pool.scheduler}-fallback`
+      concerns.push({
+        id: 'clients-would-be-refused',
+        state: 'CRITICAL',
+        text: `it is late: some clients of ${services} are already refused`,
+        because: `${directors} keeps choosing ${host.name} despite weight 0, because ${flag} is not set`,
+        actions: [elsewhere(fix(`Add ${flag} on all directors, then run`, 'systemctl reload keepalived'))],
+        about,
+      })
+    }
+    if (outcome === 'sorry server' || outcome === 'no server')
+      concerns.push({
+        id: outcome === 'no server' ? 'no-server-would-remain' : 'sorry-server-would-answer',
+        state: 'CRITICAL',
+        text: `clients of ${services} keep getting ${outcome === 'no server' ? 'no answer' : 'the sorry server'}`,
+        because: `too few real servers have remained on ${directors} since ${host.name} has weight 0`,
+        actions: [elsewhere(fix(`Give ${host.name} its weight back, or bring another real server back`))],
+        about,
+      })
+  }
+  return concerns
+}
+
+/** Other real servers of its services are out too. That only matters as long as it has clients. */
+export function judgeOthers(progress: Progress, cluster: Cluster): Concern[] {
+  const { host, serving } = progress
+  const planned = new Set(cluster.facts.planned)
+  const others = serving.active.flatMap(({ pool }) =>
+    pool.members.filter(({ address, real }) => real !== undefined && !host.addresses.includes(address)),
+  )
+  const out = nameServers(
+    cluster,
+    others.flatMap(each => (isServing(each) ? [] : each.address)),
+  )
+  const hosts = [
+    ...nameServers(
+      cluster,
+      others.map(({ address }) => address),
+    ),
+    ...(serving.active.length > 0 ? cluster.situation.directors.map(({ name }) => name) : []),
+  ]
+  const busy = hosts.filter(name => planned.has(name) && !out.includes(name))
+  if (out.length + busy.length === 0) return []
+  const reasons = [
+    out.length > 0 && `${withVerb(out, 'gets', 'get', 3)} no clients`,
+    busy.length > 0 && `${withVerb(busy, 'is', 'are', 3)} in maintenance`,
+  ]
+  return [
+    {
+      id: 'other-maintenance',
+      state: 'WARNING',
+      text: `${joinWords([host.name, ...out, ...busy], 4)} are out at the same time`,
+      because: reasons.filter(Boolean).join(', and '),
+      actions: [elsewhere(fix(`Bring ${joinWords([...out, ...busy], 3)} back first`))],
+      about: describe(serving.active, progress).about,
+    },
+  ]
+}
+
+/** Before the drain: a setting that would make it endless. */
+export function advisePersistence(progress: Progress): Concern[] {
+  const own = progress.serving.active.filter(
+    each => keepsClients(each) && each.director.kernel?.settings.expire_quiescent_template === 0,
+  )
+  if (own.length === 0) return []
+  const { services, directors, about } = describe(own, progress)
+  return [
+    {
+      id: 'drain-would-not-end',
+      state: 'OK',
+      text: `weight 0 will not keep persistent clients of ${services} away`,
+      because: `net.ipv4.vs.expire_quiescent_template is 0 on ${directors}`,
+      actions: [elsewhere(fix('Run on all directors', 'sysctl -w net.ipv4.vs.expire_quiescent_template=1'))],
+      about,
+    },
+  ]
+}

@@ -1,0 +1,69 @@
+import { elsewhere, look } from '../../../../core/action.ts'
+import type { Gap } from '../../../../core/gap.ts'
+import type { Host } from '../../../facts.ts'
+import type { Cluster } from '../../cluster.ts'
+import type { Concern, Prediction } from '../../prediction.ts'
+import { describeLoss, judgeTables, sortWorstFirst } from '../loss-of-server.ts'
+import { advisePersistence, judgeClients, judgeOrder, judgeOthers, judgeWeights } from './concerns.ts'
+import { findProgress, type Progress } from './progress.ts'
+import { listSteps } from './steps.ts'
+
+/** Whether the service of a real server may be stopped now. It is only OK if that hurts nobody, so a script can wait for it. */
+export function predictServerStop(cluster: Cluster, host: Host): Prediction {
+  const progress = findProgress(cluster, host)
+  const { services, concerns, unseen } = describeLoss(cluster, host)
+  const unread = [...judgeTables(cluster, progress.shares), ...judgeFiles(cluster, host)]
+  const isSeen = unread.length === 0
+  return {
+    question: { kind: 'stop', host: host.name },
+    condition: `you stop ${host.name}`,
+    outcome: describeOutcome(progress, isSeen),
+    concerns: sortWorstFirst([
+      ...judgeOrder(progress),
+      ...concerns.filter(({ id }) => id !== 'table-unknown'),
+      ...judgeWeights(progress, services),
+      ...(cluster.isFilesOnly ? [] : judgeClients(progress)),
+      ...judgeOthers(progress, cluster),
+      ...advisePersistence(progress),
+      ...unread,
+    ]),
+    vips: [],
+    services,
+    broken: isSeen ? progress.open : undefined,
+    steps: listSteps(progress, isSeen),
+    unseen: [...unseen, ...(cluster.isFilesOnly ? [] : listUnseen(progress))],
+  }
+}
+
+function describeOutcome({ host, serving, open, flows, sticky, shares }: Progress, isSeen: boolean): string {
+  if (shares.length === 0) return `no running director has ${host.name} as a real server`
+  if (serving.active.length > 0) return `${host.name} still gets new clients`
+  if (!isSeen || open === undefined) return `${host.name} should get no new clients`
+  const isIdle = open + flows + sticky.length === 0
+  return `${host.name} gets no new clients, ${isIdle ? 'and has no open connections' : 'but still has some from before'}`
+}
+
+function judgeFiles({ isFilesOnly }: Cluster, { name, addresses }: Host): Concern[] {
+  if (!isFilesOnly) return []
+  return [
+    {
+      id: 'connections-unknown',
+      state: 'UNKNOWN',
+      text: 'open connections may break',
+      because: `files do not show the connections of ${name}`,
+      actions: [elsewhere(look('Ask the directors: run the command without --files-only'))],
+      about: { realServers: addresses },
+    },
+  ]
+}
+
+function listUnseen({ host, binding, service }: Progress): Gap[] {
+  if (binding !== 'unknown' && service !== 'unknown') return []
+  return [
+    {
+      subject: `the service and the VIPs on ${host.name}`,
+      reason: 'no agent has reported them',
+      actions: [elsewhere(look(`On ${host.name}, run`, 'check_lvs_realserver'))],
+    },
+  ]
+}

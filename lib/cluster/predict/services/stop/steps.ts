@@ -1,0 +1,109 @@
+import { type Action, elsewhere, fix } from '../../../../core/action.ts'
+import { familyOf } from '../../../../core/address.ts'
+import { count, joinWords, plural } from '../../../../core/text.ts'
+import { lacksFallback } from '../../../../simulation/ipvs/outcome.ts'
+import { isDown } from '../../../../simulation/ipvs/pool.ts'
+import type { Step } from '../../prediction.ts'
+import { formatSeconds } from '../../words.ts'
+import { nameServices } from '../words.ts'
+import type { Progress, Share } from './progress.ts'
+
+/** `isDone` is undefined if nobody can see it. */
+interface Draft {
+  readonly isDone: boolean | undefined
+  readonly action: Action
+  readonly detail?: string
+}
+
+/** The order in which no client notices: the standby, the active director, the connections, the service, the VIP, the files. */
+export function listSteps(progress: Progress, isSeen: boolean): Step[] {
+  const { host, shares, service, binding, vips } = progress
+  const { active = [], standby = [] } = Object.groupBy(shares, ({ isActive }) =>
+    isActive ? 'active' : 'standby',
+  )
+  const isDrained = progress.serving.active.length === 0
+  const drafts: Draft[] = [
+    ...drain(standby, progress.serving.standby, host.name),
+    ...drain(active, progress.serving.active, host.name),
+    {
+      isDone:
+        isSeen && progress.open !== undefined ? isDrained && describeLeft(progress) === undefined : undefined,
+      action: elsewhere(fix('Wait until its connections have ended')),
+      detail: describeLeft(progress),
+    },
+    {
+      isDone: service === 'unknown' ? undefined : service === 'stopped',
+      action: elsewhere(fix(`Stop the service on ${host.name}`)),
+    },
+    ...(vips.length === 0
+      ? []
+      : [
+          {
+            isDone: binding === 'unknown' ? undefined : binding === 'removed',
+            action: elsewhere(
+              fix(`Remove the ${plural(vips.length, 'VIP', 'VIPs')} from ${host.name}`, removeVips(vips)),
+            ),
+          },
+        ]),
+    {
+      isDone: false,
+      action: elsewhere(
+        fix(`If ${host.name} leaves for good, remove it from keepalived.conf, on the standby first`),
+      ),
+    },
+  ]
+  const next = drafts.findIndex(({ isDone }) => isDone !== true)
+  return drafts.map(({ isDone, ...step }, at) => ({
+    ...step,
+    status: isDone ? 'done' : at > next ? 'later' : isDone === undefined ? 'unknown' : 'next',
+  }))
+}
+
+function drain(shares: readonly Share[], serving: readonly Share[], host: string): Draft[] {
+  const weighted = shares.filter(({ own }) => own.some(({ isSorry }) => !isSorry))
+  if (weighted.length === 0) return []
+  const directors = joinWords([...new Set(weighted.map(({ director }) => director.name))])
+  const hashed = serving.filter(({ pool }) => lacksFallback(pool))
+  const flags = joinWords([...new Set(hashed.map(({ pool }) => `${pool.scheduler}-fallback`))])
+  const isFailing = weighted.some(({ own, pool }) =>
+    own.some(each => isDown(each, pool) && (each.real?.weight ?? 0) > 0),
+  )
+  const details = [
+    serving.length > 0 && `it has a weight in ${nameServices(serving.map(({ pool }) => pool))}`,
+    hashed.length > 0 &&
+      `add ${flags} to ${nameServices(hashed.map(({ pool }) => pool))} too, or weight 0 refuses some clients`,
+    serving.length === 0 && isFailing && 'only its failing health checks keep clients away',
+  ]
+  return [
+    {
+      isDone: serving.length === 0,
+      action: elsewhere(
+        fix(
+          `Set the weight of ${host} to 0 in keepalived.conf of ${directors}, then run there`,
+          'systemctl reload keepalived',
+        ),
+      ),
+      detail: details.filter(Boolean).join('; ') || undefined,
+    },
+  ]
+}
+
+/** undefined if nothing is left. */
+function describeLeft({ open = 0, flows, sticky, remembered, reusable }: Progress): string | undefined {
+  const parts = [
+    open > 0 && count(open, 'open connection'),
+    flows > 0 && count(flows, 'UDP flow'),
+    sticky.length > 0 &&
+      (remembered === undefined
+        ? 'perhaps persistent clients'
+        : `${count(remembered.clients, 'persistent client')} for at least ${formatSeconds(remembered.seconds)}`),
+    reusable > 0 && count(reusable, 'reusable entry', 'reusable entries'),
+  ].filter(each => each !== false)
+  return parts.length === 0 ? undefined : `left: ${joinWords(parts)}`
+}
+
+/** Many addresses are the work of a script. */
+function removeVips(vips: readonly string[]): string | undefined {
+  if (vips.length > 4) return undefined
+  return vips.map(vip => `ip address del ${vip}/${familyOf(vip) === 4 ? 32 : 128} dev lo`).join('; ')
+}

@@ -1,0 +1,152 @@
+import { formatService } from '../../core/service.ts'
+import type { Model, RealServer, VirtualServer } from '../../parsers/keepalived/model.ts'
+import { servicesOf } from '../../parsers/keepalived/services.ts'
+import type { Director, TableRow } from '../situation.ts'
+import type { Load } from './kernel.ts'
+
+/** A virtual server as one director has it: its configuration, joined with its table. */
+export interface Pool {
+  readonly key: string
+  /** Absent for a firewall mark. */
+  readonly vip?: string
+  readonly block: VirtualServer
+  readonly scheduler: string
+  /** The table lacks it. */
+  readonly isMissing: boolean
+  /** Those of the table in its order, then the other configured ones. */
+  readonly members: readonly Member[]
+  readonly load?: Load
+}
+
+export interface Member {
+  readonly address: string
+  /** Absent for a sorry server, and for a real server that was added by hand. */
+  readonly real?: RealServer
+  readonly isSorry?: true
+  /** In the table. Absent: the table lacks it. */
+  readonly weight?: number
+  /** Its entries in the list of connections, also those that have ended. */
+  readonly entries: number
+  /** Its established connections. Absent if that is unknown. */
+  readonly open?: number
+}
+
+export type Pools = ReadonlyMap<string, Pool>
+
+/** A short line can configure a huge range of addresses, each with all real servers. */
+const mostPools = 20_000
+const mostMembers = 1_000_000
+
+const known = new WeakMap<Model, WeakMap<object, WeakMap<object, Pools>>>()
+const absent = {}
+
+/** The configured virtual servers of a director, by their keys. Thousands of predictions share them, so they are made once. */
+export function poolsOf({ model, table, kernel }: Pick<Director, 'model' | 'table' | 'kernel'>): Pools {
+  return known
+    .getOrInsertComputed(model, () => new WeakMap())
+    .getOrInsertComputed(table ?? absent, () => new WeakMap())
+    .getOrInsertComputed(kernel ?? absent, () => makePools(model, table, kernel?.services))
+}
+
+function makePools(model: Model, table: Director['table'], loads: readonly Load[] | undefined): Pools {
+  const rows = new Map(table?.map(row => [row.key, row]))
+  const loadOf = new Map(loads?.map(load => [load.key, load]))
+  const pools = new Map<string, Pool>()
+  let members = 0
+  for (const block of model.virtualServers) {
+    for (const service of servicesOf(block)) {
+      if (pools.size >= mostPools || members >= mostMembers) return pools
+      const key = formatService(service)
+      members += block.realServers.length + 1
+      if (pools.has(key)) continue
+      const [row, load] = [rows.get(key), loadOf.get(key)]
+      // Only a tunnel leads to the other family.
+      const reals = block.realServers.filter(each => each.family === service.family || each.method === 'TUN')
+      pools.set(key, {
+        key,
+        vip: service.kind === 'address' ? service.address : undefined,
+        block,
+        scheduler: row?.scheduler ?? block.scheduler,
+        isMissing: table !== undefined && row === undefined,
+        members:
+          table === undefined
+            ? assumeHealthy(block, reals)
+            : joinRow(block, reals, row, loads && (load?.open ?? [])),
+        load,
+      })
+    }
+  }
+  return pools
+}
+
+/** The table that keepalived makes if all health checks pass. */
+function assumeHealthy(block: VirtualServer, reals: readonly RealServer[]): Member[] {
+  const sum = reals.reduce((all, { weight }) => all + weight, 0)
+  const isSorry = block.sorryServer !== undefined && (sum === 0 || sum < block.quorum + block.hysteresis)
+  return [
+    ...reals.map(real => ({
+      address: real.address,
+      real,
+      weight: isSorry ? undefined : real.weight,
+      entries: 0,
+    })),
+    ...listSorry(block, isSorry ? 1 : undefined),
+  ]
+}
+
+function listSorry({ sorryServer }: VirtualServer, weight?: number): Member[] {
+  return sorryServer === undefined
+    ? []
+    : [{ address: sorryServer.address, isSorry: true, weight, entries: 0 }]
+}
+
+function joinRow(
+  block: VirtualServer,
+  reals: readonly RealServer[],
+  row: TableRow | undefined,
+  open: readonly number[] | undefined,
+): Member[] {
+  const byAddress = Map.groupBy(reals, ({ address }) => address)
+  const sorry = block.sorryServer
+  const present = (row?.servers ?? []).map(([address, port, , weight, entries], at): Member => {
+    const same = byAddress.get(address) ?? []
+    const isSorry = sorry?.address === address && (same.length === 0 || sorry.port === port)
+    // With DR and TUN, the kernel may have another port than the file.
+    const real = same.find(each => each.port === port) ?? (isSorry ? undefined : same[0])
+    const kind = real === undefined && isSorry ? ({ isSorry: true } as const) : { real }
+    return { address, ...kind, weight, entries, open: open && (open[at] ?? 0) }
+  })
+  const found = new Set(present.map(({ real }) => real))
+  return [
+    ...present,
+    ...reals.flatMap(real => (found.has(real) ? [] : { address: real.address, real, entries: 0 })),
+    ...(present.some(({ isSorry }) => isSorry) ? [] : listSorry(block)),
+  ]
+}
+
+/** It gets new clients. */
+export function isServing({ weight = 0 }: Member): boolean {
+  return weight > 0
+}
+
+/** Its health check fails: keepalived has removed it, or has set its weight to 0. */
+export function isDown({ real, weight }: Member, pool: Pool): boolean {
+  if (real === undefined || real.checkers.length === 0 || pool.isMissing) return false
+  // The sorry server replaces healthy real servers too.
+  if (weight === undefined) return !pool.members.some(each => each.isSorry && isServing(each))
+  return weight === 0 && real.weight > 0 && real.inhibitOnFailure
+}
+
+export function addressesOf(members: readonly Member[]): string[] {
+  return [...new Set(members.map(({ address }) => address))]
+}
+
+/** Established connections. undefined if they are unknown. */
+export function countOpen(members: readonly Member[]): number | undefined {
+  let sum = 0
+  for (const { open, weight } of members) {
+    if (open === undefined && weight !== undefined) return undefined
+    sum += open ?? 0
+  }
+  return sum
+}
