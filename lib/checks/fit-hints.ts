@@ -33,9 +33,9 @@ export function runInside(pid: number | string, command: string): string {
   return `nsenter -t ${pid} -m -r ${command.includes('&&') ? `sh -c ${quoteWord(command)}` : command}`
 }
 
-type Verb = 'start' | 'restart' | 'reload' | 'status' | 'cat'
+type Verb = 'start' | 'stop' | 'restart' | 'reload' | 'status' | 'cat'
 
-const ofService = /^systemctl (start|restart|reload|status|cat) keepalived$/
+const ofService = /^systemctl (start|stop|restart|reload|status|cat) keepalived$/
 const ofJournal = /^journalctl -u keepalived( .*)?$/
 const aboutFiles = /^(?:ls -l|chmod|keepalived --version$)/
 const inUsualFolder = /^(grep -r .*) \/etc\/keepalived$/
@@ -73,6 +73,7 @@ function fitAction(action: Action, manager: Manager): Action {
 /** For a container whose engine is unknown. */
 const inWords = {
   start: 'start the container of keepalived',
+  stop: 'stop the container of keepalived',
   restart: 'restart the container of keepalived',
   reload: 'restart the container of keepalived',
   status: 'check the container of keepalived',
@@ -90,6 +91,7 @@ function control(verb: Verb, { isContainer, unit, engine, id, pid, words }: Mana
   if (words !== undefined) {
     const start = words.map(quoteWord).join(' ')
     if (isLook) return 'ps -C keepalived -o pid,args'
+    if (step === 'stop') return pid === undefined ? undefined : `kill ${pid}`
     // It refuses to start while the old one has its pid files.
     return step === 'start' || pid === undefined
       ? start

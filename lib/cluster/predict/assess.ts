@@ -12,6 +12,7 @@ import { judgeVips } from './judge-vips.ts'
 import { findGap, hasMoved, listNames, playAll } from './moves.ts'
 import type { Concern, Prediction } from './prediction.ts'
 import { judgeServices } from './services/judge.ts'
+import { judgeUnmanaged } from './unmanaged.ts'
 import { formatSeconds } from './words.ts'
 
 export interface Happening extends Pick<Prediction, 'question' | 'condition'> {
@@ -28,9 +29,11 @@ export function assess(
   const moves = course.vips
   const services = moveServices(cluster.situation, course)
   const general = listGeneralDoubts(cluster)
+  const unmanaged = judgeUnmanaged(events, moves, cluster)
   const own = [
     ...judgeVips(moves, cluster),
     ...judgeHolders(moves, cluster),
+    ...unmanaged.concerns,
     ...judgeServices(cluster, services, { isPlanned }),
   ]
   const hasPrograms =
@@ -47,7 +50,7 @@ export function assess(
     notes: hasPrograms
       ? ['open connections to a program on the director break when its VIP moves']
       : undefined,
-    unseen: [...listUntested(moves, cluster), ...listGeneralGaps(cluster)],
+    unseen: [...unmanaged.unseen, ...listUntested(moves, cluster), ...listGeneralGaps(cluster)],
     after: course.after,
   }
 }

@@ -1,0 +1,45 @@
+import { elsewhere, fix } from '../../core/action.ts'
+import { joinWords, plural } from '../../core/text.ts'
+import type { Event } from '../../simulation/situation.ts'
+import type { Cluster } from './cluster.ts'
+import type { Move } from './moves.ts'
+import type { Prediction } from './prediction.ts'
+
+/** The addresses of services that no instance moves, if a director leaves. A router or another program decides about them. */
+export function judgeUnmanaged(
+  events: readonly Event[],
+  moves: readonly Move[],
+  { facts, situation }: Cluster,
+): Pick<Prediction, 'concerns' | 'unseen'> {
+  const leaving = events.find(({ kind }) => kind === 'dies' || kind === 'stops')
+  if (leaving === undefined) return { concerns: [], unseen: [] }
+  const managed = new Set(moves.flatMap(({ vips }) => vips))
+  const vips = [...new Set(facts.layout.services.flatMap(({ vip }) => vip ?? [])).difference(managed)]
+  if (vips.length === 0) return { concerns: [], unseen: [] }
+  const names = joinWords(vips, 3)
+  const reason = `no VRRP instance moves ${plural(vips.length, 'it', 'them')}`
+  const actions = [
+    elsewhere(
+      fix('If the address follows an instance, declare it in the site file', 'lvs-checks docs site-file'),
+    ),
+  ]
+  // A router often reaches such addresses through the VIP of an instance.
+  if (moves.length > 0)
+    return { concerns: [], unseen: [{ subject: `where the clients of ${names} go`, reason, actions }] }
+  const shared = { about: { vips }, isByDesign: true, actions: [] } as const
+  const concern =
+    situation.directors.length === 1
+      ? ({
+          id: 'vip-would-vanish',
+          state: 'CRITICAL',
+          text: `clients of ${names} get no answer`,
+          because: `${leaving.director} is the only director`,
+        } as const)
+      : ({
+          id: 'cannot-predict',
+          state: 'UNKNOWN',
+          text: `the next holder of ${names} is unknown`,
+          because: reason,
+        } as const)
+  return { concerns: [{ ...concern, ...shared }], unseen: [] }
+}
