@@ -8,14 +8,16 @@ const limit = 60_000
 
 /**
  * What an agent tells the monitoring host: one line of JSON. A long answer is compressed. If that is not enough, it loses
- * its table, then its performance data, the ends of long lists and the less important problems.
+ * its connections, then its table, then its performance data, the ends of long lists and the less important problems.
  * gather/read-answer.ts reads it.
  */
 export function writeAnswer({ problem, began, ended, reports, views: [view] }: ClusterFacts): string {
   const whole = { version, problem, began, ended, reports, view }
   const plain = renderFacts(whole)
   if (Buffer.byteLength(plain) < limit) return `${plain}\n`
-  const withoutTable = { ...whole, view: { ...view, table: undefined } }
+  const kernel = view?.kernel && { settings: view.kernel.settings }
+  const withoutConnections = { ...whole, view: { ...view, kernel } }
+  const withoutTable = { ...whole, view: { ...view, kernel, table: undefined } }
   const brief = (most: number, longest: number) => ({
     ...withoutTable,
     reports: reports.map(each => ({
@@ -28,7 +30,7 @@ export function writeAnswer({ problem, began, ended, reports, views: [view] }: C
   })
   // Not imported: few answers need it, and it would slow down each start.
   const { deflateSync } = process.getBuiltinModule('node:zlib')
-  const packed = [whole, withoutTable, brief(20, 20_000), brief(20, 200), brief(1, 20)]
+  const packed = [whole, withoutConnections, withoutTable, brief(20, 20_000), brief(20, 200), brief(1, 20)]
     .values()
     .map(each => deflateSync(JSON.stringify(each)).toString('base64'))
     .find(({ length }) => length < limit)

@@ -17,6 +17,7 @@ import type { AdvertFilter, Instance, Layout, View, VirtualService } from '../fa
 import type { ClusterOptions } from '../options.ts'
 import { runInTurns, waitUntilIdle } from './concurrency.ts'
 import { readHistory } from './history.ts'
+import { describeKernel, readKernel } from './kernel.ts'
 import { emptyLayout, listServices } from './layout.ts'
 import { findOwnCalls } from './own-calls.ts'
 import { findLocalCall, withoutUntested } from './own-services.ts'
@@ -40,6 +41,9 @@ export async function gatherOwnHost(options: ClusterOptions, context: Context): 
   const calls = options.call.length > 0 ? options.call.map(splitWords) : await findOwnCalls(context)
   if (calls.length === 0) return { problem: nothing, layout: emptyLayout(host), reports: [], views: [] }
   const before = await readLocalAddresses('/proc/net', context.probes)
+  // The checks of two directors take different times, but both agents start at the same moment.
+  const hasTable = calls.some(([check]) => check === 'check_ipvs_drift')
+  const early = hasTable ? await readKernel(undefined, context.probes) : undefined
   const checked = await runOwnChecks(calls, context)
   const director = factsOf<DirectorFacts>('check_lvs_director', checked).find(({ local }) => local)?.local
   const [drift] = factsOf<DriftFacts>('check_ipvs_drift', checked)
@@ -65,6 +69,7 @@ export async function gatherOwnHost(options: ClusterOptions, context: Context): 
         instances,
         manager: director?.manager,
         table: drift && listRows(drift),
+        kernel: drift && early && (await describeKernel(drift, director, early, context.probes)),
         ...(director && (await describeAddresses(director, context))),
         advertFilter: await findAdvertFilter(director, checked),
         services: listReadiness(checked),

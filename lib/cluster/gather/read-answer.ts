@@ -137,6 +137,31 @@ const row = z.object({
   scheduler: name,
   servers: z.array(z.tuple([name, amount, name, amount, amount])),
 })
+const fingerprints = z.string().max(20_000).optional()
+const kernel = z.object({
+  settings: z.record(id, z.number()).refine(each => Object.keys(each).length <= 50),
+  services: z
+    .array(
+      z.object({
+        key: name,
+        open: z.array(amount),
+        idle: fingerprints,
+        busy: fingerprints,
+        closed: fingerprints,
+      }),
+    )
+    .optional(),
+  sample: z
+    .object({
+      isWhole: z.boolean(),
+      hasFingerprints: z.boolean(),
+      idleShare: z.number().min(0).max(1),
+      ended: amount,
+      endedCopies: amount,
+      remembered: z.array(z.tuple([name, amount, seconds])).max(20_000),
+    })
+    .optional(),
+})
 const event = z.object({
   time,
   kind: z.enum(['MASTER', 'BACKUP', 'FAULT', 'removed', 'added', 'note']),
@@ -168,6 +193,7 @@ export const answerSchema = z.object({
     .object({
       instances: z.array(instance).max(2_000).optional(),
       table: z.array(row).optional(),
+      kernel: kernel.optional().catch(undefined),
       addresses: addresses.optional().catch(undefined),
       manager: managerSchema,
       routed: addresses.optional().catch(undefined),

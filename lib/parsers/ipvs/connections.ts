@@ -44,6 +44,18 @@ export function parseConnections(text: string, origin: 'LOCAL' | 'SYNC' = 'LOCAL
   return connections
 }
 
+const template = new RegExp(
+  `^[A-Z]+ +${address} 0000 ${address} (${hex}) (${address}) (${hex}) [A-Z_]+ +(?:LOCAL|SYNC) +(\\d+)\n`,
+  'gm',
+)
+
+/** The entries of persistence in the same file: one for each client. The kernel marks an invalid one with the ports 65535. */
+export function parseTemplates(text: string): Pick<Connection, 'server' | 'left'>[] {
+  return [...text.matchAll(template)].flatMap(({ 1: virtualPort, 2: server = '', 3: port, 4: left }) =>
+    virtualPort === 'FFFF' && port === 'FFFF' ? [] : { server, left: Number(left) },
+  )
+}
+
 /** `C000020A 0050` as `192.0.2.10:80`, and an address without a port as `192.0.2.10`. */
 export function formatPlace(place: string): string {
   const [host = '', port] = place.split(' ')

@@ -5,8 +5,7 @@ import type { Cluster } from '../cluster.ts'
 import type { Prediction } from '../prediction.ts'
 import { formatSeconds } from '../words.ts'
 import { describeLoss } from './loss-of-server.ts'
-
-export { predictServerStop } from './stop/predict.ts'
+import { assessStop } from './stop/assess.ts'
 
 export function predictServerFailures(cluster: Cluster): Prediction[] {
   return cluster.facts.layout.realServers.map(host => predictServerFailure(cluster, host))
@@ -26,7 +25,16 @@ export function predictServerFailure(cluster: Cluster, host: Host): Prediction {
   }
 }
 
-/** `the directors remove it within 5 s, and 3 real servers remain` */
+/** Whether the service of a real server may be stopped now. It is only OK if that hurts nobody, so a script can wait for it. */
+export function predictServerStop(cluster: Cluster, host: Host): Prediction {
+  return {
+    question: { kind: 'stop', host: host.name },
+    condition: `you stop ${host.name}`,
+    ...assessStop(cluster, host),
+  }
+}
+
+/** `health checks remove web2 within 5 s, and 3 real servers remain` */
 function describeOutcome(services: readonly ServiceCourse[], { name, addresses }: Host): string {
   const own = services.filter(({ before }) => before.some(each => addresses.includes(each)))
   if (own.length === 0) return `${name} gets no new clients anyway`

@@ -8,15 +8,12 @@ import { advisePersistence, judgeClients, judgeOrder, judgeOthers, judgeWeights 
 import { findProgress, type Progress } from './progress.ts'
 import { listSteps } from './steps.ts'
 
-/** Whether the service of a real server may be stopped now. It is only OK if that hurts nobody, so a script can wait for it. */
-export function predictServerStop(cluster: Cluster, host: Host): Prediction {
+export function assessStop(cluster: Cluster, host: Host): Omit<Prediction, 'question' | 'condition'> {
   const progress = findProgress(cluster, host)
   const { services, concerns, unseen } = describeLoss(cluster, host)
   const unread = [...judgeTables(cluster, progress.shares), ...judgeFiles(cluster, host)]
   const isSeen = unread.length === 0
   return {
-    question: { kind: 'stop', host: host.name },
-    condition: `you stop ${host.name}`,
     outcome: describeOutcome(progress, isSeen),
     concerns: sortWorstFirst([
       ...judgeOrder(progress),

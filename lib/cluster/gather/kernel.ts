@@ -1,0 +1,93 @@
+/** The settings and the connections of IPVS, for predictions. */
+import type { DriftFacts } from '../../checks/ipvs-drift/facts.ts'
+import type { LocalFacts } from '../../checks/lvs-director/facts.ts'
+import { formatService } from '../../core/service.ts'
+import { formats } from '../../parsers/host/formats.ts'
+import {
+  type ConnectionSample,
+  type Print,
+  summarizeConnections,
+} from '../../parsers/ipvs/connection-sample.ts'
+import type { TableService } from '../../parsers/ipvs/table.ts'
+import { readKernelFileStart } from '../../probe/host/sources.ts'
+import { readSysctl } from '../../probe/host/sysctl.ts'
+import type { Probes } from '../../probe/probes.ts'
+import { type Kernel, kernelSettings, type Load } from '../../simulation/ipvs/kernel.ts'
+
+export interface Reading {
+  readonly settings: Kernel['settings']
+  readonly sample?: ConnectionSample & { readonly isWhole: boolean }
+}
+
+/** About 3,500 connections of IPv4. For each page of the file, the kernel walks through its list from the beginning. */
+const sampleSize = 256 * 1024
+/** Longer than any line. */
+const longestLine = 256
+
+/** @param pid a process in another network namespace. /proc/sys only shows the settings of our own */
+export async function readKernel(pid: number | undefined, probes: Probes): Promise<Reading> {
+  const path = `/proc/${pid === undefined ? '' : `${pid}/`}net/ip_vs_conn_sync`
+  const text = await readKernelFileStart(path, sampleSize, formats.connections, probes)
+  const settings: Record<string, number> = {}
+  for (const name of pid === undefined && text.ok ? kernelSettings : []) {
+    const setting = await readSysctl(['net', 'ipv4', 'vs', name], probes)
+    if (setting.ok) settings[name] = setting.value
+  }
+  if (!text.ok) return { settings }
+  const isWhole = text.value.length < sampleSize - longestLine
+  return { settings, sample: { ...summarizeConnections(text.value), isWhole } }
+}
+
+/** @param own what readKernel() has found in our own network namespace */
+export async function describeKernel(
+  { table, expected }: DriftFacts,
+  director: LocalFacts | undefined,
+  own: Reading,
+  probes: Probes,
+): Promise<Kernel | undefined> {
+  if (!table.ok || !expected.ok || table.value.saved || table.value.noModule) return undefined
+  const { pid, source, services } = table.value
+  const isElsewhere =
+    expected.value.global.ipvsNamespace !== undefined ||
+    (director?.keepalived.ok === true && director.keepalived.value.running?.network === 'other')
+  const isKnown = expected.value.global.ipvsNamespace === undefined && pid !== undefined
+  const { settings, sample } = !isElsewhere ? own : isKnown ? await readKernel(pid, probes) : nothing
+  const prints = sample?.isWhole ? sample.prints : undefined
+  return {
+    settings,
+    // `ipvsadm -S` shows no connections.
+    services: source === 'save' ? undefined : listLoads(services, prints ?? []),
+    sample: sample && {
+      isWhole: sample.isWhole,
+      hasFingerprints: prints !== undefined,
+      idleShare: sample.idleShare,
+      ended: sample.ended,
+      endedCopies: sample.endedCopies,
+      remembered: sample.remembered,
+    },
+  }
+}
+
+const nothing: Reading = { settings: {} }
+
+function listLoads(services: readonly TableService[], prints: readonly Print[]): Load[] {
+  const keys = new Set(services.map(({ service }) => formatService(service)))
+  // An entry has the address that the client has used, but not its firewall mark.
+  const marks = services.filter(({ service }) => service.kind === 'fwmark').toReversed()
+  const byServer = new Map(
+    marks.flatMap(({ service, servers }) => servers.map(({ address }) => [address, formatService(service)])),
+  )
+  const byKey = Map.groupBy(prints, ({ virtual, server }) => {
+    const direct = [`TCP ${virtual}`, `TCP ${virtual.replace(/\d+$/, '0')}`].find(key => keys.has(key))
+    return direct ?? byServer.get(server)
+  })
+  return services.flatMap(({ service, servers }) => {
+    const key = formatService(service)
+    const open = servers.map(({ active = 0 }) => active)
+    const own = byKey.get(key) ?? []
+    if (own.length === 0 && open.every(each => each === 0)) return []
+    const join = (kind: Print['kind']) =>
+      own.flatMap(each => (each.kind === kind ? each.fingerprint : [])).join('') || undefined
+    return { key, open, idle: join('idle'), busy: join('busy'), closed: join('closed') }
+  })
+}
