@@ -102,4 +102,6 @@ export interface Doubt {
     | 'not modelled'
   /** The tracker or the keyword. */
   readonly subject?: string
+  /** All lists of holders that can come about. Absent if not even they are known. */
+  readonly outcomes?: readonly (readonly string[])[]
 }

@@ -19,11 +19,14 @@ export interface Readings {
 /** A tracker of a director, with all its uses. */
 export interface Known extends Readings {
   readonly tracked: Tracked
+  /** keepalived only runs a script if some instance does not ignore it. */
+  readonly isUsed: boolean
   /** Seconds until keepalived has noticed a new reading. */
   readonly noticed: (reading: Reading) => Seconds
 }
 
 const known = new WeakMap<Model, ReadonlyMap<string, Known>>()
+const uses = new WeakMap<VrrpInstance, readonly Watch[]>()
 
 export function keyOf({ kind, name }: Tracked): string {
   return `${kind} ${name}`
@@ -37,13 +40,17 @@ export function listTracked({ model }: Pick<Director, 'model'>): Tracked[] {
 /** By keyOf(). */
 export function findTrackers(model: Model): ReadonlyMap<string, Known> {
   return known.getOrInsertComputed(model, () => {
-    const uses = Map.groupBy(model.instances.flatMap(listUses), keyOf)
-    return new Map([...uses].map(([key, watches]) => [key, describe(watches)]))
+    const byKey = Map.groupBy(model.instances.flatMap(listUses), keyOf)
+    return new Map([...byKey].map(([key, watches]) => [key, describe(watches)]))
   })
 }
 
 /** Its watches, and the interfaces that it needs although it may not track them. */
-export function listUses(instance: VrrpInstance): Watch[] {
+export function listUses(instance: VrrpInstance): readonly Watch[] {
+  return uses.getOrInsertComputed(instance, collectUses)
+}
+
+function collectUses(instance: VrrpInstance): Watch[] {
   const devices = new Set([instance.interface?.value, ...instance.vips.map(({ device }) => device)])
   const needed = [...devices].flatMap((name): Watch[] =>
     name === undefined ? [] : [{ kind: 'interface', name, weight: 0, mark: instance.mark }],
@@ -89,5 +96,10 @@ function describe(uses: readonly Watch[]): Known {
       ? { least: (runs - 1) * interval, most: runs * interval }
       : { least: delay, most: delay }
   }
-  return { tracked: { kind, name }, ...findReadings(uses), noticed }
+  return {
+    tracked: { kind, name },
+    isUsed: uses.some(each => !each.ignoredFor),
+    ...findReadings(uses),
+    noticed,
+  }
 }

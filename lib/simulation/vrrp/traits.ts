@@ -14,7 +14,7 @@ const since = {
   signsDifferently: '2.4.2',
 } as const
 
-export type Traits = Readonly<Record<keyof typeof since, boolean>>
+export type Traits = Readonly<Record<keyof typeof since, boolean>> & { readonly version: string }
 
 /** One version for each set of traits, the newest first. keepalived 2.1 also drops some scripts. */
 export const typicalVersions: readonly string[] = ['2.4.3', '2.2.7', '2.2.4', '2.1.5']
@@ -22,6 +22,7 @@ export const typicalVersions: readonly string[] = ['2.4.3', '2.2.7', '2.2.4', '2
 export function traitsOf(version: string): Traits {
   const has = (trait: keyof typeof since): boolean => !isNewer(since[trait], version)
   return {
+    version,
     listensWhileDelayed: has('listensWhileDelayed'),
     identifiesByGroup: has('identifiesByGroup'),
     trustsNewScripts: has('trustsNewScripts'),

@@ -1,0 +1,164 @@
+/** Builds the machine of an arena, in the state that the directors report. */
+import { findRefusal, type Guesses, hasSwitch, type Refusal } from './adverts.ts'
+import type { Arena, Seat } from './layout.ts'
+import {
+  type Condition,
+  findDownTimer,
+  hearAsBackup,
+  isHolding,
+  isLive,
+  type Machine,
+  type Node,
+  type Role,
+  type Settings,
+} from './machine.ts'
+import { owner } from './priority.ts'
+
+/** No real circle is larger, and the work grows with the square of its size. */
+export const largestCircle = 64
+
+/** The part of an arena that no event changes. */
+export interface Wiring {
+  readonly seats: readonly Seat[]
+  readonly settings: readonly Settings[]
+  /** The ends are places in `seats`. */
+  readonly wires: readonly {
+    readonly from: number
+    readonly to: number
+    readonly refusal: Refusal | undefined
+  }[]
+  readonly places: ReadonlyMap<Seat, number>
+}
+
+/** An instance before the event. */
+export interface Stance {
+  readonly role: Role
+  readonly condition: Condition
+}
+
+/** What nobody can know about the timers. */
+export interface Chance {
+  /** The part of its interval that has passed since the last advert of an instance, from 0 to 1. */
+  readonly phaseOf: (seat: Seat) => number
+  readonly latenessOf: (seat: Seat) => number
+}
+
+export interface Start {
+  readonly wiring: Wiring
+  readonly stances: readonly Stance[]
+  readonly isFiltered: (sender: Seat, receiver: Seat) => boolean
+  readonly winsTie: Machine['winsTie']
+}
+
+const wirings = new WeakMap<Arena, Map<string, Wiring>>()
+const filtered: Refusal = { reason: 'packet filter', isLost: true }
+
+export function findWiring(arena: Arena, guesses: Guesses): Wiring {
+  const known = wirings.getOrInsertComputed(arena, () => new Map())
+  return known.getOrInsertComputed(`${guesses.version} ${guesses.peersDiffer}`, () => {
+    const { seats } = arena
+    const places = new Map(seats.map((seat, at) => [seat, at]))
+    const wires = seats.flatMap((sender, from) =>
+      (sender.circle.length > largestCircle ? [] : sender.circle)
+        .filter(({ director }) => director !== sender.director)
+        .map(receiver => ({
+          from,
+          to: places.get(receiver) ?? from,
+          refusal: findRefusal(sender, receiver, guesses),
+        })),
+    )
+    return { seats, settings: seats.map(readSettings), wires, places }
+  })
+}
+
+function readSettings({ instance }: Seat): Settings {
+  const { advertInterval, version, nopreempt, candidate, state, priority } = instance
+  return {
+    interval: Math.max(0.01, advertInterval.value),
+    isVersion3: version.value === 3,
+    downAdverts: candidate?.conduct?.downAdverts ?? 3,
+    nopreempt: nopreempt !== undefined,
+    preemptDelay: candidate?.preemptDelay ?? 0,
+    answersLower: !hasSwitch(instance, 'lower_prio_no_advert'),
+    answersHigher: hasSwitch(instance, 'higher_prio_send_advert'),
+    ignoresAdverts: hasSwitch(instance, 'owner_ignore_adverts'),
+    isEager: state.value === 'MASTER' && priority.value === owner,
+  }
+}
+
+export function assemble({ wiring, stances, isFiltered, winsTie }: Start, chance: Chance): Machine {
+  const units = new Map<readonly Seat[], Node[]>()
+  const nodes = wiring.seats.map((seat, at) => {
+    const { role, condition } = stances[at] as Stance
+    const settings = wiring.settings[at] as Settings
+    const unit = units.getOrInsertComputed(seat.unit, () => [])
+    const node: Node = {
+      seat,
+      settings,
+      unit,
+      incoming: [],
+      outgoing: [],
+      lateness: chance.latenessOf(seat),
+      role,
+      condition,
+      wants: false,
+      due: Number.POSITIVE_INFINITY,
+      downTimer: 0,
+      masterInterval: settings.interval,
+      lastSender: undefined,
+      preemptsAt: undefined,
+      notBefore: Number.NEGATIVE_INFINITY,
+      changes: [],
+    }
+    unit.push(node)
+    return node
+  })
+  for (const wire of wiring.wires) {
+    const [from, to] = [nodes[wire.from] as Node, nodes[wire.to] as Node]
+    const link = {
+      from,
+      to,
+      refusal: !wire.refusal?.isLost && isFiltered(from.seat, to.seat) ? filtered : wire.refusal,
+    }
+    from.outgoing.push(link)
+    to.incoming.push(link)
+  }
+  const machine: Machine = { nodes, now: 0, queue: [], winsTie }
+  setTimers(machine, chance)
+  for (const unit of units.values()) if (unit[0]?.role === 'BACKUP') setWaiting(unit, chance)
+  return machine
+}
+
+/** Each BACKUP has heard the last advert of each MASTER. */
+function setTimers(machine: Machine, { phaseOf }: Chance): void {
+  for (const node of machine.nodes) {
+    const passed = phaseOf(node.seat) * node.settings.interval
+    node.downTimer = findDownTimer(node)
+    if (node.role === 'BACKUP') node.due = node.downTimer - passed + node.lateness
+    else if (node.role === 'MASTER') node.due = node.settings.interval - passed + node.lateness
+  }
+  for (const node of machine.nodes) {
+    if (node.role !== 'BACKUP') continue
+    const heard = node.incoming.filter(isLive)
+    for (const link of heard) {
+      // It is BACKUP, so it has accepted this sender before their settings came to differ.
+      if (heard.length === 1) node.lastSender = link.from
+      machine.now = -phaseOf(link.from.seat) * link.from.settings.interval
+      hearAsBackup(machine, link, link.from.condition.priority)
+    }
+  }
+  machine.now = 0
+}
+
+/** If one member holds a sync group back, the others have long wanted to take over. Otherwise a preempt_delay is under way. */
+function setWaiting(unit: readonly Node[], { phaseOf }: Chance): void {
+  const eager = unit.filter(node => !node.incoming.some(isHolding))
+  for (const node of eager) {
+    const rest = 1 - phaseOf(node.seat)
+    if (eager.length < unit.length) {
+      node.wants = true
+      node.preemptsAt &&= Number.NEGATIVE_INFINITY
+      node.due = rest * findDownTimer(node)
+    } else node.preemptsAt &&= rest * node.settings.preemptDelay
+  }
+}

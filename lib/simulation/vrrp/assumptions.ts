@@ -1,0 +1,199 @@
+/** What a situation leaves open about an arena. Each gap only counts if another guess gives another result. */
+import { unknownVersion } from '../../parsers/keepalived/version.ts'
+import { listsPeer } from './addresses.ts'
+import { hasSwitch } from './adverts.ts'
+import { findWiring, largestCircle } from './assemble.ts'
+import { type Before, findBefore } from './before.ts'
+import type { Doubt } from './course.ts'
+import { familyOf } from './identity.ts'
+import type { Arena, Seat } from './layout.ts'
+import { owner } from './priority.ts'
+import type { Happening } from './steps.ts'
+import { keyOf, listWatches } from './trackers.ts'
+import { typicalVersions } from './traits.ts'
+import { type Assumption, isDroppable, reportOf, stateOf, type World } from './world.ts'
+
+/** With more unseen trackers on a director, it only tries that these fail alone, and that all fail together. */
+const mostUnseen = 6
+
+const known = new WeakMap<World['reports'], Map<Arena, readonly Before[]>>()
+
+/** The states that fit the reports best. The first is the most likely one. */
+export function listBefores(arena: Arena, reports: World['reports']): readonly Before[] {
+  const make = (assumption: Assumption): Before => findBefore(arena, { reports, assumption })
+  return known
+    .getOrInsertComputed(reports, () => new Map())
+    .getOrInsertComputed(arena, () => {
+      const all = [
+        {},
+        ...listAbsences(arena, reports),
+        ...listUnseen(arena, reports),
+        ...listDrops(arena),
+      ].map(make)
+      const least = Math.min(...all.map(({ misfits }) => misfits))
+      const fitting = all.filter(({ misfits }) => misfits === least)
+      const best = fitting[0] as Before
+      return [
+        ...fitting,
+        ...listGuesses(arena, best).map(each => make({ ...best.world.assumption, ...each })),
+      ]
+    })
+}
+
+/** Further states for an event that reads a file. */
+export function listBootBefores(arena: Arena, { world, stances }: Before): Before[] {
+  const stuck = arena.seats.find((_, at) => stances[at]?.isStuck)
+  const cures: Assumption[] =
+    stuck === undefined
+      ? []
+      : [{ isCured: true, doubt: { director: stuck.director, kind: 'tracker unseen' } }]
+  return [...listVersions(arena), ...cures].map(each =>
+    findBefore(arena, { ...world, assumption: { ...world.assumption, ...each } }),
+  )
+}
+
+function listAbsences({ seats }: Arena, reports: World['reports']): Assumption[] {
+  const unknown = Map.groupBy(
+    seats.filter(seat => stateOf(reports, seat) === undefined),
+    ({ director }) => director,
+  )
+  return [...unknown].map(([director, [seat]]) => {
+    const isSilent = reports.get(director)?.director.keepalived === 'unknown'
+    return {
+      absent: director,
+      doubt: isSilent
+        ? { director, kind: 'silent' }
+        : { director, kind: 'role unknown', subject: seat?.instance.name },
+    }
+  })
+}
+
+function listUnseen({ seats }: Arena, reports: World['reports']): Assumption[] {
+  return [...Map.groupBy(seats, ({ director }) => director)].flatMap(([director, own]) => {
+    const {
+      unseen,
+      director: { keepalived },
+    } = reportOf(reports, own[0] as Seat)
+    const isSilent = keepalived === 'unknown'
+    if (unseen.size === 0 && !isSilent) return []
+    const watches = own
+      .flatMap(({ instance }) => listWatches(instance))
+      .filter(each => !each.ignoredFor && (isSilent ? each.weight !== 0 : unseen.has(keyOf(each))))
+    const names = new Map(watches.map(each => [keyOf(each), each.name]))
+    const keys = [...names.keys()]
+    const sets = [...keys.slice(0, mostUnseen).map(key => [key]), ...(keys.length > 1 ? [keys] : [])]
+    return sets.map(
+      (set): Assumption => ({
+        failing: { director, keys: new Set(set) },
+        doubt: isSilent
+          ? { director, kind: 'silent' }
+          : { director, kind: 'tracker unseen', subject: names.get(set[0] ?? '') },
+      }),
+    )
+  })
+}
+
+function listDrops({ seats }: Arena): Assumption[] {
+  for (const seat of seats) {
+    const script = listWatches(seat.instance).find(each => isDroppable(seat, each))
+    const kind = seat.host.model.global.version === unknownVersion ? 'version unknown' : 'tracker unseen'
+    if (script !== undefined)
+      return [{ dropsScripts: true, doubt: { director: seat.director, kind, subject: script.name } }]
+  }
+  return []
+}
+
+/** The reports cannot rule these out: with files alone, they are themselves the result of a guess. */
+function listGuesses(arena: Arena, { wiring, hasUnexplainedSplit }: Before): Assumption[] {
+  const director = arena.seats[0]?.director ?? ''
+  const changesAdverts = (guess: Assumption): boolean =>
+    findWiring(arena, guess).wires.some(
+      ({ refusal }, at) => refusal?.reason !== wiring.wires[at]?.refusal?.reason,
+    )
+  const unsure = arena.seats.find(
+    seat =>
+      seat.instance.unicastPeers.length > 0 &&
+      seat.circle.length <= largestCircle &&
+      seat.circle.some(peer => peer.director !== seat.director && listsPeer(seat, peer) === undefined),
+  )
+  const peers: Assumption[] =
+    unsure === undefined
+      ? []
+      : [{ peersDiffer: true, doubt: notModelled(unsure.director, 'unicast_peer without unicast_src_ip') }]
+  const hearings = hasUnexplainedSplit ? (['one way', 'both ways'] as const) : []
+  return [
+    ...[...listVersions(arena), ...peers].filter(changesAdverts),
+    ...hearings.map(hearing => ({ hearing, doubt: notModelled(director, 'a network that loses adverts') })),
+  ]
+}
+
+function listVersions({ seats }: Arena): Assumption[] {
+  const director = seats.find(({ host }) => host.model.global.version === unknownVersion)?.director
+  return director === undefined
+    ? []
+    : typicalVersions.slice(1).map(version => ({ version, doubt: { director, kind: 'version unknown' } }))
+}
+
+function notModelled(director: string, subject: string): Doubt {
+  return { director, kind: 'not modelled', subject }
+}
+
+const blindSpots = new WeakMap<Arena, Doubt | undefined>()
+
+/** What the model cannot play at all. */
+export function findBlindSpot(arena: Arena, event: Happening): Doubt | undefined {
+  const { seats } = arena
+  const blind = seats.find(({ instance }) => instance.candidate?.conduct === undefined)
+  // If only one director is left, no priority matters.
+  const hasOneHeir = () =>
+    (event.kind === 'dies' || event.kind === 'stops') &&
+    new Set(seats.map(({ director }) => director)).size <= 2
+  if (blind !== undefined && !hasOneHeir())
+    return { director: blind.director, kind: 'no candidate', subject: blind.instance.name }
+  const isMiscounted = ({ director, instance }: Seat): boolean =>
+    director === event.director &&
+    listWatches(instance).some(
+      ({ kind, weight, isReversed }) => kind === 'script' && weight === 0 && isReversed,
+    )
+  // After a reload, keepalived miscounts the faults of such an instance, and nothing shows that.
+  if ((event.kind === 'fails' || event.kind === 'recovers') && seats.some(isMiscounted))
+    return notModelled(event.director, 'a script with weight 0 reverse')
+  return blindSpots.getOrInsertComputed(arena, findUnmodelled)
+}
+
+function findUnmodelled({ seats, lots }: Arena): Doubt | undefined {
+  for (const seat of seats) {
+    const subject = describeUnmodelled(seat)
+    if (subject !== undefined) return notModelled(seat.director, subject)
+  }
+  for (const { claims } of lots) {
+    const hosts = new Set<unknown>()
+    const first = claims[0]?.seat as Seat
+    for (const { seat } of claims) {
+      if (hosts.has(seat.host)) return notModelled(seat.director, 'a VIP in two instances')
+      hosts.add(seat.host)
+      const isAlike =
+        seat.instance.routerId?.value === first.instance.routerId?.value &&
+        familyOf(seat.instance) === familyOf(first.instance)
+      if (isAlike && seat.circle !== first.circle)
+        return notModelled(seat.director, `another interface for ${seat.instance.name}`)
+    }
+  }
+  return undefined
+}
+
+function describeUnmodelled({ instance, circle, director }: Seat): string | undefined {
+  if (circle.length > largestCircle) return `more than ${largestCircle} instances with one virtual_router_id`
+  const others = circle.flatMap(each => (each.director === director ? [] : each.instance))
+  if (instance.priority.value === owner && others.some(({ priority }) => priority.value === owner))
+    return 'priority 255 on two directors'
+  if (
+    instance.version.value === 3 &&
+    hasSwitch(instance, 'v3_checksum_as_v2') &&
+    !others.every(each => hasSwitch(each, 'v3_checksum_as_v2'))
+  )
+    return 'v3_checksum_as_v2'
+  if (listWatches(instance).some(({ startsFailed, isReversed }) => startsFailed && isReversed))
+    return 'init_fail with reverse'
+  return instance.candidate?.conduct?.unmodelled[0]
+}

@@ -1,0 +1,142 @@
+/** The state of an arena before the event. The reported roles and priorities outrank what the trackers imply. */
+import { compareSources } from './addresses.ts'
+import { assemble, type Chance, findWiring, type Stance, type Start } from './assemble.ts'
+import { findCalm, run } from './clock.ts'
+import type { Arena, Seat } from './layout.ts'
+import { type Condition, isAccepted, isLive, type Role, yieldsTo } from './machine.ts'
+import { findEffect } from './priority.ts'
+import { keyOf } from './trackers.ts'
+import { listActive, read, reportOf, stateOf, toCondition, type World } from './world.ts'
+
+export interface Before extends Start {
+  readonly world: World
+  readonly stances: readonly Explained[]
+  /** How many reports contradict the assumption. */
+  readonly misfits: number
+  /** Two MASTERs should hear each other. */
+  readonly hasUnexplainedSplit: boolean
+  /** Set as soon as a tie is decided between unknown addresses. */
+  readonly ties: { guessedFor?: string }
+}
+
+export interface Explained extends Stance {
+  /** The part of its priority that no known tracker explains. */
+  readonly offset: number
+  /** It is in FAULT state for an unknown reason. */
+  readonly isStuck: boolean
+  /** It is not in FAULT state, although a tracker should cause that. */
+  readonly isExcused: boolean
+}
+
+export const noChance: Chance = { phaseOf: () => 0, latenessOf: () => 0 }
+
+export function findBefore(arena: Arena, world: World): Before {
+  const { reports, assumption } = world
+  const ties: Before['ties'] = {}
+  const winsTie = (one: Seat, other: Seat): boolean => {
+    const known = compareSources(one, other)
+    if (known !== undefined) return known > 0
+    ties.guessedFor = one.director
+    return (
+      reportOf(reports, one).order > reportOf(reports, other).order === (assumption.lastWinsTies === true)
+    )
+  }
+  const isDeaf: Start['isFiltered'] = (sender, receiver) =>
+    reportOf(reports, receiver).director.deafTo?.includes(sender.director) === true
+  const reported = explainAll(arena, world)
+  const first: Start = {
+    wiring: findWiring(arena, assumption),
+    stances: reported,
+    isFiltered: isDeaf,
+    winsTie,
+  }
+  const unheard = findUnheard(first, world)
+  const isFiltered: Start['isFiltered'] = (sender, receiver) =>
+    isDeaf(sender, receiver) || unheard.get(sender)?.has(receiver) === true
+  const { stances, surprises } = fillRoles({ ...first, isFiltered }, reported, world)
+  const misfits = reported.filter(
+    ({ offset, isStuck, isExcused }) => offset !== 0 || isStuck || isExcused,
+  ).length
+  return {
+    ...first,
+    isFiltered,
+    world,
+    stances,
+    misfits: misfits + surprises,
+    hasUnexplainedSplit: unheard.size > 0,
+    ties,
+  }
+}
+
+function explainAll({ seats }: Arena, world: World): Explained[] {
+  const implied = new Map(seats.map(seat => [seat, imply(world, seat)]))
+  const faulty = new Set(seats.flatMap(seat => (implied.get(seat)?.isFault ? [seat.unit] : [])))
+  const states = new Map(seats.map(seat => [seat, stateOf(world.reports, seat)]))
+  // The members of a sync group share their role, but the log may not show it for all.
+  const roles = new Map<readonly Seat[], Role>()
+  for (const [{ unit }, state] of states) {
+    const role = state === 'off' ? state : state?.role
+    if (role !== undefined && (role === 'FAULT' || !roles.has(unit))) roles.set(unit, role)
+  }
+  return seats.map(seat => {
+    const condition = implied.get(seat) as Condition
+    const state = states.get(seat)
+    const isFaulty = faulty.has(seat.unit)
+    const guess = world.assumption.absent === seat.director ? 'off' : isFaulty ? 'FAULT' : 'BACKUP'
+    const role = roles.get(seat.unit) ?? guess
+    const priority = (state === 'off' ? undefined : state?.priority) ?? condition.priority
+    const isStuck = role === 'FAULT' && !isFaulty
+    const isExcused = condition.isFault && (role === 'MASTER' || role === 'BACKUP')
+    const isFault = isStuck || (condition.isFault && !isExcused)
+    return {
+      role,
+      condition: { ...condition, priority, isFault },
+      offset: priority - condition.priority,
+      isStuck,
+      isExcused,
+    }
+  })
+}
+
+function imply(world: World, seat: Seat): Condition {
+  const effects = listActive(world, seat).map(each => findEffect(each, read(world, seat, keyOf(each))))
+  return toCondition(seat, effects, key => read(world, seat, key))
+}
+
+/** If a MASTER has not yielded to a better one, it does not get its adverts. Returns the receivers for each sender. */
+function findUnheard(start: Start, { assumption: { hearing } }: World): Map<Seat, Set<Seat>> {
+  const unheard = new Map<Seat, Set<Seat>>()
+  const isMaster = (at: number): boolean => start.stances[at]?.role === 'MASTER'
+  if (hearing === 'both ways' || !start.wiring.wires.some(({ from, to }) => isMaster(from) && isMaster(to)))
+    return unheard
+  const machine = assemble(start, noChance)
+  const add = (sender: Seat, receiver: Seat) =>
+    unheard.getOrInsertComputed(sender, () => new Set()).add(receiver)
+  for (const link of machine.nodes.flatMap(({ role, incoming }) => (role === 'MASTER' ? incoming : []))) {
+    if (!isLive(link) || !isAccepted(link) || !yieldsTo(machine, link)) continue
+    add(link.from.seat, link.to.seat)
+    if (hearing === undefined) add(link.to.seat, link.from.seat)
+  }
+  return unheard
+}
+
+/** Gives each instance with an unknown role the one that an election leads to. A surprise is a known role that could not last. */
+function fillRoles(
+  start: Start,
+  stances: readonly Explained[],
+  { reports }: World,
+): { stances: readonly Explained[]; surprises: number } {
+  const machine = assemble(start, noChance)
+  if (findCalm(machine) === Number.POSITIVE_INFINITY) return { stances, surprises: 0 }
+  run(machine, Number.POSITIVE_INFINITY)
+  const open = new Set(machine.nodes.map(({ seat }) => seat.unit))
+  for (const { seat } of machine.nodes) if (stateOf(reports, seat) !== undefined) open.delete(seat.unit)
+  const surprises = machine.nodes.filter(
+    ({ seat, changes }) => changes.length > 0 && !open.has(seat.unit),
+  ).length
+  if (surprises > 0) return { stances, surprises }
+  return {
+    stances: stances.map((stance, at) => ({ ...stance, role: machine.nodes[at]?.role ?? stance.role })),
+    surprises,
+  }
+}

@@ -1,0 +1,100 @@
+/** Lets the timers of a machine run until the roles have settled. */
+import {
+  deliver,
+  expire,
+  isAccepted,
+  isHolding,
+  isLive,
+  type Link,
+  type Machine,
+  type Node,
+  yieldsTo,
+} from './machine.ts'
+
+const never = Number.POSITIVE_INFINITY
+/** If the roles have not settled after so many rounds of the slowest timer, they never do. */
+const mostRounds = 16
+/** Bounds the work for an arena: timers that it looks at. */
+const mostWork = 3_000_000
+
+/** Runs until a moment. Returns false if it gives up before the roles have settled. */
+export function run(machine: Machine, until: number): boolean {
+  const { nodes } = machine
+  const { interval, round, delay } = measure(nodes)
+  const start = nodes.reduce((latest, { notBefore }) => Math.max(latest, notBefore), machine.now)
+  const horizon = until === never ? start + mostRounds * (round + delay) : never
+  for (let work = 0; work < mostWork; work += nodes.length) {
+    deliver(machine)
+    const calm = findCalm(machine)
+    if (calm === never && until === never) return true
+    skip(machine, Math.floor((Math.min(calm, until) - machine.now - 2 * round) / interval) * interval)
+    const next = nodes.reduce((soonest, { due }) => Math.min(soonest, due), until)
+    if (next > horizon) return false
+    machine.now = next
+    if (next === until) return true
+    for (const node of nodes) {
+      if (node.due > next) continue
+      expire(machine, node)
+      deliver(machine)
+    }
+  }
+  return false
+}
+
+function measure(nodes: readonly Node[]): { interval: number; round: number; delay: number } {
+  let [interval, adverts, delay] = [0.01, 1, 0]
+  for (const { settings } of nodes) {
+    interval = Math.max(interval, settings.interval)
+    adverts = Math.max(adverts, settings.downAdverts)
+    delay = Math.max(delay, settings.preemptDelay)
+  }
+  return { interval, round: adverts * interval + Math.max(1, interval), delay }
+}
+
+/** During a long delay, each advert is like the one before. */
+function skip(machine: Machine, seconds: number): void {
+  if (seconds <= 0) return
+  machine.now += seconds
+  for (const node of machine.nodes) if (node.due < machine.now) node.due += seconds
+}
+
+/** No role can change before this moment. */
+export function findCalm(machine: Machine): number {
+  let calm = never
+  for (const node of machine.nodes) {
+    const { role, incoming, unit } = node
+    if (
+      role === 'MASTER' &&
+      incoming.some(link => isLive(link) && isAccepted(link) && yieldsTo(machine, link))
+    )
+      return machine.now
+    if (role !== 'BACKUP' || node !== unit[0]) continue
+    let held = machine.now
+    for (let at = 0; at < unit.length && held < never; at++) held = Math.max(held, findHeld(unit[at] as Node))
+    calm = Math.min(calm, held)
+  }
+  return calm
+}
+
+/** A BACKUP keeps its unit from taking over until this moment. */
+function findHeld(node: Node): number {
+  if (node.wants) return -never
+  let held = node.due
+  for (const link of node.incoming) {
+    if (
+      !isLive(link) ||
+      !isAccepted(link) ||
+      link.from.due >= node.due ||
+      link.from.incoming.some(isDisturbing)
+    )
+      continue
+    if (isHolding(link)) return never
+    held = Math.max(held, node.preemptsAt ?? held)
+  }
+  return held
+}
+
+/** Each rejected advert postpones the next own one, perhaps for ever. */
+function isDisturbing(link: Link): boolean {
+  return isLive(link) && !isAccepted(link) && link.to.settings.answersLower
+}

@@ -1,0 +1,268 @@
+/** The states and timers of instances, as in vrrp.c, vrrp_sync.c and vrrp_scheduler.c of keepalived. Times are in seconds. */
+import type { Refusal } from './adverts.ts'
+import { preempts } from './election.ts'
+import type { Seat } from './layout.ts'
+import { owner } from './priority.ts'
+
+/** `off`: its keepalived does not run. */
+export type Role = 'MASTER' | 'BACKUP' | 'FAULT' | 'off'
+
+/** What the trackers make of an instance. */
+export interface Condition {
+  readonly priority: number
+  readonly isFault: boolean
+  /** A script without weight has not answered yet. */
+  readonly isWaiting: boolean
+  /** Its interface has no link. */
+  readonly isCut: boolean
+}
+
+export interface Settings {
+  readonly interval: number
+  readonly isVersion3: boolean
+  readonly downAdverts: number
+  readonly nopreempt: boolean
+  readonly preemptDelay: number
+  /** As MASTER, it answers an advert with a lower priority at once, and one with a higher priority. */
+  readonly answersLower: boolean
+  readonly answersHigher: boolean
+  readonly ignoresAdverts: boolean
+  /** It has priority 255 and state MASTER. */
+  readonly isEager: boolean
+}
+
+export interface Node {
+  readonly seat: Seat
+  readonly settings: Settings
+  /** The members of its sync group, or itself alone. */
+  readonly unit: readonly Node[]
+  readonly incoming: Link[]
+  readonly outgoing: Link[]
+  /** Its timers expire so much too late. */
+  readonly lateness: number
+  role: Role
+  condition: Condition
+  /** Its timer has expired, and it waits for the rest of its group. */
+  wants: boolean
+  /** A MASTER sends its next advert then, and a BACKUP takes over. */
+  due: number
+  downTimer: number
+  /** With version 3, a BACKUP learns the interval from the adverts. */
+  masterInterval: number
+  lastSender: Node | undefined
+  /** The end of preempt_delay, once that has begun. */
+  preemptsAt: number | undefined
+  /** The end of vrrp_startup_delay. */
+  notBefore: number
+  /** When it has become MASTER, and when it has stopped being one. */
+  readonly changes: number[]
+}
+
+export interface Link {
+  readonly from: Node
+  readonly to: Node
+  readonly refusal: Refusal | undefined
+}
+
+export interface Machine {
+  readonly nodes: readonly Node[]
+  now: number
+  /** Adverts on their way. They take no time. */
+  readonly queue: { readonly from: Node; readonly priority: number }[]
+  /** Whether the first has the higher address. */
+  readonly winsTie: (one: Seat, other: Seat) => boolean
+}
+
+const never = Number.POSITIVE_INFINITY
+
+function findSkew({ settings, masterInterval }: Node, priority: number): number {
+  return ((256 - priority) / 256) * (settings.isVersion3 ? masterInterval : 1)
+}
+
+export function findDownTimer(node: Node): number {
+  return node.settings.downAdverts * node.masterInterval + findSkew(node, node.condition.priority)
+}
+
+function restartTimer({ now }: Machine, node: Node): void {
+  if (node.role === 'MASTER') node.due = now + node.settings.interval + node.lateness
+  else if (node.role === 'BACKUP') node.due = Math.max(now, node.notBefore) + node.downTimer + node.lateness
+  else node.due = never
+}
+
+function enter(machine: Machine, node: Node, role: Role): void {
+  if ((role === 'MASTER') !== (node.role === 'MASTER')) node.changes.push(machine.now)
+  node.role = role
+  node.wants = false
+  node.preemptsAt = undefined
+  node.downTimer = findDownTimer(node)
+  restartTimer(machine, node)
+}
+
+function send({ queue }: Machine, from: Node, priority = from.condition.priority): void {
+  if (!from.condition.isCut) queue.push({ from, priority })
+}
+
+/** Delivers all adverts, and the answers to them. */
+export function deliver(machine: Machine): void {
+  const { queue, nodes } = machine
+  // Real answers take time, so they could go round for ever.
+  for (let at = 0; at < queue.length && at < 50 * nodes.length; at++) {
+    const { from, priority } = queue[at] as Machine['queue'][number]
+    for (const link of from.outgoing) {
+      if (link.to.condition.isCut || link.refusal?.isLost) continue
+      if (link.to.role === 'BACKUP') hearAsBackup(machine, link, priority)
+      else if (link.to.role === 'MASTER') hearAsMaster(machine, link, priority)
+    }
+  }
+  queue.length = 0
+}
+
+export function isAccepted({ from, to, refusal }: Link): boolean {
+  if (to.settings.ignoresAdverts) return false
+  return (
+    refusal === undefined || (refusal.isSkippable === true && to.role === 'BACKUP' && to.lastSender === from)
+  )
+}
+
+/** The sender is MASTER, and its adverts arrive. */
+export function isLive({ from, to, refusal }: Link): boolean {
+  return (
+    from.role === 'MASTER' && !from.condition.isCut && !to.condition.isCut && refusal?.isLost === undefined
+  )
+}
+
+/** The adverts on this link keep a BACKUP in its role for good. */
+export function isHolding(link: Link): boolean {
+  const { from, to } = link
+  return (
+    isLive(link) &&
+    isAccepted(link) &&
+    !preempts(to.condition.priority, from.condition.priority, to.settings.nopreempt)
+  )
+}
+
+export function hearAsBackup(machine: Machine, link: Link, priority: number): void {
+  const { from, to: node } = link
+  const { now } = machine
+  const { nopreempt, preemptDelay, isVersion3 } = node.settings
+  const isHeard = isAccepted(link)
+  if (isHeard && priority === 0) {
+    node.downTimer = findSkew(node, node.condition.priority)
+    restartTimer(machine, node)
+    return
+  }
+  const isBetter = preempts(node.condition.priority, priority, nopreempt)
+  if (isHeard) node.lastSender = from
+  if (!isHeard || (isBetter && (preemptDelay === 0 || (node.preemptsAt ?? never) <= now))) {
+    node.downTimer = Math.max(0, node.due - Math.max(now, node.notBefore))
+    return
+  }
+  if (isVersion3) node.masterInterval = from.settings.interval
+  node.preemptsAt = isBetter ? (node.preemptsAt ?? now + preemptDelay) : undefined
+  node.wants = false
+  node.downTimer = findDownTimer(node)
+  restartTimer(machine, node)
+}
+
+export function yieldsTo(
+  { winsTie }: Machine,
+  { from, to }: Link,
+  priority = from.condition.priority,
+): boolean {
+  const own = to.condition.priority
+  return priority > own || (priority === own && winsTie(from.seat, to.seat))
+}
+
+function hearAsMaster(machine: Machine, link: Link, priority: number): void {
+  const { from, to: node } = link
+  const { answersLower, answersHigher, isVersion3 } = node.settings
+  const isHeard = isAccepted(link)
+  if (isHeard && yieldsTo(machine, link, priority)) {
+    if (answersHigher) send(machine, node)
+    if (isVersion3) node.masterInterval = from.settings.interval
+    for (const member of node.unit) enter(machine, member, 'BACKUP')
+    return
+  }
+  if (isHeard && (priority === 0 || answersLower)) send(machine, node)
+  if (answersLower) restartTimer(machine, node)
+}
+
+/** The timer of an instance expires. */
+export function expire(machine: Machine, node: Node): void {
+  if (node.role === 'MASTER') {
+    send(machine, node)
+    restartTimer(machine, node)
+    return
+  }
+  node.wants = true
+  if (node.unit.every(({ wants }) => wants))
+    takeOver(machine, [node, ...node.unit.filter(each => each !== node)])
+  else {
+    node.downTimer = findDownTimer(node)
+    restartTimer(machine, node)
+  }
+}
+
+function takeOver(machine: Machine, unit: readonly Node[]): void {
+  for (const member of unit) {
+    enter(machine, member, 'MASTER')
+    send(machine, member)
+  }
+}
+
+/** @param resigns a MASTER announces its end with priority 0 */
+export function end(machine: Machine, node: Node, resigns: boolean): void {
+  if (resigns && node.role === 'MASTER') send(machine, node, 0)
+  enter(machine, node, 'off')
+}
+
+/** The trackers of some members of a unit have new results. */
+export function change(
+  machine: Machine,
+  unit: readonly Node[],
+  conditions: ReadonlyMap<Seat, Condition>,
+): void {
+  for (const node of unit) {
+    const { priority } = node.condition
+    node.condition = conditions.get(node.seat) ?? node.condition
+    if (node.role !== 'BACKUP' || node.condition.priority === priority) continue
+    const downTimer = findDownTimer(node)
+    node.due = Math.max(machine.now, node.due + downTimer - node.downTimer)
+    node.downTimer = downTimer
+  }
+  if (unit.some(({ condition }) => condition.isFault)) {
+    for (const node of unit) {
+      if (node.role === 'MASTER') send(machine, node, 0)
+      enter(machine, node, 'FAULT')
+    }
+  } else if (unit[0]?.role === 'FAULT' && !unit.some(({ condition }) => condition.isWaiting)) {
+    const isEager = unit.every(({ wants }) => wants)
+    for (const node of unit) node.masterInterval = node.settings.interval
+    if (isEager) takeOver(machine, unit)
+    else for (const node of unit) enter(machine, node, 'BACKUP')
+  }
+}
+
+/**
+ * keepalived has read a unit, at its start or at a reload: vrrp_complete_init() and vrrp_init_state().
+ * @param roleOf the role of the same instance before the reload
+ */
+export function boot(machine: Machine, unit: readonly Node[], roleOf: (node: Node) => Role): void {
+  const isFault = unit.some(({ condition }) => condition.isFault)
+  const isEager = unit.every(({ settings, condition }) => settings.isEager && condition.priority === owner)
+  if (isFault || unit.some(({ condition }) => condition.isWaiting)) {
+    for (const node of unit) {
+      enter(machine, node, 'FAULT')
+      node.wants = isEager && !isFault
+    }
+  } else if (unit.every(node => roleOf(node) === 'MASTER')) takeOver(machine, unit)
+  else {
+    const takesOverAtOnce = isEager && !unit.some(node => roleOf(node) === 'BACKUP')
+    for (const node of unit) {
+      enter(machine, node, 'BACKUP')
+      node.wants = takesOverAtOnce || roleOf(node) === 'MASTER'
+      if (node.wants) node.downTimer = takesOverAtOnce ? 0 : node.masterInterval + findSkew(node, owner)
+      restartTimer(machine, node)
+    }
+  }
+}

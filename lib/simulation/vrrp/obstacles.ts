@@ -1,0 +1,211 @@
+/** Reads from the final state of a machine why the VIPs are not where they should be. */
+import type { Mark } from '../../core/mark.ts'
+import type { Watch } from '../../parsers/keepalived/candidate.ts'
+import type { Tracked } from '../situation.ts'
+import { findRefusal } from './adverts.ts'
+import type { Before } from './before.ts'
+import type { Obstacle } from './course.ts'
+import { findDefeat, suggestWeight } from './election.ts'
+import type { Lot, Seat } from './layout.ts'
+import { isAccepted, isLive, type Machine, type Node } from './machine.ts'
+import { findEffect } from './priority.ts'
+import { type Happening, nodeOf, type Plan, stanceOf } from './steps.ts'
+import { findTrackers, keyOf, listUses, listWatches } from './trackers.ts'
+import type { Fate } from './trial.ts'
+
+export interface Ending {
+  readonly before: Before
+  readonly plan: Plan
+  readonly machine: Machine
+  /** Absent: nothing has happened to this arena. */
+  readonly event: Happening | undefined
+  /** For each unit that uses the tracker of the event, how it does so. */
+  readonly uses: ReadonlyMap<readonly Seat[], Watch>
+}
+
+export function findUses(seats: readonly Seat[], event: Happening): Ending['uses'] {
+  const uses = new Map<readonly Seat[], Watch>()
+  if (event.kind !== 'fails' && event.kind !== 'recovers') return uses
+  for (const { director, instance, unit } of seats) {
+    const use =
+      director === event.director ? listUses(instance).find(each => isSame(each, event.tracker)) : undefined
+    if (use !== undefined && (!uses.has(unit) || !use.ignoredFor)) uses.set(unit, use)
+  }
+  return uses
+}
+
+function isSame(one: Tracked, other: Tracked): boolean {
+  return one.name === other.name && one.kind === other.kind
+}
+
+export function listObstacles(
+  lot: Lot,
+  { after, isRestless }: Pick<Fate, 'after' | 'isRestless'>,
+  ending: Ending,
+): Obstacle[] {
+  const { before, machine, event, uses } = ending
+  const isReplaced = (seat: Seat): boolean =>
+    event?.kind === 'reloads' && seat.director === event.director && !seat.isNext
+  const nodes = lot.claims.flatMap(({ seat }) => (isReplaced(seat) ? [] : nodeOf(before, machine, seat)))
+  const holders = nodes.filter(({ seat }) => after.includes(seat.director))
+  if (holders.length > 1 || isRestless) return explainSplit(holders, ending)
+  const [holder] = holders
+  if (holder !== undefined && (event?.kind !== 'fails' || !uses.has(holder.seat.unit)))
+    return explainLateness(holder, nodes, ending)
+  const others = [...before.world.reports.keys()].filter(
+    name => name !== (holder?.seat.director ?? (event?.kind === 'reloads' ? undefined : event?.director)),
+  )
+  return others.flatMap(
+    name =>
+      explainStandby(
+        name,
+        nodes.find(({ seat }) => seat.director === name),
+        holder,
+        ending,
+      ) ?? [],
+  )
+}
+
+function at({ director }: Seat, mark: Mark | undefined): Pick<Obstacle, 'place'> {
+  return mark === undefined ? {} : { place: { director, mark } }
+}
+
+/** Each holder but the best one should have yielded. */
+function explainSplit(holders: readonly Node[], { before }: Ending): Obstacle[] {
+  const ranked = holders.toSorted((one, other) => other.condition.priority - one.condition.priority)
+  const explain = (sender: Node, receiver: Node): Obstacle | undefined => {
+    const link = receiver.incoming.find(({ from }) => from === sender)
+    const refusal =
+      link === undefined ? findRefusal(sender.seat, receiver.seat, before.world.assumption) : link.refusal
+    if (refusal === undefined) return undefined
+    const { reason, own, theirs, mark, blamesSender } = refusal
+    // A reload has brought the difference.
+    const isNew = sender.seat.isNext && !blamesSender
+    const newMark = isNew ? findRefusal(receiver.seat, sender.seat, before.world.assumption)?.mark : undefined
+    const blamed = blamesSender || isNew ? sender.seat : receiver.seat
+    const place =
+      reason === 'packet filter' ? {} : at(blamed, (isNew ? newMark : mark) ?? blamed.instance.mark)
+    return {
+      kind: 'deaf',
+      director: receiver.seat.director,
+      sender: sender.seat.director,
+      reason,
+      own,
+      theirs,
+      ...place,
+    }
+  }
+  return ranked.slice(1).flatMap((node, index): Obstacle | [] => {
+    const better = ranked.slice(0, index + 1)
+    const deaf = [
+      ...better.map(each => explain(each, node)),
+      ...better.map(each => explain(node, each)),
+    ].find(each => each !== undefined)
+    const mate = node.unit.find(each => each !== node)?.seat
+    if (deaf !== undefined || mate === undefined) return deaf ?? []
+    return {
+      kind: 'sync group',
+      director: node.seat.director,
+      instance: mate.instance.name,
+      ...at(mate, mate.instance.mark),
+    }
+  })
+}
+
+/** A director with the better priority takes over late, or a new priority does not move the VIPs. */
+function explainLateness(holder: Node, nodes: readonly Node[], { before, event }: Ending): Obstacle[] {
+  const { seat } = holder
+  const slowest = holder.unit.reduce((one, other) =>
+    other.settings.preemptDelay > one.settings.preemptDelay ? other : one,
+  )
+  const seconds = slowest.settings.preemptDelay
+  if (
+    seconds > 0 &&
+    (holder.changes.at(-1) ?? 0) >= seconds &&
+    nodes.some(each => each.role === 'BACKUP' && stanceOf(before, each.seat).role === 'MASTER')
+  )
+    return [
+      {
+        kind: 'preempt delay',
+        director: seat.director,
+        seconds,
+        ...at(seat, slowest.seat.instance.candidate?.conduct?.delayMark),
+      },
+    ]
+  if (event?.kind !== 'reloads') return []
+  return nodes
+    .filter(
+      ({ role, settings, condition }) =>
+        role === 'BACKUP' && settings.nopreempt && condition.priority > holder.condition.priority,
+    )
+    .map(({ seat: own }) => ({
+      kind: 'nopreempt',
+      director: own.director,
+      instance: own.instance.name,
+      ...at(own, own.instance.nopreempt),
+    }))
+}
+
+function explainStandby(
+  director: string,
+  node: Node | undefined,
+  holder: Node | undefined,
+  ending: Ending,
+): Obstacle | undefined {
+  const { keepalived } = ending.before.world.reports.get(director)?.director ?? {}
+  if (node === undefined) return { kind: 'no such instance', director }
+  if (node.role === 'off') return { kind: keepalived === 'host down' ? keepalived : 'stopped', director }
+  const use = holder && ending.uses.get(holder.seat.unit)
+  if (holder !== undefined && use?.ignoredFor !== undefined)
+    return { kind: 'tracker ignored', director, reason: use.ignoredFor, ...at(holder.seat, use.mark) }
+  if (node.role === 'FAULT') return { kind: 'FAULT', director, failing: listFailing(node.unit, ending, true) }
+  const contests = [node, ...node.unit.filter(each => each !== node)].flatMap(member =>
+    member.incoming
+      .filter(link => isLive(link) && isAccepted(link))
+      .map(({ from }) => ({
+        instance: member.seat.instance.name,
+        master: from.condition.priority,
+        backup: member.condition.priority,
+        nopreempt: member.settings.nopreempt || undefined,
+        member,
+        from,
+      })),
+  )
+  const defeat = findDefeat(contests)
+  if (defeat === undefined) return undefined
+  const { instance, member, from } = defeat
+  if (holder === undefined || use === undefined || from.unit !== holder.unit)
+    return member === node
+      ? undefined
+      : { kind: 'sync group', director, instance, ...at(member.seat, member.seat.instance.mark) }
+  if (defeat.kind === 'nopreempt')
+    return { kind: 'nopreempt', director, instance, ...at(member.seat, member.seat.instance.nopreempt) }
+  const own = listWatches(from.seat.instance).find(each => isSame(each, use) && !each.ignoredFor)
+  return {
+    kind: 'weight',
+    director,
+    instance,
+    holder: holder.seat.director,
+    holderPriority: defeat.master,
+    priority: defeat.backup,
+    weight: own?.weight ?? 0,
+    neededWeight: own === undefined ? 0 : suggestWeight(own, defeat),
+    failing: listFailing([member], ending, false),
+    ...at(holder.seat, (own ?? use).mark),
+  }
+}
+
+/** The failed trackers that cause the FAULT state, or those that lower the priority. */
+function listFailing(nodes: readonly Node[], { plan }: Ending, causesFault: boolean): Tracked[] {
+  const found = nodes.flatMap(({ seat }) =>
+    listWatches(seat.instance).filter(watch => {
+      const key = keyOf(watch)
+      const [now, healthy] = [
+        plan.readAfter(seat, key),
+        findTrackers(seat.host.model).get(key)?.healthy ?? 0,
+      ].map(each => findEffect(watch, each))
+      return causesFault ? now === 'FAULT' : Number(now) < Number(healthy)
+    }),
+  )
+  return [...new Map(found.map(({ kind, name }) => [keyOf({ kind, name }), { kind, name }])).values()]
+}

@@ -1,0 +1,140 @@
+/** Plays an event in one arena under all assumptions, and says what is certain. */
+import type { InstanceState, Seconds } from '../situation.ts'
+import { assemble } from './assemble.ts'
+import { findBlindSpot, listBefores, listBootBefores } from './assumptions.ts'
+import { type Before, findBefore, noChance } from './before.ts'
+import type { Doubt, VipCourse } from './course.ts'
+import type { Arena, Lot, Seat } from './layout.ts'
+import { type Ending, findUses, listObstacles } from './obstacles.ts'
+import { type Happening, makePlan, stanceOf } from './steps.ts'
+import { type Fate, listHolders, runTrials, type Trial } from './trial.ts'
+import { read, stateOf, type World } from './world.ts'
+
+export interface Resolved {
+  readonly vips: readonly VipCourse[]
+  /** The instances that run afterwards, unless their state stays unknown. */
+  readonly states: ReadonlyMap<Seat, InstanceState>
+}
+
+interface Played {
+  readonly ending: Ending
+  readonly trials: readonly Trial[]
+}
+
+export function resolve(arena: Arena, reports: World['reports'], event: Happening): Resolved {
+  const uses = findUses(arena.seats, event)
+  const playIn = (before: Before): Played => {
+    const plan = makePlan(before, event)
+    const trials = runTrials(arena, before, plan, event.kind === 'all start')
+    return { ending: { before, plan, machine: (trials[0] as Trial).machine, event, uses }, trials }
+  }
+  const befores = listBefores(arena, reports)
+  const best = befores[0] as Before
+  const boots = event.kind === 'starts' || event.kind === 'reloads' || event.kind === 'all start'
+  const all = [...befores, ...(boots ? listBootBefores(arena, best) : [])].map(playIn)
+  const director = best.ties.guessedFor
+  // With files alone, either winner of a tie gives a healthy start.
+  if (director !== undefined && event.kind !== 'all start') {
+    const assumption = {
+      ...best.world.assumption,
+      lastWinsTies: true,
+      doubt: { director, kind: 'address unknown' },
+    } as const
+    all.push(playIn(findBefore(arena, { reports, assumption })))
+  }
+  const blindSpot = findBlindSpot(arena, event)
+  const { ending } = all[0] as Played
+  const vips = arena.lots.map((lot, at): VipCourse => {
+    const fates = all.map(({ trials }) => trials.map(each => each.fates[at] as Fate))
+    const fate = fates[0]?.[0] as Fate
+    const doubt = blindSpot ?? findDoubt(all, fates)
+    const isTracked = lot.claims.some(({ seat }) => uses.has(seat.unit))
+    return {
+      vips: lot.vips,
+      instance: nameLot(lot, event.director),
+      before: listHolders(lot, best),
+      after: fate.after,
+      ...joinTimes(fates.flat().filter(each => keyOfFate(each) === keyOfFate(fate))),
+      ...(fate.isRestless && { isRestless: true }),
+      ...(isTracked && { isTracked }),
+      obstacles: listObstacles(lot, fate, ending),
+      ...(doubt && { doubt }),
+    }
+  })
+  return { vips, states: listStates(ending, boots) }
+}
+
+/** An arena that the event does not touch. Each course has the name that its instance has on the first director. */
+export function leaveAlone(arena: Arena, reports: World['reports']): VipCourse[] {
+  const before = listBefores(arena, reports)[0] as Before
+  const plan = { steps: [], readAfter: (seat: Seat, key: string) => read(before.world, seat, key) }
+  const ending = { before, plan, machine: assemble(before, noChance), event: undefined, uses: new Map() }
+  return arena.lots.map(lot => {
+    const after = listHolders(lot, before)
+    return {
+      vips: lot.vips,
+      instance: nameLot(lot),
+      before: after,
+      after,
+      obstacles: listObstacles(lot, { after, isRestless: false }, ending),
+    }
+  })
+}
+
+export function nameLot({ claims }: Lot, director?: string): string {
+  return (claims.findLast(({ seat }) => seat.director === director) ?? claims[0])?.seat.instance.name ?? ''
+}
+
+function keyOfFate({ after, isRestless }: Fate): string {
+  return isRestless ? `${after.join('\0')}\0` : after.join('\0')
+}
+
+/** @param fates for each assumption, those of all its trials */
+function findDoubt(all: readonly Played[], fates: readonly (readonly Fate[])[]): Doubt | undefined {
+  const outcomes = new Map(fates.flat().map(each => [keyOfFate(each), each]))
+  if (outcomes.size === 1) return undefined
+  const own = new Set(fates[0]?.map(keyOfFate))
+  const differing = all.find((_, at) => fates[at]?.some(each => !own.has(keyOfFate(each))))
+  const [one = [], other = []] = outcomes.values().map(({ after }) => after)
+  const director =
+    [...other, ...one].find(name => one.includes(name) !== other.includes(name)) ?? one[0] ?? ''
+  const doubt = differing?.ending.before.world.assumption.doubt ?? { director, kind: 'race' }
+  const isListable = !outcomes.values().some(({ isRestless }) => isRestless)
+  return isListable ? { ...doubt, outcomes: [...outcomes.values().map(({ after }) => after)] } : doubt
+}
+
+function joinTimes(fates: readonly Fate[]): Pick<VipCourse, 'settled' | 'vacant' | 'shared'> {
+  const round = (seconds: number): number => Math.round(seconds * 100) / 100
+  const join = (least: (fate: Fate) => number, most = least): Seconds => ({
+    least: round(Math.min(...fates.map(least))),
+    most: round(Math.max(...fates.map(most))),
+  })
+  const vacant = join(each => each.vacant)
+  const shared = join(each => each.shared)
+  const hasChanged = fates.some(({ settled }) => settled !== undefined)
+  return {
+    ...(hasChanged && {
+      settled: join(
+        ({ settled }) => settled?.least ?? 0,
+        ({ settled }) => settled?.most ?? 0,
+      ),
+    }),
+    ...(vacant.most > 0 && { vacant }),
+    ...(shared.most > 0 && { shared }),
+  }
+}
+
+function listStates({ before, machine, event, plan }: Ending, boots: boolean): Resolved['states'] {
+  const states = new Map<Seat, InstanceState>()
+  for (const { seat, role, condition } of machine.nodes) {
+    const reported = stateOf(before.world.reports, plan.forebears?.get(seat) ?? seat)
+    if (role === 'off' || reported === undefined) continue
+    // A computed priority must not pass for one that a log has shown, except where the trackers cannot imply it.
+    const isBooted = boots && seat.director === event?.director
+    const isKnown =
+      (reported !== 'off' && reported.priority !== undefined) ||
+      (isBooted && condition.priority !== stanceOf(before, seat).condition.priority)
+    states.set(seat, isKnown ? { role, priority: condition.priority } : { role })
+  }
+  return states
+}

@@ -1,0 +1,30 @@
+import type { Director } from '../situation.ts'
+import type { Course } from './course.ts'
+import { findLayout, type Host } from './layout.ts'
+import { addStates } from './play.ts'
+import { resolve } from './resolve.ts'
+import { findReports } from './world.ts'
+
+/** The healthy state that files alone lead to: all directors start at the same time, and all trackers succeed. */
+export function settle(hosts: readonly Host[]): Course {
+  const stopped = hosts.map(
+    ({ name, model, addresses }): Director => ({
+      name,
+      model,
+      addresses,
+      keepalived: 'stopped',
+      instances: {},
+      failing: [],
+      unseen: [],
+    }),
+  )
+  const reports = findReports({ directors: stopped })
+  const resolved = findLayout(stopped).arenas.map(arena => resolve(arena, reports, { kind: 'all start' }))
+  const running = stopped.map((each): Director => ({ ...each, keepalived: 'running' }))
+  return {
+    after: { directors: addStates(running, resolved) },
+    vips: resolved.flatMap(({ vips }) =>
+      vips.map(({ settled, vacant, shared, ...course }) => ({ ...course, before: course.after })),
+    ),
+  }
+}

@@ -1,0 +1,205 @@
+/** Turns an event into that which happens to each instance. */
+import type { Watch } from '../../parsers/keepalived/candidate.ts'
+import type { Event, Seconds } from '../situation.ts'
+import { findTraits } from './adverts.ts'
+import type { Before, Explained } from './before.ts'
+import { identifyInstance } from './identity.ts'
+import type { Seat } from './layout.ts'
+import { boot, type Condition, change, end, type Machine, type Node, type Role } from './machine.ts'
+import { type Effect, findEffect } from './priority.ts'
+import { findTrackers, keyOf, type Reading } from './trackers.ts'
+import { listActive, read, reportOf, toCondition } from './world.ts'
+
+/** An event, or the start of all directors at once. */
+export type Happening = Event | { readonly kind: 'all start'; readonly director?: undefined }
+
+export interface Step {
+  readonly at: number
+  readonly apply: (machine: Machine) => void
+}
+
+export interface Plan {
+  readonly steps: readonly Step[]
+  /** From the event until time 0: the next runs of a script. */
+  readonly noticed?: Seconds
+  /** A reading after the event. */
+  readonly readAfter: (seat: Seat, key: string) => Reading
+  /** For each instance after a reload, the same one before it. */
+  readonly forebears?: ReadonlyMap<Seat, Seat>
+}
+
+/** keepalived runs each script at once. */
+const firstAnswer = 0.001
+
+export function makePlan(before: Before, event: Happening): Plan {
+  const { world, wiring } = before
+  const readAfter: Plan['readAfter'] = (seat, key) => read(world, seat, key)
+  const own = wiring.seats.filter(({ director }) => event.kind === 'all start' || director === event.director)
+  switch (event.kind) {
+    case 'dies':
+    case 'stops':
+      return { steps: [endAll(before, own, () => event.kind === 'stops')], readAfter }
+    case 'fails':
+    case 'recovers':
+      return planTracker(before, own, event)
+    case 'starts':
+    case 'all start': {
+      const stopped = own.filter(seat => stanceOf(before, seat).role === 'off')
+      return { steps: listUnits(stopped).flatMap(unit => planBoot(before, unit)), readAfter }
+    }
+    case 'reloads':
+      return { ...planReload(before, own), readAfter }
+  }
+}
+
+export function stanceOf({ wiring, stances }: Before, seat: Seat): Explained {
+  return stances[wiring.places.get(seat) ?? 0] as Explained
+}
+
+export function nodeOf({ wiring }: Before, { nodes }: Pick<Machine, 'nodes'>, seat: Seat): Node {
+  return nodes[wiring.places.get(seat) ?? 0] as Node
+}
+
+function listUnits(seats: readonly Seat[]): (readonly Seat[])[] {
+  return [...new Set(seats.map(({ unit }) => unit))]
+}
+
+function endAll(before: Before, seats: readonly Seat[], resigns: (seat: Seat) => boolean): Step {
+  const apply = (machine: Machine): void => {
+    for (const seat of seats) end(machine, nodeOf(before, machine, seat), resigns(seat))
+  }
+  return { at: 0, apply }
+}
+
+function changeAll(before: Before, at: number, conditions: ReadonlyMap<Seat, Condition>): Step {
+  const units = listUnits([...conditions.keys()])
+  const apply = (machine: Machine): void => {
+    for (const [first] of units) change(machine, nodeOf(before, machine, first as Seat).unit, conditions)
+  }
+  return { at, apply }
+}
+
+function planTracker(
+  before: Before,
+  own: readonly Seat[],
+  event: Event & { kind: 'fails' | 'recovers' },
+): Plan {
+  const { world } = before
+  const key = keyOf(event.tracker)
+  const known = own[0] && findTrackers(own[0].host.model).get(key)
+  const reading = (event.kind === 'fails' ? known?.failed : known?.healthy) ?? 0
+  const readAfter: Plan['readAfter'] = (seat, each) =>
+    each === key && seat.director === event.director ? reading : read(world, seat, each)
+  const [links, conditions] = [new Map<Seat, Condition>(), new Map<Seat, Condition>()]
+  const { kind, name } = event.tracker
+  const isIt = (watch: Watch): boolean => watch.name === name && watch.kind === kind
+  for (const seat of own) {
+    const watches = listActive(world, seat)
+    if (!watches.some(isIt) && (kind !== 'interface' || seat.instance.interface?.value !== name)) continue
+    const { role, condition, offset, isStuck, isExcused } = stanceOf(before, seat)
+    if (role === 'off') continue
+    const effects = watches.map((watch): Effect => {
+      const effect = findEffect(watch, readAfter(seat, keyOf(watch)))
+      return effect === 'FAULT' && isExcused && !isIt(watch) ? 0 : effect
+    })
+    // The offset may have come from the former content of this file.
+    const isExplained =
+      kind === 'file' &&
+      event.kind === 'recovers' &&
+      !watches.some(({ kind, isReversed }) => kind === 'script' && isReversed)
+    const after = toCondition(seat, [...effects, isExplained ? 0 : offset, isStuck ? 'FAULT' : 0], each =>
+      readAfter(seat, each),
+    )
+    if (after.isCut !== condition.isCut) links.set(seat, { ...condition, isCut: after.isCut })
+    if (
+      after.isCut !== condition.isCut ||
+      after.isFault !== condition.isFault ||
+      after.priority !== condition.priority
+    )
+      conditions.set(seat, after)
+  }
+  const noticed = known?.noticed(reading) ?? { least: 0, most: 0 }
+  if (conditions.size === 0) return { steps: [], readAfter }
+  if (kind !== 'interface') return { steps: [changeAll(before, 0, conditions)], noticed, readAfter }
+  return { steps: [changeAll(before, 0, links), changeAll(before, noticed.most, conditions)], readAfter }
+}
+
+function planReload(before: Before, own: readonly Seat[]): Pick<Plan, 'steps' | 'forebears'> {
+  const [old, next] = [own.filter(({ isNext }) => !isNext), own.filter(({ isNext }) => isNext)]
+  const { reports, assumption } = before.world
+  const { keepalived } = reportOf(reports, own[0] as Seat).director
+  if (keepalived === 'stopped' || keepalived === 'host down' || assumption.absent === own[0]?.director)
+    return { steps: [] }
+  const identify = (seat: Seat): string =>
+    identifyInstance(seat.instance, findTraits(seat, assumption).version)
+  const byKey = new Map(next.toReversed().map(seat => [identify(seat), seat]))
+  const forebears = new Map(
+    old.flatMap(seat => (byKey.has(identify(seat)) ? [[byKey.get(identify(seat)) as Seat, seat]] : [])),
+  )
+  const steps = [
+    endAll(before, old, seat => !byKey.has(identify(seat))),
+    ...listUnits(next).flatMap(unit => planBoot(before, unit, forebears)),
+  ]
+  return { steps, forebears }
+}
+
+/** @param forebears absent at a start */
+function planBoot(before: Before, unit: readonly Seat[], forebears?: Plan['forebears']): Step[] {
+  const { world } = before
+  const first = unit[0] as Seat
+  const { director } = reportOf(world.reports, first)
+  const { startup = 0, afterBoot = 0 } = (forebears === undefined && first.host.model.global.delays) || {}
+  const delay = Math.max(startup, director.keepalived === 'host down' ? afterBoot : 0)
+  const start = findTraits(first, world.assumption).listensWhileDelayed ? 0 : delay
+  const weighAll = (time: number) =>
+    new Map(unit.map(seat => [seat, weighBooted(before, seat, time, forebears)]))
+  const conditions = weighAll(0)
+  const roleOf = ({ seat }: Node): Role => {
+    const forebear = forebears?.get(seat)
+    return forebear === undefined ? 'off' : stanceOf(before, forebear).role
+  }
+  const apply = (machine: Machine): void => {
+    const nodes = nodeOf(before, machine, first).unit
+    for (const node of nodes) Object.assign(node, { condition: conditions.get(node.seat), notBefore: delay })
+    boot(machine, nodes, roleOf)
+  }
+  const scripts = unit.flatMap(seat => listActive(world, seat)).filter(({ kind }) => kind === 'script')
+  const answers = [...new Set(scripts.map(findAnswerTime))].sort((one, other) => one - other)
+  return [{ at: start, apply }, ...answers.map(time => changeAll(before, start + time, weighAll(time)))]
+}
+
+function findAnswerTime({ startsFailed, rise = 1, interval = 1 }: Watch): number {
+  return firstAnswer + (startsFailed ? (rise - 1) * interval : 0)
+}
+
+/** The condition of an instance some time after keepalived has read it: initialise_tracking_priorities(). */
+function weighBooted(before: Before, seat: Seat, time: number, forebears: Plan['forebears']): Condition {
+  const { world } = before
+  const loaded = forebears && findTrackers(reportOf(world.reports, seat).director.model)
+  const waits = loaded === undefined || !findTraits(seat, world.assumption).trustsNewScripts
+  let isWaiting = false
+  const watches = listActive(world, seat)
+  const effects = watches.map((watch): Effect => {
+    const reading = read(world, seat, keyOf(watch))
+    if (watch.kind !== 'script') return findEffect(watch, reading)
+    // If keepalived already has the result of a script, it forgets `reverse`.
+    const forward = {
+      ...watch,
+      weight: watch.isReversed ? 0 - watch.weight : watch.weight,
+      isReversed: undefined,
+    }
+    if (loaded?.get(keyOf(watch))?.isUsed) return findEffect(forward, reading)
+    if (time >= findAnswerTime(watch)) return findEffect(watch, reading)
+    if (watch.startsFailed) return findEffect(forward, 1)
+    isWaiting ||= waits && watch.weight === 0
+    return 0
+  })
+  const forebear = forebears?.get(seat)
+  const { offset = 0, isStuck = false } = forebear === undefined ? {} : stanceOf(before, forebear)
+  // An earlier reload may be the cause of what is unexplained. Otherwise it is a tracker, and lasts.
+  const lasts =
+    forebear !== undefined &&
+    !listActive(world, forebear).some(({ kind, isReversed }) => kind === 'script' && isReversed)
+  const unexplained: Effect[] = lasts ? [offset, isStuck && !world.assumption.isCured ? 'FAULT' : 0] : []
+  return { ...toCondition(seat, [...effects, ...unexplained], key => read(world, seat, key)), isWaiting }
+}
