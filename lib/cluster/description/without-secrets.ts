@@ -51,7 +51,7 @@ export function hideInChecker({ subject, virtualHost, question, ...checker }: Ch
 }
 
 /** It covers what keepalived compares at a reload, except for what a description shows anyway. */
-function makeEdition(checker: Checker): string {
+export function makeEdition(checker: Checker): string {
   const { question, source } = checker
   if (question?.kind !== 'http')
     return makeChecksum(

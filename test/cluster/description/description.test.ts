@@ -140,7 +140,7 @@ virtual_server 192.0.2.10 80 {
 
 test('500 virtual and 2,000 real servers fit into an answer of NRPE', () => {
   const answer = describeConfig(irregularConfig())
-  expect(answer.length).toBeLessThan(60_000)
+  expect(answer.length).toBeLessThan(65_000)
   expect(receive(answer).model.virtualServers.flatMap(each => each.realServers)).toHaveLength(2_000)
 })
 

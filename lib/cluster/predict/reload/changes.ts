@@ -1,0 +1,73 @@
+/** The edits of a plan, in the words of keepalived.conf. */
+import { joinWords, shorten } from '../../../core/text.ts'
+import { hidden } from '../../../parsers/keepalived/file/secrets.ts'
+import { effects } from '../../../simulation/reload/effects.ts'
+import type { Entry } from '../../../simulation/reload/outline.ts'
+import type { Edit } from '../../../simulation/reload/plan.ts'
+import type { Change } from '../prediction.ts'
+import type { Pending } from './pending.ts'
+
+/** The worst first. */
+export function listChanges({ plan, mistakes, testFailure }: Pending): Change[] {
+  const causes =
+    plan.result === 'strict' || plan.result === 'test fails'
+      ? [testFailure ?? []].flat()
+      : mistakes.filter(({ isFatal }) => isFatal)
+  return [
+    ...causes.map(({ text }) => ({
+      effect: plan.result === 'test fails' ? 'refused' : 'fatal',
+      subject: text,
+    })),
+    ...plan.edits
+      .toSorted((one, other) => effects.indexOf(one.effect) - effects.indexOf(other.effect))
+      .map(describeEdit),
+  ]
+}
+
+export function describeEdit({ effect, within, before, after }: Edit): Change {
+  const blocks = within.map(spell).toReversed()
+  const [line] = [...after, ...before]
+  if (line === undefined) return { effect, subject: blocks.join(' of ') }
+  const [keyword, , , block] = line
+  if (keyword === '' || block !== undefined) {
+    const subject =
+      keyword === '' ? `${spell(line)} in ${blocks.join(' of ')}` : [spell(line), ...blocks].join(' of ')
+    const isPlain = effect === 'added' || effect === 'removed'
+    return {
+      effect,
+      subject,
+      detail: isPlain
+        ? undefined
+        : before.length === 0
+          ? 'added'
+          : after.length === 0
+            ? 'removed'
+            : 'repeated',
+    }
+  }
+  return {
+    effect,
+    subject: blocks.join(' of ') || 'the top level',
+    detail: describeLines(keyword, before, after),
+  }
+}
+
+/** `weight 1 becomes 0` */
+function describeLines(keyword: string, before: readonly Entry[], after: readonly Entry[]): string {
+  const list = (lines: readonly Entry[]) => joinWords(lines.map(spell), 3)
+  if (before.length === 0) return `${list(after)} is new`
+  if (after.length === 0) return `${list(before)} is gone`
+  const [old, current] = [before, after].map(lines => joinWords(lines.map(spellValue), 3))
+  if (old === current) return `${keyword} gets another value`
+  return old === '' || current === ''
+    ? `${list(before)} becomes ${list(after)}`
+    : `${keyword} ${old} becomes ${current}`
+}
+
+function spell(entry: Entry): string {
+  return `${entry[0]} ${spellValue(entry)}`.trim()
+}
+
+function spellValue([, shown, checksum]: Entry): string {
+  return `${shorten(shown, 100)}${checksum === '' ? '' : ` ${hidden}`}`.trim()
+}

@@ -1,0 +1,123 @@
+/** What a prediction of a reload has not seen, or cannot see. */
+import { elsewhere, fix, look } from '../../../core/action.ts'
+import type { Gap } from '../../../core/gap.ts'
+import { joinWords } from '../../../core/text.ts'
+import type { Edit } from '../../../simulation/reload/plan.ts'
+import type { Cluster } from '../cluster.ts'
+import type { Concern } from '../prediction.ts'
+import type { Pending } from './pending.ts'
+
+const script =
+  /^(?:vrrp_script|script|misc_path|MISC_CHECK|notify(?:_(?:master|backup|fault|stop|up|down)\w*)?|quorum_(?:up|down))$/
+
+/** These could change the verdict. */
+export function listDoubts({ host, plan, source: { description }, file }: Pending): Concern[] {
+  const doubt = (text: string, because: string, ...actions: Concern['actions']): Concern[] => [
+    {
+      id: 'cannot-predict',
+      state: 'UNKNOWN',
+      text,
+      because,
+      actions: actions.map(elsewhere),
+      about: { host },
+    },
+  ]
+  const isUnchanged = plan.edits.length === 0
+  const state = isUnchanged
+    ? `${file === undefined ? 'its files' : 'the new file'} may or may not be loaded already`
+    : 'it may start from another configuration'
+  return [
+    plan.compared === 'only the model'
+      ? doubt(
+          'other keywords may change too, and keepalived may refuse them',
+          `${host} has only described the main settings`,
+          fix(`Install version 0.9.0 or later of nagios-plugins-lvs on ${host}`),
+          {
+            ...fix(
+              'Compare the files',
+              `lvs-checks what-if --files-only ${host}=OLD.conf … --reload ${host}=NEW.conf`,
+            ),
+            isAlternative: true,
+          },
+        )
+      : [],
+    description?.loaded === 'unknown'
+      ? doubt(
+          state,
+          `the files on ${host} are newer than its keepalived, and no log shows a reload`,
+          look(`Find out on ${host} why the agent has no log`, 'lvs-checks permissions'),
+        )
+      : [],
+  ].flat()
+}
+
+export function listGaps({ host, plan, loaded, next, waiting, source }: Pending): Gap[] {
+  const gap = (subject: string, reason: string, ...actions: Gap['actions']): Gap[] => [
+    { subject, reason, actions },
+  ]
+  const checkThere = fix(`Copy the file to ${host}, and run there`, 'check_keepalived_config -f FILE')
+  const used = new Set((loaded.whole?.interfaces ?? []).map(({ name }) => name))
+  const areKnown = (source.description?.edited ?? source.description)?.interfaces !== undefined
+  const devices = areKnown
+    ? []
+    : [...new Set(next.whole?.interfaces.map(({ name }) => name)).difference(used)]
+  return [
+    plan.compared === 'not the virtual servers'
+      ? gap(
+          `rare keywords of the virtual servers on ${host}`,
+          'they do not fit into its description',
+          fix('Use --files-only with a copy of the loaded file'),
+        )
+      : [],
+    devices.length > 0
+      ? gap(
+          `whether ${host} has ${joinWords(devices, 3)}`,
+          'keepalived ends if an interface is missing',
+          checkThere,
+        )
+      : [],
+    hasNew(plan.edits, script)
+      ? gap(
+          `the new or changed scripts on ${host}`,
+          'the prediction assumes that they succeed',
+          ...(waiting ? [] : [checkThere]),
+        )
+      : [],
+    hasNew(plan.edits, /^virtual_r(?:oute|ule)s$/)
+      ? gap(
+          `the new virtual routes and rules on ${host}`,
+          'only a MASTER installs them, so a wrong gateway shows at a failover',
+        )
+      : [],
+  ].flat()
+}
+
+/** The agent checks the files on its disk, so it knows their scripts before the reload. */
+export function judgeScripts({ host, plan, waiting }: Pending, { facts }: Cluster): Concern[] {
+  if (waiting === undefined || !hasNew(plan.edits, script)) return []
+  return facts.reports
+    .flatMap(each => (each.host === host && each.check === 'check_keepalived_config' ? each.problems : []))
+    .filter(({ rule }) =>
+      /^script-(?:missing|not-executable|linked-folder|needs-path|interpreter|insecure|user-missing)$/.test(
+        rule,
+      ),
+    )
+    .map(({ rule, text, actions = [] }) => ({
+      id: 'file-has-mistake',
+      state: 'WARNING',
+      text: 'keepalived cannot run a script',
+      because: text,
+      actions,
+      about: { host },
+      values: { rule },
+    }))
+}
+
+function hasNew(edits: readonly Edit[], keyword: RegExp): boolean {
+  const contains = (entries: Edit['after']): boolean =>
+    entries.some(([each, , , block = []]) => keyword.test(each) || contains(block))
+  return edits.some(
+    ({ within, after }) =>
+      contains(after) || (after.length > 0 && keyword.test(within.at(-1)?.[0] ?? '') && after[0]?.[0] === ''),
+  )
+}

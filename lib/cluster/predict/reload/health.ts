@@ -1,0 +1,262 @@
+/** Runs the health checks that a director has never run, before it relies on them. */
+import * as z from 'zod'
+import { fix } from '../../../core/action.ts'
+import { formatEndpoint } from '../../../core/endpoint.ts'
+import type { Gap } from '../../../core/gap.ts'
+import { joinWords, shorten } from '../../../core/text.ts'
+import type { Checker, Page, RealServer } from '../../../parsers/keepalived/model.ts'
+import { remaining } from '../../../probe/deadline.ts'
+import { repeatCheck } from '../../../probe/host/health/repeat.ts'
+import { hideInChecker, makeEdition } from '../../description/without-secrets.ts'
+import type { Asking } from '../../gather/agents.ts'
+import { callAgent } from '../../gather/transport.ts'
+import { systemOf } from '../../plan/agent-system.ts'
+import type { Cluster } from '../cluster.ts'
+import type { Pending } from './pending.ts'
+
+export interface Failure {
+  /** `HTTP_GET: /health answers 404` */
+  readonly text: string
+  /** Otherwise from this host, which may have another way to the real server. */
+  readonly isFromDirector: boolean
+}
+
+export interface Health {
+  /** The real servers of the new model whose checks fail. */
+  readonly failures: ReadonlyMap<RealServer, Failure>
+  /** The addresses of those that pass all their new checks, from the director. */
+  readonly passed: readonly string[]
+  readonly gaps: readonly Gap[]
+}
+
+type Result =
+  | { readonly kind: 'passed'; readonly isFromDirector: boolean }
+  | ({ readonly kind: 'failed' } & Failure)
+  | { readonly kind: 'unknown'; readonly text: string }
+
+/** Each may be a login, and sshd refuses too many at the same time. */
+const limits = { checks: 24, atOnce: 6, seconds: 5 }
+
+export async function runHealthChecks(
+  pending: Pending,
+  cluster: Cluster,
+  asking: Asking | undefined,
+): Promise<Health> {
+  const servers = new Map(
+    pending.plan.services.flatMap(each => each.servers.map(({ real, untried }) => [real, untried] as const)),
+  )
+  const complete = completeCheckers(pending)
+  const trials = new Map<string, Checker>()
+  const keysOf = Map.groupBy(
+    [...servers].flatMap(([real, untried]) =>
+      untried.flatMap(each => splitPages(complete(each)).map(checker => ({ real, checker }))),
+    ),
+    ({ real }) => real,
+  )
+  const keyOf = ({ type, address, port, question, source }: Checker) =>
+    JSON.stringify([type, address, port, question, source])
+  for (const { checker } of [...keysOf.values()].flat()) trials.set(keyOf(checker), checker)
+  const results = new Map<string, Result>()
+  const queue = [...trials].slice(0, limits.checks).values()
+  const work = async () => {
+    for (const [key, checker] of queue) results.set(key, await tryCheck(checker, pending, cluster, asking))
+  }
+  await Promise.all(Array.from({ length: limits.atOnce }, work))
+  const tooMany: Result = { kind: 'unknown', text: `at most ${limits.checks} checks are run` }
+  return summarize(
+    new Map(
+      [...keysOf].map(([real, own]) => [
+        real,
+        own.map(({ checker }) => results.get(keyOf(checker)) ?? tooMany),
+      ]),
+    ),
+    pending,
+  )
+}
+
+function summarize(results: ReadonlyMap<RealServer, readonly Result[]>, { host, file }: Pending): Health {
+  const failures = new Map<RealServer, Failure>()
+  const [passed, doubts] = [new Set<string>(), new Map<string, Set<string>>()]
+  for (const [real, own] of results) {
+    const failure = own
+      .filter(each => each.kind === 'failed')
+      .toSorted((one, other) => +other.isFromDirector - +one.isFromDirector)[0]
+    const unknown = own.find(each => each.kind === 'unknown')
+    const isCertain = own.every(each => each.kind === 'passed' && each.isFromDirector)
+    if (failure !== undefined) failures.set(real, failure)
+    else if (isCertain) passed.add(real.address)
+    else
+      doubts
+        .getOrInsert(unknown?.text ?? 'they pass from this host, but were not run on the director', new Set())
+        .add(real.address)
+  }
+  const copy =
+    file === undefined ? [] : [fix(`Copy the file to ${host}, and run there`, 'check_ipvs_drift -f FILE')]
+  return {
+    failures,
+    passed: [...passed].filter(address => ![...failures.keys()].some(each => each.address === address)),
+    gaps: [...doubts].map(([reason, addresses]) => ({
+      subject: `the new health checks of ${joinWords([...addresses], 3)} on ${host}`,
+      reason,
+      actions: copy,
+    })),
+  }
+}
+
+/** The plan has checks without their questions. A description only shows a question that has nothing but its page and a usual status. */
+function completeCheckers({ next: { model, whole } }: Pending): (checker: Checker) => Checker {
+  const list = ({ virtualServers }: typeof model) =>
+    virtualServers.flatMap(each => each.realServers.flatMap(({ checkers }) => checkers))
+  const originals = whole === undefined ? [] : list(whole)
+  const known = new Map(list(model).map((each, at) => [each, originals[at]]))
+  const guess = (checker: Checker, status: Page['status']): Checker => {
+    const pages = [{ path: checker.subject ?? '', host: checker.virtualHost, status }]
+    return { ...checker, question: { kind: 'http', protocol: '1.0', pages } }
+  }
+  return checker =>
+    known.get(checker) ??
+    [guess(checker, [[200, 299]]), guess(checker, [[200, 200]])].find(
+      each =>
+        checker.pageCount === 1 && !checker.subject?.endsWith('?') && makeEdition(each) === checker.edition,
+    ) ??
+    checker
+}
+
+function splitPages(checker: Checker): Checker[] {
+  const { question } = checker
+  if (question?.kind !== 'http') return [checker]
+  return question.pages.map(page => ({
+    ...checker,
+    subject: page.path,
+    question: { ...question, pages: [page] },
+  }))
+}
+
+async function tryCheck(
+  checker: Checker,
+  pending: Pending,
+  cluster: Cluster,
+  asking: Asking | undefined,
+): Promise<Result> {
+  const { type, address, question } = checker
+  const unknown = (text: string): Result => ({ kind: 'unknown', text })
+  if (asking === undefined) return unknown('no host was asked')
+  // A script of a file that nobody has loaded may do anything.
+  if (address === undefined || question?.kind === 'script')
+    return unknown(`a prediction does not run a ${type}`)
+  const seconds = Math.min(checker.timeout ?? limits.seconds, limits.seconds)
+  if (remaining(asking.deadline) < (2 * seconds + 2) * 1000)
+    return unknown('no time was left: use a larger -t')
+  const there =
+    (await askDirector(checker, seconds, pending, asking)) ?? findOwnResult(address, pending, cluster)
+  if (there !== undefined) return there
+  const isWhole = question !== undefined || type === 'TCP_CHECK' || type === 'PING_CHECK'
+  if (!isWhole && !/_GET$|^SMTP/.test(type))
+    return unknown(`the description lacks the question of its ${type}`)
+  const verdict = await repeatCheck(
+    { ...checker, source: undefined },
+    seconds,
+    asking.probes,
+    asking.deadline,
+  )
+  if (verdict.result === 'unknown') return unknown(verdict.text)
+  if (verdict.result === 'passed')
+    return isWhole
+      ? { kind: 'passed', isFromDirector: false }
+      : unknown('only their ports were tried, from this host')
+  // Often only the directors have a way to the real servers.
+  if (verdict.kind !== 'answer' && verdict.cause !== 'closed-port')
+    return unknown(`this host does not reach them (${verdict.text})`)
+  return { kind: 'failed', text: `${type}: ${verdict.text}`, isFromDirector: false }
+}
+
+/** The agent of a director repeats the checks of real servers that its files have, but its table lacks. */
+function findOwnResult(address: string, { host, waiting }: Pending, { facts }: Cluster): Result | undefined {
+  const found = facts.reports
+    .flatMap(each =>
+      waiting && each.host === host && each.check === 'check_ipvs_drift' ? each.problems : [],
+    )
+    .find(
+      ({ about, values }) =>
+        values?.failure !== undefined &&
+        values.passing === undefined &&
+        about?.realServers?.join() === address,
+    )
+  return found && { kind: 'failed', text: found.text, isFromDirector: true }
+}
+
+const answer = z.object({
+  check: z.literal('check_vip_service'),
+  state: z.enum(['OK', 'WARNING', 'CRITICAL']),
+  text: z.string(),
+  finding: z.object({ values: z.object({ symptom: z.string().optional() }).optional() }),
+})
+
+/** NRPE takes no arguments. The restricted key of ssh-setup refuses this call, because it names a host. */
+async function askDirector(
+  checker: Checker,
+  seconds: number,
+  { source }: Pending,
+  asking: Asking,
+): Promise<Result | undefined> {
+  const words = asking.site.transport === 'ssh' ? spellCheck(checker) : undefined
+  if (words === undefined) return undefined
+  const { name, address } = source
+  const request = {
+    command: '',
+    check: 'check_vip_service',
+    words: () => [...words, '-t', `${Math.max(1, seconds)}`, '--output', 'json'],
+  }
+  const run = await callAgent(
+    { name, address, family: systemOf(name, asking.site) },
+    request,
+    readAnswer,
+    asking,
+  )
+  if (!run.ok) return undefined
+  const { state, text, finding } = run.value
+  if (state === 'OK') return { kind: 'passed', isFromDirector: true }
+  const place = formatEndpoint(checker.address ?? '', checker.port ?? 0)
+  return {
+    kind: 'failed',
+    text: `${checker.type} of ${place}: ${shorten(finding.values?.symptom ?? text, 200)}`,
+    isFromDirector: true,
+  }
+}
+
+export function readAnswer(output: string): z.output<typeof answer> | undefined {
+  try {
+    return answer.parse(JSON.parse(output.trimEnd().split('\n').at(-1) ?? ''))
+  } catch {
+    return undefined
+  }
+}
+
+/** The options of check_vip_service that ask the same. A secret must not get into a command line. */
+function spellCheck(checker: Checker): string[] | undefined {
+  const { type, address = '', port, question, source } = checker
+  if (source !== undefined || !port) return undefined
+  if (type === 'TCP_CHECK') return ['--tcp', '-H', address, '-p', `${port}`]
+  const page = question?.kind === 'http' ? question.pages[0] : undefined
+  if (page === undefined || page.digest !== undefined || page.hasRegex) return undefined
+  const { subject, virtualHost } = hideInChecker({ ...checker, subject: page.path, virtualHost: page.host })
+  if (subject !== page.path || virtualHost !== page.host) return undefined
+  const codes = page.status.flatMap(([first, last]) =>
+    first % 100 === 0 && last === first + 99
+      ? [first / 100]
+      : Array.from({ length: last - first + 1 }, (_, at) => first + at),
+  )
+  return [
+    ...[
+      '-I',
+      address,
+      '-p',
+      `${port}`,
+      '-u',
+      page.path,
+      ...(page.host === undefined ? [] : ['-H', page.host]),
+    ],
+    ...(type === 'SSL_GET' ? ['-S', '--no-verify'] : []),
+    ...['-N', '-e', codes.flatMap(code => [`HTTP/1.0 ${code}`, `HTTP/1.1 ${code}`]).join()],
+  ]
+}

@@ -1,0 +1,167 @@
+/** What the new file does to keepalived itself. */
+import { elsewhere, fix } from '../../../core/action.ts'
+import type { State } from '../../../core/state.ts'
+import { joinWords, withVerb } from '../../../core/text.ts'
+import { type DefectName, defects } from '../../../simulation/reload/defects.ts'
+import type { Effect } from '../../../simulation/reload/effects.ts'
+import type { Mistake } from '../../description/description.ts'
+import type { Concern } from '../prediction.ts'
+import { describeEdit } from './changes.ts'
+import { findRule, type Pending, placeOf, type Side } from './pending.ts'
+
+/** @param held the VIPs that the director has */
+export function reportFatal(
+  mistake: Mistake,
+  host: string,
+  next: Side,
+  held: readonly string[] = [],
+): Concern {
+  const rest = held.length === 0 ? '' : `, and may leave ${joinWords(held, 3)} behind: a split brain`
+  return {
+    id: 'keepalived-would-end',
+    state: 'CRITICAL',
+    text: `keepalived ends there${rest}`,
+    ...explain(mistake, host, next),
+  }
+}
+
+function explain({ rule, text, actions, place }: Mistake, host: string, next: Side) {
+  return { because: text, actions, place: placeOf(place, next, host), about: { host }, values: { rule } }
+}
+
+/** Why keepalived does not run with the new file afterwards. */
+export function judgeRejection(
+  { host, plan, next, mistakes, testFailure }: Pending,
+  held: readonly string[],
+): Concern[] {
+  const fatal = mistakes.filter(({ isFatal }) => isFatal)
+  const keeps = 'keepalived refuses the whole file, and keeps the loaded one'
+  if (plan.result === 'fatal') return fatal.map(each => reportFatal(each, host, next, held))
+  if (plan.result === 'refused') {
+    const settings = plan.edits.flatMap(({ effect, before, after }) =>
+      effect === 'refused' ? ((after[0] ?? before[0])?.[0] ?? []) : [],
+    )
+    const actions = [
+      fix('Undo this change'),
+      {
+        ...fix('Restart keepalived instead. Ask first', `lvs-checks what-if … --stop ${host}`),
+        isAlternative: true,
+      } as const,
+    ]
+    return [
+      {
+        id: 'reload-would-be-refused',
+        state: 'WARNING',
+        text: keeps,
+        because: `a reload cannot change ${joinWords(settings)}`,
+        actions,
+        about: { host },
+        values: { settings: settings.join() },
+      },
+      ...fatal.map(each => ({
+        ...reportFatal(each, host, next),
+        text: 'keepalived cannot start with this file later',
+      })),
+    ]
+  }
+  const cause = fatal[0] ?? testFailure
+  if (cause === undefined || plan.result === 'loaded') return []
+  if (plan.result === 'strict') {
+    const concern = reportFatal(cause, host, next, held)
+    return [
+      {
+        ...concern,
+        because: `with reload_check_config, each finding of keepalived -t is fatal: ${cause.text}`,
+      },
+    ]
+  }
+  const because = `the test of reload_check_config fails: ${cause.text}`
+  return [
+    {
+      id: 'reload-would-be-refused',
+      state: 'WARNING',
+      text: `${keeps}. Its next start may fail too`,
+      ...explain(cause, host, next),
+      because,
+    },
+  ]
+}
+
+export function judgeMistakes({ host, next, loaded, mistakes }: Pending): Concern[] {
+  return mistakes.flatMap((each): Concern | [] => {
+    const rule = findRule(each.rule)
+    if (each.isFatal || rule?.state === 'OK' || rule?.state === 'advice' || each.rule === 'include-not-seen')
+      return []
+    const state: State = rule?.state === 'CRITICAL' && rule.clients === 'all fail' ? 'CRITICAL' : 'WARNING'
+    const text = `keepalived loads a file with a ${loaded.mistakes === undefined ? '' : 'new '}mistake`
+    return { id: 'file-has-mistake', state, text, ...explain(each, host, next) }
+  })
+}
+
+/** Of a file that keepalived loads. */
+export function judgeEdits(pending: Pending): Concern[] {
+  return [...judgeMovedVips(pending), ...judgeDefects(pending), ...judgeIgnored(pending)]
+}
+
+function judgeMovedVips({ host, plan: { movedVips }, next }: Pending): Concern[] {
+  const [first] = movedVips
+  if (first === undefined) return []
+  const vips = movedVips.map(({ address }) => address)
+  const { file, line } = first.to.vips.find(({ address }) => address === first.address)?.mark ?? first.to.mark
+  return [
+    {
+      id: 'vip-changes-instance',
+      state: 'WARNING',
+      text: `${withVerb(vips, 'changes its', 'change their', 3)} instance, and may get lost`,
+      because: `${first.to.name} may add ${first.address} before ${first.from} removes it`,
+      actions: [fix('Remove the VIP with one reload, and add it with a second one')],
+      place: placeOf(`${file}:${line}`, next, host),
+      about: { host, vips },
+    },
+  ]
+}
+
+const defectWords: Readonly<Record<DefectName, string>> = {
+  'persistence stays': 'the kernel may keep the old persistence',
+  'weight 0 is 1': 'a real server with weight 0 may get weight 1',
+  'weight stays': 'the kernel may keep the old weight',
+  'new script fails': 'a MASTER may give up its role until the new script has run',
+  'inhibit is lost': 'a real server that is down may stay in the wrong state',
+  'checker crashes': 'the process of the health checks may crash, because a sorry server is gone',
+}
+
+function judgeDefects({ host, plan, loaded }: Pending): Concern[] {
+  return plan.defects.map(name => ({
+    id: 'keepalived-defect',
+    state: 'WARNING',
+    text: defectWords[name],
+    because: `keepalived ${loaded.model.global.version} has this defect, unless your distribution has fixed it`,
+    actions: [
+      elsewhere(
+        fix(`Upgrade keepalived to ${defects[name].fixedIn}, or restart it while ${host} is a standby`),
+      ),
+    ],
+    about: { host },
+    values: { defect: name, fixedIn: defects[name].fixedIn },
+  }))
+}
+
+/** `state` only names the first role, and nobody expects more of it. */
+function judgeIgnored({ host, plan }: Pending): Concern[] {
+  const ignored: Effect = 'ignored until a restart'
+  const edits = plan.edits.filter(
+    ({ effect, before, after }) => effect === ignored && (after[0] ?? before[0])?.[0] !== 'state',
+  )
+  if (edits.length === 0) return []
+  const details = edits.map(each => describeEdit(each).detail ?? '')
+  return [
+    {
+      id: 'change-needs-restart',
+      state: 'OK',
+      text: 'keepalived ignores a change until its next start',
+      because: `a reload does not apply this: ${joinWords([...new Set(details)], 3)}`,
+      actions: [],
+      about: { host },
+    },
+  ]
+}

@@ -1,0 +1,35 @@
+/** Does a failover still work with the new files? */
+import { severity } from '../../../core/state.ts'
+import { count } from '../../../core/text.ts'
+import type { Situation } from '../../../simulation/situation.ts'
+import type { Cluster } from '../cluster.ts'
+import { predictFailures } from '../failures.ts'
+import { type Concern, stateOf } from '../prediction.ts'
+
+/** Single failures that end worse after the reloads than they would now. */
+export function judgeLaterFailures(cluster: Cluster, after: Situation): Concern[] {
+  const now = new Map(predictFailures(cluster).map(each => [each.condition, each]))
+  const worse = predictFailures({ ...cluster, situation: after }).flatMap(prediction => {
+    const before = now.get(prediction.condition)
+    // Nobody knows whether it is worse.
+    if (before !== undefined && stateOf(before) === 'UNKNOWN') return []
+    const isNew = ({ id, state, isByDesign }: Concern) =>
+      before === undefined
+        ? !isByDesign
+        : !before.concerns.some(each => each.id === id && severity(each.state) <= severity(state))
+    return prediction.concerns
+      .filter(each => (each.state === 'CRITICAL' || each.state === 'WARNING') && isNew(each))
+      .map(concern => ({ condition: prediction.condition, concern }))
+  })
+  return [...Map.groupBy(worse, ({ concern: { id, because } }) => `${id} ${because}`).values()].flatMap(
+    same =>
+      same.slice(0, 1).map(({ condition, concern }) => ({
+        ...concern,
+        id: 'failure-would-be-worse',
+        state: 'WARNING',
+        text: `a later failure gets worse: if ${condition}, ${concern.text}${same.length > 1 ? ` (and ${count(same.length - 1, 'more failure')})` : ''}`,
+        values: { ...concern.values, concern: concern.id, state: concern.state },
+        isByDesign: undefined,
+      })),
+  )
+}

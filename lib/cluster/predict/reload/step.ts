@@ -1,0 +1,209 @@
+/** One director loads its new file. */
+import { fix } from '../../../core/action.ts'
+import { count, joinWords, withVerb } from '../../../core/text.ts'
+import type { Model } from '../../../parsers/keepalived/model.ts'
+import { countEntries } from '../../../simulation/ipvs/outcome.ts'
+import { applyServices } from '../../../simulation/reload/services.ts'
+import type { Director, Event, Situation } from '../../../simulation/situation.ts'
+import type { VipCourse } from '../../../simulation/vrrp/course.ts'
+import { assess, sortConcerns } from '../assess.ts'
+import type { Cluster } from '../cluster.ts'
+import { listGeneralGaps } from '../gaps.ts'
+import type { Concern, Prediction } from '../prediction.ts'
+import { findLeaders } from '../services/places.ts'
+import { listChanges } from './changes.ts'
+import { judgeScripts, listDoubts, listGaps } from './gaps.ts'
+import type { Health } from './health.ts'
+import { judgeEdits, judgeMistakes, judgeRejection } from './judge-file.ts'
+import { judgeServices, listCourses, type Setting, settle } from './judge-services.ts'
+import type { Pending } from './pending.ts'
+
+export interface Reload extends Pending {
+  readonly health: Health
+}
+
+export type Played = Prediction & { readonly after: Situation }
+
+/** @param earlier the directors that have been reloaded before it */
+export function playReload(reload: Reload, cluster: Cluster, earlier: readonly string[]): Played {
+  const { host, plan, health } = reload
+  const director = cluster.situation.directors.find(({ name }) => name === host)
+  const isStopped = director?.keepalived === 'stopped'
+  const action = isStopped ? `start keepalived on ${host}` : `reload ${host}`
+  const condition = `you ${action}${earlier.length === 0 ? '' : ` after ${joinWords(earlier)}`}`
+  // At a start, the loaded file does not count.
+  const result = !isStopped
+    ? plan.result
+    : reload.mistakes.some(({ isFatal }) => isFatal)
+      ? 'fatal'
+      : /strict|test/.test(plan.result)
+        ? 'strict'
+        : 'loaded'
+  const known: Reload = { ...reload, plan: { ...plan, result } }
+  const played =
+    result === 'loaded' ? playLoad(known, cluster, director) : playRejection(known, cluster, director)
+  const mistakes = judgeMistakes(reload).filter(
+    ({ because }) => !played.concerns.some(each => because && each.because?.endsWith(because)),
+  )
+  return {
+    ...played,
+    question: { kind: 'reload', host },
+    condition,
+    concerns: sortConcerns([
+      ...played.concerns,
+      ...(result === 'loaded' ? mistakes : []),
+      ...listDoubts(reload),
+    ]),
+    changes: listChanges(known),
+    notes: [...describeState(reload), ...(played.notes ?? [])],
+    unseen: [...health.gaps, ...listGaps(reload), ...played.unseen],
+  }
+}
+
+function describeState({ host, waiting, health: { passed } }: Reload): string[] {
+  const verb = waiting?.refusedFor === undefined ? 'has not loaded it' : 'has refused it at its last reload'
+  return [
+    ...(waiting === undefined ? [] : [`the new file is on ${host}, but keepalived ${verb}`]),
+    ...(passed.length === 0
+      ? []
+      : [`${withVerb(passed, 'passes', 'pass', 3)} the new health checks from ${host}`]),
+  ]
+}
+
+export function playEvents(cluster: Cluster, host: string, ...events: readonly Event[]): Played {
+  return assess(cluster, { question: { kind: 'reload', host }, condition: '', events, isPlanned: true })
+}
+
+function changeDirector(cluster: Cluster, host: string, change: Partial<Director>): Cluster {
+  const directors = cluster.situation.directors.map(each =>
+    each.name === host ? { ...each, ...change } : each,
+  )
+  return { ...cluster, situation: { directors } }
+}
+
+export function listHeld(director: Director | undefined): string[] {
+  return (director?.model.instances ?? []).flatMap(({ name, vips }) =>
+    director?.instances[name]?.role === 'MASTER' ? vips.map(({ address }) => address) : [],
+  )
+}
+
+/** The models of all directors must be comparable: descriptions have checksums instead of passwords. */
+function chooseModel({ source, next }: Pending): Model {
+  return (source.description === undefined && next.whole) || next.model
+}
+
+function playLoad(reload: Reload, cluster: Cluster, director: Director | undefined): Played {
+  const { host, plan } = reload
+  const model = chooseModel(reload)
+  if (director?.keepalived === 'stopped') {
+    const renewed = changeDirector(cluster, host, {
+      model,
+      instances: {},
+      table: undefined,
+      kernel: undefined,
+    })
+    return playEvents(renewed, host, { kind: 'starts', director: host })
+  }
+  const played = playEvents(cluster, host, { kind: 'reloads', director: host, model })
+  const setting = {
+    pending: reload,
+    health: reload.health,
+    isLive: director?.table !== undefined,
+    isActive: findActive(played.vips, host, cluster),
+  }
+  const courses = listCourses(setting)
+  const pools = plan.services.flatMap(({ after }) => (after === undefined ? [] : settle(after, reload).pool))
+  const kernel = applyServices(director ?? {}, pools)
+  const broken = [played.broken, ...courses.map(each => each.broken)]
+  const own = new Set(courses.map(({ key }) => key))
+  return {
+    ...played,
+    outcome: `keepalived applies ${count(plan.edits.length, 'change')}; ${played.outcome}`,
+    concerns: [
+      ...played.concerns.flatMap(each => judgeIntended(each, reload, played)),
+      ...judgeServices(setting),
+      ...judgeEdits(reload),
+      ...judgeScripts(reload, cluster),
+    ],
+    services: [
+      ...played.services.filter(({ key, director }) => director !== host || !own.has(key)),
+      ...courses,
+    ],
+    broken: broken.includes(undefined) ? undefined : broken.reduce((sum = 0, each = 0) => sum + each, 0),
+    after: changeDirector({ ...cluster, situation: played.after }, host, kernel).situation,
+  }
+}
+
+/** If no instance has the VIP of a service, any MASTER may have its clients, and so may a director without instances. */
+function findActive(courses: readonly VipCourse[], host: string, cluster: Cluster): Setting['isActive'] {
+  const leaders = findLeaders(cluster)
+  const isHeld = ({ before, after }: VipCourse) =>
+    after.includes(host) || (after.length === 0 && before.includes(host))
+  const held = new Map(
+    courses.flatMap(each => [each.instance, ...each.vips].map(name => [name, isHeld(each)] as const)),
+  )
+  const mayHold = courses.length === 0 || courses.some(isHeld)
+  return ({ key, vip }) => held.get(leaders.get(key) ?? vip ?? '') ?? mayHold
+}
+
+/** A VIP without a holder is no accident if it is new, or if no file has it any more. */
+function judgeIntended(
+  concern: Concern,
+  { host, loaded, plan }: Reload,
+  { vips: courses, after }: Played,
+): Concern {
+  const { vips = [] } = concern.about
+  if (concern.id !== 'vip-would-vanish' || vips.length === 0) return concern
+  const has = ({ instances }: Model, vip: string) =>
+    instances.some(each => each.vips.some(({ address }) => address === vip))
+  const names = joinWords(vips, 3)
+  const wasHeld = courses.some(each => each.before.length > 0 && each.vips.some(vip => vips.includes(vip)))
+  if (!wasHeld && vips.every(vip => !has(loaded.model, vip)))
+    return {
+      ...concern,
+      state: 'OK',
+      text: `no director has the new VIP ${names} yet`,
+      because: 'the MASTER does not have it in its file',
+      actions: [],
+      place: undefined,
+    }
+  if (!vips.every(vip => !has(after.directors.find(({ name }) => name === host)?.model ?? loaded.model, vip)))
+    return concern
+  const isUsed = plan.services.some(
+    ({ vip = '', before }) => vips.includes(vip) && before !== undefined && countEntries(before) > 0,
+  )
+  return {
+    id: 'vip-would-be-removed',
+    state: isUsed ? 'CRITICAL' : 'WARNING',
+    text: `no director has ${names}, and ${isUsed ? 'its' : 'any'} clients get no answer`,
+    because: `the new file lacks it${isUsed ? ', but clients still use it' : ''}`,
+    actions: [fix('Keep the VIP until its clients have gone')],
+    about: concern.about,
+  }
+}
+
+function playRejection(reload: Reload, cluster: Cluster, director: Director | undefined): Played {
+  const { host, plan, mistakes } = reload
+  const concerns = judgeRejection(reload, listHeld(director))
+  const base = {
+    question: { kind: 'reload', host },
+    condition: '',
+    concerns,
+    services: [],
+    unseen: listGeneralGaps(cluster),
+  } as const
+  if (plan.result === 'refused' || plan.result === 'test fails')
+    return { ...base, outcome: 'nothing changes', vips: [], broken: 0, after: cluster.situation }
+  const { vips, after } = playEvents(cluster, host, { kind: 'stops', director: host })
+  // The VRRP process ends without removing its VIPs. Only if another process ends first does it remove them.
+  const isCertain =
+    plan.result === 'fatal' &&
+    mistakes.every(({ rule, isFatal }) => !isFatal || /^(?:vrrp-stops|duplicate-vrid|interface-)/.test(rule))
+  const leave = (course: VipCourse): VipCourse => {
+    if (!course.before.includes(host)) return course
+    const { vips, instance, before, obstacles } = course
+    const doubt = isCertain ? course.doubt : ({ director: host, kind: 'not modelled' } as const)
+    return { vips, instance, before, obstacles, after: [host, ...course.after], doubt }
+  }
+  return { ...base, outcome: 'keepalived ends', vips: vips.map(leave), after }
+}

@@ -1,0 +1,82 @@
+import type { Model } from '../../parsers/keepalived/model.ts'
+import { isNewer } from '../../parsers/keepalived/version.ts'
+import type { Difference } from './compare-outlines.ts'
+import type { ServicePlan } from './services.ts'
+
+interface Changes {
+  readonly differences: readonly Difference[]
+  readonly services: readonly ServicePlan[]
+  readonly loaded: Model
+  readonly next: Model
+}
+
+interface Defect {
+  /** The first release without it. A distribution may have fixed it earlier. */
+  readonly fixedIn: string
+  isMet(changes: Changes): boolean
+}
+
+/** Mistakes of keepalived at a reload. */
+export const defects = {
+  'persistence stays': {
+    fixedIn: '2.1.0',
+    isMet: ({ differences }) => differences.some(each => keywordOf(each).startsWith('persistence_')),
+  },
+  'weight 0 is 1': {
+    fixedIn: '2.2.0',
+    isMet: ({ differences }) =>
+      differences.some(
+        ({ within, after: [line] }) =>
+          within.at(-1)?.[0] === 'real_server' && line?.[0] === 'weight' && line[1] === '0',
+      ),
+  },
+  'weight stays': {
+    fixedIn: '2.2.2',
+    isMet: ({ differences }) =>
+      differences.some(each => keywordOf(each) === 'weight' && each.within[0]?.[0] === 'virtual_server'),
+  },
+  'new script fails': {
+    fixedIn: '2.2.5',
+    isMet: ({ loaded, next }) => listScripts(next).difference(listScripts(loaded)).size > 0,
+  },
+  'inhibit is lost': {
+    fixedIn: '2.3.0',
+    isMet: ({ services }) =>
+      services.some(({ before, servers }) =>
+        servers.some(
+          ({ real, isAlive, address }) =>
+            !isAlive &&
+            before?.members.some(
+              each => each.address === address && each.real?.inhibitOnFailure === !real.inhibitOnFailure,
+            ),
+        ),
+      ),
+  },
+  'checker crashes': {
+    fixedIn: '2.3.4',
+    isMet: ({ services }) =>
+      services.some(
+        ({ before, after, isRemade }) =>
+          !isRemade && before?.block.sorryServer && after && !after.block.sorryServer,
+      ),
+  },
+} as const satisfies Record<string, Defect>
+
+export type DefectName = keyof typeof defects
+
+export function listDefects(changes: Changes): DefectName[] {
+  const names = Object.keys(defects) as DefectName[]
+  return names.filter(
+    name => isNewer(defects[name].fixedIn, changes.loaded.global.version) && defects[name].isMet(changes),
+  )
+}
+
+function keywordOf({ before, after }: Difference): string {
+  return (after[0] ?? before[0])?.[0] ?? ''
+}
+
+export function listScripts({ instances, syncGroups }: Model): Set<string> {
+  return new Set(
+    [...instances, ...syncGroups].flatMap(({ trackScripts }) => trackScripts.map(({ value }) => value)),
+  )
+}

@@ -1,0 +1,147 @@
+import type { Model } from '../../parsers/keepalived/model.ts'
+import type { Director } from '../situation.ts'
+import { compareOutlines, type Difference } from './compare-outlines.ts'
+import { type DefectName, listDefects } from './defects.ts'
+import { type Effect, findEffect } from './effects.ts'
+import { listMovedVips, type MovedVip, matchInstances, type Succession } from './instances.ts'
+import type { Outline, Outlined } from './outline.ts'
+import { outlineModel } from './outline-model.ts'
+import { planServices, type ServicePlan } from './services.ts'
+
+/** A configuration without its secrets. */
+export interface Configuration {
+  readonly model: Model
+  /** Absent: only the model is known. */
+  readonly outline?: Outlined | undefined
+}
+
+export interface Candidate extends Configuration {
+  /** It has a mistake on which keepalived ends. */
+  readonly isFatal: boolean
+  /** `keepalived -t` fails. */
+  readonly failsTest: boolean
+}
+
+export interface Edit extends Difference {
+  readonly effect: Effect
+}
+
+/** What a reload does on one director. */
+export interface ReloadPlan {
+  /**
+   * `refused`: keepalived cannot change a setting at a reload. `test fails`: the loaded file has reload_check_config.
+   * `strict`: it ends, because the new file has that keyword and a mistake. With the first two, it keeps the loaded file.
+   */
+  readonly result: 'loaded' | 'refused' | 'test fails' | 'fatal' | 'strict'
+  readonly edits: readonly Edit[]
+  /** `not the virtual servers`, `only the model`: other keywords may differ too. */
+  readonly compared: 'all' | 'not the virtual servers' | 'only the model'
+  /** These describe the file, also if keepalived does not load it. */
+  readonly instances: readonly Succession[]
+  readonly movedVips: readonly MovedVip[]
+  readonly services: readonly ServicePlan[]
+  readonly defects: readonly DefectName[]
+}
+
+export function planReload(
+  loaded: Configuration,
+  next: Candidate,
+  state: Pick<Director, 'table' | 'kernel'>,
+): ReloadPlan {
+  const instances = matchInstances(loaded.model, next.model)
+  const compared =
+    loaded.outline === undefined || next.outline === undefined
+      ? 'only the model'
+      : loaded.outline.lacksServers || next.outline.lacksServers
+        ? 'not the virtual servers'
+        : 'all'
+  const predecessors = new Map(
+    instances.map(({ instance, predecessor }) => [instance.name, predecessor?.name]),
+  )
+  const differences = compareOutlines(
+    chooseLines(loaded, compared),
+    chooseLines(next, compared),
+    predecessors,
+  )
+  const services = planServices({ ...state, model: loaded.model }, next.model)
+  const edits = [...listEdits(differences, instances, services, loaded.model.global.version)]
+  return {
+    result: findResult(loaded, next, edits),
+    edits,
+    compared,
+    instances,
+    movedVips: listMovedVips(instances),
+    services,
+    defects: listDefects({ differences, services, loaded: loaded.model, next: next.model }),
+  }
+}
+
+/** Both sides must be of the same kind. */
+function chooseLines({ model, outline }: Configuration, compared: ReloadPlan['compared']): Outline {
+  if (outline === undefined || compared === 'only the model') return outlineModel(model)
+  if (compared === 'all') return outline.entries
+  return [
+    ...outline.entries.filter(([keyword]) => keyword !== 'virtual_server'),
+    ...outlineModel(model).filter(([keyword]) => keyword === 'virtual_server'),
+  ]
+}
+
+function* listEdits(
+  differences: readonly Difference[],
+  instances: readonly Succession[],
+  services: readonly ServicePlan[],
+  version: string,
+): Generator<Edit> {
+  const remade = new Set(instances.flatMap(({ instance, isRemade }) => (isRemade ? instance.name : [])))
+  const explained = new Set<string>()
+  const resent = new Set(differences.flatMap(each => (isSending(each) ? each.within.slice(-1) : [])))
+  for (const each of differences) {
+    const [kind, name = ''] = each.within[0] ?? []
+    const isRemade = kind === 'vrrp_instance' && remade.has(name)
+    if (isRemade) explained.add(name)
+    const owner = each.within.at(-1)
+    const isUnsent = hasKeyword(each, /^[lu]threshold$/) && owner !== undefined && !resent.has(owner)
+    const effect = isRemade ? 'made again' : isUnsent ? 'ignored until a restart' : findEffect(each, version)
+    yield { ...each, effect }
+  }
+  for (const { instance, predecessor, isRemade } of instances) {
+    const head = (name: string) => ['vrrp_instance', name, ''] as const
+    if (predecessor !== undefined && predecessor.name !== instance.name)
+      yield {
+        effect: isRemade ? 'made again' : 'changed in place',
+        within: [],
+        before: [head(predecessor.name)],
+        after: [head(instance.name)],
+      }
+    // A global setting has changed it.
+    else if (isRemade && !explained.has(instance.name))
+      yield { effect: 'made again', within: [head(instance.name)], before: [], after: [] }
+  }
+  for (const { key, isRemade } of services)
+    if (isRemade) yield { effect: 'made again', within: [['service', key, '']], before: [], after: [] }
+}
+
+/** Only with these does keepalived send a real server to the kernel again. */
+function isSending(difference: Difference): boolean {
+  return hasKeyword(difference, /^(?:weight|lvs_method)$/)
+}
+
+function hasKeyword({ before, after }: Difference, pattern: RegExp): boolean {
+  return [...before, ...after].some(([keyword]) => pattern.test(keyword))
+}
+
+/** In the order of keepalived: the test, the settings of the parent, and then the children. */
+function findResult(loaded: Configuration, next: Candidate, edits: readonly Edit[]): ReloadPlan['result'] {
+  if (hasTest(loaded) && (next.failsTest || next.isFatal)) return 'test fails'
+  if (edits.some(({ effect }) => effect === 'refused')) return 'refused'
+  if (next.isFatal) return 'fatal'
+  return hasTest(next) && next.failsTest ? 'strict' : 'loaded'
+}
+
+/** Whether it has reload_check_config. */
+export function hasTest({ outline }: Configuration): boolean {
+  return (outline?.entries ?? []).some(
+    ([keyword, , , block]) =>
+      keyword === 'global_defs' && block?.some(([each]) => each === 'reload_check_config'),
+  )
+}
