@@ -64,6 +64,7 @@ export async function describeKernel(
       ended: sample.ended,
       endedCopies: sample.endedCopies,
       remembered: sample.remembered,
+      flows: sample.flows,
     },
   }
 }

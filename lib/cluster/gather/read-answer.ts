@@ -159,6 +159,7 @@ const kernel = z.object({
       ended: amount,
       endedCopies: amount,
       remembered: z.array(z.tuple([name, amount, seconds])).max(20_000),
+      flows: z.array(z.tuple([name, amount])).max(20_000),
     })
     .optional(),
 })

@@ -1,4 +1,4 @@
-import { type Connection, formatPlace, parseConnections, parseTemplates } from './connections.ts'
+import { type Connection, formatPlace, parseConnections, parseFlows, parseTemplates } from './connections.ts'
 
 /** A TCP connection without the address of its client. */
 export interface Print {
@@ -20,6 +20,7 @@ export interface ConnectionSample {
   readonly ended: number
   readonly endedCopies: number
   readonly remembered: readonly (readonly [address: string, clients: number, seconds: number])[]
+  readonly flows: readonly (readonly [address: string, entries: number])[]
 }
 
 /** A copy waits up to 3 s for its packet to fill. The rest allows for agents that start at different moments. */
@@ -58,6 +59,10 @@ export function summarizeConnections(text: string): ConnectionSample {
     idleShare: Math.floor((100 * established.filter(isIdle).length) / Math.max(1, established.length)) / 100,
     ended: own.filter(each => hasEnded(each) && isIdle(each)).length,
     endedCopies: copies.filter(({ state }) => closing.has(state)).length,
+    flows: [...Map.groupBy(parseFlows(text), each => each)].map(([server, own]) => [
+      formatPlace(server),
+      own.length,
+    ]),
     remembered: [...Map.groupBy(parseTemplates(text), ({ server }) => server)].map(([server, clients]) => [
       formatPlace(server),
       clients.length,

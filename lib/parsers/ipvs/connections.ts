@@ -56,6 +56,13 @@ export function parseTemplates(text: string): Pick<Connection, 'server' | 'left'
   )
 }
 
+const flow = new RegExp(`^UDP +${address} (?!0000)${hex} ${address} ${hex} (${address}) `, 'gm')
+
+/** The real server of each entry for UDP in the same file. */
+export function parseFlows(text: string): string[] {
+  return [...text.matchAll(flow)].map(({ 1: server = '' }) => server)
+}
+
 /** `C000020A 0050` as `192.0.2.10:80`, and an address without a port as `192.0.2.10`. */
 export function formatPlace(place: string): string {
   const [host = '', port] = place.split(' ')

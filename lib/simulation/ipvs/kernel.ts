@@ -48,4 +48,6 @@ export interface Sample {
   readonly endedCopies: number
   /** For each real server: the clients that persistence remembers, and the seconds until it forgets the last one. */
   readonly remembered: readonly (readonly [address: string, clients: number, seconds: number])[]
+  /** For each real server: its entries for UDP. In the table of a firewall mark, they look like connections that have ended. */
+  readonly flows: readonly (readonly [address: string, entries: number])[]
 }

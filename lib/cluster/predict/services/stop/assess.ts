@@ -1,5 +1,6 @@
 import { elsewhere, look } from '../../../../core/action.ts'
 import type { Gap } from '../../../../core/gap.ts'
+import type { ServiceCourse } from '../../../../simulation/ipvs/course.ts'
 import type { Host } from '../../../facts.ts'
 import type { Cluster } from '../../cluster.ts'
 import type { Concern, Prediction } from '../../prediction.ts'
@@ -27,9 +28,13 @@ export function assessStop(cluster: Cluster, host: Host): Omit<Prediction, 'ques
     vips: [],
     services,
     broken: isSeen ? progress.open : undefined,
-    steps: listSteps(progress, isSeen),
+    steps: listSteps(progress, { isSeen, isNeeded: services.some(isLeftShort) }),
     unseen: [...unseen, ...(cluster.isFilesOnly ? [] : listUnseen(progress))],
   }
+}
+
+function isLeftShort({ outcome, was, cause }: ServiceCourse): boolean {
+  return outcome !== was && (outcome === 'no server' || outcome === 'sorry server' || cause === 'threshold')
 }
 
 function describeOutcome({ host, serving, open, flows, sticky, shares }: Progress, isSeen: boolean): string {

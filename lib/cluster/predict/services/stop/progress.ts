@@ -41,7 +41,7 @@ export function findProgress(cluster: Cluster, host: Host): Progress {
   const serving = shares.filter(({ own }) => own.some(isServing))
   const drained = active.filter(({ own }) => own.some(({ weight }) => weight === 0))
   const { udp = [], tcp = [] } = Object.groupBy(active, ({ pool }) =>
-    pool.block.protocol === 'UDP' ? 'udp' : 'tcp',
+    pool.key.startsWith('UDP') ? 'udp' : 'tcp',
   )
   const counts = tcp.map(({ own }) => countOpen(own) ?? (countEntries(own) === 0 ? 0 : undefined))
   const reusing = drained.filter(({ director }) => director.kernel?.settings.conn_reuse_mode === 0)
@@ -53,10 +53,13 @@ export function findProgress(cluster: Cluster, host: Host): Progress {
       standby: serving.filter(({ isActive }) => !isActive),
     },
     open: counts.includes(undefined) ? undefined : addUp(counts, each => each),
-    flows: addUp(udp, ({ own, pool }) => (pool.block.onePacket ? 0 : countEntries(own))),
+    flows: Math.max(
+      addUp(udp, ({ own, pool }) => (pool.block.onePacket ? 0 : countEntries(own))),
+      countMarkedFlows(active, host),
+    ),
     ...findRemembered(drained, host),
     reusable: addUp(reusing, ({ own, pool }) =>
-      pool.block.protocol === 'TCP' ? countEntries(own) - (countOpen(own) ?? 0) : 0,
+      pool.key.startsWith('UDP') ? 0 : countEntries(own) - (countOpen(own) ?? 0),
     ),
     ...readAgent(cluster, host, active),
   }
@@ -64,6 +67,14 @@ export function findProgress(cluster: Cluster, host: Host): Progress {
 
 function countEntries(members: readonly Member[]): number {
   return addUp(members, ({ entries }) => entries)
+}
+
+function countMarkedFlows(active: readonly Share[], { addresses }: Host): number {
+  const marks = active.filter(({ pool, own }) => pool.vip === undefined && countEntries(own) > 0)
+  const flows = [...new Set(marks.map(({ director }) => director))].flatMap(
+    ({ kernel }) => kernel?.sample?.flows ?? [],
+  )
+  return addUp(flows, ([address, entries]) => (addresses.includes(address) ? entries : 0))
 }
 
 export function keepsClients({ director, pool }: Share): boolean {
@@ -98,44 +109,33 @@ function readAgent(
   const marks = new Map(facts.layout.services.map(({ key, vip }) => [key, vip]))
   const direct = active.filter(share => share.own.some(each => isDirect(each, share)))
   const vips = [...new Set(direct.flatMap(({ pool }) => pool.vip ?? marks.get(pool.key) ?? []))]
-  const reports = facts.reports.filter(each => each.host === host.name && isFromAgent(each))
-  if (reports.length === 0) {
-    const isChecked = ({ real }: Member) => (real?.checkers.length ?? 0) > 0
-    const passes = active.some(({ own }) => own.some(each => isChecked(each) && isServing(each)))
-    return { service: passes && !isFilesOnly ? 'runs' : 'unknown', vips, binding: 'unknown' }
-  }
-  const problems = reports.flatMap(each => each.problems)
-  const removed = new Set(
-    problems.flatMap(({ rule, about }) =>
-      rule === 'drained' || rule === 'vip-not-bound' ? (about?.vips ?? []) : [],
-    ),
+  const reports = facts.reports.filter(
+    each => each.host === host.name && each.check === 'check_lvs_realserver',
   )
-  const isClosed = (report: Report) =>
-    report.problems.some(({ rule }) => rule === 'drained' || rule === 'service-down')
-  // A call without ports, as for a firewall mark, cannot see the service.
-  const isStopped = reports.some(isClosed) && active.every(({ own }) => own.every(mayBeStopped))
-  const isUnread = problems.some(({ state }) => state === 'UNKNOWN')
-  const missing = vips.filter(each => removed.has(each)).length
+  const [services, listening] = [addMetric(reports, 'services'), addMetric(reports, 'services_listening')]
+  const [needed, bound] = [addMetric(reports, 'vips'), addMetric(reports, 'vips_bound')]
+  const isChecked = ({ real }: Member) => (real?.checkers.length ?? 0) > 0
+  const passes =
+    !isFilesOnly && active.some(({ own }) => own.some(each => isChecked(each) && isServing(each)))
+  const isSeen = Boolean(services) && listening !== undefined
   return {
-    service: isStopped ? 'stopped' : isUnread ? 'unknown' : 'runs',
+    service: isSeen ? (listening === 0 ? 'stopped' : 'runs') : passes ? 'runs' : 'unknown',
     vips,
     binding:
-      missing === 0 ? (isUnread ? 'unknown' : 'bound') : missing < vips.length ? 'partly removed' : 'removed',
+      !needed || bound === undefined
+        ? 'unknown'
+        : bound === 0
+          ? 'removed'
+          : bound < needed
+            ? 'partly removed'
+            : 'bound',
   }
 }
 
-/** If some ports are closed, the table shows whether the others still pass their health checks. */
-function mayBeStopped({ real, weight }: Member): boolean {
-  if (weight === undefined || real === undefined || real.checkers.length === 0) return true
-  return weight === 0 && real.inhibitOnFailure
-}
-
-/** The monitoring host runs the same check from outside, with the address of the real server. */
-function isFromAgent({ check, metrics, problems }: Report): boolean {
-  if (check !== 'check_lvs_realserver') return false
-  return (
-    metrics.some(({ label }) => label.startsWith('load')) || problems.some(({ rule }) => onHost.has(rule))
+/** undefined if no report has this metric, or if one could not measure it. */
+function addMetric(reports: readonly Report[], label: string): number | undefined {
+  const values = reports.flatMap(({ metrics }) =>
+    metrics.filter(each => each.label === label).map(({ value }) => value),
   )
+  return values.length === 0 || values.includes(undefined) ? undefined : addUp(values, each => each)
 }
-
-const onHost: ReadonlySet<string> = new Set(['drained', 'service-down', 'vip-not-bound'])

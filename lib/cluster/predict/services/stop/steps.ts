@@ -15,14 +15,29 @@ interface Draft {
   readonly detail?: string
 }
 
+interface Findings {
+  /** The tables of all directors are known. */
+  readonly isSeen: boolean
+  /** The other real servers cannot serve its clients. */
+  readonly isNeeded: boolean
+}
+
 /** The order in which no client notices: the standby, the active director, the connections, the service, the VIP, the files. */
-export function listSteps(progress: Progress, isSeen: boolean): Step[] {
+export function listSteps(progress: Progress, { isSeen, isNeeded }: Findings): Step[] {
   const { host, shares, service, binding, vips } = progress
   const { active = [], standby = [] } = Object.groupBy(shares, ({ isActive }) =>
     isActive ? 'active' : 'standby',
   )
   const isDrained = progress.serving.active.length === 0
   const drafts: Draft[] = [
+    ...(isNeeded
+      ? [
+          {
+            isDone: false,
+            action: elsewhere(fix('Make sure that the other real servers can serve all clients')),
+          },
+        ]
+      : []),
     ...drain(standby, progress.serving.standby, host.name),
     ...drain(active, progress.serving.active, host.name),
     {

@@ -1,0 +1,242 @@
+import { describe, expect, test } from 'vitest'
+import type { Report } from '../../../../lib/cluster/facts.ts'
+import type { Cluster } from '../../../../lib/cluster/predict/cluster.ts'
+import { stateOf } from '../../../../lib/cluster/predict/prediction.ts'
+import {
+  predictServerFailure,
+  predictServerFailures,
+  predictServerStop,
+} from '../../../../lib/cluster/predict/services/real-server.ts'
+import { findHost, makePair, type Side, spell, virtualServer, web1, web2, web3 } from './pair.ts'
+
+const plain = virtualServer()
+const each = (lines: string) => ({ [web1]: lines, [web2]: lines, [web3]: lines })
+const sorry = 'sorry_server 192.0.2.29 80'
+
+describe('a real server dies', () => {
+  const fail = (cluster: Cluster, name = 'web1') => predictServerFailure(cluster, findHost(cluster, name))
+
+  test('the others get its clients', () => {
+    expect(fail(makePair(plain, { open: { [web1]: 4, [web2]: 9 } }, { open: { [web1]: 3 } }))).toMatchObject({
+      outcome: 'health checks remove web1 within 10 s, and 2 real servers remain',
+      concerns: [],
+      services: [{ director: 'lvs1', after: [web2, web3], noticed: { least: 1, most: 10 } }],
+      broken: 4,
+    })
+  })
+  test.each<[string, string, Side, RegExp | undefined]>([
+    [
+      'no health check',
+      virtualServer('', undefined, { check: '' }),
+      {},
+      /^CRITICAL failure-would-go-unnoticed/,
+    ],
+    [
+      'the last one',
+      plain,
+      { weights: { [web1]: 1 } },
+      /^CRITICAL no-server-would-remain.*the last real server/,
+    ],
+    ['already down', plain, { weights: { [web2]: 1 } }, undefined],
+    [
+      'a quorum',
+      virtualServer('quorum 3'),
+      {},
+      /^WARNING quorum-would-be-lost.*add up to 2, but the quorum needs 3/,
+    ],
+    ['a quorum that is already lost', virtualServer('quorum 4'), {}, undefined],
+    ['a quorum with hysteresis', virtualServer(`quorum 3\nhysteresis 1\n${sorry}`), {}, undefined],
+    ['a quorum of weights', virtualServer(`quorum 4\n${sorry}`, each('weight 2')), {}, undefined],
+    [
+      'a quorum and a sorry server',
+      virtualServer(`quorum 3\n${sorry}`),
+      {},
+      /^CRITICAL sorry-server-would-answer/,
+    ],
+    ['sh', virtualServer('lb_algo sh'), {}, undefined],
+    [
+      'sh with inhibit',
+      virtualServer('lb_algo sh', each('inhibit_on_failure')),
+      {},
+      /^CRITICAL clients-would-be-refused/,
+    ],
+    [
+      'mh with inhibit',
+      virtualServer('lb_algo mh', each('inhibit_on_failure')),
+      {},
+      /^CRITICAL clients-would-be-refused/,
+    ],
+    [
+      'sh with its fallback',
+      virtualServer('lb_algo sh\nsh-fallback', each('inhibit_on_failure')),
+      {},
+      undefined,
+    ],
+    [
+      'persistence with inhibit',
+      virtualServer('persistence_timeout 60', each('inhibit_on_failure')),
+      {},
+      /^CRITICAL clients-would-stay/,
+    ],
+    [
+      'the same, but templates expire',
+      virtualServer('persistence_timeout 60', each('inhibit_on_failure')),
+      { settings: { expire_quiescent_template: 1 } },
+      undefined,
+    ],
+    [
+      'thresholds',
+      virtualServer('', each('uthreshold 10')),
+      { open: { [web1]: 8, [web2]: 8 }, ended: { [web3]: 8 } },
+      /^CRITICAL.*uthreshold/,
+    ],
+    [
+      'thresholds with room',
+      virtualServer('', each('uthreshold 10')),
+      { open: { [web1]: 8, [web2]: 8 } },
+      undefined,
+    ],
+    ['no table', plain, { also: { table: undefined } }, /^UNKNOWN table-unknown/],
+  ])('%s', (_, config, active, expected) => {
+    expect(spell(fail(makePair(config, active)).concerns)).toEqual(
+      expected ? [expect.stringMatching(expected)] : [],
+    )
+  })
+  test('only a service that has no other real server is built that way', () => {
+    expect(fail(makePair(virtualServer('', { [web1]: '' }))).concerns).toMatchObject([{ isByDesign: true }])
+    expect(fail(makePair(plain, { weights: { [web1]: 1 } })).concerns[0]?.isByDesign).toBeUndefined()
+  })
+  test('a sorry server only matters while it answers', () => {
+    expect(fail(makePair(virtualServer(sorry)), 'web9').concerns).toEqual([])
+    expect(stateOf(fail(makePair(virtualServer(sorry), { weights: { '192.0.2.29': 1 } }), 'web9'))).toBe(
+      'CRITICAL',
+    )
+  })
+  test('each of 2,000 real servers concerns only its own virtual server', () => {
+    const blocks = Array.from({ length: 500 }, (_, at) => {
+      const servers = [1, 2, 3, 4].map(last => [`2001:db8:1:${at + 1}::${last}`, ''])
+      return virtualServer('', Object.fromEntries(servers), { head: `2001:db8::10 ${at + 1}` })
+    })
+    const all = predictServerFailures(makePair(blocks.join('')))
+    expect(all).toHaveLength(2_000)
+    expect(all.every(({ services }) => services.length === 1 && services[0]?.after.length === 3)).toBe(true)
+  })
+})
+
+describe('may I stop a real server?', () => {
+  const stop = (cluster: Cluster) => {
+    const prediction = predictServerStop(cluster, findHost(cluster, 'web1'))
+    const steps = prediction.steps?.map(({ status }) => status).join(' ')
+    return { state: stateOf(prediction), ids: prediction.concerns.map(({ id }) => id), steps, prediction }
+  }
+  const drain = (lines = '') => virtualServer(lines, { [web1]: 'weight 0', [web2]: '', [web3]: '' })
+  const agent = (listening: number, bound: number): Report[] => {
+    const values = { services: 1, services_listening: listening, vips: 1, vips_bound: bound }
+    const metrics = Object.entries(values).map(([label, value]) => ({ label, value, unit: '' as const }))
+    return [{ host: 'web1', check: 'check_lvs_realserver', target: '', state: 'OK', problems: [], metrics }]
+  }
+  const [busy, gone] = [{ open: { [web1]: 2 } }, { weights: { [web2]: 1, [web3]: 1 } }]
+
+  test.each([
+    [
+      'nothing is done',
+      makePair(plain, {}, {}, agent(1, 1)),
+      'WARNING',
+      'next later later later later later',
+    ],
+    [
+      'the standby is drained',
+      makePair(plain, {}, { config: drain() }, agent(1, 1)),
+      'WARNING',
+      'done next later later later later',
+    ],
+    [
+      'only the active one is',
+      makePair(plain, { config: drain() }, {}, agent(1, 1)),
+      'WARNING',
+      'next done done later later later',
+    ],
+    [
+      'connections are left',
+      makePair(drain(), busy, {}, agent(1, 1)),
+      'WARNING',
+      'done done next later later later',
+    ],
+    [
+      'they have ended',
+      makePair(drain(), { ended: { [web1]: 7 } }, busy, agent(1, 1)),
+      'OK',
+      'done done done next later later',
+    ],
+    ['it has no agent', makePair(drain()), 'OK', 'done done done unknown later later'],
+    [
+      'the service is stopped',
+      makePair(drain(), gone, gone, agent(0, 1)),
+      'OK',
+      'done done done done next later',
+    ],
+    ['the VIP is removed', makePair(drain(), gone, gone, agent(0, 0)), 'OK', 'done done done done done next'],
+    [
+      'the VIP is removed first',
+      makePair(plain, {}, {}, agent(1, 0)),
+      'CRITICAL',
+      'next later later later done later',
+    ],
+  ])('%s', (_, cluster, state, steps) => {
+    expect(stop(cluster)).toMatchObject({ state, steps })
+  })
+  test('with NAT it has no VIP', () => {
+    expect(stop(makePair(drain('lb_kind NAT'), {}, {}, agent(1, 0))).steps).toBe('done done done next later')
+  })
+  test.each([
+    ['a lost quorum', makePair(virtualServer(`quorum 3\n${sorry}`)), 'sorry-server-would-answer'],
+    ['the last real server', makePair(plain, { weights: { [web1]: 1 } }), 'no-server-would-remain'],
+    [
+      'a drain that has lost the quorum',
+      makePair(drain(`quorum 3\n${sorry}`), { weights: { '192.0.2.29': 1 } }),
+      'sorry-server-would-answer',
+    ],
+    ['a drain that refuses clients', makePair(drain('lb_algo sh')), 'clients-would-be-refused'],
+  ])('%s is not safe', (_, cluster, id) => {
+    expect(stop(cluster)).toMatchObject({ state: 'CRITICAL', ids: expect.arrayContaining([id]) })
+  })
+  test('the first step names the flag that weight 0 needs', () => {
+    expect(stop(makePair(virtualServer('lb_algo mh'))).prediction.steps?.[0]?.detail).toContain(
+      'add mh-fallback',
+    )
+  })
+  test('persistent clients keep coming, unless their templates expire', () => {
+    const config = drain('persistence_timeout 600')
+    const sample = { remembered: [[web1, 5, 300]] } as const
+    expect(stop(makePair(config, { sample }))).toMatchObject({
+      state: 'WARNING',
+      ids: ['clients-would-stay'],
+    })
+    expect(stop(makePair(config, { sample, settings: { expire_quiescent_template: 1 } })).state).toBe('OK')
+    expect(stop(makePair(config)).state).toBe('OK')
+    expect(stop(makePair(config, { sample: { isWhole: false } })).state).toBe('UNKNOWN')
+  })
+  test('ended entries count for UDP, and with conn_reuse_mode 0', () => {
+    const ended = { [web1]: 3 }
+    expect(stop(makePair(drain('protocol UDP'), { ended })).ids).toEqual(['connections-would-break'])
+    expect(stop(makePair(drain(), { ended, settings: { conn_reuse_mode: 0 } })).ids).toEqual([
+      'ports-would-be-reused',
+    ])
+  })
+  test('another maintenance only matters while it has clients', () => {
+    const other = virtualServer('', { [web1]: '', [web2]: 'weight 0', [web3]: '' })
+    expect(stop(makePair(other)).ids).toContain('other-maintenance')
+    const cluster = makePair(plain)
+    expect(stop({ ...cluster, facts: { ...cluster.facts, planned: ['lvs2'] } }).ids).toContain(
+      'other-maintenance',
+    )
+    expect(stop(makePair(drain(), { weights: { [web1]: 0, [web3]: 1 } })).state).toBe('OK')
+  })
+  test.each([
+    ['an older agent with entries', makePair(drain(), { ...busy, also: { kernel: undefined } })],
+    ['a silent director', makePair(drain(), {}, { also: { keepalived: 'unknown', table: undefined } })],
+    ['files alone', { ...makePair(drain()), isFilesOnly: true }],
+  ])('%s cannot open the gate', (_, cluster) => {
+    expect(stop(cluster).state).toBe('UNKNOWN')
+  })
+})
