@@ -44,6 +44,12 @@ TCP C0000266 0000 C000020A FFFF C0000216 FFFF NONE        LOCAL       58
 `
   expect(summarizeConnections(text).remembered).toEqual([['192.0.2.21', 2, 300]])
 })
+test('entries for UDP are counted for each real server, without those of persistence', () => {
+  const text = ['C872', 'C873', '0000'].map(
+    port => `UDP C0000264 ${port} C000020A 0035 C0000215 0035 UDP         LOCAL      280\n`,
+  )
+  expect(summarizeConnections(text.join('')).flows).toEqual([['192.0.2.21', 2]])
+})
 test('the result contains no address of a client', () => {
   expect(JSON.stringify(summarizeConnections(line(1, 'ESTABLISHED', 899)))).not.toMatch(
     /C0000264|192\.0\.2\.100/i,

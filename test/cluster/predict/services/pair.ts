@@ -27,7 +27,7 @@ export function virtualServer(
   )
   const method = lines.includes('lb_kind') ? '' : 'lb_kind DR\n'
   const scheduler = lines.includes('lb_algo') ? '' : 'lb_algo rr\n'
-  return `virtual_server ${head} {\ndelay_loop 5\n${method}${scheduler}${lines}\n${blocks.join('')}}\n`
+  return `virtual_server ${head} {\ndelay_loop 5\n${lines.includes('protocol') ? '' : 'protocol TCP\n'}${method}${scheduler}${lines}\n${blocks.join('')}}\n`
 }
 
 /** How a director differs from a healthy one without connections. */
@@ -74,6 +74,7 @@ function makeDirector(name: string, config: string, side: Side): Director {
     ended: 0,
     endedCopies: 0,
     remembered: [],
+    flows: [],
   }
   return {
     name,

@@ -44,7 +44,12 @@ describe('a real server dies', () => {
       {},
       /^WARNING quorum-would-be-lost.*add up to 2, but the quorum needs 3/,
     ],
-    ['a quorum that is already lost', virtualServer('quorum 4'), {}, undefined],
+    [
+      'a quorum that is already lost',
+      virtualServer('quorum 3'),
+      { weights: { [web1]: 1, [web2]: 1 } },
+      undefined,
+    ],
     ['a quorum with hysteresis', virtualServer(`quorum 3\nhysteresis 1\n${sorry}`), {}, undefined],
     ['a quorum of weights', virtualServer(`quorum 4\n${sorry}`, each('weight 2')), {}, undefined],
     [
@@ -222,6 +227,16 @@ describe('may I stop a real server?', () => {
     expect(stop(makePair(drain(), { ended, settings: { conn_reuse_mode: 0 } })).ids).toEqual([
       'ports-would-be-reused',
     ])
+  })
+  test('behind a firewall mark, only the list of connections shows UDP', () => {
+    const marked = virtualServer('', { [web1]: 'weight 0', [web2]: '' }, { head: 'fwmark 1' })
+    const ended = { [web1]: 3 }
+    expect(stop(makePair(marked, { ended })).state).toBe('OK')
+    expect(stop(makePair(marked, { ended, sample: { flows: [[web1, 2]] } })).state).toBe('WARNING')
+  })
+  test('the last real server is not told to drain', () => {
+    const { steps = [] } = stop(makePair(plain, { weights: { [web1]: 1 } })).prediction
+    expect(steps.find(({ status }) => status === 'next')?.action.text).toMatch(/the other real servers/)
   })
   test('another maintenance only matters while it has clients', () => {
     const other = virtualServer('', { [web1]: '', [web2]: 'weight 0', [web3]: '' })
