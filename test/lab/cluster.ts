@@ -126,7 +126,8 @@ export const reloadKeepalived = 'kill -HUP $(cat /run/keepalived.pid)\n'
 export function startService(address = ''): string {
   return `echo well >/run/mode
 rm -f /run/serves
-/lab/node /share/server.js ${address} >/var/log/service.log 2>&1 &
+. /share/node-settings
+env $node_env /lab/node $node_options /share/server.js ${address} >/var/log/service.log 2>&1 &
 echo $! >/run/service.pid
 until [ -e /run/serves ]; do sleep 0.1; done
 `

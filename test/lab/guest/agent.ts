@@ -15,7 +15,7 @@ import { runCheck } from '../../../plugins/index.ts'
 import { waitForDirector } from './director.ts'
 import { record } from './record.ts'
 
-// The shim is for this process only, not for its children: see fork.c.
+// The shims are for this process only, not for its children: see fork.c and clock.c.
 delete process.env.LD_PRELOAD
 
 const never = new AbortController().signal

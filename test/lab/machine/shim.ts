@@ -13,7 +13,7 @@ const compilers = { gcc: ['-O2', '-fPIC', '-fno-builtin'], cc: ['-O2', '-fPIC'],
  * Compiles a library for LD_PRELOAD from a file in guest/, unless this has been done before. Returns its path.
  * @throws an error if this machine has no compiler
  */
-export async function compileShim(name: 'ptrace' | 'fork'): Promise<string> {
+export async function compileShim(name: 'ptrace' | 'fork' | 'clock'): Promise<string> {
   const source = join(scripts, `${name}.c`)
   const hash = createHash('sha256').update(readFileSync(source)).digest('hex').slice(0, 8)
   const library = join(buildFolder, `${name}-${hash}.so`)
