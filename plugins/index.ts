@@ -7,6 +7,7 @@ import { parts } from './parts.ts'
 /** All checks by name, loaded on demand. */
 export const registry: Readonly<Record<string, () => Promise<Check>>> = {
   check_lvs_cluster: async () => (await import('./check_lvs_cluster.ts')).check,
+  check_lvs_failover: async () => (await import('./check_lvs_failover.ts')).check,
   ...parts,
 }
 

@@ -20,6 +20,7 @@ const good: Readonly<Record<string, readonly Omit<BinaryCase, 'check'>[]>> = {
     { argv: ['-H', '127.0.0.1', '-p', 'PORT', '-S', '-t', '5'], exitCodes: [2, 3], oneLine: false },
   ],
   check_lvs_cluster: [{ argv: ['--site', '/no/such/site.yaml'], exitCodes: [3], oneLine: false }],
+  check_lvs_failover: [{ argv: ['--site', '/no/such/site.yaml'], exitCodes: [3], oneLine: false }],
   check_ipvs_drift: [
     { argv: ['--config', '/no/such/keepalived.conf'], exitCodes: [3], oneLine: false },
     // Every Linux has this file. It is not a keepalived.conf.

@@ -25,6 +25,7 @@ export const warmCalls: Readonly<Record<string, readonly string[]>> = {
   ],
   // Any Linux has the files that it reads, except the log.
   check_lvs_director: ['--config CONFIG --config-id lvs1 --no-log -v', '-H 127.0.0.1 -p PORT -t 5'],
+  check_lvs_failover: ['--site SITE --check-nrpe /bin/false -t 5'],
   check_lvs_realserver: [
     '--vip 127.0.0.2 -p PORT -w 100 -c 200 -v',
     '--config CONFIG --config-id lvs1',

@@ -22,7 +22,7 @@ const vip = '192.0.2.10'
 
 /** A service for Nagios and one for Icinga 2 for each mode of a check, from its first example with options. */
 export function renderServiceExamples(check: Check): string[] {
-  if (check.name === 'check_lvs_cluster')
+  if (check.name === 'check_lvs_cluster' || check.name === 'check_lvs_failover')
     return [
       '## Define a service',
       '',

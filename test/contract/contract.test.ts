@@ -52,6 +52,7 @@ async function refusal(name: string, argv: readonly string[]): Promise<Output> {
 const shared = [
   'addresses-unreadable',
   'cannot-ask',
+  'cluster-unreadable',
   'config-unreadable',
   'conntrack-full',
   'firewall',
@@ -229,7 +230,10 @@ describe.each(examples)('$title', example => {
       const facts: unknown = JSON.parse(last.slice('facts: '.length))
       const read = readCall(example)
       if ('problem' in read) throw new Error(read.problem)
-      const deadline = startDeadline(check.name === 'check_lvs_cluster' ? 30 : 1, never)
+      const deadline = startDeadline(
+        ['check_lvs_cluster', 'check_lvs_failover'].includes(check.name) ? 30 : 1,
+        never,
+      )
       const gathered = await mode.gather(read.values, probesThatAnswer(given), deadline)
       deadline.stop()
       expect(mode.judge(facts, read.values)).toEqual(mode.judge(gathered, read.values))

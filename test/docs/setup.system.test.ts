@@ -36,6 +36,7 @@ function allGreen(agent: 'NRPE' | 'Agent'): Record<string, number> {
     'shop-cluster': [
       'Cluster',
       'Configuration',
+      'Failover',
       ...['Clients', 'Redundancy'].flatMap(name => [name, `${name} 2`, `${name} 3`]),
     ],
     'shop-vip-192.0.2.10': ['Ping', 'TCP 80'],

@@ -1,6 +1,6 @@
 /** Sentences about the sources and hosts that a run has not checked. */
 import { spellHint } from '../../core/action.ts'
-import { gapLimit, mentionGaps } from '../../core/gap.ts'
+import { type Gap, gapLimit, mentionGaps } from '../../core/gap.ts'
 import { count, joinWords } from '../../core/text.ts'
 import type { ClusterFacts } from '../facts.ts'
 
@@ -22,9 +22,9 @@ function listUnchecked({ reports, layout }: ClusterFacts): Unchecked[] {
 }
 
 /** The end of a sentence that says that all is well: ` (not checked: traffic control for r1)`. */
-export function mentionUnchecked(facts: ClusterFacts): string {
+export function mentionUnchecked(facts: ClusterFacts, more: readonly Gap[] = []): string {
   const agents = facts.skipped === undefined ? [] : [`the agents of ${count(facts.skipped, 'real server')}`]
-  return mentionGaps([...listUnchecked(facts).map(({ subject }) => subject), ...agents])
+  return mentionGaps([...[...listUnchecked(facts), ...more].map(({ subject }) => subject), ...agents])
 }
 
 export function describeGaps(facts: ClusterFacts): string[] {

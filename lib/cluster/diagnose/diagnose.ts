@@ -6,9 +6,10 @@ import { adviseHealthCheck, describeDisagreement } from '../describe/health-chec
 import { describeHealthy } from '../describe/healthy.ts'
 import { describeReservation, describeUntested } from '../describe/local-services.ts'
 import { describeAgreement, describeOrigins } from '../describe/origins.ts'
+import { describeOutlook } from '../describe/outlook.ts'
 import { describeIncident } from '../describe/sentence.ts'
 import { describeShares } from '../describe/shares.ts'
-import { adviseStay, describeWeakSpot } from '../describe/stay.ts'
+import { adviseStay } from '../describe/stay.ts'
 import { listSteps, type NextStep } from '../describe/steps.ts'
 import { adviseOnServices, describeLack } from '../describe/unchecked-services.ts'
 import { describeVacancy } from '../describe/vacancy.ts'
@@ -23,7 +24,7 @@ import { addLocalServices } from './local-services.ts'
 import { judgeMovedAddresses } from './moved-addresses.ts'
 import { expectPlanned } from './planned.ts'
 import { listStatements, type Statement } from './statements.ts'
-import { findStay, listWeakSpots, type Stay } from './stay/stay.ts'
+import { findStay, type Stay } from './stay/stay.ts'
 import { addOwnership } from './vip-ownership.ts'
 
 /** What is wrong with a cluster. */
@@ -90,6 +91,7 @@ export function diagnose(gathered: ClusterFacts, states: ReadonlyMap<string, Sta
     alarms: reports.filter(({ state }) => state !== 'OK').length,
     remarks: [
       ...describePlanned(facts, planned),
+      ...describeOutlook(facts),
       ...describeServices(facts, causes),
       ...describeUntested(facts, graph),
       ...describeShares(facts, graph),
@@ -98,7 +100,6 @@ export function diagnose(gathered: ClusterFacts, states: ReadonlyMap<string, Sta
       ...describeOrigins(facts.origins),
       ...describeUnreadFilters(facts),
       ...describeGaps(facts),
-      ...(causes.length === 0 ? listWeakSpots(facts, graph).map(describeWeakSpot) : []),
     ],
     graph,
   }

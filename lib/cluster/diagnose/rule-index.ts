@@ -9,6 +9,7 @@ import { serviceRules } from '../../checks/vip-service/rules.ts'
 import type { Links, Rule, Rules } from '../../core/rule.ts'
 import { parserRules } from '../../parsers/keepalived/rules.ts'
 import type { Problem } from '../facts.ts'
+import { failoverRules } from '../failover/rules.ts'
 import { clusterRules } from '../rules.ts'
 
 const tables = {
@@ -16,6 +17,7 @@ const tables = {
   check_keepalived_config: configRules,
   check_lvs_cluster: clusterRules,
   check_lvs_director: directorRules,
+  check_lvs_failover: failoverRules,
   check_lvs_realserver: realServerRules,
   check_vip_conflict: conflictRules,
   check_vip_ping: pingRules,

@@ -2,15 +2,17 @@ import { fix, look } from '../../core/action.ts'
 import { waitAtMost } from '../../probe/pause.ts'
 import type { Layout } from '../facts.ts'
 import type { ClusterOptions } from '../options.ts'
-import { type Director, type DirectorSource, hasOnlyCopies, nameDirectors } from '../plan/directors.ts'
+import { type DirectorSource, hasOnlyCopies, nameDirectors } from '../plan/directors.ts'
 import { addBoundServices, listBoundPorts, narrowToStandbys } from '../plan/local-calls.ts'
 import { makePlan } from '../plan/make-plan.ts'
 import type { Plan } from '../plan/plan.ts'
+import { refuseUnknownPreferences } from '../plan/preferences.ts'
 import { Refusal } from '../plan/refusal.ts'
 import type { Site } from '../plan/site.ts'
 import type { Asking } from './agents.ts'
 import { checkConfiguration } from './configuration.ts'
 import { finishSurvey, startSurvey } from './find-cluster.ts'
+import type { Found } from './found.ts'
 import { emptyLayout } from './layout.ts'
 import { listOrigins } from './origins.ts'
 import { describeCluster } from './plan-layout.ts'
@@ -42,12 +44,16 @@ interface Planned {
 export interface Surveyed {
   readonly gathered: Gathered
   /** Absent if nothing was checked. */
-  readonly found?: { readonly directors: readonly Director[]; readonly plan: Plan; readonly asking: Asking }
+  readonly found?: Found
 }
 
-/** Runs everything that `lvs-checks objects` would monitor. */
+/** Runs everything that `lvs-checks objects` would monitor, and plays every single failure if nothing is wrong. */
 export async function gatherWhole(given: ClusterOptions, context: Context): Promise<Gathered> {
-  return (await surveyWhole(given, context)).gathered
+  const { gathered, found } = await surveyWhole(given, context)
+  const isOtherQuestion = given.about === 'clients' || given.configuration || given.standby
+  if (found === undefined || gathered.problem !== undefined || isOtherQuestion) return gathered
+  const { foreseeAtRest } = await import('../failover/at-rest.ts')
+  return { ...gathered, outlook: foreseeAtRest(gathered, found) }
 }
 
 export async function surveyWhole(given: ClusterOptions, context: Context): Promise<Surveyed> {
@@ -69,6 +75,7 @@ export async function surveyWhole(given: ClusterOptions, context: Context): Prom
       ...(await checkConfiguration(found, planned, gathered.reports, asking)),
     ]
     const directors = nameDirectors(found.sources, new Set())
+    refuseUnknownPreferences(directors, given.preference, '--preference')
     const origins = listOrigins(directors)
     const states = options.state.length === 0 ? undefined : options.state
     const isOnlyConfiguration = options.configuration || undefined

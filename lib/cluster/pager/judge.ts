@@ -1,8 +1,8 @@
 import { type Finding, state } from '../../core/finding.ts'
-import { quoteWord } from '../../core/shell-word.ts'
 import type { Diagnosis } from '../diagnose/diagnose.ts'
 import type { ClusterFacts } from '../facts.ts'
 import type { ClusterOptions } from '../options.ts'
+import { writeCommandLine } from './command-line.ts'
 import { joinLevels } from './levels.ts'
 import { makeRobust, writeLine } from './mail.ts'
 import { writeMemory } from './memory.ts'
@@ -16,8 +16,10 @@ export function judgeQuestion(facts: ClusterFacts, diagnosis: Diagnosis, options
   const { about, previous } = options
   const told = joinLevels(previous === undefined ? [] : listTold(previous))
   const answer =
-    about === 'clients' ? askAboutClients(facts, diagnosis) : askAboutRedundancy(facts, diagnosis, told)
-  const writer = { ...answer, status: writeStatusCommand(options), graph: diagnosis.graph }
+    about === 'clients'
+      ? askAboutClients(facts, diagnosis)
+      : askAboutRedundancy(facts, diagnosis, told, writeCommandLine('what-if', options))
+  const writer = { ...answer, status: writeCommandLine('status', options), graph: diagnosis.graph }
   const planned = diagnosis.planned
     .slice(0, mostListed)
     .map(each => state('OK', makeRobust(`planned: ${answer.describeCause(each)}`)))
@@ -30,9 +32,4 @@ export function judgeQuestion(facts: ClusterFacts, diagnosis: Diagnosis, options
   const news = findNews(answer, previous)
   const memory = writeMemory({ ...news, notices: writeNotices(news, previous, writer) })
   return { ...finding, state: news.state, children: [...finding.children, ...planned], memory }
-}
-
-function writeStatusCommand({ site, config, ssh }: ClusterOptions): string {
-  const words = [...(site === undefined ? [] : ['--site', site]), ...config, ...(ssh ? ['--ssh'] : [])]
-  return ['lvs-checks status', ...words.map(quoteWord)].join(' ')
 }

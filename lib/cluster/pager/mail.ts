@@ -21,7 +21,7 @@ export function makeRobust(text: string): string {
     .replaceAll(';', ',')
     .replace(/[`~$&|'"<>\\]/g, '')
     .replace(
-      /^(?:on|the|this|no|an?|unknown|cannot|planned)\b(?![.-])/,
+      /^(?:on|if|the|this|no|an?|unknown|cannot|planned)\b(?![.-])/,
       word => word.charAt(0).toUpperCase() + word.slice(1),
     )
 }

@@ -12,6 +12,7 @@ import type { Holders } from '../holders.ts'
 import { hostOfFault, listFaultKeys, listFaults } from './fault-keys.ts'
 import { findWorst, joinLevels, type Levels } from './levels.ts'
 import type { Present } from './news.ts'
+import { listWeaknesses } from './weaknesses.ts'
 
 /** One thing that is wrong. */
 export interface Trouble {
@@ -74,8 +75,14 @@ export function askAboutClients(facts: ClusterFacts, diagnosis: Diagnosis): Answ
 /**
  * Is anything broken that clients do not feel yet?
  * @param told faults with an alarm. They do not end when clients begin to feel them
+ * @param whatIf the call of `lvs-checks what-if` for this cluster
  */
-export function askAboutRedundancy(facts: ClusterFacts, diagnosis: Diagnosis, told: Levels): Answer {
+export function askAboutRedundancy(
+  facts: ClusterFacts,
+  diagnosis: Diagnosis,
+  told: Levels,
+  whatIf: string,
+): Answer {
   const outlook = lookAtClients(facts, diagnosis)
   const named = new Set(outlook.troubles.flatMap(({ cause, harm }) => (harm && cause) ?? []))
   const lacksTakeover = named.values().some(({ alike }) => alike.some(({ rule }) => rule === 'no-takeover'))
@@ -91,7 +98,7 @@ export function askAboutRedundancy(facts: ClusterFacts, diagnosis: Diagnosis, to
     )
   }
   const felt = new Set(diagnosis.causes.filter(isFelt))
-  const troubles = diagnosis.causes.flatMap(cause =>
+  const faults = diagnosis.causes.flatMap(cause =>
     listFaults(cause).flatMap(each =>
       listFaultKeys(each).flatMap(key => {
         const level = felt.has(cause) ? told.get(key) : each.state
@@ -99,6 +106,8 @@ export function askAboutRedundancy(facts: ClusterFacts, diagnosis: Diagnosis, to
       }),
     ),
   )
+  const troubles: readonly Trouble[] = [...faults, ...listWeaknesses(facts, told, whatIf)]
+  const unchecked = mentionUnchecked(facts, facts.outlook?.unseen)
   const planned = facts.planned ?? []
   const silent = facts.reports.flatMap(({ host, problems }) =>
     problems.some(({ rule }) => rule === 'agent-silent') && !planned.includes(host) ? host : [],
@@ -117,8 +126,8 @@ export function askAboutRedundancy(facts: ClusterFacts, diagnosis: Diagnosis, to
       describeCause(cause, diagnosis),
     allClear:
       planned.length > 0
-        ? `${withVerb(planned, 'is', 'are', 3)} in maintenance, and nothing else is broken${mentionUnchecked(facts)}`
-        : `Nothing ${isWell ? '' : 'else '}is broken${describeReservation(facts, diagnosis.graph)}${mentionUnchecked(facts)}`,
+        ? `${withVerb(planned, 'is', 'are', 3)} in maintenance, and nothing else is broken${unchecked}`
+        : `Nothing ${isWell ? '' : 'else '}is broken${describeReservation(facts, diagnosis.graph)}${unchecked}`,
     describeEnd(keys, who) {
       const hosts = [...new Set(keys.map(hostOfFault).filter(Boolean))]
       const excused = hosts.filter(host => planned.includes(host))

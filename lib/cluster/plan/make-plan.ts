@@ -12,6 +12,7 @@ import {
   nameDirectors,
   type VirtualService,
 } from './directors.ts'
+import { planFailover } from './failover.ts'
 import { withFirewall } from './firewall.ts'
 import { listRealServers, listVips, planHosts, type RealServerHost, type VipHost } from './hosts.ts'
 import { addLocalCalls, planStandby } from './local-calls.ts'
@@ -86,6 +87,7 @@ export function makePlan(
   const complete = services.map(service => completeService(service, site))
   const serving = addLocalCalls(hosts, directors, { local, balanced }, site)
   const whole = files && planWhole(files, hosts, site)
+  const failover = files && planFailover(files, hosts, site)
   return {
     cluster: site.cluster,
     hosts: serving,
@@ -99,6 +101,7 @@ export function makePlan(
     ],
     whole,
     standby: whole && planStandby(whole, serving, site),
+    failover: whole && failover && completeService({ ...failover, host: whole.host }, site),
     questions: whole === undefined ? [] : planQuestions(whole, site),
     mismatches: [...mismatches, ...findOverridden(services, site)],
   }

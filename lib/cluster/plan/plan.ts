@@ -18,6 +18,8 @@ export interface Plan {
   readonly configuration?: PlanService
   /** The service on that host that asks the standbys, unless a question notifies about them. */
   readonly standby?: PlanService
+  /** The service on that host that plays every single failure. */
+  readonly failover?: PlanService
   readonly mismatches: readonly Mismatch[]
 }
 

@@ -7,16 +7,19 @@ import { Refusal, refuseUnknown } from './refusal.ts'
  * @param setting where the user has written it
  */
 export function refuseUnknownPreferences(
-  directors: readonly Pick<DirectorSource, 'model'>[],
+  directors: readonly DirectorSource[],
   preferences: readonly string[],
   setting = 'preferences',
 ): void {
   const [first] = preferences
   const candidates = directors.flatMap(({ model }) => model.instances.map(({ candidate }) => candidate))
-  // An agent before 0.9.0 does not describe its trackers.
-  if (first === undefined || candidates.includes(undefined)) return
-  const names = candidates.flatMap(each => each?.trackers.map(({ name }) => name) ?? [])
+  // A silent director may track it, and an agent before 0.9.0 does not describe its trackers.
+  const isKnown = directors.every(each => each.description ?? each.copy) && !candidates.includes(undefined)
+  if (first === undefined || !isKnown) return
+  const names = candidates.flatMap(
+    each => (each?.conduct?.watches ?? each?.trackers)?.map(({ name }) => name) ?? [],
+  )
   if (names.length === 0)
-    throw new Refusal(`${setting}: no director tracks ${first}`, [fix(`Remove ${first} from ${setting}`)])
+    throw new Refusal(`${setting}: no director tracks ${first}`, [fix('Remove this preference')])
   refuseUnknown(setting, preferences, names)
 }

@@ -11,6 +11,7 @@ import { tcpOptions } from '../../checks/vip-service/tcp/options.ts'
 import { commonOptions } from '../../runtime/cli/common.ts'
 import type { Kind, Option, Table } from '../../runtime/cli/option.ts'
 import { file } from '../../runtime/cli/option-types.ts'
+import { failoverOptions } from '../failover/options.ts'
 import { clusterOptions } from '../options.ts'
 import { readSeconds, readYesOrNo, refuseHome, typedText, Unquoted, WrongValue } from './site-typing.ts'
 
@@ -26,6 +27,7 @@ const receivers = new Map<unknown, Receiver>([
   ['check_vip_service', service],
   ['check_vip_ping', { tables: [pingOptions], isLocal: true }],
   ['check_lvs_cluster', { tables: [clusterOptions], isLocal: true }],
+  ['check_lvs_failover', { tables: [failoverOptions], isLocal: true }],
   ['check_lvs_director', { tables: [directorOptions], isLocal: false }],
   ['check_lvs_realserver', { tables: [realServerOptions], isLocal: false }],
   ['check_ipvs_drift', { tables: [driftOptions], isLocal: false }],

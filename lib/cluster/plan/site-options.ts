@@ -16,6 +16,7 @@ const shared = [
   'max-hosts',
   'call',
   'planned',
+  'preference',
   'since',
   'state',
   'use-ipv4',

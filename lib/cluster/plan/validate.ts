@@ -30,9 +30,9 @@ export function validatePlan(plan: Plan, { options, systems, alarms, notify }: S
 }
 
 /** @throws Refusal that names the host, the service and the option */
-export function validateCalls({ hosts, services, whole }: Plan, checks: Checks): void {
+export function validateCalls({ hosts, services, whole, failover }: Plan, checks: Checks): void {
   for (const { name, call } of hosts) validateCall(`host check of ${name}`, call, checks)
-  for (const { name, host, call } of [...services, whole ?? []].flat())
+  for (const { name, host, call } of [...services, whole ?? [], failover ?? []].flat())
     if (call !== undefined) validateCall(`${name} on ${host}`, call, checks)
 }
 

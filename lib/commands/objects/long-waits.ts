@@ -12,9 +12,9 @@ const limits: Readonly<Partial<Record<Format, readonly [program: string, setting
 }
 
 /** Reports a time limit of the site file that has no effect until another program allows it too. */
-export function describeLongWait(format: Format, { services, whole }: Plan, site: Site): string {
+export function describeLongWait(format: Format, { services, whole, failover }: Plan, site: Site): string {
   const [program, setting] = limits[format] ?? []
-  const ofOptions = [...services, whole ?? []]
+  const ofOptions = [...services, whole ?? [], failover ?? []]
     .flat()
     .filter(({ command }) => format !== 'nrpe' || command !== undefined)
     .map(({ call }) => Number(call?.options.timeout) || 0)

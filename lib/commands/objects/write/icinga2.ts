@@ -45,7 +45,7 @@ function renderWhole(whole: PlanService, plan: Plan, site: Site, checks: Checks)
     assign('vars.dummy_text', `The service ${whole.name} shows the state of the cluster`),
     ...withoutRule,
   ])
-  const downtimes = renderDowntimes(plan)
+  const downtimes = renderDowntimes(plan, 'lvs_cluster')
   const asking = plan.questions.flatMap(question =>
     question.services.map((service, at) =>
       renderService(service, site, checks, [
@@ -63,6 +63,9 @@ function renderWhole(whole: PlanService, plan: Plan, site: Site, checks: Checks)
     renderService(whole, site, checks, ['enable_notifications = false', ...downtimes]),
     ...configuration,
     ...(plan.standby === undefined ? [] : [renderService(plan.standby, site, checks, downtimes)]),
+    ...(plan.failover === undefined
+      ? []
+      : [renderService(plan.failover, site, checks, renderDowntimes(plan, 'lvs_failover'))]),
     ...asking,
   ]
 }

@@ -74,6 +74,9 @@ function renderWhole(service: PlanService, plan: Plan, site: Site, checks: Check
       ? []
       : [renderService(plan.configuration, site, checks, { notification_options: 'w,c,r' })]),
     ...(plan.standby === undefined ? [] : [renderService(plan.standby, site, checks, {}, [downtimes])]),
+    ...(plan.failover === undefined
+      ? []
+      : [renderService(plan.failover, site, checks, { notification_options: 'w,r' }, [downtimes])]),
     ...plan.questions.flatMap(question =>
       question.services.map((each, at) =>
         renderService(each, site, checks, listNotifying(question, site), [

@@ -19,6 +19,7 @@ const remoteChecks = [
   'check_keepalived_config',
   'check_lvs_cluster',
   'check_lvs_director',
+  'check_lvs_failover',
   'check_lvs_realserver',
   'check_vip_ping',
   'check_vip_service',

@@ -1,0 +1,137 @@
+/** The part of check_lvs_failover that `status` and `--about redundancy` report. */
+import { fix } from '../../core/action.ts'
+import type { Gap } from '../../core/gap.ts'
+import { joinWords } from '../../core/text.ts'
+import { commonOptions } from '../../runtime/cli/common.ts'
+import { diagnose } from '../diagnose/diagnose.ts'
+import type { Found } from '../gather/found.ts'
+import { type Gathered, secondsLeft } from '../gather/run-check.ts'
+import { writeCommandLine } from '../pager/command-line.ts'
+import type { Director } from '../plan/directors.ts'
+import type { Site } from '../plan/site.ts'
+import type { Cluster } from '../predict/cluster.ts'
+import { predictFailures } from '../predict/failures.ts'
+import type { Concern, Prediction } from '../predict/prediction.ts'
+import type { RestingOutlook, Weakness } from './facts.ts'
+import { makeOutlook } from './outlook.ts'
+import type { FailoverRule } from './rules.ts'
+import { readSurveyed } from './surveyed.ts'
+
+/** The largest clusters need so many seconds. The alarms of this run matter more than its predictions. */
+const leastSeconds = 3
+
+/**
+ * The weaknesses of a cluster in which nothing is wrong, and nothing is changing. Otherwise undefined: a prediction would
+ * only repeat a fault in other words, or would be over in a moment.
+ */
+export function foreseeAtRest(gathered: Gathered, found: Found): RestingOutlook | undefined {
+  const { directors, asking } = found
+  if (directors.length < 2 || secondsLeft(asking.deadline) < leastSeconds || isDisturbed(gathered, directors))
+    return undefined
+  const command = writeCommandLine('what-if', asking.options)
+  const older = directors.filter(each => !hasDescribedTrackers(each))
+  if (older.length > 0) return { command, weaknesses: [], unseen: [describeOlder(older)] }
+  const cluster = readSurveyed(gathered, found)
+  if (!isSettled(cluster)) return undefined
+  const accepted = listAccepted(asking.site)
+  const { weaknesses } = makeOutlook(
+    predictAsConfigured(cluster).map(each => ({
+      ...each,
+      concerns: each.concerns.filter(({ id }) => !accepted.has(id)),
+    })),
+  )
+  return {
+    command,
+    undecided: isSyncUnproven(cluster) && !accepted.has('sync-would-not-help') ? ['sync-would-not-help'] : [],
+    weaknesses: weaknesses.filter(
+      ({ forecast, isByDesign }) => !isByDesign && ['WARNING', 'CRITICAL'].includes(forecast),
+    ),
+    unseen: weaknesses
+      .filter(({ forecast }) => forecast === 'UNKNOWN')
+      .slice(0, 1)
+      .map(describeDoubt),
+  }
+}
+
+/** Something is wrong, somebody works on a director, or keepalived is yet to load an edited file. */
+function isDisturbed(gathered: Gathered, directors: readonly Director[]): boolean {
+  const isChanging = ({ name, description, next }: Director) =>
+    gathered.planned?.includes(name) || description?.loaded === 'no' || next !== undefined
+  return directors.some(isChanging) || diagnose({ ...gathered, began: 0, ended: 0 }).causes.length > 0
+}
+
+function hasDescribedTrackers({ description, model }: Director): boolean {
+  return (
+    description !== undefined && model.instances.every(({ candidate }) => candidate?.conduct !== undefined)
+  )
+}
+
+/** Each instance runs, no tracker fails, and each VIP has been on one director for the whole run. */
+function isSettled({ situation, facts }: Cluster): boolean {
+  const instances = facts.views.flatMap(view => view.instances ?? [])
+  const held = instances.flatMap(each => each.held)
+  const distinct = new Set(held)
+  return (
+    situation.directors.every(
+      ({ keepalived, failing, instances: own }) =>
+        keepalived === 'running' &&
+        failing.length === 0 &&
+        Object.values(own).every(({ role }) => role !== 'FAULT'),
+    ) &&
+    distinct.size === held.length &&
+    instances.every(({ isJustTaken, notHeld }) => !isJustTaken && notHeld.every(vip => distinct.has(vip)))
+  )
+}
+
+/** With weight 0 in keepalived.conf, these follow from planned work on a real server. */
+const ofDraining: readonly string[] = [
+  'no-server-would-remain',
+  'sorry-server-would-answer',
+  'quorum-would-be-lost',
+] satisfies FailoverRule[]
+
+/** check_ipvs_drift reports each table that differs from its configuration. It knows when that is only a matter of seconds. */
+function predictAsConfigured(cluster: Cluster): Prediction[] {
+  const directors = cluster.situation.directors.map(({ table: _, ...each }) => each)
+  const draining = new Set(
+    cluster.facts.layout.services.flatMap(({ key, servers }) =>
+      servers.some(({ weight }) => weight === 0) ? key : [],
+    ),
+  )
+  const isLasting = ({ id, about: { services = [] } }: Concern) =>
+    id !== 'table-unknown' && !(ofDraining.includes(id) && services.every(key => draining.has(key)))
+  return predictFailures({ ...cluster, situation: { directors } }).map(each => ({
+    ...each,
+    concerns: each.concerns.filter(isLasting),
+  }))
+}
+
+/** Only connections show whether their copies arrive. A quiet hour must not end the alarm. */
+function isSyncUnproven({ situation: { directors } }: Cluster): boolean {
+  return directors.every(
+    ({ model, kernel }) => model.global.syncDaemon !== undefined && !kernel?.sample?.endedCopies,
+  )
+}
+
+/** The rules that the site file has switched off for check_lvs_failover. */
+function listAccepted({ options }: Site): Set<string> {
+  const given = [options.check_lvs_failover?.state ?? []].flat()
+  const parsed = given.flatMap(each => commonOptions.state.kind.parse(`${each}`) ?? [])
+  return new Set(parsed.flatMap(({ rule, state }) => (state === 'OK' ? rule : [])))
+}
+
+function describeOlder(directors: readonly Director[]): Gap {
+  const names = joinWords(
+    directors.map(({ name }) => name),
+    3,
+  )
+  return {
+    subject: 'the next failover',
+    reason: `the trackers of ${names} are unknown`,
+    actions: [fix(`Install version 0.9.0 or later of nagios-plugins-lvs on ${names}`)],
+  }
+}
+
+function describeDoubt({ text, because = text, actions }: Weakness): Gap {
+  return { subject: 'the next failover', reason: because, actions: actions.slice(0, 1) }
+}

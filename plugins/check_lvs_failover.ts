@@ -1,0 +1,33 @@
+import { judgeFailover } from '../lib/cluster/failover/judge.ts'
+import { failoverOptions, validateFailover } from '../lib/cluster/failover/options.ts'
+import { failoverRules } from '../lib/cluster/failover/rules.ts'
+import { type Check, defineMode } from '../lib/runtime/check.ts'
+import { mainOf } from '../lib/runtime/main.ts'
+import { parts } from './parts.ts'
+
+/** check_lvs_failover: would clients still be served if one thing failed now? */
+export const check: Check = {
+  name: 'check_lvs_failover',
+  service: 'LVS FAILOVER',
+  summary: 'Would clients be served after each single failure?',
+  reads: ['site file', 'connections', 'ping'],
+  rules: failoverRules,
+  remedies: async () => (await import('../lib/cluster/failover/remedies.ts')).failoverRemedies,
+  modes: [
+    defineMode({
+      options: failoverOptions,
+      positional: 'config',
+      examples: [
+        { argv: ['--site', 'shop.yaml'], about: 'On the monitoring host: the whole cluster.' },
+        { argv: ['--site', 'shop.yaml', '--planned', 'lvs2'], about: 'While lvs2 is in maintenance.' },
+        { argv: ['lvs1', 'lvs2', '--ssh'], about: 'Without a site file, and without NRPE.' },
+      ],
+      validate: validateFailover,
+      gather: async (...given) =>
+        (await import('../lib/cluster/failover/gather.ts')).gatherFailover(parts, ...given),
+      judge: judgeFailover,
+    }),
+  ],
+}
+
+if (import.meta.main) void mainOf(check)
