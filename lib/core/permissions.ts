@@ -44,6 +44,12 @@ export const sources = {
     why: 'whether both directors and the backup have the same configuration',
     who: 'This depends on how they are copied.',
   },
+  'vip script': {
+    what: 'the script of --vip-script, and its backup',
+    everybody: false,
+    why: 'whether the script of a real server can run, and whether its backup is up to date',
+    who: 'This depends on their mode.',
+  },
   'keepalived -t': {
     what: 'keepalived -t, with --keepalived-test only',
     everybody: true,

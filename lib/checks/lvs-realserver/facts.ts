@@ -13,6 +13,7 @@ import type { TargetFacts } from '../vip-ping/facts.ts'
 import type { HttpAttempt, TcpAttempt } from '../vip-service/facts.ts'
 import type { ServicePort } from './option-types.ts'
 import type { PathFacts } from './path/facts.ts'
+import type { ScriptFacts } from './vip-script/facts.ts'
 
 /** Everything the check has read, as plain JSON: the facts of an incident are a fixture. They contain no password. */
 export type RealServerFacts =
@@ -86,6 +87,8 @@ export interface LocalFacts {
   readonly redirects?: Readonly<Record<string, Answer>>
   /** The IPVS table of this host, if it is a director too. */
   readonly director?: DirectorFacts
+  /** With --vip-script. */
+  readonly script?: ScriptFacts
   /** With --local-service: this host is a director, and serves these VIPs itself. */
   readonly ownVips?: readonly OwnVip[]
   /** With --local-service: why keepalived.conf is unreadable. */

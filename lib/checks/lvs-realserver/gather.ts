@@ -38,8 +38,17 @@ export async function gatherRealServer(
     const { gatherOnDirector } = await import('./on-director/gather.ts')
     return { local: await gatherOnDirector(options, shareCommands(probes, askedTwice), deadline) }
   }
-  if (options.hostname === undefined)
-    return { local: await gatherLocal(options, shareCommands(probes, askedTwice), deadline) }
+  if (options.hostname === undefined) {
+    const local = await gatherLocal(options, shareCommands(probes, askedTwice), deadline)
+    if (options['vip-script'] === undefined) return { local }
+    const { gatherScript } = await import('./vip-script/gather.ts')
+    return {
+      local: {
+        ...local,
+        script: await gatherScript(options['vip-script'], options.backup, probes, deadline),
+      },
+    }
+  }
   const { gatherRemote } = await import('./from-outside/gather.ts')
   return { remote: await gatherRemote(options, probes, deadline) }
 }

@@ -19,6 +19,7 @@ import { judgeBacklog, judgeClosedPorts, judgeQueues, judgeUnreadableSockets } f
 import { findListening } from './service/listening.ts'
 import { summarize } from './summary.ts'
 import { adviseOnTunnels, judgeTunnels } from './tunnel/judge.ts'
+import { judgeScript } from './vip-script/judge.ts'
 import { judgeMissingVips, judgeNetmasks } from './vips/judge.ts'
 import { belongsHere, isInUse, listVips } from './vips/vip-state.ts'
 
@@ -70,6 +71,8 @@ function judgeLocal(facts: LocalFacts, options: RealServerOptions): Finding {
   ]
   const isFilterKnown = facts.firewall !== 'not asked' && facts.firewall.ok && !facts.firewall.value.gap
   if (problems.length === 0 && isFilterKnown) problems.push(...judgeHalfOpen(path?.ways))
+  const script = judgeScript(facts.script, options)
+  problems.push(...script.filter(({ state }) => state !== 'OK'))
   return summarize({
     facts,
     targets,
@@ -77,6 +80,7 @@ function judgeLocal(facts: LocalFacts, options: RealServerOptions): Finding {
     ports,
     load,
     notes: { words: gateway.words, details: [...adviseOnTunnels(targets), ...gateway.details] },
+    passed: script.filter(({ state }) => state === 'OK'),
     problems: joinServices(problems),
   })
 }

@@ -2,13 +2,14 @@ import { parseAddress } from '../../core/address.ts'
 import { warnsFirst } from '../../core/range.ts'
 import { chosenFamily, type Given } from '../../runtime/cli/common.ts'
 import { flag, many, single, withDefault } from '../../runtime/cli/option.ts'
-import { address, choice, host, integer, interfaceName, text } from '../../runtime/cli/option-types.ts'
+import { address, choice, file, host, integer, interfaceName, text } from '../../runtime/cli/option-types.ts'
 import { checkConfigId, configOptionsFor } from '../config-options.ts'
+import { configOptions } from '../keepalived-config/options.ts'
 import { firewallOption } from '../packet-filter/option.ts'
 import { path, statusTexts } from '../vip-service/option-types.ts'
 import { loadRanges, servicePort, vipWithPort } from './option-types.ts'
 
-const [here, remote] = ['On the real server', 'From the monitoring host'] as const
+const [here, script, remote] = ['On the real server', 'The VIP script', 'From the monitoring host'] as const
 
 /** Options that only make sense on the real server itself. */
 const localOptions = {
@@ -41,6 +42,27 @@ const localOptions = {
     since: '0.7.0',
   }),
   firewall: firewallOption(here),
+  'vip-script': single(
+    { ...file, example: '/etc/init.d/lvs_real' },
+    {
+      help: 'The script that adds the VIPs to this host. It must be able to run: mode, first line and line ends. The check does not run it.',
+      section: script,
+      since: '0.9.0',
+    },
+  ),
+  backup: single(
+    { ...configOptions.backup.kind, example: '/var/backups/lvs_real' },
+    {
+      help: 'A backup that must be identical to the script, or a folder with such a backup.',
+      section: script,
+      since: '0.9.0',
+    },
+  ),
+  'backup-age': single(configOptions['backup-age'].kind, {
+    help: configOptions['backup-age'].help,
+    section: script,
+    since: '0.9.0',
+  }),
   warning: single(loadRanges, {
     short: 'w',
     help: 'WARNING if the load average per core over 1, 5 and 15 minutes is outside these ranges.',
@@ -136,8 +158,12 @@ function validateLocal(options: RealServerOptions): string | undefined {
   const { vip, port, config, method, gateway, warning, critical } = options
   const remoteOnly = findGiven(options, { url: true, ...pageOptions })
   if (remoteOnly !== undefined) return `--${remoteOnly} requires -H HOST`
+  if (options['backup-age'] !== undefined && options.backup === undefined)
+    return '--backup-age requires --backup FILE'
+  if (options.backup !== undefined && options['vip-script'] === undefined)
+    return '--backup requires --vip-script FILE'
   if (options['local-service'].length > 0) {
-    const other = findGiven(options, { vip, port, method, gateway, warning, critical })
+    const other = findGiven(options, { vip, port, method, gateway, warning, critical, 'vip-script': true })
     return other === undefined ? undefined : `use only one of --local-service and --${other}`
   }
   const isNat = method === 'NAT'

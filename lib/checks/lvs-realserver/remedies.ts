@@ -13,6 +13,7 @@ import type { realServerRules } from './rules.ts'
 import { serviceRemedies } from './service/remedies.ts'
 import { settingsRemedies } from './settings/remedies.ts'
 import { tunnelRemedies } from './tunnel/remedies.ts'
+import { scriptRemedies } from './vip-script/remedies.ts'
 import { vipRemedies } from './vips/remedies.ts'
 
 /** From each alarm of check_lvs_realserver to its remedy. */
@@ -30,5 +31,6 @@ export const realServerRemedies = {
   ...loadRemedies,
   ...expectedRemedies,
   ...settingsRemedies,
+  ...scriptRemedies,
   ...remoteRemedies,
 } as const satisfies Remedies<typeof realServerRules>

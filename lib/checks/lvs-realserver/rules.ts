@@ -12,6 +12,7 @@ import { pathRules } from './path/rules.ts'
 import { serviceRules } from './service/rules.ts'
 import { settingsRules } from './settings/rules.ts'
 import { tunnelRules } from './tunnel/rules.ts'
+import { scriptRules } from './vip-script/rules.ts'
 import { vipRules } from './vips/rules.ts'
 
 /** All rules of check_lvs_realserver. */
@@ -29,6 +30,7 @@ export const realServerRules = {
   ...loadRules,
   ...expectedRules,
   ...settingsRules,
+  ...scriptRules,
   ...withHostname(remoteRules),
 } as const satisfies Rules
 

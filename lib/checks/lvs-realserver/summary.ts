@@ -1,6 +1,6 @@
 import { familyOf } from '../../core/address.ts'
 import { formatEndpoint } from '../../core/endpoint.ts'
-import { type Finding, group, state } from '../../core/finding.ts'
+import { type Finding, group, metricsOf, state } from '../../core/finding.ts'
 import type { Metric } from '../../core/metric.ts'
 import { joinPhrases, type Phrase, say, spell } from '../../core/phrase.ts'
 import { count, joinWords, withVerb } from '../../core/text.ts'
@@ -20,10 +20,12 @@ interface Judged {
   /** Words for the first line if all is well, and details for -v. */
   readonly notes: { readonly words: readonly string[]; readonly details: readonly string[] }
   readonly problems: readonly Finding[]
+  /** Findings that are OK. They add their sentences to the details, and their metrics. */
+  readonly passed: readonly Finding[]
 }
 
 /** The whole verdict: problems, or one sentence if all is well; with metrics and details. */
-export function summarize({ facts, targets, vips, ports, load, notes, problems }: Judged): Finding {
+export function summarize({ facts, targets, vips, ports, load, notes, problems, passed }: Judged): Finding {
   const hasRoutes = vips.every(({ route }) => route !== 'unknown')
   const sockets = facts.sockets?.ok === true ? facts.sockets.value : undefined
   const active = vips.filter(isInUse).length
@@ -35,11 +37,13 @@ export function summarize({ facts, targets, vips, ports, load, notes, problems }
     countMetric('vips_bound', hasRoutes ? active : undefined),
     countMetric('services', services),
     countMetric('services_listening', sockets && open),
+    ...passed.flatMap(metricsOf),
   ]
   const details = [
     ...vips.map(vip => describeVip(vip, ports)),
     ...(sockets === undefined ? [] : [`open ports according to ${sockets.from}`]),
     ...notes.details,
+    ...passed.map(({ text }) => spell(text)),
     describePacketFilter(facts.firewall),
   ]
   const average = load[0]?.value

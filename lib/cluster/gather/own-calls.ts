@@ -1,11 +1,15 @@
 import { defaultConfigs } from '../../parsers/host/keepalived-process.ts'
 import type { Model } from '../../parsers/keepalived/model.ts'
+import type { Deadline } from '../../probe/deadline.ts'
 import { readModel } from '../../probe/host/config-model.ts'
 import { readInterfaces } from '../../probe/host/iproute.ts'
 import { type ConfigLocation, locateConfig } from '../../probe/host/keepalived-config.ts'
 import { readLocalAddresses } from '../../probe/host/local-addresses.ts'
+import type { Probes } from '../../probe/probes.ts'
 import { hasKeepalived, listCalls, listCallsOfDirector, readNrpe } from './nrpe-calls.ts'
-import type { Context } from './run-check.ts'
+
+/** Only the names of the checks matter. */
+type Context = { readonly checks: object; readonly probes: Probes; readonly deadline: Deadline }
 
 type Calls = readonly (readonly string[])[]
 

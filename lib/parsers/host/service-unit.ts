@@ -39,7 +39,7 @@ export function expandCommand(command: string, environment: ReadonlyMap<string, 
   )
 }
 
-function listAssignments(text: string): (readonly [string, string])[] {
+export function listAssignments(text: string): (readonly [string, string])[] {
   const lines = text.split('\n').filter(line => !/^[#;]/.test(line.trimStart()))
   return lines
     .join('\n')

@@ -37,10 +37,7 @@ export async function findIdleUnits(
   deadline: Deadline,
 ): Promise<Unit[]> {
   const inEtc = await listNames('/etc', probes)
-  const settingsOf = (unit: string) => {
-    const name = unit.replace(/(?:-server)?(?:@.*)?\.service$/, '')
-    return [name, `${name}.conf`].filter(each => inEtc.includes(each))
-  }
+  const settingsOf = (unit: string) => nameSettings(unit).filter(each => inEtc.includes(each))
   // systemd forgets a unit that is neither enabled nor running, so the pattern would miss it.
   const files = (await Promise.all(unitFolders.map(folder => listNames(folder, probes)))).flat()
   const named = [...new Set(files)].filter(
@@ -76,7 +73,13 @@ export async function findIdleUnits(
   return found
 }
 
-function namesPort(command: string, settings: readonly string[], port: number): boolean {
+/** The usual names in /etc for the settings of a service. */
+export function nameSettings(unit: string): string[] {
+  const name = unit.replace(/(?:-server)?(?:@.*)?\.service$/, '')
+  return [name, `${name}.conf`]
+}
+
+export function namesPort(command: string, settings: readonly string[], port: number): boolean {
   const asValue = new RegExp(`[\\s:="']${port}(?![\\w.:-])`)
   return (
     new RegExp(`(?::|port[ =]|-p )${port}(?![\\w.:-])`).test(command) ||
@@ -88,7 +91,7 @@ function namesPort(command: string, settings: readonly string[], port: number): 
 const skipped = /key|secret|passw|cert|ssl|available|example|\.(?:pem|crt|bak|old|orig|rpm\w+|dpkg-\w+)$|~$/i
 
 /** The lines that say where to listen, in these files and folders. */
-async function readSettings(paths: readonly string[], probes: Asking): Promise<string[]> {
+export async function readSettings(paths: readonly string[], probes: Asking): Promise<string[]> {
   const [queue, lines]: [string[], string[][]] = [[...paths], []]
   for (const [at, path] of queue.entries()) {
     if (at >= fileLimit) break

@@ -15,15 +15,25 @@ export async function gatherBackup(
   probes: Probes,
   deadline: Deadline,
 ): Promise<Backups> {
+  return compareWithBackup(filesOf(files.sources), backup, probes, deadline)
+}
+
+/** @param files the main file first, each with its absolute path and its text in latin1 */
+export async function compareWithBackup(
+  files: readonly { readonly identity: string; readonly text: string }[],
+  backup: string,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Backups> {
   const about = await probes.describeFile(backup)
   if (!about.ok) return about
-  const [main] = files.sources.main
+  const [main] = files
   if (main === undefined) return []
   if (about.value.type !== 'directory')
     return [await readBackup(main.identity, main.text, backup, probes, deadline)]
   const folder = posix.dirname(main.identity)
   const facts: BackupFact[] = []
-  for (const { identity, text } of filesOf(files.sources)) {
+  for (const { identity, text } of files) {
     facts.push(await readBackup(identity, text, backupPathOf(identity, folder, backup), probes, deadline))
   }
   return facts

@@ -11,7 +11,7 @@ import { report } from './rules.ts'
 
 export function judgeBackup(
   backup: Backups | undefined,
-  { backup: path = '', 'backup-age': age }: ConfigGiven,
+  { backup: path = '', 'backup-age': age }: Pick<ConfigGiven, 'backup' | 'backup-age'>,
 ): Finding[] {
   if (backup === undefined) return []
   if ('ok' in backup) return [judgeFailure(path, backup)]

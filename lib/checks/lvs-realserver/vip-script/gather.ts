@@ -1,0 +1,26 @@
+import { resolve } from 'node:path'
+import type { Deadline } from '../../../probe/deadline.ts'
+import { findFlaw, scriptLimit } from '../../../probe/host/script-flaw.ts'
+import { success } from '../../../probe/outcome.ts'
+import type { Probes } from '../../../probe/probes.ts'
+import { compareWithBackup } from '../../keepalived-config/backup/gather.ts'
+import type { ScriptFacts } from './facts.ts'
+
+/** Reads the script, but never runs it. */
+export async function gatherScript(
+  path: string,
+  backup: string | undefined,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<ScriptFacts> {
+  const [about, content] = await Promise.all([probes.describeFile(path), probes.readFile(path, scriptLimit)])
+  if (!content.ok) return { path, script: content }
+  if (!about.ok) return { path, script: about }
+  const text: string = content.value.toString('latin1')
+  const files = [{ identity: resolve(path), text }]
+  return {
+    path,
+    script: success({ flaw: await findFlaw(text, about.value.mode, 'kernel', probes) }),
+    backups: backup === undefined ? undefined : await compareWithBackup(files, backup, probes, deadline),
+  }
+}

@@ -1,0 +1,44 @@
+import { look } from '../../../core/action.ts'
+import { type Finding, state } from '../../../core/finding.ts'
+import { quoteWord } from '../../../core/shell-word.ts'
+import { judgeBackup } from '../../keepalived-config/backup/judge.ts'
+import type { RealServerOptions } from '../options.ts'
+import type { ScriptFacts } from './facts.ts'
+import { describeFlaw, fixFlaw } from './flaw.ts'
+import { report } from './rules.ts'
+
+/** The findings about the script and its backup. Those of a good backup are OK. */
+export function judgeScript(facts: ScriptFacts | undefined, options: RealServerOptions): Finding[] {
+  if (facts === undefined) return []
+  const { path, script, backups } = facts
+  const values = { script: path }
+  if (!script.ok && script.kind === 'missing') {
+    const actions = [look('Check the path', `ls -l ${quoteWord(path)}`)]
+    return [report('vip-script-missing', `the VIP script ${path} does not exist`, { values, actions })]
+  }
+  if (!script.ok)
+    return [
+      report('vip-script-unreadable', `the VIP script is unknown: ${script.text}`, {
+        values,
+        actions: script.hint,
+      }),
+    ]
+  const { flaw } = script.value
+  const ofBackup: Finding[] = judgeBackup(backups, options)
+  if (flaw === undefined)
+    return [
+      state('OK', `the VIP script ${path} has no fault in its mode, its first line or its line ends`),
+      ...ofBackup,
+    ]
+  const isFromEditor: boolean = flaw.reason === 'line ends' || flaw.reason === 'byte order mark'
+  const finding = report(
+    isFromEditor ? 'vip-script-line-ends' : 'vip-script-cannot-run',
+    `the VIP script ${path} ${describeFlaw(flaw)}`,
+    {
+      values: { ...values, ...flaw },
+      actions: [fixFlaw(flaw, path)],
+    },
+  )
+  // The backup is then the good one: a new copy would spoil it.
+  return [finding, ...ofBackup.filter(({ rule }) => !isFromEditor || rule !== 'backup-line-ends')]
+}

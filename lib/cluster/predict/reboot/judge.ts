@@ -1,0 +1,87 @@
+import { fix } from '../../../core/action.ts'
+import type { Gap } from '../../../core/gap.ts'
+import { severity } from '../../../core/state.ts'
+import { count } from '../../../core/text.ts'
+import type { Outcome } from '../../../probe/outcome.ts'
+import type { BootFact } from '../../boot/facts.ts'
+import type { HeardBoot } from '../../boot/read.ts'
+import type { Cluster } from '../cluster.ts'
+import type { Change, Concern } from '../prediction.ts'
+import { judgeConfiguration } from './configuration.ts'
+import { adviseOnLinks, judgeLosses } from './losses.ts'
+
+import { judgeTable } from './table.ts'
+import { explainFate, nameFact } from './words.ts'
+
+/** Whether a host comes back as it is. The text of each concern follows "if you reboot HOST,". */
+export interface Return {
+  readonly concerns: Concern[]
+  readonly changes: Change[]
+  readonly unseen: Gap[]
+  /** false: keepalived certainly does not start. Absent for a real server, and if it is unknown. */
+  readonly startsKeepalived?: boolean
+}
+
+/** @param host its name in the layout */
+export function judgeReturn(cluster: Cluster, host: string, heard: Outcome<HeardBoot>): Return {
+  const answer = heard.ok ? heard.value : undefined
+  const facts: BootFact[] = (answer?.facts ?? []).filter(each => isRelevant(each, cluster, host))
+  const [file, table] = [
+    judgeConfiguration(cluster, host, answer?.isStrict === true),
+    judgeTable(cluster, host, answer),
+  ]
+  const keepalived = facts.find(({ kind }) => kind === 'keepalived')?.effect
+  const lacksInterface: boolean =
+    !cluster.directors.find(({ name }) => name === host)?.model.global.dynamicInterfaces &&
+    facts.some(
+      ({ kind, name, effect }) => kind === 'interface' && effect === 'lost' && isNamed(name, cluster, host),
+    )
+  const fails: boolean = file.isFatal || keepalived === 'lost' || lacksInterface
+  const concerns: Concern[] = [
+    ...file.concerns,
+    ...(answer === undefined
+      ? []
+      : judgeLosses({ ...answer, facts }, { cluster, host, startsKeepalived: !fails })),
+    ...table.concerns,
+    ...adviseOnLinks(facts, cluster, host),
+    ...judgeSilence(heard, host),
+  ]
+  return {
+    concerns: concerns.toSorted((one, other) => severity(one.state) - severity(other.state)),
+    changes: [...file.changes, ...facts.map(toChange), ...table.changes],
+    unseen: (answer?.gaps ?? []).map(gap => ({ ...gap, subject: `${gap.subject} on ${host}` })),
+    ...(fails ? { startsKeepalived: false } : keepalived === 'restored' && { startsKeepalived: true }),
+  }
+}
+
+/** A real server does not know which of its addresses the directors use. */
+function isRelevant({ kind, name }: BootFact, { facts: { layout } }: Cluster, host: string): boolean {
+  if (kind !== 'address' || layout.directors.some(each => each.name === host)) return true
+  return layout.realServers.some(each => each.name === host && each.addresses.includes(name))
+}
+
+function isNamed(device: string, { directors }: Cluster, host: string): boolean {
+  const instances = directors.find(({ name }) => name === host)?.model.instances ?? []
+  return instances.some(each => each.interface?.value === device)
+}
+
+function toChange(fact: BootFact): Change {
+  const detail = fact.effect === 'restored' ? fact.place && `by ${fact.place}` : explainFate(fact)
+  return { effect: fact.effect, subject: nameFact(fact), ...(detail && { detail }) }
+}
+
+function judgeSilence(heard: Outcome<HeardBoot>, host: string): Concern[] {
+  const text = 'nothing shows whether it comes back as it is'
+  const concern = { id: 'boot-unknown', state: 'UNKNOWN', text, about: { host } } as const
+  if (!heard.ok)
+    return [
+      {
+        ...concern,
+        because: `its agent does not describe its boot: ${heard.text}`,
+        actions: heard.hint ?? [],
+      },
+    ]
+  if (heard.value.unknown === 0) return []
+  const because = `this version does not understand ${count(heard.value.unknown, 'part')} of the answer of its agent`
+  return [{ ...concern, because, actions: [fix('Upgrade nagios-plugins-lvs on the monitoring host')] }]
+}

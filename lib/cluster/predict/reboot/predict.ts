@@ -1,0 +1,52 @@
+import { fix } from '../../../core/action.ts'
+import { failure, type Outcome } from '../../../probe/outcome.ts'
+import { type HeardBoot, readBootAnswer } from '../../boot/read.ts'
+import type { Asking } from '../../gather/agents.ts'
+import { nameOf } from '../../gather/plan-layout.ts'
+import { callAgent } from '../../gather/transport.ts'
+import { agentCommands, bootWords } from '../../plan/agent-commands.ts'
+import { systemOf } from '../../plan/agent-system.ts'
+import { wordsOf } from '../../plan/call.ts'
+import { addBoundServices } from '../../plan/local-calls.ts'
+import { makePlan } from '../../plan/make-plan.ts'
+import type { Plan, PlanHost } from '../../plan/plan.ts'
+import type { Cluster } from '../cluster.ts'
+import { judgeReturn, type Return } from './judge.ts'
+
+export async function predictReturn(cluster: Cluster, host: PlanHost, asking: Asking): Promise<Return> {
+  return judgeReturn(cluster, nameOf(host), await askAboutBoot(cluster, host, asking))
+}
+
+async function askAboutBoot(
+  { directors }: Cluster,
+  host: PlanHost,
+  asking: Asking,
+): Promise<Outcome<HeardBoot>> {
+  const { site, options } = asking
+  const planned: Plan = makePlan(directors, site)
+  // Without a site file, the sockets of the directors show their services.
+  const plan: Plan = options.site === undefined ? addBoundServices(planned, directors, site) : planned
+  const local = plan.hosts.find(({ name }) => name === host.name)?.local
+  const own = plan.services.flatMap(each =>
+    each.host === host.name && each.command ? (each.call ?? []) : [],
+  )
+  if (own.length === 0)
+    return failure('missing', 'the cluster has no check for its agent', [
+      fix('Name its services in a site file', 'lvs-checks docs site-file'),
+    ])
+  const calls: string[][] = []
+  for (const call of [...own, ...(local === undefined ? [] : [local.call])]) {
+    const check = await asking.checks[call.check]?.()
+    if (check !== undefined) calls.push([call.check, ...wordsOf(call, check)])
+  }
+  const remote = { name: nameOf(host), address: host.address, family: systemOf(host.name, site) }
+  const request = { command: agentCommands.boot, words: (seconds: number) => bootWords(calls, seconds) }
+  const heard = await callAgent(remote, request, readBootAnswer, asking)
+  if (heard.ok) return heard.value
+  // Only an agent before 0.9.0 lacks the option, and the command of NRPE.
+  const isOlder: boolean = /--boot|does not know the command/.test(heard.text)
+  const upgrade = fix('Install nagios-plugins-lvs 0.9.0 or later there')
+  return isOlder
+    ? { ...heard, hint: [upgrade, ...(site.transport === 'ssh' ? [] : (heard.hint ?? []))] }
+    : heard
+}

@@ -1,0 +1,63 @@
+import { describeFlaw } from '../../../checks/lvs-realserver/vip-script/flaw.ts'
+import { joinWords } from '../../../core/text.ts'
+import type { BootFact, Need } from '../../boot/facts.ts'
+
+/** `the VIP 192.0.2.10 on lo` */
+export function nameFact({ kind, name, value, device }: Need): string {
+  const on: string = device === undefined ? '' : ` on ${device}`
+  const names: Readonly<Record<Need['kind'], string>> = {
+    keepalived: 'keepalived',
+    service: `the service on ${name.replace(' ', ' port ')}`,
+    setting: `${name} = ${value}`,
+    module: `the module ${name}`,
+    vip: `the VIP ${name}${on}`,
+    address: `the address ${name}${on}`,
+    interface: `the interface ${name}`,
+    gateway: `the default route via ${name}`,
+    mark: `the firewall mark ${name}`,
+  }
+  return names[kind]
+}
+
+/** `keepalived does not start`, `the VIP 192.0.2.10 on lo may be gone` */
+export function describeLoss(facts: readonly BootFact[]): string {
+  const isCertain: boolean = facts.every(({ effect }) => effect === 'lost')
+  const isOne: boolean = facts.length === 1
+  const subject: string = joinWords(facts.map(nameFact), 3)
+  if (facts.every(({ kind }) => kind === 'keepalived' || kind === 'service'))
+    return `${subject} ${isCertain ? (isOne ? 'does' : 'do') : 'may'} not start`
+  return `${subject} ${isCertain ? (isOne ? 'is' : 'are') : 'may be'} gone`
+}
+
+/** Why a boot does not restore something. undefined if the agent has found no trace of it. */
+export function explainFate({ obstacle, place }: BootFact): string | undefined {
+  if (obstacle === undefined) return undefined
+  const { reason, name, detail } = obstacle
+  switch (reason) {
+    case 'disabled':
+    case 'init script disabled':
+      return `${name} is not enabled`
+    case 'masked':
+      return `${name} is masked`
+    case 'transient':
+      return `${name} only exists until the next boot`
+    case 'not called':
+      return `no unit, init script or job was found that runs ${name} at boot`
+    case 'not automatic':
+      return `${detail === 'nmcli' || detail === 'ifupdown' ? place?.replace(/:\d+$/, '') : name} does not activate its interface at boot`
+    case 'other value':
+      return `${name} sets it to ${detail}`
+    case 'no module':
+      return `${place} is applied before the module ${name} is loaded`
+    case 'not read':
+      return `systemd does not read ${name}`
+    case 'no restart policy':
+      return `the restart policy of the container ${name} does not start it at boot`
+    case 'unknown restart policy':
+      return 'it runs in a container, and the agent cannot read its restart policy'
+    case 'other file':
+      return `keepalived.service does not use ${name}, and no other unit or script was found that does`
+    default:
+      return `${name} ${describeFlaw({ ...obstacle, reason })}`
+  }
+}

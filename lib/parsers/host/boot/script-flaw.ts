@@ -1,0 +1,40 @@
+/** Why a script cannot run. */
+export interface Flaw {
+  readonly reason: 'line ends' | 'byte order mark' | 'not executable' | 'no first line' | 'no interpreter'
+  /** The first line that ends in CR. */
+  readonly line?: number
+  readonly interpreter?: string
+}
+
+/** `kernel`: systemd runs it. `caller`: a shell runs it, and reads it itself if it lacks `#!`. `shell`: as in `sh SCRIPT`. */
+export type Runner = 'kernel' | 'caller' | 'shell'
+
+/** The program in the first line. With env: the name that env searches. */
+export function readInterpreter(text: string): string | undefined {
+  const [, program, word] = /^#![ \t]{0,20}(\S{1,255})(?:[ \t]{1,20}(\w\S{0,99}))?/.exec(text) ?? []
+  return program?.endsWith('/env') && word !== undefined && !word.includes('=') ? word : program
+}
+
+/**
+ * The flaws that the file alone shows.
+ * @param text in latin1
+ */
+export function findTextFlaw(text: string, mode: number, runner: Runner): Flaw | undefined {
+  const interpreter = readInterpreter(text)
+  // Python and Perl accept CR LF, but the kernel does not in the first line.
+  const isShell: boolean = runner === 'shell' || interpreter === undefined || /sh$/.test(interpreter)
+  const at: number = text
+    .split('\n')
+    .findIndex((line, index) =>
+      !line.endsWith('\r')
+        ? false
+        : index === 0 && runner !== 'shell'
+          ? true
+          : isShell && !line.includes('#'),
+    )
+  if (at >= 0) return { reason: 'line ends', line: /^[^\n]*\r\n/.test(text) ? 1 : at + 1 }
+  if (runner === 'shell') return undefined
+  if ((mode & 0o111) === 0) return { reason: 'not executable' }
+  if (runner === 'caller' || interpreter !== undefined) return undefined
+  return { reason: text.startsWith('\xef\xbb\xbf') ? 'byte order mark' : 'no first line' }
+}

@@ -1,0 +1,62 @@
+/** A line of a file in sysctl.d. */
+export interface Assignment {
+  /** As a path below /proc/sys. It may be a pattern. */
+  readonly key: string
+  /** undefined for `-KEY`, which only keeps the patterns away from this key. */
+  readonly value: string | undefined
+  /** `/etc/sysctl.d/lvs.conf:3` */
+  readonly place: string
+}
+
+/** Reads a file as systemd-sysctl does (sysctl.d(5)). A `#` after a value belongs to this value. */
+export function parseSysctlFile(text: string, path: string): Assignment[] {
+  return text.split(/\r\n|\r|\n/).flatMap((raw, at): Assignment[] => {
+    const line: string = raw.trim()
+    const equals: number = line.indexOf('=')
+    if (/^[#;]/.test(line) || line.length > 1_000 || (equals < 0 && !line.startsWith('-'))) return []
+    const name: string = (equals < 0 ? line : line.slice(0, equals)).replace(/^-/, '').trim()
+    const value = equals < 0 ? undefined : line.slice(equals + 1).trim()
+    return [{ key: toPath(name), value, place: `${path}:${at + 1}` }]
+  })
+}
+
+/** `net.ipv4.conf.eth0/5.rp_filter` is `net/ipv4/conf/eth0.5/rp_filter`. The first separator decides. */
+export function toPath(name: string): string {
+  const path: string = /^[^./]*\./.test(name) ? swapSeparators(name) : name
+  return path.split('/').filter(Boolean).join('/')
+}
+
+export function swapSeparators(name: string): string {
+  return name.replace(/[./]/g, each => (each === '.' ? '/' : '.'))
+}
+
+/**
+ * The line that decides a key: the last one with its name, or else the last pattern that matches.
+ * @param matches compares one part of a pattern with one part of the key
+ */
+export function findAssignment(
+  key: string,
+  all: readonly Assignment[],
+  matches: (pattern: string, name: string) => boolean,
+): Assignment | undefined {
+  const own = all.findLast(each => each.key === key)
+  if (own !== undefined) return own.value === undefined ? undefined : own
+  const names: string[] = key.split('/')
+  const fits = ({ key: pattern }: Assignment): boolean => {
+    const parts: string[] = pattern.split('/')
+    return parts.length === names.length && parts.every((part, at) => matches(part, names[at] ?? ''))
+  }
+  // A pattern that is repeated with the same value keeps its first position.
+  const patterns = new Map<string, Assignment>()
+  for (const each of all.filter(one => /[*?[]/.test(one.key) && fits(one))) {
+    if (patterns.get(each.key)?.value !== each.value) patterns.delete(each.key)
+    patterns.set(each.key, each)
+  }
+  return [...patterns.values()].findLast(({ value }) => value !== undefined)
+}
+
+/** The numbers that the kernel takes from a value: it stops at the first word that it does not need. */
+export function readNumbers(value: string, count: number): string | undefined {
+  const words: string[] = value.trim().split(/\s+/).slice(0, count)
+  return words.every(word => /^-?\d{1,10}$/.test(word)) ? words.map(Number).join(' ') : undefined
+}

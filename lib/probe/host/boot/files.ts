@@ -1,0 +1,82 @@
+import { posix } from 'node:path'
+import type { Deadline } from '../../deadline.ts'
+import { matches } from '../../files/glob.ts'
+import { type Failure, failure } from '../../outcome.ts'
+import type { Probes } from '../../probes.ts'
+import { scriptLimit } from '../script-flaw.ts'
+
+/** What a file is for. */
+export type Topic = 'units' | 'scripts' | 'cron' | 'network' | 'firewall' | 'sysctl'
+
+/** A place that may restore something, but that this user has not read. */
+export interface Unread {
+  readonly topic: Topic
+  readonly problem: Failure
+}
+
+const most = { files: 5_000, bytes: 20_000_000, names: 10_000 }
+
+/** Reads the files of a boot within limits, and keeps a list of those that it could not read. */
+export class BootFiles {
+  readonly unread = new Map<string, Unread>()
+  readonly probes: Probes
+  readonly deadline: Deadline
+  readonly #folders = new Map<string, readonly string[]>()
+  #files = 0
+  #bytes = 0
+
+  constructor(probes: Probes, deadline: Deadline) {
+    this.probes = probes
+    this.deadline = deadline
+  }
+
+  /** In latin1. undefined for a program in machine code too. Without a topic, a failure does not matter. */
+  async read(path: string, topic?: Topic): Promise<string | undefined> {
+    if (++this.#files > most.files || this.#bytes > most.bytes || this.deadline.signal.aborted) {
+      const problem = failure('timeout', 'the boot has too many files to read them all')
+      this.unread.set('', { topic: 'units', problem })
+      return undefined
+    }
+    const start = await this.probes.readFileStart(path, 4)
+    if (start.ok && start.value.toString('latin1') === '\x7fELF') return undefined
+    const content = start.ok ? await this.probes.readFile(path, scriptLimit) : start
+    if (content.ok) {
+      this.#bytes += content.value.length
+      return content.value.includes(0) ? undefined : content.value.toString('latin1')
+    }
+    // A link to /dev/null hides a file on purpose.
+    if (start.ok || content.kind !== 'malformed') this.#note(path, topic, content)
+    return undefined
+  }
+
+  async list(folder: string, topic?: Topic): Promise<readonly string[]> {
+    const known = this.#folders.get(folder)
+    if (known !== undefined) return known
+    const names = await this.probes.listFolder(folder, most.names)
+    if (!names.ok) this.#note(folder, topic, names)
+    this.#folders.set(folder, names.ok ? names.value : [])
+    return names.ok ? names.value : []
+  }
+
+  /** The paths for a pattern in the last part. A path without a pattern may not exist. */
+  async expand(pattern: string, topic?: Topic): Promise<string[]> {
+    const { dir, base } = posix.parse(pattern)
+    if (!/[*?[]/.test(base)) return [pattern]
+    return (await this.list(dir, topic))
+      .filter(name => matches(base, name))
+      .map(name => posix.join(dir, name))
+  }
+
+  /** The files `*.conf` of folders such as sysctl.d, by their names. A file hides those with its name in later folders. */
+  async listMerged(folders: readonly string[], topic: Topic): Promise<string[]> {
+    const paths = new Map<string, string>()
+    for (const folder of folders)
+      for (const path of await this.expand(`${folder}/*.conf`, topic))
+        paths.getOrInsert(posix.basename(path), path)
+    return [...paths.keys()].toSorted().flatMap(name => paths.get(name) ?? [])
+  }
+
+  #note(path: string, topic: Topic | undefined, problem: Failure): void {
+    if (topic !== undefined && problem.kind !== 'missing') this.unread.set(path, { topic, problem })
+  }
+}

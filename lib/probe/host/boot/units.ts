@@ -1,0 +1,129 @@
+import { parseUnitFile, type UnitFile } from '../../../parsers/host/boot/unit-file.ts'
+import type { BootFiles } from './files.ts'
+import type { Obstacle } from './source.ts'
+
+export interface Unit extends UnitFile {
+  readonly name: string
+  readonly path: string
+  /** The same for all aliases of a unit. */
+  readonly identity: string
+  readonly isMasked: boolean
+}
+
+/** By their rank. A reboot empties /run/systemd/system, but the generators write their files again. */
+const folders: readonly string[] = [
+  '/etc/systemd/system',
+  '/run/systemd/generator',
+  ...['/usr/local/lib', '/usr/lib', '/lib'].map(root => `${root}/systemd/system`),
+]
+const runlevels: readonly string[] = [
+  ...['2', '3', '4', '5'].map(level => `/etc/rc${level}.d`),
+  ...['boot', 'default'].map(level => `/etc/runlevels/${level}`),
+]
+const mostUnits = 2_000
+
+/**
+ * The services of a host, and which of them a boot starts. It reads files only: `systemctl is-enabled` ignores units that other
+ * units need, and needs D-Bus for other users than root.
+ */
+export class Services {
+  /** The units that a boot starts, by their names. */
+  readonly started = new Map<string, Unit>()
+  /** The init scripts that no unit replaces, and whether they are enabled. */
+  readonly initScripts = new Map<string, boolean>()
+  readonly hasSystemd: boolean
+  readonly #files: BootFiles
+
+  private constructor(files: BootFiles, hasSystemd: boolean) {
+    this.#files = files
+    this.hasSystemd = hasSystemd
+  }
+
+  static async read(files: BootFiles): Promise<Services> {
+    const services = new Services(files, (await files.probes.describeFile('/run/systemd/system')).ok)
+    if (services.hasSystemd) await services.#followTargets()
+    await services.#readInitScripts()
+    return services
+  }
+
+  /** The file that starts a service at boot, or why it does not start. undefined if the host does not have this service. */
+  async explain(name: string): Promise<{ readonly path: string; readonly obstacle?: Obstacle } | undefined> {
+    const unit = await this.load(name)
+    if (unit !== undefined) {
+      const isStarted: boolean = this.started.values().some(({ identity }) => identity === unit.identity)
+      const obstacle: Obstacle = { reason: unit.isMasked ? 'masked' : 'disabled', name }
+      return isStarted ? { path: unit.path } : { path: unit.path, obstacle }
+    }
+    const script: string = name.replace(/\.service$/, '')
+    const path: string | undefined = [script, `${script}.sh`]
+      .map(each => `/etc/init.d/${each}`)
+      .find(each => this.initScripts.has(each))
+    if (path === undefined) return undefined
+    return this.initScripts.get(path)
+      ? { path }
+      : { path, obstacle: { reason: 'init script disabled', name: path } }
+  }
+
+  /** The names of all services that have a file. */
+  async listNames(inFolders: readonly string[] = folders): Promise<string[]> {
+    const names = this.hasSystemd
+      ? await Promise.all(inFolders.map(each => this.#files.list(each, 'units')))
+      : []
+    return [...new Set(names.flat())].filter(name => /[^@]\.service$/.test(name))
+  }
+
+  async load(name: string): Promise<Unit | undefined> {
+    if (!this.hasSystemd) return undefined
+    const files: BootFiles = this.#files
+    const names: string[] = [...new Set([name, name.replace(/@.+\./, '@.')])]
+    const [path] = await this.#locate(names)
+    const about = path === undefined ? undefined : await files.probes.describeFile(path)
+    if (path === undefined || !about?.ok) return undefined
+    const { type, size, inode } = about.value
+    if (type !== 'file' || size === 0)
+      return { name, path, identity: name, isMasked: true, starts: [], script: '' }
+    const dropIns: string[] = await files.listMerged(
+      await this.#locate(names.map(each => `${each}.d`)),
+      'units',
+    )
+    const texts = await Promise.all([path, ...dropIns].map(each => files.read(each, 'units')))
+    const { starts, script } = parseUnitFile(name, texts.join('\n\n'))
+    const linking = await this.#locate(
+      names.flatMap(each => [`${each}.wants`, `${each}.requires`, `${each}.upholds`]),
+    )
+    const linked = await Promise.all(linking.map(folder => files.list(folder, 'units')))
+    const identity: string = name.includes('@') ? name : `${inode} ${size}`
+    return { name, path, identity, isMasked: false, script, starts: [...starts, ...linked.flat()] }
+  }
+
+  async #locate(names: readonly string[]): Promise<string[]> {
+    const paths: string[] = []
+    for (const name of names)
+      for (const folder of folders)
+        if ((await this.#files.list(folder, 'units')).includes(name)) paths.push(`${folder}/${name}`)
+    return paths
+  }
+
+  async #followTargets(): Promise<void> {
+    const [usual, graphical] = [await this.load('default.target'), await this.load('graphical.target')]
+    const queue = new Set(['default.target', 'multi-user.target'])
+    if (usual?.identity === graphical?.identity) queue.add('graphical.target')
+    for (const name of queue.values().take(mostUnits)) {
+      const unit = await this.load(name)
+      if (unit === undefined || unit.isMasked) continue
+      this.started.set(name, unit)
+      for (const each of unit.starts) queue.add(each)
+    }
+  }
+
+  async #readInitScripts(): Promise<void> {
+    const levels: string[] = this.hasSystemd ? runlevels.slice(0, 4) : [...runlevels, '/etc/rcS.d']
+    const links = (await Promise.all(levels.map(folder => this.#files.list(folder, 'units')))).flat()
+    const enabled = new Set(links.map(name => name.replace(/^S\d\d/, '')))
+    for (const name of await this.#files.list('/etc/init.d', 'units')) {
+      const unit = `${name.replace(/\.sh$/, '')}.service`
+      if (this.hasSystemd && (await this.#locate([unit])).length > 0) continue
+      this.initScripts.set(`/etc/init.d/${name}`, enabled.has(name))
+    }
+  }
+}
