@@ -27,23 +27,35 @@ const withNames: ReadonlySet<string> = new Set(
 /** Both the VRRP process and the checker process read these blocks. */
 const shared = /^(?:(?:vrrp_)?track_file|bfd_instance)$/
 
-export function makeOutline({ parent, vrrp, checker }: Parsed['trees']): Outline {
+type Digest = (secret: string) => string
+
+/** @param digest an outline that stays on this host can have an exact one */
+export function makeOutline(
+  { parent, vrrp, checker }: Parsed['trees'],
+  digest: Digest = makeChecksum,
+): Outline {
   const own = checker.statements.filter(({ keyword }) => !shared.test(keyword))
-  return [...parent.statements, ...vrrp.statements, ...own].flatMap(each => outlineStatement(each, false))
+  return [...parent.statements, ...vrrp.statements, ...own].flatMap(each =>
+    outlineStatement(each, false, digest),
+  )
 }
 
-function outlineStatement({ keyword, words, raw, block }: Statement, isInSecret: boolean): Entry[] {
+function outlineStatement(
+  { keyword, words, raw, block }: Statement,
+  isInSecret: boolean,
+  digest: Digest,
+): Entry[] {
   if (block?.kind === 'skipped') return []
   const isSecret = isInSecret || secret.test(keyword)
   const value = words.slice(1).map(({ text }) => text)
   // The model has the checksum of the same characters, so this one reveals nothing more.
   const text = keyword === 'auth_pass' ? (value[0] ?? '').slice(0, passwordLength) : value.join(' ')
-  const [shown, checksum] = hideRest(text, isSecret ? '' : findPublic(keyword, text, raw))
+  const [shown, checksum] = hideRest(text, isSecret ? '' : findPublic(keyword, text, raw), digest)
   if (block === undefined) return [[keyword, shown, checksum]]
   const entries = block.statements.flatMap((each): Entry[] => {
-    if (block.kind === 'statements') return outlineStatement(each, isSecret)
+    if (block.kind === 'statements') return outlineStatement(each, isSecret, digest)
     const line = each.words.map(({ text }) => text).join(' ')
-    return [['', ...hideRest(line, findPublic(keyword, line, each.raw))]]
+    return [['', ...hideRest(line, findPublic(keyword, line, each.raw), digest)]]
   })
   return [[keyword, shown, checksum, entries]]
 }
@@ -60,8 +72,8 @@ function findPublic(keyword: string, text: string, raw: string): string {
   return isPlain && findSecret(raw) === undefined ? text : ''
 }
 
-function hideRest(text: string, shown: string): [shown: string, checksum: string] {
-  return [shown, text === shown ? '' : makeChecksum(text)]
+function hideRest(text: string, shown: string, digest: Digest): [shown: string, checksum: string] {
+  return [shown, text === shown ? '' : digest(text)]
 }
 
 /** All of it, and without the virtual servers, which need most of the space. */

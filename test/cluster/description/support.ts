@@ -1,9 +1,11 @@
 import { brotliCompressSync, brotliDecompressSync } from 'node:zlib'
 import type { OwnDescription } from '../../../lib/cluster/description/description.ts'
+import { listMistakes } from '../../../lib/cluster/description/mistakes.ts'
 import { makeOutline } from '../../../lib/cluster/description/outline.ts'
 import { withoutSecrets } from '../../../lib/cluster/description/without-secrets.ts'
 import { writeDescription } from '../../../lib/cluster/description/write.ts'
 import { readConfig } from '../../../lib/parsers/keepalived/read.ts'
+import { readFiles } from '../../../lib/parsers/keepalived/read-config.ts'
 import { success } from '../../../lib/probe/outcome.ts'
 import { sourcesOf } from '../../support/config-sources.ts'
 
@@ -17,10 +19,12 @@ export function describeConfig(
   more: Partial<OwnDescription> = {},
   version = '2.2.7',
 ): string {
-  const read = readConfig(sourcesOf(config), { configId: 'd1', version })
+  const files = readFiles({ sources: sourcesOf(config), configId: 'd1', version, diagnostics: [] })
+  const { read } = files
+  const mistakes = listMistakes(files, more.interfaces, false)
   const [model, outline] = [withoutSecrets(read.model), makeOutline(read.parsed.trees)]
   const usual = { file: '/etc/keepalived/keepalived.conf', hostName: 'd1', addresses: [], listening: [] }
-  return writeDescription(success({ ...usual, loaded: 'yes', model, outline, ...more }))
+  return writeDescription(success({ ...usual, loaded: 'yes', model, outline, mistakes, ...more }))
 }
 
 /** The model of an answer as text. */

@@ -2,6 +2,7 @@
 import { elsewhere, look } from '../../../core/action.ts'
 import { joinWords } from '../../../core/text.ts'
 import type { Pool } from '../../../simulation/ipvs/pool.ts'
+import type { Outline } from '../../../simulation/reload/outline.ts'
 import type { Cluster } from '../cluster.ts'
 import { listGeneralGaps } from '../gaps.ts'
 import type { Concern, Prediction } from '../prediction.ts'
@@ -26,7 +27,7 @@ export function hasArrived(
 }
 
 export function confirmArrival(pending: Pending, cluster: Cluster): Prediction {
-  const { host, file, plan, source, loaded, next } = pending
+  const { host, file, plan, source, loaded } = pending
   const { table } = cluster.situation.directors.find(({ name }) => name === host) ?? {}
   const isUnread = table === undefined && plan.services.length > 0
   const concerns = [...listDoubts(pending), ...(table === undefined ? [] : judgeTable(pending, table))]
@@ -40,7 +41,7 @@ export function confirmArrival(pending: Pending, cluster: Cluster): Prediction {
         : `nothing changes: keepalived has loaded ${what}${hasTable ? ', and the kernel has all virtual and real servers' : ''}`
   const isLive = !cluster.isFilesOnly
   const hasSecrets =
-    JSON.stringify((next.outline ?? loaded.outline)?.entries ?? []).match(/,"\d{1,3}"\]/) !== null
+    source.description !== undefined && file !== undefined && hasChecksum(loaded.outline?.entries ?? [])
   return {
     question: { kind: 'reload', host },
     condition: `you reload ${host}${isLive ? ' again' : ''}`,
@@ -73,6 +74,10 @@ export function confirmArrival(pending: Pending, cluster: Cluster): Prediction {
       ...listGeneralGaps(cluster),
     ],
   }
+}
+
+function hasChecksum(entries: Outline): boolean {
+  return entries.some(([, , checksum, block = []]) => checksum !== '' || hasChecksum(block))
 }
 
 function judgeTable({ host, plan, loaded }: Pending, table: readonly { readonly key: string }[]): Concern[] {

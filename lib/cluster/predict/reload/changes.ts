@@ -58,10 +58,9 @@ function describeLines(keyword: string, before: readonly Entry[], after: readonl
   if (before.length === 0) return `${list(after)} is new`
   if (after.length === 0) return `${list(before)} is gone`
   const [old, current] = [before, after].map(lines => joinWords(lines.map(spellValue), 3))
+  if (current === '' && old !== '') return `${keyword} loses its value`
   if (old === current) return `${keyword} gets another value`
-  return old === '' || current === ''
-    ? `${list(before)} becomes ${list(after)}`
-    : `${keyword} ${old} becomes ${current}`
+  return old === '' ? `${list(before)} becomes ${list(after)}` : `${keyword} ${old} becomes ${current}`
 }
 
 function spell(entry: Entry): string {

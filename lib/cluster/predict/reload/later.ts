@@ -6,8 +6,11 @@ import type { Cluster } from '../cluster.ts'
 import { predictFailures } from '../failures.ts'
 import { type Concern, stateOf } from '../prediction.ts'
 
-/** Single failures that end worse after the reloads than they would now. */
-export function judgeLaterFailures(cluster: Cluster, after: Situation): Concern[] {
+/**
+ * Single failures that end worse after the reloads than they would now.
+ * @param isPartial other directors keep their files for now. Each change begins so, and a slight difference is then only advice
+ */
+export function judgeLaterFailures(cluster: Cluster, after: Situation, isPartial: boolean): Concern[] {
   const now = new Map(predictFailures(cluster).map(each => [each.condition, each]))
   const worse = predictFailures({ ...cluster, situation: after }).flatMap(prediction => {
     const before = now.get(prediction.condition)
@@ -21,15 +24,16 @@ export function judgeLaterFailures(cluster: Cluster, after: Situation): Concern[
       .filter(each => (each.state === 'CRITICAL' || each.state === 'WARNING') && isNew(each))
       .map(concern => ({ condition: prediction.condition, concern }))
   })
-  return [...Map.groupBy(worse, ({ concern: { id, because } }) => `${id} ${because}`).values()].flatMap(
-    same =>
-      same.slice(0, 1).map(({ condition, concern }) => ({
-        ...concern,
-        id: 'failure-would-be-worse',
-        state: 'WARNING',
-        text: `a later failure gets worse: if ${condition}, ${concern.text}${same.length > 1 ? ` (and ${count(same.length - 1, 'more failure')})` : ''}`,
-        values: { ...concern.values, concern: concern.id, state: concern.state },
-        isByDesign: undefined,
-      })),
+  return [
+    ...Map.groupBy(worse, ({ concern: { id, state, because } }) => `${id} ${state} ${because}`).values(),
+  ].flatMap(same =>
+    same.slice(0, 1).map(({ condition, concern }) => ({
+      ...concern,
+      id: 'failure-would-be-worse',
+      state: isPartial && concern.state === 'WARNING' ? 'OK' : 'WARNING',
+      text: `a later failure gets worse: if ${condition}, ${concern.text}${same.length > 1 ? ` (and ${count(same.length - 1, 'more failure')})` : ''}`,
+      values: { ...concern.values, concern: concern.id, state: concern.state },
+      isByDesign: undefined,
+    })),
   )
 }

@@ -157,7 +157,7 @@ async function readSide(
   return {
     model: withoutSecrets(whole),
     whole,
-    outline: { entries: makeOutline(parsed.trees) },
+    outline: { entries: makeOutline(parsed.trees, description === undefined ? secret => secret : undefined) },
     mistakes: listMistakes(readFiles({ ...files.value, read: read.value }), interfaces, true),
   }
 }

@@ -73,7 +73,7 @@ function predictSequence(
     changes.every(({ effect }) => effect !== 'refused'),
   )
   const end = detour?.last ?? (isUsable && isLoaded ? last : undefined)
-  const later = end === undefined ? [] : judgeLaterFailures(cluster, end.after)
+  const later = end === undefined ? [] : judgeLaterFailures(cluster, end.after, others.length > 0)
   const isMismatch = later.length > 0 || last.concerns.some(({ id }) => id === 'vip-would-split')
   const addAll = others.map(each => `--reload ${each}=FILE`).join(' ')
   const notes = [

@@ -147,18 +147,14 @@ function findActive(courses: readonly VipCourse[], host: string, cluster: Cluste
 }
 
 /** A VIP without a holder is no accident if it is new, or if no file has it any more. */
-function judgeIntended(
-  concern: Concern,
-  { host, loaded, plan }: Reload,
-  { vips: courses, after }: Played,
-): Concern {
+function judgeIntended(concern: Concern, { loaded, next, plan }: Reload, { vips: courses }: Played): Concern {
   const { vips = [] } = concern.about
   if (concern.id !== 'vip-would-vanish' || vips.length === 0) return concern
   const has = ({ instances }: Model, vip: string) =>
     instances.some(each => each.vips.some(({ address }) => address === vip))
   const names = joinWords(vips, 3)
   const wasHeld = courses.some(each => each.before.length > 0 && each.vips.some(vip => vips.includes(vip)))
-  if (!wasHeld && vips.every(vip => !has(loaded.model, vip)))
+  if (!wasHeld && vips.every(vip => has(next.model, vip) && !has(loaded.model, vip)))
     return {
       ...concern,
       state: 'OK',
@@ -167,8 +163,7 @@ function judgeIntended(
       actions: [],
       place: undefined,
     }
-  if (!vips.every(vip => !has(after.directors.find(({ name }) => name === host)?.model ?? loaded.model, vip)))
-    return concern
+  if (!wasHeld || vips.some(vip => has(next.model, vip))) return concern
   const isUsed = plan.services.some(
     ({ vip = '', before }) => vips.includes(vip) && before !== undefined && countEntries(before) > 0,
   )
@@ -193,7 +188,15 @@ function playRejection(reload: Reload, cluster: Cluster, director: Director | un
     unseen: listGeneralGaps(cluster),
   } as const
   if (plan.result === 'refused' || plan.result === 'test fails')
-    return { ...base, outcome: 'nothing changes', vips: [], broken: 0, after: cluster.situation }
+    return {
+      ...base,
+      outcome: 'nothing changes',
+      vips: [],
+      notes: plan.edits.some(({ effect }) => effect !== 'refused')
+        ? ['none of these changes has an effect until keepalived accepts the file']
+        : [],
+      after: cluster.situation,
+    }
   const { vips, after } = playEvents(cluster, host, { kind: 'stops', director: host })
   // The VRRP process ends without removing its VIPs. Only if another process ends first does it remove them.
   const isCertain =

@@ -1,0 +1,179 @@
+import { expect } from 'vitest'
+import type { OwnDescription } from '../../../../lib/cluster/description/description.ts'
+import { readDescription } from '../../../../lib/cluster/description/read.ts'
+import type { View } from '../../../../lib/cluster/facts.ts'
+import type { Asking } from '../../../../lib/cluster/gather/agents.ts'
+import { chooseSource } from '../../../../lib/cluster/gather/choose-source.ts'
+import { describeCluster } from '../../../../lib/cluster/gather/plan-layout.ts'
+import { nameDirectors, undescribed } from '../../../../lib/cluster/plan/directors.ts'
+import { makePlan } from '../../../../lib/cluster/plan/make-plan.ts'
+import { emptySite } from '../../../../lib/cluster/plan/site.ts'
+import type { Prediction } from '../../../../lib/cluster/predict/prediction.ts'
+import { makeCluster } from '../../../../lib/cluster/predict/read-cluster.ts'
+import { predictReload } from '../../../../lib/cluster/predict/reload/predict.ts'
+import { success } from '../../../../lib/probe/outcome.ts'
+import type { Probes } from '../../../../lib/probe/probes.ts'
+import type { TableRow } from '../../../../lib/simulation/situation.ts'
+import { sourcesOf } from '../../../support/config-sources.ts'
+import { describeConfig } from '../../description/support.ts'
+
+export const vip = '192.0.2.10'
+export type Name = 'd1' | 'd2'
+export type Change = (config: string) => string
+
+/** Comments mark the places for more lines. */
+export function configOf(name: Name): string {
+  return `global_defs {
+  enable_script_security
+  #global
+}
+#top
+vrrp_instance WEB {
+  interface eth0
+  virtual_router_id 51
+  priority ${name === 'd1' ? 150 : 100}
+  #instance
+  virtual_ipaddress {
+    ${vip}
+  }
+}
+virtual_server ${vip} 80 {
+  lb_algo wrr
+  lb_kind DR
+  protocol TCP
+  delay_loop 5
+  #service
+  real_server 192.0.2.21 80 {
+    weight 1
+    TCP_CHECK {
+    }
+  }
+  real_server 192.0.2.22 80 {
+    weight 2
+    HTTP_GET {
+      url {
+        path /health
+      }
+    }
+  }
+}
+`
+}
+
+export const replace =
+  (from: string | RegExp, to: string): Change =>
+  config => {
+    expect(config).toMatch(from)
+    return config.replace(from, to)
+  }
+export const add = (place: 'global' | 'top' | 'instance' | 'service', lines: string): Change =>
+  replace(`#${place}`, `${lines}\n#${place}`)
+export const chain =
+  (...changes: readonly Change[]): Change =>
+  config =>
+    changes.reduce((text, change) => change(text), config)
+
+/** Each real server by the last number of its address, with its weight and its connections. */
+export function tableOf(
+  servers: Readonly<Record<number, readonly [weight: number, connections: number]>>,
+): TableRow[] {
+  const rows = Object.entries(servers).map(
+    ([number, each]) => [`192.0.2.${number}`, 80, 'DR', ...each] as const,
+  )
+  return [{ key: `TCP ${vip}:80`, scheduler: 'wrr', servers: rows }]
+}
+
+export interface Scene {
+  /** Of both loaded files. */
+  readonly loaded?: Change
+  readonly table?: readonly TableRow[]
+  readonly version?: string
+  /** Of d2: what its description has, and how its files on the disk differ from the loaded ones. */
+  readonly description?: Partial<OwnDescription>
+  readonly edited?: Change
+  readonly isRemembered?: boolean
+  readonly alter?: (answer: string) => string
+  /** With these, health checks are run. */
+  readonly probes?: Partial<Probes>
+  readonly transport?: 'ssh' | 'nrpe'
+}
+
+function receive(answer: string) {
+  const read = readDescription(answer)
+  return read?.ok ? read.value : expect.fail(answer)
+}
+
+/** d1 is MASTER, d2 BACKUP. A director without a change is asked about its own files. */
+export function predict(
+  changes: Partial<Record<Name, Change | undefined>>,
+  scene: Scene = {},
+): Promise<Prediction[]> {
+  const { loaded = each => each, version = '2.2.7', alter = each => each, isRemembered = true } = scene
+  const names = ['d1', 'd2'] as const
+  const sources = names.map((name, at) => {
+    const known = { hostName: name, addresses: [`192.0.2.${at + 2}`], interfaces: ['lo', 'eth0'] }
+    const describe = (config: string, more = {}) =>
+      receive(alter(describeConfig(config, { ...known, ...more }, version)))
+    const config = loaded(configOf(name))
+    const named = undescribed({ name, address: known.addresses[0] })
+    const more = name === 'd2' ? scene.description : {}
+    if (name === 'd1' || scene.edited === undefined)
+      return chooseSource({ named, answer: success(describe(config, more)) }, 0)
+    const answer = success(describe(scene.edited(config), { loaded: 'no', loadedAgo: 100, ...more }))
+    return chooseSource(
+      { named, answer, earlier: isRemembered ? { description: describe(config), time: 0 } : undefined },
+      0,
+    )
+  })
+  const views = names.map((host): View => {
+    const [role, held, notHeld] =
+      host === 'd1' ? (['MASTER', [vip], []] as const) : (['BACKUP', [], [vip]] as const)
+    const table = scene.table ?? tableOf({ 21: [1, 0], 22: [2, 0] })
+    const services = table.map(({ key, servers }) => ({
+      key,
+      open: servers.map(each => (host === 'd1' ? each[4] : 0)),
+    }))
+    const sample = {
+      isWhole: true,
+      hasFingerprints: false,
+      idleShare: 0,
+      ended: 0,
+      endedCopies: 0,
+      remembered: [],
+    }
+    return {
+      host,
+      instances: [{ name: 'WEB', role, held, notHeld }],
+      table,
+      kernel: { settings: {}, services, sample },
+    }
+  })
+  const layout = describeCluster(makePlan(sources, emptySite), sources, emptySite)
+  const cluster = makeCluster(nameDirectors(sources, new Set()), { layout, reports: [], views }, [])
+  const configFiles: Probes['configFiles'] = async (path, configId = '') => {
+    const name = path.slice(0, 2) as Name
+    const text = changes[name]?.(loaded(configOf(name))) ?? ''
+    return success({ sources: sourcesOf(text, { 'absent.conf': [] }), configId, version, diagnostics: [] })
+  }
+  const deadline = { signal: new AbortController().signal, seconds: 30, elapsed: () => 0, today: () => 0 }
+  const context = { probes: { configFiles, ...scene.probes } as Probes, deadline }
+  const site = { ...emptySite, transport: scene.transport ?? 'nrpe' }
+  const asking = scene.probes && ({ ...context, site, options: {} } as Asking)
+  const requests = Object.entries(changes).map(([host, change]) => ({ host, file: change && `${host}.conf` }))
+  return predictReload(cluster, requests, { ...context, asking })
+}
+
+/** `d2 CRITICAL vip-would-split`. Without the advice that the other director needs the change too. */
+export function listConcerns(predictions: readonly Prediction[]): string[] {
+  return predictions.flatMap(({ question, concerns }) =>
+    concerns
+      .filter(({ state, id }) => state !== 'OK' || id !== 'failure-would-be-worse')
+      .map(({ state, id }) => `${question.host} ${state} ${id}`),
+  )
+}
+
+export function listChanges(predictions: readonly Prediction[]): string[] {
+  return predictions.flatMap(({ changes = [] }) =>
+    changes.map(each => Object.values(each).filter(Boolean).join(': ')),
+  )
+}
