@@ -14,6 +14,7 @@ import { addReturn, predictReboot, predictStop } from './planned-work.ts'
 import type { Prediction } from './prediction.ts'
 import { makeCluster } from './read-cluster.ts'
 import { readFiles } from './read-files.ts'
+import { addDirectors } from './real-servers.ts'
 import { predictReturn } from './reboot/predict.ts'
 import { predictReload } from './reload/predict.ts'
 import { predictServerFailure, predictServerStop } from './services/real-server.ts'
@@ -75,7 +76,9 @@ async function predict(
   }
   if (stop !== undefined) {
     const { host, isDirector } = findHost('--stop', stop, cluster)
-    return [isDirector ? predictStop(cluster, host.name) : predictServerStop(cluster, host)]
+    return isDirector
+      ? [predictStop(cluster, host.name)]
+      : addDirectors([predictServerStop(cluster, host)], cluster)
   }
   if (reboot !== undefined) {
     const { host, isDirector } = findHost('--reboot', reboot, cluster)
@@ -85,23 +88,21 @@ async function predict(
     if (found === undefined || planned === undefined)
       throw new Refusal('--reboot must ask the host: use --stop with --files-only')
     const restored = await predictReturn(cluster, planned, found.asking)
-    return [
-      isDirector
-        ? predictReboot(cluster, host.name, restored)
-        : addReturn(predictServerStop(cluster, host), restored),
-    ]
+    if (isDirector) return [predictReboot(cluster, host.name, restored)]
+    return addDirectors([predictServerStop(cluster, host)], cluster).map(each => addReturn(each, restored))
   }
-  return fail.length === 0 ? predictFailures(cluster) : [predictNamed(fail, cluster)]
+  return fail.length === 0 ? predictFailures(cluster) : predictNamed(fail, cluster)
 }
 
-function predictNamed(words: readonly string[], cluster: Cluster): Prediction {
+function predictNamed(words: readonly string[], cluster: Cluster): Prediction[] {
   const named = words.map(each => readFailure(each, cluster))
   const [first, ...others] = named.flatMap(each => ('addresses' in each ? [] : each))
   const [server] = named.flatMap(each => ('addresses' in each ? each : []))
-  if (server !== undefined && named.length === 1) return predictServerFailure(cluster, server)
+  if (server !== undefined && named.length === 1)
+    return addDirectors([predictServerFailure(cluster, server)], cluster)
   if (server !== undefined || first === undefined)
     throw new Refusal('--fail takes one real server, or any failures of directors')
-  return predictFailure(cluster, [first, ...others])
+  return [predictFailure(cluster, [first, ...others])]
 }
 
 /** A failure of a director, or a real server. An IPv6 address and a tracker may both contain colons. */

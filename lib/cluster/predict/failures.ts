@@ -9,7 +9,9 @@ import { assess, sortConcerns } from './assess.ts'
 import type { Cluster } from './cluster.ts'
 import { combine } from './combine.ts'
 import { listPrograms } from './judge-holders.ts'
-import type { Concern, Prediction } from './prediction.ts'
+import { makeIdleEvent } from './moves.ts'
+import { type Concern, type Prediction, stateOf } from './prediction.ts'
+import { addDirectors } from './real-servers.ts'
 import { predictServerFailure, predictServerFailures } from './services/real-server.ts'
 
 /** A director dies, or one of its trackers fails. */
@@ -26,10 +28,19 @@ export function predictFailures(cluster: Cluster): Prediction[] {
   const both = new Set(
     cluster.situation.directors.flatMap(({ name }) => findServerOn(name, cluster)?.name ?? []),
   )
-  return [
-    ...ofDirectors,
-    ...predictServerFailures(cluster).filter(({ question }) => !both.has(question.host)),
-  ]
+  const ofServers = predictServerFailures(cluster).filter(({ question }) => !both.has(question.host))
+  return [...predictPresent(cluster), ...ofDirectors, ...addDirectors(ofServers, cluster)]
+}
+
+/** Each failure would end a split brain, but the cluster is not safe. */
+function predictPresent(cluster: Cluster): Prediction[] {
+  const { after: _, ...present } = assess(cluster, {
+    question: { kind: 'fail', host: '' },
+    condition: 'nothing changes',
+    events: [makeIdleEvent(cluster)],
+    isPlanned: false,
+  })
+  return stateOf(present) === 'CRITICAL' ? [present] : []
 }
 
 function listFailures(director: Director): Failure[] {

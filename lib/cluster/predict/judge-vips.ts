@@ -1,5 +1,5 @@
 /** Do clients reach each VIP afterwards? */
-import { elsewhere, fix } from '../../core/action.ts'
+import { elsewhere, fix, look } from '../../core/action.ts'
 import type { State } from '../../core/state.ts'
 import { joinWords, plural, withVerb } from '../../core/text.ts'
 import type { Cluster } from './cluster.ts'
@@ -80,14 +80,17 @@ function findFate(move: Move, cluster: Cluster): Fate | undefined {
 
 /** A single director is a decision, not a fault. */
 function explain(move: Move, cluster: Cluster): Partial<Reason> & Pick<Fate, 'isByDesign' | 'values'> {
-  const obstacle = chooseObstacle(move)
+  const obstacle = chooseObstacle(move, cluster)
   if (obstacle !== undefined)
     return {
       ...explainObstacle(obstacle, move, cluster),
       values: { reason: obstacle.kind, director: obstacle.director },
     }
   const [only, other] = cluster.situation.directors
-  if (only === undefined || other !== undefined) return {}
+  if (only === undefined || other !== undefined)
+    return hasMoved(move) || move.failed.length > 0
+      ? { because: 'no intact director is left' }
+      : { actions: [elsewhere(look('Find the cause', 'lvs-checks status'))] }
   return {
     because: `${only.name} is the only director`,
     actions: [elsewhere(fix('Add a second director'))],
@@ -122,12 +125,11 @@ function judgeStay(move: Move, cluster: Cluster): Fate | undefined {
   }
   const reason = explain(move, cluster)
   const { kind, name } = last.tracker
-  const declare = {
-    ...elsewhere(
-      fix(`If the weight is only a preference, use --preference ${name}, or preferences: in the site file`),
+  const declare = elsewhere(
+    fix(
+      `If the weight is only a preference, add ${name} to preferences: in the site file, or use --preference`,
     ),
-    isAlternative: true,
-  } as const
+  )
   const mayBeMeant =
     reason.values?.reason === 'weight' &&
     reason.actions?.[0]?.kind === 'fix' &&
@@ -137,7 +139,7 @@ function judgeStay(move: Move, cluster: Cluster): Fate | undefined {
     state: 'CRITICAL',
     describe: names => `${describeStay(names)}${kind === 'interface' ? '' : ', and clients get no answer'}`,
     ...reason,
-    ...(mayBeMeant && { actions: [...(reason.actions ?? []), { ...declare, isAlternative: undefined }] }),
+    ...(mayBeMeant && { actions: [...(reason.actions ?? []), declare] }),
   }
 }
 

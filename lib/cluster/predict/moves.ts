@@ -27,11 +27,39 @@ export function playAll(
       return first === undefined ? { ...each, failed } : join(first, { ...each, failed })
     })
   }
+  moves = explainUnchanged(moves, cluster)
   return {
     after,
     vips: cluster.facts.layout.floating ? moves.map(each => addFloating(each, cluster)) : moves,
   }
 }
+
+/** Changes nothing, because no instance tracks a script without a name. */
+export function makeIdleEvent({ situation }: Cluster): Event {
+  return {
+    kind: 'recovers',
+    director: situation.directors[0]?.name ?? '',
+    tracker: { kind: 'script', name: '' },
+  }
+}
+
+/** An event only explains the VIPs that it concerns. A reload of the same file concerns all, and changes nothing. */
+function explainUnchanged(moves: readonly Move[], { situation }: Cluster): readonly Move[] {
+  const isOpen = (each: Move) => each.after.length !== 1 && each.obstacles.length === 0 && !hasMoved(each)
+  if (!moves.some(isOpen)) return moves
+  const reasons = presentObstacles.getOrInsertComputed(situation, ({ directors }) => {
+    const running = directors.filter(({ keepalived }) => keepalived === 'running').slice(0, 1)
+    const courses = running.flatMap(
+      ({ name, model }) => play(situation, { kind: 'reloads', director: name, model }).vips,
+    )
+    return new Map(courses.flatMap(each => listKeys(each).map(key => [key, each.obstacles] as const)))
+  })
+  return moves.map(each =>
+    isOpen(each) ? { ...each, obstacles: reasons.get(listKeys(each)[0] ?? '') ?? [] } : each,
+  )
+}
+
+const presentObstacles = new WeakMap<Situation, ReadonlyMap<string, VipCourse['obstacles']>>()
 
 function listKeys({ vips, instance }: VipCourse): readonly string[] {
   return vips.length > 0 ? vips : [`instance ${instance}`]
@@ -67,9 +95,10 @@ export function hasMoved({ before, after }: Pick<VipCourse, 'before' | 'after'>)
   return before.length !== after.length || before.some(each => !after.includes(each))
 }
 
-/** Seconds in which clients get no answer. A service is dead from the moment at which its tracker begins to fail. */
+/** Seconds in which clients get no answer, unless that lasts. A service is dead from the moment at which its tracker begins to fail. */
 export function findGap(move: VipCourse): Seconds | undefined {
-  if (!hasMoved(move) || move.after.length === 0) return move.vacant
+  if (move.before.length === 0 || move.after.length === 0) return undefined
+  if (!hasMoved(move)) return move.vacant
   return move.isTracked ? (move.settled ?? move.vacant) : move.vacant
 }
 

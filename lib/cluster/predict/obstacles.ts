@@ -15,14 +15,18 @@ export interface Reason {
 /** A director that is absent says least about a mistake. */
 const lastResorts: readonly Obstacle['kind'][] = ['FAULT', 'stopped', 'no such instance', 'host down']
 
-export function chooseObstacle({ obstacles }: Move): Obstacle | undefined {
-  return obstacles.toSorted(
-    (one, other) => lastResorts.indexOf(one.kind) - lastResorts.indexOf(other.kind),
-  )[0]
+export function chooseObstacle({ obstacles }: Move, { situation }: Cluster): Obstacle | undefined {
+  // The question itself may have removed a director.
+  const isAssumed = ({ kind, director }: Obstacle) =>
+    (kind === 'host down' || kind === 'stopped') &&
+    situation.directors.some(({ name, keepalived }) => name === director && keepalived === 'running')
+  return obstacles
+    .filter(each => !isAssumed(each))
+    .toSorted((one, other) => lastResorts.indexOf(one.kind) - lastResorts.indexOf(other.kind))[0]
 }
 
 export function explainObstacle(obstacle: Obstacle, move: Move, cluster: Cluster): Reason {
-  const { because, action } = describe(obstacle, move, cluster)
+  const { because, action } = describe(obstacle, move)
   const { place } = obstacle
   return {
     because,
@@ -31,7 +35,7 @@ export function explainObstacle(obstacle: Obstacle, move: Move, cluster: Cluster
   }
 }
 
-function describe(obstacle: Obstacle, move: Move, cluster: Cluster): { because: string; action: Action } {
+function describe(obstacle: Obstacle, move: Move): { because: string; action: Action } {
   const { director } = obstacle
   const tracker = move.failed.at(-1)?.tracker.name ?? 'its trackers'
   const findCause = look(`Find the cause on ${director}`, 'lvs-checks status')
@@ -80,7 +84,7 @@ function describe(obstacle: Obstacle, move: Move, cluster: Cluster): { because: 
         action: fix(`Give ${director} the instance ${move.instance}, with the same VIPs`),
       }
     case 'deaf':
-      return describeDeafness(obstacle, cluster)
+      return describeDeafness(obstacle)
   }
 }
 
@@ -117,7 +121,7 @@ function describeWeight(
   const larger = neededWeight === 0 ? '' : `weight ${neededWeight}, or `
   return {
     because: `${effect} priority ${holderPriority}, and ${director} has ${priority}`,
-    action: fix(`Use ${larger}no weight`),
+    action: fix(`Use ${larger}no weight${weight > 0 ? ', on all directors' : ''}`),
   }
 }
 
@@ -130,10 +134,10 @@ const settings: Readonly<Record<Exclude<Deafness, 'packet filter' | 'unicast_pee
   'multicast group': 'multicast group',
 }
 
-function describeDeafness(
-  { director, sender, reason, own, theirs }: Obstacle & { kind: 'deaf' },
-  { isFilesOnly }: Cluster,
-): { because: string; action: Action } {
+function describeDeafness({ director, sender, reason, own, theirs }: Obstacle & { kind: 'deaf' }): {
+  because: string
+  action: Action
+} {
   if (reason === 'packet filter')
     return {
       because: `a packet filter keeps the adverts of ${sender} from ${director}`,
@@ -152,12 +156,11 @@ function describeDeafness(
   const setting = settings[reason]
   const values =
     own === undefined || theirs === undefined ? `another ${setting}` : `${setting} ${theirs}, not ${own}`
-  const hasOwnWay = reason === 'VIPs' && !isFilesOnly
   return {
     because: `${director} ignores the adverts of ${sender}, which have ${values}`,
     action: fix(
-      hasOwnWay
-        ? 'Use the same VIPs on all directors. A VIP in virtual_ipaddress_excluded may differ'
+      reason === 'VIPs'
+        ? 'Put the VIPs that differ into virtual_ipaddress_excluded, or give all directors the same'
         : `Use the same ${setting} on all directors`,
     ),
   }

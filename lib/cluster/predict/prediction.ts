@@ -31,7 +31,7 @@ export interface Prediction {
 }
 
 export type Question =
-  /** Without a tracker, the director or real server dies. */
+  /** Without a tracker, the director or real server dies. Without a host, clients are hurt already. */
   | { readonly kind: 'fail'; readonly host: string; readonly tracker?: Tracked }
   | { readonly kind: 'stop' | 'reboot' | 'reload'; readonly host: string }
 

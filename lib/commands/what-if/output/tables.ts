@@ -29,11 +29,11 @@ export function renderFailures(predictions: readonly Prediction[], style: Style)
 }
 
 function summarize(prediction: Prediction): string[] {
-  const { vips, services, broken, concerns } = prediction
-  if (concerns.some(({ state }) => state === 'UNKNOWN') && stateOf(prediction) === 'UNKNOWN')
-    return ['unknown']
+  const { question, vips, services, broken, concerns } = prediction
+  if (stateOf(prediction) === 'UNKNOWN') return ['unknown']
   const concerned = vips.filter(
-    each => hasMoved(each) || each.after.length !== 1 || (each.isTracked && each.obstacles.length > 0),
+    each =>
+      hasMoved(each) || each.after.length !== 1 || (each.isTracked && each.after.includes(question.host)),
   )
   const holders = [...Map.groupBy(concerned, describeHolders)].map(
     ([holder, own]) => `${nameSome(own.flatMap(listNames), 'VIP')} on ${holder}`,

@@ -109,13 +109,10 @@ function renderChanges({ changes = [], question }: Prediction, style: Style): st
 }
 
 function renderSteps(steps: readonly Step[]): string[] {
-  const rows = steps.map(({ status, action, detail }, at) =>
-    [
-      `${at + 1}.`,
-      status,
-      spellAction({ ...action, text: detail ? `${action.text} (${detail})` : action.text }),
-    ].map(clean),
-  )
+  const rows = steps.flatMap(({ status, action, detail }, at) => [
+    [`${at + 1}.`, status, clean(spellAction(action))],
+    ...(detail === undefined ? [] : [['', '', clean(`(${detail})`)]]),
+  ])
   return alignColumns(['', '', ''], rows).slice(1)
 }
 
