@@ -3,6 +3,7 @@ import { fix } from '../../core/action.ts'
 import type { Gap } from '../../core/gap.ts'
 import { joinWords } from '../../core/text.ts'
 import { commonOptions } from '../../runtime/cli/common.ts'
+import { findPriority } from '../../simulation/vrrp/priority.ts'
 import { diagnose } from '../diagnose/diagnose.ts'
 import type { Found } from '../gather/found.ts'
 import { type Gathered, secondsLeft } from '../gather/run-check.ts'
@@ -32,7 +33,7 @@ export function foreseeAtRest(gathered: Gathered, found: Found): RestingOutlook 
   const older = directors.filter(each => !hasDescribedTrackers(each))
   if (older.length > 0) return { command, weaknesses: [], unseen: [describeOlder(older)] }
   const cluster = readSurveyed(gathered, found)
-  if (!isSettled(cluster)) return undefined
+  if (!isSettled(cluster) || isTakeoverDue(cluster)) return undefined
   const accepted = listAccepted(asking.site)
   const { weaknesses } = makeOutlook(
     predictAsConfigured(cluster).map(each => ({
@@ -80,6 +81,27 @@ function isSettled({ situation, facts }: Cluster): boolean {
     ) &&
     distinct.size === held.length &&
     instances.every(({ isJustTaken, notHeld }) => !isJustTaken && notHeld.every(vip => distinct.has(vip)))
+  )
+}
+
+/** A director has come back, and takes its VIPs when its preempt_delay has ended. */
+function isTakeoverDue({ situation: { directors } }: Cluster): boolean {
+  const seats = directors.flatMap(({ model, instances }) =>
+    model.instances.flatMap(({ name, vips, candidate }) =>
+      candidate === undefined
+        ? []
+        : { key: vips[0]?.address ?? name, role: instances[name]?.role, candidate },
+    ),
+  )
+  const masters = new Map(
+    seats.flatMap(({ key, role, candidate }) => (role === 'MASTER' ? [[key, findPriority(candidate)]] : [])),
+  )
+  return seats.some(
+    ({ key, role, candidate }) =>
+      role === 'BACKUP' &&
+      candidate.preemptDelay &&
+      !candidate.nopreempt &&
+      findPriority(candidate) > (masters.get(key) ?? 255),
   )
 }
 

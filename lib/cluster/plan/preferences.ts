@@ -1,6 +1,8 @@
 import { fix } from '../../core/action.ts'
+import { advise } from '../../core/nearest.ts'
+import { quote } from '../../core/text.ts'
 import type { DirectorSource } from './directors.ts'
-import { Refusal, refuseUnknown } from './refusal.ts'
+import { Refusal } from './refusal.ts'
 
 /**
  * Refuses a preference that no director tracks.
@@ -11,15 +13,15 @@ export function refuseUnknownPreferences(
   preferences: readonly string[],
   setting = 'preferences',
 ): void {
-  const [first] = preferences
   const candidates = directors.flatMap(({ model }) => model.instances.map(({ candidate }) => candidate))
   // A silent director may track it, and an agent before 0.9.0 does not describe its trackers.
-  const isKnown = directors.every(each => each.description ?? each.copy) && !candidates.includes(undefined)
-  if (first === undefined || !isKnown) return
-  const names = candidates.flatMap(
-    each => (each?.conduct?.watches ?? each?.trackers)?.map(({ name }) => name) ?? [],
-  )
-  if (names.length === 0)
-    throw new Refusal(`${setting}: no director tracks ${first}`, [fix('Remove this preference')])
-  refuseUnknown(setting, preferences, names)
+  if (directors.some(each => !each.description && !each.copy) || candidates.includes(undefined)) return
+  const trackers = candidates.flatMap(each => each?.conduct?.watches ?? each?.trackers ?? [])
+  const unknown = preferences.find(each => !trackers.some(({ name }) => name === each))
+  if (unknown === undefined) return
+  const weighted = [...new Set(trackers.flatMap(({ name, weight }) => (weight === 0 ? [] : name)))]
+  const advice = weighted.length === 0 ? '' : `, ${advise(unknown, weighted)}`
+  throw new Refusal(`${setting}: no director tracks ${quote(unknown)}${advice}`, [
+    fix('Use the name that the tracker has in keepalived.conf, or remove this preference'),
+  ])
 }

@@ -155,7 +155,17 @@ export const pairRemedies: Remedies<typeof peerRules & typeof differenceRules> =
         text: 'Run it on both directors. The weight must be larger than the difference of the priorities.',
       },
     ],
-    'Use a larger weight on both directors. With nopreempt, use weight 0: a failure then puts the instance into FAULT state.',
+    'Use a larger weight on both directors. With nopreempt, use weight 0: a failure then puts the instance into FAULT state. If the weight is only a preference, use --preference NAME.',
+  ),
+  'pair-failover': align(
+    'The two files fit together, but a failover would go wrong. The check has played each single failure with the rules of keepalived.',
+    [
+      {
+        run: 'lvs-checks what-if --files-only FILE1 FILE2',
+        text: 'It shows each failure with its result and the reason. With more directors, name all their files.',
+      },
+    ],
+    'Give the members of a sync group the same order of priorities. With preempt_delay, track the service with weight 0.',
   ),
   'pair-host-name': align(
     'A mail or trap does not show which director sent it. VRRP itself does not use this name.',

@@ -77,7 +77,11 @@ export const differenceRules = {
   ),
   'pair-weight': differing(
     'advice',
-    'the failure of a tracked script or process cannot move the VIPs to the other director: its weight is too small, or that director has nopreempt',
+    'the failure of a tracker cannot move the VIPs to the other director: its weight is too small, or that director has nopreempt',
+  ),
+  'pair-failover': differing(
+    'advice',
+    'after a start or a single failure, both directors or none would be MASTER, or the VIPs would move late or never',
   ),
   'pair-host-name': differing(
     'advice',

@@ -243,6 +243,32 @@ export const peerMistakes: Scenarios = {
     rules: ['pair-weight'],
     names: ['web', 'nopreempt'],
   },
+  'a small weight that is declared as a preference': {
+    ...pair(tracking(-10, goodConfig), tracking(-10, peerConfig), '--preference', 'web'),
+    state: 'OK',
+  },
+  'a small weight, and another tracker is declared as a preference': {
+    ...pair(tracking(-10, goodConfig), tracking(-10, peerConfig), '--preference', 'disk'),
+    state: 'OK',
+    rules: ['pair-weight'],
+  },
+  'a large weight, but this director has nopreempt and may lose the VIPs for good': {
+    ...pair(tracking(-150, edit('state MASTER', 'state BACKUP'), 'nopreempt'), tracking(-150, peerConfig)),
+    state: 'OK',
+    rules: ['pair-weight'],
+    names: ['web on the other director', 'this director has nopreempt'],
+  },
+  'a large weight, but the other director waits five minutes': {
+    ...pair(tracking(-150, goodConfig), tracking(-150, peerConfig, 'preempt_delay 300')),
+    state: 'OK',
+    rules: ['pair-failover'],
+    names: ['web', '5 min'],
+  },
+  'a small weight, and the directors do not hear each other': {
+    ...pair(tracking(-10, goodConfig), tracking(-10, change('advert_int 1', 'advert_int 2'))),
+    state: 'CRITICAL',
+    rules: ['pair-advert-interval'],
+  },
   'nopreempt without a weight': {
     ...pair(tracking(0, goodConfig), tracking(0, peerConfig, 'nopreempt')),
     state: 'OK',

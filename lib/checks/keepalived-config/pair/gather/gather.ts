@@ -1,22 +1,26 @@
 import { readFiles } from '../../../../parsers/keepalived/read-config.ts'
 import type { ConfigFiles } from '../../../../parsers/keepalived/sources.ts'
 import type { Deadline } from '../../../../probe/deadline.ts'
-import { success } from '../../../../probe/outcome.ts'
+import { noteGap } from '../../../../probe/gaps.ts'
+import { failure, success } from '../../../../probe/outcome.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import { listIds } from '../../file/facts.ts'
 import { toReading, toRemarks } from '../../file/gather/remarks.ts'
 import { allowForUnknownFiles, type CheckedConfig, isPartial } from '../../file/gather/unknown-files.ts'
 import type { ConfigGiven } from '../../options.ts'
+import { stateOf } from '../../rules.ts'
 import type { PeerFacts } from '../facts.ts'
 import { compareModels } from './compare.ts'
-import type { DifferenceRule } from './difference.ts'
+import type { Difference, DifferenceRule } from './difference.ts'
+import { compareFailovers } from './failover.ts'
+import { playFailures, type Trial } from './trials.ts'
 import { compareWeights } from './weights.ts'
 
 /** Reads the configuration of the other director, and compares it with that of this one. */
 export async function gatherPeer(
   own: CheckedConfig,
   path: string,
-  { 'peer-id': id }: ConfigGiven,
+  { 'peer-id': id, preference }: ConfigGiven,
   probes: Probes,
   deadline: Deadline,
 ): Promise<PeerFacts> {
@@ -38,17 +42,55 @@ export async function gatherPeer(
   const reading = success(toReading(peer, []))
   if (isSame(own, peer)) return { path, reading, same: true }
   if (!own.readable || !peer.readable) return { path, reading }
-  const all = [compareModels, compareWeights].flatMap(compare => compare(own.read.model, peer.read.model))
+  const all = comparePair(own, peer, preference, probes)
   // A file that the check does not know may contain what only the other director seems to have.
   const differences = isPartial(own) || isPartial(peer) ? all.filter(({ rule }) => !ofOneSide.has(rule)) : all
   return { path, reading, differences: toRemarks(differences, [own, peer]).remarks }
 }
+
+function comparePair(
+  own: CheckedConfig,
+  peer: CheckedConfig,
+  preferences: readonly string[],
+  probes: Probes,
+): Difference[] {
+  const models = { own: own.read.model, peer: peer.read.model }
+  const differences = compareModels(models.own, models.peer)
+  const played = playFailures(models)
+  if (played === undefined) {
+    noteGap('the failover', failure('malformed', 'the files have too many instances and trackers'), probes)
+    return differences
+  }
+  const isPreferred = ({ failure, course }: Trial) =>
+    course.after.length === 1 && !course.isRestless && preferences.includes(failure?.tracker?.name ?? '')
+  const trials = played.filter(each => !isPreferred(each))
+  const isBroken = (config: CheckedConfig) =>
+    toReading(config, []).remarks.some(({ rule }) => stateOf(rule) === 'CRITICAL')
+  const flaws = compareFailovers(trials, models)
+  // A failover would only show these differences and mistakes again.
+  const isRepeated =
+    flaws.length > 0 && (differences.some(({ rule }) => ofElection.has(rule)) || [own, peer].some(isBroken))
+  return [...differences, ...compareWeights(trials, models), ...(isRepeated ? [] : flaws)]
+}
+
+const ofElection: ReadonlySet<DifferenceRule> = new Set([
+  'pair-instance',
+  'pair-vrid',
+  'pair-vips',
+  'pair-authentication',
+  'pair-hmac',
+  'pair-advert-interval',
+  'pair-version',
+  'pair-unicast',
+  'pair-sync-group',
+])
 
 const ofOneSide: ReadonlySet<DifferenceRule> = new Set([
   'pair-instance',
   'pair-vips',
   'pair-sync-group',
   'pair-weight',
+  'pair-failover',
   'pair-sync-daemon',
   'pair-virtual-server',
   'pair-real-server',

@@ -1,57 +1,65 @@
-import { say } from '../../../../core/phrase.ts'
-import { joinWords } from '../../../../core/text.ts'
-import {
-  findPowerless,
-  findPriority,
-  type Rivals,
-  suggestWeight,
-} from '../../../../parsers/keepalived/election.ts'
-import type { Model, VrrpInstance } from '../../../../parsers/keepalived/model.ts'
+import { type Phrase, say } from '../../../../core/phrase.ts'
+import { findPriority } from '../../../../simulation/vrrp/priority.ts'
 import { directors } from '../directors.ts'
 import { type Difference, difference } from './difference.ts'
-import { matchInstances } from './match.ts'
+import { type Models, opposite, type Side, type Trial } from './trials.ts'
 
-type Pair = readonly [own: VrrpInstance, peer: VrrpInstance]
-
-/** Trackers whose failure on the MASTER cannot move the VIPs to the other director. */
-export function compareWeights(own: Model, peer: Model): Difference[] {
-  const { pairs } = matchInstances(own.instances, peer.instances)
-  const groups = Map.groupBy(pairs, ([instance]) => instance.candidate?.group ?? instance)
-  return [...groups.values()].flatMap(members => report(members, 'own') ?? report(members, 'peer') ?? [])
+/** Trackers whose failure on the MASTER cannot move the VIPs to the other director, each once. */
+export function compareWeights(trials: readonly Trial[], models: Models): Difference[] {
+  const byTracker = Map.groupBy(trials, ({ failure }) => failure?.tracker?.name)
+  return [...byTracker.values()].flatMap(
+    same =>
+      same
+        .values()
+        .map(each => report(each, models))
+        .find(Boolean) ?? [],
+  )
 }
 
-function report(members: readonly Pair[], side: 'own' | 'peer'): Difference | undefined {
-  const rivals = members.flatMap((pair): Rivals[] => {
-    const [master, backup] = (side === 'own' ? pair : pair.toReversed()).map(({ candidate }) => candidate)
-    return master && backup ? [{ instance: pair[0].name, master, backup }] : []
-  })
-  const mayBeMaster = ({ master, backup }: Rivals) =>
-    backup.nopreempt || findPriority(master) >= findPriority(backup)
-  const found =
-    rivals.length === members.length && rivals.every(mayBeMaster) ? findPowerless(rivals) : undefined
-  if (found === undefined) return undefined
-  const { trackers, obstacle } = found
-  const [here, there] = [directors[side], directors[side === 'own' ? 'peer' : 'own']]
-  const names = joinWords(trackers.map(({ name }) => name))
-  const start = say`a failure of ${names} on ${here} cannot move ${obstacle.instance}`
-  const text =
-    obstacle.kind === 'nopreempt'
-      ? say`${start}: ${there} has nopreempt, which ignores weights`
-      : say`${start}: with its weight, priority ${obstacle.master} is not below the ${obstacle.backup} of ${there}`
-  const [first] = trackers
-  const weight = first === undefined ? 0 : suggestWeight(first, obstacle)
-  const isUntracked = rivals.some(
-    ({ instance, master }) => instance === obstacle.instance && master.trackers.length === 0,
-  )
-  const hint =
-    isUntracked && obstacle.kind === 'weight'
-      ? say`Track ${names} in the vrrp_sync_group on ${directors.both}`
-      : say`Use weight ${weight} for ${first?.name ?? ''} on ${directors.both}`
-  const marks = members
-    .find(([{ name }]) => name === obstacle.instance)
-    ?.map(
-      ({ nopreempt, priority, mark }) => (obstacle.kind === 'nopreempt' ? nopreempt : priority.mark) ?? mark,
+function report({ failure, course }: Trial, models: Models): Difference | undefined {
+  const obstacle = course.obstacles.find(each => each.kind === 'weight' || each.kind === 'nopreempt')
+  const name = failure?.tracker?.name
+  if (failure === undefined || name === undefined || obstacle === undefined) return undefined
+  const { side } = failure
+  if (`${course.after}` !== side) return undefined
+  const there = directors[opposite(side)]
+  const make = (
+    reason: Phrase,
+    hints: readonly Phrase[],
+    [master, backup]: readonly (number | undefined)[],
+  ): Difference => {
+    const text = say`a failure of ${name} on ${directors[side]} cannot move ${course.instance}: ${reason}`
+    const mark =
+      obstacle.place?.mark ?? models[side].instances.find(each => each.name === course.instance)?.mark
+    return {
+      ...difference('pair-weight', text, hints, [mark], { reason: obstacle.kind, master, backup }),
+      about: { instances: [course.instance], vips: course.vips, trackers: [name] },
+    }
+  }
+  if (obstacle.kind === 'nopreempt') {
+    const priorityOn = (director: Side, instance: string) => {
+      const { candidate } = models[director].instances.find(each => each.name === instance) ?? {}
+      return candidate && findPriority(candidate, each => director === side && each.name === name)
+    }
+    return make(
+      say`${there} has nopreempt, which ignores weights`,
+      [say`Use weight 0 for ${name} on ${directors.both}`],
+      [priorityOn(side, course.instance), priorityOn(opposite(side), obstacle.instance)],
     )
-  const { kind: reason, master, backup } = obstacle
-  return difference('pair-weight', text, hint, marks ?? [], { reason, master, backup })
+  }
+  const { instance, holderPriority, priority, weight, neededWeight } = obstacle
+  if (weight === 0)
+    return make(
+      `${instance} is in the same sync group, but does not track it`,
+      [say`Track ${name} in the vrrp_sync_group on ${directors.both}`],
+      [holderPriority, priority],
+    )
+  return make(
+    say`with its weight, priority ${holderPriority} is not below the ${priority} of ${there}`,
+    [
+      say`Use weight ${neededWeight} for ${name} on ${directors.both}`,
+      'If its weight is only a preference, name it with --preference',
+    ],
+    [holderPriority, priority],
+  )
 }

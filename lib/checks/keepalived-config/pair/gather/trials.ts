@@ -1,0 +1,52 @@
+/** Plays each single failure of two directors, as far as their files tell. */
+import type { Model } from '../../../../parsers/keepalived/model.ts'
+import type { Event, Situation, Tracked } from '../../../../simulation/situation.ts'
+import type { VipCourse } from '../../../../simulation/vrrp/course.ts'
+import { play } from '../../../../simulation/vrrp/play.ts'
+import { settle } from '../../../../simulation/vrrp/settle.ts'
+import { listTracked } from '../../../../simulation/vrrp/trackers.ts'
+
+export type Side = 'own' | 'peer'
+export type Models = Readonly<Record<Side, Model>>
+
+/** What happens to some VIPs. */
+export interface Trial {
+  /** Absent: both directors have started, and nothing has failed. Without a tracker, the director dies. */
+  readonly failure?: { readonly side: Side; readonly tracker?: Tracked }
+  readonly course: VipCourse
+}
+
+const sides = ['own', 'peer'] as const
+/** Each tracker may concern each instance. More would take seconds. */
+const mostWork = 20_000
+
+export function opposite(side: Side): Side {
+  return side === 'own' ? 'peer' : 'own'
+}
+
+/** Only certain results. undefined if the files are too large for this. */
+export function playFailures(models: Models): Trial[] | undefined {
+  const isTooLarge = (model: Model) => model.instances.length * (listTracked({ model }).length + 4) > mostWork
+  if (sides.some(side => isTooLarge(models[side]))) return undefined
+  const start = settle(sides.map(name => ({ name, model: models[name], addresses: [] })))
+  const trials = sides.flatMap(side => {
+    const situation = favour(side, start.after)
+    return [undefined, ...listTracked({ model: models[side] })].flatMap((tracker): Trial[] => {
+      const event: Event =
+        tracker === undefined ? { kind: 'dies', director: side } : { kind: 'fails', director: side, tracker }
+      const { vips } = play(situation, event)
+      return vips
+        .filter(({ before, isTracked }) => `${before}` === side && (tracker === undefined || isTracked))
+        .map(course => ({ failure: { side, tracker }, course }))
+    })
+  })
+  return [...start.vips.map(course => ({ course })), ...trials].filter(
+    ({ course }) => course.doubt === undefined,
+  )
+}
+
+/** With nopreempt or equal priorities, a director keeps the VIPs that it gets while the other one restarts. */
+function favour(side: Side, situation: Situation): Situation {
+  const director = opposite(side)
+  return play(play(situation, { kind: 'stops', director }).after, { kind: 'starts', director }).after
+}

@@ -1,0 +1,203 @@
+import { describe, expect, test } from 'vitest'
+import { withoutSecrets } from '../../../lib/cluster/description/without-secrets.ts'
+import type { ClusterFacts } from '../../../lib/cluster/facts.ts'
+import { makeStatus } from '../../../lib/commands/status/output/status.ts'
+import { examine, readCall } from '../../../lib/runtime/run.ts'
+import { check } from '../../../plugins/check_lvs_cluster.ts'
+import { modelOf } from '../../cluster/description/support.ts'
+import { Monitor } from '../../cluster/pager/monitor.ts'
+import { ask } from '../../cluster/pager/support.ts'
+import { reportOf, show } from '../../cluster/support.ts'
+import {
+  balancing,
+  type Director,
+  deafTrio,
+  instance,
+  pair,
+  probesOf,
+  script,
+  siteFile,
+  stopped,
+  synced,
+  tracking,
+} from './cluster.ts'
+
+/** One run of check_lvs_cluster. */
+async function gather(
+  directors: readonly Director[],
+  { site = '', words = [] as string[], asked = [] as string[] } = {},
+) {
+  const call = readCall(check, ['--site', siteFile, '-t', '600', ...words])
+  if ('exitCode' in call) throw new Error(call.stdout)
+  const probes = probesOf(directors, site, asked)
+  return (await examine(call, new AbortController().signal, { probes, colour: false })).facts as ClusterFacts
+}
+
+const askAbout = async (...given: Parameters<typeof gather>) =>
+  ask(await gather(...given), '--about', 'redundancy')
+const problem = (rule: string, more = {}) =>
+  reportOf({ host: '', check: 'check_lvs_director' }, rule, rule, { state: 'WARNING', ...more })
+
+const [sound, weak] = [tracking(-60), tracking(-20)]
+const web2 = '192.0.2.22'
+const swapped = [{ role: 'BACKUP' }, { role: 'MASTER' }] as const
+
+describe('a weakness of a healthy cluster makes Redundancy WARNING', () => {
+  test('its line names the failure, the reason and the fix', async () => {
+    expect(await askAbout(pair(weak))).toMatchObject({
+      state: 'WARNING',
+      line: expect.stringMatching(
+        /\. If chk_haproxy fails on lvs1, .* -20 .*\. Use weight -60.*keepalived\.conf:3\)$/,
+      ),
+    })
+  })
+
+  test.each([
+    ['nopreempt', pair(tracking(-60, 'nopreempt'))],
+    ['not a unicast_peer on lvs3', deafTrio],
+    ['no health check', pair(balancing({ each: '' }))],
+    ['no copies', synced(20, 0)],
+  ])('%s', async (words, directors) => {
+    expect(await askAbout(directors)).toMatchObject({
+      state: 'WARNING',
+      line: expect.stringContaining(words),
+    })
+  })
+
+  test('no host is asked twice, and --about clients plays nothing', async () => {
+    const [forClients, forRedundancy]: string[][] = [[], []]
+    const clients = await gather(pair(weak), { words: ['--about', 'clients'], asked: forClients })
+    await gather(pair(weak), { words: ['--about', 'redundancy'], asked: forRedundancy })
+    expect(clients.outlook).toBeUndefined()
+    expect(forRedundancy?.sort()).toEqual(forClients?.sort())
+    expect(ask(await gather(pair(weak)), '--about', 'clients').state).toBe('OK')
+  })
+
+  test('status shows it, but stays OK', async () => {
+    const facts = await gather(pair(weak))
+    expect(makeStatus(facts).state).toBe('OK')
+    expect(show(facts)).toMatch(/^not safe: if chk_haproxy fails on lvs1, .*Use weight -60/m)
+    expect(show(facts)).toContain(`lvs-checks what-if --site ${siteFile}`)
+    expect(show(await gather(pair(sound)))).not.toMatch(/not safe|what-if/)
+  })
+})
+
+describe('Redundancy stays OK', () => {
+  const slowToReturn = (priority: number) =>
+    tracking(-60, priority === 150 ? 'preempt_delay 300' : '')(priority)
+  const drained = (priority: number) => balancing()(priority).replace(`${web2} 80 {`, '$&\nweight 0')
+  test.each<[string, readonly Director[], string?]>([
+    ['with a weight that is enough', pair(sound)],
+    ['with a preference', pair(weak), 'preferences: chk_haproxy'],
+    [
+      'if the site file accepts the rule',
+      pair(weak),
+      'options: { check_lvs_failover: { state: vip-would-stay=ok } }',
+    ],
+    ['with one real server', pair(balancing({ servers: 1 }))],
+    ['while a director waits for its preempt_delay', pair(slowToReturn, ...swapped)],
+    ['while no director has the VIP yet', pair(weak, { role: 'BACKUP' })],
+    ['while the VIP arrives', pair(weak, { instance: { isJustTaken: true } })],
+    [
+      'before the reload of an edited file',
+      pair(sound, { config: weak(150), description: { loaded: 'no' } }),
+    ],
+    ['while a standby fills its table', pair(balancing(), {}, { view: { table: [] } })],
+    ['while keepalived.conf drains a real server', pair(drained)],
+  ])('%s', async (_, directors, site) => {
+    const facts = await gather(directors, { site })
+    expect(facts.outlook?.weaknesses ?? []).toEqual([])
+    expect(facts.outlook?.unseen ?? []).toEqual([])
+  })
+
+  test('with an older agent, but says what it has not checked', async () => {
+    const { instances, ...model } = withoutSecrets(modelOf(weak(100)))
+    const description = { model: { ...model, instances: instances.map(({ candidate: _, ...each }) => each) } }
+    const facts = await gather(pair(weak, {}, { description }))
+    expect(ask(facts, '--about', 'redundancy')).toMatchObject({
+      state: 'OK',
+      line: expect.stringContaining('(not checked: the next failover)'),
+    })
+    expect(show(facts)).toMatch(/^not checked: the next failover: .*0\.9\.0 .* on lvs2$/m)
+  })
+})
+
+test('a preference that no director tracks is reported like another mistake in the site file', async () => {
+  const { state, line } = await askAbout(pair(sound), { site: 'preferences: [chk_haprox]' })
+  expect([state, line]).toEqual([
+    'WARNING',
+    expect.stringMatching(/preferences: .*did you mean chk_haproxy\?/),
+  ])
+  expect((await askAbout(pair(instance), { site: 'preferences: [chk]' })).line).toContain(
+    'no director tracks chk',
+  )
+})
+
+describe('mails', () => {
+  const kindsOf = (mails: readonly string[]) => mails.map(each => each.split(':', 1)[0])
+  const failed = {
+    failing: ['chk_haproxy'],
+    reports: [problem('script-failed', { about: { trackers: ['chk_haproxy'] } })],
+  }
+  const faults: [string, (configOf: typeof weak) => Director[]][] = [
+    ['a stopped standby', each => pair(each, {}, stopped)],
+    ['a failover', each => pair(each, stopped, { role: 'MASTER' })],
+    ['a failed tracker on the standby', each => pair(each, {}, failed)],
+    [
+      'a difference of the pair',
+      each => pair(each, {}, { config: each(100).replace('priority', 'advert_int 2\n$&') }),
+    ],
+  ]
+
+  test.each(faults)('%s has one alarm and one recovery', async (_, spoil) => {
+    const monitor = new Monitor('redundancy')
+    const mails = monitor.settle(await gather(spoil(sound)))
+    expect(kindsOf(mails)).toEqual(['PROBLEM 1 WARNING'])
+    expect(mails.join()).not.toMatch(/If |more fault/)
+    expect(kindsOf(monitor.settle(await gather(pair(sound))))).toEqual(['RECOVERY 1'])
+  })
+
+  test.each(faults)('so it has beside a known weakness: %s', async (_, spoil) => {
+    const monitor = new Monitor('redundancy')
+    const atRest = await gather(pair(weak))
+    expect(kindsOf(monitor.settle(atRest))).toEqual(['PROBLEM 1 WARNING'])
+    expect(kindsOf(monitor.settle(await gather(spoil(weak))))).toEqual(['PROBLEM 2 WARNING'])
+    expect(kindsOf(monitor.settle(atRest))).toEqual(['RECOVERY 2'])
+    expect(kindsOf(monitor.settle(await gather(pair(sound))))).toEqual(['RECOVERY 1'])
+  })
+
+  test('planned work and a change of roles neither end nor repeat a weakness', async () => {
+    const patient = tracking(-60, 'nopreempt')
+    const monitor = new Monitor('redundancy')
+    expect(monitor.settle(await gather(pair(patient)))).toHaveLength(1)
+    const words = ['--planned', 'lvs1']
+    monitor.words = words
+    expect(monitor.settle(await gather(pair(patient, stopped, { role: 'MASTER' }), { words }))).toEqual([])
+    monitor.words = []
+    expect(monitor.settle(await gather(pair(patient, ...swapped)))).toEqual([])
+    expect(monitor.services[0]?.state).toBe('WARNING')
+  })
+
+  test('a weakness that comes with planned work waits for its end', async () => {
+    const words = ['--planned', 'lvs2']
+    expect(ask(await gather(pair(weak), { words }), '--about', 'redundancy', ...words).state).toBe('OK')
+  })
+
+  test('a second weakness is news', async () => {
+    const both = (priority: number) =>
+      script('chk_disk', 'weight -5') + weak(priority).replace('track_script {', '$&\nchk_disk')
+    const monitor = new Monitor('redundancy')
+    monitor.settle(await gather(pair(weak)))
+    expect(monitor.settle(await gather(pair(both)))).toEqual([
+      expect.stringMatching(/^PROBLEM 2 WARNING: .*If chk_disk/),
+    ])
+  })
+
+  test('a quiet hour does not end the alarm about copies of connections', async () => {
+    const monitor = new Monitor('redundancy')
+    expect(monitor.settle(await gather(synced(0, 0)))).toEqual([])
+    expect(monitor.settle(await gather(synced(20, 0)))).toHaveLength(1)
+    expect(monitor.settle(await gather(synced(0, 0)))).toEqual([])
+    expect(kindsOf(monitor.settle(await gather(synced(20, 20))))).toEqual(['RECOVERY 1'])
+  })
+})
