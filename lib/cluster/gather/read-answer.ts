@@ -3,7 +3,7 @@ import * as z from 'zod'
 import { socketStates } from '../../checks/lvs-realserver/on-director/readiness.ts'
 import { spell } from '../../core/phrase.ts'
 import type { RuleId } from '../../core/rule.ts'
-import { mostTrackers, plainProgram } from '../../parsers/keepalived/election.ts'
+import { mostTrackers, plainProgram } from '../../parsers/keepalived/candidate.ts'
 import { refusals } from '../../parsers/log/tracking.ts'
 import { managerSchema } from '../manager-schema.ts'
 

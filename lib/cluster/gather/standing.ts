@@ -2,8 +2,8 @@ import { findLoaded, findStartTime } from '../../checks/lvs-director/daemon/conf
 import type { LocalFacts } from '../../checks/lvs-director/facts.ts'
 import type { LogFacts } from '../../checks/lvs-director/log/facts.ts'
 import type { Candidate, Tracker } from '../../parsers/keepalived/candidate.ts'
-import { findPriority } from '../../parsers/keepalived/election.ts'
 import type { Refusal, TrackingLog } from '../../parsers/log/tracking.ts'
+import { findPriority } from '../../simulation/vrrp/priority.ts'
 import type { Standing, TrackerState } from '../facts.ts'
 
 /** The answer of an agent has little room. */

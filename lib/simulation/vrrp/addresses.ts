@@ -3,6 +3,7 @@ import { familyOf as familyOfAddress } from '../../core/address.ts'
 import { toBits } from '../../parsers/keepalived/values/address.ts'
 import { familyOf } from './identity.ts'
 import type { Seat } from './layout.ts'
+import { findDevice } from './trackers.ts'
 
 /** The addresses at which an instance may get unicast. */
 function listOwn({ instance, host }: Seat): readonly string[] {
@@ -46,7 +47,9 @@ function listSources(seat: Seat): bigint[] {
     return useVmac
       ? []
       : own.filter(each => each.startsWith('fe80:')).map(each => toBits(each.replace(/%.*/, '')))
-  const vip = vips.find(({ family, device }) => family === 4 && device === undefined)
+  const vip = vips.find(
+    each => each.family === 4 && findDevice(seat.instance, each) === seat.instance.interface?.value,
+  )
   const all = own.map(toBits)
   if (vip === undefined) return all
   const hostBits = BigInt(32 - Math.min(24, vip.prefix))

@@ -15,6 +15,8 @@ export interface Before extends Start {
   readonly misfits: number
   /** Two MASTERs should hear each other. */
   readonly hasUnexplainedSplit: boolean
+  /** Its roles may keep changing by themselves. */
+  readonly isUnsettled: boolean
   /** Set as soon as a tie is decided between unknown addresses. */
   readonly ties: { guessedFor?: string }
 }
@@ -53,7 +55,7 @@ export function findBefore(arena: Arena, world: World): Before {
   const unheard = findUnheard(first, world)
   const isFiltered: Start['isFiltered'] = (sender, receiver) =>
     isDeaf(sender, receiver) || unheard.get(sender)?.has(receiver) === true
-  const { stances, surprises } = fillRoles({ ...first, isFiltered }, reported, world)
+  const { stances, surprises, isUnsettled } = fillRoles({ ...first, isFiltered }, reported, world)
   const misfits = reported.filter(
     ({ offset, isStuck, isExcused }) => offset !== 0 || isStuck || isExcused,
   ).length
@@ -64,6 +66,7 @@ export function findBefore(arena: Arena, world: World): Before {
     stances,
     misfits: misfits + surprises,
     hasUnexplainedSplit: unheard.size > 0,
+    isUnsettled,
     ties,
   }
 }
@@ -125,18 +128,19 @@ function fillRoles(
   start: Start,
   stances: readonly Explained[],
   { reports }: World,
-): { stances: readonly Explained[]; surprises: number } {
+): Pick<Before, 'stances' | 'isUnsettled'> & { surprises: number } {
   const machine = assemble(start, noChance)
-  if (findCalm(machine) === Number.POSITIVE_INFINITY) return { stances, surprises: 0 }
-  run(machine, Number.POSITIVE_INFINITY)
+  if (findCalm(machine) === Number.POSITIVE_INFINITY) return { stances, surprises: 0, isUnsettled: false }
+  const isUnsettled = !run(machine, Number.POSITIVE_INFINITY)
   const open = new Set(machine.nodes.map(({ seat }) => seat.unit))
   for (const { seat } of machine.nodes) if (stateOf(reports, seat) !== undefined) open.delete(seat.unit)
   const surprises = machine.nodes.filter(
     ({ seat, changes }) => changes.length > 0 && !open.has(seat.unit),
   ).length
-  if (surprises > 0) return { stances, surprises }
+  if (surprises > 0) return { stances, surprises, isUnsettled }
   return {
     stances: stances.map((stance, at) => ({ ...stance, role: machine.nodes[at]?.role ?? stance.role })),
     surprises,
+    isUnsettled,
   }
 }

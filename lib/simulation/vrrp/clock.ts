@@ -21,13 +21,15 @@ const mostWork = 3_000_000
 export function run(machine: Machine, until: number): boolean {
   const { nodes } = machine
   const { interval, round, delay } = measure(nodes)
-  const start = nodes.reduce((latest, { notBefore }) => Math.max(latest, notBefore), machine.now)
-  const horizon = until === never ? start + mostRounds * (round + delay) : never
+  const started = nodes.reduce((latest, { notBefore }) => Math.max(latest, notBefore), -never)
+  const patience = until === never ? mostRounds * (round + delay) : never
+  let horizon = machine.now + patience
   for (let work = 0; work < mostWork; work += nodes.length) {
     deliver(machine)
     const calm = findCalm(machine)
     if (calm === never && until === never) return true
-    skip(machine, Math.floor((Math.min(calm, until) - machine.now - 2 * round) / interval) * interval)
+    if (machine.now < started) horizon = Math.max(horizon, Math.max(calm, started) + patience)
+    else skip(machine, Math.floor((Math.min(calm, until) - machine.now - 2 * round) / interval) * interval)
     const next = nodes.reduce((soonest, { due }) => Math.min(soonest, due), until)
     if (next > horizon) return false
     machine.now = next

@@ -3,7 +3,7 @@ import type { Model, VrrpInstance } from '../../parsers/keepalived/model.ts'
 import type { Director } from '../situation.ts'
 import { familyOf, identifyInstance } from './identity.ts'
 import { findNetworks } from './networks.ts'
-import { keyOf, listUses } from './trackers.ts'
+import { findDevice, keyOf, listUses } from './trackers.ts'
 
 export type Host = Pick<Director, 'name' | 'model' | 'addresses'>
 
@@ -105,11 +105,11 @@ function listSeats(host: Host, isNext: boolean): Seat[] {
 function listLots(seats: readonly Seat[]): Lot[] {
   const wanted = new Map<string, { readonly claims: Claim[]; signature: string }>()
   for (const [at, seat] of seats.entries()) {
-    const { vips, name, interface: own } = seat.instance
+    const { instance } = seat
+    const vips = instance.vips.map(vip => ({ address: vip.address, device: findDevice(instance, vip) }))
     // An instance without VIPs is known by its name, which no address can equal.
-    for (const { address, device = own?.value } of vips.length > 0
-      ? vips
-      : [{ address: `\0${name}`, device: undefined }]) {
+    if (vips.length === 0) vips.push({ address: `\0${instance.name}`, device: undefined })
+    for (const { address, device } of vips) {
       const entry = wanted.getOrInsertComputed(address, () => ({ claims: [], signature: '' }))
       if (entry.claims.at(-1)?.seat === seat) continue
       entry.claims.push({ seat, device })

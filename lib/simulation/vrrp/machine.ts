@@ -154,7 +154,9 @@ export function hearAsBackup(machine: Machine, link: Link, priority: number): vo
   const isBetter = preempts(node.condition.priority, priority, nopreempt)
   if (isHeard) node.lastSender = from
   if (!isHeard || (isBetter && (preemptDelay === 0 || (node.preemptsAt ?? never) <= now))) {
-    node.downTimer = Math.max(0, node.due - Math.max(now, node.notBefore))
+    // During vrrp_startup_delay, keepalived thus adds the rest of that delay once more for each advert that it ignores.
+    node.downTimer = Math.max(0, node.due - now - node.lateness)
+    if (now < node.notBefore) restartTimer(machine, node)
     return
   }
   if (isVersion3) node.masterInterval = from.settings.interval

@@ -65,8 +65,9 @@ export function resolve(arena: Arena, reports: World['reports'], event: Happenin
 }
 
 /** An arena that the event does not touch. Each course has the name that its instance has on the first director. */
-export function leaveAlone(arena: Arena, reports: World['reports']): VipCourse[] {
+export function leaveAlone(arena: Arena, reports: World['reports']): readonly VipCourse[] {
   const before = listBefores(arena, reports)[0] as Before
+  if (before.isUnsettled) return resolve(arena, reports, { kind: 'nothing' }).vips
   const plan = { steps: [], readAfter: (seat: Seat, key: string) => read(before.world, seat, key) }
   const ending = { before, plan, machine: assemble(before, noChance), event: undefined, uses: new Map() }
   return arena.lots.map(lot => {
@@ -104,21 +105,17 @@ function findDoubt(all: readonly Played[], fates: readonly (readonly Fate[])[]):
 }
 
 function joinTimes(fates: readonly Fate[]): Pick<VipCourse, 'settled' | 'vacant' | 'shared'> {
-  const round = (seconds: number): number => Math.round(seconds * 100) / 100
-  const join = (least: (fate: Fate) => number, most = least): Seconds => ({
-    least: round(Math.min(...fates.map(least))),
-    most: round(Math.max(...fates.map(most))),
-  })
-  const vacant = join(each => each.vacant)
-  const shared = join(each => each.shared)
-  const hasChanged = fates.some(({ settled }) => settled !== undefined)
+  const join = (name: 'settled' | 'vacant' | 'shared'): Seconds => {
+    let [least, most] = [Number.POSITIVE_INFINITY, 0]
+    for (const fate of fates) {
+      least = Math.min(least, fate[name]?.least ?? 0)
+      most = Math.max(most, fate[name]?.most ?? 0)
+    }
+    return { least: Math.round(least * 100) / 100, most: Math.round(most * 100) / 100 }
+  }
+  const [vacant, shared] = [join('vacant'), join('shared')]
   return {
-    ...(hasChanged && {
-      settled: join(
-        ({ settled }) => settled?.least ?? 0,
-        ({ settled }) => settled?.most ?? 0,
-      ),
-    }),
+    ...(fates.some(({ settled }) => settled !== undefined) && { settled: join('settled') }),
     ...(vacant.most > 0 && { vacant }),
     ...(shared.most > 0 && { shared }),
   }

@@ -10,8 +10,8 @@ import { type Effect, findEffect } from './priority.ts'
 import { findTrackers, keyOf, type Reading } from './trackers.ts'
 import { listActive, read, reportOf, toCondition } from './world.ts'
 
-/** An event, or the start of all directors at once. */
-export type Happening = Event | { readonly kind: 'all start'; readonly director?: undefined }
+/** An event, the start of all directors at once, or only the passing of time. */
+export type Happening = Event | { readonly kind: 'all start' | 'nothing'; readonly director?: undefined }
 
 export interface Step {
   readonly at: number
@@ -36,6 +36,8 @@ export function makePlan(before: Before, event: Happening): Plan {
   const readAfter: Plan['readAfter'] = (seat, key) => read(world, seat, key)
   const own = wiring.seats.filter(({ director }) => event.kind === 'all start' || director === event.director)
   switch (event.kind) {
+    case 'nothing':
+      return { steps: [], readAfter }
     case 'dies':
     case 'stops':
       return { steps: [endAll(before, own, () => event.kind === 'stops')], readAfter }

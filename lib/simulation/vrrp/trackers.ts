@@ -5,7 +5,7 @@
  * - A file changes from 0 to 1. With only positive weights that would help, so it changes to -254, which causes the FAULT state.
  */
 import type { Tracker, Watch } from '../../parsers/keepalived/candidate.ts'
-import type { Model, VrrpInstance } from '../../parsers/keepalived/model.ts'
+import type { Model, Vip, VrrpInstance } from '../../parsers/keepalived/model.ts'
 import type { Director, Seconds, Tracked } from '../situation.ts'
 
 /** The content of a file. For other trackers, 0 means success and 1 means an error. */
@@ -51,11 +51,19 @@ export function listUses(instance: VrrpInstance): readonly Watch[] {
 }
 
 function collectUses(instance: VrrpInstance): Watch[] {
-  const devices = new Set([instance.interface?.value, ...instance.vips.map(({ device }) => device)])
+  const devices = new Set([instance.interface?.value, ...instance.vips.map(vip => findDevice(instance, vip))])
   const needed = [...devices].flatMap((name): Watch[] =>
     name === undefined ? [] : [{ kind: 'interface', name, weight: 0, mark: instance.mark }],
   )
   return [...listWatches(instance), ...needed]
+}
+
+/** The interface that a VIP depends on. One that keepalived creates for the instance lives and dies with the one below it. */
+export function findDevice(
+  { interface: own, ownInterface }: VrrpInstance,
+  { device }: Vip,
+): string | undefined {
+  return device === undefined || device === ownInterface ? own?.value : device
 }
 
 /** The description of an old agent has no candidates, but it names the scripts and interfaces. */

@@ -10,7 +10,7 @@ import { keyOf, type Reading } from './trackers.ts'
 import { read, reportOf } from './world.ts'
 
 /** A timer of a real host can be so many seconds late. If that changes the result, it is a race. */
-export const lateness = 0.004
+export const lateness = 0.015
 
 /** The fate of a lot in one run. */
 export interface Fate {
@@ -18,8 +18,8 @@ export interface Fate {
   readonly isRestless: boolean
   /** The last change of the holders. */
   readonly settled: Seconds | undefined
-  readonly vacant: number
-  readonly shared: number
+  readonly vacant: Seconds
+  readonly shared: Seconds
 }
 
 export interface Trial {
@@ -29,6 +29,7 @@ export interface Trial {
 }
 
 const never = Number.POSITIVE_INFINITY
+const none: Seconds = { least: 0, most: 0 }
 
 export function runTrials(arena: Arena, before: Before, plan: Plan, isOnce: boolean): Trial[] {
   const steps = plan.steps.toSorted((one, other) => one.at - other.at)
@@ -52,14 +53,12 @@ export function runTrials(arena: Arena, before: Before, plan: Plan, isOnce: bool
 /** The extremes: just after an advert and just before one, with each director as the fastest. Then some mixtures. */
 function listChances({ seats }: Arena, { world, wiring }: Before): Chance[] {
   const names = [...new Set(seats.map(({ director }) => director))]
-  const extremes = names
-    .slice(0, 8)
-    .flatMap(fastest =>
-      [0.001, 0.999].map(phase => ({
-        phaseOf: () => phase,
-        latenessOf: ({ director }: Seat) => (director === fastest ? 0 : lateness),
-      })),
-    )
+  const extremes = names.slice(0, 8).flatMap(fastest =>
+    [0.001, 0.999].map(phase => ({
+      phaseOf: () => phase,
+      latenessOf: ({ director }: Seat) => (director === fastest ? 0 : lateness),
+    })),
+  )
   const isSimple =
     names.length <= 2 &&
     wiring.wires.every(({ refusal }) => refusal === undefined) &&
@@ -127,11 +126,12 @@ function findFate(lot: Lot, before: Before, plan: Plan, machine: Machine, restle
       ),
       isRestless: true,
       settled: undefined,
-      vacant: 0,
-      shared: 0,
+      vacant: none,
+      shared: none,
     }
   }
-  let [after, since, changed, vacant, shared] = [listHolders(lot, before), 0, false, 0, 0]
+  const first = listHolders(lot, before)
+  let [after, since, changed, vacant, shared] = [first, 0, false, 0, 0]
   for (const time of moments) {
     const holders = holdersAt(time)
     if (holders.length === after.length && holders.every((name, at) => name === after[at])) continue
@@ -141,14 +141,17 @@ function findFate(lot: Lot, before: Before, plan: Plan, machine: Machine, restle
     since = time
     changed = true
   }
-  const { least = 0, most = 0 } = plan.noticed ?? {}
-  const settled = changed ? { least: since + least, most: since + most } : undefined
+  // The first state also lasts while keepalived has not noticed the event.
+  const count = (seconds: number, isFirst: boolean): Seconds => {
+    const { least, most } = (isFirst && plan.noticed) || none
+    return { least: seconds + least, most: seconds + most }
+  }
   return {
     after,
     isRestless: false,
-    settled,
-    vacant: after.length === 0 ? 0 : vacant,
-    shared: after.length > 1 ? 0 : shared,
+    settled: changed ? count(since, true) : undefined,
+    vacant: after.length === 0 ? none : count(vacant, first.length === 0),
+    shared: after.length > 1 ? none : count(shared, first.length > 1),
   }
 }
 

@@ -1,6 +1,6 @@
 import type { RuleId } from '../../../core/rule.ts'
-import { isWatching } from '../../../parsers/keepalived/election.ts'
 import type { Refusal } from '../../../parsers/log/tracking.ts'
+import { isWatching } from '../../../simulation/vrrp/election.ts'
 import type { ClusterFacts, TrackerState } from '../../facts.ts'
 import type { Graph } from '../graph.ts'
 import type { Holder } from './holder.ts'

@@ -1,11 +1,6 @@
 /** Computes the election of keepalived between the holder of a VIP and each standby. */
-import {
-  findObstacle,
-  findPowerless,
-  findPriority,
-  type Obstacle,
-  suggestWeight,
-} from '../../../parsers/keepalived/election.ts'
+import { type Defeat, findDefeat, findPowerless, suggestWeight } from '../../../simulation/vrrp/election.ts'
+import { findPriority } from '../../../simulation/vrrp/priority.ts'
 import type { ClusterFacts, Instance, Standing, TrackerState } from '../../facts.ts'
 import type { Holder } from './holder.ts'
 
@@ -17,9 +12,9 @@ export type Verdict =
   | Blocked
 
 /** The standby does not win the election. */
-export interface Blocked extends Pick<Obstacle, 'instance' | 'master' | 'backup'> {
+export interface Blocked extends Pick<Defeat, 'instance' | 'master' | 'backup'> {
   /** `group-member`: `instance` is another member of the sync group, and does not track them. */
-  readonly kind: Obstacle['kind'] | 'group-member'
+  readonly kind: Defeat['kind'] | 'group-member'
   readonly standby: string
   readonly trackers: Trackers
   /** With this weight, the first tracker would move the VIP. */
@@ -82,7 +77,7 @@ export function elect(
   if (rivals === undefined) return undefined
   const findCurrent = (each: Standing) =>
     each.effectivePriority ?? findPriority(each, ({ state }) => state === 'fails')
-  const obstacle = findObstacle(
+  const obstacle = findDefeat(
     rivals.map(({ instance, master, backup }) => ({
       instance,
       master: findCurrent(master),
@@ -107,7 +102,7 @@ export function foresee(holder: Holder, standby: string, facts: ClusterFacts): B
   return found && trackers && { ...toBlocked(found.obstacle, standby, trackers, holder), isForeseen: true }
 }
 
-function toBlocked(obstacle: Obstacle, standby: string, trackers: Trackers, { members }: Holder): Blocked {
+function toBlocked(obstacle: Defeat, standby: string, trackers: Trackers, { members }: Holder): Blocked {
   const { instance, master, backup } = obstacle
   const own = members.find(({ name }) => name === instance)?.standing.trackers ?? []
   const isTracked = own.some(({ name }) => trackers.some(each => each.name === name))

@@ -71,11 +71,13 @@ function dropWeight(watch: Watch, isOwner: boolean, isUnweighted: boolean): Watc
 }
 
 /** Its own interface, and those of its VIPs, routes and rules. */
-function listImplied({ interface: own, statement }: InstanceDraft): Watch[] {
+function listImplied({ interface: own, vmacName, statement }: InstanceDraft): Watch[] {
   const lines = statement.block?.statements ?? []
   const tracksOwn = !lines.some(({ keyword }) => keyword === 'dont_track_primary')
   const others = lines.flatMap(list =>
-    listNamed(list).filter(({ value }) => value !== own?.value || !list.keyword.startsWith('virtual_ip')),
+    listNamed(list).filter(
+      ({ value }) => value !== vmacName && (value !== own?.value || !list.keyword.startsWith('virtual_ip')),
+    ),
   )
   return [...(own !== undefined && tracksOwn ? [own] : []), ...others].map(({ value, mark }) => ({
     kind: 'interface',
