@@ -1,0 +1,36 @@
+/** `npm run predictions -- [COUNT] [--seed N] [--keepalived PATH] [--verbose]` lets the real keepalived judge the model. It needs root. */
+import { randomInt } from 'node:crypto'
+import { parseArgs } from 'node:util'
+import { mostClusters } from './cluster.ts'
+import { describeScore, playTrials } from './trials.ts'
+
+const { values, positionals } = parseArgs({
+  allowPositionals: true,
+  options: {
+    seed: { type: 'string', default: String(randomInt(1_000_000)) },
+    keepalived: { type: 'string', default: '/usr/sbin/keepalived' },
+    /** Also print each case that the model cannot tell, or that a stall has spoiled. */
+    verbose: { type: 'boolean' },
+  },
+})
+const [count, seed] = [Number(positionals[0] ?? 2_000), Number(values.seed)]
+if (!Number.isInteger(count) || count < 1 || !Number.isInteger(seed) || seed < 0)
+  throw new Error('COUNT and --seed must be whole numbers')
+
+console.log(`seed ${seed}`)
+const stages = 7
+const clusters = Math.min(mostClusters, Math.ceil(count / stages / 8))
+const score = await playTrials({
+  count,
+  seed,
+  keepalived: values.keepalived,
+  stages,
+  clusters,
+  rounds: 12,
+  say: console.log,
+  isVerbose: values.verbose,
+})
+for (const { verdict, report } of score.results)
+  if (values.verbose && verdict === 'cannot tell') console.log(`cannot tell: ${report}\n`)
+console.log(describeScore(score))
+process.exitCode = score.results.some(({ verdict }) => verdict === 'wrong') ? 1 : 0

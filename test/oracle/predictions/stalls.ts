@@ -1,0 +1,36 @@
+/** Measures when this machine stands still. That has nothing to do with keepalived or with the predictions. */
+import { spawn } from 'node:child_process'
+import { createInterface } from 'node:readline'
+import { lateness } from '../../../lib/simulation/vrrp/trial.ts'
+import { urgently } from './testbed.ts'
+
+export interface Stall {
+  /** Its end, in seconds since 1970. */
+  readonly time: number
+  readonly seconds: number
+}
+
+/** A longer stall can move a result by a good part of an advert interval. A shorter one can only decide a close race. */
+export const longStall = 0.1
+
+export function watchStalls(): Disposable & { readonly stalls: readonly Stall[] } {
+  const stalls: Stall[] = []
+  const ticker = [process.execPath, `${import.meta.dirname}/ticker.ts`]
+  // One waits as keepalived does, and one as this process does.
+  const children = [
+    [...urgently(20), ...ticker, String(lateness / 2)],
+    [...ticker, String(longStall)],
+  ].map(([program = '', ...words]) => spawn(program, words, { stdio: ['ignore', 'pipe', 'inherit'] }))
+  for (const { stdout } of children) {
+    createInterface({ input: stdout }).on('line', line => {
+      const [time = 0, seconds = 0] = line.split(' ').map(Number)
+      stalls.push({ time, seconds })
+    })
+  }
+  return {
+    stalls,
+    [Symbol.dispose]: () => {
+      for (const child of children) child.kill()
+    },
+  }
+}
