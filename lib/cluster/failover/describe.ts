@@ -4,6 +4,7 @@ import type { Weakness } from './facts.ts'
 
 /** `if chk_haproxy fails on lvs1, 192.0.2.10 stays there, and clients get no answer. The reason: …` */
 export function describeWeakness({ conditions, failures, text, because }: Weakness): string {
+  if (conditions.length === 0) return text
   const more = failures > 1 ? ` (and in ${count(failures - 1, 'more failure')})` : ''
   return `if ${conditions[0]}${more}, ${text}${because === undefined ? '' : `. The reason: ${because}`}`
 }

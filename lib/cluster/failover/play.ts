@@ -1,15 +1,31 @@
+import { look } from '../../core/action.ts'
 import { settle } from '../../simulation/vrrp/settle.ts'
 import type { Cluster } from '../predict/cluster.ts'
 import { predictFailures } from '../predict/failures.ts'
 import type { Concern, Prediction } from '../predict/prediction.ts'
-import type { Outlook } from './facts.ts'
+import type { Outlook, Weakness } from './facts.ts'
 import { keyOf, makeOutlook } from './outlook.ts'
+
+/** No failure is left to play, but that is not safe. */
+const allDown: Weakness = {
+  rule: 'cannot-predict',
+  forecast: 'UNKNOWN',
+  conditions: [],
+  failures: 0,
+  text: 'no director answers, so the check cannot play a failure',
+  actions: [look('Find the cause', 'lvs-checks status')],
+  about: {},
+  values: { reason: 'host down' },
+  keys: ['cannot-predict'],
+}
 
 /**
  * Plays every single failure from the present state. During maintenance, the configuration decides what is a problem: a
  * weakness neither begins nor ends with a downtime.
  */
 export function playFailures(cluster: Cluster): Outlook {
+  if (cluster.situation.directors.every(({ keepalived }) => keepalived === 'host down'))
+    return { ...makeOutlook([]), weaknesses: [allDown] }
   const present = predictFailures(cluster)
   const isAffected = matchPlanned(cluster)
   if (isAffected === undefined) return makeOutlook(present)

@@ -423,7 +423,7 @@ describe('options of the site file', () => {
       'names /srv/lb.conf for d1, but its agent reads /etc/keepalived/keepalived.conf',
     )
     const commands = (await commandsOf(monitor)).filter(line => !line.startsWith('command[lvs_realserver'))
-    expect(commands).toHaveLength(7)
+    expect(commands).toHaveLength(8)
     expect(commands.filter(line => !line.includes('/srv/lb.conf'))).toEqual([])
   })
 

@@ -73,6 +73,7 @@ describe('a command that confirms an alarm', () => {
     /^keepalived (-t|-v|--version)/,
     /^conntrack -[LC]/,
     /^sudo -n -l/,
+    /^lvs-checks what-if /,
     /^(runuser -u nagios -- )?lvs-checks status( --site FILE| -v)*$/,
   ]
   const changingCalls = /^journalctl .*--(vacuum|rotate|flush)|^find .*-(delete|exec)|^ss .*(-K|--kill)/
