@@ -59,7 +59,7 @@ function makePools(model: Model, table: Director['table'], loads: readonly Load[
       const key = formatService(service)
       members += block.realServers.length + 1
       if (pools.has(key)) continue
-      const [row, load] = [rows.get(key), loadOf.get(key)]
+      const [row, load] = [rows.get(key) ?? findEmptyMark(key, rows), loadOf.get(key)]
       // Only a tunnel leads to the other family.
       const reals = block.realServers.filter(each => each.family === service.family || each.method === 'TUN')
       pools.set(key, {
@@ -77,6 +77,12 @@ function makePools(model: Model, table: Director['table'], loads: readonly Load[
     }
   }
   return pools
+}
+
+/** Only its real servers show that a firewall mark is for IPv6. */
+function findEmptyMark(key: string, rows: ReadonlyMap<string, TableRow>): TableRow | undefined {
+  const row = key.endsWith(' IPv6') ? rows.get(key.replace(' IPv6', '')) : undefined
+  return row?.servers.length === 0 ? row : undefined
 }
 
 /** The table that keepalived makes if all health checks pass. */
@@ -137,8 +143,10 @@ export function isDown({ real, weight }: Member, pool: Pool): boolean {
   return weight === 0 && real.weight > 0 && real.inhibitOnFailure
 }
 
+/** Sorted, because the order of the kernel changes whenever a real server returns. */
 export function addressesOf(members: readonly Member[]): string[] {
-  return [...new Set(members.map(({ address }) => address))]
+  const all = [...new Set(members.map(({ address }) => address))]
+  return all.sort((one, other) => one.length - other.length || (one < other ? -1 : 1))
 }
 
 /** Established connections. undefined if they are unknown. */

@@ -59,7 +59,10 @@ function describeLoss(
     fix('Add lvs_sync_daemon to global_defs on all directors, or wait for a quiet hour'),
   )
   const period = situation.directors.find(({ name }) => name === from)?.kernel?.settings.sync_refresh_period
-  const refresh = fix(`Let ${from} repeat its copies`, 'sysctl -w net.ipv4.vs.sync_refresh_period=60')
+  const refresh = fix(
+    'To copy future connections sooner and more often, run on all directors',
+    "sysctl -w net.ipv4.vs.sync_threshold='0 0' net.ipv4.vs.sync_refresh_period=60",
+  )
   switch (loss) {
     case 'no sync':
       return { because: `no lvs_sync_daemon copies them from ${from} to ${to}`, actions: [addSync] }

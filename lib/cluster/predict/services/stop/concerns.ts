@@ -60,12 +60,7 @@ export function judgeClients(progress: Progress): Concern[] {
   const busy = shares.filter(({ isActive, own }) => isActive && own.some(({ entries }) => entries > 0))
   const { directors, about } = describe(busy, progress)
   const wait = elsewhere(fix('Wait, and ask again'))
-  const list = elsewhere(
-    look(
-      `List them on ${directors}`,
-      `ipvsadm -Lnc | grep -F${host.addresses.map(each => ` -e ' ${each.includes(':') ? `[${each}]` : each}:'`).join('')}`,
-    ),
-  )
+  const list = elsewhere(look(`List the connections on ${directors}`, 'ipvsadm -Lnc'))
   const concerns: Concern[] = []
   if (open === undefined)
     concerns.push({
