@@ -45,18 +45,26 @@ export async function compareWithBoot(roles: Roles, probes: Probes, deadline: De
       .slice(0, mostFacts),
     gaps: unread.map(toGap),
     hasSystemd: boot.services.hasSystemd,
-    isStrict: director?.lines.some(({ text }) => /^reload_check_config\b/.test(text)) || undefined,
+    strict: director && findStrictness(director),
     entries: director === undefined ? [] : listEntries(boot),
   }
 }
 
-/** Health checks and tracked scripts only look. The other scripts of keepalived may start or set something. */
+/** The scripts that keepalived runs after its start. A tracked script often starts the program that it misses. */
 function listCommands(director: OwnKeepalived | undefined): Line[] {
   return (director?.model.scripts ?? [])
     .filter(({ keyword }) =>
-      /^(?:notify(?:_master|_backup)?|startup_script|quorum_up|.*fifo_script)$/.test(keyword),
+      /^(?:notify(?:_master|_backup)?|script|startup_script|quorum_up|.*fifo_script)$/.test(keyword),
     )
     .map(({ words, mark }) => ({ text: words.join(' ').slice(0, 2_000), place: `${mark.file}:${mark.line}` }))
+}
+
+function findStrictness({ lines, model }: OwnKeepalived): BootAnswer['strict'] {
+  if (!lines.some(({ text }) => /^reload_check_config\b/.test(text))) return undefined
+  const hasScripts: boolean = model.scripts.some(
+    ({ keyword }) => !/^(?:startup|shutdown)_script$/.test(keyword),
+  )
+  return hasScripts && !model.global.scriptSecurity ? 'insecure' : 'yes'
 }
 
 /** keepalived adds the addresses of static_ipaddress at its start. */

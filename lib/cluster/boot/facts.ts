@@ -48,8 +48,8 @@ export interface BootAnswer {
   readonly facts: readonly BootFact[]
   readonly gaps: readonly Gap[]
   readonly hasSystemd: boolean
-  /** With reload_check_config, every mistake in keepalived.conf prevents the start. */
-  readonly isStrict?: boolean | undefined
+  /** With reload_check_config, every mistake in keepalived.conf prevents the start. `insecure`: it has scripts, but no enable_script_security. */
+  readonly strict?: 'yes' | 'insecure' | undefined
   /** The addresses and marks that the boot gives to ipvsadm, each with its place. */
   readonly entries: readonly (readonly [name: string, place: string])[]
 }

@@ -45,7 +45,7 @@ const content = z.object({
   facts: z.array(z.unknown()).max(mostFacts),
   gaps: z.array(z.object({ subject: text, reason: text, actions })).max(100),
   hasSystemd: z.boolean(),
-  isStrict: z.boolean().optional(),
+  strict: z.enum(['yes', 'insecure']).optional().catch('yes'),
   entries: z.array(z.tuple([word, text])).max(mostFacts),
 })
 

@@ -17,6 +17,7 @@ import { pathScenarios } from './path-scenarios.ts'
 import { serviceScenarios } from './service-scenarios.ts'
 import { settingsScenarios } from './settings-scenarios.ts'
 import { tunnelScenarios } from './tunnel-scenarios.ts'
+import { scriptScenarios } from './vip-script-scenarios.ts'
 import { vipScenarios } from './vips-scenarios.ts'
 
 testScenarios(check, import.meta.dirname, {
@@ -31,6 +32,7 @@ testScenarios(check, import.meta.dirname, {
   ...gatewayScenarios,
   ...loadScenarios,
   ...settingsScenarios,
+  ...scriptScenarios,
   ...expectedScenarios,
   ...pathScenarios,
   ...remoteScenarios,

@@ -10,11 +10,14 @@ import type { OwnKeepalived, Roles } from '../roles.ts'
 import { conclude, type Found, search } from '../search.ts'
 
 const topics = ['units', 'scripts'] as const
+/** These lines name a port that another program opens. */
+const ofOthers = /tables|check|<|^-A |\b(?:nft|ipvsadm|curl|wget|grep|nc|ss|netstat|lsof|dport)\b/
 const mostPorts = 200
 /** They start programs of others, so their own start proves nothing. */
 const borrowed = /^(?:cron|crond|atd|ssh|sshd|rc-local|getty@.*|user@.*)\.service$/
 
-export async function findKeepalived({ location }: OwnKeepalived, boot: Boot): Promise<Need & Found> {
+export async function findKeepalived({ location }: OwnKeepalived, whole: Boot): Promise<Need & Found> {
+  const boot: Boot = { ...whole, sources: whole.beforeKeepalived }
   const { manager, isExtra, path } = location
   const need: Need = { kind: 'keepalived', name: 'keepalived' }
   if (manager?.unit !== undefined) return { ...need, ...(await findService(manager.unit, boot)) }
@@ -137,6 +140,8 @@ async function findByPort(
   boot: Boot,
 ): Promise<Found> {
   const { services, files } = boot
+  const socket = services.started.values().find(({ ports }) => ports.includes(port))
+  if (socket !== undefined) return { effect: 'restored', place: socket.path }
   const inEtc = await files.list('/etc')
   const scripts: string[] = [...services.initScripts.keys()].map(
     path => `${path.slice('/etc/init.d/'.length)}.service`,
@@ -150,8 +155,7 @@ async function findByPort(
     )
     if (namesPort('', settings, port)) found.push(await findService(name, boot))
   }
-  const isServer = (text: string): boolean =>
-    !/tables|nft|ipvsadm|curl|wget|<|^-A /.test(text) && namesPort(text, [], port)
+  const isServer = (text: string): boolean => !ofOthers.test(text) && namesPort(text, [], port)
   found.push(
     search(
       boot,

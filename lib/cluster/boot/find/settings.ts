@@ -16,7 +16,8 @@ import { conclude, type Found, matching, search } from '../search.ts'
 import { listSettings, type Setting } from './needed-settings.ts'
 
 const topics = ['sysctl', 'scripts', 'units'] as const
-const appliesFiles = /\bsysctl (?:-\w+ )*(?:-\w*p\b|--system|--load)|systemd-sysctl --prefix/
+const appliesAll = /\bsysctl (?:-\w+ )*--system|systemd-sysctl --prefix/
+const appliesOne = /\bsysctl (?:-\w+ )*(?:-\w*p|--load|--system)\b(?! \/)/
 const ofNetworkd =
   /^(?:IP(?:v[46])?Forward(?:ing)?=(?:yes|true|1|on|ipv[46])|IPMasquerade=(?!no|false))|<masquerade/
 
@@ -29,7 +30,8 @@ interface Value {
 
 export async function findSettings(roles: Roles, boot: Boot): Promise<(Need & Found)[]> {
   const isBuiltIn: boolean = !(await listModules(boot)).has('ip_vs')
-  const isEarly: boolean = isBuiltIn || boot.modules.keys().some(name => /^(?:ip_vs|xt_ipvs)/.test(name))
+  const isEarly: boolean =
+    isBuiltIn || boot.hasUdevRule || boot.modules.keys().some(name => /^(?:ip_vs|xt_ipvs)/.test(name))
   const facts = (await listSettings(roles, boot)).flatMap(setting => {
     const found = findSetting(setting, !setting.key.includes('/vs/') || isEarly, boot)
     return found === undefined
@@ -67,16 +69,18 @@ function findSetting(
   const fits = ({ value }: Value): boolean =>
     value === setting.value || setting.alike?.includes(value) === true
   const running: Source[] = boot.sources.filter(({ obstacle }) => obstacle === undefined)
-  const late = running.filter(each => matching(appliesFiles)(each) !== undefined)
-  const isApplied: boolean = isEarly || late.length > 0
-  const files = [...(isApplied ? boot.assignments : []), ...(late.length > 0 ? boot.ofSysctlConf : [])]
+  const runs = (command: RegExp): boolean => running.some(each => matching(command)(each) !== undefined)
+  const files = [
+    ...(isEarly || runs(appliesAll) ? boot.assignments : []),
+    ...(runs(appliesOne) ? boot.ofSysctlConf : []),
+  ]
   const after: Value = predict(setting, files, running)
   if (fits(after)) return after.place === undefined ? undefined : { effect: 'restored', place: after.place }
   const forwards = /forward/.test(setting.key) ? findForwarding(boot) : undefined
   if (forwards !== undefined) return forwards
   for (const source of boot.sources.filter(({ obstacle }) => obstacle !== undefined)) {
-    const mended: Value = predict(setting, files, [...running, source])
-    if (fits(mended)) return conclude(mended.place, source.obstacle, topics)
+    const fixed: Value = predict(setting, files, [...running, source])
+    if (fits(fixed)) return conclude(fixed.place, source.obstacle, topics)
   }
   const early: Value = predict(setting, boot.assignments, running)
   if (fits(early)) return conclude(early.place, { reason: 'no module', name: 'ip_vs' }, topics)

@@ -29,14 +29,14 @@ function removeObstacle(obstacle: Obstacle, facts: readonly BootFact[], hasSyste
         fix(
           'Start it at boot',
           hasSystemd
-            ? writeUnit(posix.basename(name), `${name} start`)
+            ? writeUnit(`start-${posix.basename(name)}`, `${quoteWord(name)} start`)
             : `update-rc.d ${quoteWord(posix.basename(name))} defaults`,
         ),
       ]
     case 'not called':
       return [
         hasSystemd
-          ? fix('Start it at boot', writeUnit(posix.basename(name), `${name} start`))
+          ? fix('Start it at boot', writeUnit(`start-${posix.basename(name)}`, `${quoteWord(name)} start`))
           : fix(`Call ${name} in /etc/rc.local`),
       ]
     case 'transient':
@@ -114,9 +114,9 @@ function loadModule(name: string): Action {
   )
 }
 
-/** `systemctl enable` refuses an init script without a header, which the usual VIP script lacks. A unit works with any. */
+/** `systemctl enable` refuses an init script without a header, which the usual VIP script lacks, and also a unit with its name. */
 function writeUnit(name: string, ...commands: readonly string[]): string {
-  const unit = `${name.replace(/[^\w.-]/g, '_').replace(/^-|\.sh$/g, '')}.service`
+  const unit = `${name.replace(/[^\w.-]/g, '_').replace(/\.sh$/, '')}.service`
   const lines: string[] = [
     ...['[Unit]', 'After=network.target', '[Service]', 'Type=oneshot', 'RemainAfterExit=yes'],
     ...commands.map(command => `ExecStart=${command}`),

@@ -1,58 +1,55 @@
-import { elsewhere, look } from '../../../core/action.ts'
+import { elsewhere, fix, look } from '../../../core/action.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
-import { findLinks, findRule, isMisreading } from '../../diagnose/rule-index.ts'
-import type { Problem } from '../../facts.ts'
+import type { BootAnswer } from '../../boot/facts.ts'
+import type { Description, Mistake } from '../../description/description.ts'
+import { findRule } from '../../diagnose/rule-index.ts'
 import type { Cluster } from '../cluster.ts'
 import type { Change, Concern } from '../prediction.ts'
 
-const check = 'check_keepalived_config'
+const subject = 'the loaded configuration'
 
 interface Judged {
   readonly concerns: Concern[]
   readonly changes: Change[]
   /** keepalived does not start with this file. */
-  readonly isFatal: boolean
+  readonly isFatal?: true
 }
 
 /**
  * keepalived starts with the file on the disk, not with the one that it has loaded.
- * @param isStrict the file has reload_check_config
  */
-export function judgeConfiguration({ directors, facts }: Cluster, host: string, isStrict: boolean): Judged {
+export function judgeConfiguration(
+  { directors }: Cluster,
+  host: string,
+  strict: BootAnswer['strict'],
+): Judged {
   const description = directors.find(({ name }) => name === host)?.description
-  if (description === undefined) return { concerns: [], changes: [], isFatal: false }
-  const { file, loaded } = description
-  const problems = facts.reports.flatMap(each =>
-    each.host === host && each.check === check && each.peer === undefined ? each.problems : [],
-  )
-  const ending = problems.find(endsKeepalived)
-  const fatal = ending ?? (isStrict ? problems.find(failsTest) : undefined)
+  if (description === undefined) return { concerns: [], changes: [] }
+  const onDisk: Description = description.edited ?? description
+  const { file, loaded, mistakes = [] } = onDisk
   const about = { host }
-  if (fatal !== undefined || (isStrict && description.refusedFor === 'test')) {
-    const reason: string = fatal?.text ?? `${file} fails the test of keepalived`
-    const because: string =
-      ending === undefined ? `${reason}. With reload_check_config, each mistake prevents the start` : reason
-    const actions = fatal?.actions?.length
-      ? fatal.actions
-      : [look('Test the file there', `check_keepalived_config --keepalived-test ${quoteWord(file)}`)]
-    const concern: Concern = {
+  // The interface of use_vmac only exists while keepalived runs, so a reload does not notice this mistake.
+  const ending = mistakes.find(({ isFatal, rule }) => isFatal || rule === 'interface-made-later')
+  const fatal = ending ?? (strict && findTestFailure(onDisk, strict))
+  if (fatal !== undefined) {
+    const { text, actions, place = file } = fatal
+    const because: string = ending
+      ? text
+      : `${text}. With reload_check_config, each mistake prevents the start`
+    const concern = {
       id: 'file-prevents-start',
       state: 'WARNING',
       text: 'keepalived does not start',
-      because,
-      actions,
-      about,
-    }
+    } as const
     return {
-      concerns: [concern],
-      changes: [{ effect: 'lost', subject: 'the loaded configuration', detail: reason }],
+      concerns: [{ ...concern, because, actions, place: `${host}:${place}`, about }],
+      changes: [{ effect: 'lost', subject, detail: text }],
       isFatal: true,
     }
   }
-  if (loaded === 'stopped') return { concerns: [], changes: [], isFatal: false }
-  const subject = 'the loaded configuration'
+  if (loaded === 'stopped') return { concerns: [], changes: [] }
   if (loaded === 'yes')
-    return { concerns: [], changes: [{ effect: 'restored', subject, detail: `by ${file}` }], isFatal: false }
+    return { concerns: [], changes: [{ effect: 'restored', subject, detail: `by ${file}` }] }
   const isKnown: boolean = loaded === 'no'
   const because: string = isKnown
     ? `${file} has changed since keepalived loaded it`
@@ -63,24 +60,30 @@ export function judgeConfiguration({ directors, facts }: Cluster, host: string, 
     text: `keepalived ${isKnown ? 'starts' : 'may start'} with a different configuration`,
     because,
     actions: [elsewhere(look(`Ask what this file does: use --reload ${host} instead of --reboot ${host}`))],
-    place: `${host}:${file}`,
     about,
   }
   return {
     concerns: [concern],
     changes: [{ effect: isKnown ? 'lost' : 'not found', subject, detail: because }],
-    isFatal: false,
   }
 }
 
-function endsKeepalived(problem: Problem): boolean {
-  return (
-    problem.rule === 'interface-made-later' ||
-    findLinks(check, problem).breaks?.includes('keepalived') === true
-  )
-}
-
-/** A rule explains its silence if `keepalived -t` does not report it. */
-function failsTest({ rule }: Problem): boolean {
-  return isMisreading(check, rule) && findRule(check, rule)?.silence === undefined
+function findTestFailure(
+  { file, mistakes = [], refusedFor }: Description,
+  strict: BootAnswer['strict'],
+): Omit<Mistake, 'rule'> | undefined {
+  const reported = mistakes.find(({ rule }) => {
+    const known = findRule('check_keepalived_config', rule)
+    // A rule explains its silence if `keepalived -t` does not report it.
+    return known !== undefined && known.silence === undefined
+  })
+  if (reported !== undefined) return reported
+  if (strict === 'insecure')
+    return {
+      text: 'the file has scripts, but no enable_script_security',
+      actions: [fix('Add enable_script_security to global_defs')],
+    }
+  if (refusedFor !== 'test') return undefined
+  const test = look('Test the file', `check_keepalived_config --keepalived-test ${quoteWord(file)}`)
+  return { text: 'the file has failed the test of keepalived', actions: [test] }
 }

@@ -8,6 +8,7 @@ import type { HeardBoot } from '../../boot/read.ts'
 import type { Cluster } from '../cluster.ts'
 import type { Change, Concern } from '../prediction.ts'
 import { judgeConfiguration } from './configuration.ts'
+import { isNeededForStart } from './harm.ts'
 import { adviseOnLinks, judgeLosses } from './losses.ts'
 
 import { judgeTable } from './table.ts'
@@ -26,17 +27,12 @@ export interface Return {
 export function judgeReturn(cluster: Cluster, host: string, heard: Outcome<HeardBoot>): Return {
   const answer = heard.ok ? heard.value : undefined
   const facts: BootFact[] = (answer?.facts ?? []).filter(each => isRelevant(each, cluster, host))
-  const [file, table] = [
-    judgeConfiguration(cluster, host, answer?.isStrict === true),
-    judgeTable(cluster, host, answer),
-  ]
+  const [file, table] = [judgeConfiguration(cluster, host, answer?.strict), judgeTable(cluster, host, answer)]
   const keepalived = facts.find(({ kind }) => kind === 'keepalived')?.effect
-  const lacksInterface: boolean =
-    !cluster.directors.find(({ name }) => name === host)?.model.global.dynamicInterfaces &&
-    facts.some(
-      ({ kind, name, effect }) => kind === 'interface' && effect === 'lost' && isNamed(name, cluster, host),
-    )
-  const fails: boolean = file.isFatal || keepalived === 'lost' || lacksInterface
+  const lacksInterface: boolean = facts.some(
+    each => each.effect === 'lost' && isNeededForStart(each, cluster, host),
+  )
+  const fails: boolean = file.isFatal === true || keepalived === 'lost' || lacksInterface
   const concerns: Concern[] = [
     ...file.concerns,
     ...(answer === undefined
@@ -58,11 +54,6 @@ export function judgeReturn(cluster: Cluster, host: string, heard: Outcome<Heard
 function isRelevant({ kind, name }: BootFact, { facts: { layout } }: Cluster, host: string): boolean {
   if (kind !== 'address' || layout.directors.some(each => each.name === host)) return true
   return layout.realServers.some(each => each.name === host && each.addresses.includes(name))
-}
-
-function isNamed(device: string, { directors }: Cluster, host: string): boolean {
-  const instances = directors.find(({ name }) => name === host)?.model.instances ?? []
-  return instances.some(each => each.interface?.value === device)
 }
 
 function toChange(fact: BootFact): Change {

@@ -68,7 +68,7 @@ export function listCommands({ text }: Pick<Line, 'text'>): string[][] {
 
 export function listReferences(line: Line): Reference[] {
   return listCommands(line).flatMap(([program = '', ...words]): Reference[] => {
-    if (passive.test(program)) return []
+    if (passive.test(program) || /^(?:stop|status)$/.test(words.at(-1) ?? '')) return []
     if (program === 'service') return [{ name: `/etc/init.d/${words[0]}`, use: 'program', line }]
     const script = shell.test(program) ? words.find(word => !word.startsWith('-')) : undefined
     const isCommand: boolean = words.some(word => /^-\w*c$/.test(word))
@@ -89,7 +89,7 @@ export function startsService(line: Line, service: string): boolean {
   const isIt = (word: string): boolean => word.replace(/^.*\/|\.service$/g, '') === name
   return listCommands(line).some(([program = '', ...words]) => {
     if (isIt(program)) return !words.some(word => /^(?:stop|status|reload|-[tv])$/.test(word))
-    const isManager = /(?:^|\/)(?:systemctl|service|rc-service|invoke-rc\.d|docker|podman)$/.test(program)
+    const isManager = /(?:^|\/)(?:systemctl|service|rc-service|docker|podman)$/.test(program)
     const starts = words.some(word => /^(?:start|restart|reload-or-restart|--now|\$.*)$/.test(word))
     return isManager && starts && words.some(isIt)
   })

@@ -4,6 +4,8 @@ import { listAssignments } from '../service-unit.ts'
 export interface UnitFile {
   /** The units that start with it, or that it starts on demand. */
   readonly starts: readonly string[]
+  /** Of a socket unit. */
+  readonly ports: readonly number[]
   /** Its variables and its commands, as lines of a shell. */
   readonly script: string
 }
@@ -29,6 +31,9 @@ export function parseUnitFile(name: string, text: string): UnitFile {
       ...dependencies.flatMap(all).flatMap(value => value.split(/\s+/).filter(Boolean)),
       ...(isTrigger ? [triggered] : []),
     ],
+    ports: ['ListenStream', 'ListenDatagram']
+      .flatMap(current)
+      .flatMap(each => Number(/(?:^|:)(\d{1,5})$/.exec(each)?.[1]) || []),
     script: [
       ...current('Environment'),
       ...current('EnvironmentFile').map(path => `. ${path.replace(/^-/, '')}`),

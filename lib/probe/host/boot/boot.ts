@@ -11,6 +11,8 @@ import { Services, type Unit } from './units.ts'
 /** What a host does at boot, as far as this user can read it. */
 export interface Boot extends KernelFiles {
   readonly sources: readonly Source[]
+  /** Those of them that run without keepalived. */
+  readonly beforeKeepalived: readonly Source[]
   readonly services: Services
   readonly files: BootFiles
 }
@@ -57,10 +59,17 @@ export async function readBoot(known: Known, probes: Probes, deadline: Deadline)
   for (const pattern of hooks)
     for (const path of await files.expand(pattern, 'scripts')) await scripts.addScript(path, 'kernel')
   await addCronJobs(files, services, scripts)
+  const beforeKeepalived: Source[] = [...scripts.sources]
   await scripts.addLines({ kind: 'script', lines: known.commands }, 'caller')
   await addDormant(known, files, services, scripts)
   const sources: Source[] = [...scripts.sources, ...(await readRuleFiles(files, services))]
-  return { sources, services, files, ...(await readKernelFiles(files, services.hasSystemd)) }
+  return {
+    sources,
+    beforeKeepalived,
+    services,
+    files,
+    ...(await readKernelFiles(files, services.hasSystemd)),
+  }
 }
 
 /** The line of a running script that starts this service. */
@@ -68,9 +77,7 @@ export function findStart(service: string, sources: readonly Source[]): Line | u
   return sources
     .values()
     .flatMap(({ obstacle, lines }) => (obstacle === undefined ? lines : []))
-    .find(
-      line => !line.place.includes(`/${service.replace(/\.service$/, '')}`) && startsService(line, service),
-    )
+    .find(line => startsService(line, service))
 }
 
 async function addUnit(

@@ -1,7 +1,7 @@
 import { posix } from 'node:path'
 import type { Deadline } from '../../deadline.ts'
 import { matches } from '../../files/glob.ts'
-import { type Failure, failure } from '../../outcome.ts'
+import { type Failure, failure, type Outcome } from '../../outcome.ts'
 import type { Probes } from '../../probes.ts'
 import { scriptLimit } from '../script-flaw.ts'
 
@@ -21,7 +21,7 @@ export class BootFiles {
   readonly unread = new Map<string, Unread>()
   readonly probes: Probes
   readonly deadline: Deadline
-  readonly #folders = new Map<string, readonly string[]>()
+  readonly #folders = new Map<string, Outcome<readonly string[]>>()
   #files = 0
   #bytes = 0
 
@@ -51,10 +51,9 @@ export class BootFiles {
 
   async list(folder: string, topic?: Topic): Promise<readonly string[]> {
     const known = this.#folders.get(folder)
-    if (known !== undefined) return known
-    const names = await this.probes.listFolder(folder, most.names)
+    const names = known ?? (await this.probes.listFolder(folder, most.names))
+    this.#folders.set(folder, names)
     if (!names.ok) this.#note(folder, topic, names)
-    this.#folders.set(folder, names.ok ? names.value : [])
     return names.ok ? names.value : []
   }
 

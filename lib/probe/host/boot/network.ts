@@ -11,38 +11,44 @@ import type { Obstacle, Source } from './source.ts'
 import type { Services } from './units.ts'
 
 const profileFolder = '/etc/NetworkManager/system-connections'
+const ifcfgFiles: readonly string[] = [
+  '/etc/sysconfig/network',
+  ...['ifcfg', 'route', 'route6'].map(each => `/etc/sysconfig/network-scripts/${each}-*`),
+]
 const ignored = /(?:~|\.(?:bak|old|orig|rpm\w+|dpkg-\w+))$/
 const mostProfiles = 100
 
 /** The settings of ifupdown, ifcfg, systemd-networkd, netplan and NetworkManager. */
 export async function readNetworkSources(files: BootFiles, services: Services): Promise<Source[]> {
-  const networkd = (await services.explain('systemd-networkd.service'))?.obstacle
+  // netplan starts it without enabling it.
+  const hasNetplan: boolean = (await files.list('/etc/netplan')).length > 0
+  const networkd = hasNetplan ? undefined : (await services.explain('systemd-networkd.service'))?.obstacle
+  const ofNetworkd: string[] = ['/etc/systemd/network/*.network', '/etc/systemd/network/*.netdev']
+  for (const folder of await files.expand('/etc/systemd/network/*.d')) ofNetworkd.push(`${folder}/*.conf`)
   const profiles = await askNetworkManager(files, services)
-  const manual = (path: string, isManual: boolean, detail: string): Obstacle | undefined =>
-    isManual ? { reason: 'not automatic', name: path, detail } : undefined
-  const has = (lines: readonly Line[], pattern: RegExp): boolean =>
-    lines.some(({ text }) => pattern.test(text))
-  const networkdFiles: string[] = ['/etc/systemd/network/*.network', '/etc/systemd/network/*.netdev']
-  for (const folder of await files.expand('/etc/systemd/network/*.d')) networkdFiles.push(`${folder}/*.conf`)
+  const scripts = await services.explain('network.service')
+  // NetworkManager shows the ifcfg files that it uses. It ignores others, such as ifcfg-lo:0.
+  const usesIfcfg: boolean = profiles === undefined || scripts !== undefined
   return [
     ...(await readIfupdown(files, services)),
-    ...(await readAll(networkdFiles, files, () => networkd)),
+    ...(await readAll(ofNetworkd, files, () => networkd)),
     ...(await readNetplan(files)),
-    ...(await readAll(
-      [
-        '/etc/sysconfig/network',
-        ...['ifcfg', 'route', 'route6'].map(each => `/etc/sysconfig/network-scripts/${each}-*`),
-      ],
-      files,
+    ...(await readAll(usesIfcfg ? ifcfgFiles : [], files, (path, lines) => {
       // An alias such as lo:0 starts with its interface.
-      (path, lines) =>
-        manual(path, has(lines, path.includes(':') ? /^ONPARENT=no/i : /^ONBOOT=no/i), 'ifcfg'),
-    )),
+      const manual = findManual(path.includes(':') ? /^ONPARENT=no/i : /^ONBOOT=no/i, 'ifcfg')(path, lines)
+      return manual ?? (profiles === undefined ? undefined : scripts?.obstacle)
+    })),
     ...(profiles ??
-      (await readAll([`${profileFolder}/*`], files, (path, lines) =>
-        manual(path, has(lines, /^autoconnect=false/), 'NetworkManager'),
-      ))),
+      (await readAll([`${profileFolder}/*`], files, findManual(/^autoconnect=false/, 'NetworkManager')))),
   ]
+}
+
+function findManual(
+  setting: RegExp,
+  detail: string,
+): (path: string, lines: readonly Line[]) => Obstacle | undefined {
+  return (name, lines) =>
+    lines.some(({ text }) => setting.test(text)) ? { reason: 'not automatic', name, detail } : undefined
 }
 
 async function readAll(
@@ -88,7 +94,9 @@ async function readNetplan(files: BootFiles): Promise<Source[]> {
   const closed: string[] = [...files.unread.keys()].filter(path => path.startsWith('/etc/netplan'))
   if (closed.length === 0) return sources
   const lines = parseNetworkd((await ask('networkctl', ['--json=short', 'list'], files)) ?? '')
-  return lines === undefined ? sources : [...sources, { kind: 'network', lines }]
+  if (!lines?.length) return sources
+  for (const path of closed) files.unread.delete(path)
+  return [...sources, { kind: 'network', lines }]
 }
 
 /** Only root may read the files of NetworkManager, but every user may ask it. undefined if it does not answer. */

@@ -15,6 +15,8 @@ export interface KernelFiles {
   readonly ofSysctlConf: readonly Assignment[]
   /** The modules that are loaded before the settings are applied, with their places. */
   readonly modules: ReadonlyMap<string, string>
+  /** udev applies the settings when ip_vs is loaded, as sysctl.d(5) suggests. */
+  readonly hasUdevRule: boolean
 }
 
 export async function readKernelFiles(files: BootFiles, hasSystemd: boolean): Promise<KernelFiles> {
@@ -27,5 +29,14 @@ export async function readKernelFiles(files: BootFiles, hasSystemd: boolean): Pr
   for (const path of [...lists, '/etc/modules', '/etc/initramfs-tools/modules'])
     for (const { text, place } of listLines((await files.read(path, 'sysctl')) ?? '', path))
       modules.getOrInsert(text.replace(/ .*/, '').replaceAll('-', '_'), place)
-  return { assignments: [...merged.flat(), ...(hasSystemd ? [] : ofSysctlConf)], ofSysctlConf, modules }
+  const rules = await Promise.all(
+    (await files.expand('/etc/udev/rules.d/*.rules')).map(path => files.read(path)),
+  )
+  const hasUdevRule: boolean = rules.some(text => text?.includes('ip_vs') && text.includes('sysctl'))
+  return {
+    hasUdevRule,
+    assignments: [...merged.flat(), ...(hasSystemd ? [] : ofSysctlConf)],
+    ofSysctlConf,
+    modules,
+  }
 }

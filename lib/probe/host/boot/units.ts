@@ -81,19 +81,19 @@ export class Services {
     if (path === undefined || !about?.ok) return undefined
     const { type, size, inode } = about.value
     if (type !== 'file' || size === 0)
-      return { name, path, identity: name, isMasked: true, starts: [], script: '' }
+      return { name, path, identity: name, isMasked: true, starts: [], ports: [], script: '' }
     const dropIns: string[] = await files.listMerged(
       await this.#locate(names.map(each => `${each}.d`)),
       'units',
     )
     const texts = await Promise.all([path, ...dropIns].map(each => files.read(each, 'units')))
-    const { starts, script } = parseUnitFile(name, texts.join('\n\n'))
+    const { starts, ...rest } = parseUnitFile(name, texts.join('\n\n'))
     const linking = await this.#locate(
       names.flatMap(each => [`${each}.wants`, `${each}.requires`, `${each}.upholds`]),
     )
     const linked = await Promise.all(linking.map(folder => files.list(folder, 'units')))
     const identity: string = name.includes('@') ? name : `${inode} ${size}`
-    return { name, path, identity, isMasked: false, script, starts: [...starts, ...linked.flat()] }
+    return { name, path, identity, isMasked: false, ...rest, starts: [...starts, ...linked.flat()] }
   }
 
   async #locate(names: readonly string[]): Promise<string[]> {

@@ -1,0 +1,141 @@
+import { execFileSync } from 'node:child_process'
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import type { HeardBoot } from '../../../lib/cluster/boot/read.ts'
+import { makePermanent } from '../../../lib/cluster/predict/reboot/actions.ts'
+import { makeBareRoot } from '../../support/bare-root.ts'
+import type { BootedHost } from '../../support/booted-host.ts'
+import { until } from '../../support/host.ts'
+import { need } from '../../support/need.ts'
+import { askAgent, boot, installAgent } from './booted.ts'
+import { writeVipScript } from './vip-script.ts'
+import { helpers, ways } from './ways.ts'
+
+const vipOf = (at: number): string => `192.0.2.${100 + at}`
+const vips: readonly string[] = [...ways.map((_, at) => vipOf(at)), '192.0.2.10']
+const calls = [
+  'check_lvs_director',
+  `check_lvs_realserver -p 80 -p 81 -p 82 -p 83 --vip ${vips.join(' --vip ')}`,
+]
+
+/** Port 80 has an enabled unit, 81 a socket of systemd, 82 a disabled unit, and keepalived starts the unit of 83. */
+const services = String.raw`
+for port in 80 82 83; do
+  printf '[Service]\nExecStart=busybox httpd -f -p %s\n[Install]\nWantedBy=multi-user.target\n' $port >/etc/systemd/system/web$port.service
+done
+printf '[Socket]\nListenStream=81\nAccept=yes\n[Install]\nWantedBy=sockets.target\n' >/etc/systemd/system/web81.socket
+printf '[Service]\nExecStart=busybox httpd -i\n' >/etc/systemd/system/web81@.service
+cat >/etc/keepalived/keepalived.conf <<END
+vrrp_instance VI_1 {
+    interface eth0
+    virtual_router_id 1
+    advert_int 0.1
+    version 3
+    notify_master "/usr/bin/systemctl start web83" root
+    virtual_ipaddress {
+        198.51.100.1
+    }
+}
+END
+systemctl -q enable web80 web81.socket
+systemctl -q disable keepalived
+systemctl -q mask systemd-logind e2scrub_reap
+echo net.ipv4.conf.all.arp_announce = 1 >>/etc/sysctl.conf
+sed -i 's/$/\r/' /etc/init.d/lvs_real
+echo /etc/init.d/lvs_real start >>/etc/rc.local
+echo true >>/etc/rc.local`
+
+const byHand = `systemctl start keepalived web82 web83
+tr -d '\\r' </etc/init.d/lvs_real | bash -s start
+${vips.map(vip => `ip address replace ${vip} dev lo`).join('\n')}`
+
+/** The names of the facts that hold on the host. */
+async function listLive(host: BootedHost): Promise<string[]> {
+  // cron does not tell systemd when its jobs end.
+  const job: string = vipOf(ways.findIndex(({ title }) => title === 'cron'))
+  await until(
+    'the job of cron',
+    () => host.type(`ip address show to ${job} | grep inet`).catch(() => undefined),
+    30,
+  )
+  const shown: string = await host.type(String.raw`ip -4 -o address show dev lo | grep -o '192[0-9.]*'
+    ss -Hlnt | sed -E 's/.*:([0-9]+) .*/TCP \1/'
+    ! systemctl -q is-active keepalived || echo keepalived
+    sysctl net.ipv4.conf.all.arp_ignore net.ipv4.conf.all.arp_announce | sed -nE 's/(ignore) = 1|(announce) = 2/\1\2/p'`)
+  return shown.trim().split('\n').toSorted()
+}
+
+need(
+  'netns',
+  'nspawn',
+  'cgroups',
+  'bareRoot',
+  'binaries',
+)('a host with systemd, and an agent without root', () => {
+  const stack = new AsyncDisposableStack()
+  let root = ''
+  let host: BootedHost
+  let afterBoot: string[]
+  let answer: HeardBoot
+
+  beforeAll(async () => {
+    const bare = stack.use(await makeBareRoot())
+    root = bare.path
+    await bare.install(
+      '--no-install-recommends',
+      ...'systemd-sysv dbus iproute2 procps keepalived busybox cron libatomic1'.split(' '),
+    )
+    installAgent(root)
+    writeFileSync(join(root, 'etc/init.d/lvs_real'), writeVipScript('192.0.2.10'), { mode: 0o755 })
+    const setups: string[] = ways.map(({ setup }, at) => `vip=${vipOf(at)} name=way${at}\n${setup}`)
+    expect(await bare.run('bash', '-ec', [helpers, ...setups, services].join('\n'))).toMatchObject({
+      exitCode: 0,
+    })
+    host = await boot(root, stack)
+    afterBoot = await listLive(host)
+    await host.type(byHand)
+    answer = await askAgent(host, ...calls)
+  }, 600_000)
+  afterAll(() => stack.disposeAsync(), 120_000)
+
+  test.each(ways.map((way, at) => ({ ...way, vip: vipOf(at) })))(
+    '$title: $effect',
+    ({ vip, effect, reason }) => {
+      const fact = answer.facts.find(({ name }) => name === vip)
+      expect([fact?.effect, fact?.obstacle?.reason]).toEqual([effect, reason])
+    },
+  )
+
+  test('the agent names exactly those facts as restored that the boot has brought', () => {
+    // keepalived would start this one, but is disabled itself.
+    const restored = answer.facts.filter(({ effect, name }) => effect === 'restored' && name !== 'TCP 83')
+    expect(restored.map(({ name }) => name).toSorted()).toEqual(afterBoot)
+  })
+
+  test('the VIP script with line ends of Windows loses the VIP and both settings', () => {
+    const lost = answer.facts.filter(({ obstacle }) => obstacle?.name === '/etc/init.d/lvs_real')
+    expect(lost.map(({ name, effect }) => `${name} ${effect}`)).toEqual([
+      '192.0.2.10 lost',
+      'net.ipv4.conf.all.arp_ignore lost',
+      'net.ipv4.conf.all.arp_announce lost',
+    ])
+  })
+
+  test('after the printed commands, the agent finds everything, and a second boot brings it', async () => {
+    const open = answer.facts.filter(({ effect }) => effect !== 'restored')
+    const commands = open.map(fact => makePermanent([fact], true)[0]?.command ?? 'ln -s bash /bin/ksh93')
+    await host.type([...new Set(commands)].join('\n'), 120)
+    const { facts } = await askAgent(host, ...calls)
+    expect(facts.filter(({ effect }) => effect !== 'restored')).toEqual([])
+    for (const path of ['/etc', '/usr/local', '/usr/bin/ksh93'])
+      execFileSync('cp', ['-aT', host.path(path), join(root, path)])
+    const second = await boot(root, stack)
+    await until(
+      'keepalived to start its service',
+      () => second.type('ss -Hlnt | grep :83').catch(() => undefined),
+      30,
+    )
+    expect(await listLive(second)).toEqual(facts.map(({ name }) => name).toSorted())
+  }, 400_000)
+})

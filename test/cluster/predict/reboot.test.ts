@@ -1,0 +1,268 @@
+import { describe, expect, test } from 'vitest'
+import type { BootAnswer, BootFact } from '../../../lib/cluster/boot/facts.ts'
+import type { OwnDescription } from '../../../lib/cluster/description/description.ts'
+import { readDescription } from '../../../lib/cluster/description/read.ts'
+import type { Report, View } from '../../../lib/cluster/facts.ts'
+import type { Asking } from '../../../lib/cluster/gather/agents.ts'
+import { chooseSource } from '../../../lib/cluster/gather/choose-source.ts'
+import { describeCluster } from '../../../lib/cluster/gather/plan-layout.ts'
+import { nameDirectors, undescribed } from '../../../lib/cluster/plan/directors.ts'
+import { makePlan } from '../../../lib/cluster/plan/make-plan.ts'
+import { emptySite } from '../../../lib/cluster/plan/site.ts'
+import type { Cluster } from '../../../lib/cluster/predict/cluster.ts'
+import { makeCluster } from '../../../lib/cluster/predict/read-cluster.ts'
+import { judgeReturn, type Return } from '../../../lib/cluster/predict/reboot/judge.ts'
+import { predictReturn } from '../../../lib/cluster/predict/reboot/predict.ts'
+import { spellHint } from '../../../lib/core/action.ts'
+import { failure, success } from '../../../lib/probe/outcome.ts'
+import type { Probes } from '../../../lib/probe/probes.ts'
+import { check } from '../../../plugins/check_lvs_realserver.ts'
+import { makeManualDeadline } from '../../support/deadline.ts'
+import { probesThatAnswer } from '../../support/probes.ts'
+import { describeConfig, instance } from '../description/support.ts'
+import { reportOf } from '../support.ts'
+
+const [vip, web] = ['192.0.2.10', '192.0.2.21']
+const service = `virtual_server ${vip} 80 {\nlb_algo rr\nlb_kind DR\nprotocol TCP\nreal_server ${web} 80 {\nTCP_CHECK {\n}\n}\n}\n`
+
+interface Scene {
+  /** Lines of the instance of d1. */
+  readonly more?: string
+  readonly description?: Partial<OwnDescription>
+  readonly reports?: readonly Report[]
+}
+
+/** d1 is MASTER. */
+function makePair({ more, description, reports = [] }: Scene = {}): Cluster {
+  const sources = ['d1', 'd2'].map((name, at) => {
+    const config: string = instance(at === 0 ? { priority: 150, more } : {}) + service
+    const known = { hostName: name, addresses: [`192.0.2.${at + 2}`], ...(at === 0 && description) }
+    const answer = readDescription(describeConfig(config, known))
+    return chooseSource({ named: undescribed({ name, address: `192.0.2.${at + 2}` }), answer }, 0)
+  })
+  const views: View[] = [
+    { host: 'd1', instances: [{ name: 'WEB', role: 'MASTER', held: [vip], notHeld: [] }] },
+    { host: 'd2', instances: [{ name: 'WEB', role: 'BACKUP', held: [], notHeld: [vip] }] },
+  ]
+  const layout = describeCluster(makePlan(sources, emptySite), sources, emptySite)
+  return makeCluster(nameDirectors(sources, new Set()), { layout, reports, views }, [])
+}
+
+function judge(
+  host: string,
+  facts: readonly BootFact[],
+  scene?: Scene,
+  more: Partial<BootAnswer> = {},
+): Return {
+  return judgeReturn(
+    makePair(scene),
+    host,
+    success({ facts, gaps: [], hasSystemd: true, entries: [], unknown: 0, ...more }),
+  )
+}
+
+const listStates = ({ concerns }: Return): string[] => concerns.map(({ state, id }) => `${state} ${id}`)
+const spell = ({ concerns }: Return): string[] =>
+  concerns.flatMap(({ text, because = '', actions }) => [text, because, spellHint(actions) ?? ''])
+
+const keepalived: BootFact = {
+  kind: 'keepalived',
+  name: 'keepalived',
+  effect: 'restored',
+  place: '/lib/k.service',
+}
+const disabled = (name: string) => ({ effect: 'lost', obstacle: { reason: 'disabled', name } }) as const
+
+describe('a director', () => {
+  const forwarding: BootFact = {
+    ...({ kind: 'setting', name: 'net.ipv4.ip_forward', value: '1', effect: 'lost' } as const),
+    obstacle: { reason: 'other value', name: '/etc/sysctl.d/99-cis.conf:4', detail: '0' },
+  }
+
+  test('that restores everything has no concern', () => {
+    expect(judge('d1', [keepalived])).toEqual({
+      concerns: [],
+      changes: [
+        {
+          effect: 'restored',
+          subject: 'the loaded configuration',
+          detail: 'by /etc/keepalived/keepalived.conf',
+        },
+        { effect: 'restored', subject: 'keepalived', detail: 'by /lib/k.service' },
+      ],
+      unseen: [],
+      startsKeepalived: true,
+    })
+  })
+
+  test('with a disabled keepalived hurts nobody, whatever else it loses', () => {
+    const result = judge('d1', [{ ...keepalived, ...disabled('keepalived.service') }, forwarding])
+    expect([result.startsKeepalived, ...listStates(result)]).toEqual([
+      false,
+      'WARNING lost-at-boot',
+      'WARNING lost-at-boot',
+    ])
+    expect(spell(result).slice(0, 3)).toEqual([
+      'keepalived does not start',
+      'keepalived.service is not enabled',
+      'Run: systemctl enable keepalived.service',
+    ])
+  })
+
+  test.each([
+    ['d1', '', 'CRITICAL'],
+    ['d1', 'nopreempt', 'WARNING'],
+    ['d2', '', 'WARNING'],
+  ])('only hurts clients without ip_forward if it takes the VIPs back: %s %s', (host, more, state) => {
+    expect(listStates(judge(host, [keepalived, forwarding], { more }))).toEqual([`${state} lost-at-boot`])
+  })
+
+  test('does not start keepalived without its interface', () => {
+    const link: BootFact = { kind: 'interface', name: 'eth0', type: 'vlan', ...disabled('vlan.service') }
+    const result = judge('d1', [keepalived, link])
+    expect([result.startsKeepalived, spell(result)[0]]).toEqual([
+      false,
+      'the interface eth0 is gone, and keepalived does not start',
+    ])
+  })
+
+  test('gets advice about a bond', () => {
+    expect(
+      listStates(
+        judge('d1', [keepalived, { kind: 'interface', name: 'eth0', type: 'bond', effect: 'restored' }]),
+      ),
+    ).toEqual(['OK deaf-at-boot'])
+  })
+
+  test.each<[string, Scene, BootAnswer['strict'], string[], boolean]>([
+    ['an unknown keyword', { more: 'colour red' }, undefined, [], true],
+    [
+      'the same with reload_check_config',
+      { more: 'colour red' },
+      'yes',
+      ['WARNING file-prevents-start'],
+      false,
+    ],
+    ['only reload_check_config', {}, 'yes', [], true],
+    ['the same with an insecure script', {}, 'insecure', ['WARNING file-prevents-start'], false],
+    [
+      'a missing interface',
+      { description: { interfaces: ['lo'] } },
+      undefined,
+      ['WARNING file-prevents-start'],
+      false,
+    ],
+    ['an edited file', { description: { loaded: 'no' } }, undefined, ['WARNING file-not-loaded'], true],
+    [
+      'a file that may be edited',
+      { description: { loaded: 'unknown' } },
+      undefined,
+      ['UNKNOWN boot-unknown'],
+      true,
+    ],
+  ])('with %s', (_, scene, strict, states, starts) => {
+    const result = judge('d1', [keepalived], scene, { strict })
+    expect([listStates(result), result.startsKeepalived]).toEqual([states, starts])
+  })
+
+  test('may lose what only ipvsadm has set', () => {
+    const about = { services: [`TCP ${vip}:80`], realServers: [web] }
+    const reports = [
+      reportOf({ host: 'd1', check: 'check_ipvs_drift' }, 'weight-differs', 'weight 0, expected 1', {
+        about,
+      }),
+    ]
+    expect(spell(judge('d1', [keepalived], { reports }))[0]).toBe(
+      `the weight of ${web} in TCP ${vip}:80 may be gone`,
+    )
+    const entries = [vip, web].map(name => [name, '/etc/rc.local:3'] as const)
+    expect(judge('d1', [keepalived], { reports }, { entries }).concerns).toEqual([])
+  })
+})
+
+describe('a real server', () => {
+  const program: BootFact = { kind: 'service', name: 'TCP 80', effect: 'restored' }
+  const address: BootFact = { kind: 'vip', name: vip, device: 'lo', effect: 'not found' }
+  const arp: BootFact = {
+    kind: 'setting',
+    name: 'net.ipv4.conf.all.arp_ignore',
+    value: '1',
+    effect: 'not found',
+  }
+  const ofWindows = {
+    effect: 'lost',
+    obstacle: { reason: 'line ends', line: 1, name: '/etc/init.d/lvs_real' },
+  } as const
+
+  test('with a script that cannot run has one concern', () => {
+    const result = judge(web, [program, { ...address, ...ofWindows }, { ...arp, ...ofWindows }])
+    expect(listStates(result)).toEqual(['CRITICAL lost-at-boot'])
+    expect(spell(result).slice(0, 2)).toEqual([
+      `the VIP ${vip} on lo and net.ipv4.conf.all.arp_ignore = 1 are gone, and the clients that the directors send there get no answer`,
+      '/etc/init.d/lvs_real cannot run: it has Windows line ends (CR LF)',
+    ])
+  })
+
+  test.each<[string, BootFact[], string[]]>([
+    ['a VIP that was not found', [program, address], ['WARNING not-found-at-boot']],
+    [
+      'a VIP that a closed file may restore',
+      [program, { ...address, hiddenBy: 0 }],
+      ['UNKNOWN boot-unknown'],
+    ],
+    [
+      'the VIP without arp_ignore',
+      [program, { ...address, effect: 'restored' }, { ...arp, ...ofWindows }],
+      ['CRITICAL lost-at-boot'],
+    ],
+    [
+      'neither service nor VIP',
+      [
+        { ...program, ...disabled('a.service') },
+        { ...address, ...ofWindows },
+      ],
+      ['WARNING lost-at-boot', 'WARNING lost-at-boot'],
+    ],
+    [
+      'an address that the directors use',
+      [{ ...address, kind: 'address', name: web }],
+      ['WARNING not-found-at-boot'],
+    ],
+    ['another address', [{ ...address, kind: 'address', name: '192.0.2.99' }], []],
+  ])('%s', (_, facts, states) => {
+    const gaps = [{ subject: 'a script', reason: 'permission denied', actions: [] }]
+    expect(listStates(judge(web, facts, {}, { gaps }))).toEqual(states)
+  })
+
+  test('with an older agent: it cannot tell, and shows the way out', async () => {
+    const cluster: Cluster = makePair()
+    const host =
+      makePlan(cluster.directors, emptySite).hosts.find(({ kind }) => kind === 'real server') ?? expect.fail()
+    const asked: string[] = []
+    const command: Probes['command'] = async (_, argv) => {
+      asked.push(argv.at(-1) ?? '')
+      return success({
+        exitCode: 3,
+        signal: undefined,
+        stdout: "LVS CLUSTER UNKNOWN - unknown option '--boot'\n",
+        stderr: '',
+        cut: false,
+      })
+    }
+    const asking = {
+      probes: { ...probesThatAnswer(failure('missing', 'no such file')), command },
+      deadline: makeManualDeadline(),
+      checks: { check_lvs_realserver: async () => check },
+      site: { ...emptySite, transport: 'ssh' },
+      options: {},
+    } as unknown as Asking
+    const result = await predictReturn(cluster, host, asking)
+    expect(asked).toEqual([
+      expect.stringMatching(`--call 'check_lvs_realserver .*--vip ${vip} -p 80.*' --boot$`),
+    ])
+    expect([listStates(result), spell(result)[2]]).toEqual([
+      ['UNKNOWN boot-unknown'],
+      'Install nagios-plugins-lvs 0.9.0 or later there',
+    ])
+  })
+})
