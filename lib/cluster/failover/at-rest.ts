@@ -21,15 +21,20 @@ import { readSurveyed } from './surveyed.ts'
 /** The largest clusters need so many seconds. The alarms of this run matter more than its predictions. */
 const leastSeconds = 3
 
+const subject = 'the next failover'
+const noTime: Gap = { subject, reason: 'no time was left', actions: [fix('Use a larger -t')] }
+
 /**
  * The weaknesses of a cluster in which nothing is wrong, and nothing is changing. Otherwise undefined: a prediction would
  * only repeat a fault in other words, or would be over in a moment.
  */
 export function foreseeAtRest(gathered: Gathered, found: Found): RestingOutlook | undefined {
   const { directors, asking } = found
-  if (directors.length < 2 || secondsLeft(asking.deadline) < leastSeconds || isDisturbed(gathered, directors))
-    return undefined
   const command = writeCommandLine('what-if', asking.options)
+  if (directors.length < 2) return { command, weaknesses: [], unseen: [] }
+  if (isDisturbed(gathered, directors)) return undefined
+  if (secondsLeft(asking.deadline) < leastSeconds)
+    return { command, weaknesses: [], unseen: [noTime], undecided: 'all' }
   const older = directors.filter(each => !hasDescribedTrackers(each))
   if (older.length > 0) return { command, weaknesses: [], unseen: [describeOlder(older)] }
   const cluster = readSurveyed(gathered, found)
@@ -148,12 +153,12 @@ function describeOlder(directors: readonly Director[]): Gap {
     3,
   )
   return {
-    subject: 'the next failover',
+    subject,
     reason: `the trackers of ${names} are unknown`,
     actions: [fix(`Install version 0.9.0 or later of nagios-plugins-lvs on ${names}`)],
   }
 }
 
 function describeDoubt({ text, because = text, actions }: Weakness): Gap {
-  return { subject: 'the next failover', reason: because, actions: actions.slice(0, 1) }
+  return { subject, reason: because, actions: actions.slice(0, 1) }
 }

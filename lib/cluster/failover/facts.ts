@@ -52,7 +52,7 @@ export interface RestingOutlook extends Pick<Outlook, 'weaknesses' | 'unseen'> {
   /** The call of `lvs-checks what-if` for this cluster. */
   readonly command: string
   /** Keys of weaknesses that this run can neither show nor rule out. */
-  readonly undecided?: readonly string[]
+  readonly undecided?: readonly string[] | 'all'
 }
 
 declare module '../facts.ts' {

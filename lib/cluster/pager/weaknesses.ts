@@ -22,7 +22,7 @@ interface WeakSpot {
  * @param command the call of `lvs-checks what-if` for this cluster
  */
 export function listWeaknesses({ outlook }: ClusterFacts, told: Levels, command: string): WeakSpot[] {
-  const { weaknesses = [], undecided } = outlook ?? {}
+  const { weaknesses, undecided = [] } = outlook ?? { weaknesses: [], undecided: 'all' as const }
   const found = weaknesses.flatMap(weakness => {
     const { rule, about, values, keys } = weakness
     const cause = toCause(
@@ -32,7 +32,7 @@ export function listWeaknesses({ outlook }: ClusterFacts, told: Levels, command:
     return keys.map((key): WeakSpot => ({ key: prefix + key, level: 'WARNING', cause }))
   })
   const isUndecided = (key: string) =>
-    outlook === undefined ? key.startsWith(prefix) : undecided?.some(each => prefix + each === key)
+    undecided === 'all' ? key.startsWith(prefix) : undecided.some(each => prefix + each === key)
   const kept = [...told.keys()].filter(key => isUndecided(key) && !found.some(each => each.key === key))
   const phrase = 'the next failover had a weakness, and the check cannot tell yet whether it has ended'
   const cause = toCause({ rule: 'cannot-predict', phrase, about: {}, values: {} }, [

@@ -97,7 +97,7 @@ export function probesOf(directors: readonly Director[], site = '', asked: strin
         cut: false,
       })
     },
-    ping: async ({ host }) => ping(host, true),
+    ping: async ({ target }) => ping(target, true),
     tcp: async () =>
       success({ connection, received: '', bytes: 0, found: [], ended: 'not read', totalMs: 1 }),
   }
@@ -131,7 +131,7 @@ function tableOf({ virtualServers }: Model, weights: NonNullable<Director['weigh
     [...servicesOf(block)].map(service => ({
       key: formatService(service),
       scheduler: block.scheduler,
-      servers: block.realServers.flatMap(({ address, port, method, weight }) =>
+      servers: block.realServers.flatMap(({ address, port = 80, method, weight }) =>
         weights[address] === null ? [] : [[address, port, method, weights[address] ?? weight, 0] as const],
       ),
     })),

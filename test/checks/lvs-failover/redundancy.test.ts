@@ -183,6 +183,14 @@ describe('mails', () => {
     expect(ask(await gather(pair(weak), { words }), '--about', 'redundancy', ...words).state).toBe('OK')
   })
 
+  test('a run without time for predictions does not end the alarm', async () => {
+    const monitor = new Monitor('redundancy')
+    monitor.settle(await gather(pair(weak)))
+    const facts = await gather(pair(weak))
+    const outlook = { command: '', weaknesses: [], unseen: [], undecided: 'all' } as const
+    expect(monitor.settle({ ...facts, outlook })).toEqual([])
+  })
+
   test('a second weakness is news', async () => {
     const both = (priority: number) =>
       script('chk_disk', 'weight -5') + weak(priority).replace('track_script {', '$&\nchk_disk')
