@@ -105,6 +105,7 @@ function makeCases(config: string, table: string, http: string, tcp: string): re
     at('check_keepalived_config', { config, copy: true }, 'is correct'),
     at('check_ipvs_drift', { config, table, 'per-service': true }, 'virtual server'),
     at('check_lvs_director', { hostname: '127.0.0.1', port: http }, 'answers ping'),
+    at('check_lvs_failover', { site: '/no/such/site.yaml' }, '/no/such/site.yaml', 'UNKNOWN'),
     at('check_lvs_realserver', { hostname: '127.0.0.1', port: [http], url: path }, '200 OK'),
     at('check_vip_conflict', { hostname: ['127.0.0.1'], count: '3' }, 'loopback', 'UNKNOWN'),
     at('check_vip_ping', { hostname: ['127.0.0.1'], packets: '1', verbose: '2' }, ' ms'),

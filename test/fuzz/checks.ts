@@ -31,6 +31,7 @@ const answers = ['keepalived-killed', 'no-master', 'quorum-lost'].map(name => {
 
 const calls = [
   `check_lvs_cluster lvs1=${fixedFile} --ssh --since 7d -t 5`,
+  `check_lvs_failover lvs1=${fixedFile} lvs2=${fixedFile} --ssh -t 5`,
   'check_keepalived_config --config keepalived.conf --peer peer.conf',
   'check_ipvs_drift --config keepalived.conf -t 1',
   'check_lvs_director --config keepalived.conf --firewall -t 1',
