@@ -13,6 +13,8 @@ interface Changes {
 interface Defect {
   /** The first release without it. A distribution may have fixed it earlier. */
   readonly fixedIn: string
+  /** Earlier releases are known not to have it. */
+  readonly since?: string
   isMet(changes: Changes): boolean
 }
 
@@ -31,6 +33,7 @@ export const defects = {
       ),
   },
   'weight stays': {
+    since: '2.2.0',
     fixedIn: '2.2.2',
     isMet: ({ differences }) =>
       differences.some(each => keywordOf(each) === 'weight' && each.within[0]?.[0] === 'virtual_server'),
@@ -53,11 +56,17 @@ export const defects = {
       ),
   },
   'checker crashes': {
+    since: '2.2.8',
     fixedIn: '2.3.4',
     isMet: ({ services }) =>
       services.some(
         ({ before, after, isRemade }) =>
-          !isRemade && before?.block.sorryServer && after && !after.block.sorryServer,
+          !isRemade &&
+          after !== undefined &&
+          after.block.sorryServer === undefined &&
+          before?.members.some(
+            ({ isSorry, weight }) => isSorry && (weight !== undefined || before.block.sorryServer?.inhibit),
+          ) === true,
       ),
   },
 } as const satisfies Record<string, Defect>
@@ -66,9 +75,11 @@ export type DefectName = keyof typeof defects
 
 export function listDefects(changes: Changes): DefectName[] {
   const names = Object.keys(defects) as DefectName[]
-  return names.filter(
-    name => isNewer(defects[name].fixedIn, changes.loaded.global.version) && defects[name].isMet(changes),
-  )
+  const { version } = changes.loaded.global
+  return names.filter(name => {
+    const { since, fixedIn, isMet }: Defect = defects[name]
+    return !isNewer(since, version) && isNewer(fixedIn, version) && isMet(changes)
+  })
 }
 
 function keywordOf({ before, after }: Difference): string {

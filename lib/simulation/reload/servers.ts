@@ -41,9 +41,8 @@ export function planServer(real: RealServer, former: Former | undefined, isKnown
     if (returns === 'surely') return { ...same, weight, isAlive: true, returns: isDown ? returns : undefined }
     return { ...same, isAlive: false, returns: isDown ? returns : undefined }
   }
-  // A weight is only sent with a real server that is in the kernel.
-  const isSent =
-    !isKnown || (member.weight !== undefined && (weight !== loaded.weight || real.method !== loaded.method))
+  // This also adds a real server again that somebody has removed.
+  const isSent = !isKnown || weight !== loaded.weight || real.method !== loaded.method
   const isByHand =
     loaded.dynamicWeight === false && member.weight !== loaded.weight && member.weight !== weight
   const byHand = isByHand ? (isSent ? 'undone' : 'kept') : undefined

@@ -111,7 +111,7 @@ function listFormers(pool: Pool | undefined): Former[] {
   })
 }
 
-function isReplacedBySorry({ members }: Pool): boolean {
+export function isReplacedBySorry({ members }: Pool): boolean {
   return members.some(each => each.isSorry && isServing(each))
 }
 

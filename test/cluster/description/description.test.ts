@@ -3,13 +3,17 @@ import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { compareModels } from '../../../lib/checks/keepalived-config/pair/gather/compare.ts'
 import { findDifference } from '../../../lib/cluster/description/compare-copy.ts'
+import { makeOutline, unpackOutline } from '../../../lib/cluster/description/outline.ts'
+import { pack, unpack as unpackText } from '../../../lib/cluster/description/pack.ts'
 import { readDescription } from '../../../lib/cluster/description/read.ts'
 import { makeChecksum } from '../../../lib/cluster/description/without-secrets.ts'
 import { describeCluster } from '../../../lib/cluster/gather/plan-layout.ts'
 import { makePlan } from '../../../lib/cluster/plan/make-plan.ts'
 import { emptySite } from '../../../lib/cluster/plan/site.ts'
 import type { Model } from '../../../lib/parsers/keepalived/model.ts'
+import { readConfig } from '../../../lib/parsers/keepalived/read.ts'
 import { directorConfig } from '../../lab/config.ts'
+import { sourcesOf } from '../../support/config-sources.ts'
 import { describeConfig, instance, irregularConfig, modelOf, repack, unpack } from './support.ts'
 
 const fixtures = join(import.meta.dirname, '../../fixtures')
@@ -51,6 +55,37 @@ describe('the monitoring host learns from a description what it learns from the 
     for (const [at, [original, received]] of pairs.entries()) {
       const [peer, receivedPeer] = pairs.at(at - 1) ?? expect.fail()
       expect(compare(received, receivedPeer)).toEqual(compare(original, peer))
+    }
+  })
+
+  test('all that predictions need', () => {
+    const extract = ({ instances, virtualServers }: Model) =>
+      JSON.stringify(
+        [instances.map(each => each.candidate?.trackers), virtualServers],
+        [
+          ...[
+            'kind',
+            'name',
+            'weight',
+            'alpha',
+            'sorryServer',
+            'inhibit',
+            'realServers',
+            'inhibitOnFailure',
+            'dynamicWeight',
+          ],
+          ...['upper', 'lower', 'checkers', 'timeout', 'delayLoop', 'retry', 'delayBeforeRetry', 'warmup'],
+        ],
+      )
+    for (const [original, received] of pairs) expect(extract(received)).toBe(extract(original))
+  })
+
+  test('each line of the file, as an outline', () => {
+    for (const config of configs) {
+      const { trees } = readConfig(sourcesOf(config), { configId: 'd1', version: '2.2.7' }).parsed
+      expect(unpackOutline(receive(describeConfig(config)).outline ?? '')).toEqual({
+        entries: makeOutline(trees),
+      })
     }
   })
 
@@ -101,6 +136,20 @@ virtual_server 192.0.2.10 80 {
     expect(strip('Tr0ub4d0')).toBe(strip('hunter2'))
   })
 
+  test.each(['Tr0ub4d0', '48151623', '10.1.2.3'])('no other part of a description contains %s', secret => {
+    const more = `SSL {\npassword ${secret}\n}\nvrrp_track_process p {\nprocess proxy ${secret}\n}\nauth_pas ${secret}`
+    const misplaced = instance({
+      name: 'X',
+      id: 53,
+      vips: [`auth_pass ${secret}`],
+      more: `authentication {\nauth_type PASS auth_pass ${secret}\n}`,
+    })
+    const sent = JSON.parse(describeConfig(`${config(secret)}\n${more}\n${misplaced}`, {}, '2.4.3'))
+    const packed = ['outline', 'balancing', 'candidates'].map(key => unpackText(sent[key]))
+    expect(packed[0]).toContain('/bin/ask')
+    expect(`${packed} ${JSON.stringify(sent.mistakes)}`).not.toContain(secret)
+  })
+
   test('two directors with different ones are told apart', () => {
     const [one, other] = ['secret1', 'secret2'].map(each => receive(describeWith(each)).model) as [
       Model,
@@ -141,6 +190,9 @@ virtual_server 192.0.2.10 80 {
 test('500 virtual and 2,000 real servers fit into an answer of NRPE', () => {
   const answer = describeConfig(irregularConfig())
   expect(answer.length).toBeLessThan(65_000)
+  expect(receive(answer).model.isAbridged).toBeUndefined()
+  expect(receive(answer).model.instances[0]?.candidate).toBeDefined()
+  expect(unpackOutline(receive(answer).outline ?? '')?.lacksServers).toBe(true)
   expect(receive(answer).model.virtualServers.flatMap(each => each.realServers)).toHaveLength(2_000)
 })
 
@@ -163,6 +215,7 @@ describe('a hostile answer', () => {
     ['a mark without a file', () => change(/"mark":\[0/, '"mark":[7')],
     ['a second line in its path', () => withKeys({ file: '/a\ncommand[x]=/bin/sh' })],
     ['a relative path, which could be an option', () => withKeys({ file: '--help' })],
+    ['settings for fewer blocks', () => withKeys({ balancing: pack('[[{}],[0]]') })],
     ['100 MB', () => repack(answer, ' '.repeat(100_000_000))],
     ['millions of objects', () => repack(answer, `[]\n[${'{},'.repeat(2_000_000)}{}]`)],
     ['deep nesting', () => repack(answer, `[]\n${'['.repeat(100_000)}${']'.repeat(100_000)}`)],
@@ -181,6 +234,15 @@ describe('a hostile answer', () => {
       ok: false,
       text: expect.stringContaining('more than 20000 services'),
     })
+  })
+
+  test('a damaged outline only costs itself', () => {
+    for (const text of [
+      '',
+      '{"entries":[[1]]}',
+      `{"entries":${'[["a","","",'.repeat(50)}[]${']]'.repeat(50)}}`,
+    ])
+      expect(unpackOutline(receive(withKeys({ outline: pack(text) })).outline ?? '')).toBeUndefined()
   })
 
   test('a later agent may send more keys', () => {

@@ -3,8 +3,10 @@ import { elsewhere, fix, look } from '../../../core/action.ts'
 import type { Gap } from '../../../core/gap.ts'
 import { joinWords } from '../../../core/text.ts'
 import type { Edit } from '../../../simulation/reload/plan.ts'
+import { isReplacedBySorry } from '../../../simulation/reload/services.ts'
 import type { Cluster } from '../cluster.ts'
 import type { Concern } from '../prediction.ts'
+import { nameServices } from '../services/words.ts'
 import type { Pending } from './pending.ts'
 
 const script =
@@ -61,7 +63,14 @@ export function listGaps({ host, plan, loaded, next, waiting, source }: Pending)
   const devices = areKnown
     ? []
     : [...new Set(next.whole?.interfaces.map(({ name }) => name)).difference(used)]
+  const replaced = plan.services.filter(({ before }) => before !== undefined && isReplacedBySorry(before))
   return [
+    replaced.length > 0
+      ? gap(
+          `the real servers of ${nameServices(replaced)} on ${host}`,
+          'the table only shows the sorry server, so the prediction assumes that they are down',
+        )
+      : [],
     plan.compared === 'not the virtual servers'
       ? gap(
           `rare keywords of the virtual servers on ${host}`,

@@ -6,7 +6,7 @@ import { count, joinWords, plural } from '../../../core/text.ts'
 import type { ServiceCourse } from '../../../simulation/ipvs/course.ts'
 import { countEntries, failChecks, serve } from '../../../simulation/ipvs/outcome.ts'
 import { addressesOf, countOpen, isServing, type Member, type Pool } from '../../../simulation/ipvs/pool.ts'
-import { timeToNotice } from '../../../simulation/ipvs/timing.ts'
+import { timeToAdmit, timeToNotice } from '../../../simulation/ipvs/timing.ts'
 import type { ServerPlan } from '../../../simulation/reload/servers.ts'
 import type { ServicePlan } from '../../../simulation/reload/services.ts'
 import type { Concern } from '../prediction.ts'
@@ -44,9 +44,15 @@ interface Finding {
 export function judgeServices(setting: Setting): Concern[] {
   const { host, plan, next } = setting.pending
   const findings = plan.services.flatMap(service =>
-    [judgeRemoval, judgeOutcome, judgeDeparture, judgeReturn, judgeHealth, judgeHandwork].flatMap(judge =>
-      judge(service, setting),
-    ),
+    [
+      judgeRemoval,
+      judgeOutcome,
+      judgeAdmission,
+      judgeDeparture,
+      judgeReturn,
+      judgeHealth,
+      judgeHandwork,
+    ].flatMap(judge => judge(service, setting)),
   )
   return [...Map.groupBy(findings, ({ id, state, kind }) => `${id} ${state} ${kind}`).values()].flatMap(all =>
     all.slice(0, 1).map(({ id, state, mark, describe }) => {
@@ -168,6 +174,30 @@ function judgeOutcome(service: ServicePlan, setting: Setting): Finding[] {
     actions: [fix(action)],
   })
   return [{ id, state, kind: `${start}${because}`, service, mark: after.block.mark, describe }]
+}
+
+/** A failover takes about so many seconds. */
+const usualGap = 5
+
+/** With alpha, a new real server waits for its first check. But the old ones go at once. */
+function judgeAdmission(service: ServicePlan, { isActive }: Setting): Finding[] {
+  const { before, after, servers } = service
+  const members = servers.filter(isServing)
+  const isWaiting = ({ isNew, real }: ServerPlan) => isNew && real.checkers.some(({ alpha }) => alpha)
+  if (before === undefined || members.length === 0 || !members.every(isWaiting)) return []
+  if (!isActive(service) || serve(before).outcome !== 'served') return []
+  const { most = Number.POSITIVE_INFINITY } = timeToAdmit(members, 'warmup') ?? {}
+  const wait = Number.isFinite(most) ? `for up to ${formatSeconds(most)}` : 'until a health check has passed'
+  const describe = (services: string) => ({
+    text: `clients of ${services} get ${after?.block.sorryServer ? 'the sorry server' : 'no answer'} ${wait}`,
+    because:
+      'keepalived takes all its real servers for new, and with alpha they must pass their checks first',
+    actions: [fix('Add the new real servers with one reload and remove the old ones later, or lower warmup')],
+  })
+  const state = most > usualGap ? 'CRITICAL' : 'WARNING'
+  return [
+    { id: 'servers-would-wait', state, kind: wait, service, members, mark: after?.block.mark, describe },
+  ]
 }
 
 function judgeDeparture(service: ServicePlan, { isActive, isLive }: Setting): Finding[] {

@@ -168,6 +168,12 @@ describe('the verdict', () => {
       secondDown,
       'd1 WARNING dead-server-would-return',
     ],
+    [
+      'all real servers are new, with alpha',
+      both(config => config.replaceAll('192.0.2.2', '192.0.2.3')),
+      { loaded: add('service', 'alpha\nwarmup 20') },
+      'd1 CRITICAL servers-would-wait',
+    ],
     ['only its interval changes', { d1: replace('delay_loop 5', 'delay_loop 4') }, secondDown],
     [
       'a weight of ipvsadm stays',
@@ -184,7 +190,7 @@ describe('the verdict', () => {
     [
       'a weight on an old keepalived',
       { d2: replace('weight 1', 'weight 3') },
-      { version: '2.1.5' },
+      { version: '2.2.1' },
       'd2 WARNING keepalived-defect',
     ],
     [
