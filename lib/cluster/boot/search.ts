@@ -37,6 +37,7 @@ export function conclude(
 
 /** With CR LF in only some lines, the other lines of a script may still work. */
 function isCertain(obstacle: Obstacle | undefined): boolean {
+  if (obstacle?.isUnused) return false
   if (obstacle?.reason === 'line ends') return obstacle.line === 1
   return (
     obstacle !== undefined && !['not called', 'not read', 'unknown restart policy'].includes(obstacle.reason)

@@ -268,6 +268,23 @@ describe('a real server', () => {
     expect((await ask(nat, saved, route)).show(/254/)).toEqual(['192.0.2.254, restored'])
   })
 
+  test('a broken script that nothing calls may be an old copy', async () => {
+    const files = { '/usr/local/bin/lvs_real': writeVipScript('192.0.2.10').replaceAll('\n', '\r\n') }
+    expect((await ask(call, files)).show(/\.10$/)).toEqual(['192.0.2.10, not found, line ends'])
+  })
+
+  test('a long script for the packet filter does not hide the rest', async () => {
+    const rules = Array.from(
+      { length: 6_000 },
+      (_, at) => `/sbin/iptables -A INPUT -p udp --dport ${at} -j DROP`,
+    )
+    const files = {
+      '/etc/rc.local': `#!/bin/sh\n${rules.join('\n')}\n/opt/vip start`,
+      '/opt/vip': writeVipScript('192.0.2.10'),
+    }
+    expect((await ask(call, files)).show(/\.10$/)).toEqual(['192.0.2.10, restored'])
+  }, 60_000)
+
   test('scripts that call each other come to an end', async () => {
     const calls = Array.from({ length: 200 }, (_, at) => `/opt/a ${at}; /opt/b ${at}`).join('\n')
     const files = {

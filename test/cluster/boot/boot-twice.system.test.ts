@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { HeardBoot } from '../../../lib/cluster/boot/read.ts'
 import { makePermanent } from '../../../lib/cluster/predict/reboot/actions.ts'
+import { clean } from '../../../lib/core/text.ts'
 import { makeBareRoot } from '../../support/bare-root.ts'
 import type { BootedHost } from '../../support/booted-host.ts'
 import { until } from '../../support/host.ts'
@@ -125,11 +126,12 @@ need(
   test('after the printed commands, the agent finds everything, and a second boot brings it', async () => {
     const open = answer.facts.filter(({ effect }) => effect !== 'restored')
     const commands = open.map(fact => makePermanent([fact], true)[0]?.command ?? 'ln -s bash /bin/ksh93')
-    await host.type([...new Set(commands)].join('\n'), 120)
+    await host.type([...new Set(commands)].map(clean).join('\n'), 120)
     const { facts } = await askAgent(host, ...calls)
     expect(facts.filter(({ effect }) => effect !== 'restored')).toEqual([])
-    for (const path of ['/etc', '/usr/local', '/usr/bin/ksh93'])
-      execFileSync('cp', ['-aT', host.path(path), join(root, path)])
+    // A host only changes a layer above its root. A direct copy would empty the files that both share.
+    await host.type('tar -C / -cf /root/changes.tar etc usr/local usr/bin/ksh93')
+    execFileSync('tar', ['-C', root, '-xf', host.path('/root/changes.tar')])
     const second = await boot(root, stack)
     await until(
       'keepalived to start its service',

@@ -1,3 +1,6 @@
+import { execFileSync } from 'node:child_process'
+import { readdirSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import type { BootAnswer, BootFact } from '../../../lib/cluster/boot/facts.ts'
 import type { OwnDescription } from '../../../lib/cluster/description/description.ts'
@@ -14,11 +17,13 @@ import { makeCluster } from '../../../lib/cluster/predict/read-cluster.ts'
 import { judgeReturn, type Return } from '../../../lib/cluster/predict/reboot/judge.ts'
 import { predictReturn } from '../../../lib/cluster/predict/reboot/predict.ts'
 import { spellHint } from '../../../lib/core/action.ts'
+import { clean } from '../../../lib/core/text.ts'
 import { failure, success } from '../../../lib/probe/outcome.ts'
 import type { Probes } from '../../../lib/probe/probes.ts'
 import { check } from '../../../plugins/check_lvs_realserver.ts'
 import { makeManualDeadline } from '../../support/deadline.ts'
 import { probesThatAnswer } from '../../support/probes.ts'
+import { makeFolder } from '../../support/temporary.ts'
 import { describeConfig, instance } from '../description/support.ts'
 import { reportOf } from '../support.ts'
 
@@ -123,6 +128,22 @@ describe('a director', () => {
     expect([result.startsKeepalived, spell(result)[0]]).toEqual([
       false,
       'the interface eth0 is gone, and keepalived does not start',
+    ])
+  })
+
+  test('gets a command that writes a setting of IPVS, and loads the module before it', () => {
+    using folder = makeFolder()
+    const setting: BootFact = {
+      kind: 'setting',
+      name: 'net.ipv4.vs.sync_threshold',
+      value: '1 10',
+      effect: 'not found',
+    }
+    const command: string = judge('d1', [keepalived, setting]).concerns[0]?.actions[0]?.command ?? ''
+    execFileSync('sh', ['-c', clean(command).replace(/\/etc\/[\w.-]+/g, folder.path)])
+    expect(readdirSync(folder.path).map(name => readFileSync(join(folder.path, name), 'utf8'))).toEqual([
+      'net.ipv4.vs.sync_threshold = 1 10\n',
+      'ip_vs\n',
     ])
   })
 

@@ -27,7 +27,7 @@ export function judgeScript(facts: ScriptFacts | undefined, options: RealServerO
   const ofBackup: Finding[] = judgeBackup(backups, options)
   if (flaw === undefined)
     return [
-      state('OK', `the VIP script ${path} has no fault in its mode, its first line or its line ends`),
+      state('OK', `the VIP script ${path} is executable, and has a valid first line and Unix line ends`),
       ...ofBackup,
     ]
   const isFromEditor: boolean = flaw.reason === 'line ends' || flaw.reason === 'byte order mark'

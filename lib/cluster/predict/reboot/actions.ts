@@ -6,9 +6,6 @@ import { quoteWord } from '../../../core/shell-word.ts'
 import type { Obstacle } from '../../../probe/host/boot/source.ts'
 import type { BootFact } from '../../boot/facts.ts'
 
-/** Its name sorts after 99-sysctl.conf, so its lines win. */
-const sysctlFile = '/etc/sysctl.d/99-zz-lvs.conf'
-
 /** How to make some facts permanent. They have the same obstacle, or else the same kind. */
 export function makePermanent(facts: readonly [BootFact, ...BootFact[]], hasSystemd: boolean): Action[] {
   const [{ obstacle }] = facts
@@ -46,7 +43,7 @@ function removeObstacle(obstacle: Obstacle, facts: readonly BootFact[], hasSyste
       if (detail === 'nmcli')
         return [runCommand(`nmcli connection modify ${word} connection.autoconnect yes`)]
       if (detail === 'ifupdown')
-        return [runCommand(`echo ${quoteWord(`auto ${name}`)} >>/etc/network/interfaces`)]
+        return [runCommand(`sed -i ${quoteWord(`$a auto ${name}`)} /etc/network/interfaces`)]
       return [
         fix(
           `Remove the line with ${detail === 'ifcfg' ? 'ONBOOT=no or ONPARENT=no' : 'autoconnect=false'} from ${name}`,
@@ -91,7 +88,7 @@ function addToBoot(facts: readonly [BootFact, ...BootFact[]], hasSystemd: boolea
       const commands: string[] = facts.map(
         each => `ip address replace ${each.name}/${familyOf(each.name) === 4 ? 32 : 128} dev ${each.device}`,
       )
-      return fix('Add it at boot', writeUnit(`lvs-vip-${name.replaceAll(':', '-')}`, ...commands))
+      return fix('Add it at boot', writeUnit(`lvs-vip-${name}`, ...commands))
     }
     case 'mark':
       return fix('Save the rules of the packet filter, and enable the service that loads them')
@@ -101,26 +98,45 @@ function addToBoot(facts: readonly [BootFact, ...BootFact[]], hasSystemd: boolea
 }
 
 function writeSettings(facts: readonly BootFact[]): Action {
-  const lines: string = facts.map(({ name, value }) => quoteWord(`${name} = ${value}`)).join(' ')
-  const module: string = facts.some(({ name }) => name.startsWith('net.ipv4.vs.'))
-    ? ` && ${loadModule('ip_vs').command}`
-    : ''
-  return runCommand(`printf '%s\\n' ${lines} >>${sysctlFile}${module}`)
+  // These names sort after 99-sysctl.conf, so their lines win.
+  const files = facts.map(
+    ({ name, value }): File => [`/etc/sysctl.d/99-zz-${toFileName(name)}.conf`, `${name} = ${value}`],
+  )
+  const isOfIpvs: boolean = facts.some(({ name }) => name.startsWith('net.ipv4.vs.'))
+  return fix('Write it into sysctl.d', writeFiles(...files, ...(isOfIpvs ? [listModule('ip_vs')] : [])))
 }
 
 function loadModule(name: string): Action {
-  return runCommand(
-    `echo ${quoteWord(name)} >${quoteWord(`/etc/modules-load.d/${posix.basename(name)}.conf`)}`,
-  )
+  return fix(`Load ${name} at boot`, writeFiles(listModule(name)))
+}
+
+function listModule(name: string): File {
+  return [`/etc/modules-load.d/${toFileName(name)}.conf`, name]
 }
 
 /** `systemctl enable` refuses an init script without a header, which the usual VIP script lacks, and also a unit with its name. */
 function writeUnit(name: string, ...commands: readonly string[]): string {
-  const unit = `${name.replace(/[^\w.-]/g, '_').replace(/\.sh$/, '')}.service`
-  const lines: string[] = [
+  const unit = `${toFileName(name)}.service`
+  const file: File = [
+    `/etc/systemd/system/${unit}`,
     ...['[Unit]', 'After=network.target', '[Service]', 'Type=oneshot', 'RemainAfterExit=yes'],
     ...commands.map(command => `ExecStart=${command}`),
     ...['[Install]', 'WantedBy=multi-user.target'],
   ]
-  return `printf '%s\\n' ${lines.map(quoteWord).join(' ')} >/etc/systemd/system/${unit} && systemctl enable ${unit}`
+  return `${writeFiles(file)} && systemctl enable ${unit}`
+}
+
+type File = readonly [path: string, ...lines: string[]]
+
+/** No output may contain `>` or `|`. find can write a file without them. */
+function writeFiles(...files: readonly File[]): string {
+  const words = files.flatMap(([path, ...lines]) => [
+    ...['-fprintf', path],
+    lines.map(line => `${line.replace(/[%\\]/g, '$&$&')}\\n`).join(''),
+  ])
+  return `find / -maxdepth 0 ${words.map(quoteWord).join(' ')}`
+}
+
+function toFileName(name: string): string {
+  return name.replace(/[^\w.-]/g, '-')
 }

@@ -15,6 +15,8 @@ export interface Reference {
 }
 
 const longestLine = 2_000
+/** Characters that the variables of one file may add. */
+const mostExpanded = 100_000
 const stopBranch = /^\(?(?:stop|status|down)(?:\s?\|\s?[\w-]+)*\s?\)/
 const stopFunction = /^(?:function )?(?:\w+_)?stop ?\(\)/
 const removal = /^(?:pre-|post-)?down |\bip (?:-\w+ )*[ar]\w* (?:del|flush)|\bifconfig .* down\b/
@@ -28,6 +30,12 @@ export function listLines(text: string, path: string): Line[] {
   const lines: Line[] = []
   let end: RegExp | undefined
   let begun = ''
+  let room: number = mostExpanded
+  const expand = (whole: string, braced?: string, bare = ''): string => {
+    const value: string = (room > 0 ? variables.get(braced ?? bare) : undefined) ?? whole
+    room -= value.length
+    return value
+  }
   for (const [at, raw] of text.split('\n').entries()) {
     const joined: string = `${begun}${raw.trimEnd()}`.slice(0, longestLine)
     begun = joined.endsWith('\\') ? joined.slice(0, -1) : ''
@@ -42,9 +50,7 @@ export function listLines(text: string, path: string): Line[] {
       if (end.test(plain)) end = undefined
       continue
     }
-    const line: string = plain
-      .replace(/\$\{(\w+)\}|\$(\w+)/g, (whole, braced, bare) => variables.get(braced ?? bare) ?? whole)
-      .slice(0, longestLine)
+    const line: string = plain.replace(/\$\{(\w+)\}|\$(\w+)/g, expand).slice(0, longestLine)
     const [, name, value = ''] = /^(?:export |local |readonly )?(\w+)=([^;]{0,200})$/.exec(line) ?? []
     if (name !== undefined) variables.set(name, value)
     if (line !== '' && !removal.test(line)) lines.push({ text: line, place: `${path}:${at + 1}` })

@@ -49,6 +49,9 @@ const hooks: readonly string[] = [
   '/sbin/ifup-local',
 ]
 
+/** A VIP script is short. */
+const mostLocal = { files: 300, bytes: 16_000 }
+
 export async function readBoot(known: Known, probes: Probes, deadline: Deadline): Promise<Boot> {
   const files = new BootFiles(probes, deadline)
   const services: Services = await Services.read(files)
@@ -124,8 +127,11 @@ async function addDormant(
     await scripts.addScript(name, 'kernel', isCalled ? undefined : { reason: 'init script disabled', name })
   }
   const local = await Promise.all(localFolders.map(folder => files.expand(`${folder}/*`)))
-  for (const name of [...known.scripts, ...local.flat().slice(0, 300)])
-    if (!scripts.has(name)) await scripts.addScript(name, 'caller', { reason: 'not called', name })
+  for (const name of [...known.scripts, ...local.flat().slice(0, mostLocal.files)]) {
+    const about = scripts.has(name) ? undefined : await files.probes.describeFile(name)
+    if (about?.ok && about.value.size <= mostLocal.bytes)
+      await scripts.addScript(name, 'caller', { reason: 'not called', name })
+  }
 }
 
 async function readRuleFiles(files: BootFiles, services: Services): Promise<Source[]> {

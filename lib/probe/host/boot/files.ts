@@ -1,7 +1,7 @@
 import { posix } from 'node:path'
 import type { Deadline } from '../../deadline.ts'
 import { matches } from '../../files/glob.ts'
-import { type Failure, failure, type Outcome } from '../../outcome.ts'
+import { type Failure, failure, type Outcome, success } from '../../outcome.ts'
 import type { Probes } from '../../probes.ts'
 import { scriptLimit } from '../script-flaw.ts'
 
@@ -14,7 +14,8 @@ export interface Unread {
   readonly problem: Failure
 }
 
-const most = { files: 5_000, bytes: 20_000_000, names: 10_000 }
+const most = { files: 5_000, bytes: 30_000_000, names: 10_000 }
+const bytesOfLine = 100
 
 /** Reads the files of a boot within limits, and keeps a list of those that it could not read. */
 export class BootFiles {
@@ -22,7 +23,7 @@ export class BootFiles {
   readonly probes: Probes
   readonly deadline: Deadline
   readonly #folders = new Map<string, Outcome<readonly string[]>>()
-  #files = 0
+  readonly #texts = new Map<string, Promise<Outcome<string | undefined>>>()
   #bytes = 0
 
   constructor(probes: Probes, deadline: Deadline) {
@@ -32,21 +33,17 @@ export class BootFiles {
 
   /** In latin1. undefined for a program in machine code too. Without a topic, a failure does not matter. */
   async read(path: string, topic?: Topic): Promise<string | undefined> {
-    if (++this.#files > most.files || this.#bytes > most.bytes || this.deadline.signal.aborted) {
+    if (this.#texts.size > most.files || this.#bytes > most.bytes || this.deadline.signal.aborted) {
       const problem = failure('timeout', 'the boot has too many files to read them all')
       this.unread.set('', { topic: 'units', problem })
       return undefined
     }
-    const start = await this.probes.readFileStart(path, 4)
-    if (start.ok && start.value.toString('latin1') === '\x7fELF') return undefined
-    const content = start.ok ? await this.probes.readFile(path, scriptLimit) : start
-    if (content.ok) {
-      this.#bytes += content.value.length
-      return content.value.includes(0) ? undefined : content.value.toString('latin1')
-    }
-    // A link to /dev/null hides a file on purpose.
-    if (start.ok || content.kind !== 'malformed') this.#note(path, topic, content)
-    return undefined
+    const text = await this.#texts.getOrInsertComputed(path, () => readText(path, this.probes))
+    if (!text.ok) this.#note(path, topic, text)
+    if (!text.ok || text.value === undefined) return undefined
+    // Each use makes an object for each line.
+    this.#bytes += text.value.length + bytesOfLine * text.value.split('\n').length
+    return text.value
   }
 
   async list(folder: string, topic?: Topic): Promise<readonly string[]> {
@@ -78,4 +75,14 @@ export class BootFiles {
   #note(path: string, topic: Topic | undefined, problem: Failure): void {
     if (topic !== undefined && problem.kind !== 'missing') this.unread.set(path, { topic, problem })
   }
+}
+
+async function readText(path: string, probes: Probes): Promise<Outcome<string | undefined>> {
+  const start = await probes.readFileStart(path, 4)
+  // A link to /dev/null hides a file on purpose.
+  if (!start.ok) return start.kind === 'malformed' ? success(undefined) : start
+  if (start.value.toString('latin1') === '\x7fELF') return success(undefined)
+  const content = await probes.readFile(path, scriptLimit)
+  if (!content.ok) return content
+  return success(content.value.includes(0) ? undefined : content.value.toString('latin1'))
 }

@@ -44,7 +44,8 @@ export class Scripts {
     if (text === undefined || !about?.ok) return
     const flaw = await findFlaw(text, about.value.mode, runner, probes)
     // Enabling a script that cannot run would not help, so its flaw comes first.
-    const own: Obstacle | undefined = flaw === undefined ? obstacle : { ...flaw, name: path }
+    const own: Obstacle | undefined =
+      flaw === undefined ? obstacle : { ...flaw, name: path, ...(obstacle && { isUnused: true }) }
     await this.addLines(
       { kind: 'script', lines: listLines(text, path), obstacle: own },
       'caller',

@@ -23,4 +23,6 @@ export interface Obstacle extends Omit<Flaw, 'reason'> {
   readonly name: string
   /** The other value, the engine of the container, or the program that manages the interface. */
   readonly detail?: string
+  /** Of a script with a flaw: nothing was found that runs it, so it may be an old copy. */
+  readonly isUnused?: true
 }
