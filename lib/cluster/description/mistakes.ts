@@ -33,9 +33,7 @@ export function listMistakes(
   const ofHost = config.readable ? lintInterfaces(config.read.model, present) : []
   const found = [...allowForUnknownFiles(config, isCopy).diagnostics, ...ofHost].map(each => ({
     ...each,
-    isFatal:
-      fatalRules.has(each.rule) ||
-      (each.isFatal === true && each.rule !== 'include-not-copied' && each.rule !== 'include-not-seen'),
+    isFatal: fatalRules.has(each.rule) || each.isFatal === true,
   }))
   const lines = linesOf([config])
   const useExisting = fix(

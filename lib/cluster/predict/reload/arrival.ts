@@ -50,7 +50,10 @@ export function confirmArrival(pending: Pending, cluster: Cluster): Prediction {
     vips: [],
     services: [],
     changes: [],
-    notes: source.next === undefined ? [] : [`the files on ${host} differ from ${what}, and are not loaded`],
+    notes:
+      source.next === undefined || pending.waiting !== undefined
+        ? []
+        : [`the files on ${host} differ from ${what}, and are not loaded`],
     unseen: [
       ...listGaps(pending),
       ...(isUnread && isLive

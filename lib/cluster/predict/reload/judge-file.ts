@@ -2,6 +2,7 @@
 import { elsewhere, fix } from '../../../core/action.ts'
 import type { State } from '../../../core/state.ts'
 import { joinWords, withVerb } from '../../../core/text.ts'
+import type { ConfigRule } from '../../../parsers/keepalived/config-rule.ts'
 import { type DefectName, defects } from '../../../simulation/reload/defects.ts'
 import type { Effect } from '../../../simulation/reload/effects.ts'
 import type { Mistake } from '../../description/description.ts'
@@ -92,10 +93,15 @@ export function judgeMistakes({ host, next, loaded, mistakes }: Pending): Concer
     const rule = findRule(each.rule)
     if (each.isFatal || rule?.state === 'OK' || rule?.state === 'advice' || each.rule === 'include-not-seen')
       return []
-    const state: State = rule?.state === 'CRITICAL' && rule.clients === 'all fail' ? 'CRITICAL' : 'WARNING'
+    const state: State = rule?.state === 'CRITICAL' && isRuinous(rule) ? 'CRITICAL' : 'WARNING'
     const text = `keepalived loads a file with a ${loaded.mistakes === undefined ? '' : 'new '}mistake`
     return { id: 'file-has-mistake', state, text, ...explain(each, host, next) }
   })
+}
+
+/** It costs the director whole blocks, or all clients of a service. */
+function isRuinous({ clients, leavesBlock, breaks }: ConfigRule): boolean {
+  return clients === 'all fail' || leavesBlock === true || breaks?.includes('table') === true
 }
 
 /** Of a file that keepalived loads. */

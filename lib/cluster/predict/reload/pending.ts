@@ -149,7 +149,7 @@ async function readSide(
   const id =
     description?.configId ?? description?.hostName.split('.', 1)[0] ?? copy?.id ?? given['config-id'] ?? name
   const files = await probes.configFiles(path, id, deadline, model.global.version, 'unknown')
-  if (!files.ok) throw new Refusal(`--reload: ${files.text}`, files.hint)
+  if (!files.ok) throw new Refusal(`--reload: ${files.text}`)
   const read = await readWhole(files.value)
   if (!read.ok) throw new Refusal(`--reload: ${read.text}`, read.hint)
   const { model: whole, parsed } = read.value

@@ -72,6 +72,7 @@ function predictSequence(
   const isLoaded = best.played.every(({ changes = [] }) =>
     changes.every(({ effect }) => effect !== 'refused'),
   )
+  const isCorrect = best.played.every(({ concerns }) => concerns.every(({ id }) => id !== 'file-has-mistake'))
   const end = detour?.last ?? (isUsable && isLoaded ? last : undefined)
   const later = end === undefined ? [] : judgeLaterFailures(cluster, end.after, others.length > 0)
   const isMismatch = later.length > 0 || last.concerns.some(({ id }) => id === 'vip-would-split')
@@ -95,7 +96,7 @@ function predictSequence(
       notes: [...(played.notes ?? []), ...(isLast ? notes : [])],
       steps: !isLast
         ? undefined
-        : (detour?.steps ?? (isUsable && isLoaded ? listSteps(best, cluster) : undefined)),
+        : (detour?.steps ?? (isUsable && isLoaded && isCorrect ? listSteps(best, cluster) : undefined)),
     }
   })
 }

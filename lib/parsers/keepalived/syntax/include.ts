@@ -32,10 +32,10 @@ export function readInclude(line: TextLine, changes: Changes): Include | undefin
  * Describes what keepalived does if a file is missing. If the letter requires the file, it reads on and then
  * exits. The letter `m` requires a file with a plain name, but allows a pattern without a match.
  */
-function effectOf(keyword: string, letters: RegExp): { effect: string; isFatal?: true } {
+function effectOf(keyword: string, letters: RegExp): string {
   return letters.test(keyword.slice('include'.length))
-    ? { effect: `with ${keyword} keepalived does not start`, isFatal: true }
-    : { effect: 'keepalived continues without it' }
+    ? `with ${keyword} keepalived does not start`
+    : 'keepalived continues without it'
 }
 
 /** Reports problems of the files that an include finds. */
@@ -62,11 +62,9 @@ function describeMissingParts(
   if (!pattern.includes('{')) return []
   const existing = new Set(files.map(({ identity }) => lastName(identity)))
   const names = expandBraces(pattern).filter(each => !/[*?[]/.test(each) && !existing.has(lastName(each)))
-  const { effect, ...fatality } = effectOf(keyword, /[ba]/)
   return names.map(name => ({
-    ...fatality,
     rule: 'include-missing',
-    text: `cannot include ${quote(name)}, no such file: ${effect}`,
+    text: `cannot include ${quote(name)}, no such file: ${effectOf(keyword, /[ba]/)}`,
     mark,
     hint: [look('Find it', `ls -l ${quoteWord(name)}`)],
     values: { path: name },
@@ -79,7 +77,7 @@ function lastName(path: string): string {
 
 function describeMissing({ keyword, pattern, mark }: Include): Diagnostic {
   const isPattern = /[*?[]/.test(pattern)
-  const { effect, ...fatality } = effectOf(keyword, isPattern ? /[wa]/ : /[mwa]/)
+  const effect = effectOf(keyword, isPattern ? /[wa]/ : /[mwa]/)
   const [, unquoted] = /^(["'])(.*)\1$/.exec(pattern) ?? []
   const action =
     unquoted !== undefined
@@ -89,7 +87,7 @@ function describeMissing({ keyword, pattern, mark }: Include): Diagnostic {
       : /\s/.test(pattern)
         ? fix('Write one include for each file: keepalived reads the whole line as one path')
         : look('Find it', `ls -l ${pattern.replace(/[^*?]+/g, part => quoteWord(part))}`)
-  const facts = { mark, hint: [action], values: { path: pattern }, ...fatality }
+  const facts = { mark, hint: [action], values: { path: pattern } }
   if (isPattern) {
     return { rule: 'include-no-match', text: `no file matches ${quote(pattern)}: ${effect}`, ...facts }
   }
@@ -111,8 +109,8 @@ function describeCycle({ pattern, mark }: Include, file: SourceFile): Diagnostic
 
 function describeSkipped({ keyword, mark }: Include, file: SourceFile): Diagnostic {
   const name = quote(file.path)
-  const { effect, ...fatality } = effectOf(keyword, /[rmwba]/)
-  const facts = { mark, values: { path: file.path }, ...(file.status !== 'unreadable' && fatality) }
+  const effect = effectOf(keyword, /[rmwba]/)
+  const facts = { mark, values: { path: file.path } }
   switch (file.status) {
     case 'executable':
       return {

@@ -110,6 +110,8 @@ describe('the verdict', () => {
       'd2 WARNING reload-would-be-refused',
     ],
     ['a typing mistake', { d2: add('instance', 'nopremt') }, {}, 'd2 WARNING file-has-mistake'],
+    ['a lost brace', { d2: add('top', 'vrrp_script chk {') }, {}, 'd2 CRITICAL file-has-mistake'],
+    ['an empty file', { d2: () => '' }, {}, 'd2 CRITICAL file-has-mistake'],
     ['an old typing mistake', { d2: newServer }, { loaded: add('instance', 'nopremt') }],
     [
       'an old one, and reload_check_config',
