@@ -100,7 +100,7 @@ export async function describeSelf(
     model: withoutSecrets(model),
     interfaces,
     mistakes: listMistakes(readFiles({ ...files.value, read: read.value }), interfaces, false),
-    outline: makeOutline(trees),
+    lines: makeOutline(trees),
   })
 }
 

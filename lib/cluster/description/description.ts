@@ -62,5 +62,5 @@ export interface Mistake {
 
 /** What a director knows about itself, before writeDescription() decides how much of it fits. */
 export interface OwnDescription extends Omit<Description, 'outline' | 'edited'> {
-  readonly outline?: Outline
+  readonly lines?: Outline
 }

@@ -33,9 +33,9 @@ export function writeDescription(described: Outcome<OwnDescription>): string {
 const frame = 200
 
 /** Only predictions need the additions. So they are dropped, the least useful first, if NRPE would cut the answer. */
-function packDescription({ model, outline, interfaces, mistakes, ...rest }: OwnDescription): object {
+function packDescription({ model, lines, interfaces, mistakes, ...rest }: OwnDescription): object {
   const needed = { ...rest, model: packModel(model) }
-  const outlines = outline === undefined ? [] : packOutline(outline)
+  const outlines = lines === undefined ? [] : packOutline(lines)
   const additions = [
     { candidates: packCandidates(model) },
     { balancing: packBalancing(model) },

@@ -22,9 +22,9 @@ export function describeConfig(
   const files = readFiles({ sources: sourcesOf(config), configId: 'd1', version, diagnostics: [] })
   const { read } = files
   const mistakes = listMistakes(files, more.interfaces, false)
-  const [model, outline] = [withoutSecrets(read.model), makeOutline(read.parsed.trees)]
+  const [model, lines] = [withoutSecrets(read.model), makeOutline(read.parsed.trees)]
   const usual = { file: '/etc/keepalived/keepalived.conf', hostName: 'd1', addresses: [], listening: [] }
-  return writeDescription(success({ ...usual, loaded: 'yes', model, outline, mistakes, ...more }))
+  return writeDescription(success({ ...usual, loaded: 'yes', model, lines, mistakes, ...more }))
 }
 
 /** The model of an answer as text. */

@@ -140,6 +140,7 @@ export function predict(
       ended: 0,
       endedCopies: 0,
       remembered: [],
+      flows: [],
     }
     return {
       host,
@@ -158,8 +159,11 @@ export function predict(
   const deadline = { signal: new AbortController().signal, seconds: 30, elapsed: () => 0, today: () => 0 }
   const context = { probes: { configFiles, ...scene.probes } as Probes, deadline }
   const site = { ...emptySite, transport: scene.transport ?? 'nrpe' }
-  const asking = scene.probes && ({ ...context, site, options: {} } as Asking)
-  const requests = Object.entries(changes).map(([host, change]) => ({ host, file: change && `${host}.conf` }))
+  const asking = scene.probes && ({ ...context, site, options: {} } as unknown as Asking)
+  const requests = Object.entries(changes).map(([host, change]) => ({
+    host,
+    file: change === undefined ? undefined : `${host}.conf`,
+  }))
   return predictReload(cluster, requests, { ...context, asking })
 }
 
