@@ -16,6 +16,18 @@ describe('options that contradict each other', () => {
   const table: readonly [string[], string[]][] = [
     [[], ['--vip', '--config', '-H']],
     [
+      ['--vip', vip, '--backup', '/srv/lvs_real'],
+      ['--backup', '--vip-script'],
+    ],
+    [
+      ['--vip', vip, '--vip-script', '/etc/init.d/lvs_real', '--backup-age', '7'],
+      ['--backup-age', '--backup'],
+    ],
+    [
+      ['-H', rip, '--vip-script', '/etc/init.d/lvs_real'],
+      ['--vip-script', '-H'],
+    ],
+    [
       ['-p', '80'],
       ['--vip', '--config', '-H'],
     ],

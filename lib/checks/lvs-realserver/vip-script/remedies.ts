@@ -1,5 +1,5 @@
 import type { Remedies } from '../../../core/remedy.ts'
-import { explainBackups } from '../../keepalived-config/backup/remedies.ts'
+import { backupRemedies } from '../../keepalived-config/backup/remedies.ts'
 import { grantAccess } from '../../remedy-steps.ts'
 import type { scriptRules } from './rules.ts'
 
@@ -11,24 +11,22 @@ const neverStop =
 export const scriptRemedies = {
   'vip-script-missing': {
     means: `Nothing may add the VIP at the next boot. ${untilReboot}`,
-    confirm: [{ run: 'ls -l SCRIPT', text: 'SCRIPT is the file of --vip-script.' }],
-    fix: [
-      { run: 'cp -p BACKUP SCRIPT', text: 'Restore the script from its backup, or correct --vip-script.' },
-    ],
+    confirm: [{ run: 'ls -l FILE', text: 'FILE is the file of --vip-script.' }],
+    fix: [{ run: 'cp -p BACKUP FILE', text: 'Restore the script from its backup, or correct --vip-script.' }],
   },
   'vip-script-unreadable': {
     means: 'Nobody knows whether the script can run, and whether its backup is up to date.',
     confirm: [
-      { run: 'namei -l SCRIPT', text: 'Find the folder or file that the user of the check cannot open.' },
+      { run: 'namei -l FILE', text: 'Find the folder or file that the user of the check cannot open.' },
     ],
     fix: [grantAccess],
   },
   'vip-script-line-ends': {
     means: `An editor on Windows has changed the script, so it fails on Linux. ${untilReboot}`,
-    confirm: [{ run: 'cat -A SCRIPT', text: 'Lines end in ^M$, or the file starts with M-oM-;M-?.' }],
+    confirm: [{ run: 'cat -A FILE', text: 'Lines end in ^M$, or the file starts with M-oM-;M-?.' }],
     fix: [
       {
-        run: "LC_ALL=C sed -i --follow-symlinks '1s/^\\xef\\xbb\\xbf//; s/\\r$//' SCRIPT",
+        run: "LC_ALL=C sed -i --follow-symlinks '1s/^\\xef\\xbb\\xbf//; s/\\r$//' FILE",
         text: 'It removes both. Then make a new backup.',
       },
     ],
@@ -37,14 +35,11 @@ export const scriptRemedies = {
   'vip-script-cannot-run': {
     means: `systemd cannot run the script. ${untilReboot}`,
     confirm: [
-      { run: 'ls -l SCRIPT', text: 'The mode must contain x.' },
-      { run: 'head -n 1 SCRIPT', text: 'It must name an installed program, as in #!/bin/bash.' },
+      { run: 'ls -l FILE', text: 'The mode must contain x.' },
+      { run: 'head -n 1 FILE', text: 'It must name an installed program, as in #!/bin/bash.' },
     ],
-    fix: [{ run: 'chmod a+x SCRIPT', text: 'Make it executable, and correct its first line.' }],
+    fix: [{ run: 'chmod a+x FILE', text: 'Make it executable, and correct its first line.' }],
     never: neverStop,
   },
-  ...explainBackups(
-    'SCRIPT',
-    'A script with such line ends does not run, so restoring this backup would not help.',
-  ),
+  ...backupRemedies,
 } as const satisfies Remedies<typeof scriptRules>
