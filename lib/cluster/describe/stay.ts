@@ -58,13 +58,6 @@ export function describeStay(stay: Stay | undefined): string {
     .join('')
 }
 
-/** For a healthy cluster. */
-export function describeWeakSpot(stay: Stay & { readonly reason: Blocked }): string {
-  const { vip, holder, reason } = stay
-  const start = `advice: a failure of ${listNames(reason.trackers)} on ${holder} would not move ${vip}`
-  return `${start}, because ${describeReason(reason, stay)}. ${adviseBlocked(reason).text}`
-}
-
 /** keepalived neither waits for a notify script nor logs its exit code. */
 function describeNotify({ holder, notify }: Stay): string | undefined {
   if (notify === undefined) return undefined

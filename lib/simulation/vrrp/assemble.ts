@@ -1,5 +1,6 @@
 /** Builds the machine of an arena, in the state that the directors report. */
 import { findRefusal, type Guesses, hasSwitch, type Refusal } from './adverts.ts'
+import { isDisturbing } from './clock.ts'
 import type { Arena, Seat } from './layout.ts'
 import {
   type Condition,
@@ -108,6 +109,7 @@ export function assemble({ wiring, stances, isFiltered, winsTie }: Start, chance
       lastSender: undefined,
       preemptsAt: undefined,
       notBefore: Number.NEGATIVE_INFINITY,
+      deafUntil: 0,
       changes: [],
     }
     unit.push(node)
@@ -143,7 +145,8 @@ function setTimers(machine: Machine, { phaseOf }: Chance): void {
     for (const link of heard) {
       // It is BACKUP, so it has accepted this sender before their settings came to differ.
       if (heard.length === 1) node.lastSender = link.from
-      machine.now = -phaseOf(link.from.seat) * link.from.settings.interval
+      const missed = link.from.incoming.some(isDisturbing) ? node.settings.downAdverts : 1
+      machine.now = -phaseOf(link.from.seat) * missed * link.from.settings.interval
       hearAsBackup(machine, link, link.from.condition.priority)
     }
   }

@@ -1,4 +1,5 @@
 /** What a situation leaves open about an arena. Each gap only counts if another guess gives another result. */
+import type { Model } from '../../parsers/keepalived/model.ts'
 import { unknownVersion } from '../../parsers/keepalived/version.ts'
 import { listsPeer } from './addresses.ts'
 import { hasSwitch } from './adverts.ts'
@@ -138,6 +139,7 @@ function notModelled(director: string, subject: string): Doubt {
   return { director, kind: 'not modelled', subject }
 }
 
+const crashes = new WeakMap<Model, boolean>()
 const blindSpots = new WeakMap<Arena, Doubt | undefined>()
 
 /** What the model cannot play at all. */
@@ -158,7 +160,44 @@ export function findBlindSpot(arena: Arena, event: Happening): Doubt | undefined
   // After a reload, keepalived miscounts the faults of such an instance, and nothing shows that.
   if ((event.kind === 'fails' || event.kind === 'recovers') && seats.some(isMiscounted))
     return notModelled(event.director, 'a script with weight 0 reverse')
+  const model =
+    event.kind === 'reloads'
+      ? event.model
+      : event.kind === 'starts'
+        ? seats.find(({ director }) => director === event.director)?.host.model
+        : undefined
+  if (event.director !== undefined && model !== undefined && crashes.getOrInsertComputed(model, mayCrash))
+    return notModelled(
+      event.director,
+      `unicast after multicast on one interface (keepalived ${model.global.version} may crash)`,
+    )
   return blindSpots.getOrInsertComputed(arena, findUnmodelled)
+}
+
+/** With AH, keepalived rejects an old sequence number. A director that does not hear the other one cannot learn the new one. */
+export function findReplay({ wiring: { seats, wires }, isFiltered }: Before): Doubt | undefined {
+  const usesAh = (at: number): boolean => seats[at]?.instance.authentication?.type === 'AH'
+  const open = wires.filter(
+    ({ from, to, refusal }) =>
+      usesAh(from) && refusal === undefined && !isFiltered(seats[from] as Seat, seats[to] as Seat),
+  )
+  const pairs = new Set(open.map(({ from, to }) => `${from} ${to}`))
+  const oneWay = open.find(({ from, to }) => !pairs.has(`${to} ${from}`))
+  return (
+    oneWay &&
+    notModelled((seats[oneWay.from] as Seat).director, 'auth_type AH with adverts in only one direction')
+  )
+}
+
+/** already_exist_sock() of keepalived 2.1 reads the unicast address of a multicast socket. */
+function mayCrash({ global, instances }: Model): boolean {
+  if (!global.version.startsWith('2.1.')) return false
+  const sockets = new Set<string>()
+  return instances.some(each => {
+    const socket = `${each.ownInterface ?? each.interface?.value} ${familyOf(each)} ${each.authentication?.type === 'AH'}`
+    if (each.unicastPeers.length === 0) sockets.add(socket)
+    return each.unicastPeers.length > 0 && sockets.has(socket)
+  })
 }
 
 function findUnmodelled({ seats, lots }: Arena): Doubt | undefined {

@@ -97,6 +97,6 @@ function findHeld(node: Node): number {
 }
 
 /** Each rejected advert postpones the next own one, perhaps for ever. */
-function isDisturbing(link: Link): boolean {
+export function isDisturbing(link: Link): boolean {
   return isLive(link) && !isAccepted(link) && link.to.settings.answersLower
 }

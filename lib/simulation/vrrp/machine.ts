@@ -54,6 +54,8 @@ export interface Node {
   preemptsAt: number | undefined
   /** The end of vrrp_startup_delay. */
   notBefore: number
+  /** It ignores all adverts until then. */
+  deafUntil: number
   /** When it has become MASTER, and when it has stopped being one. */
   readonly changes: number[]
 }
@@ -109,7 +111,7 @@ export function deliver(machine: Machine): void {
   for (let at = 0; at < queue.length && at < 50 * nodes.length; at++) {
     const { from, priority } = queue[at] as Machine['queue'][number]
     for (const link of from.outgoing) {
-      if (link.to.condition.isCut || link.refusal?.isLost) continue
+      if (link.to.condition.isCut || link.refusal?.isLost || machine.now < link.to.deafUntil) continue
       if (link.to.role === 'BACKUP') hearAsBackup(machine, link, priority)
       else if (link.to.role === 'MASTER') hearAsMaster(machine, link, priority)
     }
@@ -160,7 +162,7 @@ export function hearAsBackup(machine: Machine, link: Link, priority: number): vo
     return
   }
   if (isVersion3) node.masterInterval = from.settings.interval
-  node.preemptsAt = isBetter ? (node.preemptsAt ?? now + preemptDelay) : undefined
+  node.preemptsAt = isBetter ? (node.preemptsAt ?? now + preemptDelay + node.lateness) : undefined
   node.wants = false
   node.downTimer = findDownTimer(node)
   restartTimer(machine, node)
@@ -240,8 +242,14 @@ export function change(
   } else if (unit[0]?.role === 'FAULT' && !unit.some(({ condition }) => condition.isWaiting)) {
     const isEager = unit.every(({ wants }) => wants)
     for (const node of unit) node.masterInterval = node.settings.interval
-    if (isEager) takeOver(machine, unit)
-    else for (const node of unit) enter(machine, node, 'BACKUP')
+    if (isEager && machine.now >= unit[0].deafUntil) takeOver(machine, unit)
+    else {
+      for (const node of unit) {
+        enter(machine, node, 'BACKUP')
+        // It is MASTER, but binds its VIPs only with its first advert after the delay.
+        if (isEager) Object.assign(node, { wants: true, due: node.deafUntil + node.settings.interval })
+      }
+    }
   }
 }
 

@@ -5,7 +5,7 @@ import type { Tracked } from '../situation.ts'
 import { findRefusal } from './adverts.ts'
 import type { Before } from './before.ts'
 import type { Obstacle } from './course.ts'
-import { findDefeat, suggestWeight } from './election.ts'
+import { type Contest, findDefeat, suggestWeight } from './election.ts'
 import type { Lot, Seat } from './layout.ts'
 import { isAccepted, isLive, type Machine, type Node } from './machine.ts'
 import { findEffect } from './priority.ts'
@@ -114,24 +114,19 @@ function explainSplit(holders: readonly Node[], { before }: Ending): Obstacle[] 
 
 /** A director with the better priority takes over late, or a new priority does not move the VIPs. */
 function explainLateness(holder: Node, nodes: readonly Node[], { before, event }: Ending): Obstacle[] {
-  const { seat } = holder
-  const slowest = holder.unit.reduce((one, other) =>
-    other.settings.preemptDelay > one.settings.preemptDelay ? other : one,
+  const { seat, changes } = holder
+  const hasPreempted =
+    changes.length > 0 &&
+    nodes.some(each => each.role === 'BACKUP' && stanceOf(before, each.seat).role === 'MASTER')
+  const slowest = (hasPreempted ? holder.unit : []).reduce(
+    (one, other) => (other.settings.preemptDelay > one.settings.preemptDelay ? other : one),
+    holder,
   )
   const seconds = slowest.settings.preemptDelay
-  if (
-    seconds > 0 &&
-    (holder.changes.at(-1) ?? 0) >= seconds &&
-    nodes.some(each => each.role === 'BACKUP' && stanceOf(before, each.seat).role === 'MASTER')
-  )
-    return [
-      {
-        kind: 'preempt delay',
-        director: seat.director,
-        seconds,
-        ...at(seat, slowest.seat.instance.candidate?.conduct?.delayMark),
-      },
-    ]
+  if (hasPreempted && seconds > 0 && (changes.at(-1) ?? 0) >= seconds) {
+    const place = at(seat, slowest.seat.instance.candidate?.conduct?.delayMark)
+    return [{ kind: 'preempt delay', director: seat.director, seconds, ...place }]
+  }
   if (event?.kind !== 'reloads') return []
   return nodes
     .filter(
@@ -143,6 +138,28 @@ function explainLateness(holder: Node, nodes: readonly Node[], { before, event }
       director: own.director,
       instance: own.instance.name,
       ...at(own, own.instance.nopreempt),
+    }))
+}
+
+/** A member of a unit, and a MASTER that it hears. */
+interface Duel extends Contest {
+  readonly member: Node
+  readonly from: Node
+}
+
+/** All members of a sync group have the same. */
+const setbacks = new WeakMap<Ending, Map<readonly Node[], { failing: Tracked[]; defeat: Duel | undefined }>>()
+
+function listContests(member: Node): Duel[] {
+  return member.incoming
+    .filter(link => isLive(link) && isAccepted(link))
+    .map(({ from }) => ({
+      instance: member.seat.instance.name,
+      master: from.condition.priority,
+      backup: member.condition.priority,
+      nopreempt: member.settings.nopreempt || undefined,
+      member,
+      from,
     }))
 }
 
@@ -158,20 +175,17 @@ function explainStandby(
   const use = holder && ending.uses.get(holder.seat.unit)
   if (holder !== undefined && use?.ignoredFor !== undefined)
     return { kind: 'tracker ignored', director, reason: use.ignoredFor, ...at(holder.seat, use.mark) }
-  if (node.role === 'FAULT') return { kind: 'FAULT', director, failing: listFailing(node.unit, ending, true) }
-  const contests = [node, ...node.unit.filter(each => each !== node)].flatMap(member =>
-    member.incoming
-      .filter(link => isLive(link) && isAccepted(link))
-      .map(({ from }) => ({
-        instance: member.seat.instance.name,
-        master: from.condition.priority,
-        backup: member.condition.priority,
-        nopreempt: member.settings.nopreempt || undefined,
-        member,
-        from,
-      })),
-  )
-  const defeat = findDefeat(contests)
+  const setback = setbacks
+    .getOrInsertComputed(ending, () => new Map())
+    .getOrInsertComputed(node.unit, unit => ({
+      failing: node.role === 'FAULT' ? listFailing(unit, ending, true) : [],
+      defeat: findDefeat(unit.flatMap(listContests)),
+    }))
+  if (node.role === 'FAULT') return { kind: 'FAULT', director, failing: setback.failing }
+  const defeat = findDefeat([
+    ...listContests(node),
+    ...(setback.defeat === undefined ? [] : [setback.defeat]),
+  ])
   if (defeat === undefined) return undefined
   const { instance, member, from } = defeat
   if (holder === undefined || use === undefined || from.unit !== holder.unit)

@@ -1,13 +1,13 @@
 /** Plays an event in one arena under all assumptions, and says what is certain. */
 import type { InstanceState, Seconds } from '../situation.ts'
 import { assemble } from './assemble.ts'
-import { findBlindSpot, listBefores, listBootBefores } from './assumptions.ts'
+import { findBlindSpot, findReplay, listBefores, listBootBefores } from './assumptions.ts'
 import { type Before, findBefore, noChance } from './before.ts'
 import type { Doubt, VipCourse } from './course.ts'
 import type { Arena, Lot, Seat } from './layout.ts'
 import { type Ending, findUses, listObstacles } from './obstacles.ts'
 import { type Happening, makePlan, stanceOf } from './steps.ts'
-import { type Fate, listHolders, runTrials, type Trial } from './trial.ts'
+import { type Fate, findTrials, listHolders, type Trial } from './trial.ts'
 import { read, stateOf, type World } from './world.ts'
 
 export interface Resolved {
@@ -25,7 +25,7 @@ export function resolve(arena: Arena, reports: World['reports'], event: Happenin
   const uses = findUses(arena.seats, event)
   const playIn = (before: Before): Played => {
     const plan = makePlan(before, event)
-    const trials = runTrials(arena, before, plan, event.kind === 'all start')
+    const trials = findTrials(arena, before, plan, event.kind === 'all start')
     return { ending: { before, plan, machine: (trials[0] as Trial).machine, event, uses }, trials }
   }
   const befores = listBefores(arena, reports)
@@ -42,19 +42,20 @@ export function resolve(arena: Arena, reports: World['reports'], event: Happenin
     } as const
     all.push(playIn(findBefore(arena, { reports, assumption })))
   }
-  const blindSpot = findBlindSpot(arena, event)
+  const blindSpot = findBlindSpot(arena, event) ?? findReplay(best)
   const { ending } = all[0] as Played
+  const trials = all.flatMap(each => each.trials)
   const vips = arena.lots.map((lot, at): VipCourse => {
-    const fates = all.map(({ trials }) => trials.map(each => each.fates[at] as Fate))
-    const fate = fates[0]?.[0] as Fate
-    const doubt = blindSpot ?? findDoubt(all, fates)
+    const fate = trials[0]?.fates[at] as Fate
+    const alike = trials.map(each => each.fates[at] as Fate).filter(each => isSameFate(each, fate))
+    const doubt = blindSpot ?? (alike.length < trials.length ? findDoubt(all, at) : undefined)
     const isTracked = lot.claims.some(({ seat }) => uses.has(seat.unit))
     return {
       vips: lot.vips,
       instance: nameLot(lot, event.director),
       before: listHolders(lot, best),
       after: fate.after,
-      ...joinTimes(fates.flat().filter(each => keyOfFate(each) === keyOfFate(fate))),
+      ...joinTimes(alike),
       ...(fate.isRestless && { isRestless: true }),
       ...(isTracked && { isTracked }),
       obstacles: listObstacles(lot, fate, ending),
@@ -90,10 +91,19 @@ function keyOfFate({ after, isRestless }: Fate): string {
   return isRestless ? `${after.join('\0')}\0` : after.join('\0')
 }
 
-/** @param fates for each assumption, those of all its trials */
-function findDoubt(all: readonly Played[], fates: readonly (readonly Fate[])[]): Doubt | undefined {
+function isSameFate(one: Fate, { after, isRestless }: Fate): boolean {
+  return (
+    one.isRestless === isRestless &&
+    one.after.length === after.length &&
+    one.after.every((name, at) => name === after[at])
+  )
+}
+
+/** @param lot the place of a lot whose trials differ */
+function findDoubt(all: readonly Played[], lot: number): Doubt {
+  const fates = all.map(({ trials }) => trials.map(each => each.fates[lot] as Fate))
   const outcomes = new Map(fates.flat().map(each => [keyOfFate(each), each]))
-  if (outcomes.size === 1) return undefined
+
   const own = new Set(fates[0]?.map(keyOfFate))
   const differing = all.find((_, at) => fates[at]?.some(each => !own.has(keyOfFate(each))))
   const [one = [], other = []] = outcomes.values().map(({ after }) => after)

@@ -22,6 +22,8 @@ export interface Plan {
   readonly steps: readonly Step[]
   /** From the event until time 0: the next runs of a script. */
   readonly noticed?: Seconds
+  /** Plans with the same key have the same course. */
+  readonly key?: string
   /** A reading after the event. */
   readonly readAfter: (seat: Seat, key: string) => Reading
   /** For each instance after a reload, the same one before it. */
@@ -121,8 +123,16 @@ function planTracker(
       conditions.set(seat, after)
   }
   const noticed = known?.noticed(reading) ?? { least: 0, most: 0 }
-  if (conditions.size === 0) return { steps: [], readAfter }
-  if (kind !== 'interface') return { steps: [changeAll(before, 0, conditions)], noticed, readAfter }
+  // A VIP may depend on an interface that no instance tracks.
+  if (conditions.size === 0) return { steps: [], readAfter, key: kind === 'interface' ? undefined : '' }
+  // It makes no difference which member takes a sync group into the FAULT state.
+  const effects = [...conditions].map(([seat, { isFault, priority }]) => {
+    const isOnlyFault = isFault && priority === stanceOf(before, seat).condition.priority
+    return isOnlyFault ? `${seat.unit[0]?.order}` : `${seat.order} ${isFault} ${priority}`
+  })
+  const planKey = `${event.director} ${noticed.least} ${noticed.most} ${[...new Set(effects)]}`
+  if (kind !== 'interface')
+    return { steps: [changeAll(before, 0, conditions)], noticed, readAfter, key: planKey }
   return { steps: [changeAll(before, 0, links), changeAll(before, noticed.most, conditions)], readAfter }
 }
 
@@ -152,7 +162,9 @@ function planBoot(before: Before, unit: readonly Seat[], forebears?: Plan['foreb
   const { director } = reportOf(world.reports, first)
   const { startup = 0, afterBoot = 0 } = (forebears === undefined && first.host.model.global.delays) || {}
   const delay = Math.max(startup, director.keepalived === 'host down' ? afterBoot : 0)
-  const start = findTraits(first, world.assumption).listensWhileDelayed ? 0 : delay
+  const { runsWhileDelayed, isDeafWhileDelayed } = findTraits(first, world.assumption)
+  const start = runsWhileDelayed ? 0 : delay
+  const times = { notBefore: delay, deafUntil: isDeafWhileDelayed ? delay : 0 }
   const weighAll = (time: number) =>
     new Map(unit.map(seat => [seat, weighBooted(before, seat, time, forebears)]))
   const conditions = weighAll(0)
@@ -162,7 +174,7 @@ function planBoot(before: Before, unit: readonly Seat[], forebears?: Plan['foreb
   }
   const apply = (machine: Machine): void => {
     const nodes = nodeOf(before, machine, first).unit
-    for (const node of nodes) Object.assign(node, { condition: conditions.get(node.seat), notBefore: delay })
+    for (const node of nodes) Object.assign(node, { condition: conditions.get(node.seat), ...times })
     boot(machine, nodes, roleOf)
   }
   const scripts = unit.flatMap(seat => listActive(world, seat)).filter(({ kind }) => kind === 'script')

@@ -2,12 +2,14 @@ import { isNewer } from '../../parsers/keepalived/version.ts'
 
 /** The first version of keepalived with each behaviour. */
 const since = {
-  /** It listens to adverts during vrrp_startup_delay. */
-  listensWhileDelayed: '2.2.3',
+  /** Its instances and scripts run during vrrp_startup_delay. Before, they only start after it. */
+  runsWhileDelayed: '2.2.0',
   /** A reload with another multicast group makes a new instance. */
   identifiesByGroup: '2.2.5',
   /** After a reload, an instance keeps its role until a new script has answered. */
   trustsNewScripts: '2.2.5',
+  /** It ignores all adverts during vrrp_startup_delay. */
+  isDeafWhileDelayed: '2.2.8',
   /** It only logs adverts with other VIPs. */
   acceptsOtherVips: '2.3.3',
   /** Its signatures of auth_hmac differ from those of older versions. */
@@ -16,14 +18,15 @@ const since = {
 
 export type Traits = Readonly<Record<keyof typeof since, boolean>> & { readonly version: string }
 
-/** One version for each set of traits, the newest first. keepalived 2.1 also drops some scripts. */
-export const typicalVersions: readonly string[] = ['2.4.3', '2.2.7', '2.2.4', '2.1.5']
+/** One version for each set of traits, the newest first.  */
+export const typicalVersions: readonly string[] = ['2.4.3', '2.3.2', '2.2.7', '2.2.4', '2.1.5']
 
 export function traitsOf(version: string): Traits {
   const has = (trait: keyof typeof since): boolean => !isNewer(since[trait], version)
   return {
     version,
-    listensWhileDelayed: has('listensWhileDelayed'),
+    runsWhileDelayed: has('runsWhileDelayed'),
+    isDeafWhileDelayed: has('isDeafWhileDelayed'),
     identifiesByGroup: has('identifiesByGroup'),
     trustsNewScripts: has('trustsNewScripts'),
     acceptsOtherVips: has('acceptsOtherVips'),

@@ -10,7 +10,7 @@ import { keyOf, type Reading } from './trackers.ts'
 import { read, reportOf } from './world.ts'
 
 /** A timer of a real host can be so many seconds late. If that changes the result, it is a race. */
-export const lateness = 0.015
+export const lateness = 0.03
 
 /** The fate of a lot in one run. */
 export interface Fate {
@@ -31,7 +31,18 @@ export interface Trial {
 const never = Number.POSITIVE_INFINITY
 const none: Seconds = { least: 0, most: 0 }
 
-export function runTrials(arena: Arena, before: Before, plan: Plan, isOnce: boolean): Trial[] {
+const latest = new WeakMap<Before, { readonly key: string; readonly trials: readonly Trial[] }>()
+
+/** The trackers of a large sync group often have the same effect, one after the other. */
+export function findTrials(arena: Arena, before: Before, plan: Plan, isOnce: boolean): readonly Trial[] {
+  const known = latest.get(before)
+  if (known !== undefined && known.key === plan.key) return known.trials
+  const trials = runTrials(arena, before, plan, isOnce)
+  if (plan.key !== undefined) latest.set(before, { key: plan.key, trials })
+  return trials
+}
+
+function runTrials(arena: Arena, before: Before, plan: Plan, isOnce: boolean): Trial[] {
   const steps = plan.steps.toSorted((one, other) => one.at - other.at)
   const trials: Trial[] = []
   for (const chance of isOnce ? [noChance] : listChances(arena, before)) {
@@ -86,11 +97,15 @@ function isUsable({ seat, device }: Claim, readIn: (seat: Seat, key: string) => 
   return device === undefined || readIn(seat, keyOf({ kind: 'interface', name: device })) === 0
 }
 
-export function listHolders({ claims }: Lot, before: Before): string[] {
+const knownHolders = new WeakMap<Before, Map<Lot, readonly string[]>>()
+
+export function listHolders(lot: Lot, before: Before): readonly string[] {
   const holds = (claim: Claim): boolean =>
     stanceOf(before, claim.seat).role === 'MASTER' &&
     isUsable(claim, (seat, key) => read(before.world, seat, key))
-  return listNames(before, claims.filter(holds))
+  return knownHolders
+    .getOrInsertComputed(before, () => new Map())
+    .getOrInsertComputed(lot, () => listNames(before, lot.claims.filter(holds)))
 }
 
 function listNames({ world }: Before, claims: readonly Claim[]): string[] {
@@ -100,6 +115,11 @@ function listNames({ world }: Before, claims: readonly Claim[]): string[] {
 }
 
 function findFate(lot: Lot, before: Before, plan: Plan, machine: Machine, restlessFrom: number): Fate {
+  const first = listHolders(lot, before)
+  const isStill = ({ seat }: Claim): boolean => nodeOf(before, machine, seat).changes.length === 0
+  // Only a plan without a key can change an interface.
+  if (plan.key !== undefined && lot.claims.every(isStill))
+    return { after: first, isRestless: false, settled: undefined, vacant: none, shared: none }
   const spans = lot.claims
     .filter(claim => isUsable(claim, plan.readAfter))
     .map(claim => {
@@ -130,7 +150,6 @@ function findFate(lot: Lot, before: Before, plan: Plan, machine: Machine, restle
       shared: none,
     }
   }
-  const first = listHolders(lot, before)
   let [after, since, changed, vacant, shared] = [first, 0, false, 0, 0]
   for (const time of moments) {
     const holders = holdersAt(time)

@@ -17,7 +17,7 @@ export interface Assumption extends Guesses {
   readonly failing?: { readonly director: string; readonly keys: ReadonlySet<string> }
   /** The instances of this director whose state is unknown take no part. */
   readonly absent?: string
-  /** keepalived 2.1 does not run some scripts. */
+  /** keepalived 2.1 ignores some scripts and files. */
   readonly dropsScripts?: true
   /** Two MASTERs that should hear each other: by default neither does. */
   readonly hearing?: 'one way' | 'both ways'
@@ -82,7 +82,13 @@ export function listActive({ assumption }: World, seat: Seat): readonly Watch[] 
 export function isDroppable({ instance, host }: Seat, { kind, weight, isOfGroup }: Watch): boolean {
   const { version } = host.model.global
   const isAffected = instance.candidate?.group !== undefined || instance.priority.value === 255
-  return isAffected && kind === 'script' && weight === 0 && !isOfGroup && mayBeAffected(version)
+  return (
+    isAffected &&
+    (kind === 'script' || kind === 'file') &&
+    weight === 0 &&
+    !isOfGroup &&
+    mayBeAffected(version)
+  )
 }
 
 export function toCondition(

@@ -34,7 +34,12 @@ export function pathOf(tracker: string): string {
   return `/run/tracked/${tracker}`
 }
 
-export function renderFile(clusters: readonly Cluster[], director: number, places: readonly Place[]): string {
+export function renderFile(
+  clusters: readonly Cluster[],
+  director: number,
+  places: readonly Place[],
+  version: string,
+): string {
   const { name, globals } = places[director] as Place
   const head = block('global_defs', [
     `router_id ${name}`,
@@ -42,10 +47,18 @@ export function renderFile(clusters: readonly Cluster[], director: number, place
     'enable_script_security',
     ...globals,
   ])
-  return `${[...head, ...clusters.map(each => renderPart(each, director, places))].join('\n')}\n`
+  const blocks = clusters.flatMap(each => listBlocks(each, director, places)).map(lines => lines.join('\n'))
+  // keepalived 2.1 crashes if a unicast instance follows a multicast one. The model has a doubt for that.
+  const isLast = (text: string): boolean =>
+    version.startsWith('2.1.') && text.startsWith('vrrp_instance') && !text.includes('unicast_peer')
+  return `${[...head, ...blocks.filter(each => !isLast(each)), ...blocks.filter(isLast)].join('\n')}\n`
 }
 
-export function renderPart({ id, parts }: Cluster, director: number, places: readonly Place[]): string {
+export function renderPart(cluster: Cluster, director: number, places: readonly Place[]): string {
+  return listBlocks(cluster, director, places).flat().join('\n')
+}
+
+function listBlocks({ id, parts }: Cluster, director: number, places: readonly Place[]): string[][] {
   const part = parts[director] as Part
   const { group, instances, trackers } = part
   const groupLines = group && [
@@ -54,15 +67,15 @@ export function renderPart({ id, parts }: Cluster, director: number, places: rea
     ...renderUses(group.uses, part),
   ]
   return [
-    ...trackers.flatMap(renderTracker),
-    ...(groupLines === undefined ? [] : block(`vrrp_sync_group G_${id}`, groupLines)),
-    ...instances.flatMap(each =>
+    ...trackers.map(renderTracker),
+    block(`vrrp_sync_group G_${id}`, groupLines ?? []),
+    ...instances.map(each =>
       block(`vrrp_instance ${each.name}`, [
         ...renderInstance(id, each, director, places),
         ...renderUses(each.uses, part),
       ]),
     ),
-  ].join('\n')
+  ]
 }
 
 function block(head: string, lines: readonly string[]): string[] {

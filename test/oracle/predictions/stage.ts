@@ -37,6 +37,7 @@ export function writeFile(
     clusters,
     director,
     directors.map(({ place }) => place),
+    version,
   )
   directors[director]?.write(text)
   return readConfig(sourcesOf(text), { configId: 'director', version }).model

@@ -15,22 +15,17 @@ export const longStall = 0.1
 
 export function watchStalls(): Disposable & { readonly stalls: readonly Stall[] } {
   const stalls: Stall[] = []
-  const ticker = [process.execPath, `${import.meta.dirname}/ticker.ts`]
-  // One waits as keepalived does, and one as this process does.
-  const children = [
-    [...urgently(20), ...ticker, String(lateness / 2)],
-    [...ticker, String(longStall)],
-  ].map(([program = '', ...words]) => spawn(program, words, { stdio: ['ignore', 'pipe', 'inherit'] }))
-  for (const { stdout } of children) {
-    createInterface({ input: stdout }).on('line', line => {
-      const [time = 0, seconds = 0] = line.split(' ').map(Number)
-      stalls.push({ time, seconds })
-    })
-  }
-  return {
-    stalls,
-    [Symbol.dispose]: () => {
-      for (const child of children) child.kill()
-    },
-  }
+  // It waits for a processor as keepalived does.
+  const [program = '', ...words] = [
+    ...urgently(20),
+    process.execPath,
+    `${import.meta.dirname}/ticker.ts`,
+    String(lateness / 4),
+  ]
+  const ticker = spawn(program, words, { stdio: ['ignore', 'pipe', 'inherit'] })
+  createInterface({ input: ticker.stdout }).on('line', line => {
+    const [time = 0, seconds = 0] = line.split(' ').map(Number)
+    stalls.push({ time, seconds })
+  })
+  return { stalls, [Symbol.dispose]: () => void ticker.kill() }
 }

@@ -30,30 +30,30 @@ function blame(situation: Situation, event: Event): string {
 
 describe('times', () => {
   test.each<[string, string[], Event, object]>([
-    ['a death costs three adverts and the skew', plain, dies, { vacant: { least: 2.61, most: 3.62 } }],
+    ['a death costs three adverts and the skew', plain, dies, { vacant: { least: 2.61, most: 3.64 } }],
     [
       'a clean stop only costs the skew',
       plain,
       { kind: 'stops', director: 'lvs1' },
-      { vacant: { least: 0.61, most: 0.62 } },
+      { vacant: { least: 0.61, most: 0.64 } },
     ],
     [
       'without link, a MASTER cannot resign',
       plain,
       { ...fails, tracker: { kind: 'interface', name: 'eth0' } },
-      { vacant: { least: 2.61, most: 3.62 } },
+      { vacant: { least: 2.61, most: 3.64 } },
     ],
     [
       'a script needs its runs',
       tracked('interval 5; fall 3'),
       fails,
-      { settled: { least: 10.61, most: 15.62 }, vacant: { least: 0.61, most: 0.62 } },
+      { settled: { least: 10.61, most: 15.64 }, vacant: { least: 0.61, most: 0.64 } },
     ],
     [
       'global_defs sets down_timer_adverts',
       plain.map(each => `global_defs { vrrp_down_timer_adverts 10 } ${each}`),
       dies,
-      { vacant: { least: 9.61, most: 10.62 } },
+      { vacant: { least: 9.61, most: 10.64 } },
     ],
     [
       'a process has its delay',
@@ -62,7 +62,7 @@ describe('times', () => {
           `vrrp_track_process p { process nginx; terminate_delay 4 } ${each.replace('priority', 'track_process { p } priority')}`,
       ),
       { ...fails, tracker: { kind: 'process', name: 'p' } },
-      { settled: { least: 4.61, most: 4.62 } },
+      { settled: { least: 4.61, most: 4.64 } },
     ],
   ])('%s', (_, texts, event, times) => {
     expect(follow(start(texts), event)).toMatchObject({
@@ -301,6 +301,26 @@ describe('doubts', () => {
         ),
       ),
       dies,
+      'not modelled',
+    ],
+    [
+      'AH in one direction',
+      alter(
+        start(
+          plain.map(each =>
+            each.replace('priority', 'authentication { auth_type AH; auth_pass a } priority'),
+          ),
+        ),
+        'lvs1',
+        { deafTo: ['lvs2'] },
+      ),
+      dies,
+      'not modelled',
+    ],
+    [
+      'a start of 2.1.5 with unicast after multicast',
+      start([instance(150) + instance(150, 'unicast_peer { 192.0.2.2 }', 2)], '2.1.5'),
+      { kind: 'starts', director: 'lvs1' },
       'not modelled',
     ],
     ['two owners', start([instance(255), instance(255)]), dies, 'not modelled'],

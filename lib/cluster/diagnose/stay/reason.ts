@@ -92,6 +92,6 @@ function findLeft({ name, members, instances }: Holder, { holders }: Graph): Rea
   return undefined
 }
 
-export function keepFirst<Item>(items: readonly Item[], keyOf: (item: Item) => string): Item[] {
+function keepFirst<Item>(items: readonly Item[], keyOf: (item: Item) => string): Item[] {
   return [...Map.groupBy(items, keyOf).values()].flatMap(same => same.slice(0, 1))
 }

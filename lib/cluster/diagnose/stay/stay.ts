@@ -5,8 +5,7 @@ import type { Incident } from '../incidents.ts'
 import { findStandbyAnswer } from '../standby-answers.ts'
 import type { Statement } from '../statements.ts'
 import { findHolder, findOwner, type Holder } from './holder.ts'
-import { findReason, keepFirst, type Reason } from './reason.ts'
-import { type Blocked, foresee, listStandbys } from './standbys.ts'
+import { findReason, type Reason } from './reason.ts'
 
 /** Why a failover has not saved a service: its VIP stays on the director where it fails, or a notify script had no effect. */
 export interface Stay {
@@ -22,7 +21,6 @@ export interface Stay {
 
 /** Seconds after a change of role in which a service that does not run has probably never started. */
 const afterChange = 3_600
-const mostWeakSpots = 3
 /** A script should have moved the address, or its route. */
 const ofMoving: readonly RuleId[] = ['floating-misplaced', 'vip-not-routed']
 /** A request of the director itself would meet these faults too. */
@@ -76,25 +74,6 @@ function findMover({ host, vips, variant }: Statement, facts: ClusterFacts): Sta
   return isLogged
     ? { vip, holder: host, instance: instance.name, notify: { ...notify, task: 'address' } }
     : undefined
-}
-
-/** VIPs that would stay with a dead service, although their instance tracks it. */
-export function listWeakSpots(facts: ClusterFacts, graph: Graph): (Stay & { readonly reason: Blocked })[] {
-  const vips = facts.views.flatMap(({ instances = [] }) =>
-    instances.flatMap(({ held, standing }) => (standing && held[0]) ?? []),
-  )
-  const found = vips.flatMap(vip => {
-    const holder = findHolder(vip, facts, graph)
-    if (holder === undefined) return []
-    const reasons = listStandbys(holder, facts).map(standby => foresee(holder, standby, facts))
-    const [reason] = reasons
-    if (reason === undefined || reasons.includes(undefined)) return []
-    return { vip, holder: holder.name, instance: holder.instance.name, reason }
-  })
-  return keepFirst(found, ({ holder, reason }) => `${holder} ${reason.trackers[0].name}`).slice(
-    0,
-    mostWeakSpots,
-  )
 }
 
 function isLocalOutage({ place, state, services = new Set() }: Statement): boolean {
