@@ -21,7 +21,7 @@ export function describeFlaw({ reason, line = 1, interpreter = '' }: Flaw): stri
 export function fixFlaw({ reason, interpreter }: Flaw, path: string): Action {
   const word: string = quoteWord(path)
   // Without this option, sed would replace a link such as /etc/rc.local with a file.
-  const edit = (script: string): Action => runCommand(`LC_ALL=C sed -i --follow-symlinks '${script}' ${word}`)
+  const edit = (script: string): Action => runCommand(`sed -i --follow-symlinks '${script}' ${word}`)
   const actions: Readonly<Record<Flaw['reason'], Action>> = {
     'line ends': edit('1s/^\\xef\\xbb\\xbf//; s/\\r$//'),
     'byte order mark': edit('1s/^\\xef\\xbb\\xbf//'),

@@ -26,7 +26,7 @@ export const scriptRemedies = {
     confirm: [{ run: 'cat -A FILE', text: 'Lines end in ^M$, or the file starts with M-oM-;M-?.' }],
     fix: [
       {
-        run: "LC_ALL=C sed -i --follow-symlinks '1s/^\\xef\\xbb\\xbf//; s/\\r$//' FILE",
+        run: "sed -i --follow-symlinks '1s/^\\xef\\xbb\\xbf//; s/\\r$//' FILE",
         text: 'It removes both. Then make a new backup.',
       },
     ],
