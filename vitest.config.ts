@@ -9,6 +9,9 @@ import { LongestFirst } from './test/support/sequencer.ts'
 process.umask(0o022)
 Object.assign(process.env, { TZ: 'UTC', LC_ALL: 'C.UTF-8' })
 
+// Each worker loads hundreds of modules. With this cache, Node.js removes their types and compiles them only once.
+process.env.NODE_COMPILE_CACHE ??= `${import.meta.dirname}/node_modules/.cache/compiled`
+
 // The name of a file gives its tier. The name of a project starts with its tier.
 const system = ['test/**/*.system.test.ts']
 const lab = ['test/**/*.lab.test.ts']
@@ -22,10 +25,15 @@ const measured = ['test/lab/matrix.lab.test.ts']
 /** The tests in these folders depend on the state of their process: its caches, timers, signals and children. */
 const stateful = /^test\/(?:probe|runtime|hostile|support|fuzz|commands\/serve)\//
 
+const files: string[] = globSync('test/**/*.test.ts', { cwd: import.meta.dirname })
+const contains = (path: string, pattern: RegExp): boolean =>
+  pattern.test(readFileSync(new URL(path, import.meta.url), 'utf8'))
+
 /** Each of these files has a process of its own. The others of `npm test` share processes, because loading the modules takes long. */
-const isolated: string[] = globSync('test/**/*.test.ts', { cwd: import.meta.dirname }).filter(
-  path => stateful.test(path) || /\bvi\./.test(readFileSync(new URL(path, import.meta.url), 'utf8')),
-)
+const isolated: string[] = files.filter(path => stateful.test(path) || contains(path, /\bvi\./))
+
+/** These files may replace a module or one of its exports, so Vitest must load all modules for them. */
+const mocking: string[] = isolated.filter(path => contains(path, /\bvi\.(?:mock|doMock|spyOn)\b/))
 
 /** Node.js imports these files itself, and runs them faster than Vitest does. But `vi.mock` cannot replace them then. */
 const product = new RegExp(`^${RegExp.escape(import.meta.dirname)}/(?:lib|plugins)/`)
@@ -51,6 +59,16 @@ export default defineConfig({
           name: 'plain',
           setupFiles: noResolver,
           include: isolated,
+          exclude: [...system, ...lab, ...mocking],
+          server: { deps: { external: [product] } },
+        },
+      },
+      {
+        extends: true,
+        test: {
+          name: 'plain-mocking',
+          setupFiles: noResolver,
+          include: mocking,
           exclude: [...system, ...lab],
         },
       },
@@ -69,7 +87,12 @@ export default defineConfig({
       },
       {
         extends: true,
-        test: { name: 'system', include: system, sequence: { groupOrder: 1 } },
+        test: {
+          name: 'system',
+          include: system,
+          server: { deps: { external: [product] } },
+          sequence: { groupOrder: 1 },
+        },
       },
       { extends: true, test: { name: 'lab', include: lab, exclude: measured } },
       {
