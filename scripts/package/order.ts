@@ -25,6 +25,8 @@ export async function pack(program: string, argv: readonly string[], release: Re
   const env = {
     PATH: '/usr/sbin:/usr/bin:/sbin:/bin',
     LC_ALL: 'C',
+    // xz searches hundreds of megabytes at random. With huge pages it needs a quarter less time, and writes the same bytes.
+    GLIBC_TUNABLES: 'glibc.malloc.hugetlb=1',
     SOURCE_DATE_EPOCH: String(release.date.getTime() / 1000),
   }
   await promisify(execFile)(path, argv, { env })
