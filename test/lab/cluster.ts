@@ -83,13 +83,14 @@ export async function startCluster(guest: Guest): Promise<Cluster> {
 export async function settle({ guest }: Cluster, seconds = 30): Promise<void> {
   await Promise.all([
     waitForDirector(guest, 'd1', { ...isMaster, ...isComplete }, seconds),
-    waitForDirector(guest, 'd2', { vips: { all: addresses, held: 0 }, ...isComplete }, seconds),
+    waitForDirector(guest, 'd2', { ...isStandby, ...isComplete }, seconds),
   ])
 }
 
 const addresses = Object.values(vips)
 /** A director holds all VIPs. */
 export const isMaster: Expected = { vips: { all: addresses, held: addresses.length } }
+export const isStandby: Expected = { vips: { all: addresses, held: 0 } }
 /** All configured real servers are in the IPVS table, with a weight above 0. */
 export const isComplete: Expected = { realServers: entries }
 

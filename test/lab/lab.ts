@@ -13,11 +13,13 @@ import { playedKeepalived } from './machine/keepalived.ts'
 import { planMatrix, problemsOf, runAll } from './matrix.ts'
 import { hostNames } from './network.ts'
 import { renderOperationsPage } from './operations/page.ts'
+import { renderOperationsRecord } from './operations/record.ts'
 import { describeAnswer, everything, walk } from './operations.ts'
 import { renderFaultsPage } from './page.ts'
 import { measurePairs } from './pairs/report.ts'
 import { firstLine, type Played, play } from './play.ts'
 import { type Done, lanes, makePool } from './pool.ts'
+import { provePredictions } from './predictions.ts'
 import { underLoad } from './quiet/under-load.ts'
 import { dayNames, faultNames, loadDay, loadFault } from './registry.ts'
 import { splitPage } from './status/page.ts'
@@ -36,7 +38,8 @@ Starts two directors with keepalived and IPVS, five real servers and a monitorin
   status [--write | --binary] [NAME...]
                    asks lvs-checks status about each fault, pair of faults and quiet day; --write updates test/lab/faults.md
   operations [--write]
-                   adds and removes a real server and a service; --write updates docs/operations.md
+                   adds and removes a real server and a service; --write updates both operations.md
+  predictions      compares what-if with real clients: broken connections, and the real servers that remain
   unlisted [--write] [FILE or WORD...]
                    plays the faults outside the matrix, and counts how many are named; --write updates test/lab/unlisted.md
   pairs [--write | --keep PAGE] [NAME...]
@@ -77,6 +80,7 @@ async function main(words: readonly string[]): Promise<number> {
     if (word === 'matrix') return await playMatrix(rest)
     if (word === 'status') return await proveStatus(rest, say)
     if (word === 'operations') return await operate(rest)
+    if (word === 'predictions') return await predict()
     if (word === 'soak') return await soak(rest)
     if (word === 'unlisted') return await measureUnlisted(rest, say)
     return await playAll(words)
@@ -102,6 +106,7 @@ async function operate(words: readonly string[]): Promise<number> {
   const seen = await walk(await startCluster(guest), everything, {
     step: title => say(`\n${title}`),
     answer: (by, verdict) => say(describeAnswer(by, verdict)),
+    prediction: text => say(`\n${text}`),
   })
   for (const [{ title }, { count, slowest, failed }] of seen.requests) {
     say(`\n${title}: ${count} requests, ${failed.length} failed, at most ${slowest} ms`)
@@ -114,9 +119,17 @@ async function operate(words: readonly string[]): Promise<number> {
       fileURLToPath(new URL('../../docs/operations.md', import.meta.url)),
       renderOperationsPage(seen),
     )
-    say('wrote docs/operations.md')
+    writeFileSync(fileURLToPath(new URL('operations.md', import.meta.url)), renderOperationsRecord(seen))
+    say('wrote docs/operations.md and test/lab/operations.md')
   }
   return 0
+}
+
+async function predict(): Promise<number> {
+  await using guest = await bootGuest()
+  const { problems } = await provePredictions(await startCluster(guest), say)
+  say(problems.length === 0 ? '\nas predicted' : problems.map(problem => `PROBLEM: ${problem}`).join('\n'))
+  return problems.length === 0 ? 0 : 2
 }
 
 async function showHealthy(): Promise<number> {

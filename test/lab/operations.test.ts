@@ -1,12 +1,16 @@
 import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, test } from 'vitest'
-import { anything, renderOperationsPage } from './operations/page.ts'
+import { renderOperationsPage } from './operations/page.ts'
+import { anything, renderOperationsRecord } from './operations/record.ts'
 import { operations } from './operations.ts'
 
-describe('docs/operations.md', () => {
-  const page = readFileSync(fileURLToPath(new URL('../../docs/operations.md', import.meta.url)), 'utf8')
-  const expected = renderOperationsPage().split('\n')
+describe.each([
+  { path: 'docs/operations.md', render: renderOperationsPage },
+  { path: 'test/lab/operations.md', render: renderOperationsRecord },
+])('$path', ({ path, render }) => {
+  const page = readFileSync(fileURLToPath(new URL(`../../${path}`, import.meta.url)), 'utf8')
+  const expected = render().split('\n')
   const lines = page.split('\n')
 
   test('matches the declared operations, except for what the checks reported', () => {

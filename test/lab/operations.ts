@@ -3,6 +3,7 @@ import { type Cluster, settle } from './cluster.ts'
 import { type Asked, countRequests, endClients, startClients } from './operations/clients.ts'
 import { mistakes } from './operations/mistakes.ts'
 import type { Ask, Mistake, Operation, OperationStep } from './operations/operation.ts'
+import { askWhatIf } from './operations/questions.ts'
 import { addRealServer, removeRealServer } from './operations/real-server.ts'
 import { addService, removeService } from './operations/service.ts'
 import { asked } from './operations/watches.ts'
@@ -15,12 +16,15 @@ export const operations: readonly Operation[] = [addRealServer, removeRealServer
 export interface Plan {
   readonly operations: readonly Operation[]
   readonly mistakes: readonly Mistake[]
+  /** Also ask `lvs-checks what-if` about each reload. */
+  readonly asksReloads?: true
 }
 export const withRealServer: Plan = { operations: [removeRealServer, addRealServer], mistakes: [] }
 export const withService: Plan = { operations: [addService, removeService], mistakes: [] }
 export const everything: Plan = {
   operations: [...withRealServer.operations, ...withService.operations],
   mistakes,
+  asksReloads: true,
 }
 
 /** The first lines of the checks at a step. */
@@ -45,6 +49,7 @@ export interface Walk {
 export interface Onlooker {
   step(title: string): void
   answer(by: string, verdict: Verdict): void
+  prediction(text: string): void
 }
 
 /** Seconds until a watch must report what is declared. This allows for a reload, a failing health check and a busy machine. */
@@ -65,6 +70,12 @@ export async function walk(cluster: Cluster, plan: Plan, onlooker?: Onlooker): P
     )
     problems.push(...answers.flatMap(({ problem }) => problem ?? []))
   }
+  const foresee = async ({ question }: OperationStep) => {
+    if (question === undefined || ('reload' in question && !plan.asksReloads)) return
+    const { text, problem } = await askWhatIf(cluster, question)
+    onlooker?.prediction(text)
+    if (problem !== undefined) problems.push(problem)
+  }
   const within = async (of: Operation | Mistake, work: () => Promise<void>) => {
     onlooker?.step(`== ${of.title}`)
     const from = await countRequests(cluster)
@@ -76,6 +87,7 @@ export async function walk(cluster: Cluster, plan: Plan, onlooker?: Onlooker): P
   for (const operation of plan.operations) {
     await within(operation, async () => {
       for (const step of operation.steps) {
+        await foresee(step)
         onlooker?.step(step.text)
         await perform(cluster, step.inLab)
         await look(step)

@@ -59,7 +59,10 @@ function findMove(course: VipCourse, before: Situation, after: Situation): Move 
 }
 
 function moveService(key: string, { from, to, course }: Move, before: Situation): ServiceCourse {
-  const [old, pool] = [from && poolsOf(from).get(key), poolsOf(to).get(key)]
+  const earlier = before.directors.find(({ name }) => name === to.name)
+  // A reload adds this virtual server, so the table cannot have it yet.
+  const isNew = earlier !== undefined && earlier.model !== to.model && !poolsOf(earlier).has(key)
+  const [old, pool] = [from && poolsOf(from).get(key), poolsOf(isNew ? { model: to.model } : to).get(key)]
   const place = { key, vip: (old ?? pool)?.vip, director: to.name }
   if (pool === undefined) {
     const { after = [], outcome: was } = old ? serve(old) : {}
@@ -67,8 +70,7 @@ function moveService(key: string, { from, to, course }: Move, before: Situation)
     const lost = { outcome: 'missing', cause: 'not configured' } as const
     return { ...place, from: from?.name, before: after, was, after: [], ...lost, broken }
   }
-  const state = before.directors.find(({ name }) => name === to.name)?.keepalived
-  const isStarting = state === 'stopped' || state === 'host down'
+  const isStarting = earlier?.keepalived === 'stopped' || earlier?.keepalived === 'host down'
   const started = isStarting ? (course.settled ?? { least: 0, most: 0 }) : undefined
   return {
     ...place,

@@ -56,6 +56,16 @@ export const withService: Change = config =>
 export const withAdvertisedVip: Change = config =>
   withFallback(config).replace(/ {8}192\.0\.2\.11\/24\n/, line => `${line}        ${newVip}/24\n`)
 
+/** Each instance moves by itself. */
+export const ungrouped: Change = config => config.replace(/vrrp_sync_group [\s\S]*?\n\}\n/, '')
+
+/** No director takes the VIPs from a living MASTER. */
+export const withNopreempt: Change = config =>
+  withFallback(config).replaceAll(/ {4}state \w+\n/g, '    state BACKUP\n    nopreempt\n')
+
+/** The standby director gets the higher priority. */
+export const raised: Change = config => config.replaceAll('priority 100', 'priority 200')
+
 /** Changes the file, but does not load it. */
 export function edit(on: DirectorName, change: Change): Step {
   return { on, run: write(configFile, change(directorConfig(on))) }

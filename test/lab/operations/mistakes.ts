@@ -1,11 +1,28 @@
 import { load, restartKeepalived } from '../changes.ts'
-import { startService, stopService } from '../cluster.ts'
+import { isMaster, isStandby, startService, stopService } from '../cluster.ts'
+import type { Step } from '../fault.ts'
 import { fault as vipFirst } from '../faults/removed-in-wrong-order.ts'
-import { complete, newVip, reloadKeepalived, withAdvertisedVip } from './changes.ts'
-import type { Mistake } from './operation.ts'
+import { directors, vips } from '../network.ts'
+import {
+  complete,
+  newVip,
+  raised,
+  reloadKeepalived,
+  ungrouped,
+  withAdvertisedVip,
+  withNopreempt,
+} from './changes.ts'
+import { isOk, type Mistake } from './operation.ts'
 
 const rip = '192.0.2.21'
 const untilRemoved = `until [ "$(ipvsadm -Ln | grep -c '${rip}:80 ')" = 0 ]; do sleep 0.2; done`
+
+const holding = (all: readonly string[]) => ({ vips: { all, held: all.length } })
+const clearLog: Step = { on: 'd2', run: 'sleep 2\n: >/var/log/messages\nrm -f /var/log/messages.0' }
+/** Its timer runs out after 3.6 s. */
+const staysStandby: readonly Step[] = [
+  { on: 'd2', run: `sleep 8\n! ip address | grep -F ' ${vips.web}/' || exit 1` },
+]
 
 export const mistakes: readonly Mistake[] = [
   {
@@ -36,19 +53,56 @@ export const mistakes: readonly Mistake[] = [
   },
   {
     title: 'Adding a new VIP to virtual_ipaddress',
-    why: `Each advert contains the VIPs of virtual_ipaddress, and a director rejects adverts with other VIPs than its own. Clients notice nothing, because the standby director keeps its role. But its log fills up until both directors have loaded the same file, and check_lvs_director reports it for 15 minutes. Add ${newVip} to virtual_ipaddress_excluded instead, or reload both directors within the same second, or set a downtime.`,
+    why: `Each advert contains the VIPs of virtual_ipaddress. Up to keepalived 2.3.2, a director rejects adverts with other VIPs than its own. So the standby becomes a second MASTER three advert intervals after its reload, until the other director has the same file. Only a sync group holds it back, if another of its instances still accepts adverts. Add ${newVip} to virtual_ipaddress_excluded instead.`,
     on: ['d2'],
     commands: [reloadKeepalived],
-    inLab: [load('d2', withAdvertisedVip)],
-    expects: [{ by: 'director d2', state: 'CRITICAL', rule: 'log-errors' }],
+    inLab: [
+      ...directors.map(name => load(name, config => ungrouped(complete(config)))),
+      { on: 'd2', run: 'sleep 2' },
+      load('d2', config => ungrouped(withAdvertisedVip(config))),
+      { on: 'd2', until: holding([vips.web, newVip]) },
+      { on: 'd1', until: isMaster },
+    ],
+    expects: [{ by: 'conflict of the VIP', state: 'CRITICAL', rule: 'split-brain' }],
     fixes: [
-      load('d2', complete),
-      { on: 'd2', run: 'sleep 2\n: >/var/log/messages\nrm -f /var/log/messages.0' },
+      load('d2', config => ungrouped(complete(config))),
+      { on: 'd2', until: isStandby },
+      ...directors.map(name => load(name, complete)),
+      clearLog,
+    ],
+  },
+  {
+    title: 'Adding a new VIP to virtual_ipaddress of an instance in a sync group',
+    why: 'The other instances of the group still accept adverts, so the standby keeps its role, and clients notice nothing. But its log fills up until both directors have the same file, and check_lvs_director reports it for 15 minutes.',
+    isVariant: true,
+    on: ['d2'],
+    commands: [reloadKeepalived],
+    inLab: [load('d2', withAdvertisedVip), ...staysStandby],
+    expects: [{ by: 'director d2', state: 'CRITICAL', rule: 'log-errors' }],
+    fixes: [load('d2', complete), clearLog],
+  },
+  {
+    title: 'Raising the priority of a standby that has nopreempt',
+    why: 'The VIPs do not move: with nopreempt, a director accepts every living MASTER. Stop keepalived on the active director instead.',
+    on: ['d2'],
+    commands: [reloadKeepalived],
+    inLab: [
+      ...directors.map(name => load(name, withNopreempt)),
+      { on: 'd2', run: 'sleep 2' },
+      load('d2', config => raised(withNopreempt(config))),
+      ...staysStandby,
+    ],
+    expects: [isOk('conflict of the VIP')],
+    // Without nopreempt, the same priority moves them.
+    fixes: [
+      load('d2', config => raised(complete(config))),
+      { on: 'd2', until: isMaster },
+      ...directors.map(name => load(name, complete)),
     ],
   },
   {
     title: 'Restarting the active director to load its file',
-    why: 'A restart removes the IPVS table and the VIPs. No director holds the VIPs until the other one has taken over, and then they move back: clients may have to wait twice. A connection breaks if the sync daemon has not sent it to the other director yet. A reload keeps the table and the VIPs. If you must restart keepalived, for a new version or a new kernel, restart the standby director first. Then give it the higher priority and reload it, so that the VIPs move there. Restart the other director, and move the VIPs back.',
+    why: 'A restart removes the IPVS table and the VIPs. No director holds the VIPs until the other one has taken over, and then they move back: clients may have to wait twice. A connection breaks if the sync daemon has not sent it to the other director yet. A reload keeps the table and the VIPs.',
     on: ['d1'],
     commands: ['systemctl restart keepalived'],
     inLab: [{ on: 'd1', run: restartKeepalived }],

@@ -1,4 +1,5 @@
 import type { State } from '../../../lib/core/state.ts'
+import type { Change } from '../changes.ts'
 import type { Step } from '../fault.ts'
 import type { HostName } from '../network.ts'
 
@@ -16,6 +17,12 @@ export interface OperationStep {
   readonly on: readonly HostName[]
   /** The instruction, and the reason for this order. */
   readonly text: string
+  /** The step that edits keepalived.conf has this text in the guide, where it stands for the routine steps after it too. */
+  readonly guide?: string
+  /** It only loads a file, or repeats a change on the other director. The guide describes that once. */
+  readonly isRoutine?: true
+  /** `lvs-checks what-if` must give this answer before the step. */
+  readonly question?: Question
   /** The changed lines of keepalived.conf. */
   readonly writes?: string
   /** The commands that an administrator types as root. */
@@ -24,6 +31,12 @@ export interface OperationStep {
   readonly inLab: readonly Step[]
   readonly expects: readonly Ask[]
 }
+
+/** `next` is the beginning of the step that it proposes. `reload` changes the files of both directors. */
+export type Question = { readonly state: State } & (
+  | { readonly stop: HostName; readonly next: string }
+  | { readonly reload: Change }
+)
 
 /** The report that a watch must give at this step, after keepalived and its health checks have reacted. */
 export interface Ask {
@@ -39,6 +52,8 @@ export interface Mistake {
   readonly title: string
   /** The harm, and what to do instead. */
   readonly why: string
+  /** The guide covers it in the text of the mistake before it. */
+  readonly isVariant?: true
   readonly commands: readonly string[]
   readonly on: readonly HostName[]
   readonly inLab: readonly Step[]

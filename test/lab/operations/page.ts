@@ -1,99 +1,76 @@
-import { escapeCell } from '../../../scripts/generate/cell.ts'
 import { operations, type Walk } from '../operations.ts'
 import { mistakes } from './mistakes.ts'
-import type { Ask, Mistake, Operation, OperationStep } from './operation.ts'
-import { asked } from './watches.ts'
+import type { Mistake, Operation, OperationStep } from './operation.ts'
+import { fence, totalOf } from './record.ts'
 
-/** A placeholder for everything that differs between two runs. */
-export const anything = '…'
+const whatIf = 'lvs-checks what-if --site shop.yaml'
 
-/** docs/operations.md: the operations, and what the checks reported in a run; without a run, `anything` instead. */
+/** docs/operations.md: the guide. Without a run, the number of requests is a placeholder. */
 export function renderOperationsPage(seen?: Walk): string {
   return `# Changing a cluster without an interruption
 
-How to add and remove a real server or a service on a pair of directors, and what each check reports at each step.
+Before each change, ask [\`lvs-checks what-if\`](what-if.md) on the monitoring host. It changes nothing. Continue if it answers \`safe\`
+(exit code 0), and ask again afterwards. With \`degraded\`, it names what gets worse, and you decide.
 
-\`npm run lab -- operations --write\` runs every step in [the lab](lab.md), and writes what the checks print into the tables.
-Meanwhile, clients use all services. In the four procedures, ${totalOf(seen)} requests failed.
+| you want to | ask |
+|---|---|
+| [load a changed keepalived.conf](#loading-a-changed-file) | \`${whatIf} --reload d2=d2.conf --reload d1=d1.conf\` |
+| [stop a real server](#removing-a-real-server) | \`${whatIf} --stop r2\` |
+| [restart or reboot a director](#restarting-a-director) | \`${whatIf} --stop d1\`, or \`--reboot d1\` |
 
-d1 is the active director, and d2 is the standby director. The monitoring host m has copies of both keepalived.conf in
-/run/lvs, and each real server has a copy of that of d1. Run all commands as root.
+d1 is the active director, d2 the standby, and m the monitoring host. r1 to r4 are real servers. Run all commands as root.
 
-## Why in this order
+## Loading a changed file
 
-**Reload keepalived, do not restart it.** \`systemctl reload keepalived\` (SIGHUP) loads the file again. The VIPs, the IPVS table and
-all connections stay, and only the differences change. A restart works too, but the VIPs move twice, and clients must wait: see the
-last mistake below.
+1. **On m.** Edit copies of both files, and ask what they would do. The answer lists the changes, and says which director goes first.
+2. **On d2.** Install its file, run \`check_keepalived_config\`, and then \`systemctl reload keepalived\`.
+3. **On d1.** Do the same, as soon as d2 is OK. Until then, a failover would change what users get.
+4. **On m.** Ask the same question again: it confirms that both files have arrived. Update the copies that your checks read.
 
-**Change the standby director first, then the active one.** A wrong file does no harm there, because d2 has no clients, and the
-checks of d2 report it before d1 has it. When d2 is OK, change d1 at once: until then a failover would change what users get.
+**Reload keepalived, do not restart it.** A reload keeps the VIPs, the IPVS table and all connections, and only applies the differences.
+
+**Change the standby first.** It has no clients, so a wrong virtual server does no harm there. A wrong VRRP instance does: the standby may
+become a second MASTER.
 
 **Check the file before keepalived loads it.** keepalived loads a broken file too, and ignores what it does not understand.
-Continue when \`check_keepalived_config\` is OK.
 
-**The two files may differ during the change.** \`check_keepalived_config --peer\` (\`pair\` below) reports the difference as soon as
-one file has changed. If it is not OK after the last step, you have forgotten one director.
-${operations.map(each => operationOf(each, seen)).join('')}
+**The two files differ during the change.** \`check_keepalived_config --peer\` reports that. If it is not OK at the end, you have forgotten
+one director.
+${operations.map(operationOf).join('')}
+## Restarting a director
+
+Begin with the standby. Then do the same with the active director:
+
+1. **On m.** Ask with \`--stop d1\`, or with \`--reboot d1\`. The answer says whether d2 can take over, and how many connections break.
+2. **On d1.** Run \`systemctl stop keepalived\`. It tells d2 at once, so the VIPs move within one advert interval.
+3. **On d1.** Do your work, and start keepalived again.
+
+Without \`nopreempt\`, d1 then takes the VIPs back. It has no copies of the open connections yet, so those break. With \`nopreempt\`, the VIPs stay on d2.
+
+Without \`nopreempt\`, you can also move the VIPs first: give d2 the higher priority, and reload it. They then stay there while d1 restarts.
+
 ## What not to do
+${mistakes.map(mistakeOf).join('')}
+## How this page is tested
 
-The lab makes these mistakes too, each on a healthy cluster. [faults.md](faults.md) has many more.
-${mistakes.map(each => mistakeOf(each, seen)).join('')}
-## The checks
-
-| name | host | command |
-|---|---|---|
-${watchesAsked()
-  .map(([name, { on, check, argv }]) => `| ${name} | ${on} | \`${[check, ...argv].join(' ')}\` |`)
-  .join('\n')}
+\`npm run lab -- operations --write\` plays the procedures and the mistakes in [the lab](lab.md), while clients use all services.
+In the four procedures, ${totalOf(seen)} requests failed. [The record](../test/lab/operations.md) shows what each check reports at each step.
 `
 }
 
-function operationOf(operation: Operation, seen: Walk | undefined): string {
-  const { title, intro, steps } = operation
-  return `
-## ${title}
-
-${intro}
-${steps.map((step, index) => stepOf(step, index + 1, seen)).join('')}`
+function operationOf({ title, intro, steps }: Operation): string {
+  const shown = steps.filter(({ isRoutine }) => !isRoutine)
+  return `\n## ${title}\n\n${intro}\n${shown.map((step, index) => stepOf(step, index + 1)).join('')}`
 }
 
-function stepOf(step: OperationStep, number: number, seen: Walk | undefined): string {
-  const { on, text, writes, commands } = step
-  return [
-    `\n**${number}. On ${on.join(' and ')}.** ${text}\n`,
-    ...(writes === undefined ? [] : [`\n\`\`\`text\n${writes}\n\`\`\`\n`]),
-    ...(commands.length === 0 ? [] : [`\n\`\`\`sh\n${commands.join('\n')}\n\`\`\`\n`]),
-    answersOf(step, seen),
-  ].join('')
+function stepOf({ on, text, guide, writes, commands }: OperationStep, number: number): string {
+  const start =
+    guide === undefined
+      ? `\n**${number}. On ${on.join(' and ')}.** ${text}\n`
+      : `\n**${number}. On both directors.** ${guide.replace('load the files', '[$&](#loading-a-changed-file)')}\n`
+  return start + fence('text', writes) + (guide === undefined ? fence('sh', commands.join('\n')) : '')
 }
 
-function mistakeOf(mistake: Mistake, seen: Walk | undefined): string {
-  const { title, on, commands, why } = mistake
-  const typed = `On ${on.join(' and ')}:\n\n\`\`\`sh\n${commands.join('\n')}\n\`\`\`\n`
-  return `\n### ${title}\n\n${typed}\n${why}\n${answersOf(mistake, seen)}`
-}
-
-function answersOf(step: OperationStep | Mistake, seen: Walk | undefined): string {
-  if (step.expects.length === 0) return ''
-  const rows = step.expects.map((each, index) => rowOf(each, seen?.lines.get(step)?.[index]))
-  return `\n| check | state | rule | first line |\n|---|---|---|---|\n${rows.join('\n')}\n`
-}
-
-function rowOf({ by, state, rule }: Ask, line: string | undefined): string {
-  return `| ${by} | ${state} | ${rule === undefined ? '' : `\`${rule}\``} | ${line === undefined ? anything : escapeCell(line)} |`
-}
-
-function totalOf(seen: Walk | undefined): string {
-  if (seen === undefined) return `${anything} of ${anything}`
-  const all = operations.flatMap(each => seen.requests.get(each) ?? [])
-  return `${all.flatMap(({ failed }) => failed).length} of ${all.reduce((sum, { count }) => sum + count, 0)}`
-}
-
-function watchesAsked() {
-  const names = new Set(
-    [...operations.flatMap(({ steps }) => steps), ...mistakes].flatMap(({ expects }) =>
-      expects.map(({ by }) => by),
-    ),
-  )
-  return Object.entries(asked).filter(([name]) => names.has(name))
+function mistakeOf({ title, why, isVariant }: Mistake): string {
+  return isVariant ? '' : `\n### ${title}\n\n${why}\n`
 }

@@ -4,7 +4,6 @@ import {
   complete,
   drained,
   edit,
-  listOpen,
   loadAndCopy,
   replaced,
   rips,
@@ -39,6 +38,9 @@ export const addRealServer: Operation = {
     {
       on: ['d2'],
       text: 'Add the real server to keepalived.conf on the standby director, and check the file before keepalived loads it. Until then check_ipvs_drift reports the difference.',
+      guide:
+        'Add the real server to keepalived.conf, and load the files. It gets clients as soon as d1 has loaded its file.',
+      question: { reload: complete, state: 'OK' },
       writes: `virtual_server 192.0.2.10 80 {
     ...
     real_server 192.0.2.22 80 {
@@ -54,6 +56,7 @@ export const addRealServer: Operation = {
     {
       on: ['d2'],
       text: 'Load the file on the standby director, and copy it to the monitoring host. The two files differ until the active director has the real server too.',
+      isRoutine: true,
       commands: typedLoad('d2'),
       inLab: loadAndCopy('d2', complete),
       expects: [
@@ -65,6 +68,7 @@ export const addRealServer: Operation = {
     {
       on: ['d1'],
       text: 'Do the same on the active director: edit, check, load, copy. From now on r2 gets clients.',
+      isRoutine: true,
       commands: ['check_keepalived_config', ...typedLoad('d1', ['m', replaced])],
       inLab: loadAndCopy('d1', complete, ['m', replaced]),
       expects: [isOk('config d1'), isOk('drift d1'), isOk('director d1'), isOk('pair')],
@@ -81,11 +85,15 @@ export const addRealServer: Operation = {
 
 export const removeRealServer: Operation = {
   title: 'Removing a real server',
-  intro: `r2 (${rips.join(' and ')}) will be removed. First its clients leave, then you stop its service, then you remove its VIPs, and last you remove it from the directors. Set a downtime for the services of r2, for drift, and for the services of the VIPs: from step 5 on they report that r2 is missing.`,
+  intro: `r2 (${rips.join(' and ')}) will be removed. First its clients leave, then you stop its service, then you remove its VIPs, and last you remove it from the directors. \`what-if --stop r2\` shows at any time which step is next. Set a downtime for the services of r2, for check_ipvs_drift, and for the services of the VIPs. They report r2 as soon as its service has stopped.`,
   steps: [
     {
       on: ['d2'],
       text: 'Set its weight to 0 in all virtual servers, first on the standby director, and check the file before keepalived loads it. A virtual server with `lb_algo sh` needs `sh-fallback`, and `mh` needs `mh-fallback`. Without it, clients whose address leads to r2 are refused while its weight is 0.',
+      guide:
+        'Set its weight to 0 in all virtual servers, and load the files. Add `sh-fallback` to each virtual server with `lb_algo sh`, and `mh-fallback` for `mh`. Otherwise, clients whose address leads to r2 are refused while its weight is 0.',
+      // Some services keep only one real server.
+      question: { reload: drained, state: 'WARNING' },
       writes: `virtual_server fwmark 1 {
     lb_algo sh
     sh-fallback
@@ -102,6 +110,7 @@ export const removeRealServer: Operation = {
     {
       on: ['d2'],
       text: 'Load the file on the standby director, and copy it to the monitoring host.',
+      isRoutine: true,
       commands: typedLoad('d2'),
       inLab: loadAndCopy('d2', drained),
       expects: [
@@ -113,14 +122,20 @@ export const removeRealServer: Operation = {
     {
       on: ['d1'],
       text: 'Do the same on the active director: edit, check, load, copy. From now on r2 gets no new connections.',
+      question: {
+        stop: replaced,
+        state: 'WARNING',
+        next: 'Set the weight of r2 to 0 in keepalived.conf of d1',
+      },
+      isRoutine: true,
       commands: ['check_keepalived_config', ...typedLoad('d1')],
       inLab: loadAndCopy('d1', drained),
       expects: [isOk('drift d1'), isOk('pair'), isOk('web IPv4')],
     },
     {
-      on: ['d1'],
-      text: 'Wait until its connections have ended. The second column shows the time that is left. Each packet sets it to 15:00 again. If a connection is silent for longer than any request takes, its client has gone. A connection in FIN_WAIT has ended. Persistent clients leave too if net.ipv4.vs.expire_quiescent_template is 1, as it is here.',
-      commands: [listOpen(ofReplaced)],
+      on: ['m'],
+      text: 'Wait until its connections have ended: `--stop` only exits with 0 if stopping the service hurts nobody. Persistent clients only leave if net.ipv4.vs.expire_quiescent_template is 1 on the directors. A client that has vanished counts for 15 minutes. To find those, run `ipvsadm -Lnc` on d1: each packet sets the time of a connection back to 15:00. If all are silent for longer than any request takes, you need not wait.',
+      commands: ['until lvs-checks what-if --site shop.yaml --stop r2; do sleep 10; done'],
       inLab: [untilSilent(ofReplaced)],
       expects: [isOk('director d1'), isOk('real server r2')],
     },
@@ -136,13 +151,17 @@ export const removeRealServer: Operation = {
       ],
     },
     {
-      text: 'Remove the VIPs. The check on the real server confirms that this was the right order.',
+      text: 'Remove the VIPs.',
+      question: { stop: replaced, state: 'OK', next: 'Remove the VIPs' },
       ...runOn([replaced], onLo('del')),
       expects: [{ by: 'real server r2', state: 'WARNING', rule: 'drained' }],
     },
     {
       on: ['d2'],
       text: 'Remove r2 from keepalived.conf on the standby director, load the file, and copy it.',
+      guide:
+        'Remove r2 from keepalived.conf, and load the files. Then write the objects of the monitoring system again, so that it no longer checks r2.',
+      question: { stop: replaced, state: 'OK', next: 'If r2 leaves for good' },
       commands: ['check_keepalived_config', ...typedLoad('d2')],
       inLab: loadAndCopy('d2', without),
       expects: [isOk('drift d2'), { by: 'pair', state: 'WARNING', rule: 'pair-real-server' }],
@@ -150,6 +169,7 @@ export const removeRealServer: Operation = {
     {
       on: ['d1'],
       text: 'Do the same on the active director. All checks of the cluster are OK again. Write the objects of the monitoring system again, so that it no longer checks r2: `lvs-checks objects nagios --site shop.yaml -o /etc/nagios4/conf.d` (or `icinga2`).',
+      isRoutine: true,
       commands: ['check_keepalived_config', ...typedLoad('d1')],
       inLab: loadAndCopy('d1', without),
       expects: [isOk('drift d1'), isOk('director d1'), isOk('pair'), isOk('web IPv4')],

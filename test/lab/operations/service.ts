@@ -24,8 +24,8 @@ export const addService: Operation = {
   steps: [
     {
       on: ['m'],
-      text: 'The address must be free: no host may answer for it, so CRITICAL is right here.',
-      commands: [],
+      text: 'Make sure that the address is free. No host may answer for it, so CRITICAL is right here.',
+      commands: [`check_vip_conflict -H ${newVip}`],
       inLab: [],
       expects: [isFree],
     },
@@ -37,6 +37,9 @@ export const addService: Operation = {
     {
       on: ['d2'],
       text: 'Add the VIP and the virtual server to keepalived.conf on the standby director, and check the file before keepalived loads it. A VIP in `virtual_ipaddress_excluded` moves with its instance, but the adverts do not contain it. The mistakes below show why that matters.',
+      guide:
+        'Add the VIP and the virtual server to keepalived.conf, and load the files. Put the VIP into `virtual_ipaddress_excluded`: it then moves with its instance, but [the adverts do not change](#adding-a-new-vip-to-virtual_ipaddress).',
+      question: { reload: withService, state: 'OK' },
       writes: `vrrp_instance VI_WEB {
     ...
 ${vipLines}}
@@ -49,6 +52,7 @@ ${serviceLines.trimEnd()}`,
     {
       on: ['d2'],
       text: 'Load the file on the standby director, and copy it to the monitoring host. A failover at this moment would only start the new service early.',
+      isRoutine: true,
       commands: typedLoad('d2'),
       inLab: loadAndCopy('d2', withService),
       expects: [isOk('drift d2'), isOk('director d2'), { by: 'pair', state: 'CRITICAL', rule: 'pair-vips' }],
@@ -56,6 +60,7 @@ ${serviceLines.trimEnd()}`,
     {
       on: ['d1'],
       text: 'Do the same on the active director: edit, check, load, copy. It adds the VIP, and announces it to the network.',
+      isRoutine: true,
       commands: ['check_keepalived_config', ...typedLoad('d1')],
       inLab: loadAndCopy('d1', withService),
       expects: [isOk('config d1'), isOk('drift d1'), isOk('director d1'), isOk('pair')],
@@ -81,7 +86,7 @@ export const removeService: Operation = {
   steps: [
     {
       on: ['d1'],
-      text: 'Tell the users, or remove the name from the DNS. Then wait until no client uses the service: no line starts at 15:00 again. Remove its checks from the monitoring system, or set a downtime.',
+      text: 'Tell the users, or remove the name from the DNS. Then wait until no client uses the service: each packet sets the time in the second column back to 15:00. Remove its checks from the monitoring system, or set a downtime.',
       commands: [listOpen(ofService)],
       inLab: [withdraw(url), untilSilent(ofService)],
       expects: [isOk('service of the new VIP')],
@@ -89,6 +94,7 @@ export const removeService: Operation = {
     {
       on: ['d2'],
       text: 'Remove the virtual server and the VIP from keepalived.conf on the standby director, and check the file before keepalived loads it.',
+      guide: 'Remove the virtual server and the VIP from keepalived.conf, and load the files.',
       commands: ['check_keepalived_config', 'keepalived -t'],
       inLab: [edit('d2', complete)],
       expects: [isOk('config d2'), { by: 'drift d2', state: 'WARNING', rule: 'virtual-server-stray' }],
@@ -96,6 +102,7 @@ export const removeService: Operation = {
     {
       on: ['d2'],
       text: 'Load the file on the standby director, and copy it to the monitoring host.',
+      isRoutine: true,
       commands: typedLoad('d2'),
       inLab: loadAndCopy('d2', complete),
       expects: [isOk('drift d2'), isOk('director d2'), { by: 'pair', state: 'CRITICAL', rule: 'pair-vips' }],
@@ -103,6 +110,7 @@ export const removeService: Operation = {
     {
       on: ['d1'],
       text: 'Do the same on the active director: edit, check, load, copy. No host answers for the VIP any more.',
+      isRoutine: true,
       commands: ['check_keepalived_config', ...typedLoad('d1')],
       inLab: loadAndCopy('d1', complete),
       expects: [isOk('drift d1'), isOk('director d1'), isOk('pair'), isFree],

@@ -41,6 +41,11 @@ describe('the real servers after a failover', () => {
     })
     expect(failOver(makePair(plain, twoOfThree, twoOfThree)).concerns).toEqual([])
   })
+  test('a virtual server that a reload adds is not missing from the table', () => {
+    const [{ situation: before }, { situation }] = [makePair(''), makePair(plain, { also: { table: [] } })]
+    const vips = [{ instance: 'VI_1', vips: ['192.0.2.10'], before: [], after: ['lvs1'], obstacles: [] }]
+    expect(moveServices(before, { after: situation, vips })).toMatchObject([{ outcome: 'served' }])
+  })
   test('a VIP that stays has no course', () => {
     expect(failOver(makePair(plain), { only: [] }).services).toEqual([])
   })

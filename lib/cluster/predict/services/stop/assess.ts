@@ -22,7 +22,7 @@ export function assessStop(cluster: Cluster, host: Host): Omit<Prediction, 'ques
       ...judgeWeights(progress, services),
       ...(cluster.isFilesOnly ? [] : judgeClients(progress)),
       ...judgeOthers(progress, cluster),
-      ...advisePersistence(progress),
+      ...(concerns.some(({ id }) => id === 'clients-would-stay') ? [] : advisePersistence(progress)),
       ...unread,
     ]),
     vips: [],

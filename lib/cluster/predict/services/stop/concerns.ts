@@ -122,8 +122,8 @@ export function judgeOrder(progress: Progress): Concern[] {
       id: 'vip-removed-first',
       state: isHurting ? 'CRITICAL' : 'OK',
       text: isHurting
-        ? `it is late: clients of ${host.name} already get no answer`
-        : 'the order is wrong, but no client notices',
+        ? 'its clients get no answer, as is already the case'
+        : 'no client notices, although the order is wrong',
       because: `${host.name} lacks a VIP while its service runs, so its health checks still pass`,
       actions: [elsewhere(fix(`Stop the service on ${host.name} now, or add the VIP again`))],
       about: describe(serving.active, progress).about,
@@ -141,7 +141,7 @@ export function judgeOrder(progress: Progress): Concern[] {
       concerns.push({
         id: 'clients-would-be-refused',
         state: 'CRITICAL',
-        text: `it is late: some clients of ${services} are already refused`,
+        text: `some clients of ${services} are refused, as is already the case`,
         because: `${directors} keeps choosing ${host.name} despite weight 0, because ${flag} is not set`,
         actions: [elsewhere(fix(`Add ${flag} on all directors, then run`, 'systemctl reload keepalived'))],
         about,
