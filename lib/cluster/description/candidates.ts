@@ -30,7 +30,7 @@ const watch = z.object({
   interval: seconds.optional(),
   fall: runs.optional(),
   rise: runs.optional(),
-  startsFailed: flag,
+
   downDelay: seconds.optional(),
   upDelay: seconds.optional(),
   isOfGroup: flag,
@@ -59,7 +59,7 @@ const schema = z.object({
 /** Only these keys leave the director. So a key that a candidate gains later cannot reveal a secret. */
 const sent: ReadonlySet<string> = new Set(
   `delays startup afterBoot instances strict candidate preemptDelay group notify keyword program starts conduct watches
-  downAdverts switches delayMark unmodelled kind name weight isReversed ignoredFor path interval fall rise startsFailed
+  downAdverts switches delayMark unmodelled kind name weight isReversed ignoredFor path interval fall rise
   downDelay upDelay isOfGroup mark`.split(/\s+/),
 )
 

@@ -70,9 +70,9 @@ export type Switch = (typeof switches)[number]
 export interface Watch extends Tracker {
   /** Its weight, or else the line that tracks it. */
   readonly mark: Mark
-  /** Of a script: the successful runs that end a failure, and init_fail. */
+  /** Of a script: the successful runs that end a failure. init_fail has no effect: track_script resets it. */
   readonly rise?: number
-  readonly startsFailed?: true
+
   /** Of a process or an interface: seconds until keepalived reacts to its end, and to its return. */
   readonly downDelay?: number
   readonly upDelay?: number
@@ -84,5 +84,5 @@ export interface Watch extends Tracker {
 export function listTrackers(watches: readonly Watch[]): Tracker[] {
   return watches
     .filter(({ kind, weight, ignoredFor }) => kind !== 'interface' || (weight !== 0 && !ignoredFor))
-    .map(({ mark, rise, startsFailed, downDelay, upDelay, isOfGroup, ...tracker }) => tracker)
+    .map(({ mark, rise, downDelay, upDelay, isOfGroup, ...tracker }) => tracker)
 }

@@ -2,17 +2,17 @@
 import type { Model } from '../../parsers/keepalived/model.ts'
 import { unknownVersion } from '../../parsers/keepalived/version.ts'
 import { listsPeer } from './addresses.ts'
-import { hasSwitch } from './adverts.ts'
+import { findTraits, hasSwitch } from './adverts.ts'
 import { findWiring, largestCircle } from './assemble.ts'
 import { type Before, findBefore } from './before.ts'
 import type { Doubt } from './course.ts'
 import { familyOf } from './identity.ts'
 import type { Arena, Seat } from './layout.ts'
-import { owner } from './priority.ts'
+import { findEffect, owner } from './priority.ts'
 import type { Happening } from './steps.ts'
 import { keyOf, listWatches } from './trackers.ts'
 import { typicalVersions } from './traits.ts'
-import { type Assumption, isDroppable, reportOf, stateOf, type World } from './world.ts'
+import { type Assumption, isDroppable, read, reportOf, stateOf, type World } from './world.ts'
 
 /** With more unseen trackers on a director, it only tries that these fail alone, and that all fail together. */
 const mostUnseen = 6
@@ -189,6 +189,23 @@ export function findReplay({ wiring: { seats, wires }, isFiltered }: Before): Do
   )
 }
 
+/** One interface of an instance returns while another one is still down. */
+export function findEarlyReturn({ wiring, world }: Before, event: Happening): Doubt | undefined {
+  if (event.kind !== 'recovers' || event.tracker.kind !== 'interface') return undefined
+  const isAffected = (seat: Seat): boolean => {
+    const down = listWatches(seat.instance).filter(
+      each => each.kind === 'interface' && findEffect(each, read(world, seat, keyOf(each))) === 'FAULT',
+    )
+    return (
+      down.length > 1 &&
+      down.some(({ name }) => name === event.tracker.name) &&
+      findTraits(seat, {}).sharesFaultFlag
+    )
+  }
+  const isFound = wiring.seats.some(seat => seat.director === event.director && isAffected(seat))
+  return isFound ? notModelled(event.director, 'the return of one of two failed interfaces') : undefined
+}
+
 /** already_exist_sock() of keepalived 2.1 reads the unicast address of a multicast socket. */
 function mayCrash({ global, instances }: Model): boolean {
   if (!global.version.startsWith('2.1.')) return false
@@ -232,7 +249,6 @@ function describeUnmodelled({ instance, circle, director }: Seat): string | unde
     !others.every(each => hasSwitch(each, 'v3_checksum_as_v2'))
   )
     return 'v3_checksum_as_v2'
-  if (listWatches(instance).some(({ startsFailed, isReversed }) => startsFailed && isReversed))
-    return 'init_fail with reverse'
+
   return instance.candidate?.conduct?.unmodelled[0]
 }

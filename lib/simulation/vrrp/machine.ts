@@ -122,7 +122,10 @@ export function deliver(machine: Machine): void {
 export function isAccepted({ from, to, refusal }: Link): boolean {
   if (to.settings.ignoresAdverts) return false
   return (
-    refusal === undefined || (refusal.isSkippable === true && to.role === 'BACKUP' && to.lastSender === from)
+    refusal === undefined ||
+    (refusal.isSkippable === true &&
+      to.role === 'BACKUP' &&
+      to.lastSender?.seat.director === from.seat.director)
   )
 }
 

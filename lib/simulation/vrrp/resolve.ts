@@ -1,7 +1,7 @@
 /** Plays an event in one arena under all assumptions, and says what is certain. */
 import type { InstanceState, Seconds } from '../situation.ts'
 import { assemble } from './assemble.ts'
-import { findBlindSpot, findReplay, listBefores, listBootBefores } from './assumptions.ts'
+import { findBlindSpot, findEarlyReturn, findReplay, listBefores, listBootBefores } from './assumptions.ts'
 import { type Before, findBefore, noChance } from './before.ts'
 import type { Doubt, VipCourse } from './course.ts'
 import type { Arena, Lot, Seat } from './layout.ts'
@@ -42,7 +42,7 @@ export function resolve(arena: Arena, reports: World['reports'], event: Happenin
     } as const
     all.push(playIn(findBefore(arena, { reports, assumption })))
   }
-  const blindSpot = findBlindSpot(arena, event) ?? findReplay(best)
+  const blindSpot = findBlindSpot(arena, event) ?? findReplay(best) ?? findEarlyReturn(best, event)
   const { ending } = all[0] as Played
   const trials = all.flatMap(each => each.trials)
   const vips = arena.lots.map((lot, at): VipCourse => {
@@ -68,7 +68,8 @@ export function resolve(arena: Arena, reports: World['reports'], event: Happenin
 /** An arena that the event does not touch. Each course has the name that its instance has on the first director. */
 export function leaveAlone(arena: Arena, reports: World['reports']): readonly VipCourse[] {
   const before = listBefores(arena, reports)[0] as Before
-  if (before.isUnsettled) return resolve(arena, reports, { kind: 'nothing' }).vips
+  if (before.isUnsettled || findReplay(before) !== undefined)
+    return resolve(arena, reports, { kind: 'nothing' }).vips
   const plan = { steps: [], readAfter: (seat: Seat, key: string) => read(before.world, seat, key) }
   const ending = { before, plan, machine: assemble(before, noChance), event: undefined, uses: new Map() }
   return arena.lots.map(lot => {

@@ -165,9 +165,9 @@ function planBoot(before: Before, unit: readonly Seat[], forebears?: Plan['foreb
   const { runsWhileDelayed, isDeafWhileDelayed } = findTraits(first, world.assumption)
   const start = runsWhileDelayed ? 0 : delay
   const times = { notBefore: delay, deafUntil: isDeafWhileDelayed ? delay : 0 }
-  const weighAll = (time: number) =>
-    new Map(unit.map(seat => [seat, weighBooted(before, seat, time, forebears)]))
-  const conditions = weighAll(0)
+  const weighAll = (hasAnswers: boolean) =>
+    new Map(unit.map(seat => [seat, weighBooted(before, seat, hasAnswers, forebears)]))
+  const conditions = weighAll(false)
   const roleOf = ({ seat }: Node): Role => {
     const forebear = forebears?.get(seat)
     return forebear === undefined ? 'off' : stanceOf(before, forebear).role
@@ -177,17 +177,16 @@ function planBoot(before: Before, unit: readonly Seat[], forebears?: Plan['foreb
     for (const node of nodes) Object.assign(node, { condition: conditions.get(node.seat), ...times })
     boot(machine, nodes, roleOf)
   }
-  const scripts = unit.flatMap(seat => listActive(world, seat)).filter(({ kind }) => kind === 'script')
-  const answers = [...new Set(scripts.map(findAnswerTime))].sort((one, other) => one - other)
-  return [{ at: start, apply }, ...answers.map(time => changeAll(before, start + time, weighAll(time)))]
+  return [{ at: start, apply }, changeAll(before, start + firstAnswer, weighAll(true))]
 }
 
-function findAnswerTime({ startsFailed, rise = 1, interval = 1 }: Watch): number {
-  return firstAnswer + (startsFailed ? (rise - 1) * interval : 0)
-}
-
-/** The condition of an instance some time after keepalived has read it: initialise_tracking_priorities(). */
-function weighBooted(before: Before, seat: Seat, time: number, forebears: Plan['forebears']): Condition {
+/** The condition of an instance that keepalived has just read, before or after the first run of its scripts: initialise_tracking_priorities(). */
+function weighBooted(
+  before: Before,
+  seat: Seat,
+  hasAnswers: boolean,
+  forebears: Plan['forebears'],
+): Condition {
   const { world } = before
   const loaded = forebears && findTrackers(reportOf(world.reports, seat).director.model)
   const waits = loaded === undefined || !findTraits(seat, world.assumption).trustsNewScripts
@@ -203,8 +202,8 @@ function weighBooted(before: Before, seat: Seat, time: number, forebears: Plan['
       isReversed: undefined,
     }
     if (loaded?.get(keyOf(watch))?.isUsed) return findEffect(forward, reading)
-    if (time >= findAnswerTime(watch)) return findEffect(watch, reading)
-    if (watch.startsFailed) return findEffect(forward, 1)
+    if (hasAnswers) return findEffect(watch, reading)
+
     isWaiting ||= waits && watch.weight === 0
     return 0
   })

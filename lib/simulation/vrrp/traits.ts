@@ -12,6 +12,8 @@ const since = {
   isDeafWhileDelayed: '2.2.8',
   /** It only logs adverts with other VIPs. */
   acceptsOtherVips: '2.3.3',
+  /** It has one flag for all interfaces that are down, so the return of one may end the FAULT state. */
+  sharesFaultFlag: '2.3.3',
   /** Its signatures of auth_hmac differ from those of older versions. */
   signsDifferently: '2.4.2',
 } as const
@@ -30,6 +32,7 @@ export function traitsOf(version: string): Traits {
     identifiesByGroup: has('identifiesByGroup'),
     trustsNewScripts: has('trustsNewScripts'),
     acceptsOtherVips: has('acceptsOtherVips'),
+    sharesFaultFlag: has('sharesFaultFlag'),
     signsDifferently: has('signsDifferently'),
   }
 }

@@ -75,7 +75,11 @@ export async function playRound(
     )
     const mistakes = judged.flatMap(({ vip, mistakes }) => mistakes.map(each => `${vip}: ${each}`))
     const doubt = own.find(each => each.doubt)?.doubt
-    const moments = seen.flatMap(({ observed }) => observed.changes.map(({ time }) => start + time))
+    // A short stall can only decide a race, so a second director must have competed for the VIP when a timer expired.
+    const hasRivals = situation.directors.length > 2
+    const moments = (hasRivals ? seen : []).flatMap(({ observed }) =>
+      observed.changes.flatMap(({ time }) => (time > longStall ? start + time : [])),
+    )
     const explains = ({ time, seconds }: Stall): boolean =>
       seconds > longStall
         ? time > start && time - seconds < end

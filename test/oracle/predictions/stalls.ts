@@ -20,7 +20,7 @@ export function watchStalls(): Disposable & { readonly stalls: readonly Stall[] 
     ...urgently(20),
     process.execPath,
     `${import.meta.dirname}/ticker.ts`,
-    String(lateness / 4),
+    String(lateness / 2),
   ]
   const ticker = spawn(program, words, { stdio: ['ignore', 'pipe', 'inherit'] })
   createInterface({ input: ticker.stdout }).on('line', line => {

@@ -201,6 +201,13 @@ describe('adverts', () => {
     expect(course?.doubt).toBeUndefined()
   })
 
+  test('with skip_check_adv_addr, the standby accepts a new VIP from the MASTER that it knows', () => {
+    const situation = start(plain.map(each => `global_defs { vrrp_skip_check_adv_addr } ${each}`))
+    expect(
+      follow(situation, reload('lvs1', instance(150, 'virtual_ipaddress { 192.0.2.99 }')))?.after,
+    ).toEqual(['lvs1'])
+  })
+
   test('blames the file that is reloaded, also on the MASTER', () => {
     expect(blame(start(plain), reload('lvs1', instance(150, 'virtual_router_id 2')))).toBe('lvs1:8')
   })

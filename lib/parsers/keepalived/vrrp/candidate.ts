@@ -27,14 +27,13 @@ export function addCandidates(
     if (watch.kind === 'interface') return { ...watch, ...defaults.interfaceDelays.get(watch.name) }
     const found = watch.kind === 'script' ? scripts.get(watch.name) : undefined
     if (found === undefined) return watch
-    const { script, interval, fall, rise, startsFailed } = found
+    const { script, interval, fall, rise } = found
     return {
       ...watch,
       program: findProgram(script),
       interval,
       fall,
       rise,
-      startsFailed: startsFailed || undefined,
     }
   }
   return instances.map((instance, at) => {

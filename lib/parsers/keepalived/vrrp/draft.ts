@@ -34,7 +34,6 @@ interface TrackScript {
   readonly interval: number
   readonly fall: number
   readonly rise: number
-  readonly startsFailed: boolean
 }
 
 /** How the failure of something changes the priority of an instance. 0 means that the instance enters FAULT state. */

@@ -193,7 +193,6 @@ export function closeScript(draft: TrackedDraft, world: World, statement: Statem
     interval: draft.interval?.value || 1,
     fall: draft.fall?.value ?? 1,
     rise: findNumber(draft.taken, 'rise') ?? 1,
-    startsFailed: statement.block?.statements.some(({ keyword }) => keyword === 'init_fail') === true,
   })
 }
 
