@@ -23,6 +23,7 @@ import type { Scale } from './bench/scale.ts'
 import type { Ports } from './bench/servers.ts'
 import { measureStatus } from './bench/status.ts'
 import { judgeStatus, renderStatus, replaceStatus } from './bench/status-report.ts'
+import { benchWhatIf } from './bench/what-if.ts'
 import { generateFiles } from './generate.ts'
 
 const help = `npm run bench [-- OPTIONS]
@@ -32,6 +33,7 @@ Prints what start-up and a check cost, as ratios from one run. It takes about tw
   --rounds N   rounds after the warm-up, 31 by default, 201 with --short
   --short      only the targets for TCP and HTTP, in about six minutes
   --status     only the time to the answer of lvs-checks status, in under two minutes; needs root
+  --what-if    only the time for every single failure of a large cluster, in half a minute
   --write      write the figures to scripts/bench/results.md and docs/bench.md as well
   --help       this text
 `
@@ -46,6 +48,7 @@ async function main(words: string[]): Promise<number> {
       rounds: { type: 'string' },
       short: { type: 'boolean', default: false },
       status: { type: 'boolean', default: false },
+      'what-if': { type: 'boolean', default: false },
       write: { type: 'boolean', default: false },
       help: { type: 'boolean', default: false },
     } as const
@@ -54,7 +57,10 @@ async function main(words: string[]): Promise<number> {
     if (!Number.isInteger(rounds) || rounds < 3) throw new Error(`--rounds ${values.rounds}: use 3 or more`)
     if (values.short && values.write) throw new Error('--write needs all results: remove --short')
     if (values.short && values.status) throw new Error('use only one of --short and --status')
+    if (values['what-if'] && (values.short || values.status || values.write))
+      throw new Error('use --what-if alone')
     if (values.help) process.stdout.write(help)
+    else if (values['what-if']) process.stdout.write(benchWhatIf())
     else if (values.status) await benchStatus(values.write)
     else {
       const text = await (values.short ? benchShort : bench)(rounds)

@@ -13,6 +13,7 @@ import type { Refusal } from '../parsers/log/tracking.ts'
 import type { Manager } from '../probe/host/keepalived-manager.ts'
 import type { Kernel } from '../simulation/ipvs/kernel.ts'
 import type { TableRow } from '../simulation/situation.ts'
+import type { RestingOutlook } from './failover/weakness.ts'
 
 /** Everything that is known about a cluster at one moment, as plain JSON without passwords. */
 export interface ClusterFacts {
@@ -37,7 +38,9 @@ export interface ClusterFacts {
   readonly states?: readonly { readonly rule: string; readonly state: State }[]
   /** With --configuration: no host and no service was checked. */
   readonly isOnlyConfiguration?: true
-  /** With --describe: the answer. */
+  /** Only for a cluster at rest. Otherwise the predictions would be consequences of what is reported already. */
+  readonly outlook?: RestingOutlook
+  /** With --describe or --boot: the answer. */
   readonly description?: string
 }
 
@@ -213,13 +216,18 @@ export interface View {
   /** Its packet filter drops the multicast adverts of some senders. */
   readonly advertFilter?: AdvertFilter
   /** The services that a director serves itself. */
-  readonly services?: readonly Readiness[]
+  readonly services?: readonly LocalService[]
   /** Why its agent has not checked them. */
   readonly whyNoServices?: string
   /** With --since. */
   readonly history?: History
   /** Milliseconds by which its clock is ahead of this host's, and the largest possible error of this value. */
   readonly clock?: { readonly ahead: number; readonly error: number }
+}
+
+export interface LocalService extends Readiness {
+  /** The established ones, on the holder. Absent if they are unknown, and from agents before 0.9.0. */
+  readonly connections?: number
 }
 
 export interface Instance {

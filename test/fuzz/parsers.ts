@@ -17,6 +17,7 @@ import { parseTable } from '../../lib/parsers/ipvs/parse-table.ts'
 import { removePasted } from '../../lib/parsers/ipvs/pasted.ts'
 import { describeConfig, repack, unpack } from '../cluster/description/support.ts'
 import { directorConfig } from '../lab/config.ts'
+import { predictionTargets } from './predictions.ts'
 import { host, readFixtures, root, type Target } from './target.ts'
 
 const clock = { now: Date.UTC(2026, 11, 1), offsets: [0] }
@@ -29,8 +30,10 @@ const moreArguments: Readonly<Record<string, readonly unknown[]>> = {
   parseIptablesSave: [4],
   parsePingOutput: [3],
   parseProcSockets: ['TCP'],
+  parseSysctlFile: ['/etc/sysctl.conf'],
   parseTcFilters: ['eth0', 'ingress'],
   parseText: [clock],
+  parseUnitFile: ['lvs.service'],
 }
 
 /** Each function parseXxx() of lib/parsers and lib/core. Its seeds are the fixtures in which it finds something. */
@@ -60,7 +63,7 @@ export async function listParsers(): Promise<Target[]> {
       })
     }
   }
-  return [...targets, site, savedFile, kernelTexts, ...descriptions, ...macros]
+  return [...targets, site, savedFile, kernelTexts, ...descriptions, ...macros, ...predictionTargets]
 }
 
 const site: Target = {

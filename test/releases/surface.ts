@@ -23,6 +23,7 @@ import { listSchemaKeys, type Schema } from './keys.ts'
 import { listNames } from './object-names.ts'
 import { describeOptions } from './option-lines.ts'
 import { describeCheckOutput, describeServeOutput, describeStatusOutput } from './outputs.ts'
+import { describeWhatIfOutput } from './what-if.ts'
 
 /** Every table of options, with the option that takes words without a name. */
 export const tables: ReadonlyMap<string, readonly [table: Table, positional?: string]> = new Map<
@@ -66,6 +67,7 @@ export async function renderSurface(): Promise<string> {
     ),
     ...(await describeCheckOutput()),
     ...describeStatusOutput(),
+    ...(await describeWhatIfOutput()),
     ...describeServeOutput(),
     ...keysOf(siteSchema).map(key => `site ${key}`),
     ...keysOf(answerSchema).map(key => `answer ${key}`),

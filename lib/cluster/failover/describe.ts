@@ -1,6 +1,6 @@
 import { type Action, elsewhere, look } from '../../core/action.ts'
 import { count } from '../../core/text.ts'
-import type { Weakness } from './facts.ts'
+import type { Weakness } from './weakness.ts'
 
 /** `if chk_haproxy fails on lvs1, 192.0.2.10 stays there, and clients get no answer. The reason: …` */
 export function describeWeakness({ conditions, failures, text, because }: Weakness): string {

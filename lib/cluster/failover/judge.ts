@@ -4,9 +4,10 @@ import type { Level } from '../../core/state.ts'
 import { count, withVerb } from '../../core/text.ts'
 import { writeCommandLine } from '../pager/command-line.ts'
 import { adviseWeakness, describeWeakness } from './describe.ts'
-import type { FailoverFacts, Outlook, Weakness } from './facts.ts'
+import type { FailoverFacts } from './facts.ts'
 import type { FailoverOptions } from './options.ts'
 import { report } from './rules.ts'
+import type { Outlook, Weakness } from './weakness.ts'
 
 /** The verdict of check_lvs_failover. */
 export function judgeFailover(

@@ -4,8 +4,8 @@ import { gapLimit } from '../../core/gap.ts'
 import { severity } from '../../core/state.ts'
 import { findGap } from '../predict/moves.ts'
 import type { Concern, Prediction } from '../predict/prediction.ts'
-import type { Outlook, Weakness } from './facts.ts'
 import type { FailoverRule } from './rules.ts'
+import type { Outlook, Weakness } from './weakness.ts'
 
 const mostConditions = 10
 

@@ -3,8 +3,8 @@ import { settle } from '../../simulation/vrrp/settle.ts'
 import type { Cluster } from '../predict/cluster.ts'
 import { predictFailures } from '../predict/failures.ts'
 import type { Concern, Prediction } from '../predict/prediction.ts'
-import type { Outlook, Weakness } from './facts.ts'
 import { keyOf, makeOutlook } from './outlook.ts'
+import type { Outlook, Weakness } from './weakness.ts'
 
 /** No failure is left to play, but that is not safe. */
 const allDown: Weakness = {

@@ -19,6 +19,7 @@ import { runInTurns, waitUntilIdle } from './concurrency.ts'
 import { readHistory } from './history.ts'
 import { describeKernel, readKernel } from './kernel.ts'
 import { emptyLayout, listServices } from './layout.ts'
+import { addConnections } from './open-connections.ts'
 import { findOwnCalls } from './own-calls.ts'
 import { findLocalCall, withoutUntested } from './own-services.ts'
 import { describePast } from './past.ts'
@@ -60,6 +61,7 @@ export async function gatherOwnHost(options: ClusterOptions, context: Context): 
   const isAlone = director !== undefined && !options.agent && options.call.length === 0
   const localCall = isAlone ? await findLocalCall(layout, context) : undefined
   if (localCall !== undefined) checked.push(await runCheck(localCall, context))
+  const services = listReadiness(checked)
   return {
     layout: { ...layout, isOneHost: true },
     reports: checked.map(({ report }) => ({ host, ...withoutUntested(report) })),
@@ -72,7 +74,7 @@ export async function gatherOwnHost(options: ClusterOptions, context: Context): 
         kernel: drift && early && (await describeKernel(drift, director, early, context.probes)),
         ...(director && (await describeAddresses(director, context))),
         advertFilter: await findAdvertFilter(director, checked),
-        services: listReadiness(checked),
+        services: services && (await addConnections(services, context.probes)),
         history,
       },
     ],

@@ -129,7 +129,12 @@ const advertFilter = z.object({
   drops: z.array(z.object({ instance: name, senders, problem })).max(20),
 })
 
-const readiness = z.object({ key: name, isHeld: z.boolean(), socket: z.enum(socketStates).catch('unknown') })
+const readiness = z.object({
+  key: name,
+  isHeld: z.boolean(),
+  socket: z.enum(socketStates).catch('unknown'),
+  connections: z.int().min(0).optional().catch(undefined),
+})
 
 const amount = z.number().min(0)
 const row = z.object({

@@ -46,8 +46,7 @@ export async function askWhatIf(
   const { known, found } = questions['files-only']
     ? { known: await readFiles(options, questions['keepalived-version'], context), found: undefined }
     : await survey(options, context)
-  if (questions.reload.length === 0)
-    refuseUnknownPreferences(known.directors, options.preference, '--preference')
+  if (found === undefined) refuseUnknownPreferences(known.directors, options.preference, '--preference')
   const cluster = { ...known, preferences: [...known.preferences, ...options.preference] }
   return { cluster, predictions: await predict(questions, cluster, found, context) }
 }

@@ -1,17 +1,19 @@
 import { severity } from '../../core/state.ts'
-import { joinWords, withVerb } from '../../core/text.ts'
+import { withVerb } from '../../core/text.ts'
 import type { ServiceCourse } from '../../simulation/ipvs/course.ts'
 import { moveServices } from '../../simulation/ipvs/move.ts'
 import type { Event, Situation } from '../../simulation/situation.ts'
 import type { VipCourse } from '../../simulation/vrrp/course.ts'
 import type { Cluster } from './cluster.ts'
+import { judgeCutConnections } from './cut-connections.ts'
 import { listGeneralDoubts } from './doubts.ts'
 import { listGeneralGaps } from './gaps.ts'
-import { judgeHolders, listPrograms, listUntested } from './judge-holders.ts'
+import { judgeHolders, listUntested } from './judge-holders.ts'
 import { judgeVips } from './judge-vips.ts'
-import { findGap, hasMoved, listNames, playAll } from './moves.ts'
-import type { Concern, Prediction } from './prediction.ts'
+import { findGap, hasMoved, listNames, listVariants, nameHolders, playAll } from './moves.ts'
+import { type Concern, type Prediction, stateOf } from './prediction.ts'
 import { judgeServices } from './services/judge.ts'
+import { findLeaders } from './services/places.ts'
 import { judgeUnmanaged } from './unmanaged.ts'
 import { formatSeconds } from './words.ts'
 
@@ -25,34 +27,40 @@ export function assess(
   cluster: Cluster,
   { question, condition, events, isPlanned }: Happening,
 ): Prediction & { readonly after: Situation } {
-  const course = playAll(cluster, events)
-  const moves = course.vips
-  const services = moveServices(cluster.situation, course)
+  const { after, vips: moves } = playAll(cluster, events)
+  const variants = listVariants(moves).map(vips => {
+    const services = moveServices(cluster.situation, { after, vips }, findLeaders(cluster))
+    const concerns = [
+      ...judgeVips(vips, cluster),
+      ...judgeHolders(vips, cluster),
+      ...judgeServices(cluster, services, { isPlanned }),
+    ]
+    return { services, concerns, unseen: listUntested(vips, cluster) }
+  })
   const general = listGeneralDoubts(cluster)
   const unmanaged = judgeUnmanaged(events, moves, cluster)
-  const own = [
-    ...judgeVips(moves, cluster),
-    ...judgeHolders(moves, cluster),
-    ...unmanaged.concerns,
-    ...judgeServices(cluster, services, { isPlanned }),
-  ]
-  const hasPrograms =
-    listPrograms(cluster, new Set(moves.filter(hasMoved).flatMap(({ vips }) => vips))).length > 0
+  const cut = judgeCutConnections(moves, cluster, isPlanned)
+  const own = [...variants.flatMap(({ concerns }) => concerns), ...unmanaged.concerns, ...cut.concerns]
+  const { services = [] } =
+    variants.toSorted((one, other) => severity(stateOf(one)) - severity(stateOf(other)))[0] ?? {}
+  const balanced = cluster.isFilesOnly ? undefined : countBroken(services)
   return {
     question,
     condition,
     outcome: describeMoves(moves),
     // A wrong start would lead to false statements.
-    concerns: general.length > 0 ? general : sortConcerns(own),
+    concerns: general.length > 0 ? general : sortConcerns(variants.length > 1 ? keepDistinct(own) : own),
     vips: moves.map(({ failed: _, ...each }) => each),
     services,
-    broken: hasPrograms || cluster.isFilesOnly ? undefined : countBroken(services),
-    notes: hasPrograms
-      ? ['open connections to a program on the director break when its VIP moves']
-      : undefined,
-    unseen: [...unmanaged.unseen, ...listUntested(moves, cluster), ...listGeneralGaps(cluster)],
-    after: course.after,
+    broken: balanced === undefined || cut.broken === undefined ? undefined : balanced + cut.broken,
+    notes: cut.notes,
+    unseen: [...unmanaged.unseen, ...variants.flatMap(({ unseen }) => unseen), ...listGeneralGaps(cluster)],
+    after,
   }
+}
+
+export function keepDistinct<Item>(items: readonly Item[]): Item[] {
+  return [...new Map(items.map(each => [JSON.stringify(each), each])).values()]
 }
 
 export function sortConcerns(concerns: readonly Concern[]): Concern[] {
@@ -67,7 +75,7 @@ function countBroken(services: readonly ServiceCourse[]): number | undefined {
 /** `192.0.2.10 moves to lvs2, and nobody answers for up to 3.6 s` */
 function describeMoves(courses: readonly VipCourse[]): string {
   const moved = courses.filter(each => hasMoved(each) && each.after.length > 0)
-  const parts = [...Map.groupBy(moved, ({ after }) => joinWords(after))].map(
+  const parts = [...Map.groupBy(moved, each => nameHolders(each) ?? 'an unknown director')].map(
     ([holder, own]) => `${withVerb(own.flatMap(listNames), 'moves', 'move', 3)} to ${holder}`,
   )
   const gap = Math.max(0, ...courses.map(each => findGap(each)?.most ?? 0))

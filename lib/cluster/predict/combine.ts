@@ -1,13 +1,10 @@
-import { sortConcerns } from './assess.ts'
+import { keepDistinct, sortConcerns } from './assess.ts'
 import type { Prediction } from './prediction.ts'
 
 /** Adds what else happens in the same event, such as the loss of a director that is a real server too. */
 export function combine(main: Prediction, others: readonly Prediction[]): Prediction {
   if (others.length === 0) return main
   const all = [main, ...others]
-  const keepDistinct = <Item>(items: readonly Item[]) => [
-    ...new Map(items.map(each => [JSON.stringify(each), each])).values(),
-  ]
   return {
     ...main,
     outcome: all.map(({ outcome }) => outcome).join('; '),

@@ -77,7 +77,11 @@ function judgeHandicap(
       actions: trouble.actions.map(each =>
         each.isElsewhere
           ? each
-          : elsewhere({ ...each, isSelfEvident: undefined, text: `On ${host}: ${each.text}` }),
+          : elsewhere({
+              ...each,
+              isSelfEvident: undefined,
+              text: `On ${host}, ${each.text.charAt(0).toLowerCase()}${each.text.slice(1)}`,
+            }),
       ),
       about: { host, vips, services: concerned.map(({ key }) => key) },
       values: { reason: rule, director: host },

@@ -1,4 +1,5 @@
 /** The VIPs in a series of events. */
+import { joinWords } from '../../core/text.ts'
 import type { Event, Seconds, Situation, Tracked } from '../../simulation/situation.ts'
 import type { Course, VipCourse } from '../../simulation/vrrp/course.ts'
 import { play } from '../../simulation/vrrp/play.ts'
@@ -89,6 +90,37 @@ function addFloating(move: Move, { facts, situation }: Cluster): Move {
     each => findInstance(each, instances)?.name === move.instance,
   )
   return { ...move, vips: [...move.vips, ...own.map(({ address }) => address)] }
+}
+
+/** The standbys of which exactly one takes over, if only chance or their addresses decide between them. */
+export function listRivals({ doubt, before }: VipCourse): readonly string[] | undefined {
+  const { kind, outcomes = [] } = doubt ?? {}
+  const isTie =
+    (kind === 'race' || kind === 'address unknown') &&
+    outcomes.length > 0 &&
+    outcomes.every(
+      ([holder, other]) => holder !== undefined && other === undefined && !before.includes(holder),
+    )
+  return isTie ? [...new Set(outcomes.flat())].toSorted() : undefined
+}
+
+/** The moves for each standby that may win a tie. */
+export function listVariants(moves: readonly Move[]): (readonly Move[])[] {
+  const winners = new Set(moves.flatMap(each => listRivals(each) ?? []))
+  if (winners.size === 0) return [moves]
+  return [...winners].map(winner =>
+    moves.map(each => {
+      const rivals = listRivals(each)
+      if (rivals === undefined) return each
+      return { ...each, doubt: undefined, after: rivals.includes(winner) ? [winner] : rivals.slice(0, 1) }
+    }),
+  )
+}
+
+/** `lvs2`, `lvs2 or lvs3`, `lvs1 and lvs2`. undefined if they are unknown. */
+export function nameHolders(course: VipCourse): string | undefined {
+  if (course.doubt !== undefined) return listRivals(course)?.join(' or ')
+  return joinWords(course.after) || 'no director'
 }
 
 export function hasMoved({ before, after }: Pick<VipCourse, 'before' | 'after'>): boolean {

@@ -27,7 +27,7 @@ export function chooseObstacle({ obstacles }: Move, { situation }: Cluster): Obs
 
 export function explainObstacle(obstacle: Obstacle, move: Move, cluster: Cluster): Reason {
   const { because, action } = describe(obstacle, move)
-  const { place } = obstacle
+  const place = action.kind === 'fix' ? obstacle.place : undefined
   return {
     because,
     actions: [elsewhere(action)],

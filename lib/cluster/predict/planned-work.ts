@@ -29,7 +29,7 @@ export function predictStop(cluster: Cluster, host: string): Prediction {
   return {
     ...prediction,
     steps,
-    notes: [...(prediction.notes ?? []), ...(stateOf(prediction) === 'UNKNOWN' ? [] : [back])],
+    notes: [...(prediction.notes ?? []), ...(isAllowed(prediction) ? [back] : [])],
   }
 }
 
@@ -110,12 +110,16 @@ function playStart(
   )
 }
 
+function isAllowed(prediction: Prediction): boolean {
+  return ['OK', 'WARNING'].includes(stateOf(prediction))
+}
+
 function listSteps(cluster: Cluster, host: string, prediction: Prediction, last: Action): Step[] {
   const { keepalived } = cluster.situation.directors.find(({ name }) => name === host) ?? {}
   const manager = cluster.facts.views.find(each => each.host === host)?.manager
   const fit = (action: Action) => fitToDirectors([{ host, manager }], () => action)[0] ?? action
   const isStopped = keepalived === 'stopped' || keepalived === 'host down'
-  const isReady = ['OK', 'WARNING'].includes(stateOf(prediction))
+  const isReady = isAllowed(prediction)
   const steps: readonly Step[] = [
     {
       status: isReady ? 'done' : 'next',

@@ -1,5 +1,5 @@
 import { familyOf, parseAddress } from '../../core/address.ts'
-import type { Protocol } from '../../core/service.ts'
+import { formatService, type Protocol } from '../../core/service.ts'
 import type { Socket } from './socket.ts'
 
 /** The state of a listening socket. */
@@ -21,6 +21,21 @@ export function parseProcSockets(text: string, protocol: 'TCP' | 'UDP'): readonl
     const waiting = protocol === 'TCP' ? Number.parseInt(queues.split(':')[1] ?? '', 16) : 0
     return socket === undefined ? [] : waiting > 0 ? { ...socket, waiting } : socket
   })
+}
+
+/** The established connections in /proc/net/tcp and tcp6, for each local address and port as formatService() writes them. */
+export function parseEstablished(text: string): ReadonlyMap<string, number> {
+  const written = new Map<string, number>()
+  for (const [, local = ''] of text.matchAll(/^ {0,9}\d{1,9}: (\S{13,37}) \S{13,37} 01 /gm))
+    written.set(local, (written.get(local) ?? 0) + 1)
+  const counts = new Map<string, number>()
+  for (const [local, number] of written) {
+    const endpoint = readHexEndpoint(local)
+    const socket = endpoint && toSocket('TCP', endpoint.address, endpoint.port)
+    const key = socket && formatService({ kind: 'address', ...socket })
+    if (key !== undefined) counts.set(key, (counts.get(key) ?? 0) + number)
+  }
+  return counts
 }
 
 /** `0100007F:0050`: the kernel writes each four bytes as a number, least byte first. */

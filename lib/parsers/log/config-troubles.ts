@@ -76,6 +76,7 @@ export const configTroubles: readonly TroubleKind[] = [
     patterns: [
       new RegExp(`^${messagePlace}(?!${harmless.join('|')})(.{1,200})`),
       /^()()(New config failed validation.{0,200})/,
+      /^()()(Cannot change .{1,60} at a reload.{0,100})/,
       /^()()(Non-existent interface specified in configuration)/,
     ],
     text: (path, line, what) =>

@@ -11,7 +11,7 @@ export const stateLine = new RegExp(
     'not executable|cannot be accessed|annot find script|failure for script|access script|Unsafe permissions',
     'could not find script|uid/gid for script|Invalid user/group|[Ss]cript (user|group) |Disabling (track|misc) script',
     String.raw`Line \d+\)|\.conf:\d+\)|There are \d+ missing|Config files missing|No config files|configuration file|not a regular`,
-    'is not used|failed validation|Non-existent interface|auth_hmac',
+    'is not used|failed validation|Cannot change |Non-existent interface|auth_hmac',
     'not present in advert|VIPs but received|master changed from|address owner|Restoring our priority',
   ].join('|'),
 )

@@ -62,6 +62,16 @@ const cases: Record<string, readonly [Record<string, string>, readonly string[],
     ['--fail', 'lvs1'],
     2,
   ],
+  'two standbys with the same priority': [
+    { ...healthy, 'lvs3.conf': healthy['lvs2.conf'] },
+    ['--fail', 'lvs1'],
+    0,
+  ],
+  'one of them lacks the virtual server': [
+    { ...healthy, 'lvs3.conf': script('chk', 'weight -60') + instance({ tracks: 'chk' }) },
+    ['--fail', 'lvs1'],
+    2,
+  ],
   'a standby without the instance': [
     { ...healthy, 'lvs2.conf': instance({ id: 9, vip: '192.0.2.9' }) },
     ['--fail', 'lvs1'],
@@ -91,7 +101,8 @@ describe('what-if --files-only', () => {
 
   test.for(['weight -20', 'weight 20'])('the weight that it suggests instead of %s works', async weight => {
     const { stdout } = await fromFiles(tracking(weight))
-    const [, suggested = '', line] = /use (weight -?\d+), or no weight.* \(lvs1.conf:(\d+)\)/.exec(stdout) ?? []
+    const [, suggested = '', line] =
+      /use (weight -?\d+), or no weight.* \(lvs1.conf:(\d+)\)/.exec(stdout) ?? []
     expect(tracking(weight)['lvs1.conf'].split('\n')[Number(line) - 1]).toContain(weight)
     expect((await fromFiles(tracking(suggested))).exitCode).toBe(0)
   })
@@ -153,7 +164,7 @@ describe('what-if --files-only', () => {
     [['--reload', '192.0.2.21=@lvs1.conf'], 'unknown director'],
     [['--reload', 'lvs1=@lvs1.conf', '--reload', 'lvs1=@lvs2.conf'], 'names a director twice'],
     [['--reload', 'lvs1=@absent.conf'], 'absent.conf'],
-    [['--preference', 'check'], '--preference: the cluster does not have check'],
+    [['--preference', 'check'], "--preference: no director tracks 'check'"],
     [['--ssh'], '--files-only asks no host'],
     [['lvs3'], '--files-only needs a copy of keepalived.conf for lvs3'],
   ] as const)('refuses %j', async ([words, text]) => {

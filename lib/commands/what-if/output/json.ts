@@ -1,6 +1,6 @@
 import type { Refusal } from '../../../cluster/plan/refusal.ts'
 import type { Forecast } from '../../../cluster/predict/ask.ts'
-import { findGap, hasMoved } from '../../../cluster/predict/moves.ts'
+import { findGap, hasMoved, listRivals, nameHolders } from '../../../cluster/predict/moves.ts'
 import { type Prediction, stateOf } from '../../../cluster/predict/prediction.ts'
 import { renderFacts } from '../../../core/render.ts'
 import { exitCodes, type State } from '../../../core/state.ts'
@@ -65,7 +65,8 @@ function describePrediction(prediction: Prediction, isBrief: boolean): object {
       instance: each.instance,
       before: each.before,
       after: each.doubt === undefined ? each.after : undefined,
-      secondsWithoutAnswer: each.doubt === undefined ? findGap(each) : undefined,
+      oneOf: listRivals(each),
+      secondsWithoutAnswer: nameHolders(each) === undefined ? undefined : findGap(each),
       secondsWithTwoHolders: each.doubt === undefined ? each.shared : undefined,
     })),
     services: services.map(({ key, vip, director, before, after, outcome, noticed, broken }) => ({

@@ -1,7 +1,7 @@
 /** The tables below the sentences. */
 import { nameService } from '../../../cluster/describe/consequences.ts'
 import type { Cluster } from '../../../cluster/predict/cluster.ts'
-import { findGap, hasMoved, listNames } from '../../../cluster/predict/moves.ts'
+import { findGap, hasMoved, listNames, nameHolders } from '../../../cluster/predict/moves.ts'
 import { type Prediction, stateOf } from '../../../cluster/predict/prediction.ts'
 import { formatSeconds } from '../../../cluster/predict/words.ts'
 import { paint } from '../../../core/render.ts'
@@ -61,14 +61,14 @@ function nameSome(names: readonly string[], noun: string): string {
   return names.length > 2 ? count(names.length, noun) : joinWords(names)
 }
 
-function describeHolders({ after, doubt }: VipCourse): string {
-  return doubt === undefined ? joinWords(after) || 'no director' : 'unknown'
+function describeHolders(course: VipCourse): string {
+  return nameHolders(course) ?? 'unknown'
 }
 
 /** Who has each VIP. VIPs with the same fate share a line. */
 export function renderVips({ vips }: Prediction, style: Style): string[] {
   const describe = (each: VipCourse) => {
-    const gap = each.doubt === undefined ? findGap(each) : undefined
+    const gap = nameHolders(each) === undefined ? undefined : findGap(each)
     return [
       joinWords(each.before) || 'no director',
       describeHolders(each),

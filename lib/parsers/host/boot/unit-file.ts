@@ -14,7 +14,7 @@ const dependencies: readonly string[] = ['Wants', 'Requires', 'BindsTo', 'Uphold
 const bootTimers: readonly string[] = ['OnBootSec', 'OnStartupSec', 'OnActiveSec']
 
 /** @param text the unit file, followed by its drop-in files */
-export function parseUnitFile(name: string, text: string): UnitFile {
+export function parseUnitFile(text: string, name: string): UnitFile {
   const [, stem = '', type] = /^(.*)\.(\w+)$/.exec(name) ?? []
   const instance: string = stem.split('@')[1] ?? ''
   const settings = listAssignments(text.replaceAll('\r', '').replace(/%i/gi, () => instance))

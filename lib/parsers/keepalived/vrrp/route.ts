@@ -126,7 +126,7 @@ function readWords({ words }: Statement, kind: Kind, report: Report): Read | und
     if (current.text === 'via' && (value?.text === 'inet' || value?.text === 'inet6')) value = words[++at]
     if (value === undefined) {
       const text = `${quoted(current)} of a ${kind} has no value: keepalived exits on this line`
-      report('route-entry', current.mark, text, 'Add the value')
+      report('missing-parameter', current.mark, text, 'Add the value')
       return undefined
     }
     const problem = judge(value, operand)

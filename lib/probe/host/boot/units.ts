@@ -87,7 +87,7 @@ export class Services {
       'units',
     )
     const texts = await Promise.all([path, ...dropIns].map(each => files.read(each, 'units')))
-    const { starts, ...rest } = parseUnitFile(name, texts.join('\n\n'))
+    const { starts, ...rest } = parseUnitFile(texts.join('\n\n'), name)
     const linking = await this.#locate(
       names.flatMap(each => [`${each}.wants`, `${each}.requires`, `${each}.upholds`]),
     )

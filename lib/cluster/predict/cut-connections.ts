@@ -1,0 +1,51 @@
+import { elsewhere, fix } from '../../core/action.ts'
+import { count, joinWords, plural } from '../../core/text.ts'
+import { nameService } from '../describe/consequences.ts'
+import type { Cluster } from './cluster.ts'
+import { listPrograms } from './judge-holders.ts'
+import type { Move } from './moves.ts'
+import type { Prediction } from './prediction.ts'
+
+/** Connections to a program on a director, such as HAProxy, end when their VIP leaves. Nothing copies them. */
+export function judgeCutConnections(
+  moves: readonly Move[],
+  cluster: Cluster,
+  isPlanned: boolean,
+): Pick<Prediction, 'broken' | 'notes' | 'concerns'> {
+  const left = moves.flatMap(({ before, after, vips }) =>
+    before.flatMap(host => (after.includes(host) ? [] : vips.map(vip => ({ host, vip })))),
+  )
+  const cut = [...Map.groupBy(left, ({ host }) => host)].flatMap(([host, own]) => {
+    const { services = [] } = cluster.facts.views.find(each => each.host === host) ?? {}
+    return listPrograms(cluster, new Set(own.map(({ vip }) => vip))).map(service => {
+      const seen = services.find(({ key }) => key === service.key)
+      // It has only got the VIP earlier in this prediction.
+      return { host, service, connections: seen?.isHeld === false ? 0 : seen?.connections }
+    })
+  })
+  const nameAll = (some: typeof cut) =>
+    joinWords(
+      some.map(({ service }) => nameService(service)),
+      3,
+    )
+  const uncounted = cut.filter(({ connections }) => connections === undefined)
+  const knowsNoService = left.length > 0 && cluster.facts.layout.services.length === 0
+  if (uncounted.length > 0 || knowsNoService)
+    return {
+      concerns: [],
+      notes: knowsNoService ? [] : [`all open connections to ${nameAll(uncounted)} break`],
+    }
+  const used = cut.filter(({ connections }) => connections !== 0)
+  const broken = used.reduce((sum, { connections = 0 }) => sum + connections, 0)
+  if (!isPlanned || broken === 0) return { broken, concerns: [] }
+  const concern = {
+    id: 'connections-would-break',
+    state: 'WARNING',
+    text: `${count(broken, 'open connection')} ${plural(broken, 'breaks', 'break')}`,
+    because: `a program on ${used[0]?.host} serves ${nameAll(used)}, and no other director can continue its connections`,
+    actions: [elsewhere(fix('Choose a quiet time'))],
+    about: { services: used.map(({ service }) => service.key) },
+    values: { broken },
+  } as const
+  return { broken, concerns: [concern] }
+}

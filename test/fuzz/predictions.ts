@@ -1,0 +1,109 @@
+/** Targets for all that `lvs-checks what-if` reads. */
+import { readBootAnswer } from '../../lib/cluster/boot/read.ts'
+import { unpackOutline } from '../../lib/cluster/description/outline.ts'
+import { pack, unpack } from '../../lib/cluster/description/pack.ts'
+import { readDescription } from '../../lib/cluster/description/read.ts'
+import { describeCluster } from '../../lib/cluster/gather/plan-layout.ts'
+import { nameDirectors } from '../../lib/cluster/plan/directors.ts'
+import { makePlan } from '../../lib/cluster/plan/make-plan.ts'
+import { Refusal } from '../../lib/cluster/plan/refusal.ts'
+import { emptySite } from '../../lib/cluster/plan/site.ts'
+import { predictFailures } from '../../lib/cluster/predict/failures.ts'
+import { readAnswer } from '../../lib/cluster/predict/reload/health.ts'
+import { listStanzas } from '../../lib/parsers/host/boot/network-files.ts'
+import { listCommands, listLines, listReferences } from '../../lib/parsers/host/boot/script.ts'
+import { findTextFlaw } from '../../lib/parsers/host/boot/script-flaw.ts'
+import { summarizeConnections } from '../../lib/parsers/ipvs/connection-sample.ts'
+import { play } from '../../lib/simulation/vrrp/play.ts'
+import { settle } from '../../lib/simulation/vrrp/settle.ts'
+import { describeConfig } from '../cluster/description/support.ts'
+import { directorConfig } from '../lab/config.ts'
+import { keepalivedConfig } from '../lab/pairs/configs.ts'
+import { readFixtures, type Target } from './target.ts'
+
+const group = 'predictions'
+const configs = [keepalivedConfig({ proxy: 'haproxy' }, 'd1'), directorConfig('d1')]
+const [described = '', standby = ''] = (['d1', 'd2'] as const).map(each =>
+  describeConfig(directorConfig(each)),
+)
+
+/** Whatever a director describes, the model must play each failure, and a reload of the other with the same file. */
+function predict(answer: string): void {
+  const sources = [answer, standby].flatMap((each, at) => {
+    const read = readDescription(each)
+    return read?.ok ? { given: { name: `d${at}` }, model: read.value.model, description: read.value } : []
+  })
+  if (sources[0] === undefined || sources.length < 2) return
+  try {
+    const directors = nameDirectors(sources, new Set())
+    const layout = describeCluster(makePlan(sources, emptySite), sources, emptySite)
+    const { after: situation } = settle(directors.map(({ name, model }) => ({ name, model, addresses: [] })))
+    predictFailures({
+      situation,
+      directors,
+      facts: { layout, reports: [], views: [] },
+      isFilesOnly: true,
+      preferences: [],
+    })
+    play(situation, { kind: 'reloads', director: 'd1', model: sources[0].model })
+  } catch (error) {
+    if (!(error instanceof Refusal)) throw error
+  }
+}
+
+const sent = JSON.parse(described)
+const ofPart = (key: string): Target => ({
+  name: `${key} of a description`,
+  group,
+  seeds: [unpack(sent[key])],
+  expands: true,
+  run: input => predict(JSON.stringify({ ...sent, [key]: pack(input) })),
+})
+
+const bootFact = { kind: 'address', name: '192.0.2.10', device: 'lo', effect: 'not found' }
+
+export const predictionTargets: readonly Target[] = [
+  {
+    name: 'predictions for a file',
+    group,
+    seeds: configs,
+    expands: true,
+    run: input => predict(describeConfig(input)),
+  },
+  ofPart('candidates'),
+  ofPart('balancing'),
+  { ...ofPart('outline'), run: input => unpackOutline(pack(input)) },
+  {
+    name: 'sample of connections',
+    group,
+    seeds: readFixtures('connections/*.txt'),
+    run: summarizeConnections,
+  },
+  {
+    name: 'answers of agents to what-if',
+    group,
+    seeds: [
+      JSON.stringify({ boot: 1, facts: [bootFact], gaps: [], hasSystemd: true, entries: [] }),
+      JSON.stringify({ check: 'check_vip_service', state: 'OK', text: 'well', finding: {} }),
+    ],
+    run: input => [readBootAnswer(input), readAnswer(input)],
+  },
+  {
+    name: 'scripts and network files of a boot',
+    group,
+    seeds: [
+      '#!/bin/sh\nVIP=192.0.2.10\n. /etc/default/lvs\nstart() {\n  ip address add "$VIP/32" dev lo && /usr/local/sbin/quiet-arp \\\n    lo\n}\n',
+      'auto lo:0\niface lo:0 inet static\n  address 192.0.2.10/32\n  up sysctl -w net.ipv4.conf.all.arp_ignore=1\n',
+    ],
+    expands: true,
+    run(input) {
+      const lines = listLines(input, '/etc/rc.local')
+      return [
+        listStanzas(lines),
+        lines.map(listCommands),
+        lines.map(listReferences),
+        findTextFlaw(input, 0o755, 'kernel'),
+      ]
+    },
+  },
+]
