@@ -46,6 +46,9 @@ export interface System {
   readonly network: readonly string[]
 }
 
+/** The folders of two programs that set up the network on Debian. */
+export const networkFolders = { ifupdown: '/etc/network', netplan: '/etc/netplan' } as const
+
 const sameNames = {
   iptables: 'iptables',
   ipvsadm: 'ipvsadm',
@@ -83,7 +86,7 @@ export const systems: Readonly<Record<Family, System>> = {
     },
     sshUnit: 'ssh',
     syslog: '/var/log/syslog',
-    network: ['/etc/network', '/etc/netplan', '/etc/systemd/network'],
+    network: [networkFolders.ifupdown, networkFolders.netplan, '/etc/systemd/network'],
   },
   redhat: {
     title: 'Red Hat',

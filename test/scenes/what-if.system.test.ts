@@ -28,6 +28,8 @@ need(...pairNeeds)('what-if in a pair with keepalived and HAProxy', () => {
     await pair.reloadKeepalived('d1')
     await expectAnswer(['--reload', 'd1=/run/new.conf'], 0, 'keepalived has loaded /run/new.conf')
 
+    await expectAnswer(['--stop', 'd1', '--planned', 'd2'], 1, 'd2 takes over, although it is in maintenance')
+
     // A request that is never finished keeps its connection open, and the agent also sees those of the checks.
     await m.shell(
       `for n in 1 2 3; do (printf G; sleep 200) | busybox nc ${vip} 80 >/dev/null 2>&1 & done 2>/dev/null`,

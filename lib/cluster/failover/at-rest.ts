@@ -13,9 +13,9 @@ import type { Site } from '../plan/site.ts'
 import type { Cluster } from '../predict/cluster.ts'
 import { predictFailures } from '../predict/failures.ts'
 import type { Concern, Prediction } from '../predict/prediction.ts'
+import { readSurveyed } from '../predict/surveyed.ts'
 import { makeOutlook } from './outlook.ts'
 import type { FailoverRule } from './rules.ts'
-import { readSurveyed } from './surveyed.ts'
 import type { RestingOutlook, Weakness } from './weakness.ts'
 
 /** The largest clusters need so many seconds. The alarms of this run matter more than its predictions. */

@@ -6,10 +6,10 @@ import { defaultsOf } from '../../runtime/cli/parse.ts'
 import type { Loaders } from '../gather/run-check.ts'
 import { surveyWhole } from '../gather/whole-cluster.ts'
 import { type ClusterOptions, clusterOptions } from '../options.ts'
+import { readSurveyed } from '../predict/surveyed.ts'
 import type { FailoverFacts } from './facts.ts'
 import type { FailoverOptions } from './options.ts'
 import { playFailures } from './play.ts'
-import { readSurveyed } from './surveyed.ts'
 
 /** Asks the hosts as check_lvs_cluster does, and plays every single failure. */
 export async function gatherFailover(

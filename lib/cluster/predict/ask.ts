@@ -3,21 +3,21 @@ import { advise } from '../../core/nearest.ts'
 import { quote } from '../../core/text.ts'
 import { listTracked } from '../../simulation/vrrp/trackers.ts'
 import type { Host } from '../facts.ts'
+import type { Found } from '../gather/found.ts'
 import type { Context } from '../gather/run-check.ts'
-import { type Surveyed, surveyWhole } from '../gather/whole-cluster.ts'
+import { surveyWhole } from '../gather/whole-cluster.ts'
 import type { ClusterOptions } from '../options.ts'
-import { refuseUnknownPreferences } from '../plan/preferences.ts'
 import { Refusal } from '../plan/refusal.ts'
 import type { Cluster } from './cluster.ts'
 import { type Failure, predictFailure, predictFailures } from './failures.ts'
 import { addReturn, predictReboot, predictStop } from './planned-work.ts'
 import type { Prediction } from './prediction.ts'
-import { makeCluster } from './read-cluster.ts'
 import { readFiles } from './read-files.ts'
 import { addDirectors } from './real-servers.ts'
 import { predictReturn } from './reboot/predict.ts'
 import { predictReload } from './reload/predict.ts'
 import { predictServerFailure, predictServerStop } from './services/real-server.ts'
+import { readSurveyed } from './surveyed.ts'
 
 /** At most one of the first four is set. Without any, the question is about every single failure. */
 export interface Questions {
@@ -35,27 +35,21 @@ export interface Forecast {
   readonly predictions: readonly Prediction[]
 }
 
-type Found = NonNullable<Surveyed['found']>
-
 /** @throws Refusal */
 export async function askWhatIf(
   questions: Questions,
   options: ClusterOptions,
   context: Context,
 ): Promise<Forecast> {
-  const { known, found } = questions['files-only']
-    ? { known: await readFiles(options, questions['keepalived-version'], context), found: undefined }
-    : await survey(options, context)
-  if (found === undefined) refuseUnknownPreferences(known.directors, options.preference, '--preference')
-  const cluster = { ...known, preferences: [...known.preferences, ...options.preference] }
-  return { cluster, predictions: await predict(questions, cluster, found, context) }
-}
-
-async function survey(options: ClusterOptions, context: Context): Promise<{ known: Cluster; found: Found }> {
+  if (questions['files-only']) {
+    const cluster = await readFiles(options, questions['keepalived-version'], context)
+    return { cluster, predictions: await predict(questions, cluster, undefined, context) }
+  }
   const { gathered, found } = await surveyWhole(options, context)
   if (gathered.problem !== undefined || found === undefined)
     throw new Refusal(gathered.problem?.text ?? 'the cluster was not checked', gathered.problem?.actions)
-  return { known: makeCluster(found.directors, gathered, found.asking.site.preferences), found }
+  const cluster = readSurveyed(gathered, found)
+  return { cluster, predictions: await predict(questions, cluster, found, context) }
 }
 
 async function predict(

@@ -8,7 +8,7 @@ import type { Cluster } from './cluster.ts'
 import { combine } from './combine.ts'
 import { findServerOn } from './failures.ts'
 import { hasMoved } from './moves.ts'
-import { type Prediction, type Step, stateOf } from './prediction.ts'
+import { type Concern, type Prediction, type Step, stateOf } from './prediction.ts'
 import type { predictReturn } from './reboot/predict.ts'
 import { predictServerStop } from './services/real-server.ts'
 
@@ -75,9 +75,24 @@ function playStop(cluster: Cluster, host: string, kind: Work): Prediction & { re
     ...(own.notes ?? []),
     ...(running.length === 1 ? [`${joinWords(running)} has no standby meanwhile`] : []),
   ]
+  const concerns = sortConcerns([...own.concerns, ...judgeOtherWork(own, cluster)])
   const server = findServerOn(host, cluster)
   const others = server === undefined ? [] : [predictServerStop({ ...cluster, situation: after }, server)]
-  return { ...combine({ ...own, notes }, others), after }
+  return { ...combine({ ...own, notes, concerns }, others), after }
+}
+
+/** A director in maintenance may go away at any moment. */
+function judgeOtherWork({ question, vips }: Prediction, { facts }: Cluster): Concern[] {
+  const busy = (facts.planned ?? []).filter(
+    name => name !== question.host && vips.some(each => hasMoved(each) && each.after.includes(name)),
+  )
+  return busy.map(host => ({
+    id: 'other-maintenance',
+    state: 'WARNING',
+    text: `${host} takes over, although it is in maintenance`,
+    actions: [elsewhere(fix(`Finish the work on ${host} first`))],
+    about: { host },
+  }))
 }
 
 /** keepalived starts with the files on its disk, and with an empty kernel. */

@@ -5,9 +5,10 @@ import { settle } from '../../simulation/vrrp/settle.ts'
 import type { Report } from '../facts.ts'
 import { describeCluster } from '../gather/plan-layout.ts'
 import { type Context, runCheck } from '../gather/run-check.ts'
+import type { ClusterOptions } from '../options.ts'
 import { type Director, nameDirectors } from '../plan/directors.ts'
 import { makePlan } from '../plan/make-plan.ts'
-import type { DirectorsOptions } from '../plan/options.ts'
+import { refuseUnknownPreferences } from '../plan/preferences.ts'
 import { readCluster } from '../plan/read-cluster.ts'
 import { Refusal } from '../plan/refusal.ts'
 import type { Cluster } from './cluster.ts'
@@ -17,7 +18,7 @@ import type { Cluster } from './cluster.ts'
  * @throws Refusal
  */
 export async function readFiles(
-  options: DirectorsOptions,
+  options: ClusterOptions,
   version: string | undefined,
   context: Context,
 ): Promise<Cluster> {
@@ -25,6 +26,7 @@ export async function readFiles(
   const directors = await Promise.all(
     nameDirectors(named, new Set()).map(each => readFor(version, each, context)),
   )
+  refuseUnknownPreferences(directors, options.preference, '--preference')
   const layout = describeCluster(makePlan(directors, site), directors, site)
   const reports = await Promise.all(directors.map(each => checkFile(each, version, context)))
   const { after } = settle(
@@ -35,7 +37,13 @@ export async function readFiles(
     })),
   )
   const facts = { layout, reports, views: [] }
-  return { situation: after, directors, facts, isFilesOnly: true, preferences: site.preferences }
+  return {
+    situation: after,
+    directors,
+    facts,
+    isFilesOnly: true,
+    preferences: [...site.preferences, ...options.preference],
+  }
 }
 
 async function readFor(

@@ -28,6 +28,12 @@ export const whatIfOptions = {
     section,
   }),
   preference: { ...clusterOptions.preference, section, since: undefined },
+  planned: {
+    ...clusterOptions.planned,
+    help: 'This other host is in maintenance, so --stop and --reboot must not rely on it. Repeatable.',
+    section,
+    since: undefined,
+  },
   ...directorsOptions,
   'files-only': flag({
     help: 'Ask no host, but assume that all are healthy. Each director needs a file.',
@@ -63,6 +69,8 @@ export function listQuestions(options: WhatIfOptions): string[] {
 export function validateWhatIf(options: WhatIfOptions): string | undefined {
   const [first, second] = listQuestions(options)
   if (second !== undefined) return `use only one of --${first} and --${second}`
+  if (options.planned.length > 0 && (options['files-only'] || (first !== 'stop' && first !== 'reboot')))
+    return '--planned requires --stop or --reboot, without --files-only'
   if (!options['files-only'])
     return options['keepalived-version'] === undefined
       ? undefined

@@ -3,6 +3,7 @@ import { fixFlaw } from '../../../checks/lvs-realserver/vip-script/flaw.ts'
 import { type Action, fix, look, orElse, runCommand } from '../../../core/action.ts'
 import { familyOf } from '../../../core/address.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
+import { networkFolders } from '../../../core/systems.ts'
 import type { Obstacle } from '../../../probe/host/boot/source.ts'
 import type { BootFact } from '../../boot/facts.ts'
 
@@ -43,7 +44,7 @@ function removeObstacle(obstacle: Obstacle, facts: readonly BootFact[], hasSyste
       if (detail === 'nmcli')
         return [runCommand(`nmcli connection modify ${word} connection.autoconnect yes`)]
       if (detail === 'ifupdown')
-        return [runCommand(`sed -i ${quoteWord(`$a auto ${name}`)} /etc/network/interfaces`)]
+        return [runCommand(`sed -i ${quoteWord(`$a auto ${name}`)} ${networkFolders.ifupdown}/interfaces`)]
       return [
         fix(
           `Remove the line with ${detail === 'ifcfg' ? 'ONBOOT=no or ONPARENT=no' : 'autoconnect=false'} from ${name}`,

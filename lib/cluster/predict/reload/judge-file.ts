@@ -45,7 +45,7 @@ export function judgeRejection(
     const actions = [
       fix('Undo this change'),
       {
-        ...fix('Restart keepalived instead. Ask first', `lvs-checks what-if … --stop ${host}`),
+        ...fix(`Restart keepalived instead, if --stop ${host} is safe`),
         isAlternative: true,
       } as const,
     ]

@@ -1,4 +1,5 @@
 import { parseAddress } from '../../../core/address.ts'
+import { networkFolders } from '../../../core/systems.ts'
 import type { Line } from './script.ts'
 
 /** The settings of one interface. */
@@ -60,7 +61,7 @@ export function parseNetworkd(text: string): Line[] | undefined {
       if (typeof NetworkFile !== 'string' || !NetworkFile.includes('-netplan-')) return []
       const own = [...Addresses, ...Routes].filter(({ ConfigSource }) => ConfigSource === 'static')
       const words: string[] = own.map(({ Address, Gateway }) => formatBytes(Address ?? Gateway ?? []))
-      return [`${Name}`, ...words].map(word => ({ text: word, place: '/etc/netplan' }))
+      return [`${Name}`, ...words].map(word => ({ text: word, place: networkFolders.netplan }))
     })
   } catch {
     return undefined

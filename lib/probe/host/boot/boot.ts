@@ -1,3 +1,4 @@
+import { networkFolders } from '../../../core/systems.ts'
 import { type Line, listLines, startsService } from '../../../parsers/host/boot/script.ts'
 import type { Deadline } from '../../deadline.ts'
 import type { Probes } from '../../probes.ts'
@@ -41,8 +42,8 @@ const ruleFiles: Readonly<Record<string, readonly string[]>> = {
 const hooks: readonly string[] = [
   '/etc/rc.local',
   '/etc/local.d/*.start',
-  '/etc/network/if-up.d/*',
-  '/etc/network/if-pre-up.d/*',
+  `${networkFolders.ifupdown}/if-up.d/*`,
+  `${networkFolders.ifupdown}/if-pre-up.d/*`,
   '/etc/NetworkManager/dispatcher.d/*',
   '/etc/networkd-dispatcher/routable.d/*',
   '/etc/sysconfig/modules/*.modules',

@@ -1,4 +1,5 @@
 import { posix } from 'node:path'
+import { networkFolders } from '../../../core/systems.ts'
 import {
   connectionFields,
   listStanzas,
@@ -21,7 +22,7 @@ const mostProfiles = 100
 /** The settings of ifupdown, ifcfg, systemd-networkd, netplan and NetworkManager. */
 export async function readNetworkSources(files: BootFiles, services: Services): Promise<Source[]> {
   // netplan starts it without enabling it.
-  const hasNetplan: boolean = (await files.list('/etc/netplan')).length > 0
+  const hasNetplan: boolean = (await files.list(networkFolders.netplan)).length > 0
   const networkd = hasNetplan ? undefined : (await services.explain('systemd-networkd.service'))?.obstacle
   const ofNetworkd: string[] = ['/etc/systemd/network/*.network', '/etc/systemd/network/*.netdev']
   for (const folder of await files.expand('/etc/systemd/network/*.d')) ofNetworkd.push(`${folder}/*.conf`)
@@ -67,7 +68,7 @@ async function readAll(
 }
 
 async function readIfupdown(files: BootFiles, services: Services): Promise<Source[]> {
-  const paths = new Set(['/etc/network/interfaces'])
+  const paths = new Set([`${networkFolders.ifupdown}/interfaces`])
   let lines: Line[] = []
   for (const path of paths) {
     const own: Line[] = listLines((await files.read(path, 'network')) ?? '', path)
@@ -90,8 +91,8 @@ async function readIfupdown(files: BootFiles, services: Services): Promise<Sourc
 
 /** Usually only root may read the files of netplan. But systemd-networkd shows what it has taken from them. */
 async function readNetplan(files: BootFiles): Promise<Source[]> {
-  const sources: Source[] = await readAll(['/etc/netplan/*.yaml'], files, () => undefined)
-  const closed: string[] = [...files.unread.keys()].filter(path => path.startsWith('/etc/netplan'))
+  const sources: Source[] = await readAll([`${networkFolders.netplan}/*.yaml`], files, () => undefined)
+  const closed: string[] = [...files.unread.keys()].filter(path => path.startsWith(networkFolders.netplan))
   if (closed.length === 0) return sources
   const lines = parseNetworkd((await ask('networkctl', ['--json=short', 'list'], files)) ?? '')
   if (!lines?.length) return sources

@@ -1,7 +1,7 @@
 import type { Found } from '../gather/found.ts'
 import type { Gathered } from '../gather/run-check.ts'
-import type { Cluster } from '../predict/cluster.ts'
-import { makeCluster } from '../predict/read-cluster.ts'
+import type { Cluster } from './cluster.ts'
+import { makeCluster } from './read-cluster.ts'
 
 /** The cluster that a run has found, with the preferences of its site file and its command line. */
 export function readSurveyed(gathered: Gathered, { directors, asking }: Found): Cluster {
