@@ -115,6 +115,10 @@ function hostLines({ clusters, tcp }: Ports): Line[] {
       ),
       exits: [...found, 3],
     },
+    {
+      ...line('failover, no agent answers', 'check_lvs_failover 127.0.0.2 127.0.0.3 --check-nrpe /bin/false'),
+      exits: [3],
+    },
     { ...line('real server, on it', realServer), exits: found },
     { ...line('VIP conflict, nobody to ask', conflict), exits: [3] },
   ]

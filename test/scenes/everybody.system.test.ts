@@ -115,6 +115,14 @@ const closed: readonly Closed[] = [
     argv: ['--call', 'check_keepalived_config'],
     after: { state: 'OK' },
   },
+  {
+    ...closedConfig,
+    check: 'check_lvs_failover',
+    argv: [`${hosts.d1[4]}=${keepalivedFile}`, '--check-nrpe', '/bin/false'],
+    rule: 'cluster-unreadable',
+    // It then reads the file, but no agent answers.
+    after: { state: 'UNKNOWN', rule: 'cannot-predict' },
+  },
   { ...closedConfig, check: 'check_lvs_director', after: { state: 'OK', names: ['VI_1', 'MASTER'] } },
   {
     ...closedPing,

@@ -100,7 +100,18 @@ export function listGeneralDoubts(cluster: Cluster): Concern[] {
     ...troubles.filter(contradictsRoles),
     ...(directors.length > 2 ? listFilteredAdverts(facts) : []),
   ]
-  return [...ofDirectors, ...ofOrigins, ...odd.map(each => doubt(each.sentence, each.actions))]
+  const [first] = directors
+  const isBlind = cluster.situation.directors.every(({ keepalived }) => keepalived === 'unknown')
+  const silence =
+    isBlind && first && ofDirectors.length === 0
+      ? explainDoubt({ director: first.name, kind: 'silent' }, cluster)
+      : undefined
+  return [
+    ...ofDirectors,
+    ...(silence ? [doubt(silence.because, silence.actions)] : []),
+    ...ofOrigins,
+    ...odd.map(each => doubt(each.sentence, each.actions)),
+  ]
 }
 
 /** The model assumes that one keepalived runs on a director, and that the VIPs follow its roles. */

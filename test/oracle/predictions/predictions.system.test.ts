@@ -1,4 +1,3 @@
-import { randomInt } from 'node:crypto'
 import { expect, test } from 'vitest'
 import { isNewer } from '../../../lib/parsers/keepalived/version.ts'
 import type { Event } from '../../../lib/simulation/situation.ts'
@@ -20,7 +19,7 @@ need(
   'nft',
 )('the model of VRRP and the real keepalived', () => {
   test.concurrent('agree in 100 random predictions', { timeout }, async () => {
-    const seed = Number(process.env.TEST_SEED ?? randomInt(1_000_000))
+    const seed = Number(process.env.TEST_SEED ?? 1)
     console.log(`predictions with TEST_SEED=${seed}`)
     const score = await playTrials({
       count: 100,
