@@ -76,7 +76,7 @@ test('of a long list, only the counters and a sample are sent', async () => {
   expect(kernel?.sample).toMatchObject({ isWhole: false, hasFingerprints: false, idleShare: 1 })
   expect(text.length).toBeLessThan(1_000)
 })
-test('a list that is not understood is no sample', async () => {
+test('the agent sends no sample of a list that it does not understand', async () => {
   expect((await send('something else\n')).kernel?.sample).toBeUndefined()
 })
 test('the list and the settings of the agent do not stand for another network namespace', async () => {

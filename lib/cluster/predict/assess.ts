@@ -11,7 +11,7 @@ import { listGeneralGaps } from './gaps.ts'
 import { judgeHolders, listUntested } from './judge-holders.ts'
 import { judgeVips } from './judge-vips.ts'
 import { findGap, hasMoved, listNames, listVariants, nameHolders, playAll } from './moves.ts'
-import { type Concern, type Prediction, stateOf } from './prediction.ts'
+import { type Prediction, sortConcerns, stateOf } from './prediction.ts'
 import { judgeServices } from './services/judge.ts'
 import { findLeaders } from './services/places.ts'
 import { judgeUnmanaged } from './unmanaged.ts'
@@ -61,10 +61,6 @@ export function assess(
 
 export function keepDistinct<Item>(items: readonly Item[]): Item[] {
   return [...new Map(items.map(each => [JSON.stringify(each), each])).values()]
-}
-
-export function sortConcerns(concerns: readonly Concern[]): Concern[] {
-  return concerns.toSorted((one, other) => severity(one.state) - severity(other.state))
 }
 
 function countBroken(services: readonly ServiceCourse[]): number | undefined {

@@ -1,5 +1,5 @@
-import { keepDistinct, sortConcerns } from './assess.ts'
-import type { Prediction } from './prediction.ts'
+import { keepDistinct } from './assess.ts'
+import { type Prediction, sortConcerns } from './prediction.ts'
 
 /** Adds what else happens in the same event, such as the loss of a director that is a real server too. */
 export function combine(main: Prediction, others: readonly Prediction[]): Prediction {

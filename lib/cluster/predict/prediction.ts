@@ -1,7 +1,7 @@
 import type { Action } from '../../core/action.ts'
 import type { About, Values } from '../../core/finding.ts'
 import type { Gap } from '../../core/gap.ts'
-import { type State, worst } from '../../core/state.ts'
+import { type State, severity, worst } from '../../core/state.ts'
 import type { ServiceCourse } from '../../simulation/ipvs/course.ts'
 import type { Tracked } from '../../simulation/situation.ts'
 import type { VipCourse } from '../../simulation/vrrp/course.ts'
@@ -72,4 +72,9 @@ export interface Step {
 
 export function stateOf({ concerns }: Pick<Prediction, 'concerns'>): State {
   return worst(['OK', ...concerns.map(({ state }) => state)])
+}
+
+/** The worst first. */
+export function sortConcerns(concerns: readonly Concern[]): Concern[] {
+  return concerns.toSorted((one, other) => severity(one.state) - severity(other.state))
 }

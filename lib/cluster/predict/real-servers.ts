@@ -1,10 +1,9 @@
-import { sortConcerns } from './assess.ts'
 import type { Cluster } from './cluster.ts'
 import { listGeneralDoubts } from './doubts.ts'
 import { listGeneralGaps } from './gaps.ts'
 import { judgeVips } from './judge-vips.ts'
 import { makeIdleEvent, playAll } from './moves.ts'
-import type { Prediction } from './prediction.ts'
+import { type Prediction, sortConcerns } from './prediction.ts'
 
 /** A real server moves no VIP. But its clients are only served if one director has each VIP. */
 export function addDirectors(predictions: readonly Prediction[], cluster: Cluster): Prediction[] {

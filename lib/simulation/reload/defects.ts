@@ -86,7 +86,7 @@ function keywordOf({ before, after }: Difference): string {
   return (after[0] ?? before[0])?.[0] ?? ''
 }
 
-export function listScripts({ instances, syncGroups }: Model): Set<string> {
+function listScripts({ instances, syncGroups }: Model): Set<string> {
   return new Set(
     [...instances, ...syncGroups].flatMap(({ trackScripts }) => trackScripts.map(({ value }) => value)),
   )

@@ -139,7 +139,7 @@ function findResult(loaded: Configuration, next: Candidate, edits: readonly Edit
 }
 
 /** Whether it has reload_check_config. */
-export function hasTest({ outline }: Configuration): boolean {
+function hasTest({ outline }: Configuration): boolean {
   return (outline?.entries ?? []).some(
     ([keyword, , , block]) =>
       keyword === 'global_defs' && block?.some(([each]) => each === 'reload_check_config'),

@@ -68,7 +68,7 @@ export function listInterfaces(roles: Roles): Interface[] {
 }
 
 /** The interfaces on which a real server hears the directors. */
-export function listFacing({ targets, interfaces, gateways }: Roles): string[] {
+function listFacing({ targets, interfaces, gateways }: Roles): string[] {
   const vips = new Set(targets.flatMap(({ method, vip }) => (method === 'NAT' ? gateways : (vip ?? []))))
   const rips: string[] = [...new Set(targets.flatMap(({ rip }) => rip ?? []))]
   return [...new Set([...vips].flatMap(vip => findFacing(vip, rips, interfaces)))]

@@ -6,10 +6,10 @@ import { countEntries } from '../../../simulation/ipvs/outcome.ts'
 import { applyServices } from '../../../simulation/reload/services.ts'
 import type { Director, Event, Situation } from '../../../simulation/situation.ts'
 import type { VipCourse } from '../../../simulation/vrrp/course.ts'
-import { assess, sortConcerns } from '../assess.ts'
+import { assess } from '../assess.ts'
 import type { Cluster } from '../cluster.ts'
 import { listGeneralGaps } from '../gaps.ts'
-import type { Concern, Prediction } from '../prediction.ts'
+import { type Concern, type Prediction, sortConcerns } from '../prediction.ts'
 import { findLeaders } from '../services/places.ts'
 import { listChanges } from './changes.ts'
 import { judgeScripts, listDoubts, listGaps } from './gaps.ts'
@@ -146,7 +146,7 @@ function findActive(courses: readonly VipCourse[], host: string, cluster: Cluste
   return ({ key, vip }) => held.get(leaders.get(key) ?? vip ?? '') ?? mayHold
 }
 
-/** A VIP without a holder is no accident if it is new, or if no file has it any more. */
+/** A VIP may lack a holder on purpose: it is new, or the new file removes it. */
 function judgeIntended(concern: Concern, { loaded, next, plan }: Reload, { vips: courses }: Played): Concern {
   const { vips = [] } = concern.about
   if (concern.id !== 'vip-would-vanish' || vips.length === 0) return concern

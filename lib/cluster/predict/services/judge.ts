@@ -92,7 +92,7 @@ function judgeDrained(group: Group, cluster: Cluster): Concern {
   }
 }
 
-/** A sorry server is no loss. */
+/** A sorry server does not count as a lost real server. */
 function listLacking({ before, after, was }: ServiceCourse): string[] {
   if (was === 'sorry server' || before.length === 0) return []
   const remaining = new Set(after)

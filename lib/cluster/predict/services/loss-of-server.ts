@@ -1,11 +1,10 @@
 import { fix } from '../../../core/action.ts'
 import type { Gap } from '../../../core/gap.ts'
-import { severity } from '../../../core/state.ts'
 import type { Placed } from '../../../simulation/ipvs/holders.ts'
 import { loseServer } from '../../../simulation/ipvs/lose-server.ts'
 import type { Host } from '../../facts.ts'
 import type { Cluster } from '../cluster.ts'
-import type { Concern, Prediction } from '../prediction.ts'
+import { type Concern, type Prediction, sortConcerns } from '../prediction.ts'
 import { reportUnread } from './judge.ts'
 import { judgeOutcomes } from './outcomes.ts'
 import { listPlaces } from './places.ts'
@@ -24,17 +23,10 @@ export function describeLoss(
   const isCounted = !cluster.isFilesOnly && services.every(({ broken }) => broken !== undefined)
   return {
     services,
-    concerns: sortWorstFirst([
-      ...judgeOutcomes(cluster, services, host.name),
-      ...judgeTables(cluster, first),
-    ]),
+    concerns: sortConcerns([...judgeOutcomes(cluster, services, host.name), ...judgeTables(cluster, first)]),
     broken: isCounted ? addUp(services, ({ broken }) => broken) : undefined,
     unseen: listAbridged(first),
   }
-}
-
-export function sortWorstFirst(concerns: readonly Concern[]): Concern[] {
-  return concerns.toSorted((one, other) => severity(one.state) - severity(other.state))
 }
 
 export function judgeTables({ isFilesOnly }: Cluster, places: readonly Placed[]): Concern[] {

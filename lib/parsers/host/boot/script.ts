@@ -23,7 +23,7 @@ const removal = /^(?:pre-|post-)?down |\bip (?:-\w+ )*[ar]\w* (?:del|flush)|\bif
 
 /**
  * The lines of a script or of a file with settings. Simple variables have their values, and the part for `stop` is missing.
- * This is no shell: it does not know which conditions hold.
+ * It does not run the script, so it does not know which conditions hold.
  */
 export function listLines(text: string, path: string): Line[] {
   const variables = new Map<string, string>()

@@ -32,7 +32,7 @@ const twoOfThree = { weights: { [web1]: 1, [web2]: 1 } }
 const starting = { also: { keepalived: 'stopped', table: undefined, kernel: undefined } } as const
 
 describe('the real servers after a failover', () => {
-  test('an equal table is no concern, also if a real server is down on both directors', () => {
+  test('equal tables are safe, even if a real server is down on both directors', () => {
     expect(failOver(makePair(plain)).first).toMatchObject({
       key,
       director: 'lvs2',

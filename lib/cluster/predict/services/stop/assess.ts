@@ -3,8 +3,8 @@ import type { Gap } from '../../../../core/gap.ts'
 import type { ServiceCourse } from '../../../../simulation/ipvs/course.ts'
 import type { Host } from '../../../facts.ts'
 import type { Cluster } from '../../cluster.ts'
-import type { Concern, Prediction } from '../../prediction.ts'
-import { describeLoss, judgeTables, sortWorstFirst } from '../loss-of-server.ts'
+import { type Concern, type Prediction, sortConcerns } from '../../prediction.ts'
+import { describeLoss, judgeTables } from '../loss-of-server.ts'
 import { advisePersistence, judgeClients, judgeOrder, judgeOthers, judgeWeights } from './concerns.ts'
 import { findProgress, type Progress } from './progress.ts'
 import { listSteps } from './steps.ts'
@@ -16,7 +16,7 @@ export function assessStop(cluster: Cluster, host: Host): Omit<Prediction, 'ques
   const isSeen = unread.length === 0
   return {
     outcome: describeOutcome(progress, isSeen),
-    concerns: sortWorstFirst([
+    concerns: sortConcerns([
       ...judgeOrder(progress),
       ...concerns.filter(({ id }) => id !== 'table-unknown'),
       ...judgeWeights(progress, services),
