@@ -72,6 +72,8 @@ async function checkFile(
 ): Promise<Report> {
   const words = [
     ...['check_keepalived_config', '--copy', `--config=${copy?.path}`],
+    // The director may have files for a pattern that matches none here.
+    '--state=include-not-seen=unknown',
     ...(copy?.id === undefined ? [] : [`--config-id=${copy.id}`]),
     ...(version === undefined ? [] : [`--keepalived-version=${version}`]),
   ]

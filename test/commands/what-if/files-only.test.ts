@@ -84,6 +84,11 @@ const cases: Record<string, readonly [Record<string, string>, readonly string[],
     ['--fail', 'lvs1'],
     3,
   ],
+  'an include whose files were not copied': [
+    pair(priority => `${instance({ priority })}include conf.d/*.conf\n`),
+    ['--fail', 'lvs1'],
+    3,
+  ],
   'a reload with a wrong virtual_router_id': [edited('id 51', 'id 52'), ['--reload', 'lvs2=@new.conf'], 2],
 }
 
