@@ -1,8 +1,10 @@
 /** A cluster of which only copies of keepalived.conf are known. No host is asked. */
+import type { ConfigFacts } from '../../checks/keepalived-config/facts.ts'
 import { fix } from '../../core/action.ts'
+import { spell } from '../../core/phrase.ts'
 import { readWhole } from '../../probe/host/config-model.ts'
 import { settle } from '../../simulation/vrrp/settle.ts'
-import type { Report } from '../facts.ts'
+import type { Problem, Report } from '../facts.ts'
 import { describeCluster } from '../gather/plan-layout.ts'
 import { type Context, runCheck } from '../gather/run-check.ts'
 import type { ClusterOptions } from '../options.ts'
@@ -72,10 +74,23 @@ async function checkFile(
 ): Promise<Report> {
   const words = [
     ...['check_keepalived_config', '--copy', `--config=${copy?.path}`],
-    // The director may have files for a pattern that matches none here.
-    '--state=include-not-seen=unknown',
     ...(copy?.id === undefined ? [] : [`--config-id=${copy.id}`]),
     ...(version === undefined ? [] : [`--keepalived-version=${version}`]),
   ]
-  return { host: name, ...(await runCheck(words, context)).report }
+  const { report, facts } = await runCheck(words, context)
+  const reading = (facts as ConfigFacts | undefined)?.reading
+  // That is OK for the check, but the files on the director may contain instances.
+  const unseen = (reading?.ok ? reading.value.remarks : [])
+    .filter(({ rule }) => rule === 'include-not-seen')
+    .map(
+      ({ rule, text, hint }): Problem => ({
+        rule,
+        state: 'UNKNOWN',
+        text: spell(text),
+        about: {},
+        actions: hint,
+        mentions: [],
+      }),
+    )
+  return { host: name, ...report, problems: [...report.problems, ...unseen] }
 }
