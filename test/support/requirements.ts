@@ -56,6 +56,7 @@ export const requirements = {
   keepalived: program('keepalived', 'keepalived'),
   haproxy: program('haproxy', 'haproxy'),
   nginx: program('nginx', 'nginx'),
+  nsd: program('nsd', 'nsd'),
   samples: {
     met: () => existsSync(samples),
     remedy: 'install keepalived with its documentation: /etc/dpkg/dpkg.cfg.d must not exclude /usr/share/doc',
@@ -89,6 +90,7 @@ export const requirements = {
   mandoc: program('mandoc', 'mandoc'),
   chromium: program('chromium', 'chromium'),
   exporter: program('prometheus-node-exporter', 'prometheus-node-exporter'),
+  prometheus: program('prometheus', 'prometheus'),
   zsh: program('zsh', 'zsh'),
   peers: {
     met: () => peers.every(name => isExecutable(`${peerFolder}/${name}`)),
