@@ -1,10 +1,11 @@
 /** What a prediction has assumed, because nobody could see it. */
-import { fix, runCommand } from '../../core/action.ts'
+import { elsewhere, fix, runCommand } from '../../core/action.ts'
 import type { Gap } from '../../core/gap.ts'
 import { joinWords } from '../../core/text.ts'
 import type { Gathered } from '../gather/run-check.ts'
 import type { Cluster } from './cluster.ts'
 import { listUnlogged } from './read-cluster.ts'
+import { listTroubles } from './troubles.ts'
 
 /** Each failure asks for them. */
 const known = new WeakMap<Gathered, readonly Gap[]>()
@@ -19,7 +20,8 @@ const ofFiles: Gap = {
   actions: [],
 }
 
-function findGaps({ directors, facts: { views, reports, layout } }: Cluster): Gap[] {
+function findGaps({ directors, facts }: Cluster): Gap[] {
+  const { views, reports, layout } = facts
   const gap = (subject: string, reason: string, ...actions: Gap['actions']): Gap[] => [
     { subject, reason, actions },
   ]
@@ -51,6 +53,8 @@ function findGaps({ directors, facts: { views, reports, layout } }: Cluster): Ga
             ...(grant ? [runCommand(grant, 'Run there as root')] : []),
           ),
       whyNoServices === undefined ? [] : gap(`the services on ${name}`, whyNoServices),
+      // The prediction for a silent director is in doubt anyway.
+      instances.length === 0 ? [] : listUnread(name, facts),
     ].flat()
   })
   if (layout.services.length > 0 || layout.vips.length === 0) return ofDirectors
@@ -62,4 +66,19 @@ function findGaps({ directors, facts: { views, reports, layout } }: Cluster): Ga
     ),
     ...ofDirectors,
   ]
+}
+
+/** A check that has not read or understood a source may have missed a reason why this director cannot serve. */
+function listUnread(director: string, facts: Gathered): Gap[] {
+  const unknown = listTroubles(facts)
+    .filter(({ host, state }) => host === director && state === 'UNKNOWN')
+    .map(({ check, sentence, actions }) => ({ subject: `a part of ${check}`, reason: sentence, actions }))
+  const unchecked = facts.reports.flatMap(({ host, unchecked = [] }) => (host === director ? unchecked : []))
+  return [...Map.groupBy([...unknown, ...unchecked], ({ subject }) => subject).values()].flatMap(same =>
+    same.slice(0, 1).map(({ subject, reason, actions }) => ({
+      subject: `${subject} on ${director}`,
+      reason,
+      actions: actions.map(elsewhere),
+    })),
+  )
 }

@@ -206,6 +206,27 @@ test('the performance data count weaknesses and failures', async () => {
   })
 })
 
+test('a source that the standby has not read is not checked, although it has reported its roles', async () => {
+  const unread = reportOf(
+    { host: '', check: 'check_lvs_director' },
+    'log-unreadable',
+    'cannot read the log',
+    {
+      state: 'UNKNOWN',
+    },
+  )
+  const unchecked = [{ subject: 'traffic control', reason: 'tc has failed', actions: [] }]
+  const result = await judge(check, on(pair(tracking(-60), {}, { reports: [{ ...unread, unchecked }] })))
+  expect(result.unchecked).toMatchObject([
+    { subject: 'the services behind the VIPs' },
+    {
+      subject: 'a part of check_lvs_director on lvs2',
+      reason: expect.stringContaining('cannot read the log'),
+    },
+    { subject: 'traffic control on lvs2', reason: 'tc has failed' },
+  ])
+})
+
 test('each concern of a failure has a rule, and each rule a concern', () => {
   const folder = join(import.meta.dirname, '../../../lib/cluster/predict')
   const files = new Set([join(folder, 'failures.ts')])
