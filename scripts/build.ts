@@ -6,7 +6,7 @@ import { join, relative } from 'node:path'
 import { parseArgs, promisify } from 'node:util'
 import { Turns } from '../lib/probe/turns.ts'
 import { registry } from '../plugins/index.ts'
-import { bundleCheck, bundleConfigReader, bundleProgram, bundleSeaMain, root } from './build/bundle.ts'
+import { bundleCheck, bundleLazyParts, bundleProgram, bundleSeaMain, root } from './build/bundle.ts'
 import { PARSER, parserBytes } from './build/http-parser.ts'
 import { ignoreVariable } from './build/ignore-variable.ts'
 import {
@@ -43,7 +43,7 @@ interface Options {
 }
 
 interface Parts {
-  /** The program, each check, and the reader of keepalived.conf, by name. */
+  /** The program, each check, and the parts that are loaded on demand, by name. */
   readonly scripts: ReadonlyMap<string, string>
   readonly seaMain: string
 }
@@ -108,10 +108,7 @@ async function build(options: Options): Promise<void> {
 }
 
 async function bundleParts(names: readonly string[]): Promise<Parts> {
-  const scripts = new Map<string, string>([
-    [program, await bundleProgram()],
-    ['config-reader', await bundleConfigReader()],
-  ])
+  const scripts = new Map<string, string>([[program, await bundleProgram()], ...(await bundleLazyParts())])
   for (const name of names) scripts.set(name, await bundleCheck(name))
   return { scripts, seaMain: await bundleSeaMain() }
 }

@@ -18,6 +18,9 @@ const shared = {
   logLevel: 'silent',
 } as const satisfies BuildOptions
 
+/** Few calls need these libraries. Each has its own bundle, which sea-main.ts loads when a script requires it. */
+const lazyLibraries = ['dns-packet', 'undici']
+
 /** The binary calls this function. `asset` returns an asset. */
 const asFunction = {
   banner: { js: '(function(require,asset){' },
@@ -34,12 +37,17 @@ const configReader = ['keepalived/read.ts', 'files/config-files.ts'] as const
 
 /** The program, with all commands and checks. */
 export function bundleProgram(): Promise<string> {
-  return bundle({ ...asFunction, entryPoints: [join(root, 'plugins/lvs-checks.ts')] })
+  return bundle({
+    ...asFunction,
+    entryPoints: [join(root, 'plugins/lvs-checks.ts')],
+    external: lazyLibraries,
+  })
 }
 
 /** One check alone starts faster, because V8 prepares each function of a script. Only `lvs-checks explain` loads remedies. */
 export function bundleCheck(name: string): Promise<string> {
   const external = [
+    ...lazyLibraries,
     '*/remedies.ts',
     ...(seldomReadConfig.includes(name) ? configReader.map(file => `*/${file}`) : []),
   ]
@@ -49,10 +57,18 @@ export function bundleCheck(name: string): Promise<string> {
   return bundle({ ...asFunction, stdin: { contents, resolveDir: root }, external })
 }
 
-/** sea-main.ts loads this bundle when a check requires one of its files. */
-export function bundleConfigReader(): Promise<string> {
-  const contents = `export * from './lib/parsers/${configReader[0]}'
+/** The bundles that sea-main.ts loads on demand, by name. */
+export async function bundleLazyParts(): Promise<Map<string, string>> {
+  const reader = `export * from './lib/parsers/${configReader[0]}'
     export * from './lib/probe/${configReader[1]}'`
+  const bundles = new Map([['config-reader', await bundleModule(reader)]])
+  for (const name of lazyLibraries)
+    bundles.set(name, await bundleModule(`module.exports = require('${name}')`))
+  return bundles
+}
+
+/** Its function returns the exports. */
+function bundleModule(contents: string): Promise<string> {
   return bundle({
     ...asFunction,
     stdin: { contents, resolveDir: root },

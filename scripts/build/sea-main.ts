@@ -52,13 +52,14 @@ function runScript(name: string): unknown {
   return script.runInThisContext()(load, asset)
 }
 
-let configReader: unknown
+const lazyParts = new Map<string, unknown>()
 
 /** The `require` of the scripts. That of Node would also build an ES module for each of its modules. */
 function load(name: string): unknown {
-  if (!name.endsWith('.ts')) return getBuiltinModule(name)
-  configReader ??= runScript('config-reader')
-  return configReader
+  const part: string = name.endsWith('.ts') ? 'config-reader' : name
+  if (!keys.includes(`script:${part}`)) return getBuiltinModule(name)
+  if (!lazyParts.has(part)) lazyParts.set(part, runScript(part))
+  return lazyParts.get(part)
 }
 
 process.removeAllListeners('warning')
