@@ -96,24 +96,26 @@ _lvs_checks_about() {
         esac
         ;;
     'check_vip_service')
-        options='--http --tcp -H --hostname -I --IP-address -p --port -w --warning -c --critical --connections --failed-warning --failed-critical --realserver --config --config-id --on-directors -u --url --query-file -j --method -P --post -T --content-type -k --header -A --useragent -a --authorization --auth-file --auth-env --bearer-file --bearer-env -b --proxy-authorization -e --expect -s --string --not-string -d --header-string -r --regex -R --eregi -l --linespan --invert-regex -m --pagesize -M --max-age -N --no-body --max-body -f --onredirect --max-redirs -E --extended-perfdata -B --show-body -S --ssl --no-verify --ca-cert -J --client-cert -K --private-key -C --certificate --continue-after-certificate --server-name --sni --http-version --enable-automatic-decompression -D --verify-cert -t --timeout -4 --use-ipv4 -6 --use-ipv6 --state --strict --output -v --verbose -V --version -h --help'
-        valued=' -H --hostname -I --IP-address -p --port -w --warning -c --critical --connections --failed-warning --failed-critical --realserver --config --config-id -u --url --query-file -j --method -P --post -T --content-type -k --header -A --useragent -a --authorization --auth-file --auth-env --bearer-file --bearer-env -b --proxy-authorization -e --expect -s --string --not-string -d --header-string -r --regex -R --eregi -m --pagesize -M --max-age --max-body -f --onredirect --max-redirs --ca-cert -J --client-cert -K --private-key -C --certificate --server-name --http-version -t --timeout --state --output '
+        options='--http --tcp -H --hostname -I --IP-address -p --port --haproxy-protocol --proxy-protocol -w --warning -c --critical --connections --failed-warning --failed-critical --realserver --config --config-id --on-directors -u --url --query-file -j --method -P --post -T --content-type -k --header -A --useragent -a --authorization --auth-file --auth-env --bearer-file --bearer-env -b --proxy-authorization -e --expect -s --string --not-string -d --header-string -r --regex -R --eregi -l --linespan --invert-regex -m --pagesize -M --max-age -N --no-body --max-body -f --onredirect --max-redirs -E --extended-perfdata -B --show-body -S --ssl --no-verify --ca-cert -J --client-cert -K --private-key -C --certificate --continue-after-certificate --server-name --sni --http-version --enable-automatic-decompression -D --verify-cert -t --timeout -4 --use-ipv4 -6 --use-ipv6 --state --strict --output -v --verbose -V --version -h --help'
+        valued=' -H --hostname -I --IP-address -p --port --proxy-protocol -w --warning -c --critical --connections --failed-warning --failed-critical --realserver --config --config-id -u --url --query-file -j --method -P --post -T --content-type -k --header -A --useragent -a --authorization --auth-file --auth-env --bearer-file --bearer-env -b --proxy-authorization -e --expect -s --string --not-string -d --header-string -r --regex -R --eregi -m --pagesize -M --max-age --max-body -f --onredirect --max-redirs --ca-cert -J --client-cert -K --private-key -C --certificate --server-name --http-version -t --timeout --state --output '
         files=' --config --query-file --auth-file --bearer-file --ca-cert -J --client-cert -K --private-key '
         rules='no-answer refused unreachable broken-off malformed slow cannot-ask status content redirect size document-age mismatch certificate-untrusted certificate-expires connections-failed asked-itself own-network realserver-failed vip-failed'
         operands=
         case $2 in
+        --proxy-protocol) choices='1 2' ;;
         -f|--onredirect) choices='ok warning critical follow sticky stickyport' ;;
-        --http-version) choices='1.1' ;;
+        --http-version) choices='1.1 1.0 2' ;;
         --output) choices='text json prometheus' ;;
         esac
         ;;
     'check_vip_service --tcp')
-        options='--http --tcp -H --hostname -p --port -w --warning -c --critical --connections --failed-warning --failed-critical --realserver --config --config-id --on-directors -E --escape -s --send -e --expect -A --all -q --quit -r --refuse -M --mismatch -m --maxbytes -d --delay -j --jail -S --ssl --no-verify --ca-cert -J --client-cert -K --private-key -D --certificate --sni -t --timeout -4 --use-ipv4 -6 --use-ipv6 --state --strict --output -v --verbose -V --version -h --help'
-        valued=' -H --hostname -p --port -w --warning -c --critical --connections --failed-warning --failed-critical --realserver --config --config-id -s --send -e --expect -q --quit -r --refuse -M --mismatch -m --maxbytes -d --delay --ca-cert -J --client-cert -K --private-key -D --certificate --sni -t --timeout --state --output '
+        options='--http --tcp -H --hostname -p --port --haproxy-protocol --proxy-protocol -w --warning -c --critical --connections --failed-warning --failed-critical --realserver --config --config-id --on-directors -E --escape -s --send -e --expect -A --all -q --quit -r --refuse -M --mismatch -m --maxbytes -d --delay -j --jail -S --ssl --no-verify --ca-cert -J --client-cert -K --private-key -D --certificate --sni -t --timeout -4 --use-ipv4 -6 --use-ipv6 --state --strict --output -v --verbose -V --version -h --help'
+        valued=' -H --hostname -p --port --proxy-protocol -w --warning -c --critical --connections --failed-warning --failed-critical --realserver --config --config-id -s --send -e --expect -q --quit -r --refuse -M --mismatch -m --maxbytes -d --delay --ca-cert -J --client-cert -K --private-key -D --certificate --sni -t --timeout --state --output '
         files=' --config --ca-cert -J --client-cert -K --private-key '
         rules='no-answer refused unreachable broken-off malformed slow cannot-ask status content redirect size document-age mismatch certificate-untrusted certificate-expires connections-failed asked-itself own-network realserver-failed vip-failed'
         operands=
         case $2 in
+        --proxy-protocol) choices='1 2' ;;
         -r|--refuse) choices='crit warn ok' ;;
         -M|--mismatch) choices='warn crit ok' ;;
         --output) choices='text json prometheus' ;;

@@ -103,6 +103,14 @@ export const redirectMeaning: typeof meanings = {
   parse: text => (text === 'curl' ? 'follow' : meanings.parse(text)),
 }
 
+const httpVersions = choice('1.1', '1.0', '2')
+
+/** The help of check_curl writes 2 as `2.0`. */
+export const httpVersion: typeof httpVersions = {
+  ...httpVersions,
+  parse: text => httpVersions.parse(text === '2.0' ? '2' : text),
+}
+
 /** The path and query of a URL, percent-encoded. */
 export const path: Kind<string> = {
   placeholder: 'PATH',

@@ -1,7 +1,7 @@
 import { warnsFirst } from '../../core/range.ts'
 import type { Given } from '../../runtime/cli/common.ts'
 import { flag, many, maybe, single, withDefault } from '../../runtime/cli/option.ts'
-import { endpoint, file, integer, range } from '../../runtime/cli/option-types.ts'
+import { choice, endpoint, file, integer, range } from '../../runtime/cli/option-types.ts'
 import { checkConfigId, configOptionsFor } from '../config-options.ts'
 import { certificateDays, tlsVersion } from './option-types.ts'
 
@@ -48,6 +48,20 @@ export const serviceOptions = {
   }),
 } as const
 
+/** For a service that expects a proxy in front of it. */
+export const proxyOptions = {
+  'haproxy-protocol': flag({
+    help: 'Begin each connection with a header of the PROXY protocol, also to real servers and after redirects.',
+    section: 'Where',
+    since: '0.10.0',
+  }),
+  'proxy-protocol': single(choice('1', '2'), {
+    help: 'Version of the PROXY protocol. Implies --haproxy-protocol, which alone uses version 1.',
+    section: 'Where',
+    since: '0.10.0',
+  }),
+} as const
+
 export const tlsOptions = {
   ssl: maybe(tlsVersion, {
     short: 'S',
@@ -73,7 +87,7 @@ export function certificateOption(short: string) {
   return {
     certificate: single(certificateDays, {
       short,
-      help: 'Days that the certificate must still be valid. The first number is for WARNING, the second for CRITICAL. The check looks at four connections, because real servers may have different certificates. Implies -S.',
+      help: 'Days that the certificate and its issuers must still be valid. The first number is for WARNING, the second for CRITICAL. The check looks at four connections, because real servers may have different certificates. Implies -S.',
       section: 'TLS',
       main: true,
     }),

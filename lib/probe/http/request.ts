@@ -1,9 +1,11 @@
 import type { Target } from '../net/connection.ts'
 import { failure, type Outcome, success } from '../outcome.ts'
 
-/** One HTTP/1.1 request on a connection of its own. */
+/** One HTTP request on a connection of its own. */
 export interface HttpRequest {
   readonly target: Target
+  /** Default: 1.1. */
+  readonly version?: '1.0' | '1.1' | '2'
   readonly method: string
   /** Path and query, percent-encoded, beginning with `/`. */
   readonly path: string
@@ -28,7 +30,7 @@ const token = /^[!#$%&'*+.^_`|~\w-]+$/
 const fieldValue = /^[\t\x20-\x7e\x80-\xff]*$/
 
 /** The bytes of a request, one character for each. No part of it can add a line. */
-export function formatRequest({ method, path, headers, body = '' }: HttpRequest): Outcome<string> {
+export function formatRequest({ version, method, path, headers, body = '' }: HttpRequest): Outcome<string> {
   const refuse = (reason: string) => failure('denied', `the request cannot be sent: ${reason}`)
   if (!token.test(method)) return refuse('invalid method')
   if (!/^\/[\x21-\xff]*$/.test(path)) return refuse('invalid path')
@@ -42,5 +44,6 @@ export function formatRequest({ method, path, headers, body = '' }: HttpRequest)
   }
   const content = body && Buffer.from(body).toString('latin1')
   if (content !== '' || methodsWithBody.includes(method)) others += `content-length: ${content.length}\r\n`
-  return success(`${method} ${path} HTTP/1.1\r\n${host}connection: close\r\n${others}\r\n${content}`)
+  const line = `${method} ${path} HTTP/${version === '1.0' ? version : '1.1'}`
+  return success(`${line}\r\n${host}connection: close\r\n${others}\r\n${content}`)
 }

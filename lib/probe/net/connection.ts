@@ -6,6 +6,7 @@ import { type Failure, failure, type Outcome, success } from '../outcome.ts'
 import { codeOf } from '../system-error.ts'
 import type { Connection, ConnectionFacts } from './connection-facts.ts'
 import { watchOwnDrops } from './own-drops.ts'
+import type { ProxyVersion } from './proxy-header.ts'
 import { resolve } from './resolve.ts'
 import { type SilenceWatch, silentSeconds, watchSilence } from './silence.ts'
 import { explainSocketError, noAnswer, noAnswerWithin } from './socket-error.ts'
@@ -20,6 +21,8 @@ export interface Target {
   readonly tls?: TlsRequest
   /** The address of this host that the connection comes from. Absent: the kernel chooses. */
   readonly source?: string
+  /** The connection begins with a header of the PROXY protocol, before TLS. */
+  readonly proxyProtocol?: ProxyVersion
 }
 
 /**
@@ -70,9 +73,10 @@ async function connectTo(address: string, target: Target, deadline: Deadline): P
 
 async function openSocket(
   address: string,
-  { port, source }: Target,
+  { port, source, proxyProtocol }: Target,
   deadline: Deadline,
 ): Promise<Outcome<Connection>> {
+  const proxy = proxyProtocol && (await import('./proxy-header.ts'))
   if (deadline.signal.aborted) return noAnswer(deadline)
   const socket = connectSocket({ host: address, port, localAddress: source, autoSelectFamily: false })
   // The connection begins in the next tick: the time until then is not the server's.
@@ -98,6 +102,7 @@ async function openSocket(
     return opened
   }
   socket.removeAllListeners('error').on('error', ignore)
+  if (proxy) socket.write(proxy.formatProxyHeader(proxyProtocol, socket))
   return success({ socket, facts: opened.value })
 }
 

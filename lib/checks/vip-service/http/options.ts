@@ -1,11 +1,12 @@
 import { joinWords } from '../../../core/text.ts'
 import type { Given } from '../../../runtime/cli/common.ts'
 import { flag, many, single, withDefault } from '../../../runtime/cli/option.ts'
-import { choice, file, host, integer, port, text } from '../../../runtime/cli/option-types.ts'
+import { file, host, integer, port, text } from '../../../runtime/cli/option-types.ts'
 import {
   age,
   credentials,
   header,
+  httpVersion,
   method,
   pageSize,
   path,
@@ -15,7 +16,7 @@ import {
   site,
   statusTexts,
 } from '../option-types.ts'
-import { certificateOption, checkThresholds, serviceOptions, tlsOptions } from '../options.ts'
+import { certificateOption, checkThresholds, proxyOptions, serviceOptions, tlsOptions } from '../options.ts'
 
 /** The options of `check_vip_service`. They have the letters and names of check_http and check_curl. */
 export const httpOptions = {
@@ -37,6 +38,7 @@ export const httpOptions = {
     section: 'Where',
     main: true,
   }),
+  ...proxyOptions,
   ...serviceOptions,
   url: single(path, {
     short: 'u',
@@ -170,8 +172,8 @@ export const httpOptions = {
     section: 'TLS',
   }),
   sni: flag({ help: 'For compatibility with check_http: the name is always sent.', section: 'TLS' }),
-  'http-version': single(choice('1.1'), {
-    help: 'For compatibility with check_curl: requests are always HTTP/1.1.',
+  'http-version': single(httpVersion, {
+    help: 'HTTP version of the request. Default: 1.1. With 2, a server that only speaks HTTP/1 is a WARNING.',
     section: 'Request',
   }),
   'enable-automatic-decompression': flag({

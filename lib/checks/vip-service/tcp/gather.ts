@@ -3,6 +3,7 @@ import type { Deadline } from '../../../probe/deadline.ts'
 import type { Target } from '../../../probe/net/connection.ts'
 import type { TcpRequest } from '../../../probe/net/tcp.ts'
 import type { Probes } from '../../../probe/probes.ts'
+import { proxyVersionOf } from '../connection/proxy-version.ts'
 import type { ServiceFacts, TcpAttempt } from '../facts.ts'
 import { askService } from '../gather.ts'
 import { usesTls } from '../http/request.ts'
@@ -24,7 +25,7 @@ export async function gatherTcp(
   const quit = options.escape ? unescapeText(options.quit) : options.quit
   const conversation = { send, expect, all, quit, maxBytes: options.maxbytes, delay }
   const asking = (words: Partial<TcpRequest>) => (target: Target, until: Deadline) =>
-    askTcp({ target: { ...target, tls }, ...words }, probes, until)
+    askTcp({ target: { ...target, tls, proxyProtocol: proxyVersionOf(options) }, ...words }, probes, until)
   return askService(options, vip, probes, deadline, asking(conversation), asking({}))
 }
 

@@ -1,7 +1,7 @@
 import type { Given } from '../../../runtime/cli/common.ts'
 import { flag, many, single, withDefault } from '../../../runtime/cli/option.ts'
 import { choice, endpoint, host, integer, port, seconds, text } from '../../../runtime/cli/option-types.ts'
-import { certificateOption, checkThresholds, serviceOptions, tlsOptions } from '../options.ts'
+import { certificateOption, checkThresholds, proxyOptions, serviceOptions, tlsOptions } from '../options.ts'
 
 /** The options of `check_vip_service --tcp`. They have the letters and names of check_tcp. */
 export const tcpOptions = {
@@ -15,6 +15,7 @@ export const tcpOptions = {
     },
   ),
   port: single(port, { short: 'p', help: 'TCP port.', section: 'Where', main: true }),
+  ...proxyOptions,
   ...serviceOptions,
   escape: flag({
     short: 'E',

@@ -6,6 +6,7 @@ import type { Target } from '../../../../probe/net/connection.ts'
 import type { ConnectionFacts } from '../../../../probe/net/connection-facts.ts'
 import type { Failure } from '../../../../probe/outcome.ts'
 import type { Probes } from '../../../../probe/probes.ts'
+import { proxyVersionOf } from '../../connection/proxy-version.ts'
 import type { Hop, HttpAttempt, ServiceFacts } from '../../facts.ts'
 import { type Ask, askService, mostAtOnce } from '../../gather.ts'
 import { askTcp } from '../../tcp/gather.ts'
@@ -42,8 +43,9 @@ export async function gatherHttp(
   const vip = { host: addressOf(options), port: portOf(options) }
   const hideSecrets = await makeHider(options, secrets.value)
   const tls = buildHttpsRequest(options, virtualHostOf(options), secrets.value)
+  const proxyProtocol = proxyVersionOf(options)
   const readCertificate: Ask<HttpAttempt> = async (target, until) =>
-    hideSecrets({ hops: [], ...(await askTcp({ target: { ...target, tls } }, probes, until)) })
+    hideSecrets({ hops: [], ...(await askTcp({ target: { ...target, tls, proxyProtocol } }, probes, until)) })
   const readPage: Ask<HttpAttempt> = async (target, until, total) =>
     hideSecrets(await followRedirects(options, target, secrets.value, probes, until, total))
   const ask = asksForPage(options) ? readPage : readCertificate

@@ -4,6 +4,7 @@ import type { HttpReply } from '../../../../probe/http/http.ts'
 import type { HttpRequest } from '../../../../probe/http/request.ts'
 import type { Target } from '../../../../probe/net/connection.ts'
 import type { TlsRequest } from '../../../../probe/net/tls.ts'
+import { proxyVersionOf } from '../../connection/proxy-version.ts'
 import { buildTlsRequest } from '../../tls/gather.ts'
 import type { HttpGiven } from '../options.ts'
 import { followsRedirects, isRedirect, pathOf, usesTls, virtualHostOf } from '../request.ts'
@@ -112,9 +113,12 @@ export function buildRequest(
   const own = step.trusted ? options.header : []
   const isReplaced = (name: string) => own.some(([given]) => given.toLowerCase() === name.toLowerCase())
   return {
-    target: step.secure
-      ? { ...step.target, tls: buildHttpsRequest(options, step.host, secrets) }
-      : step.target,
+    target: {
+      ...step.target,
+      tls: step.secure ? buildHttpsRequest(options, step.host, secrets) : undefined,
+      proxyProtocol: proxyVersionOf(options),
+    },
+    version: options['http-version'],
     method: step.method,
     path: step.path,
     headers: defaults.filter(header => !isReplaced(header[0])).concat(own),

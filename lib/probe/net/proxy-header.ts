@@ -1,0 +1,43 @@
+/** The header of the PROXY protocol, as in doc/proxy-protocol.txt of HAProxy. */
+import type { Socket } from 'node:net'
+
+export type ProxyVersion = 1 | 2
+
+type Ends = Pick<Socket, 'localAddress' | 'localPort' | 'remoteAddress' | 'remotePort'>
+
+const signature = Buffer.from('\r\n\r\n\0\r\nQUIT\n', 'latin1')
+/** Version 2, and the command PROXY. With LOCAL, a server would treat the check as a health check, not as a client. */
+const command = 0x21
+const [tcp4, tcp6] = [0x11, 0x21]
+
+/** Names this host as the client, and the other end of the socket as the server. curl does the same. */
+export function formatProxyHeader(version: ProxyVersion, ends: Ends): Buffer {
+  const addresses = [ends.localAddress, ends.remoteAddress].map(trimAddress)
+  const ports = [ends.localPort ?? 0, ends.remotePort ?? 0]
+  const isIpv6 = addresses.some(address => address.includes(':'))
+  if (version === 1)
+    return Buffer.from(`PROXY TCP${isIpv6 ? 6 : 4} ${[...addresses, ...ports].join(' ')}\r\n`)
+  const bytes = [...addresses.flatMap(listBytes), ...ports.flatMap(splitWord)]
+  return Buffer.of(...signature, command, isIpv6 ? tcp6 : tcp4, ...splitWord(bytes.length), ...bytes)
+}
+
+/** The header has no place for an interface. A connection to a mapped address uses IPv4. */
+function trimAddress(address = ''): string {
+  return address.replace(/%.*|^::ffff:(?=\d+\.)/g, '')
+}
+
+function listBytes(address: string): number[] {
+  const [head = [], tail] = address.split('::').map(half => half.split(':').flatMap(listGroupBytes))
+  return tail === undefined
+    ? head
+    : [...head, ...Array<number>(16 - head.length - tail.length).fill(0), ...tail]
+}
+
+function listGroupBytes(group: string): number[] {
+  if (group === '') return []
+  return group.includes('.') ? group.split('.').map(Number) : splitWord(Number.parseInt(group, 16))
+}
+
+function splitWord(word: number): number[] {
+  return [word >> 8, word & 0xff]
+}
