@@ -8,7 +8,7 @@ const limit = 60_000
 
 /**
  * What an agent tells the monitoring host: one line of JSON. A long answer is compressed. If that is not enough, it loses
- * its connections, then its table, then its performance data, the ends of long lists and the less important problems.
+ * its counters, its connections, then its table, then its performance data, the ends of long lists and the less important problems.
  * gather/read-answer.ts reads it.
  */
 export function writeAnswer({ problem, began, ended, reports, views: [view] }: ClusterFacts): string {
@@ -16,8 +16,13 @@ export function writeAnswer({ problem, began, ended, reports, views: [view] }: C
   const plain = renderFacts(whole)
   if (Buffer.byteLength(plain) < limit) return `${plain}\n`
   const kernel = view?.kernel && { settings: view.kernel.settings }
-  const withoutConnections = { ...whole, view: { ...view, kernel } }
-  const withoutTable = { ...whole, view: { ...view, kernel, table: undefined } }
+  const counters = view?.counters?.map(({ key, traffic }) => ({ key, traffic }))
+  const withFewerCounters = [counters, undefined].map(each => ({
+    ...whole,
+    view: { ...view, counters: each },
+  }))
+  const withoutConnections = { ...whole, view: { ...view, kernel, counters: undefined } }
+  const withoutTable = { ...whole, view: { ...withoutConnections.view, table: undefined } }
   const brief = (most: number, longest: number) => ({
     ...withoutTable,
     reports: reports.map(each => ({
@@ -30,7 +35,15 @@ export function writeAnswer({ problem, began, ended, reports, views: [view] }: C
   })
   // Not imported: few answers need it, and it would slow down each start.
   const { deflateSync } = process.getBuiltinModule('node:zlib')
-  const packed = [whole, withoutConnections, withoutTable, brief(20, 20_000), brief(20, 200), brief(1, 20)]
+  const packed = [
+    whole,
+    ...(counters ? withFewerCounters : []),
+    withoutConnections,
+    withoutTable,
+    brief(20, 20_000),
+    brief(20, 200),
+    brief(1, 20),
+  ]
     .values()
     .map(each => deflateSync(JSON.stringify(each)).toString('base64'))
     .find(({ length }) => length < limit)

@@ -6,6 +6,7 @@ import type { Phrase } from '../core/phrase.ts'
 import type { Measured } from '../core/prometheus.ts'
 import type { Impact, RuleId } from '../core/rule.ts'
 import type { State } from '../core/state.ts'
+import type { Traffic } from '../parsers/ipvs/statistics.ts'
 import type { Candidate, Tracker } from '../parsers/keepalived/candidate.ts'
 import type { Method } from '../parsers/keepalived/model.ts'
 import type { Cause } from '../parsers/log/event.ts'
@@ -173,6 +174,8 @@ export interface Report {
   readonly unchecked?: readonly Gap[]
   /** Its advice about the shares of connections. */
   readonly shares?: readonly Problem[]
+  /** When the first certificate of a service expires, in milliseconds since the epoch. */
+  readonly certificateEnd?: number
 }
 
 /** The facts of a problem. The diagnosis uses nothing else but its rule and its state. */
@@ -207,6 +210,8 @@ export interface View {
   readonly table?: readonly TableRow[]
   /** undefined without IPVS, and from agents before 0.9.0. */
   readonly kernel?: Kernel
+  /** undefined without the permission for ipvsadm, and from agents before 0.10.0. */
+  readonly counters?: readonly Counters[]
   /** The addresses of a director that are not VIPs of its keepalived.conf. undefined if they are unknown, or too many. */
   readonly addresses?: readonly string[]
   /** undefined for keepalived.service, and from agents before 0.8.0. */
@@ -223,6 +228,14 @@ export interface View {
   readonly history?: History
   /** Milliseconds by which its clock is ahead of this host's, and the largest possible error of this value. */
   readonly clock?: { readonly ahead: number; readonly error: number }
+}
+
+/** The traffic of a virtual server, since it was added to the table. */
+export interface Counters {
+  readonly key: string
+  readonly traffic: Traffic
+  /** Those of each real server, in the order of its row in the table. null: it has just been removed. */
+  readonly connections?: readonly (number | null)[]
 }
 
 export interface LocalService extends Readiness {
@@ -275,7 +288,7 @@ export interface AdvertFilter {
   }[]
 }
 
-/** What the log of a director shows about an instance. Times are seconds before its check, so no clocks are compared. */
+/** What the log of a director shows about an instance. Seconds count back from its check, so they need no clock. */
 export interface Past {
   /** Within --since of check_lvs_director, oldest first. */
   readonly upsets: readonly Upset[]
@@ -284,6 +297,13 @@ export interface Past {
     readonly seconds: number
     readonly isExact: boolean
     readonly last?: Cause & { readonly seconds: number }
+  }
+  /** How it became MASTER. undefined if the log shows another role, and from agents before 0.10.0. */
+  readonly master?: {
+    /** Milliseconds since the epoch, on the clock of its host. Unlike an age, this is the same in each run. */
+    readonly since: number
+    /** `before the log`: `since` is the beginning of the log. */
+    readonly kind: 'failover' | 'start' | 'before the log'
   }
 }
 

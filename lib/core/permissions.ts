@@ -62,14 +62,15 @@ export const sources = {
     sudo: ['/usr/sbin/ipvsadm -Sn'],
   },
   'ipvs limits': {
-    what: 'ipvsadm -L --timeout, --thresholds and --daemon, as root or with --firewall',
+    what: 'ipvsadm -L --timeout, --thresholds, --daemon and --stats, as root or with --firewall',
     everybody: false,
-    why: 'how soon IPVS forgets connections, how many it allows, and where it copies them',
+    why: 'how soon IPVS forgets connections, how many it allows, where it copies them, and the traffic of each virtual server',
     who: 'Only root.',
     sudo: [
       '/usr/sbin/ipvsadm -L --timeout',
       '/usr/sbin/ipvsadm -Ln --thresholds',
       '/usr/sbin/ipvsadm -L --daemon',
+      '/usr/sbin/ipvsadm -Ln --stats --exact',
     ],
   },
   'ip_vs table': { what: '/proc/net/ip_vs', everybody: true },

@@ -46,6 +46,24 @@ test('a table that does not fit is left out, but not the problems', () => {
   )
 })
 
+test('counters that do not fit are left out first: those of real servers, then the others', () => {
+  const send = (rows: number, servers: number) => {
+    const draw = () => randomBytes(6).readUIntBE(0, 6)
+    const counters = Array.from({ length: rows }, (_, at) => ({
+      key: `FWM ${at}`,
+      traffic: { connections: draw(), packetsIn: draw(), packetsOut: 0, bytesIn: draw(), bytesOut: 0 },
+      connections: Array.from({ length: servers }, draw),
+    }))
+    const views = [{ host: 'd1', table: [], kernel: { settings: {}, services: [] }, counters }]
+    const { view } = readAnswer(writeAnswer({ ...whole, reports, views })) ?? {}
+    expect(view).toMatchObject({ table: [], kernel: { services: [] } })
+    return [view?.counters?.length, view?.counters?.[0]?.connections?.length]
+  }
+  expect(send(500, 4)).toEqual([500, 4])
+  expect(send(500, 20)).toEqual([500, undefined])
+  expect(send(3_000, 1)).toEqual([undefined, undefined])
+})
+
 test('values of a later agent do not spoil its answer', () => {
   const later = writeAnswer(withTable([]))
     .replace(/"clients":"[a-z ]+"/g, '"clients":"later"')

@@ -74,7 +74,7 @@ export function makeTimeline({ layout, views, began }: ClusterFacts, seconds: nu
 }
 
 /** A difference that the measurement cannot prove is not corrected. A log is often exact only to a second. */
-function offsetOf({ clock }: View): number {
+export function offsetOf({ clock }: View): number {
   return clock !== undefined && Math.abs(clock.ahead) > Math.max(1_000, clock.error) ? clock.ahead : 0
 }
 

@@ -1,5 +1,5 @@
 /** The settings and the connections of IPVS, for predictions. */
-import type { DriftFacts } from '../../checks/ipvs-drift/facts.ts'
+import type { DriftFacts, ExpectedFacts } from '../../checks/ipvs-drift/facts.ts'
 import type { LocalFacts } from '../../checks/lvs-director/facts.ts'
 import { formatService } from '../../core/service.ts'
 import { formats } from '../../parsers/host/formats.ts'
@@ -47,9 +47,7 @@ export async function describeKernel(
 ): Promise<Kernel | undefined> {
   if (!table.ok || !expected.ok || table.value.saved || table.value.noModule) return undefined
   const { pid, source, services } = table.value
-  const isElsewhere =
-    expected.value.global.ipvsNamespace !== undefined ||
-    (director?.keepalived.ok === true && director.keepalived.value.running?.network === 'other')
+  const isElsewhere = isTableElsewhere(expected.value, director)
   const isKnown = expected.value.global.ipvsNamespace === undefined && pid !== undefined
   const { settings, sample } = !isElsewhere ? own : isKnown ? await readKernel(pid, probes) : nothing
   const prints = sample?.isWhole ? sample.prints : undefined
@@ -67,6 +65,14 @@ export async function describeKernel(
       flows: sample.flows,
     },
   }
+}
+
+/** True if the table is in another network namespace than this process. */
+export function isTableElsewhere({ global }: ExpectedFacts, director: LocalFacts | undefined): boolean {
+  return (
+    global.ipvsNamespace !== undefined ||
+    (director?.keepalived.ok === true && director.keepalived.value.running?.network === 'other')
+  )
 }
 
 const nothing: Reading = { settings: {} }

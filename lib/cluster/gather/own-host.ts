@@ -16,6 +16,7 @@ import type { TableRow } from '../../simulation/situation.ts'
 import type { AdvertFilter, Instance, Layout, View, VirtualService } from '../facts.ts'
 import type { ClusterOptions } from '../options.ts'
 import { runInTurns, waitUntilIdle } from './concurrency.ts'
+import { gatherCounters } from './counters.ts'
 import { readHistory } from './history.ts'
 import { describeKernel, readKernel } from './kernel.ts'
 import { emptyLayout, listServices } from './layout.ts'
@@ -62,6 +63,7 @@ export async function gatherOwnHost(options: ClusterOptions, context: Context): 
   const localCall = isAlone ? await findLocalCall(layout, context) : undefined
   if (localCall !== undefined) checked.push(await runCheck(localCall, context))
   const services = listReadiness(checked)
+  const mayUseSudo = checked.some(each => each.options?.firewall === true)
   return {
     layout: { ...layout, isOneHost: true },
     reports: checked.map(({ report }) => ({ host, ...withoutUntested(report) })),
@@ -72,6 +74,7 @@ export async function gatherOwnHost(options: ClusterOptions, context: Context): 
         manager: director?.manager,
         table: drift && listRows(drift),
         kernel: drift && early && (await describeKernel(drift, director, early, context.probes)),
+        counters: drift && (await gatherCounters(drift, director, mayUseSudo, context)),
         ...(director && (await describeAddresses(director, context))),
         advertFilter: await findAdvertFilter(director, checked),
         services: services && (await addConnections(services, context.probes)),

@@ -1,4 +1,5 @@
 import type { LocalFacts } from '../../checks/lvs-director/facts.ts'
+import type { InstanceLog } from '../../checks/lvs-director/log/facts.ts'
 import { foreignKinds } from '../../parsers/log/role-history.ts'
 import type { Past } from '../facts.ts'
 
@@ -8,8 +9,9 @@ const mostUpsets = 200
 /** What the log of this director shows about an instance. undefined if the check cannot rely on the log. */
 export function describePast(name: string, { log, now, keepalived }: LocalFacts): Past | undefined {
   if (log?.ok !== true || log.value.silence !== undefined || !log.value.knowsKeepalived) return undefined
-  const { instances } = log.value
-  const { steps = [], idle } = instances.find(({ instance }) => instance === name) ?? {}
+  const { instances, completeSince } = log.value
+  const own = instances.find(({ instance }) => instance === name)
+  const { steps = [], idle } = own ?? {}
   const ago = (time: number): number => Math.max(0, Math.round((now - time) / 1000))
   const upsets = steps.flatMap(({ time, cause, isUpset }, at) => {
     const end = foreignKinds.includes(cause.kind) ? steps.slice(at + 1).find(({ to }) => to) : steps[at]
@@ -27,5 +29,13 @@ export function describePast(name: string, { log, now, keepalived }: LocalFacts)
           last: idle.last.to === 'BACKUP' ? undefined : { ...idle.last.cause, seconds: ago(idle.last.time) },
         }
       : undefined,
+    master: isStopped ? undefined : describeTakeover(own, completeSince),
   }
+}
+
+function describeTakeover(log: InstanceLog | undefined, completeSince: number | undefined): Past['master'] {
+  if (log?.last === undefined)
+    return completeSince === undefined ? undefined : { since: completeSince, kind: 'before the log' }
+  const { to, time } = log.last
+  return to === 'MASTER' ? { since: time, kind: log.isFirstMaster ? 'start' : 'failover' } : undefined
 }

@@ -110,6 +110,10 @@ const cause = z.object({ kind: name, text: name, name: name.optional(), detail: 
 const past = z.object({
   upsets: z.array(cause.extend({ ended: seconds })).max(200),
   idle: z.object({ seconds, isExact: z.boolean(), last: cause.optional() }).optional(),
+  master: z
+    .object({ since: time, kind: z.enum(['failover', 'start', 'before the log']) })
+    .optional()
+    .catch(undefined),
 })
 
 const instance = z.object({
@@ -141,6 +145,17 @@ const row = z.object({
   key: name,
   scheduler: name,
   servers: z.array(z.tuple([name, amount, name, amount, amount])),
+})
+const counters = z.object({
+  key: name,
+  traffic: z.object({
+    connections: amount,
+    packetsIn: amount,
+    packetsOut: amount,
+    bytesIn: amount,
+    bytesOut: amount,
+  }),
+  connections: z.array(amount.nullable()).optional(),
 })
 const fingerprints = z.string().max(20_000).optional()
 const kernel = z.object({
@@ -200,6 +215,7 @@ export const answerSchema = z.object({
       instances: z.array(instance).max(2_000).optional(),
       table: z.array(row).optional(),
       kernel: kernel.optional().catch(undefined),
+      counters: z.array(counters).optional().catch(undefined),
       addresses: addresses.optional().catch(undefined),
       manager: managerSchema,
       routed: addresses.optional().catch(undefined),

@@ -8,7 +8,7 @@ import { graceMs } from '../../runtime/clock.ts'
 import { describeTarget, examine, listGiven, type Result, readCall, reportBug } from '../../runtime/run.ts'
 import type { ClusterFacts, Report } from '../facts.ts'
 import { report } from '../rules.ts'
-import { summarize } from './summarize.ts'
+import { summarize, summarizeFacts } from './summarize.ts'
 
 /** The checks by name. */
 export type Loaders = Readonly<Record<string, () => Promise<Check>>>
@@ -74,7 +74,11 @@ export async function runCheck(
       colour: false,
       isHurried,
     })
-    const checked = { report: { check: name, target, ...summarize(finding) }, options: values, facts }
+    const checked = {
+      report: { check: name, target, ...summarize(finding), ...summarizeFacts(name, facts) },
+      options: values,
+      facts,
+    }
     context.listen?.([name, ...words], checked)
     return checked
   } catch (error) {

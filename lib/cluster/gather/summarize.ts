@@ -1,4 +1,5 @@
 import { shareRules } from '../../checks/ipvs-drift/shares/rules.ts'
+import type { Conversation, ServiceFacts } from '../../checks/vip-service/facts.ts'
 import { type Action, spellHint } from '../../core/action.ts'
 import { parseEndpoint } from '../../core/endpoint.ts'
 import { type About, type Finding, metricsOf, statementsOf, worstFirst } from '../../core/finding.ts'
@@ -33,6 +34,16 @@ export function summarize(
       unit,
     })),
   }
+}
+
+/** What a result lacks, but the facts of its check contain. */
+export function summarizeFacts(check: string, facts: unknown): Pick<Report, 'certificateEnd'> {
+  if (check !== 'check_vip_service' || facts === undefined) return {}
+  const { vip, realServers, certificates = [] } = facts as ServiceFacts<Conversation>
+  const ends = [...vip, ...realServers, ...certificates]
+    .map(({ connection, firstConnection = connection }) => Date.parse(firstConnection?.tls?.validTo ?? ''))
+    .filter(Number.isFinite)
+  return ends.length === 0 ? {} : { certificateEnd: Math.min(...ends) }
 }
 
 function shortenGap({ subject, reason, actions }: Gap): Gap {

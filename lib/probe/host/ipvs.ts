@@ -2,6 +2,7 @@ import { elsewhere, fix, look, orElse } from '../../core/action.ts'
 import { decodeSavedText } from '../../core/saved-text.ts'
 import { formats } from '../../parsers/host/formats.ts'
 import { type Connection, parseConnections } from '../../parsers/ipvs/connections.ts'
+import { parseServiceCounters, type ServiceCounters } from '../../parsers/ipvs/counters.ts'
 import { parseTable } from '../../parsers/ipvs/parse-table.ts'
 import { removePasted } from '../../parsers/ipvs/pasted.ts'
 import { parseStatistics, type Traffic } from '../../parsers/ipvs/statistics.ts'
@@ -79,6 +80,16 @@ export async function readStatistics(
 ): Promise<Outcome<Traffic>> {
   const path = pid === undefined ? '/proc/net/ip_vs_stats' : `/proc/${pid}/net/ip_vs_stats`
   return parseTextFile(path, 65_536, parseStatistics, probes)
+}
+
+/** The counters of each virtual server. Only ipvsadm shows them, and only to root. undefined if they cannot be read. */
+export async function readServiceCounters(
+  probes: Asking,
+  deadline: Deadline,
+): Promise<ReadonlyMap<string, ServiceCounters> | undefined> {
+  const answer = await runPrivileged('ipvsadm', ['-Ln', '--stats', '--exact'], probes, deadline)
+  const output = answer.ok ? readOutput('ipvsadm', answer.value) : answer
+  return output.ok ? parseServiceCounters(output.value) : undefined
 }
 
 /** Several thousand connections: the kernel sorts them by a hash, so the first ones are a fair sample. */

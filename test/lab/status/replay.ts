@@ -1,7 +1,7 @@
 import { writeAnswer } from '../../../lib/cluster/answer.ts'
 import type { ClusterFacts, Report } from '../../../lib/cluster/facts.ts'
 import { readAnswer } from '../../../lib/cluster/gather/read-answer.ts'
-import { summarize } from '../../../lib/cluster/gather/summarize.ts'
+import { summarize, summarizeFacts } from '../../../lib/cluster/gather/summarize.ts'
 import { applyStates, describeTarget, readCall } from '../../../lib/runtime/run.ts'
 import { checks } from '../../support/plan.ts'
 
@@ -46,5 +46,11 @@ function judge({
   const call = readCall(check, words)
   if ('exitCode' in call) throw new Error(call.stdout)
   const finding = applyStates(call, call.mode.judge(facts, { ...call.values, timeout }))
-  return { ...about, check: name, target: describeTarget(call), ...summarize(finding) }
+  return {
+    ...about,
+    check: name,
+    target: describeTarget(call),
+    ...summarize(finding),
+    ...summarizeFacts(name, facts),
+  }
 }

@@ -36,9 +36,11 @@ export function digestRoles(
   return [...found.values()].map(each => {
     const { steps = [], priority }: Partial<RoleHistory> = histories.get(each.instance) ?? {}
     const recent = steps.filter(({ time, isInitial, isUpset }) => time >= from && (isUpset || !isInitial))
+    const last = steps.findLast(({ to }) => to !== undefined)
     return {
       ...each,
       steps: recent.slice(-most),
+      ...(last?.to === 'MASTER' && last.cause.kind === 'start' && { isFirstMaster: true as const }),
       idle: findIdle(steps),
       priority: priority !== undefined && priority.time >= started - slack ? priority : undefined,
     }

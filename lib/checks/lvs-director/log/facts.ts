@@ -48,6 +48,8 @@ export interface InstanceLog {
   readonly changes: number
   /** The last of these changes with their causes, oldest first. */
   readonly steps?: readonly Step[]
+  /** It became MASTER in the first election after the start of keepalived, and has kept this role. */
+  readonly isFirstMaster?: true
   /** undefined for a MASTER. */
   readonly idle?: Idle
   /** Its last change of priority since keepalived has loaded its configuration. */

@@ -1,0 +1,126 @@
+import { describe, expect, test } from 'vitest'
+import type { ClusterFacts, Instance, Past, View } from '../../lib/cluster/facts.ts'
+import { measureCluster } from '../../lib/cluster/measurements.ts'
+import { healthy, recorded } from './support.ts'
+
+const web = 'TCP 192.0.2.10:80'
+const find = (facts: ClusterFacts, key: string) =>
+  measureCluster(facts).services.find(each => each.key === key)
+const change = (facts: ClusterFacts, host: string, own: Partial<View>): ClusterFacts => ({
+  ...facts,
+  views: facts.views.map(view => (view.host === host ? { ...view, ...own } : view)),
+})
+
+test('the table of the director with the VIP comes first', () => {
+  const list = (facts: ClusterFacts) => find(facts, web)?.tables.map(each => [each.host, each.isActive])
+  expect(list(healthy)).toEqual([
+    ['d1', true],
+    ['d2', false],
+  ])
+  expect(list(recorded('keepalived-stopped'))).toEqual([
+    ['d2', true],
+    ['d1', false],
+  ])
+})
+
+test('a real server that keepalived has removed is down, and has neither weight nor connections', () => {
+  const servers = find(recorded('real-server-gone'), web)?.tables[0]?.servers ?? []
+  const [down, ...others] = servers.filter(({ isUp }) => !isUp)
+  expect(others).toEqual([])
+  expect(down).toEqual({ ...down, configuredWeight: 1, weight: undefined, connections: undefined })
+})
+
+test('a service has its time and the days of its certificate', () => {
+  expect(find(recorded('certificate-expires'), 'TCP 192.0.2.10:443')).toMatchObject({
+    certificateDays: 9,
+    responseSeconds: expect.any(Number),
+  })
+  expect(find(recorded('certificate-on-one'), 'TCP 192.0.2.10:443')?.certificateDays).toBe(-4)
+  expect(find(healthy, web)?.certificateDays).toBeUndefined()
+  expect(find(recorded('no-master'), web)?.responseSeconds).toBeUndefined()
+})
+
+test('a virtual server that only the kernel has comes last', () => {
+  const facts = recorded('virtual-server-added-by-hand')
+  const added = measureCluster(facts).services.slice(facts.layout.services.length)
+  expect(added.map(({ tables }) => tables.map(({ host }) => host))).toEqual([['d1']])
+})
+
+describe('connections', () => {
+  const table: View['table'] = [
+    {
+      key: web,
+      scheduler: 'rr',
+      servers: [
+        ['192.0.2.22', 80, 'DR', 1, 9],
+        ['192.0.2.21', 80, 'DR', 0, 4],
+      ],
+    },
+  ]
+  const list = (facts: ClusterFacts) =>
+    find(facts, web)
+      ?.tables[0]?.servers.slice(0, 2)
+      .map(each => [each.name, each.isUp, each.connections, each.activeConnections, each.totalConnections])
+
+  test('follow the order of the table', () => {
+    const traffic = { connections: 90, packetsIn: 1, packetsOut: 0, bytesIn: 60, bytesOut: 0 }
+    const kernel = { settings: {}, services: [{ key: web, open: [5, 1] }] }
+    const counters = [{ key: web, traffic, connections: [70, null] }]
+    expect(list(change(healthy, 'd1', { table, kernel, counters }))).toEqual([
+      ['r1', false, 4, 1, undefined],
+      ['r2', true, 9, 5, 70],
+    ])
+  })
+
+  test('an older agent only sends their sum', () => {
+    expect(list(change(healthy, 'd1', { table }))?.[1]).toEqual(['r2', true, 9, undefined, undefined])
+  })
+
+  test('are unknown in a table of ipvsadm -S', () => {
+    const facts = change(healthy, 'd1', { table, kernel: { settings: {} } })
+    const reports = facts.reports.map(each => ({ ...each, metrics: [] }))
+    expect(list({ ...facts, reports })?.[1]).toEqual(['r2', true, undefined, undefined, undefined])
+  })
+})
+
+describe('the last takeover', () => {
+  const since = healthy.ended - 60_000
+  const measure = (
+    master: Past['master'],
+    idle?: Past['idle'],
+    role: Instance['role'] = 'BACKUP',
+    ahead = 0,
+  ) => {
+    const instance = { name: 'VI_1', held: [], notHeld: [] }
+    const views: View[] = [
+      {
+        host: 'd1',
+        clock: { ahead, error: 50 },
+        instances: [{ ...instance, role: 'MASTER', past: { upsets: [], master } }],
+      },
+      { host: 'd2', instances: [{ ...instance, role, past: { upsets: [], idle } }] },
+    ]
+    return measureCluster({ ...healthy, views }).takeovers.map(({ time, kind }) => [time, kind])
+  }
+
+  test('a start is only a failover if another director was MASTER until then', () => {
+    expect(measure({ since, kind: 'start' }, { seconds: 62, isExact: false })).toEqual([[since, 'start']])
+    expect(measure({ since, kind: 'start' }, { seconds: 62, isExact: true })).toEqual([[since, 'failover']])
+  })
+
+  test('a wrong clock is corrected, but a slow answer does not move the time', () => {
+    expect(measure({ since, kind: 'failover' }, undefined, 'BACKUP', 30_000)).toEqual([
+      [since - 30_000, 'failover'],
+    ])
+    expect(measure({ since, kind: 'failover' }, undefined, 'BACKUP', 400)).toEqual([[since, 'failover']])
+  })
+
+  test('with older agents, the log of the former MASTER shows it', () => {
+    expect(measure(undefined, { seconds: 60, isExact: true })).toEqual([[since, 'failover']])
+  })
+
+  test('it is unknown without a log, and with two MASTERs', () => {
+    expect(measure(undefined)).toEqual([])
+    expect(measure({ since, kind: 'failover' }, undefined, 'MASTER')).toEqual([])
+  })
+})
