@@ -7,7 +7,6 @@ import { parseArgs, promisify } from 'node:util'
 import { Turns } from '../lib/probe/turns.ts'
 import { registry } from '../plugins/index.ts'
 import { bundleCheck, bundleLazyParts, bundleProgram, bundleSeaMain, root } from './build/bundle.ts'
-import { PARSER, parserBytes } from './build/http-parser.ts'
 import { ignoreVariable } from './build/ignore-variable.ts'
 import {
   type Architecture,
@@ -142,13 +141,12 @@ async function pack(
   work: string,
 ): Promise<void> {
   const assets: Record<string, string> = {}
-  const addAsset = (key: string, content: string | Uint8Array) => {
+  const addAsset = (key: string, content: string) => {
     assets[key] = join(work, key)
     writeFileSync(join(work, key), content)
   }
   const main = join(work, 'sea-main.js')
   writeFileSync(main, parts.seaMain)
-  addAsset(PARSER, parserBytes())
   for (const [name, text] of parts.scripts) addAsset(`script:${name}`, text)
   // A code cache works only on the kind of processor that made it. On others the binary starts a little slower.
   if (options.arch === process.arch) Object.assign(assets, await makeCaches(names, work))

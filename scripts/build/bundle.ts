@@ -1,7 +1,6 @@
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { type BuildOptions, build } from 'esbuild'
-import { parserAsAsset } from './http-parser.ts'
 
 export const root = dirname(dirname(dirname(fileURLToPath(import.meta.url))))
 
@@ -21,14 +20,13 @@ const shared = {
 /** Few calls need these libraries. Each has its own bundle, which sea-main.ts loads when a script requires it. */
 const lazyLibraries = ['dns-packet', 'undici']
 
-/** The binary calls this function. `asset` returns an asset. */
+/** The binary calls this function. */
 const asFunction = {
-  banner: { js: '(function(require,asset){' },
+  banner: { js: '(function(require){' },
   footer: { js: '})' },
   define: { 'import.meta.main': 'false' },
   // Code in vm.Script cannot use import(), so esbuild turns it into a lazy require.
   supported: { 'dynamic-import': false },
-  plugins: [parserAsAsset],
 } satisfies BuildOptions
 
 /** The reader of keepalived.conf would be half of the bundle of these checks, but they need it only for --config. */

@@ -49,7 +49,7 @@ function runScript(name: string): unknown {
     filename: 'lvs-checks.js',
     ...(cache !== undefined && { cachedData: asset(cache) }),
   })
-  return script.runInThisContext()(load, asset)
+  return script.runInThisContext()(load)
 }
 
 const lazyParts = new Map<string, unknown>()

@@ -3,7 +3,7 @@
  *
  *     node scripts/build/warm-up.ts SCRIPT CACHE CALL ...
  *
- * SCRIPT is in the folder of the assets. The results of the calls do not matter. The binary compiles code that they do not
+ * The results of the calls do not matter. The binary compiles code that they do not
  * reach on demand.
  */
 import { once } from 'node:events'
@@ -11,7 +11,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import { createRequire } from 'node:module'
 import type { AddressInfo } from 'node:net'
-import { dirname, join, resolve } from 'node:path'
+import { resolve } from 'node:path'
 import { Script } from 'node:vm'
 import { splitWords } from '../../lib/core/shell-word.ts'
 
@@ -48,10 +48,6 @@ function call(words: string): Promise<void> {
   process.exit = (() => setImmediate(end)) as unknown as typeof process.exit
   // Some checks take longer on a machine that is not part of a cluster.
   setTimeout(end, 6_000)
-  script.runInThisContext()(createRequire(import.meta.url), asset)
+  script.runInThisContext()(createRequire(import.meta.url))
   return promise
-}
-
-function asset(name: string): Buffer {
-  return readFileSync(join(dirname(scriptFile), name))
 }

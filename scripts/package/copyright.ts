@@ -10,6 +10,9 @@ interface Locked {
   readonly optional?: boolean
 }
 
+/** They have their own authors. */
+const partsOfUndici = { 'node_modules/undici/lib/web/fetch': 'MIT', 'node_modules/undici/lib/milo': 'ISC' }
+
 /** The licences of this project and of everything that its program contains, in Debian's machine-readable format. */
 export function renderCopyright(): string {
   const { packages } = JSON.parse(readFileSync(join(root, 'package-lock.json'), 'utf8')) as {
@@ -22,6 +25,7 @@ export function renderCopyright(): string {
     'Format: https://www.debian.org/doc/packaging-manuals/copyright-format/1.0/\n',
     describe('*', 'MIT', '.'),
     ...bundled.map(([path, { license = 'other' }]) => describe(`${path}/*`, license, path)),
+    ...Object.entries(partsOfUndici).map(([path, license]) => describe(`${path}/*`, license, path)),
     describe('node_modules/node-linux-*', 'Node.js', `node_modules/node-linux-${process.arch}`),
   ].join('\n')
 }

@@ -17,6 +17,7 @@ import { parseTable } from '../../lib/parsers/ipvs/parse-table.ts'
 import { removePasted } from '../../lib/parsers/ipvs/pasted.ts'
 import { describeConfig, repack, unpack } from '../cluster/description/support.ts'
 import { directorConfig } from '../lab/config.ts'
+import { httpAnswer } from './http.ts'
 import { predictionTargets } from './predictions.ts'
 import { host, readFixtures, root, type Target } from './target.ts'
 
@@ -63,7 +64,16 @@ export async function listParsers(): Promise<Target[]> {
       })
     }
   }
-  return [...targets, site, savedFile, kernelTexts, ...descriptions, ...macros, ...predictionTargets]
+  return [
+    ...targets,
+    site,
+    savedFile,
+    kernelTexts,
+    httpAnswer,
+    ...descriptions,
+    ...macros,
+    ...predictionTargets,
+  ]
 }
 
 const site: Target = {

@@ -100,7 +100,6 @@ export const httpDifferences: readonly Difference[] = [
   {
     why: 'An incomplete answer, or one that is not valid HTTP, is CRITICAL: nobody knows what is missing.',
     cases: [
-      ['web: -I 127.0.0.1 -p {port} -u /broken/close-in-headers', both(0), 2],
       ['web: -I 127.0.0.1 -p {port} -u /broken/close-in-body', { check_http: 3 }, 2],
       ['web: -I 127.0.0.1 -p {port} -u /broken/length-too-long', { check_http: 0 }, 2],
       ['web: -I 127.0.0.1 -p {port} -u /broken/reset-in-body', { check_http: 0 }, 2],
@@ -142,10 +141,6 @@ export const httpDifferences: readonly Difference[] = [
       ['https, self-signed: -I 127.0.0.1 -p {port} -S', both(0), 2],
       ['https, self-signed: -I 127.0.0.1 -p {port} -C 30', both(0), 2],
     ],
-  },
-  {
-    why: 'Our check supports only HTTP/1.1.',
-    cases: [['web: -I 127.0.0.1 -p {port} --http-version=1.0', { check_curl: 0 }, 3]],
   },
   {
     why: 'Our check rejects an empty value, which an unset macro causes. The other plugins ignore it or use 0.',

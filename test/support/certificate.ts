@@ -1,4 +1,4 @@
-import { createSign, generateKeyPairSync, type KeyObject, randomBytes } from 'node:crypto'
+import { createPublicKey, createSign, generateKeyPairSync, type KeyObject, randomBytes } from 'node:crypto'
 import { isIP } from 'node:net'
 
 /** A key and its certificate, both also as PEM. */
@@ -19,6 +19,8 @@ export interface CertificateRequest {
   readonly until: number
   /** The authority that signs it. Without an issuer, the certificate is self-signed. */
   readonly issuer?: Identity
+  /** It gets the key of this one, like a renewed or cross-signed certificate. */
+  readonly keyOf?: Identity
   readonly isAuthority?: boolean
   /** An RSA key takes much longer to make than the usual ECDSA key. */
   readonly isRsa?: boolean
@@ -29,9 +31,8 @@ export interface CertificateRequest {
  * certificates, and ten runs of openssl would slow down each test.
  */
 export function makeIdentity(request: CertificateRequest): Identity {
-  const { privateKey, publicKey } = request.isRsa
-    ? generateKeyPairSync('rsa', { modulusLength: 2048 })
-    : generateKeyPairSync('ec', { namedCurve: 'prime256v1' })
+  const privateKey = request.keyOf?.privateKey ?? makeKey(request)
+  const publicKey = createPublicKey(privateKey)
   const issuer = request.issuer ?? { name: request.name, privateKey }
   const algorithm = issuer.privateKey.asymmetricKeyType === 'rsa' ? rsaWithSha256 : ecdsaWithSha256
   const body = sequence(
@@ -52,6 +53,12 @@ export function makeIdentity(request: CertificateRequest): Identity {
     key: String(privateKey.export({ type: 'pkcs8', format: 'pem' })),
     cert: toPem(der),
   }
+}
+
+function makeKey({ isRsa }: CertificateRequest): KeyObject {
+  return isRsa
+    ? generateKeyPairSync('rsa', { modulusLength: 2048 }).privateKey
+    : generateKeyPairSync('ec', { namedCurve: 'prime256v1' }).privateKey
 }
 
 function extensions(request: CertificateRequest): Buffer[] {

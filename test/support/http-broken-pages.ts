@@ -30,7 +30,7 @@ export const brokenPages = {
     'HTTP/1.1 200 OK\r\nContent-Encoding: gzip\r\nConnection: close\r\n\r\n',
     gzipSync('Welcome to the shop'.repeat(100)).subarray(0, 30),
   ),
-  '/broken/encoding-unknown': raw('HTTP/1.1 200 OK\r\nContent-Encoding: rot13\r\n\r\njrypbzr'),
+  '/broken/encoding-unknown': raw('HTTP/1.1 200 OK\r\nContent-Encoding: compress\r\n\r\njrypbzr'),
   /** The greeting of a mail server, as if the port were wrong. */
   '/broken/garbage': raw('220 vip.example.com ESMTP ready|load=99\r\n'),
   '/broken/binary': raw(Buffer.from([0x15, 0x03, 0x01, 0x00, 0x02, 0x02, 0x46, 0x00, 0xff, 0xfe])),

@@ -1,3 +1,4 @@
+import type { Flaw } from '../../parsers/http/flaws.ts'
 import type { FirstHop } from '../../probe/host/first-hop.ts'
 import type { OwnAddress } from '../../probe/host/own-address.ts'
 import type { ConnectionFacts } from '../../probe/net/connection-facts.ts'
@@ -82,6 +83,8 @@ export interface HttpAttempt extends Conversation {
   /** The status line contained a text of -e before its secrets were hidden. */
   readonly isExpected?: boolean
   readonly decodeProblem?: string
+  /** The answers break these rules of HTTP, but clients accept them. */
+  readonly flaws?: readonly Flaw[]
   readonly searched?: Searched
   /** The beginning of the body. */
   readonly excerpt?: string

@@ -13,6 +13,7 @@ import {
   type TcpAttempt,
 } from './facts.ts'
 import { judgeHttp } from './http/judge.ts'
+import { adviseOnFlaws } from './http/judge-flaws.ts'
 import type { HttpGiven } from './http/options.ts'
 import { addressOf, portOf } from './http/request.ts'
 import { judgeRealServers } from './real-servers/judge.ts'
@@ -25,7 +26,9 @@ import { adviseNext, judgeOwnVip, nameCause, reportOwnNetwork } from './vip/judg
 
 /** The verdict on an HTTP service, asked through its VIP and at its real servers. */
 export function judgeHttpService(facts: ServiceFacts<HttpAttempt>, options: HttpGiven): Finding {
-  return judgeService({ host: addressOf(options), port: portOf(options) }, facts, options, judgeHttp)
+  const vip = { host: addressOf(options), port: portOf(options) }
+  const about = describeService(vip, facts)
+  return adviseOnFlaws(judgeService(vip, facts, options, judgeHttp), facts, about)
 }
 
 /** The same for a TCP service. */
@@ -35,14 +38,12 @@ export function judgeTcpService(facts: ServiceFacts<TcpAttempt>, options: TcpGiv
 
 function judgeService<Attempt extends Conversation, Options extends HttpGiven | TcpGiven>(
   { host, port }: Target,
-  { problem, vip: throughVip, realServers, skipped, certificates = [], own, firstHop }: ServiceFacts<Attempt>,
+  facts: ServiceFacts<Attempt>,
   options: Options,
   judge: (attempt: Attempt, options: Options, about: About) => Verdict,
 ): Finding {
-  const address = findAddress(host, throughVip, own?.address ?? firstHop?.address)
-  const family = familyOf(address)
-  const service = formatService({ kind: 'address', protocol: 'TCP', family, address, port })
-  const about = { vips: [address], services: [service] }
+  const { problem, vip: throughVip, realServers, skipped, certificates = [], own, firstHop } = facts
+  const about = describeService({ host, port }, facts)
   const vip = { name: formatEndpoint(host, port), about }
   if (problem !== undefined)
     return report('cannot-ask', `${vip.name} was not asked: ${problem.text}`, {
@@ -71,6 +72,18 @@ function judgeService<Attempt extends Conversation, Options extends HttpGiven | 
   const finding = judgeOwnVip(own, answered, direct, about)
   if (realServers.length === 0) return finding
   return judgeRealServers({ ...vip, finding, verdicts: asked, ...way }, direct, options, skipped)
+}
+
+function describeService({ host, port }: Target, { vip, own, firstHop }: ServiceFacts<Conversation>): About {
+  const address = findAddress(host, vip, own?.address ?? firstHop?.address)
+  const service = formatService({
+    kind: 'address',
+    protocol: 'TCP',
+    family: familyOf(address),
+    address,
+    port,
+  })
+  return { vips: [address], services: [service] }
 }
 
 /** The address that the attempts have used for a name. The name stays if none of them shows it. */

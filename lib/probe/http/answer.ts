@@ -1,43 +1,47 @@
-import { fix, type Hint } from '../../core/action.ts'
+import type { Hint } from '../../core/action.ts'
+import type { Flaw } from '../../parsers/http/flaws.ts'
+import type { Head, Header } from '../../parsers/http/head.ts'
+import type { HeadLimits } from '../../parsers/http/response.ts'
 import { countGarbage } from '../force-gc.ts'
+import type { FailureKind } from '../outcome.ts'
 import { BoundedBytes, noBytes } from './bounded-bytes.ts'
-import { type Listener, ResponseParser } from './llhttp.ts'
 import type { HttpRequest } from './request.ts'
 import { Finder } from './stream-search.ts'
 
 const usualLimits = { lines: 400, bytes: 65_536 }
-const longestReason = 1_000
 const beginningBytes = 4_096
 /** The objects for one piece. */
-const pieceBytes = 200
-const tlsAlert = 0x15
+const pieceBytes = 400
+/** The content codings of IANA. Clients ignore others, such as `none` or `UTF-8`. */
+const compressions = /\b(?:aes128gcm|br|compress|dcb|dcz|deflate|exi|gzip|zstd)\b/i
 
-/** Collects one answer within the limits of its request. */
-export class Answer implements Listener {
+/** Collects one answer within the limits of its request, for each version of HTTP. */
+export class Answer {
   /** 0 until the headers are complete. */
   status = 0
   statusLine = ''
-  readonly headers: [name: string, value: string][] = []
+  headers: readonly Header[] = []
+  /** Its Content-Encoding, if the body is compressed. */
+  encoding: string | undefined
+  readonly flaws = new Set<Flaw>()
   /** All bytes that have come, and those of the body. */
   bytes = 0
   bodyBytes = 0
   isCut = false
+  /** The server has begun the connection as HTTP/2 requires. */
+  isHttp2 = false
   /** Enough was read. */
   isComplete = false
-  problem: { readonly text: string; readonly hint?: Hint } | undefined
+  problem: { readonly kind: FailureKind; readonly text: string; readonly hint?: Hint } | undefined
+  readonly headLimits: HeadLimits
   readonly #asked: HttpRequest
-  readonly #parser = new ResponseParser(this)
-  #beginning = ''
-  #reason = ''
-  #lastPiece = ''
-  /** The server may send no more than the limits around the body, even in trailers, early hints, blanks and empty lines. */
-  #overhead = { lines: 0, bytes: 0, since: 0 }
   #limit = 0
   #body: BoundedBytes | undefined
   #finder: Finder | undefined
 
   constructor(asked: HttpRequest) {
     this.#asked = asked
+    this.headLimits = asked.maxHead ?? usualLimits
   }
 
   get body(): Buffer {
@@ -54,98 +58,23 @@ export class Answer implements Listener {
     return this.bytes > 0 ? 'before the end of the headers' : 'without an answer'
   }
 
-  add(part: Buffer): void {
-    // A server that expects TLS may refuse a plain request like that.
-    if (this.bytes === 0 && part[0] === tlsAlert)
-      this.#refuse('the answer is a TLS alert', [fix('This port speaks TLS: add -S')])
-    if (this.bytes < 5) this.#beginning += part.toString('latin1', 0, 5 - this.bytes)
-    const invalid = this.#parser.add(part)
-    this.bytes += part.length
-    if (this.isComplete) return
-    const { lines, bytes } = this.#asked.maxHead ?? usualLimits
-    if (invalid !== undefined && this.status > 0) this.#refuse(`the body is not valid HTTP (${invalid})`)
-    else if (invalid !== undefined)
-      this.#refuse(
-        `the answer is not valid HTTP (${invalid})`,
-        this.#beginning === 'HTTP/'
-          ? undefined
-          : [fix('Use -S if the port uses TLS, or --tcp for another protocol')],
-      )
-    // Each line also has a colon, blanks and a line break.
-    else if (this.bytes - this.#overhead.since > bytes + 10 * lines)
-      this.#refuse(`the headers are longer than ${bytes} bytes`)
-  }
-
-  /** The server has closed the connection. */
-  finish(): void {
-    if (this.status > 0) this.#parser.finish()
-  }
-
-  close(): void {
-    this.#parser.close()
-  }
-
-  onPiece(kind: Parameters<Listener['onPiece']>[0], bytes: Buffer, start: number, end: number): boolean {
-    countGarbage(pieceBytes)
-    const isNewHeader = kind === 'name' && this.#lastPiece !== 'name'
-    this.#lastPiece = kind
-    if (kind === 'body') {
-      this.#overhead.since = this.bytes + end
-      return this.#addBody(bytes.subarray(start, end))
-    }
-    if (kind === 'reason') {
-      this.#reason += bytes.toString(
-        'latin1',
-        start,
-        Math.min(end, start + longestReason - this.#reason.length),
-      )
-      return true
-    }
-    const limits = this.#asked.maxHead ?? usualLimits
-    this.#overhead.bytes += end - start
-    if (isNewHeader && ++this.#overhead.lines > limits.lines)
-      return this.#refuse(`the answer has more than ${limits.lines} headers`)
-    if (this.#overhead.bytes > limits.bytes)
-      return this.#refuse(`the headers are longer than ${limits.bytes} bytes`)
-    // Nobody needs trailers.
-    if (this.status > 0) return true
-    const text = bytes.toString('latin1', start, end)
-    const last = this.headers.at(-1)
-    if (isNewHeader || last === undefined) this.headers.push([text.toLowerCase(), ''])
-    else if (kind === 'name') last[0] += text.toLowerCase()
-    else last[1] += text
-    return true
-  }
-
-  onHeadersEnd(version: string, status: number): boolean {
-    if (status < 100 || status === 101) return this.#refuse('the answer does not belong to the request')
-    if (status < 200) {
-      // 100 Continue or 103 Early Hints: the answer follows.
-      this.headers.length = 0
-      this.#reason = ''
-      return true
-    }
-    this.status = status
-    this.statusLine = `HTTP/${version} ${status} ${Buffer.from(this.#reason, 'latin1')}`.trimEnd()
+  /** Returns false if the body is not needed. */
+  takeHead({ status, statusLine, headers }: Head): boolean {
+    Object.assign(this, { status, statusLine, headers })
+    const encoding = headers.find(header => header[0] === 'content-encoding')?.[1] ?? 'identity'
+    if (compressions.test(encoding)) this.encoding = encoding
+    else if (encoding.toLowerCase() !== 'identity') this.flaws.add('content-encoding')
     const { method, readBody, sought, maxBody, maxKept = maxBody } = this.#asked
-    if (sought !== undefined && this.findHeader('content-encoding') === undefined)
-      this.#finder = new Finder(sought)
+    if (sought !== undefined && this.encoding === undefined) this.#finder = new Finder(sought)
     this.#limit = this.#finder === undefined ? maxKept : maxBody
     this.#body = new BoundedBytes(this.#finder === undefined ? maxKept : beginningBytes)
     this.isComplete = !readBody || method === 'HEAD'
     return !this.isComplete
   }
 
-  onEnd(): boolean {
-    this.isComplete = this.status > 0
-    return !this.isComplete
-  }
-
-  findHeader(name: string): string | undefined {
-    return this.headers.find(header => header[0] === name)?.[1]
-  }
-
-  #addBody(piece: Buffer): boolean {
+  /** Returns false if the body has reached its limit. */
+  addBody(piece: Buffer): boolean {
+    countGarbage(pieceBytes)
     const room = this.#limit - this.bodyBytes
     const allowed = piece.length > room ? piece.subarray(0, room) : piece
     this.#body?.add(allowed)
@@ -155,8 +84,16 @@ export class Answer implements Listener {
     return !this.isCut
   }
 
-  #refuse(text: string, hint?: Hint): false {
-    this.problem ??= { text, hint }
-    return false
+  refuse(text: string, hint?: Hint, kind: FailureKind = 'malformed'): void {
+    this.problem ??= { kind, text, hint }
   }
+}
+
+/** One version of HTTP on an open connection. It sends the request, and fills an Answer. */
+export interface Speaker {
+  /** Gets each part that the server sends. */
+  add(part: Buffer): void
+  /** The connection has ended. Resolves when the Answer has all that has come. */
+  finish(isReset: boolean): Promise<void> | void
+  close?(): void
 }

@@ -1,15 +1,17 @@
+import type { Flaw } from '../../parsers/http/flaws.ts'
 import { type Deadline, raceDeadline, remaining } from '../deadline.ts'
-import { countGarbage, release } from '../force-gc.ts'
+import { countGarbage } from '../force-gc.ts'
 import { connect, disconnect } from '../net/connection.ts'
 import type { Connection, ConnectionFacts } from '../net/connection-facts.ts'
 import { explainSocketError, noAnswer } from '../net/socket-error.ts'
 import { failure, type Outcome, success } from '../outcome.ts'
 import { codeOf } from '../system-error.ts'
-import { Answer } from './answer.ts'
-import { formatRequest, type HttpRequest } from './request.ts'
+import { Answer, type Speaker } from './answer.ts'
+import { speakHttp1 } from './http1.ts'
+import { findRequestProblem, type HttpRequest } from './request.ts'
 
 /**
- * An answer. Times in ms, from the start of the connection: resolving the name, loading TLS and compiling the parser
+ * An answer. Times in ms, from the start of the connection: resolving the name and loading TLS or HTTP/2
  * are not the server's time.
  */
 export interface HttpReply {
@@ -31,19 +33,27 @@ export interface HttpReply {
   readonly found?: readonly string[]
   /** Why the body could not be decoded. */
   readonly decodeProblem?: string
+  /** The answer breaks these rules of HTTP, but clients accept it. */
+  readonly flaws?: readonly Flaw[]
 }
 
 /** Sends one request and reads the answer, up to `maxBody` bytes of it. It does not follow redirects. */
 export async function request(asked: HttpRequest, deadline: Deadline): Promise<Outcome<HttpReply>> {
-  const bytes = formatRequest(asked)
-  if (!bytes.ok) return bytes
+  const problem = findRequestProblem(asked)
+  if (problem !== undefined) return failure('denied', `the request cannot be sent: ${problem}`)
+  const http2 = asked.version === '2' ? await import('./http2.ts') : undefined
   const opened = await connect(asked.target, deadline)
   if (!opened.ok) return opened
+  const { socket, facts } = opened.value
   const answer = new Answer(asked)
-  const reply = await exchange(bytes.value, answer, opened.value, deadline)
-  disconnect(opened.value.socket)
-  answer.close()
-  const encoding = answer.findHeader('content-encoding')
+  const isHttp2 = http2 !== undefined && (facts.tls === undefined || facts.tls.protocol === 'h2')
+  const speak = isHttp2 ? http2.speakHttp2 : speakHttp1
+  const reply = await exchange(update => speak(asked, answer, socket, update), answer, opened.value, deadline)
+  disconnect(socket)
+  // Without TLS, only a try shows whether a server speaks HTTP/2.
+  if (isHttp2 && facts.tls === undefined && !answer.isHttp2 && !reply.ok && reply.kind !== 'timeout')
+    return request({ ...asked, version: '1.1' }, deadline)
+  const { encoding } = answer
   if (!reply.ok || encoding === undefined || reply.value.body.length === 0) return reply
   const { decode } = await import('./decode.ts')
   const { body, bodyCut } = reply.value
@@ -53,8 +63,8 @@ export async function request(asked: HttpRequest, deadline: Deadline): Promise<O
   })
 }
 
-function exchange(
-  bytes: string,
+async function exchange(
+  speak: (update: () => void) => Speaker,
   answer: Answer,
   { socket, facts }: Connection,
   deadline: Deadline,
@@ -68,38 +78,44 @@ function exchange(
           undefined,
           facts,
         )
-  return raceDeadline<Outcome<HttpReply>>(deadline, expire, settle => {
+  let speaker: Speaker | undefined
+  const reply = await raceDeadline<Outcome<HttpReply>>(deadline, expire, settle => {
     const began = deadline.elapsed() - facts.connectMs - (facts.tlsMs ?? 0)
     let firstByteMs: number | undefined
     const end = (outcome: Outcome<HttpReply>) => {
       socket.destroy()
       settle(outcome)
     }
-    const succeed = (totalMs: number) =>
-      end(success(describeReply(answer, facts, firstByteMs ?? totalMs, totalMs)))
-    const close = (verb: string) => {
-      answer.finish()
-      if (answer.isComplete) succeed(deadline.elapsed() - began)
-      else end(failure('closed', `the server ${verb} the connection ${answer.progress}`, undefined, facts))
-    }
-    socket.on('data', (part: Buffer) => {
+    const update = () => {
       const now = deadline.elapsed() - began
-      firstByteMs ??= now
-      answer.add(part)
-      countGarbage(part.length)
-      release(part)
-      if (answer.isComplete) succeed(now)
-      else if (answer.problem !== undefined)
-        end(failure('malformed', answer.problem.text, answer.problem.hint, facts))
+      const { isComplete, problem } = answer
+      if (answer.status > 0 || !answer.isHttp2) firstByteMs ??= now
+      if (isComplete) end(success(describeReply(answer, facts, firstByteMs ?? now, now)))
+      else if (problem !== undefined) end(failure(problem.kind, problem.text, problem.hint, facts))
       // Fast servers can keep this process so busy that no timer fires.
       else if (remaining(deadline) === 0) end(expire())
+    }
+    const close = async (verb: 'closed' | 'reset') => {
+      await speaker?.finish(verb === 'reset')
+      answer.refuse(`the server ${verb} the connection ${answer.progress}`, undefined, 'closed')
+      update()
+    }
+    socket.on('data', (part: Buffer) => {
+      answer.bytes += part.length
+      countGarbage(part.length)
+      speaker?.add(part)
+      update()
     })
     socket.on('end', () => close('closed'))
-    socket.on('error', error =>
-      codeOf(error) === 'ECONNRESET' ? close('reset') : end(explainSocketError(error, deadline, facts)),
-    )
-    socket.write(bytes, 'latin1')
+    socket.on('error', error => {
+      // HTTP/2 may still write after the server has sent its whole answer and closed the connection.
+      if (['ECONNRESET', 'EPIPE'].includes(codeOf(error))) void close('reset')
+      else end(explainSocketError(error, deadline, facts))
+    })
+    speaker = speak(update)
   })
+  speaker?.close?.()
+  return reply
 }
 
 function describeReply(
@@ -109,5 +125,18 @@ function describeReply(
   totalMs: number,
 ): HttpReply {
   const { status, statusLine, headers, bodyBytes, isCut: bodyCut, body, found } = answer
-  return { connection, status, statusLine, headers, firstByteMs, totalMs, bodyBytes, bodyCut, body, found }
+  const flaws = answer.flaws.size > 0 ? [...answer.flaws] : undefined
+  return {
+    connection,
+    status,
+    statusLine,
+    headers,
+    firstByteMs,
+    totalMs,
+    bodyBytes,
+    bodyCut,
+    body,
+    found,
+    flaws,
+  }
 }

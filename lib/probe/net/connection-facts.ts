@@ -9,17 +9,27 @@ export interface ConnectionFacts {
   readonly tls?: TlsFacts
 }
 
-export interface TlsFacts {
+/** When a certificate expires. */
+export interface Expiry {
+  readonly subject: string
+  /** RFC 3339, in UTC. */
+  readonly validTo: string
+  /** Days until the certificate expires, with fractions; negative if it has expired. */
+  readonly daysLeft: number
+}
+
+/** The TLS connection, and the certificate of the server itself. */
+export interface TlsFacts extends Expiry {
   readonly version: string
   readonly cipher: string
-  readonly subject: string
+  /** The protocol that the server has chosen with ALPN, such as `h2`. */
+  readonly protocol?: string
   readonly issuer: string
   readonly names: readonly string[]
   /** RFC 3339, in UTC. */
   readonly validFrom: string
-  readonly validTo: string
-  /** Days until the certificate expires, with fractions; negative if it has expired. */
-  readonly daysLeft: number
+  /** An issuer that clients need, and that expires before the certificate of the server. */
+  readonly expiringIssuer?: Expiry & { readonly kind: 'intermediate' | 'root' }
   /** Why the certificate cannot be trusted. */
   readonly problem?: string
   readonly hint?: Hint

@@ -17,6 +17,7 @@ import { type Deadline, raceDeadline } from '../deadline.ts'
 import { countGarbage } from '../force-gc.ts'
 import { type Failure, failure, type Outcome, success } from '../outcome.ts'
 import { codeOf } from '../system-error.ts'
+import { expiresBefore, findChainEnd } from './chain.ts'
 import type { Connection, ConnectionFacts, TlsFacts } from './connection-facts.ts'
 import { explainSocketError, noAnswer } from './socket-error.ts'
 
@@ -161,15 +162,66 @@ function describe(secured: TLSSocket, request: TlsRequest, deadline: Deadline): 
   const about = {
     version: secured.getProtocol() ?? '',
     cipher: secured.getCipher().name,
+    protocol: secured.alpnProtocol || undefined,
     subject: nameOf(certificate.subject),
     issuer: nameOf(certificate.issuer),
     names: names.slice(0, 50),
     validFrom: isoDate(certificate.valid_from),
     validTo: isoDate(certificate.valid_to),
     daysLeft,
+    expiringIssuer: findExpiringIssuer(secured, certificate, request, deadline),
   }
   if (secured.authorized) return about
   return { ...about, ...explainProblem(problemCode(secured), about, certificate, request) }
+}
+
+/** A server may send hundreds of certificates, but real chains have at most five. */
+const longestChain = 12
+
+function findExpiringIssuer(
+  secured: TLSSocket,
+  certificate: DetailedPeerCertificate,
+  { ca }: TlsRequest,
+  deadline: Deadline,
+): TlsFacts['expiringIssuer'] {
+  // The chain of Node shows whether the search is necessary, which has to read all roots.
+  const expires = Date.parse(certificate.valid_to)
+  if (!listIssuers(certificate).some(each => Date.parse(each.valid_to) < expires)) return undefined
+  const own = secured.getPeerX509Certificate()
+  if (own === undefined) return undefined
+  const end = findChainEnd(own, listIssuers(own), parseRoots(ca ?? systemRoots()))
+  if (!expiresBefore(end, own)) return undefined
+  return {
+    kind: end.subject === end.issuer ? 'root' : 'intermediate',
+    subject: nameOf(end.toLegacyObject().subject),
+    validTo: isoDate(end.validTo),
+    daysLeft: (Date.parse(end.validTo) - deadline.today()) / 86_400_000,
+  }
+}
+
+function listIssuers<T extends { readonly issuerCertificate?: T | undefined }>(certificate: T): T[] {
+  const issuers: T[] = []
+  for (let at = certificate.issuerCertificate; at && issuers.length < longestChain; at = at.issuerCertificate)
+    if (issuers.includes(at)) break
+    else issuers.push(at)
+  return issuers
+}
+
+let parsedRoots: { readonly text: string; readonly certificates: readonly X509Certificate[] } | undefined
+
+function parseRoots(text: string): readonly X509Certificate[] {
+  if (parsedRoots?.text === text) return parsedRoots.certificates
+  const blocks = new Set(text.match(/-----BEGIN [A-Z ]*CERTIFICATE-----[^-]*-----END [A-Z ]*-----/g))
+  const certificates = [...blocks].flatMap(block => {
+    try {
+      return new X509Certificate(block)
+    } catch {
+      // OpenSSL does not trust it either.
+      return []
+    }
+  })
+  parsedRoots = { text, certificates }
+  return certificates
 }
 
 function explainProblem(
@@ -182,12 +234,14 @@ function explainProblem(
     fix('Use --ca-cert FILE with the certificate of its issuer, or --no-verify to accept any certificate'),
   ]
   switch (code) {
-    case 'CERT_HAS_EXPIRED':
-      if (about.daysLeft > 0)
-        return { problem: `an issuer of certificate ${quote(about.subject)} has expired` }
+    case 'CERT_HAS_EXPIRED': {
+      const { subject, daysLeft, validTo } = about.daysLeft < 0 ? about : (about.expiringIssuer ?? about)
+      if (daysLeft > 0) return { problem: `an issuer of certificate ${quote(subject)} has expired` }
+      const kind = about.daysLeft < 0 ? '' : `${about.expiringIssuer?.kind} `
       return {
-        problem: `certificate ${quote(about.subject)} expired ${describeDays(-about.daysLeft)} ago, on ${about.validTo}`,
+        problem: `${kind}certificate ${quote(subject)} expired ${describeDays(-daysLeft)} ago, on ${validTo}`,
       }
+    }
     case 'CERT_NOT_YET_VALID':
       return { problem: `certificate ${quote(about.subject)} is not valid before ${about.validFrom}` }
     case 'DEPTH_ZERO_SELF_SIGNED_CERT':

@@ -193,7 +193,7 @@ describe('requests', () => {
 describe('no answer', () => {
   test('each broken answer has its kind and its sentence, see http-errors.txt', async () => {
     const paths = [
-      ...['no-answer', 'reset', 'close-in-headers', 'close-in-body', 'reset-in-body', 'length-too-long'],
+      ...['no-answer', 'reset', 'close-in-body', 'reset-in-body', 'length-too-long'],
       ...['length-negative', 'length-twice', 'chunk-size', 'garbage', 'binary', 'http-0.9', 'http-9.9'],
       ...['status-not-a-number', 'header-nul', 'endless-header', 'many-headers'],
     ]
@@ -273,7 +273,7 @@ describe('bodies', () => {
 
   test.each([
     ['/broken/gzip', 'this is not gzip', /gzip.*incorrect header check/],
-    ['/broken/encoding-unknown', 'jrypbzr', /'rot13'/],
+    ['/broken/encoding-unknown', 'jrypbzr', /'compress'/],
   ])('%s stays as it is, with the reason', async (path, text, problem) => {
     expect(await replyOf(ask(path))).toMatchObject({ text, decodeProblem: expect.stringMatching(problem) })
   })

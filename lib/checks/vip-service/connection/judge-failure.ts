@@ -5,9 +5,10 @@ import type { Conversation } from '../facts.ts'
 import type { HttpGiven } from '../http/options.ts'
 import type { serverRules } from '../rules.ts'
 import { chosenStates, type TcpGiven } from '../tcp/options.ts'
-import { judgeCertificate } from '../tls/judge/certificate.ts'
+import { endOf, judgeCertificate } from '../tls/judge/certificate.ts'
 import { adviseTls } from '../tls/judge/tls-advice.ts'
 import { measureTime, type Server, type Verdict } from './judge.ts'
+import { adviseProxy } from './proxy-advice.ts'
 
 const ruleOfFailure: Readonly<Record<FailureKind, keyof typeof serverRules>> = {
   timeout: 'no-answer',
@@ -31,9 +32,10 @@ export function judgeFailure(
   const { connection, firstConnection } = attempt
   const rule = code === undefined ? ruleOfFailure[kind] : 'cannot-ask'
   const isChosen = rule === 'refused' && connection === undefined && 'refuse' in options
+  const [proxyAdvice, advice] = [adviseProxy(attempt, options), adviseTls(attempt, options) ?? hint]
   const failed = server.report(rule, say`${server.name}: ${reason}`, {
     state: isChosen ? chosenStates[options.refuse] : undefined,
-    actions: adviseTls(attempt, options) ?? hint,
+    actions: proxyAdvice ? [...proxyAdvice, ...(advice ?? [])].slice(0, 2) : advice,
     values: rule === 'no-answer' && connection !== undefined ? { isConnected: true } : undefined,
     metrics: [measureTime(options, undefined)],
   })
@@ -41,7 +43,8 @@ export function judgeFailure(
   if (certificate === undefined) return { finding: failed, reason }
   const metrics = [...failed.metrics, ...certificate.metrics]
   // An expired certificate is untrusted too: that is one problem.
-  const isExpired = firstConnection === undefined && (connection?.tls?.daysLeft ?? 0) < 0
+  const isExpired =
+    firstConnection === undefined && connection?.tls !== undefined && endOf(connection.tls).daysLeft < 0
   if (rule === 'certificate-untrusted' && isExpired) return { finding: { ...certificate, metrics }, reason }
   if (certificate.state === 'OK') return { finding: { ...failed, metrics }, reason }
   const both = [failed, certificate].map(withoutMetrics)

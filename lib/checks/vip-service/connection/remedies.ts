@@ -67,6 +67,9 @@ export const connectionRemedies = {
         text: 'If one real server fails, fix its service. If all fail, check what they share: the application or its database.',
       },
       {
+        text: 'If all close the connection at once, the service may expect the PROXY protocol. Add --haproxy-protocol to check_vip_service.',
+      },
+      {
         text: 'If all fail after the same time, the timeouts of IPVS (ipvsadm -L --timeout) are shorter than those of the service.',
       },
       {

@@ -14,6 +14,7 @@ import {
   type Verdict,
 } from '../connection/judge.ts'
 import { judgeFailure } from '../connection/judge-failure.ts'
+import { adviseProxy } from '../connection/proxy-advice.ts'
 import type { HttpAttempt } from '../facts.ts'
 import { judgeCertificate } from '../tls/judge/certificate.ts'
 import { adviseTls } from '../tls/judge/tls-advice.ts'
@@ -26,7 +27,15 @@ export function judgeHttp(attempt: HttpAttempt, options: HttpGiven, about: About
   if (attempt.trouble !== undefined) return judgeFailure(server, attempt, attempt.trouble, options)
   const certificate = judgeCertificate(server, attempt, options)
   const seconds = attempt.totalMs === undefined ? undefined : attempt.totalMs / 1000
-  if (!asksForPage(options) && certificate !== undefined) return { ...certificate, seconds }
+  const version = judgeVersion(server, attempt, options)
+  const reasons = { 'http-version': 'no HTTP/2', 'certificate-expires': certificate?.reason }
+  if (!asksForPage(options) && certificate !== undefined) {
+    const { finding } = certificate
+    return {
+      ...(version.length === 0 ? certificate : judgeAnswer(finding, [finding, ...version], reasons)),
+      seconds,
+    }
+  }
   const time = server.report('slow', say`${server.name} answers in ${formatSeconds(seconds)}`, {
     metric: measureTime(options, seconds),
     values: { seconds },
@@ -43,6 +52,7 @@ export function judgeHttp(attempt: HttpAttempt, options: HttpGiven, about: About
     ...(age === undefined ? [] : [server.report('document-age', say`${server.name}: ${age}`)]),
     time,
     ...(certificate === undefined ? [] : [certificate.finding]),
+    ...version,
   ]
   const well = state('OK', describeAnswer(server.name, attempt, seconds), {
     metrics: time.metrics.concat(certificate?.finding.metrics ?? [], measureAnswer(attempt, options)),
@@ -57,7 +67,7 @@ export function judgeHttp(attempt: HttpAttempt, options: HttpGiven, about: About
     size,
     'document-age': age,
     slow: 'too slow',
-    'certificate-expires': certificate?.reason,
+    ...reasons,
   })
   return { ...verdict, seconds }
 }
@@ -77,7 +87,7 @@ function judgeStatus({ name, report }: Server, attempt: HttpAttempt, options: Ht
     report('status', say`${name} answers ${describeStatus(attempt)}, expected ${expected}`, {
       case: isClientError ? 'for 4xx' : undefined,
       values: { status },
-      actions: adviseTls(attempt, options),
+      actions: adviseTls(attempt, options) ?? adviseProxy(attempt, options),
     }),
   ]
   if (expect !== undefined) {
@@ -86,6 +96,18 @@ function judgeStatus({ name, report }: Server, attempt: HttpAttempt, options: Ht
   }
   if (status >= 100 && status < 400) return []
   return fail('a status below 400', status >= 400 && status < 500)
+}
+
+/** The last answer counts: a server that only redirects to HTTPS seldom speaks HTTP/2. */
+function judgeVersion({ name, report }: Server, attempt: HttpAttempt, options: HttpGiven): Finding[] {
+  const { statusLine, connection, hops } = attempt
+  if (options['http-version'] !== '2') return []
+  if (statusLine?.startsWith('HTTP/2 ') ?? connection?.tls?.protocol === 'h2') return []
+  const last = hops.at(-1)
+  const subject = last === undefined ? name : say`${name} redirects to ${shorten(last.to, 80)}, which`
+  const instead = statusLine === undefined ? '' : `: it answers with ${statusLine.split(' ', 1)[0]}`
+  const actions = [fix('Turn on HTTP/2 for this port in the web server, or remove --http-version')]
+  return [report('http-version', say`${subject} does not speak HTTP/2${instead}`, { actions })]
 }
 
 function judgeRedirect({ name, report }: Server, attempt: HttpAttempt, options: HttpGiven): Finding[] {

@@ -71,4 +71,35 @@ export const httpRemedies = {
       { text: 'If only one real server has an old page, add it to the hosts that get the copy.' },
     ],
   },
+  'http-version': {
+    means: 'The server answers only with HTTP/1. Browsers then use that version, but clients of gRPC fail.',
+    confirm: [
+      {
+        run: 'curl -sI -m 10 --http2 https://VIP:PORT/',
+        text: 'The first line shows the version. Without TLS, use --http2-prior-knowledge and http: instead.',
+      },
+      compareServers,
+    ],
+    fix: [
+      {
+        text: 'Turn on HTTP/2 on every real server: http2 in nginx, Protocols h2 in Apache, or alpn h2 in HAProxy.',
+      },
+      { text: 'If the service does not need HTTP/2, remove --http-version from the check.' },
+    ],
+  },
+  'sloppy-http': {
+    means:
+      'The answer breaks a rule of HTTP. curl or browsers accept it, but a strict client or proxy may refuse it. Often a shell script writes the answer.',
+    confirm: [
+      {
+        run: 'curl -si -m 10 --raw http://VIP:PORT/ | cat -A',
+        text: 'It shows each byte. Each header must end with ^M$, and so must the empty line after the headers.',
+      },
+      compareServers,
+    ],
+    fix: [
+      { text: 'In a script, write the lines with printf instead of echo, and end each with \\r\\n.' },
+      { text: 'If you cannot change the program, add --state sloppy-http=OK to the check.' },
+    ],
+  },
 } as const satisfies Remedies<typeof httpRules>

@@ -27,4 +27,14 @@ export const httpRules = {
     state: 'CRITICAL',
     when: 'the page is older than -M allows, or its age is unknown',
   },
+  'http-version': {
+    state: 'WARNING',
+    when: 'the server answers, but not with the HTTP/2 that --http-version asks for',
+    breaks: [],
+  },
+  'sloppy-http': {
+    state: 'advice',
+    when: 'the answer breaks a rule of HTTP, but curl or browsers accept it',
+    breaks: [],
+  },
 } as const satisfies Rules

@@ -23,7 +23,7 @@ export const tlsRemedies = {
   },
   'certificate-expires': {
     means:
-      'The certificate has expired, or it will expire soon. From then on, browsers warn users or refuse to open the page.',
+      'The certificate or one of its issuers has expired, or it will expire soon. From then on, browsers warn users or refuse to open the page.',
     confirm: [
       tls,
       {
@@ -37,6 +37,9 @@ export const tlsRemedies = {
     ],
     fix: [
       { text: 'Renew the certificate, and copy it to every real server.' },
+      {
+        text: 'If the check names an intermediate or root certificate, get the current chain from the issuer too.',
+      },
       {
         run: 'systemctl reload SERVICE',
         text: 'Run this on every real server. Without it, the service continues to use the old certificate.',

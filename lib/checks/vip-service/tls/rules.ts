@@ -10,7 +10,7 @@ export const tlsRules = {
   },
   'certificate-expires': {
     state: 'range',
-    when: 'the certificate expires sooner than -C allows (with --tcp: -D)',
+    when: 'the certificate or one of its issuers expires sooner than -C allows (with --tcp: -D)',
     breaks: [],
   },
 } as const satisfies Rules

@@ -25,6 +25,23 @@ const moved = status(301, 'Moved', { headers: [['location', '/a|b']] })
 const statuses: Scenarios = {
   '200 OK': ask(page(), [], 'OK', { names: [endpoint, '200 OK', '0.100 s', '74 bytes'] }),
   '-E: the time of each step': ask(page({ connection: secured(300) }), ['-S', '-E'], 'OK'),
+  'a sloppy answer': ask(page({ flaws: ['line-ends', 'folded'] }), ['--strict'], 'WARNING', {
+    rules: ['sloppy-http'],
+    names: [endpoint, 'CR LF'],
+  }),
+  'HTTP/2 is expected': ask(page(), ['--http-version', '2'], 'WARNING', {
+    rules: ['http-version'],
+    names: [endpoint, 'HTTP/1.1'],
+  }),
+  'the server does not expect the PROXY protocol': ask(
+    status(400, 'Bad Request'),
+    ['--haproxy-protocol'],
+    'WARNING',
+    {
+      rules: ['status'],
+      hints: ['--haproxy-protocol'],
+    },
+  ),
   '404 Not Found': ask(status(404, 'Not Found'), [], 'WARNING', {
     rules: ['status'],
     names: [endpoint, '404 Not Found'],

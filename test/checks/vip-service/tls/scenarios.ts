@@ -14,6 +14,15 @@ const signed = (daysLeft: number) => {
     },
   })
 }
+const expiringIssuer = {
+  kind: 'intermediate',
+  subject: 'Example CA',
+  validTo: '2026-12-22T00:00:00Z',
+  daysLeft: 5,
+}
+const oldChain = page({
+  connection: { ...secured(90), tls: { ...secured(90).tls, expiringIssuer } as TlsFacts },
+})
 const watched = (scenario: Scenario): Scenario => ({
   ...scenario,
   argv: [...(scenario.argv ?? []), '-C', '30,14'],
@@ -38,6 +47,12 @@ export const tlsScenarios: Scenarios = {
     compare([signed(90)], [signed(20), ...[1, 2, 3, 4].map(() => signed(90))], 'WARNING', {
       ...expires,
       names: [one, '20 days'],
+    }),
+  ),
+  'one of two real servers sends an intermediate certificate that expires soon': watched(
+    compare([oldChain], [signed(90), oldChain], 'CRITICAL', {
+      ...expires,
+      names: [two, 'Example CA', '5 days'],
     }),
   ),
   'both real servers have the expired certificate': watched(

@@ -70,6 +70,7 @@ async function followRedirects(
   const hops: Hop[] = []
   let step = firstStep(options, target, secrets.query)
   let firstConnection: ConnectionFacts | undefined
+  let earlierFlaws: HttpAttempt['flaws']
   let spentMs = 0
   const seen: string[] = []
   for (;;) {
@@ -78,7 +79,7 @@ async function followRedirects(
     if (!outcome.ok)
       return { ...soFar, trouble: explainFailure(outcome, hops), connection: outcome.connection }
     const reply = outcome.value
-    const { connection, status, statusLine, body, bodyBytes, bodyCut, decodeProblem } = reply
+    const { connection, status, statusLine, body, bodyBytes, bodyCut, decodeProblem, flaws } = reply
     const attempt: HttpAttempt = {
       ...soFar,
       connection,
@@ -88,6 +89,7 @@ async function followRedirects(
       bodyBytes,
       bodyCut,
       decodeProblem,
+      flaws: flaws ? [...new Set([...(earlierFlaws ?? []), ...flaws])] : earlierFlaws,
       excerpt: body.toString('utf8', 0, 1_000),
       firstByteMs: spentMs + reply.firstByteMs,
       totalMs: spentMs + reply.totalMs,
@@ -107,6 +109,7 @@ async function followRedirects(
     if (hops.length >= options['max-redirs'])
       return { ...attempt, redirectProblem: `redirects more than ${hops.length} times, last to ${url}` }
     firstConnection ??= reply.connection
+    earlierFlaws = attempt.flaws
     spentMs += reply.totalMs
     hops.push({ status: reply.status, to: url })
     step = next

@@ -136,7 +136,8 @@ export function buildRequest(
 
 export function buildHttpsRequest(options: HttpGiven, host: string, { tls }: Secrets): TlsRequest {
   const serverName = (host === virtualHostOf(options) ? options['server-name'] : undefined) ?? host
-  return { ...buildTlsRequest(options, serverName, tls), protocols: ['http/1.1'] }
+  const protocols = options['http-version'] === '2' ? ['h2', 'http/1.1'] : ['http/1.1']
+  return { ...buildTlsRequest(options, serverName, tls), protocols }
 }
 
 /** The place an answer redirects to, if the check follows it. A redirect that -e expects is the answer itself. */

@@ -4,12 +4,12 @@ import { judgeMetric, type Metric } from '../../../../core/metric.ts'
 import { say } from '../../../../core/phrase.ts'
 import { describeRange } from '../../../../core/range.ts'
 import { quote } from '../../../../core/text.ts'
-import type { TlsFacts } from '../../../../probe/net/connection-facts.ts'
+import type { Expiry, TlsFacts } from '../../../../probe/net/connection-facts.ts'
 import type { Server, Verdict } from '../../connection/judge.ts'
 import type { Conversation } from '../../facts.ts'
 import type { ServiceOptions } from '../../options.ts'
 
-/** Judges the days a certificate has left; undefined if nobody asks for them, or if no certificate was seen. */
+/** Judges the days that the chain has left; undefined if nobody asks for them, or if no certificate was seen. */
 export function judgeCertificate(
   { name, report }: Server,
   { connection, firstConnection = connection }: Conversation,
@@ -17,24 +17,42 @@ export function judgeCertificate(
 ): Verdict | undefined {
   const tls = firstConnection?.tls
   if (limits === undefined || tls === undefined) return undefined
-  const metric: Metric = { label: 'certificate_days', value: Math.floor(tls.daysLeft), unit: '', ...limits }
-  const isExpired = tls.daysLeft < 0
+  const { subject, daysLeft, validTo } = endOf(tls)
+  const metric: Metric = { label: 'certificate_days', value: Math.floor(daysLeft), unit: '', ...limits }
+  const isExpired = daysLeft < 0
   const state = isExpired ? 'CRITICAL' : judgeMetric(metric)
   const limit = state === 'CRITICAL' ? limits.critical : limits.warning
   const expected = state === 'OK' || isExpired ? '' : `, expected ${describeRange(limit, 'days')}`
-  const reason = `certificate ${quote(tls.subject)} ${describeEnd(tls)}, on ${tls.validTo}${expected}`
+  const kind = tls.expiringIssuer?.kind
+  const reason = `${kind ? `${kind} ` : ''}certificate ${quote(subject)} ${describeDaysLeft(daysLeft)}, on ${validTo}${expected}`
   const finding = report('certificate-expires', say`${name}: ${reason}`, {
     state,
     clients: isExpired ? 'all fail' : 'nothing yet',
     values: { daysLeft: metric.value },
     metrics: [metric],
-    actions: [fix('Renew the certificate, and reload the service')],
+    actions: [
+      fix(
+        kind
+          ? 'Get a new chain from the issuer, install it, and reload the service'
+          : 'Renew the certificate, and reload the service',
+      ),
+    ],
   })
   return { finding, reason }
 }
 
-/** `expired 3 days ago` */
-export function describeEnd({ daysLeft }: TlsFacts): string {
+/** The certificate of the chain that expires first. */
+export function endOf(tls: TlsFacts): Expiry {
+  return tls.expiringIssuer ?? tls
+}
+
+/** `expired 3 days ago`, `expires in 4 days with its issuer 'R3'` */
+export function describeEnd(tls: TlsFacts): string {
+  const issuer = tls.expiringIssuer && ` with its issuer ${quote(tls.expiringIssuer.subject)}`
+  return `${describeDaysLeft(endOf(tls).daysLeft)}${issuer ?? ''}`
+}
+
+function describeDaysLeft(daysLeft: number): string {
   return daysLeft < 0 ? `expired ${describeDays(-daysLeft)} ago` : `expires in ${describeDays(daysLeft)}`
 }
 
@@ -47,7 +65,8 @@ export function hasBadCertificate({ finding, tls }: Verdict): boolean {
 
 /** `1 of 2 certificates expired 3 days ago`; undefined if all connections got the same one, or if something else is wrong too. */
 export function countCertificates(verdicts: readonly Verdict[]): string | undefined {
-  const identify = ({ tls }: Verdict) => `${tls?.subject} ${tls?.issuer} ${tls?.validFrom} ${tls?.validTo}`
+  const identify = ({ tls }: Verdict) =>
+    `${tls?.subject} ${tls?.issuer} ${tls?.validFrom} ${tls?.validTo} ${tls?.expiringIssuer?.validTo}`
   const failed = verdicts.filter(({ finding }) => finding.state !== 'OK')
   const [first] = failed
   const all = new Set(verdicts.map(identify)).size

@@ -18,7 +18,7 @@ import type { ServiceOptions } from '../../options.ts'
 import { report } from '../../rules.ts'
 import type { TcpGiven } from '../../tcp/options.ts'
 import { judgeShare, sumUp, type VirtualService } from '../../vip/judge/connections.ts'
-import { countCertificates, describeEnd, hasBadCertificate, judgeCertificate } from './certificate.ts'
+import { countCertificates, describeEnd, endOf, hasBadCertificate, judgeCertificate } from './certificate.ts'
 
 /** Reports bad certificates under the rule of the first one. */
 function reportCertificates(
@@ -61,7 +61,7 @@ export function judgeCertificates(
           `Copy the valid certificate to ${hosts}, and reload the service there`,
         ]
   const isRejected = ({ finding, tls }: Verdict) =>
-    finding.rule === 'certificate-untrusted' || (tls?.daysLeft ?? 0) < 0
+    finding.rule === 'certificate-untrusted' || (tls !== undefined && endOf(tls).daysLeft < 0)
   const rejected = bad.filter(isRejected).length
   return reportCertificates(bad, text, {
     about: { ...about, realServers: [...new Set(bad.map(({ address }) => address))] },

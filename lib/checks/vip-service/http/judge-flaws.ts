@@ -1,0 +1,26 @@
+import { fix } from '../../../core/action.ts'
+import { type About, type Finding, group } from '../../../core/finding.ts'
+import { joinWords, plural } from '../../../core/text.ts'
+import { flaws } from '../../../parsers/http/flaws.ts'
+import type { HttpAttempt, ServiceFacts } from '../facts.ts'
+import { report } from '../rules.ts'
+
+const mostNamed = 3
+
+/** Adds one piece of advice for all answers that break a rule of HTTP. Clients accept them, so no connection has failed. */
+export function adviseOnFlaws(verdict: Finding, facts: ServiceFacts<HttpAttempt>, about: About): Finding {
+  const sloppy = [...facts.vip, ...facts.realServers].filter(each => each.flaws !== undefined)
+  if (sloppy.length === 0) return verdict
+  const servers = [...new Set(sloppy.map(({ endpoint }) => endpoint))]
+  const others = servers.length - mostNamed
+  const names = joinWords(others > 0 ? [...servers.slice(0, mostNamed), `${others} more`] : servers)
+  const found = [...new Set(sloppy.flatMap(each => each.flaws ?? []))]
+  const reasons = found.map(flaw => flaws[flaw]).join('; ')
+  const text = `${names} ${plural(servers.length, 'sends', 'send')} HTTP that strict clients and proxies may refuse: ${reasons}`
+  const advice = report('sloppy-http', text, {
+    about,
+    values: { flaws: found.join(',') },
+    actions: [fix('Fix the program that writes this answer')],
+  })
+  return group(verdict.text, [verdict, advice])
+}

@@ -1,0 +1,19 @@
+/** Each way to break the rules of HTTP/1 that curl or browsers forgive, and how it is reported. */
+export const flaws = {
+  'line-ends': 'lines do not end with CR LF',
+  'before-status': 'blanks or empty lines come before the status line',
+  'status-line': 'the status line is not like HTTP/1.1 200 OK',
+  folded: 'a header continues on the next line',
+  'no-colon': 'a header has no colon',
+  'header-name': 'the name of a header is empty or contains an invalid character',
+  'header-value': 'a header contains a control character',
+  'no-empty-line': 'the empty line at the end of the headers or chunks is missing',
+  'length-twice': 'Content-Length is repeated',
+  'length-invalid': 'Content-Length is not a valid number',
+  'length-and-chunks': 'the answer has both Content-Length and Transfer-Encoding',
+  'transfer-encoding': 'Transfer-Encoding is invalid',
+  'content-encoding': 'Content-Encoding is not the name of a compression',
+  'chunk-size': 'the size of a chunk has extra characters',
+} as const
+
+export type Flaw = keyof typeof flaws

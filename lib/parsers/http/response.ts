@@ -1,0 +1,166 @@
+/** Parses an answer of HTTP/1 as it arrives. docs/adr/0002-http-clients.md explains why no library does that. */
+import type { Flaw } from './flaws.ts'
+import { addHeaderLine, findFraming, type Head, readStatusLine, skipPreamble } from './head.ts'
+
+/** The number of headers, and the bytes of their lines. Trailers and early hints count too. */
+export interface HeadLimits {
+  readonly lines: number
+  readonly bytes: number
+}
+
+/** Gets what the parser finds. False stops the parser. */
+export interface Listener {
+  onHead(head: Head): boolean
+  /** It must not keep the piece. */
+  onBody(piece: Buffer): boolean
+  onEnd(): void
+  /** @param isOtherProtocol the answer does not begin with `HTTP/` */
+  onProblem(text: string, isOtherProtocol?: boolean): void
+}
+
+type Stage = 'status' | 'headers' | 'body' | 'chunk size' | 'chunk' | 'chunk end' | 'trailers' | 'stopped'
+
+const [lf, cr] = [0x0a, 0x0d]
+
+export class ResponseParser {
+  readonly #flaws: Set<Flaw>
+  readonly #listener: Listener
+  readonly #limits: HeadLimits
+  #stage: Stage = 'status'
+  #head: Head = { status: 0, statusLine: '', headers: [] }
+  /** The beginning of a line. */
+  #line = ''
+  /** Bytes that the body or the chunk still has. */
+  #left = 0
+  #headerLines = 0
+  #headerBytes = 0
+  /** Limits everything else: empty lines, status lines, and extensions of chunks. */
+  #bytesSinceBody = 0
+
+  /** @param flaws gets the flaws of the answer */
+  constructor(listener: Listener, limits: HeadLimits, flaws: Set<Flaw>) {
+    this.#flaws = flaws
+    this.#listener = listener
+    this.#limits = limits
+  }
+
+  add(bytes: Buffer): void {
+    for (let at = 0; at < bytes.length && this.#stage !== 'stopped'; )
+      at =
+        this.#stage === 'body' || this.#stage === 'chunk'
+          ? this.#readBody(bytes, at)
+          : this.#readLine(bytes, at)
+  }
+
+  /** The connection has ended. @param isReset it was not closed cleanly */
+  finish(isReset: boolean): void {
+    if (!isReset && (this.#stage === 'headers' || this.#stage === 'trailers')) {
+      this.#flaws.add('no-empty-line')
+      this.#takeLine('')
+    }
+    if (this.#stage === 'body' && this.#left === Number.POSITIVE_INFINITY) this.#end()
+    this.#stage = 'stopped'
+  }
+
+  /** Returns the index of the first byte that it has not read. */
+  #readBody(bytes: Buffer, start: number): number {
+    const end = Math.min(bytes.length, start + this.#left)
+    this.#left -= end - start
+    this.#bytesSinceBody = 0
+    if (!this.#listener.onBody(bytes.subarray(start, end))) this.#stage = 'stopped'
+    else if (this.#left === 0 && this.#stage === 'chunk') this.#stage = 'chunk end'
+    else if (this.#left === 0) this.#end()
+    return end
+  }
+
+  #readLine(bytes: Buffer, start: number): number {
+    let end = start
+    while (end < bytes.length && bytes[end] !== lf) end++
+    const isWhole = end < bytes.length
+    this.#bytesSinceBody += end - start + Number(isWhole)
+    // Each line also has a line break, and there is a status line.
+    if (this.#bytesSinceBody > this.#limits.bytes + 10 * this.#limits.lines) {
+      this.#refuseSize()
+      return end
+    }
+    const isBeginning = this.#stage === 'status' && this.#line.length < 20
+    this.#line += bytes.toString('latin1', start, end)
+    // The greeting of another protocol may never end its line.
+    if (isBeginning && !'HTTP/'.startsWith(skipPreamble(this.#line).slice(0, 5).toUpperCase()))
+      this.#refuse('the answer does not begin with HTTP/', true)
+    else if (isWhole) this.#takeLine(this.#removeLineEnd())
+    return end + 1
+  }
+
+  #removeLineEnd(): string {
+    const line = this.#line
+    this.#line = ''
+    let [start, end] = [0, line.length]
+    while (line.charCodeAt(end - 1) === cr) end--
+    while (start < end && line.charCodeAt(start) === cr) start++
+    if (start > 0 || end !== line.length - 1) this.#flaws.add('line-ends')
+    return line.slice(start, end)
+  }
+
+  #takeLine(line: string): void {
+    if (this.#stage === 'status') this.#takeStatusLine(line)
+    else if (this.#stage === 'chunk size') this.#takeChunkSize(line)
+    else if (this.#stage === 'chunk end' && line === '') this.#stage = 'chunk size'
+    else if (this.#stage === 'chunk end') this.#refuse('a chunk of the body is longer than its size')
+    else if (line !== '') this.#takeHeader(line)
+    else if (this.#stage === 'headers') this.#beginBody()
+    else this.#end()
+  }
+
+  #takeStatusLine(line: string): void {
+    const rest = skipPreamble(line)
+    if (rest === '' || rest !== line) this.#flaws.add('before-status')
+    if (rest === '') return
+    const head = readStatusLine(rest, this.#flaws)
+    if (head === undefined) this.#refuse('the status line has an invalid HTTP version or status')
+    else if (head.status === 101) this.#refuse('the answer does not belong to the request')
+    else [this.#head, this.#stage] = [head, 'headers']
+  }
+
+  #takeHeader(line: string): void {
+    const { lines, bytes } = this.#limits
+    this.#headerBytes += line.length
+    if (++this.#headerLines > lines) this.#refuse(`the answer has more than ${lines} headers`)
+    else if (this.#headerBytes > bytes + 2 * this.#headerLines) this.#refuseSize()
+    else if (line.includes('\0')) this.#refuse('a header contains a NUL byte')
+    else addHeaderLine(line, this.#stage === 'headers' ? this.#head.headers : [], this.#flaws)
+  }
+
+  #beginBody(): void {
+    // After 100 Continue or 103 Early Hints, the answer follows.
+    this.#stage = 'status'
+    if (this.#head.status < 200) return
+    const framing = findFraming(this.#head, this.#flaws)
+    if (framing === undefined) this.#refuse('Content-Length is not a number of bytes')
+    else if (!this.#listener.onHead(this.#head)) this.#stage = 'stopped'
+    else if (framing === 0) this.#end()
+    else if (framing === 'chunks') this.#stage = 'chunk size'
+    else [this.#left, this.#stage] = [framing === 'close' ? Number.POSITIVE_INFINITY : framing, 'body']
+  }
+
+  #takeChunkSize(line: string): void {
+    const size = Number.parseInt(line, 16)
+    if (!/^[\da-f]+(?:;|$)/i.test(line)) this.#flaws.add('chunk-size')
+    if (!Number.isSafeInteger(size) || size < 0) this.#refuse('a chunk of the body has an invalid size')
+    else [this.#left, this.#stage] = [size, size === 0 ? 'trailers' : 'chunk']
+  }
+
+  #end(): void {
+    this.#stage = 'stopped'
+    this.#listener.onEnd()
+  }
+
+  #refuseSize(): void {
+    this.#refuse(`the headers are longer than ${this.#limits.bytes} bytes`)
+  }
+
+  #refuse(text: string, isOtherProtocol?: boolean): void {
+    this.#stage = 'stopped'
+    this.#listener.onProblem(text, isOtherProtocol)
+  }
+}
