@@ -102,7 +102,8 @@ async function openSocket(
     return opened
   }
   socket.removeAllListeners('error').on('error', ignore)
-  if (proxy) socket.write(proxy.formatProxyHeader(proxyProtocol, socket))
+  // Otherwise the request would wait 40 ms for the server to acknowledge the header.
+  if (proxy) socket.setNoDelay().write(proxy.formatProxyHeader(proxyProtocol, socket))
   return success({ socket, facts: opened.value })
 }
 

@@ -92,8 +92,8 @@ export const httpRemedies = {
       'The answer breaks a rule of HTTP. curl or browsers accept it, but a strict client or proxy may refuse it. Often a shell script writes the answer.',
     confirm: [
       {
-        run: 'curl -si -m 10 --raw http://VIP:PORT/ | cat -A',
-        text: 'It shows each byte. Each header must end with ^M$, and so must the empty line after the headers.',
+        run: 'curl -s -m 10 --trace - http://VIP:PORT/',
+        text: 'It shows each byte. Each header must end with 0d 0a, and so must the empty line after the headers.',
       },
       compareServers,
     ],
