@@ -30,13 +30,26 @@ export async function makeDeb({ binary, arch, release, fast, work, output }: Ord
   stage(content, work)
   writeControl(content, work, { version, architecture, maintainer })
   const name = `${packageName}_${version}_${architecture}.deb`
-  // The usual level of xz exceeds the limit of the size.
-  const compression = fast ? ['-Zgzip', '-z1'] : ['-Zxz', '-z9']
+  const compression = fast ? ['-Zgzip', '-z1'] : ['-Znone', '--no-uniform-compression']
   await pack('dpkg-deb', [...compression, '--root-owner-group', '--build', work, join(output, name)], release)
+  if (!fast) await compressData(join(output, name), { arch, release, work })
   const { size } = statSync(join(output, name))
   if (!fast && size > largestDeb)
     throw new BuildProblem(`${name} has ${size} bytes, expected at most ${largestDeb}`)
   return name
+}
+
+/**
+ * dpkg-deb cannot use the filter of xz for x86 code, which saves 3 %, but every dpkg reads it. That for arm64 needs xz 5.4.
+ * The usual level of xz exceeds the limit of the size.
+ */
+async function compressData(deb: string, order: Pick<Order, 'arch' | 'release' | 'work'>): Promise<void> {
+  const { arch, release, work } = order
+  const data: string = join(work, 'data.tar')
+  await pack('ar', ['x', `--output=${work}`, deb, 'data.tar'], release)
+  await pack('xz', [...(arch === 'x64' ? ['--x86'] : []), '--lzma2=preset=9', '--threads=1', data], release)
+  await pack('ar', ['dD', deb, 'data.tar'], release)
+  await pack('ar', ['qSD', deb, `${data}.xz`], release)
 }
 
 function renderChangelog(version: string, release: Release): string {

@@ -11,7 +11,7 @@ import { backgroundSeconds, giveWay } from './background.ts'
 // xz needs about two minutes, so the other tests of the package use --fast.
 need('packagers')('the package for Debian, compressed as in a release', () => {
   test(
-    'is small enough',
+    'is small enough, and dpkg reads it',
     async () => {
       using folder = makeFolder()
       const options = ['--to', folder.path, '--arch', process.arch, '--format', 'deb']
@@ -22,6 +22,8 @@ need('packagers')('the package for Debian, compressed as in a release', () => {
       expect(exitCode, stderr).toBe(0)
       const [deb = ''] = globSync(join(folder.path, '*.deb'))
       expect(statSync(deb).size).toBeLessThanOrEqual(largestDeb)
+      const listed = await runProgram(['dpkg-deb', '--contents', deb], { seconds: backgroundSeconds })
+      expect(listed).toMatchObject({ exitCode: 0, stdout: expect.stringContaining('plugins/lvs-checks\n') })
     },
     1000 * backgroundSeconds,
   )
