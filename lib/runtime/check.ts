@@ -14,12 +14,14 @@ export interface Example {
 }
 
 /**
- * One way to run a check, with its own options. Most checks have one. check_vip_service has two, for HTTP and TCP,
+ * One way to run a check, with its own options. Most checks have one. check_vip_service has one for each protocol,
  * because check_http and check_tcp use the same letters for different options.
  */
 export interface Mode<T extends Table, Facts> {
   /** The flag that selects this mode (`tcp` for `--tcp`). The first mode is the default. */
   readonly flag?: string
+  /** The release that has added this mode to a released check. Its flag then takes no abbreviation away from an option. */
+  readonly since?: string
   readonly options: T
   /** The name of the option that takes words without an option, as check_icmp takes its hosts. */
   readonly positional?: string

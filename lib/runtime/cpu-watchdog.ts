@@ -14,6 +14,7 @@ export interface Watch {
 const harmlessBytes = 16_384
 /** Each look costs a thread, and a whole cluster has thousands of connections. Their answers have limits of their own. */
 const watchedConnections = 200
+const connectingProbes: readonly string[] = ['tcp', 'tcpMessage', 'udp', 'http']
 
 /**
  * Ends a check that computes beyond its deadline. No timer fires while JavaScript runs, but node:vm can stop a script from another
@@ -48,7 +49,7 @@ export function watchComputing(probes: Probes, deadline: Deadline, giveUp: () =>
         await resume()
       }
       const answer = await ask(...asked)
-      if ((name === 'tcp' || name === 'http') && ++connections > watchedConnections) return answer
+      if (connectingProbes.includes(name) && ++connections > watchedConnections) return answer
       if (bytes < harmlessBytes) bytes += countBytes(answer)
       await resume()
       return answer

@@ -13,7 +13,7 @@ import type { AnyMode, Check } from './check.ts'
 import { commonOptions, validateCommon } from './cli/common.ts'
 import { renderHelp } from './cli/help.ts'
 import type { Table, Values } from './cli/option.ts'
-import { asksFor, type Parsed, parseOptions, textsOf } from './cli/parse.ts'
+import { asksFor, findName, type Parsed, parseOptions, textsOf } from './cli/parse.ts'
 import { startDeadline } from './clock.ts'
 import { watchComputing } from './cpu-watchdog.ts'
 import { withGaps } from './gaps.ts'
@@ -124,7 +124,7 @@ function readWords(check: Check, argv: readonly string[]): Reading {
 }
 
 function readAs(check: Check, mode: AnyMode, argv: readonly string[]): Reading {
-  const table = { ...commonOptions, ...modeFlags(check), ...mode.options }
+  const table = tableOf(check, mode)
   return { mode, table, parsed: parseOptions(table, argv, mode.positional) }
 }
 
@@ -147,9 +147,17 @@ function showVersion(check: Check): Result {
   return { exitCode: exitCodes.UNKNOWN, stdout: `${check.name} ${version}\n` }
 }
 
+/** All options that a mode accepts. */
+export function tableOf(check: Check, mode: AnyMode): Table {
+  return { ...commonOptions, ...modeFlags(check), ...mode.options }
+}
+
 function modeFlags(check: Check): Table {
-  const flags = check.modes.flatMap(mode => (mode.flag === undefined ? [] : [mode.flag]))
-  return Object.fromEntries(flags.map(name => [name, { type: 'flag', help: '' } as const]))
+  return Object.fromEntries(
+    check.modes.flatMap(({ flag, since }) =>
+      flag === undefined ? [] : [[flag, { type: 'flag', help: '', since }] as const],
+    ),
+  )
 }
 
 /** Explains an option of another plugin, or of another mode of this check. */
@@ -165,16 +173,16 @@ function elsewhere(check: Check, mode: AnyMode, argv: readonly string[]): string
     if (written === undefined || hasOption({ ...commonOptions, ...mode.options }, written)) continue
     const declined = mode.declined?.[written]
     if (declined !== undefined) return `${written} is not supported: ${declined}`
-    const other = check.modes.find(each => each !== mode && hasOption(each.options, written))
-    if (other?.flag !== undefined && !hasOption(modeFlags(check), written)) {
-      return `${written} requires --${other.flag}`
+    const others = check.modes.filter(each => each.flag !== undefined && hasOption(each.options, written))
+    if (others.length > 0 && !hasOption(modeFlags(check), written)) {
+      return `${written} requires ${others.map(({ flag }) => `--${flag}`).join(' or ')}`
     }
   }
   return undefined
 }
 
 function hasOption(table: Table, written: string): boolean {
-  if (written.startsWith('--')) return Object.hasOwn(table, written.slice(2))
+  if (written.startsWith('--')) return findName(table, written.slice(2)) !== undefined
   return Object.values(table).some(option => option.short === written.slice(1))
 }
 
@@ -241,7 +249,7 @@ export function listGiven({
   mode,
   argv,
 }: Call): readonly { name: string; value?: string | undefined }[] {
-  const read = textsOf({ ...commonOptions, ...modeFlags(check), ...mode.options }, argv, mode.positional)
+  const read = textsOf(tableOf(check, mode), argv, mode.positional)
   return read.ok ? read.given : []
 }
 
@@ -254,6 +262,9 @@ const targetOptions = [
   'local-service',
   'port',
   'url',
+  'query',
+  'type',
+  'transport',
   'site',
   'config',
   'peer',

@@ -12,6 +12,7 @@ export function describeOptions(program: string, table: Table, positional?: stri
     return [
       `--${name}`,
       ...(short === undefined ? [] : [`--${name} is -${short}`]),
+      ...(option.aliases ?? []).map(alias => `--${name} is --${alias}`),
       ...(type === 'single' || type === 'many' ? [] : [`--${name} works without a value`]),
       ...('kind' in option ? [`--${name} takes a value`] : []),
       ...(type === 'many' || type === 'count' ? [`--${name} is repeatable`] : []),

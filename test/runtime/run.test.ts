@@ -58,6 +58,14 @@ const check: Check = {
       gather: options => Promise.resolve({ word: options.word ?? 'nothing' }),
       judge: facts => state('OK', `told ${facts.word}`),
     }),
+    defineMode({
+      flag: 'loop',
+      since: '0.2.0',
+      options: { loud: flag({ help: 'Louder.' }) },
+      examples: [],
+      gather: () => Promise.resolve({}),
+      judge: () => state('OK', 'looped'),
+    }),
   ],
 }
 
@@ -88,6 +96,8 @@ describe('a run', () => {
     ['with a rule set to OK', ['/a', '-c10', '--state=too-big=ok'], 0, /^EXAMPLE OK - /],
     ['the other mode', ['--tell', '-F', 'x', '--loud'], 0, /^EXAMPLE OK - told x\n$/],
     ['a shortened mode', ['--tel', '-F', 'x'], 0, /^EXAMPLE OK - told x\n$/],
+    ['an abbreviation that is older than a mode', ['--tell', '--lo'], 0, /^EXAMPLE OK - told nothing\n$/],
+    ['an option of two other modes', ['/a', '--loud'], 3, / - --loud requires --tell or --loop\n$/],
     ['a mode named in a value', ['-F', '--tell'], 0, /^EXAMPLE OK - no file is too big/],
   ])('%s', async (_, argv, exitCode, stdout) => {
     expect(await call(argv)).toEqual({ exitCode, stdout: expect.stringMatching(stdout) })

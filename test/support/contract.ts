@@ -1,8 +1,8 @@
 import type { AnyMode, Check } from '../../lib/runtime/check.ts'
 import type { Given } from '../../lib/runtime/cli/common.ts'
-import { commonOptions } from '../../lib/runtime/cli/common.ts'
-import { flag, type Option, type Table } from '../../lib/runtime/cli/option.ts'
+import type { Option, Table } from '../../lib/runtime/cli/option.ts'
 import { parseOptions } from '../../lib/runtime/cli/parse.ts'
+import { tableOf } from '../../lib/runtime/run.ts'
 import { registry } from '../../plugins/index.ts'
 
 /** All checks. */
@@ -21,16 +21,11 @@ export interface Variant {
 
 export const variants: readonly Variant[] = checks.flatMap(check =>
   check.modes.map(mode => {
-    const flags = check.modes.flatMap(each => (each.flag === undefined ? [] : [each.flag]))
     const choice = mode === check.modes[0] || mode.flag === undefined ? [] : [`--${mode.flag}`]
     return {
       check,
       mode,
-      table: {
-        ...commonOptions,
-        ...Object.fromEntries(flags.map(name => [name, flag({ help: '' })])),
-        ...mode.options,
-      },
+      table: tableOf(check, mode),
       choice,
       title: [check.name, ...choice].join(' '),
     }

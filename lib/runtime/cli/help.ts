@@ -129,7 +129,8 @@ export function helpOf(option: Option): string {
   const many = option.type === 'many' ? ' Repeatable.' : ''
   const fallback =
     option.type === 'single' && option.fallbackText !== undefined ? ` Default: ${option.fallbackText}.` : ''
-  return option.help.replace(/ Repeatable\.$/, '') + many + fallback
+  const aliases = option.aliases === undefined ? '' : ` Also: --${option.aliases.join(', --')}.`
+  return option.help.replace(/ Repeatable\.$/, '') + many + fallback + aliases
 }
 
 /** Renders a term with its description beside it, or below a long term. */

@@ -13,6 +13,8 @@ export interface Kind<T> {
 
 interface Described {
   readonly short?: string
+  /** Its long names in other plugins. They cannot be abbreviated. */
+  readonly aliases?: readonly string[]
   /** What the option does, in one or two sentences, for `--help`, the docs and Icinga. */
   readonly help: string
   /** Heading in `--help all`. */

@@ -96,8 +96,15 @@ function scanLong(table: Table, word: string, words: string[]): Given {
   return take(table, name, `--${name}`, inline, words)
 }
 
-function findLong(table: Table, written: string): string {
+/** The option that has exactly this long name, or this alias. */
+export function findName(table: Table, written: string): string | undefined {
   if (Object.hasOwn(table, written)) return written
+  return Object.keys(table).find(name => table[name]?.aliases?.includes(written))
+}
+
+function findLong(table: Table, written: string): string {
+  const exact = findName(table, written)
+  if (exact !== undefined) return exact
   const names = Object.keys(table)
   const fits = written === '' ? [] : names.filter(name => name.startsWith(written))
   const [only, second] = fits.length > 1 ? findOldest(table, fits) : fits
