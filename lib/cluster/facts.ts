@@ -14,6 +14,7 @@ import type { Refusal } from '../parsers/log/tracking.ts'
 import type { Manager } from '../probe/host/keepalived-manager.ts'
 import type { Kernel } from '../simulation/ipvs/kernel.ts'
 import type { TableRow } from '../simulation/situation.ts'
+import type { Forecast } from './failover/forecast.ts'
 import type { RestingOutlook } from './failover/weakness.ts'
 
 /** Everything that is known about a cluster at one moment, as plain JSON without passwords. */
@@ -41,6 +42,8 @@ export interface ClusterFacts {
   readonly isOnlyConfiguration?: true
   /** Only for a cluster at rest. Otherwise the predictions would be consequences of what is reported already. */
   readonly outlook?: RestingOutlook
+  /** Only for the page of `status`. Absent if no time was left. */
+  readonly forecasts?: readonly Forecast[]
   /** With --describe or --boot: the answer. */
   readonly description?: string
 }

@@ -31,18 +31,9 @@ const atOnce = { note: 2_000, role: 2_000, server: 10_000 }
 export function makeTimeline({ layout, views, began }: ClusterFacts, seconds: number): Timeline {
   const since = began - seconds * 1000
   const index = new AddressIndex(layout)
-  const events = views
-    .flatMap(view =>
-      (view.history?.events ?? []).map(each => ({
-        ...each,
-        host: view.host,
-        time: each.time - offsetOf(view),
-      })),
-    )
-    .toSorted((one, other) => one.time - other.time)
   const bursts: Burst[] = []
   const open = new Map<string, Burst>()
-  for (const { time, kind, host, subject } of events) {
+  for (const { time, kind, host, subject } of listEvents(views)) {
     const isServer = kind === 'removed' || kind === 'added'
     const key = kind === 'note' ? `note ${subject}` : isServer ? 'server' : `role ${host}`
     const known = open.get(key)
@@ -71,6 +62,19 @@ export function makeTimeline({ layout, views, began }: ClusterFacts, seconds: nu
   if (layout.directors.length === 0)
     return { moments: [], remarks: ['--since only reads the logs of directors'] }
   return { moments: moments.filter(({ time }) => time >= since), remarks }
+}
+
+/** The events of all directors on the clock of this host, oldest first. */
+export function listEvents(views: readonly View[]): (LogEvent & { readonly host: string })[] {
+  return views
+    .flatMap(view =>
+      (view.history?.events ?? []).map(each => ({
+        ...each,
+        host: view.host,
+        time: each.time - offsetOf(view),
+      })),
+    )
+    .toSorted((one, other) => one.time - other.time)
 }
 
 /** A difference that the measurement cannot prove is not corrected. A log is often exact only to a second. */

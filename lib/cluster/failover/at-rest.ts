@@ -14,6 +14,8 @@ import type { Cluster } from '../predict/cluster.ts'
 import { predictFailures } from '../predict/failures.ts'
 import type { Concern, Prediction } from '../predict/prediction.ts'
 import { readSurveyed } from '../predict/surveyed.ts'
+import type { Forecast } from './forecast.ts'
+import { listForecasts } from './list-forecasts.ts'
 import { makeOutlook } from './outlook.ts'
 import type { FailoverRule } from './rules.ts'
 import type { RestingOutlook, Weakness } from './weakness.ts'
@@ -57,6 +59,12 @@ export function foreseeAtRest(gathered: Gathered, found: Found): RestingOutlook 
       .slice(0, 1)
       .map(describeDoubt),
   }
+}
+
+/** What each single failure would do, also during a fault. undefined if no time is left. */
+export function foreseeEach(gathered: Gathered, found: Found): Forecast[] | undefined {
+  if (secondsLeft(found.asking.deadline) < leastSeconds) return undefined
+  return listForecasts(readSurveyed(gathered, found))
 }
 
 /** Something is wrong, somebody works on a director, or keepalived is yet to load an edited file. */

@@ -12,7 +12,7 @@ import type { PlanHost } from '../plan/plan.ts'
 import type { Site } from '../plan/site.ts'
 import { report } from '../rules.ts'
 import { readAnswer } from './read-answer.ts'
-import type { Context } from './run-check.ts'
+import { type Context, findSince, secondsLeft } from './run-check.ts'
 import { summarize } from './summarize.ts'
 import { callAgent, nameTransport, type Remote, type Request } from './transport.ts'
 
@@ -40,7 +40,7 @@ export async function askAgent(agent: Agent, asking: Asking): Promise<Heard> {
   const { name: host } = agent
   const { deadline, options, site } = asking
   const asked = deadline.today()
-  const since = agent.kind === 'director' ? options.since : undefined
+  const since = agent.kind === 'director' ? findSince(options, asking) : undefined
   const request: Request = {
     command: since === undefined ? agentCommands.status : agentCommands.history,
     words: seconds => agentWords(agent.calls, seconds, since),
@@ -50,6 +50,9 @@ export async function askAgent(agent: Agent, asking: Asking): Promise<Heard> {
     (await Promise.race([running, giveUpIfSilent(running, agent, asking)])) ??
     failure('timeout', 'no answer in time')
   const answered = deadline.today()
+  // An NRPE without the command for the log must not cost the page its other results.
+  if (!run.ok && run.kind === 'malformed' && since !== undefined && options.since === undefined)
+    if (secondsLeft(deadline) > connectSeconds) return askAgent(agent, { ...asking, isForPage: false })
   if (!run.ok) return reportSilence(host, run, site)
   const { problem, began, ended, reports, view } = run.value
   if (problem !== undefined)

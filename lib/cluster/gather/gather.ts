@@ -14,7 +14,7 @@ export async function gatherCluster(
   probes: Probes,
   deadline: Deadline,
   listen?: Context['listen'],
-  progress?: Context['progress'],
+  more?: Pick<Context, 'progress' | 'isForPage'>,
 ): Promise<ClusterFacts> {
   const began = deadline.today()
   const nothing = { layout: emptyLayout(''), reports: [], views: [], began, ended: began }
@@ -37,7 +37,7 @@ export async function gatherCluster(
     probes: shareCommands(probes),
     deadline,
     listen,
-    progress,
+    ...more,
   })
   const planned = gathered.layout.isOneHost ? findPlannedHosts(options, gathered.layout) : {}
   return { ...gathered, ...planned, began, ended: deadline.today() }

@@ -24,7 +24,7 @@ import { addConnections } from './open-connections.ts'
 import { findOwnCalls } from './own-calls.ts'
 import { findLocalCall, withoutUntested } from './own-services.ts'
 import { describePast } from './past.ts'
-import { type Checked, type Context, type Gathered, runCheck } from './run-check.ts'
+import { type Checked, type Context, findSince, type Gathered, runCheck } from './run-check.ts'
 import { findStandings } from './standing.ts'
 import { describeFailure } from './summarize.ts'
 
@@ -49,10 +49,11 @@ export async function gatherOwnHost(options: ClusterOptions, context: Context): 
   const checked = await runOwnChecks(calls, context)
   const director = factsOf<DirectorFacts>('check_lvs_director', checked).find(({ local }) => local)?.local
   const [drift] = factsOf<DriftFacts>('check_ipvs_drift', checked)
+  const since = findSince(options, context)
   const history =
-    options.since === undefined || director === undefined
+    since === undefined || director === undefined
       ? undefined
-      : await readHistory(options.since, director, findLogFile(checked), context)
+      : await readHistory(since, director, findLogFile(checked), context)
   const instances = director && listInstances(director, await findMoved(director, before, context))
   const layout =
     director === undefined

@@ -27,6 +27,8 @@ export interface Context {
   /** Is told about each check that has run. The lab records its scenes with it. */
   readonly listen?: ((words: readonly string[], checked: Checked) => void) | undefined
   readonly progress?: Progress | undefined
+  /** The run also reads the logs of the directors, and lists what each single failure would do. */
+  readonly isForPage?: boolean | undefined
 }
 
 export type Gathered = Omit<ClusterFacts, 'began' | 'ended'>
@@ -35,6 +37,17 @@ export interface Checked {
   readonly report: Omit<Report, 'host'>
   readonly options?: Readonly<Record<string, unknown>>
   readonly facts?: unknown
+}
+
+/** Seconds of the logs that the page shows without --since. */
+export const pageHistory = 6 * 3_600
+
+/** Seconds of the logs that a run reads. */
+export function findSince(
+  { since }: { readonly since?: number },
+  { isForPage }: Context,
+): number | undefined {
+  return since ?? (isForPage ? pageHistory : undefined)
 }
 
 /** With less time, even a healthy server might answer too late. */

@@ -52,8 +52,9 @@ export async function gatherWhole(given: ClusterOptions, context: Context): Prom
   const { gathered, found } = await surveyWhole(given, context)
   const isOtherQuestion = given.about === 'clients' || given.configuration || given.standby
   if (found === undefined || gathered.problem !== undefined || isOtherQuestion) return gathered
-  const { foreseeAtRest } = await import('../failover/at-rest.ts')
-  return { ...gathered, outlook: foreseeAtRest(gathered, found) }
+  const { foreseeAtRest, foreseeEach } = await import('../failover/at-rest.ts')
+  const outlook = foreseeAtRest(gathered, found)
+  return { ...gathered, outlook, forecasts: context.isForPage ? foreseeEach(gathered, found) : undefined }
 }
 
 export async function surveyWhole(given: ClusterOptions, context: Context): Promise<Surveyed> {

@@ -23,6 +23,7 @@ export interface Asking {
   /** The folder with the site files of a monitoring host. */
   readonly siteFolder: string
   readonly progress?: Progress | undefined
+  readonly isForPage?: boolean | undefined
 }
 
 /**
@@ -126,13 +127,13 @@ function describeUnreadable({ text, kind, hint }: Failure): Status {
 async function gather(
   options: ClusterOptions,
   signal: AbortSignal,
-  { checks, probes, progress }: Asking,
+  { checks, probes, progress, isForPage }: Asking,
 ): Promise<ClusterFacts> {
   const deadline = startDeadline(options.timeout, signal)
   const began = deadline.today()
   try {
     const facts = await Promise.race([
-      gatherCluster(checks, options, probes, deadline, undefined, progress),
+      gatherCluster(checks, options, probes, deadline, undefined, { progress, isForPage }),
       deadline.overdue,
     ])
     const problem = describeFailure(`the checks did not finish within ${options.timeout} s`, [

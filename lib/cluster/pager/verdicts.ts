@@ -1,0 +1,118 @@
+/** The two questions of the pager, in words that are short enough for a wall screen. */
+import type { State } from '../../core/state.ts'
+import { count, joinWords, withVerb } from '../../core/text.ts'
+import { describeReservation } from '../describe/local-services.ts'
+import { Clients, type Harm } from '../diagnose/clients.ts'
+import type { Cause, Diagnosis } from '../diagnose/diagnose.ts'
+import { hostsOf } from '../diagnose/statements.ts'
+import type { ClusterFacts } from '../facts.ts'
+import { type Answer, askAboutClients, askAboutRedundancy } from './questions.ts'
+
+export interface Verdict {
+  /** That of `check_lvs_cluster --about`. */
+  readonly state: State
+  /** The pager is quiet, but this run cannot promise that all is well. */
+  readonly isQualified: boolean
+  readonly title: string
+  readonly text: string
+}
+
+export interface Verdicts {
+  readonly clients: Verdict
+  readonly reserve: Verdict
+  /** The faults, then the weaknesses of the next failover. */
+  readonly causes: readonly Cause[]
+}
+
+export function findVerdicts(facts: ClusterFacts, diagnosis: Diagnosis): Verdicts {
+  const aboutClients = askAboutClients(facts, diagnosis)
+  const aboutReserve = askAboutRedundancy(facts, diagnosis, new Map(), facts.outlook?.command ?? '')
+  const clients = judgeClients(aboutClients, facts, diagnosis)
+  const weaknesses = aboutReserve.troubles.flatMap(({ cause }) => cause ?? [])
+  return {
+    clients,
+    reserve: judgeReserve(aboutReserve, clients, facts, diagnosis),
+    causes: [...new Set([...diagnosis.causes, ...weaknesses])],
+  }
+}
+
+function judgeClients(answer: Answer, facts: ClusterFacts, { graph }: Diagnosis): Verdict {
+  const { troubles } = answer
+  const state = answer.stateOf(answer.levels)
+  const { asked } = new Clients(facts, graph)
+  const text = answer.describeWho(troubles)[0]?.text ?? ''
+  if (state === 'OK') {
+    const isQualified = asked.size === 0
+    const title = isQualified ? 'Clients are not tested' : 'Clients are served'
+    return { state, isQualified, title, text: isQualified ? `${text}. ${answer.allClear}` : answer.allClear }
+  }
+  if (state === 'UNKNOWN') {
+    const reason = troubles.some(({ cause }) => cause) ? text : answer.describeCause(undefined)
+    return { state, isQualified: false, title: 'Clients: unknown', text: reason }
+  }
+  const harms = troubles.flatMap(({ harm }) => harm ?? [])
+  return { state, isQualified: false, title: nameHarm(harms, [...asked]), text }
+}
+
+function nameHarm(harms: readonly Harm[], asked: readonly Harm['target'][]): string {
+  const seen = harms.filter(({ isSeen }) => isSeen)
+  if (seen.length === 0) return 'Clients are at risk'
+  if (seen.every(({ statement }) => statement.clients === 'slow')) return 'Clients wait too long'
+  const lost = new Set(
+    seen.flatMap(({ statement, target }) => (statement.clients === 'all fail' ? [target] : [])),
+  )
+  return asked.every(each => lost.has(each)) ? 'Clients are not served' : 'Some requests fail'
+}
+
+function judgeReserve(answer: Answer, clients: Verdict, facts: ClusterFacts, diagnosis: Diagnosis): Verdict {
+  const { layout, planned = [], outlook, forecasts = [] } = facts
+  const state = answer.stateOf(answer.levels)
+  const say = (title: string, text: string, isQualified = state === 'OK'): Verdict => ({
+    state,
+    isQualified,
+    title,
+    text,
+  })
+  const causes = new Set(answer.troubles.flatMap(({ cause }) => cause ?? []))
+  if (state === 'UNKNOWN') return say('Reserve: unknown', 'A part of the cluster was not checked')
+  if (layout.isOneHost || layout.directors.length === 0)
+    return state === 'OK'
+      ? say('Reserve is not tested', 'This run has not seen all directors')
+      : say('Reserve is reduced', `This run has found ${count(causes.size, 'fault')}`)
+  const standbys = listStandbys(facts, diagnosis)
+  const isPair = layout.directors.length > 1
+  if (state !== 'OK') {
+    if (diagnosis.causes.length === 0) return say('Failover is not safe', 'Nothing is broken yet')
+    if (standbys.length === 0 && isPair) return say('No reserve', 'No other director is ready to take over')
+    const hosts = hostsOf([...causes].flatMap(({ alike }) => alike)).filter(Boolean)
+    const where = hosts.length === 0 ? '' : `: look at ${joinWords(hosts, 3)}`
+    return say('Reserve is reduced', `${count(causes.size, 'fault')}${where}`)
+  }
+  if (!isPair) return say('No standby', `${layout.directors[0]?.name} is the only known director`)
+  if (planned.length > 0) return say('In maintenance', answer.allClear)
+  if (standbys.length === 0) return say('No reserve', 'No other director is ready to take over')
+  if (clients.state !== 'OK')
+    return say('No second fault', `${withVerb(standbys, 'stands', 'stand', 3)} by. ${answer.allClear}`)
+  if (describeReservation(facts, diagnosis.graph) !== '' || outlook?.unseen.length)
+    return say('Reserve is not tested', answer.allClear)
+  const harmful = forecasts.reduce((sum, each) => sum + (each.state === 'CRITICAL' ? each.failures : 0), 0)
+  const rest =
+    harmful === 0
+      ? answer.allClear
+      : `${answer.allClear}, but ${count(harmful, 'single failure')} would hurt clients`
+  return say('Reserve is ready', `${withVerb(standbys, 'stands', 'stand', 3)} by. ${rest}`, false)
+}
+
+/** The directors that are BACKUP of an instance, and that no fault keeps from taking over. */
+function listStandbys({ layout, views, planned = [] }: ClusterFacts, { causes }: Diagnosis): string[] {
+  const unready = causes
+    .flatMap(({ alike, consequences }) => [...alike, ...consequences])
+    .flatMap(({ rule, host }) =>
+      rule === 'standby-unready' || rule === 'keepalived-not-running' ? host : [],
+    )
+  const isStandby = (name: string): boolean =>
+    views.some(({ host, instances = [] }) => host === name && instances.some(({ role }) => role === 'BACKUP'))
+  return layout.directors
+    .map(({ name }) => name)
+    .filter(name => isStandby(name) && !planned.includes(name) && !unready.includes(name))
+}
