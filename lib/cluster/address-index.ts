@@ -13,6 +13,8 @@ export interface Subjects {
   readonly trackers?: ReadonlySet<string>
 }
 
+type Asked = Pick<Report, 'host' | 'port' | 'protocol'>
+
 /** Finds the parts of a cluster by their addresses. */
 export class AddressIndex {
   readonly #names: ReadonlyMap<string, string>
@@ -31,14 +33,12 @@ export class AddressIndex {
     this.#names = new Map(hosts.flatMap(({ name, addresses }) => addresses.map(address => [address, name])))
     this.#vips = new Set(vips)
     for (const service of services) {
-      const { key, vip, port } = service
-      const suffix = /^(?:UDP|SCTP) /.test(key) ? `/${key.split(' ', 1)[0]?.toLowerCase()}` : ''
+      const { key } = service
+      const usual = keyForClients(service)
+      const suffix = /^(?:UDP|SCTP) /.test(usual) ? `/${usual.split(' ', 1)[0]?.toLowerCase()}` : ''
       for (const server of service.servers)
         this.#served.getOrInsert(`${this.nameOf(server.address)} ${server.port}${suffix}`, []).push(service)
-      // Clients and real servers know a firewall mark only by its address and port.
-      const isMark = key.startsWith('FWM') && vip !== undefined
-      for (const each of isMark ? [key, `TCP ${formatEndpoint(vip, port)}`] : [key])
-        this.#services.getOrInsert(each, []).push(service)
+      for (const each of new Set([key, usual])) this.#services.getOrInsert(each, []).push(service)
     }
   }
 
@@ -74,11 +74,12 @@ export class AddressIndex {
   }
 
   /** The service that a check has connected to. */
-  serviceOf({ host, port }: Pick<Report, 'host' | 'port'>): VirtualService | undefined {
-    return port === undefined ? undefined : this.findServices(`TCP ${formatEndpoint(host, port)}`)[0]
+  serviceOf({ host, port, protocol }: Asked): VirtualService | undefined {
+    if (port === undefined) return undefined
+    return this.findServices(`${protocol ?? 'TCP'} ${formatEndpoint(host, port)}`)[0]
   }
 
-  findSubjects(report: Pick<Report, 'host' | 'port'>, about: About): Subjects {
+  findSubjects(report: Asked, about: About): Subjects {
     const named = {
       servers: setOf(about.realServers?.map(address => this.nameOf(address))),
       instances: setOf(about.instances),
@@ -96,6 +97,12 @@ export class AddressIndex {
     // A service that the cluster does not have concerns none of its services.
     return { ...named, vips, services: about.services?.length ? new Set(services) : undefined }
   }
+}
+
+/** Clients and real servers know a firewall mark only by its address and port: `UDP 192.0.2.11:53`. */
+export function keyForClients({ key, vip, port, isUdpMark }: VirtualService): string {
+  if (!key.startsWith('FWM') || vip === undefined) return key
+  return `${isUdpMark ? 'UDP' : 'TCP'} ${formatEndpoint(vip, port)}`
 }
 
 function setOf<T>(list: readonly T[] | undefined): Set<T> | undefined {

@@ -120,12 +120,21 @@ export interface VirtualService {
   /** Where clients connect to. For a firewall mark, only the site file knows. */
   readonly vip?: string
   readonly port?: number
+  /** A firewall mark whose clients use UDP, according to the site file. */
+  readonly isUdpMark?: true
   /** undefined for a program on the directors, such as HAProxy. */
   readonly scheduler?: string
   readonly servers: readonly Server[]
   /** What the monitoring host asks for as a client; undefined unless it uses HTTP. */
   readonly request?: PageRequest
+  /** What it asks instead. `one-way`: a datagram that needs no answer. */
+  readonly question?: 'dns' | 'datagram' | 'one-way'
+  /** Why it sends nothing to this UDP service. */
+  readonly unasked?: WhyUnasked
 }
+
+/** `older agent`: its description has the health check, but not its question. */
+export type WhyUnasked = 'no question' | 'secret' | 'older agent'
 
 export interface PageRequest {
   readonly isTls: boolean
@@ -167,6 +176,8 @@ export interface Report {
   readonly peer?: string
   /** The port of a service behind a VIP. */
   readonly port?: number
+  /** Absent for TCP. */
+  readonly protocol?: 'UDP'
   readonly state: State
   /** Its statements that are not OK. */
   readonly problems: readonly Problem[]

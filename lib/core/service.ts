@@ -20,3 +20,10 @@ export function formatService(service: Service): string {
   if (service.kind === 'fwmark') return `FWM ${service.mark}${service.family === 6 ? ' IPv6' : ''}`
   return `${service.protocol} ${formatEndpoint(service.address, service.port)}`
 }
+
+/** The key of a service as people write it: `192.0.2.10:80`, `192.0.2.10:53/udp`. That of a firewall mark stays. */
+export function shortenKey(key: string): string {
+  const [protocol = '', endpoint = ''] = key.split(' ')
+  if (protocol === 'FWM') return key
+  return protocol === 'TCP' ? endpoint : `${endpoint}/${protocol.toLowerCase()}`
+}

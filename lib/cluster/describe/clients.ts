@@ -1,6 +1,7 @@
-import { formatEndpoint } from '../../core/endpoint.ts'
+import { shortenKey } from '../../core/service.ts'
 import { severity } from '../../core/state.ts'
 import { count, joinWords, plural } from '../../core/text.ts'
+import { keyForClients } from '../address-index.ts'
 import type { Clients, Harm, Target } from '../diagnose/clients.ts'
 import type { Layout } from '../facts.ts'
 import type { Holders } from '../holders.ts'
@@ -68,7 +69,7 @@ function nameTarget(target: Target, known: string | undefined): string {
   const { key, vip, port } = target
   // Clients know nothing of a firewall mark.
   const isMark = key.startsWith('FWM') && vip !== undefined && port !== undefined
-  const name = isMark ? formatEndpoint(vip, port) : nameService(target)
+  const name = isMark ? shortenKey(keyForClients(target)) : nameService(target)
   return known === undefined ? name : name.slice(name.lastIndexOf(':'))
 }
 
@@ -80,8 +81,19 @@ export function describeServed(layout: Layout, { asked }: Clients, holders: Hold
 }
 
 /** The evidence for describeServed(). */
-export function describeAsked({ services }: Layout, { asked }: Clients): string {
-  const others = services.filter(each => !asked.has(each))
+export function describeAsked({ services }: Layout, clients: Clients): string {
+  const { asked, unconfirmed } = clients
+  const others = services.filter(each => !asked.has(each) && !unconfirmed.has(each))
+  if (unconfirmed.size === 0) return describeAnswering(asked, others)
+  const doubt = describeUnconfirmed(clients)
+  return asked.size + others.length === 0 ? doubt : `${describeAnswering(asked, others)}. ${doubt}`
+}
+
+export function describeUnconfirmed({ unconfirmed }: Clients): string {
+  return `Nothing confirms ${listTargets([...unconfirmed])}, which need not answer`
+}
+
+function describeAnswering(asked: ReadonlySet<Target>, others: readonly Target[]): string {
   const answer = `${listTargets([...asked])} ${plural(asked.size, 'answers', 'answer')}`
   if (others.length === 0)
     return asked.size === 0 ? 'The site file names no service, so only the VIPs are checked' : answer

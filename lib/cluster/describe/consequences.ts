@@ -1,6 +1,7 @@
-import { formatEndpoint } from '../../core/endpoint.ts'
 import type { RuleId } from '../../core/rule.ts'
+import { shortenKey } from '../../core/service.ts'
 import { joinWords, plural, shorten, withVerb } from '../../core/text.ts'
+import { keyForClients } from '../address-index.ts'
 import type { Graph } from '../diagnose/graph.ts'
 import { hostsOf, type Statement } from '../diagnose/statements.ts'
 import type { VirtualService } from '../facts.ts'
@@ -127,11 +128,10 @@ export function summarizeConsequences(statements: readonly Statement[], graph: G
 }
 
 /** `192.0.2.10:80`, `192.0.2.10:53/udp`, `FWM 1` */
-export function nameService({ key, vip, port }: VirtualService): string {
-  const [protocol = '', endpoint = ''] = key.split(' ')
-  if (protocol === 'FWM')
-    return vip === undefined || port === undefined ? key : `${formatEndpoint(vip, port)} (${key})`
-  return protocol === 'TCP' ? endpoint : `${endpoint}/${protocol.toLowerCase()}`
+export function nameService(service: VirtualService): string {
+  const { key, vip, port } = service
+  const isNamedMark = key.startsWith('FWM') && vip !== undefined && port !== undefined
+  return isNamedMark ? `${shortenKey(keyForClients(service))} (${key})` : shortenKey(key)
 }
 
 function servicesOf(statements: readonly Statement[]): VirtualService[] {

@@ -2,7 +2,7 @@ import { count, joinWords, plural } from '../../core/text.ts'
 import { Clients } from '../diagnose/clients.ts'
 import type { Graph } from '../diagnose/graph.ts'
 import type { ClusterFacts, VirtualService } from '../facts.ts'
-import { listTargets } from './clients.ts'
+import { describeUnconfirmed, listTargets } from './clients.ts'
 
 /** The sentence for a cluster without a fault. It counts only what was checked. */
 export function describeHealthy(facts: ClusterFacts, graph: Graph): string {
@@ -11,7 +11,8 @@ export function describeHealthy(facts: ClusterFacts, graph: Graph): string {
   const active = graph.holders.ofAny(layout)
   const isStandby = isOneHost && active.length === 0 && (views[0]?.instances?.length ?? 0) > 0
   const held = count(vips.filter(vip => graph.holders.of(vip).length > 0).length, 'VIP')
-  const { asked } = new Clients(facts, graph)
+  const clients = new Clients(facts, graph)
+  const { asked, unconfirmed } = clients
   const parts = [
     ...(isStandby ? ['it is BACKUP'] : []),
     ...(active.length === 0
@@ -19,9 +20,10 @@ export function describeHealthy(facts: ClusterFacts, graph: Graph): string {
       : [`${isOneHost ? 'it' : joinWords(active)} ${plural(active.length, 'holds', 'hold')} ${held}`]),
     ...(isOneHost ? describeOwnServices(facts) : describeAnswers([...asked], facts, graph)),
   ]
-  const unasked = isOneHost ? [] : services.filter(each => !asked.has(each))
+  const unasked = isOneHost ? [] : services.filter(each => !asked.has(each) && !unconfirmed.has(each))
   const rest = unasked.length === 0 ? '' : `, but no request was sent to ${listTargets(unasked)}`
-  return (parts.join(', and ') || `${count(reports.length, 'check')} found no problem`) + rest
+  const doubt = unconfirmed.size === 0 ? '' : `. ${describeUnconfirmed(clients)}`
+  return (parts.join(', and ') || `${count(reports.length, 'check')} found no problem`) + rest + doubt
 }
 
 function describeAnswers(

@@ -1,5 +1,7 @@
 /** Sentences about the services that the directors serve themselves. */
+
 import { isUntested, type Readiness } from '../../checks/lvs-realserver/on-director/readiness.ts'
+import { shortenKey } from '../../core/service.ts'
 import { joinWords, plural, shorten, withVerb } from '../../core/text.ts'
 import type { Graph } from '../diagnose/graph.ts'
 import { findStandbyAnswer } from '../diagnose/standby-answers.ts'
@@ -134,5 +136,5 @@ export function describeReservation(facts: ClusterFacts, graph: Graph): string {
 }
 
 function listKeys(services: readonly { readonly key: string }[]): string {
-  return joinWords([...new Set(services.map(({ key }) => key.replace('TCP ', '')))], 3)
+  return joinWords([...new Set(services.map(({ key }) => shortenKey(key)))], 3)
 }

@@ -1,4 +1,4 @@
-import type { ClusterFacts, VirtualService } from '../facts.ts'
+import type { ClusterFacts, Report, VirtualService } from '../facts.ts'
 import type { Graph } from './graph.ts'
 import type { Incident } from './incidents.ts'
 import type { Statement } from './statements.ts'
@@ -20,12 +20,17 @@ export interface Harm {
 export class Clients {
   /** The services that were asked through their VIP, with or without success. */
   readonly asked: ReadonlySet<VirtualService>
+  /** These got a datagram that needs no answer, and sent none. They may be up or down, so `asked` lacks them. */
+  readonly unconfirmed: ReadonlySet<VirtualService>
   readonly #targets: readonly Target[]
   readonly #vipsWithoutCheck: ReadonlySet<string>
 
   constructor({ layout, reports }: ClusterFacts, { index }: Graph) {
     const results = reports.filter(({ check }) => check === 'check_vip_service')
-    this.asked = new Set(results.flatMap(report => index.serviceOf(report) ?? []))
+    const listServices = (some: readonly Report[]) =>
+      new Set(some.flatMap(each => index.serviceOf(each) ?? []))
+    this.asked = listServices(results.filter(each => !isUnconfirmed(each)))
+    this.unconfirmed = listServices(results).difference(this.asked)
     const listOthers = (services: Iterable<VirtualService>) =>
       new Set(layout.vips).difference(new Set([...services].map(({ vip }) => vip)))
     this.#targets = [...layout.services, ...listOthers(layout.services)]
@@ -78,6 +83,12 @@ export class Clients {
     if (services?.size) return [...services]
     return vips?.size ? this.#targets.filter(target => vips.has(vipOf(target) ?? '')) : this.#targets
   }
+}
+
+/** A datagram was not refused, but not answered either. Only --no-reply-needed is OK without a response time. */
+export function isUnconfirmed({ protocol, state, metrics }: Report): boolean {
+  const isUntimed = metrics.some(({ label, value }) => label === 'time' && value === undefined)
+  return protocol === 'UDP' && state === 'OK' && isUntimed
 }
 
 export function vipOf(target: Target): string | undefined {

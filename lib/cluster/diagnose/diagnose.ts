@@ -14,6 +14,7 @@ import { listSteps, type NextStep } from '../describe/steps.ts'
 import { adviseOnServices, describeLack } from '../describe/unchecked-services.ts'
 import { describeVacancy } from '../describe/vacancy.ts'
 import type { ClusterFacts } from '../facts.ts'
+import { isUnconfirmed } from './clients.ts'
 import { findFilteredAdverts } from './filtered-adverts.ts'
 import { joinFlapping } from './flapping.ts'
 import { correctRoles } from './floating-roles.ts'
@@ -155,7 +156,7 @@ function addHealthCheck(cause: Cause, facts: ClusterFacts, graph: Graph): Cause 
 
 /** At night, this decides how urgent it is. */
 function describeServices({ reports }: ClusterFacts, causes: readonly Cause[]): string[] {
-  const services = reports.filter(({ check }) => check === 'check_vip_service')
+  const services = reports.filter(each => each.check === 'check_vip_service' && !isUnconfirmed(each))
   const answer = services.every(({ problems }) => problems.every(({ rule }) => rule === 'realserver-failed'))
   if (causes.length === 0 || services.length === 0 || !answer || causes.some(({ hurtsUsers }) => hurtsUsers))
     return []
