@@ -160,6 +160,8 @@ export function findBlindSpot(arena: Arena, event: Happening): Doubt | undefined
   // After a reload, keepalived miscounts the faults of such an instance, and nothing shows that.
   if ((event.kind === 'fails' || event.kind === 'recovers') && seats.some(isMiscounted))
     return notModelled(event.director, 'a script with weight 0 reverse')
+  if (event.kind === 'starts' && seats.some(seat => seat.director === event.director && racesWithDelay(seat)))
+    return notModelled(event.director, 'priority 255 with a delay at the start')
   const model =
     event.kind === 'reloads'
       ? event.model
@@ -172,6 +174,14 @@ export function findBlindSpot(arena: Arena, event: Happening): Doubt | undefined
       `unicast after multicast on one interface (keepalived ${model.global.version} may crash)`,
     )
   return blindSpots.getOrInsertComputed(arena, findUnmodelled)
+}
+
+/** The first timer of the instance expires together with the delay. If it wins, the VIPs are bound up to two adverts later. */
+function racesWithDelay(seat: Seat): boolean {
+  const { state, priority } = seat.instance
+  const { startup = 0, afterBoot = 0 } = seat.host.model.global.delays ?? {}
+  const isEager = state.value === 'MASTER' && priority.value === owner
+  return isEager && startup + afterBoot > 0 && findTraits(seat, {}).isDeafWhileDelayed
 }
 
 /** With AH, keepalived rejects an old sequence number. A director that does not hear the other one cannot learn the new one. */

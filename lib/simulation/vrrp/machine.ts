@@ -245,14 +245,8 @@ export function change(
   } else if (unit[0]?.role === 'FAULT' && !unit.some(({ condition }) => condition.isWaiting)) {
     const isEager = unit.every(({ wants }) => wants)
     for (const node of unit) node.masterInterval = node.settings.interval
-    if (isEager && machine.now >= unit[0].deafUntil) takeOver(machine, unit)
-    else {
-      for (const node of unit) {
-        enter(machine, node, 'BACKUP')
-        // It is MASTER, but binds its VIPs only with its first advert after the delay.
-        if (isEager) Object.assign(node, { wants: true, due: node.deafUntil + node.settings.interval })
-      }
-    }
+    if (isEager) takeOver(machine, unit)
+    else for (const node of unit) enter(machine, node, 'BACKUP')
   }
 }
 

@@ -8,7 +8,7 @@ import type { Seat } from './layout.ts'
 import { boot, type Condition, change, end, type Machine, type Node, type Role } from './machine.ts'
 import { type Effect, findEffect } from './priority.ts'
 import { findTrackers, keyOf, type Reading } from './trackers.ts'
-import { listActive, read, reportOf, toCondition } from './world.ts'
+import { listActive, read, reportOf, runsScript, toCondition } from './world.ts'
 
 /** An event, the start of all directors at once, or only the passing of time. */
 export type Happening = Event | { readonly kind: 'all start' | 'nothing'; readonly director?: undefined }
@@ -188,8 +188,8 @@ function weighBooted(
   forebears: Plan['forebears'],
 ): Condition {
   const { world } = before
-  const loaded = forebears && findTrackers(reportOf(world.reports, seat).director.model)
-  const waits = loaded === undefined || !findTraits(seat, world.assumption).trustsNewScripts
+  const isReload = forebears !== undefined
+  const waits = !isReload || !findTraits(seat, world.assumption).trustsNewScripts
   let isWaiting = false
   const watches = listActive(world, seat)
   const effects = watches.map((watch): Effect => {
@@ -201,7 +201,7 @@ function weighBooted(
       weight: watch.isReversed ? 0 - watch.weight : watch.weight,
       isReversed: undefined,
     }
-    if (loaded?.get(keyOf(watch))?.isUsed) return findEffect(forward, reading)
+    if (isReload && runsScript(world, seat, keyOf(watch))) return findEffect(forward, reading)
     if (hasAnswers) return findEffect(watch, reading)
 
     isWaiting ||= waits && watch.weight === 0

@@ -79,7 +79,24 @@ export function listActive({ assumption }: World, seat: Seat): readonly Watch[] 
   return assumption.dropsScripts ? all.filter(each => !isDroppable(seat, each)) : all
 }
 
-export function isDroppable({ instance, host }: Seat, { kind, weight, isOfGroup }: Watch): boolean {
+/** keepalived only runs a script if some instance of the loaded file uses it. */
+export function runsScript({ reports: all, assumption }: World, seat: Seat, key: string): boolean {
+  const { model } = reportOf(all, seat).director
+  if (!findTrackers(model).get(key)?.isUsed) return false
+  return (
+    !assumption.dropsScripts ||
+    model.instances.some(instance =>
+      listWatches(instance).some(
+        each => keyOf(each) === key && !each.ignoredFor && !isDroppable({ instance, host: { model } }, each),
+      ),
+    )
+  )
+}
+
+export function isDroppable(
+  { instance, host }: { readonly instance: Seat['instance']; readonly host: Pick<Director, 'model'> },
+  { kind, weight, isOfGroup }: Watch,
+): boolean {
   const { version } = host.model.global
   const isAffected = instance.candidate?.group !== undefined || instance.priority.value === 255
   return (

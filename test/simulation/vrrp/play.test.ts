@@ -29,6 +29,15 @@ function blame(situation: Situation, event: Event): string {
 }
 
 describe('times', () => {
+  test('2.1.5 has dropped the script of a sync group, so a reload without the group waits for it', () => {
+    const pair = start(grouped('', tracking, ''), '2.1.5')
+    // The standby proves the bug: its script fails, and it is not in FAULT state.
+    const proved = alter(pair, 'lvs2', { failing: [check] })
+    const event = reload('lvs1', `${script()} ${instance(150, tracking)} ${instance(150, '', 2)}`, '2.1.5')
+    expect(follow(proved, event)?.vacant).toEqual({ least: 3.42, most: 3.45 })
+    expect(follow(pair, event)?.vacant).toEqual({ least: 0, most: 3.45 })
+  })
+
   test.each<[string, string[], Event, object]>([
     ['a death costs three adverts and the skew', plain, dies, { vacant: { least: 2.61, most: 3.64 } }],
     [
@@ -327,6 +336,15 @@ describe('doubts', () => {
     [
       'a start of 2.1.5 with unicast after multicast',
       start([instance(150) + instance(150, 'unicast_peer { 192.0.2.2 }', 2)], '2.1.5'),
+      { kind: 'starts', director: 'lvs1' },
+      'not modelled',
+    ],
+    [
+      'a delayed start of 2.4.3 with priority 255',
+      start(
+        [`global_defs { vrrp_startup_delay 2 } ${instance(255, 'state MASTER')}`, instance(100)],
+        '2.4.3',
+      ),
       { kind: 'starts', director: 'lvs1' },
       'not modelled',
     ],
