@@ -1,18 +1,24 @@
+import { dnsDeclined, dnsOptions, validateDns } from '../lib/checks/vip-service/dns/options.ts'
 import { httpDeclined, httpOptions, validateHttp } from '../lib/checks/vip-service/http/options.ts'
-import { judgeHttpService, judgeTcpService } from '../lib/checks/vip-service/judge.ts'
+import {
+  judgeDnsService,
+  judgeHttpService,
+  judgeTcpService,
+  judgeUdpService,
+} from '../lib/checks/vip-service/judge.ts'
 import { serviceRules } from '../lib/checks/vip-service/rules.ts'
 import { tcpDeclined, tcpOptions, validateTcp } from '../lib/checks/vip-service/tcp/options.ts'
+import { udpDeclined, udpOptions, validateUdp } from '../lib/checks/vip-service/udp/options.ts'
 import { type Check, defineMode } from '../lib/runtime/check.ts'
 import { mainOf } from '../lib/runtime/main.ts'
 
 export const check: Check = {
   name: 'check_vip_service',
   service: 'VIP SERVICE',
-  summary: 'The service behind a VIP answers over TCP or HTTP(S), through the VIP and on each real server',
+  summary: 'An HTTP(S), TCP, DNS or UDP service answers through the VIP and on each real server',
   reads: ['connections', 'secrets'],
   rules: serviceRules,
   remedies: async () => (await import('../lib/checks/vip-service/remedies.ts')).serviceRemedies,
-  unsupported: { udp: 'UDP is not supported yet: use --tcp, or remove --udp for HTTP' },
   modes: [
     defineMode({
       flag: 'http',
@@ -55,6 +61,57 @@ export const check: Check = {
       gather: async (...given) =>
         (await import('../lib/checks/vip-service/tcp/gather.ts')).gatherTcp(...given),
       judge: judgeTcpService,
+    }),
+    defineMode({
+      flag: 'dns',
+      since: '0.10.0',
+      options: dnsOptions,
+      positional: 'hostname',
+      declined: dnsDeclined,
+      examples: [
+        {
+          argv: ['--dns', '-H', '192.0.2.10', '-l', 'www.example.com', '-a', '192.0.2.80'],
+          about: 'The address of a name, from the name server on the VIP.',
+        },
+        {
+          argv: [
+            ...['--dns', '-H', '192.0.2.10', '-l', 'example.com', '-T', 'SOA', '--transport', 'both'],
+            ...['--connections', '20', '--realserver', '192.0.2.11', '--realserver', '192.0.2.12'],
+          ],
+          about: 'Over UDP and TCP: from twenty source ports through the VIP, and at each real server.',
+        },
+        {
+          argv: ['--dns', '-H', '192.0.2.10', '--config', '/etc/keepalived/keepalived.conf'],
+          about: 'The question of the DNS_CHECK, through the VIP and at each real server.',
+        },
+      ],
+      validate: validateDns,
+      isLight: ({ config }) => config === undefined,
+      gather: async (...given) =>
+        (await import('../lib/checks/vip-service/dns/gather.ts')).gatherDns(...given),
+      judge: judgeDnsService,
+    }),
+    defineMode({
+      flag: 'udp',
+      since: '0.10.0',
+      options: udpOptions,
+      positional: 'hostname',
+      declined: udpDeclined,
+      examples: [
+        {
+          argv: ['--udp', '-H', '192.0.2.10', '-p', '7000', '-s', 'ping', '-e', 'pong'],
+          about: 'One datagram, and the expected answer.',
+        },
+        {
+          argv: ['--udp', '-H', '192.0.2.10', '-p', '7000', '--config', '/etc/keepalived/keepalived.conf'],
+          about: 'The datagram of the UDP_CHECK, through the VIP and to each real server.',
+        },
+      ],
+      validate: validateUdp,
+      isLight: ({ config }) => config === undefined,
+      gather: async (...given) =>
+        (await import('../lib/checks/vip-service/udp/gather.ts')).gatherUdp(...given),
+      judge: judgeUdpService,
     }),
   ],
 }

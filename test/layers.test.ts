@@ -67,6 +67,7 @@ const pure = [
   'yaml',
   'zod',
   'node-netstat',
+  'dns-packet',
 ]
 
 /** These files may do I/O. probe/host may not: it uses the probes, as the checks do. */

@@ -1,7 +1,7 @@
 import { parseAddress } from './address.ts'
 
 /** The bytes of an address; undefined if the text is not an address. Ignores a zone index. */
-function bytesOf(text: string): number[] | undefined {
+export function bytesOf(text: string): number[] | undefined {
   const address = parseAddress(text)
   if (address === undefined) return undefined
   if (address.family === 4) return address.text.split('.').map(Number)

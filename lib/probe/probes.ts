@@ -11,6 +11,7 @@ import type { HttpRequest } from './http/request.ts'
 import type { PingReply, PingRequest } from './net/ping.ts'
 import type { TcpReply, TcpRequest } from './net/tcp.ts'
 import type { UdpRequest } from './net/udp.ts'
+import type { ExchangeReply, ExchangeRequest } from './net/udp-exchange.ts'
 import type { Outcome } from './outcome.ts'
 import type { CommandOutcome } from './programs/command.ts'
 import type { Reader } from './programs/keepalived-version.ts'
@@ -22,8 +23,10 @@ export interface Probes {
   ping(request: PingRequest, deadline: Deadline): Promise<Outcome<PingReply>>
   /** Opens a TCP connection, with TLS if requested, sends and receives. */
   tcp(request: TcpRequest, deadline: Deadline): Promise<Outcome<TcpReply>>
-  /** Sends one UDP datagram, and returns the first answer. */
+  /** Sends one UDP datagram as a health check does, and returns the first answer. */
   udp(request: UdpRequest, deadline: Deadline): Promise<Outcome<Buffer>>
+  /** Repeats a UDP datagram as a client does, and also sees answers from other addresses. */
+  udpExchange(request: ExchangeRequest, deadline: Deadline): Promise<Outcome<ExchangeReply>>
   /** Sends one HTTP request on a new connection. */
   http(request: HttpRequest, deadline: Deadline): Promise<Outcome<HttpReply>>
   command(program: string, argv: readonly string[], deadline: Deadline): Promise<CommandOutcome>

@@ -9,6 +9,7 @@ export const world: Probes = {
   ping: async (...asked) => (await import('../probe/net/ping.ts')).ping(...asked),
   tcp: async (...asked) => (await import('../probe/net/tcp.ts')).converse(...asked),
   udp: async (...asked) => (await import('../probe/net/udp.ts')).askByUdp(...asked),
+  udpExchange: async (...asked) => (await import('../probe/net/udp-exchange.ts')).exchange(...asked),
   http: async (...asked) => (await import('../probe/http/http.ts')).request(...asked),
   command: async (program, argv, deadline) =>
     program === 'sudo'

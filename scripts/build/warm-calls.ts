@@ -43,6 +43,8 @@ export const warmCalls: Readonly<Record<string, readonly string[]>> = {
     '--tcp -H 127.0.0.1 -p PORT -w 1 -c 2 -t 5',
     '--tcp -H 127.0.0.1 -p PORT -s hello -t 5',
   ],
+  'check_vip_service --dns': ['--dns -H 127.0.0.1 -p PORT -l example.com --transport both -t 0.5'],
+  'check_vip_service --udp': ['--udp -H 127.0.0.1 -p PORT -s hello -t 0.5'],
   'lvs-checks status': ['status --site SITE --check-nrpe /bin/false -t 5'],
   'lvs-checks ssh-command': agentCalls.map(
     call => `ssh-command --allow config=CONFIG --allow table=TABLE < check_lvs_cluster ${call}`,

@@ -12,6 +12,7 @@ export function probesThat(act: () => Promise<Outcome<never>>, environment?: () 
     ping: act,
     tcp: act,
     udp: act,
+    udpExchange: act,
     http: act,
     command: act,
     findProgram: act,

@@ -1,8 +1,20 @@
 import type { Flaw } from '../../parsers/http/flaws.ts'
+import type { Model } from '../../parsers/keepalived/model.ts'
 import type { FirstHop } from '../../probe/host/first-hop.ts'
 import type { OwnAddress } from '../../probe/host/own-address.ts'
 import type { ConnectionFacts } from '../../probe/net/connection-facts.ts'
 import type { Failure } from '../../probe/outcome.ts'
+
+/** The service to ask. */
+export interface AskedService {
+  /** The VIP, or its name. */
+  readonly host: string
+  readonly port: number
+  /** Default: TCP. */
+  readonly protocol?: 'TCP' | 'UDP'
+  /** The content of --config, if it has been read already. */
+  readonly model?: Model
+}
 
 /** The answers of a service: through its VIP, and directly from its real servers. */
 export interface ServiceFacts<Attempt> {

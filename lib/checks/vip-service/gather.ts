@@ -7,7 +7,7 @@ import { resolve } from '../../probe/net/resolve.ts'
 import { waitAtMost } from '../../probe/pause.ts'
 import type { Probes } from '../../probe/probes.ts'
 import { chosenFamily } from '../../runtime/cli/common.ts'
-import { type Conversation, isUnheard, type ServiceFacts } from './facts.ts'
+import { type AskedService, type Conversation, isUnheard, type ServiceFacts } from './facts.ts'
 import type { ServiceOptions } from './options.ts'
 import { listRealServers } from './real-servers/gather.ts'
 import { findOwnVip } from './vip/gather.ts'
@@ -29,17 +29,17 @@ const sampledCertificates = 3
  */
 export async function askService<Attempt extends Conversation>(
   options: ServiceOptions,
-  place: Pick<Target, 'host' | 'port'>,
+  service: AskedService,
   probes: Probes,
   deadline: Deadline,
   ask: Ask<Attempt>,
-  readCertificate: Ask<Attempt>,
+  readCertificate: Ask<Attempt> = ask,
 ): Promise<ServiceFacts<Attempt>> {
-  const vip = { ...place, family: chosenFamily(options) }
-  const listed = await listRealServers(options, vip, probes, deadline)
+  const vip = { host: service.host, port: service.port, family: chosenFamily(options) }
+  const listed = await listRealServers(options, service, probes, deadline)
   if (!listed.ok) return { problem: listed, vip: [], realServers: [] }
   // First, because a silent VIP takes all the time.
-  const own = await findOwnVip(vip, probes, deadline)
+  const own = await findOwnVip(vip, service.protocol ?? 'TCP', probes, deadline)
   const total = options.connections + listed.value.length
   const askServer = ({ host, port = vip.port }: Endpoint, until: Deadline) =>
     ask({ ...vip, host, port }, until, total)

@@ -1,11 +1,15 @@
 import { familyOf, parseAddress } from '../../core/address.ts'
 import { formatEndpoint, parseEndpoint } from '../../core/endpoint.ts'
-import { type About, type Finding, override } from '../../core/finding.ts'
+import { type About, type Finding, group, override } from '../../core/finding.ts'
+import { say } from '../../core/phrase.ts'
 import { formatService } from '../../core/service.ts'
-import type { Target } from '../../probe/net/connection.ts'
-import { blameOwnHost } from '../vip-ping/judge-own-host.ts'
+import { blameOwnHost, isUnclaimed } from '../vip-ping/judge-own-host.ts'
 import type { Verdict } from './connection/judge.ts'
+import type { DnsFacts } from './dns/facts.ts'
+import { judgeDns } from './dns/judge.ts'
+import { type DnsGiven, nameServerOf } from './dns/options.ts'
 import {
+  type AskedService,
   type Conversation,
   type HttpAttempt,
   isUnheard,
@@ -16,35 +20,80 @@ import { judgeHttp } from './http/judge.ts'
 import { adviseOnFlaws } from './http/judge-flaws.ts'
 import type { HttpGiven } from './http/options.ts'
 import { addressOf, portOf } from './http/request.ts'
+import type { ServiceOptions } from './options.ts'
 import { judgeRealServers } from './real-servers/judge.ts'
 import { report } from './rules.ts'
 import { judgeTcp } from './tcp/judge.ts'
 import { type TcpGiven, vipOf } from './tcp/options.ts'
 import { judgeSample, judgeSamples } from './tls/judge/old-certificates.ts'
+import type { UdpFacts } from './udp/facts.ts'
+import { judgeUdp } from './udp/judge.ts'
+import { nameCommonCause } from './udp/judge-datagrams.ts'
+import type { UdpGiven } from './udp/options.ts'
 import { judgeConnections } from './vip/judge/connections.ts'
 import { adviseNext, judgeOwnVip, nameCause, reportOwnNetwork } from './vip/judge/way.ts'
+import { withoutTls } from './without-tls.ts'
 
 /** The verdict on an HTTP service, asked through its VIP and at its real servers. */
 export function judgeHttpService(facts: ServiceFacts<HttpAttempt>, options: HttpGiven): Finding {
   const vip = { host: addressOf(options), port: portOf(options) }
   const about = describeService(vip, facts)
-  return adviseOnFlaws(judgeService(vip, facts, options, judgeHttp), facts, about)
+  return adviseOnFlaws(judgeService(vip, facts, options, judgeHttp, judgeSample), facts, about)
 }
 
 /** The same for a TCP service. */
 export function judgeTcpService(facts: ServiceFacts<TcpAttempt>, options: TcpGiven): Finding {
-  return judgeService(vipOf(options), facts, options, judgeTcp)
+  return judgeService(vipOf(options), facts, options, judgeTcp, judgeSample)
 }
 
-function judgeService<Attempt extends Conversation, Options extends HttpGiven | TcpGiven>(
-  { host, port }: Target,
+/** The same for a UDP service. */
+export function judgeUdpService(facts: UdpFacts, options: UdpGiven): Finding {
+  const { healthCheck, firstHop } = facts
+  const expected = { ...withoutTls(options), healthCheck, isVipUnclaimed: isUnclaimed(firstHop) }
+  return judgeService({ ...vipOf(options), protocol: 'UDP' }, facts, expected, judgeUdp)
+}
+
+/** The same for a name server. Over UDP and TCP, it is two virtual servers. */
+export function judgeDnsService(facts: DnsFacts, options: DnsGiven): Finding {
+  const expected = { ...withoutTls(options), question: facts.question }
+  const vip = nameServerOf(options)
+  const protocol = options.transport === 'tcp' ? 'TCP' : 'UDP'
+  const first = judgeService({ ...vip, protocol }, facts, expected, judgeDns)
+  if (facts.overTcp === undefined) return first
+  const udp = nameProtocol('UDP', first)
+  const tcp = nameProtocol('TCP', prefixLabels('tcp_', judgeService(vip, facts.overTcp, expected, judgeDns)))
+  const isWell = udp.state === 'OK' && tcp.state === 'OK'
+  const name = formatEndpoint(vip.host, vip.port)
+  return group(isWell ? say`over UDP and TCP, ${first.text}` : `${name} over UDP and TCP`, [udp, tcp])
+}
+
+function nameProtocol(protocol: string, finding: Finding): Finding {
+  const { kind, text, children } = finding
+  const named = kind === 'group' ? children.map(each => nameProtocol(protocol, each)) : children
+  return { ...finding, text: say`over ${protocol}, ${text}`, children: named }
+}
+
+function prefixLabels(prefix: string, finding: Finding): Finding {
+  return {
+    ...finding,
+    metrics: finding.metrics.map(each => ({ ...each, label: prefix + each.label })),
+    children: finding.children.map(each => prefixLabels(prefix, each)),
+  }
+}
+
+type Judge<Attempt, Options> = (attempt: Attempt, options: Options, about: About) => Verdict
+
+/** @param judgeCertificate for the connections that only read the certificate */
+function judgeService<Attempt extends Conversation, Options extends ServiceOptions>(
+  service: AskedService,
   facts: ServiceFacts<Attempt>,
   options: Options,
-  judge: (attempt: Attempt, options: Options, about: About) => Verdict,
+  judge: Judge<Attempt, Options>,
+  judgeCertificate: Judge<Attempt, Options> = judge,
 ): Finding {
   const { problem, vip: throughVip, realServers, skipped, certificates = [], own, firstHop } = facts
-  const about = describeService({ host, port }, facts)
-  const vip = { name: formatEndpoint(host, port), about }
+  const about = describeService(service, facts)
+  const vip = { name: formatEndpoint(service.host, service.port), about }
   if (problem !== undefined)
     return report('cannot-ask', `${vip.name} was not asked: ${problem.text}`, {
       about,
@@ -62,10 +111,15 @@ function judgeService<Attempt extends Conversation, Options extends HttpGiven | 
     const verdict = judge(each, options, { host: address, ...about, realServers: [address] })
     return { name: each.endpoint, address, ...judgeAttempt(each, verdict) }
   })
-  const isRefused = throughVip.every(({ trouble }) => trouble?.kind === 'refused')
-  const way = { isUnheard: throughVip.every(isUnheard), isRefused, firstHop }
-  const connected = judgeConnections(vip, asked, options, adviseNext(vip.name, asked, way, options))
-  const samples = certificates.map(each => judgeAttempt(each, judgeSample(each, options, about)))
+  const isUdp = service.protocol === 'UDP'
+  const refusals = throughVip.filter(({ trouble }) => trouble?.kind === 'refused').length
+  const isAllUnheard = throughVip.every(isUnheard)
+  // Linux limits the rate of its ICMP errors, so a closed UDP port refuses only some datagrams.
+  const isRefused = refusals === throughVip.length || (isUdp && isAllUnheard && refusals > 0)
+  const way = { isUnheard: isAllUnheard, isRefused, firstHop, isUdp }
+  const counted = judgeConnections(vip, asked, options, adviseNext(vip.name, asked, way, options))
+  const connected = isUdp ? nameCommonCause(vip, counted, asked) : counted
+  const samples = certificates.map(each => judgeAttempt(each, judgeCertificate(each, options, about)))
   const answered = judgeSamples(vip, connected, asked, samples, options)
   const blame = blameOwnHost(firstHop)
   if (blame !== undefined) return reportOwnNetwork(blame, answered, direct, about)
@@ -74,11 +128,14 @@ function judgeService<Attempt extends Conversation, Options extends HttpGiven | 
   return judgeRealServers({ ...vip, finding, verdicts: asked, ...way }, direct, options, skipped)
 }
 
-function describeService({ host, port }: Target, { vip, own, firstHop }: ServiceFacts<Conversation>): About {
+function describeService(
+  { host, port, protocol = 'TCP' }: AskedService,
+  { vip, own, firstHop }: ServiceFacts<Conversation>,
+): About {
   const address = findAddress(host, vip, own?.address ?? firstHop?.address)
   const service = formatService({
     kind: 'address',
-    protocol: 'TCP',
+    protocol,
     family: familyOf(address),
     address,
     port,

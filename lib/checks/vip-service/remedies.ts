@@ -1,10 +1,12 @@
 import type { Remedies } from '../../core/remedy.ts'
 import { connectionRemedies } from './connection/remedies.ts'
+import { dnsRemedies } from './dns/remedies.ts'
 import { httpRemedies } from './http/remedies.ts'
 import { realServerRemedies } from './real-servers/remedies.ts'
 import type { serviceRules } from './rules.ts'
 import { tcpRemedies } from './tcp/remedies.ts'
 import { tlsRemedies } from './tls/remedies.ts'
+import { udpRemedies } from './udp/remedies.ts'
 import { vipRemedies } from './vip/remedies.ts'
 
 /** From each alarm of check_vip_service to its remedy. */
@@ -12,6 +14,8 @@ export const serviceRemedies = {
   ...connectionRemedies,
   ...httpRemedies,
   ...tcpRemedies,
+  ...udpRemedies,
+  ...dnsRemedies,
   ...tlsRemedies,
   ...vipRemedies,
   ...realServerRemedies,

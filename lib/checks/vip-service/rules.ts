@@ -1,10 +1,12 @@
 import { makeReporter } from '../../core/finding.ts'
 import type { Rules } from '../../core/rule.ts'
 import { connectionRules } from './connection/rules.ts'
+import { dnsRules } from './dns/rules.ts'
 import { httpRules } from './http/rules.ts'
 import { realServerRules } from './real-servers/rules.ts'
 import { tcpRules } from './tcp/rules.ts'
 import { tlsRules } from './tls/rules.ts'
+import { udpRules } from './udp/rules.ts'
 import { vipRules } from './vip/rules.ts'
 
 /** All rules of check_vip_service. */
@@ -12,6 +14,8 @@ export const serviceRules = {
   ...connectionRules,
   ...httpRules,
   ...tcpRules,
+  ...udpRules,
+  ...dnsRules,
   ...tlsRules,
   ...vipRules,
   ...realServerRules,

@@ -1,5 +1,5 @@
 import { parseAddress } from '../../core/address.ts'
-import type { Service } from '../../core/service.ts'
+import type { Protocol, Service } from '../../core/service.ts'
 import type { VirtualServer } from './model.ts'
 import { fromBits, toBits } from './values/address.ts'
 
@@ -26,9 +26,16 @@ export function* servicesOf({ targets, protocol }: Fronts): Generator<Service> {
 }
 
 /** Whether a virtual server has this service. Its ranges may be too large to go through. */
-export function servesTcp({ targets, protocol }: Fronts, host: string, port: number): boolean {
+export function serves(
+  { targets, protocol }: Fronts,
+  {
+    host,
+    port,
+    protocol: asked,
+  }: { readonly host: string; readonly port: number; readonly protocol: Protocol },
+): boolean {
   const address = parseAddress(host)
-  if (protocol !== 'TCP' || address === undefined || host.includes('%')) return false
+  if (protocol !== asked || address === undefined || host.includes('%')) return false
   const bits = toBits(address.text)
   return targets.some(
     target =>

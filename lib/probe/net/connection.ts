@@ -7,7 +7,7 @@ import { codeOf } from '../system-error.ts'
 import type { Connection, ConnectionFacts } from './connection-facts.ts'
 import { watchOwnDrops } from './own-drops.ts'
 import type { ProxyVersion } from './proxy-header.ts'
-import { resolve } from './resolve.ts'
+import { tryEachAddress } from './resolve.ts'
 import { type SilenceWatch, silentSeconds, watchSilence } from './silence.ts'
 import { explainSocketError, noAnswer, noAnswerWithin } from './socket-error.ts'
 import type { TlsRequest } from './tls.ts'
@@ -28,18 +28,9 @@ export interface Target {
 /**
  * Opens a connection, and TLS over it if the target asks for TLS. If the certificate cannot be trusted, the result is
  * a failure of kind `untrusted`, and nothing has been sent.
- * As in check_tcp: if an address of the host refuses or is unreachable, the next one is tried.
  */
-export async function connect(target: Target, deadline: Deadline): Promise<Outcome<Connection>> {
-  const addresses = await resolve(target.host, target.family, deadline)
-  if (!addresses.ok) return addresses
-  let last: Failure = failure('unresolved', 'the name has no address')
-  for (const address of addresses.value) {
-    const attempt = await connectTo(address, target, deadline)
-    if (attempt.ok || !['refused', 'unreachable'].includes(attempt.kind)) return attempt
-    last = attempt
-  }
-  return last
+export function connect(target: Target, deadline: Deadline): Promise<Outcome<Connection>> {
+  return tryEachAddress(target, deadline, address => connectTo(address, target, deadline))
 }
 
 /** A closed socket stays in memory until a full collection. Without its listeners, the rest of the check does not. */

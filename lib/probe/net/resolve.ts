@@ -2,7 +2,7 @@ import { look } from '../../core/action.ts'
 import { parseAddress } from '../../core/address.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { type Deadline, raceDeadline } from '../deadline.ts'
-import { failure, type Outcome, success } from '../outcome.ts'
+import { type Failure, failure, type Outcome, success } from '../outcome.ts'
 
 /**
  * The addresses of a host, in the order of the system's resolver. For an address, that address itself.
@@ -19,6 +19,23 @@ export async function resolve(
     return failure('unresolved', `not an IPv${family} address`)
   }
   return lookUpOnce(host, family, deadline)
+}
+
+/** As in check_tcp: if an address of the host refuses or is unreachable, the next one is tried. */
+export async function tryEachAddress<T>(
+  { host, family }: { readonly host: string; readonly family?: 4 | 6 },
+  deadline: Deadline,
+  ask: (address: string) => Promise<Outcome<T>>,
+): Promise<Outcome<T>> {
+  const addresses = await resolve(host, family, deadline)
+  if (!addresses.ok) return addresses
+  let last: Failure = failure('unresolved', 'the name has no address')
+  for (const address of addresses.value) {
+    const attempt = await ask(address)
+    if (attempt.ok || !['refused', 'unreachable'].includes(attempt.kind)) return attempt
+    last = attempt
+  }
+  return last
 }
 
 type Addresses = Promise<Outcome<string[]>>

@@ -13,7 +13,7 @@ interface Target {
 /** Seconds after which a check in a hurry gives up a port that answers no connection at all. */
 export const silentSeconds = 4
 /** Milliseconds. A BACKUP takes the VIP of a dead MASTER within 3.6 s, but many kernels repeat a SYN after 3 s and then after 7 s. */
-const lastTryMs = 3_700
+export const lastTryMs = 3_700
 
 /** A connection that waits for its first answer. */
 export interface SilenceWatch {

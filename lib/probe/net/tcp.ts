@@ -22,6 +22,8 @@ export interface TcpRequest {
   readonly toEnd?: boolean
   /** Gets each part of the answer, and must not keep it. */
   readonly watch?: (part: Buffer) => void
+  /** Reading ends as soon as this is true. It is asked after `watch`. */
+  readonly isComplete?: () => boolean
   /** Sent one after the other, each after a line of the server. Their answers are `answers`. */
   readonly turns?: readonly string[]
   /** Sent before the connection is closed. */
@@ -149,6 +151,7 @@ async function listen(
       countGarbage(read.length)
       release(read)
       if (!toEnd && (all ? found.every(Boolean) : found.some(Boolean))) return settle(heard('found'))
+      if (request.isComplete?.()) return settle(heard('found'))
       if (kept.total >= maxBytes) return settle(heard('limit'))
       if (toEnd) return
       pausing?.stop()

@@ -7,10 +7,12 @@ import { check } from '../../../plugins/check_vip_service.ts'
 import { testScenarios } from '../../support/scenario.ts'
 import { httpGiven, tcpGiven } from '../../support/vip-service.ts'
 import { greeting, page, refused, secured, status, vip } from './attempts.ts'
+import { dnsScenarios } from './dns/scenarios.ts'
 import { httpScenarios } from './http/scenarios.ts'
 import { realServerScenarios } from './real-servers/scenarios.ts'
 import { tcpScenarios } from './tcp/scenarios.ts'
 import { tlsScenarios } from './tls/scenarios.ts'
+import { udpScenarios } from './udp/scenarios.ts'
 import { vipScenarios } from './vip/scenarios.ts'
 
 testScenarios(check, import.meta.dirname, {
@@ -19,6 +21,8 @@ testScenarios(check, import.meta.dirname, {
   ...vipScenarios,
   ...realServerScenarios,
   ...tlsScenarios,
+  ...udpScenarios,
+  ...dnsScenarios,
 })
 
 test('-r counts for the connections that only read the certificate too', () => {

@@ -1,8 +1,9 @@
-import { group, withoutMetrics } from '../../../core/finding.ts'
+import { type Finding, group, withoutMetrics } from '../../../core/finding.ts'
 import { say } from '../../../core/phrase.ts'
 import type { Failure, FailureKind } from '../../../probe/outcome.ts'
 import type { Conversation } from '../facts.ts'
 import type { HttpGiven } from '../http/options.ts'
+import type { ServiceOptions } from '../options.ts'
 import type { serverRules } from '../rules.ts'
 import { chosenStates, type TcpGiven } from '../tcp/options.ts'
 import { endOf, judgeCertificate } from '../tls/judge/certificate.ts'
@@ -22,30 +23,43 @@ const ruleOfFailure: Readonly<Record<FailureKind, keyof typeof serverRules>> = {
   unresolved: 'cannot-ask',
 }
 
-/** No usable answer: CRITICAL if the server is at fault, UNKNOWN if this host could not ask. Its certificate is judged too. */
-export function judgeFailure(
+/** No usable answer: CRITICAL if the server is at fault, UNKNOWN if this host could not ask. */
+export function reportFailure(
   server: Server,
-  attempt: Conversation,
-  { kind, text: reason, hint, code }: Failure,
-  options: HttpGiven | TcpGiven,
-): Verdict {
-  const { connection, firstConnection } = attempt
+  { connection }: Conversation,
+  { kind, text, hint, code }: Failure,
+  options: ServiceOptions & Partial<Pick<TcpGiven, 'refuse'>>,
+): Finding {
   const rule = code === undefined ? ruleOfFailure[kind] : 'cannot-ask'
-  const isChosen = rule === 'refused' && connection === undefined && 'refuse' in options
-  const [proxyAdvice, advice] = [adviseProxy(attempt, options), adviseTls(attempt, options) ?? hint]
-  const failed = server.report(rule, say`${server.name}: ${reason}`, {
-    state: isChosen ? chosenStates[options.refuse] : undefined,
-    actions: proxyAdvice ? [...proxyAdvice, ...(advice ?? [])].slice(0, 2) : advice,
+  const chosen = rule === 'refused' && connection === undefined ? options.refuse : undefined
+  return server.report(rule, say`${server.name}: ${text}`, {
+    state: chosen && chosenStates[chosen],
+    actions: hint,
     values: rule === 'no-answer' && connection !== undefined ? { isConnected: true } : undefined,
     metrics: [measureTime(options, undefined)],
   })
+}
+
+/** The same for a connection that may have TLS or the PROXY protocol. Its certificate is judged too. */
+export function judgeFailure(
+  server: Server,
+  attempt: Conversation,
+  trouble: Failure,
+  options: HttpGiven | TcpGiven,
+): Verdict {
+  const { connection, firstConnection } = attempt
+  const [proxyAdvice, advice] = [adviseProxy(attempt, options), adviseTls(attempt, options) ?? trouble.hint]
+  const hint = proxyAdvice ? [...proxyAdvice, ...(advice ?? [])].slice(0, 2) : advice
+  const failed = reportFailure(server, attempt, { ...trouble, hint }, options)
+  const reason = trouble.text
   const certificate = judgeCertificate(server, attempt, options)?.finding
   if (certificate === undefined) return { finding: failed, reason }
   const metrics = [...failed.metrics, ...certificate.metrics]
   // An expired certificate is untrusted too: that is one problem.
   const isExpired =
     firstConnection === undefined && connection?.tls !== undefined && endOf(connection.tls).daysLeft < 0
-  if (rule === 'certificate-untrusted' && isExpired) return { finding: { ...certificate, metrics }, reason }
+  if (failed.rule === 'certificate-untrusted' && isExpired)
+    return { finding: { ...certificate, metrics }, reason }
   if (certificate.state === 'OK') return { finding: { ...failed, metrics }, reason }
   const both = [failed, certificate].map(withoutMetrics)
   return { finding: group('the connection and its certificate', both, { metrics }), reason }

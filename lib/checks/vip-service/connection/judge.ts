@@ -15,6 +15,12 @@ export interface Verdict {
   readonly seconds?: number
   /** The certificate at the VIP or at the real server, if one was seen. */
   readonly tls?: TlsFacts
+  /** Over UDP: the answer came from this other endpoint. */
+  readonly answeredFrom?: string
+  /** Over UDP: so many datagrams were lost before the answer. */
+  readonly lost?: number
+  /** Over UDP: no answer came, and none is needed. */
+  readonly isSilent?: true
 }
 
 /** The verdict on a real server that was asked directly. */

@@ -11,7 +11,7 @@ export const connectionRules = {
     ...noService,
     stateOption: '-r',
     state: 'CRITICAL',
-    when: 'the server refused the connection or the TLS handshake',
+    when: 'the server refused the connection, the datagram or the TLS handshake',
   },
   unreachable: {
     ...noService,

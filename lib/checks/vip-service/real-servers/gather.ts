@@ -1,40 +1,84 @@
 import { fix } from '../../../core/action.ts'
 import { type Endpoint, formatEndpoint } from '../../../core/endpoint.ts'
 import { quote } from '../../../core/text.ts'
+import type { Model, Question, VirtualServer } from '../../../parsers/keepalived/model.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
 import { readModel } from '../../../probe/host/config-model.ts'
-import type { Target } from '../../../probe/net/connection.ts'
 import { failure, type Outcome, success } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'
+import type { AskedService } from '../facts.ts'
 import type { ServiceOptions } from '../options.ts'
 
-/**
- * The real servers to ask directly: those of --realserver, then those of the VIP in keepalived.conf, without repetition.
- * If the file has no virtual server with this VIP, the file or the VIP is wrong: that is a failure.
- */
+type ConfigChoice = Pick<ServiceOptions, 'config' | 'config-id'>
+
+/** The content of --config; undefined without this option. */
+export async function readOptionalModel(
+  { config, 'config-id': id }: ConfigChoice,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Outcome<Model | undefined>> {
+  return config === undefined ? success(undefined) : readModel(config, id, probes, deadline)
+}
+
+/** The real servers to ask directly: those of --realserver, then those of the VIP in keepalived.conf, without repetition. */
 export async function listRealServers(
-  options: Pick<ServiceOptions, 'realserver' | 'config' | 'config-id'>,
-  vip: Target,
+  options: ConfigChoice & Pick<ServiceOptions, 'realserver'>,
+  vip: AskedService,
   probes: Probes,
   deadline: Deadline,
 ): Promise<Outcome<readonly Endpoint[]>> {
   const { realserver, config } = options
   if (config === undefined) return success(realserver)
-  const model = await readModel(config, options['config-id'], probes, deadline)
+  const model = vip.model ? success(vip.model) : await readOptionalModel(options, probes, deadline)
   if (!model.ok) return model
-  const { servesTcp } = await import('../../../parsers/keepalived/services.ts')
-  const behind = model.value.virtualServers.filter(each => servesTcp(each, vip.host, vip.port))
-  if (behind.length === 0) {
-    const text = `${quote(config)} contains no virtual server ${formatEndpoint(vip.host, vip.port)} over TCP`
-    return failure('missing', text, [
-      fix('Use the address and the port of the virtual server, or remove --config'),
-    ])
-  }
-  const found = behind.flatMap(each =>
+  const behind = await findVirtualServers(options, { ...vip, model: model.value })
+  if (!behind.ok) return behind
+  const found = behind.value.flatMap(each =>
     each.realServers.map(({ address, port }) => ({ host: address, port: port || undefined })),
   )
   const known = new Map(
     [...realserver, ...found].map(each => [formatEndpoint(each.host, each.port ?? vip.port), each] as const),
   )
   return success([...known.values()])
+}
+
+/** If the file has no virtual server with this VIP, the file or the VIP is wrong: that is a failure. */
+async function findVirtualServers(
+  { config = '' }: ConfigChoice,
+  { host, port, protocol = 'TCP', model }: AskedService,
+): Promise<Outcome<readonly VirtualServer[]>> {
+  const { serves } = await import('../../../parsers/keepalived/services.ts')
+  const found = (model?.virtualServers ?? []).filter(each => serves(each, { host, port, protocol }))
+  if (found.length > 0) return success(found)
+  const text = `${quote(config)} contains no virtual server ${formatEndpoint(host, port)} over ${protocol}`
+  return failure('missing', text, [
+    fix('Use the address and the port of the virtual server, or remove --config'),
+  ])
+}
+
+/** The question of the first DNS_CHECK or UDP_CHECK of a service. A name server has the same zones over both protocols. */
+export async function findQuestion<Kind extends 'dns' | 'udp'>(
+  kind: Kind,
+  options: ConfigChoice,
+  vip: AskedService,
+): Promise<Outcome<Extract<Question, { kind: Kind }>>> {
+  const own = await findVirtualServers(options, vip)
+  if (!own.ok) return own
+  const other = await findVirtualServers(options, {
+    ...vip,
+    protocol: vip.protocol === 'UDP' ? 'TCP' : 'UDP',
+  })
+  const question = [...own.value, ...(kind === 'dns' && other.ok ? other.value : [])]
+    .flatMap(({ realServers }) => realServers)
+    // A health check on another port may speak another protocol.
+    .flatMap(({ checkers, port }) => checkers.filter(each => !each.port || each.port === (port || vip.port)))
+    .map(each => each.question)
+    .find((each): each is Extract<Question, { kind: Kind }> => each?.kind === kind)
+  if (question !== undefined) return success(question)
+  const text = `${quote(options.config ?? '')} contains no ${kind.toUpperCase()}_CHECK for this port`
+  return failure('missing', text, [
+    fix(
+      kind === 'dns' ? 'Name the question with -l NAME' : 'Name the datagram with -s TEXT or --send-hex HEX',
+    ),
+  ])
 }

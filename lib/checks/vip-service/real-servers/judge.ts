@@ -31,6 +31,9 @@ interface VipVerdict extends Way, VirtualService {
   readonly verdicts: readonly Verdict[]
 }
 
+/** These findings about the VIP need no comparison with real servers that work. */
+const selfExplaining: readonly (string | undefined)[] = ['wrong-source', 'datagrams-lost', 'unconfirmed']
+
 /** Compares the VIP with its real servers, asked directly: is the director at fault, or a real server? */
 export function judgeRealServers(
   vip: VipVerdict,
@@ -43,14 +46,17 @@ export function judgeRealServers(
   // A slow real server does not explain why connections are refused.
   const explains =
     vip.finding.state !== 'CRITICAL' || failing.some(({ finding }) => finding.state === 'CRITICAL')
+  const isSilent = [...vip.verdicts, ...realServers].some(each => each.isSilent)
+  const isExplained = failing.length === 0 && selfExplaining.includes(vip.finding.rule)
   const compared =
+    (isExplained ? vip.finding : undefined) ??
     judgeCertificates(vip.verdicts, realServers, vip.about) ??
-    compare(vip, explains ? failing : [], realServers.length - unasked.length, skipped)
+    compare(vip, explains ? failing : [], realServers.length - unasked.length, skipped, isSilent)
   const verdict = {
     ...compared,
     ...(!explains && failing.length > 0 && { values: { ...compared.values, doubtful: failing.length } }),
     children: [
-      vip.finding,
+      ...(isExplained ? vip.finding.children : [vip.finding]),
       ...realServers.map(({ name, finding, seconds }) => ({
         ...withoutMetrics(finding),
         metrics: [measureTime(limits, seconds, `${name}_time`)],
@@ -98,25 +104,33 @@ function reportFailing(
   })
 }
 
-/** One sentence about both, and where to look. */
+/** One sentence about both, and where to look. @param isSilent the service need not answer, and some server has not */
 function compare(
   vip: VipVerdict,
   failing: readonly RealServerVerdict[],
   asked: number,
   skipped: number,
+  isSilent: boolean,
 ): Finding {
   const verdict = vip.finding.state
   const [cause = vip.finding] = worstFirst(statementsOf(vip.finding))
   if (verdict === 'UNKNOWN') return { ...cause, metrics: [], details: [] }
   const all = asked === 2 ? 'both' : `${skipped > 0 ? 'the first' : 'all'} ${asked}`
   const every = asked === 1 ? 'the real server' : `${all} real servers`
-  const answers = `${every} ${plural(asked, 'answers', 'answer')} directly`
+  const answers = isSilent
+    ? 'no real server refuses the datagram'
+    : `${every} ${plural(asked, 'answers', 'answer')} directly`
   const some = failing.length === asked ? every : `${failing.length} of ${count(asked, 'real server')}`
   if (verdict === 'OK') {
     if (asked === 0) return state(verdict, vip.finding.text)
     if (failing.length === 0) return state(verdict, say`${vip.finding.text}, and ${answers}`)
     const isUsed = elsewhere(look('Check whether the director still uses it', 'ipvsadm -Ln'))
-    return reportFailing(`${vip.name} answers, but ${some}`, failing, vip.about, isUsed)
+    return reportFailing(
+      `${vip.name} ${isSilent ? 'does not refuse the datagram' : 'answers'}, but ${some}`,
+      failing,
+      vip.about,
+      isUsed,
+    )
   }
   const { name, verdicts } = vip
   const facts = {
@@ -128,7 +142,7 @@ function compare(
   const problem = verdicts.length === 1 ? cause.text : describeFailures(name, verdicts)
   const isPartly = verdicts.some(each => each.finding.state === 'OK')
   if (failing.length === 0) {
-    const actions = isPartly ? adviseEachServer(name) : adviseWalk(name, vip)
+    const actions = isPartly ? adviseEachServer(vip) : adviseWalk(name, vip)
     return report('vip-failed', say`${problem}, but ${answers}`, { ...facts, actions })
   }
   const actions =
@@ -159,10 +173,13 @@ function checkService(failing: readonly RealServerVerdict[], ending = ''): Actio
 }
 
 /** One of them answers at its own address, where health checks ask, but not at the VIP. */
-function adviseEachServer(vip: string): Action[] {
-  const { host, port } = parseEndpoint(vip) ?? { host: vip }
+function adviseEachServer({ name, isUdp }: VipVerdict): Action[] {
+  const { host, port } = parseEndpoint(name) ?? { host: name }
   return [
-    look('Run on each real server', `check_lvs_realserver --firewall --vip ${quoteWord(host)} -p ${port}`),
+    look(
+      'Run on each real server',
+      `check_lvs_realserver --firewall --vip ${quoteWord(host)} -p ${port}${isUdp ? '/udp' : ''}`,
+    ),
     look('Run on the director', 'check_ipvs_drift'),
   ].map(elsewhere)
 }

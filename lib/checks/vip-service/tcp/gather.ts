@@ -40,6 +40,6 @@ export async function askTcp(request: TcpRequest, probes: Probes, deadline: Dead
 const escapes: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', '\\': '\\' }
 
 /** As check_tcp -E: any other escaped letter stands for itself. */
-function unescapeText(words: string | undefined): string | undefined {
+export function unescapeText(words: string | undefined): string | undefined {
   return words?.replace(/\\(.)/gs, (_, letter: string) => escapes[letter] ?? letter)
 }

@@ -1,3 +1,4 @@
+import type { Protocol } from '../../../core/service.ts'
 import type { Table } from '../../../parsers/ipvs/table.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
 import { findOwnAddresses } from '../../../probe/host/own-address.ts'
@@ -12,6 +13,7 @@ import type { OwnVip } from '../facts.ts'
  */
 export async function findOwnVip(
   { host, port, family }: Target,
+  protocol: Protocol,
   probes: Probes,
   deadline: Deadline,
 ): Promise<OwnVip | undefined> {
@@ -24,15 +26,23 @@ export async function findOwnVip(
   const { readProcTable } = await import('../../../probe/host/ipvs.ts')
   const found = await readProcTable(undefined, probes)
   const table = found.ok && found.value !== 'no-module' ? found.value.table : undefined
-  return { ...own, ipvs: table === undefined ? 'nothing' : findForwarding(own.address, port, table) }
+  return {
+    ...own,
+    ipvs: table === undefined ? 'nothing' : findForwarding(own.address, port, protocol, table),
+  }
 }
 
-function findForwarding(address: string, port: number, { services }: Table): OwnVip['ipvs'] {
+function findForwarding(
+  address: string,
+  port: number,
+  protocol: Protocol,
+  { services }: Table,
+): OwnVip['ipvs'] {
   const all = [...services.values()]
   const fitting = all.filter(
     ({ service }) =>
       service.kind === 'address' &&
-      service.protocol === 'TCP' &&
+      service.protocol === protocol &&
       service.address === address &&
       (service.port === port || service.port === 0),
   )

@@ -1,4 +1,5 @@
 import type { Question } from '../../../parsers/keepalived/model.ts'
+import { matchesReply, usualUdpPayload } from '../../../parsers/keepalived/udp-check.ts'
 import type { Deadline } from '../../deadline.ts'
 import type { UdpRequest } from '../../net/udp.ts'
 import type { Probes } from '../../probes.ts'
@@ -14,9 +15,6 @@ const dnsErrors: Readonly<Record<number, string>> = {
   4: 'NOTIMP',
   5: 'REFUSED',
 }
-
-/** The 32 bytes that keepalived sends without a payload: set_buf() of layer4.c. */
-const usualPayload = 'keepalived check - keepalived ch'
 
 /** Sends the query of a DNS_CHECK: dns_make_query() of check_dns.c. Any answer without an error counts. */
 export async function askDns(
@@ -52,7 +50,7 @@ export async function askUdp(
   probes: Pick<Probes, 'udp'>,
   deadline: Deadline,
 ): Promise<Verdict> {
-  const bytes = payload === undefined ? Buffer.from(usualPayload) : Buffer.from(payload, 'hex')
+  const bytes = payload === undefined ? Buffer.from(usualUdpPayload) : Buffer.from(payload, 'hex')
   const answer = await probes.udp({ ...target, payload: bytes }, deadline)
   // Without require_reply, only an ICMP error is a failure.
   if (!answer.ok) return reply === undefined && answer.kind === 'timeout' ? passed : failedWith(answer)
@@ -61,9 +59,7 @@ export async function askUdp(
   if (length < reply.min || length > reply.max) {
     return wrongAnswer(`the answer has ${length} bytes`, `${reply.min} to ${reply.max}`)
   }
-  const found = answer.value.toString('hex')
-  const isSame = [...reply.bytes.slice(0, found.length)].every(
-    (digit, at) => digit === 'x' || digit === found[at],
-  )
-  return isSame ? passed : wrongAnswer('the answer differs from require_reply')
+  return matchesReply(answer.value, reply.bytes)
+    ? passed
+    : wrongAnswer('the answer differs from require_reply')
 }

@@ -22,6 +22,7 @@ export interface Way {
   /** The director refuses all connections: it has no real server for them. */
   readonly isRefused?: boolean
   readonly firstHop?: FirstHop
+  readonly isUdp?: boolean
 }
 
 /** `no route to host` and `no answer` have a cause if the VIP should be on a link of this host, but nobody answers for it. */
@@ -53,6 +54,7 @@ export function adviseNext(
   way: Way,
   { realserver, config, 'on-directors': isLocal }: ServiceOptions,
 ): Action[] | undefined {
+  if (verdicts.every(({ isSilent }) => isSilent)) return undefined
   if (isLocal) return way.isUnheard ? adviseOnDirector(vip, way) : undefined
   if (way.isUnheard) return adviseWalk(vip, way)
   if (realserver.length > 0 || config !== undefined) return undefined
@@ -69,9 +71,9 @@ export function adviseNext(
   return [look(`${add} ${question}`)]
 }
 
-function adviseOnDirector(vip: string, { firstHop }: Way): Action[] {
+function adviseOnDirector(vip: string, { firstHop, isUdp }: Way): Action[] {
   if (isUnclaimed(firstHop)) return [checkBothDirectors]
-  const command = `check_lvs_realserver --local-service ${quoteWord(vip)} --firewall`
+  const command = `check_lvs_realserver --local-service ${quoteWord(isUdp ? `${vip}/udp` : vip)} --firewall`
   return [suspectOwnHost(firstHop) ?? [], elsewhere(look('Run on the active director', command))].flat()
 }
 

@@ -1,0 +1,154 @@
+import { fix } from '../../../core/action.ts'
+import { formatEndpoint } from '../../../core/endpoint.ts'
+import { bytesOf } from '../../../core/subnet.ts'
+import { quote } from '../../../core/text.ts'
+import { type DnsQuestion, identifyResponse, readResponse, writeQuery } from '../../../parsers/dns/message.ts'
+import { type Deadline, withinSeconds } from '../../../probe/deadline.ts'
+import { BoundedBytes } from '../../../probe/http/bounded-bytes.ts'
+import type { Target } from '../../../probe/net/connection.ts'
+import { failure, type Outcome, success } from '../../../probe/outcome.ts'
+import type { Probes } from '../../../probe/probes.ts'
+import type { AskedService } from '../facts.ts'
+import { askService } from '../gather.ts'
+import { findQuestion, readOptionalModel } from '../real-servers/gather.ts'
+import { withoutTls } from '../without-tls.ts'
+import { compareRecords } from './compare.ts'
+import type { DnsAttempt, DnsFacts } from './facts.ts'
+import { queryName } from './option-types.ts'
+import { type DnsGiven, nameServerOf, needsRecords } from './options.ts'
+
+/** Asks through the VIP, from one or many source ports, and each real server. */
+export async function gatherDns(options: DnsGiven, probes: Probes, deadline: Deadline): Promise<DnsFacts> {
+  const model = await readOptionalModel(options, probes, deadline)
+  if (!model.ok) return { problem: model, vip: [], realServers: [] }
+  const protocol = options.transport === 'tcp' ? 'TCP' : 'UDP'
+  const service: AskedService = { ...nameServerOf(options), protocol, model: model.value }
+  const chosen = await chooseQuestion(options, service)
+  if (!chosen.ok) return { problem: chosen, vip: [], realServers: [] }
+  const query: Query = { question: chosen.value, options, probes }
+  const askOver = (protocol: AskedService['protocol']) =>
+    askService(withoutTls(options), { ...service, protocol }, probes, deadline, (target, until) =>
+      (protocol === 'TCP' ? askOverTcp : askAsClient)(query, target, until),
+    )
+  const [facts, overTcp] = await Promise.all([
+    askOver(protocol),
+    options.transport === 'both' ? askOver('TCP') : undefined,
+  ])
+  return { ...facts, question: query.question, overTcp }
+}
+
+async function chooseQuestion(options: DnsGiven, service: AskedService): Promise<Outcome<DnsQuestion>> {
+  const { query, type } = options
+  if (query !== undefined) {
+    const reverse: string | undefined = findReverseName(query)
+    return success({ name: reverse ?? query, type: type ?? (reverse === undefined ? 'A' : 'PTR') })
+  }
+  const found = await findQuestion('dns', options, service)
+  if (!found.ok) return found
+  const name: string | undefined = queryName.parse(found.value.name)
+  if (name !== undefined) return success({ name, type: type ?? found.value.type })
+  return failure('missing', `${quote(found.value.name)} of the DNS_CHECK is not a DNS name`, [
+    fix('Fix the name in keepalived.conf, or use -l NAME'),
+  ])
+}
+
+/** undefined if the text is not an address. */
+function findReverseName(text: string): string | undefined {
+  const bytes: number[] | undefined = bytesOf(text)?.reverse()
+  if (bytes === undefined) return undefined
+  if (bytes.length === 4) return `${bytes.join('.')}.in-addr.arpa`
+  return `${bytes.flatMap(byte => [byte & 15, byte >> 4].map(digit => digit.toString(16))).join('.')}.ip6.arpa`
+}
+
+interface Query {
+  readonly question: DnsQuestion
+  readonly options: DnsGiven
+  readonly probes: Probes
+}
+
+/** The size that resolvers offer: such a datagram passes each network in one piece. */
+const ednsBytes: number = 1_232
+const ednsSeconds: number = 1.5
+const ids: number = 65_536
+const wrongId: string = 'the answer has another id than the query'
+
+/** Begins without EDNS, which every server understands. For a truncated answer, it tries EDNS and then TCP. */
+async function askAsClient(query: Query, target: Target, deadline: Deadline): Promise<DnsAttempt> {
+  const first: DnsAttempt = await askOverUdp(query, target, deadline)
+  const isIncomplete = first.answer?.isTruncated && first.answeredFrom === undefined
+  if (!isIncomplete || !needsRecords(query.options)) return first
+  const same: Target = { ...target, host: first.connection?.address ?? target.host }
+  const larger: DnsAttempt = await askOverUdp(query, same, withinSeconds(ednsSeconds, deadline), ednsBytes)
+  const isWhole = larger.answer?.isTruncated === false && larger.answer.rcode === first.answer?.rcode
+  const second: DnsAttempt = isWhole ? larger : await askOverTcp(query, same, deadline)
+  if (second.trouble !== undefined) return { ...first, tcpTrouble: second.trouble }
+  const { endpoint, lost, totalMs = 0 } = first
+  return { ...second, endpoint, lost, totalMs: totalMs + (second.totalMs ?? 0) }
+}
+
+async function askOverUdp(
+  query: Query,
+  target: Target,
+  deadline: Deadline,
+  udpBytes?: number,
+): Promise<DnsAttempt> {
+  const endpoint: string = formatEndpoint(target.host, target.port)
+  // Each datagram has its own id, so an answer shows whether the server is slow or a datagram was lost.
+  const sent: number[] = []
+  const firstId: number = Math.floor(Math.random() * ids)
+  const compose = (turn: number): Buffer => {
+    const id: number = (firstId + turn) % ids
+    sent.push(id)
+    return writeQuery(query.question, id, udpBytes)
+  }
+  const identify = (message: Buffer): number | string => {
+    const id = identifyResponse(message, query.question)
+    if (typeof id === 'string') return id
+    return sent.includes(id) ? (id - firstId + ids) % ids : wrongId
+  }
+  const outcome = await query.probes.udpExchange({ target, compose, identify }, deadline)
+  if (!outcome.ok) return { endpoint, trouble: outcome, connection: outcome.connection }
+  const { answer, ...exchange } = outcome.value
+  return readAnswer(query, answer, { endpoint, ...exchange })
+}
+
+/** Over TCP, two bytes with its length come before a message. */
+const lengthBytes: number = 2
+const maxBytes: number = lengthBytes + 65_535
+
+async function askOverTcp(query: Query, target: Target, deadline: Deadline): Promise<DnsAttempt> {
+  const endpoint: string = formatEndpoint(target.host, target.port)
+  const id: number = Math.floor(Math.random() * ids)
+  const message: Buffer = writeQuery(query.question, id)
+  const send: Buffer = Buffer.concat([Buffer.from([message.length >> 8, message.length & 255]), message])
+  const read = new BoundedBytes(maxBytes)
+  const findEnd = (): number =>
+    read.total < lengthBytes ? maxBytes : lengthBytes + read.bytes.readUInt16BE()
+  const watch = (part: Buffer): void => read.add(part)
+  const isComplete = (): boolean => read.total >= findEnd()
+  const outcome = await query.probes.tcp({ target, send, toEnd: true, maxBytes, watch, isComplete }, deadline)
+  if (!outcome.ok) return { endpoint, trouble: outcome, connection: outcome.connection }
+  const { connection, totalMs, ended } = outcome.value
+  const answer: Buffer = read.bytes.subarray(lengthBytes, findEnd())
+  if (!isComplete()) {
+    const isDns: boolean = answer.length < 2 || answer.readUInt16BE() === id
+    const text: string = `the answer stops after ${answer.length} of ${findEnd() - lengthBytes} bytes`
+    const trouble = isDns
+      ? failure(
+          ended === 'closed' ? 'closed' : 'timeout',
+          read.total < lengthBytes ? 'the answer stops after 1 byte' : text,
+        )
+      : failure('malformed', 'the answer is not a DNS response')
+    return { endpoint, connection, trouble }
+  }
+  const found = identifyResponse(answer, query.question)
+  if (found === id) return readAnswer(query, answer, { endpoint, connection, totalMs })
+  return { endpoint, connection, trouble: failure('malformed', typeof found === 'string' ? found : wrongId) }
+}
+
+function readAnswer({ question, options }: Query, message: Buffer, attempt: DnsAttempt): DnsAttempt {
+  const response = readResponse(message, question)
+  if (response === undefined)
+    return { ...attempt, trouble: failure('malformed', 'the DNS response is damaged') }
+  return { ...attempt, answer: compareRecords(response, question, options.answer) }
+}

@@ -1,0 +1,64 @@
+import { parseAddress } from '../../../core/address.ts'
+import type { Kind } from '../../../runtime/cli/option.ts'
+
+/** A name without its last dot, the root, or an address. */
+export const queryName: Kind<string> = {
+  placeholder: 'NAME',
+  expected: 'a DNS name such as www.example.com, or an address',
+  example: 'www.example.com',
+  parse: text => {
+    if (text === '.') return text
+    const address = text.includes('%') ? undefined : parseAddress(text)
+    if (address !== undefined) return address.text
+    const name: string = text.replace(/\.$/, '')
+    return name.length <= 253 && name.split('.').every(label => /^[\w*/+=-]{1,63}$/.test(label))
+      ? name
+      : undefined
+  },
+  advise: text => (/[^\0-\x7f]/.test(text) ? 'write an international name with xn--' : undefined),
+}
+
+/** One word of a list, in any case. */
+function keyword(placeholder: string, what: string, words: string): Kind<string> {
+  return {
+    placeholder,
+    expected: `${what}: ${words}`,
+    example: words.slice(0, words.indexOf(',')),
+    parse: text => words.split(', ').find(word => word === text.toUpperCase()),
+  }
+}
+
+export const recordType: Kind<string> = keyword(
+  'TYPE',
+  'a type of record',
+  'A, AAAA, ANY, CAA, CNAME, DNAME, DNSKEY, DS, HINFO, MX, NAPTR, NS, NSEC, PTR, RP, RRSIG, SOA, SRV, SSHFP, TLSA, TXT',
+)
+
+export const responseCode: Kind<string> = keyword(
+  'CODE',
+  'a response code',
+  'NOERROR, NXDOMAIN, REFUSED, SERVFAIL, FORMERR, NOTIMP, NOTAUTH',
+)
+
+/** An address, a network, or words. A list of addresses is not a value, so that it is split as in check_dns. */
+export const recordData: Kind<string> = {
+  placeholder: 'TEXT',
+  expected: 'an address, a network, a name or a text',
+  example: '192.0.2.80',
+  parse: text => {
+    const parts: string[] = text.split(/, ?/)
+    const isList: boolean = parts.length > 1 && parts.every(each => parseNetwork(each) || each.endsWith('.'))
+    return text.trim() === '' || text.includes('\0') || isList ? undefined : text
+  },
+}
+
+/** `192.0.2.0/24`. An address is a network of its own. */
+export function parseNetwork(
+  text: string,
+): { readonly address: string; readonly prefix: number } | undefined {
+  const [, written = '', digits] = /^([^/]*)(?:\/(\d{1,3}))?$/.exec(text) ?? []
+  const address = parseAddress(written)
+  const bits: number = address?.family === 4 ? 32 : 128
+  const prefix: number = Number(digits ?? bits)
+  return address === undefined || prefix > bits ? undefined : { address: address.text, prefix }
+}

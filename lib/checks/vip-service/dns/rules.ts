@@ -1,0 +1,21 @@
+import type { Rules } from '../../../core/rule.ts'
+import { noService, wrongAnswer } from '../connection/rules.ts'
+
+/** A name server answers, but not as expected. */
+export const dnsRules = {
+  'dns-error': {
+    ...wrongAnswer,
+    state: 'CRITICAL',
+    when: 'with --dns: the response code differs from the expected one, such as SERVFAIL, REFUSED or NXDOMAIN',
+  },
+  'dns-answer': {
+    ...wrongAnswer,
+    state: 'CRITICAL',
+    when: 'with --dns: the answer has no record, not the expected one, or is not authoritative',
+  },
+  'dns-truncated': {
+    ...noService,
+    state: 'CRITICAL',
+    when: 'with --dns: the answer is too large for UDP, and the query fails over TCP',
+  },
+} as const satisfies Rules

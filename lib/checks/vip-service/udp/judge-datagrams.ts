@@ -1,0 +1,148 @@
+/** What --udp and --dns have in common. */
+import { type Action, elsewhere, fix, look } from '../../../core/action.ts'
+import { parseEndpoint } from '../../../core/endpoint.ts'
+import { type Finding, statementsOf } from '../../../core/finding.ts'
+import { hostAt, listPhrases, type Phrase, say } from '../../../core/phrase.ts'
+import { quoteWord } from '../../../core/shell-word.ts'
+import { joinWords, plural } from '../../../core/text.ts'
+import {
+  formatSeconds,
+  hasFailed,
+  judgeAnswer,
+  measureTime,
+  type Server,
+  type Verdict,
+} from '../connection/judge.ts'
+import type { ServiceOptions } from '../options.ts'
+import { report } from '../rules.ts'
+import type { VirtualService } from '../vip/judge/connections.ts'
+import type { DatagramAttempt } from './facts.ts'
+
+/**
+ * The verdict on an answer: its source, its content and its time.
+ * @param answers `answers 'pong'`
+ * @param content what is wrong with it
+ */
+export function judgeReply(
+  server: Server,
+  { endpoint, answeredFrom, lost, totalMs }: DatagramAttempt,
+  options: ServiceOptions,
+  answers: string,
+  content: Pick<Verdict, 'finding' | 'reason'> | undefined,
+): Verdict {
+  const seconds: number | undefined = totalMs === undefined ? undefined : totalMs / 1000
+  const repeated: string = lost ? `, after ${lost} lost ${plural(lost, 'datagram', 'datagrams')}` : ''
+  const slow: Finding = server.report(
+    'slow',
+    say`${server.name} ${answers} in ${formatSeconds(seconds)}${repeated}`,
+    {
+      metric: measureTime(options, seconds),
+      values: { seconds, lost: lost || undefined },
+    },
+  )
+  const source = answeredFrom === undefined ? undefined : reportSource(server, endpoint, answeredFrom)
+  const judged: Finding[] = [source, content?.finding, slow].filter(each => each !== undefined)
+  const reasons = {
+    'wrong-source': `answer from ${answeredFrom}`,
+    [content?.finding.rule ?? '']: content?.reason,
+    slow: 'too slow',
+  }
+  return { ...judgeAnswer(slow, judged, reasons), seconds, lost, answeredFrom }
+}
+
+function reportSource({ name, report }: Server, endpoint: string, answeredFrom: string): Finding {
+  const text: Phrase = say`${name}: the answer comes from ${nameSources([answeredFrom])}, so clients ignore it`
+  const finding: Finding = report('wrong-source', text, { values: { answeredFrom } })
+  const isDirect: boolean = finding.about?.host !== undefined
+  if (isDirect) return { ...finding, actions: adviseOnSource(endpoint, [answeredFrom]).slice(0, 1) }
+  return {
+    ...finding,
+    about: { ...finding.about, realServers: findSenders(endpoint, [answeredFrom]) },
+    actions: adviseOnSource(endpoint, [answeredFrom]),
+  }
+}
+
+function hostOf(endpoint: string): string {
+  return parseEndpoint(endpoint)?.host ?? endpoint
+}
+
+function nameSources(sources: readonly string[]): Phrase {
+  return listPhrases(sources.map(each => hostAt(hostOf(each), each)))
+}
+
+/** The addresses of the real servers; undefined if only the port differs. */
+function findSenders(asked: string, sources: readonly string[]): string[] | undefined {
+  const others: string[] = [...new Set(sources.map(hostOf))].filter(each => each !== hostOf(asked))
+  return others.length === 0 ? undefined : others
+}
+
+function adviseOnSource(asked: string, sources: readonly string[]): Action[] {
+  const { host, port } = parseEndpoint(asked) ?? { host: asked }
+  const senders: string[] | undefined = findSenders(asked, sources)
+  if (senders === undefined)
+    return [
+      elsewhere(fix(`Let the service answer from port ${port}`)),
+      elsewhere(fix('If its protocol uses a new port, as TFTP does, add --state wrong-source=ok')),
+    ]
+  const wildcard: string = senders.some(each => each.includes(':')) ? '::' : '0.0.0.0'
+  const command: string = `check_lvs_realserver --vip ${quoteWord(host)} -p ${port}/udp --method NAT`
+  return [
+    fix(
+      `On ${joinWords(senders)}, let the service listen on ${host} and on its own address, instead of ${wildcard}`,
+    ),
+    look('With NAT, the answers must pass the director. Run on the real server', command),
+  ].map(elsewhere)
+}
+
+/** A single lost datagram is normal. */
+const fewestLosses: number = 2
+const toleratedShare: number = 0.1
+
+/** Replaces the verdict on several connections if it would hide what they have in common. */
+export function nameCommonCause(
+  { name, about }: VirtualService,
+  connected: Finding,
+  verdicts: readonly Verdict[],
+): Finding {
+  if (connected.rule !== 'connections-failed') return connected
+  const failed: Verdict[] = verdicts.filter(({ finding }) => hasFailed(finding))
+  const { metrics, clients, values } = connected
+  const share = (part: readonly Verdict[]): string => `${part.length} of ${verdicts.length}`
+  if (hasFailed(connected)) {
+    if (!failed.every(({ finding }) => statementsOf(finding).some(isWrongSource))) return connected
+    const sources: string[] = [...new Set(failed.flatMap(each => each.answeredFrom ?? []))].sort()
+    const [come, them] = failed.length === 1 ? ['comes', 'it'] : ['come', 'them']
+    const text = say`${name}: ${share(failed)} answers ${come} from ${nameSources(sources)}, so clients ignore ${them}`
+    return report('wrong-source', text, {
+      case: connected.state === 'WARNING' ? 'if few connections fail' : undefined,
+      about: { ...about, realServers: findSenders(name, sources) },
+      actions: adviseOnSource(name, sources),
+      metrics,
+      clients,
+      values,
+    })
+  }
+  const silent: Verdict | undefined = verdicts.find(({ isSilent }) => isSilent)
+  if (silent !== undefined && failed.length === 0) return { ...silent.finding, metrics }
+  const repeated: Verdict[] = verdicts.filter(({ lost }) => lost)
+  if (repeated.length < fewestLosses || repeated.length <= toleratedShare * verdicts.length) return connected
+  const { host, port } = parseEndpoint(name) ?? { host: name }
+  const command: string = `check_lvs_realserver --firewall --vip ${quoteWord(host)} -p ${port}/udp`
+  return report(
+    'datagrams-lost',
+    `${name}: ${share(repeated)} connections had to send their datagram again`,
+    {
+      about,
+      values: { connections: verdicts.length, repeated: repeated.length },
+      actions: [
+        look('Look for loss in the network', `check_vip_ping -H ${quoteWord(host)}`),
+        look('Run on each real server', command),
+      ].map(elsewhere),
+      metrics,
+    },
+  )
+}
+
+function isWrongSource(finding: Finding): boolean {
+  return finding.rule === 'wrong-source' && hasFailed(finding)
+}

@@ -1,0 +1,81 @@
+import { fix } from '../../../core/action.ts'
+import { decodeBytes } from '../../../core/bytes.ts'
+import type { About, Finding } from '../../../core/finding.ts'
+import { judgeMetric } from '../../../core/metric.ts'
+import { say } from '../../../core/phrase.ts'
+import { describeRange, type Range } from '../../../core/range.ts'
+import { count, quote, shorten } from '../../../core/text.ts'
+import { describeServer, measureTime, type Server, type Verdict } from '../connection/judge.ts'
+import { reportFailure } from '../connection/judge-failure.ts'
+import type { ServiceOptions } from '../options.ts'
+import { chosenStates } from '../tcp/options.ts'
+import type { UdpAttempt, UdpFacts } from './facts.ts'
+import { judgeReply } from './judge-datagrams.ts'
+import type { UdpGiven } from './options.ts'
+
+/** The options, and what the facts add to them. */
+export interface UdpExpectation extends UdpGiven, ServiceOptions, Pick<UdpFacts, 'healthCheck'> {
+  /** No host answers ARP for the VIP, so its silence is a failure in any case. */
+  readonly isVipUnclaimed: boolean
+}
+
+/** Judges one exchange. @param about has `host` if the server is not a VIP */
+export function judgeUdp(attempt: UdpAttempt, expected: UdpExpectation, about: About): Verdict {
+  const server: Server = describeServer(attempt.endpoint, about)
+  const { trouble } = attempt
+  if (trouble === undefined) {
+    const answers: string = `answers ${describeAnswer(attempt, expected)}`
+    const missing: string | undefined = findMissing(attempt, expected)
+    if (missing === undefined) return judgeReply(server, attempt, expected, answers, undefined)
+    const finding: Finding = server.report('mismatch', say`${server.name} ${answers}, expected ${missing}`, {
+      state: chosenStates[expected.mismatch],
+    })
+    return judgeReply(server, attempt, expected, answers, { finding, reason: 'unexpected answer' })
+  }
+  const isOneWay: boolean = expected['no-reply-needed'] || expected.healthCheck?.needsReply === false
+  const isAbsent: boolean = expected.isVipUnclaimed && about.host === undefined
+  if (trouble.kind === 'timeout' && isOneWay && !isAbsent) return judgeSilence(server, expected)
+  return { finding: reportFailure(server, attempt, trouble, expected), reason: trouble.text }
+}
+
+function judgeSilence({ name, report }: Server, expected: UdpExpectation): Verdict {
+  const text = say`${name} does not refuse the datagram, but no answer confirms that the service works`
+  const how: string = expected.healthCheck
+    ? 'add payload and require_reply to the UDP_CHECK'
+    : 'use it with -s and -e'
+  const finding: Finding = report('unconfirmed', text, {
+    metrics: [measureTime(expected, undefined)],
+    actions: [fix(`If the service answers any request, ${how}`)],
+  })
+  return { finding, reason: 'no answer', isSilent: true }
+}
+
+/** As text if it is text, or else in hexadecimal. */
+function describeAnswer({ received, bytes = 0 }: UdpAttempt, expected: UdpGiven): string {
+  const size: string = bytes === 0 ? 'with an empty datagram' : `with ${count(bytes, 'byte')}`
+  if (!received) return size
+  const raw: string = Buffer.from(received, 'hex').toString('latin1')
+  const text: string = decodeBytes(raw).trim()
+  const isBinary: boolean =
+    expected['expect-hex'] !== undefined || /[\0-\x08\x0e-\x1f]/.test(raw) || text === ''
+  if (isBinary && expected.expect.length === 0) return `${size} (${shorten(received, 49)})`
+  return expected.size === undefined ? quote(text) : `${size} (${quote(text)})`
+}
+
+/** What the answer lacks; undefined if it is as expected. */
+function findMissing(
+  { found = [], hasPattern, bytes }: UdpAttempt,
+  expected: UdpExpectation,
+): string | undefined {
+  const { all, expect, 'expect-hex': pattern, healthCheck } = expected
+  const size: Range | undefined = expected.size ?? healthCheck?.size
+  const hasTexts: boolean = found.length === 0 || (all ? found.every(Boolean) : found.some(Boolean))
+  const texts: string[] = expect.filter((_, at) => !found[at]).map(each => quote(each, 40))
+  const isSized = judgeMetric({ label: 'size', value: bytes, unit: 'B', warning: size }) === 'OK'
+  const missing: string[] = [
+    hasTexts ? [] : texts.join(all ? ' and ' : ' or '),
+    hasPattern === false ? `the bytes ${pattern ? shorten(pattern, 49) : 'of require_reply'}` : [],
+    size === undefined || isSized ? [] : describeRange(size, 'bytes'),
+  ].flat()
+  return missing.join(', and ') || undefined
+}

@@ -1,0 +1,32 @@
+import type { Kind } from '../../../runtime/cli/option.ts'
+
+/** The most that one datagram can carry over IPv4. */
+export const mostDatagramBytes: number = 65_507
+
+/** Words of whole bytes, such as `70 696e`, or `70:69:6e`. @param bytes matches the digits of all of them */
+function readHex(text: string, bytes: RegExp, most: number): string | undefined {
+  const words: string[] = text
+    .trim()
+    .toLowerCase()
+    .split(/[\s:]+/)
+  const digits: string = words.join('')
+  const isValid =
+    digits.length <= 2 * most && words.every(word => word.length % 2 === 0) && bytes.test(digits)
+  return isValid ? digits : undefined
+}
+
+/** Its value has only the digits, in lower case. */
+export const hexBytes: Kind<string> = {
+  placeholder: 'HEX',
+  expected: 'a datagram with two hexadecimal digits for each byte, such as 70696e67',
+  example: '70696e67',
+  parse: text => readHex(text, /^[\da-f]+$/, mostDatagramBytes),
+  advise: text => (/^0x/i.test(text) ? 'remove the 0x' : undefined),
+}
+
+export const hexPattern: Kind<string> = {
+  placeholder: 'HEX',
+  expected: 'up to 1000 bytes with two hexadecimal digits each, or x for any digit, such as 70xx6e67',
+  example: '70xx6e67',
+  parse: text => readHex(text, /^[\da-fx]+$/, 1_000),
+}

@@ -1,0 +1,91 @@
+import type { Given } from '../../../runtime/cli/common.ts'
+import { flag, many, single, withDefault } from '../../../runtime/cli/option.ts'
+import { choice, port, range, text } from '../../../runtime/cli/option-types.ts'
+import { checkThresholds, serviceOptions } from '../options.ts'
+import { tcpOptions, vipOf } from '../tcp/options.ts'
+import { withoutTls } from '../without-tls.ts'
+import { hexBytes, hexPattern, mostDatagramBytes } from './option-types.ts'
+
+const section = 'Datagram'
+
+/** The options of `check_vip_service --udp`. They have the letters and names of check_udp. */
+export const udpOptions = {
+  hostname: tcpOptions.hostname,
+  port: single(port, { short: 'p', help: 'UDP port.', section: 'Where', main: true }),
+  ...serviceOptions,
+  send: single(text('TEXT', 'ping'), {
+    short: 's',
+    help: 'Text to send. Without an answer, the check sends it again from the same port. Default: with --config, the payload of the UDP_CHECK.',
+    section,
+    main: true,
+  }),
+  'send-hex': single(hexBytes, { help: 'Bytes to send, in hexadecimal.', section }),
+  escape: flag({ short: 'E', help: 'Interpret \\n, \\r, \\t and \\\\ in -s.', section }),
+  expect: many(text('TEXT', 'pong'), {
+    short: 'e',
+    help: 'Text that the answer must contain. If there are several, one is enough unless -A is given. Without an expectation, any answer counts.',
+    section,
+    main: true,
+  }),
+  all: flag({ short: 'A', help: 'The answer must contain all texts of -e.', section }),
+  'expect-hex': single(hexPattern, {
+    help: 'Bytes that the answer must contain, in hexadecimal. An x stands for any digit.',
+    section,
+  }),
+  size: single(range('bytes', '48:68'), { help: 'Length of the answer in bytes, such as 48:68.', section }),
+  'no-reply-needed': flag({
+    help: 'The service never answers, as with syslog. The check sends one datagram, and waits one second for a refusal.',
+    section,
+  }),
+  refuse: withDefault(choice('crit', 'warn', 'ok'), 'crit', {
+    short: 'r',
+    help: 'State if the datagram is refused.',
+    section,
+  }),
+  mismatch: withDefault(choice('warn', 'crit', 'ok'), 'warn', {
+    short: 'M',
+    help: 'State if the answer differs from the expected one.',
+    section,
+  }),
+  jail: tcpOptions.jail,
+} as const
+
+export type UdpGiven = Given<typeof udpOptions>
+
+const noTls: string = 'the check does not speak DTLS'
+
+/** Options of check_udp that this check does not have, and what to use instead. */
+export const udpDeclined = {
+  '-q': 'UDP has no connection to close, so remove it',
+  '--quit': 'UDP has no connection to close, so remove it',
+  '-m': 'the check reads one whole datagram, and --size limits its length',
+  '--maxbytes': 'the check reads one whole datagram, and --size limits its length',
+  '-d': 'the check waits for the answer until -t, so remove it',
+  '--delay': 'the check waits for the answer until -t, so remove it',
+  '-S': noTls,
+  '--ssl': noTls,
+  '-D': noTls,
+  '--certificate': noTls,
+} as const
+
+/** The user describes the answer. */
+export function expectsAnswer(options: UdpGiven): boolean {
+  return options.expect.length > 0 || options['expect-hex'] !== undefined || options.size !== undefined
+}
+
+/** Reports options that contradict each other, in one sentence. */
+export function validateUdp(options: UdpGiven): string | undefined {
+  const { send, 'send-hex': sendHex } = options
+  if (options.hostname === undefined) return 'the host is missing: use -H VIP'
+  if (vipOf(options).port === 0) return 'the port is missing: use -p PORT'
+  if (send !== undefined && sendHex !== undefined) return 'use only one of -s and --send-hex'
+  if ((send ?? sendHex ?? options.config) === undefined)
+    return 'the datagram is missing: use -s TEXT, --send-hex HEX, or --config FILE with a UDP_CHECK'
+  if (Buffer.byteLength(send ?? '') > mostDatagramBytes)
+    return `-s is too long: a datagram has at most ${mostDatagramBytes} bytes`
+  if (options.escape && send === undefined) return '-E requires -s TEXT'
+  if (options.all && options.expect.length === 0) return '-A requires -e TEXT'
+  if (options['no-reply-needed'] && expectsAnswer(options))
+    return '--no-reply-needed excludes -e, --expect-hex and --size'
+  return checkThresholds(withoutTls(options))
+}

@@ -1,0 +1,22 @@
+import type { Rules } from '../../../core/rule.ts'
+import { noService } from '../connection/rules.ts'
+
+/** What only datagrams can show, with --udp and --dns. */
+export const udpRules = {
+  'wrong-source': {
+    ...noService,
+    state: 'CRITICAL',
+    cases: { 'if few connections fail': 'WARNING' },
+    when: 'over UDP: the answer comes from another address or port than the one that was asked',
+  },
+  'datagrams-lost': {
+    ...noService,
+    clients: 'slow',
+    state: 'WARNING',
+    when: 'over UDP: several --connections, and more than a tenth of them, had to send their datagram again',
+  },
+  unconfirmed: {
+    state: 'advice',
+    when: 'with --udp: the service need not answer, so the check only knows that nothing refuses the datagram',
+  },
+} as const satisfies Rules

@@ -1,0 +1,217 @@
+import type { RemoteInfo } from 'node:dgram'
+import { elsewhere, look } from '../../core/action.ts'
+import { formatEndpoint } from '../../core/endpoint.ts'
+import { type Deadline, raceDeadline, remaining } from '../deadline.ts'
+import { countGarbage } from '../force-gc.ts'
+import { type Failure, failure, type Outcome, success } from '../outcome.ts'
+import { codeOf } from '../system-error.ts'
+import { limitWaiting, type Timer } from '../timer.ts'
+import type { Target } from './connection.ts'
+import type { ConnectionFacts } from './connection-facts.ts'
+import { tryEachAddress } from './resolve.ts'
+import { lastTryMs, silentSeconds } from './silence.ts'
+import { explainSocketError, noAnswer, noAnswerWithin } from './socket-error.ts'
+import { openSocketPair, type SocketPair } from './udp-sockets.ts'
+
+/** A request as a client sends it: again and again, until an answer comes. */
+export interface ExchangeRequest {
+  readonly target: Pick<Target, 'host' | 'port' | 'family'>
+  /** @param turn counts the datagrams of this exchange, from 0 */
+  readonly compose: (turn: number) => Buffer
+  /** The turn that a datagram answers, or why it answers none. Absent: each datagram is an answer. */
+  readonly identify?: (datagram: Buffer) => number | string
+  /** The service need not answer. It gets one datagram, and one second to refuse it. */
+  readonly isOneWay?: boolean
+}
+
+export interface ExchangeReply {
+  readonly connection: ConnectionFacts
+  readonly answer: Buffer
+  /** `192.0.2.11:53`, if the answer came from another address or port than the one that was asked. */
+  readonly answeredFrom?: string
+  /** So many datagrams were lost before the one that got the answer. */
+  readonly lost: number
+  /** From sending the datagram that got the answer. */
+  readonly totalMs: number
+}
+
+/** Milliseconds from the first datagram to the next ones. Later ones follow at the last of these intervals. */
+const resendMs: readonly number[] = [1_000, 2_000, lastTryMs, 6_000, 8_500]
+const laterResendMs: number = 5_000
+const oneWaySeconds: number = 1
+/** Milliseconds. A stray datagram may come just before the real answer. */
+const graceMs: number = 300
+/** After so many useless datagrams, a socket is no longer worth reading. */
+const mostIgnored: number = 1_000
+
+/** Asks from one source port, so that a director sends all datagrams to the same real server. */
+export function exchange(request: ExchangeRequest, deadline: Deadline): Promise<Outcome<ExchangeReply>> {
+  return tryEachAddress(request.target, deadline, async address => {
+    const { port } = request.target
+    let sockets: SocketPair
+    try {
+      sockets = await openSocketPair(address, port)
+    } catch (error) {
+      return explainOwnError(error as Error, address, deadline)
+    }
+    const conversation = new Exchange(request, { address, port, connectMs: 0 }, sockets, deadline)
+    try {
+      return await conversation.run()
+    } finally {
+      conversation.stop()
+      sockets[Symbol.dispose]()
+    }
+  })
+}
+
+/** The servers that have answered a check. In a hurry, it waits only for these beyond `silentSeconds`. */
+const answeringServers = new WeakMap<Deadline, Set<string>>()
+
+interface Arrival {
+  readonly answer: Buffer
+  readonly time: number
+  readonly turn: number | undefined
+  readonly answeredFrom?: string
+}
+
+class Exchange {
+  readonly #request: ExchangeRequest
+  readonly #server: ConnectionFacts
+  readonly #sockets: SocketPair
+  readonly #deadline: Deadline
+  readonly #answering: Set<string>
+  readonly #sendTimes: number[] = []
+  readonly #timers: Timer[] = []
+  #resend: Timer | undefined
+  #settle: (outcome: Outcome<ExchangeReply>) => void = () => undefined
+  #first: Arrival | undefined
+  #foreign: Arrival | undefined
+  #answers = 0
+  #ignored = 0
+  #strays = 0
+  /** Why the last datagram of the server is not an answer. */
+  #flaw: string | undefined
+
+  constructor(request: ExchangeRequest, server: ConnectionFacts, sockets: SocketPair, deadline: Deadline) {
+    this.#request = request
+    this.#server = server
+    this.#sockets = sockets
+    this.#deadline = deadline
+    this.#answering = answeringServers.getOrInsertComputed(deadline, () => new Set())
+  }
+
+  get #endpoint(): string {
+    return formatEndpoint(this.#server.address, this.#server.port)
+  }
+
+  run(): Promise<Outcome<ExchangeReply>> {
+    const deadline: Deadline = this.#deadline
+    const expire = () => this.#conclude(noAnswer(deadline))
+    return raceDeadline<Outcome<ExchangeReply>>(deadline, expire, settle => {
+      this.#settle = settle
+      this.#sockets.connected
+        .on('message', datagram => this.#receive(datagram))
+        .on('error', error => this.#end(explainIcmpError(error, deadline)))
+      this.#sockets.others.on('message', (datagram, sender) => this.#receiveForeign(datagram, sender))
+      if (this.#request.isOneWay) this.#endAfter(oneWaySeconds * 1000, noAnswerWithin(oneWaySeconds))
+      else if (deadline.isHurried) this.#timers.push(limitWaiting(silentSeconds * 1000, () => this.#hurry()))
+      this.#send()
+    })
+  }
+
+  stop(): void {
+    for (const timer of [this.#resend, ...this.#timers]) timer?.stop()
+  }
+
+  #send(): void {
+    const turn: number = this.#sendTimes.length
+    const datagram: Buffer = this.#request.compose(turn)
+    this.#sendTimes.push(this.#deadline.elapsed())
+    this.#sockets.connected.send(datagram, error => {
+      if (error !== null) this.#end(explainOwnError(error, this.#server.address, this.#deadline))
+    })
+    if (this.#request.isOneWay) return
+    const due: number | undefined = resendMs[turn]
+    const usual: number = due === undefined ? laterResendMs : due - (resendMs[turn - 1] ?? 0)
+    // Even a short time limit must allow a second datagram.
+    const wait: number = turn === 0 ? Math.min(usual, remaining(this.#deadline) / 3) : usual
+    this.#resend = limitWaiting(wait, () => this.#send())
+  }
+
+  #receive(answer: Buffer): void {
+    const time: number = this.#deadline.elapsed()
+    countGarbage(answer.length)
+    const turn = this.#request.identify?.(answer)
+    if (typeof turn === 'string') {
+      this.#flaw = turn
+      if (++this.#ignored >= mostIgnored) this.#end()
+      return
+    }
+    this.#answering.add(this.#endpoint)
+    this.#resend?.stop()
+    this.#first ??= { answer, time, turn }
+    const sent: number = this.#sendTimes.length
+    if (turn !== undefined || ++this.#answers >= sent) this.#end()
+    // Was a datagram lost, or is the server slow? A slow one also answers the next datagram, within the same time.
+    else if (this.#answers === 1) this.#endAfter(time - (this.#sendTimes[0] ?? 0) + graceMs)
+  }
+
+  #receiveForeign(answer: Buffer, { address, port }: RemoteInfo): void {
+    const time: number = this.#deadline.elapsed()
+    countGarbage(answer.length)
+    const turn = this.#request.identify?.(answer)
+    if (typeof turn === 'string' && ++this.#strays < mostIgnored) return
+    this.#sockets.others.removeAllListeners('message')
+    if (typeof turn === 'string') return
+    this.#foreign = { answer, time, turn, answeredFrom: formatEndpoint(address, port) }
+    this.#timers.push(limitWaiting(graceMs, () => this.#first ?? this.#end()))
+  }
+
+  #hurry(): void {
+    if (!this.#answering.has(this.#endpoint)) this.#end(noAnswerWithin(silentSeconds))
+  }
+
+  #endAfter(ms: number, problem?: Failure): void {
+    this.#timers.push(limitWaiting(ms, () => this.#end(problem)))
+  }
+
+  #end(problem: Failure = noAnswer(this.#deadline)): void {
+    this.#settle(this.#conclude(problem))
+  }
+
+  /** @param problem counts if nothing has come */
+  #conclude(problem: Failure): Outcome<ExchangeReply> {
+    const arrival: Arrival | undefined = this.#first ?? this.#foreign
+    if (arrival === undefined)
+      return this.#flaw === undefined ? problem : failure('malformed', this.#flaw, undefined, this.#server)
+    const { answer, answeredFrom, time, turn } = arrival
+    const sentBefore: number = this.#sendTimes.filter(each => each <= time).length
+    const lost: number = Math.max(0, Math.min(sentBefore - 1, turn ?? sentBefore - this.#answers))
+    const totalMs: number = time - (this.#sendTimes[lost] ?? time)
+    return success({ connection: this.#server, answer, answeredFrom, lost, totalMs })
+  }
+}
+
+/** The error of a socket that reads has come from the network. */
+function explainIcmpError(error: Error, deadline: Deadline): Failure {
+  const code: string = codeOf(error)
+  if (code === 'ECONNREFUSED') return failure('refused', 'datagram refused')
+  if (code === 'EMSGSIZE') return failure('unreachable', 'the datagram is too large for a router on the way')
+  // Linux reports only lasting errors to a UDP socket.
+  const isForbidden: boolean = ['EACCES', 'EHOSTUNREACH', 'ENETUNREACH'].includes(code)
+  return isForbidden
+    ? failure('unreachable', 'a router or firewall on the way forbids the datagram')
+    : explainSocketError(error, deadline)
+}
+
+/** This host has not sent the datagram. */
+function explainOwnError(error: Error, address: string, deadline: Deadline): Failure {
+  const code: string = codeOf(error)
+  // The refusal of an earlier datagram.
+  if (code === 'ECONNREFUSED') return explainIcmpError(error, deadline)
+  const failed: Failure = explainSocketError(error, deadline)
+  if (failed.kind === 'malformed')
+    return { ...failure('denied', `this host cannot send the datagram (${code})`), code }
+  if (failed.kind !== 'unreachable') return failed
+  return { ...failed, code, hint: [elsewhere(look('Run on this host', `ip route get ${address}`))] }
+}

@@ -1,0 +1,57 @@
+import { createSocket, type Socket } from 'node:dgram'
+import { once } from 'node:events'
+import { familyOf } from '../../core/address.ts'
+import { codeOf } from '../system-error.ts'
+
+/**
+ * Two sockets on one port. Linux reports ICMP errors only to a connected socket, but gives it only the datagrams of its peer.
+ * So a second socket gets those from other addresses.
+ */
+export interface SocketPair extends Disposable {
+  readonly connected: Socket
+  readonly others: Socket
+}
+
+/** Another program may take the port in the moment in which it is free. */
+const mostTries: number = 3
+
+/** Throws the error of the system if this host cannot send to the address. */
+export async function openSocketPair(address: string, port: number, tries = 1): Promise<SocketPair> {
+  const type = `udp${familyOf(address)}` as const
+  const own: number = await findFreePort(type)
+  const connected: Socket = createSocket({ type, reuseAddr: true })
+  const others: Socket = createSocket({ type, reuseAddr: true })
+  const close = (): void => {
+    for (const each of [connected, others]) each.removeAllListeners().on('error', ignore).close()
+  }
+  try {
+    await Promise.all([connected, others].map(each => bind(each, own)))
+    const isConnected = once(connected, 'connect')
+    connected.connect(port, address)
+    await isConnected
+    return { connected, others: others.on('error', ignore), [Symbol.dispose]: close }
+  } catch (error) {
+    close()
+    if (codeOf(error) !== 'EADDRINUSE' || tries === mostTries) throw error
+    return openSocketPair(address, port, tries + 1)
+  }
+}
+
+const ignore = (): undefined => undefined
+
+/** For a socket that can share its port, the kernel may choose the port of another pair. */
+async function findFreePort(type: 'udp4' | 'udp6'): Promise<number> {
+  const socket: Socket = createSocket(type)
+  try {
+    await bind(socket, 0)
+    return socket.address().port
+  } finally {
+    socket.close()
+  }
+}
+
+function bind(socket: Socket, port: number): Promise<unknown> {
+  const isBound = once(socket, 'listening')
+  socket.bind(port)
+  return isBound
+}
