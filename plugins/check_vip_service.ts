@@ -7,7 +7,7 @@ import {
   judgeUdpService,
 } from '../lib/checks/vip-service/judge.ts'
 import { serviceRules } from '../lib/checks/vip-service/rules.ts'
-import { tcpDeclined, tcpOptions, validateTcp } from '../lib/checks/vip-service/tcp/options.ts'
+import { tcpOptions, validateTcp } from '../lib/checks/vip-service/tcp/options.ts'
 import { udpDeclined, udpOptions, validateUdp } from '../lib/checks/vip-service/udp/options.ts'
 import { type Check, defineMode } from '../lib/runtime/check.ts'
 import { mainOf } from '../lib/runtime/main.ts'
@@ -24,6 +24,7 @@ export const check: Check = {
       flag: 'http',
       options: httpOptions,
       positional: 'hostname',
+      replaces: ['check_http', 'check_curl'],
       declined: httpDeclined,
       examples: [
         { argv: ['192.0.2.10'], about: 'A page on the VIP.' },
@@ -49,7 +50,7 @@ export const check: Check = {
       flag: 'tcp',
       options: tcpOptions,
       positional: 'hostname',
-      declined: tcpDeclined,
+      replaces: ['check_tcp'],
       examples: [
         {
           argv: ['--tcp', '-H', '192.0.2.10', '-p', '25', '-e', '220', '-q', 'QUIT'],

@@ -25,6 +25,8 @@ export interface Mode<T extends Table, Facts> {
   readonly options: T
   /** The name of the option that takes words without an option, as check_icmp takes its hosts. */
   readonly positional?: string
+  /** The plugins that it replaces. --extra-opts reads their section if the file has none for the check. */
+  readonly replaces?: readonly string[]
   /** Options of other plugins that this one does not have, with the alternative. */
   readonly declined?: Readonly<Record<string, string>>
   readonly examples: readonly Example[]

@@ -14,7 +14,7 @@ export interface Watch {
 const harmlessBytes = 16_384
 /** Each look costs a thread, and a whole cluster has thousands of connections. Their answers have limits of their own. */
 const watchedConnections = 200
-const connectingProbes: readonly string[] = ['tcp', 'tcpMessage', 'udp', 'http']
+const connectingProbes: readonly string[] = ['tcp', 'udp', 'udpExchange', 'http']
 
 /**
  * Ends a check that computes beyond its deadline. No timer fires while JavaScript runs, but node:vm can stop a script from another

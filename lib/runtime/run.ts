@@ -13,7 +13,7 @@ import type { AnyMode, Check } from './check.ts'
 import { commonOptions, validateCommon } from './cli/common.ts'
 import { renderHelp } from './cli/help.ts'
 import type { Table, Values } from './cli/option.ts'
-import { asksFor, findName, type Parsed, parseOptions, textsOf } from './cli/parse.ts'
+import { asksFor, findName, type Given, type Parsed, parseOptions, textsOf } from './cli/parse.ts'
 import { startDeadline } from './clock.ts'
 import { watchComputing } from './cpu-watchdog.ts'
 import { withGaps } from './gaps.ts'
@@ -49,7 +49,7 @@ export async function run(
   signal: Signal,
   surroundings: Surroundings,
 ): Promise<Result> {
-  const call = readCall(check, argv)
+  const call = await loadCall(check, argv, surroundings.probes)
   return 'exitCode' in call ? call : runCall(call, signal, surroundings)
 }
 
@@ -59,9 +59,38 @@ export interface Call {
   readonly mode: AnyMode
   readonly values: Values<typeof commonOptions & Table>
   readonly argv: readonly string[]
+  /** The options of --extra-opts, as `--NAME=VALUE` or `--NAME`. They may be secret. */
+  readonly fileWords?: readonly string[]
 }
 
-/** Reads a command line. Returns the result if there is nothing to check: the help, the version, or a mistake. */
+/** Reads a command line, and the files of its --extra-opts. */
+export async function loadCall(
+  check: Check,
+  argv: readonly string[],
+  probes: Probes,
+): Promise<Call | Result> {
+  const mayNameFile = (word: string) =>
+    word.startsWith('--e') && '--extra-opts'.startsWith(word.split('=', 1).join())
+  if (!argv.some(mayNameFile) || argv[0] === 'help') return readCall(check, argv)
+  try {
+    const { readFileWords } = await import('./extra-opts/expand.ts')
+    const syntaxOf = (mode: AnyMode) => ({ ...mode, table: tableOf(check, mode) })
+    const [first, ...others] = check.modes
+    const words = await readFileWords(check.name, [syntaxOf(first), ...others.map(syntaxOf)], argv, probes)
+    if (!words.ok) {
+      if (asksFor(commonOptions, argv, 'help')) return showHelp(check, readWords(check, argv).mode, argv)
+      return asksFor(commonOptions, argv, 'version')
+        ? showVersion(check)
+        : unknown(check, words.text, words.hint)
+    }
+    const call = readCall(check, [...words.value, ...argv])
+    return 'exitCode' in call ? call : { ...call, argv, fileWords: words.value }
+  } catch (error) {
+    return reportBug(check, error)
+  }
+}
+
+/** Reads a command line without the files of --extra-opts. Returns the result if there is nothing to check: the help, the version, or a mistake. */
 export function readCall(check: Check, argv: readonly string[]): Call | Result {
   if (argv[0] === 'help') return readCall(check, ['--help', ...argv.slice(1)])
   try {
@@ -243,13 +272,9 @@ export function applyStates({ check, values }: Call, finding: Finding): Finding 
   return override(finding, states, values.strict)
 }
 
-/** The options on the command line of a call, as they were written. */
-export function listGiven({
-  check,
-  mode,
-  argv,
-}: Call): readonly { name: string; value?: string | undefined }[] {
-  const read = textsOf(tableOf(check, mode), argv, mode.positional)
+/** The options of a call as they were written: those of its files, and those on its command line. */
+export function listGiven({ check, mode, argv, fileWords = [] }: Call): readonly Given[] {
+  const read = textsOf(tableOf(check, mode), [...fileWords, ...argv], mode.positional)
   return read.ok ? read.given : []
 }
 
@@ -268,13 +293,16 @@ const targetOptions = [
   'site',
   'config',
   'peer',
+  'udp',
+  'extra-opts',
 ]
 
 /** What a call checks, without passwords and queries: `192.0.2.10 80 /health`. */
 export function describeTarget(call: Call): string {
-  const given = listGiven(call)
+  // A section stands for its options, which may be secret.
+  const given = listGiven({ ...call, fileWords: [] })
   const words = targetOptions.flatMap(option =>
-    given.flatMap(({ name, value }) => (name === option ? (value ?? []) : [])),
+    given.flatMap(({ name, value }) => (name === option && value !== '' ? (value ?? name) : [])),
   )
   return shorten(words.map(word => word.replace(/[?#;].*/s, '').replace(/\/\/.*@/s, '//')).join(' '), 200)
 }
@@ -311,8 +339,12 @@ export function unknownCheck(name: string, names: readonly string[]): Result {
   return { exitCode: exitCodes.UNKNOWN, stdout: renderLine('LVS', 'UNKNOWN', text) }
 }
 
-function unknown(check: Check, text: string): Result {
-  return { exitCode: exitCodes.UNKNOWN, stdout: renderLine(check.service, 'UNKNOWN', text) }
+function unknown({ service }: Check, text: string, actions?: Hint): Result {
+  const stdout =
+    actions === undefined
+      ? renderLine(service, 'UNKNOWN', text)
+      : renderText(state('UNKNOWN', text, { actions }), { service, verbosity: 0, colour: false })
+  return { exitCode: exitCodes.UNKNOWN, stdout }
 }
 
 /** The message of an error and its place in our code. */

@@ -157,7 +157,7 @@ describe.each(variants)('$title', ({ check, mode, table, choice }) => {
   test.each(valued)('$typed accepts its own example', ({ option }) => {
     expect(option.kind.parse(option.kind.example)).toBeDefined()
   })
-  test.each(valued.filter(({ option }) => option.type !== 'maybe'))(
+  test.each(valued.filter(({ option }) => option.type !== 'maybe' && !('valueIsOptional' in option)))(
     '$typed without a value',
     async ({ typed, option }) => {
       expect((await refuse(typed)).sentence).toContain(`${typed} needs a value: `)

@@ -17,6 +17,7 @@ import { parseTable } from '../../lib/parsers/ipvs/parse-table.ts'
 import { removePasted } from '../../lib/parsers/ipvs/pasted.ts'
 import { describeConfig, repack, unpack } from '../cluster/description/support.ts'
 import { directorConfig } from '../lab/config.ts'
+import { extraOpts } from './extra-opts.ts'
 import { httpAnswer } from './http.ts'
 import { predictionTargets } from './predictions.ts'
 import { host, readFixtures, root, type Target } from './target.ts'
@@ -43,6 +44,7 @@ export async function listParsers(): Promise<Target[]> {
   const corpus = [
     ...samples,
     ...Object.values(host),
+    ...extraOpts.seeds,
     ...readFixtures('{arp,connections,iproute,ipvs,ping,log}/**/*.{txt,json,log}'),
   ]
   const targets: Target[] = []
@@ -70,6 +72,7 @@ export async function listParsers(): Promise<Target[]> {
     savedFile,
     kernelTexts,
     httpAnswer,
+    extraOpts,
     ...descriptions,
     ...macros,
     ...predictionTargets,

@@ -13,7 +13,9 @@ export function describeOptions(program: string, table: Table, positional?: stri
       `--${name}`,
       ...(short === undefined ? [] : [`--${name} is -${short}`]),
       ...(option.aliases ?? []).map(alias => `--${name} is --${alias}`),
-      ...(type === 'single' || type === 'many' ? [] : [`--${name} works without a value`]),
+      ...(type === 'single' || (type === 'many' && !option.valueIsOptional)
+        ? []
+        : [`--${name} works without a value`]),
       ...('kind' in option ? [`--${name} takes a value`] : []),
       ...(type === 'many' || type === 'count' ? [`--${name} is repeatable`] : []),
       ...words.map(word => `--${name} takes ${word}`),

@@ -57,6 +57,7 @@ export const directorOptions = {
   }),
   role: many(expectedRole, {
     help: 'Expected role: master or backup for all instances, VI_1=master for one. Repeatable.',
+    replacesFile: true,
     section: onDirector,
     main: true,
   }),

@@ -15,7 +15,7 @@ import { type ConfigLocation, locateConfig, readLocated } from '../../probe/host
 import { failure, type Outcome, success } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
 import { commonOptions } from '../../runtime/cli/common.ts'
-import { parseOptions } from '../../runtime/cli/parse.ts'
+import { parseWithFiles } from '../../runtime/extra-opts/expand.ts'
 import { findOwnCalls } from '../gather/own-calls.ts'
 
 /** What a host does in its cluster. A director may be a real server too. */
@@ -61,7 +61,12 @@ export async function readRoles(
   if (director?.ok === false) return director
   const parts: Omit<Roles, 'interfaces'>[] = []
   for (const words of ofRealServer) {
-    const parsed = parseOptions({ ...commonOptions, ...realServerOptions }, words)
+    const parsed = await parseWithFiles(
+      'check_lvs_realserver',
+      { ...commonOptions, ...realServerOptions },
+      words,
+      probes,
+    )
     if (!parsed.ok) return failure('malformed', `--call: ${parsed.problem}`)
     const { 'local-service': local, 'vip-script': script } = parsed.values
     const expected = await listExpected(parsed.values, interfaces, probes, deadline)
@@ -84,7 +89,12 @@ async function readKeepalived(
   probes: Probes,
   deadline: Deadline,
 ): Promise<Outcome<OwnKeepalived>> {
-  const parsed = parseOptions({ ...commonOptions, ...directorOptions }, words)
+  const parsed = await parseWithFiles(
+    'check_lvs_director',
+    { ...commonOptions, ...directorOptions },
+    words,
+    probes,
+  )
   if (!parsed.ok) return failure('malformed', `--call: ${parsed.problem}`)
   const { config, 'config-id': configId, 'pid-file': pidFile } = parsed.values
   const location = await locateConfig({ config, configId, pidFile }, probes)

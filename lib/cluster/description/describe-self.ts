@@ -30,7 +30,7 @@ import { failure, type Outcome, success } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
 import { commonOptions } from '../../runtime/cli/common.ts'
 import type { Values } from '../../runtime/cli/option.ts'
-import { parseOptions } from '../../runtime/cli/parse.ts'
+import { parseWithFiles } from '../../runtime/extra-opts/expand.ts'
 import { type Description, mostListed, type OwnDescription } from './description.ts'
 import { listMistakes } from './mistakes.ts'
 import { makeOutline } from './outline.ts'
@@ -48,7 +48,13 @@ export async function describeSelf(
   probes: Probes,
   deadline: Deadline,
 ): Promise<Outcome<OwnDescription>> {
-  const parsed = parseOptions({ ...commonOptions, ...directorOptions }, splitWords(call ?? '').slice(1))
+  const words = splitWords(call ?? '').slice(1)
+  const parsed = await parseWithFiles(
+    'check_lvs_director',
+    { ...commonOptions, ...directorOptions },
+    words,
+    probes,
+  )
   if (!parsed.ok) return failure('malformed', `--call: ${parsed.problem}`)
   const options = parsed.values
   const { config, 'config-id': configId, 'pid-file': pidFile } = options

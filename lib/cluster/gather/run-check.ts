@@ -5,7 +5,7 @@ import { type Deadline, remaining } from '../../probe/deadline.ts'
 import type { Probes } from '../../probe/probes.ts'
 import type { Check } from '../../runtime/check.ts'
 import { graceMs } from '../../runtime/clock.ts'
-import { describeTarget, examine, listGiven, type Result, readCall, reportBug } from '../../runtime/run.ts'
+import { describeTarget, examine, listGiven, loadCall, type Result, reportBug } from '../../runtime/run.ts'
 import type { ClusterFacts, Report } from '../facts.ts'
 import { report } from '../rules.ts'
 import { summarize, summarizeFacts } from './summarize.ts'
@@ -70,7 +70,7 @@ export async function runCheck(
   const { checks, probes, deadline } = context
   const check = Object.hasOwn(checks, name) ? await checks[name]?.() : undefined
   if (check === undefined) return notChecked('check_lvs_cluster', '', `--call: unknown check ${quote(name)}`)
-  const call = readCall(check, words)
+  const call = await loadCall(check, words, probes)
   if ('exitCode' in call) return notChecked(name, '', `${name}: ${reasonOf(check, call)}`)
   const target = describeTarget(call)
   const left = secondsLeft(deadline)

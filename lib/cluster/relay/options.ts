@@ -10,6 +10,7 @@ export const relayOptions = {
   on: single(host, { help: 'Run the check on this director or real server.', section, main: true }),
   call: single(text("'CHECK OPTIONS'", 'check_lvs_director --no-log'), {
     help: 'The check to run there. Default: only test whether ssh reaches the agent.',
+    notInFile: 'the process list shows the arguments of ssh, so use --extra-opts inside the call',
     section,
     main: true,
   }),

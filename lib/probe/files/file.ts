@@ -14,10 +14,19 @@ import { reach } from './process-root.ts'
  * @param piece bytes per read; the content of some files in /proc depends on it
  */
 export function readFile(path: string, limit: number, piece = Number.POSITIVE_INFINITY): Outcome<Buffer> {
-  return withFile(path, (descriptor, { size }) => {
-    const bytes = size > limit ? undefined : readUpTo(descriptor, limit + 1, piece)
-    return bytes === undefined || bytes.length > limit ? tooLong(path, limit) : success(bytes)
-  })
+  return withFile(path, (descriptor, about) => readOpenFile(path, descriptor, about, limit, piece))
+}
+
+/** The same for a file that withFile() has opened. */
+export function readOpenFile(
+  path: string,
+  descriptor: number,
+  { size }: Stats,
+  limit: number,
+  piece = Number.POSITIVE_INFINITY,
+): Outcome<Buffer> {
+  const bytes = size > limit ? undefined : readUpTo(descriptor, limit + 1, piece)
+  return bytes === undefined || bytes.length > limit ? tooLong(path, limit) : success(bytes)
 }
 
 /** The first bytes of a regular file. Unlike the size, this also limits files in /proc, which have no size. */

@@ -1,6 +1,8 @@
 import type { Table } from './option.ts'
 import { counter, flag, many, maybe, type Values, withDefault } from './option.ts'
-import { choice, ruleState, seconds, text } from './option-types.ts'
+import { choice, locator, ruleState, seconds, text } from './option-types.ts'
+
+const checksNothing = 'the call would check nothing'
 
 /** The options of every check. */
 export const commonOptions = {
@@ -25,17 +27,25 @@ export const commonOptions = {
     help: 'Plugin output for Nagios, the whole result as JSON, or metrics for the textfile collector of node_exporter.',
     section: 'Common',
   }),
+  'extra-opts': many(locator, {
+    help: 'Read options from a section of an INI file, so that the process list shows no password. The command line has priority. Default: the name of the check, in /etc/monitoring-plugins.ini.',
+    section: 'Common',
+    since: '0.10.0',
+    valueIsOptional: true,
+    notInFile: 'use it several times on the command line',
+  }),
   verbose: counter({
     short: 'v',
     help: 'Print more lines. -vvv adds all facts that the check has gathered, as JSON.',
     section: 'Common',
     main: true,
   }),
-  version: flag({ short: 'V', help: 'Print the version.', section: 'Common' }),
+  version: flag({ short: 'V', help: 'Print the version.', section: 'Common', notInFile: checksNothing }),
   help: maybe(text('WORD', 'all'), {
     short: 'h',
     help: 'Print the main options, all options with --help all, or those about a subject, as with --help tls.',
     section: 'Common',
+    notInFile: checksNothing,
   }),
 } as const
 

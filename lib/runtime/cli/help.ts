@@ -121,7 +121,8 @@ export function usageOf(name: string, option: Option): string {
   const short = option.short === undefined ? '    ' : `-${option.short}, `
   if (option.type === 'flag' || option.type === 'count') return `${short}--${name}`
   const value = option.kind.placeholder
-  return option.type === 'maybe' ? `${short}--${name}[=${value}]` : `${short}--${name}=${value}`
+  const isOptional = option.type === 'maybe' || (option.type === 'many' && option.valueIsOptional)
+  return isOptional ? `${short}--${name}[=${value}]` : `${short}--${name}=${value}`
 }
 
 /** Describes an option, with its default. */

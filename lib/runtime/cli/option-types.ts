@@ -118,6 +118,31 @@ export const file: Kind<string> = {
   advise: value => (value.startsWith('~/') ? 'write the full path: no shell has replaced the ~' : undefined),
 }
 
+/** A section of an INI file. Both have defaults. */
+export interface Locator {
+  readonly section: string | undefined
+  readonly file: string | undefined
+}
+
+export const locator: Kind<Locator> = {
+  placeholder: '[SECTION][@FILE]',
+  expected: 'a section of an INI file such as shop@/etc/nagios/plugins.ini',
+  example: 'shop@/etc/nagios/plugins.ini',
+  parse: value => {
+    const [section = ''] = value.split('@', 1)
+    const path = value.slice(section.length + 1)
+    const isValid =
+      !section.includes('\0') && (path === '' || (path !== '-' && file.parse(path) !== undefined))
+    // People forget the @.
+    if (!isValid || (section === value && /^\.{0,2}\/|\.ini$/.test(value))) return undefined
+    return { section: section || undefined, file: path || undefined }
+  },
+  advise: value => {
+    if (!value.includes('@')) return 'write @ before the file'
+    return value.endsWith('@-') ? 'use a regular file' : file.advise?.(value.slice(value.indexOf('@') + 1))
+  },
+}
+
 /** `--state RULE=STATE`. The check itself knows whether the rule exists. */
 export const ruleState: Kind<{ readonly rule: string; readonly state: State }> = {
   placeholder: 'RULE=STATE',

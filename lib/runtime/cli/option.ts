@@ -23,6 +23,8 @@ interface Described {
   readonly main?: true
   /** The value is a secret: never shown in facts or generated examples. */
   readonly secret?: boolean
+  /** Why a file of --extra-opts must not contain it. */
+  readonly notInFile?: string
   /** The release that has added it to a released table. It then takes no abbreviation away from an older option. */
   readonly since?: string
 }
@@ -47,6 +49,10 @@ export interface Single<T> extends Described {
 export interface Many<T> extends Described {
   readonly type: 'many'
   readonly kind: Kind<T>
+  /** The value is empty if no word or an option follows. */
+  readonly valueIsOptional?: true
+  /** Values on the command line replace those of --extra-opts. Otherwise they are added. */
+  readonly replacesFile?: true
 }
 /** Takes a value only if it is attached: `-S`, `-S1.2`, `--ssl=1.2`. */
 export interface Maybe<T> extends Described {
@@ -94,7 +100,7 @@ export function withDefault<T>(
   if (fallback === undefined) throw new Error(`the default ${text} is not ${kind.expected}`)
   return { type: 'single', kind, fallback, fallbackText: text, ...about }
 }
-export function many<T>(kind: Kind<T>, about: Described): Many<T> {
+export function many<T>(kind: Kind<T>, about: Omit<Many<T>, 'type' | 'kind'>): Many<T> {
   return { type: 'many', kind, ...about }
 }
 export function maybe<T>(kind: Kind<T>, about: Described): Maybe<T> {

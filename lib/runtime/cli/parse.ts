@@ -16,6 +16,8 @@ export interface Given {
   readonly value: string | undefined
 }
 
+type WithValue = Exclude<Option, { type: 'flag' | 'count' }>
+
 /** Ends the scan at the first mistake. Does not leave this file. */
 class Mistake extends Error {}
 
@@ -102,17 +104,23 @@ export function findName(table: Table, written: string): string | undefined {
   return Object.keys(table).find(name => table[name]?.aliases?.includes(written))
 }
 
-function findLong(table: Table, written: string): string {
+/** The options that a long name or its abbreviation can mean. It is ambiguous if there are several. */
+export function listFitting(table: Table, written: string): readonly string[] {
   const exact = findName(table, written)
-  if (exact !== undefined) return exact
-  const names = Object.keys(table)
-  const fits = written === '' ? [] : names.filter(name => name.startsWith(written))
-  const [only, second] = fits.length > 1 ? findOldest(table, fits) : fits
-  if (only !== undefined && second === undefined) return only
+  if (exact !== undefined) return [exact]
+  const fits = written === '' ? [] : Object.keys(table).filter(name => name.startsWith(written))
+  const oldest = fits.length > 1 ? findOldest(table, fits) : fits
+  return oldest.length === 1 ? oldest : fits
+}
+
+function findLong(table: Table, written: string): string {
+  const fits = listFitting(table, written)
+  const [only] = fits
+  if (only !== undefined && fits.length === 1) return only
   if (fits.length > 1) {
     throw new Mistake(`${quote(`--${written}`)} is ambiguous: ${listSome(fits.map(name => `--${name}`))}`)
   }
-  const near = findSynonym(written, names)
+  const near = findSynonym(written, Object.keys(table))
   const advice = near === undefined ? 'see --help' : `did you mean --${near}?`
   throw new Mistake(`unknown option ${quote(`--${written}`)}, ${advice}`)
 }
@@ -168,6 +176,8 @@ function take(table: Table, name: string, typed: string, inline: string | undefi
     return { name, typed, value: undefined }
   }
   if (inline !== undefined || option.type === 'maybe') return { name, typed, value: inline }
+  if (option.type === 'many' && option.valueIsOptional && (words[0] ?? '-').startsWith('-'))
+    return { name, typed, value: '' }
   const next = words.shift()
   if (next === undefined) throw new Mistake(`${typed} needs a value: ${option.kind.expected}`)
   return { name, typed, value: next }
@@ -205,6 +215,12 @@ function readValue(option: Option, texts: readonly string[], typed: string, bare
   return readText(option, text, typed)
 }
 
+/** True if an option accepts this text as its value. */
+export function isValid(option: WithValue, text: string): boolean {
+  const texts = option.type === 'many' ? splitList(option, text) : [text]
+  return texts.every(each => option.kind.parse(each) !== undefined)
+}
+
 /** `80,443` stands for two ports. A text that is a value itself stays whole. */
 function splitList({ kind }: Many<unknown>, text: string): readonly string[] {
   const [first = '', ...others] = text.split(/, ?/)
@@ -212,7 +228,7 @@ function splitList({ kind }: Many<unknown>, text: string): readonly string[] {
   return isList ? [first, ...others] : [text]
 }
 
-function readText(option: Exclude<Option, { type: 'flag' | 'count' }>, text: string, typed: string): unknown {
+function readText(option: WithValue, text: string, typed: string): unknown {
   const value = option.kind.parse(text)
   if (value !== undefined) return value
   // A URL may contain a password.

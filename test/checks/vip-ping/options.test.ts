@@ -55,7 +55,6 @@ describe('command line', () => {
     [['-H', vip, '-L'], /-L is not supported: .*notes_url/],
     [['-H', vip, '-m', '2'], /-m is not supported: .*check_cluster/],
     [['-H', vip, '-b', '68'], /-b is not supported: .*-s/],
-    [['-H', vip, '--extra-opts=x'], /--extra-opts is not supported/],
     [['-H', vip, '--state', 'slwo=ok'], /'slwo'.* slow/],
   ]
   test.each(table)('%j', async (argv, expected) => {

@@ -97,3 +97,15 @@ test('a check that has lost its time while the process stood still runs again, b
   expect(await run('--light --do wait=2000 -t 1')).toMatch(/^BAD CRITICAL/)
   expect(lines).toEqual([expect.stringContaining('has stood still')])
 })
+
+test.concurrent('each run reads the file of --extra-opts again, and finds it by the variables of its job', async () => {
+  using folder = makeFolder()
+  const { runner } = makeRunner()
+  const variables = { MP_CONFIG_FILE: folder.write('plugins.ini', '[bad]\nlight=\n') }
+  const order = { name: 'bad', words: ['--extra-opts'], variables, signal: new AbortController().signal }
+  expect((await runner.run(order)).stdout).toBe('BAD OK - done\n')
+  expect(runner.threads.started).toBe(0)
+  folder.write('plugins.ini', '[bad]\noutput=json\ntimeout=25\n')
+  expect(JSON.parse((await runner.run(order)).stdout)).toMatchObject({ text: 'done' })
+  expect(runner.threads.started).toBe(1)
+})

@@ -4,8 +4,10 @@ import { agentWords, describeWords } from '../../../lib/cluster/plan/agent-comma
 import { checkOf, wordsOf } from '../../../lib/cluster/plan/call.ts'
 import { emptySite } from '../../../lib/cluster/plan/site.ts'
 import { admitCommand } from '../../../lib/commands/ssh/command.ts'
+import { loadCall } from '../../../lib/runtime/run.ts'
 import { registry } from '../../../plugins/index.ts'
 import { checks, pair, planOf } from '../../support/plan.ts'
+import { probesThat } from '../../support/probes.ts'
 
 const admit = (line: string, ...allowed: string[]) => admitCommand(line, allowed, registry)
 const send = (...words: string[]): string => writeRemoteCommand(words, ['/usr/lib/nagios/plugins'], emptySite)
@@ -40,6 +42,11 @@ test.each([
   ['check_keepalived_config /etc/shadow', 'config=/etc/shadow'],
   ['check_keepalived_config -f/etc/keepalived/../shadow', 'config='],
   ['check_keepalived_config --keepalived-t', 'keepalived-test'],
+  ['check_lvs_director --extra-opts', 'extra-opts='],
+  ['check_lvs_director --extra=client@/etc/mysql/debian.cnf', 'extra-opts=client@'],
+  ['env MP_CONFIG_FILE=/tmp/a.ini check_ipvs_drift --extra-opts shop', 'extra-opts=shop'],
+  ['check_lvs_cluster --agent --extra-opts=@/tmp/a.ini', 'check_lvs_cluster --extra-opts'],
+  ['check_lvs_cluster --agent --call "check_ipvs_drift --extra-opts=@/tmp/a.ini"', 'extra-opts=@'],
   ['check_ipvs_drift --run', 'run-scripts'],
   ['check_vip_conflict --config /etc/keepalived/keepalived.conf --arping /bin/sh', 'arping='],
   ['check_lvs_cluster --call check_lvs_director', 'with --agent'],
@@ -62,4 +69,12 @@ test('--allow permits exactly one value', async () => {
   await expect(admit('check_lvs_director --log /var/log/ab', 'log=/var/log/a')).rejects.toThrow(
     'does not allow',
   )
+})
+
+test('a value that looks like --extra-opts stays a value', async () => {
+  const { check, argv } = await admit('check_lvs_director --config-id --extra-opts=@/tmp/a.ini')
+  const probes = probesThat(() => Promise.reject(new Error('a file was read')))
+  expect(await loadCall(check, argv, probes)).toMatchObject({
+    values: { 'config-id': '--extra-opts=@/tmp/a.ini', 'extra-opts': [] },
+  })
 })

@@ -108,6 +108,7 @@ export const httpOptions = {
     help: 'Text that the page must contain.',
     section: 'Answer',
     main: true,
+    replacesFile: true,
   }),
   'not-string': many(text('TEXT', 'maintenance'), {
     help: 'Text that the page must not contain.',
@@ -117,6 +118,7 @@ export const httpOptions = {
     short: 'd',
     help: 'Text that the headers must contain, in upper or lower case.',
     section: 'Answer',
+    replacesFile: true,
   }),
   regex: single(pattern, {
     short: 'r',
@@ -193,7 +195,6 @@ export type HttpGiven = Given<typeof httpOptions>
 export const httpDeclined = {
   '-L': 'the output contains no HTML: use action_url or notes_url of the service',
   '--link': 'the output contains no HTML: use action_url or notes_url of the service',
-  '--extra-opts': 'use the command definition for all options',
   '--cookie-jar': 'use -k "Cookie: name=value"',
   '--state-regex': 'use --state content=STATE',
 } as const

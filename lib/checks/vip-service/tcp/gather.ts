@@ -24,8 +24,14 @@ export async function gatherTcp(
   const send = options.escape ? unescapeText(options.send) : options.send
   const quit = options.escape ? unescapeText(options.quit) : options.quit
   const conversation = { send, expect, all, quit, maxBytes: options.maxbytes, delay }
-  const asking = (words: Partial<TcpRequest>) => (target: Target, until: Deadline) =>
-    askTcp({ target: { ...target, tls, proxyProtocol: proxyVersionOf(options) }, ...words }, probes, until)
+  // Every local user can read a command line, but the texts of a file may be secret.
+  const hide =
+    options['extra-opts'].length > 0 && (await import('../http/gather/redact.ts')).hideWords([send, quit])
+  const asking = (words: Partial<TcpRequest>) => async (target: Target, until: Deadline) => {
+    const request = { target: { ...target, tls, proxyProtocol: proxyVersionOf(options) }, ...words }
+    const attempt = await askTcp(request, probes, until)
+    return hide && attempt.received ? { ...attempt, received: hide(attempt.received) } : attempt
+  }
   return askService(options, vip, probes, deadline, asking(conversation), asking({}))
 }
 

@@ -76,11 +76,6 @@ export function vipOf({ hostname, port }: Pick<TcpGiven, 'hostname' | 'port'>) {
   return { host: hostname?.host ?? '', port: port ?? hostname?.port ?? 0 }
 }
 
-/** Options of check_tcp that this check does not have, and what to use instead. */
-export const tcpDeclined = {
-  '--extra-opts': 'use the command definition for all options',
-} as const
-
 /** Reports options that contradict each other, in one sentence. */
 export function validateTcp(options: TcpGiven): string | undefined {
   if (options.hostname === undefined) return 'the host is missing: use -H VIP'

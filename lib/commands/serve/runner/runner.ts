@@ -9,8 +9,8 @@ import { graceMs } from '../../../runtime/clock.ts'
 import { world } from '../../../runtime/real-probes.ts'
 import {
   type Call,
+  loadCall,
   type Result,
-  readCall,
   reportBug,
   reportUnfinished,
   runCall,
@@ -65,11 +65,12 @@ export class Runner {
     return result
   }
 
-  async #read({ name, words }: Order, key: string): Promise<Call | Result> {
+  async #read({ name, words, variables }: Order, key: string): Promise<Call | Result> {
     const load = Object.hasOwn(this.#registry, name) ? this.#registry[name] : undefined
     if (load === undefined) return unknownCheck(name, this.names)
-    const call = readCall(await load(), words)
-    return 'check' in call ? this.#calls.keep(key, call) : call
+    const call = await loadCall(await load(), words, withVariables(this.#probes, variables))
+    // A file of --extra-opts may change at any time.
+    return 'check' in call && call.values['extra-opts'].length === 0 ? this.#calls.keep(key, call) : call
   }
 
   /** If this process has stood still, a check may blame the service for the lost time. So it runs once more. */

@@ -72,6 +72,12 @@ export function hideEchoes(secrets: readonly string[]): (text: string) => string
   }
 }
 
+/** The same for texts of an unknown protocol: any of their words may be the secret. */
+export function hideWords(texts: readonly (string | undefined)[]): (text: string) => string {
+  const words = texts.flatMap((text = '') => [text, ...text.split(/[\s"'=:,;]+/)])
+  return hideEchoes(words.filter(word => word.trim() !== ''))
+}
+
 const escapes = /%(?:25)?[\da-f]{2}|&#?\w{2,6};|\\u[\da-f]{4}|\\x[\da-f]{2}/gi
 
 function encode(secret: string): string[] {

@@ -42,7 +42,9 @@ export async function makeHider(
   const forms = [/\?(.*)/.exec(pathOf(options))?.[1], secrets.query, options.post].flatMap(each => each ?? [])
   if (headers.length + forms.length === 0) return attempt => attempt
   const { hideEchoes, listSentSecrets } = await import('./redact.ts')
-  const hide = hideEchoes(listSentSecrets(headers, forms))
+  // Even a short query or body may be a secret if it comes from a file.
+  const whole = options['extra-opts'].length > 0 ? forms.filter(form => form !== '') : []
+  const hide = hideEchoes([...listSentSecrets(headers, forms), ...whole])
   const hideIn = (text: string | undefined) => text && hide(text)
   const hideInAction = (action: Action) => ({
     ...action,

@@ -1,0 +1,89 @@
+import { fix } from '../../core/action.ts'
+import { decodeSavedText } from '../../core/saved-text.ts'
+import { quoteWord } from '../../core/shell-word.ts'
+import { quote } from '../../core/text.ts'
+import { type IniEntry, parseIni } from '../../parsers/monitoring/ini.ts'
+import { type Failure, failure, type Outcome, success } from '../../probe/outcome.ts'
+import type { Probes } from '../../probe/probes.ts'
+import type { Locator } from '../cli/option-types.ts'
+
+/** An entry with its file. */
+export interface Entry extends IniEntry {
+  readonly file: string
+}
+
+const sizeLimit = 1_048_576
+
+/** The Monitoring Plugins search for these names in each folder of NAGIOS_CONFIG_PATH, and then for these paths. */
+const usualNames = ['monitoring-plugins.ini', 'plugins.ini', 'nagios-plugins.ini']
+export const usualPaths: readonly string[] = [
+  '/usr/local/etc/monitoring-plugins/monitoring-plugins.ini',
+  '/usr/local/etc/monitoring-plugins.ini',
+  '/etc/monitoring-plugins/monitoring-plugins.ini',
+  '/etc/monitoring-plugins.ini',
+  '/etc/nagios/plugins.ini',
+  '/usr/local/nagios/etc/plugins.ini',
+  '/usr/local/etc/nagios/plugins.ini',
+  '/etc/opt/nagios/plugins.ini',
+  '/etc/nagios-plugins.ini',
+  '/usr/local/etc/nagios-plugins.ini',
+  '/etc/opt/nagios-plugins.ini',
+]
+
+/**
+ * Reads the section that a value of --extra-opts names. A failure never repeats a part of the file.
+ * @param defaults the sections to try if the value names none
+ */
+export async function readSection(
+  locator: Locator,
+  defaults: readonly string[],
+  probes: Probes,
+): Promise<Outcome<readonly Entry[]>> {
+  const found = locator.file === undefined ? await findFile(probes) : success(locator.file)
+  if (!found.ok) return found
+  const file = found.value
+  const bytes = await readTrusted(file, probes)
+  if (!bytes.ok) return bytes
+  const ini = parseIni(decodeSavedText(bytes.value))
+  const names = locator.section === undefined ? defaults : [locator.section]
+  const expected = quote(`[${names[0]}]`)
+  if (!ini.ok)
+    return failure('malformed', `${quote(file)}, line ${ini.line}: expected a section such as ${expected}`)
+  const entries = names.map(name => ini.sections.get(name)).find(each => each !== undefined)
+  if (entries === undefined) return failure('missing', `${quote(file)} has no section ${expected}`)
+  return success(entries.map(entry => ({ ...entry, file })))
+}
+
+async function findFile(probes: Probes): Promise<Outcome<string>> {
+  const named = readVariable('MP_CONFIG_FILE', probes)
+  if (named !== '') return success(named)
+  const folders = readVariable('NAGIOS_CONFIG_PATH', probes).split(':', 100)
+  const inFolders = folders.flatMap(folder => (folder ? usualNames.map(name => `${folder}/${name}`) : []))
+  let denied: Failure | undefined
+  for (const path of [...inFolders, ...usualPaths]) {
+    const about = await probes.describeFile(path)
+    if (about.ok) return success(path)
+    if (about.kind === 'denied') denied ??= about
+  }
+  const text = 'found no INI file: create /etc/monitoring-plugins.ini, or use --extra-opts=SECTION@FILE'
+  return denied ?? failure('missing', text)
+}
+
+function readVariable(name: string, probes: Probes): string {
+  const variable = probes.environment(name)
+  return variable.ok ? variable.value : ''
+}
+
+/** A rule of sudo may allow one fixed command line. Its user must not be able to add options through the file. */
+async function readTrusted(file: string, probes: Probes): Promise<Outcome<Buffer>> {
+  const caller = Number(readVariable('SUDO_UID', probes))
+  if (caller === 0 || process.geteuid?.() !== 0) return probes.readFile(file, sizeLimit)
+  const { readOpenFile, withFile } = await import('../../probe/files/file.ts')
+  return withFile(file, (descriptor, about) => {
+    if (about.uid !== caller && (about.mode & 0o022) === 0)
+      return readOpenFile(file, descriptor, about, sizeLimit)
+    return failure('denied', `the check runs with sudo, but the calling user may change ${quote(file)}`, [
+      fix('Give the file to root', `chown root ${quoteWord(file)} && chmod go-w ${quoteWord(file)}`),
+    ])
+  })
+}
