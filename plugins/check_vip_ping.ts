@@ -18,10 +18,6 @@ export const check: Check = {
       replaces: ['check_ping', 'check_icmp'],
       declined: {
         '--port': 'ping has no ports, use check_vip_service',
-        '-b': 'use -s for the data bytes of a packet',
-        '-I': 'all targets are pinged at the same time',
-        '-m': 'every target counts: use one service for each target, and check_cluster for all of them',
-        '-L': 'the output contains no HTML: use notes_url for a link',
         '-J': 'jitter is not judged: see rtmin and rtmax in the performance data',
         '-R': 'use -w RTA,PL% and -c RTA,PL%',
         '-P': 'use -w RTA,PL% and -c RTA,PL%',

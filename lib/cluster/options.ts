@@ -106,6 +106,7 @@ export const clusterOptions = {
   timeout: withDefault(seconds(0.1, 3600), '30', {
     short: 't',
     help: 'Time limit of all checks together, in seconds.',
+    lastWins: true,
     section: 'Common',
     main: true,
   }),

@@ -20,6 +20,7 @@ export function renderPeersPage(): string {
     '',
     'check_vip_service has the options of check_http and check_curl, and with `--tcp` those of check_tcp.',
     'check_vip_ping has the options of check_icmp and check_ping.',
+    'Both read the [INI files](extra-opts.md) of these plugins.',
     `The tests compare ${calls} calls on the same servers: ${calls - differing} of them have the same exit code.`,
     `This page lists the other ${differing} with the reason. Most of them are wrong calls.`,
     '',

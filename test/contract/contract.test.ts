@@ -168,15 +168,17 @@ describe.each(variants)('$title', ({ check, mode, table, choice }) => {
   )
   test.each(valued)('$typed with an invalid value', async ({ typed, option }) => {
     const garbage = ['', '\0', '| <b>\n', '-1e999', '\ud800', 'x'.repeat(100_000)]
-    for (const value of garbage.filter(each => option.kind.parse(each) === undefined)) {
+    for (const value of garbage
+      .slice(option.mayBeEmpty ? 1 : 0)
+      .filter(each => option.kind.parse(each) === undefined)) {
       expect((await refuse(`${typed}=${value}`)).sentence).toContain(`${typed}: `)
     }
   })
-  test.each(valued.filter(({ option }) => option.type === 'single'))(
-    '$typed given twice',
+  test.each(valued.filter(({ option }) => option.type === 'single' && !option.lastWins))(
+    '$typed with two values',
     async ({ typed, option }) => {
       const { example } = option.kind
-      expect((await refuse(typed, example, typed, example)).sentence).toMatch(
+      expect((await refuse(typed, example, typed, `${example}0`)).sentence).toMatch(
         new RegExp(`^${typed} .*2 times`),
       )
     },
@@ -312,7 +314,7 @@ describe('secrets are never shown', () => {
       withOption(given, 'output', '--output=json', '-vvv'),
     ]
     calls.push(
-      { ...given, argv: [...given.argv, `--${name}`, secret] },
+      { ...given, argv: [...given.argv, `--${name}`, `${secret}0`] },
       { ...given, argv: [...given.argv, '--bogus'] },
     )
     for (const each of calls) {

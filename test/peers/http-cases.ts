@@ -129,6 +129,29 @@ const contents: readonly Case[] = at(
   '-E',
   '-v',
   '-L',
+  '-n',
+  '-r absent -R welcome',
+  "-k 'Connection: close'",
 )
 
-export const httpCases: readonly Case[] = [...whereTo, ...statuses, ...requests, ...contents]
+const files: readonly Case[] = [
+  ...at(
+    'web',
+    '--extra-opts=@{plugins.ini}',
+    '--extra-opts=login@{plugins.ini}',
+    '--extra-opts login@{plugins.ini}',
+    '--extra-opts=login@{plugins.ini} -a monitor:wrong',
+    '--extra-opts=login@{plugins.ini} --extra-opts=wrong@{plugins.ini}',
+    '--extra-opts=wrong@{plugins.ini} --extra-opts=login@{plugins.ini}',
+    '--extra-opts=absent@{plugins.ini}',
+    '-s Welcome --extra-opts=absent@{plugins.ini}',
+    '--extra-opts=inverted@{plugins.ini}',
+    ...['X-Node', 'X-Zone', 'b#c'].map(text => `--extra-opts=headers@{plugins.ini} -k 'X-Own: 1' -s ${text}`),
+    '--extra-opts=unknown@{plugins.ini}',
+    '--extra-opts=nosuch@{plugins.ini}',
+    '--extra-opts=@/nosuch.ini',
+    '--extra-opts=@{ca.crt}',
+  ),
+]
+
+export const httpCases: readonly Case[] = [...whereTo, ...statuses, ...requests, ...contents, ...files]

@@ -21,7 +21,6 @@ export const httpDifferences: readonly Difference[] = [
     why: 'Our check rejects options that contradict each other. The other plugins ignore one of them.',
     cases: [
       ['web: -I 127.0.0.1 -p {port} -j HEAD -s Welcome', both(2), 3],
-      ['web: -I 127.0.0.1 -p {port} -r Welcome -R welcome', both(0), 3],
       ['web: -I 127.0.0.1 -p {port} -N -s Welcome', both(2), 3],
     ],
   },
@@ -77,10 +76,6 @@ export const httpDifferences: readonly Difference[] = [
   {
     why: 'Our check decompresses a page before it searches it.',
     cases: [['web: -I 127.0.0.1 -p {port} -u /gzip -s Welcome', both(2), 0]],
-  },
-  {
-    why: 'Plugin output must not contain HTML, so our check rejects -L and names the alternative.',
-    cases: [['web: -I 127.0.0.1 -p {port} -L', both(0), 3]],
   },
   {
     why: 'Endless redirects are CRITICAL: users get no page.',
@@ -143,19 +138,31 @@ export const httpDifferences: readonly Difference[] = [
     ],
   },
   {
-    why: 'Our check rejects an empty value, which an unset macro causes. The other plugins ignore it or use 0.',
+    why: 'Our check rejects an empty value where it needs one. The other plugins use 0 or blame the server.',
     cases: [
       ["nobody: -I ''", both(2), 3],
       ["nobody: -H ''", both(2), 3],
-      ["web: -I 127.0.0.1 -p {port} -w ''", both(0), 3],
       ["web: -I 127.0.0.1 -p {port} -C ''", both(2), 3],
-      ["web: -I 127.0.0.1 -p {port} -r ''", both(0), 3],
-      ["web: -I 127.0.0.1 -p {port} -s ''", both(0), 3],
       ["web: -I 127.0.0.1 -p {port} -e ''", both(2), 3],
-      ["web: -I 127.0.0.1 -p {port} -u ''", { check_curl: 0, check_http: 2 }, 3],
       ["web: -I 127.0.0.1 -p {port} -j ''", both(2), 3],
       ["web: -I 127.0.0.1 -p ''", both(2), 3],
     ],
+  },
+  {
+    why: 'An empty path counts as /, as in check_curl.',
+    cases: [["web: -I 127.0.0.1 -p {port} -u ''", { check_http: 2 }, 0]],
+  },
+  {
+    why: 'With both -r and -R, the page must match both. The other plugins ignore the first one.',
+    cases: [['web: -I 127.0.0.1 -p {port} -r absent -R welcome', both(0), 2]],
+  },
+  {
+    why: 'Our check rejects a second host, port, page or status, because it would look as if both were checked. For limits and settings, the last value counts.',
+    cases: [['web: -I 127.0.0.1 -p {port} -u /status/500 -u /', both(0), 3]],
+  },
+  {
+    why: 'Our check always has a time limit, so that it can report what took too long. For the other plugins, 0 means none.',
+    cases: [['web: -I 127.0.0.1 -p {port} -t 0', both(0), 3]],
   },
   {
     why: 'Our check rejects an invalid value. The other plugins use 0 or the beginning of the value.',
@@ -163,7 +170,6 @@ export const httpDifferences: readonly Difference[] = [
       ['web: -I 127.0.0.1 -p {port} -w foo', both(1), 3],
       ['web: -I 127.0.0.1 -p {port} -w 5%', both(0), 3],
       ['web: -I 127.0.0.1 -p {port} -c foo', both(2), 3],
-      ['web: -I 127.0.0.1 -p {port} -t 0', both(0), 3],
       ['web: -I 127.0.0.1 -p {port} -m foo', both(0), 3],
       ['web: -I 127.0.0.1 -p {port} -M foo', both(1), 3],
       ['web: -I 127.0.0.1 -p {port} -m 100:10', both(1), 3],
@@ -185,9 +191,5 @@ export const httpDifferences: readonly Difference[] = [
   {
     why: 'Our check rejects -4 and -6 together. The other plugins use the last one.',
     cases: [['web: -I 127.0.0.1 -p {port} -4 -6', both(2), 3]],
-  },
-  {
-    why: 'Our check rejects an option that is given twice. The other plugins use the last one.',
-    cases: [['web: -I 127.0.0.1 -p {port} -w 5 -w 6', both(0), 3]],
   },
 ]

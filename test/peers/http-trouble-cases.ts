@@ -123,6 +123,13 @@ const badInput: readonly Case[] = [
     '-4 -6',
     '--time 5',
     '-w 5 -w 6',
+    '-w 0.000001 -w 6',
+    '-w 6 -w 0.000001',
+    '-t 5 -t 6',
+    '-u / -u /',
+    '-u /status/500 -u /',
+    "-d ''",
+    "-R ''",
   ),
   ...call(
     'web',

@@ -68,12 +68,15 @@ const icmp: readonly Case[] = ask(
   '-H 127.0.0.1 -n 1 -I 10ms',
   '-H 127.0.0.1 -H 127.0.0.2 -n 1 -m 1',
   '-H 127.0.0.1 -n 1 -v',
+  '-H 127.0.0.1 -n 1 -c 100,20%',
+  '-H 127.0.0.1 -n 5 -n 1',
   '-H 127.0.0.1 -n 100 -i 1',
 )
 
 const ping: readonly Case[] = ask(
   ['check_ping'],
   '-H 127.0.0.1 -p 1',
+  '-H 127.0.0.1 --extra-opts=@{plugins.ini}',
   `-H 127.0.0.1 ${good} --packets=1`,
   '--hostname=127.0.0.1 --warning=100,20% --critical=500,60% -p 1',
   '127.0.0.1 -w 100,20% -c 500,60% -p 1',

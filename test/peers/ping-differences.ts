@@ -9,14 +9,6 @@ export const pingDifferences: readonly Difference[] = [
     ],
   },
   {
-    why: 'Thresholds must be RTA,PL%, as in check_ping: both values and the percent sign.',
-    cases: [
-      ['nobody: -H 127.0.0.1 -w 100,20 -c 500,60 -p 1', { check_icmp: 0 }, 3],
-      ['nobody: -H 127.0.0.1 -w 5% -c 10% -p 1', { check_icmp: 0 }, 3],
-      ['nobody: -H 127.0.0.1 -w 100 -c 500 -p 1', { check_icmp: 0 }, 3],
-    ],
-  },
-  {
     why: 'Our check rejects a -w that is looser than -c, because the warning would never appear. check_icmp silently changes the thresholds.',
     cases: [
       ['nobody: -H 127.0.0.1 -w 500,60% -c 100,20% -p 1', { check_icmp: 0 }, 3],
@@ -38,41 +30,20 @@ export const pingDifferences: readonly Difference[] = [
     ],
   },
   {
-    why: 'Our check rejects thresholds that are always or never reached.',
+    why: 'Our check rejects thresholds that are always reached.',
+    cases: [['nobody: -H 127.0.0.1 -w 0,0% -c 0,0% -p 1', { check_icmp: 2, check_ping: 2 }, 3]],
+  },
+  {
+    why: 'A threshold may lack the time, the loss or the percent sign, as in check_icmp.',
     cases: [
-      ['nobody: -H 127.0.0.1 -w 100,120% -c 500,130% -p 1', { check_icmp: 0, check_ping: 0 }, 3],
-      ['nobody: -H 127.0.0.1 -w 0,0% -c 0,0% -p 1', { check_icmp: 2, check_ping: 2 }, 3],
-    ],
-  },
-  {
-    why: 'A number for -i is in seconds, as in ping. 80ms is accepted too.',
-    cases: [['nobody: -H 127.0.0.1 -n 2 -i 80', { check_icmp: 0 }, 3]],
-  },
-  {
-    why: 'Our check rejects a target that is given twice, because its performance data would appear twice.',
-    cases: [['nobody: 127.0.0.1 127.0.0.1 -n 1', { check_icmp: 0 }, 3]],
-  },
-  {
-    why: 'In our check -s is the size of a packet, as in ping. For the source address, use --source.',
-    cases: [
-      ['nobody: -H 127.0.0.1 -n 1 -s 127.0.0.1', { check_icmp: 0 }, 3],
-      ['nobody: -H 127.0.0.1 -n 1 -b 100', { check_icmp: 0 }, 3],
-    ],
-  },
-  {
-    why: 'Our check does not have this option, and names the alternative.',
-    cases: [
-      ['nobody: -H 127.0.0.1 -H 127.0.0.2 -n 1 -m 1', { check_icmp: 0 }, 3],
-      ['nobody: -H 127.0.0.1 -n 1 -I 10ms', { check_icmp: 0 }, 3],
+      ['nobody: -H 127.0.0.1 -w 100,20 -c 500,60 -p 1', { check_ping: 3 }, 0],
+      ['nobody: -H 127.0.0.1 -w 5% -c 10% -p 1', { check_ping: 3 }, 0],
+      ['nobody: -H 127.0.0.1 -w 100 -c 500 -p 1', { check_ping: 3 }, 0],
     ],
   },
   {
     why: 'Thresholds are optional: the defaults are those of check_icmp.',
     cases: [['nobody: -H 127.0.0.1 -p 1', { check_ping: 3 }, 0]],
-  },
-  {
-    why: 'Plugin output must not contain HTML, so our check rejects -L and names the alternative.',
-    cases: [['nobody: -H 127.0.0.1 -w 100,20% -c 500,60% -p 1 -L', { check_ping: 0 }, 3]],
   },
   {
     why: 'Our check rejects a timeout that is too short for the packets. check_ping exceeds its timeout.',

@@ -1,3 +1,4 @@
+import { join } from 'node:path'
 import { type Certificates, makeCertificates } from '../support/certificates.ts'
 import { startSite } from '../support/http-server.ts'
 import type { RunningServer } from '../support/servers.ts'
@@ -57,6 +58,8 @@ const starts = {
   'never stops talking': tcp(behaviours.endless),
 } as const satisfies Record<string, Start>
 
+const iniFile = join(import.meta.dirname, '../fixtures/plugins.ini')
+
 export type SceneName = keyof typeof starts
 
 /** The running servers. The first case that needs a server starts it. */
@@ -81,6 +84,7 @@ export function openStage(): Stage {
       const { port } = await find(scene)
       return word
         .replace('{port}', String(port))
+        .replace('{plugins.ini}', iniFile)
         .replace('{ca.crt}', authority.certFile)
         .replace('{client.crt}', client.certFile)
         .replace('{client.key}', client.keyFile)

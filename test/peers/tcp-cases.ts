@@ -164,6 +164,12 @@ const badInput: readonly Case[] = [
 ]
 
 export const tcpCases: readonly Case[] = [
+  ...call(
+    'mail',
+    '-p {port}',
+    '-p {port} --extra-opts=@{plugins.ini}',
+    '-p {port} -e 220 --extra-opts=@{plugins.ini}',
+  ),
   ...whereTo,
   ...conversations,
   ...trouble,

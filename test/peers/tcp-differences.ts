@@ -33,11 +33,8 @@ export const tcpDifferences: readonly Difference[] = [
     ],
   },
   {
-    why: 'Our check requires a host and a port. check_tcp uses 127.0.0.1 or port 0 and blames the server.',
-    cases: [
-      ['nobody: -H 127.0.0.1', { check_tcp: 2 }, 3],
-      ['nobody: -p 1', { check_tcp: 2 }, 3],
-    ],
+    why: 'Our check requires a port. check_tcp uses port 0 and blames the server.',
+    cases: [['nobody: -H 127.0.0.1', { check_tcp: 2 }, 3]],
   },
   {
     why: 'Our check rejects an invalid value. check_tcp uses 0 or the beginning of the value.',
@@ -49,13 +46,12 @@ export const tcpDifferences: readonly Difference[] = [
     ],
   },
   {
-    why: 'Our check rejects an empty value, which an unset macro causes. check_tcp ignores it or uses 0.',
-    cases: [
-      ["nobody: -H '' -p 25", { check_tcp: 2 }, 3],
-      ["mail: -H 127.0.0.1 -p {port} -w ''", { check_tcp: 1 }, 3],
-      ["mail: -H 127.0.0.1 -p {port} -s ''", { check_tcp: 0 }, 3],
-      ["mail: -H 127.0.0.1 -p {port} -e ''", { check_tcp: 0 }, 3],
-    ],
+    why: 'An empty threshold counts as none. check_tcp uses 0.',
+    cases: [["mail: -H 127.0.0.1 -p {port} -w ''", { check_tcp: 1 }, 0]],
+  },
+  {
+    why: 'Our check rejects an empty host, which an unset macro causes. check_tcp blames the server.',
+    cases: [["nobody: -H '' -p 25", { check_tcp: 2 }, 3]],
   },
   {
     why: 'Our check rejects a -w that is looser than -c, because the warning would never appear.',
@@ -66,20 +62,12 @@ export const tcpDifferences: readonly Difference[] = [
     cases: [['mail: -H 127.0.0.1 -p {port} -w 1:5', { check_tcp: 0 }, 1]],
   },
   {
-    why: 'Our check rejects -A without -e.',
-    cases: [['mail: -H 127.0.0.1 -p {port} -A', { check_tcp: 0 }, 3]],
-  },
-  {
     why: 'Our check takes a plain word as the host, and rejects a second one. check_tcp ignores the word.',
     cases: [['mail: -H 127.0.0.1 -p {port} extra', { check_tcp: 0 }, 3]],
   },
   {
     why: 'Our check rejects -4 and -6 together. The other plugins use the last one.',
     cases: [['mail: -H 127.0.0.1 -p {port} -4 -6', { check_tcp: 2 }, 3]],
-  },
-  {
-    why: 'Our check rejects an option that is given twice. The other plugins use the last one.',
-    cases: [['mail: -H 127.0.0.1 -p {port} -w 5 -w 6', { check_tcp: 0 }, 3]],
   },
   {
     why: 'Our check rejects a delay longer than the timeout. check_tcp waits and blames the server.',

@@ -11,7 +11,7 @@ import type { Probes } from '../../probe/probes.ts'
 import { Turns } from '../../probe/turns.ts'
 import { chosenFamily } from '../../runtime/cli/common.ts'
 import { addressOf, type PingFacts, type TargetFacts } from './facts.ts'
-import type { PingOptions } from './options.ts'
+import { describePackets, type PingOptions, withoutRepeats } from './options.ts'
 import { packetsOf, planFor, sideBySide } from './plan.ts'
 
 /** Pings all targets, up to 50 at the same time. */
@@ -28,9 +28,9 @@ export async function gatherPing(
     const text = `${options.timeout} s is too short for ${names.length} targets`
     return { problem: failure('timeout', text, [fix(`Use -t ${needed}`)]), targets: [] }
   }
-  const { interval, size, source, ttl } = options
+  const { interval, ttl } = options
   const family = chosenFamily(options)
-  const request = { family, packets: packetsOf(options), interval, seconds, size, source, ttl }
+  const request = { family, packets: packetsOf(options), interval, seconds, ttl, ...describePackets(options) }
   const turns = new Turns(sideBySide)
   const ping = async (target: string) => ({
     target,
@@ -86,7 +86,7 @@ export async function listTargets(
   deadline: Deadline,
 ): Promise<Outcome<readonly string[]>> {
   const { hostname, config } = options
-  if (config === undefined) return success(hostname)
+  if (config === undefined) return success(withoutRepeats(hostname))
   const model = await readModel(config, options['config-id'], probes, deadline)
   if (!model.ok) return model
   const vips = model.value.instances.flatMap(({ vips: each }) => each.map(({ address }) => address))
@@ -97,5 +97,5 @@ export async function listTargets(
     const hint = [look('Check the file', `check_keepalived_config --copy ${quoteWord(config)}`)]
     return failure('missing', `${quote(config)} contains no ${kind}`, hint)
   }
-  return success([...new Set([...hostname, ...selected])])
+  return success(withoutRepeats([...hostname, ...selected]))
 }

@@ -1,10 +1,19 @@
 import { elsewhere, look } from '../../core/action.ts'
 import { parseAddress } from '../../core/address.ts'
-import { type About, combineProblems, type Extras, type Finding, group, state } from '../../core/finding.ts'
+import {
+  type About,
+  combineProblems,
+  type Extras,
+  type Finding,
+  group,
+  override,
+  state,
+} from '../../core/finding.ts'
 import type { Metric } from '../../core/metric.ts'
 import { hostAt, type Phrase, say } from '../../core/phrase.ts'
 import { atLeast, formatNumber } from '../../core/range.ts'
 import { quoteWord } from '../../core/shell-word.ts'
+import type { State } from '../../core/state.ts'
 import { count } from '../../core/text.ts'
 import type { PingReply } from '../../probe/net/ping.ts'
 import type { Failure, FailureKind } from '../../probe/outcome.ts'
@@ -27,15 +36,28 @@ export function judgePing({ problem, targets }: PingFacts, thresholds: PingOptio
     'the ping did not leave it',
     { about: { vips: own.map(addressOf) }, metrics: own.flatMap(leaveOut) },
   )
-  const findings = [
-    ...(own.length === 0 ? [] : [itself]),
-    ...reportOwnNetwork(unreached, leaveOut),
-    ...others.map(each =>
-      adviseNext(judgeTarget(each, thresholds, { vips: [addressOf(each)] }, prefixOf(each)), targets),
-    ),
-  ]
+  const unasked = [...(own.length === 0 ? [] : [itself]), ...reportOwnNetwork(unreached, leaveOut)]
+  const asked = others.map(each =>
+    adviseNext(judgeTarget(each, thresholds, { vips: [addressOf(each)] }, prefixOf(each)), targets),
+  )
+  const findings = excuseSpare(asked, unasked, thresholds) ?? [...unasked, ...asked]
   const [only] = findings
   return only !== undefined && findings.length === 1 ? only : group(describeTargets(others), findings)
+}
+
+/** With -m, the best targets decide. Returns undefined if all targets count. */
+function excuseSpare(
+  asked: readonly Finding[],
+  unasked: readonly Finding[],
+  { 'min-alive': needed, state: restated }: PingOptions,
+): Finding[] | undefined {
+  if (needed === undefined) return undefined
+  const states = new Map(restated.map(each => [each.rule, each.state]))
+  const select = (...allowed: State[]) => asked.filter(each => allowed.includes(override(each, states).state))
+  const enough = [select('OK'), select('OK', 'WARNING')].find(({ length }) => length >= needed)
+  const children = [...unasked, ...asked.filter(each => !enough?.includes(each))]
+  if (enough === undefined || children.length === 0) return undefined
+  return [...enough, state('OK', `the other targets do not count, because of -m ${needed}`, { children })]
 }
 
 /** `2 of 3 targets answer within 0.2 ms, loss at most 0 %` */

@@ -1,6 +1,7 @@
 import { parseAddress } from '../../core/address.ts'
 import { parseDecimal } from '../../core/range.ts'
 import type { Kind } from '../../runtime/cli/option.ts'
+import { integer } from '../../runtime/cli/option-types.ts'
 
 /** The limits of one state. */
 export interface Limits {
@@ -13,30 +14,44 @@ export interface Limits {
 const millisecondsOf: Readonly<Record<string, number>> = { us: 0.001, ms: 1, s: 1000 }
 const longestRta = 3_600_000
 
-/** `RTA,PL%` as in check_ping and check_icmp. The time is in ms unless it ends in `us` or `s`. */
-export const limits: Kind<Limits> = {
-  placeholder: 'RTA,PL%',
-  expected: 'a round trip time and a packet loss, both above 0, such as 200,40% or 100ms,20% or 0.1s,20%',
-  example: '100,20%',
-  parse: text => {
-    const [, time = '', unit = 'ms', percent = ''] =
-      /^([\d.]{1,12})(us|ms|s)?,([\d.]{1,12})%$/.exec(text) ?? []
-    const rta = (parseDecimal(time) ?? 0) * (millisecondsOf[unit] ?? 1)
-    const loss = parseDecimal(percent) ?? 0
-    return rta > 0 && rta <= longestRta && loss > 0 && loss <= 100 ? { rta, loss } : undefined
-  },
+/** The defaults of check_icmp. */
+export const usualLimits = { warning: { rta: 200, loss: 40 }, critical: { rta: 500, loss: 80 } } as const
+
+/**
+ * `RTA,PL%` as in check_ping. The time is in ms unless it ends in `us` or `s`. As in check_icmp, `100` and `20%` keep the
+ * other default. A loss above 100 % is never reached.
+ */
+export function limits(usual: Limits): Kind<Limits> {
+  return {
+    placeholder: 'RTA,PL%',
+    expected: 'a round trip time and a packet loss, both above 0, such as 200,40% or 100ms,20% or 0.1s,20%',
+    example: '100,20%',
+    parse: text => {
+      const pair = text.includes(',')
+        ? text
+        : text.endsWith('%')
+          ? `${usual.rta},${text}`
+          : `${text},${usual.loss}`
+      const [, time = '', unit = 'ms', percent = ''] =
+        /^([\d.]{1,12})(us|ms|s)?,([\d.]{1,12})%?$/.exec(pair) ?? []
+      const rta = (parseDecimal(time) ?? 0) * (millisecondsOf[unit] ?? 1)
+      const loss = parseDecimal(percent) ?? 0
+      return rta > 0 && rta <= longestRta && loss > 0 && loss < 1000 ? { rta, loss } : undefined
+    },
+  }
 }
 
 const shortestInterval = 0.002
 const longestInterval = 60
 
-/** The time between two packets: in seconds, as in ping, or `80ms`, as in check_icmp. */
+/** The time between two packets: `0.2` in seconds, as in ping, or `80ms` and `80`, as in check_icmp. */
 export const interval: Kind<number> = {
   placeholder: 'SECONDS',
   expected: `a time between two packets from ${shortestInterval} to ${longestInterval} s such as 0.2 or 80ms`,
   example: '0.2',
   parse: text => {
-    const [, time = '', unit = 's'] = /^([\d.]{1,12})(us|ms|s)?$/.exec(text) ?? []
+    const [, time = '', written] = /^([\d.]{1,12})(us|ms|s)?$/.exec(text) ?? []
+    const unit = written ?? (Number(time) > longestInterval ? 'ms' : 's')
     const seconds = ((parseDecimal(time) ?? 0) * (millisecondsOf[unit] ?? 1)) / 1000
     return seconds >= shortestInterval && seconds <= longestInterval ? seconds : undefined
   },
@@ -48,4 +63,21 @@ export const source: Kind<string> = {
   expected: 'an address or an interface of this host such as 192.0.2.5 or eth0',
   example: '192.0.2.5',
   parse: text => parseAddress(text)?.text ?? (/^[A-Za-z][\w.@-]{0,14}$/.test(text) ? text : undefined),
+}
+
+export const dataBytes: Kind<number> = integer(16, 65_507, 'BYTES', 'a number of data bytes')
+
+/** -s is the size in ping, but the source in check_icmp. */
+export const sizeOrSource: Kind<number | string> = {
+  ...dataBytes,
+  expected: `${dataBytes.expected}, or ${source.expected}`,
+  parse: text => dataBytes.parse(text) ?? source.parse(text),
+}
+
+/** The value of -I of check_icmp. */
+export const longestPause: Kind<string> = {
+  placeholder: 'TIME',
+  expected: 'a time such as 10ms',
+  example: '10ms',
+  parse: text => (/^[\d.]{1,12}(?:us|ms|s)?$/.test(text) ? text : undefined),
 }

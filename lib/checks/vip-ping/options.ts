@@ -1,15 +1,21 @@
 import { parseAddress } from '../../core/address.ts'
 import { count } from '../../core/text.ts'
 import { chosenFamily, type Given } from '../../runtime/cli/common.ts'
-import { many, single, withDefault } from '../../runtime/cli/option.ts'
+import { flag, many, single, withDefault } from '../../runtime/cli/option.ts'
 import { host, integer } from '../../runtime/cli/option-types.ts'
 import { checkConfigId, configOptionsFor } from '../config-options.ts'
-import { interval, limits, source } from './option-types.ts'
+import {
+  dataBytes,
+  interval,
+  limits,
+  longestPause,
+  sizeOrSource,
+  source,
+  usualLimits,
+} from './option-types.ts'
 import { packetsOf, planFor, usualPackets } from './plan.ts'
 
-const bytes = integer(16, 65_507, 'BYTES', 'a number of data bytes')
-/** In check_icmp, -s is the source address. */
-const dataBytes = { ...bytes, expected: `${bytes.expected} (use --source for a source address)` }
+const usualBytes = 56
 const packetCount = integer(1, 1000, 'N', 'a number of packets')
 
 export const pingOptions = {
@@ -23,43 +29,63 @@ export const pingOptions = {
     'Target',
     "Ping all VIPs of this keepalived.conf, or of a copy of the director's file.",
   ),
-  warning: withDefault(limits, '200,40%', {
+  warning: withDefault(limits(usualLimits.warning), '200,40%', {
     short: 'w',
     help: 'WARNING if the round trip time or the packet loss is at least this high. The time is in ms unless it ends in us or s.',
+    lastWins: true,
     section: 'Thresholds',
     main: true,
   }),
-  critical: withDefault(limits, '500,80%', {
+  critical: withDefault(limits(usualLimits.critical), '500,80%', {
     short: 'c',
     help: 'CRITICAL if the round trip time or the packet loss is at least this high.',
+    lastWins: true,
     section: 'Thresholds',
     main: true,
+  }),
+  'min-alive': single(integer(1, 100_000, 'N', 'a number of targets'), {
+    short: 'm',
+    help: 'The state is OK if this many targets are OK. Default: all of them.',
+    lastWins: true,
+    section: 'Thresholds',
+    since: '0.10.0',
   }),
   packets: single(packetCount, {
     short: 'p',
     help: `Packets to send to each target. Default: ${usualPackets}.`,
+    lastWins: true,
     section: 'Packets',
     main: true,
   }),
   number: single(packetCount, {
     short: 'n',
     help: 'The same as -p, with the letter of check_icmp.',
+    lastWins: true,
     section: 'Packets',
   }),
   interval: withDefault(interval, '0.2', {
     short: 'i',
-    help: 'Time between two packets, in seconds unless it ends in us or ms. Older versions of ping allow less than 0.2 s only to root.',
+    help: 'Time between two packets, in seconds unless it ends in us or ms. A number above 60 means ms. Older versions of ping allow less than 0.2 s only to root.',
+    lastWins: true,
     section: 'Packets',
     main: true,
   }),
-  size: withDefault(dataBytes, '56', {
+  size: single(sizeOrSource, {
     short: 's',
-    help: 'Data bytes in a packet. With fewer than 16, ping cannot measure the time.',
+    help: `Data bytes in a packet. With fewer than 16, ping cannot measure the time. An address or an interface means --source, as in check_icmp. Default: ${usualBytes}.`,
     section: 'Packets',
+  }),
+  bytes: single(dataBytes, {
+    short: 'b',
+    help: 'The same as -s BYTES, with the letter of check_icmp.',
+    lastWins: true,
+    section: 'Packets',
+    since: '0.10.0',
   }),
   ttl: single(integer(1, 255, 'HOPS', 'a number of hops'), {
     short: 'l',
     help: 'Time to live: how many routers a packet may pass.',
+    lastWins: true,
     section: 'Packets',
   }),
   source: single(source, {
@@ -67,24 +93,54 @@ export const pingOptions = {
     section: 'Packets',
     main: true,
   }),
+  'target-interval': single(longestPause, {
+    short: 'I',
+    help: 'For compatibility with check_icmp: the longest pause between two targets. The check makes none.',
+    section: 'Packets',
+    since: '0.10.0',
+  }),
+  link: flag({
+    short: 'L',
+    help: 'For compatibility with check_ping. The output contains no HTML: use notes_url for a link.',
+    section: 'Output',
+    since: '0.10.0',
+  }),
 } as const
 
 export type PingOptions = Given<typeof pingOptions>
 
+/** The size and the source of the packets. */
+export function describePackets({ size, bytes, source }: PingOptions): { size: number; source?: string } {
+  return typeof size === 'string'
+    ? { size: bytes ?? usualBytes, source: size }
+    : { size: size ?? bytes ?? usualBytes, source }
+}
+
+/** Each target once, as it was written first. */
+export function withoutRepeats(targets: readonly string[]): string[] {
+  const byName = Map.groupBy(targets, target => target.toLowerCase().replace(/\.$/, ''))
+  return [...byName.values()].flatMap(same => same.slice(0, 1))
+}
+
 /** Reports options that contradict each other, in one sentence. */
 export function validatePing(options: PingOptions): string | undefined {
-  return validateTargets(options) ?? validateThresholds(options) ?? validateTime(options)
+  return (
+    validateTargets(options) ??
+    validatePackets(options) ??
+    validateThresholds(options) ??
+    validateTime(options)
+  )
 }
 
 function validateTargets(options: PingOptions): string | undefined {
-  const targets = options.hostname
+  const targets = withoutRepeats(options.hostname)
   if (targets.length === 0 && options.config === undefined)
     return 'a target is missing: use -H ADDRESS or --config FILE'
   const stray = checkConfigId(options)
   if (stray !== undefined) return stray
-  const names = targets.map(target => target.toLowerCase().replace(/\.$/, ''))
-  const twice = targets.find((_, at) => names.indexOf(names[at] ?? '') !== at)
-  if (twice !== undefined) return `-H: ${twice} is given twice`
+  const { 'min-alive': needed = 0 } = options
+  if (options.config === undefined && needed > targets.length)
+    return `-m ${needed} requires at least ${needed} targets`
   const family = chosenFamily(options)
   const other = targets.find(
     target => family !== undefined && (parseAddress(target)?.family ?? family) !== family,
@@ -92,17 +148,27 @@ function validateTargets(options: PingOptions): string | undefined {
   return other && `-H: ${other} is not an IPv${family} address, but -${family} is given`
 }
 
-function validateThresholds({ warning, critical, packets, number }: PingOptions): string | undefined {
+function validatePackets({ packets, number, size, bytes, source }: PingOptions): string | undefined {
   if (packets !== undefined && number !== undefined) return 'use only one of -p and -n'
+  if (typeof size === 'number' && bytes !== undefined) return 'use only one of -s BYTES and -b'
+  return typeof size === 'string' && source !== undefined
+    ? 'use only one of -s ADDRESS and --source'
+    : undefined
+}
+
+/** -c may be stricter than the default of -w. */
+function validateThresholds({ warning, critical }: PingOptions): string | undefined {
+  const isLooser = (part: 'rta' | 'loss') =>
+    warning[part] > critical[part] && warning[part] !== usualLimits.warning[part]
   const looser = '-w must not be looser than -c'
-  if (warning.rta > critical.rta) return `${looser}: ${warning.rta} ms is more than ${critical.rta} ms`
-  if (warning.loss > critical.loss) return `${looser}: ${warning.loss} % is more than ${critical.loss} %`
+  if (isLooser('rta')) return `${looser}: ${warning.rta} ms is more than ${critical.rta} ms`
+  if (isLooser('loss')) return `${looser}: ${warning.loss} % is more than ${critical.loss} %`
   return undefined
 }
 
 /** If the deadline is too short for the packets, the check would always be UNKNOWN. */
 function validateTime(options: PingOptions): string | undefined {
-  const targets = options.hostname.length
+  const targets = withoutRepeats(options.hostname).length
   const { interval, critical, timeout } = options
   const { enough, needed } = planFor(options, targets)
   if (enough) return undefined

@@ -77,8 +77,12 @@ export interface Searched {
   readonly headers: readonly Sought[]
   readonly strings: readonly Sought[]
   readonly notStrings: readonly Sought[]
-  readonly pattern?: Sought & { readonly problem?: string }
+  readonly pattern?: SoughtPattern
+  /** That of -R, if -r is given too. */
+  readonly secondPattern?: SoughtPattern
 }
+
+export type SoughtPattern = Sought & { readonly problem?: string }
 
 /** One request, with the redirects it led to. Times in ms, from the first to the last of them. */
 export interface HttpAttempt extends Conversation {

@@ -56,7 +56,8 @@ export const header: Kind<readonly [name: string, value: string]> = {
   parse: text => {
     const [, name = '', value = ''] =
       /^([!#$%&'*+.^_`|~0-9A-Za-z-]+):[ \t]*([\t\x20-\x7e\x80-\xff]*)$/.exec(text) ?? []
-    return name === '' || reserved.has(name.toLowerCase()) ? undefined : [name, value.trim()]
+    const isReserved = reserved.has(name.toLowerCase()) && !/^connection:\s*close\s*$/i.test(text)
+    return name === '' || isReserved ? undefined : [name, value.trim()]
   },
 }
 

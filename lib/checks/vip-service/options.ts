@@ -10,12 +10,16 @@ export const serviceOptions = {
   warning: single(range('seconds', '2'), {
     short: 'w',
     help: 'WARNING if the answer takes longer, in seconds.',
+    lastWins: true,
+    mayBeEmpty: true,
     section: 'Thresholds',
     main: true,
   }),
   critical: single(range('seconds', '5'), {
     short: 'c',
     help: 'CRITICAL if the answer takes longer, in seconds.',
+    lastWins: true,
+    mayBeEmpty: true,
     section: 'Thresholds',
     main: true,
   }),
@@ -66,6 +70,7 @@ export const tlsOptions = {
   ssl: maybe(tlsVersion, {
     short: 'S',
     help: 'Use TLS. 1.2 allows only this version, 1.2+ also later ones.',
+    lastWins: true,
     section: 'TLS',
     main: true,
   }),
@@ -88,6 +93,7 @@ export function certificateOption(short: string) {
     certificate: single(certificateDays, {
       short,
       help: 'Days that the certificate and its issuers must still be valid. The first number is for WARNING, the second for CRITICAL. The check looks at four connections, because real servers may have different certificates. Implies -S.',
+      lastWins: true,
       section: 'TLS',
       main: true,
     }),

@@ -19,6 +19,7 @@ export const relayOptions = {
   timeout: withDefault(seconds(0.1, 3600), '30', {
     short: 't',
     help: 'Time limit of the login and the check together, in seconds.',
+    lastWins: true,
     section: 'Common',
     main: true,
   }),

@@ -9,6 +9,7 @@ export const commonOptions = {
   timeout: withDefault(seconds(0.1, 3600), '10', {
     short: 't',
     help: 'Time limit of the check, in seconds.',
+    lastWins: true,
     section: 'Common',
     main: true,
   }),

@@ -23,6 +23,10 @@ interface Described {
   readonly main?: true
   /** The value is a secret: never shown in facts or generated examples. */
   readonly secret?: boolean
+  /** It is a limit or a setting, so a later value replaces an earlier one: `-t 10 $ARG1$`. */
+  readonly lastWins?: true
+  /** An empty value counts as if the option were not given: `-s '$ARG2$'`. */
+  readonly mayBeEmpty?: true
   /** Why a file of --extra-opts must not contain it. */
   readonly notInFile?: string
   /** The release that has added it to a released table. It then takes no abbreviation away from an older option. */
@@ -37,7 +41,7 @@ export interface Flag extends Described {
 export interface Count extends Described {
   readonly type: 'count'
 }
-/** Takes one value. Using it twice is an error. */
+/** Takes one value. Another one is an error, unless the last one wins. */
 export interface Single<T> extends Described {
   readonly type: 'single'
   readonly kind: Kind<T>

@@ -184,35 +184,33 @@ function take(table: Table, name: string, typed: string, inline: string | undefi
 }
 
 /** Lets minimist collect repeated options, then reads each value according to its kind. */
-function assign<T extends Table>(table: T, given: readonly Given[]): Values<T> {
-  const joined = given.map(each => `--${each.name}=${each.value ?? ''}`)
+function assign<T extends Table>(table: T, all: readonly Given[]): Values<T> {
+  const given = all.filter(({ name, value }) => value !== '' || table[name]?.mayBeEmpty === undefined)
+  const joined = given.flatMap(({ name, value }) => (value === undefined ? [] : `--${name}=${value}`))
   const gathered = minimist(joined, { string: given.map(({ name }) => name) })
   const values: Record<string, unknown> = {}
   for (const [name, option] of Object.entries(table)) {
     const found: unknown = gathered[name]
     const texts = found === undefined ? [] : [found].flat().map(String)
-    const typed = given.find(each => each.name === name)
-    const bare = typed !== undefined && typed.value === undefined
-    values[name] = readValue(option, texts, typed?.typed ?? name, bare)
+    const uses = given.filter(each => each.name === name)
+    values[name] = readValue(option, texts, uses[0]?.typed ?? name, uses.length)
   }
   // V8 has made it a hash table. A copy is smaller, and faster to read.
   return { ...values } as Values<T>
 }
 
-function readValue(option: Option, texts: readonly string[], typed: string, bare: boolean): unknown {
-  if (option.type === 'count') return texts.length
-  if (option.type === 'flag') return texts.length > 0
+function readValue(option: Option, texts: readonly string[], typed: string, uses: number): unknown {
+  if (option.type === 'count') return uses
+  if (option.type === 'flag') return uses > 0
   if (option.type === 'many') {
     return texts.flatMap(text => splitList(option, text)).map(text => readText(option, text, typed))
   }
-  if (texts.length > 1) {
+  if (option.lastWins === undefined && texts.some(text => text !== texts[0])) {
     const shown = option.secret === true ? '' : ` (${texts.map(each => quote(each, 30)).join(', ')})`
     throw new Mistake(`${typed} is used ${texts.length} times${shown}, expected once`)
   }
-  const [text] = texts
-  if (text === undefined) return option.type === 'single' ? option.fallback : undefined
-  if (option.type === 'maybe' && bare) return true
-  return readText(option, text, typed)
+  if (texts.length > 0) return texts.map(text => readText(option, text, typed)).at(-1)
+  return option.type === 'single' ? option.fallback : uses > 0 || undefined
 }
 
 /** True if an option accepts this text as its value. */

@@ -26,23 +26,15 @@ describe('command line', () => {
     [['-H', ''], /-H: '' is not a host name/],
     [['-H', '-f'], /-H: '-f' is not a host name/],
     [['-H', '192.0.2.256'], /is not a host name or an address/],
-    [['-H', vip, vip], /192\.0\.2\.10/],
-    [['-H', 'www.example.com', '-H', 'WWW.Example.com.'], /WWW\.Example\.com\./],
-    [['-H', vip, '-w', '5%'], /-w: '5%' is not a round trip time.* such as 200,40%/],
-    [['-H', vip, '-w', '100'], /-w: '100' is not/],
-    [['-H', vip, '-w', '100,20'], /-w: '100,20' is not/],
     [['-H', vip, '-w', '0,20%'], /both above 0/],
     [['-H', vip, '-w', '100,0%'], /both above 0/],
-    [['-H', vip, '-w', '100,101%'], /'100,101%' is not/],
-    [['-H', vip, '-w', '1,1%', '-w', '2,2%'], /^-w .* 2 times/],
+    [['-H', vip, '-w', '100,1000%'], /'100,1000%' is not/],
     [['-H', vip, '-w', '600,40%'], /-w.* -c: 600 ms .* 500 ms/],
     [['-H', vip, '-w', '100,90%'], /-w.* -c: 90 % .* 80 %/],
     [['-H', vip, '-p', '0'], /-p: '0' is not a number of packets from 1 to 1000/],
     [['-H', vip, '-p', '99999'], /-p: '99999' is not a number of packets/],
     [['-H', vip, '-p', '3', '-n', '3'], /-p and -n/],
     [['-H', vip, '-i', '0'], /-i: '0' is not a time between two packets/],
-    [['-H', vip, '-i', '80'], /such as 0\.2 or 80ms/],
-    [['-H', vip, '-s', '192.0.2.5'], /-s: '192\.0\.2\.5' is not a number of data bytes/],
     [['-H', vip, '-s', '8'], /from 16 to 65507/],
     [['-H', vip, '--source', '-f'], /--source: '-f' is not an address or an interface/],
     [['-H', vip, '-l', '256'], /-l: '256' is not a number of hops/],
@@ -52,9 +44,9 @@ describe('command line', () => {
     [['-H', vip, '-t', '2'], /^-t: 2 s .* -t 3 /],
     [['-H', vip, '-p', '100'], /100 packets .*-i 0\.2.* -t 22 /],
     [['-H', vip, '-c', '20s,80%'], /^-t: 10 s .*20000 ms.* -t 22 /],
-    [['-H', vip, '-L'], /-L is not supported: .*notes_url/],
-    [['-H', vip, '-m', '2'], /-m is not supported: .*check_cluster/],
-    [['-H', vip, '-b', '68'], /-b is not supported: .*-s/],
+    [['-H', vip, '-m', '2'], /^-m 2 requires at least 2 targets/],
+    [['-H', vip, '-s', '99', '-b', '99'], /-s BYTES and -b/],
+    [['-H', vip, '-s', 'eth0', '--source', 'eth1'], /-s ADDRESS and --source/],
     [['-H', vip, '--state', 'slwo=ok'], /'slwo'.* slow/],
   ]
   test.each(table)('%j', async (argv, expected) => {
@@ -119,6 +111,42 @@ describe('the request to ping', () => {
         ttl: 3,
       },
     ])
+  })
+
+  test('the letters of check_icmp, and a target that is given twice', async () => {
+    const words = ['-s', 'eth0', '-b', '100', '-i', '80', '-I', '10ms', 'www.example.com', 'WWW.Example.com.']
+    expect(await requestsOf(...words)).toEqual([
+      { target: 'www.example.com', packets: 5, interval: 0.08, seconds: 4, size: 100, source: 'eth0' },
+    ])
+  })
+
+  test.each([
+    [['-w', '5%', '-c', '100'], /rta=[\d.]+ms;200;100;.* pl=0%;5;80;/],
+    [['-w', '100,20', '-c', '1s,130%'], /rta=[\d.]+ms;100;1000;.* pl=0%;20;130;/],
+  ])('thresholds as in check_icmp: %j', async (words, perfdata) => {
+    const probes = {
+      ...probesThatAnswer(failure('missing', 'not asked for')),
+      ping: async () => success(good),
+    }
+    expect((await run(check, [vip, ...words], deadline.signal, { probes, colour: false })).stdout).toMatch(
+      perfdata,
+    )
+  })
+
+  test.each([
+    [['-m', '1'], 0],
+    [['-m', '2'], 1],
+    [['-m', '2', '--state', 'slow=ok'], 0],
+    [['-m', '3'], 2],
+  ])('of a good, a slow and a silent target, the best ones decide: %j', async (words, exitCode) => {
+    const replies = [good, { ...good, rta: 300 }, { ...good, received: 0, times: [], rta: undefined }]
+    const probes: Probes = {
+      ...probesThatAnswer(failure('missing', 'not asked for')),
+      ping: async ({ target }) => success(replies[Number(target.at(-1)) - 1] ?? good),
+    }
+    const targets = ['192.0.2.1', '192.0.2.2', '192.0.2.3']
+    const result = await run(check, [...targets, ...words], deadline.signal, { probes, colour: false })
+    expect(result).toEqual({ exitCode, stdout: expect.stringMatching(/3_pl=100%.*does not answer ping/s) })
   })
 
   test('ping waits as long as the critical round trip time, and the deadline limits the rest', async () => {

@@ -28,7 +28,7 @@ describe('HTTP', () => {
     [['-H', 'x', '-a', 'u:p', '--bearer-env', 'T'], /--authorization and --bearer-env$/],
     [['-H', 'x', '--auth-file', 'f', '--auth-env', 'E'], /--auth-file and --auth-env$/],
     [['-H', 'x', '-a', 'u:p', '-b', 'u:p'], undefined],
-    [['-H', 'x', '-r', 'a', '-R', 'a'], /-r and -R$/],
+    [['-H', 'x', '-r', 'a', '-R', 'a'], undefined],
     [['-H', 'x', '-N', '-s', 'a'], /^-N /],
     [['-H', 'x', '-N', '--not-string', 'a'], /^-N /],
     [['-H', 'x', '-N', '-R', 'a'], /^-N /],
@@ -50,10 +50,10 @@ describe('HTTP', () => {
 describe('TCP', () => {
   test.each<Case>([
     [['-H', 'x', '-p', '25'], undefined],
-    [['-p', '25'], /-H VIP$/],
+    [['-p', '25'], undefined],
     [['-H', 'x'], /-p PORT$/],
     [['192.0.2.10:25'], undefined],
-    [['-H', 'x', '-p', '25', '-A'], /^-A .* -e TEXT$/],
+    [['-H', 'x', '-p', '25', '-A'], undefined],
     [['-H', 'x', '-p', '25', '-A', '-e', '220'], undefined],
     [['-H', 'x', '-p', '25', '-d', '9.9'], undefined],
     [['-H', 'x', '-p', '25', '-d', '10'], /^-d 10 .* -t 10$/],

@@ -8,7 +8,7 @@ const help = 'Help.'
 const table = {
   port: many(port, { help }),
   hostname: many(text('HOST', 'vip'), { short: 'H', help }),
-  warning: single(range('ms', '100'), { short: 'w', help }),
+  warning: single(range('ms', '100'), { short: 'w', help, lastWins: true, mayBeEmpty: true }),
   'warning-share': single(range('%', '5'), { help }),
   packets: withDefault(integer(1, 20), '5', { short: 'p', help, aliases: ['how_many'] }),
   output: withDefault(choice('text', 'json'), 'text', { help }),
@@ -52,6 +52,10 @@ describe('accepts what getopt_long accepts', () => {
     ['a value that is --', ['-H', '--'], { hostname: ['--'] }],
     ['letters together', ['-4vvN'], { 'use-ipv4': true, verbose: 2, 'no-body': true }],
     ['letters with a value at the end', ['-4vp7'], { 'use-ipv4': true, verbose: 1, packets: 7 }],
+    ['the same value twice', ['-p7', '--packets=7'], { packets: 7 }],
+    ['a limit that a later one replaces', ['-w', '9', '-w', '-5:5'], { warning: from5to5 }],
+    ['a limit from an empty macro', ['-w', '-5:5', '-w', ''], { warning: from5to5 }],
+    ['an optional value, and none', ['-S1.2', '-S'], { ssl: '1.2' }],
     ['a flag given twice', ['-4', '-4'], { 'use-ipv4': true }],
     ['a name that begins with no-', ['--no-body'], { 'no-body': true }],
     ['an option without its optional value', ['-S', '-v'], { ssl: true, verbose: 1 }],
@@ -122,6 +126,10 @@ describe('rejects invalid arguments, and names them in the message', () => {
       ['-p', ''],
       ['-p:', "''", 'a whole number from 1 to 20'],
     ],
+    [
+      ['-w', 'x', '-w', '5'],
+      ['-w:', "'x'"],
+    ],
     [['--packets='], ['--packets:', "''"]],
     [['--ssl='], ['--ssl:', "''", 'one of 1.2, 1.3']],
     [
@@ -133,7 +141,7 @@ describe('rejects invalid arguments, and names them in the message', () => {
       ['-p ', '2 times', "'5', '6'"],
     ],
     [
-      ['-S', '-S1.2'],
+      ['-S1.3', '-S1.2'],
       ['-S ', '2 times'],
     ],
     [['--use-ipv4=yes'], ['--use-ipv4 ', "'yes'"]],

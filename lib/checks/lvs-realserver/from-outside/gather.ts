@@ -1,6 +1,7 @@
 import type { Deadline } from '../../../probe/deadline.ts'
 import type { Probes } from '../../../probe/probes.ts'
 import { chosenFamily } from '../../../runtime/cli/common.ts'
+import { describePackets } from '../../vip-ping/options.ts'
 import { planFor } from '../../vip-ping/plan.ts'
 import { gatherHttp } from '../../vip-service/http/gather/gather.ts'
 import { askTcp } from '../../vip-service/tcp/gather.ts'
@@ -18,8 +19,15 @@ export async function gatherRemote(
   const family = chosenFamily(options)
   const ping = async () => {
     const asked = pingOptionsOf(options)
-    const { interval, size } = asked
-    const request = { target, family, packets, interval, size, seconds: planFor(asked, 1).seconds }
+    const { interval } = asked
+    const request = {
+      target,
+      family,
+      packets,
+      interval,
+      ...describePackets(asked),
+      seconds: planFor(asked, 1).seconds,
+    }
     return { target, answer: await probes.ping(request, deadline) }
   }
   const connect = (port: number) => askTcp({ target: { host: target, port, family } }, probes, deadline)

@@ -19,7 +19,7 @@ import type { HttpAttempt } from '../facts.ts'
 import { judgeCertificate } from '../tls/judge/certificate.ts'
 import { adviseTls } from '../tls/judge/tls-advice.ts'
 import type { HttpGiven } from './options.ts'
-import { asksForPage, followsRedirects, isRedirect, virtualHostOf } from './request.ts'
+import { asksForPage, followsRedirects, formatLink, isRedirect, virtualHostOf } from './request.ts'
 
 /** Judges one request. @param about has `host` if the server is not a VIP */
 export function judgeHttp(attempt: HttpAttempt, options: HttpGiven, about: About): Verdict {
@@ -76,6 +76,7 @@ export function judgeHttp(attempt: HttpAttempt, options: HttpGiven, about: About
 function describeVirtualHost({ endpoint }: HttpAttempt, options: HttpGiven, about: About): Server {
   const server = describeServer(endpoint, about)
   const name = virtualHostOf(options)
+  if (options.link) return { ...server, name: say`${formatLink(options)} at ${server.name}` }
   const isKnown = parseAddress(name) !== undefined || endpoint.startsWith(`${name}:`)
   return isKnown ? server : { ...server, name: say`${name} at ${server.name}` }
 }
@@ -140,24 +141,27 @@ function judgeContent({ name, report }: Server, attempt: HttpAttempt, options: H
     : 'the page'
   const failMissing = (text: string) =>
     isPart ? doubt(text, 'Read more of the page: --max-body BYTES') : fail(text)
-  const { headers = [], strings = [], notStrings = [], pattern } = attempt.searched ?? {}
+  const { headers = [], strings = [], notStrings = [] } = attempt.searched ?? {}
+  const patterns = [attempt.searched?.pattern ?? [], attempt.searched?.secondPattern ?? []].flat()
   const findings = headers
     .filter(({ found }) => !found)
     .map(({ text }) => fail(`${quote(text)} is missing from the headers`))
-  const isSearched = strings.length > 0 || notStrings.length > 0 || pattern !== undefined
+  const isSearched = strings.length > 0 || notStrings.length > 0 || patterns.length > 0
   if (isSearched && attempt.decodeProblem !== undefined)
     findings.push(fail(`the page cannot be searched: ${attempt.decodeProblem}`))
   for (const { text, found } of strings)
     if (!found) findings.push(failMissing(`${quote(text)} is missing from ${page}`))
   for (const { text, found } of notStrings)
     if (found) findings.push(fail(`the page contains the unexpected text ${quote(text)}`))
-  if (pattern?.problem !== undefined) {
-    findings.push(
-      doubt(`the page was not searched: ${pattern.problem}`, 'Use a pattern without nested repeats'),
-    )
-  } else if (pattern !== undefined && pattern.found === options['invert-regex']) {
-    if (pattern.found) findings.push(fail(`the page matches ${quote(pattern.text)}, expected no match`))
-    else findings.push(failMissing(`${page} ${isPart ? 'do' : 'does'} not match ${quote(pattern.text)}`))
+  for (const pattern of patterns) {
+    if (pattern.problem !== undefined) {
+      findings.push(
+        doubt(`the page was not searched: ${pattern.problem}`, 'Use a pattern without nested repeats'),
+      )
+    } else if (pattern.found === options['invert-regex']) {
+      if (pattern.found) findings.push(fail(`the page matches ${quote(pattern.text)}, expected no match`))
+      else findings.push(failMissing(`${page} ${isPart ? 'do' : 'does'} not match ${quote(pattern.text)}`))
+    }
   }
   return findings
 }

@@ -43,6 +43,7 @@ export const httpOptions = {
   url: single(path, {
     short: 'u',
     help: 'Path of the page. Default: that of the URL in -H, or /.',
+    mayBeEmpty: true,
     section: 'Request',
     main: true,
   }),
@@ -54,6 +55,7 @@ export const httpOptions = {
   method: single(method, {
     short: 'j',
     help: 'HTTP method. Default: GET, or POST with -P.',
+    lastWins: true,
     section: 'Request',
   }),
   post: single(postData, {
@@ -64,12 +66,14 @@ export const httpOptions = {
   'content-type': single(text('TYPE', 'application/json'), {
     short: 'T',
     help: 'Content-Type of the data. Default: application/x-www-form-urlencoded.',
+    lastWins: true,
     section: 'Request',
   }),
   header: many(header, { short: 'k', help: 'Header to send.', section: 'Request' }),
   useragent: single(text('TEXT', 'check/1.0'), {
     short: 'A',
     help: 'User-Agent to send.',
+    lastWins: true,
     section: 'Request',
   }),
   authorization: single(credentials, {
@@ -106,6 +110,7 @@ export const httpOptions = {
   string: many(text('TEXT', 'welcome'), {
     short: 's',
     help: 'Text that the page must contain.',
+    mayBeEmpty: true,
     section: 'Answer',
     main: true,
     replacesFile: true,
@@ -117,15 +122,22 @@ export const httpOptions = {
   'header-string': many(text('TEXT', 'server: nginx'), {
     short: 'd',
     help: 'Text that the headers must contain, in upper or lower case.',
+    mayBeEmpty: true,
     section: 'Answer',
     replacesFile: true,
   }),
   regex: single(pattern, {
     short: 'r',
     help: 'Regular expression that the page must match.',
+    mayBeEmpty: true,
     section: 'Answer',
   }),
-  eregi: single(pattern, { short: 'R', help: 'The same, ignoring upper and lower case.', section: 'Answer' }),
+  eregi: single(pattern, {
+    short: 'R',
+    help: 'The same, ignoring upper and lower case. With -r, both must match.',
+    mayBeEmpty: true,
+    section: 'Answer',
+  }),
   linespan: flag({
     short: 'l',
     help: 'The dot in a regular expression also matches line ends.',
@@ -135,11 +147,13 @@ export const httpOptions = {
   pagesize: single(pageSize, {
     short: 'm',
     help: 'WARNING if the page has fewer bytes than MIN, or more than MAX.',
+    lastWins: true,
     section: 'Answer',
   }),
   'max-age': single(age, {
     short: 'M',
     help: 'CRITICAL if the page is older than this, according to its Last-Modified header.',
+    lastWins: true,
     section: 'Answer',
   }),
   'no-body': flag({
@@ -154,10 +168,12 @@ export const httpOptions = {
   onredirect: withDefault(redirectMeaning, 'ok', {
     short: 'f',
     help: 'What to do with a redirect: report this state, or follow it. sticky keeps the address, stickyport also the port.',
+    lastWins: true,
     section: 'Answer',
   }),
   'max-redirs': withDefault(integer(1, 100), '15', {
     help: 'Follow at most this many redirects.',
+    lastWins: true,
     section: 'Answer',
   }),
   'extended-perfdata': flag({
@@ -166,6 +182,18 @@ export const httpOptions = {
     section: 'Output',
   }),
   'show-body': flag({ short: 'B', help: 'Show the beginning of the page.', section: 'Output' }),
+  link: flag({
+    short: 'L',
+    help: 'Show the URL of the page, without its query. It is plain text: the output contains no HTML.',
+    section: 'Output',
+    since: '0.10.0',
+  }),
+  nohtml: flag({
+    short: 'n',
+    help: 'For compatibility with check_http: the output never contains HTML.',
+    section: 'Output',
+    since: '0.10.0',
+  }),
   ...tlsOptions,
   ...certificateOption('C'),
   'continue-after-certificate': flag({ help: 'With -C: check the page too.', section: 'TLS' }),
@@ -176,6 +204,7 @@ export const httpOptions = {
   sni: flag({ help: 'For compatibility with check_http: the name is always sent.', section: 'TLS' }),
   'http-version': single(httpVersion, {
     help: 'HTTP version of the request. Default: 1.1. With 2, a server that only speaks HTTP/1 is a WARNING.',
+    lastWins: true,
     section: 'Request',
   }),
   'enable-automatic-decompression': flag({
@@ -193,8 +222,6 @@ export type HttpGiven = Given<typeof httpOptions>
 
 /** Options of check_http and check_curl that this check does not have, and what to use instead. */
 export const httpDeclined = {
-  '-L': 'the output contains no HTML: use action_url or notes_url of the service',
-  '--link': 'the output contains no HTML: use action_url or notes_url of the service',
   '--cookie-jar': 'use -k "Cookie: name=value"',
   '--state-regex': 'use --state content=STATE',
 } as const
@@ -207,7 +234,6 @@ export function validateHttp(options: HttpGiven): string | undefined {
   const sources = ['authorization', 'auth-file', 'auth-env', 'bearer-file', 'bearer-env'] as const
   const given = sources.filter(name => options[name] !== undefined)
   if (given.length > 1) return `use only one of ${joinWords(given.map(name => `--${name}`))}`
-  if (options.regex !== undefined && options.eregi !== undefined) return 'use only one of -r and -R'
   const isSearched =
     [...options.string, ...options['not-string']].length > 0 || (options.regex ?? options.eregi) !== undefined
   if (options['no-body'] && (isSearched || options.pagesize !== undefined))

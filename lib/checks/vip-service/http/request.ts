@@ -1,3 +1,4 @@
+import { formatEndpoint } from '../../../core/endpoint.ts'
 import type { HttpGiven } from './options.ts'
 
 /** The address or name to connect to. */
@@ -17,6 +18,15 @@ export function portOf(options: HttpGiven): number {
 
 export function pathOf({ url, hostname }: HttpGiven): string {
   return url ?? hostname?.path ?? '/'
+}
+
+/** The URL of the page without its query, which may be secret. */
+export function formatLink(options: HttpGiven): string {
+  const authority = formatEndpoint(virtualHostOf(options), options.hostname?.port ?? portOf(options))
+  const origin = usesTls(options)
+    ? `https://${authority.replace(/:443$/, '')}`
+    : `http://${authority.replace(/:80$/, '')}`
+  return origin + pathOf(options).replace(/[?#;].*/s, '')
 }
 
 /** The options of both modes that turn on TLS. */

@@ -9,7 +9,7 @@ export const tcpOptions = {
     { ...endpoint, placeholder: 'HOST[:PORT]' },
     {
       short: 'H',
-      help: 'Address or name to connect to: the VIP. -H can be omitted.',
+      help: 'Address or name to connect to: the VIP. -H can be omitted. Default: 127.0.0.1, as in check_tcp.',
       section: 'Where',
       main: true,
     },
@@ -25,12 +25,14 @@ export const tcpOptions = {
   send: single(text('TEXT', 'QUIT'), {
     short: 's',
     help: 'Text to send.',
+    mayBeEmpty: true,
     section: 'Conversation',
     main: true,
   }),
   expect: many(text('TEXT', '220'), {
     short: 'e',
     help: 'Text that the answer must contain. If there are several, one is enough unless -A is given.',
+    mayBeEmpty: true,
     section: 'Conversation',
     main: true,
   }),
@@ -38,26 +40,31 @@ export const tcpOptions = {
   quit: single(text('TEXT', 'QUIT'), {
     short: 'q',
     help: 'Text to send before closing the connection.',
+    mayBeEmpty: true,
     section: 'Conversation',
   }),
   refuse: withDefault(choice('crit', 'warn', 'ok'), 'crit', {
     short: 'r',
     help: 'State if the connection is refused.',
+    lastWins: true,
     section: 'Conversation',
   }),
   mismatch: withDefault(choice('warn', 'crit', 'ok'), 'warn', {
     short: 'M',
     help: 'State if the answer does not contain the text of -e.',
+    lastWins: true,
     section: 'Conversation',
   }),
   maxbytes: withDefault(integer(1, 10_000_000, 'BYTES', 'a number of bytes'), '65536', {
     short: 'm',
     help: 'Stop reading after this many bytes.',
+    lastWins: true,
     section: 'Conversation',
   }),
   delay: withDefault(seconds(0, 3600), '0', {
     short: 'd',
     help: 'Seconds to wait between sending and reading.',
+    lastWins: true,
     section: 'Conversation',
   }),
   jail: flag({ short: 'j', help: 'Do not show the answer.', section: 'Output' }),
@@ -73,14 +80,12 @@ export const chosenStates = { ok: 'OK', warn: 'WARNING', crit: 'CRITICAL' } as c
 
 /** Where to connect to. -p has priority over a port in -H. */
 export function vipOf({ hostname, port }: Pick<TcpGiven, 'hostname' | 'port'>) {
-  return { host: hostname?.host ?? '', port: port ?? hostname?.port ?? 0 }
+  return { host: hostname?.host ?? '127.0.0.1', port: port ?? hostname?.port ?? 0 }
 }
 
 /** Reports options that contradict each other, in one sentence. */
 export function validateTcp(options: TcpGiven): string | undefined {
-  if (options.hostname === undefined) return 'the host is missing: use -H VIP'
-  if (vipOf(options).port === 0) return 'the port is missing: use -p PORT'
-  if (options.all && options.expect.length === 0) return '-A requires -e TEXT'
+  if (vipOf(options).port === 0) return `the port is missing: use ${options.hostname ? '' : '-H VIP '}-p PORT`
   if (options.delay >= options.timeout)
     return `-d ${options.delay} must be shorter than -t ${options.timeout}`
   return checkThresholds(options)

@@ -110,7 +110,8 @@ export function buildRequest(
   }
   if (step.trusted) defaults.push(...secrets.headers)
   // Another host gets none of the headers from the command line: any of them may be a secret.
-  const own = step.trusted ? options.header : []
+  // The probe sends `Connection: close` by itself.
+  const own = step.trusted ? options.header.filter(([name]) => name.toLowerCase() !== 'connection') : []
   const isReplaced = (name: string) => own.some(([given]) => given.toLowerCase() === name.toLowerCase())
   return {
     target: {

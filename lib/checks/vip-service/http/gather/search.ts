@@ -1,6 +1,6 @@
 import type { HttpReply } from '../../../../probe/http/http.ts'
 import type { Probes } from '../../../../probe/probes.ts'
-import type { Searched } from '../../facts.ts'
+import type { Searched, SoughtPattern } from '../../facts.ts'
 import type { HttpGiven } from '../options.ts'
 import { compilePattern } from '../posix-pattern.ts'
 
@@ -12,7 +12,7 @@ export function isSearched(options: HttpGiven): boolean {
 /**
  * Searches an answer. Texts are compared as bytes, so that the encoding of the page does not matter; the pattern is tried
  * on the page as UTF-8.
- * @param ms the time for the pattern
+ * @param ms the time for each pattern
  */
 export async function search(
   reply: Pick<HttpReply, 'headers' | 'body' | 'found'>,
@@ -35,12 +35,17 @@ export async function search(
     strings: options.string.map(inPage),
     notStrings: options['not-string'].map(inPage),
   }
-  const text = options.regex ?? options.eregi
-  if (text === undefined) return searched
-  const { linespan } = options
-  const expression = compilePattern(text, { linespan, anyCase: options.eregi !== undefined })
-  if (expression === undefined) return searched
-  const matched = await probes.match(expression, reply.body.toString('utf8'), ms)
-  if (!matched.ok) return { ...searched, pattern: { text, found: false, problem: matched.text } }
-  return { ...searched, pattern: { text, found: matched.value } }
+  const { regex, eregi, linespan } = options
+  const patterns: SoughtPattern[] = []
+  for (const [text, anyCase] of [
+    [regex, false],
+    [eregi, true],
+  ] as const) {
+    const expression = text === undefined ? undefined : compilePattern(text, { linespan, anyCase })
+    if (text === undefined || expression === undefined) continue
+    const matched = await probes.match(expression, reply.body.toString('utf8'), ms)
+    patterns.push(matched.ok ? { text, found: matched.value } : { text, found: false, problem: matched.text })
+  }
+  const [pattern, secondPattern] = patterns
+  return { ...searched, pattern, secondPattern }
 }
