@@ -68,6 +68,7 @@ export const check: Check = {
       since: '0.10.0',
       options: dnsOptions,
       positional: 'hostname',
+      replaces: ['check_dig'],
       declined: dnsDeclined,
       examples: [
         {
@@ -97,6 +98,7 @@ export const check: Check = {
       since: '0.10.0',
       options: udpOptions,
       positional: 'hostname',
+      replaces: ['check_udp'],
       declined: udpDeclined,
       examples: [
         {

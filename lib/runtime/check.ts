@@ -59,8 +59,6 @@ export interface Check {
   readonly remedies: () => Promise<Readonly<Record<string, Remedy>>>
   /** The sources of rules that do not name their own. */
   readonly reads?: readonly SourceId[]
-  /** Flags that users may expect here but that do not exist yet, each with a sentence about it. */
-  readonly unsupported?: Readonly<Record<string, string>>
   readonly modes: readonly [AnyMode, ...AnyMode[]]
 }
 

@@ -191,8 +191,6 @@ function modeFlags(check: Check): Table {
 
 /** Explains an option of another plugin, or of another mode of this check. */
 function elsewhere(check: Check, mode: AnyMode, argv: readonly string[]): string | undefined {
-  const missing = Object.entries(check.unsupported ?? {}).find(([name]) => argv.includes(`--${name}`))
-  if (missing !== undefined) return missing[1]
   for (const word of argv) {
     const written = word.startsWith('--')
       ? word.split('=', 1)[0]

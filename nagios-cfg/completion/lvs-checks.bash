@@ -4,8 +4,8 @@
 _lvs_checks_about() {
     case $1 in
     'check_lvs_cluster')
-        options='--relay --config --config-id --site --cluster --ssh --ssh-option --check-nrpe --about --planned --downtimes --previous --alarm --preference --configuration --standby --generated --max-hosts --call --agent --describe --boot --since -t --timeout -4 --use-ipv4 -6 --use-ipv6 --state --strict --output -v --verbose -V --version -h --help'
-        valued=' --config --config-id --site --cluster --ssh-option --check-nrpe --about --planned --downtimes --previous --alarm --preference --generated --max-hosts --call --since -t --timeout --state --output '
+        options='--relay --config --config-id --site --cluster --ssh --ssh-option --check-nrpe --about --planned --downtimes --previous --alarm --preference --configuration --standby --generated --max-hosts --call --agent --describe --boot --since -t --timeout -4 --use-ipv4 -6 --use-ipv6 --state --strict --output --extra-opts -v --verbose -V --version -h --help'
+        valued=' --config --config-id --site --cluster --ssh-option --check-nrpe --about --planned --downtimes --previous --alarm --preference --generated --max-hosts --call --since -t --timeout --state --output --extra-opts '
         files=' --site --check-nrpe '
         rules='agent-silent not-checked description-missing copy-outdated site-outdated not-monitored standby-failed floating-misplaced vip-not-routed cluster-unreadable'
         operands=
@@ -15,8 +15,8 @@ _lvs_checks_about() {
         esac
         ;;
     'check_lvs_cluster --relay')
-        options='--relay --on --call --site --ssh-option -t --timeout -4 --use-ipv4 -6 --use-ipv6 --state --strict --output -v --verbose -V --version -h --help'
-        valued=' --on --call --site --ssh-option -t --timeout --state --output '
+        options='--relay --on --call --site --ssh-option -t --timeout -4 --use-ipv4 -6 --use-ipv6 --state --strict --output --extra-opts -v --verbose -V --version -h --help'
+        valued=' --on --call --site --ssh-option -t --timeout --state --output --extra-opts '
         files=' --site '
         rules='agent-silent not-checked description-missing copy-outdated site-outdated not-monitored standby-failed floating-misplaced vip-not-routed cluster-unreadable'
         operands=
@@ -25,8 +25,8 @@ _lvs_checks_about() {
         esac
         ;;
     'check_lvs_failover')
-        options='--config --config-id --site --cluster --ssh --ssh-option --check-nrpe --preference --planned --downtimes --max-hosts -t --timeout -4 --use-ipv4 -6 --use-ipv6 --state --strict --output -v --verbose -V --version -h --help'
-        valued=' --config --config-id --site --cluster --ssh-option --check-nrpe --preference --planned --downtimes --max-hosts -t --timeout --state --output '
+        options='--config --config-id --site --cluster --ssh --ssh-option --check-nrpe --preference --planned --downtimes --max-hosts -t --timeout -4 --use-ipv4 -6 --use-ipv6 --state --strict --output --extra-opts -v --verbose -V --version -h --help'
+        valued=' --config --config-id --site --cluster --ssh-option --check-nrpe --preference --planned --downtimes --max-hosts -t --timeout --state --output --extra-opts '
         files=' --site --check-nrpe '
         rules='vip-would-stay vip-would-vanish vip-would-split failover-slow service-would-fail service-would-be-missing no-server-would-remain sorry-server-would-answer quorum-would-be-lost fewer-servers-would-remain failure-would-go-unnoticed clients-would-be-refused clients-would-stay gateway-would-part dead-server-would-be-used servers-would-come-late drained-server-would-be-used sync-would-not-help service-untracked weight-is-preference cannot-predict table-unknown cluster-unreadable'
         operands=
@@ -35,8 +35,8 @@ _lvs_checks_about() {
         esac
         ;;
     'check_keepalived_config')
-        options='-f --config -i --config-id --keepalived-version --copy --keepalived-test --peer --peer-id --preference --backup --backup-age -t --timeout -4 --use-ipv4 -6 --use-ipv6 --state --strict --output -v --verbose -V --version -h --help'
-        valued=' -f --config -i --config-id --keepalived-version --peer --peer-id --preference --backup --backup-age -t --timeout --state --output '
+        options='-f --config -i --config-id --keepalived-version --copy --keepalived-test --peer --peer-id --preference --backup --backup-age -t --timeout -4 --use-ipv4 -6 --use-ipv6 --state --strict --output --extra-opts -v --verbose -V --version -h --help'
+        valued=' -f --config -i --config-id --keepalived-version --peer --peer-id --preference --backup --backup-age -t --timeout --state --output --extra-opts '
         files=' -f --config --peer --backup '
         rules='config-missing config-unreadable include-not-copied include-not-seen config-id peer-unreadable peer-same backup-missing backup-unreadable backup-differs backup-line-ends backup-age keepalived-says keepalived-test-failed utf-16 not-text nul-byte byte-order-mark byte-order-mark-alone carriage-return crlf foreign-space invisible-character typographic-character long-line comment-in-word main-executable missing-brace missing-open-brace extra-brace unexpected-brace unknown-block unknown-keyword keyword-not-checked unmatched-quote missing-parameter value-before-brace missing-value-brace bad-sequence undefined-definition definition-loop substitution-too-long too-much include-missing include-no-match include-skipped include-unreadable include-cycle no-effect unused-words global-value global-twice global-deprecated global-script sync-daemon-option multicast-group router-id-missing vrrp-block-refused vrrp-stops vrrp-value vrrp-state vrrp-address vip-refused vip-option too-many-vips no-vip duplicate-vrid auth-pass-cut authentication-ignored hmac-off hmac-ipv6 hmac-upgrade nopreempt-ignored preempt-delay-ignored advert-interval version-conflict strict-conflict unicast-conflict vmac-conflict ipvlan-without-source unicast-fault track-unknown track-option track-weight-ignored given-twice script-refused script-arguments sync-member-unknown sync-group-empty sync-group-single sync-group-mixed vrrp-deprecated route-entry route-default vip-twice vip-prefix priority-missing interface-name strict-unicast script-may-not-run first-vip-global track-name-twice script-unused sync-daemon-instance unicast-source-missing invalid-virtual-server invalid-real-server invalid-sorry-server invalid-group-entry invalid-setting misread-number unknown-scheduler unknown-forwarding unknown-protocol no-protocol no-scheduler no-forwarding no-real-servers family-mismatch duplicate-real-server port-mismatch ignored-port no-weight quorum-reduced hysteresis-reduced sorry-inhibit misplaced-sorry-setting misplaced-flag cleared-ops cleared-suspend forced-persistence ignored-protocol empty-group mixed-group dropped-checker endless-host dropped-url check-always-fails old-setting second-script second-ssl unreadable-script ignored-words repeated-setting foreign-flag unknown-group group-family duplicate-group duplicate-virtual-server collapsed-real-server endless-range cut-range zero-mark unchecked portless-check reversed-thresholds odd-granularity copied-check low-threshold slow-check idle-granularity idle-engine bfd-instance-lost bfd-value empty-configuration vip-in-no-instance vip-not-reachable balanced-vip-dropped script-missing script-not-executable script-linked-folder script-needs-path script-interpreter script-insecure script-security start-script-security script-unseen script-user-missing script-user-unseen hmac-key-missing hmac-key-readable interface-missing interface-made-later sync-interface-missing unicast-source-elsewhere bind-address-missing unicast-peer-here interface-unseen pair-instance pair-vrid pair-vips pair-vip-prefix pair-authentication pair-hmac pair-hmac-later pair-advert-interval pair-advert-interval-v3 pair-version pair-unicast pair-priority pair-master pair-sync-group pair-weight pair-failover pair-host-name pair-virtual-server pair-real-server pair-forwarding pair-setting pair-sync-daemon'
         operands=files
@@ -45,8 +45,8 @@ _lvs_checks_about() {
         esac
         ;;
     'check_ipvs_drift')
-        options='-f --config -i --config-id --table --ipvsadm --pid-file --no-health-checks --run-scripts -w --warning -c --critical --virtual-server --ignore --per-service -t --timeout -4 --use-ipv4 -6 --use-ipv6 --state --strict --output -v --verbose -V --version -h --help'
-        valued=' -f --config -i --config-id --table --pid-file -w --warning -c --critical --virtual-server --ignore -t --timeout --state --output '
+        options='-f --config -i --config-id --table --ipvsadm --pid-file --no-health-checks --run-scripts -w --warning -c --critical --virtual-server --ignore --per-service -t --timeout -4 --use-ipv4 -6 --use-ipv6 --state --strict --output --extra-opts -v --verbose -V --version -h --help'
+        valued=' -f --config -i --config-id --table --pid-file -w --warning -c --critical --virtual-server --ignore -t --timeout --state --output --extra-opts '
         files=' -f --config --table --pid-file '
         rules='virtual-server-missing no-real-server sorry-server-active quorum-lost clients-refused failed-server-used real-server-missing real-server-inhibited virtual-server-stray real-server-stray forward-differs scheduler-differs persistence-differs netmask-differs flags-differ port-differs weight-differs share-uneven drained-for-long config-error nothing-configured config-unreadable table-unreadable'
         operands=
@@ -55,8 +55,8 @@ _lvs_checks_about() {
         esac
         ;;
     'check_lvs_director')
-        options='-f --config -i --config-id --pid-file --role --firewall --no-ping --since --loaded-within --log --no-log --errors-warning --errors-critical --transitions-warning --transitions-critical --conntrack-warning --conntrack-critical -H --hostname -p --port --nrpe -t --timeout -4 --use-ipv4 -6 --use-ipv6 --state --strict --output -v --verbose -V --version -h --help'
-        valued=' -f --config -i --config-id --pid-file --role --since --loaded-within --log --errors-warning --errors-critical --transitions-warning --transitions-critical --conntrack-warning --conntrack-critical -H --hostname -p --port -t --timeout --state --output '
+        options='-f --config -i --config-id --pid-file --role --firewall --no-ping --since --loaded-within --log --no-log --errors-warning --errors-critical --transitions-warning --transitions-critical --conntrack-warning --conntrack-critical -H --hostname -p --port --nrpe -t --timeout -4 --use-ipv4 -6 --use-ipv6 --state --strict --output --extra-opts -v --verbose -V --version -h --help'
+        valued=' -f --config -i --config-id --pid-file --role --since --loaded-within --log --errors-warning --errors-critical --transitions-warning --transitions-critical --conntrack-warning --conntrack-critical -H --hostname -p --port -t --timeout --state --output --extra-opts '
         files=' -f --config --pid-file --log '
         rules='keepalived-not-running keepalived-unknown keepalived-stopped started-twice child-missing child-respawning config-unreadable nothing-configured config-elsewhere config-not-loaded vip-bound-without-keepalived interface-down vip-partly-bound sync-group-torn vip-missing-on-master vip-bound-on-backup vip-duplicate vrid-taken vips-differ no-takeover script-failed instance-fault addresses-unreadable role-unexpected no-such-instance ip-vs-missing table-empty table-unreadable ip-forward-off sync-daemon-missing quiescent-template conntrack-full firewall-refuses firewall firewall-limit firewall-unreadable adverts-only-as-answers mark-missing real-server-filtered interface-without-ipv6 vip-misplaced clients-unanswered vip-without-arp vmac-setting vmac-arp-mixed pings-ignored clients-filtered real-server-off-link real-server-unroutable real-server-neighbour slow-link packets-lost link-silent nat-answers-lost packets-delayed large-packets-lost ipvs-drops real-servers-full ipvs-timeout few-local-ports director-address-twice real-server-restless nodest-blackhole log-errors flapping priority-lowered log-repeats log-unreadable log-silent host-down host-silent no-ping-reply port-closed cannot-ask'
         operands=
@@ -65,8 +65,8 @@ _lvs_checks_about() {
         esac
         ;;
     'check_lvs_realserver')
-        options='-p --port --vip --config --config-id --method --gateway --interface --local-service --firewall --vip-script --backup --backup-age -w --warning -c --critical -H --hostname -u --url --vhost -e --expect -s --string -S --ssl --no-verify -n --packets -t --timeout -4 --use-ipv4 -6 --use-ipv6 --state --strict --output -v --verbose -V --version -h --help'
-        valued=' -p --port --vip --config --config-id --method --gateway --interface --local-service --vip-script --backup --backup-age -w --warning -c --critical -H --hostname -u --url --vhost -e --expect -s --string -n --packets -t --timeout --state --output '
+        options='-p --port --vip --config --config-id --method --gateway --interface --local-service --firewall --vip-script --backup --backup-age -w --warning -c --critical -H --hostname -u --url --vhost -e --expect -s --string -S --ssl --no-verify -n --packets -t --timeout -4 --use-ipv4 -6 --use-ipv6 --state --strict --output --extra-opts -v --verbose -V --version -h --help'
+        valued=' -p --port --vip --config --config-id --method --gateway --interface --local-service --vip-script --backup --backup-age -w --warning -c --critical -H --hostname -u --url --vhost -e --expect -s --string -n --packets -t --timeout --state --output --extra-opts '
         files=' --config --vip-script --backup '
         rules='link-down address-twice addresses-unreadable vip-not-bound drained vip-netmask service-down not-accepted service-not-on-vip sockets-unreadable arp-answers arp-silent tunnel-down mtu rp-filter short-ttl no-route-back vrf ipv6-off slow-link no-files conntrack-full gateway director-loop standby-unready firewall-refuses firewall firewall-limit firewall-unreadable load load-unreadable no-entry mark-without-vip too-many config-unreadable settings-unreadable vip-script-missing vip-script-unreadable vip-script-line-ends vip-script-cannot-run backup-missing backup-unreadable backup-differs backup-line-ends backup-age no-reply unreachable loss slow duplicates name-not-resolved no-ping not-permitted ping-hung ping-failed no-answer refused broken-off malformed cannot-ask certificate-untrusted status content own-network'
         operands=
@@ -76,8 +76,8 @@ _lvs_checks_about() {
         esac
         ;;
     'check_vip_conflict')
-        options='-H --hostname --config --config-id -I --interface --director --realserver --owner --peer --neighbour --count --listen --arping --ndisc6 -t --timeout -4 --use-ipv4 -6 --use-ipv6 --state --strict --output -v --verbose -V --version -h --help'
-        valued=' -H --hostname --config --config-id -I --interface --director --realserver --owner --peer --neighbour --count --listen --arping --ndisc6 -t --timeout --state --output '
+        options='-H --hostname --config --config-id -I --interface --director --realserver --owner --peer --neighbour --count --listen --arping --ndisc6 -t --timeout -4 --use-ipv4 -6 --use-ipv6 --state --strict --output --extra-opts -v --verbose -V --version -h --help'
+        valued=' -H --hostname --config --config-id -I --interface --director --realserver --owner --peer --neighbour --count --listen --arping --ndisc6 -t --timeout --state --output --extra-opts '
         files=' --config --peer --neighbour --arping --ndisc6 '
         rules='vip-unanswered split-brain realserver-answers address-conflict duplicate-on-holder stale-neighbour unexpected-owner hand-over director-unknown no-such-director vrid-twice no-adverts not-permitted no-program cannot-ask off-link no-link-to-vip nothing-to-ask file-unreadable'
         operands=
@@ -86,8 +86,8 @@ _lvs_checks_about() {
         esac
         ;;
     'check_vip_ping')
-        options='-H --hostname --config --config-id -w --warning -c --critical -p --packets -n --number -i --interval -s --size -l --ttl --source -t --timeout -4 --use-ipv4 -6 --use-ipv6 --state --strict --output -v --verbose -V --version -h --help'
-        valued=' -H --hostname --config --config-id -w --warning -c --critical -p --packets -n --number -i --interval -s --size -l --ttl --source -t --timeout --state --output '
+        options='-H --hostname --config --config-id -w --warning -c --critical -m --min-alive -p --packets -n --number -i --interval -s --size -b --bytes -l --ttl --source -I --target-interval -L --link -t --timeout -4 --use-ipv4 -6 --use-ipv6 --state --strict --output --extra-opts -v --verbose -V --version -h --help'
+        valued=' -H --hostname --config --config-id -w --warning -c --critical -m --min-alive -p --packets -n --number -i --interval -s --size -b --bytes -l --ttl --source -I --target-interval -t --timeout --state --output --extra-opts '
         files=' --config '
         rules='no-reply unreachable loss slow duplicates name-not-resolved no-ping not-permitted ping-hung ping-failed asked-itself own-network no-targets'
         operands=
@@ -96,8 +96,8 @@ _lvs_checks_about() {
         esac
         ;;
     'check_vip_service')
-        options='--http --tcp --dns --udp -H --hostname -I --IP-address -p --port --haproxy-protocol --proxy-protocol -w --warning -c --critical --connections --failed-warning --failed-critical --realserver --config --config-id --on-directors -u --url --query-file -j --method -P --post -T --content-type -k --header -A --useragent -a --authorization --auth-file --auth-env --bearer-file --bearer-env -b --proxy-authorization -e --expect -s --string --not-string -d --header-string -r --regex -R --eregi -l --linespan --invert-regex -m --pagesize -M --max-age -N --no-body --max-body -f --onredirect --max-redirs -E --extended-perfdata -B --show-body -S --ssl --no-verify --ca-cert -J --client-cert -K --private-key -C --certificate --continue-after-certificate --server-name --sni --http-version --enable-automatic-decompression -D --verify-cert -t --timeout -4 --use-ipv4 -6 --use-ipv6 --state --strict --output -v --verbose -V --version -h --help'
-        valued=' -H --hostname -I --IP-address -p --port --proxy-protocol -w --warning -c --critical --connections --failed-warning --failed-critical --realserver --config --config-id -u --url --query-file -j --method -P --post -T --content-type -k --header -A --useragent -a --authorization --auth-file --auth-env --bearer-file --bearer-env -b --proxy-authorization -e --expect -s --string --not-string -d --header-string -r --regex -R --eregi -m --pagesize -M --max-age --max-body -f --onredirect --max-redirs --ca-cert -J --client-cert -K --private-key -C --certificate --server-name --http-version -t --timeout --state --output '
+        options='--http --tcp --dns --udp -H --hostname -I --IP-address -p --port --haproxy-protocol --proxy-protocol -w --warning -c --critical --connections --failed-warning --failed-critical --realserver --config --config-id --on-directors -u --url --query-file -j --method -P --post -T --content-type -k --header -A --useragent -a --authorization --auth-file --auth-env --bearer-file --bearer-env -b --proxy-authorization -e --expect -s --string --not-string -d --header-string -r --regex -R --eregi -l --linespan --invert-regex -m --pagesize -M --max-age -N --no-body --max-body -f --onredirect --max-redirs -E --extended-perfdata -B --show-body -L --link -n --nohtml -S --ssl --no-verify --ca-cert -J --client-cert -K --private-key -C --certificate --continue-after-certificate --server-name --sni --http-version --enable-automatic-decompression -D --verify-cert -t --timeout -4 --use-ipv4 -6 --use-ipv6 --state --strict --output --extra-opts -v --verbose -V --version -h --help'
+        valued=' -H --hostname -I --IP-address -p --port --proxy-protocol -w --warning -c --critical --connections --failed-warning --failed-critical --realserver --config --config-id -u --url --query-file -j --method -P --post -T --content-type -k --header -A --useragent -a --authorization --auth-file --auth-env --bearer-file --bearer-env -b --proxy-authorization -e --expect -s --string --not-string -d --header-string -r --regex -R --eregi -m --pagesize -M --max-age --max-body -f --onredirect --max-redirs --ca-cert -J --client-cert -K --private-key -C --certificate --server-name --http-version -t --timeout --state --output --extra-opts '
         files=' --config --query-file --auth-file --bearer-file --ca-cert -J --client-cert -K --private-key '
         rules='no-answer refused unreachable broken-off malformed slow cannot-ask status content redirect size document-age http-version sloppy-http mismatch wrong-source datagrams-lost unconfirmed dns-error dns-answer dns-truncated certificate-untrusted certificate-expires connections-failed asked-itself own-network realserver-failed vip-failed'
         operands=
@@ -109,8 +109,8 @@ _lvs_checks_about() {
         esac
         ;;
     'check_vip_service --tcp')
-        options='--http --tcp --dns --udp -H --hostname -p --port --haproxy-protocol --proxy-protocol -w --warning -c --critical --connections --failed-warning --failed-critical --realserver --config --config-id --on-directors -E --escape -s --send -e --expect -A --all -q --quit -r --refuse -M --mismatch -m --maxbytes -d --delay -j --jail -S --ssl --no-verify --ca-cert -J --client-cert -K --private-key -D --certificate --sni -t --timeout -4 --use-ipv4 -6 --use-ipv6 --state --strict --output -v --verbose -V --version -h --help'
-        valued=' -H --hostname -p --port --proxy-protocol -w --warning -c --critical --connections --failed-warning --failed-critical --realserver --config --config-id -s --send -e --expect -q --quit -r --refuse -M --mismatch -m --maxbytes -d --delay --ca-cert -J --client-cert -K --private-key -D --certificate --sni -t --timeout --state --output '
+        options='--http --tcp --dns --udp -H --hostname -p --port --haproxy-protocol --proxy-protocol -w --warning -c --critical --connections --failed-warning --failed-critical --realserver --config --config-id --on-directors -E --escape -s --send -e --expect -A --all -q --quit -r --refuse -M --mismatch -m --maxbytes -d --delay -j --jail -S --ssl --no-verify --ca-cert -J --client-cert -K --private-key -D --certificate --sni -t --timeout -4 --use-ipv4 -6 --use-ipv6 --state --strict --output --extra-opts -v --verbose -V --version -h --help'
+        valued=' -H --hostname -p --port --proxy-protocol -w --warning -c --critical --connections --failed-warning --failed-critical --realserver --config --config-id -s --send -e --expect -q --quit -r --refuse -M --mismatch -m --maxbytes -d --delay --ca-cert -J --client-cert -K --private-key -D --certificate --sni -t --timeout --state --output --extra-opts '
         files=' --config --ca-cert -J --client-cert -K --private-key '
         rules='no-answer refused unreachable broken-off malformed slow cannot-ask status content redirect size document-age http-version sloppy-http mismatch wrong-source datagrams-lost unconfirmed dns-error dns-answer dns-truncated certificate-untrusted certificate-expires connections-failed asked-itself own-network realserver-failed vip-failed'
         operands=
@@ -122,8 +122,8 @@ _lvs_checks_about() {
         esac
         ;;
     'check_vip_service --dns')
-        options='--http --tcp --dns --udp -H --hostname -p --port --transport -w --warning -c --critical --connections --failed-warning --failed-critical --realserver --config --config-id --on-directors -l --query -T --type -a --answer -L --all --rcode -n --expect-nxdomain --any-answer --expect-authority -t --timeout -4 --use-ipv4 -6 --use-ipv6 --state --strict --output -v --verbose -V --version -h --help'
-        valued=' -H --hostname -p --port --transport -w --warning -c --critical --connections --failed-warning --failed-critical --realserver --config --config-id -l --query -T --type -a --answer --rcode -t --timeout --state --output '
+        options='--http --tcp --dns --udp -H --hostname -p --port --transport -w --warning -c --critical --connections --failed-warning --failed-critical --realserver --config --config-id --on-directors -l --query -T --type -a --answer -L --all --rcode -n --expect-nxdomain --any-answer --expect-authority -t --timeout -4 --use-ipv4 -6 --use-ipv6 --state --strict --output --extra-opts -v --verbose -V --version -h --help'
+        valued=' -H --hostname -p --port --transport -w --warning -c --critical --connections --failed-warning --failed-critical --realserver --config --config-id -l --query -T --type -a --answer --rcode -t --timeout --state --output --extra-opts '
         files=' --config '
         rules='no-answer refused unreachable broken-off malformed slow cannot-ask status content redirect size document-age http-version sloppy-http mismatch wrong-source datagrams-lost unconfirmed dns-error dns-answer dns-truncated certificate-untrusted certificate-expires connections-failed asked-itself own-network realserver-failed vip-failed'
         operands=
@@ -133,8 +133,8 @@ _lvs_checks_about() {
         esac
         ;;
     'check_vip_service --udp')
-        options='--http --tcp --dns --udp -H --hostname -p --port -w --warning -c --critical --connections --failed-warning --failed-critical --realserver --config --config-id --on-directors -s --send --send-hex -E --escape -e --expect -A --all --expect-hex --size --no-reply-needed -r --refuse -M --mismatch -j --jail -t --timeout -4 --use-ipv4 -6 --use-ipv6 --state --strict --output -v --verbose -V --version -h --help'
-        valued=' -H --hostname -p --port -w --warning -c --critical --connections --failed-warning --failed-critical --realserver --config --config-id -s --send --send-hex -e --expect --expect-hex --size -r --refuse -M --mismatch -t --timeout --state --output '
+        options='--http --tcp --dns --udp -H --hostname -p --port -w --warning -c --critical --connections --failed-warning --failed-critical --realserver --config --config-id --on-directors -s --send --send-hex -E --escape -e --expect -A --all --expect-hex --size --no-reply-needed -r --refuse -M --mismatch -j --jail -t --timeout -4 --use-ipv4 -6 --use-ipv6 --state --strict --output --extra-opts -v --verbose -V --version -h --help'
+        valued=' -H --hostname -p --port -w --warning -c --critical --connections --failed-warning --failed-critical --realserver --config --config-id -s --send --send-hex -e --expect --expect-hex --size -r --refuse -M --mismatch -t --timeout --state --output --extra-opts '
         files=' --config '
         rules='no-answer refused unreachable broken-off malformed slow cannot-ask status content redirect size document-age http-version sloppy-http mismatch wrong-source datagrams-lost unconfirmed dns-error dns-answer dns-truncated certificate-untrusted certificate-expires connections-failed asked-itself own-network realserver-failed vip-failed'
         operands=

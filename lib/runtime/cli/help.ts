@@ -33,7 +33,7 @@ export function renderHelp(check: Manual, mode: ManualMode, version: string, wor
 function renderMain(check: Manual, mode: ManualMode): string[] {
   const others = check.modes.filter(each => each !== mode)
   const examples = [
-    ...mode.examples.slice(0, 3 - others.length),
+    ...mode.examples.slice(0, Math.max(2, 3 - others.length)),
     ...others.flatMap(each => each.examples[0] ?? []),
   ]
   const main = Object.entries({ ...mode.options, ...commonOptionsBeside([mode]) }).filter(

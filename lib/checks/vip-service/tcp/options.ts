@@ -9,7 +9,7 @@ export const tcpOptions = {
     { ...endpoint, placeholder: 'HOST[:PORT]' },
     {
       short: 'H',
-      help: 'Address or name to connect to: the VIP. -H can be omitted. Default: 127.0.0.1, as in check_tcp.',
+      help: 'Address or name to connect to: the VIP. -H can be omitted.',
       section: 'Where',
       main: true,
     },
@@ -78,7 +78,7 @@ export type TcpGiven = Given<typeof tcpOptions>
 /** The words of -r and -M. */
 export const chosenStates = { ok: 'OK', warn: 'WARNING', crit: 'CRITICAL' } as const
 
-/** Where to connect to. -p has priority over a port in -H. */
+/** Where to connect to. -p has priority over a port in -H. Without -H, check_tcp asks this host. */
 export function vipOf({ hostname, port }: Pick<TcpGiven, 'hostname' | 'port'>) {
   return { host: hostname?.host ?? '127.0.0.1', port: port ?? hostname?.port ?? 0 }
 }

@@ -29,7 +29,8 @@ export async function gatherUdp(options: UdpGiven, probes: Probes, deadline: Dea
   const healthCheck = expectsAnswer(options) || options['no-reply-needed'] ? undefined : configured
   const isOneWay: boolean = options['no-reply-needed'] || (healthCheck !== undefined && !healthCheck.reply)
   // A payload may contain a password, and a server may repeat it.
-  const isHidden: boolean = options.jail || configured?.payload !== undefined
+  const isHidden: boolean =
+    options.jail || configured?.payload !== undefined || options['extra-opts'].length > 0
   const ask: Ask<UdpAttempt> = async (target, until) => {
     const endpoint: string = formatEndpoint(target.host, target.port)
     const outcome = await probes.udpExchange({ target, compose: () => datagram, isOneWay }, until)
