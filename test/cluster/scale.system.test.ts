@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { parseCounters } from '../../lib/parsers/host/counters.ts'
@@ -16,10 +17,11 @@ need(
     await using large = await makeLargeSite()
     await large.server.shell('ip route add unreachable 203.0.113.7 table local')
     const program = ['env', 'LVS_CHECKS_CACHE=/run/cache', join(builtChecks, 'lvs-checks')]
+    const page = `${large.site}.html`
     const run = (...words: string[]) => large.measure([...program, ...words, '--site', large.site])
     // Without a last known description, a first plan would ask the services of the site file once more.
     await run('check_lvs_cluster', '--configuration')
-    const { stdout, megabytes } = await run('status', '-t', '60')
+    const { stdout, megabytes } = await run('status', '-t', '60', '--html', page)
     expect(stdout).toMatch(/^shop is CRITICAL: 203\.0\.113\.7 /)
     expect(stdout).toContain('look next: Check whether 203.0.113.7 is running')
     // Its neighbours have no agents here. They are asked early, but nothing points to them.
@@ -27,6 +29,10 @@ need(
     expect(stdout).toContain('499 more services, all well')
     expect(stdout).toContain('the agents of 1999 real servers were not asked')
     expect(stdout.split('\n').length).toBeLessThanOrEqual(24)
+    // These agents lack the command for the log, but the page gets all other results.
+    expect(readFileSync(page, 'utf8')).toMatch(
+      /Clients are served.*lvs1<\/span><b>MASTER.*1999 agents not asked/s,
+    )
     expect(megabytes).toBeLessThan(400)
     // Eight through each VIP, and one to each real server that answers. `npm run bench` measures the time.
     const counters = parseCounters(await large.server.shell('cat /proc/net/snmp'))

@@ -2,6 +2,7 @@ import { describeAge } from '../../core/days.ts'
 import { joinWords } from '../../core/text.ts'
 import { AddressIndex } from '../address-index.ts'
 import type { ClusterFacts, LogEvent, View } from '../facts.ts'
+import { logNotes } from '../log-notes.ts'
 
 /** What has happened, oldest first. Times are those of this host's clock. */
 export interface Timeline {
@@ -107,7 +108,7 @@ function describeBurst(
     other =>
       !other.hosts.has(host) &&
       Math.abs(other.time - time) < atOnce.server &&
-      (other.kind === 'BACKUP' || other.kind === 'FAULT' || other.subjects.has('keepalived stopped')),
+      (other.kind === 'BACKUP' || other.kind === 'FAULT' || other.subjects.has(logNotes.stop)),
   )
   const vips = isAll ? 'the VIPs' : `the VIPs of ${subjects}`
   // Both may be MASTER: only the other director can show that the VIPs have left it.

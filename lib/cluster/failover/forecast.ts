@@ -4,7 +4,7 @@ import type { State } from '../../core/state.ts'
 export interface Forecast {
   /** `lvs1 dies`, `any one of 4 real servers dies` */
   readonly condition: string
-  /** The number of these failures. */
+  /** The number of these failures; 0 for the present state. */
   readonly failures: number
   readonly state: State
   /** `lvs2 takes over within 3.6 s` */

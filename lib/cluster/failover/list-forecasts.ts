@@ -26,7 +26,7 @@ export function listForecasts(cluster: Cluster): Forecast[] {
       const problems = first.concerns.filter(each => severity(each.state) < severity('OK'))
       return {
         condition: isOfServer(first) ? describeServers(same) : describeConditions(same),
-        failures: same.length,
+        failures: first.question.host === '' ? 0 : same.length,
         state,
         result: isOfServer(first) ? describeServerResult(first, same) : describeDirectorResult(first),
         isByDesign: (state !== 'OK' && problems.every(({ isByDesign }) => isByDesign)) || undefined,

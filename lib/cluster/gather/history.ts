@@ -9,6 +9,7 @@ import { findTransitions } from '../../parsers/log/transitions.ts'
 import { listOutbreaks } from '../../parsers/log/troubles.ts'
 import { readLogOf } from '../../probe/host/keepalived-log.ts'
 import type { History, LogEvent } from '../facts.ts'
+import { logNotes } from '../log-notes.ts'
 import type { Context } from './run-check.ts'
 
 const mostEvents = 1_000
@@ -40,15 +41,15 @@ export async function readHistory(
 function listKnown({ now, uptime, expected }: LocalFacts): LogEvent[] {
   const newest = expected.ok ? expected.value.newest : undefined
   return [
-    ...(uptime.ok ? [note(now - uptime.value * 1000, 'the host started')] : []),
+    ...(uptime.ok ? [note(now - uptime.value * 1000, logNotes.boot)] : []),
     ...(newest === undefined ? [] : [note(newest.modified, `${newest.path} was changed`)]),
   ].flat()
 }
 
 const reloads: Readonly<Record<Reload['kind'], string>> = {
-  start: 'keepalived started',
+  start: logNotes.start,
   reload: 'keepalived reloaded its configuration',
-  stop: 'keepalived stopped',
+  stop: logNotes.stop,
 }
 
 /** The events in a log. Causes come before their effects, because a log may be exact only to a second. */

@@ -1,10 +1,9 @@
 /** The two questions of the pager, in words that are short enough for a wall screen. */
 import type { State } from '../../core/state.ts'
-import { count, joinWords, withVerb } from '../../core/text.ts'
+import { count, withVerb } from '../../core/text.ts'
 import { describeReservation } from '../describe/local-services.ts'
 import { Clients, type Harm } from '../diagnose/clients.ts'
 import type { Cause, Diagnosis } from '../diagnose/diagnose.ts'
-import { hostsOf } from '../diagnose/statements.ts'
 import type { ClusterFacts } from '../facts.ts'
 import { type Answer, askAboutClients, askAboutRedundancy } from './questions.ts'
 
@@ -23,6 +22,12 @@ export interface Verdicts {
   /** The faults, then the weaknesses of the next failover. */
   readonly causes: readonly Cause[]
 }
+
+const preventsTakeover: readonly string[] = [
+  'standby-unready',
+  'keepalived-not-running',
+  'keepalived-stopped',
+]
 
 export function findVerdicts(facts: ClusterFacts, diagnosis: Diagnosis): Verdicts {
   const aboutClients = askAboutClients(facts, diagnosis)
@@ -44,7 +49,7 @@ function judgeClients(answer: Answer, facts: ClusterFacts, { graph }: Diagnosis)
   if (state === 'OK') {
     const isQualified = asked.size === 0
     const title = isQualified ? 'Clients are not tested' : 'Clients are served'
-    return { state, isQualified, title, text: isQualified ? `${text}. ${answer.allClear}` : answer.allClear }
+    return { state, isQualified, title, text: answer.allClear }
   }
   if (state === 'UNKNOWN') {
     const reason = troubles.some(({ cause }) => cause) ? text : answer.describeCause(undefined)
@@ -73,26 +78,25 @@ function judgeReserve(answer: Answer, clients: Verdict, facts: ClusterFacts, dia
     title,
     text,
   })
-  const causes = new Set(answer.troubles.flatMap(({ cause }) => cause ?? []))
+  const faults = count(new Set(answer.troubles.flatMap(({ cause }) => cause ?? [])).size, 'fault')
   if (state === 'UNKNOWN') return say('Reserve: unknown', 'A part of the cluster was not checked')
   if (layout.isOneHost || layout.directors.length === 0)
     return state === 'OK'
       ? say('Reserve is not tested', 'This run has not seen all directors')
-      : say('Reserve is reduced', `This run has found ${count(causes.size, 'fault')}`)
+      : say('Reserve needs attention', `This run has found ${faults}`)
   const standbys = listStandbys(facts, diagnosis)
+  const standing = `${withVerb(standbys, 'stands', 'stand', 3)} by`
   const isPair = layout.directors.length > 1
   if (state !== 'OK') {
     if (diagnosis.causes.length === 0) return say('Failover is not safe', 'Nothing is broken yet')
     if (standbys.length === 0 && isPair) return say('No reserve', 'No other director is ready to take over')
-    const hosts = hostsOf([...causes].flatMap(({ alike }) => alike)).filter(Boolean)
-    const where = hosts.length === 0 ? '' : `: look at ${joinWords(hosts, 3)}`
-    return say('Reserve is reduced', `${count(causes.size, 'fault')}${where}`)
+    const text = isPair ? `${standing}, but the cluster has ${faults}` : `The cluster has ${faults}`
+    return say('Reserve needs attention', text)
   }
   if (!isPair) return say('No standby', `${layout.directors[0]?.name} is the only known director`)
   if (planned.length > 0) return say('In maintenance', answer.allClear)
   if (standbys.length === 0) return say('No reserve', 'No other director is ready to take over')
-  if (clients.state !== 'OK')
-    return say('No second fault', `${withVerb(standbys, 'stands', 'stand', 3)} by. ${answer.allClear}`)
+  if (clients.state !== 'OK') return say('Standby is running', `${standing}. ${answer.allClear}`)
   if (describeReservation(facts, diagnosis.graph) !== '' || outlook?.unseen.length)
     return say('Reserve is not tested', answer.allClear)
   const harmful = forecasts.reduce((sum, each) => sum + (each.state === 'CRITICAL' ? each.failures : 0), 0)
@@ -100,18 +104,18 @@ function judgeReserve(answer: Answer, clients: Verdict, facts: ClusterFacts, dia
     harmful === 0
       ? answer.allClear
       : `${answer.allClear}, but ${count(harmful, 'single failure')} would hurt clients`
-  return say('Reserve is ready', `${withVerb(standbys, 'stands', 'stand', 3)} by. ${rest}`, false)
+  return say('Reserve is ready', `${standing}. ${rest}`, false)
 }
 
 /** The directors that are BACKUP of an instance, and that no fault keeps from taking over. */
 function listStandbys({ layout, views, planned = [] }: ClusterFacts, { causes }: Diagnosis): string[] {
   const unready = causes
     .flatMap(({ alike, consequences }) => [...alike, ...consequences])
-    .flatMap(({ rule, host }) =>
-      rule === 'standby-unready' || rule === 'keepalived-not-running' ? host : [],
-    )
-  const isStandby = (name: string): boolean =>
-    views.some(({ host, instances = [] }) => host === name && instances.some(({ role }) => role === 'BACKUP'))
+    .flatMap(({ rule, host }) => (preventsTakeover.includes(rule) ? host : []))
+  const isStandby = (name: string): boolean => {
+    const roles = views.find(({ host }) => host === name)?.instances?.map(({ role }) => role) ?? []
+    return roles.includes('BACKUP') && !roles.includes('FAULT')
+  }
   return layout.directors
     .map(({ name }) => name)
     .filter(name => isStandby(name) && !planned.includes(name) && !unready.includes(name))

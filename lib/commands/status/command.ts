@@ -17,9 +17,11 @@ import type { Result } from '../../runtime/run.ts'
 import { type Asking, findAnswer } from './answer.ts'
 import { statusHelp } from './help.ts'
 import { renderStatusJson, renderStatusMetrics } from './output/data.ts'
-import { renderPage } from './output/page.ts'
 import type { Answer } from './output/status.ts'
 import { renderAnswer } from './output/text.ts'
+import { makeBoard } from './page/board.ts'
+import { renderPage } from './page/page.ts'
+import { addRuns, type Runs } from './page/runs.ts'
 import { withProgress } from './progress.ts'
 
 /** What the command needs from the program around it. */
@@ -45,14 +47,16 @@ export async function runStatus(
     ...values,
     help: undefined,
   }
+  const isForPage = values.html !== undefined
+  const renderNextPage = startPages(values)
   for (let isFirst = true; ; isFirst = false) {
     const began = Date.now()
     const answer = await withProgress(values.output, progress =>
-      findAnswer(options, signal, { ...program, progress }),
+      findAnswer(options, signal, { ...program, progress, isForPage }),
     )
     if (signal.aborted) break
     if (typeof answer === 'string') return refuse(answer)
-    const failed = values.html === undefined ? undefined : writePage(values.html, answer, values)
+    const failed = values.html === undefined ? undefined : writePage(values.html, renderNextPage(answer))
     const result = addFailure(
       { exitCode: exitCodes[answer.worst.state], stdout: render(answer, values, program) },
       failed,
@@ -82,17 +86,21 @@ function render(answer: Answer, { output, verbose }: StatusOptions, { colour }: 
   return renderAnswer(answer, { colour, isVerbose: verbose > 0 })
 }
 
+/** Returns a function that renders the page of each run, with charts of the runs before it. */
+function startPages({ every, timeout, since }: StatusOptions): (answer: Answer) => string {
+  let runs: Runs = new Map()
+  return ({ worst, others = [] }) => {
+    const boards = [makeBoard(worst, since), ...others.map(each => makeBoard(each, since))] as const
+    runs = addRuns(runs, boards)
+    return renderPage(
+      boards,
+      every === undefined ? undefined : { every, staleAfter: 2 * (every + timeout), runs },
+    )
+  }
+}
+
 /** Replaces the file at once, so that no browser gets half a page. Returns the problem, as a sentence. */
-function writePage(
-  path: string,
-  { worst, others }: Answer,
-  { every, timeout }: StatusOptions,
-): string | undefined {
-  const page = renderPage(
-    worst,
-    every === undefined ? undefined : { every, staleAfter: 2 * (every + timeout) },
-    others,
-  )
+function writePage(path: string, page: string): string | undefined {
   const temporary = `${path}.${process.pid}.new`
   try {
     const old = statSync(path, { throwIfNoEntry: false })

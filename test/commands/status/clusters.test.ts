@@ -67,9 +67,12 @@ describe('lvs-checks status on a monitoring host', () => {
     expect(result.exitCode).toBe(2)
     expect(result.stdout).toMatch(/^b is UNKNOWN: \S+\/b\.yaml:1:\d+: invalid YAML/m)
     expect(result.stdout.match(/^clients$/gm)).toHaveLength(1)
-    expect(readFileSync(page, 'utf8').match(/(?<=<title>|<h1><b>)\w+ is \w+/g)).toEqual([
+    expect(readFileSync(page, 'utf8').match(/(?<=<title>|<h1>)[^<]+/g)).toEqual([
       'shop is CRITICAL',
-      ...verdictsOf(result),
+      '3 clusters',
+      'shop',
+      'b',
+      'mail',
     ])
   })
 

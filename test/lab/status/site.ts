@@ -127,7 +127,7 @@ async function prepareDescriptions({ guest, hosts }: Cluster): Promise<void> {
 }
 
 /** keepalived and the services need the only processor first. guest/fork.c explains the library. */
-const gently = ['/usr/bin/nice', '-n', '15', 'env', 'LD_PRELOAD=/share/fork.so']
+export const gently = ['/usr/bin/nice', '-n', '15', 'env', 'LD_PRELOAD=/share/fork.so']
 
 function callsOn(host: string, watches: readonly Watch[]): string[] {
   return watches.flatMap(({ on, check, argv }) =>

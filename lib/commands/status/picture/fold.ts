@@ -80,7 +80,7 @@ function faultsOf([first]: readonly ServiceRow[]): number[] {
   return [first, ...(first?.servers ?? [])].flatMap(each => each?.mark?.fault ?? [])
 }
 
-function foldService(service: ServiceRow, alike: number, most: number): FoldedService {
+export function foldService(service: ServiceRow, alike: number, most: number): FoldedService {
   const { servers } = service
   const byUrgency = servers.toSorted((one, other) => urgencyOf(other) - urgencyOf(one))
   const kept = new Set(servers.length <= most ? servers : byUrgency.slice(0, most - 1))

@@ -1,4 +1,5 @@
 import { nameService } from '../../../cluster/describe/consequences.ts'
+import { Clients } from '../../../cluster/diagnose/clients.ts'
 import type { Diagnosis } from '../../../cluster/diagnose/diagnose.ts'
 import type { Statement } from '../../../cluster/diagnose/statements.ts'
 import type { ClusterFacts, Server, VirtualService } from '../../../cluster/facts.ts'
@@ -9,7 +10,7 @@ import type { TableRow } from '../../../simulation/situation.ts'
 /** A cluster as operators sketch it, from the clients to the real servers. */
 export interface Picture {
   readonly vips: readonly VipGroup[]
-  /** Those with VIPs come first. */
+  /** In the order of the site file or the command line, so that a failover moves no host. */
   readonly directors: readonly DirectorBox[]
   readonly services: readonly ServiceRow[]
 }
@@ -31,15 +32,21 @@ export interface VipGroup extends Marked {
   readonly addresses: readonly string[]
   /** `on lvs1`, `on no director` */
   readonly holder: string
+  /** The names of the directors that have them. */
+  readonly holders: readonly string[]
 }
 
 export interface DirectorBox extends Marked {
   readonly name: string
   /** `MASTER`, `MASTER 2, BACKUP 1`, `no answer` */
   readonly role: string
+  /** It has a VIP, or does not use VRRP. */
+  readonly isActive: boolean
 }
 
 export interface ServiceRow extends Marked {
+  /** As formatService() writes it. */
+  readonly key: string
   readonly name: string
   /** `wlc DR` */
   readonly settings: string
@@ -59,7 +66,8 @@ export interface ServerRow extends Marked {
 export function drawPicture(facts: ClusterFacts, diagnosis: Diagnosis): Picture {
   const marks = placeMarks(diagnosis)
   const { holders } = diagnosis.graph
-  const directors = facts.layout.directors.toSorted(
+  const { directors } = facts.layout
+  const activeFirst = directors.toSorted(
     (one, other) => Number(holders.isActive(other.name)) - Number(holders.isActive(one.name)),
   )
   const tables = new Map(
@@ -67,10 +75,10 @@ export function drawPicture(facts: ClusterFacts, diagnosis: Diagnosis): Picture 
       table === undefined ? [] : [[host, new Map(table.map(row => [row.key, row]))] as const],
     ),
   )
-  const asked = new Set(facts.reports.flatMap(report => diagnosis.graph.index.serviceOf(report) ?? []))
+  const { asked } = new Clients(facts, diagnosis.graph)
   const services = facts.layout.services.map(service => {
     // Clients use the table of the director that has the VIP.
-    const names = [...holders.of(service.vip ?? ''), ...directors.map(({ name }) => name)]
+    const names = [...holders.of(service.vip ?? ''), ...activeFirst.map(({ name }) => name)]
     const table = tables.get(names.find(name => tables.has(name)) ?? '')
     return drawService(service, table, asked.has(service) || directors.length === 0, marks, diagnosis)
   })
@@ -79,6 +87,7 @@ export function drawPicture(facts: ClusterFacts, diagnosis: Diagnosis): Picture 
     directors: directors.map(({ name }) => ({
       name,
       role: describeRole(name, facts) + (facts.planned?.includes(name) ? ', planned' : ''),
+      isActive: holders.isActive(name),
       mark: marks.get(`host ${name}`) ?? marks.get('directors'),
     })),
     services,
@@ -125,10 +134,13 @@ function groupVips({ layout }: ClusterFacts, { graph: { holders } }: Diagnosis, 
     if (layout.isOneHost) return holders.isManaged(vip) ? 'not on this host' : ''
     return holders.isCertain(vip) ? 'on no director' : 'holder unknown'
   }
-  const all = layout.vips.map(vip => ({ vip, holder: describe(vip), mark: marks.get(`vip ${vip}`) }))
-  const groups = Map.groupBy(all, ({ holder, mark }) => `${holder} ${JSON.stringify(mark)}`)
-  return [...groups.values()]
-    .map(own => ({ addresses: own.map(({ vip }) => vip), holder: own[0]?.holder ?? '', mark: own[0]?.mark }))
+  const draw = (vip: string) => ({
+    holder: describe(vip),
+    holders: holders.of(vip),
+    mark: marks.get(`vip ${vip}`),
+  })
+  return [...Map.groupBy(layout.vips, vip => JSON.stringify(draw(vip))).values()]
+    .map(addresses => ({ addresses, ...draw(addresses[0] ?? '') }))
     .toSorted((one, other) => Number(other.mark !== undefined) - Number(one.mark !== undefined))
 }
 
@@ -183,6 +195,7 @@ function drawService(
   const isKnown = isAsked || (layout.isOneHost === true && row !== undefined && !marks.has(`vip ${vip}`))
   const isTroubled = mark !== undefined || isLost || servers.some(isNoteworthy)
   return {
+    key,
     name: nameService(service),
     settings: isLost
       ? 'not in the table'

@@ -1,12 +1,15 @@
 import { paint } from '../../../core/render.ts'
-import { clean, shorten } from '../../../core/text.ts'
+import { clean, count, shorten } from '../../../core/text.ts'
 import { describeMark, type FoldedService, fold } from './fold.ts'
 import type { DirectorBox, Mark, Picture, ServerRow, VipGroup } from './picture.ts'
 
 const width = 80
 /** With the sentence above it, the picture fits a terminal of 24 lines in most cases, and one of 40 lines always. */
 const room = { vips: 3, servers: 4, lines: 10 }
-const boxWidth = 30
+const wideBox = { columns: 30, gap: '  ' }
+/** Three of them fit into a line. */
+const narrowBox = { columns: 22, gap: ' ' }
+const mostDirectors = 4
 
 interface Style {
   readonly colour: boolean
@@ -54,43 +57,53 @@ function drawVips({ addresses, holder, mark }: VipGroup, style: Style): string {
   return withMark(columns => choices.find(({ length }) => length <= columns) ?? bare, mark, style)
 }
 
-/** Two boxes in a row. The line from the clients leads through the first one. */
+/** Up to three boxes in a row. The line from the clients leads through the first director that has a VIP. */
 function drawDirectors(directors: readonly DirectorBox[], hasBelow: boolean, style: Style): string[] {
-  const shown =
-    directors.length <= 4
-      ? directors
-      : directors.toSorted((one, other) => Number(!one.mark) - Number(!other.mark)).slice(0, 4)
-  const rows = [shown.slice(0, 2), shown.slice(2)].filter(({ length }) => length > 0)
-  const lines = rows.flatMap((row, at) => {
-    const isMarked = row.some(({ mark }) => mark !== undefined)
-    const goesOn = hasBelow || at < rows.length - 1
-    const boxes = row.map((each, column) =>
-      drawBox(each, isMarked, [column === 0, column === 0 && goesOn], style),
-    )
-    return (boxes[0] ?? []).map((_, line) => boxes.map(box => box[line]).join('  '))
-  })
+  const urgencyOf = ({ mark, isActive }: DirectorBox) => 2 * Number(mark !== undefined) + Number(isActive)
+  const kept = directors.toSorted((one, other) => urgencyOf(other) - urgencyOf(one)).slice(0, mostDirectors)
+  const shown = directors.filter(each => kept.includes(each))
+  const rows =
+    shown.length === 4 ? [shown.slice(0, 2), shown.slice(2)] : [shown].filter(({ length }) => length)
+  const lines = rows.flatMap((row, at) => drawRow(row, hasBelow || at < rows.length - 1, style))
   return shown.length === directors.length
     ? lines
-    : [...lines, `  │  ${directors.length - shown.length} more directors`]
+    : [...lines, `  │  ${count(directors.length - shown.length, 'more director')}`]
 }
 
-function drawBox(
-  { name, role, mark }: DirectorBox,
-  isTall: boolean,
-  [above, below]: readonly boolean[],
-  style: Style,
-): string[] {
-  const isCause = mark?.isCause === true
-  const [top = '', bottom = '', side = ''] = isCause ? ['╔═╧╗', '╚═╤╝', '║'] : ['┌─┴┐', '└─┬┘', '│']
-  const edge = ([left, line = '', joint, right]: string, isJoined: boolean | undefined) =>
-    `${left}${line}${isJoined ? joint : line}${line.repeat(boxWidth)}${right}`
-  const inside = (text: string) => `${side} ${text} ${side}`
-  const title = cut(`${cut(name, Math.max(8, boxWidth - role.length - 2))}  ${role}`, boxWidth).padEnd(
-    boxWidth,
+function drawRow(row: readonly DirectorBox[], goesOn: boolean, style: Style): string[] {
+  const { columns, gap } = row.length > 2 ? narrowBox : wideBox
+  const joined = Math.max(
+    0,
+    row.findIndex(({ isActive }) => isActive),
   )
-  const label = cut(mark === undefined ? '' : describeMark(mark, style.faults), boxWidth).padEnd(boxWidth)
-  const marked = isTall ? [inside(mark === undefined ? label : paint(mark.state, style, label))] : []
-  return [edge(top, above), inside(title), ...marked, edge(bottom, below)]
+  const contents = row.map(each => fillBox(each, columns, style))
+  const height = Math.max(...contents.map(({ length }) => length))
+  const boxes = row.map(({ mark }, at) => {
+    const [top = '', bottom = '', side = ''] = mark?.isCause ? ['╔═╧╗', '╚═╤╝', '║'] : ['┌─┴┐', '└─┬┘', '│']
+    const edge = ([left, line = '', joint, right]: string, isJoined: boolean) =>
+      `${left}${line}${isJoined ? joint : line}${line.repeat(columns)}${right}`
+    const inside = Array.from({ length: height }, (_, line) => contents[at]?.[line] ?? ' '.repeat(columns))
+    return [
+      edge(top, at === joined),
+      ...inside.map(text => `${side} ${text} ${side}`),
+      edge(bottom, at === joined && goesOn),
+    ]
+  })
+  const lines = (boxes[0] ?? []).map((_, line) => boxes.map(box => box[line]).join(gap))
+  if (joined === 0) return lines
+  const way = '─'.repeat(joined * (columns + 4 + gap.length) - 1)
+  return [`  └${way}┐`, ...lines, ...(goesOn ? [`  ┌${way}┘`] : [])]
+}
+
+/** Beside a long name, the role gets its own line. */
+function fillBox({ name, role, mark }: DirectorBox, columns: number, style: Style): string[] {
+  const fit = (text: string) => cut(text, columns).padEnd(columns)
+  const title = `${name}  ${role}`
+  const label = mark === undefined ? '' : describeMark(mark, style.faults)
+  return [
+    ...(title.length <= columns ? [title] : [name, role]).map(fit),
+    ...(mark === undefined ? [] : [paint(mark.state, style, fit(label))]),
+  ]
 }
 
 function drawService(

@@ -1,0 +1,68 @@
+import { Clients } from '../../../cluster/diagnose/clients.ts'
+import { pageHistory } from '../../../cluster/gather/run-check.ts'
+import { type MeasuredService, type Measurements, measureCluster } from '../../../cluster/measurements.ts'
+import { findVerdicts, type Verdicts } from '../../../cluster/pager/verdicts.ts'
+import type { Status } from '../output/status.ts'
+import { type FoldedService, fold, foldService } from '../picture/fold.ts'
+import type { Picture } from '../picture/picture.ts'
+
+/** All that the page shows about one cluster. */
+export interface Board {
+  readonly status: Status
+  readonly verdicts: Verdicts
+  readonly measurements: Measurements
+  /** By the key of a service. */
+  readonly measured: ReadonlyMap<string, MeasuredService>
+  /** The keys of the services that were tested through their VIP. */
+  readonly asked: ReadonlySet<string>
+  /** The keys of those whose datagram needs no answer. Silence proves nothing. */
+  readonly unconfirmed: ReadonlySet<string>
+  readonly services: readonly FoldedService[]
+  /** Seconds of the time line. */
+  readonly since: number
+  /** The response time of the slowest service. */
+  readonly seconds: number | undefined
+  /** In the tables of the directors that get the clients, and of their own services. */
+  readonly connections: number | undefined
+}
+
+/** Cards on a wall screen. Those of a large cluster need more lines. */
+const room = { services: 16, ofLargeCluster: 12, servers: 6, allServers: 36 }
+
+export function makeBoard(status: Status, since: number = pageHistory): Board {
+  const { facts, picture } = status
+  const measurements = measureCluster(facts)
+  const clients = new Clients(facts, status.graph)
+  const times = measurements.services.flatMap(({ responseSeconds }) => responseSeconds ?? [])
+  const counts = [
+    ...measurements.services.flatMap(({ tables }) =>
+      tables.flatMap(each => (each.isActive ? each.servers : [])),
+    ),
+    ...facts.views.flatMap(({ services = [] }) => services),
+  ].flatMap(({ connections }) => connections ?? [])
+  return {
+    status,
+    verdicts: findVerdicts(facts, status),
+    measurements,
+    measured: new Map(measurements.services.map(each => [each.key, each])),
+    asked: new Set([...clients.asked].map(({ key }) => key)),
+    unconfirmed: new Set([...clients.unconfirmed].map(({ key }) => key)),
+    services: picture === undefined ? [] : chooseServices(picture),
+    since,
+    seconds: times.length === 0 ? undefined : times.reduce((one, other) => Math.max(one, other)),
+    connections: counts.length === 0 ? undefined : counts.reduce((one, other) => one + other),
+  }
+}
+
+/** If all services fit, each keeps its place. Otherwise the broken ones come first. */
+function chooseServices(picture: Picture): FoldedService[] {
+  const servers = Math.max(room.servers, Math.floor(room.allServers / picture.services.length))
+  const foldOne = (each: Picture['services'][number]) => foldService(each, 0, servers)
+  if (picture.services.length <= room.services) return picture.services.map(foldOne)
+  const { services } = fold(picture, { vips: 0, servers: room.servers, lines: 10 * room.services })
+  const others = picture.services.filter(({ health }) => health !== 'troubled').slice(0, room.services)
+  return [...services.filter(({ health }) => health === 'troubled'), ...others.map(foldOne)].slice(
+    0,
+    room.ofLargeCluster,
+  )
+}

@@ -1,0 +1,66 @@
+/** The four numbers that show that a healthy cluster is alive. */
+import { describeAge } from '../../../core/days.ts'
+import { count } from '../../../core/text.ts'
+import type { Board } from './board.ts'
+import { html, type Markup } from './markup.ts'
+import type { Run } from './runs.ts'
+import { drawLine } from './symbols.ts'
+
+export function renderFigures(board: Board, runs: readonly Run[]): Markup {
+  const { seconds, connections, measurements, status } = board
+  const nameOf = (key: string | undefined) => status.picture?.services.find(each => each.key === key)?.name
+  const timed = measurements.services.filter(({ responseSeconds }) => responseSeconds !== undefined)
+  const slowest = nameOf(timed.find(({ responseSeconds }) => responseSeconds === seconds)?.key)
+  const [certificate] = measurements.services
+    .flatMap(({ key, certificateDays: days }) => (days === undefined ? [] : { key, days }))
+    .toSorted((one, other) => one.days - other.days)
+  return html`<dl class="figures">${[
+    renderFigure(
+      timed.length > 1 ? 'Slowest answer' : 'Response time',
+      seconds === undefined ? undefined : formatResponseTime(seconds),
+      slowest ?? 'not measured',
+      drawLine(runs.map(each => each.seconds)),
+    ),
+    renderFigure(
+      'Connections',
+      connections?.toLocaleString('en'),
+      connections === undefined ? 'not measured' : 'through the VIPs',
+      drawLine(runs.map(each => each.connections)),
+    ),
+    renderFigure(
+      'Certificate',
+      certificate && formatDays(certificate.days),
+      nameOf(certificate?.key) ?? 'none was checked',
+    ),
+    renderFailover(board),
+  ]}</dl>`
+}
+
+function renderFailover({ measurements: { takeovers }, status }: Board): Markup {
+  const title = 'Last failover'
+  const last = takeovers.find(({ kind }) => kind === 'failover') ?? takeovers[0]
+  if (last === undefined) return renderFigure(title, undefined, 'unknown')
+  const age = describeAge((status.facts.ended - last.time) / 1000)
+  if (last.kind === 'failover') return renderFigure(title, `${age} ago`, `to ${last.host}`)
+  const note = last.kind === 'start' ? `since ${last.host} started` : `or longer: the log begins there`
+  return renderFigure(title, `none in ${age}`, note)
+}
+
+function renderFigure(
+  title: string,
+  value: string | undefined,
+  note: string,
+  chart?: Markup | false,
+): Markup {
+  return html`<div><dt>${title}</dt><dd><b>${value ?? html`&ndash;`}</b>${chart}</dd><dd>${note}</dd></div>`
+}
+
+export function formatResponseTime(seconds: number): string {
+  const ms = seconds * 1000
+  return ms >= 999.5 ? `${seconds.toFixed(1)} s` : `${ms.toFixed(ms < 10 ? 1 : 0)} ms`
+}
+
+export function formatDays(days: number): string {
+  if (days < 0) return 'expired'
+  return days === 0 ? 'last day' : count(days, 'day')
+}

@@ -1,0 +1,45 @@
+/** The top of the page: two verdicts, the cause, and one thing to do. */
+import { describeCauseAlone } from '../../../cluster/describe/sentence.ts'
+import type { NextStep } from '../../../cluster/describe/steps.ts'
+import { formatTime } from '../../../cluster/describe/timeline.ts'
+import type { Cause } from '../../../cluster/diagnose/diagnose.ts'
+import { count, shorten } from '../../../core/text.ts'
+import type { Board } from './board.ts'
+import { html, type Markup } from './markup.ts'
+import type { Run } from './runs.ts'
+import { drawBars, drawIcon, toneOf } from './symbols.ts'
+
+const most = { otherFaults: 2, characters: 240 }
+
+export function renderVerdicts({ verdicts, status }: Board, runs: readonly Run[]): Markup {
+  const tiles = (['clients', 'reserve'] as const).map(question => {
+    const verdict = verdicts[question]
+    const recent =
+      runs.length > 1 &&
+      html`<div class="recent"><span>${runs.length} runs since ${formatTime(runs[0]?.time ?? 0, status.facts.ended)}</span>${drawBars(runs.map(each => toneOf(each[question])))}</div>`
+    return html`<div class="verdict ${toneOf(verdict)}" data-about="${question}" data-state="${verdict.state}">${drawIcon(toneOf(verdict))}<div><h2>${verdict.title}</h2><p>${verdict.text}</p></div>${recent}</div>`
+  })
+  return html`<div class="verdicts">${tiles}</div>`
+}
+
+/** @param listed the number of further faults that get a line */
+export function renderCause({ verdicts, status }: Board, listed: number = most.otherFaults): Markup {
+  const [first, ...others] = verdicts.causes
+  if (first === undefined) return html`<p class="calm"><b>No fault.</b> ${status.sentence}</p>`
+  const describe = (cause: Cause) => shorten(describeCauseAlone(cause, status.graph), most.characters)
+  const [step] = first.steps
+  const noun = status.causes.length === 0 ? 'Weakness' : 'Fault'
+  const rest = others.length - listed
+  const title = others.length > 0 ? `${noun} 1 of ${others.length + 1}` : noun === 'Fault' ? 'Cause' : noun
+  return html`<div class="trouble ${first.state}"><div><h3>${title}</h3><p>${describe(first)}</p></div>
+<div><h3>${step?.label ?? 'look next'}</h3><p>${step ? renderStep(step) : html`<code>lvs-checks explain ${first.cause.rule}</code>`}</p></div>${
+    listed > 0 &&
+    others.length > 0 &&
+    html`<ul>${others.slice(0, listed).map((each, at) => html`<li class="${each.state}">${drawIcon(each.state)}<b>${noun} ${at + 2}</b> ${describe(each)}</li>`)}${rest > 0 && html`<li>and ${count(rest, 'more fault')}, in the details below</li>`}</ul>`
+  }</div>`
+}
+
+export function renderStep({ text, command = '' }: NextStep): Markup {
+  const words = text.slice(0, text.length - command.length)
+  return html`${words}${command !== '' && html`<code>${command}</code>`}`
+}

@@ -1,0 +1,126 @@
+import { describe, expect, test } from 'vitest'
+import type { ClusterFacts, Report } from '../../../lib/cluster/facts.ts'
+import { listForecasts } from '../../../lib/cluster/failover/list-forecasts.ts'
+import { addRuns, mostRuns, type Runs } from '../../../lib/commands/status/page/runs.ts'
+import { toneOf } from '../../../lib/commands/status/page/symbols.ts'
+import { ask } from '../../cluster/pager/support.ts'
+import { makePair, virtualServer } from '../../cluster/predict/services/pair.ts'
+import { healthy, recorded, show, withReports } from '../../cluster/support.ts'
+import { readWallScene } from '../../lab/status/wall.ts'
+import { boardOf, renderClusters, renderRuns } from './pages.ts'
+import { addThirdDirector, makeLarge, rename } from './variants.ts'
+
+const wall = readWallScene()
+
+function listVerdicts(facts: ClusterFacts): string[] {
+  const { clients, reserve } = boardOf(facts).verdicts
+  return [clients, reserve].map(each => `${toneOf(each)}: ${each.title}`)
+}
+
+describe('the two verdicts', () => {
+  test.each([
+    ['reload', 'OK: Clients are served', 'OK: Reserve is ready'],
+    ['host-gone', 'OK: Clients are served', 'WARNING: No reserve'],
+    ['standby-vrrp-stopped', 'OK: Clients are served', 'WARNING: No reserve'],
+    ['unicast-copied', 'OK: Clients are served', 'WARNING: No reserve'],
+    ['service-stopped', 'OK: Clients are served', 'WARNING: Reserve needs attention'],
+    ['config-unreadable', 'OK: Clients are served', 'UNKNOWN: Reserve: unknown'],
+    ['no-master', 'CRITICAL: Clients are not served', 'neutral: No reserve'],
+    ['wrong-page', 'CRITICAL: Some requests fail', 'neutral: Standby is running'],
+    ['slow-page', 'WARNING: Clients wait too long', 'neutral: Standby is running'],
+    ['keepalived-killed', 'WARNING: Clients are at risk', 'neutral: No reserve'],
+  ])('%s has the states of the pager', (name, ...expected) => {
+    const facts = recorded(name)
+    const { clients, reserve } = boardOf(facts).verdicts
+    expect(listVerdicts(facts)).toEqual(expected)
+    expect([clients.state, reserve.state]).toEqual(
+      ['clients', 'redundancy'].map(about => ask(facts, '--about', about).state),
+    )
+  })
+
+  test('are not green without a proof', () => {
+    const { layout } = healthy
+    const unseen = [{ subject: 'the next failover', reason: 'no time was left', actions: [] }]
+    expect(listVerdicts({ ...healthy, problem: { text: 'no site file' } })).toEqual([
+      'UNKNOWN: Clients: unknown',
+      'UNKNOWN: Reserve: unknown',
+    ])
+    expect(listVerdicts(makeLarge(1))[0]).toBe('neutral: Clients are not tested')
+    expect(
+      [
+        { ...healthy, layout: { ...layout, directors: layout.directors.slice(0, 1) } },
+        { ...healthy, planned: ['d2'] },
+        { ...healthy, outlook: { command: '', weaknesses: [], unseen } },
+      ].map(facts => listVerdicts(facts)[1]),
+    ).toEqual(['neutral: No standby', 'neutral: In maintenance', 'neutral: Reserve is not tested'])
+  })
+})
+
+test('real servers with the same result share one forecast', () => {
+  const forecasts = listForecasts(makePair(virtualServer()))
+  expect(forecasts.map(({ condition }) => condition)).toContain('web1 or web2 or web3 dies')
+})
+
+test('a healthy page shows its numbers, each single failure, and what has happened', () => {
+  const read = (page: string) => page.replace(/<[^>]+>/g, ' ')
+  expect(read(renderClusters(wall.healthy))).toMatch(/Slowest answer +[\d.]+ m?s.*Certificate +\d+ days/s)
+  const text = read(renderRuns([wall.healthy, wall.failedOver], wall.back))
+  expect(text).toContain('3 runs since')
+  expect(text).toMatch(/lvs1 dies[^\n]*lvs2 takes over within/)
+  expect(text).toMatch(/the VIPs moved to lvs1.*No reserve/s)
+})
+
+test.each([1, 500])(
+  '2,000 real servers in %d services make a small page, with the broken one first',
+  count => {
+    const page = renderClusters(makeLarge(count))
+    expect(page.length).toBeLessThan(40_000)
+    expect(/<ul class="servers.*?<\/ul>/s.exec(page)?.[0]).toContain('web1999</b> <span>missing')
+  },
+)
+
+test('the numbers of the page do not hide a real server or a connection', () => {
+  expect(renderClusters(recorded('no-master'))).toContain('· 5 real servers')
+  expect(renderClusters(makeLarge(1))).toContain('web1</b> <span>&#60;1&#8239;%')
+})
+
+test('a UDP service without an answer is never drawn as one that answers', () => {
+  const findCard = (facts: ClusterFacts) =>
+    /:53\/udp<\/b><span class="time">([^<]*)/.exec(renderClusters(facts))?.[1]
+  const reports = healthy.reports.filter(({ protocol }) => protocol !== 'UDP')
+  const silent = { ...healthy, reports }
+  const sent: Report = {
+    host: '192.0.2.10',
+    check: 'check_vip_service',
+    target: '',
+    port: 53,
+    protocol: 'UDP',
+    state: 'OK',
+    problems: [],
+    metrics: [{ label: 'time', value: undefined, unit: 's' }],
+  }
+  expect([silent, withReports(silent, sent)].map(findCard)).toEqual(['not checked', 'not confirmed'])
+})
+
+test('a fault moves no cluster on the first screen, but its full page comes first', () => {
+  const page = renderClusters(rename(recorded('no-master'), 'site10'), rename(healthy, 'site9'))
+  expect(page.match(/site\d+(?=<\/a>|<\/h1>)/g)).toEqual(['site9', 'site10', 'site10', 'site9'])
+})
+
+test('--every forgets old runs, and clusters that are gone', () => {
+  const board = boardOf(healthy)
+  let runs: Runs = addRuns(new Map(), [boardOf(rename(healthy, 'gone'))])
+  for (let run = 0; run < 2 * mostRuns; run++) runs = addRuns(runs, [board])
+  expect([...runs].map(([name, { length }]) => [name, length])).toEqual([['shop', mostRuns]])
+})
+
+test('a terminal draws three directors side by side, and leads the line through the MASTER', () => {
+  expect(show(addThirdDirector(recorded('host-gone')))).toContain(`
+  └──────────────────────────┐
+╔════════════════════════╗ ┌─┴──────────────────────┐ ┌────────────────────────┐
+║ d1  no answer          ║ │ d2  MASTER             │ │ d3  BACKUP             │
+║ CRITICAL, look here    ║ │                        │ │                        │
+╚════════════════════════╝ └─┬──────────────────────┘ └────────────────────────┘
+  ┌──────────────────────────┘
+`)
+})

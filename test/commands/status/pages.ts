@@ -1,0 +1,33 @@
+import { type Browser, launch } from 'puppeteer-core'
+import type { ClusterFacts } from '../../../lib/cluster/facts.ts'
+import { makeStatus } from '../../../lib/commands/status/output/status.ts'
+import { type Board, makeBoard } from '../../../lib/commands/status/page/board.ts'
+import { renderPage } from '../../../lib/commands/status/page/page.ts'
+import { addRuns, type Runs } from '../../../lib/commands/status/page/runs.ts'
+import { findProgram } from '../../../lib/probe/programs/command.ts'
+
+export function boardOf(facts: ClusterFacts): Board {
+  return makeBoard(makeStatus(facts))
+}
+
+/** The page of one run. */
+export function renderClusters(first: ClusterFacts, ...others: readonly ClusterFacts[]): string {
+  return renderPage([boardOf(first), ...others.map(each => boardOf(each))])
+}
+
+/** The page that --every writes after these runs of one cluster. */
+export function renderRuns(earlier: readonly ClusterFacts[], last: ClusterFacts): string {
+  const runs = [...earlier, last].reduce<Runs>((all, each) => addRuns(all, [boardOf(each)]), new Map())
+  return renderPage([boardOf(last)], { every: 30, staleAfter: 120, runs })
+}
+
+/** No name has an address, so the browser cannot call home. Text without coloured edges makes a smaller picture. */
+export function startBrowser(): Promise<Browser> {
+  const args = ['--no-sandbox', '--host-resolver-rules=MAP * ~NOTFOUND', '--disable-lcd-text']
+  return launch({ executablePath: findProgram('chromium'), args, pipe: true })
+}
+
+/** A script that sets the clock of a page. */
+export function setClock(time: number): string {
+  return `Date.now = () => ${time}`
+}
