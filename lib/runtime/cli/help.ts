@@ -32,10 +32,8 @@ export function renderHelp(check: Manual, mode: ManualMode, version: string, wor
 /** A few examples and the main options, on one screen. */
 function renderMain(check: Manual, mode: ManualMode): string[] {
   const others = check.modes.filter(each => each !== mode)
-  const examples = [
-    ...mode.examples.slice(0, Math.max(2, 3 - others.length)),
-    ...others.flatMap(each => each.examples[0] ?? []),
-  ]
+  const next = others[0]?.examples.slice(0, 1) ?? []
+  const examples = [...mode.examples.slice(0, 3 - next.length), ...next]
   const main = Object.entries({ ...mode.options, ...commonOptionsBeside([mode]) }).filter(
     ([, option]) => option.main,
   )
