@@ -188,7 +188,7 @@ export interface Report {
   readonly unchecked?: readonly Gap[]
   /** Its advice about the shares of connections. */
   readonly shares?: readonly Problem[]
-  /** When the first certificate of a service expires, in milliseconds since the epoch. */
+  /** When the first certificate of a service expires, or one of its issuers, in milliseconds since the epoch. */
   readonly certificateEnd?: number
 }
 

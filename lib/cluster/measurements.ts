@@ -42,6 +42,8 @@ export interface Takeover {
    * `before the log`: it was already MASTER at this time, where its log begins.
    */
   readonly kind: 'failover' | 'start' | 'before the log'
+  /** The time differs by some seconds from run to run. */
+  readonly isEstimate?: true
 }
 
 export interface MeasuredService {
@@ -49,7 +51,7 @@ export interface MeasuredService {
   readonly key: string
   /** The time of a request through the VIP; of several, the median. */
   readonly responseSeconds?: number
-  /** When the first of its certificates expires, in milliseconds since the epoch. */
+  /** When the first certificate of its chains expires, in milliseconds since the epoch. */
   readonly certificateEnd?: number
   /** Whole days until then; negative if it has expired. */
   readonly certificateDays?: number
@@ -97,7 +99,7 @@ export function measureCluster(facts: ClusterFacts): Measurements {
     instances: directors.flatMap(({ host, instances = [] }) =>
       instances.map(each => measureInstance(host, each)),
     ),
-    takeovers: listTakeovers(directors, facts.ended),
+    takeovers: listTakeovers(directors, facts),
     services: measureServices(facts, directors),
   }
 }
@@ -118,22 +120,26 @@ function measureInstance(host: string, { name, role, standing }: Instance): Meas
   }
 }
 
-function listTakeovers(directors: readonly View[], now: number): Takeover[] {
+function listTakeovers(directors: readonly View[], { began, ended }: ClusterFacts): Takeover[] {
   const all = directors.flatMap(view => (view.instances ?? []).map(instance => ({ view, ...instance })))
   const takeovers = [...Map.groupBy(all, ({ name }) => name)].flatMap(([instance, own]): Takeover[] => {
     const [master, rival] = own.filter(({ role }) => role === 'MASTER')
     if (master === undefined || rival !== undefined) return []
     const { host } = master.view
-    const ends = own.flatMap(({ past }) => (past?.idle?.isExact ? now - past.idle.seconds * 1000 : []))
+    // An agent counts back from its own check, at an unknown moment of this run.
+    const [middle, margin] = [Math.round((began + ended) / 2), (ended - began) / 2 + failoverMs]
+    const ends = own.flatMap(({ past }) => (past?.idle?.isExact ? middle - past.idle.seconds * 1000 : []))
     const handedOver = ends.length === 0 ? undefined : Math.max(...ends)
     const { since, kind = 'before the log' } = master.past?.master ?? {}
     if (since !== undefined && (kind !== 'before the log' || handedOver === undefined)) {
       const time = Math.round(since - offsetOf(master.view))
-      const hasPredecessor = handedOver !== undefined && Math.abs(handedOver - time) < failoverMs
+      const hasPredecessor = handedOver !== undefined && Math.abs(handedOver - time) < margin
       return [{ instance, host, time, kind: hasPredecessor ? 'failover' : kind }]
     }
     // Older agents only report when a director has lost the role.
-    return handedOver === undefined ? [] : [{ instance, host, time: handedOver, kind: 'failover' }]
+    return handedOver === undefined
+      ? []
+      : [{ instance, host, time: handedOver, kind: 'failover', isEstimate: true }]
   })
   return takeovers.toSorted((one, other) => other.time - one.time)
 }

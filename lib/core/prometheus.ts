@@ -2,20 +2,20 @@ import type { Unit } from './metric.ts'
 import { exitCodes, type State } from './state.ts'
 import { clean } from './text.ts'
 
-type Labels = Readonly<Record<string, string>>
+export type Labels = Readonly<Record<string, string>>
 
 /** One value for Prometheus. */
-export interface Sample {
-  readonly name: keyof typeof families
+export interface Sample<Name extends string = keyof typeof checkFamilies> {
+  readonly name: Name
   readonly labels: Labels
   readonly value: number
 }
 
-const states = '0 OK, 1 WARNING, 2 CRITICAL, 3 UNKNOWN'
-const families = {
-  lvs_cluster_state: `State of the whole cluster: ${states}.`,
-  lvs_cluster_cause: `A cause that lvs-checks status has found, with its state: ${states}.`,
-  lvs_check_state: `State of a check: ${states}.`,
+export const stateNumbers = '0 OK, 1 WARNING, 2 CRITICAL, 3 UNKNOWN'
+
+/** The metrics of a check, with their help. */
+export const checkFamilies = {
+  lvs_check_state: `State of a check: ${stateNumbers}.`,
   lvs_check_problems: 'Number of problems that a check reports with this rule.',
   lvs_check_value: 'Performance data of a check without a unit.',
   lvs_check_seconds: 'Performance data of a check: a time.',
@@ -67,7 +67,10 @@ export function listSamples({ state, problems, metrics }: Measured, labels: Labe
 }
 
 /** Renders the text format. The textfile collector of node_exporter refuses a repeated series, so only the first one counts. */
-export function renderPrometheus(samples: readonly Sample[]): string {
+export function renderPrometheus<Name extends string>(
+  samples: readonly Sample<Name>[],
+  families: Readonly<Record<Name, string>>,
+): string {
   const blocks = [...Map.groupBy(samples, ({ name }) => name)].map(([name, own]) => {
     const series = Map.groupBy(own, ({ labels }) => Object.entries(labels).map(renderLabel).join(','))
     const lines = [...series].map(([labels, [first]]) => `${name}{${labels}} ${first?.value}\n`)

@@ -2,7 +2,7 @@ import type { Hint } from '../core/action.ts'
 import { type Finding, metricsOf, override, state, statementsOf, withHost } from '../core/finding.ts'
 import type { Gap } from '../core/gap.ts'
 import { advise } from '../core/nearest.ts'
-import { listSamples, renderPrometheus } from '../core/prometheus.ts'
+import { checkFamilies, listSamples, renderPrometheus } from '../core/prometheus.ts'
 import { renderJson, renderLine, renderText } from '../core/render.ts'
 import { findRuleId } from '../core/rule.ts'
 import { exitCodes } from '../core/state.ts'
@@ -316,7 +316,10 @@ function present(call: Call, examined: Examined, surroundings?: Surroundings): R
     const measured = { state: finding.state, problems, metrics: metricsOf(finding) }
     return {
       exitCode,
-      stdout: renderPrometheus(listSamples(measured, { check: check.name, target: describeTarget(call) })),
+      stdout: renderPrometheus(
+        listSamples(measured, { check: check.name, target: describeTarget(call) }),
+        checkFamilies,
+      ),
     }
   }
   const facts = values.verbose > 2 ? examined.facts : undefined

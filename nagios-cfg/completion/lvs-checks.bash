@@ -172,9 +172,9 @@ _lvs_checks_about() {
         operands=
         ;;
     'objects')
-        options='--config --config-id --site --cluster --ssh --ssh-option --check-nrpe --offline --anyway -o --out --check --main --verify --replace -t --timeout -h --help'
-        valued=' --config --config-id --site --cluster --ssh-option --check-nrpe -o --out --main -t --timeout '
-        files=' --site --check-nrpe -o --out --main '
+        options='--config --config-id --site --cluster --ssh --ssh-option --check-nrpe --offline --anyway -o --out --check --main --verify --replace --textfile-folder -t --timeout -h --help'
+        valued=' --config --config-id --site --cluster --ssh-option --check-nrpe -o --out --main --textfile-folder -t --timeout '
+        files=' --site --check-nrpe -o --out --main --textfile-folder '
         rules=''
         operands=files
         ;;
@@ -260,7 +260,7 @@ _lvs_checks() {
         ;;
     objects)
         if ((${#words[@]} == 2)) && [[ $typed != -* ]]; then
-            _lvs_checks_offer "$typed" -W 'nagios icinga2 nrpe sudoers'
+            _lvs_checks_offer "$typed" -W 'nagios icinga2 nrpe sudoers prometheus grafana'
             return
         fi
         ;;

@@ -90,6 +90,7 @@ describe('the last takeover', () => {
     idle?: Past['idle'],
     role: Instance['role'] = 'BACKUP',
     ahead = 0,
+    duration = 0,
   ) => {
     const instance = { name: 'VI_1', held: [], notHeld: [] }
     const views: View[] = [
@@ -100,12 +101,21 @@ describe('the last takeover', () => {
       },
       { host: 'd2', instances: [{ ...instance, role, past: { upsets: [], idle } }] },
     ]
-    return measureCluster({ ...healthy, views }).takeovers.map(({ time, kind }) => [time, kind])
+    return measureCluster({ ...healthy, began: healthy.ended - duration, views }).takeovers.map(
+      ({ time, kind }) => [time, kind],
+    )
   }
 
   test('a start is only a failover if another director was MASTER until then', () => {
     expect(measure({ since, kind: 'start' }, { seconds: 62, isExact: false })).toEqual([[since, 'start']])
     expect(measure({ since, kind: 'start' }, { seconds: 62, isExact: true })).toEqual([[since, 'failover']])
+  })
+
+  test('that also holds if the former MASTER has answered early in a long run', () => {
+    const measureLong = (seconds: number) =>
+      measure({ since, kind: 'start' }, { seconds, isExact: true }, 'BACKUP', 0, 28_000)
+    expect(measureLong(33)).toEqual([[since, 'failover']])
+    expect(measureLong(600)).toEqual([[since, 'start']])
   })
 
   test('a wrong clock is corrected, but a slow answer does not move the time', () => {

@@ -7,6 +7,8 @@ import { readCluster } from '../../lib/cluster/plan/read-cluster.ts'
 import type { Site } from '../../lib/cluster/plan/site.ts'
 import type { Format, GeneratedFile } from '../../lib/commands/objects/files.ts'
 import type { Earlier } from '../../lib/commands/objects/publish/earlier.ts'
+import { renderGrafanaFiles } from '../../lib/commands/objects/write/grafana.ts'
+import { renderPrometheusFiles } from '../../lib/commands/objects/write/prometheus.ts'
 import { renderFiles } from '../../lib/commands/objects/write/render.ts'
 import { defaultsOf } from '../../lib/runtime/cli/parse.ts'
 import { world } from '../../lib/runtime/real-probes.ts'
@@ -24,6 +26,8 @@ export async function generate(
   const options = { ...defaultsOf(directorsOptions), site: siteOf(cluster) }
   const read = await within(30, deadline => readCluster(options, world, deadline))
   const site = { ...read.site, ...more }
+  if (format === 'prometheus') return renderPrometheusFiles(site, { site: options.site })
+  if (format === 'grafana') return renderGrafanaFiles(site)
   const bare = makePlan(read.named, site, { site: options.site }, earlier.hosts)
   const system = monitoringSystems.find(each => each === format)
   const plan =

@@ -21,6 +21,8 @@ const readers: Readonly<Record<Format, (text: string) => string[]>> = {
   ],
   nrpe: text => [...text.matchAll(/^command\[(.*?)\]=/gm)].map(([, name]) => `command ${name}`),
   sudoers: () => [],
+  prometheus: text => [...text.matchAll(/^ +- alert: (\w+)$/gm)].map(([, name]) => `alert ${name}`),
+  grafana: text => [`dashboard ${JSON.parse(text).uid}`],
 }
 
 /** The names by which a user's own configuration can refer to these files and their objects. */

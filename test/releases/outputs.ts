@@ -13,6 +13,7 @@ import { commonOptions } from '../../lib/runtime/cli/common.ts'
 import { defaultsOf } from '../../lib/runtime/cli/parse.ts'
 import { world } from '../../lib/runtime/real-probes.ts'
 import { run } from '../../lib/runtime/run.ts'
+import { measured, withRareSeries } from '../cluster/metrics/scenes.ts'
 import { listRecorded, recorded } from '../lab/status/recordings.ts'
 import { listKeys } from './keys.ts'
 import { describeLabels } from './labels.ts'
@@ -110,7 +111,13 @@ export function describeStatusOutput(): string[] {
       ...describeLabels('check_lvs_cluster', metricsOf(judgeCluster(facts, options))).split('\n'),
     ]
   })
-  return [...new Set(lines)]
+  const series = listMetrics(
+    renderStatusMetrics(
+      makeStatus(measured),
+      withRareSeries.map(each => makeStatus(each)),
+    ),
+  )
+  return [...new Set([...lines, ...series.map(line => `metric status: ${line}`)])]
 }
 
 /** The recordings lack these parts. */

@@ -13,7 +13,7 @@ import { clusters, fixtures, readFiles, releases, siteOf } from './fixtures.ts'
 import { generate } from './generate.ts'
 import { listNames } from './object-names.ts'
 
-const allFormats: Format[] = ['nagios', 'icinga2', 'nrpe', 'sudoers']
+const allFormats = ['nagios', 'icinga2', 'nrpe', 'sudoers'] satisfies Format[]
 
 /** A configuration whose folder conf.d has the files of a release, or none. */
 function prepare(format: Format, release?: string) {

@@ -91,6 +91,7 @@ export const requirements = {
   chromium: program('chromium', 'chromium'),
   exporter: program('prometheus-node-exporter', 'prometheus-node-exporter'),
   prometheus: program('prometheus', 'prometheus'),
+  analyze: program('systemd-analyze', 'systemd'),
   zsh: program('zsh', 'zsh'),
   peers: {
     met: () => peers.every(name => isExecutable(`${peerFolder}/${name}`)),

@@ -1,5 +1,6 @@
 import { shareRules } from '../../checks/ipvs-drift/shares/rules.ts'
 import type { Conversation, ServiceFacts } from '../../checks/vip-service/facts.ts'
+import { endOf } from '../../checks/vip-service/tls/judge/certificate.ts'
 import { type Action, spellHint } from '../../core/action.ts'
 import { parseEndpoint } from '../../core/endpoint.ts'
 import { type About, type Finding, metricsOf, statementsOf, worstFirst } from '../../core/finding.ts'
@@ -41,7 +42,8 @@ export function summarizeFacts(check: string, facts: unknown): Pick<Report, 'cer
   if (check !== 'check_vip_service' || facts === undefined) return {}
   const { vip, realServers, certificates = [] } = facts as ServiceFacts<Conversation>
   const ends = [...vip, ...realServers, ...certificates]
-    .map(({ connection, firstConnection = connection }) => Date.parse(firstConnection?.tls?.validTo ?? ''))
+    .flatMap(({ connection, firstConnection = connection }) => firstConnection?.tls ?? [])
+    .map(tls => Date.parse(endOf(tls).validTo))
     .filter(Number.isFinite)
   return ends.length === 0 ? {} : { certificateEnd: Math.min(...ends) }
 }

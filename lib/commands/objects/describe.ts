@@ -8,7 +8,7 @@ import type { Publication, PublishSettings, Report } from './publish/publication
 import { inspect, publish } from './publish/publish.ts'
 
 /** Checks that the files in the folder are up to date. Nothing is written. */
-export function inspectFiles(publication: Publication, plan: Plan, settings: PublishSettings): Finding {
+export function inspectFiles(publication: Publication, contents: string, settings: PublishSettings): Finding {
   const { written, removed, unchanged, refused } = inspect(publication, settings)
   const { folder } = publication
   const actions = [fix('Run the same command without --check')]
@@ -18,13 +18,13 @@ export function inspectFiles(publication: Publication, plan: Plan, settings: Pub
     ...removed.map(path => state('WARNING', `${folder}/${path} is obsolete`, { actions })),
   ]
   if (problems.length > 0) return group(`${folder} is not up to date`, problems)
-  return state('OK', `${describeCurrent(unchanged, folder)}: ${describePlan(plan)}`)
+  return state('OK', `${describeCurrent(unchanged, folder)}: ${contents}`)
 }
 
 /** Writes the files, and reports what has changed. */
 export async function publishFiles(
   publication: Publication,
-  plan: Plan,
+  contents: string,
   settings: PublishSettings,
   deadline: Deadline,
 ): Promise<Finding> {
@@ -41,11 +41,11 @@ export async function publishFiles(
     written.length + removed.length === 0
       ? describeCurrent(unchanged, folder)
       : `${count(written.length, 'file')} written to ${folder}${countOthers({ removed, unchanged })}`
-  return state('OK', `${work}: ${describePlan(plan)}`, {
+  return state('OK', `${work}: ${contents}`, {
     details: [
       ...written.map(path => `written: ${path}`),
       ...removed.map(path => `removed: ${path}`),
-      ...describeVerification(report),
+      ...describeVerification(report, publication),
       ...remarks,
     ],
   })
@@ -62,10 +62,12 @@ function countOthers(others: Readonly<Record<string, readonly string[]>>): strin
     .join('')
 }
 
-function describeVerification({ verification }: Report): string[] {
+function describeVerification({ verification }: Report, { format }: Publication): string[] {
   if (verification.kind === 'unasked') return []
   if (verification.kind === 'verified')
-    return [`verified together with the current configuration: ${verification.command}`]
+    return [
+      `verified${format === 'prometheus' ? '' : ' together with the current configuration'}: ${verification.command}`,
+    ]
   const { reason, command, hint = [] } = verification
   return [
     `not verified: ${reason}`,
@@ -73,7 +75,7 @@ function describeVerification({ verification }: Report): string[] {
   ]
 }
 
-function describePlan({ hosts, services, cluster }: Plan): string {
+export function describePlan({ hosts, services, cluster }: Plan): string {
   const countOf = (kind: (typeof hosts)[number]['kind']) =>
     count(hosts.filter(host => host.kind === kind).length, kind)
   return `${cluster} has ${countOf('director')}, ${countOf('real server')} and ${countOf('VIP')}, with ${count(services.length, 'service')}`

@@ -4,9 +4,21 @@ export const formats = {
   icinga2: { comment: '//', extension: '.conf' },
   nrpe: { comment: '#', extension: '.cfg' },
   sudoers: { comment: '#', extension: '' },
+  prometheus: { comment: '#', extension: '.yml' },
+  grafana: { comment: '//', extension: '.json' },
 } as const
 
+/** Debian's node_exporter reads this folder by default. */
+export const usualTextfileFolder = '/var/lib/prometheus/node-exporter'
+
 export type Format = keyof typeof formats
+
+/** Their files name no host and no service, so they stay valid when the cluster changes. */
+export type MetricsFormat = Extract<Format, 'prometheus' | 'grafana'>
+
+export function isForMetrics(format: Format): format is MetricsFormat {
+  return format === 'prometheus' || format === 'grafana'
+}
 
 export interface GeneratedFile {
   /** Relative to the folder that the files are written to. */

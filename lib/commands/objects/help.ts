@@ -13,6 +13,9 @@ function listExamples(family: Family | undefined): Record<string, string> {
     [`lvs-checks objects nagios --site shop.yaml -o ${folder} --check`]:
       'Check that the files are up to date.',
     'lvs-checks objects nrpe --site shop.yaml -o agents': `Write a file for each host. Copy it there, to\n      ${writeFor(undefined, ({ nrpe }) => nrpe.folder)}.`,
+    'lvs-checks objects prometheus --site shop.yaml -o /etc/lvs-checks/prometheus':
+      'Write alert rules, and a timer that collects the metrics.',
+    'lvs-checks objects grafana >lvs.json': 'Print a dashboard to import.',
   }
 }
 
@@ -29,5 +32,6 @@ export function objectsHelp(family: Family | undefined): string {
     '',
     'Every step:                lvs-checks docs setup',
     'An example of a site file: lvs-checks docs site-file',
+    'Metrics and alerts:        lvs-checks docs prometheus',
   ].join('\n')}\n`
 }

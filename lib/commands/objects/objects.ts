@@ -7,8 +7,10 @@ import type { Copy, DirectorSource } from '../../cluster/plan/directors.ts'
 import { makePlan } from '../../cluster/plan/make-plan.ts'
 import { monitoringSystems, writeGenerated } from '../../cluster/plan/monitored.ts'
 import type { Advice, Plan } from '../../cluster/plan/plan.ts'
+import { readCluster } from '../../cluster/plan/read-cluster.ts'
 import { Refusal } from '../../cluster/plan/refusal.ts'
 import type { Site } from '../../cluster/plan/site.ts'
+import { siteFolder } from '../../cluster/plan/site-folder.ts'
 import { validatePlan } from '../../cluster/plan/validate.ts'
 import { fix, look } from '../../core/action.ts'
 import { type Finding, state } from '../../core/finding.ts'
@@ -25,14 +27,16 @@ import { asksFor, parseOptions } from '../../runtime/cli/parse.ts'
 import { startDeadline } from '../../runtime/clock.ts'
 import type { Result } from '../../runtime/run.ts'
 import { adviseAddresses, adviseMonitoring, describeSudoUsers, renderAdvice } from './advice.ts'
-import { inspectFiles, publishFiles } from './describe.ts'
-import { type Format, formats } from './files.ts'
+import { describePlan, inspectFiles, publishFiles } from './describe.ts'
+import { type Format, formats, isForMetrics, type MetricsFormat } from './files.ts'
 import { objectsHelp } from './help.ts'
 import { describeLongWait } from './long-waits.ts'
 import { type ObjectsOptions, objectsOptions } from './options.ts'
 import { readEarlier } from './publish/earlier.ts'
 import { findSources } from './sources.ts'
 import { describeUnreadLines, describeUnseenIncludes } from './unread.ts'
+import { renderGrafanaFiles } from './write/grafana.ts'
+import { describePrometheusSetup, joinPrometheusFiles, renderPrometheusFiles } from './write/prometheus.ts'
 import { renderFiles } from './write/render.ts'
 
 /** What the command needs from the program around it. */
@@ -60,7 +64,10 @@ export async function runObjects(
     if (!parsed.ok) throw new Refusal(parsed.problem)
     const deadline = startDeadline(parsed.values.timeout, signal)
     try {
-      return await makeObjects(format, parsed.values, program, deadline)
+      validateOptions(format, parsed.values)
+      return await (isForMetrics(format)
+        ? makeMetricsFiles(format, parsed.values, program, deadline)
+        : makeObjects(format, parsed.values, program, deadline))
     } finally {
       deadline.stop()
     }
@@ -77,14 +84,62 @@ function isFormat(word: string): word is Format {
   return Object.hasOwn(formats, word)
 }
 
+function validateOptions(format: Format, options: ObjectsOptions): void {
+  if (options.check && options.out === undefined) throw new Refusal('--check requires -o DIR')
+  if (options['textfile-folder'] !== undefined && format !== 'prometheus')
+    throw new Refusal('--textfile-folder requires the format prometheus')
+  if (format === 'prometheus' && options.out !== undefined && resolve(options.out) === siteFolder)
+    throw new Refusal(`lvs-checks status would read the rules in ${siteFolder} as a site file`, [
+      fix(`Use -o ${siteFolder}/prometheus`),
+    ])
+  if (options.main !== undefined && isForMetrics(format))
+    throw new Refusal(`--main is for Nagios and Icinga 2, not for ${format}`)
+}
+
+/** No director is asked: the timer finds the hosts and services in each run. */
+async function makeMetricsFiles(
+  format: MetricsFormat,
+  options: ObjectsOptions,
+  program: Program,
+  deadline: Deadline,
+): Promise<Result> {
+  const { out, check, verify, replace } = options
+  const { site, named } = await readCluster(options, program.probes, deadline)
+  const { cluster } = site
+  const isRules = format === 'prometheus'
+  if (isRules && named.length === 0)
+    throw new Refusal('no director is given', [
+      fix('Name each director, on the command line or in the site file'),
+    ])
+  const files = isRules
+    ? renderPrometheusFiles(site, findFiles(options, named), options['textfile-folder'])
+    : renderGrafanaFiles(site)
+  if (out === undefined) {
+    const stderr = isRules
+      ? 'The timer and its service are comments here. To write all files, use -o DIR.\n'
+      : ''
+    return {
+      exitCode: exitCodes.OK,
+      stdout: isRules ? joinPrometheusFiles(files) : (files[0]?.text ?? ''),
+      stderr,
+    }
+  }
+  const publication = { folder: out, cluster, format, files }
+  const contents = `${isRules ? 'the alert rules and the timer' : 'the dashboard'} of ${cluster}`
+  if (check) return show(inspectFiles(publication, contents, { replace }), program)
+  const result = show(await publishFiles(publication, contents, { verify, replace }, deadline), program)
+  return isRules && result.exitCode === exitCodes.OK
+    ? append(result, describePrometheusSetup(cluster, out))
+    : result
+}
+
 async function makeObjects(
-  format: Format,
+  format: Exclude<Format, MetricsFormat>,
   options: ObjectsOptions,
   program: Program,
   deadline: Deadline,
 ): Promise<Result> {
   const { out, check, main, verify, replace } = options
-  if (check && out === undefined) throw new Refusal('--check requires -o DIR')
   const { site: asked, sources, remarks } = await findSources(format, options, program.probes, deadline)
   // Before NRPE has its files, only ssh can ask the directors.
   const site: Site = format === 'nrpe' && options.ssh ? { ...asked, transport: 'nrpe' } : asked
@@ -103,7 +158,7 @@ async function makeObjects(
       : watchConfiguration(bare, writeGenerated(system, describeCluster(bare, sources, site)))
   const files = renderFiles(format, plan, site, checks, earlier.needsCommand)
   const publication = { folder: out ?? '', cluster: site.cluster, format, files, main }
-  if (check) return append(show(inspectFiles(publication, plan, { replace }), program), remarks)
+  if (check) return append(show(inspectFiles(publication, describePlan(plan), { replace }), program), remarks)
   const missing = await collectAdvice(format, plan, sources, site, program.probes, deadline)
   const includes = await describeUnseenIncludes(copies, program.probes, deadline)
   const users = format === 'sudoers' ? describeSudoUsers(plan, site) : ''
@@ -116,7 +171,10 @@ async function makeObjects(
     describeUnreadLines(copies)
   if (out === undefined)
     return { exitCode: exitCodes.OK, stdout: files.map(({ text }) => text).join('\n'), stderr: advice }
-  const result = show(await publishFiles(publication, plan, { verify, replace }, deadline), program)
+  const result = show(
+    await publishFiles(publication, describePlan(plan), { verify, replace }, deadline),
+    program,
+  )
   if (result.exitCode !== exitCodes.OK) return result
   if (system !== undefined)
     await program.probes.remember(

@@ -1,7 +1,15 @@
 import { directorsOptions } from '../../cluster/plan/options.ts'
-import { flag, single, type Values, withDefault } from '../../runtime/cli/option.ts'
+import { flag, type Kind, single, type Values, withDefault } from '../../runtime/cli/option.ts'
 import { file, seconds } from '../../runtime/cli/option-types.ts'
-import type { Format } from './files.ts'
+import { type Format, usualTextfileFolder } from './files.ts'
+
+/** A unit of systemd contains it in several places, each with its own rules for quotes. */
+const plainFolder: Kind<string> = {
+  placeholder: 'DIR',
+  expected: 'a full path of letters, digits and _ . + -',
+  example: '/var/lib/node_exporter/textfile_collector',
+  parse: value => (/^\/[\w./+-]+$/.test(value) ? value : undefined),
+}
 
 /** The options of `lvs-checks objects`. */
 export const objectsOptions = {
@@ -36,6 +44,11 @@ export const objectsOptions = {
   }),
   verify: flag({ help: 'Write nothing if the new files cannot be verified.', section: 'Output' }),
   replace: flag({ help: 'Replace generated files that were changed by hand.', section: 'Output' }),
+  'textfile-folder': single(plainFolder, {
+    help: `For prometheus: the folder that the textfile collector of node_exporter reads. Default: ${usualTextfileFolder}.`,
+    section: 'Output',
+    since: '0.10.0',
+  }),
   timeout: withDefault(seconds(0.1, 3600), '120', {
     short: 't',
     help: 'Stop after this time, in seconds.',
@@ -52,4 +65,6 @@ export const formatSummaries: Readonly<Record<Format, string>> = {
   icinga2: 'the same for Icinga 2, with a zone for satellites if the site file names some',
   nrpe: 'commands for the NRPE agents, one file for each director and real server',
   sudoers: 'a file for /etc/sudoers.d with the commands that the agents run as root',
+  prometheus: 'alert rules, and a timer of systemd that writes the metrics for node_exporter',
+  grafana: 'a dashboard for these metrics',
 }

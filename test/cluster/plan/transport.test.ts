@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import { makePlan } from '../../../lib/cluster/plan/make-plan.ts'
-import type { Format } from '../../../lib/commands/objects/files.ts'
+import type { Format, MetricsFormat } from '../../../lib/commands/objects/files.ts'
 import { renderFiles } from '../../../lib/commands/objects/write/render.ts'
 import { checks, pair, planOf, siteOf } from '../../support/plan.ts'
 
-const render = (format: Format, yaml: string): string =>
+const render = (format: Exclude<Format, MetricsFormat>, yaml: string): string =>
   renderFiles(format, planOf(pair, yaml), siteOf(yaml), checks).at(-1)?.text ?? ''
 const optionsOf = (yaml: string) =>
   planOf(pair, yaml).services.find(({ name }) => name === 'Director')?.call?.options

@@ -1,7 +1,7 @@
 import { appendFileSync, copyFileSync, mkdirSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test, vi } from 'vitest'
-import { publishFiles } from '../../../lib/commands/objects/describe.ts'
+import { describePlan, publishFiles } from '../../../lib/commands/objects/describe.ts'
 import { type Format, formats } from '../../../lib/commands/objects/files.ts'
 import { runObjects } from '../../../lib/commands/objects/objects.ts'
 import type { PublishSettings } from '../../../lib/commands/objects/publish/publication.ts'
@@ -214,6 +214,41 @@ const situations: Readonly<Record<string, Situation>> = {
   'the folder does not exist': { call: `${nagios} -o DIR/no`, state: 'UNKNOWN', names: ['DIR/no'] },
   'the folder is a file': { call: `${nagios} -o DIR/lvs1.conf`, state: 'UNKNOWN', names: ['DIR/lvs1.conf'] },
 
+  'a dashboard': { call: 'grafana -o DIR/out', state: 'OK', names: ['1 file', 'dashboard'] },
+  'a dashboard is up to date': {
+    call: 'grafana -o DIR/out --check',
+    before: (_, run) => run('grafana -o DIR/out'),
+    state: 'OK',
+    names: ['1 file'],
+  },
+  'a dashboard was changed by hand': {
+    call: 'grafana -o DIR/out',
+    before: async (folder, run) => {
+      await run('grafana -o DIR/out')
+      appendFileSync(join(folder.path, 'out/lvs-lvs.json'), '\n')
+    },
+    state: 'UNKNOWN',
+    names: ['changed by hand'],
+  },
+  'alert rules beside those of another cluster': {
+    call: 'prometheus DIR/lvs1.conf --cluster shop -o DIR/out',
+    before: (_, run) => run('prometheus DIR/lvs1.conf --cluster mail -o DIR/out'),
+    state: 'OK',
+    names: ['3 files', 'shop'],
+  },
+  'alert rules without a director': { call: 'prometheus', state: 'UNKNOWN', names: ['director'] },
+  'alert rules among the site files': {
+    call: 'prometheus DIR/lvs1.conf -o /etc/lvs-checks/ --check',
+    state: 'UNKNOWN',
+    names: ['site file'],
+  },
+  'a folder of node_exporter for Nagios': {
+    call: `${nagios} --textfile-folder /srv/metrics`,
+    state: 'UNKNOWN',
+    names: ['--textfile-folder'],
+  },
+  'a main file for Grafana': { call: 'grafana --main x', state: 'UNKNOWN', names: ['--main'] },
+
   'an unknown format': { call: 'nagos DIR/lvs1.conf', state: 'UNKNOWN', names: ['nagos', 'nagios'] },
   'an unknown option on the command line': {
     call: `${nagios} --outt x`,
@@ -396,6 +431,8 @@ const situations: Readonly<Record<string, Situation>> = {
 const verifications: Readonly<
   Record<string, readonly [Format, script: string, State, settings?: PublishSettings]>
 > = {
+  'promtool accepts the new rules': ['prometheus', 'exit 0', 'OK'],
+  'promtool rejects the new rules': ['prometheus', 'echo "FAILED: unknown function" >&2; exit 1', 'UNKNOWN'],
   'Nagios accepts the new files': ['nagios', 'exit 0', 'OK'],
   'Nagios rejects the new files': [
     'nagios',
@@ -442,7 +479,7 @@ async function call(words: string, folder: TemporaryFolder, check = 'KEEPALIVED 
   const program = { checks: [...checks.values()], probes: world, colour: false, runCheck }
   const { stdout } = await runObjects(argv, new AbortController().signal, program)
   // The address of this machine is in the advice for the NRPE agents.
-  return stdout.replaceAll(folder.path, 'DIR').replace(/^ {2}- ".*"$/m, '  - "OWN ADDRESS"')
+  return stdout.replaceAll(folder.path, 'DIR').replace(/^ {2}- "[\da-f.:]+"$/m, '  - "OWN ADDRESS"')
 }
 
 async function callIn({ call: words, site, before, check }: Situation): Promise<string> {
@@ -468,7 +505,7 @@ async function verify(format: Format, script: string, settings: PublishSettings 
     main: folder.write('main', 'cfg_dir=out\n'),
   }
   const finding = await within(3, deadline =>
-    publishFiles(publication, planOf(pair), { program, ...settings }, deadline),
+    publishFiles(publication, describePlan(planOf(pair)), { program, ...settings }, deadline),
   )
   const output = renderText(finding, { service: 'LVS OBJECTS', verbosity: 1, colour: false })
   return output.replaceAll(folder.path, 'DIR')

@@ -15,19 +15,24 @@ export interface Header {
 
 /** These two lines mark our files. Files of earlier versions have them too, so their words must not change. */
 const first =
-  /^(?:#|\/\/) Made by lvs-checks objects for (?:the cluster (.*)|every cluster) \((nagios|icinga2|nrpe|sudoers)\): change the site file, not this one\.$/
+  /^(?:#|\/\/) Made by lvs-checks objects for (?:the cluster (.*)|every cluster) \((nagios|icinga2|nrpe|sudoers|prometheus|grafana)\): change the site file, not this one\.$/
 const second = /^(?:#|\/\/) sha256 ([0-9a-f]{64}) (.*)$/
+/** JSON has no comments, so its first key contains both lines. */
+const inJson = /^\{ "__generated": \["([^"\n]*)","([^"\n]*)"\],/
 
 /** The text of a file below its header. */
 export function withHeader(file: GeneratedFile, { cluster, format }: Publication): string {
   const { comment } = formats[format]
   const owner = ownerOf(file.isShared === true ? undefined : cluster, format)
   const line = `${comment} Made by lvs-checks objects for ${owner}: change the site file, not this one.`
-  return `${line}\n${comment} sha256 ${checksum(line, file.path, file.text)} ${file.path}\n${file.text}`
+  const next = `${comment} sha256 ${checksum(line, file.path, file.text)} ${file.path}`
+  if (!file.path.endsWith('.json')) return `${line}\n${next}\n${file.text}`
+  return `{ "__generated": ${JSON.stringify([line, next])},${file.text.slice(1)}`
 }
 
 /** The header of a file; undefined if lvs-checks objects has not made it. */
-export function readHeader(text: string): Header | undefined {
+export function readHeader(content: string): Header | undefined {
+  const text = content.replace(inJson, '$1\n$2\n{')
   const [line = '', next = ''] = text.split('\n', 2)
   const [, cluster, format] = first.exec(line) ?? []
   if (format === undefined) return undefined

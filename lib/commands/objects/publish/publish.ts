@@ -89,8 +89,11 @@ async function verify(candidate: Candidate): Promise<Verdict> {
       return (await import('./verify-icinga2.ts')).verifyIcinga2(candidate)
     case 'sudoers':
       return (await import('./verify-sudoers.ts')).verifySudoers(candidate)
+    case 'prometheus':
+      return (await import('./verify-prometheus.ts')).verifyPrometheus(candidate)
+    case 'grafana':
     case 'nrpe':
-      // NRPE cannot verify anything. renderNrpe() has refused lines that it would cut.
+      // They cannot verify a file. renderNrpe() has refused lines that it would cut.
       return { kind: 'unasked' }
   }
 }

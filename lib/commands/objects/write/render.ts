@@ -5,7 +5,7 @@ import { Refusal } from '../../../cluster/plan/refusal.ts'
 import type { Site } from '../../../cluster/plan/site.ts'
 import { fix } from '../../../core/action.ts'
 import type { Check } from '../../../runtime/check.ts'
-import type { Format, GeneratedFile } from '../files.ts'
+import type { Format, GeneratedFile, MetricsFormat } from '../files.ts'
 import { renderIcinga2, renderZone } from './icinga2.ts'
 import { renderIcingaCommands, renderSomeIcingaCommands } from './icinga2-commands.ts'
 import { renderNotifications } from './icinga2-pager.ts'
@@ -30,7 +30,7 @@ const remoteChecks = [
  * @param needsCommand selects the commands to define with the names of the packages too
  */
 export function renderFiles(
-  format: Format,
+  format: Exclude<Format, MetricsFormat>,
   plan: Plan,
   site: Site,
   checks: Checks,

@@ -1,8 +1,10 @@
 import type { Cause } from '../../../cluster/diagnose/diagnose.ts'
 import { aboutOf, hostsOf, type Statement } from '../../../cluster/diagnose/statements.ts'
+import { families } from '../../../cluster/metrics/families.ts'
+import { listClusterSamples } from '../../../cluster/metrics/samples.ts'
 import { spellHint } from '../../../core/action.ts'
 import { spell } from '../../../core/phrase.ts'
-import { listSamples, renderPrometheus, type Sample } from '../../../core/prometheus.ts'
+import { renderPrometheus } from '../../../core/prometheus.ts'
 import { renderFacts } from '../../../core/render.ts'
 import { exitCodes } from '../../../core/state.ts'
 import { version } from '../../../runtime/version.ts'
@@ -71,25 +73,6 @@ function describeStatus({
 }
 
 export function renderStatusMetrics(worst: Status, others: readonly Status[] = []): string {
-  return renderPrometheus([worst, ...others].flatMap(listClusterSamples))
-}
-
-function listClusterSamples({ facts, state, causes }: Status): Sample[] {
-  const cluster = facts.layout.name
-  const ofCauses = causes.flatMap(({ alike, state: own }) =>
-    alike.map(
-      ({ rule, host }): Sample => ({
-        name: 'lvs_cluster_cause',
-        labels: { cluster, host, rule },
-        value: exitCodes[own],
-      }),
-    ),
-  )
-  return [
-    { name: 'lvs_cluster_state', labels: { cluster }, value: exitCodes[state] },
-    ...ofCauses,
-    ...facts.reports.flatMap(report =>
-      listSamples(report, { cluster, host: report.host, check: report.check, target: report.target }),
-    ),
-  ]
+  const samples = [worst, ...others].flatMap(status => listClusterSamples(status.facts, status))
+  return renderPrometheus(samples, families)
 }

@@ -1,0 +1,90 @@
+/** The recordings of the lab, with what only a privileged agent of today sends. */
+import type { ClusterFacts, Instance, TrackerState, View } from '../../../lib/cluster/facts.ts'
+import { emptyLayout } from '../../../lib/cluster/gather/layout.ts'
+import { renderStatusMetrics } from '../../../lib/commands/status/output/data.ts'
+import { makeStatus } from '../../../lib/commands/status/output/status.ts'
+import { healthy, recorded } from '../support.ts'
+
+export const tookOver: number = 1_700_000_000_000
+
+export function addMeasurements(
+  facts: ClusterFacts,
+  state: TrackerState['state'] = 'succeeds',
+): ClusterFacts {
+  const measureInstance = (each: Instance, priority: number): Instance => ({
+    ...each,
+    standing: {
+      priority,
+      effectivePriority: priority + 10,
+      trackers: [{ kind: 'script', name: 'chk_shop', weight: 10, state }],
+    },
+    past: { upsets: [], master: each.role === 'MASTER' ? { since: tookOver, kind: 'failover' } : undefined },
+  })
+  const traffic = { connections: 90, packetsIn: 700, packetsOut: 0, bytesIn: 56_000, bytesOut: 0 }
+  const views = facts.views.map(
+    (view): View => ({
+      ...view,
+      clock: undefined,
+      instances: view.instances?.map(each => measureInstance(each, view.host === 'd1' ? 150 : 100)),
+      table: view.table?.map(row => ({
+        ...row,
+        servers: row.servers.map(([address, port, method, weight]) => [address, port, method, weight, 7]),
+      })),
+      kernel: view.table && {
+        settings: {},
+        services: view.table.map(({ key, servers }) => ({ key, open: servers.map(() => 3) })),
+      },
+      counters: view.table?.map(({ key, servers }) => ({ key, traffic, connections: servers.map(() => 20) })),
+    }),
+  )
+  return { ...facts, views }
+}
+
+export const measured: ClusterFacts = addMeasurements(healthy)
+
+/** d1 is stopped, and somebody has announced that. */
+export const planned: ClusterFacts = { ...recorded('keepalived-stopped'), planned: ['d1'] }
+
+export const unreadable: ClusterFacts = {
+  ...healthy,
+  layout: emptyLayout('shop'),
+  reports: [],
+  views: [],
+  problem: { text: 'cannot read shop.yaml: no such file' },
+}
+
+/** Nothing is broken, but no script watches a service. */
+export const weak: ClusterFacts = {
+  ...measured,
+  outlook: {
+    command: 'lvs-checks what-if',
+    unseen: [],
+    weaknesses: [
+      {
+        rule: 'service-untracked',
+        forecast: 'CRITICAL',
+        conditions: ['haproxy fails on d1'],
+        failures: 1,
+        text: '192.0.2.10 stays there',
+        actions: [],
+        about: { host: 'd1' },
+        values: {},
+        keys: ['service-untracked'],
+      },
+    ],
+  },
+}
+
+export const withRareSeries: readonly ClusterFacts[] = [
+  planned,
+  unreadable,
+  weak,
+  { ...healthy, reports: healthy.reports.map(each => (each.port ? { ...each, protocol: 'UDP' } : each)) },
+]
+
+/** What `lvs-checks status --output prometheus` prints for the cluster under this name, if the run ends at this time. */
+export function renderMetrics(facts: ClusterFacts, name: string = facts.layout.name, ended?: number): string {
+  const status = makeStatus(facts)
+  const times = ended === undefined ? {} : { began: ended - 2_000, ended }
+  return renderStatusMetrics({ ...status, facts: { ...facts, ...times, layout: { ...facts.layout, name } } })
+}
