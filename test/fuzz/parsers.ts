@@ -17,6 +17,7 @@ import { parseTable } from '../../lib/parsers/ipvs/parse-table.ts'
 import { removePasted } from '../../lib/parsers/ipvs/pasted.ts'
 import { describeConfig, repack, unpack } from '../cluster/description/support.ts'
 import { directorConfig } from '../lab/config.ts'
+import { dnsAnswer } from './dns.ts'
 import { extraOpts } from './extra-opts.ts'
 import { httpAnswer } from './http.ts'
 import { predictionTargets } from './predictions.ts'
@@ -72,6 +73,7 @@ export async function listParsers(): Promise<Target[]> {
     savedFile,
     kernelTexts,
     httpAnswer,
+    dnsAnswer,
     extraOpts,
     ...descriptions,
     ...macros,

@@ -30,7 +30,7 @@ import type { UdpFacts } from './udp/facts.ts'
 import { judgeUdp } from './udp/judge.ts'
 import { nameCommonCause } from './udp/judge-datagrams.ts'
 import type { UdpGiven } from './udp/options.ts'
-import { judgeConnections } from './vip/judge/connections.ts'
+import { isRefusedOverUdp, judgeConnections } from './vip/judge/connections.ts'
 import { adviseNext, judgeOwnVip, nameCause, reportOwnNetwork } from './vip/judge/way.ts'
 import { withoutTls } from './without-tls.ts'
 
@@ -112,11 +112,8 @@ function judgeService<Attempt extends Conversation, Options extends ServiceOptio
     return { name: each.endpoint, address, ...judgeAttempt(each, verdict) }
   })
   const isUdp = service.protocol === 'UDP'
-  const refusals = throughVip.filter(({ trouble }) => trouble?.kind === 'refused').length
-  const isAllUnheard = throughVip.every(isUnheard)
-  // Linux limits the rate of its ICMP errors, so a closed UDP port refuses only some datagrams.
-  const isRefused = refusals === throughVip.length || (isUdp && isAllUnheard && refusals > 0)
-  const way = { isUnheard: isAllUnheard, isRefused, firstHop, isUdp }
+  const isRefused = throughVip.every(({ trouble }) => trouble?.kind === 'refused') || isRefusedOverUdp(asked)
+  const way = { isUnheard: throughVip.every(isUnheard), isRefused, firstHop, isUdp }
   const counted = judgeConnections(vip, asked, options, adviseNext(vip.name, asked, way, options))
   const connected = isUdp ? nameCommonCause(vip, counted, asked) : counted
   const samples = certificates.map(each => judgeAttempt(each, judgeCertificate(each, options, about)))

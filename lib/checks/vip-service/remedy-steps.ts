@@ -2,7 +2,7 @@
 
 export const compareServers = {
   run: 'check_vip_service -H VIP --connections 10 --realserver RIP',
-  text: 'Run this on the monitoring host, with --realserver for each real server. It shows whether the director or a real server is at fault.',
+  text: 'Run this on the monitoring host, with --realserver for each real server. Add the options of your check, such as --tcp or --dns. It shows whether the director or a real server is at fault.',
 } as const
 
 export const onRealServer = {

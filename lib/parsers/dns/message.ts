@@ -137,10 +137,12 @@ function formatData(answer: Answer): string {
   if (answer.type === 'OPT') return ''
   if (answer.type === 'TXT') return decodeBytes(Buffer.concat(answer.data as Buffer[]).toString('latin1'))
   if (answer.type === 'CAA') return `${answer.data.flags} ${answer.data.tag} ${answer.data.value}`
+  if (answer.type === 'DNSKEY')
+    return `${answer.data.flags} 3 ${answer.data.algorithm} ${answer.data.key.toString('base64')}`
   const { data } = answer
   // The library lists the fields in the order of the record.
   const fields: unknown[] = typeof data === 'string' || Buffer.isBuffer(data) ? [data] : Object.values(data)
-  const encoding = answer.type === 'DNSKEY' || answer.type === 'RRSIG' ? 'base64' : 'hex'
+  const encoding = answer.type === 'RRSIG' ? 'base64' : 'hex'
   return fields
     .flat()
     .map(field => (Buffer.isBuffer(field) ? field.toString(encoding) : String(field)))

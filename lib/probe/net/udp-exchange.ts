@@ -35,11 +35,12 @@ export interface ExchangeReply {
   readonly totalMs: number
 }
 
-/** Milliseconds from the first datagram to the next ones. Later ones follow at the last of these intervals. */
-const resendMs: readonly number[] = [1_000, 2_000, lastTryMs, 6_000, 8_500]
+const firstResendMs: number = 1_000
+/** Milliseconds from the first datagram to the next ones. */
+const resendMs: readonly number[] = [firstResendMs, 2_000, lastTryMs, 6_000, 8_500]
 const laterResendMs: number = 5_000
 const oneWaySeconds: number = 1
-/** Milliseconds. A stray datagram may come just before the real answer. */
+/** Milliseconds that an answer may come later than expected. */
 const graceMs: number = 300
 /** After so many useless datagrams, a socket is no longer worth reading. */
 const mostIgnored: number = 1_000
@@ -86,7 +87,6 @@ class Exchange {
   #settle: (outcome: Outcome<ExchangeReply>) => void = () => undefined
   #first: Arrival | undefined
   #foreign: Arrival | undefined
-  #answers = 0
   #ignored = 0
   #strays = 0
   /** Why the last datagram of the server is not an answer. */
@@ -149,22 +149,30 @@ class Exchange {
     }
     this.#answering.add(this.#endpoint)
     this.#resend?.stop()
-    this.#first ??= { answer, time, turn }
-    const sent: number = this.#sendTimes.length
-    if (turn !== undefined || ++this.#answers >= sent) this.#end()
-    // Was a datagram lost, or is the server slow? A slow one also answers the next datagram, within the same time.
-    else if (this.#answers === 1) this.#endAfter(time - (this.#sendTimes[0] ?? 0) + graceMs)
+    const isSecond: boolean = this.#first !== undefined
+    // Only a slow server answers twice. Then no datagram was lost.
+    this.#first =
+      this.#first === undefined ? { answer, time, turn } : { ...this.#first, turn: this.#first.turn ?? 0 }
+    if (isSecond || turn !== undefined || this.#sendTimes.length === 1) this.#end()
+    else this.#awaitSecondAnswer(time - (this.#sendTimes[0] ?? 0))
+  }
+
+  /** If the server is slow, the answer to the repeated datagram takes at most as long as the first one. */
+  #awaitSecondAnswer(tookMs: number): void {
+    this.#endAfter(Math.min(tookMs, this.#deadline.isHurried ? firstResendMs : tookMs) + graceMs)
   }
 
   #receiveForeign(answer: Buffer, { address, port }: RemoteInfo): void {
     const time: number = this.#deadline.elapsed()
     countGarbage(answer.length)
+    if (++this.#strays === mostIgnored) this.#sockets.others.removeAllListeners('message')
     const turn = this.#request.identify?.(answer)
-    if (typeof turn === 'string' && ++this.#strays < mostIgnored) return
-    this.#sockets.others.removeAllListeners('message')
-    if (typeof turn === 'string') return
-    this.#foreign = { answer, time, turn, answeredFrom: formatEndpoint(address, port) }
-    this.#timers.push(limitWaiting(graceMs, () => this.#first ?? this.#end()))
+    if (typeof turn === 'string' || this.#first !== undefined) return
+    const earlier: Arrival | undefined = this.#foreign
+    this.#foreign ??= { answer, time, turn, answeredFrom: formatEndpoint(address, port) }
+    // Without an id, it may be a stray datagram. A real answer comes again after the next request.
+    const isRepeated: boolean = earlier !== undefined && earlier.time < (this.#sendTimes.at(-1) ?? 0)
+    if (isRepeated || (earlier === undefined && turn !== undefined)) this.#endAfter(graceMs)
   }
 
   #hurry(): void {
@@ -181,14 +189,20 @@ class Exchange {
 
   /** @param problem counts if nothing has come */
   #conclude(problem: Failure): Outcome<ExchangeReply> {
-    const arrival: Arrival | undefined = this.#first ?? this.#foreign
+    const first: Arrival | undefined = this.#first
+    // If only a repetition got the right answer, another real server has answered the first datagram.
+    const arrival = first === undefined || this.#countLost(first) > 0 ? (this.#foreign ?? first) : first
     if (arrival === undefined)
       return this.#flaw === undefined ? problem : failure('malformed', this.#flaw, undefined, this.#server)
     const { answer, answeredFrom, time, turn } = arrival
-    const sentBefore: number = this.#sendTimes.filter(each => each <= time).length
-    const lost: number = Math.max(0, Math.min(sentBefore - 1, turn ?? sentBefore - this.#answers))
-    const totalMs: number = time - (this.#sendTimes[lost] ?? time)
+    const lost: number = this.#countLost(arrival)
+    // A slow server that ignores repetitions looks the same. So without an id, only one loss is excused.
+    const totalMs: number = time - (this.#sendTimes[turn ?? Math.min(lost, 1)] ?? time)
     return success({ connection: this.#server, answer, answeredFrom, lost, totalMs })
+  }
+
+  #countLost({ turn, time }: Arrival): number {
+    return turn ?? this.#sendTimes.filter(each => each <= time).length - 1
   }
 }
 

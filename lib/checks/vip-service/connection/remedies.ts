@@ -29,16 +29,19 @@ export const connectionRemedies = {
       {
         text: 'With NAT, answers that do not pass the director are lost. See the rule gateway of check_lvs_realserver.',
       },
+      {
+        text: 'Over UDP, many services ignore a request that they do not understand, or that comes from an unknown client. A firewall also drops answers from another address: see the rule wrong-source.',
+      },
     ],
     never: 'Do not run this check on a director: with DR, a director cannot reach its own VIP as clients do.',
   },
   refused: {
-    means: 'The connection to the VIP is refused. Users get an error at once.',
+    means: 'The connection or the datagram to the VIP is refused. Users get an error at once.',
     confirm: [
       compareServers,
       table,
       {
-        run: 'ss -lnt sport = :PORT',
+        run: 'ss -lntu sport = :PORT',
         text: 'Run this on each real server. The service must listen on the VIP or on all addresses.',
       },
     ],
@@ -83,7 +86,7 @@ export const connectionRemedies = {
     confirm: [
       curl,
       {
-        run: 'ss -lntp sport = :PORT',
+        run: 'ss -lntup sport = :PORT',
         text: 'Run this on the real servers. It shows which process listens on the port.',
       },
     ],

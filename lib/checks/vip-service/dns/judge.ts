@@ -58,7 +58,7 @@ function judgeCode(
   const advice: Action | undefined = codes.includes('NOERROR') ? adviceOnCodes[rcode] : undefined
   const finding: Finding = server.report(
     'dns-error',
-    say`${server.name} ${answers}, expected ${codes.join(' or ')}`,
+    say`${server.name} ${answers}, expected ${codes.join(', ').replace(/, (?!.*,)/, ' or ')}`,
     {
       values: { rcode },
       actions: advice && [elsewhere(advice)],

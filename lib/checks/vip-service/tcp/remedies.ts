@@ -8,10 +8,10 @@ export const tcpRemedies = {
     confirm: [
       {
         run: 'check_vip_service --tcp -H VIP -p PORT -e 220',
-        text: 'Replace 220 by the expected text. It shows the answer.',
+        text: 'Replace 220 by the expected text. For UDP, use --udp and -s. It shows the answer.',
       },
       {
-        run: 'ss -lntp sport = :PORT',
+        run: 'ss -lntup sport = :PORT',
         text: 'Run this on each real server. It shows which process listens on the port.',
       },
     ],

@@ -1,6 +1,6 @@
 /** What --udp and --dns have in common. */
 import { type Action, elsewhere, fix, look } from '../../../core/action.ts'
-import { parseEndpoint } from '../../../core/endpoint.ts'
+import { formatEndpoint, parseEndpoint } from '../../../core/endpoint.ts'
 import { type Finding, statementsOf } from '../../../core/finding.ts'
 import { hostAt, listPhrases, type Phrase, say } from '../../../core/phrase.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
@@ -25,7 +25,7 @@ import type { DatagramAttempt } from './facts.ts'
  */
 export function judgeReply(
   server: Server,
-  { endpoint, answeredFrom, lost, totalMs }: DatagramAttempt,
+  { endpoint, connection, answeredFrom, lost, totalMs }: DatagramAttempt,
   options: ServiceOptions,
   answers: string,
   content: Pick<Verdict, 'finding' | 'reason'> | undefined,
@@ -40,7 +40,8 @@ export function judgeReply(
       values: { seconds, lost: lost || undefined },
     },
   )
-  const source = answeredFrom === undefined ? undefined : reportSource(server, endpoint, answeredFrom)
+  const asked: string = connection ? formatEndpoint(connection.address, connection.port) : endpoint
+  const source = answeredFrom === undefined ? undefined : reportSource(server, asked, answeredFrom)
   const judged: Finding[] = [source, content?.finding, slow].filter(each => each !== undefined)
   const reasons = {
     'wrong-source': `answer from ${answeredFrom}`,
@@ -50,15 +51,18 @@ export function judgeReply(
   return { ...judgeAnswer(slow, judged, reasons), seconds, lost, answeredFrom }
 }
 
-function reportSource({ name, report }: Server, endpoint: string, answeredFrom: string): Finding {
+function reportSource({ name, report }: Server, asked: string, answeredFrom: string): Finding {
   const text: Phrase = say`${name}: the answer comes from ${nameSources([answeredFrom])}, so clients ignore it`
   const finding: Finding = report('wrong-source', text, { values: { answeredFrom } })
-  const isDirect: boolean = finding.about?.host !== undefined
-  if (isDirect) return { ...finding, actions: adviseOnSource(endpoint, [answeredFrom]).slice(0, 1) }
+  if (finding.about?.host !== undefined)
+    return {
+      ...finding,
+      actions: [elsewhere(fix(`Let the service listen on ${asked}, and answer from there`))],
+    }
   return {
     ...finding,
-    about: { ...finding.about, realServers: findSenders(endpoint, [answeredFrom]) },
-    actions: adviseOnSource(endpoint, [answeredFrom]),
+    about: { ...finding.about, realServers: findSenders(asked, [answeredFrom]) },
+    actions: adviseOnSource(asked, [answeredFrom]),
   }
 }
 
@@ -107,6 +111,9 @@ export function nameCommonCause(
   if (connected.rule !== 'connections-failed') return connected
   const failed: Verdict[] = verdicts.filter(({ finding }) => hasFailed(finding))
   const { metrics, clients, values } = connected
+  // The name of the VIP may be a host name.
+  const [host, port] = [about.vips?.[0] ?? name, parseEndpoint(name)?.port]
+  const asked: string = formatEndpoint(host, port)
   const share = (part: readonly Verdict[]): string => `${part.length} of ${verdicts.length}`
   if (hasFailed(connected)) {
     if (!failed.every(({ finding }) => statementsOf(finding).some(isWrongSource))) return connected
@@ -115,8 +122,8 @@ export function nameCommonCause(
     const text = say`${name}: ${share(failed)} answers ${come} from ${nameSources(sources)}, so clients ignore ${them}`
     return report('wrong-source', text, {
       case: connected.state === 'WARNING' ? 'if few connections fail' : undefined,
-      about: { ...about, realServers: findSenders(name, sources) },
-      actions: adviseOnSource(name, sources),
+      about: { ...about, realServers: findSenders(asked, sources) },
+      actions: adviseOnSource(asked, sources),
       metrics,
       clients,
       values,
@@ -126,7 +133,6 @@ export function nameCommonCause(
   if (silent !== undefined && failed.length === 0) return { ...silent.finding, metrics }
   const repeated: Verdict[] = verdicts.filter(({ lost }) => lost)
   if (repeated.length < fewestLosses || repeated.length <= toleratedShare * verdicts.length) return connected
-  const { host, port } = parseEndpoint(name) ?? { host: name }
   const command: string = `check_lvs_realserver --firewall --vip ${quoteWord(host)} -p ${port}/udp`
   return report(
     'datagrams-lost',

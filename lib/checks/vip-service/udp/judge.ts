@@ -42,7 +42,7 @@ function judgeSilence({ name, report }: Server, expected: UdpExpectation): Verdi
   const text = say`${name} does not refuse the datagram, but no answer confirms that the service works`
   const how: string = expected.healthCheck
     ? 'add payload and require_reply to the UDP_CHECK'
-    : 'use it with -s and -e'
+    : 'send that one with -s, and check its answer with -e'
   const finding: Finding = report('unconfirmed', text, {
     metrics: [measureTime(expected, undefined)],
     actions: [fix(`If the service answers any request, ${how}`)],

@@ -85,6 +85,9 @@ export function validateUdp(options: UdpGiven): string | undefined {
     return `-s is too long: a datagram has at most ${mostDatagramBytes} bytes`
   if (options.escape && send === undefined) return '-E requires -s TEXT'
   if (options.all && options.expect.length === 0) return '-A requires -e TEXT'
+  const usesHealthCheck: boolean = (send ?? sendHex) === undefined && !options['no-reply-needed']
+  if (options.mismatch !== udpOptions.mismatch.fallback && !expectsAnswer(options) && !usesHealthCheck)
+    return '-M requires -e, --expect-hex or --size'
   if (options['no-reply-needed'] && expectsAnswer(options))
     return '--no-reply-needed excludes -e, --expect-hex and --size'
   return checkThresholds(withoutTls(options))

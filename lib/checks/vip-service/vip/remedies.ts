@@ -12,10 +12,10 @@ export const vipRemedies = {
       onRealServer,
       {
         run: 'ipvsadm -e -t VIP:PORT -r RIP -g -w 0',
-        text: 'Run this on the director to help users at once: the broken real server gets no new clients. Use -g for DR, -m for NAT, -i for TUN.',
+        text: 'Run this on the director to help users at once: the broken real server gets no new clients. Use -g for DR, -m for NAT, -i for TUN. For UDP, use -u instead of -t.',
       },
       {
-        text: 'Find out why its health check succeeds: use an HTTP_GET of a page that users open.',
+        text: 'Find out why its health check succeeds: use an HTTP_GET of a page that users open, or a DNS_CHECK of a name that they need.',
       },
     ],
     never: 'Do not raise the thresholds: one failure in ten connections is one user in ten.',

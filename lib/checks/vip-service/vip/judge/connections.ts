@@ -59,6 +59,13 @@ function addReason(finding: Finding, symptom: string): Finding {
     : finding
 }
 
+/** Linux limits the rate of its ICMP errors, so a closed UDP port refuses only some datagrams. */
+export function isRefusedOverUdp(verdicts: readonly Verdict[]): boolean {
+  const rules = verdicts.map(({ finding }) => finding.rule)
+  const isUdp = verdicts[0]?.finding.about?.services?.[0]?.startsWith('UDP ') === true
+  return isUdp && rules.includes('refused') && rules.every(rule => rule === 'refused' || rule === 'no-answer')
+}
+
 /** What the connections through a VIP show about its clients, and why they fail. */
 export function sumUp(verdicts: readonly Verdict[]): Pick<Finding, 'clients' | 'values'> {
   const tried = verdicts.filter(({ finding }) => finding.state !== 'UNKNOWN')
@@ -66,10 +73,12 @@ export function sumUp(verdicts: readonly Verdict[]): Pick<Finding, 'clients' | '
     .map(({ finding }) => worstFirst(statementsOf(finding).filter(hasFailed)))
     .filter(({ length }) => length > 0)
   const countWith = (impact: Impact) => failed.filter(all => all.some(each => each.clients === impact)).length
-  const [commonest] = groupByFrequency(failed, ([first]) => first?.rule)
+  const reasons = groupByFrequency(failed, ([first]) => first?.rule)
+  const isLimited = isRefusedOverUdp(tried)
+  const commonest = isLimited ? reasons.find(([rule]) => rule === 'refused') : reasons[0]
   const numbers = verdicts.length > 1 ? { connections: tried.length, failed: failed.length } : {}
   const [symptom] = groupByFrequency(
-    tried.filter(({ finding }) => hasFailed(finding)),
+    tried.filter(({ finding }) => hasFailed(finding) && (!isLimited || finding.rule === 'refused')),
     ({ reason }) => reason,
   )
   const isConnected = commonest?.[1].every(([first]) => first?.values?.isConnected) || undefined
