@@ -165,7 +165,7 @@ class Exchange {
   #receiveForeign(answer: Buffer, { address, port }: RemoteInfo): void {
     const time: number = this.#deadline.elapsed()
     countGarbage(answer.length)
-    if (++this.#strays === mostIgnored) this.#sockets.others.removeAllListeners('message')
+    if (++this.#strays === mostIgnored) this.#sockets.closeOthers()
     const turn = this.#request.identify?.(answer)
     if (typeof turn === 'string' || this.#first !== undefined) return
     const earlier: Arrival | undefined = this.#foreign

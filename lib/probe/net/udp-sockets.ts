@@ -10,6 +10,8 @@ import { codeOf } from '../system-error.ts'
 export interface SocketPair extends Disposable {
   readonly connected: Socket
   readonly others: Socket
+  /** The kernel then drops the datagrams from other addresses. */
+  closeOthers(): void
 }
 
 /** Another program may take the port in the moment in which it is free. */
@@ -21,15 +23,18 @@ export async function openSocketPair(address: string, port: number, tries = 1): 
   const own: number = await findFreePort(type)
   const connected: Socket = createSocket({ type, reuseAddr: true })
   const others: Socket = createSocket({ type, reuseAddr: true })
-  const close = (): void => {
-    for (const each of [connected, others]) each.removeAllListeners().on('error', ignore).close()
+  const open = new Set<Socket>([connected, others])
+  const closeOnce = (socket: Socket): void => {
+    if (open.delete(socket)) socket.removeAllListeners().on('error', ignore).close()
   }
+  const close = (): void => open.forEach(closeOnce)
   try {
     await Promise.all([connected, others].map(each => bind(each, own)))
     const isConnected = once(connected, 'connect')
     connected.connect(port, address)
     await isConnected
-    return { connected, others: others.on('error', ignore), [Symbol.dispose]: close }
+    others.on('error', ignore)
+    return { connected, others, closeOthers: () => closeOnce(others), [Symbol.dispose]: close }
   } catch (error) {
     close()
     if (codeOf(error) !== 'EADDRINUSE' || tries === mostTries) throw error

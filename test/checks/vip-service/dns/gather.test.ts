@@ -110,6 +110,17 @@ describe.concurrent('over UDP', () => {
     expect((await seen.finally(() => clearInterval(timer))).verdict).toBe('CRITICAL malformed')
   })
 
+  test('a flood from another address does not hide the answer', async () => {
+    using other = await startUdp(() => undefined, '127.0.0.11')
+    const flooded: UdpBehaviour = async (query, reply, number, { address, port }) => {
+      if (number > 1) return
+      for (let sent = 0; sent < 1_500; sent++)
+        await new Promise(resolve => other.socket.send('noise', port, address, () => setImmediate(resolve)))
+      reply(respondTo(query))
+    }
+    expect((await ask(flooded, '-l www.example.com -t 60')).verdict).toBe('OK')
+  })
+
   test('a damaged response', async () => {
     expect((await ask((query, reply) => reply(respondTo(query).subarray(0, -1)))).verdict).toBe(
       'CRITICAL malformed',
