@@ -4,7 +4,7 @@ import { type About, type Finding, group, override } from '../../core/finding.ts
 import { say } from '../../core/phrase.ts'
 import { formatService } from '../../core/service.ts'
 import { blameOwnHost, isUnclaimed } from '../vip-ping/judge-own-host.ts'
-import type { Verdict } from './connection/judge.ts'
+import { nameVip, type Verdict } from './connection/judge.ts'
 import type { DnsFacts } from './dns/facts.ts'
 import { judgeDns } from './dns/judge.ts'
 import { type DnsGiven, nameServerOf } from './dns/options.ts'
@@ -60,17 +60,21 @@ export function judgeDnsService(facts: DnsFacts, options: DnsGiven): Finding {
   const protocol = options.transport === 'tcp' ? 'TCP' : 'UDP'
   const first = judgeService({ ...vip, protocol }, facts, expected, judgeDns)
   if (facts.overTcp === undefined) return first
-  const udp = nameProtocol('UDP', first)
-  const tcp = nameProtocol('TCP', prefixLabels('tcp_', judgeService(vip, facts.overTcp, expected, judgeDns)))
-  const isWell = udp.state === 'OK' && tcp.state === 'OK'
-  const name = formatEndpoint(vip.host, vip.port)
-  return group(isWell ? say`over UDP and TCP, ${first.text}` : `${name} over UDP and TCP`, [udp, tcp])
+  const second = prefixLabels('tcp_', judgeService(vip, facts.overTcp, expected, judgeDns))
+  const isWell = first.state === 'OK' && second.state === 'OK'
+  const text = isWell
+    ? say`over UDP and TCP, ${second.text}`
+    : `${formatEndpoint(vip.host, vip.port)} over UDP and TCP`
+  return group(text, [first, mentionTcp(second)])
 }
 
-function nameProtocol(protocol: string, finding: Finding): Finding {
+function mentionTcp(finding: Finding): Finding {
   const { kind, text, children } = finding
-  const named = kind === 'group' ? children.map(each => nameProtocol(protocol, each)) : children
-  return { ...finding, text: say`over ${protocol}, ${text}`, children: named }
+  return {
+    ...finding,
+    text: say`over TCP, ${text}`,
+    children: kind === 'group' ? children.map(mentionTcp) : children,
+  }
 }
 
 function prefixLabels(prefix: string, finding: Finding): Finding {
@@ -93,7 +97,8 @@ function judgeService<Attempt extends Conversation, Options extends ServiceOptio
 ): Finding {
   const { problem, vip: throughVip, realServers, skipped, certificates = [], own, firstHop } = facts
   const about = describeService(service, facts)
-  const vip = { name: formatEndpoint(service.host, service.port), about }
+  const endpoint = formatEndpoint(service.host, service.port)
+  const vip = { name: nameVip(endpoint, about), endpoint, about }
   if (problem !== undefined)
     return report('cannot-ask', `${vip.name} was not asked: ${problem.text}`, {
       about,
@@ -114,7 +119,7 @@ function judgeService<Attempt extends Conversation, Options extends ServiceOptio
   const isUdp = service.protocol === 'UDP'
   const isRefused = throughVip.every(({ trouble }) => trouble?.kind === 'refused') || isRefusedOverUdp(asked)
   const way = { isUnheard: throughVip.every(isUnheard), isRefused, firstHop, isUdp }
-  const counted = judgeConnections(vip, asked, options, adviseNext(vip.name, asked, way, options))
+  const counted = judgeConnections(vip, asked, options, adviseNext(endpoint, asked, way, options))
   const connected = isUdp ? nameCommonCause(vip, counted, asked) : counted
   const samples = certificates.map(each => judgeAttempt(each, judgeCertificate(each, options, about)))
   const answered = judgeSamples(vip, connected, asked, samples, options)

@@ -38,10 +38,22 @@ export interface Server {
   readonly report: Reporter<typeof serviceRules>
 }
 
+export function isAboutUdp(about: About | undefined): boolean {
+  return about?.services?.[0]?.startsWith('UDP ') === true
+}
+
+/** A name server has two virtual servers on one port. */
+export function nameVip(endpoint: string, about: About): string {
+  return isAboutUdp(about) ? `${endpoint}/udp` : endpoint
+}
+
 /** @param about has `host` if a real server was asked directly: that does not show what clients get */
 export function describeServer(endpoint: string, about: About): Server {
   if (about.host === undefined)
-    return { name: endpoint, report: (rule, text, facts) => report(rule, text, { ...facts, about }) }
+    return {
+      name: nameVip(endpoint, about),
+      report: (rule, text, facts) => report(rule, text, { ...facts, about }),
+    }
   const port = parseEndpoint(endpoint)?.port
   return {
     name: hostAt(about.host, endpoint),

@@ -32,8 +32,8 @@ export const dnsRemedies = {
     confirm: [
       compareNameServers,
       {
-        run: 'check_vip_service --dns -H VIP -l ZONE -T SOA --realserver RIP -v',
-        text: 'It shows the serial of the zone on each real server. They must be equal.',
+        run: 'check_vip_service --dns -H VIP -l NAME -T SOA --realserver RIP -v',
+        text: 'Use the name of the zone. It shows its serial on each real server. They must be equal.',
       },
     ],
     fix: [

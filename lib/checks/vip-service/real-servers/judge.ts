@@ -142,7 +142,7 @@ function compare(
   const problem = verdicts.length === 1 ? cause.text : describeFailures(name, verdicts)
   const isPartly = verdicts.some(each => each.finding.state === 'OK')
   if (failing.length === 0) {
-    const actions = isPartly ? adviseEachServer(vip) : adviseWalk(name, vip)
+    const actions = isPartly ? adviseEachServer(vip) : adviseWalk(vip.endpoint, vip)
     return report('vip-failed', say`${problem}, but ${answers}`, { ...facts, actions })
   }
   const actions =
@@ -150,7 +150,7 @@ function compare(
       ? [checkService(failing, ' first')]
       : isPartly
         ? [checkService(failing, ' and its health check: the director still sends clients there')]
-        : adviseWalk(name, vip)
+        : adviseWalk(vip.endpoint, vip)
   const text = say`${problem}, and ${some} ${describeFailing(failing)}`
   return report('vip-failed', text, { ...facts, variant: 'real-servers', actions })
 }
@@ -173,8 +173,8 @@ function checkService(failing: readonly RealServerVerdict[], ending = ''): Actio
 }
 
 /** One of them answers at its own address, where health checks ask, but not at the VIP. */
-function adviseEachServer({ name, isUdp }: VipVerdict): Action[] {
-  const { host, port } = parseEndpoint(name) ?? { host: name }
+function adviseEachServer({ endpoint, isUdp }: VipVerdict): Action[] {
+  const { host, port } = parseEndpoint(endpoint) ?? { host: endpoint }
   return [
     look(
       'Run on each real server',

@@ -104,7 +104,7 @@ const toleratedShare: number = 0.1
 
 /** Replaces the verdict on several connections if it would hide what they have in common. */
 export function nameCommonCause(
-  { name, about }: VirtualService,
+  { name, endpoint, about }: VirtualService,
   connected: Finding,
   verdicts: readonly Verdict[],
 ): Finding {
@@ -112,7 +112,7 @@ export function nameCommonCause(
   const failed: Verdict[] = verdicts.filter(({ finding }) => hasFailed(finding))
   const { metrics, clients, values } = connected
   // The name of the VIP may be a host name.
-  const [host, port] = [about.vips?.[0] ?? name, parseEndpoint(name)?.port]
+  const [host, port] = [about.vips?.[0] ?? endpoint, parseEndpoint(endpoint)?.port]
   const asked: string = formatEndpoint(host, port)
   const share = (part: readonly Verdict[]): string => `${part.length} of ${verdicts.length}`
   if (hasFailed(connected)) {

@@ -23,7 +23,7 @@ export const udpRemedies = {
         text: 'With DR or TUN, let the service listen on the VIP and on the address of the real server, instead of 0.0.0.0 or ::. Otherwise the kernel chooses the source address. The setting is ip-address in NSD, interface in Unbound, and listen-on in BIND.',
       },
       {
-        run: 'check_lvs_realserver --vip VIP -p PORT/udp --method NAT --gateway DIRECTOR',
+        run: 'check_lvs_realserver --vip VIP -p PORT/udp --method NAT --gateway GATEWAY',
         text: 'With NAT, run this on the real server. Its answers must pass the director, which restores the VIP. For a client in the network of the real server, they do not.',
       },
       {

@@ -93,6 +93,8 @@ test('only the checks of a VIP use the address of the host', () => {
     'vip_ping_hostname',
     'vip_service_ip_address',
     'vip_service_tcp_hostname',
+    'vip_service_dns_hostname',
+    'vip_service_udp_hostname',
   ])
 })
 

@@ -12,15 +12,17 @@ import type { Metric } from '../../../../core/metric.ts'
 import type { Impact } from '../../../../core/rule.ts'
 import { severity, worst } from '../../../../core/state.ts'
 import { count, shorten } from '../../../../core/text.ts'
-import { formatSeconds, hasFailed, measureTime, type Verdict } from '../../connection/judge.ts'
+import { formatSeconds, hasFailed, isAboutUdp, measureTime, type Verdict } from '../../connection/judge.ts'
 import type { ServiceOptions } from '../../options.ts'
 import { report } from '../../rules.ts'
 import { countCertificates } from '../../tls/judge/certificate.ts'
 
 /** The service behind a VIP. */
 export interface VirtualService {
-  /** `192.0.2.10:80` */
+  /** `192.0.2.10:80`, `192.0.2.10:53/udp` */
   readonly name: string
+  /** `192.0.2.10:53` */
+  readonly endpoint: string
   readonly about: About
 }
 
@@ -62,7 +64,7 @@ function addReason(finding: Finding, symptom: string): Finding {
 /** Linux limits the rate of its ICMP errors, so a closed UDP port refuses only some datagrams. */
 export function isRefusedOverUdp(verdicts: readonly Verdict[]): boolean {
   const rules = verdicts.map(({ finding }) => finding.rule)
-  const isUdp = verdicts[0]?.finding.about?.services?.[0]?.startsWith('UDP ') === true
+  const isUdp = isAboutUdp(verdicts[0]?.finding.about)
   return isUdp && rules.includes('refused') && rules.every(rule => rule === 'refused' || rule === 'no-answer')
 }
 
