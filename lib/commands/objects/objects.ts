@@ -92,6 +92,8 @@ function validateOptions(format: Format, options: ObjectsOptions): void {
     throw new Refusal(`lvs-checks status would read the rules in ${siteFolder} as a site file`, [
       fix(`Use -o ${siteFolder}/prometheus`),
     ])
+  if (options.verify && format === 'grafana')
+    throw new Refusal('Grafana cannot verify a file: remove --verify')
   if (options.main !== undefined && isForMetrics(format))
     throw new Refusal(`--main is for Nagios and Icinga 2, not for ${format}`)
 }

@@ -3,6 +3,7 @@ import type { ClusterFacts, Report, VirtualService } from '../../../lib/cluster/
 import { summarizeFacts } from '../../../lib/cluster/gather/summarize.ts'
 import { measureCluster } from '../../../lib/cluster/measurements.ts'
 import { listIpvsSamples } from '../../../lib/cluster/metrics/ipvs.ts'
+import { readWallScene } from '../../lab/status/wall.ts'
 import { healthy, recorded } from '../support.ts'
 import { addMeasurements, measured, planned, renderMetrics, tookOver, unreadable } from './scenes.ts'
 
@@ -39,6 +40,16 @@ test('an older agent has roles and weights, but no series with made-up values', 
   expect(read(text, 'lvs_real_server_weight', 'host="d1"', '192.0.2.10:8080')).toEqual([3, 3])
   expect(read(text, 'lvs_cluster_redundancy_state')).toEqual([0])
   expect(text).not.toMatch(/^lvs_(?:\w+_(?:connections|priority|packets_total)|vrrp_(?:tracker|last)\w+)\{/m)
+})
+
+test('in the lab, the time of the last failover moves with each failover, and only then', () => {
+  const { healthy: start, serverDown, failedOver, back } = readWallScene()
+  const texts = [start, serverDown, failedOver, back].map(facts => renderMetrics(facts))
+  const list = (name: string) =>
+    texts.flatMap(text => read(text, `lvs_vrrp_${name}_timestamp_seconds`)[0] ?? [])
+  const [began = 0, same, first = 0, second = 0] = list('master_since')
+  expect([same, began < first, first < second]).toEqual([began, true, true])
+  expect(list('last_failover')).toEqual([first, second])
 })
 
 test('a failover that only the former MASTER reports has no exact time', () => {

@@ -247,6 +247,7 @@ const situations: Readonly<Record<string, Situation>> = {
     state: 'UNKNOWN',
     names: ['--textfile-folder'],
   },
+  'a verified dashboard': { call: 'grafana -o DIR/out --verify', state: 'UNKNOWN', names: ['--verify'] },
   'a main file for Grafana': { call: 'grafana --main x', state: 'UNKNOWN', names: ['--main'] },
 
   'an unknown format': { call: 'nagos DIR/lvs1.conf', state: 'UNKNOWN', names: ['nagos', 'nagios'] },

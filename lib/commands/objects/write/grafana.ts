@@ -100,18 +100,20 @@ function listOverview({ oldest }: Pace): Panel[] {
   const fresh = (expr: string): string => `(${expr}) and on () (${age} <= ${oldest})`
   const orElse = (expr: string, label: string, text: string, value: string): string =>
     `(${expr}) or on () label_replace(${value}, "${label}", "${text}", "", "")`
-  const stateOf = (question: Question): string => `max(${ofCluster(`lvs_cluster_${question}_state`)})`
-  const verdict = (question: Question, title: string, description: string): Panel => {
+  const judge = (question: Question): string => {
     const words = (isQualified: boolean): string =>
       `max by (verdict) (${ofCluster('lvs_cluster_verdict_info', `, question="${question}", qualified="${isQualified}"`)})`
-    const current = fresh(`${words(false)} * scalar(${stateOf(question)}) or ${words(true)} * ${remark}`)
-    return tile(
+    const state = `scalar(max(${ofCluster(`lvs_cluster_${question}_state`)}))`
+    return fresh(`${words(false)} * ${state} or ${words(true)} * ${remark}`)
+  }
+  const verdicts: Meanings = { ...states, [remark]: ['no alarm, no promise', 'blue'] }
+  const verdict = (question: Question, title: string, description: string): Panel =>
+    tile(
       { title, description, size: [9, 5] },
-      { '{{verdict}}': orElse(current, 'verdict', 'No current data', 'vector(3)') },
-      { meanings: { ...states, [remark]: ['not proven', 'blue'] } },
+      { '{{verdict}}': orElse(judge(question), 'verdict', 'No current data', 'vector(3)') },
+      { meanings: verdicts },
       'name',
     )
-  }
   const named = (name: string, text: string): string =>
     `label_replace(${ofCluster(name)}, "rule", "${text}", "error", "(.*)")`
   const causes = `max by (host, rule) (${[
@@ -160,8 +162,8 @@ function listOverview({ oldest }: Pace): Panel[] {
     ),
     timeline(
       { title: 'History', description: 'The two questions that alarm. A gap had no checks.', size: [15, 5] },
-      { Clients: fresh(stateOf('clients')), Reserve: fresh(stateOf('redundancy')) },
-      states,
+      { Clients: `max(${judge('clients')})`, Reserve: `max(${judge('redundancy')})` },
+      verdicts,
     ),
   ]
 }

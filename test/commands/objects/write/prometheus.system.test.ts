@@ -186,6 +186,11 @@ need('prometheus', 'exporter')('a Prometheus that scrapes node_exporter', () => 
     expect((await show('Causes', name))[0]).toEqual(cause)
   })
 
+  test('its history is not green while the pager promises nothing', async () => {
+    const reserve = listQueries('outage').find(({ legendFormat }) => legendFormat === 'Reserve')
+    expect((await query(reserve?.expr ?? ''))[0]?.value[1]).toBe('-1')
+  })
+
   test('the dashboard does not count the copies of connections on the standby', async () => {
     expect(await show('Established connections', 'healthy')).toContain('TCP 192.0.2.10:80 12')
   })
