@@ -129,6 +129,7 @@ export interface VirtualService {
   readonly request?: PageRequest
   /** What it asks instead. `one-way`: a datagram that needs no answer. */
   readonly question?: 'dns' | 'datagram' | 'one-way'
+  readonly sendsProxyHeader?: true
   /** Why it sends nothing to this UDP service. */
   readonly unasked?: WhyUnasked
 }

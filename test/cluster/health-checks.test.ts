@@ -11,7 +11,7 @@ import { addressOf, directors } from '../lab/network.ts'
 import { siteYaml } from '../lab/status/site.ts'
 import { planOf, siteOf, sourceOf } from '../support/plan.ts'
 import { judge } from '../support/scenario.ts'
-import { healthy, recorded, withReports } from './support.ts'
+import { healthy, recorded, reportOf, withReports } from './support.ts'
 
 const same: Change = text => text
 
@@ -141,4 +141,44 @@ test('advice about shares is a remark, but not for a standby or during maintenan
   expect(remarksOf(withReports(healthy, on('d1')))).toHaveLength(1)
   expect(remarksOf(withReports(healthy, on('d2')))).toEqual([])
   expect(remarksOf({ ...withReports(healthy, on('d1')), planned: ['192.0.2.12'] })).toEqual([])
+})
+
+describe('a UDP service', () => {
+  const asked = { host: '192.0.2.10', check: 'check_vip_service', port: 53 }
+  const overUdp = (report: Report): Report => ({ ...report, protocol: 'UDP' })
+  const site: Change = text => text.replace('{ check: none }', '{ check: dns }')
+  const about = { realServers: ['192.0.2.22'] }
+  const failing = (rule: string, reason: string): Report =>
+    overUdp(reportOf(asked, rule, 'it fails', { about, clients: 'some fail', values: { reason } }))
+
+  test('a TCP_CHECK is blind to its silence', () => {
+    const config: Change = text => text.replaceAll(/UDP_CHECK \{[^}]*/g, 'TCP_CHECK {\n')
+    const facts = configure(withReports(healthy, failing('vip-failed', 'no-answer')), { config, site })
+    expect(read(facts)).toMatch(/53\/udp is blind to this: it uses TCP instead of UDP.*a DNS_CHECK/s)
+  })
+
+  test('a wrong source is a fault of its own, and its hint fits the forwarding method', () => {
+    const other = reportOf({ host: 'r2', check: 'check_lvs_realserver' }, 'service-down', 'another fault')
+    const facts = withReports(healthy, failing('wrong-source', 'wrong-source'), other)
+    const nat: Change = text => text.replace(/DR(?=\s+protocol UDP)/, 'NAT')
+    const [direct, translated] = [same, nat].map(config =>
+      diagnose(configure(facts, { config, site })).causes.find(({ cause }) => cause.rule === 'wrong-source'),
+    )
+    expect(direct?.sentence).toBe('it fails')
+    expect(direct?.steps).toMatchObject([
+      { label: 'fix it on r2', text: expect.stringContaining('listen on') },
+    ])
+    expect(translated?.steps).toMatchObject([{ text: expect.stringContaining('default gateway') }])
+  })
+
+  test('silence after a datagram that needs no answer does not count as a running service', () => {
+    const sentenceWith = (value: number | undefined): string => {
+      const metrics = [{ label: 'time', value, unit: 's' } as const]
+      const report = overUdp({ ...asked, target: '', state: 'OK', problems: [], metrics })
+      return diagnose(withReports(healthy, report)).sentence
+    }
+    const [running] = /\d+ services run/.exec(diagnose(healthy).sentence) ?? []
+    expect(sentenceWith(undefined)).toMatch(new RegExp(`${running}.*Nothing confirms 192.0.2.10:53/udp`))
+    expect(sentenceWith(0.01)).not.toMatch(new RegExp(`${running}|53/udp`))
+  })
 })

@@ -3,7 +3,15 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { renderFiles } from '../../lib/commands/objects/write/render.ts'
 import { builtChecks } from '../daemons/nagios.ts'
 import { startNrpe } from '../daemons/nrpe.ts'
-import { addressOf, type Director, directors, keepalivedFile, shopText, vip } from '../lab/pairs/configs.ts'
+import {
+  addressOf,
+  type Director,
+  directors,
+  keepalivedFile,
+  shopText,
+  siteFile,
+  vip,
+} from '../lab/pairs/configs.ts'
 import { Pair, pairNeeds } from '../lab/pairs/pair.ts'
 import { hosts } from '../support/lan.ts'
 import { need } from '../support/need.ts'
@@ -32,7 +40,7 @@ need(
       })
     ).stdout
   const askByNrpe = (): Promise<string> => ask('m', '--site', '/run/nrpe.yaml')
-  const edit = async (director: Director, from: string, to: string): Promise<void> => {
+  const edit = async (director: Director, from: string | RegExp, to: string): Promise<void> => {
     pair.editProxy(director, from, to)
     await pair.service(director, 'restart')
   }
@@ -65,6 +73,21 @@ need(
     expect(whole).toMatch(/^shop is OK: d1 holds 1 VIP, and 1 service runs\n/)
     expect(bare).toMatch(/^lvs is OK: .*, but no service was checked\n[\s\S]*"192.0.2.10:80"/)
     expect(own).toMatch(/^d2 is OK: it is BACKUP, but no service was checked\n[\s\S]*--local-service/)
+  }, 90_000)
+
+  test('a proxy that demands the PROXY protocol raises no alarm if the site file names it', async () => {
+    const editBoth = (from: string | RegExp, to: string) =>
+      Promise.all(directors.map(each => edit(each, from, to)))
+    const withHeader = siteFile(pair.design).replaceAll(
+      'options: {',
+      'options: { proxy-protocol: 2, http-version: 1.0,',
+    )
+    writeFileSync(pair.hosts.m.path('/run/proxy.yaml'), withHeader)
+    await editBoth(/(?<=bind .*)$/gm, ' accept-proxy')
+    const [named, unnamed] = await Promise.all([ask('m', '--site', '/run/proxy.yaml'), askByNrpe()])
+    await editBoth(' accept-proxy', '')
+    expect(named).toMatch(/^shop is OK: d1 holds 1 VIP, and 2 services run\n/)
+    expect(unnamed).toMatch(/^shop is CRITICAL: .*\nor: If its clients send the PROXY protocol/s)
   }, 90_000)
 
   test('behind that firewall, the agent finds the error of the standby', async () => {

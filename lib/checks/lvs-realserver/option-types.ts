@@ -26,15 +26,17 @@ export const servicePort: Kind<ServicePort> = {
   },
 }
 
-/** `192.0.2.10:80`, `[2001:db8::10]:443`. */
-export const vipWithPort: Kind<{ readonly vip: string; readonly port: number }> = {
+/** `192.0.2.10:80`, `[2001:db8::10]:443`, `192.0.2.10:53/udp`. */
+export const vipWithPort: Kind<ServicePort & { readonly vip: string }> = {
   placeholder: 'VIP:PORT',
-  expected: 'an address with a TCP port such as 192.0.2.10:80 or [2001:db8::10]:443',
+  expected: 'an address with a port such as 192.0.2.10:80, [2001:db8::10]:443 or 192.0.2.10:53/udp',
   example: '192.0.2.10:80',
   parse: text => {
-    const { host = '', port } = parseEndpoint(text) ?? {}
+    const { host = '', port } = parseEndpoint(text.replace(/\/udp$/, '')) ?? {}
     const vip = parseAddress(host)?.text
-    return vip === undefined || !port ? undefined : { vip, port }
+    return vip === undefined || !port
+      ? undefined
+      : { vip, port, protocol: text.endsWith('/udp') ? 'UDP' : 'TCP' }
   },
 }
 

@@ -37,7 +37,7 @@ const localOptions = {
     section: here,
   }),
   'local-service': many(vipWithPort, {
-    help: 'On a director: a service that it serves itself, for example with HAProxy. Without the VIP, a problem is a WARNING. --config names its own keepalived.conf.',
+    help: 'On a director: a service that it serves itself, for example with HAProxy. Add /udp for UDP. Without the VIP, a problem is a WARNING. --config names its own keepalived.conf.',
     section: here,
     since: '0.7.0',
   }),

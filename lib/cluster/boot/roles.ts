@@ -3,6 +3,7 @@ import { listExpected } from '../../checks/lvs-realserver/expected/gather.ts'
 import type { Target } from '../../checks/lvs-realserver/facts.ts'
 import { realServerOptions } from '../../checks/lvs-realserver/options.ts'
 import { fix } from '../../core/action.ts'
+import type { Protocol } from '../../core/service.ts'
 import { splitWords } from '../../core/shell-word.ts'
 import { type Line, listLines } from '../../parsers/host/boot/script.ts'
 import type { Interface } from '../../parsers/host/interface.ts'
@@ -27,7 +28,7 @@ export interface Roles {
   /** Behind NAT: the addresses to which its default route may lead. */
   readonly gateways: readonly string[]
   /** The services that a director serves itself. */
-  readonly local: readonly { readonly vip: string; readonly port: number }[]
+  readonly local: readonly { readonly vip: string; readonly protocol: Protocol; readonly port: number }[]
   /** From --vip-script. */
   readonly scripts: readonly string[]
 }

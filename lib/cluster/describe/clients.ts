@@ -31,10 +31,13 @@ function describeEffect({ statement: { rule, clients, values }, isSeen }: Harm):
     case 'certificate-untrusted':
       return `${who} reject the certificate of`
     case 'status':
+    case 'dns-error':
       return `${who} get errors from`
     case 'no-answer':
     case 'refused':
     case 'unreachable':
+    case 'wrong-source':
+    case 'dns-truncated':
     case 'broken-off':
       return `${who} get no answer from`
     default:

@@ -61,6 +61,12 @@ const kinds: readonly Kind[] = [
     isHeadline: true,
   },
   {
+    is: has('wrong-source'),
+    say: all =>
+      `${sayOf(listServers(all), 'answers', 'answer')} clients of ${listServices(all)} from a wrong address`,
+    isHeadline: true,
+  },
+  {
     is: ({ shows, clients }) => shows === 'service' && clients === 'all fail',
     say: all => sayOfServices(all, 'fails', 'fail'),
     isHeadline: true,

@@ -1,5 +1,6 @@
 import { fix } from '../../core/action.ts'
 import { joinWords, withVerb } from '../../core/text.ts'
+import { keyForClients } from '../address-index.ts'
 import type { CheckGap, Disagreement } from '../diagnose/health-checks.ts'
 import { nameService } from './consequences.ts'
 import { makeStep, type NextStep } from './steps.ts'
@@ -24,6 +25,10 @@ function describeGap(gap: CheckGap): string {
       return 'only opens a connection (TCP_CHECK)'
     case 'content':
       return 'only looks at the status'
+    case 'records':
+      return 'does not compare the records (DNS_CHECK)'
+    case 'protocol':
+      return `uses ${gap.check} instead of ${gap.client}`
     case 'source address':
       return 'comes from another source address'
     case 'address':
@@ -58,6 +63,9 @@ export function adviseHealthCheck(disagreement: Disagreement): NextStep {
 function describeBetter({ kind, service, gaps: [gap], isContent }: Disagreement): string {
   const { request } = service
   if (gap?.of === 'timeout') return `a connect_timeout above ${gap.client}`
+  if (service.question === 'dns' && isContent) return 'a MISC_CHECK that compares the records'
+  if (keyForClients(service).startsWith('UDP '))
+    return `${service.question === 'dns' ? 'a DNS_CHECK' : 'a UDP_CHECK with require_reply'} for the port of the service`
   if (request === undefined)
     return gap?.of === 'connection only'
       ? 'a MISC_CHECK that tests the answer of the service'

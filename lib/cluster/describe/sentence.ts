@@ -65,7 +65,12 @@ export function describeIncident(
 /** The cause of an incident, for a reader who has just been told what clients get. */
 export function describeCauseAlone(incident: Explained, graph: Graph): string {
   const { cause, hurting } = incident
-  if (cause.place === 'service' && hurting.includes(cause) && cause.values.symptom)
+  if (
+    cause.place === 'service' &&
+    hurting.includes(cause) &&
+    cause.values.symptom &&
+    cause.rule !== 'wrong-source'
+  )
     return describeSymptom(incident, graph) + describeStay(incident.stay)
   const text = describeBriefly(incident) ?? describeCause(incident, graph, true)
   return (isGuess(incident) ? `A possible cause: ${text}` : text) + describeStay(incident.stay)

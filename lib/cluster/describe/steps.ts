@@ -1,11 +1,13 @@
-import { type Action, look, spellAction } from '../../core/action.ts'
-import { formatEndpoint } from '../../core/endpoint.ts'
+import { type Action, fix, look, spellAction } from '../../core/action.ts'
+import { shortenKey } from '../../core/service.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { joinWords } from '../../core/text.ts'
 import { compareFiles } from '../../parsers/log/rejection-troubles.ts'
+import { keyForClients } from '../address-index.ts'
 import type { Graph } from '../diagnose/graph.ts'
 import { type Incident, isUnexplained } from '../diagnose/incidents.ts'
 import { hostsOf, type Statement } from '../diagnose/statements.ts'
+import type { VirtualService } from '../facts.ts'
 
 /** An action, for a reader who does not know where the check ran. */
 export interface NextStep extends Pick<Action, 'kind' | 'command'> {
@@ -21,7 +23,10 @@ export function listSteps(incident: Incident, graph: Graph): NextStep[] {
   const { cause, alike, consequences, uncertain } = incident
   const { isOneHost } = graph.layout
   const lacksHint = cause.shows === 'content' && cause.actions.length === 0
-  if ((isUnexplained(cause) || lacksHint) && !isOneHost) return listPlacesToLook(alike, graph)
+  if ((isUnexplained(cause) || lacksHint) && !isOneHost)
+    return [...listPlacesToLook(alike, graph), ...adviseOnProxy(cause)]
+  const ofSource = cause.rule === 'wrong-source' ? adviseOnSource(cause, graph) : undefined
+  if (ofSource !== undefined) return [ofSource]
   // A command for one host may be wrong for another one.
   const commandsOf = ({ actions }: Statement) => actions.map(({ command }) => command).join()
   const hosts = hostsOf(alike.filter(each => commandsOf(each) === commandsOf(cause)))
@@ -64,6 +69,39 @@ function isOnItsHost({ place, host, peer, about, check }: Statement, { index }: 
   return !isOutside && !index.isVip(host) && peer === undefined && about.host === undefined
 }
 
+/** The check itself does not know the forwarding method. undefined if only the port of the answer is wrong. */
+function adviseOnSource(cause: Statement, { index, layout }: Graph): NextStep | undefined {
+  const { host: vip, servers, services: [service] = new Set<VirtualService>() } = cause
+  if (servers === undefined || service === undefined) return undefined
+  const hosts = [...servers].map(
+    each => layout.directors.find(({ addresses }) => addresses.includes(each))?.name ?? each,
+  )
+  const isNat = service.servers.some(
+    ({ address, method }) => method === 'NAT' && servers.has(index.nameOf(address)),
+  )
+  const text: string = isNat
+    ? 'With NAT, the answers must pass the director. Use it as the default gateway'
+    : `Let the service listen on ${vip} and on its own address, instead of all addresses`
+  return makeStep(`fix it on ${joinWords(hosts, 3)}`, fix(text), true)
+}
+
+/** A server closes each connection without the header that it expects. keepalived cannot send that either. */
+function adviseOnProxy({
+  clients,
+  rule,
+  values,
+  services: [service] = new Set<VirtualService>(),
+}: Statement): NextStep[] {
+  if (service === undefined || service.sendsProxyHeader || service.question !== undefined) return []
+  const asksForPage = service.servers.some(({ port, checks = [] }) =>
+    checks.some(check => check.page !== undefined && (check.port || port) === port),
+  )
+  if (asksForPage || clients !== 'all fail' || (values.reason ?? rule) !== 'broken-off') return []
+  const text: string =
+    'If its clients send the PROXY protocol, add proxy-protocol: 1 to its options in the site file'
+  return [makeStep('or', fix(text), false)]
+}
+
 /** Ping has no hint if a host is behind a router. */
 function adviseSilent({ place, rule, host }: Statement, { layout }: Graph): Action[] {
   if (place !== 'real server' || (rule !== 'no-reply' && rule !== 'unreachable')) return []
@@ -92,14 +130,14 @@ function listPlacesToLook(failing: readonly Statement[], graph: Graph, first = '
       : [
           [
             on(serving),
-            isLocal ? `ss -lntp sport = :${service.port}` : 'ss -lntp',
+            isLocal ? `${listSockets(service)} sport = :${service.port}` : listSockets(service),
             'Find the program, and read its log',
           ],
         ]
   // The packets of a wrong answer have made their way.
   if (failing[0]?.shows === 'content' && program.length > 0) return makeSteps(program, first)
   const examine = isLocal
-    ? `lvs-checks check_lvs_realserver --local-service ${quoteWord(formatEndpoint(vip, service.port))} --firewall`
+    ? `lvs-checks check_lvs_realserver --local-service ${quoteWord(shortenKey(service.key))} --firewall`
     : 'lvs-checks status'
   const unseen = [directors, servers]
     .map(hosts => hosts.filter(name => unexamined.has(name)))
@@ -113,6 +151,11 @@ function listPlacesToLook(failing: readonly Statement[], graph: Graph, first = '
   // A refusal is an answer too, but with IPVS it may come from the director or from a real server.
   const isRefusedHere = isLocal && failing[0]?.values.reason === 'refused'
   return makeSteps([...unseen, ...(isRefusedHere ? [...program, watch] : [watch, ...program])], first)
+}
+
+/** The command that shows which programs listen, for the protocol of a service. */
+export function listSockets(service: VirtualService): string {
+  return keyForClients(service).startsWith('UDP ') ? 'ss -lnup' : 'ss -lntp'
 }
 
 function makeSteps(places: readonly Place[], first: string): NextStep[] {

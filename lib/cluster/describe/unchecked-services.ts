@@ -1,9 +1,13 @@
 /** Sentences for a run that knows VIPs, but no service behind them. */
+
 import { formatEndpoint } from '../../core/endpoint.ts'
+import { shortenKey } from '../../core/service.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { joinWords, plural, withVerb } from '../../core/text.ts'
 import type { Graph } from '../diagnose/graph.ts'
 import type { ClusterFacts } from '../facts.ts'
+import { suggestQuestion, whyUnasked } from '../plan/questions.ts'
+import { nameService } from './consequences.ts'
 
 function lacksServices({ layout, reports, isOnlyConfiguration }: ClusterFacts): boolean {
   return (
@@ -20,7 +24,7 @@ export function describeLack(facts: ClusterFacts): string | undefined {
   if (!lacksServices(facts)) return undefined
   const seen = facts.views
     .flatMap(({ services = [] }) => services)
-    .flatMap(({ key, socket }) => (socket === 'open' || socket === 'VIP only' ? key.replace('TCP ', '') : []))
+    .flatMap(({ key, socket }) => (socket === 'open' || socket === 'VIP only' ? shortenKey(key) : []))
   if (seen.length === 0) return ', but no service was checked'
   return `, and ${withVerb([...new Set(seen)], 'is', 'are', 3)} open, but no request was sent`
 }
@@ -56,4 +60,16 @@ export function adviseOnServices(facts: ClusterFacts, { holders }: Graph): strin
         ]),
     `to check a service, name it in a site file: services: { "${example}": {} }. lvs-checks init writes such a file`,
   ]
+}
+
+/** One sentence for each reason why UDP services got no request, with the way out. */
+export function describeUnasked({ layout, isOnlyConfiguration }: ClusterFacts): string[] {
+  if (isOnlyConfiguration) return []
+  return [...Map.groupBy(layout.services, ({ unasked }) => unasked)].flatMap(([why, own]) => {
+    if (why === undefined) return []
+    const names: string[] = own.map(nameService)
+    const remedy: string = why === 'older agent' ? 'Update the package there, or name' : 'Name'
+    const example: string = `services: { ${suggestQuestion(names[0] ?? '')} }`
+    return `not checked: ${joinWords(names, 3)}, because ${whyUnasked[why]}. ${remedy} a question in the site file: ${example}`
+  })
 }

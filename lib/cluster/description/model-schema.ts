@@ -86,6 +86,15 @@ const target = z.discriminatedUnion('kind', [
 ])
 
 const server = z.object({ family, address, port: port.optional(), method, mark })
+const publicQuestion = z.discriminatedUnion('kind', [
+  z.object({ kind: z.literal('dns'), type: z.string().regex(/^[A-Z\d]{1,10}$/), name: word }),
+  z.object({
+    kind: z.literal('udp'),
+    payload: word.regex(/^(?:[\da-f]{2})+$/),
+    reply: z.object({ bytes: word.regex(/^(?:[\da-fx]{2})*$/), min: amount, max: amount }).optional(),
+  }),
+  z.object({ kind: z.literal('secret') }),
+])
 const checker = z.object({
   type: word,
   mark,
@@ -96,6 +105,8 @@ const checker = z.object({
   virtualHost: word.optional(),
   pageCount: amount.optional(),
   comparesPage: z.boolean().optional(),
+  // A later agent may know other kinds.
+  publicQuestion: publicQuestion.optional().catch(undefined),
 })
 
 const virtualServer = z.object({

@@ -1,9 +1,10 @@
 import type { Checker, Model, VrrpInstance } from '../../parsers/keepalived/model.ts'
+import { findPublicQuestion } from './public-question.ts'
 
 /** An advert contains this many characters of auth_pass. */
 export const passwordLength = 8
 
-/** Replaces passwords and keys by checksums. Removes all that may contain one: scripts, queries, and the requests of health checks. */
+/** Replaces passwords and keys by checksums. Removes all that may contain one: scripts, queries, and most payloads of health checks. */
 export function withoutSecrets(model: Model): Model {
   return {
     global: model.global,
@@ -39,8 +40,10 @@ function hideInInstance({ authentication, hmac, hmacSecrets, ...instance }: Vrrp
 /** A path ends with `?` if a part was cut off, so that the monitoring host knows it. People also put headers into both values. */
 export function hideInChecker({ subject, virtualHost, question, ...checker }: Checker): Checker {
   const isPath = /^(?:HTTP|SSL)_GET$/.test(checker.type) && subject?.startsWith('/')
+  const publicQuestion = findPublicQuestion(question)
   return {
     ...checker,
+    ...(publicQuestion && { publicQuestion }),
     ...(question?.kind === 'http' && {
       pageCount: question.pages.length,
       comparesPage: question.pages.some(({ digest, hasRegex }) => digest !== undefined || hasRegex === true),

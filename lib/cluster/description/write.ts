@@ -15,7 +15,9 @@ const sent: ReadonlySet<string> = new Set(
   activeKey mode antiReplay hmacSecrets nopreempt unicastSource unicastPeers multicastGroup useVmac ownInterface vips family
   address prefix device excluded trackScripts isReversed trackInterfaces causesFault members targets kind first last fwmark
   protocol scheduler flags method onePacket persistence timeout granularity engine quorum hysteresis haSuspend sorryServer
-  realServers weight checkers subject virtualHost pageCount comparesPage`.split(/\s+/),
+  realServers weight checkers subject virtualHost pageCount comparesPage publicQuestion payload reply min max`.split(
+    /\s+/,
+  ),
 )
 
 /** A health check or a real server often has these values of its enclosing block. */

@@ -11,7 +11,7 @@ import { describeIncident } from '../describe/sentence.ts'
 import { describeShares } from '../describe/shares.ts'
 import { adviseStay } from '../describe/stay.ts'
 import { listSteps, type NextStep } from '../describe/steps.ts'
-import { adviseOnServices, describeLack } from '../describe/unchecked-services.ts'
+import { adviseOnServices, describeLack, describeUnasked } from '../describe/unchecked-services.ts'
 import { describeVacancy } from '../describe/vacancy.ts'
 import type { ClusterFacts } from '../facts.ts'
 import { isUnconfirmed } from './clients.ts'
@@ -97,6 +97,7 @@ export function diagnose(gathered: ClusterFacts, states: ReadonlyMap<string, Sta
       ...describeUntested(facts, graph),
       ...describeShares(facts, graph),
       ...adviseOnServices(facts, graph),
+      ...describeUnasked(facts),
       ...describeSkipped(facts),
       ...describeOrigins(facts.origins),
       ...describeUnreadFilters(facts),

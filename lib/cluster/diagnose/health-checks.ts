@@ -1,4 +1,5 @@
 import { formatEndpoint } from '../../core/endpoint.ts'
+import { keyForClients } from '../address-index.ts'
 import type { ClusterFacts, HealthCheck, PageRequest, Report, Server, VirtualService } from '../facts.ts'
 import type { Graph } from './graph.ts'
 import type { Incident } from './incidents.ts'
@@ -6,8 +7,12 @@ import { doClientsNotice, type Statement } from './statements.ts'
 
 /** In what a health check differs from the request of a client. */
 export type CheckGap =
-  | { readonly of: 'no check' | 'ping' | 'connection only' | 'content' | 'source address' }
-  | { readonly of: 'address' | 'port' | 'path' | 'timeout'; readonly check: string; readonly client: string }
+  | { readonly of: 'no check' | 'ping' | 'connection only' | 'content' | 'records' | 'source address' }
+  | {
+      readonly of: 'address' | 'protocol' | 'port' | 'path' | 'timeout'
+      readonly check: string
+      readonly client: string
+    }
   | { readonly of: 'Host name'; readonly check: string | undefined; readonly client: string | undefined }
   | { readonly of: 'TLS'; readonly isUsed: boolean }
 
@@ -43,8 +48,8 @@ export function findDisagreement(
 }
 
 /** With these reasons, the real server has accepted the connection. */
-const contentReasons = ['content', 'size', 'document-age']
-const answerReasons = [...contentReasons, 'status', 'redirect', 'malformed', 'broken-off']
+const contentReasons = ['content', 'size', 'document-age', 'dns-answer']
+const answerReasons = [...contentReasons, 'status', 'redirect', 'malformed', 'broken-off', 'dns-error']
 
 /** keepalived may not have noticed the failure yet. So a health check is only blind if it does not ask what has failed. */
 function findBlind(
@@ -57,7 +62,8 @@ function findBlind(
   const [holder, ...others] = holders.of(symptom.host)
   const reason = String(symptom.values.reason)
   if (service === undefined || holder === undefined || others.length > 0) return undefined
-  if (reason === 'slow' || reason.startsWith('certificate')) return undefined
+  // No health check asks at the VIP, so none could see the wrong source of an answer.
+  if (reason === 'slow' || reason === 'wrong-source' || reason.startsWith('certificate')) return undefined
   const isAnswer = answerReasons.includes(reason)
   const isProgram = cause.place === 'real server' && cause.breaks?.includes('program') === true
   const named = symptom.servers ?? (isProgram ? cause.servers : undefined)
@@ -95,9 +101,10 @@ function findBlindSpot(
   if (checks.some(({ address }) => address === undefined)) return undefined
   const near = checks.filter(check => comparePlace(check, server, service).length === 0)
   if (near.length === 0) return checks.flatMap(check => comparePlace(check, server, service))[0]
-  if (!isConnected) return undefined
+  if (!isConnected) return compareProtocols(near, service)
   const [check, ...others] = near.filter(({ type }) => type !== 'TCP_CHECK')
   if (check === undefined) return { of: 'connection only' }
+  if (others.length === 0 && check.type === 'DNS_CHECK' && isContent) return { of: 'records' }
   if (others.length > 0 || check.page === undefined || service.request === undefined) return undefined
   const [gap] = comparePages(check.page, service.request)
   return gap ?? (isContent && check.comparesPage === false ? { of: 'content' } : undefined)
@@ -156,6 +163,8 @@ function listGaps(
   const failure = String(values.failure)
   const place = comparePlace(check, server, service)
   if (place.length > 0) return place
+  // An answer over one protocol does not refute a failure of the other one.
+  if (compareProtocols([check], service) !== undefined) return []
   if (unconnected.includes(failure)) return [{ of: 'source address' }]
   // A connection alone does not refute a wrong answer.
   if (check.page === undefined || service.request === undefined) return []
@@ -177,6 +186,13 @@ function comparePlace(check: HealthCheck, server: Server, service: VirtualServic
     return [{ of: 'address', check: check.address ?? '', client: server.address }]
   if (check.type === 'PING_CHECK') return [{ of: 'ping' }]
   return !check.port || check.port === port ? [] : [{ of: 'port', check: `${check.port}`, client: `${port}` }]
+}
+
+/** A name server may fail over UDP, but accept connections. */
+function compareProtocols(checks: readonly HealthCheck[], service: VirtualService): CheckGap | undefined {
+  const [client, other] = keyForClients(service).startsWith('UDP ') ? ['UDP', 'TCP'] : ['TCP', 'UDP']
+  const isSame = ({ type }: HealthCheck) => /^(?:DNS|UDP)_CHECK$/.test(type) === (client === 'UDP')
+  return checks.some(isSame) ? undefined : { of: 'protocol', check: other, client }
 }
 
 function comparePages(check: PageRequest, client: PageRequest): CheckGap[] {

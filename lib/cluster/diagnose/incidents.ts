@@ -118,7 +118,7 @@ function keyOf(statement: Statement): string {
   // The rule only tells who has the VIP afterwards.
   if (shows === 'tracker' && trackers !== undefined) return `${shows} ${[...trackers].toSorted().join()}`
   const about = [...servers].toSorted().join()
-  if (shows === 'service')
+  if (shows === 'service' && rule !== 'wrong-source')
     return `${place} ${about === '' || isOutage(statement) ? (values.reason ?? rule) : about}`
   // Two errors of a kind in one file are two places to correct, but one piece of work.
   return check === 'check_keepalived_config' ? rule : `${place} ${rule} ${variant} ${about}`
@@ -164,6 +164,7 @@ export function isGuess({ hurting, uncertain }: Incident): boolean {
 }
 
 /** True if the checks only know what clients get, but not why. */
-export function isUnexplained({ shows, variant, state }: Statement): boolean {
+export function isUnexplained({ rule, shows, variant, state }: Statement): boolean {
+  if (rule === 'wrong-source') return false
   return state !== 'UNKNOWN' && ((shows === 'service' && variant === undefined) || shows === 'VIP')
 }

@@ -70,10 +70,16 @@ export function linkCauses(statements: readonly Statement[], graph: Graph): Map<
         ...named.flatMap(cause => linkByName(cause, symptom, subjects) ?? []),
         ...findMisreadings(symptom, share).flatMap(cause => linkMisreading(cause, symptom) ?? []),
       ]
-      return { links, servers: listNeeded(symptom, subjects, graph) }
+      const fitting = symptom.rule === 'wrong-source' ? links.filter(skipsDirector) : links
+      return { links: fitting, servers: listNeeded(symptom, subjects, graph) }
     })
   }
   return new Map(statements.map(each => [each, findGaps(each)]))
+}
+
+/** The server has answered, so only a way back that skips the director explains a wrong source address. */
+function skipsDirector({ cause: { breaks = [] } }: Link): boolean {
+  return breaks.includes('gateway')
 }
 
 /** The parts on which a problem lies. */

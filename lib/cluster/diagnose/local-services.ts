@@ -5,8 +5,10 @@ import type { RuleId } from '../../core/rule.ts'
 import type { State } from '../../core/state.ts'
 import { nameService } from '../describe/consequences.ts'
 import { compareDirectors } from '../describe/local-services.ts'
+import { listSockets } from '../describe/steps.ts'
 import type { ClusterFacts, VirtualService } from '../facts.ts'
 import { clusterRules } from '../rules.ts'
+import { isUnconfirmed } from './clients.ts'
 import type { Graph } from './graph.ts'
 import { findStandbyAnswer } from './standby-answers.ts'
 import type { Statement } from './statements.ts'
@@ -50,7 +52,7 @@ function dropRefuted(statements: readonly Statement[], facts: ClusterFacts, { in
   const accepting = new Set(
     facts.reports.flatMap(report => {
       const isAsked = report.check === 'check_vip_service' && report.state !== 'UNKNOWN'
-      const service = isAsked ? index.serviceOf(report) : undefined
+      const service = isAsked && !isUnconfirmed(report) ? index.serviceOf(report) : undefined
       const fails = statements.some(
         each => each.shows === 'service' && service && each.services?.has(service),
       )
@@ -59,7 +61,7 @@ function dropRefuted(statements: readonly Statement[], facts: ClusterFacts, { in
   )
   const concernsOnly = ({ services }: Statement, test: (service: VirtualService) => boolean): boolean =>
     services !== undefined && services.size > 0 && services.values().every(test)
-  const isUnconfirmed = ({ vips = new Set() }: Statement): boolean =>
+  const lacksWitness = ({ vips = new Set() }: Statement): boolean =>
     facts.reports.every(
       each => each.check !== 'check_vip_service' || !vips.has(index.serviceOf(each)?.vip ?? ''),
     ) && statements.every(each => !ofPing.includes(each.rule) || each.vips?.isDisjointFrom(vips) === true)
@@ -67,7 +69,7 @@ function dropRefuted(statements: readonly Statement[], facts: ClusterFacts, { in
     each =>
       each.values.role === 'holder' &&
       (isGuess(each) || ofSocket.includes(each.rule)) &&
-      (concernsOnly(each, service => accepting.has(service)) || (isGuess(each) && isUnconfirmed(each))),
+      (concernsOnly(each, service => accepting.has(service)) || (isGuess(each) && lacksWitness(each))),
   )
   const hidden = new Set(
     facts.views.flatMap(({ services = [] }) =>
@@ -103,7 +105,7 @@ function reportStandbys(
     const name = nameService(service)
     const action = look(
       `On ${host}, find the program. Read its log, and compare its settings with those on ${graph.holders.of(vip)[0]}`,
-      `sudo ss -lntp sport = :${port}`,
+      `sudo ${listSockets(service)} sport = :${port}`,
     )
     return [
       {
@@ -150,7 +152,7 @@ function linkTrackers(statement: Statement, all: readonly Statement[]): Statemen
 function linkPing(statement: Statement): Statement {
   const { rule, values, explains = [] } = statement
   const isGeneral =
-    rule === 'firewall-refuses' ? !/tcp|port/.test(`${values.filterRule}`) : ofWay.includes(rule)
+    rule === 'firewall-refuses' ? !/tcp|udp|port/.test(`${values.filterRule}`) : ofWay.includes(rule)
   if (values.role !== 'holder' || !isGeneral) return statement
   return { ...statement, explains: [...explains, ...ofPing] }
 }

@@ -1,6 +1,5 @@
 import { resolve } from 'node:path'
 import { elsewhere, fix, type Hint, orElse } from '../../core/action.ts'
-import { formatEndpoint } from '../../core/endpoint.ts'
 import { type Finding, override } from '../../core/finding.ts'
 import { say, thisHost } from '../../core/phrase.ts'
 import { quoteWord } from '../../core/shell-word.ts'
@@ -13,6 +12,7 @@ import { type Director, type DirectorSource, hasOnlyCopies, nameDirectors } from
 import { compareGenerated, type Generated } from '../plan/monitored.ts'
 import type { Plan } from '../plan/plan.ts'
 import { findOutdated } from '../plan/read-copy.ts'
+import { formatSiteKey } from '../plan/service-key.ts'
 import type { Site } from '../plan/site.ts'
 import { report } from '../rules.ts'
 import type { Asking } from './agents.ts'
@@ -144,7 +144,7 @@ function reportSite({ mismatches }: Plan): Finding | undefined {
   const lost = mismatches.flatMap(each => each.lost ?? [])
   if (lost.length > 0) {
     const vips = [...new Set(lost.map(({ host }) => host))]
-    const services = lost.flatMap(({ host, port }) => (port === undefined ? [] : formatEndpoint(host, port)))
+    const services = lost.flatMap(each => (each.port === undefined ? [] : formatSiteKey(each)))
     const names = [
       ...services,
       ...vips.filter(vip => lost.every(({ host, port }) => host !== vip || port === undefined)),

@@ -60,9 +60,11 @@ async function askUntilSure(
 /** A firewall may open the port only for the VIP. That must not use up the time of a healthy run. */
 async function giveUpIfFiltered(
   running: Promise<Checked>,
-  { address: host, port }: DirectRequest,
+  { key, address: host, port }: DirectRequest,
   { probes, deadline }: Asking,
 ): Promise<Checked | undefined> {
+  // UDP has no connection that could show an open port.
+  if (key.startsWith('UDP ')) return waitAtMost(connectSeconds * 1000, running)
   if ((await waitAtMost(usualMs, running)) !== undefined) return running
   const reply = await probes.tcp({ target: { host, port } }, withinSeconds(connectSeconds, deadline))
   return reply.ok ? running : undefined

@@ -37,10 +37,11 @@ export function matchInterrupted(heard: readonly Heard[]): (result: Heard) => bo
     vips.size > 0 || mayBeStarting(heard) || heard.some(({ view }) => view !== undefined && isTorn(view))
   const held = listServices(heard).filter(({ isHeld }) => isHeld)
   // The service may have started on a new MASTER between the connection and the look of its agent.
-  const isOutdated = ({ host, port, problems }: Report): boolean =>
+  const isOutdated = ({ host, port, protocol, problems }: Report): boolean =>
     problems.some(({ rule }) => rule === 'refused' || rule === 'broken-off') &&
     held.some(
-      ({ key, socket }) => key === `TCP ${formatEndpoint(host, port)}` && (hasMoved || socket !== 'closed'),
+      ({ key, socket }) =>
+        key === `${protocol ?? 'TCP'} ${formatEndpoint(host, port)}` && (hasMoved || socket !== 'closed'),
     )
   return ({ reports, view }) =>
     reports.some(report => (report.state !== 'OK' && vips.has(report.host)) || isOutdated(report)) ||

@@ -58,5 +58,5 @@ export function correctRoles({ reports, view }: Heard, { floating = [] }: Layout
 }
 
 export function vipOfService({ key }: Readiness): string {
-  return parseEndpoint(key.replace('TCP ', ''))?.host ?? ''
+  return parseEndpoint(key.slice(key.indexOf(' ') + 1))?.host ?? ''
 }

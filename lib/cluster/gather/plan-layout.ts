@@ -1,9 +1,12 @@
 import { formatEndpoint } from '../../core/endpoint.ts'
+import { keyForClients } from '../address-index.ts'
 import type { ConfiguredInstance, FloatingAddress, Layout, VirtualService } from '../facts.ts'
 import { findInstance } from '../floating.ts'
 import { type DirectorSource, vipsOf } from '../plan/directors.ts'
 import { listFloating } from '../plan/floating.ts'
 import type { Plan, PlanHost } from '../plan/plan.ts'
+import { keyOfCall, usesUdp } from '../plan/questions.ts'
+import { parseSiteKey, toSiteKey } from '../plan/service-key.ts'
 import type { Site } from '../plan/site.ts'
 import { listConfiguredInstances, listServices } from './layout.ts'
 import { addRequests } from './requests.ts'
@@ -20,8 +23,10 @@ export function describeCluster(plan: Plan, sources: readonly DirectorSource[], 
     VIP: vips = [],
   } = Object.groupBy(plan.hosts, ({ kind }) => kind)
   const balanced = listServices(sources.map(({ model }) => model)).map(service => {
-    const given = service.vip === undefined ? site.services[service.key.replace('FWM', 'fwmark')] : undefined
-    return given === undefined ? service : { ...service, vip: given.address, port: given.port }
+    const given = service.vip === undefined ? site.services[toSiteKey(service.key)] : undefined
+    if (given === undefined) return service
+    const mark = { ...service, vip: given.address, port: given.port }
+    return usesUdp(given) ? { ...mark, isUdpMark: true as const } : mark
   })
   const configured = new Set(sources.flatMap(({ model }) => model.instances.flatMap(vipsOf)))
   const floating = listFloating(site).filter(({ address }) => !configured.has(address))
@@ -34,14 +39,11 @@ export function describeCluster(plan: Plan, sources: readonly DirectorSource[], 
       isBehindNat: host.parents.length > 0 || undefined,
     })),
     vips: vips.map(({ address }) => address),
-    services: [
-      ...addRequests(
-        balanced,
-        sources.map(({ model }) => model),
-        plan,
-      ),
-      ...listPrograms(plan, vips, balanced),
-    ],
+    services: addRequests(
+      [...balanced, ...listPrograms(plan, vips, balanced)],
+      sources.map(({ model }) => model),
+      plan,
+    ),
     instances: sources.flatMap(({ model }) => addFloating(listConfiguredInstances(model), floating)),
     ...(floating.length > 0 && { floating }),
   }
@@ -60,15 +62,19 @@ function addFloating(
 
 /** Services without a virtual server, such as HAProxy on the directors. */
 function listPrograms(
-  { services }: Plan,
+  { services, unasked }: Plan,
   vips: readonly PlanHost[],
   balanced: readonly VirtualService[],
 ): VirtualService[] {
   const addresses = new Map(vips.map(({ name, address }) => [name, address]))
-  const known = new Set(balanced.map(({ vip, port }) => `${vip} ${port}`))
-  return services.flatMap(({ host, call }) => {
-    const [vip, port] = [addresses.get(host), Number(call?.options.port)]
-    if (vip === undefined || call?.check !== 'check_vip_service' || known.has(`${vip} ${port}`)) return []
-    return { key: `TCP ${formatEndpoint(vip, port)}`, vip, port, servers: [] }
+  const known = new Set(balanced.map(keyForClients))
+  const asked = services.flatMap(({ host, call }) => {
+    const vip = addresses.get(host)
+    return vip === undefined || call?.check !== 'check_vip_service' ? [] : toSiteKey(keyOfCall(vip, call))
+  })
+  return [...asked, ...Object.keys(unasked)].flatMap(name => {
+    const { host: vip = '', port, protocol = 'TCP' } = parseSiteKey(name) ?? {}
+    const key = `${protocol} ${formatEndpoint(vip, port)}`
+    return port === undefined || known.has(key) ? [] : { key, vip, port, servers: [] }
   })
 }

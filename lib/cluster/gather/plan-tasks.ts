@@ -1,16 +1,17 @@
-import { formatEndpoint } from '../../core/endpoint.ts'
 import type { RuleId } from '../../core/rule.ts'
 import { splitWords } from '../../core/shell-word.ts'
 import type { Layout, Report } from '../facts.ts'
 import { systemOf } from '../plan/agent-system.ts'
 import { type Call, type Checks, checkOf, wordsOf } from '../plan/call.ts'
 import type { Plan, PlanHost } from '../plan/plan.ts'
+import { protocolOf } from '../plan/questions.ts'
+import { formatSiteKey } from '../plan/service-key.ts'
 import { type Asking, askAgent, type Heard } from './agents.ts'
 import { askAboutServices, correctRoles } from './local-services.ts'
 import { nameOf } from './plan-layout.ts'
 import { runCheck } from './run-check.ts'
 
-type About = Pick<Report, 'host' | 'peer' | 'port'>
+type About = Pick<Report, 'host' | 'peer' | 'port' | 'protocol'>
 
 /** A second look repeats the work. */
 type Look = 1 | 2
@@ -33,6 +34,8 @@ export interface Tasks {
 /** Rules of a host that does not answer at all. */
 const silence: readonly RuleId[] = ['host-down', 'host-silent', 'no-reply', 'unreachable']
 
+const overUdp = { protocol: 'UDP' } as const
+
 export async function listTasks(plan: Plan, layout: Layout, asking: Asking): Promise<Tasks> {
   const { options } = asking
   const checks: Checks = new Map(
@@ -44,7 +47,7 @@ export async function listTasks(plan: Plan, layout: Layout, asking: Asking): Pro
   const runOnce = (words: readonly string[], subject?: string, look: Look = 1) =>
     asking.once([words, look], () => runCheck(words, asking, subject))
   const runHere = async (call: Call, about: About, look?: Look) => {
-    const subject = about.port === undefined ? about.host : formatEndpoint(about.host, about.port)
+    const subject = formatSiteKey({ ...about, port: about.port })
     const { report } = await runOnce(commandOf(call), subject, look)
     return { reports: [{ ...about, ...report }] }
   }
@@ -91,14 +94,16 @@ export async function listTasks(plan: Plan, layout: Layout, asking: Asking): Pro
     (servicesOf.get(host.name) ?? []).flatMap(({ call, command, peer }): Task[] => {
       if (call === undefined || command !== undefined || call.check === 'check_vip_ping') return []
       const port = call.check === 'check_vip_service' ? Number(call.options.port) : undefined
-      const about = { host: nameOf(host), peer, port }
+      const about = { host: nameOf(host), peer, port, ...(protocolOf(call) === 'UDP' && overUdp) }
       return [{ about, run: look => runHere(call, about, look) }]
     }),
   )
   const added = options.call.map(line => ({
     run: async (look?: Look) => {
-      const { report } = await runOnce(splitWords(line), undefined, look)
-      return { reports: [{ ...locate(report, layout), ...report }] }
+      const words = splitWords(line)
+      const { report, options } = await runOnce(words, undefined, look)
+      const isUdp = words.includes('--udp') || (words.includes('--dns') && options?.transport !== 'tcp')
+      return { reports: [{ ...locate(report, layout), ...(isUdp && overUdp), ...report }] }
     },
   }))
   return { here: [...planned, ...added], checks, lookAt }

@@ -1,12 +1,16 @@
+import { proxyOptions } from '../../checks/vip-service/options.ts'
 import { parseAddress } from '../../core/address.ts'
 import { parseEndpoint } from '../../core/endpoint.ts'
 import { formatService } from '../../core/service.ts'
 import type { Checker, Model, VirtualServer } from '../../parsers/keepalived/model.ts'
 import { servicesOf } from '../../parsers/keepalived/services.ts'
+import { keyForClients } from '../address-index.ts'
 import { hideInChecker } from '../description/without-secrets.ts'
 import type { HealthCheck, PageRequest, VirtualService } from '../facts.ts'
 import type { Call } from '../plan/call.ts'
 import type { Plan } from '../plan/plan.ts'
+import { isQuestion, keyOfCall } from '../plan/questions.ts'
+import { toSiteKey } from '../plan/service-key.ts'
 
 /** Adds what the health checks ask the real servers, and what the monitoring host asks as a client. */
 export function addRequests(
@@ -18,20 +22,24 @@ export function addRequests(
   const addresses = new Map(plan.hosts.map(({ name, address }) => [name, address]))
   const calls = new Map(
     plan.services.flatMap(({ host, call }) =>
-      call?.check === 'check_vip_service' ? [[`${addresses.get(host)} ${call.options.port}`, call]] : [],
+      call?.check === 'check_vip_service' ? [[keyOfCall(addresses.get(host) ?? '', call), call]] : [],
     ),
   )
   const described = new Map<VirtualServer, ReadonlyMap<string, readonly HealthCheck[]>>()
   return services.map(service => {
-    const call = calls.get(`${service.vip} ${service.port}`)
-    if (call === undefined) return service
+    const call = calls.get(keyForClients(service))
+    const unasked = plan.unasked[toSiteKey(service.key)]
+    if (call === undefined) return unasked === undefined ? service : { ...service, unasked }
     const all = (blocks.get(service.key) ?? []).map(each => described.getOrInsertComputed(each, listChecks))
     const servers = service.servers.map(server => {
       const [checks, ...others] = all.map(each => each.get(server.address))
       const isCommon = others.every(each => JSON.stringify(each) === JSON.stringify(checks))
       return isCommon ? { ...server, checks } : server
     })
-    return { ...service, servers, request: describeCall(call) }
+    if (isQuestion(call)) return { ...service, servers, question: describeQuestion(call) }
+    const sendsProxyHeader = Object.keys(proxyOptions).some(name => name in call.options) || undefined
+    const request = service.scheduler === undefined ? undefined : describeCall(call)
+    return { ...service, servers, request, sendsProxyHeader }
   })
 }
 
@@ -64,6 +72,11 @@ function describeCheck(checker: Checker): HealthCheck {
   if (subject === undefined || pageCount !== 1) return check
   const page = { isTls: type === 'SSL_GET', path: subject.replace(/\?$/, ''), host: nameOf(virtualHost) }
   return { ...check, page, comparesPage }
+}
+
+function describeQuestion({ mode, options }: Call): VirtualService['question'] {
+  if (mode === 'dns') return 'dns'
+  return options['no-reply-needed'] === undefined ? 'datagram' : 'one-way'
 }
 
 /** The query may contain a token. */

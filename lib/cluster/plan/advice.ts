@@ -11,11 +11,12 @@ import {
 import { guessAddresses } from './dual-stack.ts'
 import type { RealServerHost } from './hosts.ts'
 import type { Advice } from './plan.ts'
+import { findWhyUnasked, suggestQuestion, whyUnasked } from './questions.ts'
 import type { Site, SiteService } from './site.ts'
 
 /**
  * Asks for what the site file must say so that the monitoring host can check each service.
- * @param unchecked virtual servers whose address or port is unknown, or that do not use TCP
+ * @param unchecked virtual servers whose address, port or question is unknown
  */
 export function adviseServices(
   unchecked: readonly VirtualService[],
@@ -64,15 +65,23 @@ function adviseVip(vip: string): Advice {
   }
 }
 
-function adviseUnchecked({ key, service }: VirtualService, vips: readonly string[]): Advice {
+function adviseUnchecked(virtual: VirtualService, vips: readonly string[]): Advice {
+  const { key, service, block } = virtual
   if (service.kind === 'fwmark') {
     const vip = vips.find(each => familyOf(each) === service.family) ?? 'VIP'
+    const isDns = block.realServers.some(({ checkers }) => checkers.some(({ type }) => type === 'DNS_CHECK'))
     return {
       section: 'services',
       why: 'Nothing checks what is behind these firewall marks. Name a VIP and a port of each',
-      lines: [`${key}: { address: ${yamlString(vip)}, port: 80 }`],
+      lines: [`${key}: { address: ${yamlString(vip)}, ${isDns ? 'port: 53, check: dns' : 'port: 80'} }`],
     }
   }
+  if (service.protocol === 'UDP')
+    return {
+      section: 'services',
+      why: `These UDP services are not checked: ${whyUnasked[findWhyUnasked(virtual)]}. Name a question, or write check: none`,
+      lines: [suggestQuestion(key)],
+    }
   return service.protocol === 'TCP'
     ? {
         section: 'services',
@@ -81,7 +90,7 @@ function adviseUnchecked({ key, service }: VirtualService, vips: readonly string
       }
     : {
         section: 'services',
-        why: 'Only the directors check these services, because they do not use TCP. These lines hide this note',
+        why: 'Only the directors check these services, because they use SCTP. These lines hide this note',
         lines: [`${yamlString(key)}: { check: none }`],
       }
 }

@@ -7,6 +7,7 @@ import type { Failure } from '../../probe/outcome.ts'
 import type { Description } from '../description/description.ts'
 import { objectName } from './name.ts'
 import { Refusal } from './refusal.ts'
+import { toSiteKey } from './service-key.ts'
 import type { SiteDirector } from './site.ts'
 
 /** A director of the site file or the command line, with all that is known about its keepalived.conf. */
@@ -165,8 +166,10 @@ export function listVirtualServices(directors: readonly Director[]): VirtualServ
   for (const { name, model } of directors) {
     for (const block of model.virtualServers) {
       for (const service of servicesOf(block)) {
-        const key = keyOf(service)
-        if (!found.has(key)) found.set(key, { key, service, block })
+        const key = toSiteKey(formatService(service))
+        const known = found.get(key)?.block
+        if (known === undefined || (lacksQuestions(known) && !lacksQuestions(block)))
+          found.set(key, { key, service, block })
         if (found.size > serviceLimit)
           throw new Refusal(`${name} has more than ${serviceLimit} services, many of them in ${block.name}`, [
             fix('Use smaller ranges of addresses'),
@@ -177,15 +180,16 @@ export function listVirtualServices(directors: readonly Director[]): VirtualServ
   return [...found.values()]
 }
 
+/** The block comes from an agent before 0.10.0, which does not describe what DNS_CHECK and UDP_CHECK ask. */
+export function lacksQuestions({ realServers }: VirtualService['block']): boolean {
+  return realServers.some(({ checkers }) =>
+    checkers.some(each => /^(?:DNS|UDP)_CHECK$/.test(each.type) && !each.question && !each.publicQuestion),
+  )
+}
+
 /** The addresses that an instance moves between the directors. */
 export function vipsOf({ vips }: VrrpInstance): string[] {
   return vips.map(({ address }) => address)
-}
-
-function keyOf(service: Service): string {
-  const [kind = '', ...rest] = formatService(service).split(' ')
-  if (service.kind === 'fwmark') return ['fwmark', ...rest].join(' ')
-  return kind === 'TCP' ? rest.join() : `${rest}/${kind.toLowerCase()}`
 }
 
 /** Real servers and sorry servers of a block. */

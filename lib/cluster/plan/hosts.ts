@@ -1,3 +1,4 @@
+import { proxyOptions } from '../../checks/vip-service/options.ts'
 import { fix } from '../../core/action.ts'
 import { familyOf, parseAddress } from '../../core/address.ts'
 import type { Call } from './call.ts'
@@ -6,10 +7,11 @@ import { type Director, serversOf, type VirtualService } from './directors.ts'
 import { joinAddresses } from './dual-stack.ts'
 import { listMoving } from './floating.ts'
 import type { PlanHost } from './plan.ts'
+import { protocolOf } from './questions.ts'
 import { Refusal } from './refusal.ts'
-import type { Site } from './site.ts'
+import type { Site, SiteService } from './site.ts'
 import { findSshPort } from './ssh-login.ts'
-import { endpointOf } from './virtual-services.ts'
+import { callService, endpointOf } from './virtual-services.ts'
 
 /** A real server, which may have several addresses. */
 export interface RealServerHost {
@@ -23,8 +25,8 @@ export interface VipHost {
   readonly name: string
   readonly address: string
   readonly answersPing: boolean
-  /** A TCP port for the host check if the VIP does not answer ping. */
-  readonly port: number | undefined
+  /** The host check if the VIP does not answer ping, and has a service. */
+  readonly hostCall: Call | undefined
 }
 
 /**
@@ -81,8 +83,7 @@ export function listVips(
   const bound = listMoving(directors, site)
   const balanced = services.flatMap(({ service }) => (service.kind === 'address' ? service.address : []))
   const endpoints = services.flatMap(each => endpointOf(each, site.services[each.key]) ?? [])
-  // The first port of a VIP counts.
-  const ports = new Map(endpoints.toReversed().map(({ vip, port }) => [vip, port]))
+  const byVip = Map.groupBy(services, each => endpointOf(each, site.services[each.key])?.vip)
   const settings = new Map(
     Object.entries(site.vips).map(([key, value]) => [parseAddress(key)?.text ?? key, value]),
   )
@@ -95,8 +96,30 @@ export function listVips(
       name: settings.get(address)?.name ?? `${site.cluster}-vip-${address}`,
       address,
       answersPing: settings.get(address)?.ping ?? true,
-      port: ports.get(address),
+      hostCall:
+        settings.get(address)?.ping === false
+          ? callWithoutPing(address, byVip.get(address) ?? [], site)
+          : undefined,
     }))
+}
+
+/** Connects to the first TCP port of a VIP. Without one, it asks the first UDP service whose question is known. */
+function callWithoutPing(vip: string, services: readonly VirtualService[], site: Site): Call | undefined {
+  if (services.length === 0) return undefined
+  const calls = services.flatMap((service): Call[] => {
+    const given: SiteService = { ...site.services[service.key], 'ask-real-servers': false }
+    const endpoint = endpointOf(service, given)
+    const call = endpoint && callService(service, endpoint, given, site.options.check_vip_service)
+    if (endpoint === undefined || call === undefined) return []
+    if (protocolOf(call) === 'UDP') return [{ ...call, options: { ...call.options, connections: '1' } }]
+    // Without the header, the service would log an error for each host check.
+    const proxy = Object.entries(call.options).filter(([name]) => Object.hasOwn(proxyOptions, name))
+    const options = { hostname: vip, port: `${endpoint.port}`, ...Object.fromEntries(proxy) }
+    return [{ check: call.check, mode: 'tcp', options }]
+  })
+  // If nothing at the VIP is known to answer, only a missing route or neighbour shows that it is down.
+  const silent: Call = { check: 'check_vip_ping', options: { hostname: [vip], state: ['no-reply=ok'] } }
+  return calls.find(call => protocolOf(call) === 'TCP') ?? calls[0] ?? silent
 }
 
 /** The host check of a director connects to the port of its agent. */
@@ -161,15 +184,16 @@ export function planHosts(
           options: { ...site['host-check'], hostname: addresses[0] ?? '' },
         }),
       ),
-    ...vips.map(({ name, address, answersPing, port }) =>
+    ...vips.map(({ name, address, hostCall }) =>
       host(
         'VIP',
         name,
         [address],
         parents,
-        answersPing || port === undefined
-          ? { check: 'check_vip_ping', options: { ...site.options.check_vip_ping, hostname: [address] } }
-          : { check: 'check_vip_service', mode: 'tcp', options: { hostname: address, port: `${port}` } },
+        hostCall ?? {
+          check: 'check_vip_ping',
+          options: { ...site.options.check_vip_ping, hostname: [address] },
+        },
       ),
     ),
   ]

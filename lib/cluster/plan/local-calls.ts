@@ -1,5 +1,4 @@
 import { familyOf } from '../../core/address.ts'
-import { formatEndpoint } from '../../core/endpoint.ts'
 import type { Call } from './call.ts'
 import { optionsOfFile } from './director-calls.ts'
 import {
@@ -13,6 +12,8 @@ import {
 import { withFirewall } from './firewall.ts'
 import { listBoundServices } from './listeners.ts'
 import type { DirectRequest, Plan, PlanHost, PlanService } from './plan.ts'
+import { isQuestion, keyOfCall } from './questions.ts'
+import { toSiteKey } from './service-key.ts'
 import type { Site } from './site.ts'
 import { callService, endpointOf, type VipEndpoint } from './virtual-services.ts'
 
@@ -32,7 +33,9 @@ export function addLocalCalls(
     if (endpoint === undefined || given?.check === 'none') return []
     if (wide.some(vip => vip === undefined || vip === endpoint.vip)) return []
     const call = callService(service, endpoint, given, site.options.check_vip_service)
-    return { ...endpoint, key: service.key, call, isAsked: given?.['ask-real-servers'] !== false }
+    // Silence would not show whether a standby is ready.
+    const isAsked = given?.['ask-real-servers'] !== false && call?.options['no-reply-needed'] === undefined
+    return { ...endpoint, key: service.key, call: isAsked ? call : undefined }
   })
   const vipsBy = new Map(directors.map(each => [each, new Set(each.model.instances.flatMap(vipsOf))]))
   // Of three directors, only two may share a VIP.
@@ -45,7 +48,7 @@ export function addLocalCalls(
     const own = checked.filter(({ vip }) => director !== undefined && mayHold(director, vip))
     if (director === undefined || own.length === 0) return host
     const keys = own.map(({ key }) => key)
-    const requests = own.flatMap(each => (each.isAsked ? planRequest(each.call, each, host.address) : []))
+    const requests = own.flatMap(each => (each.call ? planRequest(each.call, each, host.address) : []))
     return { ...host, local: { keys, call: callLocalServices(keys, director, site), requests } }
   })
 }
@@ -69,7 +72,7 @@ export function narrowToStandbys(plan: Plan): Plan {
   const vips = new Map(plan.hosts.map(({ name, address }) => [name, address]))
   const services = plan.services.filter(({ host, call, command }) =>
     command === undefined
-      ? keys.has(formatEndpoint(vips.get(host) ?? '', Number(call?.options.port)))
+      ? call !== undefined && keys.has(toSiteKey(keyOfCall(vips.get(host) ?? '', call)))
       : hosts.some(({ name }) => name === host),
   )
   const isAsked = ({ name }: PlanHost): boolean => services.some(({ host }) => host === name)
@@ -118,7 +121,7 @@ function callLocalServices(
 function planRequest(call: Call, { vip, port }: VipEndpoint, address: string): DirectRequest {
   const onDirector = redirect(call, vip, familyOf(vip) === 4 ? '127.0.0.1' : '::1')
   return {
-    key: `TCP ${formatEndpoint(vip, port)}`,
+    key: keyOfCall(vip, call),
     address,
     port,
     call: redirect(call, vip, address),
@@ -132,7 +135,7 @@ function redirect(call: Call, vip: string, address: string): Call {
   const { 'on-directors': _o, 'use-ipv4': _4, 'use-ipv6': _6, hostname = vip, ...options } = kept
   const usesTls = options.ssl !== undefined || options.certificate !== undefined
   const place: Call['options'] =
-    call.mode === 'tcp'
+    call.mode === 'tcp' || isQuestion(call)
       ? { hostname: address, ...(usesTls && { sni: options.sni ?? hostname }) }
       : { 'IP-address': address, hostname }
   return { ...call, options: { ...options, ...place, connections: '1' } }
@@ -142,7 +145,9 @@ function redirect(call: Call, vip: string, address: string): Call {
 const publicOptions: ReadonlySet<string> = new Set(
   `IP-address hostname port url method connections timeout state expect string not-string header-string regex eregi linespan
   invert-regex pagesize max-age no-body max-body ssl sni server-name no-verify certificate continue-after-certificate all
-  refuse mismatch maxbytes`.split(/\s+/),
+  refuse mismatch maxbytes proxy-protocol haproxy-protocol http-version query type answer transport rcode any-answer expect-nxdomain expect-authority`.split(
+    /\s+/,
+  ),
 )
 
 function isPublic({ options }: Call): boolean {

@@ -1,9 +1,11 @@
 import { fix } from '../../core/action.ts'
 import { familyOf, parseAddress } from '../../core/address.ts'
-import { formatEndpoint, parseEndpoint } from '../../core/endpoint.ts'
+import { formatEndpoint } from '../../core/endpoint.ts'
+import type { Protocol } from '../../core/service.ts'
 import type { Director, VirtualService } from './directors.ts'
 import { listMoving } from './floating.ts'
 import { Refusal, refuseUnknown } from './refusal.ts'
+import { parseSiteKey } from './service-key.ts'
 import type { Site } from './site.ts'
 
 /**
@@ -19,10 +21,10 @@ export function listLocalServices(
   const vips = new Set(listMoving(directors, site))
   const balancedVips = new Set(balanced.map(({ service }) => service.kind === 'address' && service.address))
   return Object.entries(services).flatMap(([key, { check }]) => {
-    const { host: address = '', port } = parseEndpoint(key) ?? {}
+    const { host: address = '', port, protocol } = parseSiteKey(key) ?? {}
     if (port === undefined || !vips.has(address) || balanced.some(each => each.key === key)) return []
     if (balancedVips.has(address) && check === undefined) return []
-    return { ...toLocalService(key, address, port), isLocal: true }
+    return { ...toLocalService(key, address, port, protocol), isLocal: true }
   })
 }
 
@@ -30,16 +32,23 @@ export function listLocalServices(
 export function listLostServices(known: readonly VirtualService[], { services }: Site): VirtualService[] {
   const keys = new Set(known.map(({ key }) => key))
   return Object.keys(services).flatMap(key => {
-    const { host = '', port } = parseEndpoint(key) ?? {}
-    return keys.has(key) || !port || parseAddress(host) === undefined ? [] : toLocalService(key, host, port)
+    const { host = '', port, protocol } = parseSiteKey(key) ?? {}
+    return keys.has(key) || !port || parseAddress(host) === undefined
+      ? []
+      : toLocalService(key, host, port, protocol)
   })
 }
 
-function toLocalService(key: string, address: string, port: number): VirtualService {
+export function toLocalService(
+  key: string,
+  address: string,
+  port: number,
+  protocol: Protocol = 'TCP',
+): VirtualService {
   return {
     key,
-    service: { kind: 'address', protocol: 'TCP', family: familyOf(address), address, port },
-    block: { protocol: 'TCP', realServers: [], sorryServer: undefined, persistence: undefined },
+    service: { kind: 'address', protocol, family: familyOf(address), address, port },
+    block: { protocol, realServers: [], sorryServer: undefined, persistence: undefined },
   }
 }
 
@@ -58,13 +67,14 @@ export function refuseUnknownServices(
       fix(`Write "${formatEndpoint(bare, 80)}", for example`),
     ])
   const keys = known.map(({ key }) => key)
-  const isLocal = names.some(name => !keys.includes(name) && vips.includes(parseEndpoint(name)?.host ?? ''))
+  const local = names.find(name => !keys.includes(name) && vips.includes(parseSiteKey(name)?.host ?? ''))
+  const check = local?.endsWith(':53/udp') ? 'dns' : local?.endsWith('/udp') ? 'udp' : 'tcp'
   refuseUnknown(
     'services',
     names,
     keys.length > 0 ? keys : vips.map(vip => formatEndpoint(vip, 80)),
-    isLocal
-      ? [fix('If a program on the directors answers there, say how to check it: { check: tcp }')]
-      : undefined,
+    local === undefined
+      ? undefined
+      : [fix(`If a program on the directors answers there, say how to check it: { check: ${check} }`)],
   )
 }

@@ -20,6 +20,7 @@ import { listLocalServices, listLostServices } from './local-services.ts'
 import { findMismatches, findOverridden } from './mismatches.ts'
 import { planQuestions } from './pager.ts'
 import type { Advice, Plan, PlanGroup, PlanHost, PlanService } from './plan.ts'
+import { findWhyUnasked, isQuestion, protocolOf, refuseOtherProtocol } from './questions.ts'
 import { callsOf, indexModels } from './real-server-calls.ts'
 import { Refusal } from './refusal.ts'
 import type { Site } from './site.ts'
@@ -41,6 +42,7 @@ export function makePlan(
     throw new Refusal('no director is given', [
       fix('Name each director, on the command line or in the site file'),
     ])
+  refuseOtherProtocol(site)
   const directors = nameDirectors(sources, earlier)
   const balanced = listVirtualServices(directors)
   const local = listLocalServices(directors, balanced, site)
@@ -66,21 +68,20 @@ export function makePlan(
   const unchecked: VirtualService[] = []
   const incomplete: Advice[] = []
   for (const virtualService of virtualServices) {
-    const { key, service, block } = virtualService
+    const { key, block } = virtualService
     const given = site.services[key]
     if (given?.check === 'none') continue
     const endpoint = endpointOf(virtualService, given)
     const host = endpoint === undefined ? undefined : vipNames.get(endpoint.vip)
-    const isTcp = service.kind === 'fwmark' || block.protocol === 'TCP'
-    if (endpoint === undefined || host === undefined || !isTcp) unchecked.push(virtualService)
+    const call = endpoint && callService(virtualService, endpoint, given, site.options.check_vip_service)
+    if (endpoint === undefined || host === undefined || call === undefined) unchecked.push(virtualService)
     else {
-      const call = callService(virtualService, endpoint, given, site.options.check_vip_service)
       const chosen = { ...site.options.check_vip_service, ...given?.options }
       const name = call.options['no-verify'] !== undefined && chosen['no-verify'] === undefined
       const isCut = call.options.url !== undefined && call.options.url !== findPath(block)
       const query = isCut && (chosen.url ?? chosen['query-file']) === undefined
       incomplete.push(...adviseOptions(key, given, { name, query }))
-      services.push({ host, name: `TCP ${endpoint.port}`, groups: [host], call })
+      services.push({ host, name: `${protocolOf(call)} ${endpoint.port}`, groups: [host], call })
     }
   }
   refuseDuplicates(services)
@@ -99,6 +100,13 @@ export function makePlan(
       ...adviseJoins(virtualServices, realServers),
       ...incomplete,
     ],
+    unasked: Object.fromEntries(
+      unchecked.flatMap(each =>
+        each.service.kind === 'address' && each.service.protocol === 'UDP'
+          ? [[each.key, findWhyUnasked(each)]]
+          : [],
+      ),
+    ),
     whole,
     standby: whole && planStandby(whole, serving, site),
     failover: whole && failover && completeService({ ...failover, host: whole.host }, site),
@@ -125,7 +133,9 @@ function completeService({ call, ...service }: PlanService, site: Site): PlanSer
   if (call === undefined)
     return { ...service, name: agentServices[site.transport], groups, attempts: Math.max(1, attempts - 1) }
   const url = site['notes-url']
-  const complete: Call = { ...call, options: { ...site.options[call.check], ...call.options } }
+  // The call of a service has chosen those that fit its mode.
+  const general = isQuestion(call) ? {} : site.options[call.check]
+  const complete: Call = { ...call, options: { ...general, ...call.options } }
   return {
     ...service,
     groups,

@@ -1,12 +1,12 @@
 import { fix } from '../../core/action.ts'
 import { parseAddress } from '../../core/address.ts'
-import { parseEndpoint } from '../../core/endpoint.ts'
 import { type Director, serversOf, type VirtualService } from './directors.ts'
 import { adviseFloating, listMoving, refuseUnclearFloating } from './floating.ts'
 import { refuseUnknownServices } from './local-services.ts'
 import type { Mismatch, PlanHost, PlanService } from './plan.ts'
 import { refuseUnknownPreferences } from './preferences.ts'
 import { Refusal, refuseUnknown } from './refusal.ts'
+import { parseSiteKey } from './service-key.ts'
 import type { Site } from './site.ts'
 
 /**
@@ -29,7 +29,7 @@ export function findMismatches(
   ])
   const keys = new Set(services.map(({ key }) => key))
   const lost = Object.keys(site.services)
-    .flatMap(key => (keys.has(key) ? [] : (parseEndpoint(key) ?? [])))
+    .flatMap(key => (keys.has(key) ? [] : (parseSiteKey(key) ?? [])))
     .filter(({ host, port }) => port && parseAddress(host))
   const named = toAddresses(Object.keys(site.vips))
   const lostVips = named.flatMap(host =>

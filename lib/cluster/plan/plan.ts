@@ -1,6 +1,7 @@
-import type { Endpoint } from '../../core/endpoint.ts'
+import type { WhyUnasked } from '../facts.ts'
 import type { Call } from './call.ts'
 import type { Refusal } from './refusal.ts'
+import type { KeyParts } from './service-key.ts'
 import type { SiteQuestion } from './site.ts'
 
 /** What to monitor in a cluster, as plain data. nagios.ts, icinga2.ts and nrpe.ts write it in their own formats. */
@@ -10,6 +11,8 @@ export interface Plan {
   readonly groups: readonly PlanGroup[]
   readonly services: readonly PlanService[]
   readonly advice: readonly Advice[]
+  /** The UDP services that get no request, by their keys in the site file. */
+  readonly unasked: Readonly<Record<string, WhyUnasked>>
   /** The service for the whole cluster, on a host of its own that is always up. */
   readonly whole?: PlanService
   /** They belong to the same host. */
@@ -27,7 +30,7 @@ export interface Plan {
 export interface Mismatch {
   readonly refusal: Refusal
   /** Services and VIPs of the site file that no director has. They are checked anyway. */
-  readonly lost?: readonly Endpoint[]
+  readonly lost?: readonly KeyParts[]
   /** A script may move their address: the hint of the refusal says how to name it. */
   readonly mayFloat?: true
 }
@@ -70,7 +73,7 @@ export interface PlanHost {
 }
 
 export interface LocalServices {
-  /** Each as `192.0.2.10:80`. */
+  /** Each as `192.0.2.10:80` or `192.0.2.10:53/udp`. */
   readonly keys: readonly string[]
   /** The check that the agent runs. */
   readonly call: Call

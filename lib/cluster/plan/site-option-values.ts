@@ -6,8 +6,10 @@ import { directorOptions } from '../../checks/lvs-director/options.ts'
 import { realServerOptions } from '../../checks/lvs-realserver/options.ts'
 import { conflictOptions } from '../../checks/vip-conflict/options.ts'
 import { pingOptions } from '../../checks/vip-ping/options.ts'
+import { dnsOptions } from '../../checks/vip-service/dns/options.ts'
 import { httpOptions } from '../../checks/vip-service/http/options.ts'
 import { tcpOptions } from '../../checks/vip-service/tcp/options.ts'
+import { udpOptions } from '../../checks/vip-service/udp/options.ts'
 import { commonOptions } from '../../runtime/cli/common.ts'
 import type { Kind, Option, Table } from '../../runtime/cli/option.ts'
 import { file } from '../../runtime/cli/option-types.ts'
@@ -21,7 +23,7 @@ interface Receiver {
   readonly isLocal: boolean
 }
 
-const service: Receiver = { tables: [httpOptions, tcpOptions], isLocal: true }
+const service: Receiver = { tables: [httpOptions, tcpOptions, dnsOptions, udpOptions], isLocal: true }
 const hostCheck: Receiver = { tables: [directorOptions, realServerOptions], isLocal: true }
 const receivers = new Map<unknown, Receiver>([
   ['check_vip_service', service],

@@ -60,10 +60,10 @@ const director = z.strictObject({
 
 const service = z.strictObject({
   check: z
-    .enum(['http', 'https', 'tcp', 'none'])
+    .enum(['http', 'https', 'tcp', 'dns', 'udp', 'none'])
     .optional()
     .describe(
-      'How to check the service. Default: like the health checks: http for HTTP_GET, https for SSL_GET, otherwise tcp. Without a virtual server: http on port 80, https on port 443, otherwise tcp.',
+      'How to check the service. Default: like the health checks: http for HTTP_GET, https for SSL_GET, dns for DNS_CHECK, udp for UDP_CHECK, otherwise tcp. Without a virtual server: http on port 80, https on port 443, otherwise tcp.',
     ),
   address: host.optional().describe('For a firewall mark: a VIP whose packets have this mark.'),
   port: port.optional().describe('For a firewall mark: a port whose packets have this mark.'),
@@ -150,7 +150,7 @@ export const siteSchema = z.strictObject({
     .transform(all => Object.fromEntries(Object.entries(all).map(([key, each]) => [serviceKey(key), each])))
     .default({})
     .describe(
-      'What is behind the VIPs, by 192.0.2.10:80, [2001:db8::10]:80, fwmark 1 or fwmark 1 IPv6: virtual servers, or programs on the directors.',
+      'What is behind the VIPs, by 192.0.2.10:80, [2001:db8::10]:80, 192.0.2.10:53/udp, fwmark 1 or fwmark 1 IPv6: virtual servers, or programs on the directors.',
     ),
   preferences: z
     .array(text.regex(/^[^\s,]+$/, 'expected the name of a tracker as in keepalived.conf, such as chk_disk'))
@@ -305,7 +305,8 @@ function serviceKey(key: string): string {
   const [, host = '', port = '', protocol = ''] =
     /^(\[.+\](?=:)|[\d.]+(?=:)|\S+(?= ))[: ](\d+)(\/\w+)?$/.exec(key) ?? []
   const address = parseAddress(host.replace(/^\[|\]$/g, ''))
-  return address === undefined ? key : `${formatEndpoint(address.text, Number(port))}${protocol}`
+  const suffix = protocol.toLowerCase().replace(/^\/tcp$/, '')
+  return address === undefined ? key : `${formatEndpoint(address.text, Number(port))}${suffix}`
 }
 
 export type Site = z.output<typeof siteSchema>

@@ -36,16 +36,26 @@ export function validateCalls({ hosts, services, whole, failover }: Plan, checks
     if (call !== undefined) validateCall(`${name} on ${host}`, call, checks)
 }
 
+/** By the modes of check_vip_service. */
+const modeAdvice: Readonly<Record<string, string>> = {
+  http: 'HTTP: write check: http or check: https',
+  tcp: 'a plain connection: write check: tcp',
+  dns: 'DNS: write check: dns',
+  udp: 'a datagram: write check: udp',
+}
+
 function validateCall(subject: string, call: Call, checks: Checks): void {
   const check = checkOf(call, checks)
   const mode = modeOf(check, call.mode)
   const table = { ...commonOptions, ...mode.options }
   const unknown = Object.keys(call.options).find(name => !Object.hasOwn(table, name))
   if (unknown !== undefined) {
-    const needsHttp = call.mode === 'tcp' && Object.hasOwn(check.modes[0].options, unknown)
-    const problem = needsHttp
-      ? `the option ${unknown} needs HTTP: write check: http or check: https for this service`
-      : `${call.check} has no option ${unknown}, ${advise(unknown, Object.keys(table))}`
+    const fitting = check.modes.find(({ options }) => Object.hasOwn(options, unknown))
+    const needed = call.check === 'check_vip_service' ? modeAdvice[fitting?.flag ?? ''] : undefined
+    const problem =
+      needed !== undefined
+        ? `the option ${unknown} needs ${needed} for this service`
+        : `${call.check} has no option ${unknown}, ${advise(unknown, Object.keys(table))}`
     throw new Refusal(`${subject}: ${problem}`)
   }
   const parsed = parseOptions(table, optionWordsOf(call, check), mode.positional)

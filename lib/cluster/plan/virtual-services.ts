@@ -3,6 +3,7 @@ import { formatEndpoint, parseEndpoint } from '../../core/endpoint.ts'
 import type { RealServer } from '../../parsers/keepalived/model.ts'
 import type { Call } from './call.ts'
 import type { VirtualService } from './directors.ts'
+import { callQuestion } from './questions.ts'
 import type { SiteService } from './site.ts'
 
 export interface VipEndpoint {
@@ -20,20 +21,30 @@ export function endpointOf({ service }: VirtualService, given: SiteService = {})
 /**
  * The call of check_vip_service that does what the health checks of the directors do, but from outside.
  * @param general the options of the site file for every call of this check
+ * @returns undefined if the service does not use TCP, and nobody knows what to ask it
  */
 export function callService(
-  { block, isLocal }: VirtualService,
-  { vip, port }: VipEndpoint,
+  service: VirtualService,
+  endpoint: VipEndpoint,
   given: SiteService = {},
   general: Call['options'] = {},
-): Call {
+): Call | undefined {
+  const asking = callQuestion(service, endpoint, given, general)
+  if (asking !== undefined)
+    return { ...asking, options: { ...chooseTargets(service, endpoint, given), ...asking.options } }
+  const isTcp: boolean = service.service.kind === 'fwmark' || service.block.protocol === 'TCP'
+  return isTcp && given.check !== 'udp' ? callOverTcp(service, endpoint, given, general) : undefined
+}
+
+/** The options for the VIP and its real servers, whatever the protocol is. */
+function chooseTargets(
+  { block, isLocal }: VirtualService,
+  { port }: VipEndpoint,
+  given: SiteService,
+): Call['options'] {
   const { realServers, persistence } = block
-  const checkers = realServers.flatMap(server => server.checkers)
-  const has = (type: string) => checkers.some(checker => checker.type === type)
-  const usual = realServers.length > 0 ? 'tcp' : port === 80 ? 'http' : port === 443 ? 'https' : 'tcp'
-  const how = given.check ?? (has('SSL_GET') ? 'https' : has('HTTP_GET') ? 'http' : usual)
   const asksDirectly = given['ask-real-servers'] ?? areReachable(realServers)
-  const options = {
+  return {
     port: `${port}`,
     // Two for each real server. With persistence, all connections of a client lead to the same one.
     connections: `${persistence === undefined ? Math.min(20, Math.max(1, 2 * realServers.length)) : 1}`,
@@ -42,6 +53,22 @@ export function callService(
       : {}),
     ...(isLocal && { 'on-directors': true as const }),
   }
+}
+
+/** The call that asks for a page, or only connects. */
+export function callOverTcp(
+  service: VirtualService,
+  endpoint: VipEndpoint,
+  given: SiteService = {},
+  general: Call['options'] = {},
+): Call {
+  const [{ block }, { vip, port }] = [service, endpoint]
+  const { realServers } = block
+  const checkers = realServers.flatMap(server => server.checkers)
+  const has = (type: string) => checkers.some(checker => checker.type === type)
+  const usual = realServers.length > 0 ? 'tcp' : port === 80 ? 'http' : port === 443 ? 'https' : 'tcp'
+  const how = given.check ?? (has('SSL_GET') ? 'https' : has('HTTP_GET') ? 'http' : usual)
+  const options = chooseTargets(service, endpoint, given)
   const check = 'check_vip_service'
   // With TCP alone, hostname is the address, and not a name that the request contains.
   if (how === 'tcp')

@@ -278,6 +278,8 @@ export interface Checker {
   readonly pageCount?: number
   /** It has a digest or a regular expression. */
   readonly comparesPage?: boolean
+  /** A description has this instead of the question of DNS_CHECK and UDP_CHECK. Absent before 0.10.0. */
+  readonly publicQuestion?: PublicQuestion
   /** A description has this checksum instead of `source` and the rest of the question. It shows an edit of the check. */
   readonly edition?: string
   /** Where its connections come from. Absent: the kernel chooses. */
@@ -314,6 +316,17 @@ export type Question =
       /** Exit codes from 2 to 255 set the weight. */
       readonly dynamic: boolean
     }
+
+/** The question of DNS_CHECK or UDP_CHECK, as far as it contains no secret. */
+export type PublicQuestion =
+  | Extract<Question, { kind: 'dns' }>
+  | {
+      readonly kind: 'udp'
+      readonly payload: string
+      /** Without bytes, any content counts. `max: 0` is no limit. */
+      readonly reply?: { readonly bytes: string; readonly min: number; readonly max: number } | undefined
+    }
+  | { readonly kind: 'secret' }
 
 /** A url block of HTTP_GET or SSL_GET. */
 export interface Page {

@@ -53,10 +53,10 @@ describe('the pair of the lab, with every kind of virtual server', () => {
   test('a director has a service for each check that runs on it', () => {
     expect(namesOn(plan, 'd1')).toEqual(['NRPE', 'Director', 'IPVS table', 'keepalived.conf', 'VIP holders'])
   })
-  test('a VIP has a service for ping, and for each TCP port', () => {
+  test('a VIP has a service for ping, and for each port', () => {
     expect(namesOn(plan, 'shop-vip-192.0.2.10')).toEqual([
       'Ping',
-      ...[80, 8080, 8000, 443, 8081, 8082].map(each => `TCP ${each}`),
+      ...['TCP 80', 'TCP 8080', 'TCP 8000', 'TCP 443', 'UDP 53', 'TCP 8081', 'TCP 8082'],
     ])
   })
   test('a real server has a service for each VIP, with the ports of this VIP', () => {
@@ -116,7 +116,6 @@ describe('the pair of the lab, with every kind of virtual server', () => {
   test('the advice has a line for each virtual server that the monitoring host cannot check', () => {
     const lines = servicesIn(plan.advice)
     expect(lines).toEqual({
-      '192.0.2.10:53/udp': { check: 'none' },
       'fwmark 1': { address: '192.0.2.11', port: 80 },
       'fwmark 2 IPv6': { address: '2001:db8::11', port: 80 },
     })

@@ -30,7 +30,7 @@ export async function gatherOnDirector(
     readOwnConfig(options, probes, deadline),
   ])
   const targets = options['local-service'].map(
-    ({ vip, port }): Target => ({ method: 'DR', vip, rip: undefined, service: { protocol: 'TCP', port } }),
+    ({ vip, ...service }): Target => ({ method: 'DR', vip, rip: undefined, service }),
   )
   const all = interfaces.ok ? interfaces.value : []
   const vips = [...new Set(options['local-service'].map(({ vip }) => vip))]

@@ -1,6 +1,7 @@
 import { fix, look } from '../../../core/action.ts'
 import { type Finding, group, joinAlike, state } from '../../../core/finding.ts'
 import { joinPhrases, type Phrase, partsOf, say, spell, thisHost } from '../../../core/phrase.ts'
+import { shortenKey } from '../../../core/service.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { count, joinWords, withVerb } from '../../../core/text.ts'
 import { isWildcard } from '../../../parsers/host/socket.ts'
@@ -56,7 +57,7 @@ function judgeUnseen(services: readonly OwnService[], facts: LocalFacts): Findin
   const unseen = services.filter(({ socket }) => socket === 'unknown')
   const { ownVips = [], ownConfig, ownNamespace, interfaces } = facts
   if (unseen.length === 0 || !interfaces.ok) return []
-  const names = unseen.map(({ key }) => key.replace('TCP ', ''))
+  const names = unseen.map(({ key }) => shortenKey(key))
   const subject = `${withVerb(names, 'was', 'were')} not tested`
   const about = aboutTargets(unseen.map(({ listening }) => listening.target))
   const values = { role: 'untested' }
@@ -84,9 +85,10 @@ function judgeServices(
   if (services.length === 0 || sockets?.ok !== true) return []
   const targets = services.map(({ listening }) => listening.target)
   const closed = services.flatMap(({ socket, listening }) => (socket === 'closed' ? listening : []))
-  const own = sockets.value.sockets.filter(({ port, address }) =>
+  const own = sockets.value.sockets.filter(({ protocol, port, address }) =>
     services.some(
       ({ socket, listening }) =>
+        listening.port.protocol === protocol &&
         listening.port.port === port &&
         (socket === 'VIP only'
           ? address === listening.target.vip
@@ -165,6 +167,6 @@ function describeServices(services: readonly OwnService[]): string {
   const describe = ({ isHeld, socket }: Readiness): string =>
     `${words[socket]}${isHeld || isUntested({ socket }) ? '' : ' on this standby'}`
   return [...Map.groupBy(services, describe)]
-    .map(([text, same]) => `${joinWords(same.map(({ key }) => key.replace('TCP ', '')))} ${text}`)
+    .map(([text, same]) => `${joinWords(same.map(({ key }) => shortenKey(key)))} ${text}`)
     .join(', ')
 }

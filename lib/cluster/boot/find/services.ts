@@ -78,8 +78,8 @@ export async function findServices(
   boot: Boot,
 ): Promise<(Need & Found)[]> {
   const ports = new Map<string, { readonly port: number; readonly mayWait: boolean }>()
-  for (const { vip, port } of local)
-    ports.set(`TCP ${port}`, {
+  for (const { vip, protocol, port } of local)
+    ports.set(`${protocol} ${port}`, {
       port,
       mayWait: director !== undefined && runsScriptAsMaster(vip, director.model),
     })
