@@ -14,6 +14,23 @@ const own = {
  * virtual_server_group, a sorry server, a quorum, and inhibit_on_failure.
  */
 export function directorConfig(name: DirectorName): string {
+  return `${directorHead(name)}vrrp_sync_group VG_SHOP {
+    group {
+        VI_WEB
+        VI_WEB6
+        VI_GATEWAY
+        VI_GATEWAY6
+    }
+}
+
+${vrrpInstance(name, 'VI_WEB', 51, 'eth0', [vips.web, vips.mark])}
+${vrrpInstance(name, 'VI_WEB6', 52, 'eth0', [vips.web6, vips.mark6])}
+${vrrpInstance(name, 'VI_GATEWAY', 53, 'eth1', [vips.gateway])}
+${vrrpInstance(name, 'VI_GATEWAY6', 54, 'eth1', [vips.gateway6])}
+${services.map(virtualServer).join('\n')}`
+}
+
+export function directorHead(name: DirectorName): string {
   return `# keepalived.conf of ${name}
 global_defs {
     router_id ${name}
@@ -24,23 +41,10 @@ global_defs {
     lvs_sync_daemon eth0 VI_WEB id 51
 }
 
-vrrp_sync_group VG_SHOP {
-    group {
-        VI_WEB
-        VI_WEB6
-        VI_GATEWAY
-        VI_GATEWAY6
-    }
+`
 }
 
-${instance(name, 'VI_WEB', 51, 'eth0', [vips.web, vips.mark])}
-${instance(name, 'VI_WEB6', 52, 'eth0', [vips.web6, vips.mark6])}
-${instance(name, 'VI_GATEWAY', 53, 'eth1', [vips.gateway])}
-${instance(name, 'VI_GATEWAY6', 54, 'eth1', [vips.gateway6])}
-${services.map(virtualServer).join('\n')}`
-}
-
-function instance(
+export function vrrpInstance(
   of: DirectorName,
   name: string,
   id: number,

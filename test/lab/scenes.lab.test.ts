@@ -4,6 +4,13 @@ import { ask, type Verdict } from '../support/verdict.ts'
 import { siteName } from './certificates.ts'
 import { type Cluster, startCluster } from './cluster.ts'
 import { bootGuest } from './machine/guest.ts'
+import {
+  askAboutNames,
+  restartNameServer,
+  serveNames,
+  stopNameServer,
+  waitForTables,
+} from './name-servers.ts'
 import { addressOf, type HostName, markPort, vips } from './network.ts'
 
 // Other tests can slow down the guest.
@@ -141,7 +148,11 @@ function curl(url: string): string {
   return `curl -sS --max-time 5 --cacert /run/lvs/ca.pem --resolve ${siteName}:443:${hostname} https://${siteName}/`
 }
 
-need('lab', 'binaries')('each kind of virtual server, in a real LVS', () => {
+need(
+  'lab',
+  'binaries',
+  'nsd',
+)('each kind of virtual server, in a real LVS', () => {
   let cluster: Cluster
   beforeAll(async () => {
     cluster = await startCluster(await bootGuest())
@@ -246,5 +257,39 @@ need('lab', 'binaries')('each kind of virtual server, in a real LVS', () => {
     const verdict = await ask(cluster.hosts.x, 'check_ipvs_drift', ['--config', '/run/long.conf'])
     expect(verdict.state, verdict.stdout).toBe('OK')
     expect(verdict.text).toContain(`${ports.length} virtual servers`)
+  })
+
+  // These come last, because they replace keepalived.conf. They save the boot of another cluster.
+  describe('lvs-checks status, with NSD behind IPVS', () => {
+    beforeAll(() => serveNames(cluster), 120_000)
+    const ask = async (removed = 0): Promise<string> => {
+      await waitForTables(cluster, removed)
+      return askAboutNames(cluster)
+    }
+
+    test('healthy name servers and an echo raise no alarm', async () => {
+      expect(await ask()).toMatch(/^shop is OK: .* 3 services run on 2 real servers/)
+    })
+
+    test('an answer from another address and a stale zone are named, although the health checks pass', async () => {
+      await restartNameServer(cluster, 'r1', { address: '203.0.113.79' })
+      await restartNameServer(cluster, 'r2', { isOnAllAddresses: true })
+      const output = await ask()
+      expect(output).toMatch(/CRITICAL: .* answers come from r2 at 192\.0\.2\.22:5300.*\nfix it on r2: /)
+      expect(output).toMatch(/CRITICAL: .* r1 at 192\.0\.2\.21:5300 .*203\.0\.113\.79.* blind .* records/)
+    })
+
+    test('a name server with the wrong zone is named', async () => {
+      await restartNameServer(cluster, 'r1')
+      await restartNameServer(cluster, 'r2', { zone: 'example.org' })
+      const output = await ask(2)
+      expect(output).toMatch(/^shop is WARNING: .* r2 .* is down .*example\.com SOA fails with REFUSED/)
+      expect(output).toContain('r2 fails a direct request')
+    })
+
+    test('a dead name server is named', async () => {
+      await stopNameServer(cluster, 'r2')
+      expect(await ask(2)).toMatch(/^shop is CRITICAL: on r2, nothing listens on ports 5300\/udp and 5300/)
+    })
   })
 })

@@ -9,6 +9,7 @@ export interface Expected {
   readonly vips?: { readonly all: readonly string[]; readonly held: number }
   /** Real servers in its IPVS table with a weight above 0, at least. */
   readonly realServers?: number
+  readonly mostRealServers?: number
 }
 
 /** Waits until the director has what it must. Returns a sentence if the time is over before. */
@@ -21,13 +22,15 @@ export async function waitForDirector(expected: Expected, seconds: number): Prom
   }
 }
 
-function findMissing({ vips, realServers = 0 }: Expected): string | undefined {
+function findMissing({ vips, realServers = 0, mostRealServers = Infinity }: Expected): string | undefined {
   if (vips !== undefined) {
     const held = countHeld(vips.all)
     if (held !== vips.held) return `it holds ${held} VIPs, expected ${vips.held}`
   }
   const usable = countUsable()
-  return usable < realServers ? `${usable} real servers are usable, expected ${realServers}` : undefined
+  return usable < realServers || usable > mostRealServers
+    ? `${usable} real servers are usable, expected ${realServers}`
+    : undefined
 }
 
 function countHeld(vips: readonly string[]): number {

@@ -5,12 +5,13 @@
  * answers). The mode changes the health page only if `+health` follows it. A number such as `404` is the status of the health
  * page alone. SIGHUP reloads the certificate. The service creates /run/serves when it listens, and after a reload.
  */
-import { createSocket } from 'node:dgram'
+import { createSocket, type Socket } from 'node:dgram'
 import { once } from 'node:events'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { createServer, type RequestListener } from 'node:http'
 import { createServer as createTlsServer } from 'node:https'
 import { hostname } from 'node:os'
+import { vips } from '../network.ts'
 
 const ports = [80, 8000, 8080, 8082, 8088]
 const name = hostname()
@@ -43,9 +44,13 @@ process.on('SIGHUP', () => {
   writeFileSync('/run/serves', '')
 })
 
-const echo = createSocket(host.includes(':') ? 'udp6' : 'udp4')
-echo.on('message', (text, { port, address }) => echo.send(text, port, address))
-echo.bind(53, host)
+function startEcho(address: string): Socket {
+  const socket = createSocket({ type: address.includes(':') ? 'udp6' : 'udp4', reuseAddr: true })
+  return socket.on('message', (text, from) => socket.send(text, from.port, from.address)).bind(53, address)
+}
+const echo = startEcho(host)
+// A socket on all addresses would answer from the address of this host. Some scenes start the service without the VIP.
+if (host === '::' || host === '0.0.0.0') startEcho(vips.web).on('error', () => undefined)
 
 void Promise.all([...servers, tls, echo].map(each => once(each, 'listening'))).then(() =>
   writeFileSync('/run/serves', ''),

@@ -10,7 +10,7 @@ export interface Recording extends Omit<ClusterFacts, 'reports'> {
   readonly reports: readonly (RecordedCheck | Report)[]
 }
 
-export interface RecordedCheck extends Pick<Report, 'host' | 'peer' | 'port'> {
+export interface RecordedCheck extends Pick<Report, 'host' | 'peer' | 'port' | 'protocol'> {
   /** Its command line. The first word is its name. */
   readonly words: readonly string[]
   /** The seconds that it got: less than its -t, if the whole run had no more. */

@@ -9,7 +9,7 @@ import { type Cluster, shell, write } from '../cluster.ts'
 import { directorConfig } from '../config.ts'
 import type { HostRecord } from '../guest/record.ts'
 import { plugins } from '../machine/guest.ts'
-import { addressOf, directors, type HostName, markPort, vips } from '../network.ts'
+import { addressOf, type DirectorName, directors, type HostName, markPort, vips } from '../network.ts'
 import type { Watch } from '../watches.ts'
 import type { Recording } from './replay.ts'
 
@@ -21,26 +21,32 @@ const pages = [
   ...[80, 8081, 8082].map(port => `[${vips.web6}]:${port}`),
 ]
 
-/** The site file of the lab. It has the limits of the watches, and the time that a guest needs. A guest has no sudo for the packet filter. */
-export const siteYaml = `cluster: shop
+/** A site file, and the generated files of its agents by their hosts. */
+interface LabSite {
+  readonly yaml: string
+  readonly agentFiles: ReadonlyMap<string, string>
+  readonly withAgent: readonly HostName[]
+}
+
+/** The site file has the time that a guest needs. A guest has no sudo for the packet filter. */
+export function makeSite(
+  configOf: (name: DirectorName) => string,
+  servers: readonly HostName[],
+  sections: string,
+): LabSite {
+  const addressesOf = (name: HostName) =>
+    [addressOf(name), addressOf(name, 6)].filter(address =>
+      configOf('d1').includes(`real_server ${address} `),
+    )
+  const yaml = `cluster: shop
 monitoring: [${addressOf('m')}]
 firewall: false
 nrpe: { port: 5667, timeout: 60, plugins: ${plugins} }
 directors:
 ${directors.map(name => `  - { name: ${name}, address: ${addressOf(name)} }`).join('\n')}
 real-servers:
-${realServers.map(name => `  ${name}: [${addressOf(name)}, "${addressOf(name, 6)}"]`).join('\n')}
-vips:
-  ${vips.gateway}: { ping: false }
-  "${vips.gateway6}": { ping: false }
-services:
-${pages.map(key => `  "${key}": ${page}`).join('\n')}
-  "${vips.web}:443":
-    check: https
-    options: { hostname: www.example.com, ca-cert: /run/lvs/ca.pem, certificate: "30,14", string: [Welcome] }
-  fwmark 1: { address: ${vips.mark}, port: ${markPort} }
-  fwmark 2 IPv6: { address: "${vips.mark6}", port: ${markPort} }
-host-check: { timeout: "15" }
+${servers.map(name => `  ${name}: ${JSON.stringify(addressesOf(name))}`).join('\n')}
+${sections}host-check: { timeout: "15" }
 options:
   check_lvs_director: { timeout: "30", no-ping: true }
   check_ipvs_drift: { timeout: "30" }
@@ -48,9 +54,30 @@ options:
   check_lvs_realserver: { timeout: "30" }
   check_vip_conflict: { timeout: "30" }
 `
+  const sources = directors.map(name => sourceOf(configOf(name), { name, address: addressOf(name) }))
+  const agentFiles = renderNrpe(planOf(sources, yaml), siteOf(yaml), checks)
+  return { yaml, agentFiles, withAgent: [...directors, ...servers] }
+}
 
-const sources = directors.map(name => sourceOf(directorConfig(name), { name, address: addressOf(name) }))
-const agentFiles = renderNrpe(planOf(sources, siteYaml), siteOf(siteYaml), checks)
+/** It has the limits of the watches. Like them, it does not ask the echo: name-servers.ts does. */
+const usualSite: LabSite = makeSite(
+  directorConfig,
+  realServers,
+  `vips:
+  ${vips.gateway}: { ping: false }
+  "${vips.gateway6}": { ping: false }
+services:
+${pages.map(key => `  "${key}": ${page}`).join('\n')}
+  "${vips.web}:443":
+    check: https
+    options: { hostname: www.example.com, ca-cert: /run/lvs/ca.pem, certificate: "30,14", string: [Welcome] }
+  "${vips.web}:53/udp": { check: none }
+  fwmark 1: { address: ${vips.mark}, port: ${markPort} }
+  fwmark 2 IPv6: { address: "${vips.mark6}", port: ${markPort} }
+`,
+)
+
+export const siteYaml: string = usualSite.yaml
 
 /** What a scene needs beyond the site file. */
 export interface Extras {
@@ -58,6 +85,8 @@ export interface Extras {
   readonly watches: readonly Watch[]
   /** Their agents may read the packet filter. The guest has no sudo, so they run as root. */
   readonly privileged: readonly HostName[]
+  /** For directors with another keepalived.conf. */
+  readonly site?: LabSite
 }
 
 /**
@@ -67,22 +96,22 @@ export interface Extras {
 export type As = 'binary' | 'agent'
 
 /** The generated command of each host, with the calls of a scene. */
-function commandOf(name: string, { watches }: Extras): string[] {
-  const line = parseNrpeConfig(agentFiles.get(name) ?? '').commands.lvs_status ?? ''
+function commandOf(name: string, { watches, site = usualSite }: Extras): string[] {
+  const line = parseNrpeConfig(site.agentFiles.get(name) ?? '').commands.lvs_status ?? ''
   return [...splitWords(line), ...callsOn(name, watches)]
 }
 
 const describe = ['--agent', '--describe']
-const withAgent = [...directors, ...realServers]
 const prepared = new WeakSet<Cluster>()
 
 /** Writes the site file, and starts a real NRPE on each director and real server. With `binary`, a cluster serves only one scene. */
 export async function setUp(cluster: Cluster, extras: Extras, as: As): Promise<void> {
   if (prepared.has(cluster)) return
   prepared.add(cluster)
+  const { yaml, agentFiles, withAgent } = extras.site ?? usualSite
   const routes = `ip route add 198.51.100.0/24 via ${vips.web}\nip route add 2001:db8:1::/64 via ${vips.web6}\n`
   await cluster.hosts.m.shell(
-    `mkdir /run/site\ninstall -d -m 1777 /var/cache/lvs-checks\n${write('/run/site/shop.yaml', siteYaml)}${routes}`,
+    `mkdir /run/site\ninstall -d -m 1777 /var/cache/lvs-checks\n${write('/run/site/shop.yaml', yaml)}${routes}`,
   )
   const start = (name: HostName) => {
     const asRoot = extras.privileged.includes(name)
@@ -162,9 +191,9 @@ export async function askStatus(cluster: Cluster, extras: Extras, as: As): Promi
   const agents = await prepareAnswers(cluster, extras)
   const { facts, ran } = readRecord(await m.agent.check('record', words))
   const reports = facts.reports.map((report, index) => {
-    const { host, peer, port, check } = report
+    const { host, peer, port, protocol, check } = report
     const here = ran[index]
-    if (here) return { host, peer, port, ...here }
+    if (here) return { host, peer, port, protocol, ...here }
     // The reports of an agent arrive in its order, unless it is silent.
     const agent = agents.get(host)
     const at = index - facts.reports.findIndex(each => each.host === host)
@@ -172,6 +201,14 @@ export async function askStatus(cluster: Cluster, extras: Extras, as: As): Promi
     return there ? { host, ...there, byAgent: true as const } : report
   })
   return { facts, recording: { ...facts, reports } }
+}
+
+/** The text of the built `lvs-checks status` on the monitoring host. The other hosts answer from their agents. */
+export async function showStatus(cluster: Cluster, extras: Extras): Promise<string> {
+  await prepareDescriptions(cluster)
+  await prepareAnswers(cluster, extras)
+  const [nice = '', ...words] = [...gently, `${plugins}/lvs-checks`, 'status']
+  return (await cluster.hosts.m.check(nice, [...words, '--site', '/run/site/shop.yaml', '-t', '70'])).stdout
 }
 
 /** Runs the checks of each host, and leaves their answer for its NRPE. */
@@ -183,7 +220,7 @@ async function prepareAnswers({ guest, hosts }: Cluster, extras: Extras): Promis
       : hosts[name].agent.check('record', words)
     return [name, readRecord(await run)] as const
   }
-  const all = await Promise.all(withAgent.map(ask))
+  const all = await Promise.all((extras.site ?? usualSite).withAgent.map(ask))
   const lines = all.map(([name, { answer = '' }]) => `printf %s ${quoteWord(answer)} >/lab/${name}.answer\n`)
   await shell(guest, 'lab', lines.join(''))
   return new Map(all)
