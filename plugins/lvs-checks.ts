@@ -59,7 +59,7 @@ async function whatIf(words: readonly string[], signal: AbortSignal): Promise<Re
 
 async function init(words: readonly string[], signal: AbortSignal): Promise<Result> {
   const { runInit } = await import('../lib/commands/init/init.ts')
-  return runInit(words, signal, { probes: world, siteFolder })
+  return runInit(words, signal, { checks: parts, probes: world, siteFolder })
 }
 
 async function explain(words: readonly string[]): Promise<Result> {

@@ -1,15 +1,14 @@
+import type { Context } from '../../cluster/gather/run-check.ts'
 import { type Director, listVirtualServices } from '../../cluster/plan/directors.ts'
 import { listRealServers, listVips } from '../../cluster/plan/hosts.ts'
 import { listLocalPorts } from '../../cluster/plan/listeners.ts'
+import { parseSiteKey } from '../../cluster/plan/service-key.ts'
 import { emptySite, type Site } from '../../cluster/plan/site.ts'
-import { parseEndpoint } from '../../core/endpoint.ts'
-import type { Deadline } from '../../probe/deadline.ts'
-import type { Probes } from '../../probe/probes.ts'
-import type { Entry } from './entry.ts'
+import type { Entry, FoundService } from './entry.ts'
 import { findHostNames } from './host-names.ts'
 import { findOwnAddresses } from './own-address.ts'
 import { nameRealServers } from './real-servers.ts'
-import { type FoundService, findServices } from './services.ts'
+import { findServices } from './services.ts'
 import { examineVips, type FoundVip } from './vips.ts'
 
 /** The content of a new site file. */
@@ -30,9 +29,9 @@ export const mostEntries: number = 2_000
 export async function draftSite(
   directors: readonly Director[],
   site: Site,
-  probes: Probes,
-  deadline: Deadline,
+  context: Context,
 ): Promise<Draft> {
+  const { probes, deadline } = context
   const balanced = listVirtualServices(directors)
   const vips: string[] = listVips(directors, balanced, site).map(({ address }) => address)
   const servers = listRealServers(directors, balanced, site, new Set())
@@ -47,12 +46,7 @@ export async function draftSite(
   const first = <Item>(all: readonly Item[]): Item[] => all.slice(0, mostEntries)
   const agents: string[] = directors.map(({ address }) => address)
   const [services, hostNames, monitoring] = await Promise.all([
-    findServices(
-      first(balanced),
-      local.slice(0, Math.max(0, mostEntries - balanced.length)),
-      probes,
-      deadline,
-    ),
+    findServices(first(balanced), local.slice(0, Math.max(0, mostEntries - balanced.length)), context),
     findHostNames(
       first(servers).flatMap(({ addresses }) => addresses),
       probes,
@@ -86,6 +80,6 @@ function listSettings({ cluster, transport, ssh }: Site, monitoring: readonly st
 function listWorking(vips: readonly string[], services: readonly FoundService[]): ReadonlySet<string> {
   const answering = new Set(services.flatMap(({ answersAt }) => answersAt ?? []))
   if (answering.size === 0) return answering
-  const busy = new Set(services.flatMap(({ key, value }) => (value && parseEndpoint(key)?.host) ?? []))
+  const busy = new Set(services.flatMap(({ key, value }) => (value && parseSiteKey(key)?.host) ?? []))
   return new Set(vips.filter(vip => answering.has(vip) || !busy.has(vip)))
 }

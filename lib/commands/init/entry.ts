@@ -1,3 +1,5 @@
+import type { SiteService } from '../../cluster/plan/site.ts'
+
 /** One line in a section of the site file. */
 export interface Entry<Value> {
   readonly key: string
@@ -5,4 +7,10 @@ export interface Entry<Value> {
   readonly value: Value | undefined
   /** Something that the user should decide. */
   readonly note?: string | undefined
+}
+
+/** A service for the site file. */
+export interface FoundService extends Entry<SiteService> {
+  /** The VIP, if it has accepted a connection or answered a question. */
+  readonly answersAt?: string
 }

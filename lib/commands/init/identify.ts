@@ -2,6 +2,7 @@ import { formatEndpoint, parseEndpoint } from '../../core/endpoint.ts'
 import { type Deadline, withinSeconds } from '../../probe/deadline.ts'
 import type { HttpRequest } from '../../probe/http/request.ts'
 import type { Target } from '../../probe/net/connection.ts'
+import type { ProxyVersion } from '../../probe/net/proxy-header.ts'
 import type { Probes } from '../../probe/probes.ts'
 import { version } from '../../runtime/version.ts'
 
@@ -15,8 +16,14 @@ export interface Door {
 
 export type Identity =
   | { readonly kind: 'silent'; readonly reason: string }
-  | { readonly kind: 'tcp' | 'ssh' }
-  | { readonly kind: 'http' | 'https'; readonly status: number; readonly isUntrusted?: boolean }
+  | { readonly kind: 'tcp' | 'ssh'; readonly hasClosed?: true }
+  | {
+      readonly kind: 'http' | 'https'
+      readonly status: number
+      readonly isUntrusted?: boolean
+      /** It only answers after this header. */
+      readonly proxyProtocol?: ProxyVersion
+    }
 
 const seconds = { connection: 3, greeting: 0.5, page: 5 } as const
 
@@ -27,7 +34,7 @@ const notForHttp: ReadonlySet<number> = new Set([
   11211, 24224, 26379, 27017,
 ])
 
-/** Finds out what answers at a port. It sends at most GET, and only to a server that does not greet first. */
+/** Finds out what answers at a port. It sends at most GET, perhaps after a PROXY header, and only to a server that does not greet first. */
 export async function identify(door: Door, probes: Probes, deadline: Deadline): Promise<Identity> {
   const target: Target = { host: door.vip, port: door.port }
   const opened = await probes.tcp({ target }, withinSeconds(seconds.connection, deadline))
@@ -38,8 +45,33 @@ export async function identify(door: Door, probes: Probes, deadline: Deadline): 
     if (heard.ok && heard.value.bytes > 0)
       return { kind: heard.value.received.startsWith('SSH-') ? 'ssh' : 'tcp' }
   }
-  const ask = (verify?: boolean) =>
-    probes.http(makeRequest(door, verify), withinSeconds(seconds.page, deadline))
+  const plain: Identity = await requestPage(door, undefined, probes, deadline)
+  if (!isRejection(plain)) return plain
+  for (const proxyProtocol of [1, 2] as const) {
+    const found: Identity = await requestPage(door, proxyProtocol, probes, deadline)
+    if ('status' in found && !isRejection(found)) return { ...found, proxyProtocol }
+  }
+  return plain
+}
+
+/** A server that demands the PROXY protocol closes the connection, or answers 400. */
+function isRejection(identity: Identity): boolean {
+  return 'status' in identity ? identity.status === 400 : 'hasClosed' in identity
+}
+
+async function requestPage(
+  door: Door,
+  proxyProtocol: ProxyVersion | undefined,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Identity> {
+  const ask = (verify?: boolean) => {
+    const { target, ...request } = makeRequest(door, verify)
+    return probes.http(
+      { ...request, target: { ...target, proxyProtocol } },
+      withinSeconds(seconds.page, deadline),
+    )
+  }
   // TLS comes first, because a port for HTTPS also answers a plain request: with 400.
   const secure = door.port === 80 ? undefined : await ask(false)
   if (secure?.ok === true) {
@@ -49,9 +81,9 @@ export async function identify(door: Door, probes: Probes, deadline: Deadline): 
   }
   if (secure?.connection?.tls !== undefined) return { kind: 'tcp' }
   const plain = await ask()
+  if (!plain.ok) return plain.kind === 'timeout' ? { kind: 'tcp' } : { kind: 'tcp', hasClosed: true }
   // The handshake also fails if the server expects a name or a certificate of the client.
-  if (!plain.ok || (plain.value.status === 400 && secure !== undefined && door.port % 1000 === 443))
-    return { kind: 'tcp' }
+  if (plain.value.status === 400 && secure !== undefined && door.port % 1000 === 443) return { kind: 'tcp' }
   return { kind: 'http', status: plain.value.status }
 }
 

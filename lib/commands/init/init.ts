@@ -1,5 +1,6 @@
 import { basename, dirname, join } from 'node:path'
 import { findCluster } from '../../cluster/gather/find-cluster.ts'
+import type { Loaders } from '../../cluster/gather/run-check.ts'
 import { clusterOptions } from '../../cluster/options.ts'
 import { makePlan } from '../../cluster/plan/make-plan.ts'
 import { readSite } from '../../cluster/plan/read-site.ts'
@@ -26,6 +27,7 @@ import { isClosed, refuseExisting, writeSite } from './write.ts'
 
 /** What the command needs from the program around it. */
 export interface Program {
+  readonly checks: Loaders
   readonly probes: Probes
   readonly siteFolder: string
 }
@@ -49,7 +51,7 @@ export async function runInit(words: readonly string[], signal: Signal, program:
 
 async function init(
   options: InitOptions,
-  { probes, siteFolder }: Program,
+  { checks, probes, siteFolder }: Program,
   deadline: Deadline,
 ): Promise<string> {
   const { director, ssh, nrpe, replace } = options
@@ -69,7 +71,7 @@ async function init(
   const directors = await identifyDirectors(found, probes, deadline)
   const login = await keepLogin(found, directors, probes, deadline)
   const site: Site = { ...found.site, transport: nrpe ? 'nrpe' : found.site.transport, ssh: login }
-  const draft = await draftSite(directors, site, probes, deadline)
+  const draft = await draftSite(directors, site, { checks, probes, deadline })
   if (deadline.signal.aborted)
     throw new Refusal('init was stopped before it had examined all services', [fix('Use a larger -t')])
   const text: string = renderSite(draft)

@@ -1,48 +1,48 @@
 import { runInTurns } from '../../cluster/gather/concurrency.ts'
+import type { Context } from '../../cluster/gather/run-check.ts'
 import type { VirtualService } from '../../cluster/plan/directors.ts'
 import type { LocalPort } from '../../cluster/plan/listeners.ts'
+import { toLocalService } from '../../cluster/plan/local-services.ts'
 import type { SiteService } from '../../cluster/plan/site.ts'
-import { callService, endpointOf, findPath } from '../../cluster/plan/virtual-services.ts'
+import { callOverTcp, endpointOf, findPath } from '../../cluster/plan/virtual-services.ts'
 import { formatEndpoint } from '../../core/endpoint.ts'
 import type { Deadline } from '../../probe/deadline.ts'
 import type { Probes } from '../../probe/probes.ts'
-import type { Entry } from './entry.ts'
+import type { FoundService } from './entry.ts'
 import { acceptsConnection, type Door, type Identity, identify } from './identify.ts'
-
-/** A service for the site file. */
-export interface FoundService extends Entry<SiteService> {
-  /** The VIP, if it has accepted a connection. */
-  readonly answersAt?: string
-}
+import { examineQuestion } from './questions.ts'
 
 /** Connects to each service, and chooses the check that fits its answer. */
 export async function findServices(
   balanced: readonly VirtualService[],
   local: readonly LocalPort[],
-  probes: Probes,
-  deadline: Deadline,
+  context: Context,
 ): Promise<FoundService[]> {
+  const { probes, deadline } = context
   const keys: ReadonlySet<string> = new Set(balanced.map(({ key }) => key))
   const others = local.filter(({ vip, port }) => !keys.has(formatEndpoint(vip, port)))
   const found = await Promise.all([
-    runInTurns(balanced, each => examineVirtualServer(each, probes, deadline)),
+    runInTurns(balanced, each => examineVirtualServer(each, context)),
     runInTurns(others, each => examineLocalPort(each, probes, deadline)),
+    runInTurns(
+      others.filter(({ vip, port }) => port === 53 && !keys.has(`${formatEndpoint(vip, port)}/udp`)),
+      each => examineNameServer(each, context),
+    ),
   ])
   return found.flat().filter(each => each !== undefined)
 }
 
-async function examineVirtualServer(
-  virtual: VirtualService,
-  probes: Probes,
-  deadline: Deadline,
-): Promise<FoundService> {
+async function examineVirtualServer(virtual: VirtualService, context: Context): Promise<FoundService> {
   const { key, service, block } = virtual
+  const { probes, deadline } = context
   if (service.kind === 'fwmark')
     return { key, value: {}, note: 'Add the address and the port that clients use.' }
+  const asked: FoundService | undefined = await examineQuestion(virtual, context)
+  if (asked !== undefined) return asked
   if (block.protocol !== 'TCP') return { key, value: { check: 'none' } }
   const endpoint = endpointOf(virtual)
   if (endpoint === undefined) return { key, value: {}, note: 'Add a port that clients use.' }
-  const { hostname, url, realserver = [] } = callService(virtual, endpoint, { check: 'http' }).options
+  const { hostname, url, realserver = [] } = callOverTcp(virtual, endpoint, { check: 'http' }).options
   const door: Door = { ...endpoint, hostname: hostname?.toString(), url: url?.toString() }
   const identity: Identity = await identify(door, probes, deadline)
   if (identity.kind === 'silent') return { key, value: {}, note: `It did not answer: ${identity.reason}.` }
@@ -77,16 +77,29 @@ async function examineLocalPort(
   return { key, value: undefined, note }
 }
 
+/** The directors describe only their TCP ports, but the clients of a name server use UDP. */
+async function examineNameServer(
+  { vip, port }: LocalPort,
+  context: Context,
+): Promise<FoundService | undefined> {
+  const key: string = `${formatEndpoint(vip, port)}/udp`
+  const found = await examineQuestion(toLocalService(key, vip, port, 'UDP'), context)
+  return found?.answersAt === undefined ? undefined : found
+}
+
 function chooseCheck(identity: Identity, { url = '/' }: Door): { value: SiteService; note?: string } {
   if (!('status' in identity)) return { value: { check: 'tcp' } }
-  const { kind: check, status, isUntrusted } = identity
+  const { kind: check, status, isUntrusted, proxyProtocol } = identity
   // A server that refuses a stranger works. But nobody may take an error of the server for the normal state.
   const isRefusal: boolean = status >= 400 && status < 500
   const options: NonNullable<SiteService['options']> = {
+    ...(proxyProtocol && { 'proxy-protocol': `${proxyProtocol}` }),
     ...(isRefusal && { expect: `${status}` }),
     ...(isUntrusted && { 'no-verify': true }),
   }
   const notes: string[] = [
+    proxyProtocol !== undefined &&
+      'It demands the PROXY protocol. That is a fault unless its clients send it.',
     isRefusal && `${url} answers ${status}. Replace expect with the url of a page that answers 200.`,
     status >= 500 && `${url} answers ${status}. If the service works, add options with its hostname or url.`,
     isUntrusted === true && 'Its certificate is not trusted. Replace no-verify with ca-cert.',

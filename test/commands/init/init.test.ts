@@ -8,6 +8,7 @@ import { failure, success } from '../../../lib/probe/outcome.ts'
 import type { Probes } from '../../../lib/probe/probes.ts'
 import { world } from '../../../lib/runtime/real-probes.ts'
 import type { Result } from '../../../lib/runtime/run.ts'
+import { registry as checks } from '../../../plugins/index.ts'
 import { runBinary } from '../../support/binary.ts'
 import { startSite } from '../../support/http-server.ts'
 import { makeFolder } from '../../support/temporary.ts'
@@ -44,7 +45,7 @@ const probes: Probes = {
 }
 
 const init = (siteFolder: string, ...words: string[]): Promise<Result> =>
-  runInit(words, new AbortController().signal, { probes, siteFolder })
+  runInit(words, new AbortController().signal, { checks, probes, siteFolder })
 const read = (path: string): Site => readSite(readFileSync(path, 'utf8'), path)
 const pair = ['127.0.0.2', '127.0.0.3', '--ssh']
 

@@ -1,10 +1,14 @@
+import { createSocket } from 'node:dgram'
+import { once } from 'node:events'
 import { createServer } from 'node:http'
 import { createServer as createHttpsServer } from 'node:https'
 import { afterAll, describe, expect, test } from 'vitest'
 import { listVirtualServices, nameDirectors } from '../../../lib/cluster/plan/directors.ts'
 import { listLocalPorts } from '../../../lib/cluster/plan/listeners.ts'
-import { type FoundService, findServices } from '../../../lib/commands/init/services.ts'
+import type { FoundService } from '../../../lib/commands/init/entry.ts'
+import { findServices } from '../../../lib/commands/init/services.ts'
 import { world } from '../../../lib/runtime/real-probes.ts'
+import { registry as checks } from '../../../plugins/index.ts'
 import { makeCertificates } from '../../support/certificates.ts'
 import { within } from '../../support/deadline.ts'
 import { sourceOf } from '../../support/plan.ts'
@@ -26,15 +30,38 @@ function startWeb(status: number, isSecure = false): Promise<RunningServer> {
   return listen(server, {})
 }
 
-async function findLocal(port: number, isBound = false): Promise<FoundService | undefined> {
-  return (await within(30, deadline => findServices([], [{ vip, port, isBound }], world, deadline)))[0]
+/** A web server that closes each connection with another beginning. */
+function startBehindProxy(beginning: string): Promise<RunningServer> {
+  return startTcp(socket => {
+    let received = ''
+    socket.on('data', chunk => {
+      received += chunk
+      if (!received.startsWith(beginning)) socket.destroy()
+      else if (received.includes('GET /')) socket.end('HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n')
+    })
+  })
 }
 
-async function findVirtual(port: number, checker: string, server = vip): Promise<FoundService | undefined> {
-  const config = `virtual_server ${vip} ${port} {\n lb_kind DR\n protocol TCP\n real_server ${server} ${port} {\n${checker}\n}\n}\n`
+async function findLocal(port: number, isBound = false): Promise<FoundService | undefined> {
+  return (
+    await within(30, deadline =>
+      findServices([], [{ vip, port, isBound }], { checks, probes: world, deadline }),
+    )
+  )[0]
+}
+
+async function findVirtual(
+  port: number,
+  checker: string,
+  server = vip,
+  protocol = 'TCP',
+): Promise<FoundService | undefined> {
+  const config = `virtual_server ${vip} ${port} {\n lb_kind DR\n protocol ${protocol}\n real_server ${server} ${port} {\n${checker}\n}\n}\n`
   const balanced = listVirtualServices(nameDirectors([sourceOf(config)], new Set()))
-  const local = [{ vip, port, isBound: true }]
-  const [found, ...others] = await within(30, deadline => findServices(balanced, local, world, deadline))
+  const local = protocol === 'TCP' ? [{ vip, port, isBound: true }] : []
+  const [found, ...others] = await within(30, deadline =>
+    findServices(balanced, local, { checks, probes: world, deadline }),
+  )
   expect(others).toEqual([])
   return found
 }
@@ -51,6 +78,16 @@ describe.concurrent('a program on the directors', () => {
     ],
     ['a greeting', () => startTcp(behaviours.smtp), { check: 'tcp' }],
     ['a greeting after TLS', () => startTcp(behaviours.smtp, { tls }), { check: 'tcp' }],
+    [
+      'only after PROXY 1',
+      () => startBehindProxy('PROXY '),
+      { check: 'http', options: { 'proxy-protocol': '1' } },
+    ],
+    [
+      'only after PROXY 2',
+      () => startBehindProxy('\r\n\r\n'),
+      { check: 'http', options: { 'proxy-protocol': '2' } },
+    ],
     ['by closing', () => startTcp(behaviours.closesAtOnce), { check: 'tcp' }],
   ])('answers %s', async (_, start, expected) => {
     await using server = await start()
@@ -105,6 +142,35 @@ describe.concurrent('a virtual server', () => {
   })
 })
 
+describe.concurrent('a UDP service', () => {
+  /** It answers each DNS query with this response code, and no record. */
+  async function startNameServer(code: number): Promise<Disposable & { readonly port: number }> {
+    const socket = createSocket('udp4').bind(0, vip)
+    socket.on('message', (query, { port, address }) => {
+      query.writeUInt16BE(0x8400 + code, 2)
+      socket.send(query, port, address)
+    })
+    await once(socket, 'listening')
+    return { port: socket.address().port, [Symbol.dispose]: () => socket.close() }
+  }
+  const dnsCheck = 'DNS_CHECK {\nname example.com\n}'
+
+  test.each([
+    ['works', 0, vip, { value: { check: 'dns' }, answersAt: vip }],
+    ['has an error', 2, vip, { value: { check: 'dns' }, note: expect.stringContaining('SERVFAIL') }],
+    ['only answers at the VIP', 0, '127.0.0.77', { value: { check: 'dns', 'ask-real-servers': false } }],
+  ])('with a DNS_CHECK %s', async (_, code, realServer, expected) => {
+    using server = await startNameServer(code)
+    expect(await findVirtual(server.port, dnsCheck, realServer, 'UDP')).toMatchObject(expected)
+  })
+
+  test('without a question gets a comment', async () => {
+    using server = await startNameServer(0)
+    const found = await findVirtual(server.port, '', vip, 'UDP')
+    expect([found?.value, found?.note]).toEqual([{}, expect.stringContaining('not checked')])
+  })
+})
+
 test('a database gets a connection, but no request', async () => {
   const requests: unknown[] = []
   const tcp: typeof world.tcp = async request => {
@@ -117,7 +183,7 @@ test('a database gets a connection, but no request', async () => {
   }
   const probes = { ...world, tcp, http: () => expect.unreachable() }
   const local = [{ vip, port: 6379, isBound: true }]
-  const [found] = await within(30, deadline => findServices([], local, probes, deadline))
+  const [found] = await within(30, deadline => findServices([], local, { checks, probes, deadline }))
   expect([found?.value, requests]).toEqual([{ check: 'tcp' }, [{ target: { host: vip, port: 6379 } }]])
 })
 
