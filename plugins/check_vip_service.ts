@@ -76,14 +76,11 @@ export const check: Check = {
           about: 'The address of a name, from the name server on the VIP.',
         },
         {
-          argv: [
-            ...['--dns', '-H', '192.0.2.10', '-l', 'example.com', '-T', 'SOA', '--transport', 'both'],
-            ...['--connections', '20', '--realserver', '192.0.2.11', '--realserver', '192.0.2.12'],
-          ],
-          about: 'Over UDP and TCP: from twenty source ports through the VIP, and at each real server.',
+          argv: ['--dns', '-H', '192.0.2.10', '-l', 'example.com', '-T', 'SOA', '--transport', 'both'],
+          about: 'The zone, over UDP and over TCP.',
         },
         {
-          argv: ['--dns', '-H', '192.0.2.10', '--config', '/etc/keepalived/keepalived.conf'],
+          argv: ['--dns', '-H', '192.0.2.10', '--config', 'keepalived.conf'],
           about: 'The question of the DNS_CHECK, through the VIP and at each real server.',
         },
       ],
@@ -106,7 +103,7 @@ export const check: Check = {
           about: 'One datagram, and the expected answer.',
         },
         {
-          argv: ['--udp', '-H', '192.0.2.10', '-p', '7000', '--config', '/etc/keepalived/keepalived.conf'],
+          argv: ['--udp', '-H', '192.0.2.10', '-p', '7000', '--config', 'keepalived.conf'],
           about: 'The datagram of the UDP_CHECK, through the VIP and to each real server.',
         },
       ],

@@ -20,6 +20,7 @@ import { need } from '../support/need.ts'
 import type { RunningServer } from '../support/servers.ts'
 import { say, startTcp } from '../support/tcp-server.ts'
 import { makeFolder, type TemporaryFolder } from '../support/temporary.ts'
+import { respondTo, startUdp, type UdpServer } from '../support/udp-server.ts'
 import { startIcinga } from './icinga.ts'
 import { builtChecks, startNagios } from './nagios.ts'
 import { startNrpe } from './nrpe.ts'
@@ -63,6 +64,8 @@ const banner = '220 ready; it\'s $HOME$ "now"!'
 let folder: TemporaryFolder
 let site: Site
 let mail: RunningServer
+let nameServer: UdpServer
+let echo: UdpServer
 let checks: Readonly<Record<string, Check>>
 let cases: readonly Case[]
 
@@ -72,6 +75,8 @@ beforeAll(async () => {
   const table = folder.write('ip_vs', savedTable)
   site = await startSite()
   mail = await startTcp(say(`${banner}\r\n`))
+  nameServer = await startUdp((query, reply) => reply(respondTo(query)))
+  echo = await startUdp((datagram, reply) => reply(datagram))
   const loaded = Object.entries(registry).map(async ([name, load]) => [name, await load()] as const)
   checks = Object.fromEntries(await Promise.all(loaded))
   cases = makeCases(config, table, String(site.port), String(mail.port))
@@ -80,6 +85,8 @@ beforeAll(async () => {
 afterAll(async () => {
   await site.close()
   await mail.close()
+  nameServer[Symbol.dispose]()
+  echo[Symbol.dispose]()
   folder[Symbol.dispose]()
 })
 
@@ -113,6 +120,25 @@ function makeCases(config: string, table: string, http: string, tcp: string): re
     at('check_vip_service', { hostname: '127.0.0.1', port: tcp, expect: [banner] }, '220 ready', 'OK', {
       mode: 'tcp',
     }),
+    at(
+      'check_vip_service',
+      {
+        hostname: '127.0.0.1',
+        port: String(nameServer.port),
+        query: 'www.example.com',
+        answer: ['192.0.2.80'],
+      },
+      '192.0.2.80',
+      'OK',
+      { mode: 'dns' },
+    ),
+    at(
+      'check_vip_service',
+      { hostname: '127.0.0.1', port: String(echo.port), send: banner, expect: [banner] },
+      '220 ready',
+      'OK',
+      { mode: 'udp' },
+    ),
   ]
 }
 

@@ -43,6 +43,8 @@ const results: Readonly<Record<string, string>> = {
   'VIP CONFLICT': 'VIP CONFLICT OK - only lvs1 (00:00:5e:00:53:d1) answers for 192.0.2.10',
   'VIP PING': 'VIP PING OK - 192.0.2.10 answers',
   'VIP SERVICE': 'VIP SERVICE CRITICAL - www.example.com at 192.0.2.10:443: connection refused',
+  'VIP SERVICE DNS': 'VIP SERVICE CRITICAL - 192.0.2.10:53/udp: datagram refused',
+  'VIP SERVICE UDP': 'VIP SERVICE CRITICAL - 192.0.2.10:7000/udp: datagram refused',
   'VIP SERVICE TCP': 'VIP SERVICE CRITICAL - 192.0.2.10:25: connection refused',
 }
 /** Icinga runs all checks on the director, which has the VIP itself. */

@@ -41,11 +41,8 @@ describe('remedies', () => {
 describe('commands that run our checks', () => {
   test.each(ourCommands)('%s', command => {
     const [name, ...argv] = fillIn(command)
-    const variant = variants.find(
-      ({ check, choice }) =>
-        check.name === name &&
-        choice.every(word => argv.includes(word)) &&
-        (choice.length > 0 || !argv.includes('--tcp')),
+    const variant = variants.findLast(
+      ({ check, choice }) => check.name === name && choice.every(word => argv.includes(word)),
     )
     expect(variant, 'the check exists').toBeDefined()
     if (variant === undefined) return
