@@ -78,7 +78,7 @@ function judgeReserve(answer: Answer, clients: Verdict, facts: ClusterFacts, dia
     title,
     text,
   })
-  const faults = count(new Set(answer.troubles.flatMap(({ cause }) => cause ?? [])).size, 'fault')
+  const faults = count(diagnosis.causes.length, 'fault')
   if (state === 'UNKNOWN') return say('Reserve: unknown', 'A part of the cluster was not checked')
   if (layout.isOneHost || layout.directors.length === 0)
     return state === 'OK'
