@@ -34,9 +34,10 @@ export function readText(path: string): string {
   return readFileSync(join(root, path), 'utf8')
 }
 
-/** The pages of the manual. They keep their paths, so that the links between them work. */
-export function listPages(): string[] {
-  return globSync(['README*.md', 'docs/**/*.{md,json,txt}'], { cwd: root }).sort()
+/** The pages of the manual, and their picture. They keep their paths, so that the links between them work. */
+export function listPages(): [string, Item][] {
+  const paths = globSync(['README*.md', 'docs/**/*.{md,json,txt,png}'], { cwd: root }).sort()
+  return paths.map(path => [path, { text: readFileSync(join(root, path)) }])
 }
 
 /** The files that each installed package has. */
@@ -60,7 +61,7 @@ export function listContent(binary: string, places: Places): Map<string, Item> {
     // bash looks for a file with the name of the command.
     content.set(`${bash}/${name}`, { linkTo: program })
   }
-  for (const path of listPages()) content.set(`${docs}/${path}`, { text: readText(path) })
+  for (const [path, item] of listPages()) content.set(`${docs}/${path}`, item)
   for (const name of [program, ...checks]) {
     // Hints name the checks without a folder.
     content.set(`/usr/bin/${name}`, { linkTo: `${plugins.replace('/usr', '..')}/${program}` })

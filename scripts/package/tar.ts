@@ -18,7 +18,7 @@ export async function makeTar({ binary, arch, release, fast, work, output }: Ord
     ['CHANGELOG.md', { text: readText('CHANGELOG.md') }],
   ])
   for (const name of checks) content.set(name, { linkTo: program })
-  for (const path of listPages()) content.set(path, { text: readText(path) })
+  for (const [path, item] of listPages()) content.set(path, item)
   const copyFolder = (from: string, to: string) => {
     for (const name of readdirSync(join(root, from)))
       content.set(`${to}/${name}`, { text: readText(`${from}/${name}`) })

@@ -62,10 +62,10 @@ test('real servers with the same result share one forecast', () => {
 })
 
 test('a healthy page shows its numbers, each single failure, and what has happened', () => {
-  const read = (page: string) => page.replace(/<[^>]+>/g, ' ')
-  expect(read(renderClusters(wall.healthy))).toMatch(/Slowest answer +[\d.]+ m?s.*Certificate +\d+ days/s)
-  const text = read(renderRuns([wall.healthy, wall.failedOver], wall.back))
-  expect(text).toContain('3 runs since')
+  const text = renderRuns([wall.healthy, wall.failedOver], wall.back).replace(/<[^>]+>/g, ' ')
+  expect(text).toMatch(
+    /3 runs since.*Slowest answer +[\d.]+ m?s.*Certificate +\d+ days.*Last failover +\d+ \w+ ago/s,
+  )
   expect(text).toMatch(/lvs1 dies[^\n]*lvs2 takes over within/)
   expect(text).toMatch(/the VIPs moved to lvs1.*No reserve/s)
 })

@@ -1,0 +1,31 @@
+/** Makes the picture of the README from a recorded scene. With --record, the lab plays the scene again first. */
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { renderRuns, setClock, startBrowser } from '../test/commands/status/pages.ts'
+import { readWallScene, writeWallScene } from '../test/lab/status/wall.ts'
+import { encodePalettePng } from './palette-png.ts'
+
+const [width, height] = [1440, 810]
+const path = join(import.meta.dirname, '../docs/status.png')
+
+process.env.TZ = 'UTC'
+if (process.argv.includes('--record')) {
+  const { playWallScene } = await import('../test/lab/status/play-wall.ts')
+  writeWallScene(await playWallScene())
+}
+const { healthy, serverDown, repaired, failedOver } = readWallScene()
+await using browser = await startBrowser()
+const page = await browser.newPage()
+await page.setViewport({ width, height })
+await page.emulateMediaFeatures([{ name: 'prefers-color-scheme', value: 'dark' }])
+await page.evaluate(setClock(failedOver.ended + 3_000))
+await page.setContent(renderRuns([healthy, serverDown, repaired], failedOver))
+const pixels = await page.evaluate(`(async () => {
+  const image = Object.assign(new Image(), { src: 'data:image/png;base64,${await page.screenshot({ encoding: 'base64' })}' })
+  await image.decode()
+  const canvas = new OffscreenCanvas(${width}, ${height}).getContext('2d')
+  canvas.drawImage(image, 0, 0)
+  return new Uint8Array(canvas.getImageData(0, 0, ${width}, ${height}).data.buffer).toBase64()
+})()`)
+writeFileSync(path, encodePalettePng(Buffer.from(String(pixels), 'base64'), width, height))
+process.stdout.write('wrote docs/status.png\n')
