@@ -145,9 +145,8 @@ function redirect(call: Call, vip: string, address: string): Call {
 const publicOptions: ReadonlySet<string> = new Set(
   `IP-address hostname port url method connections timeout state expect string not-string header-string regex eregi linespan
   invert-regex pagesize max-age no-body max-body ssl sni server-name no-verify certificate continue-after-certificate all
-  refuse mismatch maxbytes proxy-protocol haproxy-protocol http-version query type answer transport rcode any-answer expect-nxdomain expect-authority`.split(
-    /\s+/,
-  ),
+  refuse mismatch maxbytes proxy-protocol haproxy-protocol http-version query type answer transport rcode any-answer
+  expect-nxdomain expect-authority`.split(/\s+/),
 )
 
 function isPublic({ options }: Call): boolean {
