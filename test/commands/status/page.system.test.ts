@@ -7,7 +7,7 @@ import { readWallScene } from '../../lab/status/wall.ts'
 import { need } from '../../support/need.ts'
 import { makeFolder } from '../../support/temporary.ts'
 import { boardOf, renderClusters, renderRuns, setClock, startBrowser } from './pages.ts'
-import { addThirdDirector, makeLarge, rename } from './variants.ts'
+import { addDomain, addThirdDirector, makeLarge, rename } from './variants.ts'
 
 const wall = readWallScene()
 const broken = recorded('no-master+service-stopped')
@@ -73,6 +73,7 @@ need('chromium')('the page of --html, in a browser', () => {
 
   test.each([
     ['a healthy cluster', () => renderRuns([wall.healthy, wall.failedOver], wall.back)],
+    ['long names', () => renderClusters(addDomain(wall.failedOver))],
     ['an outage', () => renderClusters(broken)],
     ['three directors', () => renderClusters(addThirdDirector(recorded('host-gone')))],
     ['2,000 real servers in 500 services', () => renderClusters(makeLarge(500))],
@@ -88,6 +89,9 @@ need('chromium')('the page of --html, in a browser', () => {
   ])('%s: the page fills a wall screen, and never scrolls sideways', async (_, render) => {
     await using page = await open(render())
     expect(await page.evaluate('document.querySelector(".screen").offsetHeight')).toBe(screen.height)
+    expect(
+      await page.evaluate('parseFloat(getComputedStyle(document.body).fontSize)'),
+    ).toBeGreaterThanOrEqual(14)
     for (const size of [screen, { width: 1100, height: 1400 }, { width: 768, height: 1024 }, phone]) {
       await page.setViewport(size)
       expect(await page.evaluate('document.documentElement.scrollWidth')).toBeLessThanOrEqual(size.width)

@@ -7,6 +7,10 @@ export function rename(facts: ClusterFacts, name: string): ClusterFacts {
   return { ...facts, layout: { ...facts.layout, name } }
 }
 
+export function addDomain(facts: ClusterFacts): ClusterFacts {
+  return JSON.parse(JSON.stringify(facts).replace(/\b(lvs|web)\d\b/g, '$&.production.example.com'))
+}
+
 /** The third director is a copy of the standby in the `calm` run. */
 export function addThirdDirector(facts: ClusterFacts, calm: ClusterFacts = healthy): ClusterFacts {
   const second = calm.layout.directors[1]?.name ?? ''

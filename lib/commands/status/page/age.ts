@@ -4,7 +4,7 @@ import { Markup } from './markup.ts'
  * Counts the age of the page, and takes away its green when it is too old. The clock of a wall screen may be behind. So the
  * script also remembers when it first saw this page.
  */
-export const showAge = new Markup(`<script>{
+export const showAge = new Markup(`{
 const root = document.documentElement, { written, limit } = root.dataset, title = document.title
 let since = Math.min(written, Date.now())
 try {
@@ -21,4 +21,4 @@ const show = () => {
 }
 show()
 setInterval(show, 1000)
-}</script>`)
+}`)

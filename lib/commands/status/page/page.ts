@@ -5,6 +5,7 @@ import { showAge } from './age.ts'
 import type { Board } from './board.ts'
 import { renderDetails } from './details.ts'
 import { renderFigures } from './figures.ts'
+import { fitScreen } from './fit.ts'
 import { renderForecasts } from './forecasts.ts'
 import { html, type Markup } from './markup.ts'
 import type { Run, Runs } from './runs.ts'
@@ -53,7 +54,7 @@ ${refresh && html`<noscript><p class="stale">Without JavaScript, this page canno
 ${boards.length > 1 && html`<section class="screen"><header><h1>${count(boards.length, 'cluster')}</h1>${clock}</header><div class="overview ${boards.length > onScreen.row && 'many'}">${placeClusters(boards).map(each => renderSummary(each, boards.indexOf(each), runsOf(each)))}</div></section>`}
 ${boards.map((each, at) => renderCluster(each, at, runsOf(each), boards.length === 1 && clock))}
 <footer>${formatTime(ended)} ${zone}, by lvs-checks ${version}</footer>
-${showAge}
+<script>${showAge}${fitScreen}</script>
 </body>
 </html>
 `.text

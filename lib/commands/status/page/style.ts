@@ -104,14 +104,14 @@ const traffic = `
 .services p { display: flex; gap: .8rem; justify-content: space-between; align-items: center; line-height: 1.2 }
 .services .line { flex: 0 1 35% }
 .time { flex: none }
-.servers { flex: 1; align-content: end; display: grid; grid-template-columns: repeat(auto-fit, minmax(min(100%, var(--cell)), 1fr)); gap: .2rem; font-size: .85rem }
+.servers { flex: 1; align-content: start; display: grid; grid-template-columns: repeat(auto-fit, minmax(min(100%, var(--cell)), 1fr)); gap: .2rem; font-size: .85rem }
 .servers li { padding: .05rem .25rem .25rem; border-radius: .25rem; background: linear-gradient(90deg, var(--flow) var(--share, 0%), var(--line) 0) bottom / 100% .2rem no-repeat var(--card) }
 .servers b { font-weight: 600 }
 .servers span { display: inline-block }
 .servers .idle { background: none; color: var(--quiet); outline: .07rem dashed var(--quiet); outline-offset: -.07rem }
 .servers .cause { background: var(--fill); color: var(--on-fill) }
 .servers .effect { background: var(--card); color: var(--state); outline: .1rem solid; outline-offset: -.1rem }
-.services.few { grid-template-columns: repeat(auto-fit, minmax(min(100%, 24rem), 1fr)); gap: .6rem }
+.services:not(:has(> :nth-child(7))) { grid-template-columns: repeat(auto-fit, minmax(min(100%, max(24rem, 30%)), 1fr)); gap: .6rem }
 .few > li { gap: .3rem; padding: .6rem .9rem .7rem; font-size: 1.4rem }
 .few :is(.servers, small, .mark) { font-size: 1.05rem }
 .few .servers { align-content: stretch; gap: .35rem; margin-top: .2rem }
@@ -124,7 +124,7 @@ const traffic = `
   .sparse .clients, .sparse .vips > li { font-size: 1.35rem }
   .sparse .directors :is(b, span:first-child) { font-size: 1.9rem }
   .sparse .directors .active b { font-size: 2.3rem }
-  .sparse .pool { flex: 0 0 13.5rem }
+  .sparse .pool { flex: none; min-height: 13.5rem }
 }`
 
 const sidePanels = `
@@ -138,6 +138,7 @@ aside details, aside .note { margin-top: .4rem }
 .lanes { display: grid; grid-template-columns: fit-content(30%) 1fr; gap: .1rem .8rem; margin: .6rem .4rem .5rem 0 }
 .lanes div, i.unknown { position: relative }
 :is(.lanes div, i.unknown)::before { content: ""; position: absolute; top: calc(50% - .06rem); left: 0; right: 0; border-top: .13rem dotted var(--quiet) }
+.lanes > span { overflow: hidden; white-space: nowrap; text-overflow: ellipsis }
 .lanes p { grid-column: 2; display: flex; justify-content: space-between; color: var(--quiet); font-size: .8rem }
 i { display: inline-block; width: 1.4em; height: .7em }
 .lanes i { position: absolute; top: 50%; min-width: .15rem; transform: translateY(-50%) }
@@ -209,7 +210,7 @@ const smallScreens = `
   .few > li { padding: .5rem; font-size: 1.1rem }
   .few :is(small, .mark), .services.few .servers:nth-child(n) li { font-size: .9rem }
 }
-@media print { :root { color-scheme: light; font-size: 9pt; --page: #fff } details { display: none } li, .verdict { break-inside: avoid } }`
+@media print { :root { color-scheme: light; font-size: 9pt !important; --page: #fff } details { display: none } li, .verdict { break-inside: avoid } }`
 
 /** The style of the page: light and dark, from a phone to a wall screen, and on paper. */
 export const style = new Markup(

@@ -7,8 +7,8 @@ import { html, type Markup } from './markup.ts'
 import type { Run } from './runs.ts'
 
 /** On a wall screen, the events share their column with the forecasts. */
-const most = { rows: 12, shown: 8, listed: 200 }
-const leastShown = 4
+const most = { lines: 15, charactersInLine: 48, listed: 200 }
+const leastShown = 3
 const leastMs = 180_000
 
 /** One lane for each director, and the events in words, the newest first. */
@@ -35,7 +35,7 @@ export function renderTimeline({ status: { facts }, since }: Board, runs: readon
   const all = [...moments, ...changes].toSorted((one, other) => one.time - other.time).toReversed()
   const list = (some: readonly Moment[]) =>
     html`<ol>${some.map(({ time, text }) => html`<li><time>${formatTime(time, facts.ended)}</time><span>${text}</span></li>`)}</ol>`
-  const shown = Math.max(leastShown, Math.min(most.shown, most.rows - (facts.forecasts?.length ?? 0)))
+  const shown = countFitting(all, most.lines - 2 * (facts.forecasts?.length ?? 0))
   const rest = all.slice(shown)
   const notes = remarks.map(each => html`<p class="note">${each}</p>`)
   const hasAllLogs = facts.layout.directors.every(({ name }) => stretches.some(({ host }) => host === name))
@@ -46,6 +46,15 @@ ${lanes.length > 0 && html`<div class="lanes">${lanes}<p>${[0, 0.5, 1].map(tick)
 ${all.length === 0 ? html`<p class="note">No event is known within this time</p>` : list(all.slice(0, shown))}
 ${rest.length > 0 && html`<details><summary>${count(rest.length, 'earlier event')}</summary>${list(rest.slice(0, most.listed))}${rest.length > most.listed && html`<p class="note">${rest.length - most.listed} more: lvs-checks status --since ${since}s -v</p>`}</details>`}
 ${hasAllLogs && notes.length > 1 ? html`<details><summary>${notes.length} remarks on the logs</summary>${notes}</details>` : notes}</section>`
+}
+
+function countFitting(moments: readonly Moment[], lines: number): number {
+  let used = 0
+  for (const [at, { text }] of moments.entries()) {
+    used += Math.ceil(text.length / most.charactersInLine)
+    if (used > lines && at >= leastShown) return at
+  }
+  return moments.length
 }
 
 /** Its ends are percent of the lane. */

@@ -17,7 +17,7 @@ import type { Run } from './runs.ts'
 import { drawIcon, drawLine } from './symbols.ts'
 
 /** `row` and `tiles`: so many services, with so many real servers each, need only one row on a wall screen. */
-const most = { vipGroups: 3, addresses: 1, names: 8, largeCards: 6, row: 3, tiles: 4 }
+const most = { vipGroups: 3, addresses: 1, names: 8, largeCards: 6, shortName: 15, row: 3, tiles: 4 }
 
 /** A line between two rows. Its ends are percent of the width. */
 interface Link {
@@ -46,12 +46,18 @@ export function renderTraffic(board: Board, picture: Picture, runs: readonly Run
   const hasServices = board.services.length > 0
   const isSparse =
     board.services.length <= most.row && board.services.every(({ servers }) => servers.length <= most.tiles)
-  const isFew = board.services.length <= most.largeCards
   return html`<section class="traffic ${isSparse && 'sparse'}" aria-label="The way of the traffic"><div class="upper"><div class="way">
 <p class="clients">Clients</p>${vips.length > 0 && html`${drawLinks(toVips, 'short')}<ul class="row vips">${vips.map(each => renderVips(each, board))}</ul>`}${otherVips.length > 0 && html`<p class="note">${count(otherVips.length, 'more VIP')}</p>`}
 ${directors.length > 0 && html`${drawLinks(toDirectors)}${renderDirectors(board)}${hasServices && drawLinks(toServices)}`}
 </div>${renderFigures(board, runs)}</div>
-${hasServices && html`<div class="pool"><ul class="services ${isFew && 'few'}">${board.services.map(each => renderService(each, board, runs))}</ul><p class="note">${describePool(picture, board)}</p></div>`}</section>`
+${hasServices && html`<div class="pool"><ul class="services ${hasLargeCards(board) && 'few'}">${board.services.map(each => renderService(each, board, runs))}</ul><p class="note">${describePool(picture, board)}</p></div>`}</section>`
+}
+
+function hasLargeCards({ services }: Board): boolean {
+  return (
+    services.length <= most.largeCards &&
+    services.every(({ servers }) => servers.every(({ name }) => name.length <= most.shortName))
+  )
 }
 
 function centreOf(at: number, row: readonly unknown[]): number {
@@ -108,7 +114,7 @@ function renderService(service: FoldedService, board: Board, runs: readonly Run[
   // Shares can only be compared in cells of the same width.
   const cell =
     Math.max(0, ...servers.map(each => each.name.length)) +
-    (local.length > 0 ? 18 : board.services.length <= most.largeCards ? 3.5 : 5)
+    (local.length > 0 ? 18 : hasLargeCards(board) ? 3.5 : 5)
   const busy = new Set(tables[0]?.servers.flatMap(each => (each.connections ? each.name : [])))
   const chart = drawLine(runs.map(each => each.services.get(key)))
   return html`<li class="${classOf(mark)}"><p><b>${name}</b><span class="time">${time}</span></p>
