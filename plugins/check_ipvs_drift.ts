@@ -1,5 +1,5 @@
 import { judgeDrift } from '../lib/checks/ipvs-drift/judge.ts'
-import { driftOptions, validateDrift } from '../lib/checks/ipvs-drift/options.ts'
+import { driftIdle, driftOptions, validateDrift } from '../lib/checks/ipvs-drift/options.ts'
 import { driftRules } from '../lib/checks/ipvs-drift/rules.ts'
 import { type Check, defineMode } from '../lib/runtime/check.ts'
 import { mainOf } from '../lib/runtime/main.ts'
@@ -48,6 +48,7 @@ export const check: Check = {
         },
       ],
       validate: validateDrift,
+      idle: driftIdle,
       isAboutItsHost: ({ table }) => table === undefined,
       gather: async (...given) => (await import('../lib/checks/ipvs-drift/gather.ts')).gatherDrift(...given),
       judge: judgeDrift,

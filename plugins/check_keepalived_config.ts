@@ -2,6 +2,7 @@ import { judgeConfig } from '../lib/checks/keepalived-config/judge.ts'
 import { configOptions, validateConfig } from '../lib/checks/keepalived-config/options.ts'
 import { rules } from '../lib/checks/keepalived-config/rules.ts'
 import { type Check, defineMode } from '../lib/runtime/check.ts'
+import { familyIdle } from '../lib/runtime/cli/common.ts'
 import { mainOf } from '../lib/runtime/main.ts'
 
 /** check_keepalived_config: does keepalived.conf work as it looks, and does it fit that of the other director? */
@@ -45,6 +46,7 @@ export const check: Check = {
         },
       ],
       validate: validateConfig,
+      idle: [familyIdle],
       isAboutItsHost: ({ copy }) => !copy,
       gather: async (...given) =>
         (await import('../lib/checks/keepalived-config/gather.ts')).gatherConfig(...given),

@@ -1,8 +1,8 @@
 import { writeAnswer } from '../lib/cluster/answer.ts'
 import { judgeCluster } from '../lib/cluster/judge.ts'
-import { clusterOptions, validateCluster } from '../lib/cluster/options.ts'
+import { clusterIdle, clusterOptions, validateCluster } from '../lib/cluster/options.ts'
 import { judgeRelay, passOutput } from '../lib/cluster/relay/judge.ts'
-import { relayOptions, validateRelay } from '../lib/cluster/relay/options.ts'
+import { relayIdle, relayOptions, validateRelay } from '../lib/cluster/relay/options.ts'
 import { clusterRules } from '../lib/cluster/rules.ts'
 import { type Check, defineMode } from '../lib/runtime/check.ts'
 import { mainOf } from '../lib/runtime/main.ts'
@@ -26,6 +26,7 @@ export const check: Check = {
         { argv: ['lvs1', 'lvs2', '--ssh'], about: 'Without a site file, and without NRPE.' },
       ],
       validate: validateCluster,
+      idle: clusterIdle,
       gather: async (...given) =>
         (await import('../lib/cluster/gather/gather.ts')).gatherCluster(parts, ...given),
       judge: judgeCluster,
@@ -41,6 +42,7 @@ export const check: Check = {
         },
       ],
       validate: validateRelay,
+      idle: relayIdle,
       gather: async (...given) =>
         (await import('../lib/cluster/relay/gather.ts')).gatherRelay(parts, ...given),
       judge: judgeRelay,

@@ -1,5 +1,5 @@
 import { judgeDirector } from '../lib/checks/lvs-director/judge.ts'
-import { directorOptions, validateDirector } from '../lib/checks/lvs-director/options.ts'
+import { directorIdle, directorOptions, validateDirector } from '../lib/checks/lvs-director/options.ts'
 import { directorRules } from '../lib/checks/lvs-director/rules.ts'
 import { type Check, defineMode } from '../lib/runtime/check.ts'
 import { mainOf } from '../lib/runtime/main.ts'
@@ -40,6 +40,7 @@ export const check: Check = {
         },
       ],
       validate: validateDirector,
+      idle: directorIdle,
       isAboutItsHost: ({ hostname }) => hostname === undefined,
       isLight: ({ hostname, config }) => hostname !== undefined && config === undefined,
       gather: async (...given) =>

@@ -1,5 +1,5 @@
 import { judgeFailover } from '../lib/cluster/failover/judge.ts'
-import { failoverOptions, validateFailover } from '../lib/cluster/failover/options.ts'
+import { failoverIdle, failoverOptions, validateFailover } from '../lib/cluster/failover/options.ts'
 import { failoverRules } from '../lib/cluster/failover/rules.ts'
 import { type Check, defineMode } from '../lib/runtime/check.ts'
 import { mainOf } from '../lib/runtime/main.ts'
@@ -23,6 +23,7 @@ export const check: Check = {
         { argv: ['lvs1', 'lvs2', '--ssh'], about: 'Without a site file, and without NRPE.' },
       ],
       validate: validateFailover,
+      idle: failoverIdle,
       gather: async (...given) =>
         (await import('../lib/cluster/failover/gather.ts')).gatherFailover(parts, ...given),
       judge: judgeFailover,

@@ -1,5 +1,9 @@
 import { judgeRealServer } from '../lib/checks/lvs-realserver/judge.ts'
-import { realServerOptions, validateRealServer } from '../lib/checks/lvs-realserver/options.ts'
+import {
+  realServerIdle,
+  realServerOptions,
+  validateRealServer,
+} from '../lib/checks/lvs-realserver/options.ts'
 import { realServerRules } from '../lib/checks/lvs-realserver/rules.ts'
 import { type Check, defineMode } from '../lib/runtime/check.ts'
 import { mainOf } from '../lib/runtime/main.ts'
@@ -47,6 +51,7 @@ export const check: Check = {
         },
       ],
       validate: validateRealServer,
+      idle: realServerIdle,
       isAboutItsHost: ({ hostname }) => hostname === undefined,
       isLight: ({ hostname, config }) => hostname !== undefined && config === undefined,
       gather: async (...given) =>

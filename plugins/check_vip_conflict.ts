@@ -1,5 +1,5 @@
 import { judgeConflict } from '../lib/checks/vip-conflict/judge.ts'
-import { conflictOptions, validateConflict } from '../lib/checks/vip-conflict/options.ts'
+import { conflictIdle, conflictOptions, validateConflict } from '../lib/checks/vip-conflict/options.ts'
 import { conflictRules } from '../lib/checks/vip-conflict/rules.ts'
 import { type Check, defineMode } from '../lib/runtime/check.ts'
 import { mainOf } from '../lib/runtime/main.ts'
@@ -41,6 +41,7 @@ export const check: Check = {
         },
       ],
       validate: validateConflict,
+      idle: conflictIdle,
       gather: async (...given) =>
         (await import('../lib/checks/vip-conflict/gather.ts')).gatherConflict(...given),
       judge: judgeConflict,

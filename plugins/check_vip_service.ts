@@ -1,5 +1,6 @@
 import { dnsDeclined, dnsOptions, validateDns } from '../lib/checks/vip-service/dns/options.ts'
 import { httpDeclined, httpOptions, validateHttp } from '../lib/checks/vip-service/http/options.ts'
+import { httpIdle, serviceIdle, tcpIdle, udpIdle } from '../lib/checks/vip-service/idle.ts'
 import {
   judgeDnsService,
   judgeHttpService,
@@ -41,6 +42,7 @@ export const check: Check = {
         },
       ],
       validate: validateHttp,
+      idle: httpIdle,
       isLight: ({ config }) => config === undefined,
       gather: async (...given) =>
         (await import('../lib/checks/vip-service/http/gather/gather.ts')).gatherHttp(...given),
@@ -58,6 +60,7 @@ export const check: Check = {
         },
       ],
       validate: validateTcp,
+      idle: tcpIdle,
       isLight: ({ config }) => config === undefined,
       gather: async (...given) =>
         (await import('../lib/checks/vip-service/tcp/gather.ts')).gatherTcp(...given),
@@ -85,6 +88,7 @@ export const check: Check = {
         },
       ],
       validate: validateDns,
+      idle: serviceIdle,
       isLight: ({ config }) => config === undefined,
       gather: async (...given) =>
         (await import('../lib/checks/vip-service/dns/gather.ts')).gatherDns(...given),
@@ -108,6 +112,7 @@ export const check: Check = {
         },
       ],
       validate: validateUdp,
+      idle: udpIdle,
       isLight: ({ config }) => config === undefined,
       gather: async (...given) =>
         (await import('../lib/checks/vip-service/udp/gather.ts')).gatherUdp(...given),

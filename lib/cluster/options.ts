@@ -1,9 +1,10 @@
-import { commonOptions, type Given } from '../runtime/cli/common.ts'
+import { commonOptions, families, type Given, idleOnMetrics } from '../runtime/cli/common.ts'
+import type { Idle } from '../runtime/cli/idle.ts'
 import { flag, type Kind, many, single, type Values, withDefault } from '../runtime/cli/option.ts'
 import { choice, duration, file, integer, seconds, text } from '../runtime/cli/option-types.ts'
 import { alarmCount, previousResults } from './pager/memory.ts'
 import { type Generated, readGenerated } from './plan/monitored.ts'
-import { directorsOptions } from './plan/options.ts'
+import { type DirectorsOptions, directorsOptions } from './plan/options.ts'
 
 /** `0,1 lvs1,lvs2`: Nagios has no macro for the hosts in a downtime, only lists for a whole host group. */
 const hostsInDowntime: Kind<readonly string[]> = {
@@ -118,6 +119,64 @@ export type ClusterOptions = Given<typeof clusterOptions>
 export function namesCluster({ site, config }: Pick<ClusterOptions, 'site' | 'config'>): boolean {
   return site !== undefined || config.length > 0
 }
+
+/** For each check that asks agents. */
+export const transportIdle: Idle<DirectorsOptions> = {
+  options: ['check-nrpe'],
+  when: 'with --ssh',
+  applies: ({ ssh }) => ssh,
+}
+
+const isBrief = ({ verbose, output }: ClusterOptions) => verbose === 0 && output !== 'json'
+
+export const clusterIdle: readonly Idle<ClusterOptions>[] = [
+  {
+    options: [
+      ...([
+        ...families,
+        'config',
+        'config-id',
+        'site',
+        'cluster',
+        'ssh',
+        'ssh-option',
+        'check-nrpe',
+      ] as const),
+      ...(['planned', 'preference', 'generated', 'max-hosts', 'call', 'since'] as const),
+    ],
+    when: 'with --alarm, which checks nothing',
+    applies: ({ alarm }) => alarm !== undefined,
+  },
+  transportIdle,
+  idleOnMetrics('cluster'),
+  {
+    options: [...families, 'config-id', 'cluster', 'check-nrpe', 'preference', 'max-hosts'],
+    when: 'on the checks of this host: use --site FILE, or name the directors',
+    applies: options => !namesCluster(options),
+  },
+  { options: ['output', 'verbose'], when: 'with --agent', applies: ({ agent }) => agent },
+  {
+    options: ['since'],
+    when: 'with --describe or --boot',
+    applies: ({ describe, boot }) => describe || boot,
+  },
+  {
+    options: ['cluster'],
+    when: 'with --about or --standby',
+    applies: options => (options.about !== undefined || options.standby) && isBrief(options),
+  },
+  {
+    options: ['preference'],
+    when: 'without --about redundancy',
+    applies: options => options.about !== 'redundancy' && isBrief(options),
+  },
+  { options: ['max-hosts'], when: 'with --standby', applies: ({ standby }) => standby },
+  {
+    options: ['max-hosts', 'call'],
+    when: 'with --configuration',
+    applies: ({ configuration }) => configuration,
+  },
+]
 
 /** What is wrong with these options together, in one sentence. */
 export function validateCluster(options: ClusterOptions): string | undefined {

@@ -62,6 +62,8 @@ export interface Finding {
   readonly memory?: string
   /** What the check could not check, unless a statement reports it. Only the root has it. */
   readonly unchecked?: readonly Gap[]
+  /** Remarks about the call, such as an option without an effect. Only the root has them. */
+  readonly notes?: readonly string[]
   /** More lines, shown with -v. */
   readonly details: readonly string[]
   readonly metrics: readonly Metric[]

@@ -30,7 +30,11 @@ export function renderText(finding: Finding, style: Style, facts?: unknown): str
   const items = metricsOf(finding).map(formatMetric)
   const metrics = fitting(items, perfdataLimit)
   const head = `${style.service} ${paint(finding.state, style)} - ${renderSentence(finding)}`
-  const lines = [...renderTree(finding, style), ...renderGaps(finding)]
+  const lines = [
+    ...renderTree(finding, style),
+    ...renderGaps(finding),
+    ...(finding.notes ?? []).map(note => `note: ${note}`),
+  ]
   const left = items.length - metrics.length
   if (left > 0) lines.unshift(`${left} metrics are missing here: the output would be too long`)
   if (finding.memory !== undefined) lines.push(finding.memory)

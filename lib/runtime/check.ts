@@ -5,6 +5,7 @@ import type { Rules } from '../core/rule.ts'
 import type { Deadline } from '../probe/deadline.ts'
 import type { Probes } from '../probe/probes.ts'
 import type { Given } from './cli/common.ts'
+import type { Idle } from './cli/idle.ts'
 import type { Table } from './cli/option.ts'
 
 /** An example for the help text and the tests. */
@@ -32,6 +33,8 @@ export interface Mode<T extends Table, Facts> {
   readonly examples: readonly Example[]
   /** The problem if options contradict each other, as a sentence. */
   validate?(options: Given<T>): string | undefined
+  /** The calls in which an option has no effect. */
+  readonly idle?: readonly Idle<Given<T>>[]
   /** True if this call mostly waits for the network. `lvs-checks serve` gives all other calls a thread of their own. */
   isLight?(options: Given<T>): boolean
   /** True if this call checks the host that it runs on. Its findings in JSON then name this host. */

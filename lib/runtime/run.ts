@@ -10,8 +10,9 @@ import { quote, shorten } from '../core/text.ts'
 import type { Probes } from '../probe/probes.ts'
 import type { Signal } from '../probe/signal.ts'
 import type { AnyMode, Check } from './check.ts'
-import { commonOptions, validateCommon } from './cli/common.ts'
+import { commonIdle, commonOptions, validateCommon } from './cli/common.ts'
 import { renderHelp } from './cli/help.ts'
+import { describeIdle, type Idle } from './cli/idle.ts'
 import type { Table, Values } from './cli/option.ts'
 import { asksFor, findName, type Given, type Parsed, parseOptions, textsOf } from './cli/parse.ts'
 import { startDeadline } from './clock.ts'
@@ -181,6 +182,11 @@ export function tableOf(check: Check, mode: AnyMode): Table {
   return { ...commonOptions, ...modeFlags(check), ...mode.options }
 }
 
+/** All calls of a mode in which an option has no effect. */
+export function idleOf(mode: AnyMode): readonly Idle<Call['values']>[] {
+  return [...(mode.idle ?? []), ...commonIdle]
+}
+
 function modeFlags(check: Check): Table {
   return Object.fromEntries(
     check.modes.flatMap(({ flag, since }) =>
@@ -307,7 +313,8 @@ export function describeTarget(call: Call): string {
 
 function present(call: Call, examined: Examined, surroundings?: Surroundings): Result {
   const { check, mode, values } = call
-  const { finding } = examined
+  const notes = describeIdle(idleOf(mode), { ...commonOptions, ...mode.options }, values)
+  const finding = notes.length === 0 ? examined.finding : { ...examined.finding, notes }
   const exitCode = exitCodes[finding.state]
   const answer = examined.facts === undefined ? undefined : mode.answer?.(examined.facts, values)
   if (answer !== undefined) return { exitCode, stdout: answer }

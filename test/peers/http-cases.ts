@@ -101,6 +101,7 @@ const contents: readonly Case[] = at(
   "-r '^Welcome'",
   '-r Welcome --invert-regex',
   '-r absent --invert-regex',
+  '-s Welcome --invert-regex',
   '-l -r html.*html',
   '-r Welcome -R welcome',
   '-m 10',

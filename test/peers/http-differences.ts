@@ -22,6 +22,7 @@ export const httpDifferences: readonly Difference[] = [
     cases: [
       ['web: -I 127.0.0.1 -p {port} -j HEAD -s Welcome', both(2), 3],
       ['web: -I 127.0.0.1 -p {port} -N -s Welcome', both(2), 3],
+      ['web: -I 127.0.0.1 -p {port} -s Welcome --invert-regex', both(0), 3],
     ],
   },
   {
@@ -151,6 +152,14 @@ export const httpDifferences: readonly Difference[] = [
   {
     why: 'An empty path counts as /, as in check_curl.',
     cases: [["web: -I 127.0.0.1 -p {port} -u ''", { check_http: 2 }, 0]],
+  },
+  {
+    why: 'With -C, our check also judges the page and the time if an option asks for that. The other plugins ignore it.',
+    cases: [
+      ['https: -I 127.0.0.1 -p {port} -C 30 -u /status/500', both(0), 2],
+      ['https: -I 127.0.0.1 -p {port} -C 30 -s absent', both(0), 2],
+      ['https: -I 127.0.0.1 -p {port} -C 30 -w 0.000001', both(0), 1],
+    ],
   },
   {
     why: 'With both -r and -R, the page must match both. The other plugins ignore the first one.',

@@ -94,6 +94,7 @@ const certificates: readonly Case[] = [
     '--ssl -e 220',
     '-S --sni=localhost -e 220',
     '-S --sni=vip.example.com',
+    '--sni=localhost -e 220',
     '-D 30',
     '-D 30,14',
     '-S -D 30,14',

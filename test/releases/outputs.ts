@@ -69,6 +69,7 @@ const sample: Required<Finding> = {
   values: {},
   actions: [action],
   memory: 'x',
+  notes: [''],
   unchecked: [{ subject: 'x', reason: 'x', actions: [action] }],
   details: [],
   metrics: Object.keys(units).map(unit => ({ ...metric, unit: unit as Unit })),

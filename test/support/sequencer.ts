@@ -50,6 +50,7 @@ const longest: readonly string[] = [
   ].map(name => `/test/${name}.system.test.ts`),
   ...[
     'e2e/vip-service',
+    'contract/pairs/pairs',
     'contract/binary',
     'contract/contract',
     'checks/keepalived-config/secrets',

@@ -3,7 +3,8 @@ import { type Endpoint, parseEndpoint } from '../../core/endpoint.ts'
 import { warnsFirst } from '../../core/range.ts'
 import type { Service } from '../../core/service.ts'
 import { isInSubnet } from '../../core/subnet.ts'
-import type { Given } from '../../runtime/cli/common.ts'
+import { familyIdle, type Given } from '../../runtime/cli/common.ts'
+import type { Idle } from '../../runtime/cli/idle.ts'
 import { flag, type Kind, many, single, withDefault } from '../../runtime/cli/option.ts'
 import { address, file, range } from '../../runtime/cli/option-types.ts'
 import { configDefault, configFile, configIdOption, pidFile } from '../config-options.ts'
@@ -99,6 +100,15 @@ export const driftOptions = {
 } as const
 
 export type DriftOptions = Given<typeof driftOptions>
+
+export const driftIdle: readonly Idle<DriftOptions>[] = [
+  familyIdle,
+  {
+    options: ['run-scripts'],
+    when: 'with --table: the check repeats no health check for a saved table',
+    applies: ({ table }) => table !== undefined,
+  },
+]
 
 /** The problem if options contradict each other, as a sentence. */
 export function validateDrift(options: DriftOptions): string | undefined {

@@ -1,5 +1,6 @@
 import { type Range, warnsFirst } from '../../core/range.ts'
-import type { Given } from '../../runtime/cli/common.ts'
+import { families, type Given } from '../../runtime/cli/common.ts'
+import type { Idle } from '../../runtime/cli/idle.ts'
 import { flag, type Kind, many, single } from '../../runtime/cli/option.ts'
 import { duration, file, host, port, range } from '../../runtime/cli/option-types.ts'
 import { configDefault, configFile, configIdOption, pidFile } from '../config-options.ts'
@@ -149,6 +150,15 @@ export function limitsOf(kind: keyof typeof usualLimits, options: DirectorOption
     critical: options[`${kind}-critical` as const] ?? usualLimits[kind].critical,
   }
 }
+
+export const directorIdle: readonly Idle<DirectorOptions>[] = [
+  { options: families, when: 'without -H', applies: ({ hostname }) => hostname === undefined },
+  {
+    options: ['errors-warning', 'errors-critical', 'transitions-warning', 'transitions-critical'],
+    when: 'with --no-log',
+    applies: options => options['no-log'],
+  },
+]
 
 /** What is wrong with these options together, in one sentence. */
 export function validateDirector(options: DirectorOptions): string | undefined {

@@ -1,6 +1,7 @@
 import { parseAddress } from '../../core/address.ts'
 import { warnsFirst } from '../../core/range.ts'
-import { chosenFamily, type Given } from '../../runtime/cli/common.ts'
+import { chosenFamily, families, type Given } from '../../runtime/cli/common.ts'
+import type { Idle } from '../../runtime/cli/idle.ts'
 import { flag, many, single, withDefault } from '../../runtime/cli/option.ts'
 import { address, choice, file, host, integer, interfaceName, text } from '../../runtime/cli/option-types.ts'
 import { checkConfigId, configOptionsFor } from '../config-options.ts'
@@ -126,6 +127,22 @@ export const realServerOptions = {
 } as const
 
 export type RealServerOptions = Given<typeof realServerOptions>
+
+export const realServerIdle: readonly Idle<RealServerOptions>[] = [
+  { options: ['packets'], when: 'without -H', applies: ({ hostname }) => hostname === undefined },
+  { options: ['no-verify'], when: 'without -S', applies: ({ ssl }) => !ssl },
+  {
+    options: families,
+    when: 'on the addresses of this host',
+    applies: options =>
+      options['local-service'].length > 0 || (options.hostname ?? options.config) === undefined,
+  },
+  {
+    options: ['interface'],
+    when: 'with NAT',
+    applies: ({ method, config }) => method === 'NAT' && config === undefined,
+  },
+]
 
 /** Contradictions between options, in one sentence. */
 export function validateRealServer(options: RealServerOptions): string | undefined {

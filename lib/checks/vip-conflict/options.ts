@@ -2,7 +2,8 @@ import { familyOf } from '../../core/address.ts'
 import { count } from '../../core/text.ts'
 import { parseMac } from '../../parsers/arp/mac.ts'
 import type { Given } from '../../runtime/cli/common.ts'
-import { chosenFamily } from '../../runtime/cli/common.ts'
+import { chosenFamily, families } from '../../runtime/cli/common.ts'
+import type { Idle } from '../../runtime/cli/idle.ts'
 import type { Kind } from '../../runtime/cli/option.ts'
 import { many, single, withDefault } from '../../runtime/cli/option.ts'
 import { address, integer, interfaceName } from '../../runtime/cli/option-types.ts'
@@ -105,6 +106,18 @@ export const conflictOptions = {
 } as const
 
 export type ConflictOptions = Given<typeof conflictOptions>
+
+/** True if the check certainly asks for no VIP of this family. */
+function lacksFamily(options: ConflictOptions, family: 4 | 6): boolean {
+  if (options.config === undefined) return options.hostname.every(each => familyOf(each) !== family)
+  return (chosenFamily(options) ?? family) !== family
+}
+
+export const conflictIdle: readonly Idle<ConflictOptions>[] = [
+  { options: families, when: 'without --config', applies: ({ config }) => config === undefined },
+  { options: ['arping'], when: 'without an IPv4 VIP', applies: options => lacksFamily(options, 4) },
+  { options: ['ndisc6'], when: 'without an IPv6 VIP', applies: options => lacksFamily(options, 6) },
+]
 
 /** What is wrong with these options together, in one sentence. */
 export function validateConflict(options: ConflictOptions): string | undefined {

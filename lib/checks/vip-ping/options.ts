@@ -1,6 +1,7 @@
 import { parseAddress } from '../../core/address.ts'
 import { count } from '../../core/text.ts'
 import { chosenFamily, type Given } from '../../runtime/cli/common.ts'
+import type { Idle } from '../../runtime/cli/idle.ts'
 import { flag, many, single, withDefault } from '../../runtime/cli/option.ts'
 import { host, integer } from '../../runtime/cli/option-types.ts'
 import { checkConfigId, configOptionsFor } from '../config-options.ts'
@@ -121,6 +122,16 @@ export function withoutRepeats(targets: readonly string[]): string[] {
   const byName = Map.groupBy(targets, target => target.toLowerCase().replace(/\.$/, ''))
   return [...byName.values()].flatMap(same => same.slice(0, 1))
 }
+
+export const pingIdle: readonly Idle<PingOptions>[] = [
+  { options: ['link'], when: 'here: the output contains no HTML', applies: () => true },
+  {
+    options: ['min-alive'],
+    when: 'without further targets',
+    applies: options =>
+      options.config === undefined && options['min-alive'] === withoutRepeats(options.hostname).length,
+  },
+]
 
 /** Reports options that contradict each other, in one sentence. */
 export function validatePing(options: PingOptions): string | undefined {

@@ -1,5 +1,6 @@
-import type { Given } from '../../runtime/cli/common.ts'
-import { clusterOptions, namesCluster } from '../options.ts'
+import { type Given, idleOnMetrics } from '../../runtime/cli/common.ts'
+import type { Idle } from '../../runtime/cli/idle.ts'
+import { clusterOptions, namesCluster, transportIdle } from '../options.ts'
 import { directorsOptions } from '../plan/options.ts'
 
 /** The options of check_lvs_failover. */
@@ -17,6 +18,8 @@ export const failoverOptions = {
 } as const
 
 export type FailoverOptions = Given<typeof failoverOptions>
+
+export const failoverIdle: readonly Idle<FailoverOptions>[] = [transportIdle, idleOnMetrics('cluster')]
 
 /** What is wrong with these options together, in one sentence. */
 export function validateFailover(options: FailoverOptions): string | undefined {

@@ -1,4 +1,5 @@
 import type { Given } from '../../runtime/cli/common.ts'
+import type { Idle } from '../../runtime/cli/idle.ts'
 import { single, withDefault } from '../../runtime/cli/option.ts'
 import { host, seconds, text } from '../../runtime/cli/option-types.ts'
 import { directorsOptions } from '../plan/options.ts'
@@ -26,6 +27,14 @@ export const relayOptions = {
 } as const
 
 export type RelayOptions = Given<typeof relayOptions>
+
+export const relayIdle: readonly Idle<RelayOptions>[] = [
+  {
+    options: ['verbose'],
+    when: 'on the other host: use it inside --call',
+    applies: ({ call, output }) => call !== undefined && output === 'text',
+  },
+]
 
 export function validateRelay({ on }: RelayOptions): string | undefined {
   return on === undefined ? '--relay requires --on HOST' : undefined

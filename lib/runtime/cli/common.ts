@@ -1,3 +1,4 @@
+import type { Idle } from './idle.ts'
 import type { Table } from './option.ts'
 import { counter, flag, many, maybe, type Values, withDefault } from './option.ts'
 import { choice, locator, ruleState, seconds, text } from './option-types.ts'
@@ -51,6 +52,22 @@ export const commonOptions = {
 } as const
 
 export type CommonValues = Values<typeof commonOptions>
+
+/** For options that only change sentences. */
+export function idleOnMetrics<const Name extends string>(...options: readonly Name[]) {
+  return { options, when: 'on metrics', applies: ({ output }: CommonValues) => output === 'prometheus' }
+}
+
+export const commonIdle: readonly Idle<CommonValues>[] = [idleOnMetrics('verbose')]
+
+export const families = ['use-ipv4', 'use-ipv6'] as const
+
+/** For a check that reads only this host. */
+export const familyIdle: Idle<CommonValues> = {
+  options: families,
+  when: 'here: the check always looks at both families',
+  applies: () => true,
+}
 
 /** The problem with these options, as a sentence. */
 export function validateCommon(values: CommonValues): string | undefined {

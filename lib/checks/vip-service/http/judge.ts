@@ -28,18 +28,23 @@ export function judgeHttp(attempt: HttpAttempt, options: HttpGiven, about: About
   const certificate = judgeCertificate(server, attempt, options)
   const seconds = attempt.totalMs === undefined ? undefined : attempt.totalMs / 1000
   const version = judgeVersion(server, attempt, options)
-  const reasons = { 'http-version': 'no HTTP/2', 'certificate-expires': certificate?.reason }
-  if (!asksForPage(options) && certificate !== undefined) {
-    const { finding } = certificate
-    return {
-      ...(version.length === 0 ? certificate : judgeAnswer(finding, [finding, ...version], reasons)),
-      seconds,
-    }
+  const reasons = {
+    'http-version': 'no HTTP/2',
+    'certificate-expires': certificate?.reason,
+    slow: 'too slow',
   }
   const time = server.report('slow', say`${server.name} answers in ${formatSeconds(seconds)}`, {
     metric: measureTime(options, seconds),
     values: { seconds },
   })
+  if (!asksForPage(options) && certificate !== undefined) {
+    const timed = (options.warning ?? options.critical) === undefined ? [] : [time]
+    const others = [...version, ...timed]
+    if (others.length === 0) return { ...certificate, seconds }
+    const { finding } = certificate
+    const well = { ...finding, metrics: [finding, ...timed].flatMap(({ metrics }) => metrics) }
+    return { ...judgeAnswer(well, [finding, ...others], reasons), seconds }
+  }
   const size = describeWrongSize(attempt, options)
   const age = describeWrongAge(attempt, options)
   const judged = [
@@ -56,7 +61,7 @@ export function judgeHttp(attempt: HttpAttempt, options: HttpGiven, about: About
   ]
   const well = state('OK', describeAnswer(server.name, attempt, seconds), {
     metrics: time.metrics.concat(certificate?.finding.metrics ?? [], measureAnswer(attempt, options)),
-    details: listDetails(attempt, options),
+    details: listDetails(attempt),
   })
   const verdict = judgeAnswer(well, judged, {
     status: describeStatus(attempt),
@@ -66,10 +71,11 @@ export function judgeHttp(attempt: HttpAttempt, options: HttpGiven, about: About
       : 'wrong page',
     size,
     'document-age': age,
-    slow: 'too slow',
     ...reasons,
   })
-  return { ...verdict, seconds }
+  if (!options['show-body'] || !attempt.excerpt) return { ...verdict, seconds }
+  const children = [...verdict.finding.children, state('OK', `page: ${attempt.excerpt}`)]
+  return { ...verdict, finding: { ...verdict.finding, children }, seconds }
 }
 
 /** `www.example.com at 192.0.2.10:80`, or the endpoint alone if the request names no other host. */
@@ -213,14 +219,13 @@ function measureAnswer(attempt: HttpAttempt, options: HttpGiven): Metric[] {
   ]
 }
 
-function listDetails(attempt: HttpAttempt, options: HttpGiven): string[] {
-  const { hops, connection, statusLine = '', headers = [], excerpt } = attempt
+function listDetails(attempt: HttpAttempt): string[] {
+  const { hops, connection, statusLine = '', headers = [] } = attempt
   const tls = connection?.tls
   return [
     ...hops.map(({ status, to }) => `redirect ${status} to ${to}`),
     tls && `${tls.version} ${tls.cipher}, certificate ${quote(tls.subject)} valid until ${tls.validTo}`,
     statusLine,
     ...headers.map(([name, value]) => `${name}: ${value}`),
-    options['show-body'] ? excerpt : undefined,
   ].filter(each => each !== undefined)
 }

@@ -30,18 +30,38 @@ export function formatLink(options: HttpGiven): string {
 }
 
 /** The options of both modes that turn on TLS. */
-export type TlsChoice = Pick<HttpGiven, 'hostname' | 'ssl' | 'certificate'>
+export type TlsChoice = Pick<
+  HttpGiven,
+  'hostname' | 'ssl' | 'certificate' | 'port' | 'ca-cert' | 'client-cert'
+> &
+  Partial<Pick<HttpGiven, 'server-name' | 'onredirect'>> & { readonly sni?: string | boolean | undefined }
 
-export function usesTls({ hostname, ssl, certificate }: TlsChoice): boolean {
-  return ssl !== undefined || certificate !== undefined || hostname?.secure === true
+export function usesTls(options: TlsChoice): boolean {
+  const { hostname, ssl, certificate, sni, port = hostname?.port ?? 443 } = options
+  if (ssl !== undefined || certificate !== undefined || hostname?.secure || typeof sni === 'string')
+    return true
+  // A site file may give these options to services without TLS too, and a redirect may need them.
+  const isPrepared = (options['ca-cert'] ?? options['client-cert'] ?? options['server-name']) !== undefined
+  return isPrepared && port === 443 && !followsRedirects(options)
 }
 
-/** False if -C asks only for the certificate. */
+/** False if -C asks only for the certificate: no option names a page, or expects something of it. */
 export function asksForPage(options: HttpGiven): boolean {
-  return options.certificate === undefined || options['continue-after-certificate']
+  if (options.certificate === undefined || options['continue-after-certificate']) return true
+  const { method, post, expect, regex, eregi, pagesize, onredirect } = options
+  const singles = [options['query-file'], method, post, expect, regex, eregi, pagesize, options['max-age']]
+  const texts = [...options.string, ...options['not-string'], ...options['header-string']]
+  return (
+    pathOf(options) !== '/' ||
+    singles.some(each => each !== undefined) ||
+    texts.length > 0 ||
+    options['show-body'] ||
+    onredirect === 'warning' ||
+    onredirect === 'critical'
+  )
 }
 
-export function followsRedirects({ onredirect }: HttpGiven): boolean {
+export function followsRedirects({ onredirect = 'ok' }: Pick<TlsChoice, 'onredirect'>): boolean {
   return ['follow', 'sticky', 'stickyport'].includes(onredirect)
 }
 

@@ -102,6 +102,8 @@ export function judgeShare(
   const percent = Math.round((1000 * failed.length) / tried.length) / 10
   const seconds = tried.flatMap(each => each.seconds ?? []).toSorted((a, b) => a - b)
   const median = seconds[Math.floor((seconds.length - 1) / 2)]
+  // -E and -B show the connection with the median time.
+  const typical = tried.find(each => each.seconds === median)?.finding
   const limits = { warning: options['failed-warning'], critical: options['failed-critical'] }
   const share: Metric = { label: 'failed', value: percent, unit: '%', ...limits, min: 0, max: 100 }
   const text =
@@ -120,8 +122,9 @@ export function judgeShare(
       measureTime(options, median),
       measureTime(options, seconds.at(-1), 'time_max'),
       { label: 'connections', value: tried.length, unit: '', min: 0 },
+      ...(typical?.metrics ?? []).filter(({ label }) => label.startsWith('time_')),
     ],
-    children: showExamples(failed),
+    children: failed.length === 0 && typical?.kind === 'statement' ? typical.children : showExamples(failed),
   })
 }
 

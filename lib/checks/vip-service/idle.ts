@@ -1,0 +1,107 @@
+import type { Given } from '../../runtime/cli/common.ts'
+import { idleOnMetrics } from '../../runtime/cli/common.ts'
+import type { Idle } from '../../runtime/cli/idle.ts'
+import type { HttpGiven } from './http/options.ts'
+import { asksForPage, followsRedirects, usesTls } from './http/request.ts'
+import type { ServiceOptions, serviceOptions } from './options.ts'
+import type { TcpGiven } from './tcp/options.ts'
+import { expectsAnswer, type UdpGiven } from './udp/options.ts'
+
+/** For all modes. */
+export const serviceIdle: readonly Idle<Given<typeof serviceOptions> & Partial<ServiceOptions>>[] = [
+  idleOnMetrics('on-directors'),
+  {
+    options: ['failed-warning', 'failed-critical'],
+    when: 'on a single connection: use --connections',
+    applies: ({ connections, certificate, realserver, config }) =>
+      connections === 1 && (certificate === undefined || realserver.length > 0 || config !== undefined),
+  },
+]
+
+const withoutVerification: Idle<ServiceOptions> = {
+  options: ['ca-cert'],
+  when: 'with --no-verify',
+  applies: options => options['no-verify'],
+}
+const tlsNames = ['no-verify', 'ca-cert', 'client-cert', 'private-key'] as const
+const withoutTls = 'without TLS: use -S'
+
+export const httpIdle: readonly Idle<HttpGiven>[] = [
+  ...serviceIdle,
+  idleOnMetrics('link', 'show-body'),
+  {
+    options: [
+      ...(['header', 'useragent', 'authorization', 'proxy-authorization'] as const),
+      ...(['auth-file', 'auth-env', 'bearer-file', 'bearer-env'] as const),
+      ...(['no-body', 'max-body', 'onredirect', 'max-redirs', 'extended-perfdata'] as const),
+    ],
+    when: 'on the certificate: use --continue-after-certificate to check the page too',
+    applies: options => !asksForPage(options),
+  },
+  {
+    options: ['http-version'],
+    when: 'on the certificate: use --continue-after-certificate to check the page too',
+    applies: options => !asksForPage(options) && options['http-version'] !== '2',
+  },
+  {
+    options: [...tlsNames, 'server-name'],
+    when: withoutTls,
+    applies: options => !usesTls(options) && !followsRedirects(options),
+  },
+  {
+    ...withoutVerification,
+    // Unless it turns on TLS.
+    applies: options =>
+      options['no-verify'] && usesTls(options) === usesTls({ ...options, 'ca-cert': undefined }),
+  },
+  {
+    options: ['continue-after-certificate'],
+    when: 'without -C',
+    applies: ({ certificate }) => certificate === undefined,
+  },
+  { options: ['content-type'], when: 'without -P', applies: ({ post }) => post === undefined },
+  {
+    options: ['linespan', 'invert-regex'],
+    when: 'without -r or -R',
+    applies: ({ regex, eregi }) => (regex ?? eregi) === undefined,
+  },
+  { options: ['max-redirs'], when: 'without -f follow', applies: options => !followsRedirects(options) },
+  {
+    options: ['onredirect'],
+    when: 'with -e, which alone judges the status',
+    applies: options => options.expect !== undefined && !followsRedirects(options),
+  },
+  { options: ['no-body'], when: 'with -j HEAD', applies: ({ method }) => method === 'HEAD' },
+  {
+    options: ['max-body', 'show-body'],
+    when: 'without a page: remove -N or -j HEAD',
+    applies: options => options['no-body'] || options.method === 'HEAD',
+  },
+]
+
+export const tcpIdle: readonly Idle<TcpGiven>[] = [
+  ...serviceIdle,
+  idleOnMetrics('jail'),
+  { options: tlsNames, when: withoutTls, applies: options => !usesTls(options) },
+  withoutVerification,
+  {
+    options: ['escape'],
+    when: 'without -s or -q',
+    applies: ({ send, quit }) => (send ?? quit) === undefined,
+  },
+  {
+    options: ['all', 'mismatch', 'maxbytes', 'jail'],
+    when: 'without -e: the check reads no answer',
+    applies: ({ expect }) => expect.length === 0,
+  },
+]
+
+export const udpIdle: readonly Idle<UdpGiven>[] = [
+  ...serviceIdle,
+  idleOnMetrics('jail'),
+  {
+    options: ['mismatch'],
+    when: 'without -e, --expect-hex or --size',
+    applies: options => !expectsAnswer(options) && (options.send ?? options['send-hex']) !== undefined,
+  },
+]

@@ -1,0 +1,62 @@
+import { afterAll, expect, test } from 'vitest'
+import { portOf, usesTls } from '../../../lib/checks/vip-service/http/request.ts'
+import { makeCertificates } from '../../support/certificates.ts'
+import { startSite } from '../../support/http-server.ts'
+import { httpGiven, startVipService, tcpGiven } from '../../support/vip-service.ts'
+
+const certificates = makeCertificates()
+const [plain, secure] = await Promise.all([startSite(), startSite({ tls: { identity: certificates.valid } })])
+afterAll(async () => {
+  await Promise.all([plain.close(), secure.close()])
+  certificates.remove()
+})
+
+const ask = ({ port }: typeof plain, words: string) =>
+  startVipService([`127.0.0.1:${port}`, ...words.split(' ')])
+
+test.each([
+  ['-u /status/500', 2, /answers 500/],
+  ['-s absent', 2, /'absent' is missing/],
+  ['-w 0', 1, /answers in .* certificate_days=.* time=/],
+  ['-w 20', 0, /OK - .* certificate .* time=/],
+  [
+    '-A probe -E',
+    0,
+    /OK - .* certificate .*\nnote: -A and -E have no effect on the certificate: use --continue/,
+  ],
+])('-C with %s', async (words, exitCode, stdout) => {
+  expect(await ask(secure, `-C 3 -t 25 --no-verify ${words}`)).toEqual({
+    exitCode,
+    stdout: expect.stringMatching(stdout),
+  })
+})
+
+test.each([
+  ['-B', /\n.* page: .*Welcome to the shop/],
+  ['-B -E --connections 3', / time_firstbyte=.*\n.* page: .*Welcome to the shop/],
+  ['-L -u /echo?key=1', /OK - http:\/\/127\.0\.0\.1:\d+\/echo at 127/],
+  ['-r Welc.me -R WELCOME', /^VIP SERVICE OK/],
+  ['-r Welc.me -R absent', /does not match 'absent'/],
+  ['--no-verify', /^VIP SERVICE OK .*\nnote: --no-verify has no effect without TLS: use -S\n$/],
+  ['--no-verify --output=json', /"notes":\["--no-verify has no effect/],
+  ['-s Welcome --invert-regex', /UNKNOWN - --invert-regex does not invert -s/],
+  ['-S -D --no-verify', /UNKNOWN - use only one of -D and --no-verify/],
+])('%s', async (words, stdout) => {
+  expect((await ask(plain, words)).stdout).toMatch(stdout)
+})
+
+test.each([
+  ['x -J a -K b', 443, true],
+  ['x --ca-cert a -p 443', 443, true],
+  ['x --server-name y', 443, true],
+  ['x --ca-cert a -p 80', 80, false],
+  ['http://x/ --ca-cert a', 80, false],
+  ['x --ca-cert a -f follow', 80, false],
+])('%s asks port %i, with TLS: %s', (words, port, isSecure) => {
+  const options = httpGiven(...words.split(' '))
+  expect([portOf(options), usesTls(options)]).toEqual([port, isSecure])
+})
+
+test('--sni turns on TLS, as in check_tcp', () => {
+  expect(usesTls(tcpGiven('x:993', '--sni', 'y'))).toBe(true)
+})
