@@ -40,22 +40,26 @@ describe('the built checks', () => {
   })
 
   describe.each(variants)('$title', ({ check, table, choice }) => {
-    const refuse = (...words: string[]) => refusal(check.name, [...choice, ...words])
+    // If the parser accepts the words by mistake, -4 with -6 still keeps the check from asking the hosts of the examples.
+    const refuse = (...words: string[]) => refusal(check.name, [...choice, '-4', '-6', ...words])
     const valued = Object.entries(table).flatMap(([name, option]) =>
-      'kind' in option && option.type !== 'maybe' ? [{ typed: `--${name}`, option }] : [],
+      'kind' in option && option.type !== 'maybe' && !('valueIsOptional' in option)
+        ? [{ typed: `--${name}`, option }]
+        : [],
     )
     test.concurrent.each(valued)(
       '$typed without a value, and with an invalid value',
       async ({ typed, option }) => {
         expect(await refuse(typed)).toContain(`${typed} needs a value: `)
-        if (option.kind.parse('') === undefined) expect(await refuse(`${typed}=`)).toContain(`${typed}: `)
+        if (option.kind.parse('') === undefined && !option.mayBeEmpty)
+          expect(await refuse(`${typed}=`)).toContain(`${typed}: `)
       },
     )
-    test.concurrent.each(valued.filter(({ option }) => option.type === 'single'))(
-      '$typed given twice',
+    test.concurrent.each(valued.filter(({ option }) => option.type === 'single' && !option.lastWins))(
+      '$typed with two values',
       async ({ typed, option }) => {
         const { example } = option.kind
-        expect(await refuse(typed, example, typed, example)).toMatch(new RegExp(`${typed} .*2 times`))
+        expect(await refuse(typed, example, typed, `${example}0`)).toMatch(new RegExp(`${typed} .*2 times`))
       },
     )
     test('an unknown option: the message suggests the right one', async () => {

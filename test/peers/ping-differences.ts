@@ -42,6 +42,10 @@ export const pingDifferences: readonly Difference[] = [
     ],
   },
   {
+    why: 'Our check accepts an interface as the source. The check_icmp of Debian cannot find its address.',
+    cases: [['nobody: -H 127.0.0.1 -n 1 -s lo', { check_icmp: 3 }, 0]],
+  },
+  {
     why: 'Thresholds are optional: the defaults are those of check_icmp.',
     cases: [['nobody: -H 127.0.0.1 -p 1', { check_ping: 3 }, 0]],
   },

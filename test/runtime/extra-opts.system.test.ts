@@ -14,19 +14,17 @@ need(
   'netns',
   'busybox',
   'binaries',
-  'peers',
   'sudo',
   'setpriv',
 )('--extra-opts on a host', () => {
-  test('the check finds the same default file as check_http', async () => {
+  // No comparison is possible: check_http 2.3.3 aborts when it finds one of these files.
+  test('the check reads the first default file that exists', async () => {
     await using host = await makeHost('ini')
     const write = (path: string, at: number) =>
       `mkdir -p ${dirname(path)}; printf '[check_http]\\nport=${at + 1}\\n' >${path}`
     await host.shell([...['/etc', '/usr/local'].map(withOwn), ...usualPaths.map(write)].join('\n'))
     const words = ['-I', '127.0.0.1', '--extra-opts']
     for (const [at, path] of usualPaths.entries()) {
-      const theirs = await host.run(['/usr/lib/nagios/plugins/check_http', ...words])
-      expect(theirs.stdout).toContain(`port ${at + 1}:`)
       expect((await host.check('check_vip_service', words)).stdout).toContain(`127.0.0.1:${at + 1}:`)
       await host.shell(`rm ${path}`)
     }

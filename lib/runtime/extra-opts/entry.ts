@@ -46,7 +46,7 @@ export function isOff(value: string): boolean {
 function explainUnknown(table: Table, key: string): string {
   if (key.startsWith('[')) return 'expected only the name of a section, in brackets'
   if (/[\s:]/.test(key)) return 'expected OPTION=VALUE'
-  const near = findSynonym(key.slice(0, 100), Object.keys(table))
+  const near = findSynonym(key.slice(0, 100).toLowerCase(), Object.keys(table))
   return `unknown option, ${near === undefined ? 'see --help' : `did you mean ${near}?`}`
 }
 
