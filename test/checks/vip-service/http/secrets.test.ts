@@ -54,7 +54,7 @@ describe('credentials that cannot be read: UNKNOWN, and no request is sent', () 
     [['--auth-file', folder.write('quoted', '\u201cmonitor:s3cret\u201d')], /is in quotes/],
     [['--bearer-file', folder.write('two', 'a b\n')], /bearer token/],
     [['--auth-file', folder.path], /'.*' is not a regular file/],
-    [['--ca-cert', basicFile], /'.*basic' is not a PEM file/],
+    [['-S', '--ca-cert', basicFile], /'.*basic' is not a PEM file/],
   ])('%j', async (argv, text) => {
     const before = site.connections
     const result = await run(...argv)
