@@ -145,8 +145,9 @@ function judgeContent({ name, report }: Server, attempt: HttpAttempt, options: H
   const page = isPart
     ? `the first ${attempt.searchedBytes ?? options['max-body']} bytes of the page`
     : 'the page'
-  const failMissing = (text: string) =>
-    isPart ? doubt(text, 'Read more of the page: --max-body BYTES') : fail(text)
+  const readMore = 'Read more of the page: --max-body BYTES'
+  const failMissing = (text: string) => (isPart ? doubt(text, readMore) : fail(text))
+  const doubtAbsence = (text: string) => doubt(`only ${page} were searched for ${quote(text)}`, readMore)
   const { headers = [], strings = [], notStrings = [] } = attempt.searched ?? {}
   const patterns = [attempt.searched?.pattern ?? [], attempt.searched?.secondPattern ?? []].flat()
   const findings = headers
@@ -157,8 +158,10 @@ function judgeContent({ name, report }: Server, attempt: HttpAttempt, options: H
     findings.push(fail(`the page cannot be searched: ${attempt.decodeProblem}`))
   for (const { text, found } of strings)
     if (!found) findings.push(failMissing(`${quote(text)} is missing from ${page}`))
-  for (const { text, found } of notStrings)
+  for (const { text, found } of notStrings) {
     if (found) findings.push(fail(`the page contains the unexpected text ${quote(text)}`))
+    else if (isPart) findings.push(doubtAbsence(text))
+  }
   for (const pattern of patterns) {
     if (pattern.problem !== undefined) {
       findings.push(
@@ -167,7 +170,7 @@ function judgeContent({ name, report }: Server, attempt: HttpAttempt, options: H
     } else if (pattern.found === options['invert-regex']) {
       if (pattern.found) findings.push(fail(`the page matches ${quote(pattern.text)}, expected no match`))
       else findings.push(failMissing(`${page} ${isPart ? 'do' : 'does'} not match ${quote(pattern.text)}`))
-    }
+    } else if (isPart && !pattern.found) findings.push(doubtAbsence(pattern.text))
   }
   return findings
 }

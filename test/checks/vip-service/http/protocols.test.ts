@@ -82,6 +82,8 @@ describe('HTTP/2', () => {
       ['-P a=1 -a u:p -k X-A:b -s a=1 -s dTpw -s x-a -s POST', /^VIP SERVICE OK/],
       ['-u /large', /OK.*1000000 bytes/],
       ['-u /large --max-body 100 -s x', /UNKNOWN.*first 100 bytes/],
+      ['-u /large --max-body 100 --not-string x', /UNKNOWN.*only the first 100 bytes/],
+      ['-u /large --max-body 100 -r x --invert-regex', /UNKNOWN.*only the first 100 bytes/],
       ['-u /gzip --connections 5', /OK.*all 5 connections/],
       ['-u /cancelled', /CRITICAL.*after \d bytes/],
       ['-u /refused', /CRITICAL.*REFUSED_STREAM/],
