@@ -2,7 +2,7 @@
 export const cases: readonly (readonly [typed: string, offered: readonly string[], only?: 'only'])[] = [
   ['lvs-checks ', ['explain', 'install', 'objects', 'check_vip_ping']],
   ['lvs-checks ob', ['objects'], 'only'],
-  ['lvs-checks objects ', ['icinga2', 'nagios', 'nrpe', 'sudoers'], 'only'],
+  ['lvs-checks objects ', ['grafana', 'icinga2', 'nagios', 'nrpe', 'prometheus', 'sudoers'], 'only'],
   ['lvs-checks objects nagios --rep', ['--replace'], 'only'],
   ['lvs-checks permissions --u', ['--user'], 'only'],
   ['lvs-checks explain keepalived-not', ['keepalived-not-running'], 'only'],

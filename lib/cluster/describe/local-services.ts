@@ -91,7 +91,7 @@ export function listTestedStandbys(facts: ClusterFacts, graph: Graph): string[] 
 const reasons: Readonly<Record<Readiness['socket'], string>> = {
   'not started': 'nothing listens there yet, but a notify script may start the service',
   'name server': 'a name server listens on other addresses there, and may add the VIP when it arrives',
-  'VIP only': 'a program listens there, but only on the VIP, so no request reaches it',
+  'VIP only': 'a program listens there on the VIP itself, so no request reaches this socket',
   open: 'a program listens there, but no request shows what clients would get',
   forwarded: 'its packet filter forwards the port, but no request shows what clients would get',
   hidden: 'it answers without a socket',

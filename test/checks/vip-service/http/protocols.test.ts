@@ -19,15 +19,14 @@ async function ask({ host, port }: { host: string; port: number }, ...more: stri
 describe('the PROXY protocol', () => {
   const signature = '0d0a0d0a000d0a515549540a'
   const hex = (port = 0) => port.toString(16).padStart(4, '0')
-  test.each([
-    ['127.0.0.1', 'TCP4', `11000c${'7f000001'.repeat(2)}`],
-    ['::1', 'TCP6', `210024${'1'.padStart(32, '0').repeat(2)}`],
-  ])('the header names both ends on %s', async (host, family, addresses) => {
+  // e2e/vip-proxy.system.test.ts tests IPv6, which not every machine has.
+  test('the header names both ends', async () => {
+    const [host, addresses] = ['127.0.0.1', `11000c${'7f000001'.repeat(2)}`]
     await using server = await startTcp(
       async socket => {
         const [part]: Buffer[] = await once(socket, 'data')
         const { remotePort: from, localPort: to } = socket
-        const isFirst = `${part}` === `PROXY ${family} ${host} ${host} ${from} ${to}\r\n`
+        const isFirst = `${part}` === `PROXY TCP4 ${host} ${host} ${from} ${to}\r\n`
         const isSecond = part?.toString('hex') === `${signature}21${addresses}${hex(from)}${hex(to)}`
         socket.end(isFirst ? 'one' : isSecond ? 'two' : 'invalid')
       },
