@@ -27,6 +27,7 @@ const placeholders: Readonly<Record<string, string>> = {
   DIR: '.',
   FILE: 'shop.yaml',
   FORMAT: 'nagios',
+  GATEWAY: '192.0.2.1',
   MAC: '00:00:5e:00:53:01',
   NAME: 'lvs1',
   NETWORK: '198.51.100.0/24',

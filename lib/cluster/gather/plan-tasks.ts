@@ -53,8 +53,7 @@ export async function listTasks(plan: Plan, layout: Layout, asking: Asking): Pro
   }
   const servicesOf = Map.groupBy(plan.services, ({ host }) => host)
   const lookAt = async (host: PlanHost, look: Look = 1) => {
-    // Without ping, the host check of a VIP repeats one of its services.
-    if (host.call.check === 'check_vip_service') return { reports: [] }
+    if (host.isRedundant) return { reports: [] }
     const name = nameOf(host)
     const calls = (servicesOf.get(host.name) ?? []).flatMap(({ call, command }) =>
       call && command ? [commandOf(call)] : [],

@@ -117,8 +117,9 @@ function callWithoutPing(vip: string, services: readonly VirtualService[], site:
     const options = { hostname: vip, port: `${endpoint.port}`, ...Object.fromEntries(proxy) }
     return [{ check: call.check, mode: 'tcp', options }]
   })
-  // If nothing at the VIP is known to answer, only a missing route or neighbour shows that it is down.
-  const silent: Call = { check: 'check_vip_ping', options: { hostname: [vip], state: ['no-reply=ok'] } }
+  // A host needs a check. But if a packet filter drops or rejects ping, that must not make it DOWN.
+  const state: string[] = ['no-reply=ok', 'unreachable=ok']
+  const silent: Call = { check: 'check_vip_ping', options: { hostname: [vip], state } }
   return calls.find(call => protocolOf(call) === 'TCP') ?? calls[0] ?? silent
 }
 
@@ -184,8 +185,8 @@ export function planHosts(
           options: { ...site['host-check'], hostname: addresses[0] ?? '' },
         }),
       ),
-    ...vips.map(({ name, address, hostCall }) =>
-      host(
+    ...vips.map(({ name, address, hostCall }) => ({
+      ...host(
         'VIP',
         name,
         [address],
@@ -195,7 +196,8 @@ export function planHosts(
           options: { ...site.options.check_vip_ping, hostname: [address] },
         },
       ),
-    ),
+      isRedundant: hostCall !== undefined,
+    })),
   ]
   const byName = Map.groupBy(hosts, ({ name }) => name)
   for (const [name, [one, other]] of byName)
