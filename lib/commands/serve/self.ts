@@ -8,9 +8,12 @@ import type { StartThread } from './runner/threads.ts'
 /** The words that run this program: the executable, or Node with the source. */
 export const ownWords = isSea() ? [process.execPath] : process.argv.slice(0, 2)
 
-/** The executable has no file for a thread. Its code is an asset: see scripts/build/sea-main.ts. */
-const runBundle = `const asset = name => Buffer.from(require('node:sea').getRawAsset(name))
-require('node:vm').runInThisContext(asset('script:lvs-checks').toString('latin1'), 'lvs-checks.js')(require, asset)`
+/** The executable has no file for a thread. Its code and some libraries are assets: see scripts/build/sea-main.ts. */
+const runBundle = `const { getAssetKeys, getRawAsset } = require('node:sea')
+const [keys, loaded] = [getAssetKeys(), new Map()]
+const run = key => require('node:vm').runInThisContext(Buffer.from(getRawAsset(key)).toString('latin1'), 'lvs-checks.js')(load)
+const load = name => keys.includes('script:' + name) ? loaded.getOrInsertComputed('script:' + name, run) : require(name)
+load('lvs-checks')`
 
 /** Runs `lvs-checks serve --thread` in a thread. */
 export const startThread: StartThread = options => {

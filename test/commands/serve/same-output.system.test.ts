@@ -86,6 +86,8 @@ need(
     await hideLoad(lan.d2)
     // The examples name these hosts. Without them, the error would depend on the state of the neighbour table.
     await lan.x.shell('ip address add 192.0.2.11/24 dev eth0; ip address add 192.0.2.12/24 dev eth0')
+    // With the usual limit, chance would decide how many datagrams are refused.
+    for (const host of [lan.d1, lan.x]) await host.shell('sysctl -qw net.ipv4.icmp_ratemask=0')
     using folder = makeFolder()
     mkdirSync(join(folder.path, 'rw'))
     const { server, run } = makeQueryHandler()
