@@ -28,14 +28,14 @@ Each start of a check costs much more than that of a plugin in C, because the pr
 
 ## The targets
 
-From one run of \`npm run bench -- --short\` on 2026-12-26, on two quiet processors. The brackets contain the 95 % confidence interval.
+From one run of \`npm run bench -- --short\` on 2026-12-29, on two quiet processors. The brackets contain the 95 % confidence interval.
 
 | CPU time of | compared with | target | measured |
 |---|---|---:|---:|
-| one start, TCP | an idle Node | 1.35 | 1.27 (1.26–1.28) |
-| one start, HTTP | an idle Node | 1.65 | 1.44 (1.42–1.45) |
-| \`serve\`, TCP, 300 checks a second | check_tcp | 0.12 | 0.085 |
-| \`serve\`, HTTP, 300 checks a second | check_http | 0.12 | 0.099 |
+| one start, TCP | an idle Node | 1.35 | 1.31 (1.30–1.33) |
+| one start, HTTP | an idle Node | 1.65 | 1.39 (1.38–1.40) |
+| \`serve\`, TCP, 300 checks a second | check_tcp | 0.12 | 0.079 |
+| \`serve\`, HTTP, 300 checks a second | check_http | 0.12 | 0.116 |
 
 The ratios of a start differ by about 0.1 from run to run.
 
