@@ -16,9 +16,10 @@ export function copy(on: HostName, change?: Change): Step {
   return { on, run: copyConfigs(change) }
 }
 
-/** Like systemctl stop: keepalived removes its VIPs and its IPVS table, and ends. */
-export const stopKeepalived = `kill $(cat /run/keepalived.pid)
-while [ -e /run/keepalived.pid ]; do sleep 0.1; done
+/** Like systemctl stop: keepalived removes its VIPs, its IPVS table and its pid file, and ends a moment later. */
+export const stopKeepalived = `parent=$(cat /run/keepalived.pid)
+kill $parent
+while [ -e /run/keepalived.pid ] || [ -e /proc/$parent/exe ]; do sleep 0.1; done
 `
 
 /** Like systemctl restart. */

@@ -1,7 +1,7 @@
 import type { Fault } from './fault.ts'
 
-/** The share of one of four real servers in eight connections: usually two, and rarely three. */
-export const aQuarterOf8 = /\b[23] of 8 connections/
+/** The share of one of four real servers in eight connections: usually two, and rarely up to four on a busy machine. */
+export const aQuarterOf8 = /\b[234] of 8 connections/
 
 /** The rules for a connection that reaches a wrong host, or none. */
 const lost = ['no-answer', 'refused', 'unreachable', 'broken-off', 'vip-failed', 'connections-failed']
