@@ -43,7 +43,7 @@ directors:
 real-servers: { r1: [${hosts.r1[4]}] }
 options:
   check_ipvs_drift: { table: "/run/it's a table" }
-  check_lvs_director: { no-ping: true, state: [ip-vs-missing=ok] }
+  check_lvs_director: { no-ping: true, extra-opts: director@/run/plugins.ini }
 `
 const shop = '/etc/lvs-checks/shop.yaml'
 const realServer = `check_lvs_realserver --vip ${vips[4]} -p 80 --firewall --state firewall-unreadable=ok`
@@ -100,6 +100,7 @@ need(
       [d2, 100],
     ] as const) {
       writeFileSync(host.path("/run/it's a table"), table)
+      writeFileSync(host.path('/run/plugins.ini'), '[director]\nstate=ip-vs-missing=ok\n')
       await startKeepalived(host, config(priority), 0o600)
       await untilBound(true, [vips[4]], d1)
     }
@@ -113,6 +114,22 @@ need(
     expect(stdout).toMatch(/r1.*the packet filter blocks/)
     expect(stdout).not.toMatch(/UNKNOWN|not checked|permission/)
     expect([lan.d1, lan.d2, lan.r1].map(countMails)).toEqual([0, 0, 0])
+  })
+
+  test('hosts that only a jump host reaches are not called down', async () => {
+    const wall = `add table inet wall; add chain inet wall input { type filter hook input priority 0; }
+      add rule inet wall input ip saddr ${hosts.m[4]} icmp type echo-request drop
+      add rule inet wall input ip saddr ${hosts.m[4]} tcp dport 22 drop`
+    const onBoth = (rules: string) => Promise.all([lan.d2, lan.r1].map(host => host.shell(`nft '${rules}'`)))
+    // A later test needs the host key of x to be unknown.
+    const jump = `ProxyCommand=ssh -o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/null -q -W %h:%p ${hosts.x[4]}`
+    await onBoth(wall)
+    const { stdout, exitCode } = await status('--ssh-option', jump)
+    await onBoth('delete table inet wall')
+    for (const name of ['d2', 'r1'])
+      expect(stdout).toContain(`${name} does not answer ping, but its agent answers, so it is up`)
+    expect(stdout).not.toMatch(/down|cut off|CRITICAL|is running/)
+    expect(exitCode, stdout).toBe(1)
   })
 
   test('with sudo: false, the agent keeps the rights of this user', async () => {

@@ -1,4 +1,3 @@
-import type { RuleId } from '../../core/rule.ts'
 import { splitWords } from '../../core/shell-word.ts'
 import type { Layout, Report } from '../facts.ts'
 import { systemOf } from '../plan/agent-system.ts'
@@ -7,6 +6,7 @@ import type { Plan, PlanHost } from '../plan/plan.ts'
 import { protocolOf } from '../plan/questions.ts'
 import { formatSiteKey } from '../plan/service-key.ts'
 import { type Asking, askAgent, type Heard } from './agents.ts'
+import { correctHostCheck, isSilent } from './host-check.ts'
 import { askAboutServices, correctRoles } from './local-services.ts'
 import { nameOf } from './plan-layout.ts'
 import { runCheck } from './run-check.ts'
@@ -31,9 +31,6 @@ export interface Tasks {
   lookAt(host: PlanHost, look?: Look): Promise<Heard>
 }
 
-/** Rules of a host that does not answer at all. */
-const silence: readonly RuleId[] = ['host-down', 'host-silent', 'no-reply', 'unreachable']
-
 const overUdp = { protocol: 'UDP' } as const
 
 export async function listTasks(plan: Plan, layout: Layout, asking: Asking): Promise<Tasks> {
@@ -46,11 +43,11 @@ export async function listTasks(plan: Plan, layout: Layout, asking: Asking): Pro
   const commandOf = (call: Call) => [call.check, ...wordsOf(call, checkOf(call, checks))]
   const runOnce = (words: readonly string[], subject?: string, look: Look = 1) =>
     asking.once([words, look], () => runCheck(words, asking, subject))
-  const runHere = async (call: Call, about: About, look?: Look) => {
-    const subject = formatSiteKey({ ...about, port: about.port })
-    const { report } = await runOnce(commandOf(call), subject, look)
-    return { reports: [{ ...about, ...report }] }
-  }
+  const runCall = (call: Call, about: About, look?: Look) =>
+    runOnce(commandOf(call), formatSiteKey({ ...about, port: about.port }), look)
+  const runHere = async (call: Call, about: About, look?: Look) => ({
+    reports: [{ ...about, ...(await runCall(call, about, look)).report }],
+  })
   const servicesOf = Map.groupBy(plan.services, ({ host }) => host)
   const lookAt = async (host: PlanHost, look: Look = 1) => {
     if (host.isRedundant) return { reports: [] }
@@ -59,11 +56,9 @@ export async function listTasks(plan: Plan, layout: Layout, asking: Asking): Pro
       call && command ? [commandOf(call)] : [],
     )
     const ping = host.kind === 'director' ? askIfUp(host.call) : host.call
-    const pinged = runHere(ping, { host: name }, host.kind === 'VIP' ? look : 1)
-    if (calls.length === 0) return pinged
-    const isSilent = pinged.then(({ reports }) =>
-      reports.some(({ problems }) => problems.some(({ rule }) => silence.includes(rule))),
-    )
+    if (calls.length === 0) return runHere(ping, { host: name }, host.kind === 'VIP' ? look : 1)
+    const pinged = runCall(ping, { host: name })
+    const silent = pinged.then(({ report }) => isSilent(report))
     const family = systemOf(host.name, asking.site)
     const isSsh = asking.site.transport === 'ssh'
     const localCall = host.local && commandOf(host.local.call)
@@ -75,19 +70,15 @@ export async function listTasks(plan: Plan, layout: Layout, asking: Asking): Pro
     // Nobody waits for it if the agent is silent.
     local?.catch(() => undefined)
     const heard = await asking.once([name, host.address, isSsh && calls, look], () =>
-      askAgent({ ...host, name, family, calls, isSilent }, asking),
+      askAgent({ ...host, name, family, calls, isSilent: silent }, asking),
     )
     const { reports: own = [], ...services } = (heard.view && (await local)) ?? {}
     const { reports, view } = correctRoles(
       { reports: [...heard.reports, ...own], view: heard.view && { ...heard.view, ...services } },
       layout,
     )
-    // Only ssh knows the aliases of its configuration. The answer shows that the host is up.
-    const isAlias = ({ problems }: Report) =>
-      view !== undefined &&
-      problems.length > 0 &&
-      problems.every(({ values }) => values?.reason === 'unresolved')
-    return { reports: [...reports, ...(await pinged).reports.filter(each => !isAlias(each))], view }
+    const seen = view === undefined ? (await pinged).report : correctHostCheck(await pinged)
+    return { reports: seen === undefined ? reports : [...reports, { host: name, ...seen }], view }
   }
   const planned = plan.hosts.flatMap(host =>
     (servicesOf.get(host.name) ?? []).flatMap(({ call, command, peer }): Task[] => {

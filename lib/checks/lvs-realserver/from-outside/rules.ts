@@ -7,14 +7,19 @@ const shared = { ...hostRules, ...serverRules } as const
 /** A real server that fails its health checks gets no clients. */
 const ofHost = { clients: 'nothing yet', shows: 'reach', breaks: ['host'] } as const
 const ofPackets = { shows: 'reach', breaks: [] } as const
+const ofSilence = {
+  ...ofHost,
+  cases: { 'in a cluster check, if its agent answers': 'WARNING' },
+  variants: { up: ofPackets },
+} as const
 const ofPort = { clients: 'nothing yet', shows: 'program', breaks: ['program'] } as const
 const ofAnswer = { clients: 'nothing yet', shows: undefined, breaks: ['program'] } as const
 
 /** From the monitoring host: the rules of check_vip_ping and check_vip_service, with the links of a real server. */
 export const remoteRules = {
   ...shared,
-  'no-reply': { ...shared['no-reply'], ...ofHost },
-  unreachable: { ...shared.unreachable, ...ofHost },
+  'no-reply': { ...shared['no-reply'], ...ofSilence },
+  unreachable: { ...shared.unreachable, ...ofSilence },
   loss: { state: 'range', ...ofHost, when: '40 % of the packets are lost (80 %: CRITICAL)' },
   slow: {
     state: 'range',
