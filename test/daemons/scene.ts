@@ -55,7 +55,7 @@ vips:
 nrpe: { plugins: ${builtChecks} }
 host-check: { timeout: "4" }
 options:
-  check_ipvs_drift: { table: /run/ip_vs }
+  check_ipvs_drift: { extra-opts: drift@/run/plugins.ini }
   check_lvs_director: { no-log: true, state: [ip-vs-missing=ok] }
 `
 
@@ -97,6 +97,7 @@ export async function makeScene(more = ''): Promise<Scene> {
       )
     const director = async (name: 'd1' | 'd2') => {
       writeFileSync(lan[name].path('/run/ip_vs'), savedTable)
+      writeFileSync(lan[name].path('/run/plugins.ini'), '[drift]\ntable=/run/ip_vs\n')
       const keepalived = await startKeepalived(lan[name], config(name))
       await serve(lan[name])
       return keepalived
