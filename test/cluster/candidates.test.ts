@@ -11,7 +11,7 @@ ${instance(100, 'strict_mode; nopreempt; track_file { f weight 0 reverse } track
 const bare: Model = {
   ...model,
   global: { ...model.global, delays: undefined },
-  instances: model.instances.map(({ candidate, ...rest }) => ({ ...rest, strict: false })),
+  instances: model.instances.map(({ candidate, ...rest }) => ({ ...rest, strict: false, drops: undefined })),
 }
 const text = brotliDecompressSync(Buffer.from(packCandidates(model), 'base64')).toString()
 

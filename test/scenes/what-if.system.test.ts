@@ -8,14 +8,16 @@ import { need } from '../support/need.ts'
 const weak: Design = { proxy: 'haproxy', script: trackProcess('haproxy', -20) }
 const strong: Design = { proxy: 'haproxy' }
 
+const askWhatIf = ({ hosts: { m } }: Pair, words: readonly string[]) =>
+  m.run(['/usr/local/bin/lvs-checks', 'what-if', '--site', '/run/shop.yaml', '-t', '50', ...words], {
+    seconds: 60,
+  })
+
 need(...pairNeeds)('what-if in a pair with keepalived and HAProxy', () => {
   test('predicts what then happens', { timeout: 300_000 }, async () => {
     await using pair = await Pair.start(weak)
     const { m, d1 } = pair.hosts
-    const whatIf = (...words: string[]) =>
-      m.run(['/usr/local/bin/lvs-checks', 'what-if', '--site', '/run/shop.yaml', '-t', '50', ...words], {
-        seconds: 60,
-      })
+    const whatIf = (...words: string[]) => askWhatIf(pair, words)
     const expectAnswer = async (words: string[], exitCode: number, text: string) =>
       expect(await whatIf(...words)).toMatchObject({ exitCode, stdout: expect.stringContaining(text) })
 
@@ -52,5 +54,30 @@ need(...pairNeeds)('what-if in a pair with keepalived and HAProxy', () => {
     await expectAnswer(['--reload', 'd1'], 2, `d1 and d2 both have ${vip}`)
     await pair.reloadKeepalived('d1')
     await pair.untilHeldBy(['d1', 'd2'])
+  })
+
+  test('knows that a standby in strict mode takes the VIP, but drops its packets', {
+    timeout: 200_000,
+  }, async () => {
+    const edit: Design['edit'] = (config, director) =>
+      director === 'd2' ? config.replace('global_defs {', '$&\n  vrrp_strict') : config
+    await using pair = await Pair.start({ ...strong, edit })
+    const { stdout, exitCode } = await askWhatIf(pair, ['--stop', 'd1'])
+    expect(stdout).toContain(`not safe: if you stop d1, d2 takes over, but drops all packets to ${vip}`)
+    expect(stdout).toContain('remove vrrp_strict')
+    expect(exitCode).toBe(2)
+    await pair.stopKeepalived('d1')
+    await pair.untilHeldBy(['d2'])
+    await pair.untilAnswer(vip, 80, /timeout/)
+
+    const fixed = keepalivedConfig(strong, 'd2')
+    writeFileSync(pair.hosts.m.path('/run/new.conf'), fixed)
+    const repair = await askWhatIf(pair, ['--reload', 'd2=/run/new.conf'])
+    expect(repair.stdout).toMatch(/^cannot tell: if you reload d2, d2 may still drop all packets/)
+    expect(repair.stdout).toContain('restart keepalived on d2 instead of the reload')
+    writeFileSync(pair.hosts.d2.path(keepalivedFile), fixed)
+    await pair.stopKeepalived('d2')
+    await pair.startKeepalived('d2')
+    await pair.untilServed()
   })
 })

@@ -1,4 +1,4 @@
-/** The part of a description that predictions need: all that decides the elections of each instance. */
+/** The part of a description that predictions need: all that decides the elections of each instance, and whether it accepts packets. */
 import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib'
 import * as z from 'zod'
 import type { Mark } from '../../core/mark.ts'
@@ -51,16 +51,23 @@ const candidate = z.object({
   }),
 })
 
+const instance = z.object({
+  strict: z.boolean(),
+  candidate: candidate.optional(),
+  // Agents before 0.10.0 do not send this.
+  drops: z.object({ value: z.enum(['no_accept', 'strict mode']), mark: mark.optional() }).optional(),
+})
+
 const schema = z.object({
   delays: z.object({ startup: seconds.optional(), afterBoot: seconds.optional() }).optional(),
-  instances: list(z.object({ strict: z.boolean(), candidate: candidate.optional() }), limits.instances),
+  instances: list(instance, limits.instances),
 })
 
 /** Only these keys leave the director. So a key that a candidate gains later cannot reveal a secret. */
 const sent: ReadonlySet<string> = new Set(
   `delays startup afterBoot instances strict candidate preemptDelay group notify keyword program starts conduct watches
   downAdverts switches delayMark unmodelled kind name weight isReversed ignoredFor path interval fall rise
-  downDelay upDelay isOfGroup mark`.split(/\s+/),
+  downDelay upDelay isOfGroup mark drops value`.split(/\s+/),
 )
 
 const isMark = (key: string): boolean => key === 'mark' || key === 'delayMark'
@@ -71,7 +78,11 @@ export function packCandidates({ global, instances }: Model): string {
   const lines = new Map<unknown, number>()
   const content = {
     delays: global.delays,
-    instances: instances.map(({ strict, candidate }) => ({ strict: strict === true, candidate })),
+    instances: instances.map(({ strict, candidate, drops }) => ({
+      strict: strict === true,
+      candidate,
+      drops,
+    })),
   }
   const json = JSON.stringify(content, function (this: { kind?: string }, key, value) {
     if (key === '' || Array.isArray(this)) return value
@@ -91,11 +102,11 @@ export function addCandidates(model: Model, packed: string): Model {
   const { delays, instances } = schema.parse(unpack(packed))
   if (instances.length !== model.instances.length) throw new RangeError('the candidates are of another model')
   const complete = (instance: VrrpInstance, at: number): VrrpInstance => {
-    const { strict = false, candidate } = instances[at] ?? {}
-    if (candidate === undefined) return { ...instance, strict }
+    const { strict = false, candidate, drops } = instances[at] ?? {}
+    if (candidate === undefined) return { ...instance, strict, drops }
     const known = { priority: instance.priority.value, nopreempt: instance.nopreempt && (true as const) }
     const trackers = listTrackers(candidate.conduct.watches)
-    return { ...instance, strict, candidate: { ...known, ...candidate, trackers } }
+    return { ...instance, strict, drops, candidate: { ...known, ...candidate, trackers } }
   }
   return {
     ...model,

@@ -68,7 +68,7 @@ export const failoverRemedies = {
     ],
   ),
   'service-would-fail': explain(
-    'The director that takes over cannot serve the clients: its program does not run, or it does not forward their packets.',
+    'The director that takes over cannot serve the clients: its program does not run, or it drops their packets, or does not forward them.',
     [status],
     { run: 'lvs-checks status', text: 'Run it on the standby.' },
   ),

@@ -8,6 +8,7 @@ import type { Cluster } from './cluster.ts'
 import { judgeCutConnections } from './cut-connections.ts'
 import { listGeneralDoubts } from './doubts.ts'
 import { listGeneralGaps } from './gaps.ts'
+import { judgeDrops } from './judge-drops.ts'
 import { judgeHolders, listUntested } from './judge-holders.ts'
 import { judgeVips } from './judge-vips.ts'
 import { findGap, hasMoved, listNames, listVariants, nameHolders, playAll } from './moves.ts'
@@ -32,6 +33,7 @@ export function assess(
     const services = moveServices(cluster.situation, { after, vips }, findLeaders(cluster))
     const concerns = [
       ...judgeVips(vips, cluster),
+      ...judgeDrops(vips, after, cluster),
       ...judgeHolders(vips, cluster),
       ...judgeServices(cluster, services, { isPlanned }),
     ]

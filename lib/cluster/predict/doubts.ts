@@ -72,8 +72,9 @@ export function listGeneralDoubts(cluster: Cluster): Concern[] {
   const troubles = listTroubles(facts)
   if (isFilesOnly)
     return troubles
-      .flatMap(each => (each.state === 'WARNING' ? [] : doubt(each.sentence, each.actions)))
+      .filter(({ state, rule }) => state !== 'WARNING' && rule !== 'balanced-vip-dropped')
       .slice(0, 1)
+      .map(each => doubt(each.sentence, each.actions))
   const ofDirectors = directors.flatMap(({ name, description, copy, next, silence }) => {
     const isDown = cluster.situation.directors.some(
       each => each.name === name && each.keepalived === 'host down',

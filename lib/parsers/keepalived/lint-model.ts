@@ -3,7 +3,7 @@ import { formatEndpoint } from '../../core/endpoint.ts'
 import { groupAlike, type NonEmpty } from '../../core/group-alike.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import type { Diagnostic } from './diagnostic.ts'
-import type { Model, Target } from './model.ts'
+import type { Model, Target, VrrpInstance } from './model.ts'
 import { nameOf } from './report.ts'
 
 /** Finds problems that no single block shows, only the whole configuration. */
@@ -53,6 +53,12 @@ function strayAddress(uses: NonEmpty<Use>): Diagnostic {
   }
 }
 
+export function adviseOnDrops({ value }: NonNullable<VrrpInstance['drops']>): string {
+  return value === 'no_accept'
+    ? 'Remove no_accept'
+    : 'Remove vrrp_strict, or write accept with VRRP version 3'
+}
+
 /**
  * Finds instances that drop packets to their VIPs. The VRRP standard requires this unless the instance owns the
  * address.
@@ -65,9 +71,10 @@ function findDroppedVips({ instances, virtualServers }: Model): Diagnostic[] {
       target.kind === 'address' && (addresses.has(target.first) || addresses.has(target.last))
     const [first, ...others] = virtualServers.filter(({ targets }) => targets.some(isHit))
     const why = drops.value
-    const hint =
-      why === 'no_accept' ? 'Remove no_accept' : 'Remove vrrp_strict, or write accept with VRRP version 3'
-    const common = { mark: drops.mark, affected: [mark], values: { reason: why }, hint: [fix(hint)] }
+    const restart =
+      'On a MASTER that has loaded this file, restart keepalived: a reload may keep its drop rule'
+    const hint = [adviseOnDrops(drops), restart].map(each => fix(each))
+    const common = { mark: drops.mark, affected: [mark], values: { reason: why }, hint }
     if (first === undefined) {
       const text = `the VIPs of ${nameOf(name)} answer neither pings nor connections, because of ${why}`
       return { rule: 'vip-not-reachable', text, ...common }

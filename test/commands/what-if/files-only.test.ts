@@ -25,6 +25,8 @@ const unicast = (own: number, peers: readonly number[]) =>
     priority: 200 - 10 * own,
     lines: `unicast_src_ip 192.0.2.${own}\n  unicast_peer {\n${peers.map(each => `192.0.2.${each}\n`).join('')}}`,
   })
+const strictOn = (names: readonly string[], more = '', line = 'strict_mode') =>
+  pair((priority, name) => instance({ priority, lines: names.includes(name) ? line : '' }) + more)
 const failScript = ['--fail', 'lvs1:chk_haproxy']
 
 /** The files, the question and the exit code. */
@@ -76,6 +78,44 @@ const cases: Record<string, readonly [Record<string, string>, readonly string[],
     { ...healthy, 'lvs2.conf': instance({ id: 9, vip: '192.0.2.9' }) },
     ['--fail', 'lvs1'],
     2,
+  ],
+  'a standby in strict mode': [strictOn(['lvs2']), ['--fail', 'lvs1'], 2],
+  'a standby with no_accept': [strictOn(['lvs2'], '', 'no_accept'), ['--stop', 'lvs1'], 2],
+  'a standby in strict mode that accepts packets': [
+    pair((priority, name) =>
+      instance({ priority, lines: `version 3\naccept\n${name === 'lvs2' ? 'strict_mode' : ''}` }),
+    ),
+    ['--fail', 'lvs1'],
+    0,
+  ],
+  'a gateway in strict mode': [strictOn(['lvs1', 'lvs2']), ['--fail', 'lvs1'], 0],
+  'a virtual server in strict mode': [
+    strictOn(['lvs1', 'lvs2'], virtualServer(servers)),
+    ['--fail', 'lvs1'],
+    2,
+  ],
+  'a reload that adds strict mode to the MASTER': [
+    { ...strictOn([]), 'new.conf': strictOn(['lvs1'])['lvs1.conf'] },
+    ['--reload', 'lvs1=@new.conf'],
+    2,
+  ],
+  'a reload that adds it to the standby': [
+    { ...strictOn([]), 'new.conf': strictOn(['lvs2'])['lvs2.conf'] },
+    ['--reload', 'lvs2=@new.conf'],
+    1,
+  ],
+  'a reload that removes it from the MASTER': [
+    {
+      ...strictOn(['lvs1'], virtualServer(servers)),
+      'new.conf': strictOn([], virtualServer(servers))['lvs1.conf'],
+    },
+    ['--reload', 'lvs1=@new.conf'],
+    3,
+  ],
+  'a reload that removes it from the standby': [
+    { ...strictOn(['lvs2']), 'new.conf': strictOn([])['lvs2.conf'] },
+    ['--reload', 'lvs2=@new.conf'],
+    0,
   ],
   'a single director': [{ 'lvs1.conf': healthy['lvs1.conf'] }, ['--fail', 'lvs1'], 2],
   'directors without VRRP': [pair(() => virtualServer(servers)), ['--fail', 'lvs1'], 3],

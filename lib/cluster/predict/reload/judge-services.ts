@@ -22,7 +22,7 @@ export interface Setting {
   /** Its table was read. */
   readonly isLive: boolean
   /** It has the clients of this service. */
-  isActive(service: ServicePlan): boolean
+  isActive(service: Pick<ServicePlan, 'key' | 'vip'>): boolean
 }
 
 /** Services and real servers with the same finding share a concern. */

@@ -6,6 +6,7 @@ import { countEntries } from '../../../simulation/ipvs/outcome.ts'
 import { applyServices } from '../../../simulation/reload/services.ts'
 import type { Director, Event, Situation } from '../../../simulation/situation.ts'
 import type { VipCourse } from '../../../simulation/vrrp/course.ts'
+import { nameService } from '../../describe/consequences.ts'
 import { assess } from '../assess.ts'
 import type { Cluster } from '../cluster.ts'
 import { listGeneralGaps } from '../gaps.ts'
@@ -43,7 +44,10 @@ export function playReload(reload: Reload, cluster: Cluster, earlier: readonly s
   const played =
     result === 'loaded' ? playLoad(known, cluster, director) : playRejection(known, cluster, director)
   const mistakes = judgeMistakes(reload).filter(
-    ({ because }) => !played.concerns.some(each => because && each.because?.endsWith(because)),
+    ({ because, values }) =>
+      !played.concerns.some(
+        each => (because && each.because?.endsWith(because)) || each.values?.reason === values?.rule,
+      ),
   )
   return {
     ...played,
@@ -116,11 +120,15 @@ function playLoad(reload: Reload, cluster: Cluster, director: Director | undefin
   const kernel = applyServices(director ?? {}, pools)
   const broken = [played.broken, ...courses.map(each => each.broken)]
   const own = new Set(courses.map(({ key }) => key))
+  const { present = [], caused = [] } = Object.groupBy(played.concerns, ({ values }) =>
+    values?.isPresent ? 'present' : 'caused',
+  )
   return {
     ...played,
     outcome: `keepalived applies ${count(plan.edits.length, 'change')}; ${played.outcome}`,
     concerns: [
-      ...played.concerns.flatMap(each => judgeIntended(each, reload, played)),
+      ...caused.map(each => judgeIntended(each, reload, played)),
+      ...present.map(each => judgeRepair(each, reload, setting, cluster)),
       ...judgeServices(setting),
       ...judgeEdits(reload),
       ...judgeScripts(reload, cluster),
@@ -144,6 +152,19 @@ function findActive(courses: readonly VipCourse[], host: string, cluster: Cluste
   )
   const mayHold = courses.length === 0 || courses.some(isHeld)
   return ({ key, vip }) => held.get(leaders.get(key) ?? vip ?? '') ?? mayHold
+}
+
+/** An outage may be the reason for the edit. The model does not know each cause of an outage, so it cannot tell whether it lasts. */
+function judgeRepair(concern: Concern, { plan }: Reload, { isActive }: Setting, { facts }: Cluster): Concern {
+  const { services: keys = [] } = concern.about
+  const failing = facts.layout.services.filter(({ key }) => keys.includes(key))
+  if (plan.edits.length === 0 || !failing.every(isActive)) return concern
+  return {
+    ...concern,
+    id: 'cannot-predict',
+    state: 'UNKNOWN',
+    text: `it is unknown whether the new file ends the outage of ${joinWords(failing.map(nameService), 3)}`,
+  }
 }
 
 /** A VIP may lack a holder on purpose: it is new, or the new file removes it. */

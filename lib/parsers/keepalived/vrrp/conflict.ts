@@ -67,6 +67,8 @@ export function checkWeights(draft: InstanceDraft, priority: number, linked: Lin
   }
   for (const kind of kinds) {
     reportWeights(draft, kind, `Track it without a weight${hint}`, weight => {
+      if (kind === 'interface' && group !== undefined && priority !== 255)
+        return `keepalived logs that it ignores the weight in ${why}, but a failure only lowers this priority`
       const isTracked = kind === 'file' ? weight === 1 : kind === 'interface' && group !== undefined
       return `because of ${why} keepalived ${isTracked ? 'ignores the weight' : 'does not track it'}`
     })

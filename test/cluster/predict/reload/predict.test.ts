@@ -26,6 +26,29 @@ const tracked = (weight: number) =>
 const both = (change: Change) => ({ d1: change, d2: change })
 const service = `virtual_server ${vip} 80`
 
+describe('during an outage', () => {
+  const problem = {
+    rule: 'no-answer',
+    state: 'CRITICAL',
+    text: 'no answer',
+    mentions: [],
+    about: {},
+  } as const
+  const report = { host: vip, port: 80, check: 'check_vip_service', target: `${vip} 80`, metrics: [] }
+  const scene: Scene = { reports: [{ ...report, state: 'CRITICAL', problems: [problem] }] }
+  const toTunnel = replace('lb_kind DR', 'lb_kind TUN')
+
+  test('a new file on the MASTER may be the repair', async () => {
+    const concerns = listConcerns(await predict({ d1: toTunnel }, scene))
+    expect(concerns).toContain('d1 UNKNOWN cannot-predict')
+    expect(concerns).not.toContain('d1 CRITICAL service-would-fail')
+  })
+
+  test('one on the standby is not', async () => {
+    expect(listConcerns(await predict({ d2: toTunnel }, scene))).toContain('d2 CRITICAL service-would-fail')
+  })
+})
+
 describe('the list of changes', () => {
   test.each<[Change, ...string[]]>([
     [replace('priority 100', 'priority 90'), 'changed in place: vrrp_instance WEB: priority 100 becomes 90'],

@@ -1,7 +1,7 @@
 import { expect } from 'vitest'
 import type { OwnDescription } from '../../../../lib/cluster/description/description.ts'
 import { readDescription } from '../../../../lib/cluster/description/read.ts'
-import type { View } from '../../../../lib/cluster/facts.ts'
+import type { Report, View } from '../../../../lib/cluster/facts.ts'
 import type { Asking } from '../../../../lib/cluster/gather/agents.ts'
 import { chooseSource } from '../../../../lib/cluster/gather/choose-source.ts'
 import { describeCluster } from '../../../../lib/cluster/gather/plan-layout.ts'
@@ -88,6 +88,7 @@ export interface Scene {
   readonly loaded?: Change
   readonly table?: readonly TableRow[]
   readonly version?: string
+  readonly reports?: readonly Report[]
   /** Of d2: what its description has, and how its files on the disk differ from the loaded ones. */
   readonly description?: Partial<OwnDescription>
   readonly edited?: Change
@@ -150,7 +151,11 @@ export function predict(
     }
   })
   const layout = describeCluster(makePlan(sources, emptySite), sources, emptySite)
-  const cluster = makeCluster(nameDirectors(sources, new Set()), { layout, reports: [], views }, [])
+  const cluster = makeCluster(
+    nameDirectors(sources, new Set()),
+    { layout, reports: scene.reports ?? [], views },
+    [],
+  )
   const configFiles: Probes['configFiles'] = async (path, configId = '') => {
     const name = path.slice(0, 2) as Name
     const text = changes[name]?.(loaded(configOf(name))) ?? ''

@@ -11,8 +11,11 @@ const dropping = {
   fix: [
     'Remove vrrp_strict or no_accept on both directors. To keep vrrp_strict, use VRRP version 3 and write accept.',
     'Without vrrp_strict, an authentication block takes effect again: it must be the same on both directors.',
+    'Restart keepalived on the MASTER. A reload may keep the rule, and a later restart does not remove it.',
+    'If a reload has kept the rule, remove it there: nft delete table ip keepalived. Then restart keepalived.',
   ],
-  never: 'Do not delete the rules of keepalived with nft: it adds them again when it becomes MASTER.',
+  never:
+    'Do not delete the rules before you have changed the file: keepalived adds them again when it becomes MASTER.',
 }
 
 /** How to fix a configuration that is valid, but cannot work. */

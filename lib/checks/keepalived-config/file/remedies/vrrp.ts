@@ -272,7 +272,7 @@ export const vrrpRemedies = completeRemedies(vrrpRules, {
   },
   'track-weight-ignored': {
     means:
-      'A failure does not lower the priority. The VIPs stay where they are, or the instance goes to FAULT state at once.',
+      'A failure does not lower the priority. The VIPs stay where they are, or the instance goes to FAULT state at once. In a sync group, an interface does lower the priority of its own instance, although keepalived logs the opposite.',
     fix: 'Remove the weight, or write sync_group_tracking_weight into the sync group. Give the instance a priority below 255.',
   },
   'track-name-twice': {
