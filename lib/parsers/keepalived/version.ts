@@ -42,6 +42,7 @@ export const changes = {
   readsCommentCharacters: { since: '2.1.4', what: '`${_HASH}` and `${_BANG}` stand for # and !.' },
   readsStrictIncludes: { since: '2.2.0', what: 'includer, includem, includew, includeb and includea exist.' },
   keepsGroupScripts: { since: '2.2.0', what: 'keepalived runs these scripts again, if they have no weight.' },
+  tracksGroupProcesses: { since: '2.2.0', what: 'track_process has an effect in a vrrp_sync_group.' },
   readsAddressVmac: { since: '2.2.0', what: 'An address may have use_vmac.' },
   acceptsGlobalFirstVip: {
     since: '2.2.0',

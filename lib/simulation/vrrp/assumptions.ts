@@ -12,7 +12,15 @@ import { findEffect, owner } from './priority.ts'
 import type { Happening } from './steps.ts'
 import { keyOf, listWatches } from './trackers.ts'
 import { typicalVersions } from './traits.ts'
-import { type Assumption, isDroppable, read, reportOf, stateOf, type World } from './world.ts'
+import {
+  type Assumption,
+  isDoubtfulProcess,
+  isDroppable,
+  read,
+  reportOf,
+  stateOf,
+  type World,
+} from './world.ts'
 
 /** With more unseen trackers on a director, it only tries that these fail alone, and that all fail together. */
 const mostUnseen = 6
@@ -25,20 +33,35 @@ export function listBefores(arena: Arena, reports: World['reports']): readonly B
   return known
     .getOrInsertComputed(reports, () => new Map())
     .getOrInsertComputed(arena, () => {
+      const unseen = listUnseen(arena, reports)
       const all = [
         {},
         ...listAbsences(arena, reports),
-        ...listUnseen(arena, reports),
+        ...unseen,
         ...listDrops(arena),
+        ...listDroppedProcesses(arena),
       ].map(make)
       const least = Math.min(...all.map(({ misfits }) => misfits))
       const fitting = all.filter(({ misfits }) => misfits === least)
       const best = fitting[0] as Before
       return [
         ...fitting,
+        ...addFailures(best.world.assumption, unseen)
+          .map(make)
+          .filter(({ misfits }) => misfits <= least),
         ...listGuesses(arena, best).map(each => make({ ...best.world.assumption, ...each })),
       ]
     })
+}
+
+/** If the reports prove a failure on one director, the trackers of the others are still unseen. */
+function addFailures(proved: Assumption, unseen: readonly Assumption[]): Assumption[] {
+  const { failing } = proved
+  if (failing === undefined) return []
+  return unseen.flatMap(each => {
+    const both = new Map([...(each.failing ?? []), ...failing])
+    return both.size > failing.size ? { ...each, failing: both } : []
+  })
 }
 
 /** Further states for an event that reads a file. */
@@ -85,7 +108,7 @@ function listUnseen({ seats }: Arena, reports: World['reports']): Assumption[] {
     const sets = [...keys.slice(0, mostUnseen).map(key => [key]), ...(keys.length > 1 ? [keys] : [])]
     return sets.map(
       (set): Assumption => ({
-        failing: { director, keys: new Set(set) },
+        failing: new Map([[director, new Set(set)]]),
         doubt: isSilent
           ? { director, kind: 'silent' }
           : { director, kind: 'tracker unseen', subject: names.get(set[0] ?? '') },
@@ -102,6 +125,19 @@ function listDrops({ seats }: Arena): Assumption[] {
       return [{ dropsScripts: true, doubt: { director: seat.director, kind, subject: script.name } }]
   }
   return []
+}
+
+function listDroppedProcesses(arena: Arena): Assumption[] {
+  const seat = arena.seats.find(seat =>
+    listWatches(seat.instance).some(each => isDoubtfulProcess(seat, each)),
+  )
+  if (seat === undefined) return []
+  const { director, host } = seat
+  const doubt: Doubt =
+    host.model.global.version === unknownVersion
+      ? { director, kind: 'version unknown' }
+      : notModelled(director, 'track_process in a sync group before keepalived 2.2.0')
+  return [{}, ...listDrops(arena)].map(each => ({ ...each, dropsProcesses: true, doubt }))
 }
 
 /** The reports cannot rule these out: with files alone, they are themselves the result of a guess. */
@@ -199,15 +235,17 @@ export function findReplay({ wiring: { seats, wires }, isFiltered }: Before): Do
   )
 }
 
-/** One interface of an instance returns while another one is still down. */
+/** One interface of an instance returns while another one is still down. Or the other one follows, and restarts the instance. */
 export function findEarlyReturn({ wiring, world }: Before, event: Happening): Doubt | undefined {
   if (event.kind !== 'recovers' || event.tracker.kind !== 'interface') return undefined
   const isAffected = (seat: Seat): boolean => {
     const down = listWatches(seat.instance).filter(
       each => each.kind === 'interface' && findEffect(each, read(world, seat, keyOf(each))) === 'FAULT',
     )
+    const state = stateOf(world.reports, seat)
+    const hasLeftFault = typeof state === 'object' && state.role !== 'FAULT'
     return (
-      down.length > 1 &&
+      (down.length > 1 || hasLeftFault) &&
       down.some(({ name }) => name === event.tracker.name) &&
       findTraits(seat, {}).sharesFaultFlag
     )

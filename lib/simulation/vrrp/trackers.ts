@@ -100,9 +100,9 @@ function describe(uses: readonly Watch[]): Known {
   const { kind, name, interval = 1, fall = 1, rise = 1, downDelay = 0, upDelay = 0 } = uses[0] as Watch
   const noticed = (reading: Reading): Seconds => {
     const [runs, delay] = reading === 0 ? [rise, upDelay] : [fall, downDelay]
-    return kind === 'script'
-      ? { least: (runs - 1) * interval, most: runs * interval }
-      : { least: delay, most: delay }
+    if (kind === 'script') return { least: (runs - 1) * interval, most: runs * interval }
+    // fork_delay does not count for a process that gets its name by exec.
+    return { least: kind === 'process' && reading === 0 ? 0 : delay, most: delay }
   }
   return {
     tracked: { kind, name },

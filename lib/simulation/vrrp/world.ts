@@ -13,12 +13,14 @@ import { findTrackers, keyOf, listWatches, type Reading } from './trackers.ts'
 export interface Assumption extends Guesses {
   /** What to report if it changes the result. */
   readonly doubt?: Doubt
-  /** These unseen trackers of a director fail, by keyOf(). */
-  readonly failing?: { readonly director: string; readonly keys: ReadonlySet<string> }
+  /** These unseen trackers fail: for each director, their keys of keyOf(). */
+  readonly failing?: ReadonlyMap<string, ReadonlySet<string>>
   /** The instances of this director whose state is unknown take no part. */
   readonly absent?: string
   /** keepalived 2.1 ignores some scripts and files. */
   readonly dropsScripts?: true
+  /** Before 2.2.0, keepalived ignores the processes of a sync group. */
+  readonly dropsProcesses?: true
   /** Two MASTERs that should hear each other: by default neither does. */
   readonly hearing?: 'one way' | 'both ways'
   /** A FAULT state without a known cause ends with a reload. */
@@ -67,8 +69,7 @@ export function stateOf(all: World['reports'], seat: Seat): InstanceState | 'off
 /** A reload does not change what a tracker reads, so the loaded model comes first. */
 export function read({ reports: all, assumption }: World, seat: Seat, key: string): Reading {
   const { director, failing } = reportOf(all, seat)
-  const fails =
-    failing.has(key) || (assumption.failing?.director === director.name && assumption.failing.keys.has(key))
+  const fails = failing.has(key) || assumption.failing?.get(director.name)?.has(key)
   const known = findTrackers(director.model).get(key) ?? findTrackers(seat.host.model).get(key)
   return (fails ? known?.failed : known?.healthy) ?? 0
 }
@@ -76,7 +77,18 @@ export function read({ reports: all, assumption }: World, seat: Seat, key: strin
 /** The watches that keepalived uses. */
 export function listActive({ assumption }: World, seat: Seat): readonly Watch[] {
   const all = listWatches(seat.instance)
-  return assumption.dropsScripts ? all.filter(each => !isDroppable(seat, each)) : all
+  const { dropsScripts, dropsProcesses } = assumption
+  if (!dropsScripts && !dropsProcesses) return all
+  return all.filter(
+    each => !(dropsScripts && isDroppable(seat, each)) && !(dropsProcesses && isDoubtfulProcess(seat, each)),
+  )
+}
+
+/** A distribution may have fixed this. */
+export function isDoubtfulProcess({ host }: Seat, { kind, isOfGroup }: Watch): boolean {
+  if (kind !== 'process' || !isOfGroup) return false
+  const { version } = host.model.global
+  return version === unknownVersion || isNewer(changes.tracksGroupProcesses.since, version)
 }
 
 /** keepalived only runs a script if some instance of the loaded file uses it. */

@@ -150,6 +150,7 @@ export function makeInstance(id: number, slot: number, setting: Setting): Instan
       ...options.filter(() => random.chance(0.06)),
       ...(peers !== undefined && random.chance(0.2) ? ['check_unicast_src'] : []),
       ...(peers === undefined && family === 4 && random.chance(0.05) ? ['use_vmac'] : []),
+      ...(peers === undefined && family === 4 && random.chance(0.12) ? ['strict_mode'] : []),
     ],
   }
 }

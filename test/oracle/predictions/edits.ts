@@ -68,7 +68,7 @@ const edits: Readonly<Record<string, (target: Target) => void>> = {
   unicast: ({ instance, director, directors }) => {
     instance.peers = instance.peers === undefined ? listOthers(director, directors) : undefined
     instance.options = instance.options.filter(
-      each => !/^(?:use_vmac|check_unicast_src|mcast_dst_ip)/.test(each),
+      each => !/^(?:use_vmac|check_unicast_src|mcast_dst_ip|strict_mode)/.test(each),
     )
   },
   'remove peer': ({ instance: { peers = [] }, random }) => {
@@ -77,6 +77,9 @@ const edits: Readonly<Record<string, (target: Target) => void>> = {
   'multicast group': ({ instance }) => {
     if (instance.peers === undefined)
       toggle(instance.options, `mcast_dst_ip ${instance.family === 4 ? '224.0.0.19' : 'ff02::13'}`)
+  },
+  'strict mode': ({ instance }) => {
+    if (instance.peers === undefined && instance.family === 4) toggle(instance.options, 'strict_mode')
   },
   option: ({ instance, random }) => toggle(instance.options, random.pick(options)),
   rename: ({ instance, part: { group } }) => {

@@ -8,6 +8,7 @@ import { alter, check, follow, instance, read, script, start, tracking } from '.
 
 const dies: Event = { kind: 'dies', director: 'lvs1' }
 const fails: Event = { kind: 'fails', director: 'lvs1', tracker: check }
+const eth0 = { kind: 'interface', name: 'eth0' } as const
 const plain = [instance(150), instance(100)]
 const tracked = (lines: string, more = '', priorities = [150, 100]) =>
   priorities.map(each => script(lines) + instance(each, `${tracking} ${more}`))
@@ -16,6 +17,10 @@ const grouped = (group: string, first: string, lines = 'weight -60') =>
     each =>
       `${script(lines)} vrrp_sync_group G { group { VI_1; VI_2 } ${group} } ${instance(each, first)} ${instance(each, '', 2)}`,
   )
+const withProcess = grouped('track_process { p }', '').map(
+  each => `vrrp_track_process p { process p } ${each}`,
+)
+const endsProcess: Event = { ...fails, tracker: { kind: 'process', name: 'p' } }
 const reload = (director: string, text: string, version?: string): Event => ({
   kind: 'reloads',
   director,
@@ -49,7 +54,7 @@ describe('times', () => {
     [
       'without link, a MASTER cannot resign',
       plain,
-      { ...fails, tracker: { kind: 'interface', name: 'eth0' } },
+      { ...fails, tracker: eth0 },
       { vacant: { least: 2.61, most: 3.64 } },
     ],
     [
@@ -347,6 +352,36 @@ describe('doubts', () => {
       ),
       { kind: 'starts', director: 'lvs1' },
       'not modelled',
+    ],
+    [
+      'an owner in strict mode whose sync group starts as BACKUP',
+      start(grouped('', 'strict_mode; state BACKUP').map(each => each.replaceAll('150', '255'))),
+      { kind: 'starts', director: 'lvs1' },
+      'not modelled',
+    ],
+    [
+      'the return of an interface to a MASTER of 2.4.3',
+      alter(start([instance(150, 'track_interface { eth1 }'), instance(100)], '2.4.3'), 'lvs1', {
+        failing: [{ kind: 'interface', name: 'eth1' }],
+      }),
+      { kind: 'recovers', director: 'lvs1', tracker: { kind: 'interface', name: 'eth1' } },
+      'not modelled',
+    ],
+    ['a process of a sync group in 2.1.5', start(withProcess, '2.1.5'), endsProcess, 'not modelled'],
+    ['the same with a death', start(withProcess, '2.1.5'), dies, undefined],
+    ['the same in 2.2.7', start(withProcess, '2.2.7'), endsProcess, undefined],
+    [
+      'an unseen script on the heir, and one that explains the FAULT state of a third director',
+      alter(
+        alter(play(start(tracked('', '', [150, 100, 50])), { ...fails, tracker: eth0 }).after, 'lvs3', {
+          unseen: [check],
+          instances: { VI_1: { role: 'FAULT' } },
+        }),
+        'lvs1',
+        { unseen: [check] },
+      ),
+      { kind: 'recovers', director: 'lvs1', tracker: eth0 },
+      'tracker unseen',
     ],
     ['two owners', start([instance(255), instance(255)]), dies, 'not modelled'],
   ])('%s', (_, situation, event, kind) => {

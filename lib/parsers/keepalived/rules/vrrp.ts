@@ -203,8 +203,8 @@ export const vrrpRules = {
   },
   'script-may-not-run': {
     state: 'advice',
-    when: 'an instance in a sync group or with priority 255 tracks a script, which keepalived 2.1.0 to 2.1.5 does not run without a patch',
-    silence: 'Only a running keepalived logs that the script is not used.',
+    when: 'keepalived before 2.2.0 may ignore a tracker: the script of an instance in a sync group or with priority 255, or the process of a sync group',
+    silence: 'Only a running keepalived logs that the script is not used. It logs nothing about the process.',
   },
   'first-vip-global': {
     state: 'advice',

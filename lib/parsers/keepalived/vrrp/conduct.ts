@@ -54,6 +54,9 @@ export function readConduct(
     track_bfd: draft.tracks.bfd.length + (group?.tracks.bfd.length ?? 0) > 0,
     // The number of hops is unknown.
     min_ttl: limitsTtl && isOn('check_unicast_src'),
+    // Strict mode corrects the state of the instance, but not that of its group.
+    'state BACKUP with priority 255 in a strict sync group':
+      strict && priority.value === 255 && group !== undefined && draft.state?.value === 'BACKUP',
     // keepalived counts such a script twice when it starts, but only once when the result changes.
     'track_script in both the instance and its group': draft.tracks.script.some(
       ({ name }) => group?.listed.has(`script ${name}`) === true,

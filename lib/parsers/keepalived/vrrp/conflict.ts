@@ -75,6 +75,15 @@ export function checkWeights(draft: InstanceDraft, priority: number, linked: Lin
   }
 }
 
+/** Reports the processes of a group if this keepalived ignores them. */
+export function checkGroupProcesses({ group: { owner, tracks, report } }: LinkedGroup): void {
+  if (report.changes.has('tracksGroupProcesses')) return
+  for (const { name, mark } of tracks.process) {
+    const text = `keepalived before 2.2.0 may not track the process ${nameOf(name)} of vrrp_sync_group ${owner}`
+    report('script-may-not-run', mark, text, 'Move track_process into each instance of the group')
+  }
+}
+
 /** Reports weights of a group if one of its members has priority 255. */
 export function checkGroupWeights(
   { group, members }: LinkedGroup,

@@ -11,7 +11,13 @@ import { addCandidates } from './candidate.ts'
 import { completeInstance } from './complete.ts'
 import { checkOwnInterface } from './complete-vmac.ts'
 import { readDefaults } from './conduct.ts'
-import { checkDoubleTracks, checkGroupWeights, checkRouterIds, checkWeights } from './conflict.ts'
+import {
+  checkDoubleTracks,
+  checkGroupProcesses,
+  checkGroupWeights,
+  checkRouterIds,
+  checkWeights,
+} from './conflict.ts'
 import type { World } from './draft.ts'
 import { checkOwners, type LinkedGroup, linkGroups } from './group.ts'
 import { lintDoubleVips, lintInstance, lintSignature, lintSyncDaemon, lintUnusedScripts } from './lint.ts'
@@ -125,7 +131,10 @@ function checkTracking(
     checkWeights(draft, priorities.get(draft.name) ?? 100, group)
     if (group !== undefined) checkDoubleTracks(draft, group)
   }
-  for (const group of linked) checkGroupWeights(group, priorities)
+  for (const group of linked) {
+    checkGroupWeights(group, priorities)
+    checkGroupProcesses(group)
+  }
 }
 
 function checkScripts(world: World, linked: readonly LinkedGroup[]): void {

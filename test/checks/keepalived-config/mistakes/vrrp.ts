@@ -145,6 +145,14 @@ export const vrrpMistakes: Scenarios = {
       'CHECK',
     ),
   ),
+  'a process in a sync group, with keepalived 2.1.5': readBy(
+    '2.1.5',
+    advice(
+      `vrrp_track_process PROXY {\nprocess haproxy\n}\nvrrp_sync_group G {\ngroup {\nVI_1\nVI_2\n}\ntrack_process {\nPROXY\n}\n}\n${second()}`,
+      'script-may-not-run',
+      'PROXY',
+    ),
+  ),
   'a script is tracked that does not exist': critical(tracked, 'track-unknown', 'CHECK'),
   'an interface is tracked with weight 254': warning(
     inInstance('track_interface {\neth1 weight 254\n}'),

@@ -233,9 +233,9 @@ export const vrrpRemedies = completeRemedies(vrrpRules, {
   },
   'script-may-not-run': {
     means:
-      'If the script fails, the VIPs may not move. Your distribution may have fixed this bug. Otherwise check_lvs_director finds it in the log.',
+      'If the script or the process fails, the VIPs may not move. Your distribution may have fixed this bug. Otherwise check_lvs_director finds such a script in the log.',
     confirm: [showVersion],
-    fix: 'Move track_script into the vrrp_sync_group, and use a priority below 255. Or install keepalived 2.2.0 or later.',
+    fix: 'Move track_script into the vrrp_sync_group, and use a priority below 255. Move track_process into the instances. Or install keepalived 2.2.0 or later.',
   },
   'first-vip-global': {
     means:
