@@ -198,6 +198,8 @@ export function findBlindSpot(arena: Arena, event: Happening): Doubt | undefined
     return notModelled(event.director, 'a script with weight 0 reverse')
   if (event.kind === 'starts' && seats.some(seat => seat.director === event.director && racesWithDelay(seat)))
     return notModelled(event.director, 'priority 255 with a delay at the start')
+  if (event.kind === 'starts' && seats.some(seat => seat.director === event.director && missesSequence(seat)))
+    return notModelled(event.director, 'a start with priority 255 and auth_type AH')
   const model =
     event.kind === 'reloads'
       ? event.model
@@ -214,10 +216,17 @@ export function findBlindSpot(arena: Arena, event: Happening): Doubt | undefined
 
 /** The first timer of the instance expires together with the delay. If it wins, the VIPs are bound up to two adverts later. */
 function racesWithDelay(seat: Seat): boolean {
-  const { state, priority } = seat.instance
   const { startup = 0, afterBoot = 0 } = seat.host.model.global.delays ?? {}
-  const isEager = state.value === 'MASTER' && priority.value === owner
-  return isEager && startup + afterBoot > 0 && findTraits(seat, {}).isDeafWhileDelayed
+  return isEager(seat) && startup + afterBoot > 0 && findTraits(seat, {}).isDeafWhileDelayed
+}
+
+/** It sends adverts before it has heard the sequence number of the MASTER, which may then reject them. */
+function missesSequence(seat: Seat): boolean {
+  return isEager(seat) && seat.instance.authentication?.type === 'AH'
+}
+
+function isEager({ instance: { state, priority } }: Seat): boolean {
+  return state.value === 'MASTER' && priority.value === owner
 }
 
 /** With AH, keepalived rejects an old sequence number. A director that does not hear the other one cannot learn the new one. */

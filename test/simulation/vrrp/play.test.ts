@@ -383,6 +383,12 @@ describe('doubts', () => {
       { kind: 'recovers', director: 'lvs1', tracker: eth0 },
       'tracker unseen',
     ],
+    [
+      'a start with priority 255 and AH',
+      start([255, 100].map(each => instance(each, 'authentication { auth_type AH; auth_pass a }'))),
+      { kind: 'starts', director: 'lvs1' },
+      'not modelled',
+    ],
     ['two owners', start([instance(255), instance(255)]), dies, 'not modelled'],
   ])('%s', (_, situation, event, kind) => {
     expect(follow(situation, event)?.doubt?.kind).toBe(kind)
