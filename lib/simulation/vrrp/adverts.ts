@@ -29,6 +29,8 @@ export interface Guesses {
   readonly version?: string
   /** A unicast peer that may be the address of a director is not. */
   readonly peersDiffer?: true
+  /** A member of a sync group has never accepted an advert of its MASTER, so it skips no check. Only the group keeps it BACKUP. */
+  readonly isHeldBack?: true
 }
 
 export function findTraits({ host }: Seat, guesses: Guesses): Traits {
@@ -73,8 +75,11 @@ function findRejection(sender: Seat, receiver: Seat, guesses: Guesses): Refusal 
     return { reason: 'authentication', mark: (own.hmac ?? own.authentication)?.mark }
   if (own.version.value === 2 && theirs.advertInterval.value !== own.advertInterval.value)
     return differ('advert_int', own.advertInterval, theirs.advertInterval)
+  const isHeldBack = guesses.isHeldBack && receiver.unit.length > 1 && !sender.isNext && !receiver.isNext
   const skippable =
-    !traits.acceptsOtherVips && hasSwitch(own, 'skip_check_adv_addr') ? { isSkippable: true as const } : {}
+    !traits.acceptsOtherVips && !isHeldBack && hasSwitch(own, 'skip_check_adv_addr')
+      ? { isSkippable: true as const }
+      : {}
   const checksSender =
     hasSwitch(own, 'check_unicast_src') || (own.hmac !== undefined && isSigning(theirs.hmac))
   if (own.unicastPeers.length > 0 && checksSender && !(listsPeer(receiver, sender) ?? !guesses.peersDiffer))

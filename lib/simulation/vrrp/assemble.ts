@@ -56,7 +56,7 @@ const filtered: Refusal = { reason: 'packet filter', isLost: true }
 
 export function findWiring(arena: Arena, guesses: Guesses): Wiring {
   const known = wirings.getOrInsertComputed(arena, () => new Map())
-  return known.getOrInsertComputed(`${guesses.version} ${guesses.peersDiffer}`, () => {
+  return known.getOrInsertComputed(`${guesses.version} ${guesses.peersDiffer} ${guesses.isHeldBack}`, () => {
     const { seats } = arena
     const places = new Map(seats.map((seat, at) => [seat, at]))
     const wires = seats.flatMap((sender, from) =>

@@ -157,9 +157,24 @@ function listGuesses(arena: Arena, { wiring, hasUnexplainedSplit }: Before): Ass
     unsure === undefined
       ? []
       : [{ peersDiffer: true, doubt: notModelled(unsure.director, 'unicast_peer without unicast_src_ip') }]
+  const skipping = wiring.wires
+    .flatMap(({ from, to, refusal }) =>
+      refusal?.isSkippable && !wiring.seats[from]?.isNext ? (wiring.seats[to] ?? []) : [],
+    )
+    .find(({ unit, isNext }) => unit.length > 1 && !isNext)
+  const skips: Assumption[] =
+    skipping === undefined
+      ? []
+      : [
+          {
+            isHeldBack: true,
+            doubt: notModelled(skipping.director, 'skip_check_adv_addr in a sync group whose files differ'),
+          },
+        ]
   const hearings = hasUnexplainedSplit ? (['one way', 'both ways'] as const) : []
   return [
     ...[...listVersions(arena), ...peers].filter(changesAdverts),
+    ...skips,
     ...hearings.map(hearing => ({ hearing, doubt: notModelled(director, 'a network that loses adverts') })),
   ]
 }

@@ -389,6 +389,19 @@ describe('doubts', () => {
       { kind: 'starts', director: 'lvs1' },
       'not modelled',
     ],
+    [
+      'a standby that skips the check of VIPs, and that its sync group may hold back',
+      start(
+        [150, 100].map(
+          each =>
+            `vrrp_sync_group G { group { VI_1; VI_2 } }
+            ${instance(each, each === 150 ? 'virtual_ipaddress { 192.0.2.99 }' : 'skip_check_adv_addr')}
+            ${instance(each, 'dont_track_primary', 2).replace('eth0', 'eth1')}`,
+        ),
+      ),
+      { ...fails, tracker: { kind: 'interface', name: 'eth1' } },
+      'not modelled',
+    ],
     ['two owners', start([instance(255), instance(255)]), dies, 'not modelled'],
   ])('%s', (_, situation, event, kind) => {
     expect(follow(situation, event)?.doubt?.kind).toBe(kind)
