@@ -7,7 +7,7 @@ import type { Situation } from '../../simulation/situation.ts'
 import type { Cluster } from './cluster.ts'
 import { hasMoved, type Move } from './moves.ts'
 import type { Concern } from './prediction.ts'
-import { listTroubles } from './troubles.ts'
+import { isOutageAt, listTroubles } from './troubles.ts'
 import { formatPlace } from './words.ts'
 
 type Drop = NonNullable<VrrpInstance['drops']>
@@ -65,13 +65,7 @@ function doesHurt(vip: string, move: Move, { situation, facts, isFilesOnly }: Cl
   if (move.before.some(host => !findDrops(situation, host).has(vip))) return true
   if (isFilesOnly || move.before.length === 0) return facts.layout.services.some(each => each.vip === vip)
   // judgeHolders() reports an outage of a VIP that stays.
-  return (
-    hasMoved(move) &&
-    listTroubles(facts).some(
-      ({ place, state, services = [] }) =>
-        place === 'service' && state === 'CRITICAL' && [...services].some(each => each.vip === vip),
-    )
-  )
+  return hasMoved(move) && listTroubles(facts).some(each => isOutageAt(each, new Set([vip])))
 }
 
 /** keepalived only removes the rule at a reload from 2.2.5 on, and only if the new file still uses the packet filter. */

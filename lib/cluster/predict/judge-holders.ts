@@ -10,7 +10,7 @@ import type { VirtualService } from '../facts.ts'
 import type { Cluster } from './cluster.ts'
 import { hasMoved, type Move } from './moves.ts'
 import type { Concern } from './prediction.ts'
-import { listTroubles, type Trouble } from './troubles.ts'
+import { isOutageAt, listTroubles, type Trouble } from './troubles.ts'
 
 /** The packets of clients need these parts of a director. */
 const onTheWay: ReadonlySet<Part> = new Set(['arrival', 'forwarding', 'NAT', 'way', 'holder'])
@@ -91,10 +91,7 @@ function judgeHandicap(
 
 /** "Clients are served" would be false for a service that fails already, and whose VIP stays. */
 function judgeOutages(troubles: readonly Trouble[], staying: ReadonlySet<string>): Concern[] {
-  const failing = troubles.filter(
-    ({ place, state, services = [] }) =>
-      place === 'service' && state === 'CRITICAL' && [...services].some(({ vip = '' }) => staying.has(vip)),
-  )
+  const failing = troubles.filter(each => isOutageAt(each, staying))
   const services = [...new Set(failing.flatMap(each => [...(each.services ?? [])]))]
   return failing.slice(0, 1).map(({ sentence, rule }) => ({
     id: 'service-would-fail',

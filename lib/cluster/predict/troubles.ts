@@ -19,6 +19,14 @@ export function listTroubles(gathered: Gathered): readonly Trouble[] {
   return known.getOrInsertComputed(gathered, findTroubles)
 }
 
+/** A service at one of these VIPs fails. */
+export function isOutageAt(
+  { place, state, services = new Set() }: Trouble,
+  vips: ReadonlySet<string>,
+): boolean {
+  return place === 'service' && state === 'CRITICAL' && [...services].some(({ vip = '' }) => vips.has(vip))
+}
+
 function findTroubles(gathered: Gathered): Trouble[] {
   const facts = { began: 0, ended: 0, ...gathered }
   const reports = [...facts.reports, ...findFilteredAdverts(facts)]

@@ -13,7 +13,7 @@ import {
   type Role,
   type Settings,
 } from './machine.ts'
-import { owner } from './priority.ts'
+import { isEager } from './priority.ts'
 
 /** No real circle is larger, and the work grows with the square of its size. */
 export const largestCircle = 64
@@ -73,7 +73,7 @@ export function findWiring(arena: Arena, guesses: Guesses): Wiring {
 }
 
 function readSettings({ instance }: Seat): Settings {
-  const { advertInterval, version, nopreempt, candidate, state, priority } = instance
+  const { advertInterval, version, nopreempt, candidate } = instance
   return {
     interval: Math.max(0.01, advertInterval.value),
     isVersion3: version.value === 3,
@@ -83,7 +83,7 @@ function readSettings({ instance }: Seat): Settings {
     answersLower: !hasSwitch(instance, 'lower_prio_no_advert'),
     answersHigher: hasSwitch(instance, 'higher_prio_send_advert'),
     ignoresAdverts: hasSwitch(instance, 'owner_ignore_adverts'),
-    isEager: state.value === 'MASTER' && priority.value === owner,
+    isEager: isEager(instance),
   }
 }
 

@@ -8,7 +8,7 @@ import { type Before, findBefore } from './before.ts'
 import type { Doubt } from './course.ts'
 import { familyOf } from './identity.ts'
 import type { Arena, Seat } from './layout.ts'
-import { findEffect, owner } from './priority.ts'
+import { findEffect, isEager, owner } from './priority.ts'
 import type { Happening } from './steps.ts'
 import { keyOf, listWatches } from './trackers.ts'
 import { typicalVersions } from './traits.ts'
@@ -232,16 +232,12 @@ export function findBlindSpot(arena: Arena, event: Happening): Doubt | undefined
 /** The first timer of the instance expires together with the delay. If it wins, the VIPs are bound up to two adverts later. */
 function racesWithDelay(seat: Seat): boolean {
   const { startup = 0, afterBoot = 0 } = seat.host.model.global.delays ?? {}
-  return isEager(seat) && startup + afterBoot > 0 && findTraits(seat, {}).isDeafWhileDelayed
+  return isEager(seat.instance) && startup + afterBoot > 0 && findTraits(seat, {}).isDeafWhileDelayed
 }
 
 /** It sends adverts before it has heard the sequence number of the MASTER, which may then reject them. */
 function missesSequence(seat: Seat): boolean {
-  return isEager(seat) && seat.instance.authentication?.type === 'AH'
-}
-
-function isEager({ instance: { state, priority } }: Seat): boolean {
-  return state.value === 'MASTER' && priority.value === owner
+  return isEager(seat.instance) && seat.instance.authentication?.type === 'AH'
 }
 
 /** With AH, keepalived rejects an old sequence number. A director that does not hear the other one cannot learn the new one. */
