@@ -56,7 +56,7 @@ function strayAddress(uses: NonEmpty<Use>): Diagnostic {
 export function adviseOnDrops({ value }: NonNullable<VrrpInstance['drops']>): string {
   return value === 'no_accept'
     ? 'Remove no_accept'
-    : 'Remove vrrp_strict, or write accept with VRRP version 3'
+    : 'Remove vrrp_strict or strict_mode, or write accept with VRRP version 3'
 }
 
 /**

@@ -9,10 +9,10 @@ const dropping = {
     },
   ],
   fix: [
-    'Remove vrrp_strict or no_accept on both directors. To keep vrrp_strict, use VRRP version 3 and write accept.',
+    'Remove vrrp_strict, strict_mode or no_accept on both directors. To keep vrrp_strict, use VRRP version 3 and write accept.',
     'Without vrrp_strict, an authentication block takes effect again: it must be the same on both directors.',
-    'Restart keepalived on the MASTER. A reload may keep the rule, and a later restart does not remove it.',
-    'If a reload has kept the rule, remove it there: nft delete table ip keepalived. Then restart keepalived.',
+    'On the MASTER, use restart instead of reload in the last step. A reload may keep the rule, even through a later restart.',
+    'If an earlier reload has kept the rule, remove it before the restart: nft delete table ip keepalived.',
   ],
   never:
     'Do not delete the rules before you have changed the file: keepalived adds them again when it becomes MASTER.',
