@@ -37,7 +37,8 @@ export const formats = {
     line: /(?:[\da-f]{32} [\da-f]{2} ){2}[\da-f]{32}(?: [\da-f]{8}){4} /,
     mayBeEmpty: true,
   },
-  routingTables: { subject: 'the routes', title: /^Basic info: .*\n/, line: /\s|\w[\w ]*:/ },
+  // With CONFIG_IP_FIB_TRIE_STATS, as in Debian's kernel, each table ends with a line of dashes and counters.
+  routingTables: { subject: 'the routes', title: /^Basic info: .*\n/, line: /\s|\w[\w ]*[:=]|-+$/ },
   addresses4: {
     subject: 'the local addresses',
     line: /(?:Main|Local|Id \d+):$| +[+|]-- \d| +\/\d+ \S+ [A-Z]/,
