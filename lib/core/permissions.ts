@@ -83,13 +83,18 @@ export const sources = {
     who: 'Every user, unless /proc is mounted with hidepid.',
   },
   journal: {
-    what: 'journalctl: the messages of keepalived',
+    what: 'journalctl: the messages of keepalived, and the time of the oldest entry',
     everybody: false,
     why: 'failovers, failed health checks, and errors of keepalived',
     who: 'Members of the group systemd-journal.',
     sudo: [
       '/usr/bin/journalctl --no-pager SYSLOG_IDENTIFIER=Keepalived SYSLOG_IDENTIFIER=Keepalived_vrrp SYSLOG_IDENTIFIER=Keepalived_healthcheckers SYSLOG_IDENTIFIER=Keepalived_bfd SYSLOG_IDENTIFIER=keepalived _UID=0 + _SYSTEMD_UNIT=keepalived.service + UNIT=keepalived.service _PID=1 --output=json --reverse --lines=2000 --output-fields=MESSAGE,PRIORITY,SYSLOG_IDENTIFIER,SYSLOG_PID,_PID,_TRANSPORT,UNIT',
+      '/usr/bin/journalctl --no-pager --system --boot --output=json --lines=1 --output-fields=PRIORITY --cursor=t=0',
     ],
+  },
+  'journald settings': {
+    what: 'journald.conf with its drop-in files, /proc/cmdline, and the links in /run/systemd/units with readlink',
+    everybody: true,
   },
   'log file': {
     what: '/var/log/keepalived.log, /var/log/syslog or /var/log/messages with their rotated files (and olddir of logrotate), or the file of --log; only if the journal has no messages of keepalived',

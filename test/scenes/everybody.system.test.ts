@@ -29,6 +29,7 @@ const readings: Readonly<Record<OpenSource, readonly string[]>> = {
   ],
   'udp sockets': ['cat /proc/net/udp /proc/net/udp6'],
   'systemctl show': ['systemctl show keepalived.service'],
+  'journald settings': ['cat /etc/systemd/journald.conf /proc/cmdline'],
   accounts: ['cat /etc/passwd /etc/group', 'getent passwd root', 'getent group root'],
   interfaces: ['cat /proc/self/net/dev'],
   'ip address': ['ip -j -d address show'],

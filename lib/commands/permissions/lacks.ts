@@ -53,7 +53,7 @@ export async function findLacks(
   const commands = [...asked.commands.values()]
   const ran = (name: string) => commands.some(({ program }) => basename(program) === name)
   const [log, hiding, ping, sudo] = await Promise.all([
-    ran('journalctl') ? findLogLacks(probes, deadline) : undefined,
+    ran('journalctl') ? findLogLacks(findNamespace(commands), probes, deadline) : undefined,
     [...asked.paths.keys()].some(path => /^\/proc\/\d/.test(path)) ? explainHiding(probes) : undefined,
     ran('ping') ? findRefusedPing(probes, deadline) : [],
     findRefused(
@@ -93,6 +93,12 @@ function isMatchOfContainer(word: string): boolean {
   return word.startsWith('CONTAINER_ID_FULL=')
 }
 
+/** The namespace of the journal that a check has read. */
+function findNamespace(commands: readonly { readonly argv: readonly string[] }[]): string | undefined {
+  const words = commands.flatMap(({ argv }) => argv)
+  return words.flatMap(word => /^--namespace=\+(.+)/.exec(word)?.[1] ?? [])[0]
+}
+
 function findClosed(barriers: readonly Barrier[]): Barrier[] {
   return barriers.filter(({ path, lacks }) => !hasAccess(path, lacks))
 }
@@ -106,9 +112,13 @@ interface LogLacks {
 }
 
 /** Reads the log as check_lvs_director does: a closed file does not matter if another one has the messages. */
-async function findLogLacks(probes: Probes, deadline: Deadline): Promise<LogLacks> {
+async function findLogLacks(
+  namespace: string | undefined,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<LogLacks> {
   const asked = nothingAsked()
-  const request = { since: deadline.today() - hour, kernel: true }
+  const request = { since: deadline.today() - hour, kernel: true, namespace }
   const log = await readLog(request, recordProbes(probes, asked), deadline)
   const problem = log.ok ? log.value.unread[0] : log
   const isFileRead = log.ok && log.value.file !== undefined

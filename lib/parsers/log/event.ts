@@ -56,7 +56,7 @@ export interface Gap {
 
 /** Why new messages of keepalived do not reach the log: then it only shows the past. */
 export interface Silence {
-  readonly cause: 'read-only' | 'full' | 'no syslog' | 'no messages'
+  readonly cause: 'read-only' | 'full' | 'no syslog' | 'no messages' | 'filtered'
   readonly text: string
   readonly hint: readonly Action[]
 }
@@ -78,6 +78,8 @@ export interface LogReading {
   /** False if the log contains no line of keepalived at all: keepalived may write to another log. */
   readonly knowsKeepalived: boolean
   readonly unread: readonly Unread[]
+  /** A setting of systemd keeps the messages of keepalived from this log. */
+  readonly filter?: Silence
   /** It is the output of a container, not a file of syslog. */
   readonly isOfContainer?: true
   /** Process ids of keepalived in the log, also in lines that are older than requested. */

@@ -1,6 +1,6 @@
 import { withTimeout } from '../../core/sudoers-word.ts'
 import type { LogLine, LogReading } from '../../parsers/log/event.ts'
-import { type LogFamily, selectOwnLines } from '../../parsers/log/own-lines.ts'
+import { selectOwnLines } from '../../parsers/log/own-lines.ts'
 import {
   findOldest,
   isJournalOutput,
@@ -12,22 +12,11 @@ import { findLastStart } from '../../parsers/log/reloads.ts'
 import { stateLine } from '../../parsers/log/state-lines.ts'
 import { type Deadline, remaining, withinSeconds } from '../deadline.ts'
 import { advisePermissions } from '../files/grant-access.ts'
-import { failure, type Outcome, success } from '../outcome.ts'
+import { type Failure, failure, type Outcome, success } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
 import type { CommandResult } from '../programs/command.ts'
+import type { LogRequest } from './log-request.ts'
 import { explainExit } from './program-output.ts'
-
-export interface JournalRequest {
-  readonly since: number
-  readonly needed?: number
-  readonly lastRun?: { readonly isSearched: boolean }
-  readonly kernel: boolean
-  readonly unit?: string
-  readonly instance?: string
-  readonly family?: LogFamily
-  readonly matches?: readonly (readonly string[])[]
-  readonly journal?: string
-}
 
 /** The messages of keepalived and the kernel, oldest first. Some may be older than requested. */
 export interface JournalEnd {
@@ -55,13 +44,17 @@ const identifiers = [
 
 const usualUnit = 'keepalived.service'
 const journalDenied = 'cannot read the journal: permission denied'
+const emptyJournal: Failure = failure(
+  'missing',
+  'the journal shows this user no lines from keepalived or the kernel',
+)
 
 /**
  * Reads the end of the journal with journalctl. The arguments do not depend on the time, so that sudoers can contain them.
- * `missing` if this host has no journalctl, or if the journal contains none of the requested lines.
+ * `missing` if this host has no journalctl, or if the journal contains nothing since the boot.
  */
 export async function readJournal(
-  request: JournalRequest,
+  request: LogRequest,
   probes: Asking,
   deadline: Deadline,
   withSudo = false,
@@ -80,12 +73,19 @@ export async function readJournal(
   const all = [...older, ...keepalived.value.lines]
   const own = request.matches === undefined ? selectOwnLines(all, request) : all
   const others = kernel.ok ? kernel.value.lines : []
-  if (own.length === 0 && others.length === 0 && keepalived.value.cut === undefined)
-    return failure('missing', 'the journal shows this user no lines from keepalived or the kernel')
+  const isCut = keepalived.value.cut !== undefined
+  const isEmpty = own.length === 0 && others.length === 0 && !isCut
+  const lacksStart = request.parent !== undefined && findLastStart(own)?.pid !== request.parent
+  // Older rules for sudo do not allow this question, and sudo mails each refusal.
+  const isAsked = request.matches === undefined && (isEmpty || (lacksStart && !isCut && !withSudo))
+  const first = isAsked ? await readFirstTime(request, withSudo, probes, deadline) : undefined
+  if (isEmpty && first?.ok !== true) return first ?? emptyJournal
   return success({
     keepalived: own,
     kernel: kernel.ok ? success(others) : kernel,
-    completeSince: findBeginning(keepalived.value, others, request.since),
+    completeSince: first?.ok
+      ? Math.max(request.since, first.value)
+      : findBeginning(keepalived.value, others, request.since),
     cutAt: { keepalived: keepalived.value.cut?.time, kernel: kernel.ok ? kernel.value.cut?.time : undefined },
     knowsKeepalived: own.some(({ source }) => source === 'keepalived'),
   })
@@ -97,7 +97,8 @@ export function keepalivedArguments({
   instance,
   matches,
   journal,
-}: JournalRequest): readonly string[] {
+  namespace,
+}: LogRequest): readonly string[] {
   if (matches !== undefined) return argumentsFor(matches.flatMap(each => ['+', ...each]).slice(1), journal)
   // Every keepalived starts with the plain tag.
   const tags =
@@ -105,14 +106,16 @@ export function keepalivedArguments({
   const own = tags.map(identifier => `SYSLOG_IDENTIFIER=${identifier}`)
   // Any user can choose an identifier, but journald itself sets the fields that begin with _. The last part selects the
   // messages of systemd about the unit.
-  return argumentsFor(
-    [...own, '_UID=0', '+', `_SYSTEMD_UNIT=${unit}`, '+', `UNIT=${unit}`, '_PID=1'],
-    journal,
-  )
+  const filters = [...own, '_UID=0', '+', `_SYSTEMD_UNIT=${unit}`, '+', `UNIT=${unit}`, '_PID=1']
+  // These stay in the default namespace, which the + includes.
+  return [
+    ...argumentsFor(filters, journal),
+    ...(namespace === undefined ? [] : [`--namespace=+${namespace}`]),
+  ]
 }
 
 /** Also selects what journald reports about the unit, such as dropped messages. */
-function withLossNotices(request: JournalRequest): readonly string[] {
+function withLossNotices(request: LogRequest): readonly string[] {
   const { matches, unit = matches === undefined ? usualUnit : undefined } = request
   const argv = keepalivedArguments(request)
   return unit === undefined
@@ -120,8 +123,22 @@ function withLossNotices(request: JournalRequest): readonly string[] {
     : argv.toSpliced(1, 0, `OBJECT_SYSTEMD_UNIT=${unit}`, '_TRANSPORT=driver', '+')
 }
 
-export function kernelArguments({ journal }: JournalRequest): readonly string[] {
+export function kernelArguments({ journal }: LogRequest): readonly string[] {
   return argumentsFor(['_TRANSPORT=kernel'], journal)
+}
+
+/**
+ * The arguments that show the oldest entry. The journals of users and of earlier boots may outlast it, so they do not count.
+ * --since with --lines would show the newest entry in some versions. --cursor accepts any words after its value, so through sudo
+ * it could swallow the limits: it comes after them.
+ */
+export function firstEntryArguments({ journal, namespace }: LogRequest): readonly string[] {
+  return [
+    ...['--no-pager', '--system', '--boot'],
+    ...['--output=json', '--lines=1', '--output-fields=PRIORITY', '--cursor=t=0'],
+    ...(journal === undefined ? [] : [`--directory=${journal}`]),
+    ...(namespace === undefined ? [] : [`--namespace=${namespace}`]),
+  ]
 }
 
 /**
@@ -138,6 +155,8 @@ interface Lines {
   readonly lines: readonly LogLine[]
   /** The oldest entry that was read, if the journal contains older ones. */
   readonly cut?: JournalPlace
+  /** The last entry that journalctl has printed, of any program. */
+  readonly last?: JournalPlace
 }
 
 /** Reads older lines too, if a flood has displaced some that are needed. */
@@ -164,7 +183,7 @@ const searchTime = 2
 /** The older lines that begin or end a state. There are none if journalctl has no --grep, or is too slow. */
 async function readOlderStates(
   { lines, cut }: Lines,
-  request: JournalRequest,
+  request: LogRequest,
   probes: Asking,
   deadline: Deadline,
 ): Promise<readonly LogLine[]> {
@@ -173,6 +192,18 @@ async function readOlderStates(
   const seconds = Math.min(searchTime, remaining(deadline) / 4_000)
   const older = await ask(argv, probes, withinSeconds(seconds, deadline))
   return older.ok ? older.value.lines : []
+}
+
+/** journald deletes its oldest files, so a quiet keepalived may have no line in a healthy journal. */
+async function readFirstTime(
+  request: LogRequest,
+  withSudo: boolean,
+  probes: Asking,
+  deadline: Deadline,
+): Promise<Outcome<number>> {
+  const read = await (withSudo ? askBySudo : ask)(firstEntryArguments(request), probes, deadline)
+  if (!read.ok) return read
+  return read.value.last === undefined ? emptyJournal : success(read.value.last.time)
 }
 
 /** The journal may have contained older lines, which were deleted. */
@@ -219,5 +250,6 @@ function readAnswer(result: CommandResult): Outcome<Lines> {
   if (!isJournalOutput(cut ? stdout.slice(0, stdout.lastIndexOf('\n') + 1) : stdout))
     return failure('malformed', 'the check does not understand the output of journalctl')
   const isPart = cut || stdout.split('\n').length > lineLimit
-  return success({ lines: parseJournal(stdout), cut: isPart ? findOldest(stdout) : undefined })
+  const last = findOldest(stdout)
+  return success({ lines: parseJournal(stdout), cut: isPart ? last : undefined, last })
 }

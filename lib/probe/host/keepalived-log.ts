@@ -7,7 +7,10 @@ import { type Failure, failure, type Outcome, success } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
 import type { Manager } from './keepalived-manager.ts'
 import type { Keepalived } from './keepalived-process.ts'
-import { type LogRequest, readLog } from './log.ts'
+import { readLog } from './log.ts'
+import type { LogRequest } from './log-request.ts'
+import { findLogRoute } from './log-route.ts'
+import { isWrittenDirectly } from './log-silence.ts'
 import { isSameFile, readMounts } from './processes.ts'
 
 /** The keepalived whose log is requested. */
@@ -29,7 +32,7 @@ export async function readLogOf(
   const pids = processes.map(({ pid }) => running?.ownPids?.[pid] ?? pid)
   const family = sharedSince === undefined ? undefined : { pids, started: sharedSince }
   const request = { ...given, family, instance: manager?.instance, unit: manager?.unit }
-  if (manager?.isContainer !== true) return readLog(request, probes, deadline)
+  if (manager?.isContainer !== true) return readOnHost(running, request, probes, deadline)
   // Only this keepalived writes to the log of its container, and its lines there have no process ids.
   const own = { ...request, family: undefined, lastRun: request.lastRun && { ...request.lastRun, pids: [] } }
   if (request.file !== undefined) return readLog(own, probes, deadline)
@@ -47,6 +50,21 @@ export async function readLogOf(
   if (running?.root !== undefined && (await sharesSyslog(running.root, running.parent.pid, probes)))
     return readLog(request, probes, deadline)
   return failures[0] ?? explainMissing(running)
+}
+
+async function readOnHost(
+  running: Keepalived | undefined,
+  request: LogRequest,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Outcome<LogReading>> {
+  const route = await findLogRoute(running, request.unit ?? 'keepalived.service', probes, deadline)
+  const { namespace, journal: filter } = route
+  const log = await readLog({ ...request, namespace, filter, parent: running?.parent.pid }, probes, deadline)
+  if (!log.ok || log.value.file === undefined || isWrittenDirectly(log.value, running)) return log
+  return route.syslog === undefined
+    ? log
+    : success({ ...log.value, completeSince: undefined, filter: route.syslog })
 }
 
 /** Whoever may enter the folders of an engine can read the secrets of all its containers. */

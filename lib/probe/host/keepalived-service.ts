@@ -3,6 +3,7 @@ import { readKeepalivedArguments } from '../../parsers/host/keepalived-process.t
 import { baseName } from '../../parsers/host/processes.ts'
 import { expandCommand, parseEnvironmentFile, parseServiceUnit } from '../../parsers/host/service-unit.ts'
 import type { Probes } from '../probes.ts'
+import { readDropIns, readSystemdFile } from './drop-ins.ts'
 import { readTextFile } from './text-file.ts'
 
 type Asking = Pick<Probes, 'readFile' | 'listFolder'>
@@ -16,8 +17,6 @@ export interface ServiceOptions {
 }
 
 const unit = 'keepalived.service'
-/** A file in an earlier folder replaces one with the same name in a later folder. */
-const folders = ['/etc', '/run', '/usr/local/lib', '/usr/lib', '/lib'].map(root => `${root}/systemd/system`)
 const fileLimit = 65_536
 
 /**
@@ -25,14 +24,11 @@ const fileLimit = 65_536
  * undefined if there is no unit, or if this user cannot know its options.
  */
 export async function readServiceOptions(probes: Asking): Promise<ServiceOptions | undefined> {
-  const main = await readFirst(unit, probes)
+  const main = await readSystemdFile(`system/${unit}`, probes)
   if (main === undefined) return undefined
-  const listed = await Promise.all(folders.map(folder => probes.listFolder(`${folder}/${unit}.d`, 1_000)))
-  const names = new Set(listed.flatMap(each => (each.ok ? each.value : [])))
-  const dropIns = [...names].filter(name => name.endsWith('.conf')).toSorted()
-  const texts = await Promise.all(dropIns.map(name => readFirst(`${unit}.d/${name}`, probes)))
-  if (!texts.every(text => text !== undefined)) return undefined
-  const { command, environment, environmentFiles, folder } = parseServiceUnit([main, ...texts].join('\n\n'))
+  const texts = [main, ...(await readDropIns(`system/${unit}`, probes))].map(({ text }) => text)
+  if (texts.includes(undefined)) return undefined
+  const { command, environment, environmentFiles, folder } = parseServiceUnit(texts.join('\n\n'))
   const variables = new Map(environment)
   for (const path of environmentFiles) {
     const text = await readTextFile(path, fileLimit, probes)
@@ -51,13 +47,4 @@ export async function readServiceOptions(probes: Asking): Promise<ServiceOptions
 export async function startsAtBoot(probes: Pick<Probes, 'describeFile'>): Promise<boolean> {
   const paths = ['/run/systemd/system', `/etc/systemd/system/multi-user.target.wants/${unit}`]
   return (await Promise.all(paths.map(path => probes.describeFile(path)))).every(({ ok }) => ok)
-}
-
-async function readFirst(name: string, probes: Asking): Promise<string | undefined> {
-  for (const folder of folders) {
-    const text = await readTextFile(`${folder}/${name}`, fileLimit, probes)
-    if (text.ok) return text.value
-    if (text.kind !== 'missing') return undefined
-  }
-  return undefined
 }

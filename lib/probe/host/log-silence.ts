@@ -1,4 +1,4 @@
-import { fix, look } from '../../core/action.ts'
+import { type Action, fix, look } from '../../core/action.ts'
 import type { LogLine, LogReading, Silence } from '../../parsers/log/event.ts'
 import type { Deadline } from '../deadline.ts'
 import type { Probes } from '../probes.ts'
@@ -25,14 +25,19 @@ export async function explainSilence(
   // A container has its own /dev/log and its own process ids.
   if (running?.contained === true) return undefined
   return (
+    log.filter ??
     (await explainDisk(log, probes)) ??
     (isWrittenDirectly(log, running) ? undefined : await findDeadDaemon(log, probes, deadline)) ??
-    findMissingStart(log, running, started, deadline.today())
+    findMissingStart(log, running, started, deadline.today()) ??
+    findOwnLog(log, running)
   )
 }
 
 /** Such a log needs no syslog daemon. Lines of the console name neither a host nor a process. */
-function isWrittenDirectly({ file, lines, pids = [] }: LogReading, running: Keepalived | undefined): boolean {
+export function isWrittenDirectly(
+  { file, lines, pids = [] }: LogReading,
+  running: Keepalived | undefined,
+): boolean {
   if (running?.arguments.ownLog === true) return true
   const isOfSyslog = pids.length > 0 || lines.some(({ host }) => host !== undefined)
   return running?.arguments.logsToConsole === true && file !== undefined && !isOfSyslog
@@ -43,7 +48,11 @@ async function findDeadDaemon(
   probes: Asking,
   deadline: Deadline,
 ): Promise<Silence | undefined> {
-  const hint = [fix('Start the syslog daemon', 'systemctl restart rsyslog')]
+  const hint = [
+    file === undefined
+      ? fix('Start journald', 'systemctl restart systemd-journald')
+      : fix('Start the syslog daemon', 'systemctl restart rsyslog'),
+  ]
   if (await isUnread(probes, deadline))
     return { cause: 'no syslog', text: `no program reads ${syslogSocket}`, hint }
   // With systemd, journald reads the socket, and passes the messages to the syslog daemon, which writes the files.
@@ -65,7 +74,7 @@ const startTime = 60_000
 
 /** keepalived logs a lot when it starts. Process ids are safer than times, because the clock may have been set since. */
 function findMissingStart(
-  { from, lines, pids, completeSince, knowsKeepalived }: LogReading,
+  { from, file, lines, pids, completeSince, knowsKeepalived }: LogReading,
   running: Keepalived | undefined,
   started: number | undefined,
   now: number,
@@ -82,8 +91,25 @@ function findMissingStart(
     cause: 'no messages',
     text: `${from} contains messages of an earlier keepalived, but none of the running one`,
     hint: [
-      look('Check the syslog daemon', 'systemctl status rsyslog'),
+      file === undefined ? logAgain : look('Check the syslog daemon', 'systemctl status rsyslog'),
       fix('For another log, use --log FILE'),
     ],
+  }
+}
+
+/** journald may have been stopped, or have had a filter, when keepalived started. */
+const logAgain: Action = fix('Make keepalived log again', 'systemctl reload keepalived')
+
+/** Without this, the journal would look as if it had only dropped the old lines. */
+function findOwnLog(
+  { file, knowsKeepalived }: LogReading,
+  running: Keepalived | undefined,
+): Silence | undefined {
+  const { ownLog, logsToConsole } = running?.arguments ?? {}
+  if (file !== undefined || knowsKeepalived || !ownLog || logsToConsole) return undefined
+  return {
+    cause: 'no messages',
+    text: 'keepalived was started with --no-syslog or --log-file',
+    hint: [fix('Name its log with --log FILE, or start keepalived without these options')],
   }
 }

@@ -5,7 +5,7 @@ import type { LogClock } from '../../parsers/log/clock.ts'
 import type { Gap, LogLine, LogReading, Unread } from '../../parsers/log/event.ts'
 import { findLoss } from '../../parsers/log/lost-lines.ts'
 import { hasSeveralHosts, selectOwnHost } from '../../parsers/log/own-host.ts'
-import { type LogFamily, selectOwnLines } from '../../parsers/log/own-lines.ts'
+import { selectOwnLines } from '../../parsers/log/own-lines.ts'
 import { findLastStart } from '../../parsers/log/reloads.ts'
 import type { Deadline } from '../deadline.ts'
 import { type Failure, failure, type Outcome, success } from '../outcome.ts'
@@ -14,40 +14,7 @@ import { readDmesg } from './dmesg.ts'
 import { type JournalEnd, readJournal } from './journal.ts'
 import { addChildren } from './log-children.ts'
 import { type LogFileEnd, readLogFile } from './log-file.ts'
-
-export interface LogRequest {
-  /** Milliseconds since the epoch: older lines are ignored. */
-  readonly since: number
-  /** Lines since then are worth reading even if they are very many. */
-  readonly needed?: number
-  /** Also reads the lines since the last start of keepalived, however old they are. */
-  readonly lastRun?: LastRun
-  /** The only file to read: of syslog, or of --log-file of keepalived. */
-  readonly file?: string
-  /** Whether to read the messages of the kernel too. */
-  readonly kernel: boolean
-  /** The unit of keepalived in systemd; `keepalived.service` by default. */
-  readonly unit?: string
-  /** What this keepalived appends to its tags. Lines with other tags are ignored. */
-  readonly instance?: string
-  /** Its processes, if other keepaliveds may log with the same tag. */
-  readonly family?: LogFamily
-  /** Reads only these entries of the journal: alternatives, each with all its fields. */
-  readonly matches?: readonly (readonly string[])[]
-  /** `file` has no messages of the kernel. */
-  readonly isApart?: true
-  /** A folder with journal files, instead of this host's journal. */
-  readonly journal?: string
-}
-
-export interface LastRun {
-  /** Its processes. If the log shows others after the last start, the older lines are ignored. */
-  readonly pids: readonly number[]
-  /** Milliseconds since the epoch: even older lines are ignored. */
-  readonly since: number
-  /** If the log is long, searches its older part for the lines that begin or end a state. */
-  readonly isSearched: boolean
-}
+import type { LogRequest } from './log-request.ts'
 
 export type LogProbes = Pick<
   Probes,
@@ -86,6 +53,7 @@ export async function readLog(
     const reading = ofFile(file.value, request)
     return request.isApart ? addKernel(reading, asking) : success(reading)
   }
+  if (request.filter !== undefined) return readOthers(failure('missing', request.filter.text), asking)
   const journal = await readJournal(request, probes, deadline)
   if (request.journal !== undefined) return journal.ok ? success(ofJournal(journal.value, request)) : journal
   if (journal.ok && journal.value.knowsKeepalived) return addKernel(ofJournal(journal.value, request), asking)
@@ -158,6 +126,8 @@ async function readOthers(journal: Outcome<JournalEnd>, asking: Asking): Promise
   }
   if (journal.ok) return success(ofJournal(journal.value, request))
   if (journal.kind === 'denied') {
+    // The rules for sudo allow only the default namespace.
+    if (request.namespace !== undefined) return journal
     const sudo = await readJournal(request, probes, deadline, true)
     return sudo.ok ? success(ofJournal(sudo.value, request)) : journal
   }
@@ -166,6 +136,12 @@ async function readOthers(journal: Outcome<JournalEnd>, asking: Asking): Promise
   if (journal.kind !== 'missing') return journal
   const [first] = current
   if (first !== undefined) return addKernel(ofFile(first, request), asking)
+  if (request.filter !== undefined)
+    return failure(
+      'missing',
+      `the messages of keepalived do not reach it: ${journal.text}`,
+      request.filter.hint,
+    )
   return failure(
     'missing',
     `this host has no log of keepalived: ${journal.text}, and none of ${[ownFile, ...syslogFiles].join(', ')} is in use`,

@@ -1,3 +1,4 @@
+import { listAssignments } from '../../parsers/host/service-unit.ts'
 import type { Deadline } from '../deadline.ts'
 import { failure, type Outcome, success } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
@@ -41,6 +42,17 @@ export async function readServiceState(
   if (state === undefined || !/^LoadState=loaded$/m.test(answer.value.stdout))
     return failure('missing', `systemd does not know ${unit}`)
   return success(state)
+}
+
+/** Empty if this user cannot ask systemd. An older systemd omits the properties that it does not have. */
+export async function readUnitProperties(
+  unit: string,
+  names: readonly string[],
+  probes: Pick<Probes, 'command'>,
+  deadline: Deadline,
+): Promise<ReadonlyMap<string, string>> {
+  const answer = await probes.command('systemctl', ['show', `--property=${names.join()}`, unit], deadline)
+  return new Map(answer.ok ? listAssignments(answer.value.stdout) : [])
 }
 
 export const unitFolders: readonly string[] = ['/etc', '/usr/lib', '/lib'].map(

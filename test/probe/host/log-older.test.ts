@@ -1,6 +1,7 @@
 import { gzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
-import { type LastRun, readLog } from '../../../lib/probe/host/log.ts'
+import { readLog } from '../../../lib/probe/host/log.ts'
+import type { LastRun } from '../../../lib/probe/host/log-request.ts'
 import { world } from '../../../lib/runtime/real-probes.ts'
 import { within } from '../../support/deadline.ts'
 import { makeFolder } from '../../support/temporary.ts'

@@ -1,4 +1,4 @@
-import type { LogRequest } from '../../../lib/probe/host/log.ts'
+import type { LogRequest } from '../../../lib/probe/host/log-request.ts'
 
 export const now = Date.parse('2026-11-25T10:00:00Z')
 export const minute = 60_000

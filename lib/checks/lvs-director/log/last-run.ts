@@ -1,4 +1,4 @@
-import type { LastRun } from '../../../probe/host/log.ts'
+import type { LastRun } from '../../../probe/host/log-request.ts'
 import type { ExpectedInstance, LocalFacts } from '../facts.ts'
 
 /** Which old lines matter: those of the running keepalived, or else those of the last one since the boot. */

@@ -117,8 +117,8 @@ export const logRules = {
   },
   'log-silent': {
     state: 'UNKNOWN',
-    when: 'nobody writes the log any more: its disk is full or read-only, or the syslog daemon is not running',
-    reads: ['journal', 'log file', 'processes', 'systemctl show'],
+    when: 'nobody writes the log any more: its disk is full or read-only, the syslog daemon is not running, or journald drops the messages of keepalived',
+    reads: ['journal', 'log file', 'processes', 'systemctl show', 'journald settings'],
   },
 } as const satisfies Rules
 

@@ -1,0 +1,58 @@
+import { listAssignments } from './service-unit.ts'
+
+/** The settings of journald.conf(5) that can drop messages. */
+export type JournaldKey = 'Storage' | 'MaxLevelStore' | 'MaxLevelSyslog'
+
+export interface JournaldSetting {
+  /** As it was written: `MaxLevelStore=notice`. */
+  readonly text: string
+  readonly path: string
+}
+
+const levels: readonly string[] = ['emerg', 'alert', 'crit', 'err', 'warning', 'notice', 'info', 'debug']
+
+/** 0 to 7, from a name or a number; undefined for any other word. */
+function parseLevel(word: string): number | undefined {
+  const level = /^[0-7]$/.test(word) ? Number(word) : levels.indexOf(word)
+  return level < 0 ? undefined : level
+}
+
+/** keepalived logs its roles and the results of its scripts with the level info. Returns the name of a limit that drops them. */
+export function nameStrictLevel(word: string): string | undefined {
+  return levels.slice(0, levels.indexOf('info'))[parseLevel(word) ?? -1]
+}
+
+export const kernelCommandLine = '/proc/cmdline'
+
+const kernelOptions: Readonly<Record<string, JournaldKey>> = {
+  'systemd.journald.max_level_store': 'MaxLevelStore',
+  'systemd.journald.max_level_syslog': 'MaxLevelSyslog',
+}
+
+/**
+ * The value of this key that applies, if it drops lines of keepalived. journald ignores invalid values.
+ * @param files in the order in which journald reads them, and the kernel's command line last
+ */
+export function findDroppingSetting(
+  key: JournaldKey,
+  files: readonly { readonly path: string; readonly text: string | undefined }[],
+): JournaldSetting | undefined {
+  const isValid = (value: string): boolean =>
+    key === 'Storage' ? /^(?:volatile|persistent|auto|none)$/.test(value) : parseLevel(value) !== undefined
+  const settings = files.flatMap(({ path, text = '' }) => {
+    const isKernel = path === kernelCommandLine
+    return listAssignments(isKernel ? text.replaceAll(' ', '\n') : selectSection(text))
+      .filter(([name, value]) => (isKernel ? kernelOptions[name] : name) === key && isValid(value))
+      .map(([name, value]) => ({ path, text: `${name}=${value}`, value }))
+  })
+  const last = settings.at(-1)
+  if (last === undefined || (last.value !== 'none' && nameStrictLevel(last.value) === undefined))
+    return undefined
+  return { text: last.text, path: last.path }
+}
+
+/** journald ignores the lines of a drop-in file that lacks this title. */
+function selectSection(text: string): string {
+  const sections = text.split(/^[ \t]*\[/m).slice(1)
+  return sections.filter(section => section.startsWith('Journal]')).join('\n')
+}

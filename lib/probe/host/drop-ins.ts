@@ -1,0 +1,36 @@
+import type { Probes } from '../probes.ts'
+import { readTextFile } from './text-file.ts'
+
+type Asking = Pick<Probes, 'readFile' | 'listFolder'>
+
+export interface SystemdFile {
+  readonly path: string
+  /** undefined if this user cannot read it. */
+  readonly text: string | undefined
+}
+
+/** A file in an earlier folder replaces one with the same name in a later folder. */
+const folders: readonly string[] = ['/etc', '/run', '/usr/local/lib', '/usr/lib', '/lib'].map(
+  root => `${root}/systemd`,
+)
+
+/**
+ * The file of systemd that applies; undefined if there is none.
+ * @param name `journald.conf`, `system/keepalived.service`
+ */
+export async function readSystemdFile(name: string, probes: Asking): Promise<SystemdFile | undefined> {
+  for (const path of folders.map(folder => `${folder}/${name}`)) {
+    const text = await readTextFile(path, 65_536, probes)
+    if (text.ok || text.kind !== 'missing') return { path, text: text.ok ? text.value : undefined }
+  }
+  return undefined
+}
+
+/** Its drop-in files, in the order in which systemd reads them. */
+export async function readDropIns(name: string, probes: Asking): Promise<SystemdFile[]> {
+  const listed = await Promise.all(folders.map(folder => probes.listFolder(`${folder}/${name}.d`, 1_000)))
+  const names = [...new Set(listed.flatMap(each => (each.ok ? each.value : [])))]
+  const dropIns = names.filter(each => each.endsWith('.conf')).toSorted()
+  const files = await Promise.all(dropIns.map(each => readSystemdFile(`${name}.d/${each}`, probes)))
+  return files.flatMap(file => file ?? [])
+}
