@@ -12,6 +12,14 @@ export interface Source {
   readonly sudo?: readonly string[]
 }
 
+/** Calls of nft that spare it the rules of iptables. If sudo refuses them, the check asks for all rules. */
+export const nftShortcuts: readonly string[] = [
+  '-j list chains',
+  '-j list table inet filter',
+  '-j list table inet firewalld',
+  '-j list table inet f2b-table',
+]
+
 export const sources = {
   'keepalived.conf': {
     what: 'the keepalived.conf that keepalived uses, its included files, and a tracked file that may have changed a role',
@@ -175,12 +183,13 @@ export const sources = {
   },
   load: { what: '/proc/loadavg, /sys/devices/system/cpu/online', everybody: true },
   'packet filter': {
-    what: 'nft -j list ruleset; iptables-save and ip6tables-save of each variant where the kernel has their tables; tc filter show; ip xfrm policy if IPsec has dropped packets',
+    what: 'nft -j list of the chains, a table or the ruleset; iptables-save and ip6tables-save of each variant where the kernel has their tables; tc filter show; ip xfrm policy if IPsec has dropped packets',
     everybody: false,
     why: 'whether the rules of this host let packets of the services pass',
     who: 'Only root. Without --firewall, the check skips it.',
     sudo: [
       '/usr/sbin/nft -j list ruleset',
+      ...nftShortcuts.map(each => `/usr/sbin/nft ${each}`),
       '/usr/sbin/iptables-save',
       '/usr/sbin/ip6tables-save',
       '/usr/sbin/iptables-legacy-save',

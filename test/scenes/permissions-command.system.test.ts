@@ -1,6 +1,7 @@
 import { existsSync, writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
+import { nftShortcuts } from '../../lib/core/permissions.ts'
 import type { Host } from '../support/host.ts'
 import { writeJournal } from '../support/journald.ts'
 import { makeLan, vips } from '../support/lan.ts'
@@ -72,6 +73,7 @@ const scenes: Readonly<Record<string, Scene>> = {
       'chmod g+r /run/secret',
       /^cat >\S+ <<'END' \|\| rm -f \S+$/,
       /^nagios ALL=\(root\) NOPASSWD: \S+timeout -k 0.1 60 \S+nft -j list ruleset$/,
+      ...nftShortcuts.map(each => new RegExp(`/nft ${each}$`)),
       ...['ip', 'ip6']
         .filter(family => existsSync(`/proc/net/${family}_tables_names`))
         .map(family => new RegExp(`/${family}tables-save$`)),

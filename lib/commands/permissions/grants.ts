@@ -1,4 +1,5 @@
 import { basename } from 'node:path'
+import { nftShortcuts } from '../../core/permissions.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { sudoersRule, sudoersUser, withTimeout } from '../../core/sudoers-word.ts'
 import { listSystems, type Program, systems } from '../../core/systems.ts'
@@ -107,12 +108,18 @@ function writeSudoers(commands: Lacks['refused'], { account, needsTerminal }: Ho
     `cat >${draft} <<'END' || rm -f ${draft}`,
     ...(needsTerminal ? [`Defaults:${sudoersUser(account.name)} !requiretty`] : []),
     ...commands
+      .flatMap(addShortcuts)
       .map(([path = '', ...argv]) => withTimeout(path, argv))
       .map(([path, ...argv]) => sudoersRule(account.name, path, argv)),
     'END',
     `chmod 0440 ${draft}`,
     `visudo -cf ${draft} && mv ${draft} ${sudoersFile}`,
   ]
+}
+
+function addShortcuts(words: readonly string[]): (readonly string[])[] {
+  const [path = ''] = words
+  return [words, ...(basename(path) === 'nft' ? nftShortcuts : []).map(each => [path, ...each.split(' ')])]
 }
 
 function installPrograms(programs: readonly string[], { family }: Host): string[] {

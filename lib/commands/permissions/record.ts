@@ -40,6 +40,9 @@ export function recordProbes(probes: Probes, asked: Asked): Probes {
       return answer
     },
     command: async (program, argv, deadline) => {
+      // The agent needs the whole ruleset as soon as the tables change. The shorter calls are optional.
+      if (program === 'nft' && argv.at(-1) === 'chains')
+        return failure('missing', 'the agent does without it')
       const answer = await probes.command(program, argv, deadline)
       noteProgram(program, argv, answer)
       return answer

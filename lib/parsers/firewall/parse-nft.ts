@@ -1,6 +1,6 @@
 import { type Fields, isObject, numberIn, objectsIn, textIn } from '../host/json.ts'
 import { readRule } from './nft-rule.ts'
-import type { Base, Chain, Hook, Ruleset } from './ruleset.ts'
+import type { Base, Chain, Hook, Rule, Ruleset } from './ruleset.ts'
 
 const familiesOf: Readonly<Record<string, readonly (4 | 6)[]>> = { ip: [4], ip6: [6], inet: [4, 6] }
 const hooks: readonly string[] = ['prerouting', 'input', 'forward', 'output', 'postrouting'] satisfies Hook[]
@@ -8,6 +8,8 @@ const hooks: readonly string[] = ['prerouting', 'input', 'forward', 'output', 'p
 export interface NftReading {
   /** The chains, without those that iptables-save has shown, such as `ip filter INPUT`. */
   readonly readRuleset: (shown?: ReadonlySet<string>) => Ruleset
+  /** The chains with which the kernel starts. A table without one has no effect. */
+  readonly hooked: readonly { readonly table: string; readonly name: string }[]
   /** Tables of iptables-nft, such as `ip filter`: only iptables-save shows their rules completely. */
   readonly foreign: readonly string[]
   /** Those with matches or targets of iptables, of which nft shows only the name. */
@@ -16,46 +18,86 @@ export interface NftReading {
   readonly arpAddresses: readonly string[]
 }
 
-/** The output of `nft -j list ruleset` (libnftables-json(5)); undefined for any other text. */
+/** The output of `nft -j list ruleset`, or of a part of it (libnftables-json(5)); undefined for any other text. */
 export function parseNftRuleset(text: string): NftReading | undefined {
-  const items = readItems(text)
-  if (items === undefined) return undefined
-  const pick = (kind: string) => items.map(each => each[kind]).filter(isObject)
-  const rules = Map.groupBy(pick('rule'), rule => `${tableOf(rule)} ${textIn(rule.chain)}`)
-  const sets = new Map<string, unknown>(
-    [...pick('set'), ...pick('map')].map(set => [`${tableOf(set)} @${textIn(set.name)}`, set.elem ?? []]),
+  const chains: Fields[] = []
+  const sets = new Map<string, unknown>()
+  const withMatches = new Set<string>()
+  const arpRules: Fields[] = []
+  const isUnderstood = visitItems(text, ({ chain, rule, set, map }) => {
+    const named = set ?? map
+    if (isObject(chain)) chains.push(chain)
+    if (isObject(named)) sets.set(`${tableOf(named)} @${textIn(named.name)}`, named.elem ?? [])
+    if (isObject(rule) && isForeign(rule)) withMatches.add(tableOf(rule))
+    if (isObject(rule) && rule.family === 'arp') arpRules.push(rule)
+  })
+  if (!isUnderstood) return undefined
+  const hooked = chains.filter(({ hook }) => hook !== undefined)
+  return {
+    readRuleset: (shown = new Set()) => readChains(selectUnshown(chains, shown), text, sets),
+    hooked: hooked.map(chain => ({ table: tableOf(chain), name: textIn(chain.name) ?? '' })),
+    foreign: [...new Set([...withMatches, ...chains.filter(hasForeignName).map(tableOf)])],
+    opaque: [...withMatches].filter(each => /^ip6? /.test(each)),
+    arpAddresses: listAddresses(arpRules),
+  }
+}
+
+function selectUnshown(chains: readonly Fields[], shown: ReadonlySet<string>): Fields[] {
+  const isShown = (chain: Fields) => shown.has(`${tableOf(chain)} ${textIn(chain.name)}`)
+  const replaced = new Set(chains.filter(isShown).map(tableOf))
+  const rest = new Set(chains.filter(chain => chain.hook !== undefined && !isShown(chain)).map(tableOf))
+  // The other chains of a table may jump to one that was shown.
+  return chains.filter(
+    chain =>
+      !replaced.has(tableOf(chain)) ||
+      (chain.hook === undefined ? rest.has(tableOf(chain)) : !isShown(chain)),
   )
-  const foreign = new Set([
-    ...pick('rule').flatMap(rule => (isForeign(rule) ? [tableOf(rule)] : [])),
-    ...pick('chain').flatMap(chain => (hasForeignName(chain) ? [tableOf(chain)] : [])),
-  ])
-  const readChain = (chain: Fields): Chain[] => {
+}
+
+function readChains(chains: readonly Fields[], text: string, sets: ReadonlyMap<string, unknown>): Chain[] {
+  const read = new Map<string, Chain & { readonly rules: Rule[] }>()
+  for (const chain of chains) {
     const [table, name] = [tableOf(chain), textIn(chain.name) ?? '']
     const families = familiesOf[textIn(chain.family) ?? '']
-    if (families === undefined) return []
-    const own = rules.get(`${table} ${name}`) ?? []
-    const findSet = (set: string) => sets.get(`${table} ${set}`)
-    const about = {
-      table: `nft ${table}`,
-      name,
-      families,
-      rules: own.flatMap(rule => readRule(rule, findSet)),
-    }
     const base = readBase(chain)
-    return [base === undefined ? about : { ...about, base }]
+    if (families !== undefined)
+      read.set(`${table} ${name}`, {
+        table: `nft ${table}`,
+        name,
+        families,
+        rules: [],
+        ...(base && { base }),
+      })
   }
-  const readRuleset = (shown: ReadonlySet<string> = new Set()) => {
-    const isShown = (chain: Fields) => shown.has(`${tableOf(chain)} ${textIn(chain.name)}`)
-    const replaced = new Set(pick('chain').flatMap(chain => (isShown(chain) ? tableOf(chain) : [])))
-    const withHooks = pick('chain').filter(chain => chain.hook !== undefined && !isShown(chain))
-    const rest = new Set(withHooks.map(tableOf))
-    // The other chains of a table may jump to one that was shown.
-    const isNeeded = (chain: Fields) =>
-      !replaced.has(tableOf(chain)) || (chain.hook === undefined ? rest.has(tableOf(chain)) : !isShown(chain))
-    return pick('chain').filter(isNeeded).flatMap(readChain)
+  if (read.size === 0) return []
+  visitItems(text, ({ rule }) => {
+    if (!isObject(rule)) return
+    const table = tableOf(rule)
+    const rules = read.get(`${table} ${textIn(rule.chain)}`)?.rules
+    if (rules !== undefined)
+      for (const each of readRule(rule, set => sets.get(`${table} ${set}`))) rules.push(each)
+  })
+  return [...read.values()]
+}
+
+/** No string of JSON can contain this, because its quotation marks would be escaped. */
+const nextRule = ', {"rule": {'
+const pieceSize = 65_536
+
+/**
+ * Parses the list in pieces, because its objects need five times the memory of its text.
+ * @returns whether the whole text has the known format
+ */
+function visitItems(text: string, visit: (item: Fields) => void): boolean {
+  for (let start = 0; ; ) {
+    const end = text.indexOf(nextRule, start + pieceSize)
+    const piece = end < 0 ? text.slice(start) : `${text.slice(start, end)}]}`
+    const items = readItems(start === 0 ? piece : `{"nftables": [${piece}`)
+    if (items === undefined) return false
+    for (const item of items) visit(item)
+    if (end < 0) return true
+    start = end + 1
   }
-  const opaque = [...new Set(pick('rule').filter(isForeign).map(tableOf))].filter(each => /^ip6? /.test(each))
-  return { readRuleset, foreign: [...foreign], opaque, arpAddresses: listArpAddresses(pick('rule')) }
 }
 
 function readItems(text: string): readonly Fields[] | undefined {
@@ -107,9 +149,8 @@ function readBase({ hook, type, prio, policy }: Fields): Base | undefined {
   }
 }
 
-function listArpAddresses(rules: readonly Fields[]): string[] {
-  const own = rules.filter(({ family }) => family === 'arp')
-  const addresses = own.flatMap(
+function listAddresses(rules: readonly Fields[]): string[] {
+  const addresses = rules.flatMap(
     ({ expr }) => JSON.stringify(expr ?? '').match(/\b(?:\d{1,3}\.){3}\d{1,3}\b/g) ?? [],
   )
   return [...new Set(addresses)]

@@ -1,15 +1,15 @@
 import { fix } from '../../core/action.ts'
 import { joinWords, quote } from '../../core/text.ts'
-import { type NftReading, parseNftRuleset } from '../../parsers/firewall/parse-nft.ts'
 import { dropUnread, hasQueues, parseQueues } from '../../parsers/firewall/queues.ts'
 import type { Ruleset } from '../../parsers/firewall/ruleset.ts'
 import type { Deadline } from '../deadline.ts'
 import { noteGap } from '../gaps.ts'
 import { type Failure, failure, type Outcome, success } from '../outcome.ts'
-import { type Asking, askFilterProgram, lookAtOutput } from './filter-program.ts'
+import { type Asking, lookAtOutput } from './filter-program.ts'
 import { installCommand } from './install-command.ts'
 import { readIpsecPolicies } from './ipsec.ts'
 import { readIptables, type Save, tableOf } from './iptables.ts'
+import { completeNft, type Listing, listNft } from './nft.ts'
 import { readTextFile } from './text-file.ts'
 import { readTcFilters } from './traffic-control.ts'
 
@@ -41,9 +41,7 @@ export async function mayAdminister(probes: Asking): Promise<boolean> {
  * kernel modules with it. If a permission is missing, the hint grants it.
  */
 export async function readFirewall(probes: Asking, deadline: Deadline): Promise<Outcome<FirewallReading>> {
-  const nft = (await mayHaveNftables(probes))
-    ? await askFilterProgram(['nft', '-j', 'list', 'ruleset'], parseNftRuleset, probes, deadline)
-    : undefined
+  const nft = (await mayHaveNftables(probes)) ? await listNft(probes, deadline) : undefined
   if (nft?.ok === false && nft.kind !== 'missing') return nft
   const listed = nft?.ok === true ? nft.value : undefined
   const saves: Save[] = []
@@ -62,33 +60,38 @@ export async function readFirewall(probes: Asking, deadline: Deadline): Promise<
       for (const chain of variant === 'nft' ? ruleset : [])
         shown.add(`${prefix} ${tableOf(chain)} ${chain.name}`)
   }
-  const gap = gaps[0] ?? (nft && (await findNftGap(listed, saves, shown, probes)))
+  const completed = listed && (await completeNft(listed, shown, probes, deadline))
+  if (completed?.ok === false) return completed
+  const listings = completed?.value ?? []
+  const gap = gaps[0] ?? (nft && (await findNftGap(listings, saves, shown, probes)))
   const others = await Promise.all([readTcFilters(probes, deadline), readIpsecPolicies(probes, deadline)])
-  const own = listed?.readRuleset(shown) ?? []
+  const own = listings.flatMap(({ readRuleset }) => readRuleset(shown))
   const complete = [...own, ...saves.flatMap(({ ruleset }) => ruleset), ...others.flat()]
   return success({
-    asked: [...(listed ? ['nft -j list ruleset'] : []), ...saves.map(({ command }) => command)],
+    asked: [...listings, ...saves].map(({ command }) => command),
     ruleset: await judgeQueues(complete, probes),
-    arpAddresses: listed?.arpAddresses ?? [],
+    arpAddresses: listings.flatMap(({ arpAddresses }) => arpAddresses),
     ...(gap && { gap }),
   })
 }
 
 /** Rules of nftables that no program has shown completely. */
 async function findNftGap(
-  listed: NftReading | undefined,
+  listings: readonly Listing[],
   saves: readonly Save[],
   shown: ReadonlySet<string>,
   probes: Asking,
 ): Promise<Failure | undefined> {
   const ofNft = saves.filter(({ variant }) => variant === 'nft')
-  if (listed === undefined) {
+  if (listings.length === 0) {
     if (ofNft.length > 0 && !ofNft.some(({ hasSkipped }) => hasSkipped)) return undefined
     const hint = [fix('Install it', await installCommand('nft', probes))]
     return failure('missing', 'the kernel may have rules of nftables, but nft is not installed', hint)
   }
   // Single chains may come and go between the two programs.
-  const lost = listed.opaque.filter(table => !shown.values().some(chain => chain.startsWith(`${table} `)))
+  const lost = listings
+    .flatMap(({ opaque }) => opaque)
+    .filter(table => !shown.values().some(chain => chain.startsWith(`${table} `)))
   if (lost.length === 0) return undefined
   const [save] = ofNft
   const text = `nft cannot show the rules of iptables in ${joinWords(lost.map(each => quote(each)))}`

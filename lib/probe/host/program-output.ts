@@ -1,3 +1,4 @@
+import { findOutputLimit, formatSize } from '../../core/limits.ts'
 import { quote } from '../../core/text.ts'
 import { type Failure, failure, type Outcome, success } from '../outcome.ts'
 import type { CommandResult } from '../programs/command.ts'
@@ -5,7 +6,9 @@ import type { CommandResult } from '../programs/command.ts'
 /** The complete output of a program that has succeeded. */
 export function readOutput(command: string, result: CommandResult): Outcome<string> {
   if (result.exitCode !== 0) return explainExit(command, result)
-  return result.cut ? failure('malformed', `the output of ${command} is too long`) : success(result.stdout)
+  if (!result.cut) return success(result.stdout)
+  const limit = formatSize(findOutputLimit(command))
+  return failure('malformed', `the output of ${command} is longer than the limit of ${limit}`)
 }
 
 /** `nft -j list ruleset ended with exit code 1: 'Could not process rule'`. */

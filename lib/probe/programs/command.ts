@@ -2,6 +2,7 @@ import type { ChildProcess } from 'node:child_process'
 import { spawn } from 'node:child_process'
 import { accessSync, constants } from 'node:fs'
 import { look } from '../../core/action.ts'
+import { findOutputLimit, outputLimits } from '../../core/limits.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { type Deadline, raceDeadline, remaining, withinSeconds } from '../deadline.ts'
 import { BoundedBytes } from '../http/bounded-bytes.ts'
@@ -34,7 +35,6 @@ const folders: readonly string[] = [
   '/sbin',
   '/bin',
 ]
-const outputLimit = 1_000_000
 
 /** These programs usually answer at once. If one hangs, the check needs time to report what it knows without it. */
 const quick =
@@ -67,7 +67,13 @@ export async function runCommand(
   }
   const runs = (program === 'sudo' ? argv.findLast(word => word.startsWith('/')) : undefined) ?? program
   const half = Math.max(0.1, Math.round(remaining(deadline) / 200) / 10)
-  const outcome = await collect(child, program, quick.test(runs) ? withinSeconds(half, deadline) : deadline)
+  const limit = findOutputLimit([program, ...argv].join(' '))
+  const outcome = await collect(
+    child,
+    program,
+    limit,
+    quick.test(runs) ? withinSeconds(half, deadline) : deadline,
+  )
   if (!outcome.ok && outcome.kind === 'timeout') await waitForExit(child, deadline)
   return outcome
 }
@@ -120,9 +126,14 @@ export function locateProgram(program: string): Outcome<string> {
   return failure('denied', `cannot run ${program}: permission denied`, hint)
 }
 
-function collect(child: ChildProcess, program: string, deadline: Deadline): Promise<CommandOutcome> {
-  const stdout = new BoundedBytes(outputLimit)
-  const stderr = new BoundedBytes(outputLimit)
+function collect(
+  child: ChildProcess,
+  program: string,
+  limit: number,
+  deadline: Deadline,
+): Promise<CommandOutcome> {
+  const stdout = new BoundedBytes(limit)
+  const stderr = new BoundedBytes(outputLimits.other)
   child.stdout?.on('data', (part: Buffer) => stdout.add(part))
   child.stderr?.on('data', (part: Buffer) => stderr.add(part))
   const expire = () => {

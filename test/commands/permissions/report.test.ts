@@ -98,12 +98,16 @@ test('sudo gets a complete file, also with the commands that another file allows
     refused: [['/usr/sbin/nft', '-j', 'list', 'ruleset']],
     bySudo: [['/usr/sbin/iptables-save']],
   }
-  expect(commandsFor(lacks, { needsTerminal: true }).slice(0, 6)).toEqual([
+  expect(commandsFor(lacks, { needsTerminal: true }).slice(0, 10)).toEqual([
     'apt-get install -y sudo </dev/null',
     "cat >/etc/sudoers.d/lvs-checks.new <<'END' || rm -f /etc/sudoers.d/lvs-checks.new",
     'Defaults:nagios !requiretty',
     'nagios ALL=(root) NOPASSWD: /usr/bin/timeout -k 0.1 60 /usr/sbin/iptables-save',
     'nagios ALL=(root) NOPASSWD: /usr/bin/timeout -k 0.1 60 /usr/sbin/nft -j list ruleset',
+    'nagios ALL=(root) NOPASSWD: /usr/bin/timeout -k 0.1 60 /usr/sbin/nft -j list chains',
+    'nagios ALL=(root) NOPASSWD: /usr/bin/timeout -k 0.1 60 /usr/sbin/nft -j list table inet filter',
+    'nagios ALL=(root) NOPASSWD: /usr/bin/timeout -k 0.1 60 /usr/sbin/nft -j list table inet firewalld',
+    'nagios ALL=(root) NOPASSWD: /usr/bin/timeout -k 0.1 60 /usr/sbin/nft -j list table inet f2b-table',
     'END',
   ])
 })
