@@ -2,8 +2,11 @@ import { globSync, readFileSync } from 'node:fs'
 import { defineConfig } from 'vitest/config'
 import { lanes } from './test/lab/pool.ts'
 import { noCache } from './test/support/binary.ts'
+import { stayOffline } from './test/support/offline.ts'
 import { TallyReporter } from './test/support/reporter.ts'
 import { LongestFirst } from './test/support/sequencer.ts'
+
+stayOffline()
 
 // The result must not depend on the settings of the user. The workers inherit these.
 process.umask(0o022)
@@ -15,8 +18,10 @@ process.env.NODE_COMPILE_CACHE ??= `${import.meta.dirname}/node_modules/.cache/c
 // The name of a file gives its tier. The name of a project starts with its tier.
 const system = ['test/**/*.system.test.ts']
 const lab = ['test/**/*.lab.test.ts']
+const packaging = ['test/**/*.packaging.test.ts']
+const notPlain = [...system, ...lab, ...packaging]
 
-/** Not every user may make a network namespace, which keeps the queries of the other tiers on this machine. */
+/** Without a network, the error of a query would depend on the machine's resolver. */
 const noResolver = ['test/support/no-resolver.ts']
 
 /** These tests measure durations in guests. Other tests at the same time would distort them. */
@@ -59,7 +64,7 @@ export default defineConfig({
           name: 'plain',
           setupFiles: noResolver,
           include: isolated,
-          exclude: [...system, ...lab, ...mocking],
+          exclude: [...notPlain, ...mocking],
           server: { deps: { external: [product] } },
         },
       },
@@ -69,7 +74,7 @@ export default defineConfig({
           name: 'plain-mocking',
           setupFiles: noResolver,
           include: mocking,
-          exclude: [...system, ...lab],
+          exclude: notPlain,
         },
       },
       {
@@ -78,7 +83,7 @@ export default defineConfig({
           name: 'plain-shared',
           setupFiles: noResolver,
           include: ['test/**/*.test.ts'],
-          exclude: [...system, ...lab, ...isolated],
+          exclude: [...notPlain, ...isolated],
           isolate: false,
           server: { deps: { external: [product] } },
           // The collection of garbage takes less time with more room for young objects.
@@ -94,6 +99,7 @@ export default defineConfig({
           sequence: { groupOrder: 1 },
         },
       },
+      { extends: true, test: { name: 'packaging', include: packaging } },
       { extends: true, test: { name: 'lab', include: lab, exclude: measured } },
       {
         // Runs after all other tests, so that they do not disturb its measurements.

@@ -1,8 +1,10 @@
 /** npm run lab */
+
 import { spawnSync } from 'node:child_process'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { isNewer } from '../../lib/parsers/keepalived/version.ts'
+import { stayOffline } from '../support/offline.ts'
 import type { Verdict } from '../support/verdict.ts'
 import { type Cluster, startCluster } from './cluster.ts'
 import { type Day, live } from './day.ts'
@@ -70,9 +72,10 @@ async function main(words: readonly string[]): Promise<number> {
       say(help)
       return 0
     }
-    if (word === 'pairs') return await measurePairs(rest, say)
-    await buildGuest(say)
+    if (word !== 'pairs') await buildGuest(say)
     if (word === 'build') return 0
+    stayOffline()
+    if (word === 'pairs') return await measurePairs(rest, say)
     const { version, files } = await playedKeepalived()
     say(`keepalived ${version}${files.length === 0 ? '' : `, from ${files[0]}`}`)
     if (word === 'shell') return await openShell(rest[0])

@@ -4,7 +4,8 @@ import { runProgram } from '../support/binary.ts'
 import { need } from '../support/need.ts'
 import { makeNamespace } from '../support/netns.ts'
 
-const offline = fileURLToPath(new URL('../../scripts/offline', import.meta.url))
+const root = fileURLToPath(new URL('../..', import.meta.url))
+const offline = `${root}scripts/offline`
 
 need('netns')('scripts/offline', () => {
   test('a command has a loopback, but no other interface of the host', async () => {
@@ -25,4 +26,40 @@ need('netns')('scripts/offline', () => {
   test('returns the exit code of the command', async () => {
     expect((await runProgram([offline, 'sh', '-c', 'exit 7'])).exitCode).toBe(7)
   })
+})
+
+need('netns', 'reachable')('a test that is started on a host with a network', () => {
+  const program = `import { networkInterfaces } from 'node:os'
+    import { stayOffline } from '${fileURLToPath(new URL('../support/offline.ts', import.meta.url))}'
+    stayOffline()
+    console.log(process.getuid(), ...Object.keys(networkInterfaces()))`
+
+  /** Runs the words on such a host, after these lines of a shell. */
+  async function start(lines: string, ...words: string[]) {
+    const network =
+      'ip link add eth0 up type veth peer name peer; ip link set peer up; ip address add 192.0.2.1/24 dev eth0'
+    const script = `${network}\n${lines}\nexec "$@"`
+    return runProgram([offline, 'sh', '-ec', script, 'sh', ...words], { cwd: root, seconds: 120 })
+  }
+  const node = [process.execPath, '--input-type=module', '--eval', program]
+  const asNobody = ['setpriv', '--reuid=65534', '--regid=65534', '--clear-groups']
+
+  test('has only a loopback and stays the same user, even without root and iproute2', async () => {
+    const run = await start('mount --bind /bin/false "$(command -v ip)"', ...asNobody, ...node)
+    expect(run).toMatchObject({ exitCode: 0, stdout: '65534 lo\n' })
+  })
+
+  test('does not run if the host allows no namespace', async () => {
+    const run = await start('mount --bind /bin/false "$(command -v unshare)"', ...node)
+    expect(run).toMatchObject({
+      exitCode: 1,
+      stdout: '',
+      stderr: expect.stringContaining('fix: Run them as root'),
+    })
+  })
+
+  test('leaves the network, also if Vitest is called directly', async () => {
+    const vitest = [process.execPath, 'node_modules/vitest/vitest.mjs', 'run', 'test/support/offline.test.ts']
+    expect((await start('', ...vitest)).stdout).toContain('1 passed, 0 failed')
+  }, 150_000)
 })

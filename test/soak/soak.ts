@@ -1,5 +1,8 @@
 /** `npm run soak -- [CHECKS]`: a million checks by `lvs-checks serve`. It needs nagios4, and about 20 minutes. */
+import { stayOffline } from '../support/offline.ts'
 import { soak } from './play.ts'
+
+stayOffline()
 
 const checks = Number(process.argv[2] ?? 1_000_000)
 if (!(checks > 0)) {

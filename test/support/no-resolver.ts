@@ -2,7 +2,7 @@ import dns from 'node:dns'
 import { syncBuiltinESMExports } from 'node:module'
 import { isIP } from 'node:net'
 
-// In a process of `npm test`, only localhost has an address, and no query leaves the machine.
+// In a process of `npm test`, only localhost has an address, and each other name is unknown.
 
 const real = dns.lookup
 

@@ -1,8 +1,11 @@
 /** `npm run predictions -- [COUNT] [--seed N] [--keepalived PATH] [--verbose]` lets the real keepalived judge the model. It needs root. */
 import { randomInt } from 'node:crypto'
 import { parseArgs } from 'node:util'
+import { stayOffline } from '../../support/offline.ts'
 import { mostClusters } from './cluster.ts'
 import { describeScore, playTrials } from './trials.ts'
+
+stayOffline()
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
