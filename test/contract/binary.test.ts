@@ -47,21 +47,21 @@ describe('the built checks', () => {
         ? [{ typed: `--${name}`, option }]
         : [],
     )
-    test.concurrent.each(valued)(
-      '$typed without a value, and with an invalid value',
-      async ({ typed, option }) => {
-        expect(await refuse(typed)).toContain(`${typed} needs a value: `)
-        if (option.kind.parse('') === undefined && !option.mayBeEmpty)
-          expect(await refuse(`${typed}=`)).toContain(`${typed}: `)
-      },
-    )
-    test.concurrent.each(valued.filter(({ option }) => option.type === 'single' && !option.lastWins))(
-      '$typed with two values',
-      async ({ typed, option }) => {
-        const { example } = option.kind
-        expect(await refuse(typed, example, typed, `${example}0`)).toMatch(new RegExp(`${typed} .*2 times`))
-      },
-    )
+    // contract.test.ts tries each option, without a process.
+    test('its last option without a value, with an invalid value, and with two values', async () => {
+      const { typed, option } =
+        valued.findLast(
+          ({ option }) =>
+            option.type === 'single' &&
+            !option.lastWins &&
+            !option.mayBeEmpty &&
+            option.kind.parse('') === undefined,
+        ) ?? expect.fail()
+      const { example } = option.kind
+      expect(await refuse(typed)).toContain(`${typed} needs a value: `)
+      expect(await refuse(`${typed}=`)).toContain(`${typed}: `)
+      expect(await refuse(typed, example, typed, `${example}0`)).toMatch(new RegExp(`${typed} .*2 times`))
+    })
     test('an unknown option: the message suggests the right one', async () => {
       expect(await refuse('--tiemout=5')).toBe("unknown option '--tiemout', did you mean --timeout?")
     })

@@ -63,7 +63,7 @@ export function testCluster(
   scale: number,
 ): void {
   const pace = (interval: number, attempts: number) =>
-    `check: { interval: ${interval * scale}, retry: ${4 * scale}, attempts: ${attempts} }\n`
+    `check: { interval: ${interval * scale}, retry: ${5 * scale}, attempts: ${attempts} }\n`
   need(
     daemon,
     'nrpe',
@@ -76,7 +76,7 @@ export function testCluster(
     'reachable',
   )(`a generated cluster in ${daemon}`, () => {
     test('shows a fault in the right services, and sends one alarm for it', async () => {
-      await using scene = await makeScene(pace(3, 3))
+      await using scene = await makeScene(pace(6, 3))
       await using monitor = await start(scene)
       await untilStates(monitor, scene, {})
       expect(monitor.alarms()).toEqual([])

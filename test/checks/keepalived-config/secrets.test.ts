@@ -1,4 +1,7 @@
 import { expect, test } from 'vitest'
+import { success } from '../../../lib/probe/outcome.ts'
+import type { Probes } from '../../../lib/probe/probes.ts'
+import { world } from '../../../lib/runtime/real-probes.ts'
 import { runCheck } from '../../../plugins/index.ts'
 import { goodConfig } from '../../support/keepalived-config.ts'
 import { makeFolder } from '../../support/temporary.ts'
@@ -39,6 +42,12 @@ const lines = goodConfig.split('\n')
 /** The top level, and the first line of each block. */
 const places = [0, ...lines.flatMap((line, at) => (line.endsWith('{') ? at + 1 : []))]
 
+/** Otherwise each of the thousands of calls would search the processes of this machine for a keepalived. */
+const probes: Probes = {
+  ...world,
+  listFolder: async (path, limit) => (path === '/proc' ? success([]) : world.listFolder(path, limit)),
+}
+
 test.each(spellings)('the secret in %j is in no output, in any block', async spelling => {
   using folder = makeFolder()
   const leaks = new Set<string>()
@@ -52,7 +61,7 @@ test.each(spellings)('the secret in %j is in no output, in any block', async spe
         )
         .join('\n')
       const words = ['check_keepalived_config', '--config', folder.write('keepalived.conf', text), '-vvv']
-      const { stdout } = await runCheck(words, new AbortController().signal)
+      const { stdout } = await runCheck(words, new AbortController().signal, { probes, colour: false })
       expect(stdout).toContain('facts: ')
       const leak = /.{0,100}(?:zqj|xvw).{0,40}/i.exec(stdout.replaceAll(folder.path, ''))
       if (leak !== null) leaks.add(leak[0])

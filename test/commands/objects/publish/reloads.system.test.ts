@@ -7,7 +7,7 @@ const rounds = 30
 
 /** Hosts and services that call a command of this round only. So a mixture of two rounds is always invalid. */
 function textOf(round: number): string {
-  const names = Array.from({ length: 1 + Math.floor(Math.random() * 40) }, (_, at) => `real${at}`)
+  const names = Array.from({ length: 1 + ((round * 17) % 40) }, (_, at) => `real${at}`)
   const call = { check_command: `check${round}` }
   const objects = names.map(name => host(name) + service('a', name, call))
   const command = `define command {\n  command_name check${round}\n  command_line /bin/true\n}\n`

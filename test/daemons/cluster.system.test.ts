@@ -1,6 +1,40 @@
 import { startIcinga } from './icinga.ts'
+import { startNagios } from './nagios.ts'
 import type { Scene } from './scene.ts'
 import { type Monitor, testCluster } from './watched-cluster.ts'
+
+// Both daemons keep their pace on a slow machine too, so together they would overload it. In one file, they take turns.
+// The interval_length of this Nagios is a second, so a minute in the site file is a second here.
+testCluster('nagios4', withNagios, 60)
+testCluster('icinga2', withIcinga, 1)
+
+async function withNagios(scene: Scene): Promise<Monitor> {
+  const nagios = await startNagios({
+    files: scene.render('nagios'),
+    host: scene.lan.m,
+    plugins: scene.plugins,
+  })
+  return {
+    states: async () => {
+      const { services } = nagios.status()
+      if (services.some(each => !each.hasBeenChecked)) return undefined
+      return Object.fromEntries(
+        services.map(each => [`${each.host}!${each.service}`, each.isHard ? each.state : -1]),
+      )
+    },
+    outputs: async () => {
+      const { hosts, services } = nagios.status()
+      return [...hosts, ...services]
+        .map(
+          each =>
+            `${each.host}!${each.service} ${each.state} ${each.isHard ? 'hard' : 'soft'}: ${each.output}`,
+        )
+        .join('\n')
+    },
+    alarms: nagios.alarms,
+    [Symbol.asyncDispose]: () => nagios[Symbol.asyncDispose](),
+  }
+}
 
 const notify = (['Host', 'Service'] as const)
   .map(
@@ -42,5 +76,3 @@ async function withIcinga(scene: Scene): Promise<Monitor> {
     [Symbol.asyncDispose]: () => icinga[Symbol.asyncDispose](),
   }
 }
-
-testCluster('icinga2', withIcinga, 1)
