@@ -1,4 +1,4 @@
-/** `npm run release` makes everything that belongs to a release in dist/release. It uploads nothing. */
+/** `npm run release` runs the whole gate, and makes everything that belongs to a release in dist/release. It uploads nothing. */
 import { spawnSync } from 'node:child_process'
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -15,6 +15,10 @@ function main(): number {
       `release: this commit is not ready\n${obstacles.map(each => `  ${each}\n`).join('')}`,
     )
     return 2
+  }
+  if (spawnSync(join(root, '.ci/run'), ['--all'], { stdio: 'inherit' }).status !== 0) {
+    process.stderr.write('release: this commit does not pass .ci/run --all\n')
+    return 1
   }
   const output = join(root, 'dist/release')
   rmSync(output, { recursive: true, force: true })

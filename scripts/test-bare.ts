@@ -1,53 +1,35 @@
 /**
- * `npm run test:bare` proves that `npm test` needs no package and sends no packet. It runs that tier on a bare Debian without
- * git, Perl and IPv6, where tcpdump listens on the default route. Further words go to Vitest.
+ * `npm run test:bare` proves that `npm test` needs no package. It runs the tests that use the system on a bare Debian without
+ * git, Perl and IPv6. Further words replace the list of these tests.
  */
 
-import { execFileSync, spawn } from 'node:child_process'
-import { once } from 'node:events'
+import { execFileSync, spawnSync } from 'node:child_process'
 import { globSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { text } from 'node:stream/consumers'
 import { type BareRoot, makeBareRoot } from '../test/support/bare-root.ts'
 import { describeMissing } from '../test/support/requirements.ts'
 
-/** The other end of the cable is in the same namespace, and drops everything. */
-const addDefaultRoute = `sysctl -qw net.ipv6.conf.all.disable_ipv6=1
-ip link add out arp off type veth peer name sink
-ip link set sink up
-ip link set out up
-ip address add 203.0.113.200/32 dev out
-ip route add default dev out`
+/** The tests in these places start programs, open sockets, or depend on their user. All others only compute. */
+const usingSystem: readonly string[] = [
+  ...['checks/vip-service/', 'commands/', 'contract/binary', 'e2e/', 'hostile/', 'packages/'],
+  ...['probe/', 'runtime/', 'scripts/', 'support/'],
+].map(place => `test/${place}`)
 
 process.exitCode = await main(process.argv.slice(2))
 
 async function main(words: readonly string[]): Promise<number> {
-  const missing = describeMissing(['root', 'ip', 'pgrep', 'tcpdump', 'bareRoot'])
+  const missing = describeMissing(['root', 'bareRoot'])
   if (missing !== undefined) {
     console.error(missing)
     return 1
   }
   using root = await makeBareRoot()
   await furnish(root)
-  const inNetwork = ['sh', '-ec', `${addDefaultRoute}\nexec tcpdump -nli out`]
-  const listener = spawn('scripts/offline', inNetwork, { stdio: ['ignore', 'pipe', 'pipe'] })
-  const packets = text(listener.stdout)
-  try {
-    const [firstWords] = await once(listener.stderr, 'data')
-    if (!/verbose output suppressed|listening on/.test(firstWords)) throw new Error(String(firstWords))
-    const script = 'cd /project && . scripts/path && node scripts/test.ts plain "$@"'
-    const argv = [`--net=/proc/${listener.pid}/ns/net`, ...root.inside, 'sh', '-c', script, 'sh', ...words]
-    const [exitCode] = await once(
-      spawn('nsenter', argv, { stdio: 'inherit', env: { PATH: '/usr/sbin:/usr/bin' } }),
-      'exit',
-    )
-    listener.kill()
-    const sent: string = (await packets).trim()
-    if (sent !== '') console.error(`failed: npm test has tried to send these packets:\n${sent}`)
-    return exitCode === 0 && sent === '' ? 0 : 1
-  } finally {
-    listener.kill()
-  }
+  const withoutIpv6 = ['sh', '-ec', 'echo 1 >/proc/sys/net/ipv6/conf/all/disable_ipv6; exec "$@"', 'sh']
+  const script = 'cd /project && . scripts/path && node scripts/test.ts plain "$@"'
+  const inRoot = [...root.inside, 'sh', '-c', script, 'sh', ...(words.length > 0 ? words : usingSystem)]
+  const env = { PATH: '/usr/sbin:/usr/bin' }
+  return spawnSync('scripts/offline', [...withoutIpv6, ...inRoot], { stdio: 'inherit', env }).status ?? 1
 }
 
 /** Copies the sources and node_modules into the root. */

@@ -23,7 +23,7 @@ need('binaries', 'qemu')('the binary for arm64, built on this machine', () => {
     await using server = await startTcp(say('220 vip.example.com ESMTP\r\n'))
     const emulated = ['qemu-aarch64-static', '-L', '/usr/aarch64-linux-gnu', binary]
     const call = ['check_vip_service', '--tcp', '-H', server.host, '-p', String(server.port), '-e', '220']
-    const { exitCode, stdout } = await runProgram([...emulated, ...call])
+    const { exitCode, stdout } = await runProgram([...emulated, ...call, '-t', '120'], { seconds: 300 })
     expect(stdout).toMatch(/^VIP SERVICE OK - /)
     expect(exitCode).toBe(0)
   }, 900_000)

@@ -129,12 +129,14 @@ export const requirements = {
 
 export type NeedName = keyof typeof requirements
 
-/** The tiers of tests that have requirements. */
-export type Tier = 'system' | 'lab'
+const outsideLab = (Object.keys(requirements) as NeedName[]).filter(
+  name => !['lab', 'binaries'].includes(name),
+)
 
 /** The requirements of a whole tier, except for the binary, which the command of the tier builds. */
-export const requirementsOfTier: Readonly<Record<Tier, readonly NeedName[]>> = {
-  system: (Object.keys(requirements) as NeedName[]).filter(name => name !== 'lab' && name !== 'binaries'),
+export const requirementsOfTier: Readonly<Record<string, readonly NeedName[]>> = {
+  system: outsideLab,
+  packaging: outsideLab,
   lab: ['ip', 'lab'],
 }
 

@@ -4,16 +4,13 @@ import { BaseSequencer } from 'vitest/node'
 /** Files that take longest, according to a run in CI. They come first, so that no worker waits for one of them at the end. */
 const longest: readonly string[] = [
   ...[
-    'packages/npm',
     'night/night',
     'docs/setup',
-    'packages/deb-size',
-    // One at a time runs beside the night and the setup. With two of them, the agents miss their time limits.
     'daemons/pager',
     'probe/host/arp',
     'e2e/vip-ping',
-    'daemons/nagios-cluster',
-    'daemons/icinga-cluster',
+    'daemons/cluster',
+    'packages/npm',
     'e2e/build',
     'oracle/predictions/predictions',
     'cluster/boot/boot-twice',
@@ -21,8 +18,6 @@ const longest: readonly string[] = [
     'packages/deb',
     'packages/bare-host',
     'peers/peers',
-    // It uses the binary for arm64 that e2e/build has built.
-    'packages/arm64',
     'commands/status/command',
     'lab/pairs/pairs',
     'scenes/ssh',

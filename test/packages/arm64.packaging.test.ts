@@ -2,7 +2,7 @@ import { execFile } from 'node:child_process'
 import { globSync, mkdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { runProgram } from '../support/binary.ts'
 import { need } from '../support/need.ts'
 import { makePackages } from '../support/packages.ts'
@@ -10,6 +10,8 @@ import { say, startTcp } from '../support/tcp-server.ts'
 import { makeFolder, type TemporaryFolder } from '../support/temporary.ts'
 
 const run = promisify(execFile)
+
+vi.setConfig({ testTimeout: 600_000, hookTimeout: 1_800_000 })
 
 need(
   'root',
@@ -21,7 +23,7 @@ need(
   beforeAll(async () => {
     folder = makeFolder()
     packages = await makePackages(folder.path, '--arch', 'arm64', '--fast')
-  }, 300_000)
+  })
   afterAll(() => folder[Symbol.dispose]())
 
   test.each<[end: string, unpack: (path: string, to: string) => Promise<unknown>]>([
@@ -36,7 +38,7 @@ need(
     await using server = await startTcp(say('220 vip.example.com ESMTP\r\n'))
     const emulated = ['qemu-aarch64-static', '-L', '/usr/aarch64-linux-gnu', program]
     const call = ['check_vip_service', '--tcp', '-H', server.host, '-p', String(server.port), '-e', '220']
-    expect(await runProgram([...emulated, ...call])).toMatchObject({
+    expect(await runProgram([...emulated, ...call, '-t', '120'], { seconds: 300 })).toMatchObject({
       exitCode: 0,
       stdout: expect.stringMatching(/^VIP SERVICE OK - /),
     })

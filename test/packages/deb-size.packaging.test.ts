@@ -6,7 +6,8 @@ import { largestDeb } from '../../scripts/package/deb.ts'
 import { runProgram } from '../support/binary.ts'
 import { need } from '../support/need.ts'
 import { makeFolder } from '../support/temporary.ts'
-import { backgroundSeconds, giveWay } from './background.ts'
+
+const seconds = 1800
 
 // xz needs about two minutes, so the other tests of the package use --fast.
 need('packagers')('the package for Debian, compressed as in a release', () => {
@@ -16,15 +17,13 @@ need('packagers')('the package for Debian, compressed as in a release', () => {
       using folder = makeFolder()
       const options = ['--to', folder.path, '--arch', process.arch, '--format', 'deb']
       const words = [process.execPath, join(root, 'scripts/package.ts'), ...options]
-      const { exitCode, stderr } = await runProgram(['sh', '-ec', `${giveWay}\nexec "$@"`, 'sh', ...words], {
-        seconds: backgroundSeconds,
-      })
+      const { exitCode, stderr } = await runProgram(words, { seconds })
       expect(exitCode, stderr).toBe(0)
       const [deb = ''] = globSync(join(folder.path, '*.deb'))
       expect(statSync(deb).size).toBeLessThanOrEqual(largestDeb)
-      const listed = await runProgram(['dpkg-deb', '--contents', deb], { seconds: backgroundSeconds })
+      const listed = await runProgram(['dpkg-deb', '--contents', deb], { seconds })
       expect(listed).toMatchObject({ exitCode: 0, stdout: expect.stringContaining('plugins/lvs-checks\n') })
     },
-    1000 * backgroundSeconds,
+    1000 * seconds,
   )
 })

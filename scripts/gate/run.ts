@@ -1,0 +1,65 @@
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import type { Step } from './steps.ts'
+
+export interface Result {
+  readonly name: string
+  readonly outcome: 'passed' | 'FAILED' | 'not run'
+  readonly seconds: number
+}
+
+export interface Surroundings {
+  print(text: string | Buffer): void
+  /** Ends the steps that run, and starts no other one. */
+  readonly signal: AbortSignal
+}
+
+/** A failure stops only the steps that need the failed one, so one run shows every fault. */
+export async function runStages(
+  stages: readonly (readonly Step[])[],
+  around: Surroundings,
+): Promise<Result[]> {
+  const results: Result[] = []
+  const hasPassed = (name: string) => results.some(each => each.name === name && each.outcome === 'passed')
+  for (const stage of stages) {
+    const running = stage.map((step): Result | Promise<Result> =>
+      !around.signal.aborted && (step.needs ?? []).every(hasPassed)
+        ? runStep(step, stage.length === 1, around)
+        : { name: step.name, outcome: 'not run', seconds: 0 },
+    )
+    results.push(...(await Promise.all(running)))
+  }
+  return results
+}
+
+/** Steps that run side by side print their output at their end, so that their lines do not mix. */
+async function runStep(
+  { name, about, script }: Step,
+  isAlone: boolean,
+  around: Surroundings,
+): Promise<Result> {
+  const began = performance.now()
+  const kept: (string | Buffer)[] = []
+  const print = (text: string | Buffer) => (isAlone ? around.print(text) : kept.push(text))
+  print(`== ${name}: ${about}\n`)
+  const child = spawn('bash', ['-ec', `exec 2>&1\n${script}`], {
+    stdio: ['ignore', 'pipe', 'inherit'],
+    detached: true,
+  })
+  child.stdout.on('data', print)
+  // After SIGTERM, Vitest may compute for ever if its folder is gone.
+  const end = () => child.pid !== undefined && child.exitCode === null && process.kill(-child.pid, 'SIGKILL')
+  around.signal.addEventListener('abort', end)
+  const [exitCode] = await once(child, 'close')
+  around.signal.removeEventListener('abort', end)
+  const seconds = (performance.now() - began) / 1000
+  const outcome = exitCode === 0 ? 'passed' : 'FAILED'
+  for (const text of kept) around.print(text)
+  around.print(`== ${name}: ${outcome} after ${formatTime(seconds)}\n\n`)
+  return { name, outcome, seconds }
+}
+
+export function formatTime(seconds: number): string {
+  const whole = Math.round(seconds)
+  return `${Math.floor(whole / 60)}:${String(whole % 60).padStart(2, '0')}`
+}

@@ -1,0 +1,104 @@
+/** One step of the gate. */
+export interface Step {
+  readonly name: string
+  /** What it proves, for `.ci/run --list`. */
+  readonly about: string
+  /** Lines of Bash. They run as root, in the clean checkout. */
+  readonly script: string
+  /** Steps of earlier stages that must have passed. */
+  readonly needs?: readonly string[]
+  /** It runs only with --all, or if it is named. */
+  readonly isSlow?: true
+}
+
+const asNobody = 'setpriv --reuid=nobody --regid=nogroup --clear-groups env HOME="$PWD.home"'
+
+/** The user nobody follows the README in a clone of its own, with this version of npm. */
+const startWithNpm = (version: string): string => `git clone --quiet --no-hardlinks . ../npm-${version}
+cd ../npm-${version}
+npm install --silent --prefix "$PWD.home" npm@${version}
+PATH=$PWD.home/node_modules/.bin:$PATH
+chown -R nobody:nogroup . "$PWD.home"
+${asNobody} npm ci
+scripts/offline ${asNobody} npm start`
+
+/** The stages run one after the other, and the steps of a stage side by side. Tests with time limits get a stage of their own. */
+export const stages: readonly (readonly Step[])[] = [
+  [
+    { name: 'prepare', about: 'the packages and downloads of the tests', script: 'npm run test:prepare' },
+    { name: 'build', about: 'the program', script: 'scripts/offline nice npm run build -- --quiet' },
+    {
+      name: 'static',
+      about: 'format, lint, types and generated files',
+      script: 'nice npm run check -- --static',
+    },
+    {
+      name: 'start',
+      about: "npm ci and npm start as nobody, with Debian's npm",
+      script: startWithNpm('9.2.0'),
+    },
+    { name: 'start-npm-10', about: 'the same with npm 10', script: startWithNpm('10'), isSlow: true },
+    {
+      name: 'fuzz',
+      about: 'the fuzzer, always with the same cases',
+      script: 'nice npm run fuzz -- --cases 60 --seed 1',
+    },
+  ],
+  [
+    {
+      name: 'test',
+      about: 'npm test, as nobody',
+      script: `cd ../npm-9.2.0\n${asNobody} npm test`,
+      needs: ['start'],
+    },
+  ],
+  [
+    {
+      name: 'bare',
+      about: 'the part of npm test that uses the system, as root on a bare Debian',
+      script: 'npm run test:bare',
+      needs: ['prepare', 'build'],
+    },
+  ],
+  [
+    {
+      name: 'lab',
+      about: 'faults in a cluster with IPVS',
+      script: 'npm run test:lab',
+      needs: ['prepare', 'build'],
+    },
+  ],
+  [
+    {
+      name: 'system',
+      about: 'hosts, daemons and packages',
+      script: 'npm run test:system',
+      needs: ['prepare', 'build'],
+    },
+  ],
+  [
+    {
+      name: 'packaging',
+      about: 'the slow variants of packaging',
+      script: 'npm run test:packaging',
+      needs: ['prepare', 'build'],
+      isSlow: true,
+    },
+  ],
+]
+
+/**
+ * The stages for the words after `.ci/run`.
+ * @throws an error if a word is unknown
+ */
+export function chooseStages(words: readonly string[]): Step[][] {
+  const steps: Step[] = stages.flat()
+  const named: Step[] = words.flatMap(word => {
+    const found = steps.filter(({ name }) => word === '--all' || word === name)
+    if (found.length === 0) throw new Error(`unknown step '${word}', see .ci/run --list`)
+    return found
+  })
+  const chosen: Step[] = words.length === 0 ? steps.filter(({ isSlow }) => !isSlow) : named
+  const names = new Set(chosen.flatMap(({ name, needs = [] }) => [name, ...needs]))
+  return stages.map(stage => stage.filter(({ name }) => names.has(name))).filter(stage => stage.length > 0)
+}

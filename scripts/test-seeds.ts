@@ -1,0 +1,19 @@
+/** `npm run test:seeds` runs the fuzzer and each test with random values, with a new seed. The gate always uses the same one. */
+import { spawnSync } from 'node:child_process'
+import { randomInt } from 'node:crypto'
+import { globSync, readFileSync } from 'node:fs'
+
+const seed: string = process.env.TEST_SEED ?? String(randomInt(2, 1e6))
+const isRandom = (path: string): boolean => /'fast-check'|TEST_SEED/.test(readFileSync(path, 'utf8'))
+const files: string[] = globSync('test/**/*.test.ts').filter(isRandom)
+
+const statuses = [
+  ['scripts/test.ts', 'plain', ...files],
+  ['scripts/test.ts', 'system', ...files],
+  ['test/fuzz/fuzz.ts', '1', '--seed', seed],
+].map(
+  words =>
+    spawnSync(process.execPath, words, { stdio: 'inherit', env: { ...process.env, TEST_SEED: seed } }).status,
+)
+console.log(`To repeat this run: TEST_SEED=${seed} npm run test:seeds`)
+process.exitCode = statuses.every(status => status === 0) ? 0 : 1
