@@ -1,8 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { renderFiles } from '../../lib/commands/objects/write/render.ts'
-import { builtChecks } from '../daemons/nagios.ts'
-import { startNrpe } from '../daemons/nrpe.ts'
 import {
   addressOf,
   type Director,
@@ -18,27 +16,21 @@ import { need } from '../support/need.ts'
 import { checks, planOf, siteOf, sourceOf } from '../support/plan.ts'
 
 const site = `cluster: shop
-nrpe: { plugins: ${builtChecks}, timeout: 50 }
+nrpe: { timeout: 50 }
 firewall: false
 directors: ${JSON.stringify(directors.map(name => ({ name, address: addressOf(name) })))}
 services:
   "${vip}:80": { options: { string: [${shopText}] } }
 `
 
+const install = (name: string): string => `dpkg --install /var/cache/apt/archives/${name}_*.deb`
+
 /** The lab of pairs asks by ssh, and with a site file. */
-need(
-  ...pairNeeds,
-  'nrpe',
-  'reachable',
-)('HAProxy on the directors, by NRPE and without a site file', () => {
+need(...pairNeeds)('HAProxy on the directors, by NRPE and without a site file', () => {
   const stack = new AsyncDisposableStack()
   let pair: Pair
   const ask = async (host: keyof Pair['hosts'] & ('m' | Director), ...words: string[]): Promise<string> =>
-    (
-      await pair.hosts[host].run(['/usr/local/bin/lvs-checks', 'status', '-t', '55', ...words], {
-        seconds: 60,
-      })
-    ).stdout
+    (await pair.hosts[host].run(['lvs-checks', 'status', '-t', '55', ...words])).stdout
   const askByNrpe = (): Promise<string> => ask('m', '--site', '/run/nrpe.yaml')
   const edit = async (director: Director, from: string | RegExp, to: string): Promise<void> => {
     pair.editProxy(director, from, to)
@@ -57,11 +49,16 @@ need(
     const files = renderFiles('nrpe', planOf(sources, site), siteOf(site), checks)
     for (const name of directors) {
       const { text = '' } = files.find(({ path }) => path === `${name}.cfg`) ?? {}
-      const place = { host: pair.hosts[name], address: addressOf(name), port: 5666, allowed: hosts.m[4] }
-      stack.use(await startNrpe({ files: { 'lvs.cfg': text }, ...place }))
-      await pair.hosts[name].shell(`iptables -A INPUT -i eth0 ! -d ${vip} -p tcp --dport 80 -j DROP`)
+      await pair.hosts[name].shell(`${install('nagios-nrpe-server')}
+        iptables -A INPUT -i eth0 ! -d ${vip} -p tcp --dport 80 -j DROP`)
+      writeFileSync(
+        pair.hosts[name].path('/etc/nagios/nrpe.d/lvs.cfg'),
+        `${text}allowed_hosts=${hosts.m[4]}\n`,
+      )
+      await pair.hosts[name].shell('lvs-checks permissions | sh; systemctl restart nagios-nrpe-server')
     }
-  }, 120_000)
+    await pair.hosts.m.shell(install('nagios-nrpe-plugin'))
+  }, 900_000)
   afterAll(() => stack.disposeAsync())
 
   test('a firewall that opens the port only for the VIP is not a fault, and the output names each untested service', async () => {
@@ -73,7 +70,7 @@ need(
     expect(whole).toMatch(/^shop is OK: d1 holds 1 VIP, and 1 service runs\n/)
     expect(bare).toMatch(/^lvs is OK: .*, but no service was checked\n[\s\S]*"192.0.2.10:80"/)
     expect(own).toMatch(/^d2 is OK: it is BACKUP, but no service was checked\n[\s\S]*--local-service/)
-  }, 90_000)
+  }, 300_000)
 
   test('a proxy that demands the PROXY protocol raises no alarm if the site file names it', async () => {
     const editBoth = (from: string | RegExp, to: string) =>
@@ -88,12 +85,12 @@ need(
     await editBoth(' accept-proxy', '')
     expect(named).toMatch(/^shop is OK: d1 holds 1 VIP, and 2 services run\n/)
     expect(unnamed).toMatch(/^shop is CRITICAL: .*\nor: If its clients send the PROXY protocol/s)
-  }, 90_000)
+  }, 300_000)
 
   test('behind that firewall, the agent finds the error of the standby', async () => {
     await edit('d2', ':808', ':908')
     expect(await askByNrpe()).toMatch(/^shop is WARNING: d2 would not serve .*503/)
-  }, 90_000)
+  }, 300_000)
 
   test('a socket on the VIP of the standby shows the service that is dead on the MASTER', async () => {
     await pair.hosts.d2.shell('sysctl -qw net.ipv4.ip_nonlocal_bind=1')
@@ -101,5 +98,5 @@ need(
     const [whole, bare] = await Promise.all([askByNrpe(), ask('m', ...directors.map(addressOf), '--ssh')])
     expect(whole).toMatch(/^shop is CRITICAL: on d1, nothing listens on port 80 /)
     expect(bare).toMatch(/^lvs is CRITICAL: on \S+, nothing listens on ports 80 and 443 /)
-  }, 90_000)
+  }, 300_000)
 })

@@ -6,6 +6,7 @@ import type { BootedHost } from '../support/booted-host.ts'
 
 /** Nagios or Icinga 2 on a booted host. Both write the same status file, and read the same commands. */
 export interface MonitoringSystem {
+  readonly unit: string
   readonly statusFile: string
   readonly commandFile: string
   /** From then on, only forced checks run, and the test sees each result at once. */
@@ -13,6 +14,7 @@ export interface MonitoringSystem {
 }
 
 export const nagios: MonitoringSystem = {
+  unit: 'nagios4',
   statusFile: '/var/lib/nagios4/status.dat',
   commandFile: '/var/lib/nagios4/rw/nagios.cmd',
   connect: `printf '%s\\n' status_update_interval=2 execute_service_checks=0 execute_host_checks=0 \\
@@ -20,6 +22,7 @@ export const nagios: MonitoringSystem = {
 }
 
 export const icinga: MonitoringSystem = {
+  unit: 'icinga2',
   statusFile: '/var/cache/icinga2/status.dat',
   commandFile: '/run/icinga2/cmd/icinga2.cmd',
   connect: `echo 'object StatusDataWriter "status" { update_interval = 1s }
@@ -43,14 +46,16 @@ const atOnce: number = 4
 /** A forced check is lost if the system reloads. But one that only is slow must not get a twin: its time limit is 30 s. */
 const patienceMs: number = 35_000
 
-/** Forces checks until these hosts and services have these states. */
+/** Forces checks until these hosts and services have these states. A result from before `since` does not count. */
 export async function expectStates(
   monitor: BootedHost,
   system: MonitoringSystem,
   expected: Readonly<Record<string, number>>,
+  since: Date = new Date(0),
 ): Promise<void> {
   const forced = new Map<string, { readonly at: number; readonly lastCheck: number }>()
-  const stateOf = (each?: Checked): number => (each?.hasBeenChecked === true ? each.state : -1)
+  const stateOf = (each?: Checked): number =>
+    each?.hasBeenChecked === true && each.lastCheck * 1000 > since.getTime() ? each.state : -1
   for (const end = Date.now() + 300_000; ; await sleep(250)) {
     const all = readServices(monitor, system)
     const wrong: string[] = Object.keys(expected).filter(name => stateOf(all.get(name)) !== expected[name])
@@ -80,5 +85,5 @@ async function force(monitor: BootedHost, { commandFile }: MonitoringSystem, nam
     : `SVC_CHECK;${name.replace('!', ';')}`
   const line: string = `[${now}] SCHEDULE_FORCED_${subject};${now}`
   // During a reload, the pipe is missing or has no reader.
-  await monitor.type(`test ! -p ${commandFile} || echo '${line}' 1<>${commandFile}`)
+  await monitor.shell(`test ! -p ${commandFile} || echo '${line}' 1<>${commandFile}`)
 }

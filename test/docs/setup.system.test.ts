@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
-import type { BootedHost } from '../support/booted-host.ts'
+import { type BootedHost, bootNeeds } from '../support/booted-host.ts'
 import { until } from '../support/host.ts'
 import { need } from '../support/need.ts'
-import { type BareCluster, makeBareCluster } from './bare-cluster.ts'
 import { expectStates, icinga, type MonitoringSystem, nagios, readServices } from './monitoring-system.ts'
+import { makeStockCluster, type StockCluster } from './stock-cluster.ts'
 
 /** apt and the steps of the page compute. Beside the daemons of other tests, they get only a small share of a processor. */
 const stepSeconds = 600
@@ -46,11 +46,37 @@ function allGreen(agent: 'NRPE' | 'Agent'): Record<string, number> {
   )
 }
 
-async function expectAllGreen(monitor: BootedHost, system: MonitoringSystem, agent: 'NRPE' | 'Agent') {
-  await expectStates(monitor, system, allGreen(agent))
-  expect([...readServices(monitor, system).keys()].sort()).toEqual(Object.keys(allGreen(agent)).sort())
+/** One host and service of each kind. Checks are expensive, and all of them run after the reboot. */
+function someGreen(agent: 'NRPE' | 'Agent'): Record<string, number> {
+  const repeated = /^lvs[23]!|!(Clients|Redundancy)/
+  return Object.fromEntries(Object.entries(allGreen(agent)).filter(([name]) => !repeated.test(name)))
+}
+
+/** Reboots all hosts, and checks everything again. The hosts are healthy, so the checks must understand each source. */
+async function expectGreenAfterReboot(
+  cluster: StockCluster,
+  system: MonitoringSystem,
+  expected: Readonly<Record<string, number>>,
+): Promise<void> {
+  const { monitor, directors } = cluster
+  await cluster.reboot()
+  for (const host of [monitor, ...directors])
+    expect(await host.shell('systemctl --failed --no-legend'), host.name).toBe('')
+  expect(await monitor.shell(`systemctl is-active ${system.unit} || true`)).toBe('active\n')
+  // The monitoring system remembers its results from before the reboot.
+  await expectStates(monitor, system, expected, new Date())
+  const services = readServices(monitor, system)
+  expect([...services.keys()].sort()).toEqual(Object.keys(expected).sort())
+  const outputs: string[] = [...services].map(([name, { output, more }]) => `${name}: ${output}\n${more}`)
+  expect(outputs.filter(output => output.includes('not checked'))).toEqual([])
+}
+
+/** Types the command at the top of the page. */
+async function expectPromisedStatus(monitor: BootedHost): Promise<void> {
   const [, command = '', answer = ''] = /^\$ (lvs-checks status.*)\n(.*)/m.exec(page) ?? []
-  expect((await monitor.type(command, 60)).split('\n')[0]).toBe(answer)
+  const output: string = await monitor.shell(`${command} || true`)
+  expect(output.split('\n')[0], output).toBe(answer)
+  expect(output).not.toContain('not checked')
 }
 
 const details = String.raw`extinfo\.cgi\?type=\d&host=([\w.-]+)(?:&service=([^'#]+))?'`
@@ -58,10 +84,13 @@ const details = String.raw`extinfo\.cgi\?type=\d&host=([\w.-]+)(?:&service=([^'#
 const row = new RegExp(`${details}(?:(?!${details})[^])*?class='status\\w+'>([A-Z]+)<`, 'gi')
 
 /** Opens the address in docs/setup.md as a browser does, and follows the links of its menu. */
-async function expectGreenPage(monitor: BootedHost): Promise<void> {
+async function expectGreenPage(
+  monitor: BootedHost,
+  expected: Readonly<Record<string, number>>,
+): Promise<void> {
   const [, path = ''] = /`http:\/\/MONITORING-HOST(\S+)`/.exec(page) ?? []
   const start = `http://127.0.0.1${path}`
-  const open = (link: string) => monitor.type(`busybox wget -qO- '${new URL(link, start)}'`)
+  const open = (link: string) => monitor.shell(`busybox wget -qO- '${new URL(link, start)}'`)
   const [, frame = ''] = /src="(side\.php)"/.exec(await open('')) ?? []
   const menu = await open(frame)
   for (const [title, green] of [
@@ -71,14 +100,14 @@ async function expectGreenPage(monitor: BootedHost): Promise<void> {
     const [, link = ''] = new RegExp(`href="([^"]+)"[^>]*>${title}<`).exec(menu) ?? []
     const listShown = async (): Promise<string[]> => {
       // On a busy machine, a late check may exceed its time limit, and replace an OK.
-      await expectStates(monitor, nagios, allGreen('NRPE'))
+      await expectStates(monitor, nagios, expected)
       const html = await open(link.replaceAll('&amp;', '&'))
       return [...html.matchAll(row)]
         .filter(([, host]) => host !== 'localhost')
         .map(([, host, service = '', , , state]) => `${host}!${service.replaceAll('+', ' ')} ${state}`)
         .sort()
     }
-    const names = Object.keys(allGreen('NRPE')).filter(name => name.endsWith('!') === (title === 'Hosts'))
+    const names = Object.keys(expected).filter(name => name.endsWith('!') === (title === 'Hosts'))
     await expect
       .poll(listShown, { interval: 1_000, timeout: 180_000 })
       .toEqual(names.map(name => `${name} ${green}`).sort())
@@ -96,7 +125,7 @@ END
 echo 'const NodeName = "master"' >>/etc/icinga2/constants.conf`
 
 /** The second play begins without the site file, the key and the knowledge of the first. */
-const forgetFirstPlay = `systemctl stop icinga2
+const forgetFirstPlay = `systemctl disable -q --now icinga2
 rm -r /etc/lvs-checks /var/lib/lvs-checks-ssh
 rm -rf /var/cache/lvs-checks /var/tmp/lvs-checks-*`
 
@@ -105,105 +134,121 @@ const forgetGrants = 'chgrp -R root /etc/keepalived; chmod -R go= /etc/keepalive
 const addVip = `sed -i 's|192.0.2.10/24|&\\n        192.0.2.11/24|' /etc/keepalived/conf.d/shop.conf
 systemctl reload keepalived`
 
-need(
-  'netns',
-  'nspawn',
-  'cgroups',
-  'packagers',
-  'bareRoot',
-)('docs/setup.md, on bare hosts with an include folder and three directors', () => {
-  let cluster: BareCluster
+need(...bootNeeds)('docs/setup.md, on stock hosts with an include folder and three directors', () => {
+  let cluster: StockCluster
   let firstAnswer = ''
   /** Without Nagios, the later tests would only wait. */
   let isMonitored = false
 
   beforeAll(async () => {
-    cluster = await makeBareCluster()
-    firstAnswer = await cluster.monitor.type(step(1, 'apt'), stepSeconds)
+    cluster = await makeStockCluster()
+    firstAnswer = await cluster.monitor.shell(step(1, 'apt'), stepSeconds)
   })
   afterAll(() => cluster?.[Symbol.asyncDispose]())
 
   test('the names of the directors are enough for an answer', async () => {
     expect(firstAnswer).toMatch(/^lvs is OK: lvs1 holds 1 VIP/m)
-    expect(await cluster.directors[1]?.type('lvs-checks status', 60)).toMatch(/^lvs2 is OK: it is BACKUP, /)
+    expect(firstAnswer).not.toContain('not checked')
+    expect(await cluster.directors[1]?.shell('lvs-checks status')).toMatch(/^lvs2 is OK: it is BACKUP, /)
   })
 
-  test('by ssh alone, every service is OK in Icinga 2', async () => {
+  test('by ssh alone, the services are OK in Icinga 2', async () => {
     const { monitor, directors } = cluster
-    await monitor.type(step(2, 'icinga2'), stepSeconds)
-    await monitor.type(icinga.connect)
-    await monitor.type(step(3, 'ssh-setup'), stepSeconds)
-    await monitor.type(step(4, 'icinga2'), stepSeconds)
-    await expectAllGreen(monitor, icinga, 'Agent')
-    for (const { type } of [monitor, ...directors])
-      expect(await type('dpkg --get-selections')).not.toContain('nrpe')
-    for (const { type } of directors)
-      expect(await type('journalctl -t sshd')).toContain('Accepted publickey for lvs-checks from 192.0.2.1')
-
-    await monitor.type(masterZones)
-    const satellites: string = blocksIn(read('site-file'), 'Satellites').join('')
-    expect(await monitor.type(satellites, stepSeconds)).toMatch(/^verified .*icinga2 /m)
+    await monitor.shell(step(2, 'icinga2'), stepSeconds)
+    await monitor.shell(icinga.connect)
+    await monitor.shell(step(3, 'ssh-setup'), stepSeconds)
+    await monitor.shell(step(4, 'icinga2'), stepSeconds)
+    await expectStates(monitor, icinga, someGreen('Agent'))
+    for (const host of [monitor, ...directors])
+      expect(await host.shell('dpkg --get-selections')).not.toContain('nrpe')
+    for (const host of directors)
+      expect(await host.shell('journalctl -t sshd')).toContain(
+        'Accepted publickey for lvs-checks from 192.0.2.1',
+      )
   })
 
-  test('by NRPE, every service is OK in Nagios', async () => {
+  test('after a reboot of all hosts, every service is OK in Icinga 2', async () => {
+    await expectGreenAfterReboot(cluster, icinga, allGreen('Agent'))
+    await expectPromisedStatus(cluster.monitor)
+  })
+
+  test('Icinga 2 accepts the files for satellites', async () => {
     const { monitor } = cluster
-    await monitor.type(forgetFirstPlay, 60)
-    for (const { type } of cluster.directors) await type(forgetGrants)
-    await monitor.type(step(2, 'nagios4'), stepSeconds)
-    await monitor.type(nagios.connect, 60)
-    await monitor.type(step(3, '--nrpe'), stepSeconds)
-    await monitor.type(step(4, 'nagios4'), stepSeconds)
-    for (const { type } of cluster.directors) await type('systemctl stop ssh')
-    await expectAllGreen(monitor, nagios, 'NRPE')
+    await monitor.shell(masterZones)
+    const satellites: string = blocksIn(read('site-file'), 'Satellites').join('')
+    expect(await monitor.shell(satellites, stepSeconds)).toMatch(/^verified .*icinga2 /m)
+  })
+
+  test('by NRPE, the services are OK in Nagios', async () => {
+    const { monitor } = cluster
+    await monitor.shell(forgetFirstPlay, 60)
+    for (const host of cluster.directors) await host.shell(forgetGrants)
+    await monitor.shell(step(2, 'nagios4'), stepSeconds)
+    await monitor.shell(nagios.connect, 60)
+    await monitor.shell(step(3, '--nrpe'), stepSeconds)
+    await monitor.shell(step(4, 'nagios4'), stepSeconds)
+    for (const host of cluster.directors) await host.shell('systemctl disable -q --now ssh')
+    await expectStates(monitor, nagios, someGreen('NRPE'))
+    await expectPromisedStatus(monitor)
     isMonitored = true
-    await expectGreenPage(monitor)
   })
 
   test('the unit of docs/serve.md reports that the site has stopped', async () => {
     const { monitor, directors } = cluster
     expect(isMonitored).toBe(true)
-    await monitor.type('test "$(systemctl is-enabled lvs-checks@nagios)" = disabled')
-    await monitor.type(blocksIn(read('serve'), 'Switch it on').join(''), 60)
-    await monitor.type('touch /run/switched-on')
+    await monitor.shell('test "$(systemctl is-enabled lvs-checks@nagios)" = disabled')
+    await monitor.shell(blocksIn(read('serve'), 'Switch it on').join(''), 60)
+    await monitor.shell('touch /run/switched-on')
     const affected = ['shop-vip-192.0.2.10!TCP 80', 'shop-cluster!Cluster', 'shop-cluster!Clients']
     for (const [verb, state] of [
       ['stop', 2],
       ['start', 0],
     ] as const) {
-      for (const { type } of directors) await type(`systemctl ${verb} site`)
+      for (const host of directors) await host.shell(`systemctl ${verb} nginx`)
       await expectStates(monitor, nagios, Object.fromEntries(affected.map(name => [name, state])))
     }
-    const served = await monitor.type(`${blocksIn(read('serve'), 'See that').join('').trim()} || true`, 60)
+    const served = await monitor.shell(`${blocksIn(read('serve'), 'See that').join('').trim()} || true`, 60)
     expect(served).toMatch(/\[OK\] Nagios at \S+ has sent \d+ checks$/m)
-    expect(await monitor.type('find /var/cache/lvs-checks -type f -newer /run/switched-on')).not.toBe('')
+    expect(await monitor.shell('find /var/cache/lvs-checks -type f -newer /run/switched-on')).not.toBe('')
   })
 
   test('the service Configuration reports a new VIP, and its command adds it', async () => {
     const { monitor, directors } = cluster
     expect(isMonitored).toBe(true)
     const service = 'shop-cluster!Configuration'
-    for (const { type } of directors) await type(addVip)
-    const isUp = () => monitor.type('busybox wget -qO- http://192.0.2.11/').catch(() => undefined)
+    for (const host of directors) await host.shell(addVip)
+    const isUp = () => monitor.shell('busybox wget -qO- http://192.0.2.11/').catch(() => undefined)
     await until('the new VIP to answer', isUp, 30)
     await expectStates(monitor, nagios, { [service]: 1 })
     const { output = '', more = '' } = readServices(monitor, nagios).get(service) ?? {}
     expect(output).toContain('192.0.2.11')
     const [command = 'false'] = /lvs-checks objects .*/.exec(`${more}\n${output}`) ?? []
     const [reload = 'false'] = /^systemctl reload .*/m.exec(step(4, 'nagios4')) ?? []
-    await monitor.type(`${command}\n${reload}`, stepSeconds)
+    await monitor.shell(`${command}\n${reload}`, stepSeconds)
     await expectStates(monitor, nagios, { [service]: 0, 'shop-vip-192.0.2.11!Ping': 0 })
   })
 
   test('the user of the agent sees that the unit of a closed port has failed, and the hint starts it', async () => {
-    const { type } = cluster.directors[2] ?? expect.fail()
+    const host = cluster.directors[2] ?? expect.fail()
     const config = '/etc/haproxy/haproxy.cfg'
     const check = 'runuser -u nagios -- lvs-checks check_lvs_realserver --local-service 192.0.2.10:80 -t 30'
-    await type(`echo mistake >>${config}; systemctl restart haproxy || true`, 60)
-    const hasFailed = () => type('systemctl is-failed haproxy').catch(() => undefined)
+    await host.shell(`echo mistake >>${config}; systemctl restart haproxy || true`, 60)
+    const hasFailed = () => host.shell('systemctl is-failed haproxy').catch(() => undefined)
     await until('systemd to give up', hasFailed, 60)
-    const output = await type(`${check} || true`, 60)
+    const output = await host.shell(`${check} || true`, 60)
     expect(output).toMatch(/^[^\n]*WARNING - .*port 80 of 192\.0\.2\.10: haproxy\.service failed \d+ s ago/)
     const [, command = 'false'] = /then start it: (.*)/.exec(output) ?? []
-    expect(await type(`sed -i '$d' ${config}; ${command}; ${check}`, 60)).toMatch(/^LVS REALSERVER OK/)
+    expect(await host.shell(`sed -i '$d' ${config}; ${command}; ${check}`)).toMatch(/^LVS REALSERVER OK/)
+  })
+
+  test('after a reboot of all hosts, every service is OK in Nagios, and serve runs its checks', async () => {
+    const { monitor } = cluster
+    expect(isMonitored).toBe(true)
+    const expected = { ...allGreen('NRPE'), 'shop-vip-192.0.2.11!': 0, 'shop-vip-192.0.2.11!Ping': 0 }
+    await expectGreenAfterReboot(cluster, nagios, expected)
+    expect(await monitor.shell('lvs-checks serve --status')).toMatch(
+      /Nagios at \S+ has sent [1-9]\d* checks$/m,
+    )
+    await expectGreenPage(monitor, expected)
   })
 })

@@ -45,7 +45,7 @@ Starts two directors with keepalived and IPVS, five real servers and a monitorin
   unlisted [--write] [FILE or WORD...]
                    plays the faults outside the matrix, and counts how many are named; --write updates test/lab/unlisted.md
   pairs [--write | --keep PAGE] [NAME...]
-                   plays faults of pairs with HAProxy or nginx, in network namespaces; --write updates test/lab/pairs/results.md
+                   plays faults of pairs with HAProxy or nginx, on booted hosts; --write updates test/lab/pairs/results.md
   soak [MINUTES]   runs the cluster under load, with a failing health check; default: 30 minutes
   shell [HOST]     opens a shell in the lab or on a host: d1 d2 r1 r2 r3 r4 n1 x m
   build            only downloads and unpacks the packages

@@ -9,12 +9,10 @@ const weak: Design = { proxy: 'haproxy', script: trackProcess('haproxy', -20) }
 const strong: Design = { proxy: 'haproxy' }
 
 const askWhatIf = ({ hosts: { m } }: Pair, words: readonly string[]) =>
-  m.run(['/usr/local/bin/lvs-checks', 'what-if', '--site', '/run/shop.yaml', '-t', '50', ...words], {
-    seconds: 60,
-  })
+  m.run(['lvs-checks', 'what-if', '--site', '/run/shop.yaml', '-t', '50', ...words])
 
 need(...pairNeeds)('what-if in a pair with keepalived and HAProxy', () => {
-  test('predicts what then happens', { timeout: 300_000 }, async () => {
+  test('predicts what then happens', { timeout: 900_000 }, async () => {
     await using pair = await Pair.start(weak)
     const { m, d1 } = pair.hosts
     const whatIf = (...words: string[]) => askWhatIf(pair, words)
@@ -57,7 +55,7 @@ need(...pairNeeds)('what-if in a pair with keepalived and HAProxy', () => {
   })
 
   test('knows that a standby in strict mode takes the VIP, but drops its packets', {
-    timeout: 200_000,
+    timeout: 900_000,
   }, async () => {
     const edit: Design['edit'] = (config, director) =>
       director === 'd2' ? config.replace('global_defs {', '$&\n  vrrp_strict') : config

@@ -34,7 +34,7 @@ export function enterRoot(path: string): string[] {
 export async function makeBareRoot(): Promise<BareRoot> {
   if (!isTemplateComplete()) throw new Error('the bare Debian is missing or outdated: npm run test:prepare')
   const path = mkdtempSync(join(tmpdir(), 'lvs-root-'))
-  await run('cp', ['-a', '--reflink=auto', `${template}/.`, path])
+  await copyTemplate(path)
   const inside = enterRoot(path)
   return {
     path,
@@ -50,12 +50,24 @@ export async function makeBareRoot(): Promise<BareRoot> {
   }
 }
 
+export async function copyTemplate(path: string): Promise<void> {
+  await run('cp', ['-a', '--reflink=auto', `${template}/.`, path])
+}
+
 export function isTemplateComplete(): boolean {
   return existsSync(template) && listMissingDownloads().length === 0
 }
 
+let making: Promise<void> | undefined
+
+/** Makes the template only once, although several requirements ask for it at the same time. */
+export function makeTemplate(): Promise<void> {
+  making ??= downloadTemplate()
+  return making
+}
+
 /** Downloads Debian's required packages and installs them. It only downloads the packages that tests install. */
-export async function makeTemplate(): Promise<void> {
+async function downloadTemplate(): Promise<void> {
   const isNew = !existsSync(template)
   if (isNew) await bootstrap()
   // Nagios recommends plugins that recommend Samba.
@@ -89,7 +101,7 @@ async function bootstrap(): Promise<void> {
   renameSync(partial, template)
 }
 
-async function runApt(path: string, ...words: readonly string[]): Promise<void> {
+export async function runApt(path: string, ...words: readonly string[]): Promise<void> {
   const [command = '', ...argv] = [...enterRoot(path), 'apt-get', '-qq', ...words]
   await run(command, argv, {
     env: { PATH: '/usr/sbin:/usr/bin:/sbin:/bin', DEBIAN_FRONTEND: 'noninteractive', LC_ALL: 'C' },

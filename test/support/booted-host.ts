@@ -1,86 +1,212 @@
-import { spawn } from 'node:child_process'
+import { type ChildProcess, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { readFileSync } from 'node:fs'
-import { runProgram } from './binary.ts'
-import { until } from './host.ts'
-import type { Namespace } from './netns.ts'
+import { existsSync, readFileSync } from 'node:fs'
+import { uptime } from 'node:os'
+import { type Run, type RunOptions, runProgram } from './binary.ts'
+import { type Host, until } from './host.ts'
+import { makeHostPackage } from './host-package.ts'
+import { hostRoot } from './host-root.ts'
+import { makeNamespace, type Namespace } from './netns.ts'
+import type { NeedName } from './requirements.ts'
+
+export const bootNeeds: readonly NeedName[] = [
+  'netns',
+  'nspawn',
+  'cgroups',
+  'hostRoot',
+  'packagers',
+  'binaries',
+]
+
+/** A test reaches this limit in seconds only if something is wrong, however busy the machine is. */
+const patience: number = 300
 
 /**
- * A Debian system of its own, with systemd, in a network namespace. It ends at the latest with this process, so even a
- * killed test leaves no process behind. `await using` ends it and discards its changes.
+ * One Ethernet segment, without a way to other networks. `await using` ends all its hosts.
+ * @example
+ * await using network = new Network({ lvs1: '192.0.2.2' })
+ * const host = await network.boot('lvs1')
  */
-export interface BootedHost extends AsyncDisposable {
-  /** The path on this machine of a file of the host. */
-  path(file: string): string
+export class Network<Name extends string> implements AsyncDisposable {
+  private readonly addresses: Readonly<Record<Name, string>>
+  private readonly segment: Namespace = makeNamespace()
+  private readonly hosts: BootedHost[] = []
+
+  /** All addresses are in the same /24. Each host finds them in its /etc/hosts. */
+  constructor(addresses: Readonly<Record<Name, string>>) {
+    this.addresses = addresses
+    this.segment.ip('link', 'add', 'br0', 'up', 'type', 'bridge', 'mcast_snooping', '0', 'forward_delay', '0')
+  }
+
+  /** Returns when systemd has started all units. Our package is installed, unless `isStock` is set. */
+  async boot(name: Name, { isStock = false } = {}): Promise<BootedHost> {
+    const layers: string[] = isStock ? [hostRoot] : [(await makeHostPackage()).layer, hostRoot]
+    const address: string = this.addresses[name]
+    const host = new BootedHost(name, address, this.segment, {
+      LAYERS: layers.join(':'),
+      MAC: `00:00:5e:00:53:${Number(address.split('.')[3]).toString(16).padStart(2, '0')}`,
+      HOSTS: Object.entries(this.addresses)
+        .map(([each, its]) => `${its} ${each}`)
+        .join('\n'),
+    })
+    this.hosts.push(host)
+    await host.untilBooted()
+    return host
+  }
+
+  find(name: Name): BootedHost {
+    const host = this.hosts.find(each => each.name === name)
+    if (host === undefined) throw new Error(`${name} has not been booted`)
+    return host
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await Promise.all(this.hosts.map(host => host[Symbol.asyncDispose]()))
+    this.segment[Symbol.dispose]()
+  }
+}
+
+/**
+ * The machine of a host. Its disk is a layer in memory above the shared files. Each boot gets a new network namespace and a new
+ * uptime, so only files survive a reboot. systemd-nspawn needs a cgroup in each hierarchy, and ends with 133 for a reboot.
+ */
+const machine = String.raw`mount -t tmpfs -o mode=755 none /run
+cd /run
+mkdir upper work root
+mount -t overlay -o "lowerdir=$LAYERS,upperdir=upper,workdir=work" overlay root
+echo $NAME >root/etc/hostname
+tr -d - </proc/sys/kernel/random/uuid >root/etc/machine-id
+printf '127.0.0.1 localhost\n%s\n' "$HOSTS" >root/etc/hosts
+printf 'auto eth0\niface eth0 inet static\n  address %s/24\n' $ADDRESS >root/etc/network/interfaces.d/eth0
+ssh-keygen -q -t ed25519 -N '' -C $NAME -f root/etc/ssh/ssh_host_ed25519_key
+start() {
+  for hierarchy in /sys/fs/cgroup /sys/fs/cgroup/systemd /sys/fs/cgroup/unified; do
+    [ -e $hierarchy/cgroup.procs ] || continue
+    mkdir -p $hierarchy/$GROUP/$1
+    echo 0 >$hierarchy/$GROUP/$1/cgroup.procs
+  done
+  up=$(cut -d. -f1 /proc/uptime)
+  exec unshare --time --boottime $((1 - up)) --monotonic $((1 - up + SUSPENDED)) \
+    systemd-nspawn --quiet --boot --console=pipe --register=no --keep-unit --link-journal=no --resolv-conf=off \
+    --timezone=off --capability=CAP_NET_ADMIN --directory=/run/root --machine=$NAME --network-namespace-path=/run/netns/$1
+}
+for count in $(seq 1000); do
+  ip netns add boot-$count
+  ip link add to-$NAME up master br0 type veth peer name eth0 address $MAC netns boot-$count
+  (start boot-$count) && exit || [ $? = 133 ]
+  ip link delete to-$NAME
+  ip netns delete boot-$count
+done`
+
+/**
+ * A Debian server with systemd, in a container. host-root.ts lists its packages.
+ * It ends at the latest with this process, so even a killed test leaves no process behind.
+ */
+export class BootedHost implements Host {
+  readonly name: string
+  readonly address: string
+  /** The process id of its systemd, as seen by this machine. A reboot changes it. */
+  pid: number = 0
+  private readonly group: string
+  private readonly machine: ChildProcess
+  private readonly printed: Buffer[] = []
+
+  /** Use `Network.boot`. */
+  constructor(name: string, address: string, segment: Namespace, settings: Readonly<Record<string, string>>) {
+    this.name = name
+    this.address = address
+    this.group = `${segment.name}-${name}`
+    const words: string[] = [
+      ...['--pdeathsig', 'KILL', 'nsenter', `--net=/run/netns/${segment.name}`],
+      ...['unshare', '--mount-proc', '--pid', '--fork', '--kill-child', 'sh', '-ec', machine],
+    ]
+    const env = {
+      ...settings,
+      NAME: name,
+      ADDRESS: address,
+      GROUP: this.group,
+      SUSPENDED: Math.abs(uptime() - Number(process.hrtime.bigint()) / 1e9).toFixed(),
+      PATH: '/usr/sbin:/usr/bin:/sbin:/bin',
+      SYSTEMD_NSPAWN_API_VFS_WRITABLE: 'network',
+    }
+    this.machine = spawn('setpriv', words, { stdio: ['ignore', 'pipe', 'pipe'], cwd: '/', env })
+    for (const each of [this.machine.stdout, this.machine.stderr])
+      each?.on('data', (part: Buffer) => this.printed.push(part))
+  }
+
+  get enter(): readonly string[] {
+    return ['nsenter', '--target', String(this.pid), '--all', '--']
+  }
+
+  path(file: string): string {
+    return `/proc/${this.pid}/root${file}`
+  }
+
+  run(words: readonly string[], options?: RunOptions): Promise<Run> {
+    return runProgram(words, { inside: this.enter, seconds: patience, ...options })
+  }
+
   /**
    * Types these lines into a shell of root, and returns what it prints.
    * @throws an error with the output if a command fails, or if the lines take longer than `seconds`
    */
-  type(lines: string, seconds?: number): Promise<string>
-}
-
-/** systemd-nspawn needs a cgroup of its own, for each hierarchy: /sys/fs/cgroup is one, or contains several. */
-const boot = `for hierarchy in /sys/fs/cgroup /sys/fs/cgroup/systemd /sys/fs/cgroup/unified; do
-  [ -e $hierarchy/cgroup.procs ] || continue
-  mkdir $hierarchy/$0
-  echo $$ >$hierarchy/$0/cgroup.procs
-done
-exec setpriv --pdeathsig KILL unshare --mount-proc --pid --fork --kill-child systemd-nspawn "$@"`
-
-/** Boots a system whose files are in the folder `root`. They do not change, so several hosts can share them. */
-export async function bootHost(
-  name: string,
-  root: string,
-  { name: network }: Namespace,
-): Promise<BootedHost> {
-  const words = [
-    ...['--quiet', '--boot', '--volatile=overlay', '--console=pipe', '--register=no', '--keep-unit'],
-    ...['--link-journal=no', '--resolv-conf=off', '--capability=CAP_NET_ADMIN', `--hostname=${name}`],
-    ...[`--directory=${root}`, `--machine=${name}`, `--network-namespace-path=/run/netns/${network}`],
-  ]
-  const supervisor = spawn('sh', ['-ec', boot, network, ...words], {
-    stdio: ['ignore', 'pipe', 'pipe'],
-    cwd: '/',
-  })
-  const printed: Buffer[] = []
-  for (const each of [supervisor.stdout, supervisor.stderr])
-    each.on('data', (part: Buffer) => printed.push(part))
-  const isRunning = () => supervisor.exitCode === null && supervisor.signalCode === null
-  const end = async () => {
-    const ended = isRunning() ? once(supervisor, 'exit') : undefined
-    supervisor.kill('SIGKILL')
-    await ended
-    await until(`all processes of ${name} to end`, () => removeGroups(network), 30)
+  async shell(lines: string, seconds: number = patience): Promise<string> {
+    const options: RunOptions = { env: { HOME: '/root' }, stdin: `cd\n${lines}`, seconds }
+    const { exitCode, stdout, stderr } = await this.run(['bash', '-e'], options)
+    if (exitCode !== 0) throw new Error(`${this.name}: ${lines}\n${stdout}${stderr}(exit ${exitCode})`)
+    return stdout
   }
-  try {
-    const pid = await until(
-      `${name} to boot`,
-      () => {
-        if (!isRunning()) throw new Error('systemd-nspawn has ended')
-        return findSystemd(supervisor.pid)
-      },
-      30,
-    )
-    const inside = ['nsenter', '--target', String(pid), '--all', '--']
-    const type: BootedHost['type'] = async (lines, seconds) => {
-      const options = { inside, env: { HOME: '/root' }, stdin: `cd\n${lines}`, seconds }
-      const { exitCode, stdout, stderr } = await runProgram(['bash', '-e'], options)
-      if (exitCode !== 0) throw new Error(`${name}: ${lines}\n${stdout}${stderr}(exit ${exitCode})`)
-      return stdout
+
+  /** Runs a check of our package as nobody. */
+  check(name: string, argv: readonly string[], options?: RunOptions): Promise<Run> {
+    return this.run([`/usr/lib/nagios/plugins/${name}`, ...argv], { user: 'nobody', ...options })
+  }
+
+  /** Shuts the host down cleanly, and returns when systemd has started all units again. */
+  async reboot(): Promise<void> {
+    // The shutdown may end this command before it returns.
+    await this.run(['systemctl', 'reboot'])
+    await this.untilBooted()
+  }
+
+  /** The CPU time of its units and logins since the first boot. The programs of `run` and `shell` do not count. */
+  readCpuSeconds(): number {
+    const [file = ''] = ['', '/unified']
+      .map(hierarchy => `/sys/fs/cgroup${hierarchy}/${this.group}/cpu.stat`)
+      .filter(path => existsSync(path))
+    return Number(/^usage_usec (\d+)/m.exec(readFileSync(file, 'utf8'))?.[1]) / 1e6
+  }
+
+  /** Waits for the next boot. */
+  async untilBooted(): Promise<void> {
+    const findNext = (): number | undefined => {
+      if (!this.isRunning()) throw new Error(`${this.name} has ended:\n${Buffer.concat(this.printed)}`)
+      const pid: number | undefined = findSystemd(this.machine.pid)
+      return pid !== this.pid && existsSync(`/proc/${pid}/root/run/systemd/private`) ? pid : undefined
     }
-    const isUp = () => type('systemctl is-active multi-user.target').catch(() => undefined)
-    await until(`systemd of ${name} to start its units`, isUp, 60)
-    return { path: file => `/proc/${pid}/root${file}`, type, [Symbol.asyncDispose]: end }
-  } catch (error) {
-    await end()
-    throw new Error(`${error}\n${Buffer.concat(printed)}`)
+    this.pid = await until(`${this.name} to boot`, findNext, patience)
+    const isUp = async () =>
+      /^(running|degraded)$/m.test((await this.run(['systemctl', 'is-system-running', '--wait'])).stdout) ||
+      undefined
+    await until(`systemd of ${this.name} to start its units`, isUp, patience)
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    const ended = this.isRunning() ? once(this.machine, 'exit') : undefined
+    this.machine.kill('SIGKILL')
+    await ended
+    await until(`all processes of ${this.name} to end`, () => removeGroups(this.group), patience)
+  }
+
+  private isRunning(): boolean {
+    return this.machine.exitCode === null && this.machine.signalCode === null
   }
 }
 
-/** The pid of systemd, as seen by this machine. It is the child of systemd-nspawn, which is the child of unshare. */
+/** The descendants of unshare are the shell of the machine, systemd-nspawn, and systemd. */
 function findSystemd(unshare: number | undefined): number | undefined {
   const isSystemd = (pid: number) => readOfProcess(pid, 'comm') === 'systemd\n'
-  return childrenOf(unshare).flatMap(childrenOf).find(isSystemd)
+  return childrenOf(unshare).flatMap(childrenOf).flatMap(childrenOf).find(isSystemd)
 }
 
 function childrenOf(pid: number | undefined): number[] {
@@ -97,7 +223,10 @@ function readOfProcess(pid: number | undefined, file: string): string {
 }
 
 /** Only empty cgroups can be removed. Returns undefined while a process remains. */
-async function removeGroups(network: string): Promise<true | undefined> {
-  const words = ['find', '/sys/fs/cgroup', '-path', `*/${network}*`, '-type', 'd', '-delete']
-  return (await runProgram(words)).exitCode === 0 ? true : undefined
+async function removeGroups(group: string): Promise<true | undefined> {
+  const folders: string[] = ['', '/systemd', '/unified']
+    .map(hierarchy => `/sys/fs/cgroup${hierarchy}/${group}`)
+    .filter(path => existsSync(path))
+  if (folders.length === 0) return true
+  return (await runProgram(['find', ...folders, '-type', 'd', '-delete'])).exitCode === 0 || undefined
 }

@@ -7,6 +7,7 @@ import { findNode, hasNode } from '../../scripts/build/node-runtime.ts'
 import { buildGuest, isBuilt } from '../lab/machine/build.ts'
 import { isTemplateComplete, makeTemplate } from './bare-root.ts'
 import { downloadHabetsArping, habetsArping } from './habets-arping.ts'
+import { hasHostRoot, makeHostRoot } from './host-root.ts'
 import { downloadNpm, hasNpmDownloads } from './npm-downloads.ts'
 
 /** Something that the tests of the system and of the lab need, but that not every machine has. */
@@ -113,6 +114,7 @@ export const requirements = {
     packages: ['rpm', 'lintian', 'rpmlint', 'binutils', 'binutils-aarch64-linux-gnu'],
   },
   bareRoot: { met: isTemplateComplete, packages: ['mmdebstrap'], download: makeTemplate },
+  hostRoot: { met: hasHostRoot, packages: ['mmdebstrap', 'openssh-client'], download: makeHostRoot },
   npm: { met: hasNpmDownloads, packages: ['git'], download: downloadNpm },
   lab: {
     met: () => isBuilt() && ['gcc', 'cc', 'tcc'].some(name => findProgram(name) !== undefined),

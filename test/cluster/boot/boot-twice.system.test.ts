@@ -1,15 +1,12 @@
-import { execFileSync } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
-import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { HeardBoot } from '../../../lib/cluster/boot/read.ts'
 import { makePermanent } from '../../../lib/cluster/predict/reboot/actions.ts'
 import { clean } from '../../../lib/core/text.ts'
-import { makeBareRoot } from '../../support/bare-root.ts'
-import type { BootedHost } from '../../support/booted-host.ts'
+import { type BootedHost, bootNeeds, Network } from '../../support/booted-host.ts'
 import { until } from '../../support/host.ts'
 import { need } from '../../support/need.ts'
-import { askAgent, boot, installAgent } from './booted.ts'
+import { askAgent } from './booted.ts'
 import { writeVipScript } from './vip-script.ts'
 import { helpers, ways } from './ways.ts'
 
@@ -41,7 +38,6 @@ vrrp_instance VI_1 {
 END
 systemctl -q enable web80 web81.socket
 systemctl -q disable keepalived
-systemctl -q mask systemd-logind e2scrub_reap
 echo net.ipv4.conf.all.arp_announce = 1 >>/etc/sysctl.conf
 sed -i 's/$/\r/' /etc/init.d/lvs_real
 echo /etc/init.d/lvs_real start >>/etc/rc.local
@@ -57,45 +53,30 @@ async function listLive(host: BootedHost): Promise<string[]> {
   const job: string = vipOf(ways.findIndex(({ title }) => title === 'cron'))
   await until(
     'the job of cron',
-    () => host.type(`ip address show to ${job} | grep inet`).catch(() => undefined),
+    () => host.shell(`ip address show to ${job} | grep inet`).catch(() => undefined),
     30,
   )
-  const shown: string = await host.type(String.raw`ip -4 -o address show dev lo | grep -o '192[0-9.]*'
-    ss -Hlnt | sed -E 's/.*:([0-9]+) .*/TCP \1/'
+  const shown: string = await host.shell(String.raw`ip -4 -o address show | grep -oP 'inet \K192[0-9.]*'
+    ss -Hlnt 'sport != 22' | sed -E 's/.*:([0-9]+) .*/TCP \1/'
     ! systemctl -q is-active keepalived || echo keepalived
     sysctl net.ipv4.conf.all.arp_ignore net.ipv4.conf.all.arp_announce | sed -nE 's/(ignore) = 1|(announce) = 2/\1\2/p'`)
   return shown.trim().split('\n').toSorted()
 }
 
-need(
-  'netns',
-  'nspawn',
-  'cgroups',
-  'bareRoot',
-  'binaries',
-)('a host with systemd, and an agent without root', () => {
+need(...bootNeeds)('a host with systemd, and an agent without root', () => {
   const stack = new AsyncDisposableStack()
-  let root = ''
   let host: BootedHost
   let afterBoot: string[]
   let answer: HeardBoot
 
   beforeAll(async () => {
-    const bare = stack.use(await makeBareRoot())
-    root = bare.path
-    await bare.install(
-      '--no-install-recommends',
-      ...'systemd-sysv dbus iproute2 procps keepalived busybox cron libatomic1'.split(' '),
-    )
-    installAgent(root)
-    writeFileSync(join(root, 'etc/init.d/lvs_real'), writeVipScript('192.0.2.10'), { mode: 0o755 })
+    host = await stack.use(new Network({ host: '192.0.2.2' })).boot('host')
+    writeFileSync(host.path('/etc/init.d/lvs_real'), writeVipScript('192.0.2.10'), { mode: 0o755 })
     const setups: string[] = ways.map(({ setup }, at) => `vip=${vipOf(at)} name=way${at}\n${setup}`)
-    expect(await bare.run('bash', '-ec', [helpers, ...setups, services].join('\n'))).toMatchObject({
-      exitCode: 0,
-    })
-    host = await boot(root, stack)
+    await host.shell([helpers, ...setups, services].join('\n'))
+    await host.reboot()
     afterBoot = await listLive(host)
-    await host.type(byHand)
+    await host.shell(byHand)
     answer = await askAgent(host, ...calls)
   }, 600_000)
   afterAll(() => stack.disposeAsync(), 120_000)
@@ -126,18 +107,15 @@ need(
   test('after the printed commands, the agent finds everything, and a second boot brings it', async () => {
     const open = answer.facts.filter(({ effect }) => effect !== 'restored')
     const commands = open.map(fact => makePermanent([fact], true)[0]?.command ?? 'ln -s bash /bin/ksh93')
-    await host.type([...new Set(commands)].map(clean).join('\n'), 120)
+    await host.shell([...new Set(commands)].map(clean).join('\n'), 120)
     const { facts } = await askAgent(host, ...calls)
     expect(facts.filter(({ effect }) => effect !== 'restored')).toEqual([])
-    // A host only changes a layer above its root. A direct copy would empty the files that both share.
-    await host.type('tar -C / -cf /root/changes.tar etc usr/local usr/bin/ksh93')
-    execFileSync('tar', ['-C', root, '-xf', host.path('/root/changes.tar')])
-    const second = await boot(root, stack)
+    await host.reboot()
     await until(
       'keepalived to start its service',
-      () => second.type('ss -Hlnt | grep :83').catch(() => undefined),
+      () => host.shell('ss -Hlnt | grep :83').catch(() => undefined),
       30,
     )
-    expect(await listLive(second)).toEqual(facts.map(({ name }) => name).toSorted())
+    expect(await listLive(host)).toEqual(facts.map(({ name }) => name).toSorted())
   }, 400_000)
 })

@@ -6,7 +6,7 @@ export const directors: readonly Director[] = ['d1', 'd2']
 
 /** How a pair differs from the usual one. There, d1 has the VIP, and keepalived tracks the process of the proxy. */
 export interface Design {
-  /** Debian's package and init script have this name too. */
+  /** Debian's package and unit have this name too. */
   readonly proxy: 'haproxy' | 'nginx'
   /** Default: `vip`. */
   readonly vip?: string
@@ -22,7 +22,7 @@ export interface Design {
   readonly isStartedByNotify?: true
   /** More lines for the site file. */
   readonly site?: string
-  /** The monitoring host logs in as a user without sudo, and not as root. */
+  /** The monitoring host logs in as a user who may read the journal, but may not use sudo. */
   readonly isUnprivileged?: true
 }
 
@@ -64,9 +64,9 @@ export function keepalivedConfig(design: Design, director: Director): string {
     ...(script === false ? [] : [`track_script {\n    chk_${proxy}\n  }`]),
     ...(isStartedByNotify
       ? [
-          `notify_master "/usr/sbin/service ${proxy} start"`,
-          `notify_backup "/usr/sbin/service ${proxy} stop"`,
-          `notify_stop "/usr/sbin/service ${proxy} stop"`,
+          `notify_master "/usr/bin/systemctl start ${proxy}"`,
+          `notify_backup "/usr/bin/systemctl stop ${proxy}"`,
+          `notify_stop "/usr/bin/systemctl stop ${proxy}"`,
         ]
       : []),
     ...(design.instance === undefined ? [] : [design.instance(director)]),

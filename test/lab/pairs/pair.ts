@@ -1,15 +1,14 @@
-import { readFileSync, writeFileSync } from 'node:fs'
+import { copyFileSync, readFileSync, writeFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import type { Run } from '../../support/binary.ts'
-import { type Host, hideLoad, until } from '../../support/host.ts'
-import { isBound, type Lan, makeLan } from '../../support/lan.ts'
+import { type BootedHost, bootNeeds, Network } from '../../support/booted-host.ts'
+import { allowLogins, useCheapKeyExchange } from '../../support/booted-ssh.ts'
+import { hideLoad, until } from '../../support/host.ts'
+import { type HostName, isBound, hosts as lan } from '../../support/lan.ts'
 import type { NeedName } from '../../support/requirements.ts'
-import { allowKey, makeRootKey, prepareForSsh, sshNeeds, startSshd, trustHost } from '../../support/sshd.ts'
-import { logOf } from '../../support/vrrp.ts'
 import {
-  addressOf,
   authority,
   backEndPorts,
   certificateFile,
@@ -28,36 +27,27 @@ import {
   vip,
 } from './configs.ts'
 
-export const pairNeeds: readonly NeedName[] = [
-  ...sshNeeds,
-  ...([
-    'keepalived',
-    'haproxy',
-    'nginx',
-    'macvlan',
-    'nft',
-    'iptables',
-    'pgrep',
-    'ping',
-    'arping',
-    'peers',
-  ] as const),
-]
+export const pairNeeds: readonly NeedName[] = [...bootNeeds, 'macvlan']
 
 export const program: string = resolve(
   process.env.LAB_PROGRAM ?? fileURLToPath(new URL('../../../dist/lvs-checks', import.meta.url)),
 )
 
 /** A test reaches this limit only if something is wrong, however busy the machine is. */
-const patience = 60
+const patience = 120
 
-/** Two directors with keepalived and a proxy. r1 has the back ends, m is client and monitoring host, and x is free. */
+type Hosts = Readonly<Record<Director | 'r1' | 'm', BootedHost>>
+
+/** Two directors with keepalived and a proxy. r1 has the back ends, and m is client and monitoring host. */
 export class Pair implements AsyncDisposable {
-  readonly hosts: Lan
+  /** A scene can boot the further host x in it. */
+  readonly network: Network<HostName>
+  readonly hosts: Hosts
   readonly design: Design
   readonly vip: string
 
-  private constructor(hosts: Lan, design: Design) {
+  private constructor(network: Network<HostName>, hosts: Hosts, design: Design) {
+    this.network = network
     this.hosts = hosts
     this.design = design
     this.vip = design.vip ?? vip
@@ -65,8 +55,15 @@ export class Pair implements AsyncDisposable {
 
   /** Returns when d1 serves the clients. `prepare` runs before keepalived and the proxies start. */
   static async start(design: Design, prepare?: (pair: Pair) => Promise<unknown>): Promise<Pair> {
-    const pair = new Pair(await makeLan(), design)
+    const network = new Network({ d1: lan.d1[4], d2: lan.d2[4], r1: lan.r1[4], m: lan.m[4], x: lan.x[4] })
     try {
+      const [d1, d2, r1, m] = await Promise.all([
+        network.boot('d1'),
+        network.boot('d2'),
+        network.boot('r1'),
+        network.boot('m'),
+      ])
+      const pair = new Pair(network, { d1, d2, r1, m }, design)
       await pair.install()
       await prepare?.(pair)
       if (!design.isStartedByNotify) await Promise.all(directors.map(each => pair.service(each, 'start')))
@@ -77,31 +74,33 @@ export class Pair implements AsyncDisposable {
       await pair.untilServed()
       return pair
     } catch (error) {
-      await pair[Symbol.asyncDispose]()
+      await network[Symbol.asyncDispose]()
       throw error
     }
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
-    await this.hosts[Symbol.asyncDispose]()
+    await this.network[Symbol.asyncDispose]()
   }
 
   /** Runs `lvs-checks status` on the monitoring host, with enough time for a busy machine. */
   askStatus(argv: readonly string[]): Promise<Run> {
-    const words = ['/usr/local/bin/lvs-checks', 'status', '--site', '/run/shop.yaml', '-t', '50', ...argv]
-    return this.hosts.m.run(words, { seconds: patience })
+    return this.hosts.m.run(['lvs-checks', 'status', '--site', '/run/shop.yaml', '-t', '50', ...argv])
   }
 
-  /** Calls the init script of the proxy. */
   async service(director: Director, verb: 'start' | 'stop' | 'restart' | 'reload'): Promise<void> {
-    await this.hosts[director].shell(`service ${this.design.proxy} ${verb} >/run/service.log 2>&1`)
+    await this.hosts[director].shell(`systemctl ${verb} ${this.design.proxy}`)
   }
 
-  /** Ends the proxy as a crash does. */
+  /** Ends the proxy as a crash does. Debian's unit would start HAProxy again, so this switches that off. */
   async killProxy(director: Director): Promise<void> {
     const { proxy } = this.design
-    // A master process may start a new worker before its own signal arrives.
-    await this.hosts[director].shell(`while pkill -9 -x ${proxy}; do sleep 0.1; done`)
+    const settings = `/run/systemd/system/${proxy}.service.d`
+    await this.hosts[director].shell(`if [ $(systemctl show --value -p Restart ${proxy}) != no ]; then
+        mkdir ${settings}; printf '[Service]\\nRestart=no\\n' >${settings}/crash.conf; systemctl daemon-reload
+      fi
+      systemctl kill --signal=KILL ${proxy}
+      until systemctl -q is-failed ${proxy}; do sleep 0.2; done`)
   }
 
   /** Changes the configuration of the proxy, without a reload. */
@@ -117,35 +116,28 @@ export class Pair implements AsyncDisposable {
     })
   }
 
-  /**
-   * The pair with nginx logs details, as on Red Hat, and the other does not, as on Debian.
-   * The higher priority prevents a failover that only the load of this machine would cause.
-   */
   async startKeepalived(director: Director): Promise<void> {
-    const option = this.design.proxy === 'nginx' ? '--log-detail' : ''
-    await this.runUntilLogged(director, `nice -n -20 keepalived ${option}`, /Startup complete/)
+    await this.runUntilLogged(director, 'systemctl start keepalived', /Startup complete/)
   }
 
   async stopKeepalived(director: Director): Promise<void> {
-    await this.hosts[director].shell(
-      'pid=$(cat /run/keepalived.pid); kill $pid; while [ -e /proc/$pid ]; do sleep 0.1; done',
-    )
+    await this.hosts[director].shell('systemctl stop keepalived')
   }
 
   async reloadKeepalived(director: Director): Promise<void> {
-    await this.runUntilLogged(director, 'kill -HUP $(cat /run/keepalived.pid)', /Reload complete/)
+    await this.runUntilLogged(director, 'systemctl reload keepalived', /Reload complete/)
   }
 
-  /** Runs a command, and waits for a new line in the log. */
+  /** Runs a command, and waits for a new line of keepalived in the journal. */
   async runUntilLogged(director: Director, command: string, line: RegExp): Promise<void> {
-    const start = logOf(this.hosts[director]).length
+    const { length } = await this.readLog(director)
     await this.hosts[director].shell(command)
-    await this.untilLogged(director, line, start)
+    await this.untilLogged(director, line, length)
   }
 
   async untilLogged(director: Director, line: RegExp, start = 0): Promise<void> {
-    const isLogged = () => line.test(logOf(this.hosts[director]).slice(start))
-    await waitFor(`${line} in the log of ${director}`, isLogged)
+    const isLogged = async () => line.test((await this.readLog(director)).slice(start))
+    await waitFor(`${line} in the journal of ${director}`, isLogged)
   }
 
   /** Waits until exactly these directors have the address. */
@@ -176,25 +168,31 @@ export class Pair implements AsyncDisposable {
     await Promise.all(([80, 443] as const).map(port => this.untilAnswer(address, port, /^HTTP OK/)))
   }
 
+  private readLog(director: Director): Promise<string> {
+    return this.hosts[director].shell('journalctl -q -o cat -t Keepalived -t Keepalived_vrrp')
+  }
+
   private async install(): Promise<void> {
     const { hosts, design } = this
     const certificate = makeCertificate(80)
-    await Promise.all([startBackEnds(hosts.r1), ...[hosts.m, hosts.d1, hosts.d2].map(installProgram)])
+    await Promise.all([startBackEnds(hosts.r1), ...[hosts.m, hosts.d1, hosts.d2].map(prepareForChecks)])
     writeFileSync(hosts.m.path('/run/shop.yaml'), siteFile(design))
-    const key = await makeRootKey(hosts.m)
+    useCheapKeyExchange(hosts.m)
+    await allowLogins(hosts.m, [hosts.d1, hosts.d2], loginOf(design))
     await Promise.all(
       directors.map(async director => {
         const host = hosts[director]
-        await host.shell(`mkdir -p /var/log/nginx /etc/ssl/private
-          sysctl -qw net.ipv4.ip_nonlocal_bind=${design.bindsVip ? 1 : 0}`)
+        await host.shell(`echo net.ipv4.ip_nonlocal_bind=${design.bindsVip ? 1 : 0} >>/etc/sysctl.conf
+          sysctl -qp`)
+        // The pair with nginx logs details, as on Red Hat, and the other does not, as on Debian.
+        if (design.proxy === 'nginx') writeFileSync(host.path('/etc/default/keepalived'), 'DAEMON_ARGS=-D\n')
         writeFileSync(host.path(keepalivedFile), keepalivedConfig(design, director))
         writeFileSync(host.path(proxyFile(design)), proxyConfig(design))
         writeFileSync(host.path(certificateFile), certificate)
-        await allowKey(host, loginOf(design), key)
-        await startSshd(host)
+        if (!design.isStartedByNotify) await enable(host, design.proxy)
+        if (design.isUnprivileged) await host.shell(`usermod -aG adm ${loginOf(design)}`)
       }),
     )
-    for (const director of directors) await trustHost(hosts.m, hosts[director], addressOf(director))
   }
 }
 
@@ -204,17 +202,22 @@ async function waitFor(what: string, isTrue: () => Promise<boolean> | boolean): 
   await until(what, ask, patience)
 }
 
-async function installProgram(host: Host): Promise<void> {
-  await prepareForSsh(host)
+async function prepareForChecks(host: BootedHost): Promise<void> {
   await hideLoad(host)
-  await host.shell(`for name in lvs-checks check_lvs_cluster; do ln -sf '${program}' /usr/local/bin/$name; done
-    mkdir -p /etc/ssl/certs`)
+  if (process.env.LAB_PROGRAM !== undefined)
+    copyFileSync(program, host.path('/usr/lib/nagios/plugins/lvs-checks'))
   writeFileSync(host.path('/etc/ssl/certs/ca-certificates.crt'), authority.cert)
 }
 
-/** Behind a proxy, a server does not have the VIP. */
-async function startBackEnds(host: Host): Promise<void> {
-  await host.shell(`ip address flush dev lo scope global
-    mkdir /run/www; echo '${shopText}' >/run/www/index.html; echo ok >/run/www/health
-    for port in ${backEndPorts.join(' ')}; do busybox httpd -p $port -h /run/www; done`)
+async function startBackEnds(host: BootedHost): Promise<void> {
+  const listen: string = backEndPorts.map(port => `listen ${port};`).join(' ')
+  writeFileSync(host.path('/etc/nginx/sites-available/default'), `server { ${listen} root /var/www/html; }\n`)
+  await host.shell(`echo '${shopText}' >/var/www/html/index.html; echo ok >/var/www/html/health
+    systemctl start nginx`)
+  await enable(host, 'nginx')
+}
+
+/** `systemctl enable` makes the same link, but also reloads systemd three times for the init script. */
+async function enable(host: BootedHost, unit: string): Promise<void> {
+  await host.shell(`ln -s /lib/systemd/system/${unit}.service /etc/systemd/system/multi-user.target.wants`)
 }

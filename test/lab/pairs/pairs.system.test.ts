@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { Turns } from '../../../lib/probe/turns.ts'
 import { need } from '../../support/need.ts'
 import { pairNeeds } from './pair.ts'
 import { chooseScenes } from './report.ts'
@@ -20,9 +21,12 @@ const played: readonly string[] = [
 /** The first line does not name these faults. They must still alarm, without a false statement. */
 const notNamed: readonly string[] = []
 
+/** More pairs at once would only slow down each other, and the other tests. */
+const turns = new Turns(3)
+
 need(...pairNeeds)('status in a pair with a proxy', async () => {
-  test.concurrent.for(await chooseScenes(played))('$name', { timeout: 240_000 }, async scene => {
-    const { score, falseStatements, output } = await playScene(scene)
+  test.concurrent.for(await chooseScenes(played))('$name', { timeout: 900_000 }, async scene => {
+    const { score, falseStatements, output } = await turns.run(() => playScene(scene))
     const named = notNamed.includes(scene.name) ? ['noticed', 'named later'] : ['named']
     expect(scene.cause === undefined ? ['quiet'] : named, output).toContain(score)
     expect(falseStatements, output).toEqual([])

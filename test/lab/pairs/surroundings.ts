@@ -46,9 +46,10 @@ export const routedVip = '203.0.113.10'
  * The script /etc/keepalived/assign-vip.sh does that, with the token in /etc/keepalived/token.
  */
 export async function startCloud(pair: Pair): Promise<void> {
-  const { x, m } = pair.hosts
+  const { m } = pair.hosts
+  const x = await pair.network.boot('x', { isStock: true })
   await x.shell(`sysctl -qw net.ipv4.ip_forward=1 net.ipv4.conf.all.send_redirects=0 net.ipv4.conf.eth0.send_redirects=0
-    mkdir -p /run/api/cgi-bin; busybox httpd -p 0.0.0.0:80 -h /run/api`)
+    mkdir -p /run/api/cgi-bin; systemd-run -q -p Type=forking busybox httpd -p 0.0.0.0:80 -h /run/api`)
   const api = `#!/bin/sh
 [ "$QUERY_STRING" = valid ] || { printf 'Status: 403 Forbidden\\r\\n\\r\\n'; exit; }
 ip route replace ${routedVip} via "$REMOTE_ADDR"
@@ -65,27 +66,33 @@ printf 'Content-Type: text/plain\\r\\n\\r\\nassigned\\n'
 }
 
 export async function expectRouteTo(pair: Pair, director: Director): Promise<void> {
-  await pair.hosts.x.shell(`ip route show ${routedVip} | grep -w 'via ${addressOf(director)}'`)
+  await pair.network.find('x').shell(`ip route show ${routedVip} | grep -w 'via ${addressOf(director)}'`)
 }
 
-/** Moves the past of both directors back: the lines of their logs, the times of their files, and the start of their processes. */
+/**
+ * Moves the past of both directors back: their journals, the times of their files, and the start of their processes.
+ * The clock of a container cannot be set.
+ */
 export async function passMinutes(pair: Pair, minutes: number): Promise<void> {
   const seconds = minutes * 60
-  const shift = (time: string): string => {
-    const then = new Date(Date.parse(`${time} ${new Date().getFullYear()}`) - seconds * 1000)
-    const [, month, day, , clock] = then.toString().split(' ')
-    return `${month} ${`${Number(day)}`.padStart(2)} ${clock}`
-  }
+  const shift = (_: string, field: string, time: string): string => `${field}=${Number(time) - seconds * 1e6}`
+  const countUptime = `while IFS=. read -r up rest </run/proc/uptime; do
+      echo "$((up + ${seconds})).$rest" 1<>/run/uptime; sleep 0.3
+    done`
   for (const director of directors) {
     const host = pair.hosts[director]
-    const log = host.path('/var/log/messages')
-    writeFileSync(log, readFileSync(log, 'utf8').replace(/^\w{3} [ \d]\d \d\d:\d\d:\d\d/gm, shift))
-    await host.shell(`for file in /etc/keepalived/* /run/*.pid /var/log/messages; do
-        touch -d @$(($(stat -c %Y $file) - ${seconds})) $file
-      done
+    await host.shell('journalctl --relinquish-var; journalctl -D /var/log/journal -o export >/run/lines')
+    const lines: string = readFileSync(host.path('/run/lines'), 'latin1')
+    const times = /^(__REALTIME_TIMESTAMP|_SOURCE_REALTIME_TIMESTAMP)=(\d+)$/gm
+    writeFileSync(host.path('/run/lines'), lines.replace(times, shift), 'latin1')
+    writeFileSync(host.path('/run/count-uptime'), countUptime)
+    await host.shell(`cd /var/log/journal/$(cat /etc/machine-id); rm *.journal
+      /lib/systemd/systemd-journal-remote -o past.journal /run/lines
+      journalctl --flush
+      for file in /etc/keepalived/* /run/*.pid; do touch -d @$(($(stat -c %Y $file) - ${seconds})) $file; done
       mkdir /run/proc; mount -t proc proc /run/proc
-      tick() { read -r up idle </run/proc/uptime; echo "$((\${up%.*} + ${seconds})).\${up#*.} $idle" 1<>/run/uptime; }
-      tick; mount --bind /run/uptime /proc/uptime
-      while sleep 0.3; do tick; done >/dev/null 2>&1 &`)
+      systemd-run -q sh /run/count-uptime
+      until [ -s /run/uptime ]; do sleep 0.1; done
+      mount --bind /run/uptime /proc/uptime`)
   }
 }

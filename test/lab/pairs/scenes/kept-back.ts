@@ -22,7 +22,7 @@ export const scenes: readonly Scene[] = [
       for (const director of ['d2', 'd1'] as const) {
         pair.editProxy(director, 'default_backend web', 'default_backend www')
         await pair.service(director, 'stop')
-        await pair.hosts[director].shell('! service haproxy start')
+        await pair.hosts[director].shell('! systemctl start haproxy')
         await pair.untilLogged(director, /Changing effective priority/)
       }
       await pair.untilHeldBy(['d1'])
@@ -87,7 +87,8 @@ export const scenes: readonly Scene[] = [
     async play(pair) {
       await pair.service('d2', 'stop')
       await pair.hosts.d2.shell(`sysctl -qw net.ipv4.ip_nonlocal_bind=0
-        service haproxy start 2>&1 | grep 'Cannot assign requested address'`)
+        systemctl start haproxy || true
+        until journalctl -u haproxy | grep 'Cannot assign requested address'; do sleep 0.2; done`)
       await pair.untilLogged('d2', /Changing effective priority/)
     },
     cause: { host: 'd2', words: [new RegExp(`nonlocal_bind|${nothingListens.source}`, 'i')] },

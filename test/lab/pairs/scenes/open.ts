@@ -88,7 +88,7 @@ export const scenes: readonly Scene[] = [
     async play(pair) {
       pair.editProxy('d1', ':808', ':908')
       await pair.service('d1', 'reload')
-      await pair.hosts.d1.shell('while [ "$(pgrep -cx haproxy)" -gt 1 ]; do sleep 0.1; done')
+      await pair.hosts.d1.shell('while [ "$(pgrep -cx haproxy)" -gt 2 ]; do sleep 0.1; done')
       await pair.untilAnswer(pair.vip, 80, / 503 /)
       await pair.untilServed(addressOf('d2'))
     },
@@ -331,7 +331,7 @@ export const scenes: readonly Scene[] = [
       script: 'script "/usr/bin/busybox wget -q -O /dev/null http://127.0.0.1/health"\n  interval 2',
     },
     async play(pair) {
-      await pair.hosts.r1.shell('rm /run/www/health')
+      await pair.hosts.r1.shell('rm /var/www/html/health')
       for (const director of directors) await pair.untilLogged(director, /Entering FAULT STATE/)
       await pair.untilHeldBy([])
       await pair.untilServed(addressOf('d1'))

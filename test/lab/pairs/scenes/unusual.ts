@@ -76,7 +76,7 @@ vrrp_sync_group ALL {
         pair.writeScript(
           director,
           'notify.sh',
-          'if [ "$3" = MASTER ]; then service nginx start; else service nginx stop; fi',
+          'if [ "$3" = MASTER ]; then systemctl start nginx; else systemctl stop nginx; fi',
         )
     },
     play: pair => pair.untilAnswer(addressOf('d2'), 80, /refused/),

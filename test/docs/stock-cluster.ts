@@ -1,0 +1,103 @@
+import { copyFileSync, writeFileSync } from 'node:fs'
+import { basename } from 'node:path'
+import { type BootedHost, Network } from '../support/booted-host.ts'
+import { allowLogins, useCheapKeyExchange } from '../support/booted-ssh.ts'
+import { until } from '../support/host.ts'
+import { makeHostPackage } from '../support/host-package.ts'
+
+/**
+ * Three directors with keepalived and HAProxy in front of nginx, and a monitoring host. Nothing of ours is installed.
+ * root of the monitoring host has our package in its home, and may use ssh on the directors.
+ */
+export interface StockCluster extends AsyncDisposable {
+  readonly monitor: BootedHost
+  readonly directors: readonly BootedHost[]
+  /** Reboots all hosts at the same time, as after a power failure, but cleanly. Returns when the VIP answers. */
+  reboot(): Promise<void>
+}
+
+const addresses = { monitor: '192.0.2.1', lvs1: '192.0.2.2', lvs2: '192.0.2.3', lvs3: '192.0.2.4' } as const
+
+export async function makeStockCluster(): Promise<StockCluster> {
+  await using stack = new AsyncDisposableStack()
+  const network = stack.use(new Network(addresses))
+  const boot = (name: keyof typeof addresses) => network.boot(name, { isStock: true })
+  const [{ deb }, monitor, ...directors] = await Promise.all([
+    makeHostPackage(),
+    boot('monitor'),
+    boot('lvs1'),
+    boot('lvs2'),
+    boot('lvs3'),
+  ])
+  copyFileSync(deb, monitor.path(`/root/${basename(deb)}`))
+  useCheapKeyExchange(monitor)
+  await allowLogins(monitor, directors)
+  for (const [index, host] of directors.entries()) {
+    writeFileSync(host.path('/etc/haproxy/haproxy.cfg'), balancer)
+    writeFileSync(host.path('/etc/nginx/sites-available/default'), site)
+    await host.shell(serve(host.name, 150 - 40 * index))
+  }
+  const untilServed = async () => {
+    const ask = () => monitor.shell('busybox wget -qO- http://192.0.2.10/').catch(() => undefined)
+    await until('the site to answer on its VIP', ask, 120)
+  }
+  await untilServed()
+  const all = stack.move()
+  return {
+    monitor,
+    directors,
+    reboot: async () => {
+      await Promise.all([monitor, ...directors].map(host => host.reboot()))
+      await untilServed()
+    },
+    [Symbol.asyncDispose]: () => all.disposeAsync(),
+  }
+}
+
+const site = `server {
+  listen 127.0.0.1:8080;
+  return 200 "well\\n";
+}
+`
+
+const balancer = `defaults
+  mode http
+  timeout connect 1s
+  timeout client 5s
+  timeout server 5s
+listen shop
+  bind :80
+  server site 127.0.0.1:8080 check inter 1s
+`
+
+/** Starts nginx, HAProxy and keepalived. Only root may read its files, and the instance is in a folder. */
+const serve = (name: string, priority: number) => `umask 077
+mkdir /etc/keepalived/conf.d
+cat >/etc/keepalived/keepalived.conf <<'END'
+global_defs {
+    router_id ${name}
+    enable_script_security
+    script_user nobody
+}
+vrrp_script haproxy {
+    script "/usr/bin/pgrep haproxy"
+    interval 10
+}
+include conf.d/*.conf
+END
+cat >/etc/keepalived/conf.d/shop.conf <<'END'
+vrrp_instance VI_SHOP {
+    state BACKUP
+    interface eth0
+    virtual_router_id 51
+    priority ${priority}
+    virtual_ipaddress {
+        192.0.2.10/24
+    }
+    track_script {
+        haproxy
+    }
+}
+END
+SYSTEMCTL_SKIP_SYSV=1 systemctl enable -q --no-reload nginx haproxy
+systemctl start nginx haproxy keepalived`

@@ -1,0 +1,88 @@
+/** The files that all booted hosts share: a Debian server, as its packages install it. */
+import { execFile } from 'node:child_process'
+import { existsSync, globSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { promisify } from 'node:util'
+import { buildFolder } from '../lab/machine/build.ts'
+import { ourRelations } from './bare-downloads.ts'
+import { copyTemplate, enterRoot, isTemplateComplete, makeTemplate, runApt } from './bare-root.ts'
+
+export const hostRoot: string = join(buildFolder, 'host-root')
+/** Contains the `recipe` of the root that exists. */
+export const hostRootStamp: string = `${hostRoot}.recipe`
+
+/** As on a new Debian 12, the journal is the only log. */
+const installed: readonly string[] = [
+  ...['systemd-sysv', 'dbus', 'libpam-systemd', 'openssh-server', 'sudo', 'cron', 'ifupdown', 'netbase'],
+  ...[
+    'iproute2',
+    'procps',
+    'nftables',
+    'iptables',
+    'ca-certificates',
+    'keepalived',
+    'ipvsadm',
+    'haproxy',
+    'nginx',
+  ],
+  // The tests need these: a client, check_http as a second opinion, and a program that writes old journals.
+  ...['busybox', 'monitoring-plugins-basic', 'systemd-journal-remote'],
+  ...ourRelations,
+]
+
+/** The packages of Debian in each command of docs/setup.md. The hosts can install them without a network. */
+const downloaded: readonly string[] = [
+  ...readFileSync(new URL('../../docs/setup.md', import.meta.url), 'utf8').matchAll(
+    /apt install -y (.+?)['\n]/g,
+  ),
+].flatMap(([, names = '']) => names.split(' ').filter(name => /^[a-z0-9][a-z0-9+.-]+$/.test(name)))
+
+/**
+ * Each test starts the proxy that it needs. Each host gets its own name, id and key.
+ * The last two commands do the work of a first boot and of a first call of apt, which each host would repeat.
+ */
+const finish = `systemctl disable -q haproxy nginx
+rm -f /usr/sbin/policy-rc.d /etc/hostname /etc/ssh/ssh_host_* /var/lib/dbus/machine-id
+: >/etc/resolv.conf
+# Without the higher priority, the load of this machine could cause a failover.
+mkdir /etc/systemd/system/keepalived.service.d
+printf '[Service]\\nNice=-20\\n' >/etc/systemd/system/keepalived.service.d/priority.conf
+touch /etc/.updated /var/.updated
+apt-cache gencaches`
+
+const recipe: string = JSON.stringify({ installed, downloaded, finish })
+
+export function hasHostRoot(): boolean {
+  return existsSync(hostRootStamp) && readFileSync(hostRootStamp, 'utf8') === recipe
+}
+
+export async function makeHostRoot(): Promise<void> {
+  const isBareNew: boolean = !isTemplateComplete()
+  if (isBareNew) await makeTemplate()
+  const partial: string = `${hostRoot}.new`
+  rmSync(partial, { recursive: true, force: true })
+  await copyTemplate(partial)
+  // Without this file, a package could start its daemon on this machine.
+  writeFileSync(join(partial, 'usr/sbin/policy-rc.d'), '#!/bin/sh\nexit 101\n', { mode: 0o755 })
+  // Old lists name packages that Debian has replaced.
+  if (!isBareNew) await runApt(partial, 'update')
+  await runApt(partial, 'satisfy', '--no-install-recommends', installed.join(', '))
+  // One call for each, because apt chooses among alternatives for each call.
+  for (const name of downloaded) await runApt(partial, 'install', '--download-only', name)
+  shortenLists(partial)
+  const [command = '', ...argv] = [...enterRoot(partial), 'sh', '-ec', finish]
+  await promisify(execFile)(command, argv)
+  for (const each of [hostRootStamp, hostRoot]) rmSync(each, { recursive: true, force: true })
+  renameSync(partial, hostRoot)
+  writeFileSync(hostRootStamp, recipe)
+}
+
+/** Each call of apt reads the lists of all packages of Debian, for seconds. It can only install those that are downloaded. */
+function shortenLists(root: string): void {
+  const names = new Set(readdirSync(join(root, 'var/cache/apt/archives')).map(file => file.split('_', 1)[0]))
+  for (const path of globSync(join(root, 'var/lib/apt/lists/*_{Packages,Translation-*}'))) {
+    const entries: string[] = readFileSync(path, 'latin1').split('\n\n')
+    const kept: string[] = entries.filter(entry => names.has(/^Package: (\S+)/.exec(entry)?.[1]))
+    writeFileSync(path, kept.map(entry => `${entry}\n\n`).join(''), 'latin1')
+  }
+}
