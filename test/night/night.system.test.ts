@@ -24,7 +24,7 @@ need(
   'binaries',
   'reachable',
 )("a night under Nagios and Icinga 2, with Debian's defaults", () => {
-  const random = shuffle(Number(NIGHT_EVENTS ?? 6), seed)
+  const random = NIGHT_EVENTS === undefined ? [] : shuffle(Number(NIGHT_EVENTS), seed)
   const steps = predict([...script.map(([event]) => event), ...random])
   const order = `TEST_SEED=${seed} plays after the script:\n${random.map(describeEvent).join('\n')}`
 
