@@ -55,7 +55,7 @@ export async function expectStates(
 ): Promise<void> {
   const forced = new Map<string, { readonly at: number; readonly lastCheck: number }>()
   const stateOf = (each?: Checked): number =>
-    each?.hasBeenChecked === true && each.lastCheck * 1000 > since.getTime() ? each.state : -1
+    each?.hasBeenChecked === true && each.lastCheck >= Math.floor(since.getTime() / 1000) ? each.state : -1
   for (const end = Date.now() + 300_000; ; await sleep(250)) {
     const all = readServices(monitor, system)
     const wrong: string[] = Object.keys(expected).filter(name => stateOf(all.get(name)) !== expected[name])

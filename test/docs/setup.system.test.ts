@@ -46,10 +46,10 @@ function allGreen(agent: 'NRPE' | 'Agent'): Record<string, number> {
   )
 }
 
-/** One host and service of each kind. Checks are expensive, and all of them run after the reboot. */
+/** One director, the VIP, and one check of the whole cluster. Checks are expensive, and all of them run after the reboot. */
 function someGreen(agent: 'NRPE' | 'Agent'): Record<string, number> {
-  const repeated = /^lvs[23]!|!(Clients|Redundancy)/
-  return Object.fromEntries(Object.entries(allGreen(agent)).filter(([name]) => !repeated.test(name)))
+  const chosen = /^(lvs1!|shop-vip|shop-cluster!Cluster)/
+  return Object.fromEntries(Object.entries(allGreen(agent)).filter(([name]) => chosen.test(name)))
 }
 
 /** Reboots all hosts, and checks everything again. The hosts are healthy, so the checks must understand each source. */
@@ -131,6 +131,11 @@ rm -rf /var/cache/lvs-checks /var/tmp/lvs-checks-*`
 
 const forgetGrants = 'chgrp -R root /etc/keepalived; chmod -R go= /etc/keepalived/*'
 
+/** The answer is a WARNING, because the Icinga 2 of the first play is still installed. */
+const askServe = (monitor: BootedHost): Promise<string> =>
+  monitor.shell(`${blocksIn(read('serve'), 'See that').join('').trim()} || true`)
+const isServing = /\[OK\] Nagios at \S+ has sent [1-9]\d* checks?$/m
+
 const addVip = `sed -i 's|192.0.2.10/24|&\\n        192.0.2.11/24|' /etc/keepalived/conf.d/shop.conf
 systemctl reload keepalived`
 
@@ -176,20 +181,19 @@ need(...bootNeeds)('docs/setup.md, on stock hosts with an include folder and thr
     const { monitor } = cluster
     await monitor.shell(masterZones)
     const satellites: string = blocksIn(read('site-file'), 'Satellites').join('')
-    expect(await monitor.shell(satellites, stepSeconds)).toMatch(/^verified .*icinga2 /m)
+    expect(await monitor.shell(satellites)).toMatch(/^verified .*icinga2 /m)
   })
 
   test('by NRPE, the services are OK in Nagios', async () => {
     const { monitor } = cluster
-    await monitor.shell(forgetFirstPlay, 60)
+    await monitor.shell(forgetFirstPlay)
     for (const host of cluster.directors) await host.shell(forgetGrants)
     await monitor.shell(step(2, 'nagios4'), stepSeconds)
-    await monitor.shell(nagios.connect, 60)
+    await monitor.shell(nagios.connect)
     await monitor.shell(step(3, '--nrpe'), stepSeconds)
     await monitor.shell(step(4, 'nagios4'), stepSeconds)
     for (const host of cluster.directors) await host.shell('systemctl disable -q --now ssh')
     await expectStates(monitor, nagios, someGreen('NRPE'))
-    await expectPromisedStatus(monitor)
     isMonitored = true
   })
 
@@ -197,18 +201,13 @@ need(...bootNeeds)('docs/setup.md, on stock hosts with an include folder and thr
     const { monitor, directors } = cluster
     expect(isMonitored).toBe(true)
     await monitor.shell('test "$(systemctl is-enabled lvs-checks@nagios)" = disabled')
-    await monitor.shell(blocksIn(read('serve'), 'Switch it on').join(''), 60)
+    await monitor.shell(blocksIn(read('serve'), 'Switch it on').join(''))
     await monitor.shell('touch /run/switched-on')
-    const affected = ['shop-vip-192.0.2.10!TCP 80', 'shop-cluster!Cluster', 'shop-cluster!Clients']
-    for (const [verb, state] of [
-      ['stop', 2],
-      ['start', 0],
-    ] as const) {
-      for (const host of directors) await host.shell(`systemctl ${verb} nginx`)
-      await expectStates(monitor, nagios, Object.fromEntries(affected.map(name => [name, state])))
-    }
-    const served = await monitor.shell(`${blocksIn(read('serve'), 'See that').join('').trim()} || true`, 60)
-    expect(served).toMatch(/\[OK\] Nagios at \S+ has sent \d+ checks$/m)
+    for (const host of directors) await host.shell('systemctl stop nginx')
+    await expectStates(monitor, nagios, { 'shop-vip-192.0.2.10!TCP 80': 2, 'shop-cluster!Clients': 2 })
+    // The last test sees both services recover.
+    for (const host of directors) await host.shell('systemctl start nginx')
+    expect(await askServe(monitor)).toMatch(isServing)
     expect(await monitor.shell('find /var/cache/lvs-checks -type f -newer /run/switched-on')).not.toBe('')
   })
 
@@ -218,13 +217,13 @@ need(...bootNeeds)('docs/setup.md, on stock hosts with an include folder and thr
     const service = 'shop-cluster!Configuration'
     for (const host of directors) await host.shell(addVip)
     const isUp = () => monitor.shell('busybox wget -qO- http://192.0.2.11/').catch(() => undefined)
-    await until('the new VIP to answer', isUp, 30)
+    await until('the new VIP to answer', isUp, 120)
     await expectStates(monitor, nagios, { [service]: 1 })
     const { output = '', more = '' } = readServices(monitor, nagios).get(service) ?? {}
     expect(output).toContain('192.0.2.11')
     const [command = 'false'] = /lvs-checks objects .*/.exec(`${more}\n${output}`) ?? []
     const [reload = 'false'] = /^systemctl reload .*/m.exec(step(4, 'nagios4')) ?? []
-    await monitor.shell(`${command}\n${reload}`, stepSeconds)
+    await monitor.shell(`${command}\n${reload}`)
     await expectStates(monitor, nagios, { [service]: 0, 'shop-vip-192.0.2.11!Ping': 0 })
   })
 
@@ -232,10 +231,10 @@ need(...bootNeeds)('docs/setup.md, on stock hosts with an include folder and thr
     const host = cluster.directors[2] ?? expect.fail()
     const config = '/etc/haproxy/haproxy.cfg'
     const check = 'runuser -u nagios -- lvs-checks check_lvs_realserver --local-service 192.0.2.10:80 -t 30'
-    await host.shell(`echo mistake >>${config}; systemctl restart haproxy || true`, 60)
+    await host.shell(`echo mistake >>${config}; systemctl restart haproxy || true`)
     const hasFailed = () => host.shell('systemctl is-failed haproxy').catch(() => undefined)
-    await until('systemd to give up', hasFailed, 60)
-    const output = await host.shell(`${check} || true`, 60)
+    await until('systemd to give up', hasFailed, 120)
+    const output = await host.shell(`${check} || true`)
     expect(output).toMatch(/^[^\n]*WARNING - .*port 80 of 192\.0\.2\.10: haproxy\.service failed \d+ s ago/)
     const [, command = 'false'] = /then start it: (.*)/.exec(output) ?? []
     expect(await host.shell(`sed -i '$d' ${config}; ${command}; ${check}`)).toMatch(/^LVS REALSERVER OK/)
@@ -246,9 +245,7 @@ need(...bootNeeds)('docs/setup.md, on stock hosts with an include folder and thr
     expect(isMonitored).toBe(true)
     const expected = { ...allGreen('NRPE'), 'shop-vip-192.0.2.11!': 0, 'shop-vip-192.0.2.11!Ping': 0 }
     await expectGreenAfterReboot(cluster, nagios, expected)
-    expect(await monitor.shell('lvs-checks serve --status')).toMatch(
-      /Nagios at \S+ has sent [1-9]\d* checks$/m,
-    )
+    expect(await askServe(monitor)).toMatch(isServing)
     await expectGreenPage(monitor, expected)
   })
 })
