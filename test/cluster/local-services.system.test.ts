@@ -29,6 +29,7 @@ const install = (name: string): string => `dpkg --install /var/cache/apt/archive
 need(...pairNeeds)('HAProxy on the directors, by NRPE and without a site file', () => {
   const stack = new AsyncDisposableStack()
   let pair: Pair
+  let withoutNrpe: string
   const ask = async (host: keyof Pair['hosts'] & ('m' | Director), ...words: string[]): Promise<string> =>
     (await pair.hosts[host].run(['lvs-checks', 'status', '-t', '55', ...words])).stdout
   const askByNrpe = (): Promise<string> => ask('m', '--site', '/run/nrpe.yaml')
@@ -39,6 +40,7 @@ need(...pairNeeds)('HAProxy on the directors, by NRPE and without a site file', 
 
   beforeAll(async () => {
     pair = stack.use(await Pair.start({ proxy: 'haproxy', script: false }))
+    withoutNrpe = await ask('d2')
     writeFileSync(pair.hosts.m.path('/run/nrpe.yaml'), site)
     const sources = directors.map(name =>
       sourceOf(readFileSync(pair.hosts[name].path(keepalivedFile), 'utf8'), {
@@ -69,7 +71,9 @@ need(...pairNeeds)('HAProxy on the directors, by NRPE and without a site file', 
     ])
     expect(whole).toMatch(/^shop is OK: d1 holds 1 VIP, and 1 service runs\n/)
     expect(bare).toMatch(/^lvs is OK: .*, but no service was checked\n[\s\S]*"192.0.2.10:80"/)
-    expect(own).toMatch(/^d2 is OK: it is BACKUP, but no service was checked\n[\s\S]*--local-service/)
+    // The commands of NRPE name the service.
+    expect(own).toMatch(/^d2 is OK: it is BACKUP, and 192.0.2.10:80 is open, but no request was sent\n/)
+    expect(withoutNrpe).toMatch(/^d2 is OK: it is BACKUP, but no service was checked\n[\s\S]*--local-service/)
   }, 300_000)
 
   test('a proxy that demands the PROXY protocol raises no alarm if the site file names it', async () => {
