@@ -4,6 +4,8 @@ import { type Failure, type FailureKind, failure } from './outcome.ts'
 const reasons: Readonly<Record<string, readonly [FailureKind, string]>> = {
   ENOENT: ['missing', 'no such file'],
   ENOTDIR: ['missing', 'no such file'],
+  // A process has ended while its file in /proc was open.
+  ESRCH: ['missing', 'no such process'],
   EACCES: ['denied', 'permission denied'],
   EPERM: ['denied', 'permission denied'],
   EROFS: ['malformed', 'the file system is read-only'],

@@ -1,26 +1,42 @@
-import { opendirSync } from 'node:fs'
+import { type Dir, opendirSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { look } from '../../core/action.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { quote } from '../../core/text.ts'
 import { failure, type Outcome, success } from '../outcome.ts'
-import { explainSystemError } from '../system-error.ts'
+import { codeOf, explainSystemError } from '../system-error.ts'
 import { reach } from './process-root.ts'
 
 /** The sorted names in a folder. More than `limit` names are a failure: a folder is read completely or not at all. */
 export function listFolder(path: string, limit: number): Outcome<readonly string[]> {
   const names: string[] = []
   try {
-    using folder = opendirSync(reach(path))
-    for (let entry = folder.readSync(); entry !== null; entry = folder.readSync()) {
+    using folder = opendirSync(reach(path), { bufferSize: 1 })
+    for (let name = readName(folder); name !== undefined; name = readName(folder)) {
       if (names.length === limit)
         return failure('malformed', `the folder ${quote(path)} contains more than ${limit} names`)
-      names.push(entry.name)
+      names.push(name)
     }
     return success(names.toSorted())
   } catch (error) {
     const hint = [look('Check the permissions', `ls -ld ${quoteWord(path)}`)]
     return explainSystemError(`cannot read the folder ${quote(path)}`, error, () => hint)
+  }
+}
+
+/**
+ * If the kernel gives no type for a name, as for a process that is ending, Node.js asks lstat(). If that fails, it throws
+ * and drops the rest of its buffer. So the buffer has only one name.
+ */
+function readName(folder: Dir): string | undefined {
+  for (;;) {
+    try {
+      return folder.readSync()?.name
+    } catch (error) {
+      const isGone =
+        (error as NodeJS.ErrnoException).syscall === 'lstat' && /^(?:ENOENT|ESRCH)$/.test(codeOf(error))
+      if (!isGone) throw error
+    }
   }
 }
 

@@ -44,6 +44,8 @@ const ofServices = /^\/(?:run|proc|sys|dev|tmp|var\/tmp|home|root|etc\/netns)(?:
 
 /** Whether a process has another root folder than the check, or at least other files in some folder. */
 export function compareMounts(own: readonly Mount[], ofCheck: readonly Mount[]): 'root' | 'some' | 'same' {
+  // A process that is ending has no mounts.
+  if (own.length === 0) return 'same'
   const [root, ourRoot] = [findMount('/', own), findMount('/', ofCheck)]
   if (root?.device !== ourRoot?.device || root?.folder !== ourRoot?.folder) return 'root'
   const keyOf = ({ device, folder, place }: Mount) => `${device} ${folder} ${place}`

@@ -5,7 +5,7 @@ import { childrenOf, readAllCandidates, readFamily } from './keepalived-family.t
 import { explainUnknown, type KeepalivedRequest, type Relation, relate } from './keepalived-owner.ts'
 import { listPidFiles, readPid } from './keepalived-pid-files.ts'
 import { describeKeepalived, findNamedProcess, type Keepalived } from './keepalived-process.ts'
-import { explainHiding } from './processes.ts'
+import { explainHiding, isRunning } from './processes.ts'
 
 type Asking = Pick<Probes, 'readFile' | 'listFolder' | 'describeFile'>
 
@@ -118,10 +118,12 @@ async function listKeepaliveds(request: KeepalivedRequest, probes: Asking): Prom
     parents.map(async parent => {
       const children = childrenOf(parent.process.pid, all.value)
       const each = await describeKeepalived({ ...parent, children }, '/proc', probes)
-      return { each, relation: await relate(each, request, probes) }
+      const relation = await relate(each, request, probes)
+      // A process that has ended meanwhile has left wrong answers.
+      return (await isRunning(each.parent.pid, probes)) ? [{ each, relation }] : []
     }),
   )
-  return success(families)
+  return success(families.flat())
 }
 
 async function searchAll(

@@ -1,5 +1,6 @@
 import { type Mount, parseMounts } from '../../parsers/host/mounts.ts'
 import {
+  isAlive,
   type Process,
   type ProcessStatus,
   parseCommandLine,
@@ -21,6 +22,11 @@ const processLimit = 200_000
 /** `missing` if the process does not exist, or if /proc hides it: see explainHiding(). */
 export async function readProcess(pid: number, probes: Asking): Promise<Outcome<Process>> {
   return parseTextFile(`/proc/${pid}/stat`, fileLimit, parseProcessStat, probes)
+}
+
+export async function isRunning(pid: number, probes: Asking): Promise<boolean> {
+  const process = await readProcess(pid, probes)
+  return process.ok && isAlive(process.value)
 }
 
 /** All processes that this user can see. */

@@ -3,6 +3,7 @@ import { findKeepalived } from '../../../lib/probe/host/keepalived.ts'
 import type { KeepalivedRequest } from '../../../lib/probe/host/keepalived-owner.ts'
 import { type Keepalived, processOf } from '../../../lib/probe/host/keepalived-process.ts'
 import { failure, success } from '../../../lib/probe/outcome.ts'
+import type { Probes } from '../../../lib/probe/probes.ts'
 import { type Made, processProbes, type World } from '../../support/processes.ts'
 
 const init: Made = { parent: 0, name: 'systemd', words: ['/sbin/init'] }
@@ -194,5 +195,41 @@ describe('not running', () => {
   })
   test('unknown without /proc', async () => {
     expect(await look({})).toMatchObject({ ok: false, kind: 'missing' })
+  })
+})
+
+describe('a process that ends during the search', () => {
+  const mounts = '28 1 254:0 / / rw - ext4 /dev/vda rw\n'
+  const files = Object.fromEntries(['self', 20, 29].map(pid => [`/proc/${pid}/mountinfo`, mounts]))
+
+  /** The result, and whether the search was long enough to notice the end. */
+  async function searchUntil(world: World, pid: number, reads: number) {
+    const living = processProbes(world)
+    let left = reads
+    const isGone = (path: string) => path.startsWith(`/proc/${pid}/`) && left-- <= 0
+    const gone = failure('missing', 'no such process')
+    const probes: Probes = {
+      ...living,
+      readFile: async (path, limit) => (isGone(path) ? gone : living.readFile(path, limit)),
+      describeFile: async path => (isGone(path) ? gone : living.describeFile(path)),
+    }
+    return { found: await findKeepalived({}, probes), isNoticed: left < 0 }
+  }
+  const steps = Array.from({ length: 20 }, (_, at) => at)
+
+  test('a second keepalived that finds the first one and ends is not reported', async () => {
+    const world = { processes: { ...family, 20: parent }, files }
+    const all = await Promise.all(steps.map(reads => searchUntil(world, 20, reads)))
+    expect(all.at(-1)?.isNoticed).toBe(false)
+    for (const { found } of all.filter(({ isNoticed }) => isNoticed))
+      expect(found).toMatchObject({ value: { running: { parent: { pid: 29 }, others: [] } } })
+  })
+
+  test('keepalived itself does not seem to be in a container', async () => {
+    const world = { processes: family, files: { ...files, ...pidFiles } }
+    for (const reads of steps) {
+      const { found } = await searchUntil(world, 29, reads)
+      expect(found.ok && found.value.running?.parent.pid === 29 && found.value.running.contained).toBe(false)
+    }
   })
 })
