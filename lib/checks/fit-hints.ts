@@ -105,8 +105,12 @@ function control(verb: Verb, { isContainer, unit, engine, id, pid, words }: Mana
 }
 
 /** @param options those of journalctl after the unit */
-function showLog(options: string, { isContainer, unit, engine, id, instance }: Manager): string | undefined {
-  if (unit !== undefined) return `journalctl -u ${nameUnit(unit)}${options}`
+function showLog(
+  options: string,
+  { isContainer, unit, engine, id, instance, logNamespace }: Manager,
+): string | undefined {
+  const namespace = logNamespace === undefined ? '' : ` --namespace=+${logNamespace}`
+  if (unit !== undefined) return `journalctl${namespace} -u ${nameUnit(unit)}${options}`
   if (!isContainer) {
     const tags = ['', '_vrrp', '_healthcheckers'].map(each => quoteWord(`Keepalived${each}_${instance}`))
     return `journalctl ${instance === undefined ? '-u keepalived' : `-t ${tags.join(' -t ')}`}${options}`

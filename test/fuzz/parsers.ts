@@ -13,6 +13,7 @@ import { Refusal } from '../../lib/cluster/plan/refusal.ts'
 import { emptySite } from '../../lib/cluster/plan/site.ts'
 import { decodeSavedText } from '../../lib/core/saved-text.ts'
 import { findMismatch, formats } from '../../lib/parsers/host/formats.ts'
+import { findDroppingSetting, kernelCommandLine } from '../../lib/parsers/host/journald-config.ts'
 import { parseTable } from '../../lib/parsers/ipvs/parse-table.ts'
 import { removePasted } from '../../lib/parsers/ipvs/pasted.ts'
 import { describeConfig, repack, unpack } from '../cluster/description/support.ts'
@@ -72,6 +73,7 @@ export async function listParsers(): Promise<Target[]> {
     site,
     savedFile,
     kernelTexts,
+    journaldConfig,
     httpAnswer,
     dnsAnswer,
     extraOpts,
@@ -100,6 +102,14 @@ const kernelTexts: Target = {
   group: 'host',
   seeds: Object.values(host),
   run: input => Object.values(formats).map(format => findMismatch(input, format)),
+}
+
+const journaldConfig: Target = {
+  name: 'settings of journald',
+  group: 'host',
+  seeds: ['[Journal]\nStorage=none\nMaxLevelStore=notice\n', 'ro systemd.journald.max_level_store=4\n'],
+  run: text =>
+    ['journald.conf', kernelCommandLine].map(path => findDroppingSetting('MaxLevelStore', [{ path, text }])),
 }
 
 const savedFile: Target = {

@@ -1,6 +1,7 @@
 import { spellHint } from '../../core/action.ts'
 import { type Finding, group } from '../../core/finding.ts'
 import { count } from '../../core/text.ts'
+import type { Manager } from '../../probe/host/keepalived-manager.ts'
 import { fitHints } from '../fit-hints.ts'
 import { describeConfig, judgeConfig } from './daemon/judge/config.ts'
 import { judgeProcesses } from './daemon/judge/processes.ts'
@@ -25,8 +26,13 @@ import { summarizeRoles, vipMetrics } from './roles/judge/summary.ts'
 /** The verdict on a director, seen from itself or from the monitoring host. */
 export function judgeDirector(facts: DirectorFacts, options: DirectorOptions): Finding {
   if (facts.remote !== undefined) return judgeRemote(facts.remote, options)
-  if (facts.local !== undefined) return fitHints(judgeLocal(facts.local, options), facts.local.manager)
+  if (facts.local !== undefined) return fitHints(judgeLocal(facts.local, options), findManager(facts.local))
   return report('cannot-ask', 'the check has read nothing')
+}
+
+function findManager({ manager, log }: LocalFacts): Manager | undefined {
+  const logNamespace = log?.ok === true ? log.value.namespace : undefined
+  return logNamespace === undefined ? manager : { unit: 'keepalived.service', ...manager, logNamespace }
 }
 
 function judgeLocal(facts: LocalFacts, options: DirectorOptions): Finding {

@@ -12,7 +12,7 @@ const mostInstances = 50
 /** What the log of a director shows. */
 interface Logged extends TrackingLog {
   readonly now: number
-  /** It begins before the start of keepalived. */
+  /** It has each change of priority since the start of keepalived. */
   readonly isComplete: boolean
   readonly instances: LogFacts['instances']
 }
@@ -34,7 +34,8 @@ function readLogged(facts: LocalFacts): Logged {
   const { tracking = { scripts: [], processes: [], priorities: [], refused: [] }, instances = [] } = log ?? {}
   const since = log?.knowsKeepalived === true && log.tracking !== undefined ? log.completeSince : undefined
   // The log is exact to a second.
-  const isComplete = since !== undefined && since <= (findStartTime(facts) ?? 0) + 2_000
+  const isComplete =
+    since !== undefined && (log?.hasStart === true || since <= (findStartTime(facts) ?? 0) + 2_000)
   return { ...tracking, instances, isComplete, now: facts.now }
 }
 

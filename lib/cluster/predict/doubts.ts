@@ -1,8 +1,9 @@
 /** Sentences about what a prediction cannot tell. */
-import { type Action, elsewhere, fix, look } from '../../core/action.ts'
+import { type Action, elsewhere, fix, look, orElse } from '../../core/action.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import type { Doubt } from '../../simulation/vrrp/course.ts'
 import type { Cluster } from './cluster.ts'
+import { adviseReload } from './gaps.ts'
 import type { Reason } from './obstacles.ts'
 import type { Concern } from './prediction.ts'
 import { listFilteredAdverts } from './read-cluster.ts'
@@ -30,6 +31,7 @@ export function explainDoubt({ director, kind, subject }: Doubt, cluster: Cluste
       return because(
         `no log shows whether ${subject ?? 'a tracker'} succeeds on ${director}`,
         look(`Find out on ${director} why the agent has no log`, 'lvs-checks permissions'),
+        ...adviseReload(director, cluster.facts).map(orElse),
       )
     case 'no candidate':
       return because(

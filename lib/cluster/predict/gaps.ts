@@ -1,5 +1,6 @@
 /** What a prediction has assumed, because nobody could see it. */
-import { elsewhere, fix, runCommand } from '../../core/action.ts'
+import { fitToDirectors } from '../../checks/fit-hints.ts'
+import { type Action, elsewhere, fix, runCommand } from '../../core/action.ts'
 import type { Gap } from '../../core/gap.ts'
 import { joinWords } from '../../core/text.ts'
 import type { Gathered } from '../gather/run-check.ts'
@@ -27,7 +28,8 @@ function findGaps({ directors, facts }: Cluster): Gap[] {
   ]
   const ofDirectors = directors.flatMap(({ name, description, copy }) => {
     const { instances = [], whyNoServices } = views.find(({ host }) => host === name) ?? {}
-    const trackers = [...new Set(instances.flatMap(listUnlogged).map(each => each.name))]
+    const unlogged = instances.flatMap(listUnlogged)
+    const trackers = [...new Set(unlogged.map(each => each.name))]
     const grant = reports.find(each => each.host === name && each.filterGrant !== undefined)?.filterGrant
     return [
       description === undefined && copy
@@ -43,6 +45,7 @@ function findGaps({ directors, facts }: Cluster): Gap[] {
         ? gap(
             `the state of ${joinWords(trackers, 3)} on ${name}`,
             'the log shows no failure, but no success either',
+            ...(unlogged.some(({ kind }) => kind === 'script') ? adviseReload(name, facts) : []),
           )
         : [],
       grant === undefined
@@ -66,6 +69,14 @@ function findGaps({ directors, facts }: Cluster): Gap[] {
     ),
     ...ofDirectors,
   ]
+}
+
+/** The log may have lost its old lines. A reload logs the state of each script again. */
+export function adviseReload(host: string, { views }: Gathered): Action[] {
+  const manager = views.find(each => each.host === host)?.manager
+  return fitToDirectors([{ host, manager }], () =>
+    fix(`Make keepalived on ${host} log its scripts again`, 'systemctl reload keepalived'),
+  )
 }
 
 /** A check that has not read or understood a source may have missed a reason why this director cannot serve. */

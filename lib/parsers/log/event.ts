@@ -78,6 +78,8 @@ export interface LogReading {
   /** False if the log contains no line of keepalived at all: keepalived may write to another log. */
   readonly knowsKeepalived: boolean
   readonly unread: readonly Unread[]
+  /** The namespace of the journal. */
+  readonly namespace?: string
   /** A setting of systemd keeps the messages of keepalived from this log. */
   readonly filter?: Silence
   /** It is the output of a container, not a file of syslog. */

@@ -21,6 +21,8 @@ export interface Manager extends Partial<ContainerName> {
   readonly config?: string
   /** In a container: the folder on the host that contains its keepalived.conf. */
   readonly folder?: string
+  /** LogNamespace= of its unit. */
+  readonly logNamespace?: string
   /** What keepalived appends to its tags in the log. */
   readonly instance?: string
 }

@@ -1,5 +1,5 @@
 /** Where journald puts the messages of keepalived, and whether it drops them. A quiet log looks the same either way. */
-import { fix, look } from '../../core/action.ts'
+import { type Action, fix, look } from '../../core/action.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import {
   findDroppingSetting,
@@ -79,13 +79,7 @@ async function findUnitLimit(unit: string, probes: Asking, deadline: Deadline): 
   return {
     cause: 'filtered',
     text: `${unit} was started with LogLevelMax=${level}, but keepalived logs with the level info`,
-    hint: [
-      fix(
-        'Remove LogLevelMax= from the unit. Then restart it, which moves its VIPs',
-        'systemctl daemon-reload; systemctl restart keepalived',
-      ),
-      look('Find the file with this setting', 'systemctl cat keepalived'),
-    ],
+    hint: [adviseRestart('Remove this setting from the unit', 'systemctl daemon-reload')],
   }
 }
 
@@ -110,10 +104,14 @@ async function readJournaldFiles(namespace: string | undefined, probes: Asking):
 
 function explainSetting({ text, path }: JournaldSetting, namespace: string | undefined): Silence {
   const journald = namespace === undefined ? 'systemd-journald' : `systemd-journald@${namespace}`
-  // A reload makes keepalived log the state of its scripts again.
   const action =
     path === kernelCommandLine
       ? fix("Remove this option from the kernel's command line, and boot again")
-      : fix('Remove this line, then run', `systemctl restart ${journald}; systemctl reload keepalived`)
+      : adviseRestart('Remove this line', `systemctl restart ${journald}`)
   return { cause: 'filtered', text: `journald drops them because of ${text} in ${path}`, hint: [action] }
+}
+
+/** A reload is not enough: keepalived would not log the changes of role again that the log has missed. */
+function adviseRestart(change: string, command: string): Action {
+  return fix(`${change}. Then run this, which moves the VIPs`, `${command}; systemctl restart keepalived`)
 }

@@ -158,6 +158,7 @@ function ofJournal(journal: JournalEnd, request: LogRequest): LogReading {
   const { since, started } = findRun(keepalived, request)
   return {
     from: 'the journal',
+    namespace: request.namespace,
     cutAt: journal.cutAt,
     lines: merge(keepalived, kernel.ok ? kernel.value : [], since),
     completeSince,

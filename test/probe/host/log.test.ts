@@ -432,3 +432,30 @@ test('times without a zone are local time', async () => {
   const time = Math.trunc(at.getTime() / 1000) * 1000
   expect(outcome).toMatchObject({ value: { lines: [{ time }] } })
 })
+
+describe('a journal that has deleted the lines of keepalived', () => {
+  const oldest = { stdout: entry('ran', 5 * minute, { SYSLOG_IDENTIFIER: 'CRON' }) }
+  const readWith = (first: Partial<CommandResult>, about: World) => {
+    const [usual, other] = [host(about).probes, host({ journal: first }).probes]
+    const command: LogProbes['command'] = (program, argv, until) =>
+      (argv.includes('--boot') && program !== 'sudo' ? other : usual).command(program, argv, until)
+    return readLog({ ...request, parent: 30 }, { ...usual, command }, deadline)
+  }
+
+  test.each<[string, World]>([
+    ['no line', { journal: {} }],
+    ['only a new line', { journal: { stdout: entry('x', minute) }, kernel: {} }],
+    [
+      'only an earlier boot',
+      { journal: { stdout: entry('Starting Keepalived v2', 999 * minute) }, kernel: {} },
+    ],
+  ])('is complete since its oldest entry: %s', async (_, about) => {
+    expect(await readWith(oldest, about)).toMatchObject({ value: { completeSince: now - 5 * minute } })
+  })
+
+  test('is denied if this user can only open the journals of users', async () => {
+    expect(await readWith(closedJournal, { journal: {}, sudo: refusedBySudo })).toMatchObject({
+      kind: 'denied',
+    })
+  })
+})

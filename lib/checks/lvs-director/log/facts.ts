@@ -14,6 +14,8 @@ import type { RepeatedLine } from '../../../parsers/log/unknown-lines.ts'
 
 export interface LogFacts {
   readonly from: string
+  /** The namespace of the journal. */
+  readonly namespace?: string
   readonly lines: number
   /** The log is complete since then, in milliseconds since the epoch. */
   readonly completeSince: number | undefined

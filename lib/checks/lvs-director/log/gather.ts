@@ -10,6 +10,7 @@ import { findRepeatedLines } from '../../../parsers/log/unknown-lines.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
 import { noteGap } from '../../../probe/gaps.ts'
 import { type LogOwner, readLogOf } from '../../../probe/host/keepalived-log.ts'
+import { addDeletedLines } from '../../../probe/host/log-memory.ts'
 import type { LastRun } from '../../../probe/host/log-request.ts'
 import { explainSilence } from '../../../probe/host/log-silence.ts'
 import { failure, type Outcome, success } from '../../../probe/outcome.ts'
@@ -54,14 +55,18 @@ export async function gatherLog(
   )
   if (!reading.ok) return reading
   if (file !== undefined) noteLateFile(reading.value, Math.max(from, started ?? present.now), probes)
-  const existing = reading.value.lines.filter(
-    ({ text, time = from }) => time >= from && entryExists.test(text),
-  )
-  const harmless = new Set(existing.length === 0 ? [] : await selectAdopted(existing))
-  const begun = Math.min(started ?? since, reading.value.started ?? Number.POSITIVE_INFINITY)
-  const digested = digest(reading.value, from, begun, present, harmless)
-  const facts = running === undefined ? keepLastWords(digested, reading.value.lines, from, present) : digested
   const silence = await explainSilence(reading.value, running, started, probes, deadline)
+  const { file: source, gap } = reading.value
+  const isWholeJournal = source === undefined && gap === undefined && silence === undefined
+  const log =
+    isWholeJournal && lastRun?.isSearched && running !== undefined && started !== undefined
+      ? await addDeletedLines(reading.value, running, started, present.now, probes)
+      : reading.value
+  const existing = log.lines.filter(({ text, time = from }) => time >= from && entryExists.test(text))
+  const harmless = new Set(existing.length === 0 ? [] : await selectAdopted(existing))
+  const begun = Math.min(started ?? since, log.started ?? Number.POSITIVE_INFINITY)
+  const digested = digest(log, from, begun, present, harmless)
+  const facts = running === undefined ? keepLastWords(digested, log.lines, from, present) : digested
   return success(silence === undefined ? facts : { ...forgetStates(facts), silence })
 }
 
@@ -112,6 +117,7 @@ export function digest(
   const repeated = findRepeatedLines(recent)
   return {
     from: reading.from,
+    namespace: reading.namespace,
     lines: lines.length,
     completeSince: reading.completeSince,
     cutAt: reading.cutAt,

@@ -150,6 +150,9 @@ export const logRemedies = {
       {
         text: 'If the check does not understand the log, write it in the default format of syslog or journalctl. Each line needs a date.',
       },
+      {
+        text: 'If journald drops the level info, remove the setting that the check names. Then restart journald and keepalived.',
+      },
       { text: 'If a rate limit has dropped messages, find out what floods the log, or raise the limit.' },
     ],
   },
@@ -164,6 +167,7 @@ export const logRemedies = {
       },
     ],
     fix: [
+      { text: 'If the check names a setting of journald or of the unit, follow its hint.' },
       { text: 'If the disk is full, remove old files, or give /var/log its own file system.' },
       {
         run: 'systemctl restart rsyslog',
@@ -174,6 +178,7 @@ export const logRemedies = {
         text: `This message must then be in the journal, or in ${writeFor(undefined, ({ syslog }) => syslog)}.`,
       },
     ],
-    never: 'Do not restart keepalived because of this: it continues to log as soon as the daemon runs.',
+    never:
+      'Do not restart keepalived because of a full disk or a stopped daemon: it continues to log as soon as the daemon runs.',
   },
 } as const satisfies Remedies<typeof logRules>

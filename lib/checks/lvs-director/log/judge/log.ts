@@ -202,5 +202,10 @@ function judgeOtherLog({ started, keepalived }: DirectorView, log: LogFacts): Fi
   if (log.knowsKeepalived || keepalived === undefined || started === undefined) return []
   if (log.completeSince === undefined || log.completeSince > started) return []
   const text = `${log.from} contains no lines from keepalived`
-  return [reportUnread({ what: 'the log of keepalived', text })]
+  // journald may have had a filter when keepalived started.
+  const logAgain = fix(
+    'Make keepalived log again, or use --log FILE for another log',
+    'systemctl reload keepalived',
+  )
+  return [reportUnread({ what: 'the log of keepalived', text, hint: log.isFile ? undefined : [logAgain] })]
 }

@@ -30,7 +30,9 @@ export function judgeScripts(view: DirectorView): Finding[] {
 
 /** A line for -v if the log does not show whether the tracked scripts succeed. */
 export function describeScripts({ log, started, instances }: DirectorView): string[] {
-  const names = [...new Set(instances.flatMap(({ expected }) => expected.scripts ?? []))]
+  const tracked = new Set(instances.flatMap(({ expected }) => expected.scripts ?? []))
+  const logged = log?.tracking?.scripts.flatMap(({ name, fails }) => (fails === undefined ? [] : name))
+  const names = [...tracked.difference(new Set(logged))]
   if (names.length === 0 || log === undefined || log.hasStart || started === undefined) return []
   // The log is exact to a second.
   if ((log.completeSince ?? Number.POSITIVE_INFINITY) <= started + 2_000) return []
