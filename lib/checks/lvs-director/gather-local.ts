@@ -137,7 +137,9 @@ async function readLocal(options: DirectorOptions, probes: Probes, deadline: Dea
   const { ipvs, table: found } = hasServers ? await gatherTable(table, known?.ipvsNamespace, probes) : {}
   const vips = network.ok ? network.value.holdings.filter(({ quiet }) => !quiet) : []
   const restless = log?.ok === true ? addressesOf(log.value.restless) : []
-  const request = { vips, isPrivileged, restless, skipsCables: options['no-ping'] }
+  const roles = log?.ok === true ? log.value.instances : []
+  const takeovers = roles.flatMap(({ last }) => (last?.to === 'MASTER' ? last.time : []))
+  const request = { vips, isPrivileged, restless, takeovers, skipsCables: options['no-ping'] }
   const path =
     found === undefined || known === undefined || table === 'unseen'
       ? undefined

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { countAnswers } from '../../../lib/checks/lvs-director/path/gather/count-answers.ts'
+import { countAnswers, withoutQueued } from '../../../lib/checks/lvs-director/path/gather/count-answers.ts'
 import { type Connection, parseConnections } from '../../../lib/parsers/ipvs/connections.ts'
 
 const recorded = (name: string) =>
@@ -19,6 +19,13 @@ describe('connections of a real kernel', () => {
     const [found] = countAnswers(recorded('cut'))
     expect(found).toMatchObject({ cut: 8, regulars: 1 })
     expect(found?.servers.every(({ unanswered }) => unanswered > 0)).toBe(true)
+  })
+  test('the queued SYNs of clients that have given up count only if they came long after the takeover', () => {
+    const countLost = (secondsAsMaster: number) =>
+      countAnswers(withoutQueued(recorded('after-takeover'), secondsAsMaster))
+        .flatMap(({ servers }) => servers)
+        .reduce((sum, { unanswered, pending }) => sum + unanswered + pending, 0)
+    expect([5, 6, 9, 11, 3_600].map(countLost)).toEqual([0, 0, 0, 6, 6])
   })
   test('with NAT, a connection that was closed properly looks the same', () => {
     const behindNat = new Set(['192.0.2.21', '192.0.2.22', '192.0.2.23', '192.0.2.24'])

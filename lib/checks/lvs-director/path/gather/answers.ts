@@ -1,5 +1,6 @@
 import { parseRouteGet } from '../../../../parsers/host/route.ts'
 import type { RouteEntry } from '../../../../parsers/host/route-table.ts'
+import type { Connection } from '../../../../parsers/ipvs/connections.ts'
 import type { Table } from '../../../../parsers/ipvs/table.ts'
 import { type Deadline, remaining } from '../../../../probe/deadline.ts'
 import { askIp } from '../../../../probe/host/iproute.ts'
@@ -9,7 +10,7 @@ import { type Outcome, success } from '../../../../probe/outcome.ts'
 import { pause } from '../../../../probe/pause.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import { enoughWitnessed, type VirtualAnswers, type WayBack } from '../facts.ts'
-import { countAnswers, keyOf } from './count-answers.ts'
+import { countAnswers, keyOf, withoutQueued } from './count-answers.ts'
 import type { PathRequest } from './request.ts'
 import { listUsed } from './ways.ts'
 
@@ -21,18 +22,24 @@ const patience = 2_500
  * looks again: whoever still waits then gets no answer.
  */
 export async function gatherAnswers(
-  { table, pid }: Pick<PathRequest, 'table' | 'pid'>,
+  { table, pid, takeovers = [] }: Pick<PathRequest, 'table' | 'pid' | 'takeovers'>,
   probes: Probes,
   deadline: Deadline,
 ): Promise<Outcome<readonly VirtualAnswers[]>> {
-  const first = await readConnections(pid, probes)
+  // A time in the future shows that the clock was set back.
+  const takeover = Math.max(0, ...takeovers.filter(time => time <= deadline.today()))
+  const read = async (): Promise<Outcome<readonly Connection[]>> => {
+    const all = await readConnections(pid, probes)
+    return all.ok ? success(withoutQueued(all.value, (deadline.today() - takeover) / 1000)) : all
+  }
+  const first = await read()
   if (!first.ok) return first
   const servers = [...table.services.values()].flatMap(service => service.servers)
   const behindNat = new Set(servers.flatMap(({ forward, address }) => (forward === 'NAT' ? [address] : [])))
   let counted = countAnswers(first.value, behindNat)
   if (isUndecided(counted) && remaining(deadline) >= 2 * patience) {
     await pause(patience, deadline)
-    const second = await readConnections(pid, probes)
+    const second = await read()
     const waiting = new Set(first.value.filter(({ state }) => state === 'SYN_RECV').map(keyOf))
     if (second.ok) counted = countAnswers(second.value, behindNat, waiting)
   }

@@ -45,6 +45,21 @@ export function keyOf({ client, port, virtual }: Connection): string {
   return `${client} ${port} ${virtual}`
 }
 
+/** Seconds in which all neighbours have found the new MASTER. The log is exact to a second. */
+const settling = 5
+
+/**
+ * While nobody has a VIP, a router or client queues the packets for it. The new MASTER then gets SYNs of clients that have given
+ * up. They reset the answer, but IPVS keeps SYN_RECV. A client that still waits repeats its SYN, so its connection counts again.
+ * @param secondsAsMaster since this director has last become MASTER
+ */
+export function withoutQueued(connections: readonly Connection[], secondsAsMaster: number): Connection[] {
+  return connections.filter(
+    ({ state, left }) =>
+      state !== 'SYN_RECV' || (usualTimes[state] ?? left) - left < secondsAsMaster - settling,
+  )
+}
+
 /**
  * Counts for each virtual server and real server how many clients get an answer. With DR and TUN, the director only sees
  * what clients send: after an answer they send more, and the connection leaves the state SYN_RECV. Without NAT, it becomes

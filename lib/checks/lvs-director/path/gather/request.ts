@@ -11,6 +11,8 @@ export interface PathRequest {
   readonly skipsCables?: boolean
   /** Real servers that keepalived has removed several times lately. */
   readonly restless?: readonly string[]
+  /** When its instances have become MASTER according to the log, in milliseconds since the epoch. */
+  readonly takeovers?: readonly number[]
   /** A process in the network namespace of IPVS, if that is another one. */
   readonly pid: number | undefined
   /** The check may use the rights of root. */
