@@ -5,6 +5,7 @@ import { cpus, loadavg, release } from 'node:os'
 import { fileURLToPath } from 'node:url'
 import { parseArgs, promisify } from 'node:util'
 import { findProgram } from '../lib/probe/programs/command.ts'
+import { stayOffline } from '../test/support/offline.ts'
 import { commandsOf, type Plan, planBench } from './bench/commands.ts'
 import { launch } from './bench/launch.ts'
 import { measureUnderNagios, type Served, services } from './bench/nagios.ts'
@@ -40,6 +41,7 @@ Prints what start-up and a check cost, as ratios from one run. It takes about tw
 const page = fileURLToPath(new URL('bench/results.md', import.meta.url))
 const script = (name: string) => fileURLToPath(new URL(`bench/${name}`, import.meta.url))
 
+stayOffline()
 process.exitCode = await main(process.argv.slice(2))
 
 async function main(words: string[]): Promise<number> {

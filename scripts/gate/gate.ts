@@ -5,7 +5,7 @@ import { chooseStages, stages } from './steps.ts'
 const [checkoutSeconds = '0', ...words] = process.argv.slice(2)
 
 try {
-  if (words.includes('--list') || words.includes('--help')) listSteps()
+  if (words.includes('--list')) listSteps()
   else process.exitCode = await runGate()
 } catch (error) {
   console.error(`gate: ${error instanceof Error ? error.message : error}`)
