@@ -10,6 +10,7 @@ import { version } from '../../lib/runtime/version.ts'
 import { describeConfig } from '../cluster/description/support.ts'
 import { directorConfig } from '../lab/config.ts'
 import { writeAnswers } from './answers.ts'
+import { recordCorpus } from './corpus/record.ts'
 import { clusters, fixtures, siteOf } from './fixtures.ts'
 
 const root = join(import.meta.dirname, '../..')
@@ -21,6 +22,8 @@ if (existsSync(folder)) {
   console.error(`Version ${version} is recorded already. Raise the version in package.json.`)
   process.exit(2)
 }
+// First, because only this step needs root.
+await recordCorpus(version, join(root, 'dist/lvs-checks'))
 mkdirSync(sites)
 try {
   cpSync(dirname(siteOf('shop')), sites, { recursive: true })
