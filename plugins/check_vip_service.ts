@@ -1,6 +1,7 @@
 import { dnsDeclined, dnsOptions, validateDns } from '../lib/checks/vip-service/dns/options.ts'
 import { httpDeclined, httpOptions, validateHttp } from '../lib/checks/vip-service/http/options.ts'
 import { httpIdle, serviceIdle, tcpIdle, udpIdle } from '../lib/checks/vip-service/idle.ts'
+import { describeImpliedHttp, describeImpliedTcp } from '../lib/checks/vip-service/implied.ts'
 import {
   judgeDnsService,
   judgeHttpService,
@@ -43,6 +44,7 @@ export const check: Check = {
       ],
       validate: validateHttp,
       idle: httpIdle,
+      describeImplied: describeImpliedHttp,
       isLight: ({ config }) => config === undefined,
       gather: async (...given) =>
         (await import('../lib/checks/vip-service/http/gather/gather.ts')).gatherHttp(...given),
@@ -61,6 +63,7 @@ export const check: Check = {
       ],
       validate: validateTcp,
       idle: tcpIdle,
+      describeImplied: describeImpliedTcp,
       isLight: ({ config }) => config === undefined,
       gather: async (...given) =>
         (await import('../lib/checks/vip-service/tcp/gather.ts')).gatherTcp(...given),

@@ -38,6 +38,8 @@ export interface ClusterFacts {
   readonly origins?: readonly Origin[]
   /** From --state, or from the same option in the site file. */
   readonly states?: readonly { readonly rule: string; readonly state: State }[]
+  /** Advice about the site file. */
+  readonly notes?: readonly string[]
   /** With --configuration: no host and no service was checked. */
   readonly isOnlyConfiguration?: true
   /** Only for a cluster at rest. Otherwise the predictions would be consequences of what is reported already. */

@@ -17,8 +17,15 @@ import { judgeNumbered } from './pager/numbered.ts'
 const firstLineLimit = 400
 const mostListed = 20
 
-/** The verdict on a whole cluster. Notifications often show only the first line, so it contains the fix too. */
+/** The verdict on a whole cluster, with the advice about its site file. */
 export function judgeCluster(facts: ClusterFacts, options: ClusterOptions): Finding {
+  const finding: Finding = judgeFaults(facts, options)
+  const notes = options.about === undefined ? facts.notes : facts.notes?.map(makeRobust)
+  return notes === undefined ? finding : { ...finding, notes }
+}
+
+/** Notifications often show only the first line, so it contains the fix too. */
+function judgeFaults(facts: ClusterFacts, options: ClusterOptions): Finding {
   const { about, alarm, previous } = options
   if (alarm !== undefined && previous !== undefined) return judgeNumbered(alarm, previous, options)
   const diagnosis = diagnose(facts, new Map(options.state.map(each => [each.rule, each.state])))

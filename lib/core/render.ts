@@ -33,7 +33,7 @@ export function renderText(finding: Finding, style: Style, facts?: unknown): str
   const lines = [
     ...renderTree(finding, style),
     ...renderGaps(finding),
-    ...(finding.notes ?? []).map(note => `note: ${note}`),
+    ...(finding.notes ?? []).map(note => `note: ${shorten(clean(note), lineLimit)}`),
   ]
   const left = items.length - metrics.length
   if (left > 0) lines.unshift(`${left} metrics are missing here: the output would be too long`)

@@ -35,6 +35,8 @@ export interface Mode<T extends Table, Facts> {
   validate?(options: Given<T>): string | undefined
   /** The calls in which an option has no effect. */
   readonly idle?: readonly Idle<Given<T>>[]
+  /** Notes about options whose meaning differs between releases. Each shows how to make the call explicit. */
+  describeImplied?(options: Given<T>): readonly string[]
   /** True if this call mostly waits for the network. `lvs-checks serve` gives all other calls a thread of their own. */
   isLight?(options: Given<T>): boolean
   /** True if this call checks the host that it runs on. Its findings in JSON then name this host. */

@@ -313,7 +313,11 @@ export function describeTarget(call: Call): string {
 
 function present(call: Call, examined: Examined, surroundings?: Surroundings): Result {
   const { check, mode, values } = call
-  const notes = describeIdle(idleOf(mode), { ...commonOptions, ...mode.options }, values)
+  const notes = [
+    ...describeIdle(idleOf(mode), { ...commonOptions, ...mode.options }, values),
+    ...(mode.describeImplied?.(values) ?? []),
+    ...(examined.finding.notes ?? []),
+  ]
   const finding = notes.length === 0 ? examined.finding : { ...examined.finding, notes }
   const exitCode = exitCodes[finding.state]
   const answer = examined.facts === undefined ? undefined : mode.answer?.(examined.facts, values)

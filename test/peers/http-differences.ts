@@ -22,7 +22,6 @@ export const httpDifferences: readonly Difference[] = [
     cases: [
       ['web: -I 127.0.0.1 -p {port} -j HEAD -s Welcome', both(2), 3],
       ['web: -I 127.0.0.1 -p {port} -N -s Welcome', both(2), 3],
-      ['web: -I 127.0.0.1 -p {port} -s Welcome --invert-regex', both(0), 3],
     ],
   },
   {

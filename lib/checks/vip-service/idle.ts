@@ -61,6 +61,12 @@ export const httpIdle: readonly Idle<HttpGiven>[] = [
   },
   { options: ['content-type'], when: 'without -P', applies: ({ post }) => post === undefined },
   {
+    options: ['invert-regex'],
+    when: 'on -s: use --not-string TEXT',
+    applies: ({ string, regex, eregi }) => string.length > 0 && (regex ?? eregi) === undefined,
+  },
+  { options: ['verify-cert'], when: 'with --no-verify', applies: options => options['no-verify'] },
+  {
     options: ['linespan', 'invert-regex'],
     when: 'without -r or -R',
     applies: ({ regex, eregi }) => (regex ?? eregi) === undefined,

@@ -7,7 +7,7 @@ import { describeTarget, readCall } from '../../runtime/run.ts'
 import type { DirectAnswer, Report, View } from '../facts.ts'
 import { agentCommands, agentWords } from '../plan/agent-commands.ts'
 import { systemOf } from '../plan/agent-system.ts'
-import { type Call, type Checks, checkOf, wordsOf } from '../plan/call.ts'
+import { type Call, type Checks, checkOf, commandOf } from '../plan/call.ts'
 import type { DirectRequest, PlanHost } from '../plan/plan.ts'
 import type { Asking } from './agents.ts'
 import { runInTurns } from './concurrency.ts'
@@ -103,10 +103,6 @@ export async function askThroughAgents(
     })
   })
   return answers.flat()
-}
-
-function commandOf(call: Call, checks: Checks): string[] {
-  return [call.check, ...wordsOf(call, checkOf(call, checks))]
 }
 
 function targetOf(call: Call, checks: Checks): string | undefined {

@@ -1,7 +1,7 @@
 import { splitWords } from '../../core/shell-word.ts'
 import type { Layout, Report } from '../facts.ts'
 import { systemOf } from '../plan/agent-system.ts'
-import { type Call, type Checks, checkOf, wordsOf } from '../plan/call.ts'
+import { type Call, type Checks, commandOf } from '../plan/call.ts'
 import type { Plan, PlanHost } from '../plan/plan.ts'
 import { protocolOf } from '../plan/questions.ts'
 import { formatSiteKey } from '../plan/service-key.ts'
@@ -40,11 +40,10 @@ export async function listTasks(plan: Plan, layout: Layout, asking: Asking): Pro
       Object.entries(asking.checks).map(async ([name, load]) => [name, await load()] as const),
     ),
   )
-  const commandOf = (call: Call) => [call.check, ...wordsOf(call, checkOf(call, checks))]
   const runOnce = (words: readonly string[], subject?: string, look: Look = 1) =>
     asking.once([words, look], () => runCheck(words, asking, subject))
   const runCall = (call: Call, about: About, look?: Look) =>
-    runOnce(commandOf(call), formatSiteKey({ ...about, port: about.port }), look)
+    runOnce(commandOf(call, checks), formatSiteKey({ ...about, port: about.port }), look)
   const runHere = async (call: Call, about: About, look?: Look) => ({
     reports: [{ ...about, ...(await runCall(call, about, look)).report }],
   })
@@ -53,7 +52,7 @@ export async function listTasks(plan: Plan, layout: Layout, asking: Asking): Pro
     if (host.isRedundant) return { reports: [] }
     const name = nameOf(host)
     const calls = (servicesOf.get(host.name) ?? []).flatMap(({ call, command }) =>
-      call && command ? [commandOf(call)] : [],
+      call && command ? [commandOf(call, checks)] : [],
     )
     const ping = host.kind === 'director' ? askIfUp(host.call) : host.call
     if (calls.length === 0) return runHere(ping, { host: name }, host.kind === 'VIP' ? look : 1)
@@ -61,7 +60,7 @@ export async function listTasks(plan: Plan, layout: Layout, asking: Asking): Pro
     const silent = pinged.then(({ report }) => isSilent(report))
     const family = systemOf(host.name, asking.site)
     const isSsh = asking.site.transport === 'ssh'
-    const localCall = host.local && commandOf(host.local.call)
+    const localCall = host.local && commandOf(host.local.call, checks)
     const local =
       localCall &&
       asking.once([name, host.address, 'services', isSsh && localCall, look], () =>

@@ -87,6 +87,7 @@ export async function surveyWhole(given: ClusterOptions, context: Context): Prom
         origins,
         states,
         isOnlyConfiguration,
+        ...(planned.plan.notes.length > 0 && { notes: planned.plan.notes }),
         ...findPlannedHosts(options, planned.layout),
       },
       found: { directors, plan: planned.plan, asking },

@@ -13,6 +13,13 @@ export interface Call {
   readonly options: Readonly<Record<string, Value>>
 }
 
+/** Removes the flags that a site file has switched off. */
+export function dropSwitchedOff(options: Readonly<Record<string, Value | false>> = {}): Call['options'] {
+  return Object.fromEntries(
+    Object.entries(options).flatMap(([name, value]) => (value === false ? [] : [[name, value]])),
+  )
+}
+
 /** All checks by name. */
 export type Checks = ReadonlyMap<string, Check>
 
@@ -32,7 +39,24 @@ export function wordsOf(call: Call, check: Called): string[] {
   return [...(mode === check.modes[0] ? [] : [`--${mode.flag}`]), ...optionWordsOf(call, check)]
 }
 
-/** The same without the flag that selects the mode. */
+/**
+ * The whole command line for a run of the cluster. If the check does not have an option, it refuses this one call itself, and the
+ * others still run.
+ */
+export function commandOf(call: Call, checks: Checks): string[] {
+  const check: Check = checkOf(call, checks)
+  try {
+    return [call.check, ...wordsOf(call, check)]
+  } catch (error) {
+    if (!(error instanceof RangeError)) throw error
+    const words: string[] = Object.entries(call.options).flatMap(([name, value]) =>
+      value === true ? `--${name}` : [value].flat().map(each => `--${name}=${each}`),
+    )
+    return [call.check, ...wordsOf({ ...call, options: {} }, check), ...words]
+  }
+}
+
+/** The words of wordsOf() without the flag that selects the mode. */
 export function optionWordsOf(call: Call, check: Called): string[] {
   const mode = modeOf(check, call.mode)
   return Object.entries(call.options).flatMap(([name, value]) =>

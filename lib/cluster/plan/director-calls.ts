@@ -1,6 +1,6 @@
 import type { directorOptions } from '../../checks/lvs-director/options.ts'
 import { defaultConfigs } from '../../parsers/host/keepalived-process.ts'
-import type { Call } from './call.ts'
+import { type Call, dropSwitchedOff } from './call.ts'
 import type { Director } from './directors.ts'
 import type { Site, SiteDirector } from './site.ts'
 
@@ -15,7 +15,7 @@ export function optionsOfFile(
   { given, description }: Pick<Director, 'given' | 'description'>,
   site: Site,
 ): Call['options'] {
-  const general = site.options[check] ?? {}
+  const general = dropSwitchedOff(site.options[check])
   const described = description?.file === usualFile ? undefined : description?.file
   const config =
     given.file ?? general.config ?? described ?? (check === 'check_vip_conflict' ? usualFile : undefined)
@@ -29,7 +29,7 @@ const forDescription: readonly (keyof typeof directorOptions)[] = ['pid-file', '
 /** The command line that tells an agent which keepalived to describe. Empty if the site file does not say it. */
 export function callOfDescription(given: SiteDirector, site: Site): string[] {
   const check = 'check_lvs_director'
-  const general = Object.entries(site.options[check] ?? {}).filter(([name]) =>
+  const general = Object.entries(dropSwitchedOff(site.options[check])).filter(([name]) =>
     forDescription.some(each => each === name),
   )
   const words = [...general, ...Object.entries(optionsOfFile(check, { given }, site))].flatMap(

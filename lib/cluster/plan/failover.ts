@@ -1,4 +1,4 @@
-import type { Call } from './call.ts'
+import { type Call, dropSwitchedOff } from './call.ts'
 import type { PlanHost, PlanService } from './plan.ts'
 import type { Site } from './site.ts'
 
@@ -16,7 +16,7 @@ export function planFailover(
 ): Omit<PlanService, 'host'> | undefined {
   if (hosts.filter(({ kind }) => kind === 'director').length < 2) return undefined
   // It asks the same hosts. It finds the other options of check_lvs_cluster in the site file.
-  const { timeout } = { ...options.check_lvs_cluster, ...options.check_lvs_failover }
+  const { timeout } = dropSwitchedOff({ ...options.check_lvs_cluster, ...options.check_lvs_failover })
   return {
     name: 'Failover',
     groups: [],

@@ -6,8 +6,9 @@ export const firewallReaders: readonly string[] = ['check_lvs_director', 'check_
 const excuse = 'firewall-unreadable=ok'
 
 /** Lets an agent read the packet filter. A missing permission is only a problem if the options of the site file demand --firewall. */
-export function withFirewall(call: Call, { firewall }: Pick<Site, 'firewall'>): Call {
+export function withFirewall(call: Call, site: Pick<Site, 'firewall' | 'options'>): Call {
   const { check, options } = call
+  const firewall: boolean = site.firewall && site.options[check]?.firewall !== false
   if (!firewall || !firewallReaders.includes(check) || options.firewall !== undefined) return call
   const states: string[] = [options.state ?? []].flat().map(String)
   return { ...call, options: { ...options, firewall: true, state: [excuse, ...states] } }

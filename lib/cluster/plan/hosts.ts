@@ -1,7 +1,7 @@
 import { proxyOptions } from '../../checks/vip-service/options.ts'
 import { fix } from '../../core/action.ts'
 import { familyOf, parseAddress } from '../../core/address.ts'
-import type { Call } from './call.ts'
+import { type Call, dropSwitchedOff } from './call.ts'
 import { callOfDescription } from './director-calls.ts'
 import { type Director, serversOf, type VirtualService } from './directors.ts'
 import { joinAddresses } from './dual-stack.ts'
@@ -170,7 +170,7 @@ export function planHosts(
         check: 'check_lvs_director',
         options: {
           ...chooseAgentPort(site),
-          ...site['host-check'],
+          ...dropSwitchedOff(site['host-check']),
           hostname: address,
         },
       }),
@@ -182,7 +182,7 @@ export function planHosts(
         // With NAT only, a real server is in a network behind the directors.
         host('real server', name, addresses, addresses.some(each => direct.has(each)) ? [] : parents, {
           check: 'check_lvs_realserver',
-          options: { ...site['host-check'], hostname: addresses[0] ?? '' },
+          options: { ...dropSwitchedOff(site['host-check']), hostname: addresses[0] ?? '' },
         }),
       ),
     ...vips.map(({ name, address, hostCall }) => ({
@@ -193,7 +193,7 @@ export function planHosts(
         parents,
         hostCall ?? {
           check: 'check_vip_ping',
-          options: { ...site.options.check_vip_ping, hostname: [address] },
+          options: { ...dropSwitchedOff(site.options.check_vip_ping), hostname: [address] },
         },
       ),
       isRedundant: hostCall !== undefined,

@@ -1,5 +1,5 @@
 import { familyOf } from '../../core/address.ts'
-import type { Call } from './call.ts'
+import { type Call, dropSwitchedOff } from './call.ts'
 import { optionsOfFile } from './director-calls.ts'
 import {
   type Director,
@@ -108,7 +108,7 @@ function callLocalServices(
 ): Call {
   const check = 'check_lvs_realserver'
   // The other options of this check are for real servers.
-  const { state, firewall } = site.options[check] ?? {}
+  const { state, firewall } = dropSwitchedOff(site.options[check])
   const options: Call['options'] = {
     'local-service': [keys.join(',')],
     ...optionsOfFile('check_lvs_director', director, site),

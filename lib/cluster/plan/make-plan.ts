@@ -2,7 +2,7 @@ import { fix } from '../../core/action.ts'
 import type { Model } from '../../parsers/keepalived/model.ts'
 import { adviseJoins, adviseNames, adviseOptions, adviseServices } from './advice.ts'
 import { anchorOf } from './anchor.ts'
-import type { Call } from './call.ts'
+import { type Call, dropSwitchedOff } from './call.ts'
 import { optionsOfFile } from './director-calls.ts'
 import {
   type Director,
@@ -53,7 +53,8 @@ export function makePlan(
   const hosts = planHosts(directors, realServers, vips, virtualServices, site)
   const mismatches = findMismatches(directors, configured, hosts, site)
   // A change on the directors must not end the monitoring of everything else.
-  if (mismatches[0] !== undefined && hasOnlyCopies(sources)) throw mismatches[0].refusal
+  const mistake = mismatches.find(({ isAboutNames }) => !isAboutNames)
+  if (mistake !== undefined && hasOnlyCopies(sources)) throw mistake.refusal
   const modelsOf = indexModels(directors)
   const vipNames = new Map(vips.map(({ address, name }) => [address, name]))
 
@@ -67,6 +68,7 @@ export function makePlan(
   ]
   const unchecked: VirtualService[] = []
   const incomplete: Advice[] = []
+  const notes: string[] = []
   for (const virtualService of virtualServices) {
     const { key, block } = virtualService
     const given = site.services[key]
@@ -80,6 +82,10 @@ export function makePlan(
       const name = call.options['no-verify'] !== undefined && chosen['no-verify'] === undefined
       const isCut = call.options.url !== undefined && call.options.url !== findPath(block)
       const query = isCut && (chosen.url ?? chosen['query-file']) === undefined
+      if (name && chosen['verify-cert'] === true)
+        notes.push(
+          `services: ${key}: verify-cert has no effect until hostname names the host that clients ask for`,
+        )
       incomplete.push(...adviseOptions(key, given, { name, query }))
       services.push({ host, name: `${protocolOf(call)} ${endpoint.port}`, groups: [host], call })
     }
@@ -111,7 +117,8 @@ export function makePlan(
     standby: whole && planStandby(whole, serving, site),
     failover: whole && failover && completeService({ ...failover, host: whole.host }, site),
     questions: whole === undefined ? [] : planQuestions(whole, site),
-    mismatches: [...mismatches, ...findOverridden(services, site)],
+    mismatches,
+    notes: [...(site.notes ?? []), ...notes.slice(0, 1), ...findOverridden(services, site)],
   }
 }
 
@@ -133,16 +140,21 @@ function completeService({ call, ...service }: PlanService, site: Site): PlanSer
   if (call === undefined)
     return { ...service, name: agentServices[site.transport], groups, attempts: Math.max(1, attempts - 1) }
   const url = site['notes-url']
-  // The call of a service has chosen those that fit its mode.
-  const general = isQuestion(call) ? {} : site.options[call.check]
-  const complete: Call = { ...call, options: { ...general, ...call.options } }
+  const general = Object.entries(dropSwitchedOff(site.options[call.check])).filter(
+    // The call of a service has chosen those that fit its mode, and that it has not switched off.
+    ([name]) => call.check !== 'check_vip_service' || (!isQuestion(call) && name in call.options),
+  )
+  const complete: Call = { ...call, options: { ...Object.fromEntries(general), ...call.options } }
   return {
     ...service,
     groups,
     call: service.command === undefined ? complete : withFirewall(complete, site),
     attempts: service.command === undefined ? undefined : attempts + 1,
     notes: `What an alarm means, and how to fix it: lvs-checks explain ${call.check}`,
-    notesUrl: url === undefined ? undefined : `${url}#${anchorOf(call.check)}`,
+    notesUrl:
+      url === undefined
+        ? undefined
+        : `${url.replace(/[\s"<>`]/g, encodeURIComponent)}#${anchorOf(call.check)}`,
   }
 }
 

@@ -1,5 +1,5 @@
-import { fix } from '../../core/action.ts'
 import { parseAddress } from '../../core/address.ts'
+import { dropSwitchedOff } from './call.ts'
 import { type Director, serversOf, type VirtualService } from './directors.ts'
 import { adviseFloating, listMoving, refuseUnclearFloating } from './floating.ts'
 import { refuseUnknownServices } from './local-services.ts'
@@ -45,7 +45,7 @@ export function findMismatches(
     })),
     ...attempt(() =>
       refuseUnknown('real-servers', toAddresses(Object.values(site['real-servers']).flat()), servers),
-    ),
+    ).map(aboutNames),
     ...attempt(() => refuseUnknown('vips', named, vips)).map(each => ({ ...advise(each), lost: lostVips })),
     ...attempt(() => refuseUnclearFloating(directors, site)),
     ...attempt(() => refuseUnknownPreferences(directors, site.preferences)),
@@ -55,24 +55,25 @@ export function findMismatches(
         site['existing-hosts'],
         hosts.map(({ name }) => name),
       ),
-    ),
+    ).map(aboutNames),
   ]
 }
 
+const aboutNames = (mismatch: Mismatch): Mismatch => ({ ...mismatch, isAboutNames: true })
+
 /** Finds options for every call of a check that a service must set itself, such as the VIP of a real server. */
-export function findOverridden(services: readonly PlanService[], { options }: Site): Mismatch[] {
+export function findOverridden(services: readonly PlanService[], { options }: Site): string[] {
   const subjects = services.filter(
     ({ call }) => call?.check === 'check_lvs_realserver' || call?.check === 'check_vip_ping',
   )
   for (const { name, host, call } of subjects) {
     const { check = '', options: own = {} } = call ?? {}
     const [option] =
-      Object.entries(options[check] ?? {}).find(
+      Object.entries(dropSwitchedOff(options[check])).find(
         ([key, value]) => Object.hasOwn(own, key) && `${own[key]}` !== `${value}`,
       ) ?? []
     if (option === undefined) continue
-    const text = `options: ${check}: ${option} has no effect, because the service ${name} of ${host} has its own`
-    return [{ refusal: new Refusal(text, [fix('Remove this option')]) }]
+    return [`options: ${check}: ${option} has no effect, because the service ${name} of ${host} has its own`]
   }
   return []
 }

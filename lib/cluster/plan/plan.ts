@@ -24,6 +24,8 @@ export interface Plan {
   /** The service on that host that plays every single failure. */
   readonly failover?: PlanService
   readonly mismatches: readonly Mismatch[]
+  /** Advice about the site file. It changes no state. */
+  readonly notes: readonly string[]
 }
 
 /** The site file asks for something that the plan cannot do. */
@@ -33,6 +35,8 @@ export interface Mismatch {
   readonly lost?: readonly KeyParts[]
   /** A script may move their address: the hint of the refusal says how to name it. */
   readonly mayFloat?: true
+  /** The setting only names hosts, so it never ends the monitoring. */
+  readonly isAboutNames?: true
 }
 
 /** The services for one value of `check_lvs_cluster --about`. */

@@ -9,11 +9,11 @@ import { formatEndpoint } from '../../core/endpoint.ts'
 import type { PublicQuestion } from '../../parsers/keepalived/model.ts'
 import { findPublicQuestion } from '../description/public-question.ts'
 import type { WhyUnasked } from '../facts.ts'
-import type { Call } from './call.ts'
+import { type Call, dropSwitchedOff } from './call.ts'
 import { lacksQuestions, type VirtualService } from './directors.ts'
 import { Refusal } from './refusal.ts'
 import { parseSiteKey } from './service-key.ts'
-import type { Site, SiteService } from './site.ts'
+import type { Site, SiteOptions, SiteService } from './site.ts'
 
 type Options = Call['options']
 
@@ -32,7 +32,7 @@ export function callQuestion(
   virtual: VirtualService,
   { vip, port }: { readonly vip: string; readonly port: number },
   given: SiteService,
-  general: Options,
+  general: SiteOptions,
 ): Call | undefined {
   const { service } = virtual
   if (service.kind === 'address' && service.protocol === 'SCTP') return undefined
@@ -41,13 +41,15 @@ export function callQuestion(
   const known: PublicQuestion[] = listQuestions(virtual, given.check === undefined ? port : undefined)
   const dns = known.find(each => each.kind === 'dns')
   const udp = known.find(each => each.kind === 'udp')
-  const own: Options = {
+  const own: Options = dropSwitchedOff({
     ...Object.fromEntries(Object.entries(general).filter(([name]) => !needsTcp(name))),
     hostname: vip,
     ...given.options,
-  }
+  })
   const check = 'check_vip_service'
-  const mode = given.check ?? chooseMode(given.options ?? {}, general, isUdp, dns !== undefined)
+  const mode =
+    given.check ??
+    chooseMode(dropSwitchedOff(given.options), dropSwitchedOff(general), isUdp, dns !== undefined)
   if (mode === 'dns')
     return { check, mode, options: { ...spellQuery(dns, own), transport: isUdp ? 'udp' : 'tcp', ...own } }
   if (mode !== 'udp' || !isUdp) return undefined

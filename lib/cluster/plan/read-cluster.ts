@@ -8,7 +8,7 @@ import type { Probes } from '../../probe/probes.ts'
 import { type DirectorSource, undescribed } from './directors.ts'
 import type { DirectorsOptions } from './options.ts'
 import { readCopy } from './read-copy.ts'
-import { readSite } from './read-site.ts'
+import { readSiteForChecks } from './read-site.ts'
 import { Refusal } from './refusal.ts'
 import { clusterName, emptySite, type Site, type SiteDirector } from './site.ts'
 import { addSiteOptions } from './site-options.ts'
@@ -62,7 +62,8 @@ export function addTransport(site: Site, options: Pick<DirectorsOptions, 'ssh' |
 export async function readSiteFile(path: string, probes: Probes): Promise<Site> {
   const content = await probes.readFile(path, siteLimit)
   if (!content.ok) throw new Refusal(content.text, content.hint)
-  return readSite(decodeSavedText(content.value), path)
+  const home = probes.environment('HOME')
+  return readSiteForChecks(decodeSavedText(content.value), path, home.ok ? home.value : undefined)
 }
 
 type Listed = SiteDirector & { readonly user?: string }

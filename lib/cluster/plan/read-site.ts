@@ -10,70 +10,142 @@ import {
   visit,
 } from 'yaml'
 import * as z from 'zod'
-import { fix, type Hint, look } from '../../core/action.ts'
+import { fix, type Hint, look, spellAction } from '../../core/action.ts'
 import { Refusal } from './refusal.ts'
 import { type Site, siteSchema } from './site.ts'
 import { adapt } from './site-adapt.ts'
 import { explainUnknown, explainValue, type Shape } from './site-shape.ts'
-import { findMistyped, keepSpelling, replaceOddSpaces } from './site-text.ts'
-import { typedText, WrongValue } from './site-typing.ts'
+import { findSkippable, removeSetting } from './site-skip.ts'
+import { findMistyped, keepSpelling, type Placed, replaceOddSpaces } from './site-text.ts'
+import { type Path, typedText, WrongValue } from './site-typing.ts'
+
+/** A file may have thousands of doubtful values. */
+const mostNotes = 5
 
 /**
- * Reads a site file.
+ * Reads a site file for generated files, which need all settings.
  * @throws Refusal that begins with the place, `site.yaml:3:5: `
  */
 export function readSite(text: string, file: string): Site {
+  return refuseSkipped(readSiteForChecks(text, file))
+}
+
+/** @throws Refusal if the reader has skipped a setting */
+export function refuseSkipped(site: Site): Site {
+  if (site.skipped !== undefined) throw site.skipped
+  return site
+}
+
+/**
+ * Reads a site file, and skips invalid settings that no verdict needs.
+ * @param home replaces `~`
+ * @throws Refusal that begins with the place
+ */
+export function readSiteForChecks(text: string, file: string, home?: string): Site {
   const yaml: string = replaceOddSpaces(text)
   refuseExcess(yaml, file)
   const lines = new LineCounter()
   const document = parse(yaml, lines)
-  const refuse = (at: number, problem: string, hint?: Hint) => {
+  const mistyped: Placed[] = findMistyped(document)
+  const lineOf = ({ at }: Placed): number => lines.linePos(at).line
+  const locate = ({ at, problem, hint }: Placed): Refusal => {
     const { line, col } = lines.linePos(at)
     return new Refusal(`${file}:${line}:${col}: ${problem}`, hint)
   }
+  // A mistyped text is the likely cause of any other mistake in its line.
+  const refuse = (mistake: Placed): Refusal =>
+    locate(mistyped.find(each => lineOf(each) === lineOf(mistake)) ?? mistake)
+  const place = (path: Path, problem: string): Placed => ({
+    at: placeOf(document, path),
+    problem: `${nameOf(path)}: ${problem}`,
+  })
   const [error] = document.errors
   if (error !== undefined) {
-    const { line } = lines.linePos(error.pos[0])
-    const hint = adviseSyntax(error.code, yaml.split('\n')[line - 1] ?? '')
-    throw refuse(error.pos[0], `invalid YAML: ${error.message}`, hint)
+    const [at] = error.pos
+    const hint = adviseSyntax(error.code, yaml.split('\n')[lines.linePos(at).line - 1] ?? '')
+    throw locate({ at, problem: `invalid YAML: ${error.message}`, hint })
   }
-  const mistyped = findMistyped(document)
-  if (mistyped !== undefined) throw refuse(mistyped.at, mistyped.problem, mistyped.hint)
-  keepSpelling(document)
-  const repeated = findRepeatedKey(document)
-  if (repeated !== undefined)
-    throw refuse(repeated, 'invalid YAML: Map keys must be unique', [
-      fix('Write this name once, with the lines of both below it'),
-    ])
+  const written: unknown = toValue(document, refuse)
+  const doubts: Placed[] = mistyped.slice(0, mostNotes)
+  const doubt = (path: Path, problem: string): void => {
+    if (doubts.length < mostNotes) doubts.push(place(path, problem))
+  }
   let value: unknown
   try {
-    // With aliases of aliases, a few kilobytes can stand for gigabytes.
-    value = document.toJS({ maxAliasCount: 100 }) ?? {}
-  } catch (mistake) {
-    throw refuse(0, `invalid YAML: ${mistake instanceof Error ? mistake.message : mistake}`)
-  }
-  const shape: Shape = JSON.parse(JSON.stringify(z.toJSONSchema(siteSchema, { io: 'input' })))
-  try {
-    value = adapt(value, shape, [], dirname(file))
+    value = adapt(written, readShape(), [], { folder: dirname(file), home, doubt })
   } catch (wrong) {
-    if (!(wrong instanceof WrongValue)) throw wrong
-    throw refuse(placeOf(document, wrong.path), `${nameOf(wrong.path)}: ${wrong.message}`)
+    throw wrong instanceof WrongValue ? refuse(place(wrong.path, wrong.message)) : wrong
   }
-  const read = siteSchema.safeParse(value)
-  if (read.success) return read.data
-  // A misspelt setting may be the reason why another one is missing.
-  const { issues } = read.error
-  const issue = issues.find(({ code }) => code === 'unrecognized_keys') ?? issues[0]
-  const path = issue?.path ?? []
-  if (issue?.code === 'unrecognized_keys') {
+  const { site, skipped } = validate(value, issue => refuse(explainIssue(issue, document, value)))
+  const notes: string[] = [
+    ...skipped.map(({ message }) => `the checks ignore this setting: ${message}`),
+    ...doubts.map(locate).map(({ message, hint = [] }) => [message, ...hint.map(spellAction)].join('. ')),
+  ]
+  const hasSshOption: boolean = site.transport === 'nrpe' && site.options.check_lvs_cluster?.ssh === true
+  return {
+    ...site,
+    ...(notes.length > 0 && { notes, skipped: skipped[0] }),
+    ...(hasSshOption && { transportOfOption: document.has('transport') ? 'against nrpe' : 'alone' }),
+  }
+}
+
+let shape: Shape | undefined
+
+function readShape(): Shape {
+  shape ??= JSON.parse(JSON.stringify(z.toJSONSchema(siteSchema, { io: 'input' }))) as Shape
+  return shape
+}
+
+function toValue(document: Document, refuse: (mistake: Placed) => Refusal): unknown {
+  keepSpelling(document)
+  const at: number | undefined = findRepeatedKey(document)
+  const hint = [fix('Write this name once, with the lines of both below it')]
+  if (at !== undefined) throw refuse({ at, problem: 'invalid YAML: Map keys must be unique', hint })
+  try {
+    // With aliases of aliases, a few kilobytes can stand for gigabytes.
+    return document.toJS({ maxAliasCount: 100 }) ?? {}
+  } catch (mistake) {
+    throw refuse({ at: 0, problem: `invalid YAML: ${mistake instanceof Error ? mistake.message : mistake}` })
+  }
+}
+
+/** Removes the skipped settings from the value. */
+function validate(
+  value: unknown,
+  refuse: (issue: z.core.$ZodIssue) => Refusal,
+): { readonly site: Site; readonly skipped: readonly Refusal[] } {
+  const skipped: Refusal[] = []
+  for (;;) {
+    const read = siteSchema.safeParse(value)
+    if (read.success) return { site: read.data, skipped }
+    // A misspelt setting may be the reason why another one is missing.
+    const { unknown = [], others = [] } = Object.groupBy(read.error.issues, ({ code }) =>
+      code === 'unrecognized_keys' ? 'unknown' : 'others',
+    )
+    const issues = [...unknown, ...others]
+    const settings: Path[] = issues.flatMap(
+      issue => findSkippable(issue, readShape()) ?? raise(refuse(issue)),
+    )
+    skipped.push(...issues.slice(0, mostNotes).map(refuse))
+    if (settings.filter(path => removeSetting(value, path)).length === 0) throw skipped[0]
+  }
+}
+
+function raise(refusal: Refusal): never {
+  throw refusal
+}
+
+function explainIssue(issue: z.core.$ZodIssue, document: Document, value: unknown): Placed {
+  const { path } = issue
+  if (issue.code === 'unrecognized_keys') {
     const [key = ''] = issue.keys
-    const whole = [...path, key]
-    const { problem, hint } = explainUnknown(key, path, shape)
-    throw refuse(placeOf(document, whole), `unknown setting ${nameOf(whole)}, ${problem}`, hint)
+    const whole: Path = [...path, key]
+    const { problem, hint } = explainUnknown(key, path, readShape())
+    return { at: placeOf(document, whole), problem: `unknown setting ${nameOf(whole)}, ${problem}`, hint }
   }
   const found: unknown = path.length === 0 ? value : document.getIn(path)
-  const problem = issue === undefined ? 'invalid' : explainValue(issue, typedText(found) ?? found, shape)
-  throw refuse(placeOf(document, path), `${path.length === 0 ? '' : `${nameOf(path)}: `}${problem}`)
+  const problem: string = explainValue(issue, typedText(found) ?? found, readShape())
+  return { at: placeOf(document, path), problem: `${path.length === 0 ? '' : `${nameOf(path)}: `}${problem}` }
 }
 
 function parse(yaml: string, lineCounter: LineCounter): Document {
@@ -144,7 +216,7 @@ function adviseSyntax(code: ErrorCode, line: string): Hint | undefined {
 }
 
 /** `directors[0].config` */
-function nameOf(path: readonly PropertyKey[]): string {
+function nameOf(path: Path): string {
   return path
     .map(key => (typeof key === 'number' ? `[${key}]` : `.${String(key)}`))
     .join('')
@@ -152,7 +224,7 @@ function nameOf(path: readonly PropertyKey[]): string {
 }
 
 /** Where a value begins in the file, or the nearest value around it that the file has. */
-function placeOf(document: Document, path: readonly PropertyKey[]): number {
+function placeOf(document: Document, path: Path): number {
   for (let length = path.length; length > 0; length--) {
     const node: unknown = document.getIn(path.slice(0, length), true)
     if (typeof node === 'object' && node !== null && 'range' in node && Array.isArray(node.range))

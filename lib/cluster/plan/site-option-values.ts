@@ -1,4 +1,3 @@
-import { resolve } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import { driftOptions } from '../../checks/ipvs-drift/options.ts'
 import { configOptions } from '../../checks/keepalived-config/options.ts'
@@ -15,7 +14,16 @@ import type { Kind, Option, Table } from '../../runtime/cli/option.ts'
 import { file } from '../../runtime/cli/option-types.ts'
 import { failoverOptions } from '../failover/options.ts'
 import { clusterOptions } from '../options.ts'
-import { readSeconds, readYesOrNo, refuseHome, typedText, Unquoted, WrongValue } from './site-typing.ts'
+import {
+  type Path,
+  type Reading,
+  readSeconds,
+  readYesOrNo,
+  resolveLocal,
+  typedText,
+  Unquoted,
+  WrongValue,
+} from './site-typing.ts'
 
 /** The options of some checks, and whether these run on the monitoring host. */
 interface Receiver {
@@ -37,34 +45,32 @@ const receivers = new Map<unknown, Receiver>([
   ['check_vip_conflict', { tables: [conflictOptions], isLocal: false }],
 ])
 
-type Path = readonly PropertyKey[]
-
 /**
  * Reads the value of an option of a check as it was meant. Later steps refuse unknown options and invalid values.
  * @param path its place in the site file, which ends with its name
- * @param folder that of the site file
  * @throws WrongValue
  */
-export function adaptOption(value: unknown, path: Path, folder: string): unknown {
+export function adaptOption(value: unknown, path: Path, reading: Reading): unknown {
   const [section, check] = path
   const receiver = section === 'options' ? receivers.get(check) : section === 'services' ? service : hostCheck
   const name = String(path.at(-1))
   const tables: readonly Table[] = [...(receiver?.tables ?? []), commonOptions]
   const option: Option | undefined = tables.find(table => Object.hasOwn(table, name))?.[name]
   if (value === null)
-    throw new WrongValue(path, 'the value is missing: use true for a flag, and quotes for a text')
+    throw new WrongValue(path, 'the value is missing: use yes or no for a flag, and quotes for a text')
   const switched: boolean | undefined = readSwitch(value, option)
-  if (switched === false) throw new WrongValue(path, 'a flag cannot be switched off: remove this option')
-  if (switched) return true
+  if (switched === false && (option?.type === 'single' || option?.type === 'many'))
+    throw new WrongValue(path, `expected ${option.kind.expected}: only a flag can be switched off`)
+  if (switched !== undefined) return switched
   const adaptOne = (each: unknown): unknown => {
     const text: string | undefined = typedText(each)
     if (text === undefined || option === undefined || !('kind' in option)) return text ?? each
     const { kind } = option
     if (kind.parse !== file.parse) return respell(text, each instanceof Unquoted ? each.value : text, kind)
-    refuseHome(text, path)
     if (text === '' || text.startsWith('/') || isProgramName(text, kind)) return text
-    if (receiver?.isLocal) return resolve(folder, text)
-    throw new WrongValue(path, 'expected a full path: this check runs on another host')
+    if (receiver?.isLocal) return resolveLocal(text, path, reading)
+    reading.doubt(path, 'write the full path: this check runs on another host')
+    return text
   }
   return Array.isArray(value) ? value.map(adaptOne) : adaptOne(value)
 }

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { commonOptions } from '../../runtime/cli/common.ts'
 import { defaultsOf, parseOptions } from '../../runtime/cli/parse.ts'
 import { clusterOptions } from '../options.ts'
-import { writeOption } from './call.ts'
+import { dropSwitchedOff, writeOption } from './call.ts'
 import { Refusal } from './refusal.ts'
 import type { Site } from './site.ts'
 
@@ -28,11 +28,12 @@ const shared = [
  * @throws Refusal, RangeError
  */
 export function addSiteOptions<Given extends object>(given: Given, { options }: Site): Given {
-  const names = shared.filter(name => options.check_lvs_cluster?.[name] !== undefined)
+  const written = dropSwitchedOff(options.check_lvs_cluster)
+  const names = shared.filter(name => written[name] !== undefined)
   if (names.length === 0) return given
   const parsed = parseOptions(
     table,
-    names.flatMap(name => writeOption(name, table[name], options.check_lvs_cluster?.[name] ?? true)),
+    names.flatMap(name => writeOption(name, table[name], written[name] ?? true)),
   )
   if (!parsed.ok) throw new Refusal(`options: check_lvs_cluster: ${parsed.problem}`)
   const defaults = defaultsOf(table)

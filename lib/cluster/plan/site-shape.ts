@@ -62,7 +62,7 @@ const counted: Readonly<Record<string, string>> = { string: 'character', array: 
 export function explainValue(issue: z.core.$ZodIssue, value: unknown, whole: Shape): string {
   if (issue.code === 'invalid_value')
     return `${quote(String(value))} is unknown, ${advise(String(value), issue.values.map(String))}`
-  if (issue.code === 'invalid_union') return 'expected a text, a number, a list of texts, or true'
+  if (issue.code === 'invalid_union') return 'expected a text, a number, a list of texts, yes or no'
   if (issue.code === 'invalid_key') return issue.issues[0]?.message ?? issue.message
   const { type = '', format, properties, required } = shapeAt(issue.path, whole)
   const unit: string = format === 'seconds' ? 'second' : (counted[type] ?? '')
@@ -76,6 +76,6 @@ export function explainValue(issue: z.core.$ZodIssue, value: unknown, whole: Sha
   return `expected ${kinds[type] ?? `settings, such as ${first}: ${typeof value === 'string' ? value : '…'}`}`
 }
 
-function shapeAt(path: readonly PropertyKey[], whole: Shape): Shape {
+export function shapeAt(path: readonly PropertyKey[], whole: Shape): Shape {
   return path.reduce<Shape>((shape, key) => shapeBelow(shape, key) ?? {}, whole)
 }

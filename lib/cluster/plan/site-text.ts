@@ -16,20 +16,22 @@ export function replaceOddSpaces(yaml: string): string {
   })
 }
 
-/** The first value that is valid YAML, but not what its author meant. */
-export function findMistyped(document: Document): (Mistake & { readonly at: number }) | undefined {
-  const tag = document.warnings.find(({ code }) => code === 'TAG_RESOLVE_FAILED')
-  if (tag !== undefined)
-    return {
-      at: tag.pos[0],
+/** A mistake with its position in the text. */
+export type Placed = Mistake & { readonly at: number }
+
+/** The values that are valid YAML, but probably not what their author meant. */
+export function findMistyped(document: Document): Placed[] {
+  const found: Placed[] = document.warnings
+    .filter(({ code }) => code === 'TAG_RESOLVE_FAILED')
+    .map(({ pos: [at] }) => ({
+      at,
       problem: 'YAML drops a word that begins with !',
       hint: [fix('Write the value in quotes')],
-    }
-  let found: ReturnType<typeof findMistyped>
+    }))
   visit(document, {
     Scalar(_, { source = '', type, range }) {
       const mistake: Mistake | undefined = explainCharacters(source, type === 'PLAIN')
-      if (mistake !== undefined) found ??= { ...mistake, at: range?.[0] ?? 0 }
+      if (mistake !== undefined) found.push({ ...mistake, at: range?.[0] ?? 0 })
     },
   })
   return found

@@ -1,5 +1,7 @@
 /** How people type the values of a site file. */
 
+import { resolve } from 'node:path'
+
 /** An unquoted value that YAML reads as a number or as a truth value. Only its place shows whether it is a text. */
 export class Unquoted {
   readonly text: string
@@ -38,19 +40,33 @@ export function readSeconds(text: string): number | undefined {
 
 /** Thrown for a value that has no certain meaning. */
 export class WrongValue extends Error {
-  readonly path: readonly PropertyKey[]
+  readonly path: Path
 
-  constructor(path: readonly PropertyKey[], message: string) {
+  constructor(path: Path, message: string) {
     super(message)
     this.path = path
   }
 }
 
-/** The monitoring system reads the site file too, and has another home folder. */
-export function refuseHome(text: string, path: readonly PropertyKey[]): void {
-  if (/^(?:~|\$HOME\b|\$\{HOME\})/.test(text))
-    throw new WrongValue(
-      path,
-      'write the full path: the home folder differs for the user of the monitoring system',
-    )
+export type Path = readonly PropertyKey[]
+
+/** The surroundings of the values of one site file. */
+export interface Reading {
+  readonly folder: string
+  /** The home folder of the user who reads the file. */
+  readonly home: string | undefined
+  /** Advises about a value that is used anyway. */
+  doubt(path: Path, problem: string): void
+}
+
+/** The full path of a file on the monitoring host. */
+export function resolveLocal(text: string, path: Path, { folder, home, doubt }: Reading): string {
+  const [, rest] = /^(?:~|\$HOME|\$\{HOME\})(\/.*|$)/.exec(text) ?? []
+  if (rest !== undefined || text.startsWith('~'))
+    doubt(path, 'write the full path: the home folder differs for the user of the monitoring system')
+  if (rest !== undefined) return home === undefined ? text : home + rest
+  // A director is named after the parts of `config` as they were typed.
+  const isKept: boolean =
+    text === '' || text.startsWith('/') || (path[0] === 'directors' && path[2] === 'config')
+  return isKept ? text : resolve(folder, text)
 }

@@ -2,7 +2,7 @@ import * as z from 'zod'
 import { parseAddress } from '../../core/address.ts'
 import { parseHost } from '../../core/endpoint.ts'
 
-/** The kinds of values in a site file. Each may reach a generated file, so each allows only what its place can contain. */
+/** The kinds of values in a site file. Each may reach a generated file, so each allows only what the writers can escape. */
 
 export const name = z
   .string()
@@ -16,31 +16,59 @@ export const text = z
   .regex(/^[^\x00-\x1f\x7f]*$/, 'expected one line without control characters')
 
 /** An object of the user's own configuration. In a list of Nagios, a comma would make two names of it. */
-export const reference = text.regex(
-  /^[^\s,;\\$"`](?:[^\x00-\x1f\x7f,;\\$"`]*[^\s,;\\$"`])?$/,
-  'expected one name, without , ; \\ $ " and `',
-)
+export const reference = text
+  .regex(/^[^,]*$/, 'expected one name, without a comma')
+  .trim()
+  .min(1)
+  .meta({ format: 'reference' })
 
 const notHost = 'expected an address or a host name, without a port'
 
-export const host = z
-  .string()
-  .regex(/^[\w.:%[\]-]{1,254}$/, notHost)
-  .refine(each => parseHost(each) !== undefined, notHost)
-  .overwrite(each => each.replace(/^\[(.*)\]$/, '$1'))
+const hostWord = z.string().regex(/^[\w.:%[\]-]{1,254}$/, notHost)
+const removeBrackets = (each: string): string => each.replace(/^\[(.*)\]$/, '$1')
+
+export const host = hostWord.refine(each => parseHost(each) !== undefined, notHost).overwrite(removeBrackets)
+/** No check connects to it. */
+export const satelliteHost = hostWord.overwrite(removeBrackets).meta({ format: 'host' })
 
 const notNetwork = 'expected an address, a network or a host name'
 
-/** An item of allowed_hosts. NRPE skips one that it cannot read, and then refuses that host. */
+/** An item of allowed_hosts. */
 export const network = z
   .string()
   .regex(/^[\w.:-]+(?:\/\d{1,3})?$/, notNetwork)
-  .refine(each => {
-    const [first = '', prefix] = each.split('/')
-    if (prefix === undefined) return parseHost(first) !== undefined
-    const family = parseAddress(first)?.family
-    return family !== undefined && Number(prefix) <= (family === 4 ? 32 : 128)
-  }, notNetwork)
+  .meta({ format: 'network' })
+
+function isNetwork(each: string): boolean {
+  const [first = '', prefix] = each.split('/')
+  if (prefix === undefined) return parseHost(first) !== undefined
+  const family = parseAddress(first)?.family
+  return family !== undefined && Number(prefix) <= (family === 4 ? 32 : 128)
+}
+
+export const link = text.meta({ format: 'link' })
+export const remoteFolder = text.meta({ format: 'folder' })
+
+/** The doubt about a text of these formats. It is used anyway: it may work, and a release has accepted it. */
+export function doubtText(format: string | undefined, each: string): string | undefined {
+  switch (format) {
+    case 'reference':
+      return /[;$"`]|\\$/.test(each) ? 'Nagios may refuse a name with ; $ " ` or a final \\' : undefined
+    case 'host':
+      return parseHost(each) === undefined ? notHost : undefined
+    case 'network':
+      return isNetwork(each) ? undefined : `NRPE skips this item: ${notNetwork}`
+    case 'link':
+      if (/\s/.test(each)) return 'write %20 for a blank in a URL'
+      return /^(?:[A-Za-z]+:\/\/|(?![A-Za-z]+:\D))[^"<>\\`]+$/.test(each)
+        ? undefined
+        : 'expected a URL such as https://wiki.example.com/lvs/rules.md'
+    case 'folder':
+      return each.startsWith('/') ? undefined : 'write the full path'
+    default:
+      return undefined
+  }
+}
 
 /** A file of the monitoring host. The reader resolves it, because the monitoring system runs in another folder. */
 export const localPath = text.meta({ format: 'path' })

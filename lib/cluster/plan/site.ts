@@ -3,14 +3,18 @@ import { parseAddress } from '../../core/address.ts'
 import { formatEndpoint } from '../../core/endpoint.ts'
 import { families } from '../../core/systems.ts'
 import { sshOption } from './options.ts'
+import type { Refusal } from './refusal.ts'
 import {
   host,
+  link,
   localPath,
   name,
   network,
   port,
   reference,
+  remoteFolder,
   remotePath,
+  satelliteHost,
   seconds,
   text,
   timeout,
@@ -23,9 +27,9 @@ export const clusterName = /^[A-Za-z0-9][A-Za-z0-9_-]{0,39}$/
 const path = localPath.regex(/^[^"%$\\]+$/, 'expected a path without " % $ and \\')
 const word = z.union([z.string(), z.number().transform(String)])
 const options = z
-  .record(z.string(), z.union([z.literal(true), word, z.array(word)]))
+  .record(z.string(), z.union([z.boolean(), word, z.array(word)]))
   .describe(
-    'Options of a check, by their long names as in its --help. Use true for a flag, and a list for a repeatable option.',
+    'Options of a check, by their long names as in its --help. Use yes or no for a flag, and a list for a repeatable option.',
   )
 
 const director = z.strictObject({
@@ -272,16 +276,12 @@ export const siteSchema = z.strictObject({
         .regex(/^[a-z_][a-z0-9_-]{0,31}$/, 'expected the name of a user')
         .optional()
         .describe('User of all NRPE agents, for the sudoers file. Default: that of their system.'),
-      plugins: remotePath
+      plugins: remoteFolder
         .optional()
         .describe('Folder of the checks on all directors and real servers. Default: that of their system.'),
     })
     .default({ port: 5666, timeout: 30 }),
-  'notes-url': text
-    .regex(
-      /^(?:(?:https?|file):\/\/|(?![A-Za-z]+:\D))[^\s"<>\\`]+$/,
-      'expected a URL such as https://wiki.example.com/lvs/rules.md',
-    )
+  'notes-url': link
     .optional()
     .describe(
       'URL of your copy of docs/rules.md, with the folder rules/ beside it. Each service links to its check there.',
@@ -291,7 +291,7 @@ export const siteSchema = z.strictObject({
       zone: name.describe('Zone whose endpoints run the checks.'),
       parent: name.default('master').describe('Its parent zone.'),
       satellites: z
-        .array(z.strictObject({ name, address: host.optional(), port: port.default(5665) }))
+        .array(z.strictObject({ name, address: satelliteHost.optional(), port: port.default(5665) }))
         .default([])
         .describe('Endpoints of the zone. Leave this out if your configuration defines the zone already.'),
       'commands-zone': name.default('global-templates').describe('Global zone for the check commands.'),
@@ -309,7 +309,15 @@ function serviceKey(key: string): string {
   return address === undefined ? key : `${formatEndpoint(address.text, Number(port))}${suffix}`
 }
 
-export type Site = z.output<typeof siteSchema>
+export type Site = z.output<typeof siteSchema> & {
+  /** Advice about doubtful and skipped settings. Each sentence begins with its place in the file. */
+  readonly notes?: readonly string[]
+  /** The first mistake in a setting that no verdict needs. The checks skip that setting, but generated files need it. */
+  readonly skipped?: Refusal
+  /** Only the option ssh of check_lvs_cluster asks for ssh. `against nrpe`: the file has `transport: nrpe` too. */
+  readonly transportOfOption?: 'alone' | 'against nrpe'
+}
+export type SiteOptions = z.output<typeof options>
 export type SiteDirector = z.output<typeof director>
 export type SiteQuestion = z.output<typeof question>
 export type SiteService = z.output<typeof service>

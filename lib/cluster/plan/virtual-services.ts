@@ -1,10 +1,10 @@
 import { parseAddress } from '../../core/address.ts'
 import { formatEndpoint, parseEndpoint } from '../../core/endpoint.ts'
 import type { RealServer } from '../../parsers/keepalived/model.ts'
-import type { Call } from './call.ts'
+import { type Call, dropSwitchedOff } from './call.ts'
 import type { VirtualService } from './directors.ts'
 import { callQuestion } from './questions.ts'
-import type { SiteService } from './site.ts'
+import type { SiteOptions, SiteService } from './site.ts'
 
 export interface VipEndpoint {
   readonly vip: string
@@ -27,7 +27,7 @@ export function callService(
   service: VirtualService,
   endpoint: VipEndpoint,
   given: SiteService = {},
-  general: Call['options'] = {},
+  general: SiteOptions = {},
 ): Call | undefined {
   const asking = callQuestion(service, endpoint, given, general)
   if (asking !== undefined)
@@ -60,7 +60,7 @@ export function callOverTcp(
   service: VirtualService,
   endpoint: VipEndpoint,
   given: SiteService = {},
-  general: Call['options'] = {},
+  general: SiteOptions = {},
 ): Call {
   const [{ block }, { vip, port }] = [service, endpoint]
   const { realServers } = block
@@ -72,11 +72,15 @@ export function callOverTcp(
   const check = 'check_vip_service'
   // With TCP alone, hostname is the address, and not a name that the request contains.
   if (how === 'tcp')
-    return { check, mode: 'tcp', options: { ...options, ...general, hostname: vip, ...given.options } }
+    return {
+      check,
+      mode: 'tcp',
+      options: dropSwitchedOff({ ...options, ...general, hostname: vip, ...given.options }),
+    }
   // The query may contain a token, and everybody can read the generated files and the command lines.
   const url = findPath(block)?.replace(/[?#;].*/s, '')
   const hostname = checkers.map(each => each.virtualHost).find(isHostName)
-  const own: Call['options'] = {
+  const own: SiteOptions = {
     ...(hostname === undefined ? {} : { hostname }),
     ...general,
     ...given.options,
@@ -84,13 +88,13 @@ export function callOverTcp(
   const isNamed = own.hostname !== undefined || own['server-name'] !== undefined
   return {
     check,
-    options: {
+    options: dropSwitchedOff({
       'IP-address': vip,
       ...options,
-      ...(how === 'https' ? tlsOptions(isNamed) : {}),
+      ...(how === 'https' && own.ssl !== false ? tlsOptions(isNamed) : {}),
       ...(url === undefined ? {} : { url }),
       ...own,
-    },
+    }),
   }
 }
 

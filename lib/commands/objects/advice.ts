@@ -14,6 +14,10 @@ import { aboutBothUsers } from './write/sudoers.ts'
 
 const most = 10
 
+export function renderNotes(notes: readonly string[]): string {
+  return notes.map(note => `Note: ${clean(note)}\n`).join('')
+}
+
 /** The lines that the site file lacks, as YAML to paste; empty if nothing is missing. */
 export function renderAdvice(advice: readonly Advice[], site: Site, file: string | undefined): string {
   const bySection = Map.groupBy(advice, ({ section }) => section)

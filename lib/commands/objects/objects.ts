@@ -8,6 +8,7 @@ import { makePlan } from '../../cluster/plan/make-plan.ts'
 import { monitoringSystems, writeGenerated } from '../../cluster/plan/monitored.ts'
 import type { Advice, Plan } from '../../cluster/plan/plan.ts'
 import { readCluster } from '../../cluster/plan/read-cluster.ts'
+import { refuseSkipped } from '../../cluster/plan/read-site.ts'
 import { Refusal } from '../../cluster/plan/refusal.ts'
 import type { Site } from '../../cluster/plan/site.ts'
 import { siteFolder } from '../../cluster/plan/site-folder.ts'
@@ -26,7 +27,7 @@ import type { Check } from '../../runtime/check.ts'
 import { asksFor, parseOptions } from '../../runtime/cli/parse.ts'
 import { startDeadline } from '../../runtime/clock.ts'
 import type { Result } from '../../runtime/run.ts'
-import { adviseAddresses, adviseMonitoring, describeSudoUsers, renderAdvice } from './advice.ts'
+import { adviseAddresses, adviseMonitoring, describeSudoUsers, renderAdvice, renderNotes } from './advice.ts'
 import { describePlan, inspectFiles, publishFiles } from './describe.ts'
 import { type Format, formats, isForMetrics, type MetricsFormat } from './files.ts'
 import { objectsHelp } from './help.ts'
@@ -34,6 +35,7 @@ import { describeLongWait } from './long-waits.ts'
 import { type ObjectsOptions, objectsOptions } from './options.ts'
 import { readEarlier } from './publish/earlier.ts'
 import { findSources } from './sources.ts'
+import { chooseTransport, describeRespelledHosts } from './two-meanings.ts'
 import { describeUnreadLines, describeUnseenIncludes } from './unread.ts'
 import { renderGrafanaFiles } from './write/grafana.ts'
 import { describePrometheusSetup, joinPrometheusFiles, renderPrometheusFiles } from './write/prometheus.ts'
@@ -107,7 +109,7 @@ async function makeMetricsFiles(
 ): Promise<Result> {
   const { out, check, verify, replace } = options
   const { site, named } = await readCluster(options, program.probes, deadline)
-  const { cluster } = site
+  const { cluster } = refuseSkipped(site)
   const isRules = format === 'prometheus'
   if (isRules && named.length === 0)
     throw new Refusal('no director is given', [
@@ -142,15 +144,15 @@ async function makeObjects(
   deadline: Deadline,
 ): Promise<Result> {
   const { out, check, main, verify, replace } = options
-  const { site: asked, sources, remarks } = await findSources(format, options, program.probes, deadline)
-  // Before NRPE has its files, only ssh can ask the directors.
-  const site: Site = format === 'nrpe' && options.ssh ? { ...asked, transport: 'nrpe' } : asked
+  const { site: asked, sources, notes } = await findSources(format, options, program.probes, deadline)
+  const earlier = readEarlier({ folder: out, main, cluster: asked.cluster, format })
+  const chosen = chooseTransport(format, asked, options.ssh, earlier)
+  const site: Site = { ...asked, transport: chosen.transport }
   const copies = sources.flatMap(({ given, copy, description }) =>
     copy && !description ? { given, ...copy } : [],
   )
   if (!options.anyway) for (const copy of copies) await refuseFaulty(copy, program, deadline)
   const checks = new Map(program.checks.map(each => [each.name, each]))
-  const earlier = readEarlier({ folder: out, main, cluster: site.cluster, format })
   const bare = makePlan(sources, site, findFiles(options, sources), earlier.hosts)
   validatePlan(bare, site, checks)
   const system = monitoringSystems.find(each => each === format)
@@ -160,6 +162,12 @@ async function makeObjects(
       : watchConfiguration(bare, writeGenerated(system, describeCluster(bare, sources, site)))
   const files = renderFiles(format, plan, site, checks, earlier.needsCommand)
   const publication = { folder: out ?? '', cluster: site.cluster, format, files, main }
+  const remarks = renderNotes([
+    ...notes,
+    ...plan.notes,
+    ...chosen.notes,
+    ...describeRespelledHosts(plan, earlier),
+  ])
   if (check) return append(show(inspectFiles(publication, describePlan(plan), { replace }), program), remarks)
   const missing = await collectAdvice(format, plan, sources, site, program.probes, deadline)
   const includes = await describeUnseenIncludes(copies, program.probes, deadline)

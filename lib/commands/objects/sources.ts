@@ -5,9 +5,9 @@ import { nameTransport } from '../../cluster/gather/transport.ts'
 import { type DirectorSource, nameDirectors } from '../../cluster/plan/directors.ts'
 import { readCluster } from '../../cluster/plan/read-cluster.ts'
 import { findOutdated } from '../../cluster/plan/read-copy.ts'
+import { refuseSkipped } from '../../cluster/plan/read-site.ts'
 import { Refusal } from '../../cluster/plan/refusal.ts'
 import type { Site } from '../../cluster/plan/site.ts'
-import { clean } from '../../core/text.ts'
 import type { Deadline } from '../../probe/deadline.ts'
 import type { Probes } from '../../probe/probes.ts'
 import type { Format } from './files.ts'
@@ -16,8 +16,8 @@ import type { ObjectsOptions } from './options.ts'
 interface Sources {
   readonly site: Site
   readonly sources: readonly DirectorSource[]
-  /** Lines about the directors whose answer was not used, and about outdated copies. */
-  readonly remarks: string
+  /** Sentences about the directors whose answer was not used, and about outdated copies. */
+  readonly notes: readonly string[]
 }
 
 /**
@@ -31,9 +31,10 @@ export async function findSources(
   deadline: Deadline,
 ): Promise<Sources> {
   const read = await readCluster(options, probes, deadline)
+  refuseSkipped(read.site)
   const hasCopies = read.named.every(({ copy }) => copy !== undefined)
   if (hasCopies && (options.offline || read.site.directors === undefined))
-    return { site: read.site, sources: read.named, remarks: '' }
+    return { site: read.site, sources: read.named, notes: [] }
   const { site, sources, silentPeers } = await findCluster(
     options,
     { probes, deadline },
@@ -56,6 +57,5 @@ export async function findSources(
         : `the copy ${each.copy?.path} was ignored: it differs from ${each.name} in ${setting}`
     }),
   )
-  const lines = [...describeOrigins(listOrigins(directors)), ...outdated.flat()]
-  return { site, sources, remarks: lines.map(line => `Note: ${clean(line)}\n`).join('') }
+  return { site, sources, notes: [...describeOrigins(listOrigins(directors)), ...outdated.flat()] }
 }

@@ -47,7 +47,10 @@ export function withFile<T>(
       ? read(descriptor, about)
       : failure('malformed', `${quote(path)} is not a regular file`)
   } catch (error) {
-    return explainSystemError(`cannot read ${quote(path)}`, error, () => hintFor(path))
+    const failed = explainSystemError(`cannot read ${quote(path)}`, error, () => hintFor(path))
+    return path.startsWith('~/')
+      ? { ...failed, hint: [fix('Write the full path: no shell has replaced the ~')] }
+      : failed
   } finally {
     if (descriptor !== undefined) closeSync(descriptor)
   }

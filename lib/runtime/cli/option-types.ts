@@ -114,8 +114,7 @@ export const file: Kind<string> = {
   placeholder: 'FILE',
   expected: 'a file name',
   example: '/etc/ssl/certs/ca-certificates.crt',
-  parse: value => (value === '' || value.includes('\0') || value.startsWith('~/') ? undefined : value),
-  advise: value => (value.startsWith('~/') ? 'write the full path: no shell has replaced the ~' : undefined),
+  parse: value => (value === '' || value.includes('\0') ? undefined : value),
 }
 
 /** A section of an INI file. Both have defaults. */
@@ -139,7 +138,7 @@ export const locator: Kind<Locator> = {
   },
   advise: value => {
     if (!value.includes('@')) return 'write @ before the file'
-    return value.endsWith('@-') ? 'use a regular file' : file.advise?.(value.slice(value.indexOf('@') + 1))
+    return value.endsWith('@-') ? 'use a regular file' : undefined
   },
 }
 

@@ -1,5 +1,6 @@
 import { afterAll, expect, test } from 'vitest'
 import { portOf, usesTls } from '../../../lib/checks/vip-service/http/request.ts'
+import { describeImpliedHttp } from '../../../lib/checks/vip-service/implied.ts'
 import { makeCertificates } from '../../support/certificates.ts'
 import { startSite } from '../../support/http-server.ts'
 import { httpGiven, startVipService, tcpGiven } from '../../support/vip-service.ts'
@@ -39,8 +40,11 @@ test.each([
   ['-r Welc.me -R absent', /does not match 'absent'/],
   ['--no-verify', /^VIP SERVICE OK .*\nnote: --no-verify has no effect without TLS: use -S\n$/],
   ['--no-verify --output=json', /"notes":\["--no-verify has no effect/],
-  ['-s Welcome --invert-regex', /UNKNOWN - --invert-regex does not invert -s/],
-  ['-S -D --no-verify', /UNKNOWN - use only one of -D and --no-verify/],
+  [
+    '-s Welcome --invert-regex',
+    /^VIP SERVICE OK .*\nnote: --invert-regex has no effect on -s: use --not-string/,
+  ],
+  ['-D --no-verify', /^VIP SERVICE OK .*\nnote: -D has no effect with --no-verify/s],
 ])('%s', async (words, stdout) => {
   expect((await ask(plain, words)).stdout).toMatch(stdout)
 })
@@ -55,6 +59,24 @@ test.each([
 ])('%s asks port %i, with TLS: %s', (words, port, isSecure) => {
   const options = httpGiven(...words.split(' '))
   expect([portOf(options), usesTls(options)]).toEqual([port, isSecure])
+})
+
+test.each([
+  [
+    'x --ca-cert a',
+    '--ca-cert turns on TLS, on port 443. Use -S to confirm that, or use -p 80 for plain HTTP',
+  ],
+  ['x:443 --server-name y', '--server-name turns on TLS, on port 443. Use -S to confirm that, or remove it'],
+  ['x -C 30 -u /login', 'judges the page too'],
+  ['x --ca-cert a -S', undefined],
+  ['https://x/ --ca-cert a', undefined],
+  ['x --ca-cert a -p 80', undefined],
+  ['x -C 30 --ca-cert a', undefined],
+  ['x -C 30 -u /login --continue-after-certificate', undefined],
+])('%s has the note %j', (words, note) => {
+  expect(describeImpliedHttp(httpGiven(...words.split(' ')))).toEqual(
+    note ? [expect.stringContaining(note)] : [],
+  )
 })
 
 test('--sni turns on TLS, as in check_tcp', () => {

@@ -58,7 +58,7 @@ test.each([
 ])('%s and %s', (yes, no) => {
   expect([yes, no].map(word => read(`firewall: ${word}`).firewall)).toEqual([true, false])
   expect(optionsOf(`no-verify: ${yes}`)).toEqual({ 'no-verify': true })
-  expect(() => optionsOf(`no-verify: ${no}`)).toThrow('cannot be switched off')
+  expect(optionsOf(`no-verify: ${no}`)).toEqual({ 'no-verify': false })
 })
 
 test('lists may be typed with commas, and words in capitals', () => {
@@ -91,11 +91,8 @@ options: { check_vip_service: { ca-cert: ca.pem }, check_lvs_cluster: { check-nr
 })
 
 test.each([
-  ['directors: [{ config: ~/a.conf }]', ':1:23: directors[0].config: write the full path'],
-  ['options: { check_vip_service: { auth-file: ~/a } }', 'auth-file: write the full path'],
-  ['options: { check_lvs_director: { log: a.log } }', 'this check runs on another host'],
-  ['options: { check_vip_service: { string: \u201cok\u201d } }', ':1:41: this text has typographic quotes'],
-  ['options: { check_vip_service: { string: !very important } }', 'begins with !'],
+  ['cluster: \u201cshop\u201d', ':1:10: this text has typographic quotes'],
+  ['options: { check_vip_service: { url: false } }', 'only a flag can be switched off'],
   ['options: { check_vip_service: { string: a,b } }', 'the value is missing'],
   ['directors: [{name:a}]', 'write a space after the colon'],
   ['check: { interval: 1M }', 'such as 30, 30s or 5m'],
@@ -104,10 +101,21 @@ test.each([
     'icinga2: { zone: a, satellites: [{ name: b, address: "192.0.2.9,0.0.0.0/0" }] }',
     'expected an address or a host name',
   ],
-  ['monitoring: 192.0.2.1:5666', 'expected an address, a network'],
   ['ssh: { options: [-o User=a] }', 'without -o'],
 ])('%s is refused with its cause', (yaml, cause) => {
   expect(() => read(yaml)).toThrow(cause)
+})
+
+test.each([
+  ['directors: [{ config: ~/a.conf }]', ':1:23: directors[0].config: write the full path'],
+  ['options: { check_vip_service: { auth-file: ~/a } }', 'auth-file: write the full path'],
+  ['options: { check_lvs_director: { log: a.log } }', 'this check runs on another host'],
+  ['options: { check_vip_service: { string: \u201cok\u201d } }', ':1:41: this text has typographic quotes'],
+  ['options: { check_vip_service: { string: !very important } }', 'begins with !'],
+  ['monitoring: 192.0.2.1:5666', 'NRPE skips this item'],
+  ['notes-url: https://wiki.example.com/LVS rules', ':1:12: notes-url: write %20'],
+])('%s is used, with advice', (yaml, advice) => {
+  expect(read(yaml).notes).toEqual([expect.stringContaining(advice)])
 })
 
 test.each(['```yaml\ncluster: a\n```\n', '$ cat site.yaml\ncluster: a\n', 'cluster: a\nEND\n'])(
@@ -137,8 +145,9 @@ describe('a saved file', () => {
   ])('with %s gives the same site', async (_, bytes) => {
     expect(await readBytes(bytes)).toEqual(read(clean))
   })
-  test('with a value in Latin-1 is refused', async () => {
-    await expect(readBytes(Buffer.from(clean, 'latin1'))).rejects.toThrow(':5:9: this text is not UTF-8')
+  test('with a value in Latin-1 gets advice', async () => {
+    const { notes } = await readBytes(Buffer.from(clean, 'latin1'))
+    expect(notes).toEqual([expect.stringContaining(':5:9: this text is not UTF-8')])
   })
   test('keeps a no-break space within a text', () => {
     expect(optionsOf('string: [10\u00a0EUR, "a:\u00a0b"]')).toEqual({ string: ['10\u00a0EUR', 'a:\u00a0b'] })

@@ -239,9 +239,6 @@ export function validateHttp(options: HttpGiven): string | undefined {
   if (given.length > 1) return `use only one of ${joinWords(given.map(name => `--${name}`))}`
   const isSearched =
     [...options.string, ...options['not-string']].length > 0 || (options.regex ?? options.eregi) !== undefined
-  if (options['invert-regex'] && options.string.length > 0 && (options.regex ?? options.eregi) === undefined)
-    return '--invert-regex does not invert -s: use --not-string TEXT'
-  if (options['verify-cert'] && options['no-verify']) return 'use only one of -D and --no-verify'
   if (options['no-body'] && (isSearched || options.pagesize !== undefined))
     return '-N does not read the page: remove -s, -r, -R, --not-string and -m, or remove -N'
   if (options.method === 'HEAD' && isSearched)

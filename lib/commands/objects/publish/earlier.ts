@@ -12,6 +12,8 @@ import { findNagiosMain } from './verify-nagios.ts'
 export interface Earlier {
   /** The hosts in the files of this cluster. */
   readonly hosts: ReadonlySet<string>
+  /** How the services in these files reach the agents. undefined without such files. */
+  readonly transport?: 'nrpe' | 'ssh'
   /** Whether the new files must define a command with the name that the packages use, such as `check_vip_ping`. */
   needsCommand(name: string): boolean
 }
@@ -30,7 +32,19 @@ export function readEarlier(target: Target): Earlier {
   })
   if (format !== 'nagios' && format !== 'icinga2') return { hosts: new Set(hosts), needsCommand: () => false }
   const texts = [...inFolder.values(), ...readAll(listAround(target), format).values()]
-  return { hosts: new Set(hosts), needsCommand: findNeededCommands(texts, format) }
+  const transport = findTransport(texts, cluster, format)
+  return { hosts: new Set(hosts), transport, needsCommand: findNeededCommands(texts, format) }
+}
+
+/** Files that were printed and saved by hand have no header, so this looks for the template of the cluster. */
+function findTransport(
+  texts: readonly string[],
+  cluster: string,
+  format: keyof typeof syntax,
+): Earlier['transport'] {
+  const template = new RegExp(`^(?: +name +|template Host ")lvs-${cluster}-host(?:$|")`, 'm')
+  const [, name] = syntax[format].agent.exec(texts.find(text => template.test(text)) ?? '') ?? []
+  return name === undefined ? undefined : name === 'NRPE' ? 'nrpe' : 'ssh'
 }
 
 const syntax = {
@@ -38,11 +52,13 @@ const syntax = {
     definition: /^[ \t]*command_name[ \t]+([\w-]+)/gm,
     use: /^[ \t]*(?:check_command|event_handler)[ \t]+([\w-]+)/gm,
     printed: /^[ \t]*command_name[ \t]+lvs_nrpe$/m,
+    agent: /^ +service_description +(NRPE|Agent)$/m,
   },
   icinga2: {
     definition: /^[ \t]*object[ \t]+CheckCommand[ \t]+"([\w-]+)"/gm,
     use: /(?:\bcheck_command[ \t]*=|\bimport)[ \t]*"([\w-]+)"/g,
     printed: /^template Host "lvs-[\w-]+-host"/m,
+    agent: /^object Service "(NRPE|Agent)" \{$/m,
   },
 } as const
 

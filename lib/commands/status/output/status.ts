@@ -27,6 +27,7 @@ export function makeStatus(facts: ClusterFacts, since?: number): Status {
   const hasParts = directors.length + vips.length + services.length > 0
   return {
     ...diagnosis,
+    remarks: [...diagnosis.remarks, ...(facts.notes ?? []).map(note => `note: ${note}`)],
     facts,
     picture: isChecked && hasParts ? drawPicture(facts, diagnosis) : undefined,
     timeline: isChecked && since !== undefined ? makeTimeline(facts, since) : undefined,

@@ -83,6 +83,7 @@ const places = listPlaces(
   JSON.stringify,
 )
 const accepts = (yaml: string): boolean => siteSchema.safeParse(JSON.parse(yaml)).success
+const isDoubted = (yaml: string): boolean => siteOf(yaml).notes !== undefined
 
 describe('each text of the site file', () => {
   const texts = places.filter(([, { type }]) => type === 'string')
@@ -93,6 +94,7 @@ describe('each text of the site file', () => {
     'directors[].copy',
     'vips.*.instance',
     'nrpe.plugins',
+    'notes-url',
   ]
 
   test('has a kind that refuses a second word or item', () => {
@@ -111,7 +113,10 @@ describe('each text of the site file', () => {
       ['/x;$EVIL$', 'x;$EVIL$'].flatMap(text => generate(write(text)) ?? []),
     )
     expect(outputs.filter(text => text.includes('$$EVIL$$')).length).toBeGreaterThan(1)
-    for (const text of outputs) expect(text).not.toMatch(/;\$EVIL/)
+    // Neither Nagios nor Icinga 2 replaces macros in the name of an object.
+    const names =
+      /^ +(?:use|contacts|contact_groups|\w+_period) .*x\\;\$EVIL\$.*|^ +(?:import|users =|groups =) .*"\/?x;\$EVIL\$".*/gm
+    for (const text of outputs) expect(text.replace(names, '')).not.toMatch(/;\$EVIL/)
   })
 })
 
@@ -156,8 +161,6 @@ describe('limits', () => {
     ['the name of a cluster', 40, length => `cluster: ${'a'.repeat(length)}`],
     ['the name of a host', 64, length => `directors: [{ name: ${'a'.repeat(length)}, address: 192.0.2.2 }]`],
     ['a text', 1_024, length => `period: ${'a'.repeat(length)}`],
-    ['the prefix of an IPv4 network', 32, bits => `monitoring: 192.0.2.0/${bits}`],
-    ['the prefix of an IPv6 network', 128, bits => `monitoring: 2001:db8::/${bits}`],
     ['anchors and aliases', 2_000, amount => `templates: { host: [${'&a a,'.repeat(amount)}] }`],
     [
       'the line allowed_hosts',
@@ -166,6 +169,13 @@ describe('limits', () => {
     ],
   ])('%s: %i', (_, most, write) => {
     expect([most, most + 1].map(amount => generate(write(amount)) !== undefined)).toEqual([true, false])
+  })
+
+  test.each([
+    ['192.0.2.0', 32],
+    ['2001:db8::', 128],
+  ])('the prefix of %s: %i', (network, most) => {
+    expect([most, most + 1].map(bits => isDoubted(`monitoring: ${network}/${bits}`))).toEqual([false, true])
   })
 
   test.each([
