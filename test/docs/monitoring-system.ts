@@ -38,7 +38,15 @@ export function readServices(monitor: BootedHost, { statusFile }: MonitoringSyst
   const ours = [...hosts, ...services].filter(
     ({ host, service }) => /^(lvs|shop)/.test(host) && service !== 'ping4',
   )
-  return new Map(ours.map(each => [`${each.host}!${each.service}`, each]))
+  return new Map(
+    ours.map(each => [`${each.host}!${each.service}`, { ...each, lastCheck: findLastCheck(each) }]),
+  )
+}
+
+/** Icinga 2.13 writes the time of the host into `last_check` of a service. The last time of each state is correct. */
+function findLastCheck({ all }: Checked): number {
+  const names: string[] = Object.keys(all).filter(name => name.startsWith('last_time_'))
+  return Math.max(0, ...names.map(name => Number(all[name])))
 }
 
 /** More checks at once would only make each other slow. */
