@@ -103,6 +103,11 @@ export class Pair implements AsyncDisposable {
       until systemctl -q is-failed ${proxy}; do sleep 0.2; done`)
   }
 
+  async reboot(director: Director): Promise<void> {
+    await this.hosts[director].reboot()
+    await hideLoad(this.hosts[director])
+  }
+
   /** Changes the configuration of the proxy, without a reload. */
   editProxy(director: Director, from: string | RegExp, to: string): void {
     const file = this.hosts[director].path(proxyFile(this.design))
@@ -169,7 +174,7 @@ export class Pair implements AsyncDisposable {
   }
 
   private readLog(director: Director): Promise<string> {
-    return this.hosts[director].shell('journalctl -q -o cat -t Keepalived -t Keepalived_vrrp')
+    return this.hosts[director].shell('journalctl -q -b -o cat -t Keepalived -t Keepalived_vrrp')
   }
 
   private async install(): Promise<void> {
@@ -213,11 +218,10 @@ async function startBackEnds(host: BootedHost): Promise<void> {
   const listen: string = backEndPorts.map(port => `listen ${port};`).join(' ')
   writeFileSync(host.path('/etc/nginx/sites-available/default'), `server { ${listen} root /var/www/html; }\n`)
   await host.shell(`echo '${shopText}' >/var/www/html/index.html; echo ok >/var/www/html/health
-    systemctl start nginx`)
-  await enable(host, 'nginx')
+    SYSTEMCTL_SKIP_SYSV=1 systemctl enable -q --no-reload --now nginx`)
 }
 
-/** `systemctl enable` makes the same link, but also reloads systemd three times for the init script. */
+/** systemctl would also enable the init script, and reload systemd two more times for that. */
 async function enable(host: BootedHost, unit: string): Promise<void> {
-  await host.shell(`ln -s /lib/systemd/system/${unit}.service /etc/systemd/system/multi-user.target.wants`)
+  await host.shell(`SYSTEMCTL_SKIP_SYSV=1 systemctl enable -q ${unit}`)
 }

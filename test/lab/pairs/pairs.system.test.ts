@@ -30,5 +30,6 @@ need(...pairNeeds)('status in a pair with a proxy', async () => {
     const named = notNamed.includes(scene.name) ? ['noticed', 'named later'] : ['named']
     expect(scene.cause === undefined ? ['quiet'] : named, output).toContain(score)
     expect(falseStatements, output).toEqual([])
+    if (scene.cause === undefined) expect(output).not.toContain('not checked')
   })
 })

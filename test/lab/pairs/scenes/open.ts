@@ -105,7 +105,9 @@ export const scenes: readonly Scene[] = [
     title: 'nginx is not enabled on d2, so it has not run since the last boot; nothing tracks it',
     design: { proxy: 'nginx', script: false },
     async play(pair) {
-      await pair.service('d2', 'stop')
+      await pair.hosts.d2.shell('systemctl disable -q nginx')
+      await pair.reboot('d2')
+      await pair.untilLogged('d2', /Entering BACKUP STATE/)
       await pair.untilAnswer(addressOf('d2'), 80, /refused/)
       await pair.untilServed()
     },
