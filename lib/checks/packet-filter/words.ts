@@ -78,6 +78,15 @@ function findManager(chain: Chain): 'ufw' | 'firewalld' | undefined {
   return isManagedByUfw(chain) && name === 'INPUT' ? 'ufw' : undefined
 }
 
+/** firewalld has a table of its own, or with its older backend chains in those of iptables. */
+export function isManagedByFirewalld({ table, rules }: Chain): boolean {
+  const isOwn = (name: string) => /^(?:INPUT|FORWARD)_direct$/.test(name)
+  return (
+    table.endsWith(' firewalld') ||
+    rules.some(({ actions }) => actions.some(each => 'chain' in each && isOwn(each.chain)))
+  )
+}
+
 export function isManagedByUfw({ rules }: Chain): boolean {
   return rules.some(({ actions }) => actions.some(each => 'chain' in each && /^ufw6?-/.test(each.chain)))
 }

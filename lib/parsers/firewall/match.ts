@@ -16,13 +16,14 @@ export interface Traced extends Packet {
 export function trace(packet: Packet): Traced {
   const { family, protocol, source, outside, address, place, sourcePort, port, out, states, flags, type } =
     packet
-  const { mark, rate, bytes, connections, isUnlucky, isUnpacked, length, skipsNat } = packet
+  const { mark, rate, bytes, connections, isUnlucky, isUnpacked, length, skipsNat, notTo } = packet
   return {
     family,
     protocol,
     source,
     outside,
     address,
+    notTo,
     place,
     sourcePort,
     port,
@@ -129,7 +130,9 @@ function matchText(condition: TextCondition, packet: Traced): Match {
     case 'out':
       return matchEach(packet[on], name => values.some(value => isNamed(name, value)))
     case 'address':
-      return packet.to === undefined ? 'maybe' : answer(isAmong(packet.to, condition))
+      return packet.to === undefined
+        ? matchUnknownAddress(packet, values)
+        : answer(isAmong(packet.to, condition))
     case 'source':
       return packet.from === undefined
         ? matchClients(packet, spansOf(condition))
@@ -146,6 +149,12 @@ function matchEach(possible: readonly string[] | undefined, test: (value: string
 
 function isNamed(name: string, value: string): boolean {
   return value.endsWith('*') ? name.startsWith(value.slice(0, -1)) : name === value
+}
+
+function matchUnknownAddress({ notTo }: Traced, values: readonly string[]): Match {
+  const isExcluded =
+    notTo !== undefined && values.every(each => notTo.has(each.replace(/(?<=\.\d+)\/32$|\/128$/, '')))
+  return isExcluded ? 'no' : 'maybe'
 }
 
 /** A client may have any address, except those of some networks. */

@@ -13,6 +13,8 @@ export interface Packet {
   /** Networks that the unknown source is not in. */
   readonly outside?: readonly string[]
   readonly address?: string
+  /** Addresses that the unknown destination differs from. */
+  readonly notTo?: ReadonlySet<string>
   /** Whether the address belongs to this host: `local`; otherwise `unicast` or `multicast`. */
   readonly place?: string
   readonly sourcePort?: number

@@ -143,6 +143,22 @@ export const filterProblems = {
       names: ['after a failover', `${vip}:80`],
     },
   },
+  'firewall-drops-fin': {
+    'iptables drops invalid packets first': {
+      facts: filtered({}, 'filter -A INPUT -m conntrack --ctstate INVALID -j DROP'),
+      names: ['each FIN', `${vip}:80`, `${vip}:8081`],
+      hints: [
+        `iptables -I INPUT -d ${vip} -p tcp -m multiport --dports 80,8081 -m conntrack --ctstate INVALID -j ACCEPT`,
+      ],
+    },
+    'on a standby, only new and known connections pass': {
+      facts: filteredBackup(
+        'filter -A INPUT -m state --state NEW,ESTABLISHED -j ACCEPT',
+        'filter -A INPUT -p tcp -j REJECT',
+      ),
+      names: ['each FIN', 'after a failover'],
+    },
+  },
   'adverts-only-as-answers': {
     'firewalld with unicast': {
       argv: ['--strict'],

@@ -1,4 +1,5 @@
 import type { Protocol } from '../../../core/service.ts'
+import type { Range } from '../../../parsers/firewall/ruleset.ts'
 import type { Method } from '../../../parsers/keepalived/model.ts'
 import type { FirewallFacts } from '../../packet-filter/facts.ts'
 
@@ -43,6 +44,8 @@ export interface BalancedService {
   readonly address?: string
   readonly port?: number
   readonly mark?: number
+  /** All addresses and ports that get this mark, if the rules name the addresses. Without ports: all of them. */
+  readonly marked?: { readonly addresses: readonly string[]; readonly ports: readonly Range[] }
   /** The clients that have had answers lately, if they are few. */
   readonly clients?: readonly string[]
   readonly servers: readonly BalancedServer[]

@@ -30,7 +30,8 @@ export function listJourneys(
   instances: readonly ExpectedInstance[],
 ): DirectorJourney[] {
   const arrivals = mapArrivals(instances)
-  const clients = facts.services.flatMap(service => followClients(service, facts, arrivals))
+  const vips = new Set([...arrivals.keys(), ...facts.services.flatMap(({ address }) => address ?? [])])
+  const clients = facts.services.flatMap(service => followClients(service, facts, arrivals, vips))
   return [...clients, ...listChecks(facts)]
 }
 
@@ -64,6 +65,7 @@ function followClients(
   service: BalancedService,
   facts: Omit<PacketFilterFacts, 'firewall'>,
   arrivals: ReadonlyMap<string, string | undefined>,
+  vips: ReadonlySet<string>,
 ): DirectorJourney[] {
   const { family, address, servers } = service
   // A firewall mark may have no address. Port 0 is every port.
@@ -107,7 +109,12 @@ function followClients(
       add('forwarded', out, { ...forwarded, ...toServer, port: server.port || port, skipsNat: true }, server)
       const answer = { family, protocol, source: server.address, sourcePort: server.port, in: toServer.out }
       for (const about of answersThroughNat(isTcp, facts.conntrack))
-        add('answer', ['prerouting', 'forward'], { ...answer, ...about, mark: 0, skipsNat: true }, server)
+        add(
+          'answer',
+          ['prerouting', 'forward'],
+          { ...answer, ...about, notTo: vips, mark: 0, skipsNat: true },
+          server,
+        )
     }
   }
   return journeys
@@ -132,7 +139,8 @@ function answersThroughNat(
   isTcp: boolean,
   conntrack: boolean | undefined,
 ): Pick<Packet, 'states' | 'flags'>[] {
-  if (!isTcp || conntrack === undefined) return [{}]
+  if (conntrack === undefined) return [{}]
+  if (!isTcp) return [{ states: [conntrack ? 'established' : 'new'] }]
   if (conntrack) return [{ states: ['established'], flags: ['syn', 'ack'] }]
   return [
     { states: ['invalid'], flags: ['syn', 'ack'] },

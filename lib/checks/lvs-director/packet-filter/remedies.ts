@@ -5,6 +5,25 @@ import type { filterRules } from './rules.ts'
 
 export const filterRemedies = {
   ...packetFilterRemedies,
+  'firewall-drops-fin': {
+    means:
+      'Connection tracking does not know the connections of IPVS, so it calls the FIN of each client invalid. Requests work, but IPVS counts closed connections as active, and the real servers keep their sockets. Schedulers such as wlc then use wrong numbers.',
+    confirm: [
+      {
+        run: 'ipvsadm -Lnc',
+        text: 'Connections stay ESTABLISHED for 15 minutes after the client has closed them.',
+      },
+      { run: 'ss -tn state fin-wait-1', text: 'On a real server: these sockets wait for the client.' },
+    ],
+    fix: [
+      {
+        text: 'Run the command from the hint, on each director. With firewalld and ufw, it also changes their files.',
+      },
+      { text: 'For the right settings with DR, TUN and NAT, read: lvs-checks docs firewalls' },
+    ],
+    never:
+      'Do not set net.ipv4.vs.conntrack=1 for DR or TUN: the same rule would drop all but the first packet of each connection.',
+  },
   'adverts-only-as-answers': {
     means:
       'No rule allows VRRP, but connection tracking takes the adverts of a peer for answers. So this director hears the MASTER only after it has become MASTER itself. Both have the VIPs for a moment, and nopreempt has no effect.',

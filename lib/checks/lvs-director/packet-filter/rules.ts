@@ -19,6 +19,12 @@ export const filterRules = {
   'firewall-refuses': { ...packetFilterRules['firewall-refuses'], ...blocking },
   firewall: { ...packetFilterRules.firewall, ...blocking },
   'firewall-limit': { ...packetFilterRules['firewall-limit'], breaks: ['arrival'] },
+  'firewall-drops-fin': {
+    state: 'WARNING',
+    breaks: [],
+    when: 'the packet filter drops the FIN of each client as invalid, so connections through IPVS stay open',
+    reads: ['packet filter', 'keepalived.conf'],
+  },
   'adverts-only-as-answers': {
     state: 'advice',
     breaks: [],

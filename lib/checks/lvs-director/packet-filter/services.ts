@@ -1,5 +1,7 @@
+import { formatEndpoint } from '../../../core/endpoint.ts'
 import type { About } from '../../../core/finding.ts'
 import { formatService } from '../../../core/service.ts'
+import { joinWords } from '../../../core/text.ts'
 import type { BalancedService } from './facts.ts'
 
 /** A service with a firewall mark has two names if the rules of the packet filter show its address. */
@@ -10,4 +12,13 @@ export function aboutService({ family, protocol, address, port = 0, mark }: Bala
     vips: [address],
     services: [...marked, formatService({ kind: 'address', protocol, family, address, port })],
   }
+}
+
+export function nameServices(journeys: readonly { readonly service: BalancedService }[]): string {
+  return joinWords([...new Set(journeys.map(({ service }) => nameService(service)))], 3)
+}
+
+export function nameService({ address, port = 0, protocol }: BalancedService): string {
+  const name = formatEndpoint(address ?? '', port)
+  return protocol === 'TCP' ? name : `${name}/${protocol.toLowerCase()}`
 }

@@ -19,6 +19,8 @@ import type { BalancedService, PacketFilterFacts } from '../facts.ts'
 /** A short line of keepalived.conf may contain thousands of addresses. */
 const limit = 2_000
 
+const mostMarked = 8
+
 const overTcp = ['TCP_CHECK', 'HTTP_GET', 'SSL_GET', 'SMTP_CHECK']
 
 /** The services of all virtual servers, and where IPVS forwards them. */
@@ -100,11 +102,24 @@ async function placeMarks(
   instances: ExpectedFacts['instances'],
   ruleset: Ruleset,
 ): Promise<BalancedService[]> {
-  const { findMarkedPackets } = await import('../../../../parsers/firewall/marks.ts')
+  const { findMarkedPackets, findMarkedPorts, findMarkedValues } = await import(
+    '../../../../parsers/firewall/marks.ts'
+  )
   const vips = new Set(vipsOf(instances))
-  return services.map(service => {
-    if (service.mark === undefined) return service
-    const found = findMarkedPackets(ruleset, service.family, service.mark).find(
+  return services.map(configured => {
+    const { family, mark } = configured
+    if (mark === undefined) return configured
+    const addresses = [...new Set(findMarkedValues(ruleset, family, mark, 'address'))]
+    const ports = findMarkedPorts(ruleset, family, mark)
+    // A hint repeats them in a command, and iptables has no short form for a range of addresses.
+    const isNamed =
+      addresses.length > 0 &&
+      addresses.length <= mostMarked &&
+      addresses.every(each => /^[\da-f.:/]+$/.test(each))
+    const service = isNamed
+      ? { ...configured, marked: { addresses, ports: ports === 'any' ? [] : ports } }
+      : configured
+    const found = findMarkedPackets(ruleset, family, mark).find(
       ({ address = '', protocol }) => vips.has(address) && protocol === 'tcp',
     )
     return found?.port === undefined

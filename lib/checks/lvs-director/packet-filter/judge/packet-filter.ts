@@ -1,7 +1,6 @@
-import { formatEndpoint } from '../../../../core/endpoint.ts'
+import type { Action } from '../../../../core/action.ts'
 import { type About, type Finding, joinAbout, state } from '../../../../core/finding.ts'
 import { type Phrase, placeholder, say, thisHost } from '../../../../core/phrase.ts'
-import { joinWords } from '../../../../core/text.ts'
 import type { Stop } from '../../../../parsers/firewall/follow.ts'
 import { judgeLimits } from '../../../packet-filter/judge.ts'
 import { type Blockade, findBlockades } from '../../../packet-filter/packet-to-follow.ts'
@@ -15,13 +14,14 @@ import {
 } from '../../../packet-filter/words.ts'
 import { type DirectorView, holdsVips } from '../../director-view.ts'
 import { listHosts } from '../../words.ts'
-import type { BalancedService } from '../facts.ts'
 import { type DirectorJourney, listJourneys } from '../packets-to-follow.ts'
 import { report } from '../rules.ts'
-import { aboutService } from '../services.ts'
+import { aboutService, nameService, nameServices } from '../services.ts'
 import { judgeAdverts } from './adverts.ts'
+import { judgeClosing } from './closing.ts'
 import { judgeCopies } from './copies.ts'
 import { judgeMarks } from './marks.ts'
+import { hintForTracking, isLostByTracking } from './tracking-hints.ts'
 
 /** Follows the packets of clients, health checks and adverts. Only --firewall demands that the check can read the rules. */
 export function judgePacketFilter(view: DirectorView): Finding[] {
@@ -40,8 +40,18 @@ export function judgePacketFilter(view: DirectorView): Finding[] {
   const others = journeys.filter(
     each => !isCheck(each) && (blocked.size === 0 || !blocked.has(subjectOf(each))),
   )
+  const failing = new Set(
+    blockades.flatMap(each => each.journeys.flatMap(one => (isCheck(one) ? [] : one.service))),
+  )
   const found = [
-    ...blockades.map(each => describeBlockade(each, view)),
+    ...blockades.map(each => {
+      const isTracking = each.journeys.every(journey => isLostByTracking(ruleset, journey))
+      return describeBlockade(
+        each,
+        view,
+        isTracking ? hintForTracking(each, ruleset, packetFilter) : undefined,
+      )
+    }),
     ...judgeLimits(ruleset, others, nameServices, limited => ({
       about: aboutClients(limited),
       clients: isActive(limited, view) ? undefined : 'nothing yet',
@@ -50,6 +60,12 @@ export function judgePacketFilter(view: DirectorView): Finding[] {
     // A rule is missing for clients too: one statement is enough.
     ...(blockades.some(({ stop }) => stop.isMissing) ? [] : judgeCopies(view, ruleset)),
     ...judgeMarks(view, ruleset, others, packetFilter),
+    ...judgeClosing(
+      view,
+      ruleset,
+      others.filter(({ service }) => !failing.has(service)),
+      packetFilter,
+    ),
     ...(gap !== undefined && view.options.firewall ? [reportUnreadable(gap, view.options)] : []),
   ]
   if (found.length === 0 && gap !== undefined) return [state('OK', describePacketFilter(firewall))]
@@ -72,7 +88,11 @@ function isCheck({ kind }: DirectorJourney): boolean {
   return kind === 'check' || kind === 'reply'
 }
 
-function describeBlockade({ stop, journeys }: Blockade<DirectorJourney>, view: DirectorView): Finding {
+function describeBlockade(
+  { stop, journeys }: Blockade<DirectorJourney>,
+  view: DirectorView,
+  hint: Action[] | undefined,
+): Finding {
   const checks = journeys.filter(isCheck)
   // keepalived removes a real server whose health checks fail: its clients do not notice it.
   const removed = new Set(checks.map(({ server }) => server?.address))
@@ -83,7 +103,7 @@ function describeBlockade({ stop, journeys }: Blockade<DirectorJourney>, view: D
   const shown = first ?? journeys[0]
   const facts = {
     values: { ...valuesOfStop(stop), packets: shown.kind },
-    actions: hintToPass(stop, [shown.packet, ...journeys.map(({ packet }) => packet)]),
+    actions: hint ?? hintToPass(stop, [shown.packet, ...journeys.map(({ packet }) => packet)]),
   }
   const realServers = [...new Set(journeys.flatMap(({ server }) => server?.address ?? []))]
   const servers = listHosts(realServers)
@@ -150,13 +170,4 @@ function describeStop(
   if (kind === 'answer') return say`drops answers of ${servers} to ${clients}`
   if (kind === 'discovery') return `drops neighbour discovery for ${clients}`
   return `drops packets of clients to ${services}`
-}
-
-function nameServices(journeys: readonly DirectorJourney[]): string {
-  return joinWords([...new Set(journeys.map(({ service }) => nameService(service)))], 3)
-}
-
-function nameService({ address, port = 0, protocol }: BalancedService): string {
-  const name = formatEndpoint(address ?? '', port)
-  return protocol === 'TCP' ? name : `${name}/${protocol.toLowerCase()}`
 }

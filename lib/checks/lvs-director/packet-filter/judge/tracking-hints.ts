@@ -1,0 +1,179 @@
+import { type Action, fix } from '../../../../core/action.ts'
+import { quoteWord } from '../../../../core/shell-word.ts'
+import { follow, type Stop } from '../../../../parsers/firewall/follow.ts'
+import type { Packet } from '../../../../parsers/firewall/packet.ts'
+import { type Chain, programIn, type Ruleset } from '../../../../parsers/firewall/ruleset.ts'
+import type { Blockade } from '../../../packet-filter/packet-to-follow.ts'
+import { hintToPass, isManagedByFirewalld, isManagedByUfw } from '../../../packet-filter/words.ts'
+import type { BalancedService, PacketFilterFacts } from '../facts.ts'
+import { type DirectorJourney, into } from '../packets-to-follow.ts'
+
+/** The TCP packets to one address or network. Without ports: all of them. */
+interface Target {
+  readonly family: 4 | 6
+  readonly address: string
+  /** `80`, `8000:8010` */
+  readonly ports: readonly string[]
+}
+
+/** A long JSON result omits a hint of more than 1,000 characters. The next run of the check prints the rest. */
+const mostRules = 4
+/** The limit of multiport is 15, and a range counts twice. */
+const mostPorts = 7
+
+/** The packet is only dropped because connection tracking does not know its connection. */
+export function isLostByTracking(ruleset: Ruleset, { kind, hooks, packet }: DirectorJourney): boolean {
+  const isUnknown = kind === 'answer' || packet.states?.join() === 'invalid'
+  return isUnknown && follow(ruleset, hooks, { ...packet, states: ['established'] }) === undefined
+}
+
+/** Removing the rule rarely helps: a later rule or the policy drops the same packets. */
+export function hintForTracking(
+  { stop, journeys }: Blockade<DirectorJourney>,
+  ruleset: Ruleset,
+  facts: PacketFilterFacts,
+): Action[] {
+  const [{ kind, packet }] = journeys
+  const services = journeys.map(({ service }) => service)
+  if (isManagedByFirewalld(stop.chain)) {
+    const needsTracking = facts.conntrack === false && services.some(usesNat)
+    return [needsTracking ? trackNat(ruleset, facts.services) : untrack(services)]
+  }
+  const isUfw = isManagedByUfw(stop.chain) || /^ufw6?-/.test(stop.chain.name)
+  if (kind === 'answer') {
+    const answers = journeys.flatMap(each => (each.kind === 'answer' ? each.packet : []))
+    if (!isUfw) return [...hintToPass({ ...stop, isMissing: true }, [packet, ...answers]), makeLasting]
+    const rules = answers.map(
+      ({ protocol, source, sourcePort }) =>
+        `ufw route allow proto ${protocol} from ${source}${sourcePort ? ` port ${sourcePort}` : ''}`,
+    )
+    return [fix('Allow the answers', [...new Set(rules)].slice(0, 2 * mostRules).join(' && '))]
+  }
+  const targets = groupTargets(services.filter(({ family }) => family === packet.family)).slice(0, mostRules)
+  return isUfw ? [acceptInUfw(packet.family, targets)] : [acceptInvalid(stop, targets), makeLasting]
+}
+
+const makeLasting = fix('Add the same to the file of the packet filter')
+
+function usesNat({ servers }: BalancedService): boolean {
+  return servers.some(({ method }) => method === 'NAT')
+}
+
+/** firewalld drops invalid packets before all rules of the user, but its zones accept untracked packets. */
+function untrack(services: readonly BalancedService[]): Action {
+  return fix(
+    'Exempt these services from connection tracking',
+    listExemptions(groupTargets(services)).join(' && '),
+  )
+}
+
+function listExemptions(targets: readonly Target[]): string[] {
+  const rules = targets
+    .slice(0, mostRules)
+    .map(
+      each =>
+        `firewall-cmd --direct --add-rule ipv${each.family} raw PREROUTING 0 ${matchInIptables(each)} -j CT --notrack`,
+    )
+  return rules.length === 0 ? [] : [...rules, 'firewall-cmd --runtime-to-permanent']
+}
+
+/** The output of a check cannot contain `>` or `|`. So sed replaces the only line of a file that every host has. */
+function commandToWrite(line: string, file: string): string {
+  return `sed -n 's/.*/${line}/w ${file}' /proc/version`
+}
+
+/** At a boot, the setting only exists if the module is loaded first. */
+const trackingCommands = [
+  commandToWrite('ip_vs', '/etc/modules-load.d/ipvs-conntrack.conf'),
+  commandToWrite('net.ipv4.vs.conntrack=1', '/etc/sysctl.d/ipvs-conntrack.conf'),
+  'sysctl -w net.ipv4.vs.conntrack=1',
+]
+
+/** With net.ipv4.vs.conntrack, all but the first packet of DR and TUN are invalid. So these services must be exempt first. */
+function trackNat(ruleset: Ruleset, services: readonly BalancedService[]): Action {
+  const endangered = services.filter(
+    each =>
+      (each.protocol === 'TCP' || each.mark !== undefined) &&
+      each.servers.some(({ method }) => method !== 'NAT'),
+  )
+  if (endangered.some(each => usesNat(each) || (each.mark !== undefined && each.marked === undefined)))
+    return fix(
+      'Exempt all services with DR or TUN from connection tracking, and then set net.ipv4.vs.conntrack=1',
+    )
+  const targets = groupTargets(endangered).filter(each => !isExempt(ruleset, each))
+  const exemptions = listExemptions(targets)
+  if (targets.length > mostRules)
+    return fix(
+      'Exempt DR and TUN from connection tracking, and then run the check again',
+      exemptions.join(' && '),
+    )
+  const text = `Turn on connection tracking for NAT${targets.length > 0 ? ', but not for DR and TUN' : ''}`
+  return fix(text, [...exemptions, ...trackingCommands].join(' && '))
+}
+
+function isExempt(ruleset: Ruleset, { family, address, ports }: Target): boolean {
+  const packet: Packet = {
+    family,
+    protocol: 'tcp',
+    address,
+    place: 'local',
+    in: ['not lo'],
+    states: ['invalid'],
+    flags: ['ack'],
+  }
+  const ends = (ports.length === 0 ? ['1:65535'] : ports).flatMap(each => each.split(':').map(Number))
+  return ends.every(port => follow(ruleset, into, { ...packet, port }) === undefined)
+}
+
+/** The rules of the command ufw come after the one that drops invalid packets. */
+function acceptInUfw(family: 4 | 6, targets: readonly Target[]): Action {
+  const suffix = family === 6 ? '6' : ''
+  const edits = targets.map(
+    each => `-e '/^# End required lines/a -A ufw${suffix}-before-input ${acceptInIptables(each)}'`,
+  )
+  return fix('Accept these packets', `sed -i ${edits.join(' ')} /etc/ufw/before${suffix}.rules && ufw reload`)
+}
+
+function acceptInvalid({ chain }: Stop, targets: readonly Target[]): Action {
+  return fix('Accept these packets', targets.map(each => commandToAccept(chain, each)).join(' && '))
+}
+
+function commandToAccept({ table, name }: Chain, target: Target): string {
+  const [program = '', ...names] = table.split(' ').map(quoteWord)
+  if (program !== 'nft')
+    return `${programIn(program, names)} -I ${quoteWord(name)} ${acceptInIptables(target)}`
+  const { family, address, ports } = target
+  const service = ports.length === 0 ? 'meta l4proto tcp' : `tcp dport ${ports.join().replaceAll(':', '-')}`
+  const match = `${family === 6 ? 'ip6' : 'ip'} daddr ${address} ${service.replace(/\S+,\S+/, '{ $& }')}`
+  return `nft insert rule ${names.join(' ')} ${quoteWord(name)} ${match} ct state invalid accept`
+}
+
+function acceptInIptables(target: Target): string {
+  return `${matchInIptables(target)} -m conntrack --ctstate INVALID -j ACCEPT`
+}
+
+function matchInIptables({ address, ports }: Target): string {
+  const option = ports.length > 1 ? '-m multiport --dports' : '--dport'
+  return `-d ${address} -p tcp${ports.length === 0 ? '' : ` ${option} ${ports.join()}`}`
+}
+
+/** As few rules as possible. */
+function groupTargets(services: readonly BalancedService[]): Target[] {
+  const byAddress = Map.groupBy(services.flatMap(listTargets), ({ address }) => address)
+  return [...byAddress.values()].flatMap(same => {
+    const whole = same.find(({ ports }) => ports.length === 0)
+    if (whole !== undefined) return whole
+    const ports = [...new Set(same.flatMap(each => each.ports))].sort(
+      (one, other) => Number.parseInt(one, 10) - Number.parseInt(other, 10),
+    )
+    const chunks = Map.groupBy(ports, (_, at) => Math.floor(at / mostPorts))
+    return [...chunks.values()].flatMap(chunk => same.slice(0, 1).map(each => ({ ...each, ports: chunk })))
+  })
+}
+
+function listTargets({ family, address, port, marked }: BalancedService): Target[] {
+  if (marked === undefined)
+    return address === undefined ? [] : [{ family, address, ports: port ? [`${port}`] : [] }]
+  const ports = marked.ports.map(([from, to]) => (from === to ? `${from}` : `${from}:${to}`))
+  return marked.addresses.map(each => ({ family, address: each, ports }))
+}
