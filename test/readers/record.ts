@@ -1,20 +1,14 @@
 /** `npm run record-readers [-- PATTERN]`: plays each situation with a matching title, and saves what the check reads. */
 import { writeFileSync } from 'node:fs'
-import { join } from 'node:path'
-import { build } from 'esbuild'
 import { settle, startCluster } from '../lab/cluster.ts'
 import { buildGuest } from '../lab/machine/build.ts'
 import { bootGuest } from '../lab/machine/guest.ts'
 import { hosts, makeLan, vips } from '../support/lan.ts'
+import { bundleRecorder } from './bundle.ts'
 import { type Recording, readRecordings, writeRecordings } from './recording.ts'
 import { type Situation, situations } from './situations.ts'
 
-const { outputFiles } = await build({
-  entryPoints: [join(import.meta.dirname, 'recorder.ts')],
-  ...{ bundle: true, write: false, minify: true, logLevel: 'error' },
-  ...{ format: 'cjs', platform: 'node', target: 'node26' },
-})
-const recorder = Buffer.from(outputFiles[0]?.contents ?? [])
+const recorder = await bundleRecorder()
 const recordings = readRecordings()
 const chosen = Object.entries(situations).filter(([title]) => new RegExp(process.argv[2] ?? '').test(title))
 

@@ -42,9 +42,12 @@ interface Recordings {
 }
 
 /** A function, because the recorder contains this module, but has no folder. */
-const locateFile = () => join(import.meta.dirname, '../fixtures/readers/recordings.json')
+const locateFile = (folder: string) => join(import.meta.dirname, '../fixtures', folder, 'recordings.json')
 
-export function writeRecordings(all: readonly (readonly [title: string, Recording])[]): void {
+export function writeRecordings(
+  all: readonly (readonly [title: string, Recording])[],
+  folder = 'readers',
+): void {
   const texts = new Map<string, number>()
   const pack = (text: string) => texts.get(text) ?? texts.set(text, texts.size).size - 1
   const packed = all.map(([title, recording]) => [
@@ -52,11 +55,11 @@ export function writeRecordings(all: readonly (readonly [title: string, Recordin
     Object.fromEntries(Object.entries(recording).map(([question, own]) => [question, own.map(pack)])),
   ])
   const recordings: Recordings = { texts: [...texts.keys()], situations: Object.fromEntries(packed) }
-  writeFileSync(locateFile(), `${JSON.stringify(recordings)}\n`)
+  writeFileSync(locateFile(folder), `${JSON.stringify(recordings)}\n`)
 }
 
-export function readRecordings(): Map<string, Recording> {
-  const { texts, situations }: Recordings = JSON.parse(readFileSync(locateFile(), 'utf8'))
+export function readRecordings(folder = 'readers'): Map<string, Recording> {
+  const { texts, situations }: Recordings = JSON.parse(readFileSync(locateFile(folder), 'utf8'))
   const unpack = (answers: Record<string, number[]>) =>
     Object.fromEntries(
       Object.entries(answers).map(([question, own]) => [question, own.map(at => texts[at] ?? '')]),

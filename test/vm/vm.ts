@@ -1,0 +1,154 @@
+/** `npm run test:vm [-- --record]`: a cluster on Debian's kernel. It follows each hint, and asks a client whether it has helped. */
+import assert from 'node:assert/strict'
+import { execFileSync } from 'node:child_process'
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { parseArgs } from 'node:util'
+import { quoteWord } from '../../lib/core/shell-word.ts'
+import { bundleRecorder } from '../readers/bundle.ts'
+import { type Recording, writeRecordings } from '../readers/recording.ts'
+import { downloadDebian, makeDisk } from './disk.ts'
+import { bootGuest } from './guest.ts'
+import { assertResult, type Situation, situations, type Title } from './situations.ts'
+
+const { values: options } = parseArgs({ options: { record: { type: 'boolean' } } })
+const project = join(import.meta.dirname, '../..')
+const began = Date.now()
+const say = (text: string) => console.log(`${Math.round((Date.now() - began) / 1000)} s: ${text.trimEnd()}`)
+
+downloadDebian()
+execFileSync(process.execPath, ['scripts/build.ts', '--quiet'], { cwd: project, stdio: 'inherit' })
+const folder = mkdtempSync(join(tmpdir(), 'lvs-vm-'))
+process.on('exit', () => rmSync(folder, { recursive: true, force: true }))
+process.on('SIGINT', () => process.exit(130))
+const disk = makeDisk(folder, join(project, 'dist'), await bundleRecorder())
+say('the guest boots')
+using guest = await bootGuest(disk, folder)
+const recordings = new Map<Title, Recording>()
+
+async function shell(script: string): Promise<string> {
+  const { exitCode, output } = await guest.run(script)
+  assert.equal(exitCode, 0, `${script}\n${output}`)
+  return output
+}
+
+/** Runs the built check, and returns the commands of its hints. */
+async function check(title: Title): Promise<string[]> {
+  const situation: Situation = situations[title]
+  const { on, call } = situation
+  const { output } = await guest.run(`on ${on} ${call}`)
+  say(`${title}\n${output.replace(/ \| .*/, '')}`)
+  assertResult(situation, output)
+  if (options.record) {
+    const lines = await shell(`date +%s%3N; on ${on} node /usr/local/lib/recorder.cjs ${call}`)
+    const [now = '', json = ''] = lines.split('\n')
+    recordings.set(title, { ...JSON.parse(json), now: [now] })
+  }
+  return [...output.matchAll(/hint: [^:\n]+: (.+)/g)].map(([, command = '']) => command)
+}
+
+async function paste(host: Situation['on'], commands: readonly string[]): Promise<void> {
+  for (const command of commands) await shell(`on ${host} sh -c ${quoteWord(command)}`)
+}
+
+const services = {
+  direct: ['192.0.2.10:80', '192.0.2.11:80', '192.0.2.11:443', '192.0.2.13:80'],
+  nat: ['192.0.2.12:80'],
+}
+type Method = keyof typeof services
+
+async function expectClients(expected: Partial<Record<Method, 'works' | 'never ends' | 'no answer'>>) {
+  const lines = Object.entries(expected).flatMap(([method, result]) =>
+    services[method as Method].map(service => ({ service, text: `${service} ${result}\n` })),
+  )
+  const output = await shell(
+    lines.map(({ service }) => `echo ${service} $(try_service ${service})`).join('\n'),
+  )
+  assert.equal(output, lines.map(({ text }) => text).join(''))
+  say(`clients: ${JSON.stringify(expected)}`)
+}
+
+const countServers = (methods: readonly Method[]) =>
+  methods.reduce((sum, each) => sum + (each === 'nat' ? 1 : 3), 0)
+
+/** Gives d1 these services, and takes back the earlier fixes. */
+async function startAfresh(...methods: readonly Method[]): Promise<void> {
+  await shell(`rm -f /etc/{sysctl.d,modules-load.d}/ipvs-conntrack.conf
+    sysctl -qw net.ipv4.vs.conntrack=0
+    if [ -e /etc/firewalld/direct.xml ]; then rm /etc/firewalld/direct.xml; firewall-cmd --reload; fi`)
+  await configure(...methods)
+}
+
+async function configure(...methods: readonly Method[]): Promise<void> {
+  await shell(`print_config 150 ${methods.join(' ')} >/etc/keepalived/keepalived.conf
+    systemctl reload keepalived
+    wait_until is_serving d1 ${countServers(methods)}`)
+}
+
+async function askStatus(): Promise<string> {
+  const { output } = await guest.run('on m lvs-checks status d1 d2 --ssh -t 200')
+  say(`status\n${output}`)
+  return output
+}
+
+const reload = () => shell('firewall-cmd --reload')
+const startStandby = () => shell('systemctl start host@d2')
+const waitForBoot = () => shell('systemctl is-system-running --wait')
+const allWork = { direct: 'works', nat: 'works' } as const
+
+await waitForBoot()
+await shell('wait_until is_serving d1 1')
+await expectClients({ nat: 'no answer' })
+await paste('d1', await check('firewalld with NAT'))
+await reload()
+await expectClients({ nat: 'works' })
+
+await startAfresh('direct')
+await expectClients({ direct: 'never ends' })
+await paste('d1', await check('firewalld with DR and TUN'))
+await reload()
+await expectClients({ direct: 'works' })
+
+await configure('direct', 'nat')
+await expectClients({ direct: 'works', nat: 'no answer' })
+await paste('d1', await check('firewalld once DR and TUN are exempt'))
+await expectClients(allWork)
+
+await startAfresh('direct', 'nat')
+await startStandby()
+await expectClients({ direct: 'never ends', nat: 'no answer' })
+const hints = await check('firewalld with all methods')
+const causes = await askStatus()
+for (const cause of [/drops answers of/, /drops each FIN/, /net\.ipv4\.vs\.conntrack=1/])
+  assert.match(causes, cause)
+// The first hint must fix both faults.
+await paste('d1', hints.slice(0, 1))
+await expectClients(allWork)
+await reload()
+await expectClients(allWork)
+
+await shell('systemctl stop keepalived; wait_until is_serving d2 4')
+await expectClients({ direct: 'never ends', nat: 'no answer' })
+await paste('d2', await check('ufw with all methods'))
+await expectClients({ direct: 'works', nat: 'never ends' })
+await paste('d2', await check('ufw once it allows the answers'))
+await expectClients(allWork)
+
+say('the guest reboots')
+await shell('systemctl enable host@d2')
+await guest.reboot()
+await waitForBoot()
+await shell('wait_until is_serving d1 4')
+await expectClients(allWork)
+for (const [title, { rules }] of Object.entries<Situation>(situations)) {
+  if (rules === undefined) await check(title as Title)
+}
+const healthy = await askStatus()
+assert.match(healthy, /^lvs is OK: /)
+assert.doesNotMatch(healthy, /not checked/)
+await shell('systemctl stop keepalived; wait_until is_serving d2 4')
+await expectClients(allWork)
+
+if (options.record) writeRecordings([...recordings], 'vm')
+say('passed')
