@@ -3,10 +3,11 @@ import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { formats } from '../../lib/commands/objects/files.ts'
 import { runObjects } from '../../lib/commands/objects/objects.ts'
-import { describeRespelledHosts } from '../../lib/commands/objects/two-meanings.ts'
+import { readEarlier } from '../../lib/commands/objects/publish/earlier.ts'
+import { chooseTransport, describeRespelledHosts } from '../../lib/commands/objects/two-meanings.ts'
 import { world } from '../../lib/runtime/real-probes.ts'
 import { runCheck } from '../../plugins/index.ts'
-import { checks, planOf, sourceOf } from '../support/plan.ts'
+import { checks, planOf, siteOf, sourceOf } from '../support/plan.ts'
 import { makeFolder } from '../support/temporary.ts'
 import { fixtures } from './fixtures.ts'
 
@@ -64,6 +65,16 @@ describe.each(['nagios', 'icinga2'] as const)('%s: the option ssh of check_lvs_c
 test('the agents get their files for NRPE despite that option', async () => {
   using folder = prepare('nrpe')
   expect((await folder.generate(sshOption)).text).toContain('command[lvs_director]')
+})
+
+test.each([
+  ['0.2.0', 'nrpe'],
+  ['0.10.0', 'nrpe'],
+  ['site-1', 'ssh'],
+])('the file for sudo in the folder %s is for %s', (release, expected) => {
+  const folder = join(fixtures, release, release === 'site-1' ? '' : 'sudoers')
+  const earlier = readEarlier({ folder, cluster: 'mail', format: 'sudoers' })
+  expect(chooseTransport('sudoers', siteOf(sshOption), false, earlier).transport).toBe(expected)
 })
 
 test('a host that 0.2.0 has named 1 instead of 01 gets a note', () => {

@@ -24,6 +24,7 @@ import { findWhyUnasked, isQuestion, protocolOf, refuseOtherProtocol } from './q
 import { callsOf, indexModels } from './real-server-calls.ts'
 import { Refusal } from './refusal.ts'
 import type { Site } from './site.ts'
+import { describeSkippedOptions } from './site-options.ts'
 import { callService, endpointOf, findPath } from './virtual-services.ts'
 
 /**
@@ -118,7 +119,12 @@ export function makePlan(
     failover: whole && failover && completeService({ ...failover, host: whole.host }, site),
     questions: whole === undefined ? [] : planQuestions(whole, site),
     mismatches,
-    notes: [...(site.notes ?? []), ...notes.slice(0, 1), ...findOverridden(services, site)],
+    notes: [
+      ...(site.notes ?? []),
+      ...describeSkippedOptions(site),
+      ...notes.slice(0, 1),
+      ...findOverridden(services, site),
+    ],
   }
 }
 

@@ -21,8 +21,8 @@ export function chooseTransport(format: Format, site: Site, hasFlag: boolean, ea
   if (hasFlag) return { transport: format === 'nrpe' ? 'nrpe' : 'ssh', notes: [] }
   if (site.transportOfOption === undefined) return { transport: site.transport, notes: [] }
   const isNamed: boolean = site.transportOfOption === 'against nrpe'
-  if (format === 'nrpe' || format === 'sudoers') return { transport: 'nrpe', notes: [] }
-  const transport = earlier.transport ?? (isNamed ? 'nrpe' : 'ssh')
+  if (format === 'nrpe') return { transport: 'nrpe', notes: [] }
+  const transport = earlier.transport ?? findSudoTransport(site, earlier) ?? (isNamed ? 'nrpe' : 'ssh')
   if (transport === 'nrpe') {
     const note = `${setting} applies only to the services of the whole cluster. The others keep NRPE, as in your files. To move all, write transport: ssh`
     return { transport, notes: isNamed ? [] : [note] }
@@ -31,6 +31,11 @@ export function chooseTransport(format: Format, site: Site, hasFlag: boolean, ea
     ? `all services keep ssh, as in your files, because of ${setting}. To move them to NRPE, remove that option, or these files`
     : `${setting} moves all services to ssh, and the service NRPE has the name Agent. Write transport: ssh to confirm that, or transport: nrpe for a new folder with NRPE`
   return { transport, notes: [note] }
+}
+
+function findSudoTransport({ nrpe }: Site, { sudoUsers }: Earlier): Earlier['transport'] {
+  if (sudoUsers === undefined) return undefined
+  return sudoUsers.some(user => [nrpe.user, 'nagios', 'nrpe'].includes(user)) ? 'nrpe' : 'ssh'
 }
 
 /** 0.2.0 read the name `01` as a number. */

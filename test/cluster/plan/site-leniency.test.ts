@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { commandOf } from '../../../lib/cluster/plan/call.ts'
 import { makePlan } from '../../../lib/cluster/plan/make-plan.ts'
 import { readSite, readSiteForChecks } from '../../../lib/cluster/plan/read-site.ts'
+import { addSiteOptions } from '../../../lib/cluster/plan/site-options.ts'
 import { validatePlan } from '../../../lib/cluster/plan/validate.ts'
 import { checks, siteOf, sourceOf } from '../../support/plan.ts'
 import { instance } from '../description/support.ts'
@@ -64,6 +65,14 @@ describe('a mistake in a setting', () => {
       options: { port: '25', ulr: '/', jail: true },
     } as const
     expect(commandOf(call, checks)).toEqual(['check_vip_service', '--tcp', '--port=25', '--ulr=/', '--jail'])
+  })
+
+  test('that is an option of check_lvs_cluster leaves its other options', () => {
+    const site = siteOf('options: { check_lvs_cluster: { since: yesterday, max-hosts: [1, 2], ssh: yes } }')
+    expect(addSiteOptions({}, site)).toEqual({ ssh: true })
+    expect(makePlan(sources, site).notes).toEqual(
+      ['--max-hosts', '--since'].map(name => expect.stringContaining(name)),
+    )
   })
 
   test('gives only a few notes', () => {

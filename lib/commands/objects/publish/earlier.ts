@@ -14,6 +14,8 @@ export interface Earlier {
   readonly hosts: ReadonlySet<string>
   /** How the services in these files reach the agents. undefined without such files. */
   readonly transport?: 'nrpe' | 'ssh'
+  /** The users in the file for sudo of this cluster. */
+  readonly sudoUsers?: readonly string[]
   /** Whether the new files must define a command with the name that the packages use, such as `check_vip_ping`. */
   needsCommand(name: string): boolean
 }
@@ -30,6 +32,11 @@ export function readEarlier(target: Target): Earlier {
     if (header?.cluster !== cluster || header.format !== format) return []
     return format === 'nrpe' ? basename(path, formats.nrpe.extension) : listHosts(text, format)
   })
+  if (format === 'sudoers') {
+    const own = [...inFolder.values()].find(text => readHeader(text)?.cluster === cluster)
+    const sudoUsers = /^([^#\n]+?) ALL ?=/m.exec(own ?? '')?.[1]?.split(/, ?/)
+    return { hosts: new Set(hosts), sudoUsers, needsCommand: () => false }
+  }
   if (format !== 'nagios' && format !== 'icinga2') return { hosts: new Set(hosts), needsCommand: () => false }
   const texts = [...inFolder.values(), ...readAll(listAround(target), format).values()]
   const transport = findTransport(texts, cluster, format)
