@@ -33,13 +33,23 @@ async function shell(script: string): Promise<string> {
   return output
 }
 
+/** A run takes long, so it goes on after a wrong result of a check. */
+function verify(test: () => void): void {
+  try {
+    test()
+  } catch (error) {
+    say(`FAILED: ${error}`)
+    process.exitCode = 1
+  }
+}
+
 /** Runs the built check, and returns the commands of its hints. */
 async function check(title: Title): Promise<string[]> {
   const situation: Situation = situations[title]
   const { on, call } = situation
   const { output } = await guest.run(`on ${on} ${call}`)
   say(`${title}\n${output.replace(/ \| .*/, '')}`)
-  assertResult(situation, output)
+  verify(() => assertResult(situation, output))
   if (options.record) {
     const lines = await shell(`date +%s%3N; on ${on} node /usr/local/lib/recorder.cjs ${call}`)
     const [now = '', json = ''] = lines.split('\n')
@@ -121,7 +131,7 @@ await expectClients({ direct: 'never ends', nat: 'no answer' })
 const hints = await check('firewalld with all methods')
 const causes = await askStatus()
 for (const cause of [/drops answers of/, /drops each FIN/, /net\.ipv4\.vs\.conntrack=1/])
-  assert.match(causes, cause)
+  verify(() => assert.match(causes, cause))
 // The first hint must fix both faults.
 await paste('d1', hints.slice(0, 1))
 await expectClients(allWork)
@@ -145,10 +155,10 @@ for (const [title, { rules }] of Object.entries<Situation>(situations)) {
   if (rules === undefined) await check(title as Title)
 }
 const healthy = await askStatus()
-assert.match(healthy, /^lvs is OK: /)
-assert.doesNotMatch(healthy, /not checked/)
+verify(() => assert.match(healthy, /^lvs is OK: /))
+verify(() => assert.doesNotMatch(healthy, /not checked/))
 await shell('systemctl stop keepalived; wait_until is_serving d2 4')
 await expectClients(allWork)
 
 if (options.record) writeRecordings([...recordings], 'vm')
-say('passed')
+say(process.exitCode === 1 ? 'failed' : 'passed')

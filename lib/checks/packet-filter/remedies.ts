@@ -24,9 +24,6 @@ export const packetFilterRemedies = {
       {
         text: 'On a director, connection tracking sees each packet of a client as the first one (NEW), unless net.ipv4.vs.conntrack is 1. So a rule that drops new packets without SYN stops all clients.',
       },
-      {
-        text: 'A rule that drops invalid packets also stops the answers through NAT. Read: lvs-checks docs firewalls',
-      },
     ],
     fix: [removeRule, makeLasting],
     never,

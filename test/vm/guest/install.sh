@@ -5,9 +5,9 @@ set -eu
 . /vm/hosts.sh
 
 printf '%s\n' '127.0.0.1 localhost' 192.0.2.{'100 m','2 d1','3 d2','21 r1'} '198.51.100.31 n1' >/etc/hosts
-ssh-keygen -q -t ed25519 -N '' -f /root/.ssh/id_ed25519
-cp /root/.ssh/{id_ed25519.pub,authorized_keys}
-printf 'StrictHostKeyChecking accept-new\nKexAlgorithms curve25519-sha256\n' >/root/.ssh/config
+ssh-keygen -q -t ed25519 -N '' -f ~root/.ssh/id_ed25519
+cp ~root/.ssh/{id_ed25519.pub,authorized_keys}
+printf 'StrictHostKeyChecking accept-new\nKexAlgorithms curve25519-sha256\n' >~root/.ssh/config
 systemctl -q disable firewalld ufw nginx keepalived ipvsadm
 systemctl -q mask {serial-getty@ttyS0,getty@tty1,getty-static,console-getty,e2scrub_reap,ldconfig}.service \
   systemd-{hwdb-update,journal-catalog-update}.service {apt-daily,apt-daily-upgrade,e2scrub_all,fstrim,dpkg-db-backup}.timer
@@ -67,3 +67,7 @@ mkdir /share
 echo 'share /share 9p trans=virtio,msize=262144 0 0' >/etc/fstab
 cp /vm/*.service /etc/systemd/system/
 systemctl -q enable lan jobs host@{r1,n1}
+# Real servers boot first, so that no health check fails. The standby boots last, so that it never is MASTER.
+mkdir /etc/systemd/system/{keepalived,host@d2}.service.d
+printf '[Unit]\nAfter=host@r1.service host@n1.service\n' >/etc/systemd/system/keepalived.service.d/order.conf
+printf '[Unit]\nAfter=keepalived.service\n' >/etc/systemd/system/host@d2.service.d/order.conf

@@ -3,8 +3,15 @@ import { packetFilterRemedies } from '../../packet-filter/remedies.ts'
 import { showTable } from '../../remedy-steps.ts'
 import type { filterRules } from './rules.ts'
 
+const readSettings = {
+  run: 'lvs-checks docs firewalls',
+  text: 'It shows the settings for DR, TUN and NAT, if the packet filter drops invalid packets.',
+}
+const refuses = packetFilterRemedies['firewall-refuses']
+
 export const filterRemedies = {
   ...packetFilterRemedies,
+  'firewall-refuses': { ...refuses, fix: [...refuses.fix, readSettings] },
   'firewall-drops-fin': {
     means:
       'Connection tracking does not know the connections of IPVS, so it calls the FIN of each client invalid. Requests work, but IPVS counts closed connections as active, and the real servers keep their sockets. Schedulers such as wlc then use wrong numbers.',
@@ -19,7 +26,7 @@ export const filterRemedies = {
       {
         text: 'Run the command from the hint, on each director. With firewalld and ufw, it also changes their files.',
       },
-      { text: 'For the right settings with DR, TUN and NAT, read: lvs-checks docs firewalls' },
+      readSettings,
     ],
     never:
       'Do not set net.ipv4.vs.conntrack=1 for DR or TUN: the same rule would drop all but the first packet of each connection.',
