@@ -447,14 +447,14 @@ describe('options of the site file', () => {
     expect(monitor.connected.filter(each => each === '192.0.2.10:80')).toHaveLength(7)
   })
 
-  test('an option that cannot have an effect is refused', async () => {
+  test('an option that cannot have an effect gets a note', async () => {
     const monitor = new Monitor(
       `${names}options: { check_lvs_realserver: { port: ["8080"] } }`,
       first + web('192.0.2.21'),
       second + web('192.0.2.21'),
     )
     const text = 'options: check_lvs_realserver: port has no effect'
-    expect(await monitor.objects('nrpe')).toContain(`UNKNOWN - ${text}`)
+    expect(await monitor.objects('nrpe')).toContain(`Note: ${text}`)
     expect(await monitor.compare()).toContain(text)
   })
 
