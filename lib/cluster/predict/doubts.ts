@@ -1,5 +1,5 @@
 /** Sentences about what a prediction cannot tell. */
-import { type Action, elsewhere, fix, look, orElse } from '../../core/action.ts'
+import { type Action, elsewhere, fix, look } from '../../core/action.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import type { Doubt } from '../../simulation/vrrp/course.ts'
 import type { Cluster } from './cluster.ts'
@@ -30,8 +30,8 @@ export function explainDoubt({ director, kind, subject }: Doubt, cluster: Cluste
     case 'tracker unseen':
       return because(
         `no log shows whether ${subject ?? 'a tracker'} succeeds on ${director}`,
-        look(`Find out on ${director} why the agent has no log`, 'lvs-checks permissions'),
-        ...adviseReload(director, cluster.facts).map(orElse),
+        adviseReload(director, cluster.facts)[0] ??
+          look(`Find out on ${director} why the agent has no log`, 'lvs-checks permissions'),
       )
     case 'no candidate':
       return because(

@@ -28,8 +28,7 @@ function findGaps({ directors, facts }: Cluster): Gap[] {
   ]
   const ofDirectors = directors.flatMap(({ name, description, copy }) => {
     const { instances = [], whyNoServices } = views.find(({ host }) => host === name) ?? {}
-    const unlogged = instances.flatMap(listUnlogged)
-    const trackers = [...new Set(unlogged.map(each => each.name))]
+    const trackers = [...new Set(instances.flatMap(listUnlogged).map(each => each.name))]
     const grant = reports.find(each => each.host === name && each.filterGrant !== undefined)?.filterGrant
     return [
       description === undefined && copy
@@ -45,7 +44,7 @@ function findGaps({ directors, facts }: Cluster): Gap[] {
         ? gap(
             `the state of ${joinWords(trackers, 3)} on ${name}`,
             'the log shows no failure, but no success either',
-            ...(unlogged.some(({ kind }) => kind === 'script') ? adviseReload(name, facts) : []),
+            ...adviseReload(name, facts),
           )
         : [],
       grant === undefined
@@ -71,9 +70,13 @@ function findGaps({ directors, facts }: Cluster): Gap[] {
   ]
 }
 
-/** The log may have lost its old lines. A reload logs the state of each script again. */
-export function adviseReload(host: string, { views }: Gathered): Action[] {
-  const manager = views.find(each => each.host === host)?.manager
+/** If the log of this director works, it has lost its old lines. A reload logs the state of each script again. */
+export function adviseReload(host: string, facts: Gathered): Action[] {
+  const { manager, instances = [] } = facts.views.find(each => each.host === host) ?? {}
+  const hasNoLog = listTroubles(facts).some(
+    each => each.host === host && (each.rule === 'log-unreadable' || each.rule === 'log-silent'),
+  )
+  if (hasNoLog || !instances.flatMap(listUnlogged).some(({ kind }) => kind === 'script')) return []
   return fitToDirectors([{ host, manager }], () =>
     fix(`Make keepalived on ${host} log its scripts again`, 'systemctl reload keepalived'),
   )
