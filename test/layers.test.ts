@@ -155,7 +155,7 @@ describe('committed files', () => {
 
   test('do not name a machine: no home or working folder, no registry, no local address', () => {
     const trace =
-      /\/(?:home|work|root|Users)\/[\w.-]+\/|"resolved": "\w+:|registry\s*=\s*["']?http|localhost:\d{2,5}\/(?:npm|repository)/
+      /(?<!\/proc\/[^/\s]+)\/(?:home|work|root|Users)\/[\w.-]+\/|"resolved": "\w+:|registry\s*=\s*["']?http|localhost:\d{2,5}\/(?:npm|repository)/
     const naming = texts.filter(file => file !== 'test/layers.test.ts')
     const found = naming.flatMap(file => {
       const line = readFileSync(join(root, file), 'utf8')
@@ -168,7 +168,10 @@ describe('committed files', () => {
 
   test('sources have names in kebab-case, except for check_NAME.ts', () => {
     const odd = sources.filter(
-      file => !/^(?:[a-z0-9-]+\/)*(?:check_[a-z_]+|[a-z0-9-]+)(?:(?:\.system|\.lab)?\.test)?\.ts$/.test(file),
+      file =>
+        !/^(?:[a-z0-9-]+\/)*(?:check_[a-z_]+|[a-z0-9-]+)(?:(?:\.system|\.lab|\.packaging)?\.test)?\.ts$/.test(
+          file,
+        ),
     )
     expect(odd).toEqual([])
   })
