@@ -47,6 +47,11 @@ export function writeAnswer({ problem, began, ended, reports, views: [view] }: C
     .values()
     .map(each => deflateSync(JSON.stringify(each)).toString('base64'))
     .find(({ length }) => length < limit)
-  const tooLong = { problem: { text: 'its results are too long for NRPE' }, began, ended, reports: [] }
+  const tooLong = {
+    problem: { text: `its results are too long for NRPE: the limit is ${limit} bytes` },
+    began,
+    ended,
+    reports: [],
+  }
   return `${JSON.stringify(packed === undefined ? tooLong : { packed })}\n`
 }

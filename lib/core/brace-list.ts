@@ -1,8 +1,8 @@
 /** More than anybody writes by hand. */
-const alternativeLimit = 1000
+export const alternativeLimit = 1000
 
-/** Expands `a{b,c}d` to `abd` and `acd`. A brace without its partner is an ordinary character. */
-export function expandBraces(pattern: string): string[] {
+/** Expands `a{b,c}d` to `abd` and `acd`. A brace without its partner is an ordinary character. undefined above the limit. */
+export function expandBraces(pattern: string): string[] | undefined {
   const done: string[] = []
   const waiting = [pattern]
   for (let next = waiting.pop(); next !== undefined; next = waiting.pop()) {
@@ -13,7 +13,7 @@ export function expandBraces(pattern: string): string[] {
       const made = parts.map(part => next?.slice(0, start) + part + next?.slice(end + 1))
       waiting.push(...made.toReversed())
     }
-    if (done.length + waiting.length > alternativeLimit) return done
+    if (done.length + waiting.length > alternativeLimit) return undefined
   }
   return done
 }

@@ -1,5 +1,15 @@
 const MB = 1_000_000
 
+/** Limits of inputs that several files need. docs/security.md states all limits, and a test compares the values. */
+export const limits = {
+  /** Bytes of the routes of one family. A router of the Internet has more, but few of them concern this host. */
+  routes: 5 * MB,
+  /** Rules that one packet meets. Chains that lead to each other many times would take too long. */
+  metRules: 100_000,
+  /** Services whose packets the check follows. A short line of keepalived.conf may contain thousands of addresses. */
+  followedServices: 2_000,
+} as const
+
 /** The most bytes that a check reads of the output of a program. */
 export const outputLimits = {
   /** A rule has 300 to 450 bytes. */

@@ -15,5 +15,5 @@ test.each([
 })
 
 test('the number of results is limited', () => {
-  expect(expandBraces('{a,b}'.repeat(40)).length).toBeLessThan(2000)
+  expect(expandBraces('{a,b}'.repeat(40))).toBeUndefined()
 })

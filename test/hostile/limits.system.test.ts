@@ -48,7 +48,7 @@ need('binaries', 'time')('hostile configurations', () => {
     [
       30_000,
       'generated lines',
-      (count: number) => `global_defs {\nnotification_email {\n~SEQ(i,1,${count}) a\${i}@example.com\n}\n}`,
+      (count: number) => `static_routes {\n~SEQ(i,1,${count}) 10.0.0.0/8 dev lo metric $i\n}`,
     ],
   ])(
     'the memory is enough for %i %s, but not for twice as many',

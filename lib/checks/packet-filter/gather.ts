@@ -1,9 +1,11 @@
+import { fix } from '../../core/action.ts'
+import { formatCount, limits } from '../../core/limits.ts'
 import type { Deadline } from '../../probe/deadline.ts'
-import { noteGap } from '../../probe/gaps.ts'
-import { success } from '../../probe/outcome.ts'
+import { type Noting, noteGap } from '../../probe/gaps.ts'
+import { failure, success } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
 import type { FirewallFacts } from './facts.ts'
-import { type Journey, listPackets } from './packet-to-follow.ts'
+import { isTooLong, type Journey, listPackets } from './packet-to-follow.ts'
 
 /** The packets of so many clients are followed one by one. More clients are not behind a few proxies. */
 export const fewClients = 10
@@ -28,8 +30,15 @@ export async function gatherPacketFilter(
 export async function trimPacketFilter(
   firewall: FirewallFacts,
   journeys: readonly Journey[],
+  probes: Noting,
 ): Promise<FirewallFacts> {
   if (firewall === 'not asked' || !firewall.ok) return firewall
   const { trimRuleset } = await import('../../parsers/firewall/trim.ts')
-  return success({ ...firewall.value, ruleset: trimRuleset(firewall.value.ruleset, listPackets(journeys)) })
+  const ruleset = trimRuleset(firewall.value.ruleset, listPackets(journeys))
+  if (isTooLong(ruleset, journeys)) {
+    const text = `a packet meets more than the limit of ${formatCount(limits.metRules)} rules`
+    const hint = [fix('Replace long lists of rules with sets')]
+    noteGap('a part of the packet filter', failure('malformed', text, hint), probes)
+  }
+  return success({ ...firewall.value, ruleset })
 }

@@ -1,4 +1,6 @@
-import { follow, type Stop } from '../../parsers/firewall/follow.ts'
+import { limits } from '../../core/limits.ts'
+import { countReachable } from '../../parsers/firewall/chain-index.ts'
+import { exceedsLimit, follow, type Stop } from '../../parsers/firewall/follow.ts'
 import type { Packet } from '../../parsers/firewall/packet.ts'
 import type { Hook, Ruleset } from '../../parsers/firewall/ruleset.ts'
 
@@ -43,6 +45,14 @@ export function findBlockades<J extends Journey>(
     else same.journeys.push(journey)
   }
   return [...found.values()]
+}
+
+/** Whether one of the packets meets more rules than the check follows. */
+export function isTooLong(ruleset: Ruleset, journeys: readonly Journey[]): boolean {
+  return (
+    countReachable(ruleset) > limits.metRules &&
+    journeys.some(({ hooks, packet }) => exceedsLimit(ruleset, hooks, packet))
+  )
 }
 
 /** A ban of some clients is intended. A ban of all who have used the service is not: they may be behind one proxy. */

@@ -30,5 +30,5 @@ export function writeBoot(answer: Outcome<BootAnswer>): string {
   const packed: string = deflateSync(plain).toString('base64')
   return packed.length < limit
     ? `${JSON.stringify({ boot: bootFormat, packed })}\n`
-    : writeBoot(failure('malformed', 'its answer is too long'))
+    : writeBoot(failure('malformed', `its answer is too long: the limit is ${limit} bytes`))
 }

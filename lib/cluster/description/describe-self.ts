@@ -35,6 +35,7 @@ import { type Description, mostListed, type OwnDescription } from './description
 import { listMistakes } from './mistakes.ts'
 import { makeOutline } from './outline.ts'
 import { findRefusal } from './refused-reload.ts'
+import { selectAddresses } from './select-addresses.ts'
 import { withoutSecrets } from './without-secrets.ts'
 
 type Options = Values<typeof directorOptions>
@@ -96,9 +97,10 @@ export async function describeSelf(
     configId: location.value.configId,
     ...(await findLoad(files.value, keepalived, manager, options, probes, deadline)),
     hostName: name.ok ? name.value.trim() : '',
-    addresses: (addresses.ok ? addresses.value : [])
-      .filter(each => isPublic(each) && !vips.has(each))
-      .slice(0, mostListed.addresses),
+    addresses: selectAddresses(
+      (addresses.ok ? addresses.value : []).filter(each => isPublic(each) && !vips.has(each)),
+      model,
+    ),
     listening: (sockets.ok ? sockets.value.sockets : [])
       .filter(({ protocol, address }) => protocol === 'TCP' && isPublic(address))
       .map(({ address, port }) => ({ address, port }))

@@ -8,7 +8,7 @@ import { addBalancing } from './balancing.ts'
 import { addCandidates } from './candidates.ts'
 import { type Description, descriptionFormat, mostListed, nrpeBytes } from './description.ts'
 import { address, list, modelSchema, path, port, word } from './model-schema.ts'
-import { unpack } from './pack.ts'
+import { TooLarge, unpack } from './pack.ts'
 
 const limits = { services: 20_000, members: 100_000 }
 
@@ -76,9 +76,11 @@ export function readDescription(
       `it has more than ${limits.services} services, or ${limits.members} real servers in them`,
       [fix('Use smaller ranges of addresses')],
     )
-  } catch {
+  } catch (error) {
+    if (error instanceof TooLarge)
+      return failure('missing', error.message, [fix('Split the cluster into smaller ones')])
     if (!line.startsWith('{"format":') || line.endsWith('}') || line.length < nrpeBytes) return undefined
-    return failure('missing', 'its description is too long for NRPE', [
+    return failure('missing', 'its description is too long for NRPE, whose limit is 64 KiB', [
       fix('Write transport: ssh in the site file'),
     ])
   }

@@ -1,4 +1,5 @@
 import { fix, type Hint } from '../../core/action.ts'
+import { formatSize, outputLimits } from '../../core/limits.ts'
 import { type Family, listSystems, writeFor } from '../../core/systems.ts'
 import { quote } from '../../core/text.ts'
 import { installCommand } from '../../probe/host/install-command.ts'
@@ -105,6 +106,8 @@ async function callBySsh<Answer>(
   if (!run.ok) return run.kind === 'timeout' ? failure('timeout', 'no answer in time') : run
   const answer = read(run.value.stdout, run.value.exitCode)
   if (answer !== undefined) return success(answer)
+  if (run.value.cut)
+    return failure('malformed', `its answer is longer than the limit of ${formatSize(outputLimits.other)}`)
   const { text, hint } = explainSsh(run.value, { address, family, site, siteFile: options.site, ...login })
   return failure('malformed', text, hint)
 }

@@ -181,9 +181,14 @@ function refuseExcess(yaml: string, file: string): void {
   for (const token of new Lexer().lex(yaml)) {
     Array.from(parser.next(token))
     if (parser.stack.length > limits.depth)
-      throw refuse('the settings are nested too deeply', [look('Check the brackets and the indentation')])
+      throw refuse(`the settings are nested too deeply: the limit is ${limits.depth} levels`, [
+        look('Check the brackets and the indentation'),
+      ])
     if (++tokens > limits.tokens)
-      throw refuse('the file has too many settings', [fix('Use one site file for each cluster')])
+      throw refuse(
+        `the file has too many settings: the limit is ${limits.tokens} words and characters of YAML`,
+        [fix('Use one site file for each cluster')],
+      )
     if (/^[&*]/.test(token) && ++references > limits.references)
       throw refuse(`the file has more than ${limits.references} anchors and aliases`, [
         fix('Replace some aliases with their values'),

@@ -1,4 +1,4 @@
-import type { Chain, Rule } from './ruleset.ts'
+import type { Chain, Rule, Ruleset } from './ruleset.ts'
 import { type Span, spanOf } from './span.ts'
 
 /** A rule that may match, and whether the chain allows other packets up to there. */
@@ -36,6 +36,33 @@ export class ChainIndex {
       ? this.#general
       : own.concat(this.#general).sort((one, other) => one.at - other.at)
   }
+}
+
+const named = new WeakMap<Ruleset, ReadonlyMap<string, Chain>>()
+
+/** Kubernetes makes thousands of chains. */
+export function findChain(ruleset: Ruleset, table: string, name: string): Chain | undefined {
+  const index = () => new Map(ruleset.map(each => [`${each.table} ${each.name}`, each]))
+  return named.getOrInsertComputed(ruleset, index).get(`${table} ${name}`)
+}
+
+/** The most rules that a packet can meet: a chain counts once for each way to it. */
+export function countReachable(ruleset: Ruleset): number {
+  const counts = new Map<Chain, number>()
+  const countFrom = (chain: Chain | undefined): number => {
+    if (chain === undefined) return 0
+    const known = counts.get(chain)
+    if (known !== undefined) return known
+    // The kernel refuses a loop, but a damaged text may have one.
+    counts.set(chain, Number.POSITIVE_INFINITY)
+    let sum = chain.rules.length
+    for (const { actions } of chain.rules)
+      for (const each of actions)
+        if ('chain' in each) sum += countFrom(findChain(ruleset, chain.table, each.chain))
+    counts.set(chain, sum)
+    return sum
+  }
+  return ruleset.reduce((sum, chain) => sum + (chain.base === undefined ? 0 : countFrom(chain)), 0)
 }
 
 function add<Key>(entries: Map<Key, Entry[]>, key: Key, entry: Entry): void {

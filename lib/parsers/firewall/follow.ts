@@ -1,4 +1,5 @@
-import { ChainIndex } from './chain-index.ts'
+import { limits } from '../../core/limits.ts'
+import { ChainIndex, findChain } from './chain-index.ts'
 import { type Match, matchAll, type Traced, trace } from './match.ts'
 import type { Packet } from './packet.ts'
 import type { Action, Chain, Condition, Hook, Rule, Ruleset } from './ruleset.ts'
@@ -18,9 +19,6 @@ export interface Stop {
   readonly clients?: readonly string[]
 }
 
-/** How many rules a packet may meet. Chains that lead to each other many times would take too long. */
-const limit = 50_000
-
 /**
  * Follows a packet through the hooks. Returns a stop only if the packet ends there whatever the unknown conditions are. So
  * undefined means: it passes, or it may.
@@ -36,6 +34,13 @@ export function follow(ruleset: Ruleset, hooks: readonly Hook[], packet: Packet)
     }
   }
   return undefined
+}
+
+/** Whether the packet meets so many rules that follow() gives up. */
+export function exceedsLimit(ruleset: Ruleset, hooks: readonly Hook[], packet: Packet): boolean {
+  const walk = new Walk(ruleset, packet)
+  hooks.flatMap(hook => listBases(ruleset, hook, packet.family)).some(chain => walk.enter(chain))
+  return walk.hasGivenUp
 }
 
 /** A rule with its chain. */
@@ -116,6 +121,10 @@ class Walk {
     this.#packet = trace(packet)
   }
 
+  get hasGivenUp(): boolean {
+    return this.#met > limits.metRules
+  }
+
   get mark(): number | undefined {
     return this.#packet.mark
   }
@@ -133,7 +142,7 @@ class Walk {
   #run(chain: Chain): Course {
     let mayReturn = false
     for (const { rule, allows } of indexOf(chain).select(this.#packet.to, this.#packet.port)) {
-      if (++this.#met > limit) return open
+      if (++this.#met > limits.metRules) return open
       const match = matchAll(rule.conditions, this.#packet)
       if (match === 'no') continue
       for (const action of rule.actions) {
@@ -181,7 +190,7 @@ class Walk {
         return { isOpen: false, returns: true }
       case 'jump':
       case 'goto': {
-        const next = this.#ruleset.find(each => each.table === chain.table && each.name === action.chain)
+        const next = findChain(this.#ruleset, chain.table, action.chain)
         if (next === undefined) return open
         const { stop, ...course } = this.#run(next)
         // A chain that drops everything is a tool: the rule that leads to it decides.

@@ -6,16 +6,29 @@ type FindSet = (name: string) => unknown
 
 const unknown: readonly Condition[] = [{ on: 'unknown' }]
 
+/** Many rules may use the same large set. The key of the inner map is the field that they look up. */
+const ofSets = new WeakMap<object, Map<string, readonly Condition[]>>()
+
 /** The condition of a `match`, and those that it implies: `tcp dport` matches only TCP. */
 export function readCondition({ op, left, right }: Fields, findSet: FindSet): readonly Condition[] {
   const elements = typeof right === 'string' && right.startsWith('@') ? findSet(right) : right
   if (elements === undefined || !['==', 'in', '!='].includes(textIn(op) ?? '')) return unknown
-  const values = listOf(elements).map(readValue)
   const read =
-    isObject(left) && Array.isArray(left.concat) ? readTuples(left.concat, values) : readField(left, values)
+    elements !== right && Array.isArray(elements)
+      ? ofSets
+          .getOrInsertComputed(elements, () => new Map())
+          .getOrInsertComputed(JSON.stringify(left), () => readValues(left, elements))
+      : readValues(left, elements)
   if (op !== '!=') return read
   // Only the last condition is about the values.
   return read.map((each, at) => (at === read.length - 1 ? { ...each, not: true } : each))
+}
+
+function readValues(field: unknown, elements: unknown): readonly Condition[] {
+  const values = listOf(elements).map(readValue)
+  return isObject(field) && Array.isArray(field.concat)
+    ? readTuples(field.concat, values)
+    : readField(field, values)
 }
 
 /** `{ 80, 443 }`, `{ "set": [80, 443] }` or a single value. */

@@ -36,7 +36,10 @@ export function readRule({ expr, handle }: Fields, findSet: FindSet): Rule[] {
       )
     } else if (!harmless.includes(name)) actions.push(...readAction(name, content))
   }
-  return rules.length > 0 && actions.length === 0 ? rules : [...rules, { text, conditions, actions }]
+  // An array that has grown has room for 17 items, but its copy has none to spare.
+  return rules.length > 0 && actions.length === 0
+    ? rules
+    : [...rules, { text, conditions: conditions.slice(), actions: actions.slice() }]
 }
 
 /** `fib saddr . iif oif missing`, as firewalld writes it for IPv6. */

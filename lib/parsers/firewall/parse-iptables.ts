@@ -65,7 +65,8 @@ function readRule(text: string): Rule {
   const words = splitWords(text)
   const at = words.findIndex(word => word === '-j' || word === '-g')
   const [matches, target] = at < 0 ? [words, []] : [words.slice(0, at), words.slice(at)]
-  return { text, conditions: readMatches(matches), actions: readTarget(target) }
+  // An array that has grown has room for 17 items, but its copy has none to spare.
+  return { text, conditions: readMatches(matches).slice(), actions: readTarget(target) }
 }
 
 /** iptables-save quotes words with blanks, as in `--comment "a \"b\""`. */

@@ -19,6 +19,8 @@ class Selection {
   readonly #sources: Numbers
   readonly #ports: Numbers
   readonly #outside: readonly Span[]
+  /** Many rules may use the same large set. */
+  readonly #foreign = new Map<Condition, boolean>()
 
   constructor(packets: readonly Packet[]) {
     const bits = (text: string | undefined) => (text === undefined ? undefined : spanOf(text).first)
@@ -36,7 +38,8 @@ class Selection {
     const isBan =
       rule.actions.some(each => each.do === 'drop') && rule.conditions.some(each => this.#isForeign(each))
     if (isBan || !this.#mayMatch(rule.conditions)) return undefined
-    return { ...rule, conditions: rule.conditions.map(each => this.#shorten(each)) }
+    const conditions = rule.conditions.map(each => this.#shorten(each))
+    return conditions.every((each, at) => each === rule.conditions[at]) ? rule : { ...rule, conditions }
   }
 
   #mayMatch(conditions: readonly Condition[]): boolean {
@@ -55,10 +58,12 @@ class Selection {
 
   #isForeign(condition: Condition): boolean {
     if (condition.on !== 'source' || condition.not === true) return false
-    return condition.values.every(value => {
-      const span = spanOf(value)
-      return !isWhole(span) && !this.#sources.isAnyIn(span.first, span.last)
-    })
+    const test = () =>
+      condition.values.every(value => {
+        const span = spanOf(value)
+        return !isWhole(span) && !this.#sources.isAnyIn(span.first, span.last)
+      })
+    return condition.values.length > limit ? this.#foreign.getOrInsertComputed(condition, test) : test()
   }
 
   #shorten(condition: Condition): Condition {

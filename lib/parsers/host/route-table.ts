@@ -1,4 +1,3 @@
-import { parseAddress } from '../../core/address.ts'
 import { isInSubnet, networkOf } from '../../core/subnet.ts'
 
 /** A line of the routing table. Plain JSON. */
@@ -20,8 +19,9 @@ export function parseRoutes4(text: string): RouteEntry[] {
     /^(\S+)\t([\dA-F]{8})\t([\dA-F]{8})\t[\dA-F]{4}\t\d+\t\d+\t\d+\t([\dA-F]{8})\t.*\n/gm,
   )
   return Array.from(lines, ([, device = '', network = '', gateway, mask = '']) => {
-    const prefix = (mask.match(/../g) ?? []).reduce((sum, byte) => sum + bitsOf(byte), 0)
-    const address = (network.match(/../g) ?? []).toReversed().map(byte => Number.parseInt(byte, 16))
+    const prefix = Number.parseInt(mask, 16).toString(2).replaceAll('0', '').length
+    const bits = Number.parseInt(network, 16)
+    const address = [0, 8, 16, 24].map(shift => (bits >>> shift) & 255)
     return {
       network: `${address.join('.')}/${prefix}`,
       prefix,
@@ -29,10 +29,6 @@ export function parseRoutes4(text: string): RouteEntry[] {
       hasGateway: gateway !== '00000000',
     }
   })
-}
-
-function bitsOf(byte: string): number {
-  return Number.parseInt(byte, 16).toString(2).replaceAll('0', '').length
 }
 
 /** RTF_REJECT of linux/route.h. */
@@ -45,16 +41,21 @@ export function parseRoutes6(text: string): RouteEntry[] {
   const lines = text.matchAll(
     /^([\da-f]{32}) ([\da-f]{2}) [\da-f]{32} [\da-f]{2} ([\da-f]{32}) [\da-f]{8} [\da-f]{8} [\da-f]{8} ([\da-f]{8}) +(\S+)\n/gm,
   )
-  return Array.from(lines).flatMap(
+  // Each interface has a route to fe80::/64.
+  const networks = new Map<string, string>()
+  const routes = lines.flatMap(
     ([, digits = '', length = '', gateway = '', flags = '', device = '']): RouteEntry[] => {
       const [prefix, bits] = [Number.parseInt(length, 16), Number.parseInt(flags, 16)]
       // The kernel ends its table with a route for everything that has no other one.
       if ((bits & own) !== 0 || digits.startsWith('ff') || (prefix === 0 && (bits & reject) !== 0)) return []
-      const address = parseAddress((digits.match(/.{4}/g) ?? []).join(':'))
+      const network = networks.getOrInsertComputed(
+        `${digits}${length}`,
+        () => networkOf((digits.match(/.{4}/g) ?? []).join(':'), prefix) ?? '',
+      )
       const isDropped = (bits & reject) !== 0
       return [
         {
-          network: networkOf(address?.text ?? '', prefix) ?? '',
+          network,
           prefix,
           device: isDropped ? undefined : device,
           hasGateway: /[^0]/.test(gateway),
@@ -62,6 +63,7 @@ export function parseRoutes6(text: string): RouteEntry[] {
       ]
     },
   )
+  return routes.toArray()
 }
 
 /** Finds the most specific route to an address. */

@@ -2,6 +2,7 @@ import type { Stats } from 'node:fs'
 import { hostname, userInfo } from 'node:os'
 import { dirname, resolve } from 'node:path'
 import { fix, type Hint, look, orElse } from '../../core/action.ts'
+import { alternativeLimit } from '../../core/brace-list.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { quote } from '../../core/text.ts'
 import type { Diagnostic } from '../../parsers/keepalived/diagnostic.ts'
@@ -204,7 +205,9 @@ function readIncluded(reading: Reading, { folder, pattern }: IncludeRequest): So
     // The full path, because files in several folders may have the same name.
     if (!isDangling) files.push(readSource(reading, nameOnHost(absolute), absolute))
   }
-  if (reading.budget.names <= 0) reading.excess = 'the folders of the includes contain too many files'
+  if (reading.budget.hasTooManyBraces)
+    reading.excess = `an include has more than ${alternativeLimit} alternatives in braces`
+  if (reading.budget.names <= 0) reading.excess = `the includes search more than ${namesLimit} names of files`
   return files
 }
 

@@ -6,6 +6,8 @@ import { reach, resolveInRoot } from './process-root.ts'
 
 /** How many more names in folders may be compared; several patterns share one budget. */
 export interface GlobBudget {
+  /** A pattern had more alternatives than expandBraces() makes. */
+  hasTooManyBraces?: true
   names: number
   /** Gets the folders that this user may not list. keepalived may find files there, because it runs as root. */
   readonly closed?: Set<string>
@@ -17,7 +19,9 @@ export interface GlobBudget {
  * braces. Relative patterns give relative paths. The search ends when the budget is used up.
  */
 export function glob(folder: string, pattern: string, budget: GlobBudget): string[] {
-  return expandBraces(pattern).flatMap(each => {
+  const patterns = expandBraces(pattern)
+  if (patterns === undefined) budget.hasTooManyBraces = true
+  return (patterns ?? []).flatMap(each => {
     if (--budget.names <= 0) return []
     return walk(folder, each, budget)
       .map(path => Buffer.from(path))

@@ -1,3 +1,5 @@
+import { release } from '../force-gc.ts'
+
 export const noBytes: Buffer = Buffer.alloc(0)
 
 /** Keeps the first bytes of a stream in one buffer. A list of its parts would need a hundred times more if each is one byte. */
@@ -23,6 +25,14 @@ export class BoundedBytes {
       this.#buffer = larger
     }
     part.copy(this.#buffer, at)
+  }
+
+  /** The bytes as text. It frees a large buffer at once, so it must be the last use of the bytes. */
+  takeText(): string {
+    const text = this.bytes.toString()
+    if (this.total > 65_536) release(this.#buffer)
+    this.#buffer = noBytes
+    return text
   }
 
   get isCut(): boolean {

@@ -5,6 +5,7 @@ import { look } from '../../core/action.ts'
 import { findOutputLimit, outputLimits } from '../../core/limits.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { type Deadline, raceDeadline, remaining, withinSeconds } from '../deadline.ts'
+import { release } from '../force-gc.ts'
 import { BoundedBytes } from '../http/bounded-bytes.ts'
 import { type Failure, failure, type Outcome, success } from '../outcome.ts'
 import { explainSystemError } from '../system-error.ts'
@@ -134,7 +135,10 @@ function collect(
 ): Promise<CommandOutcome> {
   const stdout = new BoundedBytes(limit)
   const stderr = new BoundedBytes(outputLimits.other)
-  child.stdout?.on('data', (part: Buffer) => stdout.add(part))
+  child.stdout?.on('data', (part: Buffer) => {
+    stdout.add(part)
+    release(part)
+  })
   child.stderr?.on('data', (part: Buffer) => stderr.add(part))
   const expire = () => {
     killGroup(child, program)
@@ -153,7 +157,7 @@ function collect(
         success({
           exitCode: code ?? undefined,
           signal: signal ?? undefined,
-          stdout: stdout.bytes.toString(),
+          stdout: stdout.takeText(),
           stderr: stderr.bytes.toString(),
           cut: stdout.isCut || stderr.isCut,
         }),

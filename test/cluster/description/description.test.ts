@@ -216,11 +216,19 @@ describe('a hostile answer', () => {
     ['a second line in its path', () => withKeys({ file: '/a\ncommand[x]=/bin/sh' })],
     ['a relative path, which could be an option', () => withKeys({ file: '--help' })],
     ['settings for fewer blocks', () => withKeys({ balancing: pack('[[{}],[0]]') })],
-    ['100 MB', () => repack(answer, ' '.repeat(100_000_000))],
-    ['millions of objects', () => repack(answer, `[]\n[${'{},'.repeat(2_000_000)}{}]`)],
     ['deep nesting', () => repack(answer, `[]\n${'['.repeat(100_000)}${']'.repeat(100_000)}`)],
   ])('%s is refused', (_, make) => {
     expect(readDescription(make())).toBeUndefined()
+  })
+
+  test.each<[string, () => string]>([
+    ['100 MB', () => repack(answer, ' '.repeat(100_000_000))],
+    ['millions of objects', () => repack(answer, `[]\n[${'{},'.repeat(2_000_000)}{}]`)],
+  ])('%s is refused with the limit', (_, make) => {
+    expect(readDescription(make())).toMatchObject({
+      ok: false,
+      text: expect.stringContaining('limit of 8 MB'),
+    })
   })
 
   test.each([
@@ -256,6 +264,9 @@ describe('a hostile answer', () => {
       hint: [{}],
     })
     const cut = withKeys({ model: 'A'.repeat(70_000) }).slice(0, 65_535)
-    expect(readDescription(cut)).toMatchObject({ text: 'its description is too long for NRPE', hint: [{}] })
+    expect(readDescription(cut)).toMatchObject({
+      text: 'its description is too long for NRPE, whose limit is 64 KiB',
+      hint: [{}],
+    })
   })
 })

@@ -1,6 +1,7 @@
 import { posix } from 'node:path'
 import { fix, look } from '../../../core/action.ts'
 import { parseAddress } from '../../../core/address.ts'
+import { formatSize, outputLimits } from '../../../core/limits.ts'
 import { clean, shorten } from '../../../core/text.ts'
 import { messagePlace } from '../../../parsers/keepalived/file/message-place.ts'
 import { maskMessage } from '../../../parsers/keepalived/file/messages.ts'
@@ -43,7 +44,10 @@ export async function runTest(
     return { ...outcome, hint: [install, fix('Otherwise remove --keepalived-test')] }
   }
   const { exitCode, signal, stdout, stderr, cut } = outcome.value
-  if (cut) return failure('malformed', 'its output is too long', [look('Run it by hand', 'keepalived -t')])
+  if (cut)
+    return failure('malformed', `its output is longer than the limit of ${formatSize(outputLimits.other)}`, [
+      look('Run it by hand', 'keepalived -t'),
+    ])
   const { model } = config.read
   const messages = readMessages(`${stdout}\n${stderr}`, path)
   const unreported = findUnreported(messages, [...config.diagnostics, ...ofHost], path, config, copy)

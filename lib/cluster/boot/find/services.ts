@@ -100,6 +100,10 @@ export async function findServices(
     const isWaiting: boolean = mayWait && !owners.has(name) && found.effect !== 'restored'
     if (!isWaiting) facts.push({ kind: 'service', name, ...found })
   }
+  const [skipped] = ports.keys().drop(mostPorts)
+  if (skipped === undefined) return facts
+  boot.files.noteExcess('units', mostPorts, 'ports of services')
+  facts.push({ kind: 'service', name: skipped, effect: 'not found', topics: ['units'] })
   return facts
 }
 

@@ -1,9 +1,11 @@
 import type { Sources } from '../sources.ts'
 import type { TextLine } from './text-line.ts'
 
+export const configLimits = { generated: 30_000, realServers: 40_000 } as const
+
 /**
  * Sequences, definitions and includes multiply: a few bytes can stand for gigabytes. So reading has a budget, roughly in
- * bytes of memory. It allows about 30,000 generated lines, and 300,000 written ones.
+ * bytes of memory. It is enough for `configLimits`, if a generated line has five words and 30 characters.
  */
 export function budgetFor({ main, includes }: Sources): number {
   const sizes = new Map(
@@ -11,7 +13,7 @@ export function budgetFor({ main, includes }: Sources): number {
   )
   return Math.min(
     200e6,
-    sizes.values().reduce((sum, size) => sum + 100 * size, 32e6),
+    sizes.values().reduce((sum, size) => sum + 100 * size, 50e6),
   )
 }
 

@@ -1,8 +1,9 @@
 import { look } from '../../../core/action.ts'
+import { formatCount } from '../../../core/limits.ts'
 import type { Diagnostic } from '../diagnostic.ts'
 import type { IncludeRequest, SourceFile, Sources } from '../sources.ts'
 import type { Changes } from '../version.ts'
-import { costOfReading } from './budget.ts'
+import { configLimits, costOfReading } from './budget.ts'
 import type { Definitions } from './definitions.ts'
 import { decomment, unmatchedQuote } from './lex.ts'
 import type { Sequence } from './sequence.ts'
@@ -101,7 +102,7 @@ export function spend(state: State, line: TextLine, cost: number): boolean {
   state.frames.length = 0
   state.diagnostics.push({
     rule: 'too-much',
-    text: 'the configuration is too large: the check has read it only up to here',
+    text: `the configuration is too large, so the check stops here: its limit is about ${formatCount(configLimits.generated)} generated lines or ${formatCount(configLimits.realServers)} real servers`,
     mark: markOf(line),
     hint: [look('Find long sequences, and sequences or includes inside each other')],
   })

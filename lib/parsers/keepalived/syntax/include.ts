@@ -61,7 +61,9 @@ function describeMissingParts(
 ): Diagnostic[] {
   if (!pattern.includes('{')) return []
   const existing = new Set(files.map(({ identity }) => lastName(identity)))
-  const names = expandBraces(pattern).filter(each => !/[*?[]/.test(each) && !existing.has(lastName(each)))
+  const names = (expandBraces(pattern) ?? []).filter(
+    each => !/[*?[]/.test(each) && !existing.has(lastName(each)),
+  )
   return names.map(name => ({
     rule: 'include-missing',
     text: `cannot include ${quote(name)}, no such file: ${effectOf(keyword, /[ba]/)}`,

@@ -1,4 +1,5 @@
 import { posix } from 'node:path'
+import { formatSize } from '../../../core/limits.ts'
 import type { Deadline } from '../../deadline.ts'
 import { matches } from '../../files/glob.ts'
 import { type Failure, failure, type Outcome, success } from '../../outcome.ts'
@@ -34,7 +35,10 @@ export class BootFiles {
   /** In latin1. undefined for a program in machine code too. Without a topic, a failure does not matter. */
   async read(path: string, topic?: Topic): Promise<string | undefined> {
     if (this.#texts.size > most.files || this.#bytes > most.bytes || this.deadline.signal.aborted) {
-      const problem = failure('timeout', 'the boot has too many files to read them all')
+      const text = this.deadline.signal.aborted
+        ? 'the time was too short to read all files of the boot'
+        : `the boot has too many files: the limit is ${most.files} files and ${formatSize(most.bytes)}`
+      const problem = failure('timeout', text)
       this.unread.set('', { topic: 'units', problem })
       return undefined
     }
@@ -44,6 +48,12 @@ export class BootFiles {
     // Each use makes an object for each line.
     this.#bytes += text.value.length + bytesOfLine * text.value.split('\n').length
     return text.value
+  }
+
+  /** Notes that a list is longer than the check reads, so a fact that it does not find is unknown. */
+  noteExcess(topic: Topic, limit: number, items: string): void {
+    const problem = failure('malformed', `this host has more than the limit of ${limit} ${items}`)
+    this.unread.set(items, { topic, problem })
   }
 
   async list(folder: string, topic?: Topic): Promise<readonly string[]> {

@@ -109,7 +109,9 @@ async function askNetworkManager(files: BootFiles, services: Services): Promise<
   const fields =
     'connection.interface-name,ipv4.addresses,ipv4.gateway,ipv4.routes,ipv6.addresses,ipv6.gateway,ipv6.routes'
   const sources: Source[] = []
-  for (const { uuid, isAutomatic, file } of parseConnections(listed).slice(0, mostProfiles)) {
+  const profiles = parseConnections(listed)
+  if (profiles.length > mostProfiles) files.noteExcess('network', mostProfiles, 'profiles of NetworkManager')
+  for (const { uuid, isAutomatic, file } of profiles.slice(0, mostProfiles)) {
     const shown = await ask('nmcli', ['-e', 'no', '-g', fields, 'connection', 'show', uuid], files)
     if (shown === undefined) return undefined
     sources.push({

@@ -114,6 +114,7 @@ export class Services {
       this.started.set(name, unit)
       for (const each of unit.starts) queue.add(each)
     }
+    if (queue.size > mostUnits) this.#files.noteExcess('units', mostUnits, 'enabled units')
   }
 
   async #readInitScripts(): Promise<void> {

@@ -1,3 +1,4 @@
+import { formatCount } from '../../../../core/limits.ts'
 import { readFiles } from '../../../../parsers/keepalived/read-config.ts'
 import type { ConfigFiles } from '../../../../parsers/keepalived/sources.ts'
 import type { Deadline } from '../../../../probe/deadline.ts'
@@ -13,7 +14,7 @@ import type { PeerFacts } from '../facts.ts'
 import { compareModels } from './compare.ts'
 import type { Difference, DifferenceRule } from './difference.ts'
 import { compareFailovers } from './failover.ts'
-import { playFailures, type Trial } from './trials.ts'
+import { mostWork, playFailures, type Trial } from './trials.ts'
 import { compareWeights } from './weights.ts'
 
 /** Reads the configuration of the other director, and compares it with that of this one. */
@@ -58,7 +59,8 @@ function comparePair(
   const differences = compareModels(models.own, models.peer)
   const played = playFailures(models)
   if (played === undefined) {
-    noteGap('the failover', failure('malformed', 'the files have too many instances and trackers'), probes)
+    const text = `the files have too many instances and trackers: the limit is about ${formatCount(mostWork)} combinations`
+    noteGap('the failover', failure('malformed', text), probes)
     return differences
   }
   const isPreferred = ({ failure, course }: Trial) =>

@@ -18,7 +18,7 @@ export interface Trial {
 
 const sides = ['own', 'peer'] as const
 /** Each tracker may concern each instance. More would take seconds. */
-const mostWork = 20_000
+export const mostWork = 20_000
 
 export function opposite(side: Side): Side {
   return side === 'own' ? 'peer' : 'own'

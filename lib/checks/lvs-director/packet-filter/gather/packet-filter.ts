@@ -1,14 +1,17 @@
 import { formatEndpoint } from '../../../../core/endpoint.ts'
+import { formatCount, limits } from '../../../../core/limits.ts'
 import type { Ruleset } from '../../../../parsers/firewall/ruleset.ts'
 import { makeRouter } from '../../../../parsers/host/route-table.ts'
 import { formatPlace } from '../../../../parsers/ipvs/connections.ts'
 import type { VirtualServer } from '../../../../parsers/keepalived/model.ts'
 import { servicesOf } from '../../../../parsers/keepalived/services.ts'
 import type { Deadline } from '../../../../probe/deadline.ts'
+import { noteGap } from '../../../../probe/gaps.ts'
 import { readConnections } from '../../../../probe/host/ipvs.ts'
 import { readLocalAddresses } from '../../../../probe/host/local-addresses.ts'
-import { readAllRoutes } from '../../../../probe/host/routes.ts'
+import { readRoutesFor } from '../../../../probe/host/routes.ts'
 import { readSysctl } from '../../../../probe/host/sysctl.ts'
+import { failure } from '../../../../probe/outcome.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import type { FirewallFacts } from '../../../packet-filter/facts.ts'
 import { fewClients, trimPacketFilter } from '../../../packet-filter/gather.ts'
@@ -16,20 +19,17 @@ import type { ExpectedFacts, LocalFacts } from '../../facts.ts'
 import { vipsOf } from '../../words.ts'
 import type { BalancedService, PacketFilterFacts } from '../facts.ts'
 
-/** A short line of keepalived.conf may contain thousands of addresses. */
-const limit = 2_000
-
 const mostMarked = 8
 
 const overTcp = ['TCP_CHECK', 'HTTP_GET', 'SSL_GET', 'SMTP_CHECK']
 
-/** The services of all virtual servers, and where IPVS forwards them. */
+/** The services of all virtual servers, and where IPVS forwards them. One more than the limit shows that some are missing. */
 export function listServices(virtualServers: readonly VirtualServer[]): BalancedService[] {
   const found: BalancedService[] = []
   for (const block of virtualServers) {
     const { protocol, realServers } = block
     for (const service of servicesOf(block)) {
-      if (found.length >= limit) return found
+      if (found.length > limits.followedServices) return found
       const port = service.kind === 'address' ? service.port : 0
       const servers = realServers.map(({ address, method, port: own, checkers }) => {
         const checked = checkers.find(({ type }) => overTcp.includes(type))?.port
@@ -53,6 +53,13 @@ export async function selectPacketFilter(
 ): Promise<PacketFilterFacts> {
   if (read === 'not asked' || !read.ok) return { firewall: read, services: [], links: {} }
   const { ruleset } = read.value
+  if (
+    services.length > limits.followedServices &&
+    ruleset.some(({ base, rules }) => base?.drops || rules.length > 0)
+  ) {
+    const text = `keepalived.conf has more than the limit of ${formatCount(limits.followedServices)} services`
+    noteGap('the packet filter for some services', failure('malformed', text), probes)
+  }
   const [conntrack, loose, own] = await Promise.all([
     readSysctl(['net', 'ipv4', 'vs', 'conntrack'], probes),
     readSysctl(['net', 'netfilter', 'nf_conntrack_tcp_loose'], probes),
@@ -93,7 +100,7 @@ export async function selectPacketFilter(
     ]),
     ...listCopies(syncDaemon),
   ]
-  return { ...facts, marks, firewall: await trimPacketFilter(read, journeys) }
+  return { ...facts, marks, firewall: await trimPacketFilter(read, journeys, probes) }
 }
 
 /** Only the rules that set a firewall mark show the VIP and the port of its service. */
@@ -161,7 +168,7 @@ async function findLinks(
 ): Promise<PacketFilterFacts['links']> {
   const servers = [...new Set(services.flatMap(each => each.servers.map(({ address }) => address)))]
   if (servers.length === 0) return {}
-  const findEntry = makeRouter(await readAllRoutes(probes))
+  const findEntry = makeRouter(await readRoutesFor(servers, probes))
   return Object.fromEntries(
     servers.flatMap(server => {
       const device = findEntry(server)?.device

@@ -3,7 +3,7 @@ import type { Interface } from '../../../../parsers/host/interface.ts'
 import { isPartOf, makeRouter, type RouteEntry } from '../../../../parsers/host/route-table.ts'
 import type { Deadline } from '../../../../probe/deadline.ts'
 import { readRoute } from '../../../../probe/host/iproute.ts'
-import { readAllRoutes } from '../../../../probe/host/routes.ts'
+import { readRoutesFor } from '../../../../probe/host/routes.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import type { OffLink, RealServer } from '../facts.ts'
 import { addAlike } from './same-route.ts'
@@ -31,7 +31,10 @@ export async function findOffLink(
   const isNear = (address: string) => [...prefixes].some(prefix => networks.has(networkOf(address, prefix)))
   const direct = servers.filter(({ method }) => method === 'DR')
   const far = direct.filter(({ address }) => !isNear(address))
-  const routes = await readAllRoutes(probes)
+  const routes = await readRoutesFor(
+    direct.map(({ address }) => address),
+    probes,
+  )
   const suspects = [...findDetours(direct, routes), ...far]
   const asked = await Promise.all(
     suspects.slice(0, limit).map(server => findRouter(server, probes, deadline)),

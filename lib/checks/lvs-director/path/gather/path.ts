@@ -1,7 +1,7 @@
 import { makeRouter } from '../../../../parsers/host/route-table.ts'
 import type { Deadline } from '../../../../probe/deadline.ts'
 import { readIpvsLimits } from '../../../../probe/host/ipvs-limits.ts'
-import { readAllRoutes } from '../../../../probe/host/routes.ts'
+import { readRoutesFor } from '../../../../probe/host/routes.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import { findSlowLinks } from '../../../kernel/gather.ts'
 import type { Holding } from '../../facts.ts'
@@ -39,9 +39,12 @@ export async function gatherPath(
   // Programs and /proc/sys only show the network namespace of the check.
   if (pid !== undefined) return { answers: await answers }
   const { realServers = [], instances } = expected
-  const routes = await readAllRoutes(probes)
-  const findRoute = makeRouter(routes)
   const used = new Set(listUsed(table.services.values()))
+  // The clients of a virtual server of IPv6 may have any address of this family.
+  const clients = table.services.values().some(({ service }) => service.family === 6) ? ['::'] : []
+  const named = [...vips, ...realServers].map(({ address }) => address)
+  const routes = await readRoutesFor([...named, ...used, ...clients], probes)
+  const findRoute = makeRouter(routes)
   const working = new Set([...used].slice(0, sample).flatMap(address => findRoute(address)?.device ?? []))
   const links = new Set([...instances.flatMap(each => each.interface ?? []), ...working])
   // judgeVmacs() reports their rp_filter, unless their VIPs have a network of their own.

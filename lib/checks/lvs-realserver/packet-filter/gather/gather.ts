@@ -27,7 +27,7 @@ export async function selectPacketFilter(
   const directors = [...new Set([...about.directors, ...banned])]
   const clients = await findFewClients(probes, deadline)
   const journeys = listJourneys(targets, { ...about, directors, clients })
-  const firewall = await trimPacketFilter(read, journeys)
+  const firewall = await trimPacketFilter(read, journeys, probes)
   if (firewall === 'not asked' || !firewall.ok) return { firewall }
   const found = findBlockades(firewall.value.ruleset, journeys, ({ packet }) => JSON.stringify(packet))
   const places = found.flatMap(({ stop, journeys: own }) =>

@@ -62,7 +62,8 @@ export async function gatherPath(request: PathRequest, probes: Probes, whole: De
     ...behindNat.map(({ link }) => link),
   ])
   const names = [...links].map(({ name }) => name)
-  const routing = await readRouting(probes)
+  const addresses = [...served, ...checked, ...behindNat].map(({ address }) => address)
+  const routing = await readRouting([...addresses, ...targets.flatMap(({ vip }) => vip ?? [])], probes)
   const [ways, beyond, conntrack, ipv6, files, slow, lost, ttl, neighbours, sockets] = await Promise.all([
     gatherWays({ served: [...served, ...checked], behindNat, interfaces, routing }, probes, deadline),
     findBeyond(served, routing, probes),

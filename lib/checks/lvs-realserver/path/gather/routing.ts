@@ -1,6 +1,6 @@
 import { formats } from '../../../../parsers/host/formats.ts'
 import { makeRouter, type RouteEntry } from '../../../../parsers/host/route-table.ts'
-import { readRoutes } from '../../../../probe/host/routes.ts'
+import { readRoutesFor } from '../../../../probe/host/routes.ts'
 import { readKernelFile } from '../../../../probe/host/sources.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 
@@ -14,21 +14,20 @@ export interface Routing {
   readonly refusing: ReadonlySet<4 | 6>
 }
 
-export async function readRouting(probes: Pick<Probes, 'readFile' | 'readFileStart'>): Promise<Routing> {
-  const readTable = async (family: 4 | 6) => {
-    const routes = await readRoutes(family, probes)
-    return routes.ok ? routes.value : []
-  }
-  const [four, six, tables] = await Promise.all([
-    readTable(4),
-    readTable(6),
+/** @param addresses those of the services: the check needs only the routes of their families */
+export async function readRouting(
+  addresses: readonly string[],
+  probes: Pick<Probes, 'readFile' | 'readFileStart'>,
+): Promise<Routing> {
+  const [routes, tables] = await Promise.all([
+    readRoutesFor(addresses, probes),
     readKernelFile('/proc/net/fib_triestat', 1_000_000, formats.routingTables, probes),
   ])
-  const refuses = (routes: readonly RouteEntry[]) => routes.some(({ device }) => device === undefined)
+  const refusing = routes.filter(({ device }) => device === undefined)
   return {
-    find: makeRouter([...four, ...six]),
+    find: makeRouter(routes),
     // Each table has a title: `Main:`, `Local:`, `Id 100:` (fib_triestat_seq_show() in net/ipv4/fib_trie.c).
     hasPolicies: tables.ok && /^Id \d/m.test(tables.value),
-    refusing: new Set([...(refuses(four) ? [4 as const] : []), ...(refuses(six) ? [6 as const] : [])]),
+    refusing: new Set(refusing.map(({ network }) => (network.includes(':') ? 6 : 4))),
   }
 }

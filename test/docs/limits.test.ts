@@ -1,0 +1,89 @@
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { runInNewContext } from 'node:vm'
+import { expect, test } from 'vitest'
+import { formatCount, formatSize, limits, outputLimits } from '../../lib/core/limits.ts'
+
+const read = (path: string) => readFileSync(join(import.meta.dirname, '../..', path), 'utf8')
+const rows = read('docs/security.md').split('\n')
+
+/** The numbers of a constant in lib/, which need not be exported: `probe/host/ipvs tableLimit`. */
+function findNumbers(place: string): number[] {
+  const [file, name] = place.split(' ')
+  const [, code] =
+    new RegExp(`const ${name}(?:: number)? = (\\{[^}]*\\}|.*)`).exec(read(`lib/${file}.ts`)) ?? []
+  return Object.values<number>(
+    runInNewContext(`(value => typeof value === 'number' ? [value] : value)(${code})`),
+  )
+}
+
+const pick = (place: string, ...at: number[]) => findNumbers(place).filter((_, each) => at.includes(each))
+
+test.each<[row: string, ...values: (string | number)[]]>([
+  ['keepalived.conf', 'probe/files/config-files fileLimit', 'parsers/keepalived/syntax/budget configLimits'],
+  [
+    'includes',
+    'probe/files/config-files includedFilesLimit',
+    'probe/files/config-files namesLimit',
+    'parsers/keepalived/syntax/frames depthLimit',
+    'core/brace-list alternativeLimit',
+  ],
+  [
+    'services in keepalived.conf',
+    'checks/ipvs-drift/compare/expected serviceLimit',
+    'checks/ipvs-drift/compare/expected serverLimit',
+    'checks/lvs-realserver/expected/targets targetLimit',
+    limits.followedServices,
+  ],
+  ['trackers', 'checks/keepalived-config/pair/gather/trials mostWork'],
+  ['output of nft', outputLimits.nft],
+  ['output of iptables-save', outputLimits.iptables],
+  ['the way of one packet', limits.metRules],
+  ['filters of tc', 'probe/host/traffic-control limit'],
+  ['output of `ip -j` and tc', outputLimits.network],
+  ['output of other programs', outputLimits.other],
+  ['routes', limits.routes],
+  [
+    'other lists of the kernel',
+    'probe/host/ipvs tableLimit',
+    'probe/host/sockets procLimit',
+    'probe/host/devices limit',
+    'probe/host/local-addresses limit',
+    'probe/host/processes processLimit',
+  ],
+  [
+    'the boot',
+    ...pick('probe/host/boot/files most', 0, 1),
+    'probe/host/boot/units mostUnits',
+    'probe/host/boot/network mostProfiles',
+    'cluster/boot/find/services mostPorts',
+  ],
+  ['results of an agent', 'cluster/answer limit', 'cluster/boot/answer limit'],
+  ['descriptions of directors', 'cluster/description/pack limits', 'cluster/description/read limits'],
+  ['the site file', 'cluster/plan/read-cluster siteLimit', 'cluster/plan/read-site limits'],
+  [
+    'the file of `--extra-opts`',
+    'runtime/extra-opts/section sizeLimit',
+    'runtime/extra-opts/expand mostSections',
+    'runtime/extra-opts/expand mostEntries',
+  ],
+  [
+    'other files',
+    'checks/keepalived-config/backup/gather backupLimit',
+    'checks/keepalived-config/host/gather/accounts fileLimit',
+    'checks/vip-service/tls/gather pemLimit',
+    'checks/vip-service/http/gather/secrets secretLimit',
+  ],
+  ['headers of web pages', 'probe/http/answer usualLimits'],
+  ['pages of health checks', 'probe/host/health/http maxAnswer'],
+  ['the journal', 'probe/host/journal lineLimit'],
+  ['DNS answers', 'parsers/dns/message mostRecords', 'parsers/dns/message mostBytes'],
+  ['UDP datagrams', 'probe/net/udp-exchange mostIgnored'],
+  ['connections of IPVS', 'probe/host/ipvs sampleSize'],
+  ['lists in a description', ...pick('cluster/description/description mostListed', 0, 1, 2)],
+  ['peers in keepalived.conf', 'cluster/gather/survey mostDirectors'],
+])('docs/security.md states the limits of %s', (title, ...values) => {
+  const row = rows.findLast(each => each.startsWith(`| ${title} |`))
+  for (const value of values.flatMap(each => (typeof each === 'string' ? findNumbers(each) : each)))
+    expect(row).toMatch(new RegExp(` (?:${formatSize(value)}|${formatCount(value)})(?!,?\\d)`))
+})
