@@ -11,7 +11,9 @@ test.each(Object.entries<Situation>(situations))("Debian's kernel: %s", async (t
   const recording = recordings.get(title) ?? {}
   // The ages of processes and of lines in the journal depend on it.
   vi.setSystemTime(Number(recording.now?.[0]))
-  const { stdout, unknown } = await replay(situation.call, recording)
+  // A recording does not contain the conversation of a health check.
+  const call = situation.call.replace('check_ipvs_drift', '$& --no-health-checks')
+  const { stdout, unknown } = await replay(call, recording)
   expect(unknown, 'record again: npm run test:vm -- --record').toEqual([])
   assertResult(situation, stdout)
 })
