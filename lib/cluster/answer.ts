@@ -1,4 +1,5 @@
 import { cutLists } from '../core/finding.ts'
+import { limits } from '../core/limits.ts'
 import { renderFacts } from '../core/render.ts'
 import { version } from '../runtime/version.ts'
 import type { ClusterFacts } from './facts.ts'
@@ -45,7 +46,9 @@ export function writeAnswer({ problem, began, ended, reports, views: [view] }: C
     brief(1, 20),
   ]
     .values()
-    .map(each => deflateSync(JSON.stringify(each)).toString('base64'))
+    .map(each => Buffer.from(JSON.stringify(each)))
+    .filter(({ length }) => length <= limits.unpackedAnswer)
+    .map(each => deflateSync(each).toString('base64'))
     .find(({ length }) => length < limit)
   const tooLong = {
     problem: { text: `its results are too long for NRPE: the limit is ${limit} bytes` },

@@ -4,6 +4,8 @@ const MB = 1_000_000
 export const limits = {
   /** Bytes of the routes of one family. A router of the Internet has more, but few of them concern this host. */
   routes: 5 * MB,
+  /** Bytes of the results of an agent, before compression. */
+  unpackedAnswer: 2 * MB,
   /** Rules that one packet meets. Chains that lead to each other many times would take too long. */
   metRules: 100_000,
   /** Services whose packets the check follows. A short line of keepalived.conf may contain thousands of addresses. */

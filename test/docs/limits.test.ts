@@ -58,7 +58,7 @@ test.each<[row: string, ...values: (string | number)[]]>([
     'probe/host/boot/network mostProfiles',
     'cluster/boot/find/services mostPorts',
   ],
-  ['results of an agent', 'cluster/answer limit', 'cluster/boot/answer limit'],
+  ['results of an agent', 'cluster/answer limit', 'cluster/boot/answer limit', limits.unpackedAnswer],
   ['descriptions of directors', 'cluster/description/pack limits', 'cluster/description/read limits'],
   ['the site file', 'cluster/plan/read-cluster siteLimit', 'cluster/plan/read-site limits'],
   [

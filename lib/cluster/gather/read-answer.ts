@@ -1,6 +1,7 @@
 import { inflateSync } from 'node:zlib'
 import * as z from 'zod'
 import { socketStates } from '../../checks/lvs-realserver/on-director/readiness.ts'
+import { limits } from '../../core/limits.ts'
 import { spell } from '../../core/phrase.ts'
 import type { RuleId } from '../../core/rule.ts'
 import { mostTrackers, plainProgram } from '../../parsers/keepalived/candidate.ts'
@@ -237,7 +238,7 @@ export function readAnswer(output: string): Answer | undefined {
     const last = output.trimEnd().split('\n').at(-1) ?? ''
     const sent = JSON.parse(last.slice(Math.max(0, last.indexOf('{"'))))
     const unpack = (packed: string) =>
-      inflateSync(Buffer.from(packed, 'base64'), { maxOutputLength: 2_000_000 })
+      inflateSync(Buffer.from(packed, 'base64'), { maxOutputLength: limits.unpackedAnswer })
     return answerSchema.safeParse(
       typeof sent.packed === 'string' ? JSON.parse(unpack(sent.packed).toString()) : sent,
     ).data

@@ -25,5 +25,7 @@ export function costOfReading(text: string): number {
 /** The cost of a line that becomes a statement, with its words and their marks. */
 export function costOfKeeping({ text, columns }: TextLine): number {
   const gaps = text.match(/\s+|"/g)?.length ?? 0
-  return 400 + 150 * gaps + (typeof columns === 'number' ? 0 : 12 * text.length)
+  // A long list of columns leaves shorter copies behind while it grows.
+  const ofColumns = typeof columns === 'number' ? 0 : Math.max(12 * text.length, 22 * text.length - 320)
+  return 400 + 150 * gaps + ofColumns
 }
