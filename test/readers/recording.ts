@@ -1,5 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { constants, zstdCompressSync, zstdDecompressSync } from 'node:zlib'
 import { ping } from '../../lib/probe/net/ping.ts'
 import type { Probes } from '../../lib/probe/probes.ts'
 
@@ -42,7 +43,7 @@ interface Recordings {
 }
 
 /** A function, because the recorder contains this module, but has no folder. */
-const locateFile = (folder: string) => join(import.meta.dirname, '../fixtures', folder, 'recordings.json')
+const locateFile = (folder: string) => join(import.meta.dirname, '../fixtures', folder, 'recordings.json.zst')
 
 export function writeRecordings(
   all: readonly (readonly [title: string, Recording])[],
@@ -55,11 +56,14 @@ export function writeRecordings(
     Object.fromEntries(Object.entries(recording).map(([question, own]) => [question, own.map(pack)])),
   ])
   const recordings: Recordings = { texts: [...texts.keys()], situations: Object.fromEntries(packed) }
-  writeFileSync(locateFile(folder), `${JSON.stringify(recordings)}\n`)
+  const params = { [constants.ZSTD_c_compressionLevel]: 19 }
+  writeFileSync(locateFile(folder), zstdCompressSync(JSON.stringify(recordings), { params }))
 }
 
 export function readRecordings(folder = 'readers'): Map<string, Recording> {
-  const { texts, situations }: Recordings = JSON.parse(readFileSync(locateFile(folder), 'utf8'))
+  const { texts, situations }: Recordings = JSON.parse(
+    zstdDecompressSync(readFileSync(locateFile(folder))).toString(),
+  )
   const unpack = (answers: Record<string, number[]>) =>
     Object.fromEntries(
       Object.entries(answers).map(([question, own]) => [question, own.map(at => texts[at] ?? '')]),
