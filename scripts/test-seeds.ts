@@ -13,7 +13,10 @@ const statuses = [
   ['test/fuzz/fuzz.ts', '1', '--seed', seed],
 ].map(
   words =>
-    spawnSync(process.execPath, words, { stdio: 'inherit', env: { ...process.env, TEST_SEED: seed } }).status,
+    spawnSync(process.execPath, words, {
+      stdio: 'inherit',
+      env: { ...process.env, TEST_SEED: seed, NIGHT_EVENTS: '6' },
+    }).status,
 )
 console.log(`To repeat this run: TEST_SEED=${seed} npm run test:seeds`)
 process.exitCode = statuses.every(status => status === 0) ? 0 : 1
