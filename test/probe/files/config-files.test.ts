@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process'
-import { appendFileSync, mkdirSync, symlinkSync, truncateSync } from 'node:fs'
+import { appendFileSync, mkdirSync, statSync, symlinkSync, truncateSync } from 'node:fs'
 import { hostname } from 'node:os'
 import { describe, expect, test } from 'vitest'
 import { type ConfigFiles, includeKey } from '../../../lib/parsers/keepalived/sources.ts'
@@ -251,7 +251,8 @@ describe('the description of a file', () => {
   })
   test.each([
     ['/dev/zero', { type: 'other', firstLine: undefined }],
-    ['/', { type: 'directory', changeable: [] }],
+    // In the user namespace of scripts/offline, root's files seem to belong to nobody.
+    ['/', { type: 'directory', changeable: statSync('/').uid === 0 ? [] : [{ path: '/' }] }],
   ])('%s', (path, expected) => {
     expect(describeFile(path)).toMatchObject({ ok: true, value: expected })
   })
