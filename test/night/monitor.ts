@@ -20,8 +20,8 @@ export interface Monitor extends Omit<Recorder, 'release'>, AsyncDisposable {
 /** So many seconds may a busy machine add to a wait. It is far below the interval of the silent services. */
 export const patience = 20
 
-export async function startMonitor(host: Host, system: System): Promise<Monitor> {
-  const recorder = await installRecorder(host)
+export async function startMonitor(host: Host, system: System, shared: string): Promise<Monitor> {
+  const recorder = await installRecorder(host, shared)
   await install(host, system)
   const findWaiting = (question: Question, skipped = 0): Check | undefined => {
     const last = recorder
@@ -56,7 +56,7 @@ export async function startMonitor(host: Host, system: System): Promise<Monitor>
       await host.shell('ip neighbour flush all')
       const { length } = recorder.checks()
       const waiting = questions.flatMap(each => findWaiting(each) ?? [])
-      for (const check of waiting) recorder.release(check)
+      recorder.release(waiting)
       const isRunning = ({ id, output }: Check) =>
         output === undefined && waiting.some(each => each.id === id)
       await until('the checks to end', () => !recorder.checks().some(isRunning) || undefined, 60)

@@ -1,6 +1,8 @@
+import { chmodSync } from 'node:fs'
 import { setTimeout } from 'node:timers/promises'
 import { until } from '../support/host.ts'
 import { makeLan } from '../support/lan.ts'
+import { makeFolder } from '../support/temporary.ts'
 import { type Cluster, startCluster } from './cluster.ts'
 import { compareMails, countMails, readMail } from './compare.ts'
 import { describeEvent, directors, questions } from './events.ts'
@@ -28,9 +30,11 @@ export async function startNight(): Promise<Night> {
   await using stack = new AsyncDisposableStack()
   const lan = stack.use(await makeLan())
   const cluster = stack.use(await startCluster(lan))
+  const shared = stack.use(makeFolder()).path
+  chmodSync(shared, 0o777)
   const monitors = [
-    stack.use(await startMonitor(lan.m, systems.nagios)),
-    stack.use(await startMonitor(lan.x, systems.icinga)),
+    stack.use(await startMonitor(lan.m, systems.nagios, shared)),
+    stack.use(await startMonitor(lan.x, systems.icinga, shared)),
   ]
   // Icinga takes a service without a result for one that has failed once.
   await Promise.all(monitors.map(each => each.checkOnce()))

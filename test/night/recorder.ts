@@ -27,17 +27,22 @@ export interface Recorder {
   checks(): Check[]
   /** What all checks have printed, also those of the numbered services. */
   outputs(): string[]
-  release(check: Check): void
+  /** Lets these checks run, as one round. */
+  release(checks: readonly Check[]): void
 }
 
 const folder = '/run/night'
 const plugins = '/usr/lib/nagios/plugins'
 
-/** Replaces the program `mail`, and installs our checks. The files of this machine stay as they are. */
-export async function installRecorder(host: Host): Promise<Recorder> {
+/**
+ * Replaces the program `mail`, and installs our checks. The files of this machine stay as they are.
+ * @param shared a folder that all monitoring hosts can write to
+ */
+export async function installRecorder(host: Host, shared: string): Promise<Recorder> {
   await host.shell(`mkdir -m 777 ${folder}; install -m 666 /dev/null ${folder}/journal`)
   writeFileSync(host.path('/run/mail'), mail, { mode: 0o755 })
   writeFileSync(host.path('/run/check'), check, { mode: 0o755 })
+  writeFileSync(host.path('/run/check_nrpe'), askOnce, { mode: 0o755 })
   await host.shell(`mount --bind /run/mail /usr/bin/mail
     cp -a ${plugins} /run/plugins
     ln -sf ${builtChecks}/check_* ${builtChecks}/lvs-checks /run/plugins
@@ -50,6 +55,7 @@ export async function installRecorder(host: Host): Promise<Recorder> {
     [...read('journal').matchAll(new RegExp(`^${kind} (\\S+) ?(\\S*)\n`, 'gm'))].map(
       ([, id = '', word = '']) => ({ id, word }),
     )
+  let round = 0
   return {
     mails: () =>
       list('mail').map(({ id, word }) => {
@@ -65,8 +71,11 @@ export async function installRecorder(host: Host): Promise<Recorder> {
       }))
     },
     outputs: () => [...list('end'), ...list('news')].map(({ id }) => readOnce(id)),
-    // With r+, this does not block if the check is gone.
-    release: ({ id }) => writeFileSync(host.path(`${folder}/${id}.gate`), '\n', { flag: 'r+' }),
+    release: checks => {
+      writeFileSync(host.path(`${folder}/round`), `${shared}/${++round}\n`)
+      // With r+, this does not block if the check is gone.
+      for (const { id } of checks) writeFileSync(host.path(`${folder}/${id}.gate`), '\n', { flag: 'r+' })
+    },
   }
 }
 
@@ -97,6 +106,21 @@ const numbered = `known=${folder}/known-$(printf %s "$*" | md5sum)
     cat ${folder}/$id
     exit $code`
 
+/** Both services of both systems ask the agents the same in each round, so check_nrpe runs once for each host and command. */
+const askOnce = `#!/bin/sh
+read -r round <${folder}/round
+known=$round-$2-$8
+exec 3>"$known.lock"
+flock 3
+if [ ! -s "$known.code" ]; then
+  ${plugins}/check_nrpe "$@" >"$known" 3>&-
+  echo $? >"$known.code"
+fi
+cat "$known"
+read -r code <"$known.code"
+exit $code
+`
+
 const check = `${begin}
 case "$*" in
   *--alarm*) ${numbered} ;;
@@ -107,7 +131,7 @@ mkfifo ${folder}/$id.gate
 exec 3<>${folder}/$id.gate
 echo "start $id $question" >>${folder}/journal
 read -r _ <&3
-${program} "$@" >${folder}/$id 3>&-
+${program} "$@" --check-nrpe /run/check_nrpe >${folder}/$id 3>&-
 code=$?
 cat ${folder}/$id
 echo "end $id" >>${folder}/journal
