@@ -23,7 +23,10 @@ export interface AlarmBook {
 /** Writes notifications to a file. */
 export function openAlarmBook(folder: TemporaryFolder): AlarmBook {
   const file = join(folder.path, 'alarms.txt')
-  const program = folder.write('alarm', `#!/bin/sh\nprintf '%s\\t%s\\t%s\\t%s\\n' "$@" >> '${file}'\n`, 0o755)
+  const program = join(folder.path, 'alarm')
+  // A daemon may be running the program, and the kernel then refuses to write it.
+  if (!existsSync(program))
+    folder.write('alarm', `#!/bin/sh\nprintf '%s\\t%s\\t%s\\t%s\\n' "$@" >> '${file}'\n`, 0o755)
   const read = () => {
     if (!existsSync(file)) return []
     const lines = readFileSync(file, 'utf8').split('\n')

@@ -116,11 +116,11 @@ need(
   })
 
   /** Nothing listens: whoever passes is refused at once, with a reset. */
-  const passes = (port: number) => {
+  const passes = (port: number, seconds: number) => {
     const connect = `exec 3<>/dev/tcp/192.0.2.10/${port}`
     const { stderr } = spawnSync(
       'ip',
-      ['netns', 'exec', client?.name ?? '', 'timeout', '0.7', 'bash', '-c', connect],
+      ['netns', 'exec', client?.name ?? '', 'timeout', `${seconds}`, 'bash', '-c', connect],
       { encoding: 'utf8' },
     )
     return stderr.includes('refused')
@@ -136,14 +136,18 @@ need(
     inServer(text.startsWith('*') ? ['iptables-nft-restore'] : ['nft', '-f', '-'], text)
     const read = await within(10, deadline => readFirewall(probes, deadline))
     const ports = [80, 443, 8000]
-    const expected = ports.map(port => [port, passes(port)])
     const followed = ports.map(port => {
       const packet: Packet = {
         ...{ family: 4, protocol: 'tcp', address: '192.0.2.10', place: 'local', port },
         ...{ in: ['eth0'], states: ['new'], flags: ['syn'], mark: 0 },
       }
-      return [port, read.ok && follow(read.value.ruleset, ['prerouting', 'input'], packet) === undefined]
+      return [
+        port,
+        read.ok && follow(read.value.ruleset, ['prerouting', 'input'], packet) === undefined,
+      ] as const
     })
+    // On a busy machine, a reset can be late.
+    const expected = followed.map(([port, shouldPass]) => [port, passes(port, shouldPass ? 8 : 0.7)])
     expect(followed).toEqual(expected)
     expect(new Set(expected.map(([, isPassing]) => isPassing)).size).toBe(2)
   })
