@@ -1,10 +1,14 @@
-/** `npm run test:prepare` installs and downloads everything that the tests of the system and of the lab need. */
+/** `npm run test:prepare [-- TIER...]` installs and downloads everything that these tiers of tests need. Default: all. */
 
 import { execFileSync, spawnSync } from 'node:child_process'
 import { findProgram } from '../lib/probe/programs/command.ts'
-import { type Requirement, requirements } from '../test/support/requirements.ts'
+import { type Requirement, requirements, requirementsOfTier } from '../test/support/requirements.ts'
 
-const all: [string, Requirement][] = Object.entries(requirements)
+const tiers: string[] = process.argv.length > 2 ? process.argv.slice(2) : Object.keys(requirementsOfTier)
+const needed = new Set<string>(
+  tiers.flatMap(tier => requirementsOfTier[tier] ?? fail(`unknown tier '${tier}'`)),
+)
+const all: [string, Requirement][] = Object.entries(requirements).filter(([name]) => needed.has(name))
 const packages: string[] = [...new Set(all.flatMap(([, each]) => each.packages ?? []))]
 
 if (process.getuid?.() !== 0) fail('Run this command as root: it installs packages.')
@@ -21,7 +25,7 @@ if (toInstall.length > 0) {
 }
 const failures = await Promise.all(listDownloads().map(download))
 if (failures.some(Boolean)) fail(failures.filter(Boolean).join('\n'))
-console.log('Everything is ready for npm run test:system and npm run test:lab.')
+console.log(`Everything is ready for ${tiers.map(tier => `npm run test:${tier}`).join(', ')}.`)
 
 function listUninstalled(): string[] {
   const format = '--showformat=${Package} ${db:Status-Status}\n'

@@ -9,10 +9,10 @@ import { join } from 'node:path'
 import { type BareRoot, makeBareRoot } from '../test/support/bare-root.ts'
 import { describeMissing } from '../test/support/requirements.ts'
 
-/** The tests in these places start programs, open sockets, or depend on their user. All others only compute. */
+/** The tests in these places start programs, or depend on their user or on the machine's network. */
 const usingSystem: readonly string[] = [
-  ...['checks/vip-service/', 'commands/', 'contract/binary', 'e2e/', 'hostile/', 'packages/'],
-  ...['probe/', 'runtime/', 'scripts/', 'support/'],
+  ...['commands/init/', 'commands/objects/publish/', 'commands/serve/', 'contract/binary'],
+  ...['e2e/', 'hostile/', 'packages/', 'probe/', 'runtime/'],
 ].map(place => `test/${place}`)
 
 process.exitCode = await main(process.argv.slice(2))

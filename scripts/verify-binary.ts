@@ -74,7 +74,8 @@ async function verifyEnvironment(
   port: string,
 ): Promise<{ calls: number; complaints: string[] }> {
   const cases = checks.flatMap(check => [
-    ...listCalls(check),
+    // The further calls of most checks load no other part of Node.js, so one environment is enough for them.
+    ...listCalls(check).filter(({ argv }, at) => environment === bare || at === 0 || argv.includes('PORT')),
     ...(environment === bare ? listMoreCalls(check) : []),
   ])
   const calls = cases.flatMap(each => {

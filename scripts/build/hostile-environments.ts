@@ -15,7 +15,7 @@ export const bare: Environment = { name: 'no environment', variables: {} }
 
 // NODE_REPL_EXTERNAL_MODULE is missing here: with it, a Node that ignores NODE_OPTIONS does not start (exit code 9).
 // Nobody sets it for a monitoring system, and NODE_OPTIONS is the greater danger.
-// Independent variables share a line, because each line costs 14 starts.
+// Independent variables share a line, because each line costs a start of each check.
 const variables: readonly string[] = [
   'NODE_OPTIONS=--require=/nonexistent OPENSSL_CONF=/nonexistent LC_ALL=xx LANG=xx LANGUAGE=xx TERM=',
   'NODE_OPTIONS=--max-old-space-size=abc OPENSSL_CONF=/etc/passwd LC_ALL= LANG= TZ=Nowhere/Land',

@@ -22,25 +22,22 @@ export async function runStages(
   const results: Result[] = []
   const hasPassed = (name: string) => results.some(each => each.name === name && each.outcome === 'passed')
   for (const stage of stages) {
-    const running = stage.map((step): Result | Promise<Result> =>
-      !around.signal.aborted && (step.needs ?? []).every(hasPassed)
-        ? runStep(step, stage.length === 1, around)
-        : { name: step.name, outcome: 'not run', seconds: 0 },
-    )
+    // Only the first step prints at once, so that the lines of the steps do not mix.
+    const kept: (string | Buffer)[][] = stage.map(() => [])
+    const running = stage.map((step, at): Result | Promise<Result> => {
+      const print = at === 0 ? around.print : (text: string | Buffer) => void kept[at]?.push(text)
+      return !around.signal.aborted && (step.needs ?? []).every(hasPassed)
+        ? runStep(step, { print, signal: around.signal })
+        : { name: step.name, outcome: 'not run', seconds: 0 }
+    })
     results.push(...(await Promise.all(running)))
+    for (const text of kept.flat()) around.print(text)
   }
   return results
 }
 
-/** Steps that run side by side print their output at their end, so that their lines do not mix. */
-async function runStep(
-  { name, about, script }: Step,
-  isAlone: boolean,
-  around: Surroundings,
-): Promise<Result> {
+async function runStep({ name, about, script }: Step, { print, signal }: Surroundings): Promise<Result> {
   const began = performance.now()
-  const kept: (string | Buffer)[] = []
-  const print = (text: string | Buffer) => (isAlone ? around.print(text) : kept.push(text))
   print(`== ${name}: ${about}\n`)
   const child = spawn('bash', ['-ec', `exec 2>&1\n${script}`], {
     stdio: ['ignore', 'pipe', 'inherit'],
@@ -49,13 +46,12 @@ async function runStep(
   child.stdout.on('data', print)
   // After SIGTERM, Vitest may compute for ever if its folder is gone.
   const end = () => child.pid !== undefined && child.exitCode === null && process.kill(-child.pid, 'SIGKILL')
-  around.signal.addEventListener('abort', end)
+  signal.addEventListener('abort', end)
   const [exitCode] = await once(child, 'close')
-  around.signal.removeEventListener('abort', end)
+  signal.removeEventListener('abort', end)
   const seconds = (performance.now() - began) / 1000
   const outcome = exitCode === 0 ? 'passed' : 'FAILED'
-  for (const text of kept) around.print(text)
-  around.print(`== ${name}: ${outcome} after ${formatTime(seconds)}\n\n`)
+  print(`== ${name}: ${outcome} after ${formatTime(seconds)}\n\n`)
   return { name, outcome, seconds }
 }
 

@@ -22,27 +22,21 @@ chown -R nobody:nogroup . "$PWD.home"
 ${asNobody} npm ci
 scripts/offline ${asNobody} npm start`
 
-/** The stages run one after the other, and the steps of a stage side by side. Tests with time limits get a stage of their own. */
+/** The stages run one after the other, and the steps of a stage side by side. */
 export const stages: readonly (readonly Step[])[] = [
   [
-    { name: 'prepare', about: 'the packages and downloads of the tests', script: 'npm run test:prepare' },
-    { name: 'build', about: 'the program', script: 'scripts/offline nice npm run build -- --quiet' },
     {
-      name: 'static',
-      about: 'format, lint, types and generated files',
-      script: 'nice npm run check -- --static',
+      name: 'prepare',
+      about: 'the packages and downloads of the tests',
+      script: 'npm run test:prepare -- system lab',
     },
+    { name: 'build', about: 'the program', script: 'scripts/offline npm run build -- --quiet' },
     {
       name: 'start',
       about: "npm ci and npm start as nobody, with Debian's npm",
       script: startWithNpm('9.2.0'),
     },
     { name: 'start-npm-10', about: 'the same with npm 10', script: startWithNpm('10'), isSlow: true },
-    {
-      name: 'fuzz',
-      about: 'the fuzzer, always with the same cases',
-      script: 'nice npm run fuzz -- --cases 60 --seed 1',
-    },
   ],
   [
     {
@@ -60,12 +54,23 @@ export const stages: readonly (readonly Step[])[] = [
       needs: ['prepare', 'build'],
     },
   ],
+  // The lab needs only one processor in its first two minutes, and measures nothing then.
   [
     {
       name: 'lab',
       about: 'faults in a cluster with IPVS',
       script: 'npm run test:lab',
       needs: ['prepare', 'build'],
+    },
+    {
+      name: 'static',
+      about: 'format, lint, types and generated files',
+      script: 'npm run check -- --static',
+    },
+    {
+      name: 'fuzz',
+      about: 'the fuzzer, always with the same cases',
+      script: 'npm run fuzz -- --cases 60 --seed 1',
     },
   ],
   [
@@ -80,7 +85,7 @@ export const stages: readonly (readonly Step[])[] = [
     {
       name: 'packaging',
       about: 'the slow variants of packaging',
-      script: 'npm run test:packaging',
+      script: 'npm run test:prepare -- packaging\nnpm run test:packaging',
       needs: ['prepare', 'build'],
       isSlow: true,
     },

@@ -137,7 +137,7 @@ const outsideLab = (Object.keys(requirements) as NeedName[]).filter(
 
 /** The requirements of a whole tier, except for the binary, which the command of the tier builds. */
 export const requirementsOfTier: Readonly<Record<string, readonly NeedName[]>> = {
-  system: outsideLab,
+  system: outsideLab.filter(name => name !== 'npm' && name !== 'qemu'),
   packaging: outsideLab,
   lab: ['ip', 'lab'],
 }
