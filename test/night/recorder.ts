@@ -113,10 +113,11 @@ known=$round-$2-$8
 exec 3>"$known.lock"
 flock 3
 if [ ! -s "$known.code" ]; then
-  ${plugins}/check_nrpe "$@" >"$known" 3>&-
+  ${plugins}/check_nrpe "$@" >"$known" 2>"$known.errors" 3>&-
   echo $? >"$known.code"
 fi
 cat "$known"
+cat "$known.errors" >&2
 read -r code <"$known.code"
 exit $code
 `
