@@ -95,6 +95,7 @@ export default defineConfig({
         test: {
           name: 'system',
           include: system,
+          maxWorkers: 4,
           server: { deps: { external: [product] } },
           sequence: { groupOrder: 1 },
         },

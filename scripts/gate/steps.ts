@@ -46,20 +46,18 @@ export const stages: readonly (readonly Step[])[] = [
       needs: ['start'],
     },
   ],
-  [
-    {
-      name: 'bare',
-      about: 'the part of npm test that uses the system, as root on a bare Debian',
-      script: 'npm run test:bare',
-      needs: ['prepare', 'build'],
-    },
-  ],
   // The lab needs only one processor in its first two minutes, and measures nothing then.
   [
     {
       name: 'lab',
       about: 'faults in a cluster with IPVS',
       script: 'npm run test:lab',
+      needs: ['prepare', 'build'],
+    },
+    {
+      name: 'bare',
+      about: 'the part of npm test that uses the system, as root on a bare Debian',
+      script: 'npm run test:bare',
       needs: ['prepare', 'build'],
     },
     {
