@@ -46,7 +46,7 @@ export const stages: readonly (readonly Step[])[] = [
       needs: ['start'],
     },
   ],
-  // The lab needs only one processor in its first two minutes, and measures nothing then.
+  // The lab needs only one processor in its first minutes, and measures nothing then.
   [
     {
       name: 'lab',

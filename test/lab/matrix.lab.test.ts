@@ -3,7 +3,7 @@ import { need } from '../support/need.ts'
 import { playedKeepalived } from './machine/keepalived.ts'
 import { planMatrix, problemsOf, type Task } from './matrix.ts'
 import { walk, withRealServer, withService } from './operations.ts'
-import { makePool } from './pool.ts'
+import { lanes, makePool } from './pool.ts'
 import { provePredictions } from './predictions.ts'
 
 need('lab', 'binaries')('a real cluster', async () => {
@@ -17,7 +17,7 @@ need('lab', 'binaries')('a real cluster', async () => {
     expect(problemsOf(await task.run(pool, { confirmed })).join('\n\n')).toBe('')
   }
   // Each operation ends its cluster. The other clusters play the last faults meanwhile: more faults would need a new boot.
-  const last = -8
+  const last = -3 * lanes
 
   test.concurrent.each(tasks.slice(0, last))('$kind $name', run)
 

@@ -44,7 +44,7 @@ export async function proveStatus(words: readonly string[], say: (text: string) 
     for (const problem of problems) say(`     ${problem.replaceAll('\n', '\n     ')}`)
     return problems.length === 0
   }
-  // Eight hosts start the program at once. With two guests on a processor, their services would really be too slow.
+  // Eight hosts start the program at once. With several guests on a processor, their services would really be too slow.
   const turns = new Turns(as === 'binary' ? availableParallelism() : chosen.length)
   const passed = (await Promise.all(chosen.map(scene => turns.run(() => play(scene))))).filter(Boolean).length
   say(`${passed} of ${chosen.length} as declared`)
