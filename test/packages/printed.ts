@@ -39,9 +39,12 @@ const placeholders: Readonly<Record<string, string>> = {
   VIP: '192.0.2.10',
 }
 
-/** Types lines into a shell of root. It has no network, so a check cannot reach the addresses of the examples. */
+/** A check then cannot reach the addresses of the examples, and cannot take the keepalived of another test for a container. */
+export const apart: readonly string[] = ['unshare', '--net', '--pid', '--fork', '--kill-child']
+
+/** Types lines into a shell of root. */
 export function type(root: BareRoot, lines: string, path = usualPath, seconds = 300): Promise<Run> {
-  const options = { inside: ['unshare', '--net', ...root.inside], env: { HOME: '/root' }, seconds }
+  const options = { inside: [...apart, ...root.inside], env: { HOME: '/root' }, seconds }
   return runProgram(['bash', '-e'], { ...options, stdin: `PATH=${path}\n${lines}` })
 }
 

@@ -11,6 +11,7 @@ import { makeNamespace, type Namespace } from '../support/netns.ts'
 import { makePackages } from '../support/packages.ts'
 import { makeFolder, type TemporaryFolder } from '../support/temporary.ts'
 import { expectWorks } from './calls.ts'
+import { apart } from './printed.ts'
 import { copyLibraries, keepalivedConf, layOutDirector, startAgent } from './rpm-agent.ts'
 import { commonSpec, foreignFolders } from './rpm-neighbours.ts'
 
@@ -102,7 +103,9 @@ need('root', 'packagers')('the package for Red Hat, in an empty root', () => {
   })
 
   test('lvs-checks status runs', async () => {
-    const { stdout, stderr } = await runProgram(['lvs-checks', 'status'], { inside: enterRoot(root) })
+    const { stdout, stderr } = await runProgram(['lvs-checks', 'status'], {
+      inside: [...apart, ...enterRoot(root)],
+    })
     expect(stdout + stderr).toMatch(/^\S+ is UNKNOWN: this host is neither a director nor a real server/)
   })
 
