@@ -11,6 +11,9 @@ export interface Wire extends Disposable {
   readonly there: Namespace
 }
 
+/** The kernel starts IPv6 on a new link in the background, which is late on a busy machine. It then adds a link-local address. */
+const waitForIpv6 = 'until ip -6 address show dev eth0 scope link | grep -q inet6; do sleep 0.05; done'
+
 export function makeWire(): Wire {
   const here = makeNamespace()
   const there = makeNamespace()
@@ -25,6 +28,7 @@ export function makeWire(): Wire {
     end.ip('address', 'add', ipv6, 'dev', 'eth0', 'nodad')
     end.ip('link', 'set', 'eth0', 'up')
   }
+  for (const [end] of ends) runIn(end, 'timeout', '25', 'sh', '-c', waitForIpv6)
   runIn(there, 'sysctl', '-qw', 'net.ipv4.ip_forward=1', 'net.ipv6.conf.all.forwarding=1')
   here.ip('route', 'add', '198.51.100.0/24', 'via', '192.0.2.10')
   here.ip('route', 'add', '2001:db8:1::/64', 'via', '2001:db8::10')
