@@ -15,7 +15,7 @@ const folders: readonly string[] = ['/etc', '/run', '/usr/local/lib', '/usr/lib'
 )
 
 /**
- * The file of systemd that applies; undefined if there is none.
+ * The file that systemd reads; undefined if no folder has it.
  * @param name `journald.conf`, `system/keepalived.service`
  */
 export async function readSystemdFile(name: string, probes: Asking): Promise<SystemdFile | undefined> {
