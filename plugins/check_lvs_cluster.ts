@@ -1,9 +1,9 @@
-import { writeAnswer } from '../lib/cluster/answer.ts'
-import { judgeCluster } from '../lib/cluster/judge.ts'
-import { clusterIdle, clusterOptions, validateCluster } from '../lib/cluster/options.ts'
 import { judgeRelay, passOutput } from '../lib/cluster/relay/judge.ts'
 import { relayIdle, relayOptions, validateRelay } from '../lib/cluster/relay/options.ts'
-import { clusterRules } from '../lib/cluster/rules.ts'
+import { clusterRules } from '../lib/cluster/rules/cluster.ts'
+import { clusterIdle, clusterOptions, validateCluster } from '../lib/cluster/site/options.ts'
+import { judgeCluster } from '../lib/cluster/tell/cluster-check.ts'
+import { writeAnswer } from '../lib/cluster/wire/write-answer.ts'
 import { type Check, defineMode } from '../lib/runtime/check.ts'
 import { mainOf } from '../lib/runtime/main.ts'
 import { parts } from './parts.ts'
@@ -15,7 +15,7 @@ export const check: Check = {
   summary: 'One alarm for a whole cluster: runs all other checks, and names the cause and its fix',
   reads: ['site file', 'connections', 'ping'],
   rules: clusterRules,
-  remedies: async () => (await import('../lib/cluster/remedies.ts')).clusterRemedies,
+  remedies: async () => (await import('../lib/cluster/rules/cluster-remedies.ts')).clusterRemedies,
   modes: [
     defineMode({
       options: clusterOptions,
@@ -27,8 +27,7 @@ export const check: Check = {
       ],
       validate: validateCluster,
       idle: clusterIdle,
-      gather: async (...given) =>
-        (await import('../lib/cluster/gather/gather.ts')).gatherCluster(parts, ...given),
+      gather: async (...given) => (await import('../lib/cluster/gather.ts')).gatherCluster(parts, ...given),
       judge: judgeCluster,
       answer: (facts, { agent }) => (agent ? (facts.description ?? writeAnswer(facts)) : undefined),
     }),

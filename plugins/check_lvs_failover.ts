@@ -1,6 +1,6 @@
-import { judgeFailover } from '../lib/cluster/failover/judge.ts'
-import { failoverIdle, failoverOptions, validateFailover } from '../lib/cluster/failover/options.ts'
-import { failoverRules } from '../lib/cluster/failover/rules.ts'
+import { failoverRules } from '../lib/cluster/rules/failover.ts'
+import { failoverIdle, failoverOptions, validateFailover } from '../lib/cluster/site/failover-options.ts'
+import { judgeFailover } from '../lib/cluster/tell/failover-check.ts'
 import { type Check, defineMode } from '../lib/runtime/check.ts'
 import { mainOf } from '../lib/runtime/main.ts'
 import { parts } from './parts.ts'
@@ -12,7 +12,7 @@ export const check: Check = {
   summary: 'Would clients be served after each single failure?',
   reads: ['site file', 'connections', 'ping'],
   rules: failoverRules,
-  remedies: async () => (await import('../lib/cluster/failover/remedies.ts')).failoverRemedies,
+  remedies: async () => (await import('../lib/cluster/rules/failover-remedies.ts')).failoverRemedies,
   modes: [
     defineMode({
       options: failoverOptions,
@@ -25,7 +25,7 @@ export const check: Check = {
       validate: validateFailover,
       idle: failoverIdle,
       gather: async (...given) =>
-        (await import('../lib/cluster/failover/gather.ts')).gatherFailover(parts, ...given),
+        (await import('../lib/cluster/failover.ts')).gatherFailover(parts, ...given),
       judge: judgeFailover,
     }),
   ],

@@ -39,7 +39,7 @@ export interface Rule extends Links {
 
 export type Rules = Readonly<Record<string, Rule>>
 
-/** The table of each check, by its name. lib/cluster/diagnose/rule-index.ts adds them, because core/ knows no check. */
+/** The table of each check, by its name. lib/cluster/rules/rule-index.ts adds them, because core/ knows no check. */
 // biome-ignore lint/suspicious/noEmptyInterface: a type alias cannot be extended from outside
 export interface RuleTables {}
 

@@ -1,4 +1,4 @@
-import { anchorOf } from '../../lib/cluster/plan/anchor.ts'
+import { anchorOf } from '../../lib/cluster/site/anchor.ts'
 import { type OrderOfWork, ordersOfWork } from '../../lib/commands/explain/order-of-work.ts'
 import { aboutAdvice, describeCases, stateOf } from '../../lib/commands/explain/render.ts'
 import type { Remedy, Step } from '../../lib/core/remedy.ts'

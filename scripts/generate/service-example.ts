@@ -5,7 +5,7 @@ import {
   nagiosCommandName,
   readCall,
   wordsOf,
-} from '../../lib/cluster/plan/call.ts'
+} from '../../lib/cluster/site/call.ts'
 import {
   icingaString,
   macroFree,

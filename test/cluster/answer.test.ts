@@ -1,15 +1,15 @@
 import { randomBytes } from 'node:crypto'
 import { deflateSync } from 'node:zlib'
 import { expect, test } from 'vitest'
-import { writeAnswer } from '../../lib/cluster/answer.ts'
-import type { ClusterFacts } from '../../lib/cluster/facts.ts'
-import { readAnswer } from '../../lib/cluster/gather/read-answer.ts'
+import type { Look } from '../../lib/cluster/wire/look.ts'
+import { readAnswer } from '../../lib/cluster/wire/read-answer.ts'
+import { writeAnswer } from '../../lib/cluster/wire/write-answer.ts'
 import type { TableRow } from '../../lib/simulation/situation.ts'
 import { recorded } from './support.ts'
 
 const whole = recorded('keepalived-killed')
 const reports = whole.reports.filter(({ host }) => host === 'd1')
-const withTable = (table: readonly TableRow[]): ClusterFacts => ({
+const withTable = (table: readonly TableRow[]): Look => ({
   ...whole,
   reports,
   views: [{ host: 'd1', table }],

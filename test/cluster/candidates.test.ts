@@ -1,6 +1,6 @@
 import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib'
 import { expect, test } from 'vitest'
-import { addCandidates, packCandidates } from '../../lib/cluster/description/candidates.ts'
+import { addCandidates, packCandidates } from '../../lib/cluster/wire/description/candidates.ts'
 import type { Model } from '../../lib/parsers/keepalived/model.ts'
 import { instance, read, script, tracking } from '../simulation/vrrp/pairs.ts'
 

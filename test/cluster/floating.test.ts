@@ -1,9 +1,11 @@
 import { describe, expect, test } from 'vitest'
 import type { Readiness } from '../../lib/checks/lvs-realserver/on-director/readiness.ts'
 import { diagnose } from '../../lib/cluster/diagnose/diagnose.ts'
-import type { ClusterFacts, FloatingAddress, Instance, Report, View } from '../../lib/cluster/facts.ts'
-import { isUnsettled } from '../../lib/cluster/floating.ts'
-import { describeCluster } from '../../lib/cluster/gather/plan-layout.ts'
+import { describeCluster } from '../../lib/cluster/site/plan-layout.ts'
+import type { Instance, Report, View } from '../../lib/cluster/wire/answer.ts'
+import { isUnsettled } from '../../lib/cluster/wire/floating.ts'
+import type { FloatingAddress } from '../../lib/cluster/wire/layout.ts'
+import type { Look } from '../../lib/cluster/wire/look.ts'
 import { spellAction } from '../../lib/core/action.ts'
 import type { Values } from '../../lib/core/finding.ts'
 import { planOf, siteOf, sourceOf } from '../support/plan.ts'
@@ -20,7 +22,7 @@ const siteWith = (settings: string): string =>
 /** The role of a director, and `+` if it has the address. `old`: its agent does not list addresses. */
 type Seen = `${Instance['role']}${'' | '+' | ' old'}`
 
-function factsOf(bound: FloatingAddress['bound'], seen: readonly Seen[], ...reports: Report[]): ClusterFacts {
+function factsOf(bound: FloatingAddress['bound'], seen: readonly Seen[], ...reports: Report[]): Look {
   const [sources, yaml] = [pairOf(block('WEB', 51)), siteWith(`floating: true, bound: ${bound}`)]
   const views = seen.map(
     (text, at): View => ({
@@ -40,7 +42,7 @@ function factsOf(bound: FloatingAddress['bound'], seen: readonly Seen[], ...repo
   }
 }
 
-const listCauses = (facts: ClusterFacts): string[] =>
+const listCauses = (facts: Look): string[] =>
   diagnose(facts).causes.map(({ state, cause }) =>
     [state, cause.host, cause.rule, cause.variant ?? []].flat().join(' '),
   )
@@ -111,11 +113,7 @@ describe('a floating address', () => {
 describe('a dead service on an address that does not show the role', () => {
   const key = `TCP ${address}:80`
   const about = { vips: [address], services: [key] }
-  const withSockets = (
-    facts: ClusterFacts,
-    isHeld: boolean,
-    ...sockets: Readiness['socket'][]
-  ): ClusterFacts => ({
+  const withSockets = (facts: Look, isHeld: boolean, ...sockets: Readiness['socket'][]): Look => ({
     ...facts,
     views: facts.views.map((view, at) => ({
       ...view,
@@ -214,7 +212,7 @@ test.each([
 
 describe('a director in a container', () => {
   const ceph = { isContainer: true, unit: 'ceph.service' } as const
-  const listHints = (facts: ClusterFacts, ...managers: View['manager'][]) => {
+  const listHints = (facts: Look, ...managers: View['manager'][]) => {
     const views = facts.views.map((view, at) => ({ ...view, manager: managers[at] }))
     return diagnose({ ...facts, views }).causes.flatMap(({ cause }) => cause.actions.map(spellAction))
   }

@@ -1,8 +1,9 @@
 import { describe, expect, test } from 'vitest'
+import { summarize } from '../../lib/cluster/agent/summarize.ts'
 import { diagnose } from '../../lib/cluster/diagnose/diagnose.ts'
-import type { ClusterFacts, Problem, Report } from '../../lib/cluster/facts.ts'
-import { describeCluster } from '../../lib/cluster/gather/plan-layout.ts'
-import { summarize } from '../../lib/cluster/gather/summarize.ts'
+import { describeCluster } from '../../lib/cluster/site/plan-layout.ts'
+import type { Report, SentProblem } from '../../lib/cluster/wire/answer.ts'
+import type { Look } from '../../lib/cluster/wire/look.ts'
 import { check as drift } from '../../plugins/check_ipvs_drift.ts'
 import { shares } from '../checks/ipvs-drift/shares.ts'
 import type { Change } from '../lab/changes.ts'
@@ -23,10 +24,7 @@ interface Changes {
 }
 
 /** A scene of the lab, as if its directors had other health checks, or the monitoring host had asked for something else. */
-function configure(
-  facts: ClusterFacts,
-  { config = same, standby = config, site = same }: Changes = {},
-): ClusterFacts {
+function configure(facts: Look, { config = same, standby = config, site = same }: Changes = {}): Look {
   const sources = directors.map(name =>
     sourceOf((name === 'd1' ? config : standby)(directorConfig(name)), { name, address: addressOf(name) }),
   )
@@ -34,23 +32,19 @@ function configure(
   return { ...facts, layout: describeCluster(planOf(sources, yaml), sources, siteOf(yaml)) }
 }
 
-function read(facts: ClusterFacts): string {
+function read(facts: Look): string {
   const [cause] = diagnose(facts).causes
   return [cause?.sentence, ...(cause?.steps ?? []).map(({ text }) => text)].join('\n')
 }
 
-function changeProblems(
-  facts: ClusterFacts,
-  check: string,
-  change: (problem: Problem) => Problem,
-): ClusterFacts {
+function changeProblems(facts: Look, check: string, change: (problem: SentProblem) => SentProblem): Look {
   const reports = facts.reports.map(each =>
     each.check === check ? { ...each, problems: each.problems.map(change) } : each,
   )
   return { ...facts, reports }
 }
 
-const setValues = (values: Problem['values']) => (each: Problem) => ({
+const setValues = (values: SentProblem['values']) => (each: SentProblem) => ({
   ...each,
   values: { ...each.values, ...values },
 })
@@ -107,9 +101,10 @@ describe('clients fail, but the health check passes', () => {
 
 describe('the health check fails, but the monitoring host gets an answer', () => {
   const moved = recorded('health-page-moved')
-  const failing = (values: Problem['values']) => changeProblems(moved, 'check_ipvs_drift', setValues(values))
+  const failing = (values: SentProblem['values']) =>
+    changeProblems(moved, 'check_ipvs_drift', setValues(values))
 
-  test.each<[expected: string, facts: ClusterFacts, changes?: Changes]>([
+  test.each<[expected: string, facts: Look, changes?: Changes]>([
     ['it asks for /health instead of /', moved],
     ['it does not send the Host name www.example.com', moved, { config: askStartPage, site: nameClient }],
     ['it comes from another source address', failing({ failure: 'silent' })],
@@ -118,7 +113,7 @@ describe('the health check fails, but the monitoring host gets an answer', () =>
     expect(read(configure(facts, changes))).toContain(`suspect the health check: ${expected}`)
   })
 
-  test.each<[title: string, facts: ClusterFacts, changes?: Changes]>([
+  test.each<[title: string, facts: Look, changes?: Changes]>([
     ['the director has compared them', failing({ checkDiffers: 'path' })],
     ['no difference is known', moved, { config: askStartPage }],
     [
@@ -136,7 +131,7 @@ describe('the health check fails, but the monitoring host gets an answer', () =>
 test('advice about shares is a remark, but not for a standby or during maintenance', async () => {
   const finding = await judge(drift, shares['a real server was drained a month ago'] ?? {})
   const on = (host: string): Report => ({ host, check: drift.name, target: '', ...summarize(finding) })
-  const remarksOf = (facts: ClusterFacts) => diagnose(facts).remarks.filter(each => each.includes('weight 0'))
+  const remarksOf = (facts: Look) => diagnose(facts).remarks.filter(each => each.includes('weight 0'))
   expect(diagnose(withReports(healthy, on('d1'))).state).toBe('OK')
   expect(remarksOf(withReports(healthy, on('d1')))).toHaveLength(1)
   expect(remarksOf(withReports(healthy, on('d2')))).toEqual([])

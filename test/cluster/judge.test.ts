@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { diagnose } from '../../lib/cluster/diagnose/diagnose.ts'
-import type { ClusterFacts, Problem, Report } from '../../lib/cluster/facts.ts'
+import type { Report, SentProblem } from '../../lib/cluster/wire/answer.ts'
+import type { Look } from '../../lib/cluster/wire/look.ts'
 import { say, thisHost } from '../../lib/core/phrase.ts'
 import { check } from '../../plugins/check_lvs_cluster.ts'
 import { judge } from '../support/scenario.ts'
@@ -20,12 +21,11 @@ const silent = (host: string) =>
     { state: 'UNKNOWN', phrase: say`NRPE gets no results from ${thisHost}: connection refused` },
   )
 
-const causesOf = (facts: ClusterFacts) =>
-  diagnose(facts).causes.map(({ cause }) => `${cause.host} ${cause.rule}`)
+const causesOf = (facts: Look) => diagnose(facts).causes.map(({ cause }) => `${cause.host} ${cause.rule}`)
 const causesWith = (...reports: readonly Report[]) => causesOf(withReports(healthy, ...reports))
 
 /** No director has these VIPs. */
-function withoutVips(...lost: readonly string[]): ClusterFacts {
+function withoutVips(...lost: readonly string[]): Look {
   const views = healthy.views.map(view => ({
     ...view,
     instances: view.instances?.map(({ held, notHeld, ...instance }) => ({
@@ -214,7 +214,7 @@ describe('check_lvs_cluster', () => {
 })
 
 describe('a rule that says nothing about its links', () => {
-  const later = (host: string, more: Partial<Problem>, check = 'check_lvs_director') =>
+  const later = (host: string, more: Partial<SentProblem>, check = 'check_lvs_director') =>
     reportOf({ host, check }, 'later-rule', 'something is odd', { state: 'WARNING', ...more })
   const sentencesWith = (...reports: readonly Report[]) =>
     diagnose(withReports(healthy, ...reports)).causes.map(({ sentence }) => sentence)

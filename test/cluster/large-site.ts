@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs'
-import { writeAnswer } from '../../lib/cluster/answer.ts'
-import { emptyLayout, listServices } from '../../lib/cluster/gather/layout.ts'
+import { emptyLayout, listServices } from '../../lib/cluster/site/layout.ts'
+import { writeAnswer } from '../../lib/cluster/wire/write-answer.ts'
 import { readConfig } from '../../lib/parsers/keepalived/read.ts'
 import type { TableRow } from '../../lib/simulation/situation.ts'
 import { startDaemon } from '../daemons/daemon.ts'

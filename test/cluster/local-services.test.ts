@@ -1,8 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import type { Readiness } from '../../lib/checks/lvs-realserver/on-director/readiness.ts'
-import type { ClusterFacts, DirectAnswer, Problem, Report } from '../../lib/cluster/facts.ts'
-import { matchInterrupted } from '../../lib/cluster/gather/failover.ts'
-import { correctRoles } from '../../lib/cluster/gather/local-services.ts'
+import { matchInterrupted } from '../../lib/cluster/look/failover.ts'
+import { correctRoles } from '../../lib/cluster/look/local-services.ts'
+import type { Report, SentProblem } from '../../lib/cluster/wire/answer.ts'
+import type { DirectAnswer, Look } from '../../lib/cluster/wire/look.ts'
 import { makeStatus } from '../../lib/commands/status/output/status.ts'
 import { Monitor } from './pager/monitor.ts'
 import { ask } from './pager/support.ts'
@@ -21,11 +22,7 @@ interface Situation {
 
 type Answer = 'well' | 'none' | NonNullable<DirectAnswer['problem']>
 
-function factsOf({
-  sockets = ['open', 'open'],
-  answers = ['well', 'well'],
-  reports = [],
-}: Situation): ClusterFacts {
+function factsOf({ sockets = ['open', 'open'], answers = ['well', 'well'], reports = [] }: Situation): Look {
   const hosts = ['d1', 'd2']
   const asked: Report = { ...onVip, target: '', state: 'OK', problems: [], metrics: [] }
   return {
@@ -81,7 +78,7 @@ const unready = reportOf(
     values: { role: 'standby', reason: 'service-down' },
   },
 )
-const scriptFails = (values: Problem['values']): Report =>
+const scriptFails = (values: SentProblem['values']): Report =>
   reportOf({ host: 'd2', check: 'check_lvs_director' }, 'script-failed', 'chk fails', {
     state: 'WARNING',
     about: { instances: ['WEB'], trackers: ['chk'] },
@@ -126,13 +123,13 @@ describe('the director with the VIP', () => {
     expect(diagnose({ reports: [refused, ping, blocked] }).faults).toEqual(faults)
   })
 
-  const onHolder = (rule: 'rp-filter' | 'no-route-back', values: Problem['values']): Report =>
+  const onHolder = (rule: 'rp-filter' | 'no-route-back', values: SentProblem['values']): Report =>
     reportOf({ host: 'd1', check: 'check_lvs_realserver' }, rule, 'clients get lost', {
       about,
       values: { ...values, role: 'holder' },
     })
 
-  test.each<[Problem['values'], string[]]>([
+  test.each<[SentProblem['values'], string[]]>([
     [{ family: 4, dropped: 5 }, ['d1 no-route-back']],
     [{ cause: 'gateway 192.0.2.254' }, ['d1 no-route-back']],
     [{ cause: 'device eth1' }, []],
@@ -222,7 +219,7 @@ describe('a standby', () => {
   test.each([[[]], [[scriptFails({ program: 'haproxy' })]]])('a second dead service is news: %#', script => {
     const mail = { vips: [vip], services: [`TCP ${vip}:25`] }
     const second = { ...unready, problems: unready.problems.map(each => ({ ...each, about: mail })) }
-    const withDead = (...reports: Report[]): ClusterFacts => {
+    const withDead = (...reports: Report[]): Look => {
       const { layout, ...facts } = factsOf({ ...deadStandby, reports })
       const services = [...layout.services, { key: `TCP ${vip}:25`, vip, port: 25, servers: [] }]
       return { ...facts, layout: { ...layout, services } }

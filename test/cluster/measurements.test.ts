@@ -1,18 +1,18 @@
 import { describe, expect, test } from 'vitest'
-import type { ClusterFacts, Instance, Past, View } from '../../lib/cluster/facts.ts'
-import { measureCluster } from '../../lib/cluster/measurements.ts'
+import { measureCluster } from '../../lib/cluster/tell/measurements.ts'
+import type { Instance, Past, View } from '../../lib/cluster/wire/answer.ts'
+import type { Look } from '../../lib/cluster/wire/look.ts'
 import { healthy, recorded } from './support.ts'
 
 const web = 'TCP 192.0.2.10:80'
-const find = (facts: ClusterFacts, key: string) =>
-  measureCluster(facts).services.find(each => each.key === key)
-const change = (facts: ClusterFacts, host: string, own: Partial<View>): ClusterFacts => ({
+const find = (facts: Look, key: string) => measureCluster(facts).services.find(each => each.key === key)
+const change = (facts: Look, host: string, own: Partial<View>): Look => ({
   ...facts,
   views: facts.views.map(view => (view.host === host ? { ...view, ...own } : view)),
 })
 
 test('the table of the director with the VIP comes first', () => {
-  const list = (facts: ClusterFacts) => find(facts, web)?.tables.map(each => [each.host, each.isActive])
+  const list = (facts: Look) => find(facts, web)?.tables.map(each => [each.host, each.isActive])
   expect(list(healthy)).toEqual([
     ['d1', true],
     ['d2', false],
@@ -57,7 +57,7 @@ describe('connections', () => {
       ],
     },
   ]
-  const list = (facts: ClusterFacts) =>
+  const list = (facts: Look) =>
     find(facts, web)
       ?.tables[0]?.servers.slice(0, 2)
       .map(each => [each.name, each.isUp, each.connections, each.activeConnections, each.totalConnections])

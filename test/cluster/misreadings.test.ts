@@ -1,17 +1,20 @@
 import { expect, test } from 'vitest'
 import { diagnose } from '../../lib/cluster/diagnose/diagnose.ts'
-import type { Problem } from '../../lib/cluster/facts.ts'
+import type { SentProblem } from '../../lib/cluster/wire/answer.ts'
 import { healthy, reportOf, withReports } from './support.ts'
 
 const check = 'check_keepalived_config'
-const mistake = (host: string, rule: string, more: Partial<Problem>) =>
+const mistake = (host: string, rule: string, more: Partial<SentProblem>) =>
   reportOf({ host, check }, rule, rule, more)
-const difference = (rule: string, more: Partial<Problem>) => ({ ...mistake('d1', rule, more), peer: 'd2' })
+const difference = (rule: string, more: Partial<SentProblem>) => ({
+  ...mistake('d1', rule, more),
+  peer: 'd2',
+})
 
 const web = { about: { services: ['TCP 192.0.2.10:80'] }, state: 'WARNING' } as const
 const other = { about: { services: ['TCP 192.0.2.10:8080'] }, state: 'WARNING' } as const
 const instance = { instances: ['VI_WEB'], vips: ['192.0.2.10'] }
-const typo = (host: string, more: Partial<Problem> = web) => mistake(host, 'unknown-keyword', more)
+const typo = (host: string, more: Partial<SentProblem> = web) => mistake(host, 'unknown-keyword', more)
 const setting = difference('pair-setting', web)
 const lostOnD1 = difference('pair-real-server', { ...web, values: { missingFrom: 'own' } })
 

@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { diagnose } from '../../lib/cluster/diagnose/diagnose.ts'
-import type { Statement } from '../../lib/cluster/diagnose/statements.ts'
-import type { ClusterFacts } from '../../lib/cluster/facts.ts'
+import type { Statement } from '../../lib/cluster/model/problems/statements.ts'
+import type { Look } from '../../lib/cluster/wire/look.ts'
 import {
   anyNaming,
   anyOutline,
@@ -35,7 +35,7 @@ const gather = (outline: Outline, size: Size = smallest, naming: Naming = plain)
  * The incidents without names and numbers. A director may report the effects of two faults in one statement, which the first
  * incident then lists. So only the consequences for services are compared incident by incident.
  */
-function listIncidents(facts: ClusterFacts): string[] {
+function listIncidents(facts: Look): string[] {
   const { causes } = diagnose(facts)
   const listRules = (statements: readonly Statement[]) =>
     [...new Set(statements.map(({ rule }) => rule))].toSorted()
@@ -49,7 +49,7 @@ function listIncidents(facts: ClusterFacts): string[] {
 }
 
 /** Each fault leads one incident. That incident contains the failing services of its application, and no others. */
-async function expectOneIncidentEach(outline: Outline, size: Size): Promise<ClusterFacts> {
+async function expectOneIncidentEach(outline: Outline, size: Size): Promise<Look> {
   const cluster = buildCluster(outline, size, plain)
   const facts = await runChecks(cluster)
   const { causes } = diagnose(facts)
@@ -118,7 +118,7 @@ describe('each fault is one incident, which its cause leads', () => {
 
 describe.each([6, 7, 60])('with %i VIPs', number => {
   const size = { ...smallest, vips: [number] }
-  const isCut = ({ reports }: ClusterFacts, rule: string) =>
+  const isCut = ({ reports }: Look, rule: string) =>
     reports.some(({ problems }) =>
       problems.some(each => each.rule === rule && /and \d+ more/.test(each.text)),
     )

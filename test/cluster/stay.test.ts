@@ -1,9 +1,10 @@
 import { describe, expect, test } from 'vitest'
 import { digest } from '../../lib/checks/lvs-director/log/gather.ts'
+import { findStandings } from '../../lib/cluster/agent/standing.ts'
 import { diagnose } from '../../lib/cluster/diagnose/diagnose.ts'
-import type { ClusterFacts, Instance, Problem, Report, View } from '../../lib/cluster/facts.ts'
-import { readAnswer } from '../../lib/cluster/gather/read-answer.ts'
-import { findStandings } from '../../lib/cluster/gather/standing.ts'
+import type { Instance, Report, SentProblem, View } from '../../lib/cluster/wire/answer.ts'
+import type { Look } from '../../lib/cluster/wire/look.ts'
+import { readAnswer } from '../../lib/cluster/wire/read-answer.ts'
 import type { LogLine } from '../../lib/parsers/log/event.ts'
 import { success } from '../../lib/probe/outcome.ts'
 import { changedConfig, known, master, runningFor } from '../checks/lvs-director/edits.ts'
@@ -18,7 +19,7 @@ interface Director {
   /** As keepalived 2.2.7 writes them. They are a minute old. */
   readonly log?: readonly string[] | 'unreadable'
   readonly roles?: Readonly<Record<string, Instance['role']>>
-  readonly mistake?: readonly [rule: string, facts: Partial<Problem>]
+  readonly mistake?: readonly [rule: string, facts: Partial<SentProblem>]
   readonly isEdited?: true
   readonly isListening?: boolean
 }
@@ -64,7 +65,7 @@ const dead = reportOf({ host: 'd1', check: 'check_lvs_realserver' }, 'service-do
   values: { role: 'holder' },
 })
 
-function cluster(d1: Director, d2: Director, reports: readonly Report[] = [refused, dead]): ClusterFacts {
+function cluster(d1: Director, d2: Director, reports: readonly Report[] = [refused, dead]): Look {
   const directors = ['d1', 'd2'].map(name => ({ name, addresses: [] }))
   const layout = {
     name: 'shop',
@@ -102,7 +103,7 @@ const became = '(WEB) Entering MASTER STATE'
 
 type Case = readonly [config: (priority: number) => string, d1: Partial<Director>, d2?: Partial<Director>]
 
-function pairOf([config, d1, d2]: Case, reports?: readonly Report[]): ClusterFacts {
+function pairOf([config, d1, d2]: Case, reports?: readonly Report[]): Look {
   return cluster({ config: config(150), ...d1 }, { config: config(100), log: [succeeds], ...d2 }, reports)
 }
 
@@ -274,7 +275,7 @@ describe('no reason is given', () => {
 })
 
 describe('the advice to track the service', () => {
-  const adviceOf = (facts: ClusterFacts) =>
+  const adviceOf = (facts: Look) =>
     diagnose(facts).causes[0]?.steps.find(({ label }) => label === 'for the next failover')?.text
   const untracked: Case = [web('', ''), {}]
   test('keeps a standby out of FAULT if a notify script starts its service', () => {

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { listStretches } from '../../lib/cluster/describe/stretches.ts'
-import type { History, Instance, LogEvent, View } from '../../lib/cluster/facts.ts'
-import { emptyLayout } from '../../lib/cluster/gather/layout.ts'
-import { logNotes } from '../../lib/cluster/log-notes.ts'
+import { emptyLayout } from '../../lib/cluster/site/layout.ts'
+import { listStretches } from '../../lib/cluster/tell/words/stretches.ts'
+import type { History, Instance, LogEvent, View } from '../../lib/cluster/wire/answer.ts'
+import { logNotes } from '../../lib/cluster/wire/log-notes.ts'
 
 const minute = 60_000
 

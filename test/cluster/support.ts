@@ -1,5 +1,6 @@
-import { findRule } from '../../lib/cluster/diagnose/rule-index.ts'
-import type { ClusterFacts, Problem, Report } from '../../lib/cluster/facts.ts'
+import { findRule } from '../../lib/cluster/rules/rule-index.ts'
+import type { Report, SentProblem } from '../../lib/cluster/wire/answer.ts'
+import type { Look } from '../../lib/cluster/wire/look.ts'
 import { makeStatus } from '../../lib/commands/status/output/status.ts'
 import { renderStatus } from '../../lib/commands/status/output/text.ts'
 import type { RuleId } from '../../lib/core/rule.ts'
@@ -11,7 +12,7 @@ export { recorded }
 export const healthy = recorded('reload')
 
 /** The output for a terminal without colours. */
-export function show(facts: ClusterFacts, since?: number): string {
+export function show(facts: Look, since?: number): string {
   return renderStatus(makeStatus(facts, since), { colour: false, isVerbose: false })
 }
 
@@ -20,10 +21,10 @@ export function reportOf(
   about: Pick<Report, 'host' | 'check' | 'port'>,
   rule: string,
   text: string,
-  more: Partial<Problem> = {},
+  more: Partial<SentProblem> = {},
 ): Report {
   const clients = findRule(about.check, rule)?.clients ?? 'nothing yet'
-  const problem: Problem = {
+  const problem: SentProblem = {
     rule: rule as RuleId,
     state: 'CRITICAL',
     text,
@@ -35,6 +36,6 @@ export function reportOf(
   return { ...about, target: '', state: problem.state, problems: [problem], metrics: [] }
 }
 
-export function withReports(facts: ClusterFacts, ...reports: readonly Report[]): ClusterFacts {
+export function withReports(facts: Look, ...reports: readonly Report[]): Look {
   return { ...facts, reports: [...facts.reports, ...reports] }
 }

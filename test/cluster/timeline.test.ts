@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { makeTimeline } from '../../lib/cluster/describe/timeline.ts'
-import type { View } from '../../lib/cluster/facts.ts'
-import { listLogged } from '../../lib/cluster/gather/history.ts'
+import { listLogged } from '../../lib/cluster/agent/history.ts'
+import { makeTimeline } from '../../lib/cluster/tell/words/timeline.ts'
+import type { View } from '../../lib/cluster/wire/answer.ts'
 import type { LogLine } from '../../lib/parsers/log/event.ts'
 import { healthy } from './support.ts'
 

@@ -2,15 +2,15 @@ import { copyFileSync, readFileSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { readDescription } from '../../lib/cluster/description/read.ts'
-import { readAnswer } from '../../lib/cluster/gather/read-answer.ts'
 import {
   type Call,
   icingaCommandName,
   icingaVariables,
   nagiosCommandName,
   wordsOf,
-} from '../../lib/cluster/plan/call.ts'
+} from '../../lib/cluster/site/call.ts'
+import { readDescription } from '../../lib/cluster/wire/description/read.ts'
+import { readAnswer } from '../../lib/cluster/wire/read-answer.ts'
 import { icingaString, macroFree, nagiosArgument } from '../../lib/commands/objects/write/escape.ts'
 import type { Check } from '../../lib/runtime/check.ts'
 import { registry } from '../../plugins/index.ts'

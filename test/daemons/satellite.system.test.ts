@@ -1,6 +1,6 @@
 import { createServer } from 'node:net'
 import { expect, test } from 'vitest'
-import { makePlan } from '../../lib/cluster/plan/make-plan.ts'
+import { makePlan } from '../../lib/cluster/site/make-plan.ts'
 import { renderFiles } from '../../lib/commands/objects/write/render.ts'
 import { until } from '../support/host.ts'
 import { need } from '../support/need.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { PlanService } from '../../lib/cluster/plan/plan.ts'
+import type { PlanService } from '../../lib/cluster/site/plan.ts'
 import { until } from '../support/host.ts'
 import { need } from '../support/need.ts'
 import type { Alarm } from './alarms.ts'

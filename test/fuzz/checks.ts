@@ -1,5 +1,5 @@
 import assert from 'node:assert'
-import { writeAnswer } from '../../lib/cluster/answer.ts'
+import { writeAnswer } from '../../lib/cluster/wire/write-answer.ts'
 import { parsePingOutput } from '../../lib/parsers/ping/output.ts'
 import { describeReply } from '../../lib/probe/net/ping.ts'
 import { failure, type Outcome, success } from '../../lib/probe/outcome.ts'

@@ -3,13 +3,14 @@ import { join } from 'node:path'
 import { inflateSync } from 'node:zlib'
 import { describe, expect, test } from 'vitest'
 import * as z from 'zod'
-import { writeAnswer } from '../../lib/cluster/answer.ts'
-import { readDescription } from '../../lib/cluster/description/read.ts'
-import { writeDescription } from '../../lib/cluster/description/write.ts'
-import type { ClusterFacts, Report } from '../../lib/cluster/facts.ts'
-import { listCalls } from '../../lib/cluster/gather/nrpe-calls.ts'
-import { readAnswer } from '../../lib/cluster/gather/read-answer.ts'
-import { readCall } from '../../lib/cluster/plan/call.ts'
+import { listCalls } from '../../lib/cluster/agent/nrpe-calls.ts'
+import { readCall } from '../../lib/cluster/site/call.ts'
+import type { Report } from '../../lib/cluster/wire/answer.ts'
+import { readDescription } from '../../lib/cluster/wire/description/read.ts'
+import { writeDescription } from '../../lib/cluster/wire/description/write.ts'
+import type { Look } from '../../lib/cluster/wire/look.ts'
+import { readAnswer } from '../../lib/cluster/wire/read-answer.ts'
+import { writeAnswer } from '../../lib/cluster/wire/write-answer.ts'
 import { makeStatus } from '../../lib/commands/status/output/status.ts'
 import { splitWords } from '../../lib/core/shell-word.ts'
 import { parseNrpeConfig } from '../../lib/parsers/host/nrpe-config.ts'
@@ -50,7 +51,7 @@ function checkNamed(name = '') {
 }
 
 /** The facts of a scene, with what these agents have answered. */
-function withAnswers(facts: ClusterFacts, answers: Record<string, string>): ClusterFacts {
+function withAnswers(facts: Look, answers: Record<string, string>): Look {
   const heard = Object.entries(answers).map(([host, text]) => ({
     host,
     ...(readAnswer(text) ?? expect.fail(text)),

@@ -1,6 +1,7 @@
-import type { ClusterFacts, History } from '../../lib/cluster/facts.ts'
-import { judgeCluster } from '../../lib/cluster/judge.ts'
-import { clusterOptions } from '../../lib/cluster/options.ts'
+import { clusterOptions } from '../../lib/cluster/site/options.ts'
+import { judgeCluster } from '../../lib/cluster/tell/cluster-check.ts'
+import type { History } from '../../lib/cluster/wire/answer.ts'
+import type { Look } from '../../lib/cluster/wire/look.ts'
 import type { Runner } from '../../lib/commands/serve/runner/runner.ts'
 import { describeWork } from '../../lib/commands/serve/status.ts'
 import { renderStatusJson, renderStatusMetrics } from '../../lib/commands/status/output/data.ts'
@@ -122,7 +123,7 @@ export function describeStatusOutput(): string[] {
 }
 
 /** The recordings lack these parts. */
-function addRareFacts(facts: ClusterFacts): ClusterFacts[] {
+function addRareFacts(facts: Look): Look[] {
   const history: Required<History> = {
     events: [{ time: facts.ended - 1000, kind: 'MASTER', subject: 'VI_1' }],
     begins: facts.ended - 2000,

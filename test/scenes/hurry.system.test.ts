@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { batchQuestions } from '../../lib/cluster/gather/batch-questions.ts'
+import { batchQuestions } from '../../lib/cluster/look/batch-questions.ts'
 import { macsOf } from '../../lib/parsers/arp/round.ts'
 import { glanceArp, glanceNdisc } from '../../lib/probe/host/glance.ts'
 import { success } from '../../lib/probe/outcome.ts'

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { anchorOf } from '../../lib/cluster/plan/anchor.ts'
+import { anchorOf } from '../../lib/cluster/site/anchor.ts'
 import { renderRulePages } from '../../scripts/generate/rule-pages.ts'
 import { checks } from '../support/contract.ts'
 import { anchorsOf, relativeLinksOf } from '../support/markdown.ts'

@@ -1,7 +1,9 @@
-import type { ClusterFacts, Report, VirtualService } from '../facts.ts'
+import type { Statement } from '../model/problems/statements.ts'
+import type { Report } from '../wire/answer.ts'
+import type { VirtualService } from '../wire/layout.ts'
+import type { Look } from '../wire/look.ts'
 import type { Graph } from './graph.ts'
 import type { Incident } from './incidents.ts'
-import type { Statement } from './statements.ts'
 
 /** What clients use: a service, or a VIP without any. */
 export type Target = VirtualService | string
@@ -25,7 +27,7 @@ export class Clients {
   readonly #targets: readonly Target[]
   readonly #vipsWithoutCheck: ReadonlySet<string>
 
-  constructor({ layout, reports }: ClusterFacts, { index }: Graph) {
+  constructor({ layout, reports }: Look, { index }: Graph) {
     const results = reports.filter(({ check }) => check === 'check_vip_service')
     const listServices = (some: readonly Report[]) =>
       new Set(some.flatMap(each => index.serviceOf(each) ?? []))

@@ -1,32 +1,32 @@
 import { type State, worst } from '../../core/state.ts'
 import { count, withVerb } from '../../core/text.ts'
-import { type Brief, summarizeConsequences } from '../describe/consequences.ts'
-import { describeGaps, describeSkipped, describeUnreadFilters, mentionUnchecked } from '../describe/gaps.ts'
-import { adviseHealthCheck, describeDisagreement } from '../describe/health-checks.ts'
-import { describeHealthy } from '../describe/healthy.ts'
-import { describeReservation, describeUntested } from '../describe/local-services.ts'
-import { describeAgreement, describeOrigins } from '../describe/origins.ts'
-import { describeOutlook } from '../describe/outlook.ts'
-import { describeIncident } from '../describe/sentence.ts'
-import { describeShares } from '../describe/shares.ts'
-import { adviseStay } from '../describe/stay.ts'
-import { listSteps, type NextStep } from '../describe/steps.ts'
-import { adviseOnServices, describeLack, describeUnasked } from '../describe/unchecked-services.ts'
-import { describeVacancy } from '../describe/vacancy.ts'
-import type { ClusterFacts } from '../facts.ts'
+import { findFilteredAdverts } from '../model/problems/filtered-adverts.ts'
+import { joinFlapping } from '../model/problems/flapping.ts'
+import { correctRoles } from '../model/problems/floating-roles.ts'
+import { addLocalServices } from '../model/problems/local-services.ts'
+import { judgeMovedAddresses } from '../model/problems/moved-addresses.ts'
+import { listStatements, type Statement } from '../model/problems/statements.ts'
+import { addOwnership } from '../model/problems/vip-ownership.ts'
+import { type Brief, summarizeConsequences } from '../tell/words/consequences.ts'
+import { describeGaps, describeSkipped, describeUnreadFilters, mentionUnchecked } from '../tell/words/gaps.ts'
+import { adviseHealthCheck, describeDisagreement } from '../tell/words/health-checks.ts'
+import { describeHealthy } from '../tell/words/healthy.ts'
+import { describeReservation, describeUntested } from '../tell/words/local-services.ts'
+import { describeAgreement, describeOrigins } from '../tell/words/origins.ts'
+import { describeOutlook } from '../tell/words/outlook.ts'
+import { describeIncident } from '../tell/words/sentence.ts'
+import { describeShares } from '../tell/words/shares.ts'
+import { adviseStay } from '../tell/words/stay.ts'
+import { listSteps, type NextStep } from '../tell/words/steps.ts'
+import { adviseOnServices, describeLack, describeUnasked } from '../tell/words/unchecked-services.ts'
+import { describeVacancy } from '../tell/words/vacancy.ts'
+import type { Look } from '../wire/look.ts'
 import { isUnconfirmed } from './clients.ts'
-import { findFilteredAdverts } from './filtered-adverts.ts'
-import { joinFlapping } from './flapping.ts'
-import { correctRoles } from './floating-roles.ts'
 import { Graph } from './graph.ts'
 import { findDisagreement } from './health-checks.ts'
 import { findIncidents, type Incident } from './incidents.ts'
-import { addLocalServices } from './local-services.ts'
-import { judgeMovedAddresses } from './moved-addresses.ts'
 import { expectPlanned } from './planned.ts'
-import { listStatements, type Statement } from './statements.ts'
 import { findStay, type Stay } from './stay/stay.ts'
-import { addOwnership } from './vip-ownership.ts'
 
 /** What is wrong with a cluster. */
 export interface Diagnosis {
@@ -60,7 +60,7 @@ const mostPlanned = 10
  * Tells causes from their consequences.
  * @param states from --state
  */
-export function diagnose(gathered: ClusterFacts, states: ReadonlyMap<string, State> = new Map()): Diagnosis {
+export function diagnose(gathered: Look, states: ReadonlyMap<string, State> = new Map()): Diagnosis {
   const facts = correctRoles(gathered)
   const { reports, problem } = facts
   const graph = new Graph(facts)
@@ -107,7 +107,7 @@ export function diagnose(gathered: ClusterFacts, states: ReadonlyMap<string, Sta
   }
 }
 
-function reportUnreadable({ text, actions = [] }: NonNullable<ClusterFacts['problem']>): Statement {
+function reportUnreadable({ text, actions = [] }: NonNullable<Look['problem']>): Statement {
   const place = { host: '', check: 'check_lvs_cluster', place: 'monitoring host' } as const
   return {
     rule: 'cluster-unreadable',
@@ -148,7 +148,7 @@ function explain(incident: Incident, graph: Graph, stay: Stay | undefined): Caus
   }
 }
 
-function addHealthCheck(cause: Cause, facts: ClusterFacts, graph: Graph): Cause {
+function addHealthCheck(cause: Cause, facts: Look, graph: Graph): Cause {
   const found = findDisagreement(cause, facts, graph)
   if (found === undefined) return cause
   const sentence = `${cause.sentence}. ${describeDisagreement(found)}`
@@ -156,7 +156,7 @@ function addHealthCheck(cause: Cause, facts: ClusterFacts, graph: Graph): Cause 
 }
 
 /** At night, this decides how urgent it is. */
-function describeServices({ reports }: ClusterFacts, causes: readonly Cause[]): string[] {
+function describeServices({ reports }: Look, causes: readonly Cause[]): string[] {
   const services = reports.filter(each => each.check === 'check_vip_service' && !isUnconfirmed(each))
   const answer = services.every(({ problems }) => problems.every(({ rule }) => rule === 'realserver-failed'))
   if (causes.length === 0 || services.length === 0 || !answer || causes.some(({ hurtsUsers }) => hurtsUsers))
@@ -168,7 +168,7 @@ function describeServices({ reports }: ClusterFacts, causes: readonly Cause[]): 
   ]
 }
 
-function describePlanned({ planned: hosts = [] }: ClusterFacts, planned: readonly Cause[]): string[] {
+function describePlanned({ planned: hosts = [] }: Look, planned: readonly Cause[]): string[] {
   const lines = planned.slice(0, mostPlanned).map(({ sentence }) => `planned: ${sentence}`)
   if (planned.length > mostPlanned)
     lines.push(`planned: ${count(planned.length - mostPlanned, 'more fault')}`)

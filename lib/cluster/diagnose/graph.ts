@@ -1,8 +1,9 @@
 import { type Dependency, dependencies } from '../../checks/dependencies.ts'
 import type { Part } from '../../core/part.ts'
-import { AddressIndex, type Subjects } from '../address-index.ts'
-import type { ClusterFacts, ConfiguredInstance, Layout, VirtualService } from '../facts.ts'
-import { Holders } from '../holders.ts'
+import { Holders } from '../model/holders.ts'
+import { AddressIndex, type Subjects } from '../site/address-index.ts'
+import type { ConfiguredInstance, Layout, VirtualService } from '../wire/layout.ts'
+import type { Look } from '../wire/look.ts'
 
 /** One part of a cluster on some hosts, as far as some subjects need it. */
 export interface Node {
@@ -44,7 +45,7 @@ export class Graph {
   readonly #inTables = new Map<string, string[]>()
   readonly #behindNat: ReadonlySet<string>
 
-  constructor(facts: ClusterFacts) {
+  constructor(facts: Look) {
     const { layout, views } = facts
     const { origins = [] } = facts
     this.areCompared = origins.length > 1 && origins.every(({ from }) => from === 'director')

@@ -1,9 +1,11 @@
 import { formatEndpoint } from '../../core/endpoint.ts'
-import { keyForClients } from '../address-index.ts'
-import type { ClusterFacts, HealthCheck, PageRequest, Report, Server, VirtualService } from '../facts.ts'
+import { doClientsNotice, type Statement } from '../model/problems/statements.ts'
+import { keyForClients } from '../site/address-index.ts'
+import type { Report } from '../wire/answer.ts'
+import type { HealthCheck, PageRequest, Server, VirtualService } from '../wire/layout.ts'
+import type { Look } from '../wire/look.ts'
 import type { Graph } from './graph.ts'
 import type { Incident } from './incidents.ts'
-import { doClientsNotice, type Statement } from './statements.ts'
 
 /** In what a health check differs from the request of a client. */
 export type CheckGap =
@@ -29,11 +31,7 @@ export interface Disagreement {
 }
 
 /** Compares the health checks of an incident with what the monitoring host has asked as a client. */
-export function findDisagreement(
-  incident: Incident,
-  facts: ClusterFacts,
-  graph: Graph,
-): Disagreement | undefined {
+export function findDisagreement(incident: Incident, facts: Look, graph: Graph): Disagreement | undefined {
   const { cause, alike, consequences, uncertain } = incident
   if (cause.check === 'check_ipvs_drift') return findWrong(cause, facts, graph)
   const certain = [...alike, ...consequences].filter(each => !uncertain.has(each))
@@ -55,7 +53,7 @@ const answerReasons = [...contentReasons, 'status', 'redirect', 'malformed', 'br
 function findBlind(
   symptom: Statement,
   cause: Statement,
-  facts: ClusterFacts,
+  facts: Look,
   { index, holders }: Graph,
 ): Disagreement | undefined {
   const [service] = symptom.services ?? []
@@ -116,7 +114,7 @@ const unconnected = ['silent', 'closed-port']
 const forbidding = ['403', '429']
 
 /** The director has already compared its health check with all requests that it can make itself. */
-function findWrong(cause: Statement, facts: ClusterFacts, { index }: Graph): Disagreement | undefined {
+function findWrong(cause: Statement, facts: Look, { index }: Graph): Disagreement | undefined {
   const { shows, values, host, services = [], servers } = cause
   if ((shows !== 'member' && shows !== 'pool') || values.failure === undefined) return undefined
   if ((values.checkDiffers ?? values.passing ?? values.reachedByOtherDirector) !== undefined) return undefined
@@ -205,7 +203,7 @@ function comparePages(check: PageRequest, client: PageRequest): CheckGap[] {
 }
 
 /** The addresses to which a director sends new clients; undefined if its table is unknown. */
-function listUsed(host: string, { key }: VirtualService, { views }: ClusterFacts): Set<string> | undefined {
+function listUsed(host: string, { key }: VirtualService, { views }: Look): Set<string> | undefined {
   const row = views.find(view => view.host === host)?.table?.find(each => each.key === key)
   return row && new Set(row.servers.flatMap(([address, , , weight]) => (weight > 0 ? address : [])))
 }

@@ -1,8 +1,8 @@
 import { worstImpact } from '../../core/finding.ts'
 import type { Impact } from '../../core/rule.ts'
 import { type State, severity, worst } from '../../core/state.ts'
+import { doClientsNotice, isOutage, places, type Statement } from '../model/problems/statements.ts'
 import type { Graph } from './graph.ts'
-import { doClientsNotice, isOutage, places, type Statement } from './statements.ts'
 import { traceOrigins } from './trace.ts'
 
 /** One fault, with everything that the checks report about it. */

@@ -1,10 +1,10 @@
 import { isNamed } from '../../checks/dependencies.ts'
 import type { Part } from '../../core/part.ts'
-import type { Subjects } from '../address-index.ts'
+import { doClientsNotice, isOutage, type Statement } from '../model/problems/statements.ts'
+import { isMistakeInFile } from '../rules/rule-index.ts'
+import type { Subjects } from '../site/address-index.ts'
 import { doOverlap, type Graph, isShared, type Node } from './graph.ts'
 import { indexMisreadings } from './misreadings.ts'
-import { isMistakeInFile } from './rule-index.ts'
-import { doClientsNotice, isOutage, type Statement } from './statements.ts'
 
 /** A problem on something that a symptom depends on. */
 export interface Link {

@@ -1,8 +1,8 @@
 import { severity } from '../../core/state.ts'
-import type { Subjects } from '../address-index.ts'
+import type { Statement } from '../model/problems/statements.ts'
+import { findRule, isMisreading } from '../rules/rule-index.ts'
+import type { Subjects } from '../site/address-index.ts'
 import { doOverlap } from './graph.ts'
-import { findRule, isMisreading } from './rule-index.ts'
-import type { Statement } from './statements.ts'
 
 const kinds = ['instances', 'vips', 'services', 'servers'] as const
 

@@ -1,8 +1,8 @@
-import type { ClusterFacts } from '../facts.ts'
-import type { Statement } from './statements.ts'
+import type { Statement } from '../model/problems/statements.ts'
+import type { Look } from '../wire/look.ts'
 
 /** Returns the test for statements that follow from planned work. It does not ask whether clients are hurt. */
-export function expectPlanned(facts: ClusterFacts): (statement: Statement) => boolean {
+export function expectPlanned(facts: Look): (statement: Statement) => boolean {
   const {
     able = [],
     unknown = [],
@@ -30,7 +30,7 @@ export function expectPlanned(facts: ClusterFacts): (statement: Statement) => bo
 }
 
 /** Whether a director can hold a VIP. */
-function findAbility(name: string, { layout, views, reports }: ClusterFacts): 'able' | 'unknown' | 'absent' {
+function findAbility(name: string, { layout, views, reports }: Look): 'able' | 'unknown' | 'absent' {
   const instances = views.find(({ host }) => host === name)?.instances
   if (instances === undefined) {
     const isDown = reports.some(

@@ -1,4 +1,5 @@
-import type { ClusterFacts, DirectAnswer, VirtualService } from '../facts.ts'
+import type { VirtualService } from '../wire/layout.ts'
+import type { DirectAnswer, Look } from '../wire/look.ts'
 import type { Graph } from './graph.ts'
 
 /**
@@ -8,7 +9,7 @@ import type { Graph } from './graph.ts'
 export function findStandbyAnswer(
   host: string,
   service: VirtualService,
-  { direct = [], views, reports }: ClusterFacts,
+  { direct = [], views, reports }: Look,
   { holders, index }: Graph,
 ): DirectAnswer | undefined {
   const holding = holders.of(service.vip ?? '')

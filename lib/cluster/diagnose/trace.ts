@@ -1,6 +1,6 @@
+import { places, type Statement } from '../model/problems/statements.ts'
 import type { Graph } from './graph.ts'
 import { type Gap, type Link, linkCauses } from './link-causes.ts'
-import { places, type Statement } from './statements.ts'
 
 /** Where a statement comes from. */
 export interface Origin {

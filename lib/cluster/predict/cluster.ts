@@ -1,6 +1,6 @@
 import type { Situation } from '../../simulation/situation.ts'
-import type { Gathered } from '../gather/run-check.ts'
-import type { Director } from '../plan/directors.ts'
+import type { Gathered } from '../agent/run-check.ts'
+import type { Director } from '../site/directors.ts'
 
 /** All that a prediction starts from. */
 export interface Cluster {

@@ -1,6 +1,6 @@
 import { elsewhere, fix } from '../../core/action.ts'
 import { count, joinWords, plural } from '../../core/text.ts'
-import { nameService } from '../describe/consequences.ts'
+import { nameService } from '../tell/words/consequences.ts'
 import type { Cluster } from './cluster.ts'
 import { listPrograms } from './judge-holders.ts'
 import type { Move } from './moves.ts'

@@ -1,10 +1,11 @@
 /** Unplanned failures. */
+
 import { elsewhere, fix, look } from '../../core/action.ts'
 import { joinWords } from '../../core/text.ts'
 import type { Director, Event, Tracked } from '../../simulation/situation.ts'
 import { listTracked } from '../../simulation/vrrp/trackers.ts'
-import { nameService } from '../describe/consequences.ts'
-import type { Host } from '../facts.ts'
+import { nameService } from '../tell/words/consequences.ts'
+import type { NamedHost } from '../wire/layout.ts'
 import { assess } from './assess.ts'
 import type { Cluster } from './cluster.ts'
 import { combine } from './combine.ts'
@@ -89,7 +90,7 @@ function describeFailure({ host, tracker }: Failure): string {
 }
 
 /** The real server that a director is too. */
-export function findServerOn(director: string, { facts: { layout } }: Cluster): Host | undefined {
+export function findServerOn(director: string, { facts: { layout } }: Cluster): NamedHost | undefined {
   const own = layout.directors.find(({ name }) => name === director)?.addresses ?? []
   return layout.realServers.find(
     ({ name, addresses }) => name === director || addresses.some(each => own.includes(each)),

@@ -1,12 +1,13 @@
 /** Can the directors that have the VIPs afterwards serve their clients? services/ judges their IPVS tables. */
+
 import { isUntested } from '../../checks/lvs-realserver/on-director/readiness.ts'
 import { elsewhere, fix, look } from '../../core/action.ts'
 import type { Gap } from '../../core/gap.ts'
 import type { Part } from '../../core/part.ts'
 import { joinWords, withVerb } from '../../core/text.ts'
-import { nameService } from '../describe/consequences.ts'
-import { findRule } from '../diagnose/rule-index.ts'
-import type { VirtualService } from '../facts.ts'
+import { findRule } from '../rules/rule-index.ts'
+import { nameService } from '../tell/words/consequences.ts'
+import type { VirtualService } from '../wire/layout.ts'
 import type { Cluster } from './cluster.ts'
 import { hasMoved, type Move } from './moves.ts'
 import type { Concern } from './prediction.ts'

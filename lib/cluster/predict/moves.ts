@@ -3,7 +3,7 @@ import { joinWords } from '../../core/text.ts'
 import type { Event, Seconds, Situation, Tracked } from '../../simulation/situation.ts'
 import type { Course, VipCourse } from '../../simulation/vrrp/course.ts'
 import { play } from '../../simulation/vrrp/play.ts'
-import { findInstance } from '../floating.ts'
+import { findInstance } from '../wire/floating.ts'
 import type { Cluster } from './cluster.ts'
 
 export interface Move extends VipCourse {

@@ -1,8 +1,8 @@
 /** Turns what the agents have answered into the situation from which the model starts. */
 import type { Director, InstanceState, Tracked } from '../../simulation/situation.ts'
-import type { Instance, TrackerState, View } from '../facts.ts'
-import type { Gathered } from '../gather/run-check.ts'
-import type { Director as Source } from '../plan/directors.ts'
+import type { Gathered } from '../agent/run-check.ts'
+import type { Director as Source } from '../site/directors.ts'
+import type { Instance, TrackerState, View } from '../wire/answer.ts'
 import type { Cluster } from './cluster.ts'
 import { listTroubles, type Trouble } from './troubles.ts'
 

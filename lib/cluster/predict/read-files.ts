@@ -4,15 +4,15 @@ import { fix } from '../../core/action.ts'
 import { spell } from '../../core/phrase.ts'
 import { readWhole } from '../../probe/host/config-model.ts'
 import { settle } from '../../simulation/vrrp/settle.ts'
-import type { Problem, Report } from '../facts.ts'
-import { describeCluster } from '../gather/plan-layout.ts'
-import { type Context, runCheck } from '../gather/run-check.ts'
-import type { ClusterOptions } from '../options.ts'
-import { type Director, nameDirectors } from '../plan/directors.ts'
-import { makePlan } from '../plan/make-plan.ts'
-import { refuseUnknownPreferences } from '../plan/preferences.ts'
-import { readCluster } from '../plan/read-cluster.ts'
-import { Refusal } from '../plan/refusal.ts'
+import { type Context, runCheck } from '../agent/run-check.ts'
+import { type Director, nameDirectors } from '../site/directors.ts'
+import { makePlan } from '../site/make-plan.ts'
+import type { ClusterOptions } from '../site/options.ts'
+import { describeCluster } from '../site/plan-layout.ts'
+import { refuseUnknownPreferences } from '../site/preferences.ts'
+import { readCluster } from '../site/read-cluster.ts'
+import { Refusal } from '../site/refusal.ts'
+import type { Report, SentProblem } from '../wire/answer.ts'
 import type { Cluster } from './cluster.ts'
 
 /**
@@ -83,7 +83,7 @@ async function checkFile(
   const unseen = (reading?.ok ? reading.value.remarks : [])
     .filter(({ rule }) => rule === 'include-not-seen')
     .map(
-      ({ rule, text, hint }): Problem => ({
+      ({ rule, text, hint }): SentProblem => ({
         rule,
         state: 'UNKNOWN',
         text: spell(text),

@@ -1,5 +1,5 @@
-import type { Found } from '../gather/found.ts'
-import type { Gathered } from '../gather/run-check.ts'
+import type { Gathered } from '../agent/run-check.ts'
+import type { Found } from '../look/found.ts'
 import type { Cluster } from './cluster.ts'
 import { makeCluster } from './read-cluster.ts'
 

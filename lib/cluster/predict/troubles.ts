@@ -1,9 +1,9 @@
-import { describeStatement } from '../describe/sentence.ts'
-import { findFilteredAdverts } from '../diagnose/filtered-adverts.ts'
+import type { Gathered } from '../agent/run-check.ts'
 import { Graph } from '../diagnose/graph.ts'
-import { addLocalServices } from '../diagnose/local-services.ts'
-import { listStatements, type Statement } from '../diagnose/statements.ts'
-import type { Gathered } from '../gather/run-check.ts'
+import { findFilteredAdverts } from '../model/problems/filtered-adverts.ts'
+import { addLocalServices } from '../model/problems/local-services.ts'
+import { listStatements, type Statement } from '../model/problems/statements.ts'
+import { describeStatement } from '../tell/words/sentence.ts'
 
 /** Something that is wrong now. */
 export interface Trouble extends Statement {

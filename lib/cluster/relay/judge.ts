@@ -1,5 +1,5 @@
 import { type Finding, state } from '../../core/finding.ts'
-import { report } from '../rules.ts'
+import { report } from '../rules/cluster.ts'
 import type { RelayFacts } from './facts.ts'
 import type { RelayOptions } from './options.ts'
 

@@ -2,7 +2,7 @@ import type { Given } from '../../runtime/cli/common.ts'
 import type { Idle } from '../../runtime/cli/idle.ts'
 import { single, withDefault } from '../../runtime/cli/option.ts'
 import { host, seconds, text } from '../../runtime/cli/option-types.ts'
-import { directorsOptions } from '../plan/options.ts'
+import { directorsOptions } from '../site/directors-options.ts'
 
 const section = 'One check by ssh'
 

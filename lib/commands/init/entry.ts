@@ -1,4 +1,4 @@
-import type { SiteService } from '../../cluster/plan/site.ts'
+import type { SiteService } from '../../cluster/site/site.ts'
 
 /** One line in a section of the site file. */
 export interface Entry<Value> {

@@ -1,5 +1,5 @@
 import { Resolver } from 'node:dns/promises'
-import { runInTurns } from '../../cluster/gather/concurrency.ts'
+import { runInTurns } from '../../cluster/agent/concurrency.ts'
 import { parseAddress } from '../../core/address.ts'
 import { type Deadline, raceDeadline, withinSeconds } from '../../probe/deadline.ts'
 import { readTextFile } from '../../probe/host/text-file.ts'

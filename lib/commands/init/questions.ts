@@ -1,12 +1,12 @@
 /** The entries for name servers and other UDP services. */
 
-import type { Problem } from '../../cluster/facts.ts'
-import { type Context, runCheck } from '../../cluster/gather/run-check.ts'
-import { type Call, wordsOf } from '../../cluster/plan/call.ts'
-import type { VirtualService } from '../../cluster/plan/directors.ts'
-import { findWhyUnasked, isQuestion, whyUnasked } from '../../cluster/plan/questions.ts'
-import type { SiteService } from '../../cluster/plan/site.ts'
-import { callService, endpointOf } from '../../cluster/plan/virtual-services.ts'
+import { type Context, runCheck } from '../../cluster/agent/run-check.ts'
+import { type Call, wordsOf } from '../../cluster/site/call.ts'
+import type { VirtualService } from '../../cluster/site/directors.ts'
+import { findWhyUnasked, isQuestion, whyUnasked } from '../../cluster/site/questions.ts'
+import type { SiteService } from '../../cluster/site/site.ts'
+import { callService, endpointOf } from '../../cluster/site/virtual-services.ts'
+import type { SentProblem } from '../../cluster/wire/answer.ts'
 import type { FoundService } from './entry.ts'
 
 const seconds: string = '5'
@@ -52,7 +52,7 @@ async function examineCall(key: string, call: Call, context: Context): Promise<F
   return { key, value: { ...value, 'ask-real-servers': false }, note, answersAt }
 }
 
-async function listProblems({ options, ...call }: Call, context: Context): Promise<readonly Problem[]> {
+async function listProblems({ options, ...call }: Call, context: Context): Promise<readonly SentProblem[]> {
   const check = await context.checks[call.check]?.()
   if (check === undefined) throw new RangeError(`unknown check ${call.check}`)
   const words: string[] = wordsOf({ ...call, options: { ...options, timeout: seconds } }, check)

@@ -1,4 +1,4 @@
-import type { RealServerHost } from '../../cluster/plan/hosts.ts'
+import type { RealServerHost } from '../../cluster/site/hosts.ts'
 import { familyOf } from '../../core/address.ts'
 import type { Entry } from './entry.ts'
 

@@ -1,4 +1,4 @@
-import type { Plan } from '../../cluster/plan/plan.ts'
+import type { Plan } from '../../cluster/site/plan.ts'
 import { fix, look, spellAction } from '../../core/action.ts'
 import { type Finding, group, state } from '../../core/finding.ts'
 import { say } from '../../core/phrase.ts'

@@ -1,5 +1,5 @@
-import type { Plan } from '../../cluster/plan/plan.ts'
-import type { Site } from '../../cluster/plan/site.ts'
+import type { Plan } from '../../cluster/site/plan.ts'
+import type { Site } from '../../cluster/site/site.ts'
 import type { Format } from './files.ts'
 
 /** NRPE, Nagios and Icinga 2 all stop a check after this many seconds, by default. */

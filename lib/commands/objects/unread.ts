@@ -1,4 +1,4 @@
-import type { Copy } from '../../cluster/plan/directors.ts'
+import type { Copy } from '../../cluster/site/directors.ts'
 import { clean, joinWords, quote } from '../../core/text.ts'
 import { unknownVersion } from '../../parsers/keepalived/version.ts'
 import type { Deadline } from '../../probe/deadline.ts'

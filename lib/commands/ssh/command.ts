@@ -1,4 +1,4 @@
-import { readCall, wordsOf } from '../../cluster/plan/call.ts'
+import { readCall, wordsOf } from '../../cluster/site/call.ts'
 import { renderLine } from '../../core/render.ts'
 import { quoteWord, splitWords } from '../../core/shell-word.ts'
 import { sshService, sshVariable } from '../../core/ssh-call.ts'

@@ -1,4 +1,4 @@
-import { setupFolder, setupKey, setupUser } from '../../cluster/plan/ssh-login.ts'
+import { setupFolder, setupKey, setupUser } from '../../cluster/site/ssh-login.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 
 /** A director or a real server that gets the key. */

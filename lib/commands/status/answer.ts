@@ -1,11 +1,11 @@
 import { basename } from 'node:path'
-import type { ClusterFacts } from '../../cluster/facts.ts'
-import { gatherCluster } from '../../cluster/gather/gather.ts'
-import { emptyLayout } from '../../cluster/gather/layout.ts'
-import { findPlannedHosts } from '../../cluster/gather/planned-hosts.ts'
-import type { Loaders, Progress } from '../../cluster/gather/run-check.ts'
-import { describeFailure } from '../../cluster/gather/summarize.ts'
-import { type ClusterOptions, namesCluster, validateCluster } from '../../cluster/options.ts'
+import type { Loaders, Progress } from '../../cluster/agent/run-check.ts'
+import { describeFailure } from '../../cluster/agent/summarize.ts'
+import { gatherCluster } from '../../cluster/gather.ts'
+import { findPlannedHosts } from '../../cluster/look/planned-hosts.ts'
+import { emptyLayout } from '../../cluster/site/layout.ts'
+import { type ClusterOptions, namesCluster, validateCluster } from '../../cluster/site/options.ts'
+import type { Look } from '../../cluster/wire/look.ts'
 import { fix } from '../../core/action.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { severity } from '../../core/state.ts'
@@ -83,13 +83,13 @@ async function askSites(
   return worst === undefined ? 'no site file is given' : { worst, others }
 }
 
-function lacksHost({ problem, layout }: ClusterFacts, host: string, options: ClusterOptions): boolean {
+function lacksHost({ problem, layout }: Look, host: string, options: ClusterOptions): boolean {
   if (problem !== undefined) return false
   return findPlannedHosts({ ...options, planned: [host] }, layout).problem !== undefined
 }
 
 /** A cluster is named after its file if it was not checked, or if another one has the same name. */
-function nameClusters(all: readonly ClusterFacts[], paths: readonly string[]): ClusterFacts[] {
+function nameClusters(all: readonly Look[], paths: readonly string[]): Look[] {
   const names = all.map(({ problem, layout }, at) =>
     problem === undefined ? layout.name : nameAfterFile(paths[at] ?? ''),
   )
@@ -105,7 +105,7 @@ async function hasOwnChecks(
   signal: AbortSignal,
   { checks, probes }: Asking,
 ): Promise<boolean> {
-  const { findOwnCalls } = await import('../../cluster/gather/own-calls.ts')
+  const { findOwnCalls } = await import('../../cluster/agent/own-calls.ts')
   const deadline = startDeadline(timeout, signal)
   try {
     return (await findOwnCalls({ checks, probes, deadline })).length > 0
@@ -128,7 +128,7 @@ async function gather(
   options: ClusterOptions,
   signal: AbortSignal,
   { checks, probes, progress, isForPage }: Asking,
-): Promise<ClusterFacts> {
+): Promise<Look> {
   const deadline = startDeadline(options.timeout, signal)
   const began = deadline.today()
   try {
@@ -147,9 +147,9 @@ async function gather(
 
 function describeUnchecked(
   name: string,
-  problem: NonNullable<ClusterFacts['problem']>,
+  problem: NonNullable<Look['problem']>,
   began: number,
   ended: number,
-): ClusterFacts {
+): Look {
   return { problem, layout: emptyLayout(name), began, ended, reports: [], views: [] }
 }

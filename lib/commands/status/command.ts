@@ -5,7 +5,7 @@ import {
   clusterOptions,
   type StatusOptions,
   statusOptions,
-} from '../../cluster/options.ts'
+} from '../../cluster/site/options.ts'
 import { renderLine } from '../../core/render.ts'
 import { exitCodes } from '../../core/state.ts'
 import { quote } from '../../core/text.ts'

@@ -1,4 +1,4 @@
-import type { Progress } from '../../cluster/gather/run-check.ts'
+import type { Progress } from '../../cluster/agent/run-check.ts'
 import { clean } from '../../core/text.ts'
 
 /** The part of a terminal that the line needs. */

@@ -1,5 +1,5 @@
 import { basename, join } from 'node:path'
-import { Refusal } from '../../cluster/plan/refusal.ts'
+import { Refusal } from '../../cluster/site/refusal.ts'
 import { advise } from '../../core/nearest.ts'
 import { quote } from '../../core/text.ts'
 import { type Outcome, success } from '../../probe/outcome.ts'
@@ -27,7 +27,7 @@ export async function chooseSiteFiles(
   paths: readonly string[],
   probes: Probes,
 ): Promise<readonly string[] | string> {
-  const { readSiteFile } = await import('../../cluster/plan/read-cluster.ts')
+  const { readSiteFile } = await import('../../cluster/site/read-cluster.ts')
   const readName = async (site: string): Promise<string> => {
     try {
       return (await readSiteFile(site, probes)).cluster

@@ -1,6 +1,11 @@
-import { type ClusterOptions, clusterOptions, namesCluster, validateCluster } from '../../cluster/options.ts'
-import { Refusal } from '../../cluster/plan/refusal.ts'
-import { askWhatIf, type Forecast } from '../../cluster/predict/ask.ts'
+import {
+  type ClusterOptions,
+  clusterOptions,
+  namesCluster,
+  validateCluster,
+} from '../../cluster/site/options.ts'
+import { Refusal } from '../../cluster/site/refusal.ts'
+import { askWhatIf, type Forecast } from '../../cluster/what-if.ts'
 import { fix } from '../../core/action.ts'
 import { exitCodes } from '../../core/state.ts'
 import { joinWords } from '../../core/text.ts'

@@ -1,8 +1,9 @@
 /** A cluster whose agents answer by NRPE. No packet is sent. */
-import { writeAnswer } from '../../../lib/cluster/answer.ts'
-import type { OwnDescription } from '../../../lib/cluster/description/description.ts'
-import type { Instance, Report, View } from '../../../lib/cluster/facts.ts'
-import { emptyLayout } from '../../../lib/cluster/gather/layout.ts'
+
+import { emptyLayout } from '../../../lib/cluster/site/layout.ts'
+import type { Instance, Report, View } from '../../../lib/cluster/wire/answer.ts'
+import type { OwnDescription } from '../../../lib/cluster/wire/description/description.ts'
+import { writeAnswer } from '../../../lib/cluster/wire/write-answer.ts'
 import { formatService } from '../../../lib/core/service.ts'
 import type { Model } from '../../../lib/parsers/keepalived/model.ts'
 import { servicesOf } from '../../../lib/parsers/keepalived/services.ts'

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { expect, test } from 'vitest'
-import { failoverRules } from '../../../lib/cluster/failover/rules.ts'
+import { failoverRules } from '../../../lib/cluster/rules/failover.ts'
 import type { Kernel } from '../../../lib/simulation/ipvs/kernel.ts'
 import { check } from '../../../plugins/check_lvs_failover.ts'
 import { reportOf } from '../../cluster/support.ts'

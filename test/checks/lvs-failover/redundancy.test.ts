@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { withoutSecrets } from '../../../lib/cluster/description/without-secrets.ts'
-import type { ClusterFacts } from '../../../lib/cluster/facts.ts'
+import { withoutSecrets } from '../../../lib/cluster/wire/description/without-secrets.ts'
+import type { Look } from '../../../lib/cluster/wire/look.ts'
 import { makeStatus } from '../../../lib/commands/status/output/status.ts'
 import { examine, readCall } from '../../../lib/runtime/run.ts'
 import { check } from '../../../plugins/check_lvs_cluster.ts'
@@ -30,7 +30,7 @@ async function gather(
   const call = readCall(check, ['--site', siteFile, '-t', '600', ...words])
   if ('exitCode' in call) throw new Error(call.stdout)
   const probes = probesOf(directors, site, asked)
-  return (await examine(call, new AbortController().signal, { probes, colour: false })).facts as ClusterFacts
+  return (await examine(call, new AbortController().signal, { probes, colour: false })).facts as Look
 }
 
 const askAbout = async (...given: Parameters<typeof gather>) =>

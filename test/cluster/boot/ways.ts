@@ -1,4 +1,4 @@
-import type { BootFact } from '../../../lib/cluster/boot/facts.ts'
+import type { BootFact } from '../../../lib/cluster/wire/boot.ts'
 
 /** A way to give a real server its VIP. */
 export interface Way {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { writeAnswer } from '../../../lib/cluster/answer.ts'
-import { emptyLayout } from '../../../lib/cluster/gather/layout.ts'
+import { emptyLayout } from '../../../lib/cluster/site/layout.ts'
+import { writeAnswer } from '../../../lib/cluster/wire/write-answer.ts'
 import { runObjects } from '../../../lib/commands/objects/objects.ts'
 import { failure, success } from '../../../lib/probe/outcome.ts'
 import type { Probes } from '../../../lib/probe/probes.ts'

@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { readDescription } from '../../../lib/cluster/description/read.ts'
+import { readDescription } from '../../../lib/cluster/wire/description/read.ts'
 import { startNrpe } from '../../daemons/nrpe.ts'
 import { type Host, until } from '../../support/host.ts'
 import { hosts, makeLan } from '../../support/lan.ts'

@@ -1,7 +1,7 @@
 import type { DriftFacts, HealthFact } from '../../../lib/checks/ipvs-drift/facts.ts'
 import type { DirectorFacts, ExpectedFacts } from '../../../lib/checks/lvs-director/facts.ts'
 import type { ConflictFacts } from '../../../lib/checks/vip-conflict/facts.ts'
-import type { View } from '../../../lib/cluster/facts.ts'
+import type { View } from '../../../lib/cluster/wire/answer.ts'
 import { formatEndpoint } from '../../../lib/core/endpoint.ts'
 import { formatService } from '../../../lib/core/service.ts'
 import type { TableService } from '../../../lib/parsers/ipvs/table.ts'

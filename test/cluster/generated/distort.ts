@@ -1,9 +1,10 @@
 import fc from 'fast-check'
 import { diagnose } from '../../../lib/cluster/diagnose/diagnose.ts'
-import type { ClusterFacts, Problem } from '../../../lib/cluster/facts.ts'
+import type { SentProblem } from '../../../lib/cluster/wire/answer.ts'
+import type { Look } from '../../../lib/cluster/wire/look.ts'
 
 /** All that the diagnosis has decided, without a sentence. */
-export function listDecisions(facts: ClusterFacts): unknown[] {
+export function listDecisions(facts: Look): unknown[] {
   return diagnose(facts).causes.map(({ cause, alike, consequences, state, clients, hurtsUsers, steps }) => {
     const name = ({ rule, host, check, about }: typeof cause) =>
       `${rule} ${host} ${check} ${JSON.stringify(about)}`
@@ -19,10 +20,10 @@ const nonsense = [
 ]
 
 /** The same facts, but each sentence is nonsense. An older agent sends only sentences, so these stay. */
-export function garble(facts: ClusterFacts): ClusterFacts {
+export function garble(facts: Look): Look {
   let turn = 0
   const next = () => `${nonsense[turn++ % nonsense.length]} ${turn}`
-  const garbleProblem = (problem: Problem): Problem => ({
+  const garbleProblem = (problem: SentProblem): SentProblem => ({
     ...problem,
     text: next(),
     phrase: undefined,
@@ -38,7 +39,7 @@ export function garble(facts: ClusterFacts): ClusterFacts {
 }
 
 /** The same answers in another order. */
-export function shuffle(facts: ClusterFacts, seed: number): ClusterFacts {
+export function shuffle(facts: Look, seed: number): Look {
   const mix = <T>(items: readonly T[]) =>
     fc
       .sample(fc.noBias(fc.shuffledSubarray([...items], { minLength: items.length })), { seed, numRuns: 1 })

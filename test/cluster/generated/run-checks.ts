@@ -1,12 +1,13 @@
 import { readExpected } from '../../../lib/checks/lvs-director/daemon/gather/expected.ts'
-import type { ClusterFacts, Report } from '../../../lib/cluster/facts.ts'
-import { describeCluster } from '../../../lib/cluster/gather/plan-layout.ts'
-import { summarize } from '../../../lib/cluster/gather/summarize.ts'
-import { type Call, checkOf, wordsOf } from '../../../lib/cluster/plan/call.ts'
-import { makePlan } from '../../../lib/cluster/plan/make-plan.ts'
-import type { PlanHost, PlanService } from '../../../lib/cluster/plan/plan.ts'
-import { emptySite } from '../../../lib/cluster/plan/site.ts'
-import { report } from '../../../lib/cluster/rules.ts'
+import { summarize } from '../../../lib/cluster/agent/summarize.ts'
+import { report } from '../../../lib/cluster/rules/cluster.ts'
+import { type Call, checkOf, wordsOf } from '../../../lib/cluster/site/call.ts'
+import { makePlan } from '../../../lib/cluster/site/make-plan.ts'
+import type { PlanHost, PlanService } from '../../../lib/cluster/site/plan.ts'
+import { describeCluster } from '../../../lib/cluster/site/plan-layout.ts'
+import { emptySite } from '../../../lib/cluster/site/site.ts'
+import type { Report } from '../../../lib/cluster/wire/answer.ts'
+import type { Look } from '../../../lib/cluster/wire/look.ts'
 import { formatEndpoint } from '../../../lib/core/endpoint.ts'
 import { readConfig } from '../../../lib/parsers/keepalived/read.ts'
 import type { ConfigFiles } from '../../../lib/parsers/keepalived/sources.ts'
@@ -22,7 +23,7 @@ import { connect, ping } from './network.ts'
 import { gatherRealServer } from './real-server.ts'
 
 /** What `lvs-checks status` would gather. The plan and the judges are the real ones; only the facts are made up. */
-export async function runChecks(cluster: Cluster): Promise<ClusterFacts> {
+export async function runChecks(cluster: Cluster): Promise<Look> {
   const { directors, applications } = cluster
   const files = { sources: sourcesOf(writeConfig(cluster)), configId: 'lvs' } as ConfigFiles
   const config = readConfig(files.sources, files)

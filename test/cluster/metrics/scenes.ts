@@ -1,16 +1,15 @@
 /** The recordings of the lab, with what only a privileged agent of today sends. */
-import type { ClusterFacts, Instance, TrackerState, View } from '../../../lib/cluster/facts.ts'
-import { emptyLayout } from '../../../lib/cluster/gather/layout.ts'
+
+import { emptyLayout } from '../../../lib/cluster/site/layout.ts'
+import type { Instance, TrackerState, View } from '../../../lib/cluster/wire/answer.ts'
+import type { Look } from '../../../lib/cluster/wire/look.ts'
 import { renderStatusMetrics } from '../../../lib/commands/status/output/data.ts'
 import { makeStatus } from '../../../lib/commands/status/output/status.ts'
 import { healthy, recorded } from '../support.ts'
 
 export const tookOver: number = 1_700_000_000_000
 
-export function addMeasurements(
-  facts: ClusterFacts,
-  state: TrackerState['state'] = 'succeeds',
-): ClusterFacts {
+export function addMeasurements(facts: Look, state: TrackerState['state'] = 'succeeds'): Look {
   const measureInstance = (each: Instance, priority: number): Instance => ({
     ...each,
     standing: {
@@ -40,12 +39,12 @@ export function addMeasurements(
   return { ...facts, views }
 }
 
-export const measured: ClusterFacts = addMeasurements(healthy)
+export const measured: Look = addMeasurements(healthy)
 
 /** d1 is stopped, and somebody has announced that. */
-export const planned: ClusterFacts = { ...recorded('keepalived-stopped'), planned: ['d1'] }
+export const planned: Look = { ...recorded('keepalived-stopped'), planned: ['d1'] }
 
-export const unreadable: ClusterFacts = {
+export const unreadable: Look = {
   ...healthy,
   layout: emptyLayout('shop'),
   reports: [],
@@ -54,7 +53,7 @@ export const unreadable: ClusterFacts = {
 }
 
 /** Nothing is broken, but no script watches a service. */
-export const weak: ClusterFacts = {
+export const weak: Look = {
   ...measured,
   outlook: {
     command: 'lvs-checks what-if',
@@ -75,7 +74,7 @@ export const weak: ClusterFacts = {
   },
 }
 
-export const withRareSeries: readonly ClusterFacts[] = [
+export const withRareSeries: readonly Look[] = [
   planned,
   unreadable,
   weak,
@@ -83,7 +82,7 @@ export const withRareSeries: readonly ClusterFacts[] = [
 ]
 
 /** What `lvs-checks status --output prometheus` prints for the cluster under this name, if the run ends at this time. */
-export function renderMetrics(facts: ClusterFacts, name: string = facts.layout.name, ended?: number): string {
+export function renderMetrics(facts: Look, name: string = facts.layout.name, ended?: number): string {
   const status = makeStatus(facts)
   const times = ended === undefined ? {} : { began: ended - 2_000, ended }
   return renderStatusMetrics({ ...status, facts: { ...facts, ...times, layout: { ...facts.layout, name } } })

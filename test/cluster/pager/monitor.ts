@@ -1,4 +1,4 @@
-import type { ClusterFacts } from '../../../lib/cluster/facts.ts'
+import type { Look } from '../../../lib/cluster/wire/look.ts'
 import type { State } from '../../../lib/core/state.ts'
 import { ask } from './support.ts'
 
@@ -27,7 +27,7 @@ export class Monitor {
   }
 
   /** One check of the main service, then one of each numbered service that is not late. */
-  run(facts: ClusterFacts, late: readonly number[] = []): void {
+  run(facts: Look, late: readonly number[] = []): void {
     for (const at of [1, 2, 3].filter(each => !late.includes(each))) {
       const [main] = this.services as [Service]
       const previous = [main.isHard ? 'HARD' : 'SOFT', main.number, ...this.services.map(each => each.state)]
@@ -38,7 +38,7 @@ export class Monitor {
   }
 
   /** Runs until every change has had its time, and returns the new mails. */
-  settle(facts: ClusterFacts): string[] {
+  settle(facts: Look): string[] {
     const before = this.mails.length
     for (let round = 0; round < 6; round++) this.run(facts)
     return this.mails.slice(before)

@@ -1,7 +1,7 @@
 import { deflateSync } from 'node:zlib'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { memoryLabel, readMemory } from '../../../lib/cluster/pager/memory.ts'
+import { memoryLabel, readMemory } from '../../../lib/cluster/wire/memory.ts'
 import { healthy, recorded, reportOf, withReports } from '../support.ts'
 import { Monitor } from './monitor.ts'
 import { ask, type Trouble, withPorts } from './support.ts'

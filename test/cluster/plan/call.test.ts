@@ -8,7 +8,7 @@ import {
   nagiosCommandName,
   readCall,
   wordsOf,
-} from '../../../lib/cluster/plan/call.ts'
+} from '../../../lib/cluster/site/call.ts'
 import { commonOptions } from '../../../lib/runtime/cli/common.ts'
 import type { Option } from '../../../lib/runtime/cli/option.ts'
 import { parseOptions } from '../../../lib/runtime/cli/parse.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { findCalls, listCallsOfDirector, readNrpe } from '../../../lib/cluster/gather/nrpe-calls.ts'
+import { findCalls, listCallsOfDirector, readNrpe } from '../../../lib/cluster/agent/nrpe-calls.ts'
 import { nrpeCall } from '../../../lib/commands/objects/write/nrpe-call.ts'
 import { renderNrpeCommands } from '../../../lib/commands/objects/write/nrpe-commands.ts'
 import { parseNrpeConfig } from '../../../lib/parsers/host/nrpe-config.ts'

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import type { Report } from '../../../lib/cluster/facts.ts'
+import type { Report } from '../../../lib/cluster/wire/answer.ts'
 import { startDaemon } from '../../daemons/daemon.ts'
 import { builtChecks } from '../../daemons/nagios.ts'
 import { makeScene, type Scene } from '../../daemons/scene.ts'

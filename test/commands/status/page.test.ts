@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import type { ClusterFacts, Report } from '../../../lib/cluster/facts.ts'
-import { listForecasts } from '../../../lib/cluster/failover/list-forecasts.ts'
+import { listForecasts } from '../../../lib/cluster/predict/outlook/forecasts.ts'
+import type { Report } from '../../../lib/cluster/wire/answer.ts'
+import type { Look } from '../../../lib/cluster/wire/look.ts'
 import { addRuns, mostRuns, type Runs } from '../../../lib/commands/status/page/runs.ts'
 import { toneOf } from '../../../lib/commands/status/page/symbols.ts'
 import { ask } from '../../cluster/pager/support.ts'
@@ -12,7 +13,7 @@ import { addThirdDirector, makeLarge, rename } from './variants.ts'
 
 const wall = readWallScene()
 
-function listVerdicts(facts: ClusterFacts): string[] {
+function listVerdicts(facts: Look): string[] {
   const { clients, reserve } = boardOf(facts).verdicts
   return [clients, reserve].map(each => `${toneOf(each)}: ${each.title}`)
 }
@@ -85,8 +86,7 @@ test('the numbers of the page do not hide a real server or a connection', () => 
 })
 
 test('a UDP service without an answer is never drawn as one that answers', () => {
-  const findCard = (facts: ClusterFacts) =>
-    /:53\/udp<\/b><span class="time">([^<]*)/.exec(renderClusters(facts))?.[1]
+  const findCard = (facts: Look) => /:53\/udp<\/b><span class="time">([^<]*)/.exec(renderClusters(facts))?.[1]
   const reports = healthy.reports.filter(({ protocol }) => protocol !== 'UDP')
   const silent = { ...healthy, reports }
   const sent: Report = {

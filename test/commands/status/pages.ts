@@ -1,22 +1,22 @@
 import { type Browser, launch } from 'puppeteer-core'
-import type { ClusterFacts } from '../../../lib/cluster/facts.ts'
+import type { Look } from '../../../lib/cluster/wire/look.ts'
 import { makeStatus } from '../../../lib/commands/status/output/status.ts'
 import { type Board, makeBoard } from '../../../lib/commands/status/page/board.ts'
 import { renderPage } from '../../../lib/commands/status/page/page.ts'
 import { addRuns, type Runs } from '../../../lib/commands/status/page/runs.ts'
 import { findProgram } from '../../../lib/probe/programs/command.ts'
 
-export function boardOf(facts: ClusterFacts): Board {
+export function boardOf(facts: Look): Board {
   return makeBoard(makeStatus(facts))
 }
 
 /** The page of one run. */
-export function renderClusters(first: ClusterFacts, ...others: readonly ClusterFacts[]): string {
+export function renderClusters(first: Look, ...others: readonly Look[]): string {
   return renderPage([boardOf(first), ...others.map(each => boardOf(each))])
 }
 
 /** The page that --every writes after these runs of one cluster. */
-export function renderRuns(earlier: readonly ClusterFacts[], last: ClusterFacts): string {
+export function renderRuns(earlier: readonly Look[], last: Look): string {
   const runs = [...earlier, last].reduce<Runs>((all, each) => addRuns(all, [boardOf(each)]), new Map())
   return renderPage([boardOf(last)], { every: 30, staleAfter: 120, runs })
 }

@@ -1,18 +1,20 @@
 /** Clusters that the lab does not have, made from its recordings. */
-import type { ClusterFacts, Host, VirtualService } from '../../../lib/cluster/facts.ts'
+
+import type { NamedHost, VirtualService } from '../../../lib/cluster/wire/layout.ts'
+import type { Look } from '../../../lib/cluster/wire/look.ts'
 import type { TableRow } from '../../../lib/simulation/situation.ts'
 import { healthy } from '../../cluster/support.ts'
 
-export function rename(facts: ClusterFacts, name: string): ClusterFacts {
+export function rename(facts: Look, name: string): Look {
   return { ...facts, layout: { ...facts.layout, name } }
 }
 
-export function addDomain(facts: ClusterFacts): ClusterFacts {
+export function addDomain(facts: Look): Look {
   return JSON.parse(JSON.stringify(facts).replace(/\b(lvs|web)\d\b/g, '$&.production.example.com'))
 }
 
 /** The third director is a copy of the standby in the `calm` run. */
-export function addThirdDirector(facts: ClusterFacts, calm: ClusterFacts = healthy): ClusterFacts {
+export function addThirdDirector(facts: Look, calm: Look = healthy): Look {
   const second = calm.layout.directors[1]?.name ?? ''
   const name = second.replace('2', '3')
   const directors = [...facts.layout.directors, { name, addresses: ['192.0.2.4'] }]
@@ -21,10 +23,10 @@ export function addThirdDirector(facts: ClusterFacts, calm: ClusterFacts = healt
 }
 
 /** 2,000 real servers in so many services. The last but one is missing from the table. */
-export function makeLarge(serviceCount: number): ClusterFacts {
+export function makeLarge(serviceCount: number): Look {
   const realServers = Array.from(
     { length: 2_000 },
-    (_, at): Host => ({ name: `web${at + 1}`, addresses: [`2001:db8:2::${at + 1}`] }),
+    (_, at): NamedHost => ({ name: `web${at + 1}`, addresses: [`2001:db8:2::${at + 1}`] }),
   )
   const size = realServers.length / serviceCount
   const services = Array.from({ length: serviceCount }, (_, at): VirtualService => {

@@ -1,4 +1,4 @@
-import { clusterRules } from '../../../lib/cluster/rules.ts'
+import { clusterRules } from '../../../lib/cluster/rules/cluster.ts'
 import { failure, success } from '../../../lib/probe/outcome.ts'
 import type { Probes } from '../../../lib/probe/probes.ts'
 import {

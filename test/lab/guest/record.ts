@@ -1,8 +1,8 @@
-import { writeAnswer } from '../../../lib/cluster/answer.ts'
-import type { ClusterFacts } from '../../../lib/cluster/facts.ts'
-import { gatherCluster } from '../../../lib/cluster/gather/gather.ts'
-import type { Context } from '../../../lib/cluster/gather/run-check.ts'
-import { clusterOptions } from '../../../lib/cluster/options.ts'
+import type { Context } from '../../../lib/cluster/agent/run-check.ts'
+import { gatherCluster } from '../../../lib/cluster/gather.ts'
+import { clusterOptions } from '../../../lib/cluster/site/options.ts'
+import type { Look } from '../../../lib/cluster/wire/look.ts'
+import { writeAnswer } from '../../../lib/cluster/wire/write-answer.ts'
 import { commonOptions } from '../../../lib/runtime/cli/common.ts'
 import { parseOptions } from '../../../lib/runtime/cli/parse.ts'
 import { startDeadline } from '../../../lib/runtime/clock.ts'
@@ -15,7 +15,7 @@ export type Ran = Pick<RecordedCheck, 'words' | 'timeout' | 'facts'>
 
 /** What one host has gathered. */
 export interface HostRecord {
-  readonly facts: ClusterFacts
+  readonly facts: Look
   /** For each report, the check behind it. null if none has finished on this host. */
   readonly ran: readonly (Ran | null)[]
   /** With --agent: the answer for the monitoring host. */

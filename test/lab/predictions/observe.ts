@@ -1,11 +1,12 @@
-import { readDescription } from '../../../lib/cluster/description/read.ts'
-import type { Host, Report, View } from '../../../lib/cluster/facts.ts'
-import { describeCluster } from '../../../lib/cluster/gather/plan-layout.ts'
-import { readAnswer } from '../../../lib/cluster/gather/read-answer.ts'
-import { type DirectorSource, nameDirectors } from '../../../lib/cluster/plan/directors.ts'
 import type { Cluster as Observed } from '../../../lib/cluster/predict/cluster.ts'
 import type { Prediction } from '../../../lib/cluster/predict/prediction.ts'
 import { makeCluster } from '../../../lib/cluster/predict/read-cluster.ts'
+import { type DirectorSource, nameDirectors } from '../../../lib/cluster/site/directors.ts'
+import { describeCluster } from '../../../lib/cluster/site/plan-layout.ts'
+import type { Report, View } from '../../../lib/cluster/wire/answer.ts'
+import { readDescription } from '../../../lib/cluster/wire/description/read.ts'
+import type { NamedHost } from '../../../lib/cluster/wire/layout.ts'
+import { readAnswer } from '../../../lib/cluster/wire/read-answer.ts'
 import { renderText } from '../../../lib/commands/what-if/output/text.ts'
 import { planOf, siteOf } from '../../support/plan.ts'
 import type { Cluster } from '../cluster.ts'
@@ -61,7 +62,7 @@ async function ask(
   return { reports: answer.reports.map(each => ({ ...each, host })), view: { ...answer.view, host } }
 }
 
-export function findServer({ facts }: Observed, name: HostName): Host {
+export function findServer({ facts }: Observed, name: HostName): NamedHost {
   const host = facts.layout.realServers.find(each => each.name === name)
   if (host === undefined) throw new Error(`the cluster has no real server ${name}`)
   return host

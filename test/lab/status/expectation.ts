@@ -1,6 +1,6 @@
 import { type Cause, diagnose } from '../../../lib/cluster/diagnose/diagnose.ts'
-import type { Statement } from '../../../lib/cluster/diagnose/statements.ts'
-import type { ClusterFacts } from '../../../lib/cluster/facts.ts'
+import type { Statement } from '../../../lib/cluster/model/problems/statements.ts'
+import type { Look } from '../../../lib/cluster/wire/look.ts'
 import { makeStatus } from '../../../lib/commands/status/output/status.ts'
 import { renderStatus } from '../../../lib/commands/status/output/text.ts'
 import type { Fault } from '../fault.ts'
@@ -37,7 +37,7 @@ function names({ alike, headline }: Cause, fault: Fault): boolean {
 }
 
 /** Each fault must have one sentence, and there must be no other one. Returns the difference. */
-export function findMismatch(faults: readonly Fault[], facts: ClusterFacts): string | undefined {
+export function findMismatch(faults: readonly Fault[], facts: Look): string | undefined {
   const others = faults.flatMap(({ besides = [] }) => besides)
   const isOwn = (cause: Cause) => faults.some(fault => names(cause, fault))
   const causes = diagnose(facts).causes.filter(each => isOwn(each) || !others.includes(each.cause.rule))

@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { constants, zstdCompressSync, zstdDecompressSync } from 'node:zlib'
-import type { ClusterFacts } from '../../../lib/cluster/facts.ts'
+import type { Look } from '../../../lib/cluster/wire/look.ts'
 import { buildFolder } from '../machine/build.ts'
 import { type Recording, replay } from './replay.ts'
 
@@ -11,7 +11,7 @@ const file = new URL('../../fixtures/status/lab.txt.zst', import.meta.url)
 const waiting = join(buildFolder, 'recordings')
 
 const texts = readTexts()
-const replayed = new Map<string, ClusterFacts>()
+const replayed = new Map<string, Look>()
 
 function readTexts(): Map<string, string> {
   const lines = zstdDecompressSync(readFileSync(file)).toString().split('\n')
@@ -23,7 +23,7 @@ export function listRecorded(): string[] {
 }
 
 /** What today's checks report about the facts that the lab has recorded in a scene. */
-export function recorded(name: string): ClusterFacts {
+export function recorded(name: string): Look {
   const text = texts.get(name)
   if (text === undefined) throw new Error(`no recording: npm run lab -- status --write ${name}`)
   return replayed.getOrInsertComputed(name, () => replay(addStrict(name, JSON.parse(text))))

@@ -1,12 +1,13 @@
-import { writeAnswer } from '../../../lib/cluster/answer.ts'
-import type { ClusterFacts, Report } from '../../../lib/cluster/facts.ts'
-import { readAnswer } from '../../../lib/cluster/gather/read-answer.ts'
-import { summarize, summarizeFacts } from '../../../lib/cluster/gather/summarize.ts'
+import { summarize, summarizeFacts } from '../../../lib/cluster/agent/summarize.ts'
+import type { Report } from '../../../lib/cluster/wire/answer.ts'
+import type { Look } from '../../../lib/cluster/wire/look.ts'
+import { readAnswer } from '../../../lib/cluster/wire/read-answer.ts'
+import { writeAnswer } from '../../../lib/cluster/wire/write-answer.ts'
 import { applyStates, describeTarget, readCall } from '../../../lib/runtime/run.ts'
 import { checks } from '../../support/plan.ts'
 
 /** One run of `lvs-checks status` before anything was judged. A report without a check, such as agent-silent, stays as it was. */
-export interface Recording extends Omit<ClusterFacts, 'reports'> {
+export interface Recording extends Omit<Look, 'reports'> {
   readonly reports: readonly (RecordedCheck | Report)[]
 }
 
@@ -21,7 +22,7 @@ export interface RecordedCheck extends Pick<Report, 'host' | 'peer' | 'port' | '
 }
 
 /** Judges the recorded facts with today's checks. */
-export function replay(recording: Recording): ClusterFacts {
+export function replay(recording: Recording): Look {
   const reports = recording.reports.map((each): Report => {
     if (!('words' in each)) return each
     const report = judge(each)

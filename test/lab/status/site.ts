@@ -1,4 +1,4 @@
-import type { ClusterFacts } from '../../../lib/cluster/facts.ts'
+import type { Look } from '../../../lib/cluster/wire/look.ts'
 import { nrpeLine } from '../../../lib/commands/objects/write/escape.ts'
 import { renderNrpe } from '../../../lib/commands/objects/write/nrpe.ts'
 import { quoteWord, splitWords } from '../../../lib/core/shell-word.ts'
@@ -166,7 +166,7 @@ function callsOn(host: string, watches: readonly Watch[]): string[] {
 
 /** One run for the whole cluster. */
 export interface Asked {
-  readonly facts: ClusterFacts
+  readonly facts: Look
   /** undefined for the built program, which does not show the facts of its checks. */
   readonly recording?: Recording
 }

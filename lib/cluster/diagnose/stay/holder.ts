@@ -1,5 +1,6 @@
-import type { ClusterFacts, Instance, Problem, Standing } from '../../facts.ts'
-import { findInstance } from '../../floating.ts'
+import type { Instance, SentProblem, Standing } from '../../wire/answer.ts'
+import { findInstance } from '../../wire/floating.ts'
+import type { Look } from '../../wire/look.ts'
 import type { Graph } from '../graph.ts'
 
 type Known = Instance & { readonly standing: Standing }
@@ -12,7 +13,7 @@ export interface Holder {
   readonly members: readonly Known[]
   readonly instances: readonly Instance[]
   /** Those in its keepalived.conf. */
-  readonly mistakes: readonly Problem[]
+  readonly mistakes: readonly SentProblem[]
 }
 
 function isKnown(instance: Instance | undefined): instance is Known {
@@ -23,7 +24,7 @@ function isKnown(instance: Instance | undefined): instance is Known {
 export function findOwner(
   vip: string,
   director: string | undefined,
-  { layout, views }: ClusterFacts,
+  { layout, views }: Look,
 ): Instance | undefined {
   const instances = views.find(({ host }) => host === director)?.instances ?? []
   const floating = layout.floating?.find(({ address }) => address === vip)
@@ -32,7 +33,7 @@ export function findOwner(
     : findInstance(floating, instances)
 }
 
-export function findHolder(vip: string, facts: ClusterFacts, { holders }: Graph): Holder | undefined {
+export function findHolder(vip: string, facts: Look, { holders }: Graph): Holder | undefined {
   const { views, reports } = facts
   const [name, ...others] = holders.of(vip)
   const instances = views.find(({ host }) => host === name)?.instances ?? []

@@ -1,7 +1,8 @@
 import type { RuleId } from '../../../core/rule.ts'
 import type { Refusal } from '../../../parsers/log/tracking.ts'
 import { isWatching } from '../../../simulation/vrrp/election.ts'
-import type { ClusterFacts, TrackerState } from '../../facts.ts'
+import type { TrackerState } from '../../wire/answer.ts'
+import type { Look } from '../../wire/look.ts'
 import type { Graph } from '../graph.ts'
 import type { Holder } from './holder.ts'
 import { elect, foresee, listStandbys, some, type Trackers, type Verdict } from './standbys.ts'
@@ -26,7 +27,7 @@ const refusals: Partial<Record<RuleId, Refusal>> = {
 }
 
 /** Follows a failure from the trackers of the holder to the election. */
-export function findReason(holder: Holder, facts: ClusterFacts, graph: Graph): Reason | undefined {
+export function findReason(holder: Holder, facts: Look, graph: Graph): Reason | undefined {
   const listed = holder.members.flatMap(({ standing }) => standing.trackers)
   const all = keepFirst(listed, ({ kind, name }) => `${kind} ${name}`).map(each => addMistake(each, holder))
   const watching = all.filter(isWatching)

@@ -1,7 +1,9 @@
 /** Computes the election of keepalived between the holder of a VIP and each standby. */
+
 import { type Defeat, findDefeat, findPowerless, suggestWeight } from '../../../simulation/vrrp/election.ts'
 import { findPriority } from '../../../simulation/vrrp/priority.ts'
-import type { ClusterFacts, Instance, Standing, TrackerState } from '../../facts.ts'
+import type { Instance, Standing, TrackerState } from '../../wire/answer.ts'
+import type { Look } from '../../wire/look.ts'
 import type { Holder } from './holder.ts'
 
 /** Why one standby does not take over. */
@@ -30,25 +32,21 @@ export function some(trackers: readonly TrackerState[]): Trackers | undefined {
 }
 
 /** The other directors, except those that are known not to have the instance. */
-export function listStandbys({ name, instance }: Holder, facts: ClusterFacts): string[] {
+export function listStandbys({ name, instance }: Holder, facts: Look): string[] {
   const isSilent = (host: string) => facts.views.find(each => each.host === host)?.instances === undefined
   return facts.layout.directors.flatMap(({ name: host }) =>
     host !== name && (isSilent(host) || findRival(instance, host, facts) !== undefined) ? host : [],
   )
 }
 
-function findRival(
-  { name, held: [vip] }: Instance,
-  host: string,
-  { views }: ClusterFacts,
-): Instance | undefined {
+function findRival({ name, held: [vip] }: Instance, host: string, { views }: Look): Instance | undefined {
   return views
     .find(each => each.host === host)
     ?.instances?.find(each => (vip === undefined ? each.name === name : each.notHeld.includes(vip)))
 }
 
 /** Each member with its rival; undefined unless all are known. */
-function listRivals({ members }: Holder, standby: string, facts: ClusterFacts) {
+function listRivals({ members }: Holder, standby: string, facts: Look) {
   const rivals = members.flatMap(each => {
     const backup = findRival(each, standby, facts)?.standing
     return backup === undefined ? [] : { instance: each.name, master: each.standing, backup }
@@ -57,12 +55,7 @@ function listRivals({ members }: Holder, standby: string, facts: ClusterFacts) {
 }
 
 /** What keeps a standby from taking over while these trackers fail on the holder. */
-export function elect(
-  holder: Holder,
-  standby: string,
-  trackers: Trackers,
-  facts: ClusterFacts,
-): Verdict | undefined {
+export function elect(holder: Holder, standby: string, trackers: Trackers, facts: Look): Verdict | undefined {
   const rival = findRival(holder.instance, standby, facts)
   const isDown = facts.reports.some(
     ({ host, problems }) => host === standby && problems.some(({ rule }) => rule === 'host-down'),
@@ -96,7 +89,7 @@ export function elect(
 }
 
 /** What would keep a healthy standby from taking over if all trackers failed on the holder. */
-export function foresee(holder: Holder, standby: string, facts: ClusterFacts): Blocked | undefined {
+export function foresee(holder: Holder, standby: string, facts: Look): Blocked | undefined {
   const found = findPowerless(listRivals(holder, standby, facts) ?? [])
   const trackers = some(found?.trackers ?? [])
   return found && trackers && { ...toBlocked(found.obstacle, standby, trackers, holder), isForeseen: true }

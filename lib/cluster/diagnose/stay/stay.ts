@@ -1,9 +1,11 @@
 import type { RuleId } from '../../../core/rule.ts'
-import type { ClusterFacts, Standing, VirtualService } from '../../facts.ts'
+import type { Statement } from '../../model/problems/statements.ts'
+import type { Standing } from '../../wire/answer.ts'
+import type { VirtualService } from '../../wire/layout.ts'
+import type { Look } from '../../wire/look.ts'
 import type { Graph } from '../graph.ts'
 import type { Incident } from '../incidents.ts'
 import { findStandbyAnswer } from '../standby-answers.ts'
-import type { Statement } from '../statements.ts'
 import { findHolder, findOwner, type Holder } from './holder.ts'
 import { findReason, type Reason } from './reason.ts'
 
@@ -27,7 +29,7 @@ const ofMoving: readonly RuleId[] = ['floating-misplaced', 'vip-not-routed']
 const ofProgram: readonly RuleId[] = ['service-down', 'service-not-on-vip', 'not-accepted', 'no-files']
 
 /** undefined unless this incident is a failure on the one director that has a VIP, and the reason is known. */
-export function findStay(incident: Incident, facts: ClusterFacts, graph: Graph): Stay | undefined {
+export function findStay(incident: Incident, facts: Look, graph: Graph): Stay | undefined {
   if (ofMoving.includes(incident.cause.rule)) return findMover(incident.cause, facts)
   const all = [...incident.alike, ...incident.consequences]
   const outage = all.find(isLocalOutage)
@@ -55,7 +57,7 @@ export function findStay(incident: Incident, facts: ClusterFacts, graph: Graph):
 function findCaveat(
   own: readonly Statement[],
   service: VirtualService | undefined,
-  { views }: ClusterFacts,
+  { views }: Look,
 ): Stay['caveat'] {
   if (own.length > 0 && own.every(({ rule }) => !ofProgram.includes(rule))) return 'fault before the socket'
   const sockets = views.flatMap(({ services = [] }) => services.filter(({ key }) => key === service?.key))
@@ -63,7 +65,7 @@ function findCaveat(
 }
 
 /** The notify script of the new MASTER that an address has not followed. */
-function findMover({ host, vips, variant }: Statement, facts: ClusterFacts): Stay | undefined {
+function findMover({ host, vips, variant }: Statement, facts: Look): Stay | undefined {
   const [vip] = vips ?? []
   const instance = vip === undefined ? undefined : findOwner(vip, host, facts)
   const notify =
@@ -86,7 +88,7 @@ function isLocalOutage({ place, state, services = new Set() }: Statement): boole
 function isWorseThanStandby(
   { name }: Holder,
   service: VirtualService | undefined,
-  facts: ClusterFacts,
+  facts: Look,
   graph: Graph,
 ): boolean {
   if (service === undefined) return false
@@ -103,7 +105,7 @@ function isWorseThanStandby(
 function findNotify(
   { instance }: Holder,
   service: VirtualService | undefined,
-  { views }: ClusterFacts,
+  { views }: Look,
 ): Stay['notify'] {
   const { notify } = instance.standing
   const { starts, refusal, seconds = afterChange } = notify ?? {}

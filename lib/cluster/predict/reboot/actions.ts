@@ -5,7 +5,7 @@ import { familyOf } from '../../../core/address.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { networkFolders } from '../../../core/systems.ts'
 import type { Obstacle } from '../../../probe/host/boot/source.ts'
-import type { BootFact } from '../../boot/facts.ts'
+import type { BootFact } from '../../wire/boot.ts'
 
 /** How to make some facts permanent. They have the same obstacle, or else the same kind. */
 export function makePermanent(facts: readonly [BootFact, ...BootFact[]], hasSystemd: boolean): Action[] {

@@ -1,8 +1,8 @@
 import { elsewhere, fix, look } from '../../../core/action.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
-import type { BootAnswer } from '../../boot/facts.ts'
-import type { Description, Mistake } from '../../description/description.ts'
-import { findRule } from '../../diagnose/rule-index.ts'
+import { findRule } from '../../rules/rule-index.ts'
+import type { BootAnswer } from '../../wire/boot.ts'
+import type { Description, Mistake } from '../../wire/description/description.ts'
 import type { Cluster } from '../cluster.ts'
 import type { Change, Concern } from '../prediction.ts'
 

@@ -1,4 +1,4 @@
-import type { BootFact } from '../../boot/facts.ts'
+import type { BootFact } from '../../wire/boot.ts'
 import type { Cluster } from '../cluster.ts'
 import { playAll } from '../moves.ts'
 

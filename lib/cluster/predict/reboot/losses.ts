@@ -1,6 +1,6 @@
 import { type Action, fix, orElse } from '../../../core/action.ts'
 import { plural } from '../../../core/text.ts'
-import type { BootAnswer, BootFact } from '../../boot/facts.ts'
+import type { BootAnswer, BootFact } from '../../wire/boot.ts'
 import type { Cluster } from '../cluster.ts'
 import type { Concern } from '../prediction.ts'
 import { makePermanent } from './actions.ts'

@@ -2,8 +2,8 @@ import { fix } from '../../../core/action.ts'
 import { parseEndpoint } from '../../../core/endpoint.ts'
 import type { RuleId } from '../../../core/rule.ts'
 import { joinWords } from '../../../core/text.ts'
-import type { BootAnswer } from '../../boot/facts.ts'
-import type { Problem } from '../../facts.ts'
+import type { SentProblem } from '../../wire/answer.ts'
+import type { BootAnswer } from '../../wire/boot.ts'
 import type { Cluster } from '../cluster.ts'
 import type { Change, Concern } from '../prediction.ts'
 
@@ -66,7 +66,7 @@ export function judgeTable(
 }
 
 /** The addresses and marks that a command of ipvsadm needs for this entry. */
-function listNames({ about: { services = [], realServers = [] } = {} }: Problem): string[] {
+function listNames({ about: { services = [], realServers = [] } = {} }: SentProblem): string[] {
   const ofService = (key: string): string => {
     const [protocol, rest = ''] = key.split(' ')
     return protocol === 'FWM' ? rest : (parseEndpoint(rest)?.host ?? rest)

@@ -1,7 +1,7 @@
 /** What does loading these files do? */
 import { joinWords, withVerb } from '../../../core/text.ts'
-import type { Asking } from '../../gather/agents.ts'
-import type { Context } from '../../gather/run-check.ts'
+import type { Context } from '../../agent/run-check.ts'
+import type { Asking } from '../../look/agents.ts'
 import type { Cluster } from '../cluster.ts'
 import { type Concern, type Prediction, sortConcerns } from '../prediction.ts'
 import { confirmArrival, hasArrived } from './arrival.ts'

@@ -2,7 +2,7 @@ import { fix } from '../../../core/action.ts'
 import type { Gap } from '../../../core/gap.ts'
 import type { Placed } from '../../../simulation/ipvs/holders.ts'
 import { loseServer } from '../../../simulation/ipvs/lose-server.ts'
-import type { Host } from '../../facts.ts'
+import type { NamedHost } from '../../wire/layout.ts'
 import type { Cluster } from '../cluster.ts'
 import { type Concern, type Prediction, sortConcerns } from '../prediction.ts'
 import { reportUnread } from './judge.ts'
@@ -13,7 +13,7 @@ import { addUp } from './words.ts'
 /** What the clients of the active directors get if a real server stops answering. */
 export function describeLoss(
   cluster: Cluster,
-  host: Host,
+  host: NamedHost,
 ): Pick<Prediction, 'services' | 'concerns' | 'broken' | 'unseen'> {
   const addresses = new Set(host.addresses)
   const active = listPlaces(cluster, host).filter(({ isActive }) => isActive)

@@ -1,8 +1,8 @@
 import { type Leaders, type Placed, placeServers } from '../../../simulation/ipvs/holders.ts'
 import { type Pool, poolsOf } from '../../../simulation/ipvs/pool.ts'
 import type { Situation } from '../../../simulation/situation.ts'
-import type { Host, Layout } from '../../facts.ts'
-import { findInstance } from '../../floating.ts'
+import { findInstance } from '../../wire/floating.ts'
+import type { Layout, NamedHost } from '../../wire/layout.ts'
 import type { Cluster } from '../cluster.ts'
 
 /** Each failure asks for these. */
@@ -27,7 +27,7 @@ export function findLeaders({ facts: { layout }, situation }: Cluster): Leaders 
 }
 
 /** The virtual servers of a real server, on all directors. */
-export function listPlaces(cluster: Cluster, { addresses }: Host): Placed[] {
+export function listPlaces(cluster: Cluster, { addresses }: NamedHost): Placed[] {
   const all = knownPlaces.getOrInsertComputed(cluster.situation, each =>
     placeServers(each, findLeaders(cluster)),
   )

@@ -1,7 +1,7 @@
 import { chownSync, existsSync, mkdirSync, realpathSync, statSync } from 'node:fs'
 import { userInfo } from 'node:os'
 import { basename, dirname, join, relative } from 'node:path'
-import { Refusal, refuseAfter } from '../../../cluster/plan/refusal.ts'
+import { Refusal, refuseAfter } from '../../../cluster/site/refusal.ts'
 import { look } from '../../../core/action.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { clean, shorten } from '../../../core/text.ts'

@@ -1,4 +1,4 @@
-import { Refusal } from '../../../cluster/plan/refusal.ts'
+import { Refusal } from '../../../cluster/site/refusal.ts'
 import { besideOf } from './temporary-files.ts'
 import { ask, type Candidate, commandLine, isInstalled, linesFrom, type Verdict } from './verification.ts'
 

@@ -1,6 +1,6 @@
 import { crc32 } from 'node:zlib'
-import { roleNumbers } from '../../../cluster/metrics/families.ts'
-import type { Site } from '../../../cluster/plan/site.ts'
+import type { Site } from '../../../cluster/site/site.ts'
+import { roleNumbers } from '../../../cluster/tell/metrics/families.ts'
 import type { GeneratedFile } from '../files.ts'
 import {
   arrange,

@@ -3,7 +3,7 @@ import {
   icingaValueVariable,
   icingaVariable,
   ownCommandName,
-} from '../../../cluster/plan/call.ts'
+} from '../../../cluster/site/call.ts'
 import type { AnyMode, Check } from '../../../runtime/check.ts'
 import { commonOptionsBeside } from '../../../runtime/cli/common.ts'
 import { helpOf } from '../../../runtime/cli/help.ts'

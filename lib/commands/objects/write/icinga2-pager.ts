@@ -1,6 +1,6 @@
-import { memoryLabel } from '../../../cluster/pager/memory.ts'
-import type { Plan, PlanQuestion } from '../../../cluster/plan/plan.ts'
-import type { Site } from '../../../cluster/plan/site.ts'
+import type { Plan, PlanQuestion } from '../../../cluster/site/plan.ts'
+import type { Site } from '../../../cluster/site/site.ts'
+import { memoryLabel } from '../../../cluster/wire/memory.ts'
 import { assign, literal, object } from './icinga2-syntax.ts'
 
 /** The value of `--previous`. Icinga computes it before each check. */

@@ -5,9 +5,9 @@ import {
   icingaCommandName,
   icingaVariables,
   ownCommandName,
-} from '../../../cluster/plan/call.ts'
-import type { Plan, PlanHost, PlanService } from '../../../cluster/plan/plan.ts'
-import type { Site } from '../../../cluster/plan/site.ts'
+} from '../../../cluster/site/call.ts'
+import type { Plan, PlanHost, PlanService } from '../../../cluster/site/plan.ts'
+import type { Site } from '../../../cluster/site/site.ts'
 import { familyOf } from '../../../core/address.ts'
 import { icingaString, macroFree } from './escape.ts'
 import { hasOwnNotifications, renderDowntimes, renderNotifications, renderPrevious } from './icinga2-pager.ts'

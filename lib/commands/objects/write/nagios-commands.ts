@@ -1,4 +1,4 @@
-import { nagiosCommandName } from '../../../cluster/plan/call.ts'
+import { nagiosCommandName } from '../../../cluster/site/call.ts'
 import type { AnyMode, Check } from '../../../runtime/check.ts'
 import type { Table } from '../../../runtime/cli/option.ts'
 

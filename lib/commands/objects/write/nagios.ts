@@ -6,9 +6,9 @@ import {
   nagiosCommandName,
   optionWordsOf,
   ownCommandName,
-} from '../../../cluster/plan/call.ts'
-import type { Plan, PlanHost, PlanQuestion, PlanService } from '../../../cluster/plan/plan.ts'
-import type { Site } from '../../../cluster/plan/site.ts'
+} from '../../../cluster/site/call.ts'
+import type { Plan, PlanHost, PlanQuestion, PlanService } from '../../../cluster/site/plan.ts'
+import type { Site } from '../../../cluster/site/site.ts'
 import { macroFree, nagiosArgument, nagiosText } from './escape.ts'
 import { addressOption } from './nagios-commands.ts'
 import { chooseCalls } from './relay.ts'

@@ -1,5 +1,5 @@
 import { join } from 'node:path'
-import { siteFolder } from '../../../cluster/plan/site-folder.ts'
+import { siteFolder } from '../../../cluster/site/site-folder.ts'
 import { quote } from '../../../core/text.ts'
 import type { Pace } from './prometheus-pace.ts'
 

@@ -1,6 +1,6 @@
-import { type Call, type Checks, checkOf, wordsOf } from '../../../cluster/plan/call.ts'
-import type { Plan, PlanService } from '../../../cluster/plan/plan.ts'
-import type { Site } from '../../../cluster/plan/site.ts'
+import { type Call, type Checks, checkOf, wordsOf } from '../../../cluster/site/call.ts'
+import type { Plan, PlanService } from '../../../cluster/site/plan.ts'
+import type { Site } from '../../../cluster/site/site.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 
 /** Returns a function that finds the call of a service on the monitoring host. It returns undefined if check_nrpe makes the call. */

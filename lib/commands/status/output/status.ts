@@ -1,12 +1,12 @@
-import { describeStatement } from '../../../cluster/describe/sentence.ts'
-import { makeTimeline, type Timeline } from '../../../cluster/describe/timeline.ts'
 import { type Cause, type Diagnosis, diagnose } from '../../../cluster/diagnose/diagnose.ts'
-import type { ClusterFacts } from '../../../cluster/facts.ts'
+import { describeStatement } from '../../../cluster/tell/words/sentence.ts'
+import { makeTimeline, type Timeline } from '../../../cluster/tell/words/timeline.ts'
+import type { Look } from '../../../cluster/wire/look.ts'
 import { drawPicture, type Picture } from '../picture/picture.ts'
 
 /** The answer of `lvs-checks status`, for all its formats. */
 export interface Status extends Diagnosis {
-  readonly facts: ClusterFacts
+  readonly facts: Look
   /** undefined if nothing was checked, or no part of a cluster is known. */
   readonly picture: Picture | undefined
   readonly timeline: Timeline | undefined
@@ -20,7 +20,7 @@ export interface Answer {
 }
 
 /** @param since seconds of the timeline */
-export function makeStatus(facts: ClusterFacts, since?: number): Status {
+export function makeStatus(facts: Look, since?: number): Status {
   const diagnosis = diagnose(facts)
   const isChecked = facts.problem === undefined
   const { directors, vips, services } = facts.layout

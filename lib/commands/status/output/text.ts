@@ -1,5 +1,5 @@
-import { formatMoment } from '../../../cluster/describe/timeline.ts'
 import type { Cause } from '../../../cluster/diagnose/diagnose.ts'
+import { formatMoment } from '../../../cluster/tell/words/timeline.ts'
 import { paint } from '../../../core/render.ts'
 import { clean, count } from '../../../core/text.ts'
 import { renderTerminal } from '../picture/terminal.ts'

@@ -1,7 +1,11 @@
+import { pageHistory } from '../../../cluster/agent/run-check.ts'
 import { Clients } from '../../../cluster/diagnose/clients.ts'
-import { pageHistory } from '../../../cluster/gather/run-check.ts'
-import { type MeasuredService, type Measurements, measureCluster } from '../../../cluster/measurements.ts'
-import { findVerdicts, type Verdicts } from '../../../cluster/pager/verdicts.ts'
+import {
+  type MeasuredService,
+  type Measurements,
+  measureCluster,
+} from '../../../cluster/tell/measurements.ts'
+import { findVerdicts, type Verdicts } from '../../../cluster/tell/pager/verdicts.ts'
 import type { Status } from '../output/status.ts'
 import { type FoldedService, fold, foldService } from '../picture/fold.ts'
 import type { Picture } from '../picture/picture.ts'

@@ -1,4 +1,4 @@
-import type { Forecast } from '../../../cluster/failover/forecast.ts'
+import type { Forecast } from '../../../cluster/predict/outlook/forecast.ts'
 import { severity } from '../../../core/state.ts'
 import { count, shorten } from '../../../core/text.ts'
 import { verdicts } from '../../what-if/output/verdict.ts'

@@ -1,4 +1,4 @@
-import { formatTime } from '../../../cluster/describe/timeline.ts'
+import { formatTime } from '../../../cluster/tell/words/timeline.ts'
 import { count } from '../../../core/text.ts'
 import { version } from '../../../runtime/version.ts'
 import { showAge } from './age.ts'

@@ -1,4 +1,4 @@
-import type { Verdict } from '../../../cluster/pager/verdicts.ts'
+import type { Verdict } from '../../../cluster/tell/pager/verdicts.ts'
 import type { Board } from './board.ts'
 
 /** What the charts remember of one run. */

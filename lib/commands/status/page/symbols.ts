@@ -1,5 +1,5 @@
 /** Icons and small charts. Each state has its own shape, so the page needs no colour. */
-import type { Verdict } from '../../../cluster/pager/verdicts.ts'
+import type { Verdict } from '../../../cluster/tell/pager/verdicts.ts'
 import type { State } from '../../../core/state.ts'
 import { html, type Markup } from './markup.ts'
 import { mostRuns } from './runs.ts'

@@ -1,5 +1,5 @@
-import { listStretches } from '../../../cluster/describe/stretches.ts'
-import { formatTime, listEvents, type Moment, makeTimeline } from '../../../cluster/describe/timeline.ts'
+import { listStretches } from '../../../cluster/tell/words/stretches.ts'
+import { formatTime, listEvents, type Moment, makeTimeline } from '../../../cluster/tell/words/timeline.ts'
 import { describeAge } from '../../../core/days.ts'
 import { count } from '../../../core/text.ts'
 import type { Board } from './board.ts'

@@ -1,8 +1,9 @@
 /** The top of the page: two verdicts, the cause, and one thing to do. */
-import { describeCauseAlone } from '../../../cluster/describe/sentence.ts'
-import type { NextStep } from '../../../cluster/describe/steps.ts'
-import { formatTime } from '../../../cluster/describe/timeline.ts'
+
 import type { Cause } from '../../../cluster/diagnose/diagnose.ts'
+import { describeCauseAlone } from '../../../cluster/tell/words/sentence.ts'
+import type { NextStep } from '../../../cluster/tell/words/steps.ts'
+import { formatTime } from '../../../cluster/tell/words/timeline.ts'
 import { count, shorten } from '../../../core/text.ts'
 import type { Board } from './board.ts'
 import { html, type Markup } from './markup.ts'

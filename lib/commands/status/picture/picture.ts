@@ -1,8 +1,9 @@
-import { nameService } from '../../../cluster/describe/consequences.ts'
 import { Clients } from '../../../cluster/diagnose/clients.ts'
 import type { Diagnosis } from '../../../cluster/diagnose/diagnose.ts'
-import type { Statement } from '../../../cluster/diagnose/statements.ts'
-import type { ClusterFacts, Server, VirtualService } from '../../../cluster/facts.ts'
+import type { Statement } from '../../../cluster/model/problems/statements.ts'
+import { nameService } from '../../../cluster/tell/words/consequences.ts'
+import type { Server, VirtualService } from '../../../cluster/wire/layout.ts'
+import type { Look } from '../../../cluster/wire/look.ts'
 import { type State, severity } from '../../../core/state.ts'
 import { joinWords } from '../../../core/text.ts'
 import type { TableRow } from '../../../simulation/situation.ts'
@@ -63,7 +64,7 @@ export interface ServerRow extends Marked {
   readonly share: number | undefined
 }
 
-export function drawPicture(facts: ClusterFacts, diagnosis: Diagnosis): Picture {
+export function drawPicture(facts: Look, diagnosis: Diagnosis): Picture {
   const marks = placeMarks(diagnosis)
   const { holders } = diagnosis.graph
   const { directors } = facts.layout
@@ -127,7 +128,7 @@ function listPlaces(
   return [...hosts, ...(servers.size > 0 ? ofServers : keys.map(key => `service ${key}`))]
 }
 
-function groupVips({ layout }: ClusterFacts, { graph: { holders } }: Diagnosis, marks: Marks): VipGroup[] {
+function groupVips({ layout }: Look, { graph: { holders } }: Diagnosis, marks: Marks): VipGroup[] {
   const describe = (vip: string) => {
     const names = holders.of(vip)
     if (names.length > 0) return `on ${joinWords(names, 2)}`
@@ -144,7 +145,7 @@ function groupVips({ layout }: ClusterFacts, { graph: { holders } }: Diagnosis, 
     .toSorted((one, other) => Number(other.mark !== undefined) - Number(one.mark !== undefined))
 }
 
-function describeRole(name: string, { views }: ClusterFacts): string {
+function describeRole(name: string, { views }: Look): string {
   const view = views.find(({ host }) => host === name)
   if (view === undefined) return 'no answer'
   // A broken keepalived.conf has no instances either.

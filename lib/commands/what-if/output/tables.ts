@@ -1,9 +1,10 @@
 /** The tables below the sentences. */
-import { nameService } from '../../../cluster/describe/consequences.ts'
+
 import type { Cluster } from '../../../cluster/predict/cluster.ts'
 import { findGap, hasMoved, listNames, nameHolders } from '../../../cluster/predict/moves.ts'
 import { type Prediction, stateOf } from '../../../cluster/predict/prediction.ts'
 import { formatSeconds } from '../../../cluster/predict/words.ts'
+import { nameService } from '../../../cluster/tell/words/consequences.ts'
 import { paint } from '../../../core/render.ts'
 import { severity } from '../../../core/state.ts'
 import { clean, count, joinWords, listSome } from '../../../core/text.ts'

@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest'
-import type { Report } from '../../../../lib/cluster/facts.ts'
 import type { Cluster } from '../../../../lib/cluster/predict/cluster.ts'
 import { stateOf } from '../../../../lib/cluster/predict/prediction.ts'
 import {
@@ -7,6 +6,7 @@ import {
   predictServerFailures,
   predictServerStop,
 } from '../../../../lib/cluster/predict/services/real-server.ts'
+import type { Report } from '../../../../lib/cluster/wire/answer.ts'
 import { findHost, makePair, type Side, spell, virtualServer, web1, web2, web3 } from './pair.ts'
 
 const plain = virtualServer()

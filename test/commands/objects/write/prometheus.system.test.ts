@@ -2,8 +2,8 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { parse, stringify } from 'yaml'
-import type { ClusterFacts } from '../../../../lib/cluster/facts.ts'
-import { families } from '../../../../lib/cluster/metrics/families.ts'
+import { families } from '../../../../lib/cluster/tell/metrics/families.ts'
+import type { Look } from '../../../../lib/cluster/wire/look.ts'
 import { renderGrafanaFiles } from '../../../../lib/commands/objects/write/grafana.ts'
 import { renderPrometheusFiles } from '../../../../lib/commands/objects/write/prometheus.ts'
 import { splitWords } from '../../../../lib/core/shell-word.ts'
@@ -20,7 +20,7 @@ const renderRules = (site: string): string =>
   renderPrometheusFiles(siteOf(site), { site: '/etc/lvs-checks/shop.yaml' })[0]?.text ?? ''
 
 /** Each scene is a cluster of its own, with the alerts that it must have. */
-const scenes: Readonly<Record<string, readonly [ClusterFacts, ...alerts: string[]]>> = {
+const scenes: Readonly<Record<string, readonly [Look, ...alerts: string[]]>> = {
   healthy: [measured],
   'failed-over': [recorded('failover')],
   planned: [planned],

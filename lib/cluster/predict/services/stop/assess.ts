@@ -1,7 +1,7 @@
 import { elsewhere, look } from '../../../../core/action.ts'
 import type { Gap } from '../../../../core/gap.ts'
 import type { ServiceCourse } from '../../../../simulation/ipvs/course.ts'
-import type { Host } from '../../../facts.ts'
+import type { NamedHost } from '../../../wire/layout.ts'
 import type { Cluster } from '../../cluster.ts'
 import { type Concern, type Prediction, sortConcerns } from '../../prediction.ts'
 import { describeLoss, judgeTables } from '../loss-of-server.ts'
@@ -9,7 +9,7 @@ import { advisePersistence, judgeClients, judgeOrder, judgeOthers, judgeWeights 
 import { findProgress, type Progress } from './progress.ts'
 import { listSteps } from './steps.ts'
 
-export function assessStop(cluster: Cluster, host: Host): Omit<Prediction, 'question' | 'condition'> {
+export function assessStop(cluster: Cluster, host: NamedHost): Omit<Prediction, 'question' | 'condition'> {
   const progress = findProgress(cluster, host)
   const { services, concerns, unseen } = describeLoss(cluster, host)
   const unread = [...judgeTables(cluster, progress.shares), ...judgeFiles(cluster, host)]
@@ -45,7 +45,7 @@ function describeOutcome({ host, serving, open, flows, sticky, shares }: Progres
   return `${host.name} gets no new clients, ${isIdle ? 'and has no open connections' : 'but still has some from before'}`
 }
 
-function judgeFiles({ isFilesOnly }: Cluster, { name, addresses }: Host): Concern[] {
+function judgeFiles({ isFilesOnly }: Cluster, { name, addresses }: NamedHost): Concern[] {
   if (!isFilesOnly) return []
   return [
     {

@@ -1,6 +1,7 @@
 import type { Placed } from '../../../../simulation/ipvs/holders.ts'
 import { countOpen, isServing, type Member } from '../../../../simulation/ipvs/pool.ts'
-import type { Host, Report } from '../../../facts.ts'
+import type { Report } from '../../../wire/answer.ts'
+import type { NamedHost } from '../../../wire/layout.ts'
 import type { Cluster } from '../../cluster.ts'
 import { listPlaces } from '../places.ts'
 import { addUp } from '../words.ts'
@@ -12,7 +13,7 @@ export interface Share extends Placed {
 
 /** How far the removal of a real server has come. */
 export interface Progress {
-  readonly host: Host
+  readonly host: NamedHost
   readonly shares: readonly Share[]
   /** The virtual servers in which it has a weight above 0. */
   readonly serving: { readonly active: readonly Share[]; readonly standby: readonly Share[] }
@@ -32,7 +33,7 @@ export interface Progress {
   readonly binding: 'bound' | 'partly removed' | 'removed' | 'unknown'
 }
 
-export function findProgress(cluster: Cluster, host: Host): Progress {
+export function findProgress(cluster: Cluster, host: NamedHost): Progress {
   const shares = listPlaces(cluster, host).map(place => ({
     ...place,
     own: place.pool.members.filter(({ address }) => host.addresses.includes(address)),
@@ -69,7 +70,7 @@ function countEntries(members: readonly Member[]): number {
   return addUp(members, ({ entries }) => entries)
 }
 
-function countMarkedFlows(active: readonly Share[], { addresses }: Host): number {
+function countMarkedFlows(active: readonly Share[], { addresses }: NamedHost): number {
   const marks = active.filter(({ pool, own }) => pool.vip === undefined && countEntries(own) > 0)
   const flows = [...new Set(marks.map(({ director }) => director))].flatMap(
     ({ kernel }) => kernel?.sample?.flows ?? [],
@@ -83,7 +84,7 @@ export function keepsClients({ director, pool }: Share): boolean {
 
 function findRemembered(
   drained: readonly Share[],
-  { addresses }: Host,
+  { addresses }: NamedHost,
 ): Pick<Progress, 'sticky' | 'remembered'> {
   const sticky = drained.filter(keepsClients)
   const samples = [...new Set(sticky.map(({ director }) => director.kernel?.sample))]
@@ -101,7 +102,7 @@ function findRemembered(
 /** The agent of a real server checks each VIP in a call of its own. */
 function readAgent(
   { facts, isFilesOnly }: Cluster,
-  host: Host,
+  host: NamedHost,
   active: readonly Share[],
 ): Pick<Progress, 'service' | 'vips' | 'binding'> {
   const isDirect = ({ real, isSorry }: Member, { pool }: Share) =>

@@ -1,0 +1,175 @@
+import { findFacing, isInNetwork } from '../../../../checks/lvs-realserver/interfaces/director-links.ts'
+import { readLocalRoutes } from '../../../../checks/lvs-realserver/vips/gather.ts'
+import { familyOf } from '../../../../core/address.ts'
+import { holdingsOf, type Interface, isLoopback } from '../../../../parsers/host/interface.ts'
+import { localRouteOf } from '../../../../parsers/host/local-route.ts'
+import type { Model } from '../../../../parsers/keepalived/model.ts'
+import type { Boot } from '../../../../probe/host/boot/boot.ts'
+import { readDefaultRoutes } from '../../../../probe/host/iproute.ts'
+import type { Need } from '../../../wire/boot.ts'
+import type { Roles } from '../roles.ts'
+import { either, type Found, matching, namingAddress, namingWord, search, withCommand } from '../search.ts'
+
+type Fact = Need & Found
+
+const topics = ['network', 'scripts', 'units'] as const
+const addsAddress = /\bip (?:-\w+ )*(?:a\w* (?:a|r|ch)|r\w* \w+ (?:\S+ ){0,4}local\b)|\bifconfig |\bnmcli /
+const addsInterface =
+  /\bip (?:-\w+ )*(?:l|tun)\w* |\b(?:ifconfig|ifup|vconfig|brctl|nmcli|ovs-vsctl|wg-quick) /
+const addsRoute = /\bip (?:-\w+ )*r\w* [ar]|\broute (?:\S+ ){0,2}add |\bnmcli /
+/** The packet filter may deliver a VIP that no interface has. */
+const redirects = /\b(?:REDIRECT|DNAT|redirect|dnat)\b/
+
+/** The VIPs that a real server needs as addresses of its own. keepalived restores those that it moves. */
+export function listOwnVips({ targets, director, interfaces }: Roles): string[] {
+  const moved = new Set(director?.model.instances.flatMap(({ vips }) => vips.map(({ address }) => address)))
+  const vips = new Set(targets.flatMap(({ method, vip }) => (method === 'NAT' ? [] : (vip ?? []))))
+  return [...vips].filter(
+    vip => !moved.has(vip) || holdingsOf(vip, interfaces).some(each => isLoopback(each.interface)),
+  )
+}
+
+export async function findVips(roles: Roles, boot: Boot): Promise<Fact[]> {
+  const vips: string[] = listOwnVips(roles)
+  const routes = await readLocalRoutes(vips, boot.files.probes, boot.files.deadline)
+  return vips.map(vip => {
+    const local = routes[familyOf(vip)]
+    const route = local?.ok ? localRouteOf(vip, local.value) : undefined
+    const isTunnelled: boolean = roles.targets.some(each => each.vip === vip && each.method === 'TUN')
+    const device: string = route?.device ?? (!isTunnelled ? 'lo' : familyOf(vip) === 4 ? 'tunl0' : 'ip6tnl0')
+    const isRedirected: boolean = local?.ok === true && route === undefined
+    const test = either(
+      withCommand(addsAddress, either(namingAddress(vip), namingAddress(route?.address ?? vip))),
+      source => (isRedirected ? withCommand(redirects, namingAddress(vip))(source) : undefined),
+    )
+    return {
+      kind: 'vip',
+      name: vip,
+      device,
+      ...search(boot, test, isRedirected ? [...topics, 'firewall'] : topics),
+    }
+  })
+}
+
+/** The interfaces that keepalived or the VIPs of a real server need, with those below them. */
+export function listInterfaces(roles: Roles): Interface[] {
+  const { director, interfaces, targets } = roles
+  const made = new Set(director?.model.instances.map(({ ownInterface }) => ownInterface))
+  const names = new Set([
+    ...(director?.model.interfaces.map(({ name }) => name) ?? []),
+    ...listOwnVips(roles).flatMap(vip => holdingsOf(vip, interfaces).map(each => each.interface.name)),
+    ...listFacing(roles),
+    ...(targets.some(({ method }) => method === 'TUN') ? ['tunl0', 'ip6tnl0'] : []).filter(name =>
+      interfaces.some(each => each.name === name && each.flags.includes('UP')),
+    ),
+  ])
+  for (const name of names) names.add(interfaces.find(each => each.name === name)?.below ?? name)
+  return interfaces.filter(each => names.has(each.name) && !made.has(each.name) && !isLoopback(each))
+}
+
+/** The interfaces on which a real server hears the directors. */
+function listFacing({ targets, interfaces, gateways }: Roles): string[] {
+  const vips = new Set(targets.flatMap(({ method, vip }) => (method === 'NAT' ? gateways : (vip ?? []))))
+  const rips: string[] = [...new Set(targets.flatMap(({ rip }) => rip ?? []))]
+  return [...new Set([...vips].flatMap(vip => findFacing(vip, rips, interfaces)))]
+}
+
+export function findInterfaces(roles: Roles, boot: Boot): Fact[] {
+  // The kernel finds its hardware, and a container gets its veth from outside.
+  const virtual = listInterfaces(roles).filter(({ kind }) => kind !== undefined && kind !== 'veth')
+  return virtual.map(({ name, kind: type }) => ({
+    kind: 'interface',
+    name,
+    type,
+    ...search(boot, withCommand(addsInterface, namingWord(name)), topics),
+  }))
+}
+
+/** The addresses from which a director sends adverts and health checks, or at which it reaches a real server. */
+export function findAddresses(roles: Roles, boot: Boot): Fact[] {
+  const { director, interfaces } = roles
+  const facing: string[] = listFacing(roles)
+  const moving = new Set([
+    ...listOwnVips(roles),
+    ...(director?.model.instances.flatMap(({ vips }) => vips.map(each => each.address)) ?? []),
+  ])
+  const own = (each: Interface): string[] =>
+    each.addresses.flatMap(({ address, scope }) =>
+      scope === 'global' && !moving.has(address) ? address : [],
+    )
+  const needed = new Set([
+    ...(director === undefined
+      ? []
+      : listSources(director.model, name => interfaces.filter(each => each.name === name).flatMap(own))),
+    ...interfaces
+      .filter(({ name }) => facing.includes(name))
+      .flatMap(own)
+      .slice(0, 100),
+  ])
+  return [...needed].flatMap(name => {
+    const [holding] = holdingsOf(name, interfaces)
+    if (holding === undefined) return []
+    const need: Need = { kind: 'address', name, device: holding.interface.name }
+    if (holding.address.dynamic) return { ...need, effect: 'restored', place: 'DHCP or a router' }
+    const found: Found = search(boot, withCommand(addsAddress, namingAddress(name)), topics)
+    // The manager of a container usually sets its first address.
+    const isGiven: boolean =
+      holding.interface.kind === 'veth' &&
+      own(holding.interface).find(each => familyOf(each) === familyOf(name)) === name
+    return isGiven && found.effect === 'not found' ? [] : { ...need, ...found }
+  })
+}
+
+function listSources(
+  { instances, virtualServers }: Model,
+  addressesOf: (name: string) => string[],
+): string[] {
+  const checkers = virtualServers.flatMap(({ realServers }) => realServers.flatMap(each => each.checkers))
+  return [
+    ...instances.flatMap(
+      ({ unicastSource, interface: main, vips }) =>
+        unicastSource?.value ??
+        addressesOf(main?.value ?? '').find(each => familyOf(each) === 4 && vips[0]?.family !== 6) ??
+        [],
+    ),
+    ...checkers.flatMap(({ source }) => source?.address ?? []),
+  ]
+}
+
+/** Behind NAT, answers must return through the director. */
+export async function findGateways(
+  { gateways, targets, interfaces, director }: Roles,
+  boot: Boot,
+): Promise<Fact[]> {
+  if (director !== undefined || !targets.some(({ method }) => method === 'NAT')) return []
+  const facts: Fact[] = []
+  for (const family of new Set(gateways.map(familyOf))) {
+    const routes = await readDefaultRoutes(family, boot.files.probes, boot.files.deadline)
+    const shown: string = routes.ok ? JSON.stringify(routes.value) : ''
+    for (const name of new Set(gateways.filter(each => shown.includes(`"${each}"`)))) {
+      const found: Found = search(boot, withCommand(addsRoute, namingAddress(name)), topics)
+      const link = interfaces.find(each => isInNetwork(name, each))
+      const mayBeLeased: boolean =
+        link?.addresses.some(each => each.dynamic && each.family === family) === true
+      if (found.effect !== 'not found' || !mayBeLeased)
+        facts.push({ kind: 'gateway', name, device: link?.name, ...found })
+    }
+  }
+  return facts
+}
+
+/** Without its mark, no packet reaches a virtual server. */
+export function findMarks({ director }: Roles, boot: Boot): Fact[] {
+  const marks = director?.model.virtualServers.flatMap(({ targets }) =>
+    targets.flatMap(each => (each.kind === 'fwmark' ? each.fwmark : [])),
+  )
+  return [...new Set(marks)].map(mark => {
+    const number = `(?:0x0*${mark.toString(16)}|${mark}|\\$\\S+)`
+    const sets = new RegExp(`(?:\\b(?:set-x?mark|or-mark|mark set)[ =]|<mark set=)${number}(?![\\w.])`, 'i')
+    return {
+      kind: 'mark',
+      name: `${mark}`,
+      ...search(boot, matching(sets), ['firewall', 'scripts', 'units']),
+    }
+  })
+}

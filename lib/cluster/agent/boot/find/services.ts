@@ -1,0 +1,173 @@
+import { runsScriptAsMaster } from '../../../../checks/lvs-realserver/on-director/notify.ts'
+import { startsService } from '../../../../parsers/host/boot/script.ts'
+import { parseContainerName, parseStarter } from '../../../../parsers/host/cgroup.ts'
+import { type Boot, findStart } from '../../../../probe/host/boot/boot.ts'
+import { nameSettings, namesPort, readSettings } from '../../../../probe/host/idle-units.ts'
+import type { Manager } from '../../../../probe/host/keepalived-manager.ts'
+import { readTextFile } from '../../../../probe/host/text-file.ts'
+import type { Need } from '../../../wire/boot.ts'
+import type { OwnKeepalived, Roles } from '../roles.ts'
+import { conclude, type Found, search } from '../search.ts'
+
+const topics = ['units', 'scripts'] as const
+/** These lines name a port that another program opens. */
+const ofOthers = /tables|check|<|^-A |\b(?:nft|ipvsadm|curl|wget|grep|nc|ss|netstat|lsof|dport)\b/
+const mostPorts = 200
+/** They start programs of others, so their own start proves nothing. */
+const borrowed = /^(?:cron|crond|atd|ssh|sshd|rc-local|getty@.*|user@.*)\.service$/
+
+export async function findKeepalived({ location }: OwnKeepalived, whole: Boot): Promise<Need & Found> {
+  const boot: Boot = { ...whole, sources: whole.beforeKeepalived }
+  const { manager, isExtra, path } = location
+  const need: Need = { kind: 'keepalived', name: 'keepalived' }
+  if (manager?.unit !== undefined) return { ...need, ...(await findService(manager.unit, boot)) }
+  if (manager?.isContainer) return { ...need, ...(await findContainer(manager, boot)) }
+  if (!isExtra) return { ...need, ...(await findService('keepalived.service', boot)) }
+  const found = search(
+    boot,
+    ({ lines }) => lines.find(line => line.text.includes(path) && startsService(line, 'keepalived')),
+    topics,
+  )
+  const obstacle =
+    found.effect === 'not found' ? ({ reason: 'other file', name: path } as const) : found.obstacle
+  return { ...need, ...found, obstacle }
+}
+
+/** A script of the boot, or of keepalived, may start a service that is not enabled. */
+async function findService(name: string, boot: Boot): Promise<Found> {
+  const service = await boot.services.explain(name)
+  if (
+    service !== undefined &&
+    service.obstacle?.reason !== 'disabled' &&
+    service.obstacle?.reason !== 'init script disabled'
+  ) {
+    const script = boot.sources.find(({ obstacle }) => obstacle?.name === service.path)
+    return conclude(service.path, service.obstacle ?? script?.obstacle, [])
+  }
+  const start = findStart(name, boot.sources)
+  if (start !== undefined) return { effect: 'restored', place: start.place }
+  if (service !== undefined) return conclude(service.path, service.obstacle, topics)
+  const isTransient: boolean = (await boot.files.list('/run/systemd/transient')).includes(name)
+  return isTransient
+    ? conclude(undefined, { reason: 'transient', name }, topics)
+    : { effect: 'not found', topics }
+}
+
+/** Only root can read the restart policy of a container. */
+async function findContainer({ engine, id }: Pick<Manager, 'engine' | 'id'>, boot: Boot): Promise<Found> {
+  if (engine === 'cri') {
+    const found = await Promise.all(
+      ['kubelet', 'k3s', 'k3s-agent', 'rke2-server', 'rke2-agent'].map(each =>
+        findService(`${each}.service`, boot),
+      ),
+    )
+    return found.find(({ effect }) => effect === 'restored') ?? found[0] ?? { effect: 'not found' }
+  }
+  const about = { name: id?.slice(0, 12) ?? 'NAME', detail: engine ?? 'docker' }
+  const path = `/var/lib/docker/containers/${id}/hostconfig.json`
+  const [, policy] = /"RestartPolicy":\{"Name":"([\w-]*)"/.exec((await boot.files.read(path)) ?? '') ?? []
+  if (policy === undefined) return conclude(undefined, { reason: 'unknown restart policy', ...about }, [])
+  if (policy === 'always' || policy === 'unless-stopped') return findService('docker.service', boot)
+  // A unit or a script may start it by a name that only its engine knows.
+  return { effect: 'not found', obstacle: { reason: 'no restart policy', ...about } }
+}
+
+/** The programs behind the ports. A service may be stopped for the maintenance: then its settings show its port. */
+export async function findServices(
+  { targets, local, director }: Roles,
+  boot: Boot,
+): Promise<(Need & Found)[]> {
+  const ports = new Map<string, { readonly port: number; readonly mayWait: boolean }>()
+  for (const { vip, protocol, port } of local)
+    ports.set(`${protocol} ${port}`, {
+      port,
+      mayWait: director !== undefined && runsScriptAsMaster(vip, director.model),
+    })
+  for (const { service } of targets)
+    if (service !== undefined)
+      ports.set(`${service.protocol} ${service.port}`, { port: service.port, mayWait: false })
+  if (ports.size === 0) return []
+  const owners = await listOwners(boot)
+  const configured = new Map<string, Promise<string[]>>()
+  const facts: (Need & Found)[] = []
+  for (const [name, { port, mayWait }] of ports.entries().take(mostPorts)) {
+    const own = await Promise.all((owners.get(name) ?? []).slice(0, 20).map(group => findOwner(group, boot)))
+    const known = own.filter(each => each !== undefined)
+    const found =
+      known.find(({ effect }) => effect !== 'restored') ??
+      known[0] ??
+      (await findByPort(port, configured, boot))
+    const isWaiting: boolean = mayWait && !owners.has(name) && found.effect !== 'restored'
+    if (!isWaiting) facts.push({ kind: 'service', name, ...found })
+  }
+  const [skipped] = ports.keys().drop(mostPorts)
+  if (skipped === undefined) return facts
+  boot.files.noteExcess('units', mostPorts, 'ports of services')
+  facts.push({ kind: 'service', name: skipped, effect: 'not found', topics: ['units'] })
+  return facts
+}
+
+/** The control groups of the sockets on each port, as /proc/PID/cgroup has them. */
+async function listOwners({ files: { probes, deadline } }: Boot): Promise<Map<string, string[]>> {
+  let answer = await probes.command('ss', ['-Hlntup', '--cgroup'], deadline)
+  // Older versions do not know --cgroup.
+  if (answer.ok && answer.value.exitCode !== 0) answer = await probes.command('ss', ['-Hlntup'], deadline)
+  const owners = new Map<string, Set<string>>()
+  for (const line of answer.ok ? answer.value.stdout.split('\n').slice(0, 5_000) : []) {
+    const [protocol = '', , , , local = ''] = line.trim().split(/\s+/, 5)
+    if (/^(?:127\.|\[::1\])/.test(local)) continue
+    const [group, pid] = [/ cgroup:(\/\S+)/.exec(line)?.[1], /,pid=(\d+),/.exec(line)?.[1]]
+    const file =
+      group === undefined && pid !== undefined
+        ? await readTextFile(`/proc/${pid}/cgroup`, 65_536, probes)
+        : undefined
+    owners
+      .getOrInsert(`${protocol.toUpperCase()} ${local.slice(local.lastIndexOf(':') + 1)}`, new Set())
+      .add(file?.ok ? file.value : `0::${group}`)
+  }
+  return new Map([...owners].map(([name, groups]) => [name, [...groups]]))
+}
+
+/** undefined if the control group does not show who has started the program. */
+async function findOwner(groups: string, boot: Boot): Promise<Found | undefined> {
+  const unit: string = /\/([\w@.-]{1,200}\.socket)$/m.exec(groups)?.[1] ?? parseStarter(groups) ?? ''
+  const container = parseContainerName(groups)
+  // docker-proxy listens for a container.
+  if (unit === 'docker.service') return findContainer({ engine: 'docker' }, boot)
+  if (!/\.(?:service|socket)$/.test(unit)) return container && findContainer(container, boot)
+  return borrowed.test(unit) ? undefined : findService(unit, boot)
+}
+
+async function findByPort(
+  port: number,
+  configured: Map<string, Promise<string[]>>,
+  boot: Boot,
+): Promise<Found> {
+  const { services, files } = boot
+  const socket = services.started.values().find(({ ports }) => ports.includes(port))
+  if (socket !== undefined) return { effect: 'restored', place: socket.path }
+  const inEtc = await files.list('/etc')
+  const scripts: string[] = [...services.initScripts.keys()].map(
+    path => `${path.slice('/etc/init.d/'.length)}.service`,
+  )
+  const found: Found[] = []
+  for (const name of [...(await services.listNames()), ...scripts]) {
+    if (name === 'keepalived.service' || files.deadline.signal.aborted) continue
+    const paths: string[] = nameSettings(name).flatMap(each => (inEtc.includes(each) ? `/etc/${each}` : []))
+    const settings = await configured.getOrInsertComputed(paths.join(), () =>
+      readSettings(paths, files.probes),
+    )
+    if (namesPort('', settings, port)) found.push(await findService(name, boot))
+  }
+  const isServer = (text: string): boolean => !ofOthers.test(text) && namesPort(text, [], port)
+  found.push(
+    search(
+      boot,
+      ({ kind, lines }) => (kind === 'script' ? lines.find(({ text }) => isServer(text)) : undefined),
+      topics,
+    ),
+  )
+  const best = found.find(({ effect }) => effect === 'restored') ?? found[0]
+  // A port in a file is only a clue to the program.
+  return best?.effect === 'restored' ? best : { ...best, effect: 'not found' }
+}

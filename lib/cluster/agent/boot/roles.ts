@@ -1,0 +1,113 @@
+import { directorOptions } from '../../../checks/lvs-director/options.ts'
+import { listExpected } from '../../../checks/lvs-realserver/expected/gather.ts'
+import type { Target } from '../../../checks/lvs-realserver/facts.ts'
+import { realServerOptions } from '../../../checks/lvs-realserver/options.ts'
+import { fix } from '../../../core/action.ts'
+import type { Protocol } from '../../../core/service.ts'
+import { splitWords } from '../../../core/shell-word.ts'
+import { type Line, listLines } from '../../../parsers/host/boot/script.ts'
+import type { Interface } from '../../../parsers/host/interface.ts'
+import type { Model } from '../../../parsers/keepalived/model.ts'
+import { filesOf } from '../../../parsers/keepalived/read-config.ts'
+import type { Deadline } from '../../../probe/deadline.ts'
+import { readWhole } from '../../../probe/host/config-model.ts'
+import { readInterfaces } from '../../../probe/host/iproute.ts'
+import { type ConfigLocation, locateConfig, readLocated } from '../../../probe/host/keepalived-config.ts'
+import { failure, type Outcome, success } from '../../../probe/outcome.ts'
+import type { Probes } from '../../../probe/probes.ts'
+import { commonOptions } from '../../../runtime/cli/common.ts'
+import { parseWithFiles } from '../../../runtime/extra-opts/expand.ts'
+import { findOwnCalls } from '../own-calls.ts'
+
+/** What a host does in its cluster. A director may be a real server too. */
+export interface Roles {
+  readonly interfaces: readonly Interface[]
+  readonly director?: OwnKeepalived | undefined
+  /** The services that directors forward to it. */
+  readonly targets: readonly Target[]
+  /** Behind NAT: the addresses to which its default route may lead. */
+  readonly gateways: readonly string[]
+  /** The services that a director serves itself. */
+  readonly local: readonly { readonly vip: string; readonly protocol: Protocol; readonly port: number }[]
+  /** From --vip-script. */
+  readonly scripts: readonly string[]
+}
+
+export interface OwnKeepalived {
+  readonly location: ConfigLocation
+  readonly model: Model
+  /** They contain secrets. */
+  readonly lines: readonly Line[]
+}
+
+const noCalls = failure('missing', 'its agent does not know what this host does in the cluster', [
+  fix('Copy its file from lvs-checks objects nrpe there, and restart NRPE'),
+])
+
+/** @param calls the command lines of the checks of this host. Default: those that `status` would run */
+export async function readRoles(
+  calls: readonly string[],
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Outcome<Roles>> {
+  const checks = { check_lvs_director: true, check_lvs_realserver: true }
+  const all = calls.length > 0 ? calls.map(splitWords) : await findOwnCalls({ checks, probes, deadline })
+  const wordsOf = (check: string): string[][] =>
+    all.flatMap(([name, ...words]) => (name === check ? [words] : []))
+  const [[ofDirector], ofRealServer] = [wordsOf('check_lvs_director'), wordsOf('check_lvs_realserver')]
+  if (ofDirector === undefined && ofRealServer.length === 0) return noCalls
+  const interfaces = await readInterfaces(probes, deadline)
+  if (!interfaces.ok) return interfaces
+  const director = ofDirector && (await readKeepalived(ofDirector, probes, deadline))
+  if (director?.ok === false) return director
+  const parts: Omit<Roles, 'interfaces'>[] = []
+  for (const words of ofRealServer) {
+    const parsed = await parseWithFiles(
+      'check_lvs_realserver',
+      { ...commonOptions, ...realServerOptions },
+      words,
+      probes,
+    )
+    if (!parsed.ok) return failure('malformed', `--call: ${parsed.problem}`)
+    const { 'local-service': local, 'vip-script': script } = parsed.values
+    const expected = await listExpected(parsed.values, interfaces, probes, deadline)
+    if (!expected.ok) return expected
+    const { targets, gateways } = expected.value
+    parts.push({ targets: local.length > 0 ? [] : targets, gateways, local, scripts: script ? [script] : [] })
+  }
+  return success({
+    interfaces: interfaces.value,
+    director: director?.value,
+    targets: parts.flatMap(each => each.targets),
+    gateways: parts.flatMap(each => each.gateways),
+    local: parts.flatMap(each => each.local),
+    scripts: parts.flatMap(each => each.scripts),
+  })
+}
+
+async function readKeepalived(
+  words: readonly string[],
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Outcome<OwnKeepalived>> {
+  const parsed = await parseWithFiles(
+    'check_lvs_director',
+    { ...commonOptions, ...directorOptions },
+    words,
+    probes,
+  )
+  if (!parsed.ok) return failure('malformed', `--call: ${parsed.problem}`)
+  const { config, 'config-id': configId, 'pid-file': pidFile } = parsed.values
+  const location = await locateConfig({ config, configId, pidFile }, probes)
+  if (!location.ok) return location
+  const files = await readLocated(location.value, probes, deadline)
+  if (!files.ok) return files
+  const denied = files.value.diagnostics.find(({ rule }) => rule === 'include-unreadable')
+  if (denied !== undefined) return failure('denied', denied.text, denied.hint)
+  const read = await readWhole(files.value)
+  if (!read.ok) return read
+  const lines: Line[] = filesOf(files.value.sources).flatMap(({ text, path }) =>
+    listLines(text.replace(/!.*/g, ''), path),
+  )
+  return success({ location: location.value, model: read.value.model, lines })
+}

@@ -1,0 +1,174 @@
+import { resolve } from 'node:path'
+import { findLoaded, findStartTime, listLoads } from '../../../checks/lvs-director/daemon/config-loaded.ts'
+import { findNewest } from '../../../checks/lvs-director/daemon/gather/expected.ts'
+import { directorOptions } from '../../../checks/lvs-director/options.ts'
+import { fix, look } from '../../../core/action.ts'
+import { quoteWord, splitWords } from '../../../core/shell-word.ts'
+import { isLoopbackAddress } from '../../../parsers/host/socket.ts'
+import type { ReadConfig } from '../../../parsers/keepalived/read.ts'
+import { filesOf, readFiles } from '../../../parsers/keepalived/read-config.ts'
+import type { ConfigFiles } from '../../../parsers/keepalived/sources.ts'
+import { findReloads } from '../../../parsers/log/reloads.ts'
+import type { Deadline } from '../../../probe/deadline.ts'
+import { readWhole } from '../../../probe/host/config-model.ts'
+import { readDevices } from '../../../probe/host/devices.ts'
+import type { KeepalivedReading } from '../../../probe/host/keepalived.ts'
+import {
+  findKeepalivedOf,
+  findManager,
+  locateConfig,
+  readLocated,
+} from '../../../probe/host/keepalived-config.ts'
+import { readLogOf } from '../../../probe/host/keepalived-log.ts'
+import type { Manager } from '../../../probe/host/keepalived-manager.ts'
+import { readLocalAddresses } from '../../../probe/host/local-addresses.ts'
+import { readUptime } from '../../../probe/host/processes.ts'
+import { readSockets } from '../../../probe/host/sockets.ts'
+import { readLastReload } from '../../../probe/host/systemd.ts'
+import { readTextFile } from '../../../probe/host/text-file.ts'
+import { failure, type Outcome, success } from '../../../probe/outcome.ts'
+import type { Probes } from '../../../probe/probes.ts'
+import { commonOptions } from '../../../runtime/cli/common.ts'
+import type { Values } from '../../../runtime/cli/option.ts'
+import { parseWithFiles } from '../../../runtime/extra-opts/expand.ts'
+import { type Description, mostListed, type OwnDescription } from '../../wire/description/description.ts'
+import { makeOutline } from '../../wire/description/outline.ts'
+import { withoutSecrets } from '../../wire/description/without-secrets.ts'
+import { listMistakes } from './mistakes.ts'
+import { findRefusal } from './refused-reload.ts'
+import { selectAddresses } from './select-addresses.ts'
+
+type Options = Values<typeof directorOptions>
+
+/**
+ * Describes this director.
+ * @param call a command line of check_lvs_director. Its options name the file, the process and the log
+ */
+export async function describeSelf(
+  call: string | undefined,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Outcome<OwnDescription>> {
+  const words = splitWords(call ?? '').slice(1)
+  const parsed = await parseWithFiles(
+    'check_lvs_director',
+    { ...commonOptions, ...directorOptions },
+    words,
+    probes,
+  )
+  if (!parsed.ok) return failure('malformed', `--call: ${parsed.problem}`)
+  const options = parsed.values
+  const { config, 'config-id': configId, 'pid-file': pidFile } = options
+  const location = await locateConfig({ config, configId, pidFile }, probes)
+  if (!location.ok) return location
+  const { running, other } = location.value
+  const file = resolve(location.value.path)
+  const mismatch =
+    running === undefined || other === undefined
+      ? undefined
+      : failure('missing', `keepalived runs with ${other}, not with ${file}`, [
+          fix('Correct or remove this path in the site file'),
+        ])
+  const [files, sockets, addresses, name] = await Promise.all([
+    readLocated({ ...location.value, source: resolve(location.value.source) }, probes, deadline),
+    readSockets(probes, deadline),
+    readLocalAddresses('/proc/net', probes),
+    readTextFile('/proc/sys/kernel/hostname', 1_000, probes),
+  ])
+  if (!files.ok) return mismatch ?? files
+  const read = await readComplete(file, files.value)
+  if (!read.ok) return mismatch ?? read
+  const {
+    model,
+    parsed: { trees },
+  } = read.value
+  const keepalived = await findKeepalivedOf(location.value, pidFile, model.global, probes)
+  const own = keepalived.ok ? keepalived.value.running : undefined
+  // With `instance`, the other keepalived runs beside this one.
+  if (mismatch !== undefined && own !== undefined) return mismatch
+  const manager = findManager(location.value, model.global, own)
+  const vips = new Set(model.instances.flatMap(({ vips }) => vips.map(({ address }) => address)))
+  const devices = own && (await readDevices(`/proc/${own.parent.pid}/net`, probes))
+  const interfaces =
+    devices?.ok && devices.value.size <= mostListed.interfaces ? [...devices.value] : undefined
+  const isPublic = (address: string) => !isLoopbackAddress(address) && !address.startsWith('fe80:')
+  return success({
+    file,
+    configId: location.value.configId,
+    ...(await findLoad(files.value, keepalived, manager, options, probes, deadline)),
+    hostName: name.ok ? name.value.trim() : '',
+    addresses: selectAddresses(
+      (addresses.ok ? addresses.value : []).filter(each => isPublic(each) && !vips.has(each)),
+      model,
+    ),
+    listening: (sockets.ok ? sockets.value.sockets : [])
+      .filter(({ protocol, address }) => protocol === 'TCP' && isPublic(address))
+      .map(({ address, port }) => ({ address, port }))
+      .slice(0, mostListed.listening),
+    model: withoutSecrets(model),
+    interfaces,
+    mistakes: listMistakes(readFiles({ ...files.value, read: read.value }), interfaces, false),
+    lines: makeOutline(trees),
+  })
+}
+
+/** The monitoring host must not forget a part of the cluster because this user cannot read it. */
+async function readComplete(file: string, files: ConfigFiles): Promise<Outcome<ReadConfig>> {
+  const read = await readWhole(files)
+  if (!read.ok) return read
+  const { model } = read.value
+  const lint = [look('Check the file there', `check_keepalived_config ${quoteWord(file)}`)]
+  const denied = [...files.diagnostics, ...read.value.diagnostics].find(
+    ({ rule }) => rule === 'include-unreadable',
+  )
+  if (denied !== undefined) return failure('denied', denied.text, denied.hint ?? lint)
+  if (model.instances.length + model.virtualServers.length > 0) return read
+  return failure('malformed', `${file} contains neither an instance nor a virtual server`, lint)
+}
+
+/** Reads the log only if a file is newer than the process. */
+async function findLoad(
+  { sources }: ConfigFiles,
+  keepalived: Outcome<KeepalivedReading>,
+  manager: Manager | undefined,
+  options: Options,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Pick<Description, 'loaded' | 'loadedAgo' | 'manager' | 'refusedFor'>> {
+  if (keepalived.ok && keepalived.value.running === undefined) return { loaded: 'stopped' }
+  const newest = await findNewest(
+    filesOf(sources).map(({ path }) => path),
+    probes,
+  )
+  const known = {
+    keepalived,
+    manager,
+    expected: success({ newest }),
+    uptime: await readUptime(probes),
+    now: deadline.today(),
+  }
+  const since = findStartTime(known)
+  if (since === undefined) return { loaded: 'unknown' }
+  if (findLoaded(known, 0) === 'yes') return { loaded: 'yes' }
+  const owner = { running: keepalived.ok ? keepalived.value.running : undefined, manager }
+  const unit = manager === undefined ? 'keepalived.service' : manager.unit
+  const [log, reloaded] = await Promise.all([
+    options['no-log']
+      ? undefined
+      : readLogOf(owner, { since, kernel: false, file: options.log }, probes, deadline),
+    unit === undefined ? undefined : readLastReload(unit, probes, deadline),
+  ])
+  const facts = {
+    ...known,
+    reloaded,
+    log: log?.ok ? success({ ...log.value, reloads: findReloads(log.value.lines) }) : log,
+  }
+  const refusal = log?.ok ? findRefusal(log.value.lines, newest?.modified ?? 0) : undefined
+  if (refusal !== undefined) {
+    const loadedAgo = (facts.now - Math.max(since, refusal.lastLoad)) / 1000
+    return { loaded: 'no', manager, loadedAgo, refusedFor: refusal.reason }
+  }
+  const loaded = findLoaded(facts, 0)
+  if (loaded !== 'no') return { loaded: loaded === 'yes' ? loaded : 'unknown' }
+  return { loaded, manager, loadedAgo: (facts.now - Math.max(...listLoads(facts))) / 1000 }
+}

@@ -1,0 +1,65 @@
+import { allowForUnknownFiles } from '../../../checks/keepalived-config/file/gather/unknown-files.ts'
+import { lintInterfaces } from '../../../checks/keepalived-config/host/gather/interfaces.ts'
+import { type ConfigRuleId, stateOf } from '../../../checks/keepalived-config/rules.ts'
+import { type Action, fix } from '../../../core/action.ts'
+import { spell } from '../../../core/phrase.ts'
+import { severity } from '../../../core/state.ts'
+import { listSome, shorten } from '../../../core/text.ts'
+import { conceal } from '../../../parsers/keepalived/file/conceal.ts'
+import { type Config, linesOf } from '../../../parsers/keepalived/read-config.ts'
+import { success } from '../../../probe/outcome.ts'
+import { type Mistake, mostListed } from '../../wire/description/description.ts'
+
+/** With one of these, the VRRP process or the parent ends when it reads the file. */
+const fatalRules: ReadonlySet<ConfigRuleId> = new Set([
+  'missing-parameter',
+  'vrrp-stops',
+  'duplicate-vrid',
+  'interface-missing',
+  'interface-name',
+])
+
+/**
+ * The mistakes of a configuration without their secrets, the worst first.
+ * @param interfaces those of the director that reads it, if they are known
+ * @param isCopy it was read on another host, which may lack included files
+ */
+export function listMistakes(
+  config: Config,
+  interfaces: readonly string[] | undefined,
+  isCopy: boolean,
+): Mistake[] {
+  const present = interfaces && success(new Set(interfaces))
+  const ofHost = config.readable ? lintInterfaces(config.read.model, present) : []
+  const found = [...allowForUnknownFiles(config, isCopy).diagnostics, ...ofHost].map(each => ({
+    ...each,
+    isFatal: fatalRules.has(each.rule) || each.isFatal === true,
+  }))
+  const lines = linesOf([config])
+  const useExisting = fix(
+    `Write an interface that the director has (${listSome((interfaces ?? []).toSorted(), 6)})`,
+  )
+  return found
+    .toSorted(
+      (one, other) =>
+        +other.isFatal - +one.isFatal || severity(stateOf(one.rule)) - severity(stateOf(other.rule)),
+    )
+    .slice(0, mostListed.mistakes)
+    .map(({ isFatal, ...each }) => {
+      const { rule, text, mark, hint = [] } = conceal(each, lines)
+      return {
+        rule,
+        text: shorten(
+          spell(text, () => 'the director'),
+          mostListed.characters,
+        ),
+        place: mark && `${mark.file}:${mark.line}`,
+        actions: rule.endsWith('interface-missing') && hint.length > 1 ? [useExisting] : hint.filter(isShort),
+        isFatal: isFatal || undefined,
+      }
+    })
+}
+
+function isShort({ text, command = '' }: Action): boolean {
+  return text.length + command.length <= mostListed.characters
+}

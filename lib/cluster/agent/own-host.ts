@@ -1,0 +1,247 @@
+import type { DriftFacts } from '../../checks/ipvs-drift/facts.ts'
+import type { DirectorFacts, LocalFacts } from '../../checks/lvs-director/facts.ts'
+import type { DirectorOptions } from '../../checks/lvs-director/options.ts'
+import { listSources } from '../../checks/lvs-director/packet-filter/adverts-to-follow.ts'
+import { locateVips } from '../../checks/lvs-director/roles/vip-locations.ts'
+import type { RealServerFacts } from '../../checks/lvs-realserver/facts.ts'
+import { listOwnServices } from '../../checks/lvs-realserver/on-director/readiness.ts'
+import { elsewhere, look } from '../../core/action.ts'
+import { formatEndpoint } from '../../core/endpoint.ts'
+import { formatService } from '../../core/service.ts'
+import { splitWords } from '../../core/shell-word.ts'
+import { readLocalAddresses } from '../../probe/host/local-addresses.ts'
+import { readTextFile } from '../../probe/host/text-file.ts'
+import type { Outcome } from '../../probe/outcome.ts'
+import type { TableRow } from '../../simulation/situation.ts'
+import { emptyLayout, listServices } from '../site/layout.ts'
+import type { ClusterOptions } from '../site/options.ts'
+import type { AdvertFilter, Instance, View } from '../wire/answer.ts'
+import type { Layout, VirtualService } from '../wire/layout.ts'
+import { runInTurns, waitUntilIdle } from './concurrency.ts'
+import { gatherCounters } from './counters.ts'
+import { readHistory } from './history.ts'
+import { describeKernel, readKernel } from './kernel.ts'
+import { addConnections } from './open-connections.ts'
+import { findOwnCalls } from './own-calls.ts'
+import { findLocalCall, withoutUntested } from './own-services.ts'
+import { describePast } from './past.ts'
+import { type Checked, type Context, findSince, type Gathered, runCheck } from './run-check.ts'
+import { findStandings } from './standing.ts'
+import { describeFailure } from './summarize.ts'
+
+const nothing = describeFailure(
+  'this host is neither a director nor a real server: it has no keepalived.conf, no VIP on lo, and no checks in NRPE',
+  [
+    elsewhere(look('On the monitoring host, name the directors', 'lvs-checks status lvs1 lvs2 --ssh')),
+    elsewhere(look('On a real server behind NAT, run', 'check_lvs_realserver --method NAT -p PORT')),
+  ],
+)
+
+/** Runs all checks of this host. */
+export async function gatherOwnHost(options: ClusterOptions, context: Context): Promise<Gathered> {
+  const name = await readTextFile('/proc/sys/kernel/hostname', 1_000, context.probes)
+  const host = (name.ok ? name.value.trim().split('.', 1)[0] : undefined) || 'localhost'
+  const calls = options.call.length > 0 ? options.call.map(splitWords) : await findOwnCalls(context)
+  if (calls.length === 0) return { problem: nothing, layout: emptyLayout(host), reports: [], views: [] }
+  const before = await readLocalAddresses('/proc/net', context.probes)
+  // The checks of two directors take different times, but both agents start at the same moment.
+  const hasTable = calls.some(([check]) => check === 'check_ipvs_drift')
+  const early = hasTable ? await readKernel(undefined, context.probes) : undefined
+  const checked = await runOwnChecks(calls, context)
+  const director = factsOf<DirectorFacts>('check_lvs_director', checked).find(({ local }) => local)?.local
+  const [drift] = factsOf<DriftFacts>('check_ipvs_drift', checked)
+  const since = findSince(options, context)
+  const history =
+    since === undefined || director === undefined
+      ? undefined
+      : await readHistory(since, director, findLogFile(checked), context)
+  const instances = director && listInstances(director, await findMoved(director, before, context))
+  const layout =
+    director === undefined
+      ? describeRealServer(host, factsOf<RealServerFacts>('check_lvs_realserver', checked))
+      : describeDirector(host, instances ?? [], drift)
+  // The monitoring host asks for these with a call of its own.
+  const isAlone = director !== undefined && !options.agent && options.call.length === 0
+  const localCall = isAlone ? await findLocalCall(layout, context) : undefined
+  if (localCall !== undefined) checked.push(await runCheck(localCall, context))
+  const services = listReadiness(checked)
+  const mayUseSudo = checked.some(each => each.options?.firewall === true)
+  return {
+    layout: { ...layout, isOneHost: true },
+    reports: checked.map(({ report }) => ({ host, ...withoutUntested(report) })),
+    views: [
+      {
+        host,
+        instances,
+        manager: director?.manager,
+        table: drift && listRows(drift),
+        kernel: drift && early && (await describeKernel(drift, director, early, context.probes)),
+        counters: drift && (await gatherCounters(drift, director, mayUseSudo, context)),
+        ...(director && (await describeAddresses(director, context))),
+        advertFilter: await findAdvertFilter(director, checked),
+        services: services && (await addConnections(services, context.probes)),
+        history,
+      },
+    ],
+  }
+}
+
+/** Milliseconds without work, in which check_vip_conflict has usually sent its requests. */
+const headStart = 100
+
+/** check_vip_conflict mostly waits for answers. It begins first, so that the other checks can use this time. */
+async function runOwnChecks(calls: readonly (readonly string[])[], context: Context): Promise<Checked[]> {
+  const asking = calls.find(([name]) => name === 'check_vip_conflict')
+  const first = asking && runCheck(asking, context)
+  if (first !== undefined) await waitUntilIdle(headStart, first, context.deadline)
+  return runInTurns(calls, words => (first && words === asking ? first : runCheck(words, context)))
+}
+
+function factsOf<Facts>(check: string, checked: readonly Checked[]): Facts[] {
+  return checked.flatMap(({ report, facts }) =>
+    report.check === check && facts !== undefined ? (facts as Facts) : [],
+  )
+}
+
+const mostAddresses = 500
+
+/** Only the monitoring host knows which addresses are floating. */
+async function describeAddresses(
+  { expected, network, keepalived }: LocalFacts,
+  { probes }: Context,
+): Promise<Pick<View, 'addresses' | 'routed'>> {
+  if (!expected.ok || !network.ok || (keepalived.ok && keepalived.value.running?.network === 'other'))
+    return {}
+  const vips = new Set(expected.value.instances.flatMap(each => each.vips.map(({ address }) => address)))
+  const all = await readLocalAddresses('/proc/net', probes)
+  const own = all.ok ? all.value.filter(each => !vips.has(each) && !each.startsWith('fe80:')) : undefined
+  return {
+    addresses: own !== undefined && own.length <= mostAddresses ? own : undefined,
+    routed: network.value.routed?.slice(0, mostAddresses),
+  }
+}
+
+async function findAdvertFilter(
+  director: LocalFacts | undefined,
+  checked: readonly Checked[],
+): Promise<AdvertFilter | undefined> {
+  if (director?.packetFilter?.senders === undefined) return undefined
+  const { options } =
+    checked.find(({ facts }) => (facts as DirectorFacts | undefined)?.local === director) ?? {}
+  return (await import('./advert-filter.ts')).describeAdvertFilter(director, options as DirectorOptions)
+}
+
+function listReadiness(checked: readonly Checked[]): View['services'] {
+  const own = factsOf<RealServerFacts>('check_lvs_realserver', checked).flatMap(({ local }) =>
+    local?.ownVips === undefined ? [] : local,
+  )
+  return own.length === 0 ? undefined : own.flatMap(listOwnServices).map(({ listening: _, ...each }) => each)
+}
+
+function findLogFile(checked: readonly Checked[]): string | undefined {
+  const files = checked.map(({ report, options }) => report.check === 'check_lvs_director' && options?.log)
+  return files.find(each => typeof each === 'string')
+}
+
+/** Addresses that have come or gone while the checks ran. Otherwise a failover would look as if two directors had a VIP, or none. */
+async function findMoved(
+  { network, keepalived }: LocalFacts,
+  before: Outcome<readonly string[]>,
+  { probes }: Context,
+): Promise<ReadonlySet<string>> {
+  if (!network.ok || (keepalived.ok && keepalived.value.running?.network === 'other')) return new Set()
+  const held = new Set(network.value.holdings.map(({ address }) => address))
+  const now = await readLocalAddresses('/proc/net', probes)
+  if (!now.ok || !before.ok) return new Set()
+  // /proc also lists local routes, so an address must be new there.
+  const arrived = new Set(now.value).difference(new Set(before.value)).difference(held)
+  return held.difference(new Set(now.value)).union(arrived)
+}
+
+function listInstances(facts: LocalFacts, moved: ReadonlySet<string>): Instance[] | undefined {
+  const { expected, network, keepalived, log } = facts
+  if (!expected.ok || !network.ok) return undefined
+  const isStopped = keepalived.ok && keepalived.value.running === undefined
+  const logged = new Map(
+    log?.ok === true ? log.value.instances.map(each => [each.instance, each.last?.to]) : [],
+  )
+  const standings = findStandings(facts)
+  return expected.value.instances.map(instance => {
+    const places = locateVips(instance, network.value.holdings)
+    const [held = [], notHeld = []] = [true, false].map(is =>
+      places.flatMap(({ vip, holding }) =>
+        ((holding !== undefined) !== moved.has(vip.address)) === is ? vip.address : [],
+      ),
+    )
+    const last = logged.get(instance.name)
+    const byVips = held.length > 0 ? 'MASTER' : notHeld.length > 0 ? 'BACKUP' : 'unknown'
+    // The VIPs do not show FAULT, nor the role if only some of them are here.
+    const isLogged =
+      (last === 'FAULT' && held.length === 0) ||
+      byVips === 'unknown' ||
+      (held.length > 0 && notHeld.length > 0)
+    return {
+      name: instance.name,
+      role: isStopped ? 'stopped' : isLogged ? (last ?? byVips) : byVips,
+      held,
+      notHeld,
+      isJustTaken: held.some(vip => moved.has(vip)) || undefined,
+      sources: instance.group === undefined ? undefined : listSources(instance, network.value),
+      standing: standings.get(instance.name),
+      past: describePast(instance.name, facts),
+    }
+  })
+}
+
+function listRows({ table }: DriftFacts): TableRow[] | undefined {
+  if (!table.ok) return undefined
+  return table.value.services.map(({ service, scheduler, servers }) => ({
+    key: formatService(service),
+    scheduler,
+    servers: servers.map(({ address, port, forward, weight, active = 0, inactive = 0 }) => [
+      address,
+      port,
+      forward,
+      weight,
+      active + inactive,
+    ]),
+  }))
+}
+
+function describeDirector(
+  name: string,
+  instances: readonly Instance[],
+  drift: DriftFacts | undefined,
+): Layout {
+  const services = drift?.expected.ok === true ? listServices([drift.expected.value]) : []
+  const servers = new Set(services.flatMap(each => each.servers.map(({ address }) => address)))
+  const vips = [
+    ...instances.flatMap(each => [...each.held, ...each.notHeld]),
+    ...services.flatMap(({ vip }) => vip ?? []),
+  ]
+  return {
+    name,
+    directors: [{ name, addresses: [] }],
+    realServers: [...servers].map(address => ({ name: address, addresses: [address] })),
+    vips: [...new Set(vips)],
+    services,
+  }
+}
+
+/** A real server knows its own services, but nothing about the directors. */
+function describeRealServer(name: string, facts: readonly RealServerFacts[]): Layout {
+  const targets = facts.flatMap(({ local }) =>
+    local?.expected.ok === true ? local.expected.value.targets : [],
+  )
+  const services = targets.map(({ vip, method, service }): VirtualService => {
+    const { protocol = 'TCP', port = 0 } = service ?? {}
+    const key = `${protocol} ${formatEndpoint(vip ?? name, service?.port)}`
+    return { key, vip, port, servers: [{ address: name, port, method }] }
+  })
+  return {
+    ...emptyLayout(name),
+    realServers: [{ name, addresses: [name] }],
+    vips: [...new Set(targets.flatMap(({ vip }) => vip ?? []))],
+    services: [...new Map(services.map(each => [each.key, each])).values()],
+  }
+}

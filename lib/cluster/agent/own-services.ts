@@ -1,0 +1,36 @@
+import { splitWords } from '../../core/shell-word.ts'
+import { worst } from '../../core/state.ts'
+import { readSockets } from '../../probe/host/sockets.ts'
+import { agentCommands } from '../site/agent-commands.ts'
+import { listBoundServices } from '../site/listeners.ts'
+import type { Layout } from '../wire/layout.ts'
+import { readNrpe } from './nrpe-calls.ts'
+import type { Checked, Context } from './run-check.ts'
+
+/**
+ * The check of the services that this director serves itself: that of its NRPE agent, or else one for the programs that listen
+ * on a VIP without virtual servers.
+ */
+export async function findLocalCall(
+  { vips, services }: Pick<Layout, 'vips' | 'services'>,
+  { probes, deadline }: Context,
+): Promise<string[] | undefined> {
+  const words = splitWords((await readNrpe(probes)).commands[agentCommands.services] ?? '')
+  const given = words.find((_, at) => words[at - 1] === '--call')
+  if (given !== undefined) return splitWords(given)
+  const idle = vips.filter(vip => services.every(each => each.vip !== vip))
+  const read = idle.length === 0 ? undefined : await readSockets(probes, deadline)
+  const listeners = read?.ok ? read.value.sockets.filter(({ protocol }) => protocol === 'TCP') : []
+  const keys = listBoundServices(idle, listeners)
+  return keys.length === 0 ? undefined : ['check_lvs_realserver', '--local-service', keys.join(',')]
+}
+
+/**
+ * check_lvs_director reports an unreadable keepalived.conf, and the view shows which services were not tested. Older
+ * monitoring hosts would report a second fault, so the agent removes this problem.
+ */
+export function withoutUntested(report: Checked['report']): Checked['report'] {
+  const problems = report.problems.filter(({ values }) => values?.role !== 'untested')
+  if (problems.length === report.problems.length) return report
+  return { ...report, problems, state: worst(['OK', ...problems.map(({ state }) => state)]) }
+}

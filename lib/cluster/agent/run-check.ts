@@ -1,0 +1,119 @@
+import { type Action, fix } from '../../core/action.ts'
+import { renderLine } from '../../core/render.ts'
+import { quote } from '../../core/text.ts'
+import { type Deadline, remaining } from '../../probe/deadline.ts'
+import type { Probes } from '../../probe/probes.ts'
+import type { Check } from '../../runtime/check.ts'
+import { graceMs } from '../../runtime/clock.ts'
+import { describeTarget, examine, listGiven, loadCall, type Result, reportBug } from '../../runtime/run.ts'
+import { report } from '../rules/cluster.ts'
+import type { Report } from '../wire/answer.ts'
+import type { Look } from '../wire/look.ts'
+import { summarize, summarizeFacts } from './summarize.ts'
+
+/** The checks by name. */
+export type Loaders = Readonly<Record<string, () => Promise<Check>>>
+
+/** Knows whom a run waits for. */
+export interface Progress {
+  /** The wait ends when the result is disposed of. */
+  waitFor(name: string): Disposable
+}
+
+/** What all checks of one run share. */
+export interface Context {
+  readonly checks: Loaders
+  readonly probes: Probes
+  readonly deadline: Deadline
+  /** Is told about each check that has run. The lab records its scenes with it. */
+  readonly listen?: ((words: readonly string[], checked: Checked) => void) | undefined
+  readonly progress?: Progress | undefined
+  /** The run also reads the logs of the directors, and lists what each single failure would do. */
+  readonly isForPage?: boolean | undefined
+}
+
+export type Gathered = Omit<Look, 'began' | 'ended'>
+
+export interface Checked {
+  readonly report: Omit<Report, 'host'>
+  readonly options?: Readonly<Record<string, unknown>>
+  readonly facts?: unknown
+}
+
+/** Seconds of the logs that the page shows without --since. */
+export const pageHistory = 6 * 3_600
+
+/** Seconds of the logs that a run reads. */
+export function findSince(
+  { since }: { readonly since?: number },
+  { isForPage }: Context,
+): number | undefined {
+  return since ?? (isForPage ? pageHistory : undefined)
+}
+
+/** With less time, even a healthy server might answer too late. */
+const leastSeconds = 2
+
+/** Seconds that are left for a check or an agent, so that it ends before the whole run does. */
+export function secondsLeft(deadline: Deadline): number {
+  return Math.floor((remaining(deadline) - graceMs) / 100) / 10
+}
+
+/**
+ * Runs a check in this process. The first word is its name. Without a -t of its own, it runs in a hurry.
+ * @param subject whom it waits for; by default the check itself
+ */
+export async function runCheck(
+  [name = '', ...words]: readonly string[],
+  context: Context,
+  subject = name,
+): Promise<Checked> {
+  const { checks, probes, deadline } = context
+  const check = Object.hasOwn(checks, name) ? await checks[name]?.() : undefined
+  if (check === undefined) return notChecked('check_lvs_cluster', '', `--call: unknown check ${quote(name)}`)
+  const call = await loadCall(check, words, probes)
+  if ('exitCode' in call) return notChecked(name, '', `${name}: ${reasonOf(check, call)}`)
+  const target = describeTarget(call)
+  const left = secondsLeft(deadline)
+  if (left < Math.min(leastSeconds, call.values.timeout))
+    return notChecked(name, target, `no time was left for ${name} within ${deadline.seconds} s`, 'timeout', [
+      fix('Use a larger -t'),
+    ])
+  const values = { ...call.values, timeout: Math.min(call.values.timeout, left) }
+  const isHurried = !listGiven(call).some(option => option.name === 'timeout')
+  using _ = context.progress?.waitFor(subject)
+  try {
+    const { finding, facts } = await examine({ ...call, values }, deadline.signal, {
+      probes,
+      colour: false,
+      isHurried,
+    })
+    const checked = {
+      report: { check: name, target, ...summarize(finding), ...summarizeFacts(name, facts) },
+      options: values,
+      facts,
+    }
+    context.listen?.([name, ...words], checked)
+    return checked
+  } catch (error) {
+    return notChecked(name, target, reasonOf(check, reportBug(check, error)))
+  }
+}
+
+/** @param reason checks with the same one are one fault */
+function notChecked(
+  check: string,
+  target: string,
+  text: string,
+  reason = text,
+  actions: readonly Action[] = [],
+): Checked {
+  return {
+    report: { check, target, ...summarize(report('not-checked', text, { values: { reason }, actions })) },
+  }
+}
+
+/** The only line of a result, without the words that Nagios needs. */
+function reasonOf({ service }: Check, { stdout }: Result): string {
+  return stdout.slice(renderLine(service, 'UNKNOWN', '').length - 1).split('\n', 1)[0] ?? ''
+}

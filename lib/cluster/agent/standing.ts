@@ -1,0 +1,103 @@
+import { findLoaded, findStartTime } from '../../checks/lvs-director/daemon/config-loaded.ts'
+import type { LocalFacts } from '../../checks/lvs-director/facts.ts'
+import type { LogFacts } from '../../checks/lvs-director/log/facts.ts'
+import type { Candidate, Tracker } from '../../parsers/keepalived/candidate.ts'
+import type { Refusal, TrackingLog } from '../../parsers/log/tracking.ts'
+import { findPriority } from '../../simulation/vrrp/priority.ts'
+import type { Standing, TrackerState } from '../wire/answer.ts'
+
+/** The answer of an agent has little room. */
+const mostInstances = 50
+
+/** What the log of a director shows. */
+interface Logged extends TrackingLog {
+  readonly now: number
+  /** It has each change of priority since the start of keepalived. */
+  readonly isComplete: boolean
+  readonly instances: LogFacts['instances']
+}
+
+/** How the instances of this director stand in the election, by their names. */
+export function findStandings(facts: LocalFacts): Map<string, Standing> {
+  const instances = facts.expected.ok ? facts.expected.value.instances : []
+  if (instances.length > mostInstances || findLoaded(facts, 0) !== 'yes') return new Map()
+  const logged = readLogged(facts)
+  return new Map(
+    instances.flatMap(({ name, candidate }) =>
+      candidate === undefined ? [] : [[name, findStanding(name, candidate, logged)] as const],
+    ),
+  )
+}
+
+function readLogged(facts: LocalFacts): Logged {
+  const log = facts.log?.ok === true ? facts.log.value : undefined
+  const { tracking = { scripts: [], processes: [], priorities: [], refused: [] }, instances = [] } = log ?? {}
+  const since = log?.knowsKeepalived === true && log.tracking !== undefined ? log.completeSince : undefined
+  // The log is exact to a second.
+  const isComplete =
+    since !== undefined && (log?.hasStart === true || since <= (findStartTime(facts) ?? 0) + 2_000)
+  return { ...tracking, instances, isComplete, now: facts.now }
+}
+
+function findStanding(name: string, { notify, conduct, ...candidate }: Candidate, logged: Logged): Standing {
+  const change = logged.priorities.find(({ instance }) => instance === name)
+  const effectivePriority = change?.to ?? (logged.isComplete ? candidate.priority : undefined)
+  const trackers = candidate.trackers.map(each => ({ ...each, ...findState(each, logged) }))
+  const hasFallen = change !== undefined && change.to < change.from
+  const last = logged.instances.find(({ instance }) => instance === name)?.last
+  const began = last?.to === 'MASTER' ? last.time : undefined
+  return {
+    ...candidate,
+    effectivePriority,
+    trackers: concludeSilent({ ...candidate, trackers, effectivePriority }, hasFallen),
+    notify: notify && {
+      ...notify,
+      seconds: began && Math.max(0, Math.round((logged.now - began) / 1000)),
+      refusal: findRefusal(notify.program, began ?? logged.now, logged),
+    },
+  }
+}
+
+function findState(
+  { kind, name, program, interval = 1, isReversed, ignoredFor }: Tracker,
+  logged: Logged,
+): Pick<TrackerState, 'state' | 'refusal'> {
+  if (isReversed || ignoredFor) return { state: 'unknown' }
+  if (kind === 'process') {
+    const fails = logged.processes.find(each => each.name === name)?.fails
+    return { state: fails === undefined ? 'unknown' : fails ? 'fails' : 'succeeds' }
+  }
+  if (kind !== 'script') return { state: 'unknown' }
+  const lately = logged.now - (2 * interval + 5) * 1000
+  const refusal = findRefusal(program, lately, logged)
+  if (refusal !== undefined) return { state: 'not run', refusal }
+  const { fails, exitCode, skipped = 0 } = logged.scripts.find(each => each.name === name) ?? {}
+  if (fails) return { state: 'fails' }
+  if (exitCode) return { state: 'begins to fail' }
+  if (skipped > lately) return { state: 'hangs' }
+  return { state: fails === undefined && exitCode === undefined ? 'unknown' : 'succeeds' }
+}
+
+/** @param since keepalived tries again and again to start a program, so an earlier error is over */
+function findRefusal(program: string | undefined, since: number, { refused }: Logged): Refusal | undefined {
+  // keepalived adds the folder to a bare name.
+  const found = refused.find(each => each.program === program || each.program.endsWith(`/${program}`))
+  const isOver = found?.refusal === 'cannot start' && (found.time ?? 0) < since - 2_000
+  return isOver ? undefined : found?.refusal
+}
+
+/** keepalived logs neither the content of a file, nor a process that is missing from the start. Only the priority shows them. */
+function concludeSilent(standing: Standing, hasFallen: boolean): readonly TrackerState[] {
+  const { trackers, effectivePriority } = standing
+  const open = trackers.filter(
+    ({ state, weight, ignoredFor }) => state === 'unknown' && weight !== 0 && !ignoredFor,
+  )
+  const [only] = open
+  if (only === undefined || open.length > 1 || effectivePriority === undefined) return trackers
+  if (only.kind === 'script' || only.isReversed) return trackers
+  const expected = findPriority(standing, ({ state }) => state === 'fails')
+  // A file with a positive weight may report a failure by returning to 0.
+  const isDoubtful = only.kind === 'file' && hasFallen
+  const state = effectivePriority < expected ? 'fails' : isDoubtful ? 'unknown' : 'succeeds'
+  return trackers.map(each => (each === only ? { ...each, state } : each))
+}

@@ -1,0 +1,126 @@
+import { shareRules } from '../../checks/ipvs-drift/shares/rules.ts'
+import type { Conversation, ServiceFacts } from '../../checks/vip-service/facts.ts'
+import { endOf } from '../../checks/vip-service/tls/judge/certificate.ts'
+import { type Action, spellHint } from '../../core/action.ts'
+import { parseEndpoint } from '../../core/endpoint.ts'
+import { type About, type Finding, metricsOf, statementsOf, worstFirst } from '../../core/finding.ts'
+import type { Gap } from '../../core/gap.ts'
+import { spell } from '../../core/phrase.ts'
+import { placed } from '../../core/render.ts'
+import { shorten } from '../../core/text.ts'
+import type { Report, SentProblem } from '../wire/answer.ts'
+import type { Look } from '../wire/look.ts'
+
+const mostProblems = 50
+const mostMentions = 200
+const longestText = 1_000
+
+/** The part of a result that matters for the whole cluster. */
+export function summarize(
+  finding: Finding,
+): Pick<Report, 'state' | 'problems' | 'metrics' | 'filterGrant' | 'shares' | 'unchecked'> {
+  const problems = worstFirst(statementsOf(finding).filter(({ state }) => state !== 'OK'))
+  const excused = statementsOf(finding).find(
+    ({ rule, state }) => rule === 'firewall-unreadable' && state === 'OK',
+  )
+  const shares = statementsOf(finding).filter(({ rule = '', advice }) => advice && rule in shareRules)
+  return {
+    ...(shares.length > 0 && { shares: shares.slice(0, 3).map(toProblem) }),
+    ...(excused && { filterGrant: excused.actions?.[0]?.command ?? '' }),
+    ...(finding.unchecked && { unchecked: finding.unchecked.map(shortenGap) }),
+    state: finding.state,
+    problems: problems.slice(0, mostProblems).map(each => toProblem(unwrapCertificate(each))),
+    metrics: metricsOf(finding).map(({ label, value, unit }) => ({
+      label: shorten(label, 200),
+      value: Number.isFinite(value) ? value : undefined,
+      unit,
+    })),
+  }
+}
+
+/** What a result lacks, but the facts of its check contain. */
+export function summarizeFacts(check: string, facts: unknown): Pick<Report, 'certificateEnd'> {
+  if (check !== 'check_vip_service' || facts === undefined) return {}
+  const { vip, realServers, certificates = [] } = facts as ServiceFacts<Conversation>
+  const ends = [...vip, ...realServers, ...certificates]
+    .flatMap(({ connection, firstConnection = connection }) => firstConnection?.tls ?? [])
+    .map(tls => Date.parse(endOf(tls).validTo))
+    .filter(Number.isFinite)
+  return ends.length === 0 ? {} : { certificateEnd: Math.min(...ends) }
+}
+
+function shortenGap({ subject, reason, actions }: Gap): Gap {
+  return { subject: shorten(subject, 200), reason: shorten(reason, 300), actions: actions.slice(0, 1) }
+}
+
+/** The reason why nothing was checked. */
+export function describeFailure(text: string, actions: readonly Action[] = []): NonNullable<Look['problem']> {
+  return { text, hint: spellHint(actions), actions }
+}
+
+/** If connections only fail because of a certificate, the certificate is the problem. */
+function unwrapCertificate(finding: Finding): Finding {
+  if (finding.rule !== 'connections-failed' && finding.rule !== 'vip-failed') return finding
+  const [first, ...others] = reasonsOf(finding)
+  if (first === undefined || !isAboutCertificate(first) || others.some(({ rule }) => rule !== first.rule))
+    return finding
+  const isEverywhere = finding.values?.failed === finding.values?.connections
+  const clients = first.clients === 'nothing yet' ? first.clients : finding.clients
+  const { rule, actions } = first
+  return {
+    ...finding,
+    rule,
+    variant: undefined,
+    actions,
+    clients,
+    text: (isEverywhere ? first : finding).text,
+  }
+}
+
+function isAboutCertificate({ rule }: Finding): boolean {
+  return rule === 'certificate-expires' || rule === 'certificate-untrusted'
+}
+
+function reasonsOf(finding: Finding): Finding[] {
+  const failed = finding.children.filter(({ state }) => state !== 'OK')
+  return failed.length === 0 || isAboutCertificate(finding) ? [finding] : failed.flatMap(reasonsOf)
+}
+
+function toProblem(finding: Finding): SentProblem {
+  const {
+    rule = 'not-checked',
+    variant,
+    state,
+    span,
+    about = {},
+    clients = 'unknown',
+    actions = [],
+  } = finding
+  const phrase = placed(finding)
+  const text = spell(phrase)
+  // Half a command must not be pasted.
+  const whole = (spellHint(actions)?.length ?? 0) > longestText ? [] : actions
+  return {
+    rule,
+    variant,
+    state,
+    text: shorten(text, longestText),
+    phrase: typeof phrase === 'string' || text.length > longestText ? undefined : phrase,
+    hint: spellHint(whole),
+    mentions: listMentions(about),
+    about,
+    clients,
+    values: { ...finding.values, ...(span && { file: span.file, line: span.line }) },
+    actions: whole,
+  }
+}
+
+function listMentions({ realServers = [], vips = [], services = [] }: About): string[] {
+  const endpoints = services.slice(0, mostMentions).map(key => {
+    const endpoint = key.startsWith('FWM') ? undefined : parseEndpoint(key.slice(key.indexOf(' ') + 1))
+    return endpoint === undefined ? key : `${endpoint.host} ${endpoint.port ?? 0}`
+  })
+  return [...new Set([...realServers, ...vips, ...endpoints])]
+    .slice(0, mostMentions)
+    .map(each => shorten(each, 300))
+}

@@ -1,0 +1,53 @@
+import type { Deadline } from '../probe/deadline.ts'
+import type { Probes } from '../probe/probes.ts'
+import { shareCommands } from '../probe/programs/share-commands.ts'
+import type { Context, Gathered, Loaders } from './agent/run-check.ts'
+import { findPlannedHosts } from './look/planned-hosts.ts'
+import { emptyLayout } from './site/layout.ts'
+import { type ClusterOptions, namesCluster } from './site/options.ts'
+import type { Look } from './wire/look.ts'
+
+/** Runs all checks of a cluster, or those of this host. */
+export async function gatherCluster(
+  checks: Loaders,
+  options: ClusterOptions,
+  probes: Probes,
+  deadline: Deadline,
+  listen?: Context['listen'],
+  more?: Pick<Context, 'progress' | 'isForPage'>,
+): Promise<Look> {
+  const began = deadline.today()
+  const nothing = { layout: emptyLayout(''), reports: [], views: [], began, ended: began }
+  if (options.alarm !== undefined) return nothing
+  if (options.describe) {
+    const { describeSelf } = await import('./agent/describe/describe-self.ts')
+    const { writeDescription } = await import('./wire/description/write.ts')
+    const description = writeDescription(await describeSelf(options.call[0], probes, deadline))
+    return { ...nothing, description }
+  }
+  if (options.boot) {
+    const { answerBoot } = await import('./agent/boot/answer.ts')
+    return { ...nothing, description: await answerBoot(options.call, probes, deadline) }
+  }
+  const gather = namesCluster(options) ? gatherWhole : (await import('./agent/own-host.ts')).gatherOwnHost
+  const gathered = await gather(options, {
+    checks,
+    probes: shareCommands(probes),
+    deadline,
+    listen,
+    ...more,
+  })
+  const planned = gathered.layout.isOneHost ? findPlannedHosts(options, gathered.layout) : {}
+  return { ...gathered, ...planned, began, ended: deadline.today() }
+}
+
+/** Runs everything that `lvs-checks objects` would monitor, and plays every single failure if nothing is wrong. */
+async function gatherWhole(given: ClusterOptions, context: Context): Promise<Gathered> {
+  const { surveyWhole } = await import('./look/whole-cluster.ts')
+  const { gathered, found } = await surveyWhole(given, context)
+  const isOtherQuestion = given.about === 'clients' || given.configuration || given.standby
+  if (found === undefined || gathered.problem !== undefined || isOtherQuestion) return gathered
+  const { foreseeAtRest, foreseeEach } = await import('./diagnose/at-rest.ts')
+  const outlook = foreseeAtRest(gathered, found)
+  return { ...gathered, outlook, forecasts: context.isForPage ? foreseeEach(gathered, found) : undefined }
+}

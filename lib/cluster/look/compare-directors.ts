@@ -1,0 +1,115 @@
+import { fitToDirectors } from '../../checks/fit-hints.ts'
+import { toFinding } from '../../checks/keepalived-config/file/judge.ts'
+import { compareModels } from '../../checks/keepalived-config/pair/gather/compare.ts'
+import type { Difference } from '../../checks/keepalived-config/pair/gather/difference.ts'
+import { joinDifferences } from '../../checks/keepalived-config/pair/judge.ts'
+import { stateOf } from '../../checks/keepalived-config/rules.ts'
+import { elsewhere, fix, type Hint } from '../../core/action.ts'
+import { aboutAll, type Finding, group, state } from '../../core/finding.ts'
+import { spell } from '../../core/phrase.ts'
+import { severity } from '../../core/state.ts'
+import type { Model, VrrpInstance } from '../../parsers/keepalived/model.ts'
+import type { Description } from '../wire/description/description.ts'
+import { type Block, indexBlocks } from './blocks.ts'
+
+export interface Described {
+  readonly name: string
+  readonly model: Model
+  /** That of its files, if keepalived has not loaded them yet. */
+  readonly next?: Model
+  readonly description?: Pick<Description, 'manager'>
+}
+
+export interface Comparison {
+  readonly host: string
+  readonly peer: string
+  readonly finding: Finding
+}
+
+/** Nobody reads more. The worst ones are kept. */
+const mostDifferences = 300
+
+/**
+ * Compares each director with each other one. The one that differs from most others comes first.
+ * @param absent the models of further directors, which are not known to be current
+ */
+export function compareDirectors(directors: readonly Described[], absent: readonly Model[]): Comparison[] {
+  const models = [...directors.map(({ model }) => model), ...absent]
+  const blocks = indexBlocks(directors)
+  const compare = (own: Described, peer: Described) => {
+    const others = models
+      .toSpliced(directors.indexOf(peer), 1)
+      .toSpliced(directors.filter(each => each !== peer).indexOf(own), 1)
+    return compareModels(own.model, peer.model).filter(
+      each =>
+        stateOf(each.rule) !== 'OK' && !isCovered(each, each.mark && blocks.get(each.mark)?.instance, others),
+    )
+  }
+  const pairs = directors.flatMap((own, at) =>
+    directors.slice(at + 1).map(peer => ({ own, peer, differences: compare(own, peer) })),
+  )
+  const countOdd = (director: Described) =>
+    pairs.filter(({ own, peer, differences }) => [own, peer].includes(director) && differences.length > 0)
+      .length
+  return pairs.map(pair => {
+    const isTurned = countOdd(pair.own) < countOdd(pair.peer)
+    const [own, peer] = isTurned ? [pair.peer, pair.own] : [pair.own, pair.peer]
+    const adviseReload = findReload(own, peer)
+    const findings = (isTurned ? compare(own, peer) : pair.differences)
+      .toSorted((one, other) => severity(stateOf(one.rule)) - severity(stateOf(other.rule)))
+      .slice(0, mostDifferences)
+      .map(each => reportDifference(each, adviseReload(each) ?? nameFixes(each, own, peer), blocks))
+    return {
+      host: own.name,
+      peer: peer.name,
+      finding: findings.length === 0 ? state('OK', '') : group('', joinDifferences(findings)),
+    }
+  })
+}
+
+/** An instance that one director lacks may have its partner on a third one. */
+function isCovered(
+  { rule }: Difference,
+  instance: VrrpInstance | undefined,
+  others: readonly Model[],
+): boolean {
+  if (instance === undefined || rule !== 'pair-instance') return false
+  return others
+    .flatMap(({ instances }) => instances)
+    .some(
+      ({ vips, routerId }) =>
+        routerId?.value === instance.routerId?.value && vips[0]?.family === instance.vips[0]?.family,
+    )
+}
+
+/** During a change, the files may agree already. Returns the hint for a difference that only needs a reload. */
+function findReload(own: Described, peer: Described): (difference: Difference) => Hint | undefined {
+  const waiting = [own, peer].flatMap(({ name, next, description }) =>
+    next === undefined ? [] : { host: name, manager: description?.manager },
+  )
+  if (waiting.length === 0) return () => undefined
+  const keyOf = ({ rule, values }: Difference) => JSON.stringify([rule, values])
+  const lasting = new Set(compareModels(own.next ?? own.model, peer.next ?? peer.model).map(keyOf))
+  const hint = fitToDirectors(waiting, names =>
+    fix(`Load the changed file on ${names}`, 'systemctl reload keepalived'),
+  )
+  return difference => (lasting.has(keyOf(difference)) ? undefined : hint)
+}
+
+function nameFixes({ fixes }: Difference, own: Described, peer: Described): Hint {
+  const names: Readonly<Record<string, string>> = { host: own.name, peer: peer.name }
+  return fixes.map(each => elsewhere(fix(spell(each, ({ of, text }) => names[of] ?? text))))
+}
+
+/** The file has the same path on all directors, so its place begins with the name of one. */
+function reportDifference(
+  { rule, text, values, mark, related = [], affected }: Difference,
+  hint: Hint,
+  blocks: ReadonlyMap<object, Block>,
+): Finding {
+  const marks = affected ?? [mark ?? [], related.map(each => each.mark)].flat()
+  const host = mark && blocks.get(mark)?.host
+  const about = aboutAll(marks.map(each => blocks.get(each)?.findAbout()))
+  const place = mark && { ...mark, file: host === undefined ? mark.file : `${host}:${mark.file}` }
+  return toFinding({ rule, text, hint, values, about, mark: place, details: [] })
+}

@@ -1,0 +1,191 @@
+import { resolve } from 'node:path'
+import { elsewhere, fix, type Hint, orElse } from '../../core/action.ts'
+import { type Finding, override } from '../../core/finding.ts'
+import { say, thisHost } from '../../core/phrase.ts'
+import { quoteWord } from '../../core/shell-word.ts'
+import type { State } from '../../core/state.ts'
+import { count, joinWords } from '../../core/text.ts'
+import { commonOptions } from '../../runtime/cli/common.ts'
+import { summarize } from '../agent/summarize.ts'
+import { report } from '../rules/cluster.ts'
+import { type Director, type DirectorSource, hasOnlyCopies, nameDirectors } from '../site/directors.ts'
+import { compareGenerated, type Generated } from '../site/monitored.ts'
+import type { Plan } from '../site/plan.ts'
+import { findOutdated } from '../site/read-copy.ts'
+import { formatSiteKey } from '../site/service-key.ts'
+import type { Site } from '../site/site.ts'
+import type { Report } from '../wire/answer.ts'
+import type { Layout } from '../wire/layout.ts'
+import type { Asking } from './agents.ts'
+import { compareDirectors } from './compare-directors.ts'
+import type { FoundCluster } from './find-cluster.ts'
+import { nameInCache } from './last-known.ts'
+
+/**
+ * Compares the descriptions of the directors with each other, with their copies, with the site file, and with the
+ * generated files.
+ * @param others the results of all other checks
+ */
+export async function checkConfiguration(
+  { sources, silentPeers }: FoundCluster,
+  { plan, layout }: { readonly plan: Plan; readonly layout: Layout },
+  others: readonly Report[],
+  asking: Asking,
+): Promise<Report[]> {
+  const directors = nameDirectors(sources, new Set())
+  const { current = [], absent = [] } = Object.groupBy(directors, each =>
+    each.isCurrent ? 'current' : 'absent',
+  )
+  const compared = compareDirectors(
+    current,
+    absent.map(({ model }) => model),
+  )
+  const own = (host: string, finding: Finding | undefined) =>
+    finding === undefined ? [] : [{ host, check: 'check_lvs_cluster', target: '', ...summarize(finding) }]
+  // What only an unknown director has would seem to be gone.
+  const isKnown = sources.every(each => each.description) || hasOnlyCopies(sources)
+  const { generated } = asking.options
+  const states = listConfigStates(asking.site)
+  return [
+    ...compared.map(({ finding, ...pair }) => ({
+      ...pair,
+      check: 'check_keepalived_config',
+      target: pair.peer,
+      ...summarize(override(finding, states)),
+    })),
+    ...directors.flatMap(each => own(each.name, reportUndescribed(each, others, asking))),
+    ...silentPeers.flatMap(each => own('', reportPeer(each, directors[0]?.name ?? ''))),
+    ...own('', reportIgnoredFile(current)),
+    ...own('', await reportCopies(current, asking)),
+    ...own('', isKnown ? reportSite(plan) : undefined),
+    ...own('', isKnown && generated ? await reportGenerated(generated, layout, asking) : undefined),
+  ]
+}
+
+/** The site file accepts a difference in the same way as for a service that compares two copies. */
+function listConfigStates({ options }: Site): Map<string, State> {
+  const given = [options.check_keepalived_config?.state ?? []].flat()
+  const parsed = given.flatMap(each => commonOptions.state.kind.parse(`${each}`) ?? [])
+  return new Map(parsed.map(({ rule, state }) => [rule, state]))
+}
+
+/** These say already why a director gives no description. */
+const reasons: readonly string[] = [
+  'agent-silent',
+  'config-unreadable',
+  'config-missing',
+  'config-elsewhere',
+  'nothing-configured',
+]
+
+/** A copy is enough for the other checks, so that an older agent causes no alarm. */
+function reportUndescribed(
+  { name, silence, copy }: Director,
+  others: readonly Report[],
+  { options, site }: Asking,
+): Finding | undefined {
+  if (silence === undefined || (copy !== undefined && !options.configuration)) return undefined
+  const isExplained = others.some(
+    ({ host, problems }) => host === name && problems.some(({ rule }) => reasons.includes(rule)),
+  )
+  if (isExplained) return undefined
+  const upgrade = site.transport === 'ssh' ? '' : ', and its file from lvs-checks objects nrpe'
+  const actions =
+    silence.hint ??
+    (silence.kind === 'malformed' && !options.configuration
+      ? [fix(`Install the current package nagios-plugins-lvs there${upgrade}`)]
+      : [])
+  const text = say`${thisHost} does not describe its configuration: ${silence.text}`
+  return report('description-missing', text, { values: { reason: silence.text }, actions })
+}
+
+function reportPeer({ given: { address }, silence }: DirectorSource, director: string): Finding {
+  const text = `${director} has the unicast peer ${address ?? ''}, which does not describe itself: ${silence?.text ?? ''}`
+  const actions: Hint = silence?.hint ?? [
+    elsewhere(fix('Name all directors', `lvs-checks status ${quoteWord(director)} OTHER`)),
+  ]
+  return report('description-missing', text, { values: { reason: silence?.text, peer: address }, actions })
+}
+
+async function reportCopies(
+  directors: readonly Director[],
+  { probes, deadline, site }: Asking,
+): Promise<Finding | undefined> {
+  const found = await Promise.all(directors.map(each => findOutdated(each, probes, deadline)))
+  const [first, ...more] = directors.flatMap(({ name, copy }, at) =>
+    found[at] === undefined ? [] : { name, path: copy?.path, setting: found[at] },
+  )
+  if (first === undefined) return undefined
+  const rest =
+    more.length === 0
+      ? ''
+      : ` (and so ${more.length === 1 ? 'does that' : 'do those'} of ${joinWords(more.map(({ name }) => name))})`
+  const text = `the copy ${first.path} differs from ${first.name} in ${first.setting}${rest}`
+  const remove =
+    site.directors === undefined
+      ? 'Name the directors instead of their files'
+      : 'Replace config: in the site file by name: and address:'
+  const values = { file: first.path, director: first.name, setting: first.setting }
+  return report('copy-outdated', text, { values, actions: [fix(`${remove}, or copy the file again`)] })
+}
+
+/** NRPE takes no arguments, so the path only has an effect when the director has its new commands. */
+function reportIgnoredFile(directors: readonly Director[]): Finding | undefined {
+  const found = directors.find(
+    ({ given, description }) => given.file && resolve(given.file) !== description?.file,
+  )
+  if (found === undefined) return undefined
+  const text = `the site file names ${found.given.file} for ${found.name}, but its agent reads ${found.description?.file}`
+  const actions = [fix(`Run lvs-checks objects nrpe again, and install the new file on ${found.name}`)]
+  return report('site-outdated', text, { actions })
+}
+
+/** Something that clients may need comes first. It is no mere mistake in the site file. */
+function reportSite({ mismatches }: Plan): Finding | undefined {
+  const lost = mismatches.flatMap(each => each.lost ?? [])
+  if (lost.length > 0) {
+    const vips = [...new Set(lost.map(({ host }) => host))]
+    const services = lost.flatMap(each => (each.port === undefined ? [] : formatSiteKey(each)))
+    const names = [
+      ...services,
+      ...vips.filter(vip => lost.every(({ host, port }) => host !== vip || port === undefined)),
+    ]
+    const text = `no director has ${joinWords(names, 3)} in its keepalived.conf, although the site file does`
+    const actions = mismatches.find(({ mayFloat }) => mayFloat)?.refusal.hint ?? [
+      fix('Restore the configuration of the directors'),
+      orElse(fix('If the change was intended, remove the entry from the site file')),
+    ]
+    return report('site-outdated', text, { about: { vips }, actions, variant: 'lost' })
+  }
+  const refusal = mismatches[0]?.refusal
+  if (refusal === undefined) return undefined
+  const actions = refusal.hint ?? [fix('Correct the site file')]
+  return report('site-outdated', `the site file does not fit the directors: ${refusal.message}`, { actions })
+}
+
+async function reportGenerated(
+  generated: Generated,
+  layout: Layout,
+  { options, probes, site }: Asking,
+): Promise<Finding | undefined> {
+  const changes = compareGenerated(generated, layout)
+  if (changes === undefined) return undefined
+  const { added, removed } = changes
+  const text =
+    added.length > 0
+      ? `the generated files do not monitor ${joinWords(added, 3)}`
+      : removed > 0
+        ? `the generated files monitor ${count(removed, 'host or service', 'hosts or services')} that the cluster no longer has`
+        : 'the directors have other VIPs, services or real servers than the generated files monitor'
+  const last = await probes.recall(nameInCache(options, site.cluster, generated.format))
+  const named = options.site === undefined ? options.config : ['--site', resolve(options.site)]
+  // root will paste it.
+  const isSafe = last.ok && !last.value.isForeign && last.value.text.startsWith('lvs-checks objects ')
+  const command = isSafe
+    ? last.value.text
+    : `lvs-checks objects ${generated.format} ${named.map(quoteWord).join(' ')} -o DIR`
+  const actions = [fix('Generate them again', command)]
+  if (layout.realServers.length > 0)
+    actions.push(fix('For new servers, set up the agents again', 'lvs-checks docs setup'))
+  return report('not-monitored', text, { values: { added: added.length, removed }, actions })
+}

@@ -1,0 +1,130 @@
+/** Asks each director what the VIP is asked: at its own address, or else through its agent. */
+
+import { type Conversation, isUnheard, type ServiceFacts } from '../../checks/vip-service/facts.ts'
+import type { RuleId } from '../../core/rule.ts'
+import { withinSeconds } from '../../probe/deadline.ts'
+import { waitAtMost } from '../../probe/pause.ts'
+import { describeTarget, readCall } from '../../runtime/run.ts'
+import { runInTurns } from '../agent/concurrency.ts'
+import { type Checked, runCheck } from '../agent/run-check.ts'
+import { agentCommands, agentWords } from '../site/agent-commands.ts'
+import { systemOf } from '../site/agent-system.ts'
+import { type Call, type Checks, checkOf, commandOf } from '../site/call.ts'
+import type { DirectRequest, PlanHost } from '../site/plan.ts'
+import type { Report, View } from '../wire/answer.ts'
+import type { DirectAnswer } from '../wire/look.ts'
+import { readAnswer } from '../wire/read-answer.ts'
+import type { Asking } from './agents.ts'
+import { callAgent } from './transport.ts'
+
+/** Milliseconds in which most services have answered. */
+const usualMs = 200
+/** Seconds for a connection. The kernel repeats a lost SYN after one. */
+const connectSeconds = 1.1
+/** A proxy with one broken backend fails now and then on each director. So only an error that repeats counts. */
+const tries = 3
+/** An agent does not show whether it had a connection. */
+const ofSilence: readonly RuleId[] = ['refused', 'unreachable', 'no-answer']
+
+/** The answers at the own addresses of the directors. A request without a connection has none. */
+export async function askDirectly(
+  hosts: readonly PlanHost[],
+  checks: Checks,
+  asking: Asking,
+): Promise<DirectAnswer[]> {
+  const all = hosts.flatMap(({ name, local }) => (local?.requests ?? []).map(request => ({ name, request })))
+  const answers = await runInTurns(all, ({ name, request }) => {
+    const words = commandOf(request.call, checks)
+    return asking.once([name, request.key, words], () => askUntilSure(name, request, words, asking))
+  })
+  return answers.flatMap(each => each ?? [])
+}
+
+async function askUntilSure(
+  host: string,
+  request: DirectRequest,
+  words: readonly string[],
+  asking: Asking,
+): Promise<DirectAnswer | undefined> {
+  let answer: DirectAnswer | undefined
+  for (let tried = 0; tried < tries; tried++) {
+    const began = asking.deadline.elapsed()
+    const running = runCheck(words, asking, host)
+    const checked = await Promise.race([running, giveUpIfFiltered(running, request, asking)])
+    const attempts = (checked?.facts as ServiceFacts<Conversation> | undefined)?.vip ?? []
+    if (checked === undefined || attempts.every(isUnheard)) return undefined
+    answer = toAnswer(host, request, checked.report, 'monitoring host')
+    if (answer?.problem === undefined || asking.deadline.elapsed() - began > connectSeconds * 1000) break
+  }
+  return answer
+}
+
+/** A firewall may open the port only for the VIP. That must not use up the time of a healthy run. */
+async function giveUpIfFiltered(
+  running: Promise<Checked>,
+  { key, address: host, port }: DirectRequest,
+  { probes, deadline }: Asking,
+): Promise<Checked | undefined> {
+  // UDP has no connection that could show an open port.
+  if (key.startsWith('UDP ')) return waitAtMost(connectSeconds * 1000, running)
+  if ((await waitAtMost(usualMs, running)) !== undefined) return running
+  const reply = await probes.tcp({ target: { host, port } }, withinSeconds(connectSeconds, deadline))
+  return reply.ok ? running : undefined
+}
+
+/** Asks the agents for the services that listen on all addresses, but that the monitoring host does not reach there. */
+export async function askThroughAgents(
+  hosts: readonly PlanHost[],
+  views: readonly View[],
+  known: readonly DirectAnswer[],
+  checks: Checks,
+  asking: Asking,
+): Promise<DirectAnswer[]> {
+  const answers = await runInTurns(hosts, async ({ name, address, local }) => {
+    const { services = [] } = views.find(({ host }) => host === name) ?? {}
+    const isMissing = ({ key }: DirectRequest): boolean =>
+      services.some(each => each.key === key && each.socket === 'open') &&
+      !known.some(each => each.host === name && each.key === key)
+    const missing = (local?.requests ?? []).filter(each => each.agentCall !== undefined && isMissing(each))
+    if (missing.length === 0) return []
+    const calls = missing.flatMap(({ agentCall }) => (agentCall ? [commandOf(agentCall, checks)] : []))
+    const request = {
+      command: agentCommands.requests,
+      words: (seconds: number) => agentWords(calls, seconds),
+    }
+    const remote = { name, address, family: systemOf(name, asking.site) }
+    const run = await asking.once([name, address, calls], () =>
+      callAgent(remote, request, readAnswer, asking),
+    )
+    return missing.flatMap(each => {
+      // NRPE runs the requests of its file, which may be others.
+      const target = each.agentCall && targetOf(each.agentCall, checks)
+      const report = run.ok ? run.value.reports.find(one => one.target === target) : undefined
+      const isHeard = report?.problems.every(({ rule }) => !ofSilence.includes(rule))
+      return (report && isHeard && toAnswer(name, each, report, 'agent')) || []
+    })
+  })
+  return answers.flat()
+}
+
+function targetOf(call: Call, checks: Checks): string | undefined {
+  const read = readCall(checkOf(call, checks), commandOf(call, checks).slice(1))
+  return 'exitCode' in read ? undefined : describeTarget(read)
+}
+
+function toAnswer(
+  host: string,
+  { key }: DirectRequest,
+  { state, problems: [problem] }: Pick<Report, 'state' | 'problems'>,
+  from: DirectAnswer['from'],
+): DirectAnswer | undefined {
+  if (state === 'UNKNOWN') return undefined
+  if (problem === undefined) return { host, key, from }
+  const { rule, values, text, clients } = problem
+  return {
+    host,
+    key,
+    from,
+    problem: { rule, symptom: `${values?.symptom ?? text}`, doesHurt: clients !== 'nothing yet' },
+  }
+}

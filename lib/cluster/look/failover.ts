@@ -1,0 +1,101 @@
+/** A failover during a run makes some of its results old. They need a second look. */
+
+import type { Readiness } from '../../checks/lvs-realserver/on-director/readiness.ts'
+import { formatEndpoint } from '../../core/endpoint.ts'
+import type { Deadline } from '../../probe/deadline.ts'
+import { pause } from '../../probe/pause.ts'
+import { secondsLeft } from '../agent/run-check.ts'
+import type { Report, View } from '../wire/answer.ts'
+import { isUnsettled } from '../wire/floating.ts'
+import type { Layout } from '../wire/layout.ts'
+import type { Heard } from './agents.ts'
+import { vipOfService } from './local-services.ts'
+
+/**
+ * Directors that hold a VIP which another one holds too, but that have not heard it. Their agents may have run one after the
+ * other, with a failover in between.
+ */
+export function findUnconfirmedHolders(heard: readonly Heard[]): Set<string> {
+  const holders = heard.flatMap(({ view, reports }) => {
+    const isContent = reports.every(({ check, state }) => check !== 'check_vip_conflict' || state === 'OK')
+    const vips = new Set(view?.instances?.flatMap(({ held }) => held))
+    return view === undefined || vips.size === 0 ? [] : [{ host: view.host, vips, isContent }]
+  })
+  const doubtful = holders.filter(
+    one => one.isContent && holders.some(other => other !== one && !one.vips.isDisjointFrom(other.vips)),
+  )
+  return new Set(doubtful.map(({ host }) => host))
+}
+
+/**
+ * Returns a test for results that have failed on a VIP which was without a director for a part of the run. A failover also
+ * changes what each director must serve.
+ */
+export function matchInterrupted(heard: readonly Heard[]): (result: Heard) => boolean {
+  const instances = heard.flatMap(({ view }) => view?.instances ?? [])
+  const vips = new Set(instances.flatMap(({ isJustTaken, held }) => (isJustTaken ? held : [])))
+  const hasMoved =
+    vips.size > 0 || mayBeStarting(heard) || heard.some(({ view }) => view !== undefined && isTorn(view))
+  const held = listServices(heard).filter(({ isHeld }) => isHeld)
+  // The service may have started on a new MASTER between the connection and the look of its agent.
+  const isOutdated = ({ host, port, protocol, problems }: Report): boolean =>
+    problems.some(({ rule }) => rule === 'refused' || rule === 'broken-off') &&
+    held.some(
+      ({ key, socket }) =>
+        key === `${protocol ?? 'TCP'} ${formatEndpoint(host, port)}` && (hasMoved || socket !== 'closed'),
+    )
+  return ({ reports, view }) =>
+    reports.some(report => (report.state !== 'OK' && vips.has(report.host)) || isOutdated(report)) ||
+    (hasMoved && view?.services !== undefined)
+}
+
+/** A service is closed on its holder, in a cluster where a notify script starts it. The script may need a moment. */
+export function mayBeStarting(heard: readonly Heard[]): boolean {
+  const services = listServices(heard)
+  const scripted = new Set(services.flatMap(({ key, socket }) => (socket === 'not started' ? key : [])))
+  return services.some(({ key, isHeld, socket }) => isHeld && socket === 'closed' && scripted.has(key))
+}
+
+function listServices(heard: readonly Heard[]): Readiness[] {
+  return heard.flatMap(({ view }) => view?.services ?? [])
+}
+
+/** The two calls of an agent disagree about its VIPs. */
+function isTorn({ instances = [], services = [] }: View): boolean {
+  return services.some(service =>
+    instances.some(({ held, notHeld }) => (service.isHeld ? notHeld : held).includes(vipOfService(service))),
+  )
+}
+
+/** Seconds that a script gets to move an address, and that the second look needs after that. */
+const forScript = { wait: 2, look: 6 }
+
+/**
+ * A script moves a floating address only after the change of role. If one is not where it belongs, the directors are asked again.
+ * @param again repeats the result at the same position
+ */
+export async function awaitFloating(
+  heard: readonly Heard[],
+  again: readonly (() => Promise<Heard>)[],
+  { floating = [] }: Layout,
+  deadline: Deadline,
+): Promise<readonly Heard[]> {
+  const listUnsettled = (all: readonly Heard[]) => {
+    const views = all.flatMap(({ view }) => view ?? [])
+    return new Set(floating.filter(each => isUnsettled(each, views)).map(({ address }) => address))
+  }
+  const repeat = (all: readonly Heard[], isOld: (each: Heard) => boolean) =>
+    Promise.all(
+      all.map(async (each, at) =>
+        isOld(each) && secondsLeft(deadline) >= forScript.look ? ((await again[at]?.()) ?? each) : each,
+      ),
+    )
+  const unsettled = listUnsettled(heard)
+  if (unsettled.size === 0 || secondsLeft(deadline) < forScript.wait + forScript.look) return heard
+  await pause(forScript.wait * 1000, deadline)
+  const later = await repeat(heard, ({ view }) => view?.instances !== undefined)
+  const arrived = unsettled.difference(listUnsettled(later))
+  return repeat(later, ({ reports }) =>
+    reports.some(({ host, state }) => state !== 'OK' && arrived.has(host)),
+  )
+}

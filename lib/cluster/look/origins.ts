@@ -1,0 +1,49 @@
+import { type Director, vipsOf } from '../site/directors.ts'
+import { listLocalPorts } from '../site/listeners.ts'
+import { withoutSecrets } from '../wire/description/without-secrets.ts'
+import type { Origin, Source } from '../wire/look.ts'
+
+/** Where the knowledge about each director comes from. */
+export function listOrigins(directors: readonly Director[]): Origin[] {
+  const isEachKnown = directors.every(({ description }) => description !== undefined)
+  const known = new Set(directors.flatMap(({ description }) => description?.addresses ?? []))
+  return directors.map(({ name, model: { instances }, description, copy, age, silence }) => {
+    const peers = new Set(instances.flatMap(({ unicastPeers }) => unicastPeers.map(({ value }) => value)))
+    // A description has no addresses of a single link.
+    const strangers = [...peers.difference(known)].filter(each => isEachKnown && !each.startsWith('fe80:'))
+    const isAlone = isEachKnown && directors.length === 1 && instances.length > 0 && peers.size === 0
+    const open = listLocalPorts(
+      instances.flatMap(vipsOf),
+      new Set(),
+      (age === undefined && description?.listening) || [],
+    )
+    return {
+      host: name,
+      from: description ? (age === undefined ? 'director' : 'earlier answer') : copy ? 'copy' : 'nothing',
+      file: description?.file ?? copy?.path,
+      keepalived: description?.model.global.version,
+      loaded: description?.loaded,
+      age,
+      silence: silence?.text,
+      strangers: strangers.length === 0 ? undefined : strangers,
+      ports: open.length === 0 ? undefined : [...new Set(open.map(({ port }) => port))],
+      isAlone: isAlone || undefined,
+    }
+  })
+}
+
+/** The configuration of a director for a look. A copy loses its secrets. */
+export function toSource(director: Director, now: number): Source {
+  const { name, model, description, copy, given, age = 0, isCurrent, silence } = director
+  const known = { name, isCurrent, silence: silence && { text: silence.text, hint: silence.hint } }
+  if (description === undefined)
+    return {
+      ...known,
+      model: withoutSecrets(model),
+      copy: copy?.path,
+      configId: copy?.id ?? given['config-id'] ?? name,
+    }
+  const { model: _, ...rest } = description
+  const configId = rest.configId ?? rest.hostName.split('.', 1)[0] ?? name
+  return { ...known, model, description: rest, configId, time: Math.round(now - age * 1000) }
+}

@@ -1,0 +1,121 @@
+import { splitWords } from '../../core/shell-word.ts'
+import { runCheck } from '../agent/run-check.ts'
+import { systemOf } from '../site/agent-system.ts'
+import { type Call, type Checks, commandOf } from '../site/call.ts'
+import type { Plan, PlanHost } from '../site/plan.ts'
+import { nameOf } from '../site/plan-layout.ts'
+import { protocolOf } from '../site/questions.ts'
+import { formatSiteKey } from '../site/service-key.ts'
+import type { Report } from '../wire/answer.ts'
+import type { Layout } from '../wire/layout.ts'
+import { type Asking, askAgent, type Heard } from './agents.ts'
+import { correctHostCheck, isSilent } from './host-check.ts'
+import { askAboutServices, correctRoles } from './local-services.ts'
+
+type About = Pick<Report, 'host' | 'peer' | 'port' | 'protocol'>
+
+/** A second look repeats the work. */
+type Turn = 1 | 2
+
+export interface Task {
+  /** undefined for a check of --call. */
+  readonly about?: About
+  run(look?: Turn): Promise<Heard>
+}
+
+/** The work that a plan needs. */
+export interface Tasks {
+  /** The checks of services and files, which run in this process. */
+  readonly here: readonly Task[]
+  readonly checks: Checks
+  /** Ping, and the agent. Each costs a process. A second look at a host with an agent only asks this agent. */
+  lookAt(host: PlanHost, look?: Turn): Promise<Heard>
+}
+
+const overUdp = { protocol: 'UDP' } as const
+
+export async function listTasks(plan: Plan, layout: Layout, asking: Asking): Promise<Tasks> {
+  const { options } = asking
+  const checks: Checks = new Map(
+    await Promise.all(
+      Object.entries(asking.checks).map(async ([name, load]) => [name, await load()] as const),
+    ),
+  )
+  const runOnce = (words: readonly string[], subject?: string, look: Turn = 1) =>
+    asking.once([words, look], () => runCheck(words, asking, subject))
+  const runCall = (call: Call, about: About, look?: Turn) =>
+    runOnce(commandOf(call, checks), formatSiteKey({ ...about, port: about.port }), look)
+  const runHere = async (call: Call, about: About, look?: Turn) => ({
+    reports: [{ ...about, ...(await runCall(call, about, look)).report }],
+  })
+  const servicesOf = Map.groupBy(plan.services, ({ host }) => host)
+  const lookAt = async (host: PlanHost, look: Turn = 1) => {
+    if (host.isRedundant) return { reports: [] }
+    const name = nameOf(host)
+    const calls = (servicesOf.get(host.name) ?? []).flatMap(({ call, command }) =>
+      call && command ? [commandOf(call, checks)] : [],
+    )
+    const ping = host.kind === 'director' ? askIfUp(host.call) : host.call
+    if (calls.length === 0) return runHere(ping, { host: name }, host.kind === 'VIP' ? look : 1)
+    const pinged = runCall(ping, { host: name })
+    const silent = pinged.then(({ report }) => isSilent(report))
+    const family = systemOf(host.name, asking.site)
+    const isSsh = asking.site.transport === 'ssh'
+    const localCall = host.local && commandOf(host.local.call, checks)
+    const local =
+      localCall &&
+      asking.once([name, host.address, 'services', isSsh && localCall, look], () =>
+        askAboutServices({ ...host, name, family }, localCall, asking),
+      )
+    // Nobody waits for it if the agent is silent.
+    local?.catch(() => undefined)
+    const heard = await asking.once([name, host.address, isSsh && calls, look], () =>
+      askAgent({ ...host, name, family, calls, isSilent: silent }, asking),
+    )
+    const { reports: own = [], ...services } = (heard.view && (await local)) ?? {}
+    const { reports, view } = correctRoles(
+      { reports: [...heard.reports, ...own], view: heard.view && { ...heard.view, ...services } },
+      layout,
+    )
+    const seen = view === undefined ? (await pinged).report : correctHostCheck(await pinged)
+    return { reports: seen === undefined ? reports : [...reports, { host: name, ...seen }], view }
+  }
+  const planned = plan.hosts.flatMap(host =>
+    (servicesOf.get(host.name) ?? []).flatMap(({ call, command, peer }): Task[] => {
+      if (call === undefined || command !== undefined || call.check === 'check_vip_ping') return []
+      const port = call.check === 'check_vip_service' ? Number(call.options.port) : undefined
+      const about = { host: nameOf(host), peer, port, ...(protocolOf(call) === 'UDP' && overUdp) }
+      return [{ about, run: look => runHere(call, about, look) }]
+    }),
+  )
+  const added = options.call.map(line => ({
+    run: async (look?: Turn) => {
+      const words = splitWords(line)
+      const { report, options } = await runOnce(words, undefined, look)
+      const isUdp = words.includes('--udp') || (words.includes('--dns') && options?.transport !== 'tcp')
+      return { reports: [{ ...locate(report, layout), ...(isUdp && overUdp), ...report }] }
+    },
+  }))
+  return { here: [...planned, ...added], checks, lookAt }
+}
+
+/** The port only shows whether a director is up. If it is closed, the call of the agent reports that. */
+function askIfUp({ options: all, ...call }: Call): Call {
+  const state = [all.state ?? [], 'port-closed=ok'].flat().map(String)
+  return { ...call, options: { ...all, state } }
+}
+
+/** The host that a check of --call is about. */
+function locate(
+  { check, target }: Pick<Report, 'check' | 'target'>,
+  layout: Layout,
+): Pick<Report, 'host' | 'port'> {
+  const [address = '', ...rest] = target.split(' ')
+  const host = [...layout.directors, ...layout.realServers].find(({ addresses }) =>
+    addresses.includes(address),
+  )
+  if (host !== undefined) return { host: host.name }
+  if (check === 'check_vip_conflict' || !layout.vips.includes(address)) return { host: 'the monitoring host' }
+  const port = rest.find(word => /^\d+$/.test(word))
+  return { host: address, port: port === undefined ? undefined : Number(port) }
+}

@@ -1,0 +1,122 @@
+import { handleEvents, pause } from '../../probe/pause.ts'
+import { Turns } from '../../probe/turns.ts'
+import { runInTurns, waitUntilIdle } from '../agent/concurrency.ts'
+import { type Gathered, secondsLeft } from '../agent/run-check.ts'
+import { AddressIndex } from '../site/address-index.ts'
+import type { Plan, PlanHost } from '../site/plan.ts'
+import { nameOf } from '../site/plan-layout.ts'
+import { hasTimedService } from '../site/site-options.ts'
+import type { Report } from '../wire/answer.ts'
+import type { Layout } from '../wire/layout.ts'
+import type { Asking, Heard } from './agents.ts'
+import { askDirectly, askThroughAgents } from './direct-requests.ts'
+import { awaitFloating, findUnconfirmedHolders, matchInterrupted, mayBeStarting } from './failover.ts'
+import { listTasks, type Task } from './plan-tasks.ts'
+import { findSuspects, listHosts } from './suspects.ts'
+
+/** Milliseconds in which a healthy service answers, without those in which this process is busy. */
+const patience = 1_000
+/** All pings and agents wait for so many milliseconds if one service is silent. A limit for its time needs an exact measurement. */
+const headStarts = { usual: 200, exact: 2_000 }
+/** Seconds that a second look at a silent VIP needs. */
+const secondLook = 5
+/** Milliseconds that a notify script gets to start a service. */
+const startMs = 1_500
+
+/** Runs all checks of a plan. */
+export async function runPlan(plan: Plan, layout: Layout, asking: Asking): Promise<Gathered> {
+  const { here, checks, lookAt } = await listTasks(plan, layout, asking)
+  const most = asking.options['max-hosts']
+  const isFew = {
+    director: true,
+    'real server': layout.realServers.length <= most,
+    VIP: layout.vips.length <= most,
+  }
+  const { few = [], many = [] } = Object.groupBy(plan.hosts, ({ kind }) => (isFew[kind] ? 'few' : 'many'))
+  const index = new AddressIndex(layout)
+  const waiting = new Map(many.map(host => [nameOf(host), host]))
+  const select = (names: readonly string[]) => names.flatMap(name => waiting.get(name) ?? [])
+  const looks = new Map<PlanHost, Promise<Heard>>()
+  // A silent VIP needs seconds, so it must not queue behind its real servers.
+  const starts = { director: new Turns(1), 'real server': new Turns(1), VIP: new Turns(1) }
+  // The answers of services are read between two hosts. Otherwise they would seem late on a busy monitoring host.
+  const lookInTurn = (host: PlanHost) => starts[host.kind].run(handleEvents).then(() => lookAt(host))
+  const lookOnce = (host: PlanHost) =>
+    looks.getOrInsertComputed(host, () => hadHeadStart.then(() => lookInTurn(host)))
+  // A silent host uses up the time limit of its services. So likely suspects are checked meanwhile, but only real ones count.
+  const lookEarly = (names: readonly string[]) => {
+    for (const host of select(names)) if (looks.size < most) lookOnce(host).catch(() => undefined)
+  }
+  const follow = async (running: Promise<Heard>) => {
+    const heard = await running
+    lookEarly(findSuspects(heard.reports, index))
+    return heard
+  }
+  // Early looks keep the order of the plan, as the real suspects do. So the limit cuts both lists at the same host.
+  let guessed: Promise<unknown> = Promise.resolve()
+  const followInOrder = ({ run, about }: Task) => {
+    const running = run()
+    guessed = Promise.all([waitUntilIdle(patience, running, asking.deadline), guessed]).then(
+      ([hasEnded]) => {
+        if (!hasEnded && about !== undefined) lookEarly(listHosts(index.serviceOf(about), index))
+        follow(running).catch(() => undefined)
+      },
+      () => undefined,
+    )
+    return running
+  }
+
+  const connecting = runInTurns(here, followInOrder)
+  // Starting programs blocks this process, and connections would seem slow. Healthy services have answered before.
+  const isExact = hasTimedService(asking.site)
+  const hadHeadStart: Promise<boolean> = waitUntilIdle(
+    isExact ? headStarts.exact : headStarts.usual,
+    connecting,
+    asking.deadline,
+  )
+  // The agents of the directors take longest.
+  const lookFirst = (host: PlanHost) =>
+    host.kind === 'director' && !isExact ? lookAt(host) : hadHeadStart.then(() => lookInTurn(host))
+  const directors = plan.hosts.filter(({ local }) => local !== undefined)
+  const askedDirectly = hadHeadStart.then(() => askDirectly(directors, checks, asking))
+  askedDirectly.catch(() => undefined)
+  const lookAtFew = async () => {
+    const heard = await runInTurns(few, host => follow(lookFirst(host)))
+    const doubtful = findUnconfirmedHolders(heard)
+    return Promise.all(
+      heard.map((each, at) => {
+        const host = few[at]
+        return host !== undefined && doubtful.has(nameOf(host)) ? lookAt(host, 2) : each
+      }),
+    )
+  }
+  const results = (await Promise.all([lookAtFew(), connecting])).flat()
+  const isInterrupted = secondsLeft(asking.deadline) >= secondLook ? matchInterrupted(results) : () => false
+  if (mayBeStarting(results) && results.some(isInterrupted)) await pause(startMs, asking.deadline)
+  const again = [...few.map(host => () => lookAt(host, 2)), ...here.map(task => () => task.run(2))]
+  const repeated = await runInTurns([...results.entries()], async ([at, each]) =>
+    isInterrupted(each) ? ((await again[at]?.()) ?? each) : each,
+  )
+  const first = await awaitFloating(repeated, again, layout, asking.deadline)
+  const chosen = select(findSuspects(reportsOf(first), index)).slice(0, most)
+  const heard = [...first, ...(await runInTurns(chosen, lookOnce))]
+  const views = heard.flatMap(({ view }) => view ?? [])
+  const direct = await askedDirectly
+  return {
+    layout,
+    reports: reportsOf(heard),
+    views,
+    ...(directors.length > 0 && {
+      direct: [...direct, ...(await askThroughAgents(directors, views, direct, checks, asking))],
+    }),
+    skipped: countServers(many) - countServers(chosen) || undefined,
+  }
+}
+
+function reportsOf(heard: readonly Heard[]): Report[] {
+  return heard.flatMap(({ reports }) => reports)
+}
+
+function countServers(hosts: readonly PlanHost[]): number {
+  return hosts.filter(({ kind }) => kind === 'real server').length
+}

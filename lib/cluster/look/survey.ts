@@ -1,0 +1,189 @@
+import { failure, type Outcome } from '../../probe/outcome.ts'
+import { pause, waitAtMost } from '../../probe/pause.ts'
+import { agentCommands, describeWords } from '../site/agent-commands.ts'
+import { systemOf } from '../site/agent-system.ts'
+import { callOfDescription } from '../site/director-calls.ts'
+import { type DirectorSource, nameDirectors, undescribed } from '../site/directors.ts'
+import type { DirectorsOptions } from '../site/directors-options.ts'
+import { hasTimedService } from '../site/site-options.ts'
+import type { Description } from '../wire/description/description.ts'
+import { type Models, readDescription } from '../wire/description/read.ts'
+import { chooseSource, type Heard } from './choose-source.ts'
+import { nameInCache } from './last-known.ts'
+import { narrowModel } from './narrow-model.ts'
+import { callAgent, type Reaching } from './transport.ts'
+
+export type Surveying = Reaching & { readonly options: DirectorsOptions }
+
+interface Entry extends Heard {
+  readonly name: string
+  readonly address: string
+  /** Only another director has named it. */
+  readonly isPeer: boolean
+  /** Ends with its answer. */
+  readonly asked: Promise<void>
+}
+
+/** When a survey asks a director whose earlier description it knows. With `never`, it does not ask the others either. */
+export type Urgency = 'at once' | 'after the checks have begun' | 'never'
+
+/** Milliseconds in which the agent of a director begins its checks. A second process would slow down a small host. */
+const agentStart = 500
+/** As in the site file. */
+const mostDirectors = 16
+
+/** Asks the directors for their descriptions, and knows at each moment what is known about each. */
+export class Survey {
+  readonly #entries: Entry[] = []
+  readonly #models: Models = new Map()
+  readonly #surveying: Surveying
+  readonly #urgency: Urgency
+  #seeksPeers = false
+
+  private constructor(surveying: Surveying, urgency: Urgency) {
+    this.#surveying = surveying
+    this.#urgency = urgency
+  }
+
+  /** Returns as soon as the last known descriptions are read. */
+  static async start(
+    named: readonly DirectorSource[],
+    surveying: Surveying,
+    urgency: Urgency,
+  ): Promise<Survey> {
+    const survey = new Survey(surveying, urgency)
+    survey.#seeksPeers =
+      surveying.site.directors === undefined && named.length === 1 && named[0]?.copy === undefined
+    const directors = nameDirectors(named, new Set())
+    await Promise.all(
+      named.map((source, at) => survey.#add(source, directors[at] ?? { name: '', address: '' })),
+    )
+    return survey
+  }
+
+  listSources(): DirectorSource[] {
+    const sources = this.#listKnown()
+    const current = sources.flatMap(({ isCurrent, model }) => (isCurrent ? model : []))
+    return sources.map(each =>
+      each.silence === undefined ? each : { ...each, model: narrowModel(each.model, current) },
+    )
+  }
+
+  /** A peer only counts if it is known. Its address may be in a network that only the directors reach. */
+  #listKnown(): DirectorSource[] {
+    return this.#entries.flatMap(entry => {
+      const source = chooseSource(entry, this.#surveying.deadline.today())
+      if (!entry.isPeer) return source
+      const name = source.description?.hostName.split('.', 1)[0]
+      const isFree =
+        /^[A-Za-z0-9][\w-]{0,62}$/.test(name ?? '') &&
+        this.#entries.every(each => each === entry || !isCalled(each, name))
+      return name === undefined
+        ? []
+        : { ...source, given: { ...source.given, name: isFree ? name : entry.name } }
+    })
+  }
+
+  /** The unicast peers about which nothing is known. */
+  listSilentPeers(): DirectorSource[] {
+    return this.#entries
+      .filter(({ isPeer }) => isPeer)
+      .map(entry => chooseSource(entry, this.#surveying.deadline.today()))
+      .filter(({ description }) => description === undefined)
+  }
+
+  /** The addresses of the directors that have not answered yet. */
+  listWaiting(): string[] {
+    return this.#entries.flatMap(({ address, answer }) => (answer === undefined ? address : []))
+  }
+
+  /** Ends with the next answer. */
+  async next(): Promise<true> {
+    await Promise.race(this.#entries.flatMap(({ asked, answer }) => (answer === undefined ? asked : [])))
+    return true
+  }
+
+  /** Waits for answers as long as a condition holds, but at most so many milliseconds. */
+  async wait(ms: number, isNeeded = () => true): Promise<void> {
+    const { deadline } = this.#surveying
+    const until = deadline.elapsed() + ms
+    while (this.listWaiting().length > 0 && isNeeded())
+      if ((await waitAtMost(Math.max(0, until - deadline.elapsed()), this.next())) === undefined) return
+  }
+
+  /** Stops waiting. Later answers do not count. */
+  close(): void {
+    for (const entry of this.#entries) entry.answer ??= failure('timeout', 'no answer in time')
+  }
+
+  async #add(
+    named: DirectorSource,
+    { name, address }: Pick<Entry, 'name' | 'address'>,
+    isPeer = false,
+  ): Promise<void> {
+    const { probes, options, deadline, site } = this.#surveying
+    const key = nameInCache(options, address, named.given.file, named.given['config-id'])
+    const stored = probes.recall(key)
+    const recalled = stored.then(found => {
+      const read = found.ok ? readDescription(found.value.text, this.#models) : undefined
+      if (found.ok && read?.ok) entry.earlier = { description: read.value, time: found.value.time }
+    })
+    const mayWait = this.#urgency === 'after the checks have begun' && !hasTimedService(site)
+    const ask = async () => {
+      if (mayWait && (await stored).ok) await pause(agentStart, deadline)
+      const { answer, text } = await this.#ask(named, name, address)
+      await recalled
+      if (entry.answer !== undefined) return
+      const source = chooseSource({ ...entry, answer }, deadline.today())
+      if (text !== undefined && source.age === undefined) await probes.remember(key, text)
+      if (this.#seeksPeers && !isPeer) await this.#addPeers(source)
+      entry.answer ??= answer
+    }
+    const entry: Entry = { named, name, address, isPeer, asked: ask() }
+    this.#entries.push(entry)
+    await recalled
+  }
+
+  async #ask(
+    { given }: DirectorSource,
+    name: string,
+    address: string,
+  ): Promise<{ readonly answer: Outcome<Description>; readonly text?: string }> {
+    if (this.#urgency === 'never') return { answer: failure('missing', 'it was not asked') }
+    const { site } = this.#surveying
+    const request = {
+      command: agentCommands.describe,
+      words: (seconds: number) => describeWords(callOfDescription(given, site), seconds),
+    }
+    const read = (text: string) => {
+      const answer = readDescription(text, this.#models)
+      return answer && { answer, text: answer.ok ? text : undefined }
+    }
+    const heard = await callAgent(
+      { name, address, family: systemOf(name, site) },
+      request,
+      read,
+      this.#surveying,
+    )
+    return heard.ok ? heard.value : { answer: heard }
+  }
+
+  /** A director may have a peer in several networks, so only one instance counts. */
+  async #addPeers({ model, description }: DirectorSource): Promise<void> {
+    const lists = model.instances.map(({ unicastPeers }) =>
+      unicastPeers
+        .map(({ value }) => value)
+        .filter(each => !description?.addresses.includes(each) && !each.startsWith('fe80:')),
+    )
+    const [longest = []] = lists.toSorted((one, other) => other.length - one.length)
+    const peers = [...new Set(longest)].slice(0, mostDirectors - 1)
+    await Promise.all(
+      peers.map(address => this.#add(undescribed({ address }), { name: address, address }, true)),
+    )
+  }
+}
+
+function isCalled({ name, answer, earlier }: Entry, host: string | undefined): boolean {
+  const description = answer?.ok ? answer.value : earlier?.description
+  return name === host || description?.hostName.split('.', 1)[0] === host
+}

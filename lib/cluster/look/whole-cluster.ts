@@ -1,0 +1,227 @@
+import { fix, look } from '../../core/action.ts'
+import { waitAtMost } from '../../probe/pause.ts'
+import { commonOptions } from '../../runtime/cli/common.ts'
+import type { Context, Gathered } from '../agent/run-check.ts'
+import { secondsLeft } from '../agent/run-check.ts'
+import { describeFailure } from '../agent/summarize.ts'
+import { nameCluster } from '../site/command-line.ts'
+import { type DirectorSource, hasOnlyCopies, nameDirectors } from '../site/directors.ts'
+import { emptyLayout } from '../site/layout.ts'
+import { addBoundServices, listBoundPorts, narrowToStandbys } from '../site/local-calls.ts'
+import { makePlan } from '../site/make-plan.ts'
+import type { ClusterOptions } from '../site/options.ts'
+import type { Plan } from '../site/plan.ts'
+import { describeCluster } from '../site/plan-layout.ts'
+import { refuseUnknownPreferences } from '../site/preferences.ts'
+import { Refusal } from '../site/refusal.ts'
+import type { Site } from '../site/site.ts'
+import type { Layout } from '../wire/layout.ts'
+import type { Asking } from './agents.ts'
+import { checkConfiguration } from './configuration.ts'
+import { finishSurvey, startSurvey } from './find-cluster.ts'
+import type { Found } from './found.ts'
+import { listOrigins, toSource } from './origins.ts'
+import { findPlannedHosts } from './planned-hosts.ts'
+import { runPlan } from './run-plan.ts'
+import { shareRoutes } from './shared-probes.ts'
+import type { Survey, Urgency } from './survey.ts'
+
+/** Milliseconds that the checks wait for directors about which nothing is known: for the first one, then for the others. */
+const beforeChecks = { first: 2_000, others: 500 }
+/** Milliseconds that a description may come after all other results. */
+const afterChecks = 4_000
+
+/** Seconds that the predictions for the largest clusters need. The alarms of a run matter more. */
+const forPredictions = 3
+
+/** The checks for one state of knowledge about the directors. */
+interface Round {
+  readonly sources: readonly DirectorSource[]
+  readonly planned: Promise<Planned | undefined>
+  readonly gathered: Promise<Gathered>
+}
+
+interface Planned {
+  readonly plan: Plan
+  readonly layout: Layout
+}
+
+/** The results of a run, with all that is needed to ask further questions. */
+export interface Surveyed {
+  readonly gathered: Gathered
+  /** Absent if nothing was checked. */
+  readonly found?: Found
+}
+
+export async function surveyWhole(given: ClusterOptions, context: Context): Promise<Surveyed> {
+  try {
+    const urgency: Urgency = given.configuration ? 'at once' : 'after the checks have begun'
+    const { site, options, survey } = await startSurvey(given, context, urgency)
+    const probes = shareRoutes(context.probes, context.deadline)
+    const done = new Map<string, Promise<unknown>>()
+    const once: Asking['once'] = (key, work) =>
+      done.getOrInsertComputed(JSON.stringify(key), work) as ReturnType<typeof work>
+    const asking = { ...context, probes, site, options, once }
+    if (options.configuration) await finishSurvey(site, survey)
+    const round = await runRounds(survey, asking)
+    const [planned, gathered] = await Promise.all([round.planned, round.gathered])
+    if (planned === undefined) return { gathered }
+    const found = await finishSurvey(site, survey, 0)
+    const reports = [
+      ...gathered.reports,
+      ...(await checkConfiguration(found, planned, gathered.reports, asking)),
+    ]
+    const directors = nameDirectors(found.sources, new Set())
+    refuseUnknownPreferences(directors, given.preference, '--preference')
+    const origins = listOrigins(directors)
+    const states = options.state.length === 0 ? undefined : options.state
+    const isOnlyConfiguration = options.configuration || undefined
+    return {
+      gathered: {
+        ...gathered,
+        reports,
+        origins,
+        states,
+        isOnlyConfiguration,
+        sources: directors.map(each => toSource(each, context.deadline.today())),
+        preferences: [...site.preferences, ...options.preference],
+        accepted: listAccepted(site),
+        naming: nameCluster(options),
+        isLate: secondsLeft(context.deadline) < forPredictions || undefined,
+        ...(planned.plan.notes.length > 0 && { notes: planned.plan.notes }),
+        ...findPlannedHosts(options, planned.layout),
+      },
+      found: { directors, plan: planned.plan, asking },
+    }
+  } catch (error) {
+    return { gathered: refuse(error, given) }
+  }
+}
+
+/**
+ * Begins with what is known, so that no check waits for a silent director. If a description changes the plan, the next
+ * round adds what is new.
+ */
+async function runRounds(survey: Survey, asking: Asking): Promise<Round> {
+  const isUnknown = ({ copy, description }: DirectorSource) => !copy && !description
+  await survey.wait(beforeChecks.first, () => survey.listSources().every(isUnknown))
+  await survey.wait(beforeChecks.others, () => survey.listSources().some(isUnknown))
+  let round = startRound(survey.listSources(), asking)
+  while (survey.listWaiting().length > 0) {
+    const answered = survey.next()
+    const ended = round.gathered.then(gathered =>
+      survey.listWaiting().every(each => isSilent(each, gathered))
+        ? undefined
+        : waitAtMost(afterChecks, answered),
+    )
+    if ((await Promise.race([answered, ended])) === undefined) survey.close()
+    const sources = survey.listSources()
+    const hasOtherPorts =
+      usesSockets(asking) && `${listBoundPorts(sources)}` !== `${listBoundPorts(round.sources)}`
+    if (hasOtherPorts || !havePlanInCommon(sources, round.sources)) round = startRound(sources, asking)
+  }
+  return round
+}
+
+function isSilent(address: string, { layout, reports }: Gathered): boolean {
+  const name = layout.directors.find(({ addresses }) => addresses[0] === address)?.name
+  return reports.some(
+    ({ host, problems }) => host === name && problems.some(({ rule }) => rule === 'agent-silent'),
+  )
+}
+
+function havePlanInCommon(one: readonly DirectorSource[], other: readonly DirectorSource[]): boolean {
+  const list = (sources: readonly DirectorSource[]) =>
+    sources.flatMap(({ model, given, description: { file, configId, addresses } = {} }) => [
+      model,
+      given.name,
+      file,
+      configId,
+      addresses?.join(),
+    ])
+  const [first, second] = [list(one), list(other)]
+  return first.length === second.length && first.every((each, at) => each === second[at])
+}
+
+function startRound(sources: readonly DirectorSource[], asking: Asking): Round {
+  const planning = Promise.try(() => planCluster(sources, asking.site))
+  const gathered = planning
+    .then(({ plan, layout }) =>
+      asking.options.configuration
+        ? { layout, reports: [], views: [] }
+        : runPlan(choosePlan(plan, sources, asking), layout, asking),
+    )
+    .catch(error => refuse(error, asking.options))
+  // Nobody waits for a round that a later one has replaced.
+  gathered.catch(() => undefined)
+  return {
+    sources,
+    gathered,
+    planned: gathered.then(
+      ({ problem }) => (problem ? undefined : planning),
+      () => undefined,
+    ),
+  }
+}
+
+function choosePlan(plan: Plan, sources: readonly DirectorSource[], asking: Asking): Plan {
+  if (asking.options.standby) return narrowToStandbys(plan)
+  return usesSockets(asking) ? addBoundServices(plan, sources, asking.site) : plan
+}
+
+/** Without a site file, the sockets of the directors show their services. But NRPE only runs the commands of its file. */
+function usesSockets({ options, site }: Asking): boolean {
+  return options.site === undefined && site.transport === 'ssh'
+}
+
+function planCluster(sources: readonly DirectorSource[], site: Site): Planned {
+  refuseTwins(sources)
+  const whole = makePlan(asCopies(sources, site), site)
+  const described = whole.hosts.flatMap(({ name }, at) =>
+    sources[at]?.description === undefined ? [] : name,
+  )
+  const services = whole.services.filter(
+    ({ host, peer }) => peer === undefined || ![host, peer].some(each => described.includes(each)),
+  )
+  const plan = { ...whole, services }
+  const layout = describeCluster(plan, sources, site)
+  if (hasOnlyCopies(sources) && layout.vips.length + layout.services.length === 0)
+    throw new Refusal(`${sources[0]?.copy?.path} contains no VIP and no virtual server`, [
+      look('Check the file', 'check_keepalived_config --copy FILE'),
+    ])
+  return { plan, layout }
+}
+
+/** One host under two names would look like a split brain. */
+function refuseTwins(sources: readonly DirectorSource[]): void {
+  const described = nameDirectors(sources, new Set()).filter(
+    ({ isCurrent, description }) => isCurrent && description?.addresses.length,
+  )
+  const keyOf = ({ description: each }: DirectorSource) =>
+    JSON.stringify([each?.hostName, each?.addresses, each?.file, each?.configId])
+  for (const [one, other] of Map.groupBy(described, keyOf).values())
+    if (one !== undefined && other !== undefined)
+      throw new Refusal(`${one.name} and ${other.name} are the same host`, [
+        fix('Name each director once, by its own address'),
+      ])
+}
+
+/** Files on the command line are compared with each other. A site file says itself which copies are up to date. */
+function asCopies(sources: readonly DirectorSource[], { directors }: Site): readonly DirectorSource[] {
+  const files = new Set(sources.map(({ copy }) => `${copy?.path} ${copy?.id}`))
+  if (directors !== undefined || files.size < sources.length) return sources
+  return sources.map(each => ({ ...each, given: { ...each.given, copy: each.copy?.path } }))
+}
+
+function refuse(error: unknown, { cluster }: ClusterOptions): Gathered {
+  if (!(error instanceof Refusal || error instanceof RangeError)) throw error
+  const problem = describeFailure(error.message, error instanceof Refusal ? error.hint : undefined)
+  return { problem, layout: emptyLayout(cluster ?? 'lvs'), reports: [], views: [] }
+}
+
+/** The rules that the site file has switched off for check_lvs_failover. */
+function listAccepted({ options }: Site): string[] {
+  const given = [options.check_lvs_failover?.state ?? []].flat()
+  const parsed = given.flatMap(each => commonOptions.state.kind.parse(`${each}`) ?? [])
+  return parsed.flatMap(({ rule, state }) => (state === 'OK' ? rule : []))
+}

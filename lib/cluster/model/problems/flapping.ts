@@ -1,0 +1,136 @@
+import {
+  adviseOnCause,
+  type Counted,
+  countCauses,
+  describeCause,
+  joinClauses,
+} from '../../../checks/lvs-director/log/causes.ts'
+import { elsewhere, look } from '../../../core/action.ts'
+import { joinAbout } from '../../../core/finding.ts'
+import { placeholder, say } from '../../../core/phrase.ts'
+import { worst } from '../../../core/state.ts'
+import { joinWords } from '../../../core/text.ts'
+import { foreignKinds } from '../../../parsers/log/role-history.ts'
+import type { Instance, Upset } from '../../wire/answer.ts'
+import type { Look } from '../../wire/look.ts'
+import type { Statement } from './statements.ts'
+
+interface HostUpset extends Upset {
+  readonly host: string
+}
+
+/** Seconds from a cause on one director to the takeover by another one, with the time between their answers. */
+const takeover = 20
+/** Seconds by which the answers of two agents may differ. */
+const slack = 5
+
+/** These troubles in the log are the same fault. */
+const troublesOf: Readonly<Record<string, readonly string[]>> = {
+  'slow script': ['log-errors:script-slow'],
+  crash: ['log-errors:unclean-end'],
+}
+
+/**
+ * Each director reports that its roles come and go, but the cause is in only one of their logs. This makes one statement of
+ * them, on the director with the most frequent cause.
+ */
+export function joinFlapping(statements: readonly Statement[], facts: Look): readonly Statement[] {
+  const flapping = statements.filter(({ rule, values }) => rule === 'flapping' && values.window !== undefined)
+  const [busiest] = flapping.toSorted(
+    (one, other) => Number(other.values.changes) - Number(one.values.changes),
+  )
+  if (busiest === undefined || facts.layout.isOneHost) return statements
+  const name = String(busiest.values.instance)
+  const partners = findPartners(busiest.host, name, facts)
+  const causes = countCauses(listRoots(partners), ({ host, text }) => `${host} ${text}`)
+  const [main] = causes
+  if (main === undefined) return statements
+  // Other instances may have other causes.
+  const joined = flapping.filter(({ host, instances }) => instances?.has(partners.get(host)?.name ?? ''))
+  const areAllKnown = facts.layout.directors.every(({ name }) => partners.get(name)?.past !== undefined)
+  const senders = areAllKnown ? [...partners.keys()] : []
+  const why = joinClauses(causes.map(each => describe(each, senders)))
+  const { changes, window } = busiest.values
+  const text = `${why}, so ${name} changed its role ${changes} times within ${window}`
+  const named = main.name === undefined ? [] : [main.name]
+  const isLink = main.kind === 'link'
+  const isTracker = ['script', 'slow script', 'process', 'file', 'BFD'].includes(main.kind)
+  const about = joinAbout([
+    ...joined.map(each => each.about),
+    isLink ? { interfaces: named } : isTracker ? { trackers: named } : {},
+  ])
+  const device = facts.layout.instances?.find(each => each.name === name)?.interfaces?.[0]
+  const advice = adviseOnCause(main, device)
+  const statement: Statement = {
+    ...busiest,
+    host: main.host,
+    state: worst(joined.map(({ state }) => state)),
+    phrase: nameHost(text, main.host),
+    about,
+    vips: about.vips && new Set(about.vips),
+    instances: about.instances && new Set(about.instances),
+    interfaces: about.interfaces && new Set(about.interfaces),
+    trackers: about.trackers && new Set(about.trackers),
+    // A present fault of another director is not the cause of what this log shows.
+    shows: isLink || isTracker || main.kind === 'stop' ? 'instance' : busiest.shows,
+    values: { ...busiest.values, cause: main.kind },
+    // The other logs have been read already.
+    actions: main.kind === 'no adverts' && areAllKnown ? [...advice.slice(0, 1), checkSwitch] : advice,
+    explains: [
+      ...(busiest.explains ?? []),
+      ...(Object.hasOwn(troublesOf, main.kind) ? (troublesOf[main.kind] ?? []) : []),
+    ],
+  }
+  return statements.flatMap(each => (each === busiest ? statement : joined.includes(each) ? [] : each))
+}
+
+const checkSwitch = elsewhere(look('Check the packet filters and the switch between the directors'))
+
+/** With the placeholder, the sentence needs no `on lvs1,` before it. */
+function nameHost(text: string, host: string): Statement['phrase'] {
+  const at = text.indexOf(` on ${host}`)
+  if (at < 0) return say`${placeholder('host', host)}${text.slice(host.length)}`
+  return say`${text.slice(0, at)} on ${placeholder('host', host)}${text.slice(at + ` on ${host}`.length)}`
+}
+
+/** The same instance on each director. Its name may differ, but not its VIPs. */
+function findPartners(host: string, name: string, { layout, views }: Look): Map<string, Instance> {
+  const instancesOf = (director: string) => views.find(view => view.host === director)?.instances ?? []
+  const vipsOf = (instance?: Instance) => new Set(instance && [...instance.held, ...instance.notHeld])
+  const vips = vipsOf(instancesOf(host).find(each => each.name === name))
+  const isSame = (each: Instance) =>
+    vips.size === 0 ? each.name === name : !vips.isDisjointFrom(vipsOf(each))
+  return new Map(
+    layout.directors.flatMap(({ name: director }) =>
+      instancesOf(director)
+        .filter(isSame)
+        .slice(0, 1)
+        .map(each => [director, each] as const),
+    ),
+  )
+}
+
+/** The upsets that no log of another director explains, oldest first. */
+function listRoots(partners: ReadonlyMap<string, Instance>): HostUpset[] {
+  const all = [...partners].flatMap(([host, { past }]) =>
+    (past?.upsets ?? []).map(each => ({ ...each, host })),
+  )
+  const isOwn = ({ kind }: Upset): boolean => !foreignKinds.includes(kind)
+  // keepalived logs a stall or a crash when it is over.
+  const doesExplain = (cause: HostUpset, effect: HostUpset): boolean =>
+    cause.host !== effect.host &&
+    cause.seconds <= effect.seconds + takeover &&
+    cause.seconds >= (['stall', 'crash'].includes(cause.kind) ? effect.ended : effect.seconds) - slack
+  const own = all.filter(isOwn)
+  const foreign = all.filter(each => !isOwn(each) && !own.some(cause => doesExplain(cause, each)))
+  // A lower priority is only the other side of a change. The cause may be older than the log that was read.
+  const roots = [...own, ...foreign.filter(({ kind }) => kind !== 'lower advert' || own.length === 0)]
+  return roots.toSorted((one, other) => other.seconds - one.seconds)
+}
+
+/** @param senders all directors, if their logs show no other cause */
+function describe(cause: Counted<HostUpset>, senders: readonly string[]): string {
+  const others = senders.filter(name => name !== cause.host)
+  if (cause.kind !== 'no adverts' || others.length !== 1) return describeCause(cause, ` on ${cause.host}`)
+  return describeCause({ ...cause, text: `${cause.host} missed the adverts of ${joinWords(others)}` })
+}

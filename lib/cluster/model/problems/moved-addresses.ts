@@ -1,0 +1,170 @@
+import { fitToDirectors } from '../../../checks/fit-hints.ts'
+import { elsewhere, fix, look } from '../../../core/action.ts'
+import type { Finding } from '../../../core/finding.ts'
+import { say, thisHost } from '../../../core/phrase.ts'
+import { joinWords } from '../../../core/text.ts'
+import { summarize } from '../../agent/summarize.ts'
+import { report } from '../../rules/cluster.ts'
+import { findLinks } from '../../rules/rule-index.ts'
+import type { Report, SentProblem, View } from '../../wire/answer.ts'
+import { listSightings, type Sighting } from '../../wire/floating.ts'
+import type { FloatingAddress } from '../../wire/layout.ts'
+import type { Look } from '../../wire/look.ts'
+import type { Holders } from '../holders.ts'
+
+type Located = readonly [host: string, finding: Finding]
+
+/** The problems of addresses that need more than keepalived: a script that binds them, or a route that leads to them. */
+export function judgeMovedAddresses(facts: Look, holders: Holders): Report[] {
+  const { layout, views } = facts
+  if (layout.isOneHost) return []
+  const { floating = [], directors } = layout
+  const ordered = directors.flatMap(({ name }) => views.filter(({ host }) => host === name))
+  const misplaced = floating.flatMap(each =>
+    judgeFloating(each, listSightings(each, ordered), holders.isCertain(each.address), views),
+  )
+  const explained = new Set(misplaced.flatMap(([, { about }]) => about?.vips ?? []))
+  const moved = new Set([
+    ...floating.map(({ address }) => address),
+    ...views.flatMap(({ routed = [] }) => routed),
+  ])
+  const lost = layout.vips
+    .filter(vip => moved.has(vip) && !explained.has(vip))
+    .flatMap(vip => judgeRoute(vip, facts, holders))
+  return [...misplaced, ...lost].map(([host, finding]) => ({
+    host,
+    check: 'check_lvs_cluster',
+    target: '',
+    ...summarize(finding),
+  }))
+}
+
+/** @param isComplete each director has answered, or is down */
+function judgeFloating(
+  { address, bound }: FloatingAddress,
+  sightings: readonly Sighting[],
+  isComplete: boolean,
+  views: readonly View[],
+): Located[] {
+  const select = (test: (each: Sighting) => boolean) => sightings.filter(test).map(({ host }) => host)
+  const masters = select(({ instance }) => instance.role === 'MASTER')
+  const [having, lacking] = [select(each => each.isBound === true), select(each => each.isBound === false)]
+  const [master] = masters
+  const [{ instance } = { instance: undefined }] = sightings
+  if (instance === undefined) return []
+  const named = `the floating address ${address}`
+  const about = { vips: [address], instances: [instance.name] }
+  const values = { holders: having.join(' '), masters: masters.join(' ') }
+  const misplaced = (
+    host: string,
+    text: Finding['text'],
+    more: Parameters<typeof report<'floating-misplaced'>>[2],
+  ): Located[] => [[host, report('floating-misplaced', text, { about, values, ...more })]]
+  const rerun = elsewhere(
+    fix(`Run the notify script by hand on ${master ?? 'the MASTER'}, and read its errors`),
+  )
+  const isMaster = say`${thisHost} is MASTER of ${instance.name}`
+
+  if (master !== undefined && masters.length > 1) {
+    // The VIPs of the instance show the same.
+    if (instance.held.length + instance.notHeld.length > 0) return []
+    const action = look(
+      'On each director, check that the adverts of the other one arrive',
+      'tcpdump -c 20 -ni any vrrp',
+    )
+    const text = say`${isMaster}, but so ${masters.length > 2 ? 'are' : 'is'} ${joinWords(masters.slice(1))}`
+    return misplaced(master, text, {
+      variant: 'two-masters',
+      clients: 'some fail',
+      actions: [elsewhere(action)],
+    })
+  }
+  if (bound === 'none') return []
+  if (bound === 'all')
+    return lacking.flatMap(host =>
+      misplaced(host, say`${thisHost} does not have ${named}, which all directors need`, {
+        ...(host === master
+          ? { variant: 'missing', clients: 'all fail' }
+          : { case: 'if clients may still reach it' }),
+        actions: [
+          elsewhere(fix(`Add ${address} to an interface of ${host}, and to its network configuration`)),
+        ],
+      }),
+    )
+  const [holder, second] = having
+  if (holder === undefined) {
+    // Without a MASTER, the problems of the instance are the cause.
+    if (master === undefined || !lacking.includes(master)) return []
+    const text = say`${isMaster}, but ${isComplete ? 'no director has' : 'does not have'} ${named}, which a script should move there`
+    const actions = [
+      rerun,
+      elsewhere(fix('If no director needs it on an interface, write bound: none in the site file')),
+    ]
+    return misplaced(master, text, { variant: 'missing', clients: 'all fail', actions })
+  }
+  const wrong = having.filter(host => host !== master)
+  if (second !== undefined) {
+    const text = say`${thisHost} has ${named}, but so ${having.length > 2 ? 'do' : 'does'} ${joinWords(having.filter(host => host !== wrong[0]))}${master === undefined ? '' : `, and only ${master} is MASTER`}`
+    const actions = [
+      fix(
+        `Remove ${address} from ${master === undefined ? 'each director that is not MASTER' : joinWords(wrong)}`,
+      ),
+      fix('If all directors have it on purpose, write bound: all in the site file'),
+    ].map(elsewhere)
+    return misplaced(wrong[0] ?? holder, text, { variant: 'doubled', clients: 'unknown', actions })
+  }
+  if (wrong.length === 0 || sightings.some(each => each.host === holder && each.instance.role === 'unknown'))
+    return []
+  if (master === undefined) {
+    const actions = fitToDirectors(
+      views.filter(({ host }) => host === holder),
+      name => look(`Find out on ${name} why it is not MASTER`, 'journalctl -u keepalived -n 50'),
+    )
+    const text = say`${thisHost} has ${named}, but is not MASTER of ${instance.name}`
+    return misplaced(holder, text, { variant: 'no-master', case: 'if clients may still reach it', actions })
+  }
+  return misplaced(master, say`${isMaster}, but no script has moved ${named} there: it is on ${holder}`, {
+    case: 'if clients may still reach it',
+    actions: [rerun, elsewhere(fix(`Remove ${address} from ${holder}`))],
+  })
+}
+
+/** No check sees the routers. But if nothing arrives at a sound director, they are what is left. */
+function judgeRoute(vip: string, { layout, reports, views }: Look, holders: Holders): Located[] {
+  const [holder, second] = holders.of(vip)
+  if (holder === undefined || second !== undefined) return []
+  const own = reports.filter(({ host }) => host === vip)
+  const [pings = [], services = []] = ['check_vip_ping', 'check_vip_service'].map(name =>
+    own.filter(({ check }) => check === name),
+  )
+  const findOutage = ({ check, problems }: Report) =>
+    problems.find(each =>
+      check === 'check_vip_ping'
+        ? each.rule === 'no-reply' || each.rule === 'unreachable'
+        : each.clients === 'all fail' && findLinks(check, each).shows === 'service',
+    )
+  const isRefused = (each: Report) => findOutage(each)?.values?.reason === 'refused'
+  const isUnheard = (each: Report) => {
+    const { reason, isConnected } = findOutage(each)?.values ?? {}
+    return (reason === 'no-answer' || reason === 'unreachable') && isConnected !== true
+  }
+  const isSilent = pings.every(each => findOutage(each) !== undefined) && services.every(isUnheard)
+  // The former MASTER still has such an address, so it answers.
+  const isEverywhere = layout.floating?.some(({ address, bound }) => address === vip && bound !== 'master')
+  const sockets = views.flatMap(({ host, services = [] }) => (host === holder ? services : []))
+  const isListening =
+    sockets.length > 0 && sockets.every(({ socket }) => socket === 'open' || socket === 'VIP only')
+  const isElsewhere = isEverywhere === true && isListening && services.every(isRefused)
+  const isSuspect = ({ state, clients }: SentProblem) =>
+    state === 'CRITICAL' || (state === 'WARNING' && clients !== 'nothing yet')
+  const isSound = !reports.some(({ host, problems }) => host === holder && problems.some(isSuspect))
+  // A packet filter that only drops ping is common.
+  if (services.length === 0 || !(isSilent || isElsewhere) || !isSound) return []
+  const role = isEverywhere ? 'is the MASTER for' : 'has'
+  const text = say`${thisHost} ${role} ${vip}, but does not seem to get its packets: the network may not route them to ${holder}`
+  const actions = [
+    fix(`Point the route of ${vip} to ${holder}, in the router or in the cloud`),
+    look('See on each director whether the packets arrive', `tcpdump -c 10 -ni any host ${vip}`),
+  ].map(elsewhere)
+  return [[holder, report('vip-not-routed', text, { about: { vips: [vip] }, actions })]]
+}

@@ -1,0 +1,64 @@
+/** Every single failure in a short list, for the page of `status`. */
+import { severity } from '../../../core/state.ts'
+import { count, withVerb } from '../../../core/text.ts'
+import type { Cluster } from '../cluster.ts'
+import { predictFailures } from '../failures.ts'
+import { findGap, hasMoved, nameHolders } from '../moves.ts'
+import { type Prediction, stateOf } from '../prediction.ts'
+import { formatSeconds } from '../words.ts'
+import type { Forecast } from './forecast.ts'
+
+const mostNames = 3
+
+/** Plays every single failure from the present state, as `lvs-checks what-if` does. */
+export function listForecasts(cluster: Cluster): Forecast[] {
+  const directors = new Set(cluster.situation.directors.map(({ name }) => name))
+  const isOfServer = ({ question: { host } }: Prediction): boolean => host !== '' && !directors.has(host)
+  const identify = (each: Prediction): string => {
+    const state = stateOf(each)
+    if (!isOfServer(each)) return JSON.stringify([each.question.host, state, describeDirectorResult(each)])
+    const { id, isByDesign } = each.concerns[0] ?? {}
+    return JSON.stringify(state === 'OK' ? [] : [state, id, isByDesign])
+  }
+  return [...Map.groupBy(predictFailures(cluster), identify).values()].flatMap(same =>
+    same.slice(0, 1).map((first): Forecast => {
+      const state = stateOf(first)
+      const problems = first.concerns.filter(each => severity(each.state) < severity('OK'))
+      return {
+        condition: isOfServer(first) ? describeServers(same) : describeConditions(same),
+        failures: first.question.host === '' ? 0 : same.length,
+        state,
+        result: isOfServer(first) ? describeServerResult(first, same) : describeDirectorResult(first),
+        isByDesign: (state !== 'OK' && problems.every(({ isByDesign }) => isByDesign)) || undefined,
+      }
+    }),
+  )
+}
+
+function describeConditions(same: readonly Prediction[]): string {
+  const [first, ...others] = same.map(({ condition }) => condition)
+  if (others.length < 2) return [first, ...others].join(', or ')
+  return `${first}, or ${count(others.length, 'other failure')} there`
+}
+
+function describeServers(same: readonly Prediction[]): string {
+  const names = same.map(({ question }) => question.host)
+  if (names.length > mostNames) return `one of ${names.length} real servers dies`
+  return `${names.join(' or ')} dies`
+}
+
+function describeDirectorResult(prediction: Prediction): string {
+  const { vips, concerns } = prediction
+  if (stateOf(prediction) !== 'OK') return concerns[0]?.text ?? ''
+  const holders = new Set(vips.filter(hasMoved).flatMap(each => nameHolders(each) ?? []))
+  if (holders.size === 0) return prediction.outcome
+  const gap = vips.reduce((most, each) => Math.max(most, findGap(each)?.most ?? 0), 0)
+  return `${withVerb([...holders], 'takes', 'take', mostNames)} over${gap < 0.05 ? '' : ` within ${formatSeconds(gap)}`}`
+}
+
+function describeServerResult(first: Prediction, same: readonly Prediction[]): string {
+  const isSafe = stateOf(first) === 'OK'
+  const text = isSafe ? first.outcome : (first.concerns[0]?.text ?? '')
+  if (same.length === 1) return text
+  return isSafe ? 'the other real servers take its clients' : `for ${first.question.host}: ${text}`
+}

@@ -1,0 +1,86 @@
+import { look } from '../../../core/action.ts'
+import { settle } from '../../../simulation/vrrp/settle.ts'
+import type { Cluster } from '../cluster.ts'
+import { predictFailures } from '../failures.ts'
+import type { Concern, Prediction } from '../prediction.ts'
+import { keyOf, makeOutlook } from './outlook.ts'
+import type { Outlook, Weakness } from './weakness.ts'
+
+/** No failure is left to play, but that is not safe. */
+const allDown: Weakness = {
+  rule: 'cannot-predict',
+  forecast: 'UNKNOWN',
+  conditions: [],
+  failures: 0,
+  text: 'no director answers, so the check cannot play a failure',
+  actions: [look('Find the cause', 'lvs-checks status')],
+  about: {},
+  values: { reason: 'host down' },
+  keys: ['cannot-predict'],
+}
+
+/**
+ * Plays every single failure from the present state. During maintenance, the configuration decides what is a problem: a
+ * weakness neither begins nor ends with a downtime.
+ */
+export function playFailures(cluster: Cluster): Outlook {
+  if (cluster.situation.directors.every(({ keepalived }) => keepalived === 'host down'))
+    return { ...makeOutlook([]), weaknesses: [allDown] }
+  const present = predictFailures(cluster)
+  const isAffected = matchPlanned(cluster)
+  if (isAffected === undefined) return makeOutlook(present)
+  const excused = makeOutlook(
+    present,
+    (concern, prediction) => isProblem(concern) && isAffected(concern, prediction),
+  )
+  const shown = new Set(excused.weaknesses.flatMap(({ keys, isPlanned }) => (isPlanned ? [] : keys)))
+  const lasting = makeOutlook(
+    predictFailures(assumeHealthy(cluster)).map(each => ({
+      ...each,
+      concerns: each.concerns.filter(
+        concern => isProblem(concern) && concern.state !== 'UNKNOWN' && !shown.has(keyOf(concern)),
+      ),
+    })),
+  )
+  const known = new Set(lasting.weaknesses.flatMap(({ keys }) => keys))
+  return {
+    ...excused,
+    unsafe: Math.min(excused.failures, excused.unsafe + lasting.unsafe),
+    weaknesses: [
+      ...lasting.weaknesses,
+      ...excused.weaknesses.filter(({ keys }) => !keys.every(key => known.has(key))),
+    ],
+  }
+}
+
+function isProblem({ state, isByDesign }: Concern): boolean {
+  return state !== 'OK' && !isByDesign
+}
+
+/** Returns the test for concerns in which a host in maintenance takes part. undefined without maintenance. */
+function matchPlanned({
+  facts,
+}: Cluster): ((concern: Concern, prediction: Prediction) => boolean) | undefined {
+  const { planned = [], layout } = facts
+  if (planned.length === 0) return undefined
+  if (layout.directors.some(({ name }) => planned.includes(name))) return () => true
+  const addresses = new Set(
+    layout.realServers.flatMap(each => (planned.includes(each.name) ? each.addresses : [])),
+  )
+  const keys = new Set(
+    layout.services.flatMap(({ key, servers }) =>
+      servers.some(({ address }) => addresses.has(address)) ? key : [],
+    ),
+  )
+  return ({ about: { services = [] } }) => services.length > 0 && services.every(each => keys.has(each))
+}
+
+/** The state that the loaded configurations lead to. */
+function assumeHealthy(cluster: Cluster): Cluster {
+  const { situation, facts } = cluster
+  return {
+    ...cluster,
+    situation: settle(situation.directors).after,
+    facts: { layout: facts.layout, origins: facts.origins, reports: [], views: [] },
+  }
+}

@@ -1,0 +1,176 @@
+import { onEachSystem } from '../../checks/remedy-steps.ts'
+import type { Remedies } from '../../core/remedy.ts'
+import { writeFor } from '../../core/systems.ts'
+import type { clusterRules } from './cluster.ts'
+
+export const clusterRemedies = {
+  'agent-silent': {
+    means:
+      'The monitoring host gets no results from this host. The host may work, but nobody would notice its faults.',
+    confirm: [
+      ...onEachSystem(
+        ({ plugins }) => `${plugins}/check_nrpe -H HOST -c lvs_status`,
+        'run it on the monitoring host. The answer must be JSON.',
+      ),
+      { run: 'lvs-checks status', text: 'Run it on the host itself, to see the results without NRPE.' },
+    ],
+    fix: [
+      ...onEachSystem(
+        ({ nrpe }) => `systemctl restart ${nrpe.unit}`,
+        'run it on the host, if it refuses the connection.',
+      ),
+      {
+        run: 'lvs-checks objects nrpe --site FILE -o agents',
+        text: `If the command is not defined, copy the file of this host to ${writeFor(undefined, ({ nrpe }) => nrpe.folder)} there. Then restart NRPE.`,
+      },
+      { run: 'lvs-checks status --site FILE --ssh', text: 'Use ssh if the hosts have no NRPE.' },
+      {
+        run: 'lvs-checks ssh-setup --site FILE --run',
+        text: 'With ssh, run it on the monitoring host if the login is refused, or the host key is unknown.',
+      },
+    ],
+  },
+  'floating-misplaced': {
+    means:
+      'A script should move this address to the MASTER of its instance. The addresses of the directors show that it has not.',
+    confirm: [
+      { run: 'ip -br address', text: 'Run it on each director.' },
+      {
+        run: 'journalctl -u keepalived -n 50',
+        text: 'It shows the last change of role, and errors of its scripts.',
+      },
+    ],
+    fix: [
+      { text: 'Run the notify script by hand on the MASTER, and read its errors.' },
+      {
+        text: 'Remove the address from each other director. notify_backup, notify_fault and notify_stop should do that.',
+      },
+      {
+        text: 'If all directors have the address on purpose, or none, write bound: all or bound: none in the site file.',
+      },
+    ],
+  },
+  'vip-not-routed': {
+    means:
+      'A router or a cloud decides where the packets of this address go. The checks cannot see that. After a failover, a script must change the route.',
+    confirm: [
+      {
+        run: 'tcpdump -c 10 -ni any host VIP',
+        text: 'Run it on each director while a client connects. It shows who gets the packets.',
+      },
+    ],
+    fix: [
+      { text: 'Point the route, or the address in the cloud, to the MASTER.' },
+      { text: 'Run the notify script by hand there, and read its errors.' },
+      {
+        text: 'If no director gets the packets, check the packet filters on the way, such as security groups.',
+      },
+    ],
+  },
+  'not-checked': {
+    means: 'A check of the cluster has no result, so its faults would not be reported.',
+    confirm: [
+      {
+        run: 'lvs-checks status --site FILE -v',
+        text: 'It lists each check without a result, and the reason.',
+      },
+    ],
+    fix: [
+      { run: 'lvs-checks status --site FILE -t 60', text: 'Allow more time, if the time was over.' },
+      { text: 'Correct the options of this check in the site file, if the message names one.' },
+    ],
+  },
+  'description-missing': {
+    means:
+      'The check uses the last known description of this director, if it has one. It would not notice a new VIP or service.',
+    confirm: [
+      {
+        run: 'check_lvs_cluster --agent --describe',
+        text: 'Run it on the director, as the user of its agent.',
+      },
+    ],
+    fix: [
+      { text: 'Install the same version of this package on all hosts.' },
+      {
+        run: 'lvs-checks objects nrpe --site FILE --ssh -o agents',
+        text: 'If NRPE does not know the command, copy the file of this director there. Then restart NRPE.',
+      },
+      {
+        run: 'lvs-checks permissions',
+        text: 'Run it on the director, if the agent cannot read keepalived.conf.',
+      },
+    ],
+  },
+  'copy-outdated': {
+    means:
+      'The check follows the director. But it would use the copy if it knew nothing newer about a silent director.',
+    confirm: [{ run: 'lvs-checks status --site FILE', text: 'It names the first setting that differs.' }],
+    fix: [
+      {
+        text: 'Give each director a name and an address in the site file. Then remove config, and delete the copies.',
+      },
+      { text: 'If you want to keep the copy, copy the file again, with its included files.' },
+    ],
+  },
+  'site-outdated': {
+    means:
+      'Somebody has changed the directors, or the site file has a mistake. The check still connects to each service of the site file.',
+    confirm: [{ run: 'lvs-checks status --site FILE', text: 'Its picture shows what the directors have.' }],
+    fix: [
+      {
+        text: 'If the change was intended, remove the entry from the site file. Then run lvs-checks objects again.',
+      },
+      {
+        run: 'check_keepalived_config',
+        text: 'Otherwise run it on each director: keepalived may ignore a block with a mistake.',
+      },
+    ],
+  },
+  'not-monitored': {
+    means:
+      'Nagios or Icinga 2 still has the hosts and services of an earlier configuration. The services of the whole cluster follow the directors.',
+    confirm: [{ run: 'lvs-checks status --site FILE', text: 'Its picture shows what the directors have.' }],
+    fix: [
+      {
+        text: 'Generate the files again, with the command that the alarm shows. Then reload Nagios or Icinga 2.',
+      },
+      {
+        run: 'lvs-checks docs setup',
+        text: 'Set up the agents again, if virtual or real servers have changed.',
+      },
+    ],
+  },
+  'standby-failed': {
+    means:
+      'The standby got the same request as the VIP, and has failed it. Clients do not use it yet, but would get this answer after a failover.',
+    confirm: [
+      {
+        run: 'check_vip_service -I ADDRESS -H NAME -p PORT',
+        text: 'Run it with the address of each director, and with the options of the service in the site file.',
+      },
+    ],
+    fix: [
+      { text: 'Compare the settings and the certificate of the program on both directors.' },
+      { text: 'Check that the standby reaches the servers behind it.' },
+      {
+        text: 'If a standby must answer differently, set ask-real-servers: false for this service in the site file.',
+      },
+    ],
+  },
+  'cluster-unreadable': {
+    means: 'The check does not know which hosts and services the cluster has. Nothing was checked.',
+    confirm: [
+      {
+        run: 'runuser -u nagios -- lvs-checks status --site FILE',
+        text: 'It shows whether the user of the monitoring system can read the site file. Icinga 2 on Red Hat runs as icinga.',
+      },
+    ],
+    fix: [
+      { text: 'Move the site file and the files that it names to a folder such as /etc/lvs-checks.' },
+      { run: 'chgrp -R nagios /etc/lvs-checks', text: 'Give them to the group of this user.' },
+      { run: 'chmod -R g+rX /etc/lvs-checks', text: 'Let this group read them.' },
+      { text: 'Run lvs-checks objects again: the generated service contains the path of the site file.' },
+    ],
+    never: 'Do not let all users read keepalived.conf: it may contain passwords.',
+  },
+} as const satisfies Remedies<typeof clusterRules>

@@ -1,0 +1,71 @@
+import { makeReporter } from '../../core/finding.ts'
+import type { Rules } from '../../core/rule.ts'
+
+/** What check_lvs_cluster itself reports. All other rules in its output are those of the checks that it runs. */
+export const clusterRules = {
+  'agent-silent': {
+    state: 'UNKNOWN',
+    when: 'a director or a real server does not answer by NRPE or ssh, or its answer is invalid',
+    shows: 'agent',
+    breaks: [],
+  },
+  'not-checked': {
+    state: 'UNKNOWN',
+    when: 'a check has no result: the time was over, or its options are invalid',
+  },
+  'description-missing': {
+    state: 'UNKNOWN',
+    when: 'a director does not describe its configuration, so the check may not know all VIPs and services',
+    breaks: [],
+  },
+  'copy-outdated': {
+    state: 'WARNING',
+    when: 'a copy of keepalived.conf differs from the configuration of its director',
+    breaks: [],
+  },
+  'site-outdated': {
+    state: 'WARNING',
+    when: 'the site file names a service, a VIP or a real server that no director has, or an option without effect',
+    breaks: [],
+    variants: {
+      lost: {
+        breaks: [],
+        explains: ['no-reply', 'unreachable', 'refused', 'no-answer', 'connections-failed', 'vip-failed'],
+      },
+    },
+  },
+  'not-monitored': {
+    state: 'WARNING',
+    when: 'the directors have other VIPs, services or real servers than the generated files monitor',
+    breaks: [],
+  },
+  'standby-failed': {
+    state: 'WARNING',
+    when: 'a standby serves a VIP itself, and fails the request that the director with the VIP passes',
+    breaks: [],
+  },
+  'floating-misplaced': {
+    state: 'CRITICAL',
+    cases: { 'if clients may still reach it': 'WARNING' },
+    when: 'no director has a floating address, several have it, or one that is not MASTER',
+    breaks: ['roles'],
+    variants: {
+      missing: { breaks: ['holder', 'VIP'] },
+      doubled: { breaks: ['VIP'] },
+      'no-master': { shows: 'roles', breaks: [] },
+      'two-masters': { shows: 'sole holder', breaks: ['VIP', 'roles'], explains: ['log-errors:two-masters'] },
+    },
+  },
+  'vip-not-routed': {
+    state: 'CRITICAL',
+    clients: 'all fail',
+    when: 'a routed VIP or a floating address fails, although its director has no problem',
+    breaks: ['VIP'],
+  },
+  'cluster-unreadable': {
+    state: 'UNKNOWN',
+    when: 'the check cannot read the site file or a keepalived.conf, or it finds nothing to check on this host',
+  },
+} as const satisfies Rules
+
+export const report = makeReporter(clusterRules)

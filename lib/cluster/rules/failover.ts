@@ -1,0 +1,84 @@
+import { makeReporter } from '../../core/finding.ts'
+import type { Rules } from '../../core/rule.ts'
+import { clusterRules } from './cluster.ts'
+
+const weakness = (when: string) => ({ state: 'WARNING', breaks: [], when }) as const
+/** @param design the case in which the cluster is built that way */
+const weaknessUnless = (design: string, when: string) =>
+  ({ ...weakness(when), cases: { [design]: 'advice' } }) as const
+
+/** Each id is that of a concern in lib/cluster/predict/. Nobody is hurt yet, so none is CRITICAL. */
+export const failoverRules = {
+  'vip-would-stay': weaknessUnless(
+    'with only one director',
+    'a VIP would stay on a director after one of its trackers has failed',
+  ),
+  'vip-would-vanish': weaknessUnless(
+    'with only one director',
+    'no director would have a VIP after a failure',
+  ),
+  'vip-would-split': weakness('several directors would have a VIP after a failure, or it would keep moving'),
+  'failover-slow': weaknessUnless(
+    'if keepalived needs so long to notice it',
+    'clients would get no answer for more than 30 s after a failure',
+  ),
+  'service-would-fail': weakness('the director that takes over could not serve the clients'),
+  'service-would-be-missing': weakness('the director that takes over lacks a virtual server'),
+  'no-server-would-remain': weaknessUnless(
+    'with only one real server',
+    'a virtual server would have no real server after a failure',
+  ),
+  'sorry-server-would-answer': weaknessUnless(
+    'with only one real server',
+    'clients would get the sorry server after a failure',
+  ),
+  'quorum-would-be-lost': weakness(
+    'a virtual server would lose its quorum after a failure, although clients are still served',
+  ),
+  'fewer-servers-would-remain': weakness('the director that takes over uses fewer real servers'),
+  'failure-would-go-unnoticed': weakness(
+    'a real server has no health check, so it would get clients after its death',
+  ),
+  'clients-would-be-refused': weakness(
+    'IPVS would refuse some clients after a failure, because of its scheduler or uthreshold',
+  ),
+  'clients-would-stay': weakness('persistent clients would stay on a dead real server'),
+  'gateway-would-part': weakness(
+    'a VIP and the gateway of its real servers would be on different directors after a failure',
+  ),
+  'dead-server-would-be-used': weakness(
+    'the director that takes over would send clients to a dead real server at first',
+  ),
+  'servers-would-come-late': weakness('the director that takes over would have no real server at first'),
+  'drained-server-would-be-used': weakness(
+    'a real server with weight 0 would get clients again after a failover',
+  ),
+  'sync-would-not-help': weakness(
+    'lvs_sync_daemon is configured, but the standby gets no copies of the connections',
+  ),
+  'service-untracked': {
+    state: 'advice',
+    breaks: [],
+    when: 'a program on the directors serves a VIP, but keepalived does not track it',
+  },
+  'weight-is-preference': {
+    state: 'OK',
+    breaks: [],
+    when: 'a VIP would stay after the failure of a tracker that you have declared as a preference',
+  },
+  'cannot-predict': {
+    state: 'UNKNOWN',
+    breaks: [],
+    when: 'the result of a failure is unknown, for example because a director does not answer',
+  },
+  'table-unknown': {
+    state: 'UNKNOWN',
+    breaks: [],
+    when: 'the agent of a director has not sent its IPVS table',
+  },
+  'cluster-unreadable': clusterRules['cluster-unreadable'],
+} as const satisfies Rules
+
+export type FailoverRule = keyof typeof failoverRules
+
+export const report = makeReporter(failoverRules)

@@ -1,0 +1,52 @@
+import { linksOf } from '../../checks/dependencies.ts'
+import { driftRules } from '../../checks/ipvs-drift/rules.ts'
+import { checkRules, rules as configRules } from '../../checks/keepalived-config/rules.ts'
+import { directorRules } from '../../checks/lvs-director/rules.ts'
+import { realServerRules } from '../../checks/lvs-realserver/rules.ts'
+import { conflictRules } from '../../checks/vip-conflict/rules.ts'
+import { pingRules } from '../../checks/vip-ping/rules.ts'
+import { serviceRules } from '../../checks/vip-service/rules.ts'
+import type { Links, Rule, Rules } from '../../core/rule.ts'
+import { parserRules } from '../../parsers/keepalived/rules.ts'
+import type { SentProblem } from '../wire/answer.ts'
+import { clusterRules } from './cluster.ts'
+import { failoverRules } from './failover.ts'
+
+const tables = {
+  check_ipvs_drift: driftRules,
+  check_keepalived_config: configRules,
+  check_lvs_cluster: clusterRules,
+  check_lvs_director: directorRules,
+  check_lvs_failover: failoverRules,
+  check_lvs_realserver: realServerRules,
+  check_vip_conflict: conflictRules,
+  check_vip_ping: pingRules,
+  check_vip_service: serviceRules,
+} as const
+
+declare module '../../core/rule.ts' {
+  interface RuleTables extends Readonly<typeof tables> {}
+}
+
+/** undefined for a rule that only a later agent knows. */
+export function findRule(check: string, id: string): Rule | undefined {
+  const table: Rules = Object.hasOwn(tables, check) ? tables[check as keyof typeof tables] : {}
+  return Object.hasOwn(table, id) ? table[id] : undefined
+}
+
+export function findLinks(check: string, { rule, variant }: Pick<SentProblem, 'rule' | 'variant'>): Links {
+  return linksOf(findRule(check, rule), variant)
+}
+
+/** Any mistake in keepalived.conf can keep keepalived and the other checks from understanding the file. */
+export function isMistakeInFile(check: string, rule: string): boolean {
+  return (
+    check === 'check_keepalived_config' &&
+    (!(rule in checkRules) || ['config-missing', 'config-unreadable'].includes(rule))
+  )
+}
+
+/** The text of keepalived.conf does not mean to keepalived what it seems to say. */
+export function isMisreading(check: string, rule: string): boolean {
+  return check === 'check_keepalived_config' && Object.hasOwn(parserRules, rule)
+}

@@ -1,0 +1,30 @@
+import { type Given, idleOnMetrics } from '../../runtime/cli/common.ts'
+import type { Idle } from '../../runtime/cli/idle.ts'
+import { directorsOptions } from './directors-options.ts'
+import { clusterOptions, namesCluster, transportIdle } from './options.ts'
+
+/** The options of check_lvs_failover. */
+export const failoverOptions = {
+  ...directorsOptions,
+  preference: { ...clusterOptions.preference, since: undefined, main: true },
+  planned: {
+    ...clusterOptions.planned,
+    help: 'This director or real server is in maintenance: what follows from its absence is shown, but does not alarm. Repeatable.',
+    since: undefined,
+  },
+  downtimes: { ...clusterOptions.downtimes, since: undefined },
+  'max-hosts': clusterOptions['max-hosts'],
+  timeout: clusterOptions.timeout,
+} as const
+
+export type FailoverOptions = Given<typeof failoverOptions>
+
+export const failoverIdle: readonly Idle<FailoverOptions>[] = [transportIdle, idleOnMetrics('cluster')]
+
+/** What is wrong with these options together, in one sentence. */
+export function validateFailover(options: FailoverOptions): string | undefined {
+  if (!namesCluster(options)) return 'no cluster is given: use --site FILE, or name the directors'
+  if (options['ssh-option'].length > 0 && !options.ssh && options.site === undefined)
+    return '--ssh-option requires --ssh'
+  return undefined
+}

@@ -1,0 +1,60 @@
+import { unknownVersion } from '../../parsers/keepalived/version.ts'
+import type { Deadline } from '../../probe/deadline.ts'
+import { readWhole } from '../../probe/host/config-model.ts'
+import { type Outcome, success } from '../../probe/outcome.ts'
+import type { Probes } from '../../probe/probes.ts'
+import { findDifference } from './compare-copy.ts'
+import { type Copy, type DirectorSource, listPathParts } from './directors.ts'
+import type { SiteDirector } from './site.ts'
+
+/** Reads a copy of keepalived.conf as its director does, with the @ID lines that are meant for it. */
+export async function readCopy(
+  path: string,
+  director: SiteDirector,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Outcome<Copy>> {
+  const { 'config-id': given } = director
+  const files = await probes.configFiles(path, given, deadline, unknownVersion, 'unknown')
+  if (!files.ok) return files
+  const read = await readWhole(files.value)
+  if (!read.ok) return read
+  const { model, parsed } = read.value
+  const ids = [...new Set(parsed.conditions.keys().map(each => each.replace(/^@\^?/, '')))]
+  if (given === undefined && ids.length > 0) {
+    const id = concludeId(director, ids, files.value.configId)
+    return readCopy(path, { ...director, 'config-id': id }, probes, deadline)
+  }
+  const isAnyRead = parsed.conditions.values().some(isRead => isRead)
+  const about = await probes.describeFile(path)
+  const modified = about.ok ? about.value.modified : undefined
+  return success({ path, model, modified, id: given, unreadIds: isAnyRead ? [] : ids })
+}
+
+/** The first setting in which the copy of a director differs from its description. */
+export async function findOutdated(
+  { copy, description }: DirectorSource,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<string | undefined> {
+  if (copy === undefined || description === undefined) return undefined
+  const { model, configId = description.hostName.split('.', 1)[0] } = description
+  if (findDifference(copy.model, model) === undefined) return undefined
+  // Another id or version of keepalived may find something else in the same file.
+  const files = await probes.configFiles(copy.path, configId, deadline, model.global.version, 'unknown')
+  const read = files.ok ? await readWhole(files.value) : files
+  return findDifference(read.ok ? read.value.model : copy.model, model)
+}
+
+/**
+ * Without -i, the id of keepalived is the name of its host. The name, the address or the path of the director shows it.
+ * @param ids those that the file has lines for
+ * @param ownId the name of this host, which may be the director
+ */
+function concludeId(director: SiteDirector, ids: readonly string[], ownId: string): string {
+  const { name, address } = director
+  const shorten = (host: string): string => host.replace(/\..*/, '')
+  const hosts = [name, address].flatMap(host => (host === undefined ? [] : [host, shorten(host)]))
+  const found = [...hosts, ...listPathParts(director)].find(each => ids.includes(each))
+  return found ?? (name === undefined ? ownId : shorten(name))
+}

@@ -1,0 +1,92 @@
+import { proxyOptions } from '../../checks/vip-service/options.ts'
+import { parseAddress } from '../../core/address.ts'
+import { parseEndpoint } from '../../core/endpoint.ts'
+import { formatService } from '../../core/service.ts'
+import type { Checker, Model, VirtualServer } from '../../parsers/keepalived/model.ts'
+import { servicesOf } from '../../parsers/keepalived/services.ts'
+import { hideInChecker } from '../wire/description/without-secrets.ts'
+import type { HealthCheck, PageRequest, VirtualService } from '../wire/layout.ts'
+import { keyForClients } from './address-index.ts'
+import type { Call } from './call.ts'
+import type { Plan } from './plan.ts'
+import { isQuestion, keyOfCall } from './questions.ts'
+import { toSiteKey } from './service-key.ts'
+
+/** Adds what the health checks ask the real servers, and what the monitoring host asks as a client. */
+export function addRequests(
+  services: readonly VirtualService[],
+  models: readonly Model[],
+  plan: Plan,
+): VirtualService[] {
+  const blocks = indexBlocks(models, new Set(services.map(({ key }) => key)))
+  const addresses = new Map(plan.hosts.map(({ name, address }) => [name, address]))
+  const calls = new Map(
+    plan.services.flatMap(({ host, call }) =>
+      call?.check === 'check_vip_service' ? [[keyOfCall(addresses.get(host) ?? '', call), call]] : [],
+    ),
+  )
+  const described = new Map<VirtualServer, ReadonlyMap<string, readonly HealthCheck[]>>()
+  return services.map(service => {
+    const call = calls.get(keyForClients(service))
+    const unasked = plan.unasked[toSiteKey(service.key)]
+    if (call === undefined) return unasked === undefined ? service : { ...service, unasked }
+    const all = (blocks.get(service.key) ?? []).map(each => described.getOrInsertComputed(each, listChecks))
+    const servers = service.servers.map(server => {
+      const [checks, ...others] = all.map(each => each.get(server.address))
+      const isCommon = others.every(each => JSON.stringify(each) === JSON.stringify(checks))
+      return isCommon ? { ...server, checks } : server
+    })
+    if (isQuestion(call)) return { ...service, servers, question: describeQuestion(call) }
+    const sendsProxyHeader = Object.keys(proxyOptions).some(name => name in call.options) || undefined
+    const request = service.scheduler === undefined ? undefined : describeCall(call)
+    return { ...service, servers, request, sendsProxyHeader }
+  })
+}
+
+function indexBlocks(models: readonly Model[], keys: ReadonlySet<string>): Map<string, VirtualServer[]> {
+  const blocks = new Map<string, VirtualServer[]>()
+  for (const block of models.flatMap(({ virtualServers }) => virtualServers)) {
+    for (const service of servicesOf(block)) {
+      // The layout ends at its limit, and a range may have millions of addresses.
+      if (!keys.has(formatService(service))) break
+      blocks.getOrInsert(formatService(service), []).push(block)
+    }
+  }
+  return blocks
+}
+
+/** By address. A host that a virtual server uses on two ports has no entry. */
+function listChecks({ realServers }: VirtualServer): Map<string, readonly HealthCheck[]> {
+  const hosts = [...Map.groupBy(realServers, ({ address }) => address)]
+  return new Map(
+    hosts.flatMap(([address, [only, ...others]]) =>
+      only === undefined || others.length > 0 ? [] : [[address, only.checkers.map(describeCheck)]],
+    ),
+  )
+}
+
+function describeCheck(checker: Checker): HealthCheck {
+  const { type, address, port, timeout, subject, virtualHost, pageCount, comparesPage } =
+    hideInChecker(checker)
+  const check = { type, address, port, timeout }
+  if (subject === undefined || pageCount !== 1) return check
+  const page = { isTls: type === 'SSL_GET', path: subject.replace(/\?$/, ''), host: nameOf(virtualHost) }
+  return { ...check, page, comparesPage }
+}
+
+function describeQuestion({ mode, options }: Call): VirtualService['question'] {
+  if (mode === 'dns') return 'dns'
+  return options['no-reply-needed'] === undefined ? 'datagram' : 'one-way'
+}
+
+/** The query may contain a token. */
+function describeCall({ mode, options: { url = '/', hostname, ssl } }: Call): PageRequest | undefined {
+  if (mode === 'tcp') return undefined
+  const path = String(url).replace(/[?#;&\s\\].*/s, '')
+  return { isTls: ssl !== undefined, path, host: nameOf(typeof hostname === 'string' ? hostname : undefined) }
+}
+
+function nameOf(header: string | undefined): string | undefined {
+  const host = header === undefined ? undefined : parseEndpoint(header)?.host
+  return host === undefined || parseAddress(host) !== undefined ? undefined : host.toLowerCase()
+}

@@ -1,0 +1,65 @@
+import { isDeepStrictEqual } from 'node:util'
+import { commonOptions } from '../../runtime/cli/common.ts'
+import { defaultsOf, type Parsed, parseOptions } from '../../runtime/cli/parse.ts'
+import { dropSwitchedOff, writeOption } from './call.ts'
+import { clusterOptions } from './options.ts'
+import type { Site } from './site.ts'
+
+const table = { ...commonOptions, ...clusterOptions }
+
+/** They decide what is asked, and how. The others only have an effect on the process of a generated service. */
+const shared = [
+  'ssh',
+  'ssh-option',
+  'check-nrpe',
+  'max-hosts',
+  'call',
+  'planned',
+  'preference',
+  'since',
+  'state',
+  'use-ipv4',
+  'use-ipv6',
+] as const
+
+/** Each of these options that the site file has, with its value or its mistake. */
+function parseShared({
+  options,
+}: Site): { readonly name: (typeof shared)[number]; readonly parsed: Parsed<typeof table> }[] {
+  const written = dropSwitchedOff(options.check_lvs_cluster)
+  return shared.flatMap(name => {
+    const value = written[name]
+    if (value === undefined) return []
+    try {
+      return { name, parsed: parseOptions(table, writeOption(name, table[name], value)) }
+    } catch (error) {
+      if (!(error instanceof RangeError)) throw error
+      return { name, parsed: { ok: false, problem: error.message } }
+    }
+  })
+}
+
+/** Adds the valid options that the site file has for check_lvs_cluster, so that a call by hand does what the generated services do. */
+export function addSiteOptions<Given extends object>(given: Given, site: Site): Given {
+  const found = parseShared(site)
+  if (found.length === 0) return given
+  const defaults = defaultsOf(table)
+  const own = { ...defaults, ...given }
+  const missing = found.flatMap(({ name, parsed }) =>
+    parsed.ok && isDeepStrictEqual(own[name], defaults[name]) ? [[name, parsed.values[name]]] : [],
+  )
+  return { ...given, ...Object.fromEntries(missing) }
+}
+
+/** Notes about the options that addSiteOptions() skips. */
+export function describeSkippedOptions(site: Site): string[] {
+  return parseShared(site).flatMap(({ parsed }) =>
+    parsed.ok ? [] : `the checks ignore this setting: options: check_lvs_cluster: ${parsed.problem}`,
+  )
+}
+
+/** True if a service has a limit for its response time. Starting a program while it answers would distort this time. */
+export function hasTimedService({ services, options }: Site): boolean {
+  const all = [options.check_vip_service, ...Object.values(services).map(each => each.options)]
+  return all.some(each => each?.warning !== undefined || each?.critical !== undefined)
+}

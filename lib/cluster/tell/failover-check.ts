@@ -1,0 +1,69 @@
+import { type Finding, group, state } from '../../core/finding.ts'
+import type { Metric } from '../../core/metric.ts'
+import type { Level } from '../../core/state.ts'
+import { count, withVerb } from '../../core/text.ts'
+import type { Outlook, Weakness } from '../predict/outlook/weakness.ts'
+import { report } from '../rules/failover.ts'
+import { nameCluster, writeCommandLine } from '../site/command-line.ts'
+import type { FailoverOptions } from '../site/failover-options.ts'
+import type { FailoverFacts } from './failover-facts.ts'
+import { adviseWeakness, describeWeakness } from './words/weakness.ts'
+
+/** The verdict of check_lvs_failover. */
+export function judgeFailover(
+  { cluster, problem, planned = [], outlook }: FailoverFacts,
+  options: FailoverOptions,
+): Finding {
+  if (outlook === undefined)
+    return report('cluster-unreadable', problem?.text ?? 'nothing was checked', { actions: problem?.actions })
+  const command = writeCommandLine('what-if', nameCluster(options))
+  const findings = outlook.weaknesses.map(each => reportWeakness(each, command))
+  const text = `${cluster}: ${describeOutlook(outlook, planned)}`
+  const extras = { metrics: listMetrics(outlook), details: [`see each failure: ${command}`] }
+  const finding = findings.length === 0 ? state('OK', text, extras) : group(text, findings, extras)
+  return outlook.unseen.length === 0 ? finding : { ...finding, unchecked: outlook.unseen }
+}
+
+/** Nobody is hurt yet, so no weakness is CRITICAL. */
+function findLevel({ rule, forecast, isByDesign, isPlanned }: Weakness): Level {
+  if (isPlanned || rule === 'weight-is-preference') return 'OK'
+  if (forecast === 'UNKNOWN') return forecast
+  return isByDesign || forecast === 'OK' ? 'advice' : 'WARNING'
+}
+
+function reportWeakness(weakness: Weakness, command: string): Finding {
+  const { rule, forecast, conditions, failures, about, values, place, isPlanned } = weakness
+  if (isPlanned) return state('OK', `planned: ${describeWeakness(weakness)}`)
+  const level = findLevel(weakness)
+  const finding = state(level, describeWeakness(weakness), {
+    actions: level === 'OK' ? [] : adviseWeakness(weakness, command),
+    details: conditions.slice(1).map(each => `also if ${each}`),
+  })
+  return {
+    ...finding,
+    rule,
+    about,
+    clients: level === 'UNKNOWN' ? 'unknown' : 'nothing yet',
+    values: { ...values, forecast, condition: conditions[0], failures, place },
+  }
+}
+
+/** It must be true for any state of the weaknesses. */
+function describeOutlook({ failures, weaknesses }: Outlook, planned: readonly string[]): string {
+  const isSafe = weaknesses.every(({ forecast }) => forecast === 'OK')
+  const maintenance =
+    planned.length === 0 ? '' : `, while ${withVerb(planned, 'is', 'are', 3)} in maintenance`
+  const played = count(failures, 'single failure')
+  return `${isSafe ? `clients are served after ${failures === 1 ? 'the only' : 'each of'} ${played}` : `the check has played ${played}`}${maintenance}`
+}
+
+function listMetrics({ failures, unsafe, unknown, longestGap, weaknesses }: Outlook): Metric[] {
+  const problems = weaknesses.filter(each => findLevel(each) === 'WARNING')
+  return [
+    { label: 'weaknesses', value: problems.length, unit: '', min: 0 },
+    { label: 'failures', value: failures, unit: '', min: 0 },
+    { label: 'unsafe', value: unsafe, unit: '', min: 0, max: failures },
+    { label: 'unknown', value: unknown, unit: '', min: 0, max: failures },
+    { label: 'longest_gap', value: longestGap, unit: 's', min: 0 },
+  ]
+}

@@ -1,0 +1,246 @@
+/** The numbers of a cluster, for metrics and pictures. A value that is unknown is absent, never 0. */
+
+import { formatEndpoint } from '../../core/endpoint.ts'
+import type { Traffic } from '../../parsers/ipvs/statistics.ts'
+import type { TableRow } from '../../simulation/situation.ts'
+import { Holders } from '../model/holders.ts'
+import { AddressIndex } from '../site/address-index.ts'
+import type { Counters, Instance, Report, TrackerState, View } from '../wire/answer.ts'
+import type { VirtualService } from '../wire/layout.ts'
+import type { Look } from '../wire/look.ts'
+import { offsetOf } from './words/timeline.ts'
+
+export interface Measurements {
+  /** Each VRRP instance of each director that has answered. */
+  readonly instances: readonly MeasuredInstance[]
+  /** For each instance with exactly one MASTER, if a log shows when it took over. The newest one comes first. */
+  readonly takeovers: readonly Takeover[]
+  /** In the order of the layout. Virtual servers that only a kernel has come last. */
+  readonly services: readonly MeasuredService[]
+}
+
+export interface MeasuredInstance {
+  readonly host: string
+  readonly name: string
+  readonly role?: Exclude<Instance['role'], 'unknown'>
+  /** As configured. */
+  readonly priority?: number
+  /** With the weights of its trackers. */
+  readonly effectivePriority?: number
+  readonly trackers: readonly MeasuredTracker[]
+}
+
+export interface MeasuredTracker extends Pick<TrackerState, 'kind' | 'name' | 'weight'> {
+  readonly state?: Exclude<TrackerState['state'], 'unknown'>
+}
+
+/** How an instance got its present MASTER. */
+export interface Takeover {
+  readonly instance: string
+  readonly host: string
+  /** Milliseconds since the epoch, on the clock of this host. */
+  readonly time: number
+  /**
+   * `failover`: it took over from another director. `start`: it became MASTER at its start, and no log shows an earlier one.
+   * `before the log`: it was already MASTER at this time, where its log begins.
+   */
+  readonly kind: 'failover' | 'start' | 'before the log'
+  /** The time differs by some seconds from run to run. */
+  readonly isEstimate?: true
+}
+
+export interface MeasuredService {
+  /** As formatService() writes it. */
+  readonly key: string
+  /** The time of a request through the VIP; of several, the median. */
+  readonly responseSeconds?: number
+  /** When the first certificate of its chains expires, in milliseconds since the epoch. */
+  readonly certificateEnd?: number
+  /** Whole days until then; negative if it has expired. */
+  readonly certificateDays?: number
+  /** One for each director whose IPVS table is known. Those that get the clients come first. */
+  readonly tables: readonly MeasuredTable[]
+}
+
+/** A virtual server in the kernel of one director. */
+export interface MeasuredTable {
+  readonly host: string
+  /** This director has the VIP, so it gets the clients. */
+  readonly isActive: boolean
+  /** Only root can read these counters. */
+  readonly traffic?: Traffic
+  readonly servers: readonly MeasuredServer[]
+}
+
+export interface MeasuredServer {
+  readonly name: string
+  readonly address: string
+  readonly port: number
+  readonly isSorry: boolean
+  /** It is in the table with a weight above 0, so it gets new connections. */
+  readonly isUp: boolean
+  /** Absent if it is not in the table. */
+  readonly weight?: number
+  /** Absent for a sorry server, and for a real server that is not configured. */
+  readonly configuredWeight?: number
+  /** Its entries in the table of connections. */
+  readonly connections?: number
+  /** The established ones among them. */
+  readonly activeConnections?: number
+  /** All connections since it was added to the table. */
+  readonly totalConnections?: number
+}
+
+const dayMs = 86_400_000
+/** Milliseconds between the ends of a failover on two directors. */
+const failoverMs = 15_000
+
+export function measureCluster(facts: Look): Measurements {
+  const names = facts.layout.directors.map(({ name }) => name)
+  const directors = names.flatMap(name => facts.views.find(({ host }) => host === name) ?? [])
+  return {
+    instances: directors.flatMap(({ host, instances = [] }) =>
+      instances.map(each => measureInstance(host, each)),
+    ),
+    takeovers: listTakeovers(directors, facts),
+    services: measureServices(facts, directors),
+  }
+}
+
+function measureInstance(host: string, { name, role, standing }: Instance): MeasuredInstance {
+  return {
+    host,
+    name,
+    role: role === 'unknown' ? undefined : role,
+    priority: standing?.priority,
+    effectivePriority: standing?.effectivePriority,
+    trackers: (standing?.trackers ?? []).map(({ kind, name, weight, state }) => ({
+      kind,
+      name,
+      weight,
+      state: state === 'unknown' ? undefined : state,
+    })),
+  }
+}
+
+function listTakeovers(directors: readonly View[], { began, ended }: Look): Takeover[] {
+  const all = directors.flatMap(view => (view.instances ?? []).map(instance => ({ view, ...instance })))
+  const takeovers = [...Map.groupBy(all, ({ name }) => name)].flatMap(([instance, own]): Takeover[] => {
+    const [master, rival] = own.filter(({ role }) => role === 'MASTER')
+    if (master === undefined || rival !== undefined) return []
+    const { host } = master.view
+    // An agent counts back from its own check, at an unknown moment of this run.
+    const [middle, margin] = [Math.round((began + ended) / 2), (ended - began) / 2 + failoverMs]
+    const ends = own.flatMap(({ past }) => (past?.idle?.isExact ? middle - past.idle.seconds * 1000 : []))
+    const handedOver = ends.length === 0 ? undefined : Math.max(...ends)
+    const { since, kind = 'before the log' } = master.past?.master ?? {}
+    if (since !== undefined && (kind !== 'before the log' || handedOver === undefined)) {
+      const time = Math.round(since - offsetOf(master.view))
+      const hasPredecessor = handedOver !== undefined && Math.abs(handedOver - time) < margin
+      return [{ instance, host, time, kind: hasPredecessor ? 'failover' : kind }]
+    }
+    // Older agents only report when a director has lost the role.
+    return handedOver === undefined
+      ? []
+      : [{ instance, host, time: handedOver, kind: 'failover', isEstimate: true }]
+  })
+  return takeovers.toSorted((one, other) => other.time - one.time)
+}
+
+function measureServices(facts: Look, directors: readonly View[]): MeasuredService[] {
+  const { layout, reports, ended } = facts
+  const [index, holders] = [new AddressIndex(layout), new Holders(facts)]
+  const requests = Map.groupBy(
+    reports.filter(({ check }) => check === 'check_vip_service'),
+    report => index.serviceOf(report),
+  )
+  const kernels = directors.flatMap(view => (view.table === undefined ? [] : indexKernel(view, reports)))
+  const configured = new Set(layout.services.map(({ key }) => key))
+  const strays = new Set(kernels.flatMap(({ rows }) => [...rows.keys()])).difference(configured)
+  const services = [...layout.services, ...[...strays].map((key): VirtualService => ({ key, servers: [] }))]
+  return services.map(service => {
+    const { key, vip, scheduler } = service
+    const tables = kernels
+      .filter(({ rows }) => scheduler !== undefined || rows.has(key))
+      .map(
+        (kernel): MeasuredTable => ({
+          host: kernel.host,
+          isActive:
+            vip !== undefined && holders.isManaged(vip)
+              ? holders.of(vip).includes(kernel.host)
+              : holders.isActive(kernel.host),
+          traffic: kernel.counters.get(key)?.traffic,
+          servers: measureServers(service, kernel, index),
+        }),
+      )
+    return {
+      key,
+      ...measureRequests(requests.get(service) ?? [], ended),
+      tables: tables.toSorted((one, other) => Number(other.isActive) - Number(one.isActive)),
+    }
+  })
+}
+
+function measureRequests(reports: readonly Report[], now: number): Omit<MeasuredService, 'key' | 'tables'> {
+  const times = reports.flatMap(({ metrics }) => metrics.find(({ label }) => label === 'time')?.value ?? [])
+  const ends = reports.flatMap(({ certificateEnd }) => certificateEnd ?? [])
+  const certificateEnd = ends.length === 0 ? undefined : Math.min(...ends)
+  return {
+    responseSeconds: times[0],
+    certificateEnd,
+    certificateDays: certificateEnd === undefined ? undefined : Math.floor((certificateEnd - now) / dayMs),
+  }
+}
+
+/** What one director reports about IPVS, by the keys of its virtual servers. */
+interface IndexedKernel {
+  readonly host: string
+  readonly rows: ReadonlyMap<string, TableRow>
+  readonly hasConnections: boolean
+  /** The established connections of each real server. It lacks the virtual servers without any. */
+  readonly established: ReadonlyMap<string, readonly number[]> | undefined
+  readonly counters: ReadonlyMap<string, Counters>
+}
+
+function indexKernel(
+  { host, table = [], kernel, counters = [] }: View,
+  reports: readonly Report[],
+): IndexedKernel {
+  const drift = reports.find(each => each.host === host && each.check === 'check_ipvs_drift')
+  return {
+    host,
+    rows: new Map(table.map(row => [row.key, row])),
+    // `ipvsadm -S` shows no connections, so its table has 0 for each real server.
+    hasConnections:
+      kernel?.services !== undefined ||
+      drift?.metrics.some(({ label, value }) => label === 'active_connections' && value !== undefined) ===
+        true,
+    established: kernel?.services && new Map(kernel.services.map(({ key, open }) => [key, open])),
+    counters: new Map(counters.map(each => [each.key, each])),
+  }
+}
+
+function measureServers(
+  { key, servers }: VirtualService,
+  { rows, hasConnections, established, counters }: IndexedKernel,
+  index: AddressIndex,
+): MeasuredServer[] {
+  const measured = new Map<string, MeasuredServer>()
+  for (const { address, port, weight, isSorry = false } of servers) {
+    const name = index.nameOf(address)
+    const server = { name, address, port, isSorry, isUp: false, configuredWeight: weight }
+    measured.getOrInsert(formatEndpoint(address, port), server)
+  }
+  for (const [at, [address, port, , weight, connections]] of (rows.get(key)?.servers ?? []).entries()) {
+    const endpoint = formatEndpoint(address, port)
+    measured.set(endpoint, {
+      ...(measured.get(endpoint) ?? { name: index.nameOf(address), address, port, isSorry: false }),
+      isUp: weight > 0,
+      weight,
+      connections: hasConnections ? connections : undefined,
+      activeConnections: established && (established.has(key) ? established.get(key)?.[at] : 0),
+      totalConnections: counters.get(key)?.connections?.[at] ?? undefined,
+    })
+  }
+  return [...measured.values()]
+}

@@ -1,0 +1,44 @@
+import { type Action, spellAction } from '../../../core/action.ts'
+import { shorten } from '../../../core/text.ts'
+
+/** Nagios removes or replaces these by default, its mail command misreads a backslash, and `…` shows a cut. */
+const fragile = /[`~$&|'"<>;\\\u2026]/
+
+/** The renderer cuts a first line here. */
+const lineLimit = 400
+const longestStep = 200
+const mostCommands = 3
+
+/** The sentences of a notification in one line. The cause is cut if the line gets too long, but its end never is. */
+export function writeLine(who: string, cause: string, end = ''): string {
+  const start = shorten(`${makeRobust(who)}. ${makeRobust(cause)}`, lineLimit - end.length)
+  return start + (start.endsWith('?') ? end.replace(/^\./, '') : end)
+}
+
+/** A text that every monitoring system passes on as it is. */
+export function makeRobust(text: string): string {
+  return text
+    .replaceAll(';', ',')
+    .replace(/[`~$&|'"<>\\]/g, '')
+    .replace(
+      /^(?:on|if|the|this|no|an?|unknown|cannot|planned)\b(?![.-])/,
+      word => word.charAt(0).toUpperCase() + word.slice(1),
+    )
+}
+
+/**
+ * An action whose commands arrive unchanged.
+ * @param status the command that shows all actions in a terminal
+ */
+export function writeStep({ command, ...action }: Action, status: string): string {
+  const words = spellAction(action)
+  // Without quotes in any part, these characters can only separate commands.
+  const commands = command?.split(/; | && /) ?? []
+  const listed = commands.length === 1 ? commands : commands.map((each, at) => `(${at + 1}) ${each}`)
+  const step = makeRobust(words) + (command === undefined ? '' : `: ${listed.join(' ')}`)
+  // Words may contain a line to write, but their apostrophes and semicolons do not matter.
+  const isRobust = ![words.replace(/[';]/g, ''), ...commands].some(each => fragile.test(each))
+  if (isRobust && commands.length <= mostCommands && step.length <= longestStep) return step
+  const isUsable = !fragile.test(status) && status.length < longestStep - 50
+  return `To see what to do, run on the monitoring host: ${isUsable ? status : 'lvs-checks status'}`
+}

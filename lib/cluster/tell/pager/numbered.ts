@@ -1,0 +1,61 @@
+import { look } from '../../../core/action.ts'
+import { type Finding, state } from '../../../core/finding.ts'
+import { spell } from '../../../core/phrase.ts'
+import type { ClusterOptions } from '../../site/options.ts'
+import type { Notice, Previous } from '../../wire/memory.ts'
+import { makeRobust } from './mail.ts'
+import type { News } from './news.ts'
+import { describeMove, type Trouble } from './questions.ts'
+import { rank, reportTroubles, type Writer } from './report.ts'
+
+/** The results of the numbered services, until the next run of the main one. */
+export function writeNotices(
+  { turns, told, over }: News,
+  { memory, states }: Previous,
+  writer: Writer,
+): (Notice | undefined)[] {
+  const writeAbout = (troubles: readonly Trouble[], begin?: (who: string) => string) =>
+    spell(reportTroubles(rank(troubles, new Map()), writer, begin).text)
+  const recover = (begin: (who: string) => string): Notice => ({
+    state: 'OK',
+    text: writeAbout(writer.troubles, begin),
+  })
+  return turns.map((turn, at) => {
+    const last = memory?.notices[at]
+    const isShown = states[at + 1] !== 'OK'
+    const own = told[at + 1] ?? new Map()
+    const troubles = writer.troubles.filter(({ key }) => own.has(key))
+    if (turn === 'ended') return recover(who => writer.describeEnd(over, who))
+    if (turn === 'moved') return recover(describeMove)
+    // It must not miss the text of its recovery.
+    if (turn === 'idle') return isShown ? last : undefined
+    if (last === undefined || last.state === 'OK')
+      return { state: writer.stateOf(own), text: writeAbout(troubles) }
+    // Another state would notify again, and another text must wait until the first one is sent.
+    return isShown && troubles.length > 0 ? { ...last, text: writeAbout(troubles) } : last
+  })
+}
+
+/** The verdict for `--alarm`: what the main service has left for the one with this number. */
+export function judgeNumbered(
+  number: number,
+  { states, memory }: Previous,
+  { about }: ClusterOptions,
+): Finding {
+  const notice = memory?.notices[number - 2]
+  if (notice !== undefined) return state(notice.state, makeRobust(notice.text))
+  if (states[0] === 'OK')
+    return state(
+      'OK',
+      about === 'clients' ? 'Clients are served' : 'Nothing is broken that clients do not feel yet',
+    )
+  if (memory !== undefined || states[number - 1] === 'OK')
+    return state('OK', 'No news: the main service has the alarm')
+  return state(
+    'UNKNOWN',
+    'The check cannot tell whether this problem has ended: the main service has no result',
+    {
+      actions: [look('Read the output of the main service')],
+    },
+  )
+}

@@ -1,0 +1,173 @@
+import type { RuleId } from '../../../core/rule.ts'
+import { shortenKey } from '../../../core/service.ts'
+import { joinWords, plural, shorten, withVerb } from '../../../core/text.ts'
+import type { Graph } from '../../diagnose/graph.ts'
+import { hostsOf, type Statement } from '../../model/problems/statements.ts'
+import { keyForClients } from '../../site/address-index.ts'
+import type { VirtualService } from '../../wire/layout.ts'
+import { describeStatement } from './sentence.ts'
+
+/** Consequences of one kind, in a few words. */
+export interface Brief {
+  readonly text: string
+  readonly statements: readonly Statement[]
+  /** It belongs into the sentence about the cause. */
+  readonly isHeadline: boolean
+}
+
+interface Kind {
+  readonly is: (statement: Statement) => boolean
+  readonly say: (statements: readonly Statement[], graph: Graph) => string
+  readonly isHeadline?: true
+}
+
+const has =
+  (...rules: readonly RuleId[]) =>
+  ({ rule }: Statement) =>
+    rules.includes(rule)
+
+/** The most important ones come first. */
+const kinds: readonly Kind[] = [
+  {
+    is: ({ rule, variant }) =>
+      rule === 'split-brain' || (rule === 'floating-misplaced' && variant === 'two-masters'),
+    say: ([first], graph) => (first === undefined ? '' : describeStatement(first, graph, true)),
+    isHeadline: true,
+  },
+  { is: has('vip-unanswered'), say: all => `no host answers for ${listVips(all)}`, isHeadline: true },
+  {
+    is: has('realserver-answers'),
+    say: all => `a real server answers for ${listVips(all)}`,
+    isHeadline: true,
+  },
+  {
+    is: has('address-conflict', 'duplicate-on-holder'),
+    say: all => `two hosts answer for ${listVips(all)}`,
+    isHeadline: true,
+  },
+  {
+    is: has('no-real-server'),
+    say: all => `${sayOfServices(all, 'has', 'have')} no usable real server on ${listHosts(all)}`,
+    isHeadline: true,
+  },
+  {
+    is: has('quorum-lost'),
+    say: all => `${sayOfServices(all, 'has lost its', 'have lost their')} quorum`,
+    isHeadline: true,
+  },
+  {
+    is: has('sorry-server-active'),
+    say: all => `${sayOfServices(all, 'uses its', 'use their')} sorry server`,
+    isHeadline: true,
+  },
+  {
+    is: has('wrong-source'),
+    say: all =>
+      `${sayOf(listServers(all), 'answers', 'answer')} clients of ${listServices(all)} from a wrong address`,
+    isHeadline: true,
+  },
+  {
+    is: ({ shows, clients }) => shows === 'service' && clients === 'all fail',
+    say: all => sayOfServices(all, 'fails', 'fail'),
+    isHeadline: true,
+  },
+  {
+    is: ({ shows }) => shows === 'service',
+    say: all => `some connections to ${listServices(all)} fail or are slow`,
+    isHeadline: true,
+  },
+  {
+    is: ({ shows }) => shows === 'content',
+    say: all => sayOfServices(all, 'gives wrong answers', 'give wrong answers'),
+    isHeadline: true,
+  },
+  {
+    is: ({ shows }) => shows === 'member',
+    say: all => `${sayOf(listServers(all), 'fails', 'fail')} the health checks of ${listHosts(all)}`,
+    isHeadline: true,
+  },
+  {
+    is: ({ shows, state }) => shows === 'VIP' && state === 'CRITICAL',
+    say: all => `ping to ${listVips(all)} fails`,
+    isHeadline: true,
+  },
+  {
+    is: ({ rule, values }) => rule === 'flapping' && values.cause !== undefined,
+    say: ([first]) =>
+      `${first?.values.instance} changed its role ${first?.values.changes} times within ${first?.values.window}`,
+    isHeadline: true,
+  },
+  {
+    is: has('realserver-failed'),
+    say: all => `${sayOf(listServers(all), 'fails', 'fail')} a direct request`,
+  },
+  {
+    is: has('virtual-server-missing', 'table-empty'),
+    say: all => `virtual servers are missing on ${listHosts(all)}`,
+  },
+  { is: has('role-unexpected'), say: all => `${sayOf(hostsOf(all), 'has', 'have')} an unexpected role` },
+  { is: has('log-errors'), say: all => `keepalived logs errors on ${listHosts(all)}` },
+  {
+    is: has('clients-unanswered', 'nat-answers-lost'),
+    say: all => `${sayOf(hostsOf(all), 'sees', 'see')} clients without an answer`,
+  },
+  { is: has('config-error'), say: all => `the IPVS table of ${listHosts(all)} cannot be compared` },
+  { is: has('agent-silent'), say: all => `the checks on ${listHosts(all)} have no results` },
+  {
+    is: ({ shows, place }) => shows === 'reach' && place === 'real server',
+    say: all => `ping to ${listHosts(all)} fails`,
+  },
+]
+
+/** Folds the consequences of a cause into a few phrases. */
+export function summarizeConsequences(statements: readonly Statement[], graph: Graph): Brief[] {
+  const byKind = Map.groupBy(statements, each => kinds.find(({ is }) => is(each)) ?? each.rule)
+  const rankOf = (kind: Kind | string) => (typeof kind === 'string' ? kinds.length : kinds.indexOf(kind))
+  return [...byKind]
+    .toSorted(([one], [other]) => rankOf(one) - rankOf(other))
+    .map(([kind, own]) => {
+      if (typeof kind !== 'string')
+        return { text: kind.say(own, graph), statements: own, isHeadline: kind.isHeadline === true }
+      const [text = ''] = own.slice(0, 1).map(each => describeStatement(each, graph))
+      return { text: shorten(text, 100), statements: own, isHeadline: false }
+    })
+}
+
+/** `192.0.2.10:80`, `192.0.2.10:53/udp`, `FWM 1` */
+export function nameService(service: VirtualService): string {
+  const { key, vip, port } = service
+  const isNamedMark = key.startsWith('FWM') && vip !== undefined && port !== undefined
+  return isNamedMark ? `${shortenKey(keyForClients(service))} (${key})` : shortenKey(key)
+}
+
+function servicesOf(statements: readonly Statement[]): VirtualService[] {
+  return [...new Set(statements.flatMap(({ services = [] }) => [...services]))]
+}
+
+function listServices(statements: readonly Statement[]): string {
+  const services = servicesOf(statements)
+  if (services.length === 0) return 'several services'
+  return services.length > 2 ? `${services.length} services` : joinWords(services.map(nameService))
+}
+
+function sayOfServices(statements: readonly Statement[], one: string, several: string): string {
+  return `${listServices(statements)} ${plural(servicesOf(statements).length, one, several)}`
+}
+
+function sayOf(names: readonly string[], one: string, several: string): string {
+  return names.length === 0 ? `real servers ${several}` : withVerb(names, one, several, 3)
+}
+
+function listServers(statements: readonly Statement[]): string[] {
+  return [...new Set(statements.flatMap(({ servers = [] }) => [...servers]))]
+}
+
+function listHosts(statements: readonly Statement[]): string {
+  return joinWords(hostsOf(statements), 3)
+}
+
+function listVips(statements: readonly Statement[]): string {
+  const vips = [...new Set(statements.flatMap(({ vips = [] }) => [...vips]))]
+  if (vips.length === 0) return 'several VIPs'
+  return vips.length > 2 ? `${vips.length} VIPs` : joinWords(vips)
+}

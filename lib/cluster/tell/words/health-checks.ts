@@ -1,0 +1,79 @@
+import { fix } from '../../../core/action.ts'
+import { joinWords, withVerb } from '../../../core/text.ts'
+import type { CheckGap, Disagreement } from '../../diagnose/health-checks.ts'
+import { keyForClients } from '../../site/address-index.ts'
+import { nameService } from './consequences.ts'
+import { makeStep, type NextStep } from './steps.ts'
+
+/** The sentence that follows the cause. */
+export function describeDisagreement({ kind, service, servers, gaps }: Disagreement): string {
+  const difference = joinWords(gaps.map(describeGap))
+  if (kind === 'wrong')
+    return `But ${withVerb(servers, 'answers', 'answer', 2)} the monitoring host, so suspect the health check: it ${difference}`
+  return gaps[0]?.of === 'no check'
+    ? `keepalived is blind to this: ${withVerb(servers, 'has', 'have', 2)} no health check in ${nameService(service)}`
+    : `The health check of ${nameService(service)} is blind to this: it ${difference}`
+}
+
+function describeGap(gap: CheckGap): string {
+  switch (gap.of) {
+    case 'no check':
+      return 'is missing'
+    case 'ping':
+      return 'only uses ping'
+    case 'connection only':
+      return 'only opens a connection (TCP_CHECK)'
+    case 'content':
+      return 'only looks at the status'
+    case 'records':
+      return 'does not compare the records (DNS_CHECK)'
+    case 'protocol':
+      return `uses ${gap.check} instead of ${gap.client}`
+    case 'source address':
+      return 'comes from another source address'
+    case 'address':
+      return `asks ${gap.check} instead of ${gap.client}`
+    case 'port':
+      return `uses port ${gap.check} instead of ${gap.client}`
+    case 'path':
+      return `asks for ${gap.check} instead of ${gap.client}`
+    case 'timeout':
+      return `waits only ${gap.check} s, but the answer takes up to ${gap.client} s`
+    case 'TLS':
+      return gap.isUsed ? 'uses TLS' : 'uses no TLS'
+    case 'Host name':
+      return gap.check === undefined
+        ? `does not send the Host name ${gap.client}`
+        : `sends the Host name ${gap.check}${gap.client === undefined ? '' : ` instead of ${gap.client}`}`
+  }
+}
+
+/** The health check that would agree with the clients. */
+export function adviseHealthCheck(disagreement: Disagreement): NextStep {
+  const { kind, service, servers, gaps } = disagreement
+  const names = joinWords(servers, 2)
+  const check = `${nameService(service)} ${describeBetter(disagreement)}`
+  if (kind === 'blind')
+    return makeStep('also', fix(`To let keepalived remove such a real server, give ${check}`), false)
+  if (gaps[0]?.of === 'source address')
+    return makeStep('also', fix(`Check that ${names} allows the addresses of all directors`), false)
+  return makeStep('also', fix(`If ${names} should get clients, give ${check}`), false)
+}
+
+function describeBetter({ kind, service, gaps: [gap], isContent }: Disagreement): string {
+  const { request } = service
+  if (gap?.of === 'timeout') return `a connect_timeout above ${gap.client}`
+  if (service.question === 'dns' && isContent) return 'a MISC_CHECK that compares the records'
+  if (keyForClients(service).startsWith('UDP '))
+    return `${service.question === 'dns' ? 'a DNS_CHECK' : 'a UDP_CHECK with require_reply'} for the port of the service`
+  if (request === undefined)
+    return gap?.of === 'connection only'
+      ? 'a MISC_CHECK that tests the answer of the service'
+      : 'a TCP_CHECK without connect_ip and connect_port'
+  const settings = [
+    `path ${request.path}`,
+    ...(request.host === undefined ? [] : [`virtualhost ${request.host}`]),
+    ...(kind === 'blind' && isContent ? ['a digest or a regex'] : []),
+  ]
+  return `an ${request.isTls ? 'SSL_GET' : 'HTTP_GET'} with ${joinWords(settings)}`
+}

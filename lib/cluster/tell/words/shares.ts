@@ -1,0 +1,18 @@
+import { spell } from '../../../core/phrase.ts'
+import type { Graph } from '../../diagnose/graph.ts'
+import type { Look } from '../../wire/look.ts'
+
+const mostRemarks = 3
+
+/** Explains uneven shares in the picture. A standby has only copies of the connections, and maintenance needs no remark. */
+export function describeShares({ reports, planned = [] }: Look, { index, holders }: Graph): string[] {
+  const advice = reports.flatMap(({ host, shares = [] }) => (holders.isActive(host) ? shares : []))
+  const texts = advice
+    .filter(({ about }) => !about?.realServers?.every(address => planned.includes(index.nameOf(address))))
+    .map(({ text, phrase = text }) =>
+      spell(phrase, ({ text, address = '' }) =>
+        index.nameOf(address) === address ? text : `${index.nameOf(address)} at ${text}`,
+      ),
+    )
+  return [...new Set(texts)].toSorted().slice(0, mostRemarks)
+}

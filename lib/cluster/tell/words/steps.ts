@@ -1,0 +1,169 @@
+import { type Action, fix, look, spellAction } from '../../../core/action.ts'
+import { shortenKey } from '../../../core/service.ts'
+import { quoteWord } from '../../../core/shell-word.ts'
+import { joinWords } from '../../../core/text.ts'
+import { compareFiles } from '../../../parsers/log/rejection-troubles.ts'
+import type { Graph } from '../../diagnose/graph.ts'
+import { type Incident, isUnexplained } from '../../diagnose/incidents.ts'
+import { hostsOf, type Statement } from '../../model/problems/statements.ts'
+import { keyForClients } from '../../site/address-index.ts'
+import type { VirtualService } from '../../wire/layout.ts'
+
+/** An action, for a reader who does not know where the check ran. */
+export interface NextStep extends Pick<Action, 'kind' | 'command'> {
+  /** `fix it on lvs1`, `look next` */
+  readonly label: string
+  /** A command, or a sentence that may end with one. */
+  readonly text: string
+  /** The same as an action of check_lvs_cluster. */
+  readonly action: Action
+}
+
+export function listSteps(incident: Incident, graph: Graph): NextStep[] {
+  const { cause, alike, consequences, uncertain } = incident
+  const { isOneHost } = graph.layout
+  const lacksHint = cause.shows === 'content' && cause.actions.length === 0
+  if ((isUnexplained(cause) || lacksHint) && !isOneHost)
+    return [...listPlacesToLook(alike, graph), ...adviseOnProxy(cause)]
+  const ofSource = cause.rule === 'wrong-source' ? adviseOnSource(cause, graph) : undefined
+  if (ofSource !== undefined) return [ofSource]
+  // A command for one host may be wrong for another one.
+  const commandsOf = ({ actions }: Statement) => actions.map(({ command }) => command).join()
+  const hosts = hostsOf(alike.filter(each => commandsOf(each) === commandsOf(cause)))
+  const where = isOnItsHost(cause, graph) ? ` on ${joinWords(hosts, 3)}` : ''
+  const useful = cause.actions.filter(({ command }) => !graph.areCompared || command !== compareFiles)
+  const actions = [useful, cause.actions].find(({ length }) => length > 0) ?? adviseSilent(cause, graph)
+  const steps = actions.map((action, at) => {
+    if (at > 0) return makeStep(action.isAlternative ? 'or' : 'also', action, false)
+    const place = action.isElsewhere ? '' : where
+    return makeStep(`${action.kind === 'look' ? 'look next' : 'fix it'}${place}`, action, place !== '')
+  })
+  const open = consequences.filter(each => uncertain.has(each))
+  return [
+    ...steps,
+    ...(open.length === 0 || isOneHost
+      ? []
+      : listPlacesToLook(open, graph, 'if that does not help,').slice(0, 1)),
+  ]
+}
+
+/** @param namesHost otherwise the label adds nothing to a whole sentence */
+export function makeStep(label: string, action: Action, namesHost: boolean): NextStep {
+  const { kind, command, isSelfEvident, isAlternative } = action
+  const words = isAlternative ? `${action.text.charAt(0).toLowerCase()}${action.text.slice(1)}` : action.text
+  const text = isSelfEvident && command !== undefined ? command : spellAction({ kind, text: words, command })
+  const start = `${label.charAt(0).toUpperCase()}${label.slice(1)}`
+  const labelled = { kind, text: isSelfEvident ? start : `${start}: ${words}`, command }
+  return {
+    label,
+    text,
+    kind,
+    command,
+    action: namesHost || (isSelfEvident && !isAlternative) ? labelled : action,
+  }
+}
+
+/** The check has found the problem on the host itself, not from outside. */
+function isOnItsHost({ place, host, peer, about, check }: Statement, { index }: Graph): boolean {
+  const isOutside = place === 'service' || place === 'monitoring host' || check === 'check_lvs_cluster'
+  return !isOutside && !index.isVip(host) && peer === undefined && about.host === undefined
+}
+
+/** The check itself does not know the forwarding method. undefined if only the port of the answer is wrong. */
+function adviseOnSource(cause: Statement, { index, layout }: Graph): NextStep | undefined {
+  const { host: vip, servers, services: [service] = new Set<VirtualService>() } = cause
+  if (servers === undefined || service === undefined) return undefined
+  const hosts = [...servers].map(
+    each => layout.directors.find(({ addresses }) => addresses.includes(each))?.name ?? each,
+  )
+  const isNat = service.servers.some(
+    ({ address, method }) => method === 'NAT' && servers.has(index.nameOf(address)),
+  )
+  const text: string = isNat
+    ? 'With NAT, the answers must pass the director. Use it as the default gateway'
+    : `Let the service listen on ${vip} and on its own address, instead of all addresses`
+  return makeStep(`fix it on ${joinWords(hosts, 3)}`, fix(text), true)
+}
+
+/** A server closes each connection without the header that it expects. keepalived cannot send that either. */
+function adviseOnProxy({
+  clients,
+  rule,
+  values,
+  services: [service] = new Set<VirtualService>(),
+}: Statement): NextStep[] {
+  if (service === undefined || service.sendsProxyHeader || service.question !== undefined) return []
+  const asksForPage = service.servers.some(({ port, checks = [] }) =>
+    checks.some(check => check.page !== undefined && (check.port || port) === port),
+  )
+  if (asksForPage || clients !== 'all fail' || (values.reason ?? rule) !== 'broken-off') return []
+  const text: string =
+    'If its clients send the PROXY protocol, add proxy-protocol: 1 to its options in the site file'
+  return [makeStep('or', fix(text), false)]
+}
+
+/** Ping has no hint if a host is behind a router. */
+function adviseSilent({ place, rule, host }: Statement, { layout }: Graph): Action[] {
+  if (place !== 'real server' || (rule !== 'no-reply' && rule !== 'unreachable')) return []
+  const address = layout.realServers.find(({ name }) => name === host)?.addresses[0] ?? host
+  return [look(`Check whether ${host} is running, and whether a director reaches it`, `ping ${address}`)]
+}
+
+type Place = readonly [where: string, command: string, words?: string]
+
+/** Each step sees something that this run has not seen. */
+function listPlacesToLook(failing: readonly Statement[], graph: Graph, first = 'look next'): NextStep[] {
+  const { layout, index, holders, unexamined } = graph
+  const [vip = failing[0]?.host ?? ''] = failing[0]?.vips ?? []
+  const [service] = failing[0]?.services ?? []
+  const holding = holders.of(vip)
+  const directors = holding.length > 0 ? holding : layout.directors.map(({ name }) => name)
+  const servers = [
+    ...new Set(failing.flatMap(({ services = [] }) => [...services].flatMap(each => index.serversOf(each)))),
+  ]
+  const on = (hosts: readonly string[]) => `on ${joinWords(hosts, 3)}, as root`
+  const isLocal = service !== undefined && service.scheduler === undefined
+  const serving = isLocal ? directors : servers
+  const program: Place[] =
+    service === undefined || serving.length === 0
+      ? []
+      : [
+          [
+            on(serving),
+            isLocal ? `${listSockets(service)} sport = :${service.port}` : listSockets(service),
+            'Find the program, and read its log',
+          ],
+        ]
+  // The packets of a wrong answer have made their way.
+  if (failing[0]?.shows === 'content' && program.length > 0) return makeSteps(program, first)
+  const examine = isLocal
+    ? `lvs-checks check_lvs_realserver --local-service ${quoteWord(shortenKey(service.key))} --firewall`
+    : 'lvs-checks status'
+  const unseen = [directors, servers]
+    .map(hosts => hosts.filter(name => unexamined.has(name)))
+    .flatMap((hosts): Place[] => (hosts.length === 0 ? [] : [[on(hosts), examine]]))
+  const packets = `host ${vip}${service?.port === undefined ? '' : ` and port ${service.port}`}`
+  const watch: Place = [
+    on(directors),
+    `tcpdump -ni any ${packets}`,
+    'Watch whether requests arrive and answers leave',
+  ]
+  // A refusal is an answer too, but with IPVS it may come from the director or from a real server.
+  const isRefusedHere = isLocal && failing[0]?.values.reason === 'refused'
+  return makeSteps([...unseen, ...(isRefusedHere ? [...program, watch] : [watch, ...program])], first)
+}
+
+/** The command that shows which programs listen, for the protocol of a service. */
+export function listSockets(service: VirtualService): string {
+  return keyForClients(service).startsWith('UDP ') ? 'ss -lnup' : 'ss -lntp'
+}
+
+function makeSteps(places: readonly Place[], first: string): NextStep[] {
+  return places.map(([where, command, words], at) =>
+    makeStep(
+      `${at === 0 ? first : 'then'} ${where}`,
+      words === undefined ? { ...look('Run', command), isSelfEvident: true } : look(words, command),
+      true,
+    ),
+  )
+}

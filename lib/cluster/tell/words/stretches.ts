@@ -1,0 +1,73 @@
+import type { Instance } from '../../wire/answer.ts'
+import { logNotes } from '../../wire/log-notes.ts'
+import type { Look } from '../../wire/look.ts'
+import { listEvents, offsetOf } from './timeline.ts'
+
+/** A time in which the log shows the role of a director in one instance. Times are milliseconds on the clock of this host. */
+export interface Stretch {
+  readonly host: string
+  readonly from: number
+  readonly to: number
+  readonly isMaster: boolean
+}
+
+type Event = ReturnType<typeof listEvents>[number]
+type Change = 'MASTER' | 'leaves' | 'starts'
+
+/** Milliseconds between the ends of a failover on two directors. */
+const failoverMs = 15_000
+
+/** Who has been MASTER since this time? A time without a stretch is unknown. */
+export function listStretches({ views, ended }: Look, start: number): Stretch[] {
+  const events = listEvents(views)
+  return views.flatMap(view => {
+    const { host, history, instances = [] } = view
+    if (history === undefined || history.problem !== undefined) return []
+    const from = history.begins === undefined ? start : Math.max(start, history.begins - offsetOf(view))
+    return instances
+      .flatMap(each => followInstance(each, host, events, ended))
+      .flatMap(each => (each.to > from ? { ...each, from: Math.max(from, each.from) } : []))
+  })
+}
+
+function followInstance(
+  { name, role }: Instance,
+  host: string,
+  all: readonly Event[],
+  now: number,
+): Stretch[] {
+  const changes = all.flatMap(event => {
+    const change = event.host === host ? findChange(event, name) : undefined
+    return change === undefined ? [] : { time: event.time, change }
+  })
+  const hasSuccessor = (time: number): boolean =>
+    all.some(
+      each =>
+        each.host !== host && findChange(each, name) === 'MASTER' && Math.abs(each.time - time) < failoverMs,
+    )
+  const isMasterNow = role === 'unknown' ? undefined : role === 'MASTER'
+  return [...changes, undefined].flatMap((next, at): Stretch[] => {
+    const last = changes[at - 1]
+    const isMaster = last === undefined ? findFirstRole() : last.change === 'MASTER'
+    // After a crash, no log shows when the role has ended.
+    const isProven = next === undefined ? isMaster === isMasterNow : !isMaster || next.change === 'leaves'
+    if (isMaster === undefined || !isProven) return []
+    return [{ host, from: last?.time ?? 0, to: next?.time ?? now, isMaster }]
+  })
+
+  function findFirstRole(): boolean | undefined {
+    const [first] = changes
+    if (first === undefined) return role === 'stopped' ? undefined : isMasterNow
+    if (first.change === 'MASTER') return false
+    return (first.change === 'leaves' && hasSuccessor(first.time)) || undefined
+  }
+}
+
+function findChange({ kind, subject }: Event, instance: string): Change | undefined {
+  if (kind === 'note') {
+    if (subject === logNotes.stop) return 'leaves'
+    return subject === logNotes.start || subject === logNotes.boot ? 'starts' : undefined
+  }
+  if (subject !== instance) return undefined
+  return kind === 'MASTER' ? kind : 'leaves'
+}

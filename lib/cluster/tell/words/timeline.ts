@@ -1,0 +1,148 @@
+import { describeAge } from '../../../core/days.ts'
+import { joinWords } from '../../../core/text.ts'
+import { AddressIndex } from '../../site/address-index.ts'
+import type { LogEvent, View } from '../../wire/answer.ts'
+import { logNotes } from '../../wire/log-notes.ts'
+import type { Look } from '../../wire/look.ts'
+
+/** What has happened, oldest first. Times are those of this host's clock. */
+export interface Timeline {
+  readonly moments: readonly Moment[]
+  /** What is missing or uncertain, each a sentence. */
+  readonly remarks: readonly string[]
+}
+
+export interface Moment {
+  /** Milliseconds since the epoch. */
+  readonly time: number
+  readonly text: string
+}
+
+/** Events of the same kind at the same time. */
+interface Burst {
+  readonly time: number
+  readonly kind: LogEvent['kind']
+  readonly hosts: Set<string>
+  readonly subjects: Set<string>
+}
+
+/** Milliseconds. Both directors notice a failed real server within one round of health checks. */
+const atOnce = { note: 2_000, role: 2_000, server: 10_000 }
+
+/** Puts the events of all directors within so many seconds in order. */
+export function makeTimeline({ layout, views, began }: Look, seconds: number): Timeline {
+  const since = began - seconds * 1000
+  const index = new AddressIndex(layout)
+  const bursts: Burst[] = []
+  const open = new Map<string, Burst>()
+  for (const { time, kind, host, subject } of listEvents(views)) {
+    const isServer = kind === 'removed' || kind === 'added'
+    const key = kind === 'note' ? `note ${subject}` : isServer ? 'server' : `role ${host}`
+    const known = open.get(key)
+    const fits =
+      known?.kind === kind &&
+      time - known.time <= atOnce[isServer ? 'server' : kind === 'note' ? kind : 'role']
+    const burst = fits ? known : { time, kind, hosts: new Set<string>(), subjects: new Set<string>() }
+    if (!fits) bursts.push(burst)
+    open.set(key, burst)
+    burst.hosts.add(host)
+    burst.subjects.add(isServer ? index.nameOf(subject) : subject)
+  }
+  const masters = new Map<string, string>()
+  const moments = bursts.map(burst => ({
+    time: burst.time,
+    text: describeBurst(burst, bursts, masters, views),
+  }))
+  const remarks = layout.directors.flatMap(({ name }) =>
+    remarkOn(
+      name,
+      views.find(({ host }) => host === name),
+      since,
+      began,
+    ),
+  )
+  if (layout.directors.length === 0)
+    return { moments: [], remarks: ['--since only reads the logs of directors'] }
+  return { moments: moments.filter(({ time }) => time >= since), remarks }
+}
+
+/** The events of all directors on the clock of this host, oldest first. */
+export function listEvents(views: readonly View[]): (LogEvent & { readonly host: string })[] {
+  return views
+    .flatMap(view =>
+      (view.history?.events ?? []).map(each => ({
+        ...each,
+        host: view.host,
+        time: each.time - offsetOf(view),
+      })),
+    )
+    .toSorted((one, other) => one.time - other.time)
+}
+
+/** A difference that the measurement cannot prove is not corrected. A log is often exact only to a second. */
+export function offsetOf({ clock }: View): number {
+  return clock !== undefined && Math.abs(clock.ahead) > Math.max(1_000, clock.error) ? clock.ahead : 0
+}
+
+/** @param masters the last MASTER of each instance until now */
+function describeBurst(
+  burst: Burst,
+  all: readonly Burst[],
+  masters: Map<string, string>,
+  views: readonly View[],
+): string {
+  const { kind, time } = burst
+  const [host = ''] = burst.hosts
+  const [hosts, subjects] = [joinWords([...burst.hosts]), joinWords([...burst.subjects], 3)]
+  if (kind === 'note') return `${hosts}: ${subjects}`
+  if (kind === 'removed') return `${hosts}: keepalived removed ${subjects} from the table`
+  if (kind === 'added') return `${hosts}: keepalived added ${subjects} to the table`
+  const instances = views.find(view => view.host === host)?.instances ?? []
+  const isAll = instances.length > 0 && instances.every(({ name }) => burst.subjects.has(name))
+  if (kind !== 'MASTER') {
+    for (const instance of burst.subjects) if (masters.get(instance) === host) masters.delete(instance)
+    return `${host}: ${isAll && instances.length > 1 ? 'all instances' : subjects} became ${kind}`
+  }
+  const before = [...burst.subjects].map(instance => masters.get(instance))
+  for (const instance of burst.subjects) masters.set(instance, host)
+  const hasLeft = all.some(
+    other =>
+      !other.hosts.has(host) &&
+      Math.abs(other.time - time) < atOnce.server &&
+      (other.kind === 'BACKUP' || other.kind === 'FAULT' || other.subjects.has(logNotes.stop)),
+  )
+  const vips = isAll ? 'the VIPs' : `the VIPs of ${subjects}`
+  // Both may be MASTER: only the other director can show that the VIPs have left it.
+  return hasLeft && !before.includes(host) ? `${vips} moved to ${host}` : `${host} took ${vips}`
+}
+
+function remarkOn(name: string, view: View | undefined, since: number, now: number): string[] {
+  if (view?.history === undefined) return [`the log of ${name} is missing here: its agent has not sent it`]
+  const { history, clock } = view
+  const offset = offsetOf(view)
+  const begins = history.begins === undefined ? since : history.begins - offset
+  const error = clock !== undefined && clock.error > 1_000 ? describeAge(clock.error / 1000) : undefined
+  return [
+    ...(history.problem === undefined ? [] : [`the log of ${name} is missing here: ${history.problem}`]),
+    ...(begins > since + 60_000
+      ? [`the log of ${name} is only known from ${formatTime(begins, now)} on`]
+      : []),
+    ...(offset === 0
+      ? []
+      : [
+          `the clock of ${name} is ${describeAge(Math.abs(offset) / 1000)} ${offset > 0 ? 'ahead' : 'behind'}: its times are corrected here`,
+        ]),
+    ...(error === undefined ? [] : [`${name} answered slowly, so its times may be wrong by ${error}`]),
+  ]
+}
+
+export function formatMoment({ time, text }: Moment, now: number): string {
+  return `${formatTime(time, now)} ${text}`
+}
+
+/** `03:12:04` in the time zone of this host, with the date if it is not that of `now`. */
+export function formatTime(time: number, now?: number): string {
+  const local = (at: number) => new Date(at - new Date(at).getTimezoneOffset() * 60_000).toISOString()
+  const [day, clock] = [local(time).slice(0, 10), local(time).slice(11, 19)]
+  return now !== undefined && local(now).startsWith(day) ? clock : `${day} ${clock}`
+}

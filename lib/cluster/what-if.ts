@@ -1,0 +1,152 @@
+/** Answers the questions of `lvs-checks what-if`. */
+
+import { advise } from '../core/nearest.ts'
+import { quote } from '../core/text.ts'
+import { listTracked } from '../simulation/vrrp/trackers.ts'
+import type { Context } from './agent/run-check.ts'
+import type { Found } from './look/found.ts'
+import { surveyWhole } from './look/whole-cluster.ts'
+import type { Cluster } from './predict/cluster.ts'
+import { type Failure, predictFailure, predictFailures } from './predict/failures.ts'
+import { addReturn, predictReboot, predictStop } from './predict/planned-work.ts'
+import type { Prediction } from './predict/prediction.ts'
+import { readFiles } from './predict/read-files.ts'
+import { addDirectors } from './predict/real-servers.ts'
+import { predictReturn } from './predict/reboot/predict.ts'
+import { predictReload } from './predict/reload/predict.ts'
+import { predictServerFailure, predictServerStop } from './predict/services/real-server.ts'
+import { readSurveyed } from './predict/surveyed.ts'
+import type { ClusterOptions } from './site/options.ts'
+import { Refusal } from './site/refusal.ts'
+import type { NamedHost } from './wire/layout.ts'
+
+/** At most one of the first four is set. Without any, the question is about every single failure. */
+export interface Questions {
+  /** `HOST` or `HOST:TRACKER` */
+  readonly fail: readonly string[]
+  readonly stop: string | undefined
+  readonly reboot: string | undefined
+  readonly reload: readonly { readonly host: string; readonly file?: string }[]
+  readonly 'files-only': boolean
+  readonly 'keepalived-version': string | undefined
+}
+
+export interface Forecast {
+  readonly cluster: Cluster
+  readonly predictions: readonly Prediction[]
+}
+
+/** @throws Refusal */
+export async function askWhatIf(
+  questions: Questions,
+  options: ClusterOptions,
+  context: Context,
+): Promise<Forecast> {
+  if (questions['files-only']) {
+    const cluster = await readFiles(options, questions['keepalived-version'], context)
+    return { cluster, predictions: await predict(questions, cluster, undefined, context) }
+  }
+  const { gathered, found } = await surveyWhole(options, context)
+  if (gathered.problem !== undefined || found === undefined)
+    throw new Refusal(gathered.problem?.text ?? 'the cluster was not checked', gathered.problem?.actions)
+  const cluster = readSurveyed(gathered, found)
+  return { cluster, predictions: await predict(questions, cluster, found, context) }
+}
+
+async function predict(
+  { fail, stop, reboot, reload }: Questions,
+  cluster: Cluster,
+  found: Found | undefined,
+  { probes, deadline }: Context,
+): Promise<Prediction[]> {
+  if (reload.length > 0) {
+    const requests = reload.map(each => ({
+      ...each,
+      host: findHost('--reload', each.host, cluster, true).host.name,
+    }))
+    if (new Set(requests.map(({ host }) => host)).size < requests.length)
+      throw new Refusal('--reload names a director twice')
+    return predictReload(cluster, requests, { probes, deadline, asking: found?.asking })
+  }
+  if (stop !== undefined) {
+    const { host, isDirector } = findHost('--stop', stop, cluster)
+    return isDirector
+      ? [predictStop(cluster, host.name)]
+      : addDirectors([predictServerStop(cluster, host)], cluster)
+  }
+  if (reboot !== undefined) {
+    const { host, isDirector } = findHost('--reboot', reboot, cluster)
+    const planned = found?.plan.hosts.find(
+      each => each.kind !== 'VIP' && each.addresses[0] === host.addresses[0],
+    )
+    if (found === undefined || planned === undefined)
+      throw new Refusal('--reboot must ask the host: use --stop with --files-only')
+    const restored = await predictReturn(cluster, planned, found.asking)
+    if (isDirector) return [predictReboot(cluster, host.name, restored)]
+    return addDirectors([predictServerStop(cluster, host)], cluster).map(each => addReturn(each, restored))
+  }
+  return fail.length === 0 ? predictFailures(cluster) : predictNamed(fail, cluster)
+}
+
+function predictNamed(words: readonly string[], cluster: Cluster): Prediction[] {
+  const named = words.map(each => readFailure(each, cluster))
+  const [first, ...others] = named.flatMap(each => ('addresses' in each ? [] : each))
+  const [server] = named.flatMap(each => ('addresses' in each ? each : []))
+  if (server !== undefined && named.length === 1)
+    return addDirectors([predictServerFailure(cluster, server)], cluster)
+  if (server !== undefined || first === undefined)
+    throw new Refusal('--fail takes one real server, or any failures of directors')
+  return [predictFailure(cluster, [first, ...others])]
+}
+
+/** A failure of a director, or a real server. An IPv6 address and a tracker may both contain colons. */
+function readFailure(word: string, cluster: Cluster): Failure | NamedHost {
+  const names = listNames(cluster)
+  const cuts = [word.length, ...[...word.matchAll(/:/g)].map(({ index }) => index).toReversed()]
+  const cut = cuts.find(at => names.has(word.slice(0, at))) ?? cuts[1] ?? word.length
+  const { host, isDirector } = findHost('--fail', word.slice(0, cut), cluster)
+  if (cut === word.length) return isDirector ? { host: host.name } : host
+  const name = word.slice(cut + 1)
+  const director = cluster.situation.directors.find(each => each.name === host.name)
+  if (!isDirector || director === undefined)
+    throw new Refusal(`--fail: ${host.name} is a real server, so it has no trackers`)
+  const tracked = listTracked(director)
+  const tracker = tracked.find(each => each.name === name)
+  if (tracker !== undefined) return { host: host.name, tracker }
+  if (tracked.length === 0)
+    throw new Refusal(
+      `--fail: the trackers of ${host.name} are unknown`,
+      cluster.directors.find(each => each.name === host.name)?.silence?.hint,
+    )
+  const advice = advise(
+    name,
+    tracked.map(each => each.name),
+    'lvs-checks what-if lists all failures',
+  )
+  throw new Refusal(`--fail: ${host.name} does not track ${quote(name)}, ${advice}`)
+}
+
+interface Named {
+  readonly host: NamedHost
+  readonly isDirector: boolean
+}
+
+/** Each host by its name and its addresses. A director that is a real server too counts as a director. */
+function listNames({ facts: { layout } }: Cluster): Map<string, Named> {
+  const hosts = [
+    ...layout.realServers.map(host => ({ host, isDirector: false })),
+    ...layout.directors.map(host => ({ host, isDirector: true })),
+  ]
+  return new Map(
+    hosts.flatMap(each => [...each.host.addresses, each.host.name].map(name => [name, each] as const)),
+  )
+}
+
+function findHost(option: string, name: string, cluster: Cluster, mustBeDirector = false): Named {
+  const found = listNames(cluster).get(name)
+  if (found !== undefined && (found.isDirector || !mustBeDirector)) return found
+  const { directors, realServers } = cluster.facts.layout
+  const names = [...directors, ...(mustBeDirector ? [] : realServers)].map(each => each.name)
+  const advice = advise(name, names, 'lvs-checks status shows their names')
+  throw new Refusal(`${option}: unknown ${mustBeDirector ? 'director' : 'host'} ${quote(name)}, ${advice}`)
+}

@@ -1,0 +1,80 @@
+import type { Checker, Model, VrrpInstance } from '../../../parsers/keepalived/model.ts'
+import { findPublicQuestion } from './public-question.ts'
+
+/** An advert contains this many characters of auth_pass. */
+export const passwordLength = 8
+
+/** Replaces passwords and keys by checksums. Removes all that may contain one: scripts, queries, and most payloads of health checks. */
+export function withoutSecrets(model: Model): Model {
+  return {
+    global: model.global,
+    instances: model.instances.map(hideInInstance),
+    syncGroups: model.syncGroups,
+    virtualServers: model.virtualServers.map(block => ({
+      ...block,
+      realServers: block.realServers.map(server => ({
+        ...server,
+        checkers: server.checkers.map(each => ({ ...hideInChecker(each), edition: makeEdition(each) })),
+      })),
+    })),
+    scripts: [],
+    interfaces: [],
+  }
+}
+
+function hideInInstance({ authentication, hmac, hmacSecrets, ...instance }: VrrpInstance): VrrpInstance {
+  return {
+    ...instance,
+    authentication: authentication && {
+      ...authentication,
+      password: makeChecksum(authentication.password.slice(0, passwordLength)),
+    },
+    hmac: hmac && {
+      ...hmac,
+      keys: hmac.keys.map(({ id, mark, bytes }) => ({ id, mark, bytes: bytes && makeChecksum(bytes) })),
+    },
+    hmacSecrets: hmacSecrets && [],
+  }
+}
+
+/** A path ends with `?` if a part was cut off, so that the monitoring host knows it. People also put headers into both values. */
+export function hideInChecker({ subject, virtualHost, question, ...checker }: Checker): Checker {
+  const isPath = /^(?:HTTP|SSL)_GET$/.test(checker.type) && subject?.startsWith('/')
+  const publicQuestion = findPublicQuestion(question)
+  return {
+    ...checker,
+    ...(publicQuestion && { publicQuestion }),
+    ...(question?.kind === 'http' && {
+      pageCount: question.pages.length,
+      comparesPage: question.pages.some(({ digest, hasRegex }) => digest !== undefined || hasRegex === true),
+    }),
+    subject: isPath ? subject?.replace(/[?#;&\s\\].*/s, '?') : undefined,
+    virtualHost: /^[\w.:[\]-]+$/.test(virtualHost ?? '') ? virtualHost : undefined,
+  }
+}
+
+/** It covers what keepalived compares at a reload, except for what a description shows anyway. */
+export function makeEdition(checker: Checker): string {
+  const { question, source } = checker
+  if (question?.kind !== 'http')
+    return makeChecksum(
+      JSON.stringify([source, question?.kind === 'udp' ? {} : { ...question, account: undefined }]),
+    )
+  const { subject, virtualHost } = hideInChecker(checker)
+  const pages = question.pages.map(({ path, host, status, digest, hasRegex }) => [
+    path === subject || path,
+    host === virtualHost || host,
+    status,
+    digest,
+    hasRegex,
+  ])
+  return makeChecksum(JSON.stringify([source, pages]))
+}
+
+/**
+ * One of 251 values. Every 251st of all passwords has the same, so it cannot confirm a guess. It changes if one ASCII
+ * character is wrong, or if two neighbours are swapped. It has no salt: each salt would reveal another eight bits.
+ */
+export function makeChecksum(secret: string): string {
+  return String(Buffer.from(secret).reduce((sum, byte) => (sum * 6 + byte) % 251, 1))
+}

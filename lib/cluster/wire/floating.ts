@@ -1,0 +1,43 @@
+import type { Instance, View } from './answer.ts'
+import type { FloatingAddress } from './layout.ts'
+
+/** What one director shows of a floating address. */
+export interface Sighting {
+  readonly host: string
+  readonly instance: Instance
+  /** undefined: its agent does not list its addresses. */
+  readonly isBound: boolean | undefined
+}
+
+export function findInstance<Named extends { readonly name: string }>(
+  { instance }: FloatingAddress,
+  instances: readonly Named[],
+): Named | undefined {
+  if (instance !== undefined) return instances.find(({ name }) => name === instance)
+  return instances.length === 1 ? instances[0] : undefined
+}
+
+export function listSightings(floating: FloatingAddress, views: readonly View[]): Sighting[] {
+  return views.flatMap(({ host, instances = [], addresses }) => {
+    const instance = findInstance(floating, instances)
+    return instance === undefined ? [] : { host, instance, isBound: addresses?.includes(floating.address) }
+  })
+}
+
+/** Whether a director gets the packets of the address. If all directors have it, or none, only the role can tell. */
+export function holdsFloating(
+  { bound }: FloatingAddress,
+  { instance, isBound }: Sighting,
+): boolean | undefined {
+  if (bound === 'master') return isBound
+  return instance.role === 'unknown' ? undefined : instance.role === 'MASTER'
+}
+
+/** True unless exactly one director is MASTER, and holds the address. */
+export function isUnsettled(floating: FloatingAddress, views: readonly View[]): boolean {
+  const known = listSightings(floating, views).filter(each => holdsFloating(floating, each) !== undefined)
+  const holders = known.filter(each => holdsFloating(floating, each))
+  const isWrong = (each: Sighting) =>
+    each.instance.role !== 'unknown' && (each.instance.role === 'MASTER') !== holders.includes(each)
+  return known.length > 0 && (holders.length !== 1 || known.some(isWrong))
+}

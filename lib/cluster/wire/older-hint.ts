@@ -1,0 +1,13 @@
+import type { Action } from '../../core/action.ts'
+import { elsewhere, fix, look, runCommand } from '../../core/action.ts'
+
+/** Agents before 0.4.0 send their actions as one line. */
+export function splitOlderHint(hint: string | undefined): Action[] {
+  return (hint?.split(/\. (?=[A-Z])/) ?? []).map(text => {
+    if (text.startsWith('Run: ')) return runCommand(text.slice('Run: '.length))
+    const action = (
+      /^(?:On|From|Check|Find|Read|Look|Ask|See|Compare|Show|List|Watch) /.test(text) ? look : fix
+    )(text)
+    return /^(?:On|From|Run on) /.test(text) ? elsewhere(action) : action
+  })
+}

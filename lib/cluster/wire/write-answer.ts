@@ -1,0 +1,60 @@
+import { cutLists } from '../../core/finding.ts'
+import { limits } from '../../core/limits.ts'
+import { renderFacts } from '../../core/render.ts'
+import { version } from '../../runtime/version.ts'
+import type { Look } from './look.ts'
+
+/** NRPE silently cuts an answer at 64 KiB. */
+const limit = 60_000
+
+/**
+ * What an agent tells the monitoring host: one line of JSON. A long answer is compressed. If that is not enough, it loses
+ * its counters, its connections, then its table, then its performance data, the ends of long lists and the less important problems.
+ * gather/read-answer.ts reads it.
+ */
+export function writeAnswer({ problem, began, ended, reports, views: [view] }: Look): string {
+  const whole = { version, problem, began, ended, reports, view }
+  const plain = renderFacts(whole)
+  if (Buffer.byteLength(plain) < limit) return `${plain}\n`
+  const kernel = view?.kernel && { settings: view.kernel.settings }
+  const counters = view?.counters?.map(({ key, traffic }) => ({ key, traffic }))
+  const withFewerCounters = [counters, undefined].map(each => ({
+    ...whole,
+    view: { ...view, counters: each },
+  }))
+  const withoutConnections = { ...whole, view: { ...view, kernel, counters: undefined } }
+  const withoutTable = { ...whole, view: { ...withoutConnections.view, table: undefined } }
+  const brief = (most: number, longest: number) => ({
+    ...withoutTable,
+    reports: reports.map(each => ({
+      ...each,
+      problems: each.problems
+        .slice(0, most)
+        .map(one => ({ ...one, about: one.about && cutLists(one.about, longest) })),
+      metrics: [],
+    })),
+  })
+  // Not imported: few answers need it, and it would slow down each start.
+  const { deflateSync } = process.getBuiltinModule('node:zlib')
+  const packed = [
+    whole,
+    ...(counters ? withFewerCounters : []),
+    withoutConnections,
+    withoutTable,
+    brief(20, 20_000),
+    brief(20, 200),
+    brief(1, 20),
+  ]
+    .values()
+    .map(each => Buffer.from(JSON.stringify(each)))
+    .filter(({ length }) => length <= limits.unpackedAnswer)
+    .map(each => deflateSync(each).toString('base64'))
+    .find(({ length }) => length < limit)
+  const tooLong = {
+    problem: { text: `its results are too long for NRPE: the limit is ${limit} bytes` },
+    began,
+    ended,
+    reports: [],
+  }
+  return `${JSON.stringify(packed === undefined ? tooLong : { packed })}\n`
+}
