@@ -4,6 +4,7 @@ import { advise } from '../core/nearest.ts'
 import { quote } from '../core/text.ts'
 import { listTracked } from '../simulation/vrrp/trackers.ts'
 import type { Context } from './agent/run-check.ts'
+import { askAboutBoot } from './look/boot.ts'
 import type { Found } from './look/found.ts'
 import { surveyWhole } from './look/whole-cluster.ts'
 import type { Cluster } from './predict/cluster.ts'
@@ -12,11 +13,12 @@ import { addReturn, predictReboot, predictStop } from './predict/planned-work.ts
 import type { Prediction } from './predict/prediction.ts'
 import { readFiles } from './predict/read-files.ts'
 import { addDirectors } from './predict/real-servers.ts'
-import { predictReturn } from './predict/reboot/predict.ts'
+import { judgeReturn } from './predict/reboot/judge.ts'
 import { predictReload } from './predict/reload/predict.ts'
 import { predictServerFailure, predictServerStop } from './predict/services/real-server.ts'
 import { readSurveyed } from './predict/surveyed.ts'
 import type { ClusterOptions } from './site/options.ts'
+import { nameOf } from './site/plan-layout.ts'
 import { Refusal } from './site/refusal.ts'
 import type { NamedHost } from './wire/layout.ts'
 
@@ -81,7 +83,7 @@ async function predict(
     )
     if (found === undefined || planned === undefined)
       throw new Refusal('--reboot must ask the host: use --stop with --files-only')
-    const restored = await predictReturn(cluster, planned, found.asking)
+    const restored = judgeReturn(cluster, nameOf(planned), await askAboutBoot(planned, found))
     if (isDirector) return [predictReboot(cluster, host.name, restored)]
     return addDirectors([predictServerStop(cluster, host)], cluster).map(each => addReturn(each, restored))
   }

@@ -1,7 +1,7 @@
 /** Targets for all that `lvs-checks what-if` reads. */
 
+import { readAnswer } from '../../lib/cluster/look/health-check.ts'
 import { predictFailures } from '../../lib/cluster/predict/failures.ts'
-import { readAnswer } from '../../lib/cluster/predict/reload/health.ts'
 import { nameDirectors } from '../../lib/cluster/site/directors.ts'
 import { makePlan } from '../../lib/cluster/site/make-plan.ts'
 import { describeCluster } from '../../lib/cluster/site/plan-layout.ts'

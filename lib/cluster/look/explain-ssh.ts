@@ -17,7 +17,7 @@ export interface Attempt extends Omit<Login, 'settings'> {
   readonly siteFile: string | undefined
 }
 
-type Explanation = Pick<Failure, 'text' | 'hint'>
+export type Explanation = Pick<Failure, 'text' | 'hint' | 'cause'>
 
 const install: Hint = [fix('Install the current package nagios-plugins-lvs there')]
 
@@ -38,8 +38,14 @@ export function explainSsh({ exitCode, stdout, stderr }: CommandResult, attempt:
       text: 'its user has no shell',
       hint: [fix('Give this user the shell /bin/sh, or name another one in ssh.user')],
     }
-  if (last === '') return { text: 'its answer is empty' }
-  return { text: `it answers ${quote(last, 160)}`, hint: /unknown option/.test(last) ? install : undefined }
+  return explainOutput(last)
+}
+
+/** An output that is not an answer. A released agent reports an unknown option only in these words. */
+export function explainOutput(output: string): Explanation {
+  if (output === '') return { text: 'its answer is empty' }
+  const text = `it answers ${quote(output, 160)}`
+  return /unknown option/.test(output) ? { text, hint: install, cause: 'older-agent' } : { text }
 }
 
 function lastLine(output: string): string {

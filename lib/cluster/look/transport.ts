@@ -1,15 +1,14 @@
 import { fix, type Hint } from '../../core/action.ts'
 import { formatSize, outputLimits } from '../../core/limits.ts'
 import { type Family, listSystems, writeFor } from '../../core/systems.ts'
-import { quote } from '../../core/text.ts'
 import { installCommand } from '../../probe/host/install-command.ts'
-import { type Failure, failure, type Outcome, success } from '../../probe/outcome.ts'
+import { failure, type Outcome, success } from '../../probe/outcome.ts'
 import type { CommandResult } from '../../probe/programs/command.ts'
 import { chosenFamily } from '../../runtime/cli/common.ts'
 import { type Context, secondsLeft } from '../agent/run-check.ts'
 import type { DirectorsOptions } from '../site/directors-options.ts'
 import type { Site } from '../site/site.ts'
-import { explainSsh } from './explain-ssh.ts'
+import { type Explanation, explainOutput, explainSsh } from './explain-ssh.ts'
 import { chooseLogin, writeRemoteCommand } from './ssh.ts'
 
 /** A host with an agent. */
@@ -56,8 +55,7 @@ export async function callAgent<Answer>(
   if (!run.ok) return run
   const answer = read(run.value.stdout, run.value.exitCode)
   if (answer !== undefined) return success(answer)
-  const { text, hint } = explainNrpe(run.value, host)
-  return failure('malformed', text, hint)
+  return { ok: false, kind: 'malformed', ...explainNrpe(run.value, host) }
 }
 
 /** `NRPE` or `ssh`, for sentences. */
@@ -108,8 +106,8 @@ async function callBySsh<Answer>(
   if (answer !== undefined) return success(answer)
   if (run.value.cut)
     return failure('malformed', `its answer is longer than the limit of ${formatSize(outputLimits.other)}`)
-  const { text, hint } = explainSsh(run.value, { address, family, site, siteFile: options.site, ...login })
-  return failure('malformed', text, hint)
+  const attempt = { address, family, site, siteFile: options.site, ...login }
+  return { ok: false, kind: 'malformed', ...explainSsh(run.value, attempt) }
 }
 
 /** The host has accepted the connection, so it may only be busy. */
@@ -150,11 +148,16 @@ const install = always('Install the current package nagios-plugins-lvs there')
 const addAddress = always('Add its address to the site file')
 
 /** Messages of check_nrpe, in plain words. */
-const messages: readonly (readonly [pattern: RegExp, text: string, advice?: Advice])[] = [
+const messages: readonly (readonly [
+  pattern: RegExp,
+  text: string,
+  advice?: Advice,
+  cause?: 'older-agent',
+])[] = [
   [/Connection refused/, 'connection refused', startNrpe],
   [/No route to host|Network is unreachable/, 'no route to host'],
   [/timed out|Socket timeout/i, 'no answer in time'],
-  [/not defined/, 'it does not know the command', copyCommands],
+  [/not defined/, 'it does not know the command', copyCommands, 'older-agent'],
   [
     /SSL handshake|Connection reset/,
     'it closes the connection',
@@ -164,15 +167,15 @@ const messages: readonly (readonly [pattern: RegExp, text: string, advice?: Advi
   [/getaddrinfo|not known/, 'its name has no address', addAddress],
 ]
 
-function explainNrpe({ stdout, stderr }: CommandResult, { family }: Remote): Pick<Failure, 'text' | 'hint'> {
+function explainNrpe({ stdout, stderr }: CommandResult, { family }: Remote): Explanation {
   const output = `${stderr.slice(0, 2_000)}\n${stdout.slice(0, 2_000)}`.trim()
-  const [, text, advice] =
+  const [, text, advice, cause] =
     (!output.startsWith('{') && messages.find(([pattern]) => pattern.test(output))) || []
-  if (text !== undefined) return { text, hint: advice?.(family) }
+  if (text !== undefined) return { text, hint: advice?.(family), cause }
   if (output.startsWith('{'))
     return {
       text: 'its answer is invalid or cut off',
       hint: [fix('Use NRPE 3 or later, and the same version of this package on all hosts')],
     }
-  return { text: output === '' ? 'its answer is empty' : `it answers ${quote(output, 160)}` }
+  return explainOutput(output)
 }

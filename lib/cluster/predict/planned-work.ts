@@ -9,10 +9,8 @@ import { combine } from './combine.ts'
 import { findServerOn } from './failures.ts'
 import { hasMoved } from './moves.ts'
 import { type Concern, type Prediction, type Step, sortConcerns, stateOf } from './prediction.ts'
-import type { predictReturn } from './reboot/predict.ts'
+import type { Return } from './reboot/judge.ts'
 import { predictServerStop } from './services/real-server.ts'
-
-type Return = Awaited<ReturnType<typeof predictReturn>>
 
 export function predictStop(cluster: Cluster, host: string): Prediction {
   const { after, ...prediction } = playStop(cluster, host, 'stop')

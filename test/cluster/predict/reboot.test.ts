@@ -3,11 +3,11 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import type { Asking } from '../../../lib/cluster/look/agents.ts'
+import { askAboutBoot } from '../../../lib/cluster/look/boot.ts'
 import { chooseSource } from '../../../lib/cluster/look/choose-source.ts'
 import type { Cluster } from '../../../lib/cluster/predict/cluster.ts'
 import { makeCluster } from '../../../lib/cluster/predict/read-cluster.ts'
 import { judgeReturn, type Return } from '../../../lib/cluster/predict/reboot/judge.ts'
-import { predictReturn } from '../../../lib/cluster/predict/reboot/predict.ts'
 import { nameDirectors, undescribed } from '../../../lib/cluster/site/directors.ts'
 import { makePlan } from '../../../lib/cluster/site/make-plan.ts'
 import { describeCluster } from '../../../lib/cluster/site/plan-layout.ts'
@@ -277,7 +277,7 @@ describe('a real server', () => {
       site: { ...emptySite, transport: 'ssh' },
       options: {},
     } as unknown as Asking
-    const result = await predictReturn(cluster, host, asking)
+    const result = judgeReturn(cluster, host.address, await askAboutBoot(host, { ...cluster, asking }))
     expect(asked).toEqual([
       expect.stringMatching(`--call 'check_lvs_realserver .*--vip ${vip} -p 80.*' --boot$`),
     ])

@@ -1,16 +1,13 @@
 /** Runs the health checks that a director has never run, before it relies on them. */
-import * as z from 'zod'
 import { fix } from '../../../core/action.ts'
-import { formatEndpoint } from '../../../core/endpoint.ts'
 import type { Gap } from '../../../core/gap.ts'
-import { joinWords, shorten } from '../../../core/text.ts'
+import { joinWords } from '../../../core/text.ts'
 import type { Checker, Page, RealServer } from '../../../parsers/keepalived/model.ts'
 import { remaining } from '../../../probe/deadline.ts'
 import { repeatCheck } from '../../../probe/host/health/repeat.ts'
 import type { Asking } from '../../look/agents.ts'
-import { callAgent } from '../../look/transport.ts'
-import { systemOf } from '../../site/agent-system.ts'
-import { hideInChecker, makeEdition } from '../../wire/description/without-secrets.ts'
+import { askDirector } from '../../look/health-check.ts'
+import { makeEdition } from '../../wire/description/without-secrets.ts'
 import type { Cluster } from '../cluster.ts'
 import type { Pending } from './pending.ts'
 
@@ -148,7 +145,7 @@ async function tryCheck(
   if (remaining(asking.deadline) < (2 * seconds + 2) * 1000)
     return unknown('no time was left: use a larger -t')
   const there =
-    (await askDirector(checker, seconds, pending, asking)) ?? findOwnResult(address, pending, cluster)
+    (await askDirector(checker, seconds, pending.source, asking)) ?? findOwnResult(address, pending, cluster)
   if (there !== undefined) return there
   const isWhole = question !== undefined || type === 'TCP_CHECK' || type === 'PING_CHECK'
   if (!isWhole && !/_GET$|^SMTP/.test(type))
@@ -183,80 +180,4 @@ function findOwnResult(address: string, { host, waiting }: Pending, { facts }: C
         about?.realServers?.join() === address,
     )
   return found && { kind: 'failed', text: found.text, isFromDirector: true }
-}
-
-const answer = z.object({
-  check: z.literal('check_vip_service'),
-  state: z.enum(['OK', 'WARNING', 'CRITICAL']),
-  text: z.string(),
-  finding: z.object({ values: z.object({ symptom: z.string().optional() }).optional() }),
-})
-
-/** NRPE takes no arguments. The restricted key of ssh-setup refuses this call, because it names a host. */
-async function askDirector(
-  checker: Checker,
-  seconds: number,
-  { source }: Pending,
-  asking: Asking,
-): Promise<Result | undefined> {
-  const words = asking.site.transport === 'ssh' ? spellCheck(checker) : undefined
-  if (words === undefined) return undefined
-  const { name, address } = source
-  const request = {
-    command: '',
-    check: 'check_vip_service',
-    words: () => [...words, '-t', `${Math.max(1, seconds)}`, '--output', 'json'],
-  }
-  const run = await callAgent(
-    { name, address, family: systemOf(name, asking.site) },
-    request,
-    readAnswer,
-    asking,
-  )
-  if (!run.ok) return undefined
-  const { state, text, finding } = run.value
-  if (state === 'OK') return { kind: 'passed', isFromDirector: true }
-  const place = formatEndpoint(checker.address ?? '', checker.port ?? 0)
-  return {
-    kind: 'failed',
-    text: `${checker.type} of ${place}: ${shorten(finding.values?.symptom ?? text, 200)}`,
-    isFromDirector: true,
-  }
-}
-
-export function readAnswer(output: string): z.output<typeof answer> | undefined {
-  try {
-    return answer.parse(JSON.parse(output.trimEnd().split('\n').at(-1) ?? ''))
-  } catch {
-    return undefined
-  }
-}
-
-/** The options of check_vip_service that ask the same. A secret must not get into a command line. */
-function spellCheck(checker: Checker): string[] | undefined {
-  const { type, address = '', port, question, source } = checker
-  if (source !== undefined || !port) return undefined
-  if (type === 'TCP_CHECK') return ['--tcp', '-H', address, '-p', `${port}`]
-  const page = question?.kind === 'http' ? question.pages[0] : undefined
-  if (page === undefined || page.digest !== undefined || page.hasRegex) return undefined
-  const { subject, virtualHost } = hideInChecker({ ...checker, subject: page.path, virtualHost: page.host })
-  if (subject !== page.path || virtualHost !== page.host) return undefined
-  const codes = page.status.flatMap(([first, last]) =>
-    first % 100 === 0 && last === first + 99
-      ? [first / 100]
-      : Array.from({ length: last - first + 1 }, (_, at) => first + at),
-  )
-  return [
-    ...[
-      '-I',
-      address,
-      '-p',
-      `${port}`,
-      '-u',
-      page.path,
-      ...(page.host === undefined ? [] : ['-H', page.host]),
-    ],
-    ...(type === 'SSL_GET' ? ['-S', '--no-verify'] : []),
-    ...['-N', '-e', codes.flatMap(code => [`HTTP/1.0 ${code}`, `HTTP/1.1 ${code}`]).join()],
-  ]
 }

@@ -1,26 +1,20 @@
-import { fix } from '../../../core/action.ts'
-import { failure, type Outcome } from '../../../probe/outcome.ts'
-import type { Asking } from '../../look/agents.ts'
-import { callAgent } from '../../look/transport.ts'
-import { agentCommands, bootWords } from '../../site/agent-commands.ts'
-import { systemOf } from '../../site/agent-system.ts'
-import { wordsOf } from '../../site/call.ts'
-import { addBoundServices } from '../../site/local-calls.ts'
-import { makePlan } from '../../site/make-plan.ts'
-import type { Plan, PlanHost } from '../../site/plan.ts'
-import { nameOf } from '../../site/plan-layout.ts'
-import { type HeardBoot, readBootAnswer } from '../../wire/read-boot.ts'
-import type { Cluster } from '../cluster.ts'
-import { judgeReturn, type Return } from './judge.ts'
+import { fix } from '../../core/action.ts'
+import { failure, type Outcome } from '../../probe/outcome.ts'
+import { agentCommands, bootWords } from '../site/agent-commands.ts'
+import { systemOf } from '../site/agent-system.ts'
+import { wordsOf } from '../site/call.ts'
+import { addBoundServices } from '../site/local-calls.ts'
+import { makePlan } from '../site/make-plan.ts'
+import type { Plan, PlanHost } from '../site/plan.ts'
+import { nameOf } from '../site/plan-layout.ts'
+import { type HeardBoot, readBootAnswer } from '../wire/read-boot.ts'
+import type { Found } from './found.ts'
+import { callAgent } from './transport.ts'
 
-export async function predictReturn(cluster: Cluster, host: PlanHost, asking: Asking): Promise<Return> {
-  return judgeReturn(cluster, nameOf(host), await askAboutBoot(cluster, host, asking))
-}
-
-async function askAboutBoot(
-  { directors }: Cluster,
+/** Asks a host what it would restore after a reboot. */
+export async function askAboutBoot(
   host: PlanHost,
-  asking: Asking,
+  { directors, asking }: Omit<Found, 'plan'>,
 ): Promise<Outcome<HeardBoot>> {
   const { site, options } = asking
   const planned: Plan = makePlan(directors, site)
@@ -44,9 +38,8 @@ async function askAboutBoot(
   const heard = await callAgent(remote, request, readBootAnswer, asking)
   if (heard.ok) return heard.value
   // Only an agent before 0.9.0 lacks the option, and the command of NRPE.
-  const isOlder: boolean = /--boot|does not know the command/.test(heard.text)
   const upgrade = fix('Install nagios-plugins-lvs 0.9.0 or later there')
-  return isOlder
+  return heard.cause === 'older-agent'
     ? { ...heard, hint: [upgrade, ...(site.transport === 'ssh' ? [] : (heard.hint ?? []))] }
     : heard
 }

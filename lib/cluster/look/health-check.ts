@@ -1,0 +1,89 @@
+/** Lets a director run a health check that it has not loaded yet. */
+import * as z from 'zod'
+import { formatEndpoint } from '../../core/endpoint.ts'
+import { shorten } from '../../core/text.ts'
+import type { Checker } from '../../parsers/keepalived/model.ts'
+import { systemOf } from '../site/agent-system.ts'
+import type { Director } from '../site/directors.ts'
+import { hideInChecker } from '../wire/description/without-secrets.ts'
+import { callAgent, type Reaching } from './transport.ts'
+
+type Result = { readonly isFromDirector: true } & (
+  | { readonly kind: 'passed' }
+  | { readonly kind: 'failed'; readonly text: string }
+)
+
+const answer = z.object({
+  check: z.literal('check_vip_service'),
+  state: z.enum(['OK', 'WARNING', 'CRITICAL']),
+  text: z.string(),
+  finding: z.object({ values: z.object({ symptom: z.string().optional() }).optional() }),
+})
+
+/** NRPE takes no arguments. The restricted key of ssh-setup refuses this call, because it names a host. */
+export async function askDirector(
+  checker: Checker,
+  seconds: number,
+  { name, address }: Director,
+  asking: Reaching,
+): Promise<Result | undefined> {
+  const words = asking.site.transport === 'ssh' ? spellCheck(checker) : undefined
+  if (words === undefined) return undefined
+  const request = {
+    command: '',
+    check: 'check_vip_service',
+    words: () => [...words, '-t', `${Math.max(1, seconds)}`, '--output', 'json'],
+  }
+  const run = await callAgent(
+    { name, address, family: systemOf(name, asking.site) },
+    request,
+    readAnswer,
+    asking,
+  )
+  if (!run.ok) return undefined
+  const { state, text, finding } = run.value
+  if (state === 'OK') return { kind: 'passed', isFromDirector: true }
+  const place = formatEndpoint(checker.address ?? '', checker.port ?? 0)
+  return {
+    kind: 'failed',
+    text: `${checker.type} of ${place}: ${shorten(finding.values?.symptom ?? text, 200)}`,
+    isFromDirector: true,
+  }
+}
+
+export function readAnswer(output: string): z.output<typeof answer> | undefined {
+  try {
+    return answer.parse(JSON.parse(output.trimEnd().split('\n').at(-1) ?? ''))
+  } catch {
+    return undefined
+  }
+}
+
+/** The options of check_vip_service that ask the same. A secret must not get into a command line. */
+function spellCheck(checker: Checker): string[] | undefined {
+  const { type, address = '', port, question, source } = checker
+  if (source !== undefined || !port) return undefined
+  if (type === 'TCP_CHECK') return ['--tcp', '-H', address, '-p', `${port}`]
+  const page = question?.kind === 'http' ? question.pages[0] : undefined
+  if (page === undefined || page.digest !== undefined || page.hasRegex) return undefined
+  const { subject, virtualHost } = hideInChecker({ ...checker, subject: page.path, virtualHost: page.host })
+  if (subject !== page.path || virtualHost !== page.host) return undefined
+  const codes = page.status.flatMap(([first, last]) =>
+    first % 100 === 0 && last === first + 99
+      ? [first / 100]
+      : Array.from({ length: last - first + 1 }, (_, at) => first + at),
+  )
+  return [
+    ...[
+      '-I',
+      address,
+      '-p',
+      `${port}`,
+      '-u',
+      page.path,
+      ...(page.host === undefined ? [] : ['-H', page.host]),
+    ],
+    ...(type === 'SSL_GET' ? ['-S', '--no-verify'] : []),
+    ...['-N', '-e', codes.flatMap(code => [`HTTP/1.0 ${code}`, `HTTP/1.1 ${code}`]).join()],
+  ]
+}
