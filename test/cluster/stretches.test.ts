@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { emptyLayout } from '../../lib/cluster/site/layout.ts'
 import { listStretches } from '../../lib/cluster/tell/words/stretches.ts'
 import type { History, Instance, LogEvent, View } from '../../lib/cluster/wire/answer.ts'
-import { logNotes } from '../../lib/cluster/wire/log-notes.ts'
+import { logNotes } from '../../lib/cluster/wire/write-answer.ts'
 
 const minute = 60_000
 

@@ -9,7 +9,7 @@ import { findTransitions } from '../../parsers/log/transitions.ts'
 import { listOutbreaks } from '../../parsers/log/troubles.ts'
 import { readLogOf } from '../../probe/host/keepalived-log.ts'
 import type { History, LogEvent } from '../wire/answer.ts'
-import { logNotes } from '../wire/log-notes.ts'
+import { logNotes } from '../wire/write-answer.ts'
 import type { Context } from './run-check.ts'
 
 const mostEvents = 1_000

@@ -7,7 +7,7 @@ import { addBoundServices } from '../site/local-calls.ts'
 import { makePlan } from '../site/make-plan.ts'
 import type { Plan, PlanHost } from '../site/plan.ts'
 import { nameOf } from '../site/plan-layout.ts'
-import { type HeardBoot, readBootAnswer } from '../wire/read-boot.ts'
+import { type HeardBoot, readBootAnswer } from '../wire/boot.ts'
 import type { Found } from './found.ts'
 import { callAgent } from './transport.ts'
 

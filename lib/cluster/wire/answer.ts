@@ -1,199 +1,301 @@
-import type { Readiness } from '../../checks/lvs-realserver/on-director/readiness.ts'
-import type { Action } from '../../core/action.ts'
-import type { About, Values } from '../../core/finding.ts'
-import type { Gap } from '../../core/gap.ts'
-import type { Phrase } from '../../core/phrase.ts'
-import type { Measured } from '../../core/prometheus.ts'
-import type { Impact, RuleId } from '../../core/rule.ts'
-import type { State } from '../../core/state.ts'
+/** What an agent reports: the results of its checks, and a view of its host. `catch` drops a value that only a later agent knows. */
+
+import * as z from 'zod'
+import { type Readiness, socketStates } from '../../checks/lvs-realserver/on-director/readiness.ts'
+import type { About } from '../../core/finding.ts'
+import { type Phrase, type Placeholder, spell } from '../../core/phrase.ts'
 import type { Traffic } from '../../parsers/ipvs/statistics.ts'
-import type { Candidate, Tracker } from '../../parsers/keepalived/candidate.ts'
+import {
+  type Candidate,
+  mostTrackers,
+  plainProgram,
+  type Tracker,
+} from '../../parsers/keepalived/candidate.ts'
 import type { Cause } from '../../parsers/log/event.ts'
-import type { Refusal } from '../../parsers/log/tracking.ts'
-import type { Manager } from '../../probe/host/keepalived-manager.ts'
-import type { Kernel } from '../../simulation/ipvs/kernel.ts'
+import { refusals } from '../../parsers/log/tracking.ts'
+import type { Kernel, Load, Sample } from '../../simulation/ipvs/kernel.ts'
 import type { TableRow } from '../../simulation/situation.ts'
+import type { KeysOf, TypeOf } from './fields.ts'
+import * as field from './fields.ts'
 
-/** The result of one check. */
-export interface Report {
-  /** The host that it is about: a director, a real server, or the address of a VIP. */
-  readonly host: string
-  readonly check: string
-  /** Tells this call from others of the same check: `192.0.2.10 80`. */
-  readonly target: string
-  /** The other director of a comparison. */
-  readonly peer?: string
-  /** The port of a service behind a VIP. */
-  readonly port?: number
-  /** Absent for TCP. */
-  readonly protocol?: 'UDP'
-  /** When the monitoring host got it, in milliseconds since the epoch. An agent does not send this. */
-  readonly time?: number
-  readonly state: State
-  /** Its statements that are not OK. */
-  readonly problems: readonly SentProblem[]
-  readonly metrics: Measured['metrics']
-  /** The check could not read the packet filter, but that is excused. This command helps; it is empty if none does. */
-  readonly filterGrant?: string
-  /** What it could not check. Agents before 0.8.0 do not send this. */
-  readonly unchecked?: readonly Gap[]
-  /** Its advice about the shares of connections. */
-  readonly shares?: readonly SentProblem[]
-  /** When the first certificate of a service expires, or one of its issuers, in milliseconds since the epoch. */
-  readonly certificateEnd?: number
-}
+const { actions, amount, flag, id, measured, name, names, seconds, state, text, time } = field
 
-/** The facts of a problem. The diagnosis uses nothing else but its rule and its state. */
-export interface ProblemData {
-  readonly about: About
-  readonly clients: Impact
-  readonly values: Values
-  readonly actions: readonly Action[]
-}
+const placeholder = z.object({
+  of: z.enum(['host', 'asker', 'peer', 'pair', 'address', 'forecast']),
+  text,
+  address: name.optional(),
+} satisfies KeysOf<Placeholder>)
+const phrase: z.ZodType<Phrase> = z
+  .object({ parts: z.array(z.union([text, placeholder])).max(200) })
+  .refine(each => spell(each).length <= 2_000)
 
-/** A finding that is not OK. Agents before 0.4.0 send no ProblemData. */
-export interface SentProblem extends Partial<ProblemData> {
-  /** A later agent may send an id that this version does not have. */
-  readonly rule: RuleId
-  readonly variant?: string
-  readonly state: State
+const about = z.object({
+  host: name,
+  instances: names,
+  vips: names,
+  services: names,
+  realServers: names,
+  interfaces: names,
+  trackers: names,
+} satisfies KeysOf<About>)
+
+const values = z
+  .record(id, z.union([text, measured, z.boolean()]).optional())
+  .refine(each => Object.keys(each).length <= 30)
+
+export const problemSchema = z.object({
+  rule: field.rule,
+  variant: id.optional(),
+  state,
   /** The sentence as the check prints it. */
-  readonly text: string
+  text,
   /** The same with its placeholders, if it has any. */
-  readonly phrase?: Phrase
+  phrase: phrase.optional().catch(undefined),
   /** The actions in one line. */
-  readonly hint?: string
+  hint: text.optional(),
   /** For monitoring hosts before 0.4.0, which do not know `about`: `192.0.2.21`, `192.0.2.10 80`, `FWM 1`. */
-  readonly mentions: readonly string[]
-}
+  mentions: z.array(name).max(200),
+  about: about.partial().optional().catch(undefined),
+  clients: z.enum(['all fail', 'some fail', 'slow', 'nothing yet', 'unknown']).optional().catch('unknown'),
+  values: values.optional().catch(undefined),
+  actions: actions.optional().catch(undefined),
+})
+/** A finding that is not OK. Agents before 0.4.0 send no ProblemData. */
+export type SentProblem = TypeOf<typeof problemSchema>
+/** The facts of a problem. The diagnosis uses nothing else but its rule and its state. */
+export type ProblemData = Required<Pick<SentProblem, 'about' | 'clients' | 'values' | 'actions'>>
 
-/** What a host knows about itself. */
-export interface View {
-  readonly host: string
-  /** When the monitoring host got it, in milliseconds since the epoch. */
-  readonly time?: number
-  /** undefined if it is not a director, or if the check cannot read its addresses. */
-  readonly instances?: readonly Instance[]
-  readonly table?: readonly TableRow[]
-  /** undefined without IPVS, and from agents before 0.9.0. */
-  readonly kernel?: Kernel
-  /** undefined without the permission for ipvsadm, and from agents before 0.10.0. */
-  readonly counters?: readonly Counters[]
-  /** The addresses of a director that are not VIPs of its keepalived.conf. undefined if they are unknown, or too many. */
-  readonly addresses?: readonly string[]
-  /** undefined for keepalived.service, and from agents before 0.8.0. */
-  readonly manager?: Manager
-  /** VIPs outside its networks. */
-  readonly routed?: readonly string[]
-  /** Its packet filter drops the multicast adverts of some senders. */
-  readonly advertFilter?: AdvertFilter
-  /** The services that a director serves itself. */
-  readonly services?: readonly LocalService[]
-  /** Why its agent has not checked them. */
-  readonly whyNoServices?: string
-  /** With --since. */
-  readonly history?: History
-  /** Milliseconds by which its clock is ahead of this host's, and the largest possible error of this value. */
-  readonly clock?: { readonly ahead: number; readonly error: number }
-}
+export const sentReport = z
+  .object({
+    check: id,
+    /** Tells this call from others of the same check: `192.0.2.10 80`. */
+    target: text,
+    state,
+    /** Its statements that are not OK. */
+    problems: z.array(problemSchema).max(50),
+    metrics: z.array(
+      z.object({
+        label: name,
+        value: measured.optional(),
+        unit: z.enum(['', 's', 'ms', 'us', '%', 'B', 'c']),
+      }),
+    ),
+    /** The check could not read the packet filter, but that is excused. This command helps; it is empty if none does. */
+    filterGrant: name.optional().catch(undefined),
+    /** Its advice about the shares of connections. */
+    shares: z.array(problemSchema).max(3).optional().catch(undefined),
+    /** What it could not check. Agents before 0.8.0 do not send this. */
+    unchecked: z.array(field.gap).max(100).optional(),
+    /** When the first certificate of a service expires, or one of its issuers. That may be long ago, or in the year 9999. */
+    certificateEnd: z.number().min(-1e15).max(1e15).optional().catch(undefined),
+  })
+  // The diagnosis only looks at problems.
+  .refine(each => each.state === 'OK' || each.problems.some(one => one.state !== 'OK'))
 
-/** The traffic of a virtual server, since it was added to the table. */
-export interface Counters {
-  readonly key: string
-  readonly traffic: Traffic
-  /** Those of each real server, in the order of its row in the table. null: it has just been removed. */
-  readonly connections?: readonly (number | null)[]
-}
+export const reportSchema = sentReport.safeExtend({
+  /** The host that it is about: a director, a real server, or the address of a VIP. */
+  host: name,
+  /** The other director of a comparison. */
+  peer: name.optional(),
+  /** The port of a service behind a VIP. */
+  port: field.port.optional(),
+  /** Absent for TCP. */
+  protocol: z.literal('UDP').optional(),
+  /** When the monitoring host got it. */
+  time: time.optional(),
+})
+/** The result of one check, with what the monitoring host adds to it. */
+export type Report = TypeOf<typeof reportSchema>
 
-export interface LocalService extends Readiness {
-  /** The established ones, on the holder. Absent if they are unknown, and from agents before 0.9.0. */
-  readonly connections?: number
-}
+const refusal = z.enum(refusals).optional()
+const program = z.string().regex(plainProgram)
+const priority = z.int().min(0).max(255)
 
-export interface Instance {
-  readonly name: string
-  /** According to its VIPs and the log. `stopped`: keepalived is not running. */
-  readonly role: 'MASTER' | 'BACKUP' | 'FAULT' | 'stopped' | 'unknown'
-  readonly held: readonly string[]
-  readonly notHeld: readonly string[]
-  /** Its VIPs have come to this director while its checks ran. */
-  readonly isJustTaken?: true
-  /** The addresses from which it may send multicast adverts. */
-  readonly sources?: readonly string[]
-  /** undefined without a log, and from agents before 0.7.0. */
-  readonly past?: Past
-  /** Absent if keepalived may use another configuration than its files contain. */
-  readonly standing?: Standing
-}
-
-/** How an instance stands in the election, according to its configuration and the log. */
-export interface Standing extends Omit<Candidate, 'trackers' | 'notify'> {
-  readonly trackers: readonly TrackerState[]
-  /** With all weights. Absent if the log does not show it. */
-  readonly effectivePriority?: number
-  readonly notify?: NonNullable<Candidate['notify']> & {
-    /** Since the instance became MASTER. */
-    readonly seconds?: number
-    readonly refusal?: Refusal
-  }
-}
-
-export interface TrackerState extends Tracker {
+const tracker = z.object({
+  kind: z.enum(['script', 'process', 'file', 'bfd', 'interface']),
+  name,
+  weight: z.int(),
+  isReversed: flag,
+  ignoredFor: z.enum(['sync group', 'priority 255']).optional(),
+  path: field.longText.optional(),
+  program: program.optional(),
+  interval: seconds.optional(),
+  fall: z.int().min(1).optional(),
   /** `begins to fail`: fewer than `fall` runs of a script have failed. */
-  readonly state: 'succeeds' | 'begins to fail' | 'hangs' | 'fails' | 'not run' | 'unknown'
-  readonly refusal?: Refusal
-}
+  state: z.enum(['succeeds', 'begins to fail', 'hangs', 'fails', 'not run', 'unknown']),
+  refusal,
+} satisfies KeysOf<Tracker & { state: unknown; refusal: unknown }>)
+export type TrackerState = TypeOf<typeof tracker>
 
-export interface AdvertFilter {
-  /** Networks and addresses. The smallest one that contains a sender stands for it. */
-  readonly senders: readonly string[]
-  /** Each problem only exists if another director of the instance is among its senders. */
-  readonly drops: readonly {
-    readonly instance: string
-    readonly senders: readonly string[]
-    readonly problem: SentProblem
-  }[]
-}
+const standing = z.object({
+  priority,
+  /** With all weights. Absent if the log does not show it. */
+  effectivePriority: priority.optional(),
+  nopreempt: flag,
+  preemptDelay: seconds.optional(),
+  group: name.optional(),
+  trackers: z.array(tracker).max(mostTrackers),
+  /** Its seconds count since the instance became MASTER. */
+  notify: z
+    .object({ keyword: id, program, starts: program.optional(), seconds: seconds.optional(), refusal })
+    .optional(),
+} satisfies KeysOf<Omit<Candidate, 'conduct'> & { effectivePriority: unknown }>)
+/** How an instance stands in the election, according to its configuration and the log. */
+export type Standing = TypeOf<typeof standing>
 
-/** What the log of a director shows about an instance. Seconds count back from its check, so they need no clock. */
-export interface Past {
-  /** Within --since of check_lvs_director, oldest first. */
-  readonly upsets: readonly Upset[]
-  /** It has not been MASTER for so long, or for longer if that is not exact. `last` has made it FAULT or has stopped it. */
-  readonly idle?: {
-    readonly seconds: number
-    readonly isExact: boolean
-    readonly last?: Cause & { readonly seconds: number }
-  }
-  /** How it became MASTER. undefined if the log shows another role, and from agents before 0.10.0. */
-  readonly master?: {
-    /** Milliseconds since the epoch, on the clock of its host. Unlike an age, this is the same in each run. */
-    readonly since: number
-    /** `before the log`: `since` is the beginning of the log. */
-    readonly kind: 'failover' | 'start' | 'before the log'
-  }
-}
-
+const cause = z
+  .object({ kind: name, text: name, name: name.optional(), detail: name.optional() } satisfies KeysOf<Cause>)
+  .extend({ seconds })
+/** `ended`: if this director took over, when it gave the role back. */
+const upset = cause.extend({ ended: seconds })
 /** The beginning of a disturbance of the roles. */
-export interface Upset extends Cause {
-  readonly seconds: number
-  /** If this director took over: when it gave the role back. */
-  readonly ended: number
-}
+export type Upset = TypeOf<typeof upset>
 
-export interface History {
-  /** Oldest first. */
-  readonly events: readonly LogEvent[]
-  /** Older events are missing, although they were requested. */
-  readonly begins?: number
-  /** Why the log could not be read. */
-  readonly problem?: string
-}
+const past = z.object({
+  /** Within --since of check_lvs_director, oldest first. */
+  upsets: z.array(upset).max(200),
+  /** It has not been MASTER for so long, or for longer if that is not exact. `last` has made it FAULT or has stopped it. */
+  idle: z.object({ seconds, isExact: z.boolean(), last: cause.optional() }).optional(),
+  /** How it became MASTER. undefined if the log shows another role, and from agents before 0.10.0. */
+  master: z
+    .object({
+      /** On the clock of its host. Unlike an age, this is the same in each run. */
+      since: time,
+      /** `before the log`: `since` is the beginning of the log. */
+      kind: z.enum(['failover', 'start', 'before the log']),
+    })
+    .optional()
+    .catch(undefined),
+})
+/** What the log of a director shows about an instance. Seconds count back from its check, so they need no clock. */
+export type Past = TypeOf<typeof past>
 
-export interface LogEvent {
-  /** Milliseconds since the epoch, on the clock of its host. */
-  readonly time: number
-  readonly kind: 'MASTER' | 'BACKUP' | 'FAULT' | 'removed' | 'added' | 'note'
+const instance = z.object({
+  name,
+  /** According to its VIPs and the log. `stopped`: keepalived is not running. */
+  role: z.enum(['MASTER', 'BACKUP', 'FAULT', 'stopped', 'unknown']),
+  held: names,
+  notHeld: names,
+  /** Its VIPs have come to this director while its checks ran. */
+  isJustTaken: flag,
+  /** Absent if keepalived may use another configuration than its files contain. */
+  standing: standing.optional().catch(undefined),
+  /** The addresses from which it may send multicast adverts. */
+  sources: z.array(name).max(20).optional().catch(undefined),
+  /** undefined without a log, and from agents before 0.7.0. */
+  past: past.optional().catch(undefined),
+})
+export type Instance = TypeOf<typeof instance>
+
+const senders = z.array(name).max(100)
+const advertFilter = z.object({
+  /** Networks and addresses. The smallest one that contains a sender stands for it. */
+  senders,
+  /** Each problem only exists if another director of the instance is among its senders. */
+  drops: z.array(z.object({ instance: name, senders, problem: problemSchema })).max(20),
+})
+export type AdvertFilter = TypeOf<typeof advertFilter>
+
+const localService = z
+  .object({
+    key: name,
+    isHeld: z.boolean(),
+    socket: z.enum(socketStates).catch('unknown'),
+  } satisfies KeysOf<Readiness>)
+  /** The established ones, on the holder. Absent if they are unknown, and from agents before 0.9.0. */
+  .extend({ connections: z.int().min(0).optional().catch(undefined) })
+export type LocalService = TypeOf<typeof localService>
+
+const counters = z.object({
+  key: name,
+  traffic: z.object({
+    connections: amount,
+    packetsIn: amount,
+    packetsOut: amount,
+    bytesIn: amount,
+    bytesOut: amount,
+  } satisfies KeysOf<Traffic>),
+  /** Those of each real server, in the order of its row in the table. null: it has just been removed. */
+  connections: z.array(amount.nullable()).optional(),
+})
+/** The traffic of a virtual server, since it was added to the table. */
+export type Counters = TypeOf<typeof counters>
+
+const servers = z.array(z.tuple([name, amount, name, amount, amount]))
+const row = z.object({ key: name, scheduler: name, servers } satisfies KeysOf<TableRow>)
+
+const prints = z.string().max(20_000).optional()
+const load = z.object({
+  key: name,
+  open: z.array(amount),
+  idle: prints,
+  busy: prints,
+  closed: prints,
+} satisfies KeysOf<Load>)
+const sample = z.object({
+  isWhole: z.boolean(),
+  hasFingerprints: z.boolean(),
+  idleShare: amount.max(1),
+  ended: amount,
+  endedCopies: amount,
+  remembered: z.array(z.tuple([name, amount, seconds])).max(20_000),
+  flows: z.array(z.tuple([name, amount])).max(20_000),
+} satisfies KeysOf<Sample>)
+const kernel = z.object({
+  settings: z.record(id, z.number()).refine(each => Object.keys(each).length <= 50),
+  services: z.array(load).optional(),
+  sample: sample.optional(),
+} satisfies KeysOf<Kernel>)
+
+const event = z.object({
+  /** On the clock of its host. */
+  time,
+  kind: z.enum(['MASTER', 'BACKUP', 'FAULT', 'removed', 'added', 'note']),
   /** An instance, the address of a real server, or a sentence. */
-  readonly subject: string
-}
+  subject: text,
+})
+export type LogEvent = TypeOf<typeof event>
+
+const history = z.object({
+  /** Oldest first. */
+  events: z.array(event).max(1_000),
+  /** Older events are missing, although they were requested. */
+  begins: time.optional(),
+  /** Why the log could not be read. */
+  problem: text.optional(),
+})
+export type History = TypeOf<typeof history>
+
+export const sentView = z.object({
+  /** undefined if it is not a director, or if the check cannot read its addresses. */
+  instances: z.array(instance).max(2_000).optional(),
+  table: z.array(row).optional(),
+  /** undefined without IPVS, and from agents before 0.9.0. */
+  kernel: kernel.optional().catch(undefined),
+  /** undefined without the permission for ipvsadm, and from agents before 0.10.0. */
+  counters: z.array(counters).optional().catch(undefined),
+  /** The addresses of a director that are not VIPs of its keepalived.conf. undefined if they are unknown, or too many. */
+  addresses: names.optional().catch(undefined),
+  /** undefined for keepalived.service, and from agents before 0.8.0. */
+  manager: field.managerSchema,
+  /** VIPs outside its networks. */
+  routed: names.optional().catch(undefined),
+  /** Its packet filter drops the multicast adverts of some senders. */
+  advertFilter: advertFilter.optional().catch(undefined),
+  /** The services that a director serves itself. */
+  services: z.array(localService).max(2_000).optional(),
+  /** With --since. */
+  history: history.optional(),
+})
+
+export const viewSchema = sentView.extend({
+  host: name,
+  /** When the monitoring host got it. */
+  time: time.optional(),
+  /** Why its agent has not checked its services. */
+  whyNoServices: text.optional(),
+  /** Milliseconds by which its clock is ahead of this host's, and the largest possible error of this value. */
+  clock: z.object({ ahead: z.number().min(-1e13).max(1e13), error: time }).optional(),
+})
+/** What a host knows about itself, with what the monitoring host adds to it. */
+export type View = TypeOf<typeof viewSchema>

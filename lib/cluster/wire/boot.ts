@@ -1,55 +1,94 @@
-import type { Gap } from '../../core/gap.ts'
-import type { Obstacle } from '../../probe/host/boot/source.ts'
+/** What an agent tells about its next boot. It contains names and places, but no content of a file. */
+
+import * as z from 'zod'
+import { clean } from '../../core/text.ts'
+import { type Obstacle, reasons } from '../../probe/host/boot/source.ts'
+import { type Outcome, success } from '../../probe/outcome.ts'
+import { readEnvelope } from './envelope.ts'
+import { flag, gap, type KeysOf, longText, type TypeOf } from './fields.ts'
 
 /** A later agent may add keys and kinds. Any other change needs a new number. */
 export const bootFormat = 1
 
 export const mostFacts = 2_000
 
-export const kinds = [
-  'keepalived',
-  'service',
-  'setting',
-  'module',
-  'vip',
-  'address',
-  'interface',
-  'gateway',
-  'mark',
-] as const
+const text = longText.transform(clean)
+/** These become parts of commands and of files. */
+const word = z.string().regex(/^[\w:][\w .:/@+-]{0,99}$/)
 
-/** Something that the cluster needs from a host, and that a reboot removes. */
-export interface Need {
-  readonly kind: (typeof kinds)[number]
+const need = z.object({
+  kind: z.enum([
+    'keepalived',
+    'service',
+    'setting',
+    'module',
+    'vip',
+    'address',
+    'interface',
+    'gateway',
+    'mark',
+  ]),
   /** `keepalived`, `TCP 80`, `net.ipv4.ip_forward`, `ip_vs_ftp`, an address, an interface, the number of a mark. */
-  readonly name: string
+  name: word,
   /** Of a setting. */
-  readonly value?: string
+  value: z
+    .string()
+    .regex(/^[\d -]{1,30}$/)
+    .optional(),
   /** The interface of an address. */
-  readonly device?: string
+  device: word.optional(),
   /** Of an interface: `bond`, `vlan`. */
-  readonly type?: string
-}
+  type: word.optional(),
+})
+/** Something that the cluster needs from a host, and that a reboot removes. */
+export type Need = TypeOf<typeof need>
 
-/** `not found`: the host may restore it in a way that the agent has not seen. */
-export interface Fate {
-  readonly effect: 'restored' | 'lost' | 'not found'
+const obstacle = z.object({
+  reason: z.enum(reasons),
+  name: z.string().regex(/^[^-]/).pipe(text),
+  detail: word.optional(),
+  line: z.int().min(1).optional(),
+  interpreter: text.optional(),
+  isUnused: flag,
+} satisfies KeysOf<Obstacle>)
+
+const fate = z.object({
+  /** `not found`: the host may restore it in a way that the agent has not seen. */
+  effect: z.enum(['restored', 'lost', 'not found']),
   /** What restores it, or would without the obstacle. Usually a file with its line. */
-  readonly place?: string | undefined
-  readonly obstacle?: Obstacle | undefined
+  place: text.optional(),
+  // A reason that only a later agent knows must not spoil the fact.
+  obstacle: obstacle.optional().catch(undefined),
   /** The position of a gap that may hide what restores it. */
-  readonly hiddenBy?: number | undefined
-}
+  hiddenBy: z.int().min(0).optional(),
+})
+export type Fate = TypeOf<typeof fate>
 
-export type BootFact = Need & Fate
+const fact = need.extend(fate.shape)
+export type BootFact = TypeOf<typeof fact>
 
-/** What an agent tells about its next boot. It contains names and places, but no content of a file. */
-export interface BootAnswer {
-  readonly facts: readonly BootFact[]
-  readonly gaps: readonly Gap[]
-  readonly hasSystemd: boolean
+const answer = z.object({
+  facts: z.array(fact).max(mostFacts),
+  gaps: z.array(gap).max(100),
+  hasSystemd: z.boolean(),
   /** With reload_check_config, every mistake in keepalived.conf prevents the start. `insecure`: it has scripts, but no enable_script_security. */
-  readonly strict?: 'yes' | 'insecure' | undefined
+  strict: z.enum(['yes', 'insecure']).optional().catch('yes'),
   /** The addresses and marks that the boot gives to ipvsadm, each with its place. */
-  readonly entries: readonly (readonly [name: string, place: string])[]
+  entries: z.array(z.tuple([word, text])).max(mostFacts),
+})
+export type BootAnswer = TypeOf<typeof answer>
+
+/** `unknown` counts the facts that this version does not understand. */
+export type HeardBoot = BootAnswer & { readonly unknown: number }
+
+const heard = answer.extend({ facts: z.array(fact.optional().catch(undefined)).max(mostFacts) })
+
+/** Reads what answerBoot() has written on another host. Returns undefined for anything else. */
+export function readBootAnswer(output: string): Outcome<HeardBoot> | undefined {
+  const sent = readEnvelope(output, { key: 'boot', number: bootFormat, noun: 'answer' })
+  if (!sent?.ok) return sent
+  const { data } = heard.safeParse(sent.value)
+  if (data === undefined) return undefined
+  const facts = data.facts.filter(each => each !== undefined)
+  return success({ ...data, facts, unknown: data.facts.length - facts.length })
 }

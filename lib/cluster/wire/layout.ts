@@ -1,89 +1,88 @@
-import type { Method } from '../../parsers/keepalived/model.ts'
-
 /** The cluster as it is configured. */
-export interface Layout {
-  readonly name: string
-  /** Only one host was checked. */
-  readonly isOneHost?: true
-  readonly directors: readonly NamedHost[]
-  readonly realServers: readonly NamedHost[]
-  readonly vips: readonly string[]
-  readonly services: readonly VirtualService[]
-  readonly instances?: readonly ConfiguredInstance[]
-  /** Those of `vips` that a script moves. */
-  readonly floating?: readonly FloatingAddress[]
-}
 
-export interface FloatingAddress {
-  readonly address: string
-  /** It follows the MASTER of this instance; undefined: of the only one. */
-  readonly instance?: string
-  /** The directors that should have it on an interface. */
-  readonly bound: 'master' | 'all' | 'none'
-}
+import * as z from 'zod'
+import { amount, flag, name, names, port, type TypeOf, text } from './fields.ts'
 
-/** A VRRP instance of one director. It needs the interfaces and trackers of its whole sync group. */
-export interface ConfiguredInstance {
-  readonly name: string
-  readonly vips: readonly string[]
-  readonly interfaces?: readonly string[]
-  readonly trackers?: readonly string[]
-}
-
-export interface NamedHost {
-  readonly name: string
-  readonly addresses: readonly string[]
-  readonly isBehindNat?: true
-}
-
-export interface VirtualService {
-  /** As formatService() writes it. */
-  readonly key: string
-  /** Where clients connect to. For a firewall mark, only the site file knows. */
-  readonly vip?: string
-  readonly port?: number
-  /** A firewall mark whose clients use UDP, according to the site file. */
-  readonly isUdpMark?: true
-  /** undefined for a program on the directors, such as HAProxy. */
-  readonly scheduler?: string
-  readonly servers: readonly Server[]
-  /** What the monitoring host asks for as a client; undefined unless it uses HTTP. */
-  readonly request?: PageRequest
-  /** What it asks instead. `one-way`: a datagram that needs no answer. */
-  readonly question?: 'dns' | 'datagram' | 'one-way'
-  readonly sendsProxyHeader?: true
-  /** Why it sends nothing to this UDP service. */
-  readonly unasked?: WhyUnasked
-}
-
-/** `older agent`: its description has the health check, but not its question. */
-export type WhyUnasked = 'no question' | 'secret' | 'older agent'
-
-export interface PageRequest {
-  readonly isTls: boolean
+const pageRequest = z.object({
+  isTls: z.boolean(),
   /** Without its query. */
-  readonly path: string
+  path: text,
   /** undefined: it sends an address. */
-  readonly host?: string
-}
+  host: text.optional(),
+})
+export type PageRequest = TypeOf<typeof pageRequest>
 
-export interface HealthCheck {
-  readonly type: string
+const healthCheck = z.object({
+  type: name,
   /** undefined for a script, a file or BFD. */
-  readonly address?: string
-  readonly port?: number
-  readonly timeout?: number
+  address: name.optional(),
+  port: port.optional(),
+  timeout: amount.optional(),
   /** Only if it is known to ask for exactly one page. */
-  readonly page?: PageRequest
-  readonly comparesPage?: boolean
-}
+  page: pageRequest.optional(),
+  comparesPage: z.boolean().optional(),
+})
+export type HealthCheck = TypeOf<typeof healthCheck>
 
-export interface Server {
-  readonly address: string
-  readonly port: number
-  readonly method: Method
-  readonly weight?: number
-  readonly isSorry?: true
+const server = z.object({
+  address: name,
+  port,
+  method: z.enum(['DR', 'NAT', 'TUN']),
+  weight: z.number().optional(),
+  isSorry: flag,
   /** undefined if they are unknown, or differ between the directors. */
-  readonly checks?: readonly HealthCheck[]
-}
+  checks: z.array(healthCheck).optional(),
+})
+export type Server = TypeOf<typeof server>
+
+const service = z.object({
+  /** As formatService() writes it. */
+  key: name,
+  /** Where clients connect to. For a firewall mark, only the site file knows. */
+  vip: name.optional(),
+  port: port.optional(),
+  /** A firewall mark whose clients use UDP, according to the site file. */
+  isUdpMark: flag,
+  /** undefined for a program on the directors, such as HAProxy. */
+  scheduler: name.optional(),
+  servers: z.array(server),
+  /** What the monitoring host asks for as a client; undefined unless it uses HTTP. */
+  request: pageRequest.optional(),
+  /** What it asks instead. `one-way`: a datagram that needs no answer. */
+  question: z.enum(['dns', 'datagram', 'one-way']).optional(),
+  sendsProxyHeader: flag,
+  /** Why it sends nothing to this UDP service. `older agent`: its description has the health check, but not its question. */
+  unasked: z.enum(['no question', 'secret', 'older agent']).optional(),
+})
+export type VirtualService = TypeOf<typeof service>
+export type WhyUnasked = NonNullable<VirtualService['unasked']>
+
+const host = z.object({ name, addresses: names, isBehindNat: flag })
+export type NamedHost = TypeOf<typeof host>
+
+const instance = z.object({ name, vips: names, interfaces: names.optional(), trackers: names.optional() })
+/** A VRRP instance of one director. It needs the interfaces and trackers of its whole sync group. */
+export type ConfiguredInstance = TypeOf<typeof instance>
+
+const floating = z.object({
+  address: name,
+  /** It follows the MASTER of this instance; undefined: of the only one. */
+  instance: name.optional(),
+  /** The directors that should have it on an interface. */
+  bound: z.enum(['master', 'all', 'none']),
+})
+export type FloatingAddress = TypeOf<typeof floating>
+
+export const layoutSchema = z.object({
+  name,
+  /** Only one host was checked. */
+  isOneHost: flag,
+  directors: z.array(host),
+  realServers: z.array(host),
+  vips: z.array(name),
+  services: z.array(service),
+  instances: z.array(instance).optional(),
+  /** Those of `vips` that a script moves. */
+  floating: z.array(floating).optional(),
+})
+export type Layout = TypeOf<typeof layoutSchema>

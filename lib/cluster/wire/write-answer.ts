@@ -4,13 +4,20 @@ import { renderFacts } from '../../core/render.ts'
 import { version } from '../../runtime/version.ts'
 import type { Look } from './look.ts'
 
+/** The notes in a History that show whether keepalived runs. Agents send these words, so they must not change. */
+export const logNotes = {
+  boot: 'the host started',
+  start: 'keepalived started',
+  stop: 'keepalived stopped',
+} as const
+
 /** NRPE silently cuts an answer at 64 KiB. */
 const limit = 60_000
 
 /**
  * What an agent tells the monitoring host: one line of JSON. A long answer is compressed. If that is not enough, it loses
  * its counters, its connections, then its table, then its performance data, the ends of long lists and the less important problems.
- * gather/read-answer.ts reads it.
+ * read-answer.ts reads it.
  */
 export function writeAnswer({ problem, began, ended, reports, views: [view] }: Look): string {
   const whole = { version, problem, began, ended, reports, view }

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { answerBoot, writeBoot } from '../../../lib/cluster/agent/boot/answer.ts'
-import { readBootAnswer } from '../../../lib/cluster/wire/read-boot.ts'
+import { readBootAnswer } from '../../../lib/cluster/wire/boot.ts'
 import { success } from '../../../lib/probe/outcome.ts'
 import { makeManualDeadline } from '../../support/deadline.ts'
 import { type Contents, makeFileHost } from './file-host.ts'

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { makePermanent } from '../../../lib/cluster/predict/reboot/actions.ts'
-import type { HeardBoot } from '../../../lib/cluster/wire/read-boot.ts'
+import type { HeardBoot } from '../../../lib/cluster/wire/boot.ts'
 import { clean } from '../../../lib/core/text.ts'
 import { type BootedHost, bootNeeds, Network } from '../../support/booted-host.ts'
 import { until } from '../../support/host.ts'

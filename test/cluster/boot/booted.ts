@@ -1,4 +1,4 @@
-import { type HeardBoot, readBootAnswer } from '../../../lib/cluster/wire/read-boot.ts'
+import { type HeardBoot, readBootAnswer } from '../../../lib/cluster/wire/boot.ts'
 import type { BootedHost } from '../../support/booted-host.ts'
 
 /** Asks the agent as the user nobody. */

@@ -10,7 +10,7 @@ import { readRoles } from './roles.ts'
 const limit = 60_000
 
 /**
- * What `check_lvs_cluster --agent --boot` prints: one line of JSON. read.ts reads it.
+ * What `check_lvs_cluster --agent --boot` prints: one line of JSON. wire/boot.ts reads it.
  * @param calls the command lines of the checks of this host
  */
 export async function answerBoot(

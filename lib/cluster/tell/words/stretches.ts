@@ -1,6 +1,6 @@
 import type { Instance } from '../../wire/answer.ts'
-import { logNotes } from '../../wire/log-notes.ts'
 import type { Look } from '../../wire/look.ts'
+import { logNotes } from '../../wire/write-answer.ts'
 import { listEvents, offsetOf } from './timeline.ts'
 
 /** A time in which the log shows the role of a director in one instance. Times are milliseconds on the clock of this host. */

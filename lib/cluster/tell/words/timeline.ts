@@ -2,8 +2,8 @@ import { describeAge } from '../../../core/days.ts'
 import { joinWords } from '../../../core/text.ts'
 import { AddressIndex } from '../../site/address-index.ts'
 import type { LogEvent, View } from '../../wire/answer.ts'
-import { logNotes } from '../../wire/log-notes.ts'
 import type { Look } from '../../wire/look.ts'
+import { logNotes } from '../../wire/write-answer.ts'
 
 /** What has happened, oldest first. Times are those of this host's clock. */
 export interface Timeline {

@@ -1,0 +1,49 @@
+/** Each answer of an agent is one line of JSON. A long one is compressed, in the key `packed`. */
+
+import { inflateSync } from 'node:zlib'
+import * as z from 'zod'
+import { fix } from '../../core/action.ts'
+import { limits } from '../../core/limits.ts'
+import { failure, type Outcome, success } from '../../probe/outcome.ts'
+import { actions, longText } from './fields.ts'
+
+/** The shell of a user of ssh may print something first. */
+export function findLine(output: string): string {
+  const line: string = output.trimEnd().split('\n').at(-1) ?? ''
+  return line.slice(Math.max(0, line.indexOf('{"')))
+}
+
+/** A later agent may add keys. Any other change needs a new number. */
+export interface Format {
+  /** The key that contains the number. */
+  readonly key: string
+  readonly number: number
+  /** What a sentence calls the answer. */
+  readonly noun: string
+}
+
+const refusal = z.object({ text: longText, actions: actions.optional() }).optional()
+
+/**
+ * The content of an answer, which its own schema must still check. Returns undefined if the output is not an answer.
+ * @param format the results of checks have none, and their own schema reads their `problem`
+ */
+export function readEnvelope(output: string, format?: Format): Outcome<unknown> | undefined {
+  try {
+    const sent = JSON.parse(findLine(output))
+    if (format !== undefined) {
+      const number: number = z.int().parse(sent[format.key])
+      if (number !== format.number)
+        return failure('missing', `its ${format.noun} has the unknown format ${number}`, [
+          fix('Upgrade nagios-plugins-lvs on the monitoring host'),
+        ])
+      const problem = refusal.parse(sent.problem)
+      if (problem !== undefined) return failure('missing', problem.text, problem.actions)
+    }
+    if (typeof sent.packed !== 'string') return success(sent)
+    const bytes = inflateSync(Buffer.from(sent.packed, 'base64'), { maxOutputLength: limits.unpackedAnswer })
+    return success(JSON.parse(bytes.toString()))
+  } catch {
+    return undefined
+  }
+}

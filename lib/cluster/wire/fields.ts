@@ -1,0 +1,75 @@
+/** The values that several answers contain. This loads zod, so the usual run of an agent only imports types from here. */
+
+import * as z from 'zod'
+import type { Action } from '../../core/action.ts'
+import type { Gap } from '../../core/gap.ts'
+import type { RuleId } from '../../core/rule.ts'
+import type { Manager } from '../../probe/host/keepalived-manager.ts'
+
+type Frozen<Value> = Value extends object ? { readonly [Key in keyof Value]: Frozen<Value[Key]> } : Value
+
+/** The deeply readonly type of a schema. */
+export type TypeOf<Schema extends z.ZodType> = Frozen<z.output<Schema>>
+
+/** For a type of a lower room that is sent as it is. If it gains a key, its schema does not compile until it has that too. */
+export type KeysOf<Type> = Record<keyof Type, z.ZodType>
+
+export const text = z.string().max(2_000)
+export const name = z.string().max(300)
+export const names = z.array(name).max(20_000)
+export const id = z.string().regex(/^[\w-]{1,60}$/)
+/** A later version may have ids that this one lacks. */
+export const rule = id as z.ZodType<RuleId>
+export const state = z.enum(['OK', 'WARNING', 'CRITICAL', 'UNKNOWN'])
+export const flag = z.literal(true).optional()
+export const amount = z.number().min(0)
+export const port = z.int().min(0).max(65_535)
+export const seconds = amount.max(1e10)
+/** Milliseconds since the epoch, until the year 2286. */
+export const time = amount.max(1e13)
+/** A number that a check has found. */
+export const measured = z.number()
+
+/** It may contain a path. */
+export const longText = z.string().max(5_000)
+
+export const actions = z
+  .array(
+    z.object({
+      kind: z.enum(['fix', 'look']).catch('look'),
+      text: longText,
+      command: longText.optional(),
+      isSelfEvident: flag,
+      isAlternative: flag,
+      isElsewhere: flag,
+    } satisfies KeysOf<Action>),
+  )
+  .max(10)
+
+export const gap = z.object({
+  subject: longText,
+  reason: longText,
+  actions: actions.catch([]),
+} satisfies KeysOf<Gap>)
+
+const word = z.string().regex(/^[^\x00-\x1f\x7f]{1,1000}$/)
+
+/** How an agent reaches its keepalived. Without it, or with values of a later agent, hints are for keepalived.service. */
+export const managerSchema = z
+  .object({
+    isContainer: z.literal(true),
+    isCopied: z.literal(true),
+    engine: z.enum(['docker', 'podman', 'cri']),
+    id: word,
+    pod: word,
+    unit: word,
+    pid: z.int().min(2),
+    words: z.array(word).max(10),
+    config: word,
+    folder: word,
+    logNamespace: word,
+    instance: word,
+  } satisfies KeysOf<Manager>)
+  .partial()
+  .optional()
+  .catch(undefined)
