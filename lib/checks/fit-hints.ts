@@ -1,10 +1,10 @@
-import { type Action, elsewhere, look, spellAction } from '../core/action.ts'
+import { type Action, type DaemonStep, elsewhere, intent, look, type Verb } from '../core/action.ts'
 import type { Finding } from '../core/finding.ts'
 import { quoteWord } from '../core/shell-word.ts'
 import { joinWords } from '../core/text.ts'
 import type { Manager } from '../probe/host/keepalived-manager.ts'
 
-/** The judges write their commands for keepalived.service. This rewrites them for a container or another unit. */
+/** Writes the commands about keepalived for its container or unit. */
 export function fitHints(finding: Finding, manager: Manager | undefined): Finding {
   if (manager === undefined) return finding
   const actions = finding.actions?.map(action => fitAction(action, manager))
@@ -14,17 +14,17 @@ export function fitHints(finding: Finding, manager: Manager | undefined): Findin
 
 /**
  * One action for each command that these directors need.
- * @param write the action for keepalived.service on some of them
+ * @param write the action for some of them
  */
 export function fitToDirectors(
   directors: readonly { readonly host: string; readonly manager?: Manager }[],
   write: (names: string, isAll: boolean) => Action,
 ): Action[] {
-  const fit = (names: string, isAll: boolean, manager: Manager | undefined) =>
-    manager === undefined ? write(names, isAll) : fitAction(write(names, isAll), manager)
-  const groups = Map.groupBy(directors, ({ manager }) => spellAction(fit('', true, manager)))
+  const groups = Map.groupBy(directors, ({ manager }) => fitAction(write('', true), manager).command)
   return [...groups.values()].map(group =>
-    elsewhere(fit(joinWords(group.map(({ host }) => host)), groups.size === 1, group[0]?.manager)),
+    elsewhere(
+      fitAction(write(joinWords(group.map(({ host }) => host)), groups.size === 1), group[0]?.manager),
+    ),
   )
 }
 
@@ -33,41 +33,35 @@ export function runInside(pid: number | string, command: string): string {
   return `nsenter -t ${pid} -m -r ${command.includes('&&') ? `sh -c ${quoteWord(command)}` : command}`
 }
 
-type Verb = 'start' | 'stop' | 'restart' | 'reload' | 'status' | 'cat'
-
-const ofService = /^systemctl (start|stop|restart|reload|status|cat) keepalived$/
-const ofJournal = /^journalctl -u keepalived( .*)?$/
-const aboutFiles = /^(?:ls -l|chmod|keepalived --version$)/
-const inUsualFolder = /^(grep -r .*) \/etc\/keepalived$/
-
-function fitAction(action: Action, manager: Manager): Action {
-  if (action.command === undefined || action.isElsewhere) return action
-  if (manager.isContainer && aboutFiles.test(action.command))
-    return manager.pid === undefined
-      ? { ...action, text: `${action.text}, in the container` }
-      : { ...action, command: runInside(manager.pid, action.command) }
-  const parts = action.command.split('; ')
-  const verbs = parts.map(part => ofService.exec(part)?.[1] as Verb | undefined)
-  if (manager.engine === 'cri' && parts.length === 1 && verbs[0] === 'start' && action.isSelfEvident)
+function fitAction(action: Action, manager: Manager | undefined): Action {
+  const { steps, lead } = action[intent] ?? {}
+  if (steps === undefined || manager === undefined || action.isElsewhere) return action
+  const wanted = steps.map(step => (typeof step === 'string' ? undefined : step.wants))
+  if (wanted[0] === 'files' && manager.isContainer && manager.pid === undefined)
+    return { ...action, text: `${action.text}, in the container` }
+  if (wanted[0] === 'start' && manager.engine === 'cri' && action.isSelfEvident)
     return look('Find out why the kubelet does not start it', listContainers)
-  const fitted = parts.map((part, at) => {
-    const verb = verbs[at]
-    if (verb !== undefined) return control(verb === 'reload' && manager.isCopied ? 'restart' : verb, manager)
-    if (part === 'check_keepalived_config' && manager.config !== undefined)
-      return `${part} ${quoteWord(manager.config)}`
-    const search = inUsualFolder.exec(part)?.[1]
-    if (search !== undefined && manager.folder !== undefined) return `${search} ${quoteWord(manager.folder)}`
-    const journal = ofJournal.exec(part)
-    return journal === null ? part : showLog(journal[1] ?? '', manager)
-  })
-  const missing = fitted.indexOf(undefined)
-  if (missing < 0) return { ...action, command: fitted.join('; ') }
-  const words = inWords[verbs[missing] ?? 'log']
-  const before = fitted.slice(0, missing).join('; ')
-  if (before !== '') return { kind: action.kind, text: `Run this, then ${words}`, command: before }
-  const text = action.isSelfEvident ? 'run' : action.text
-  const sentence = /\brun$/i.test(text) ? text.replace(/run$/i, words) : `${text}: ${words}`
-  return { kind: action.kind, text: sentence.charAt(0).toUpperCase() + sentence.slice(1) }
+  const commands = steps.map(step => (typeof step === 'string' ? step : writeCommand(step, manager)))
+  const missing = commands.indexOf(undefined)
+  if (missing < 0) return { ...action, command: commands.join('; ') }
+  const words = inWords[wanted[missing] as keyof typeof inWords]
+  if (missing > 0)
+    return {
+      kind: action.kind,
+      text: `Run this, then ${words}`,
+      command: commands.slice(0, missing).join('; '),
+    }
+  return { kind: action.kind, text: lead ? lead + words : words.charAt(0).toUpperCase() + words.slice(1) }
+}
+
+function writeCommand(step: DaemonStep, manager: Manager): string | undefined {
+  const { isContainer, isCopied, pid, config, folder } = manager
+  if (step.wants === 'log') return showLog(step.options, step.pattern, manager)
+  if (step.wants === 'search') return folder === undefined ? step.usual : `${step.grep} ${quoteWord(folder)}`
+  if (step.wants === 'lint') return config === undefined ? step.usual : `${step.usual} ${quoteWord(config)}`
+  if (step.wants === 'files')
+    return isContainer && pid !== undefined ? runInside(pid, step.usual) : step.usual
+  return control(step.wants === 'reload' && isCopied ? 'restart' : step.wants, manager)
 }
 
 /** For a container whose engine is unknown. */
@@ -107,17 +101,17 @@ function control(verb: Verb, { isContainer, unit, engine, id, pid, words }: Mana
 /** @param options those of journalctl after the unit */
 function showLog(
   options: string,
+  pattern: string | undefined,
   { isContainer, unit, engine, id, instance, logNamespace }: Manager,
 ): string | undefined {
   const namespace = logNamespace === undefined ? '' : ` --namespace=+${logNamespace}`
-  if (unit !== undefined) return `journalctl${namespace} -u ${nameUnit(unit)}${options}`
+  if (unit !== undefined) return `journalctl${namespace} -u ${nameUnit(unit)} ${options}`
   if (!isContainer) {
     const tags = ['', '_vrrp', '_healthcheckers'].map(each => quoteWord(`Keepalived${each}_${instance}`))
-    return `journalctl ${instance === undefined ? '-u keepalived' : `-t ${tags.join(' -t ')}`}${options}`
+    return `journalctl ${instance === undefined ? '-u keepalived' : `-t ${tags.join(' -t ')}`} ${options}`
   }
   if (engine === undefined || id === undefined) return undefined
   const logs = `${engine === 'cri' ? 'crictl' : engine} logs`
-  const pattern = / -g (\S+)/.exec(options)?.[1]
   return pattern === undefined
     ? `${logs} --tail 100 ${shorten(id)}`
     : `${logs} ${shorten(id)} 2>&1 | grep ${pattern}`

@@ -12,22 +12,73 @@ export interface Action {
   readonly isAlternative?: true
   /** Its text names the host. Other actions are for the host that the problem is on. */
   readonly isElsewhere?: true
+  readonly [intent]?: Intent
+}
+
+/** A symbol, so that no JSON contains it. */
+export const intent: unique symbol = Symbol('intent')
+
+/** From this, lib/checks/fit-hints.ts writes the action for a keepalived in a container or another unit. */
+export interface Intent {
+  readonly steps: readonly (string | DaemonStep)[]
+  /** The text before words that take the place of the command. */
+  readonly lead: string
+}
+
+export type Verb = 'start' | 'stop' | 'restart' | 'reload' | 'status' | 'cat'
+
+/** What a command wants from keepalived. `usual` is the command for keepalived.service. */
+export type DaemonStep = { readonly usual: string } & (
+  | { readonly wants: Verb | 'lint' | 'files' }
+  | { readonly wants: 'log'; readonly options: string; readonly pattern?: string }
+  | { readonly wants: 'search'; readonly grep: string }
+)
+
+/** The steps of a list run one after the other. */
+export type Command = string | DaemonStep | Intent['steps']
+
+const control = (wants: Verb): DaemonStep => ({ wants, usual: `systemctl ${wants} keepalived` })
+
+/** The commands about keepalived. */
+export const daemon = {
+  start: control('start'),
+  stop: control('stop'),
+  restart: control('restart'),
+  reload: control('reload'),
+  status: control('status'),
+  cat: control('cat'),
+  log(limits: string, pattern?: string): DaemonStep {
+    const options = [pattern && `-g ${pattern}`, limits].filter(Boolean).join(' ')
+    return { wants: 'log', options, pattern, usual: `journalctl -u keepalived ${options}` }
+  },
+  lint: { wants: 'lint', usual: 'check_keepalived_config' } satisfies DaemonStep,
+  search: (grep: string): DaemonStep => ({ wants: 'search', grep, usual: `${grep} /etc/keepalived` }),
+  /** A command for files or programs as keepalived sees them. */
+  inFiles: (usual: string): DaemonStep => ({ wants: 'files', usual }),
 }
 
 /** One or two actions. */
 export type Hint = readonly Action[]
 
-export function fix(text: string, command?: string): Action {
-  return { kind: 'fix', text, command }
+export function fix(text: string, command?: Command, lead = `${text}: `): Action {
+  if (typeof command !== 'object') return { kind: 'fix', text, command }
+  const steps = [command].flat()
+  const usual = steps.map(step => (typeof step === 'string' ? step : step.usual))
+  return { kind: 'fix', text, command: usual.join('; '), [intent]: { steps, lead } }
 }
 
-export function look(text: string, command?: string): Action {
-  return { kind: 'look', text, command }
+export function look(text: string, command?: Command, lead?: string): Action {
+  return { ...fix(text, command, lead), kind: 'look' }
+}
+
+/** "Fix it, then run: COMMAND". Without a command for its container: "Fix it, then start the container of keepalived". */
+export function runAfter(lead: string, command: Command, kind: Action['kind'] = 'fix'): Action {
+  return { ...fix(`${lead} run`, command, `${lead} `), kind }
 }
 
 /** A fix whose command needs no words. */
-export function runCommand(command: string, text = 'Run'): Action {
-  return { ...fix(text, command), isSelfEvident: true }
+export function runCommand(command: Command, text = 'Run'): Action {
+  return { ...fix(text, command, ''), isSelfEvident: true }
 }
 
 export function orElse(action: Action): Action {

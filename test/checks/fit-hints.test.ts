@@ -1,35 +1,48 @@
 import { expect, test } from 'vitest'
 import { fitHints } from '../../lib/checks/fit-hints.ts'
-import { runCommand, spellHint } from '../../lib/core/action.ts'
+import { type Command, daemon, runAfter, runCommand, spellHint } from '../../lib/core/action.ts'
 import { state } from '../../lib/core/finding.ts'
 import type { Manager } from '../../lib/probe/host/keepalived-manager.ts'
 
 const docker: Manager = { isContainer: true, engine: 'docker', id: 'ab'.repeat(32), pid: 7 }
 
-test.each<[string, Manager, string]>([
-  ['systemctl start keepalived', docker, 'Run: docker start abababababab'],
-  ['systemctl reload keepalived', docker, 'Run: kill -HUP 7'],
-  ['systemctl reload keepalived', { ...docker, isCopied: true }, 'Run: docker restart abababababab'],
+test.each<[Command, Manager, string]>([
+  [daemon.start, docker, 'Run: docker start abababababab'],
+  [daemon.reload, docker, 'Run: kill -HUP 7'],
+  [daemon.reload, { ...docker, isCopied: true }, 'Run: docker restart abababababab'],
+  [daemon.log('-n 20', 'Removing'), docker, 'Run: docker logs abababababab 2>&1 | grep Removing'],
+  [daemon.restart, { ...docker, engine: 'cri' }, 'Run: crictl stop abababababab'],
+  [daemon.start, { ...docker, unit: 'ceph.service' }, 'Run: systemctl start ceph'],
+  [daemon.start, { isContainer: true }, 'Start the container of keepalived'],
   [
-    'journalctl -u keepalived -g Removing -n 20',
-    docker,
-    'Run: docker logs abababababab 2>&1 | grep Removing',
-  ],
-  ['systemctl restart keepalived', { ...docker, engine: 'cri' }, 'Run: crictl stop abababababab'],
-  ['systemctl start keepalived', { ...docker, unit: 'ceph.service' }, 'Run: systemctl start ceph'],
-  ['systemctl start keepalived', { isContainer: true }, 'Start the container of keepalived'],
-  [
-    'modprobe ip_vs; systemctl restart keepalived',
+    ['modprobe ip_vs', daemon.restart],
     { isContainer: true },
     'Run this, then restart the container of keepalived: modprobe ip_vs',
   ],
-  ['systemctl start keepalived', { words: ['keepalived', '-f', '/a b'] }, "Run: keepalived -f '/a b'"],
-  ['systemctl status keepalived', docker, 'Run: docker ps -a --filter id=abababababab'],
-  ['ls -l /opt/alive', docker, 'Run: nsenter -t 7 -m -r ls -l /opt/alive'],
-  ['ls -l /opt/alive', { isContainer: true }, 'Run, in the container: ls -l /opt/alive'],
-  ['grep -r alive /etc/keepalived', { ...docker, folder: '/srv/lvs' }, 'Run: grep -r alive /srv/lvs'],
+  [daemon.start, { words: ['keepalived', '-f', '/a b'] }, "Run: keepalived -f '/a b'"],
+  [daemon.status, docker, 'Run: docker ps -a --filter id=abababababab'],
+  [daemon.inFiles('ls -l /opt/alive'), docker, 'Run: nsenter -t 7 -m -r ls -l /opt/alive'],
+  [daemon.inFiles('ls -l /opt/alive'), { isContainer: true }, 'Run, in the container: ls -l /opt/alive'],
+  [daemon.search('grep -r alive'), { ...docker, folder: '/srv/lvs' }, 'Run: grep -r alive /srv/lvs'],
+  [daemon.lint, { ...docker, config: '/srv/k.conf' }, 'Run: check_keepalived_config /srv/k.conf'],
+  [daemon.log('', 'web1'), { unit: 'keepalived@a.service' }, 'Run: journalctl -u keepalived@a -g web1'],
+  ['chmod a+r /etc/systemd/journald.conf', docker, 'Run: chmod a+r /etc/systemd/journald.conf'],
   ['systemctl start haproxy', docker, 'Run: systemctl start haproxy'],
-])('%s becomes a command that works (%#)', (command, manager, expected) => {
+])('writes a command that works (%#)', (command, manager, expected) => {
   const finding = state('CRITICAL', 'a problem', { actions: [runCommand(command)] })
   expect(spellHint(fitHints(finding, manager).actions)).toBe(expected)
+})
+
+test('words take the place of a command for an unknown container', () => {
+  const finding = state('CRITICAL', 'a problem', { actions: [runAfter('Fix it, then', daemon.start)] })
+  expect(spellHint(finding.actions)).toBe('Fix it, then run: systemctl start keepalived')
+  expect(spellHint(fitHints(finding, { isContainer: true }).actions)).toBe(
+    'Fix it, then start the container of keepalived',
+  )
+})
+
+test('JSON has the command, but not the intent', () => {
+  expect(JSON.stringify(runAfter('Then', daemon.reload))).toBe(
+    '{"kind":"fix","text":"Then run","command":"systemctl reload keepalived"}',
+  )
 })

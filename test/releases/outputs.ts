@@ -48,7 +48,7 @@ const about: Required<About> = {
   interfaces: [],
   trackers: [],
 }
-const action: Required<Action> = {
+const action: Required<Omit<Action, symbol>> = {
   kind: 'fix',
   text: 'x',
   command: 'x',

@@ -1,4 +1,4 @@
-import { type Action, fix, type Hint } from '../../core/action.ts'
+import { type Action, daemon, fix, type Hint, type Intent, runAfter } from '../../core/action.ts'
 import { formatEndpoint } from '../../core/endpoint.ts'
 import type { Service } from '../../core/service.ts'
 import { formatMask } from '../../parsers/ipvs/field.ts'
@@ -47,15 +47,15 @@ export function removeServer(service: Service, name: string): string {
 /** If more commands than these undo a change, a restart is shorter. */
 export const commandLimit = 3
 
-export const reloadIfChanged = fix('If keepalived.conf has changed, run', 'systemctl reload keepalived')
+export const reloadIfChanged = runAfter('If keepalived.conf has changed,', daemon.reload)
 
 /** A reload does not undo what somebody did with ipvsadm. */
-export function undo(commands: readonly string[]): Action {
-  const all = commands.length > commandLimit ? 'systemctl restart keepalived' : commands.join('; ')
+export function undo(commands: Intent['steps']): Action {
+  const all = commands.length > commandLimit ? daemon.restart : commands
   return fix('If somebody used ipvsadm, undo it', all)
 }
 
 /** For a difference between keepalived.conf and the table of this host. */
-export function adviseUndo(...commands: readonly string[]): Hint {
+export function adviseUndo(...commands: Intent['steps']): Hint {
   return [reloadIfChanged, undo(commands)]
 }

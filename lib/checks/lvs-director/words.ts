@@ -7,10 +7,6 @@ import type { VrrpState } from '../../parsers/log/event.ts'
 import type { ExpectedInstance, ExpectedVip, Holding } from './facts.ts'
 import type { VipLocation } from './roles/vip-locations.ts'
 
-export const restartKeepalived = 'systemctl restart keepalived'
-export const startKeepalived = 'systemctl start keepalived'
-export const readLog = 'journalctl -u keepalived -n 50'
-
 export interface LastRole {
   readonly role: VrrpState
   /** How long the instance has had it. */

@@ -1,4 +1,4 @@
-import { fix, look } from '../../core/action.ts'
+import { daemon, fix, look, runAfter } from '../../core/action.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { messagePlace } from '../keepalived/file/message-place.ts'
 import { entryExists } from './existing-entries.ts'
@@ -6,8 +6,7 @@ import { newConfiguration, newProcess, untilReload } from './reloads.ts'
 import { aboutService, aboutTracker } from './subjects.ts'
 import type { TroubleKind } from './trouble-kind.ts'
 
-const check = look('Check the configuration', 'check_keepalived_config')
-const restart = 'systemctl restart keepalived'
+const check = look('Check the configuration', daemon.lint)
 
 /** Seconds within which keepalived runs almost any script again. */
 const longInterval = 60
@@ -45,10 +44,10 @@ export const configTroubles: readonly TroubleKind[] = [
     hint: path =>
       path?.startsWith('/') === true
         ? [
-            look('Check the file', `ls -l ${quoteWord(path)}`),
-            fix('If it is executable', `chmod a-x ${quoteWord(path)}`),
+            look('Check the file', daemon.inFiles(`ls -l ${quoteWord(path)}`)),
+            fix('If it is executable', daemon.inFiles(`chmod a-x ${quoteWord(path)}`)),
           ]
-        : [look('Check the file', 'ls -l /etc/keepalived')],
+        : [look('Check the file', daemon.inFiles('ls -l /etc/keepalived'))],
     subject: () => '',
     keepsFirst: true,
   },
@@ -105,7 +104,7 @@ export const configTroubles: readonly TroubleKind[] = [
     hint: script =>
       script?.startsWith('/') === true
         ? [
-            look('Check the script', `ls -l ${quoteWord(script)}`),
+            look('Check the script', daemon.inFiles(`ls -l ${quoteWord(script)}`)),
             fix('Let script_user run it, and only root write to it and its folders'),
           ]
         : [check],
@@ -182,7 +181,7 @@ export const configTroubles: readonly TroubleKind[] = [
             look(
               'Find its command, and run that by hand',
               // Nagios removes quotes from a notification, so a dot stands for the blank.
-              `grep -r -A 5 ${quoteWord(`vrrp_script.${script}`)} /etc/keepalived`,
+              daemon.search(`grep -r -A 5 ${quoteWord(`vrrp_script.${script}`)}`),
             ),
           ]
         : [look('Find out why it is slow, or increase timeout and interval in its vrrp_script')],
@@ -210,7 +209,10 @@ export const configTroubles: readonly TroubleKind[] = [
     ],
     text: service =>
       `${service ? `the virtual server ${service}` : 'a virtual server'} is missing from the IPVS table: the kernel cannot load its scheduler`,
-    hint: [fix('Load the module for its lb_algo', 'modprobe ip_vs_SCHEDULER'), fix('Then run', restart)],
+    hint: [
+      fix('Load the module for its lb_algo', 'modprobe ip_vs_SCHEDULER'),
+      runAfter('Then', daemon.restart),
+    ],
   },
   {
     id: 'ipvs-missing',
@@ -218,7 +220,10 @@ export const configTroubles: readonly TroubleKind[] = [
     endedBy: newProcess,
     patterns: [/^IPVS ?: Can't initialize ipvs: (.{1,80})/],
     text: why => `keepalived cannot use IPVS: ${why}`,
-    hint: [fix('Load the module, for a container on its host', 'modprobe ip_vs'), fix('Then run', restart)],
+    hint: [
+      fix('Load the module, for a container on its host', 'modprobe ip_vs'),
+      runAfter('Then', daemon.restart),
+    ],
     subject: () => '',
   },
   {
@@ -237,7 +242,10 @@ export const configTroubles: readonly TroubleKind[] = [
       const whose = server === undefined ? '' : `, real server ${server}`
       return `IPVS rejected ${command === '' ? 'a command of keepalived' : command}${whom}${whose}: ${why}`
     },
-    hint: [look('Find what is missing from the table', 'check_ipvs_drift'), fix('To restore it', restart)],
+    hint: [
+      look('Find what is missing from the table', 'check_ipvs_drift'),
+      fix('To restore it', daemon.restart),
+    ],
     subject: (_, why, service) => service ?? why ?? '',
     explainedBy: { 'scheduler-missing': 'same', 'ipvs-missing': '*' },
   },

@@ -1,4 +1,4 @@
-import { type Action, fix, look } from '../../core/action.ts'
+import { type Action, daemon, fix, look, runAfter } from '../../core/action.ts'
 import type { About } from '../../core/finding.ts'
 import { type Phrase, say, thisHost } from '../../core/phrase.ts'
 import { quoteWord } from '../../core/shell-word.ts'
@@ -65,14 +65,14 @@ const hints: Readonly<Record<string, (name: string) => Action[]>> = {
   'tracked file': name => [
     look(
       'Find the file and who writes it',
-      `grep -rn -A 3 ${quoteWord(`track_file ${name}`)} /etc/keepalived`,
+      daemon.search(`grep -rn -A 3 ${quoteWord(`track_file ${name}`)}`),
     ),
   ],
   'tracked process': name => [look('Find out why it does not run', `ps -C ${quoteWord(name)}`)],
-  BFD: () => [look('Check whether the neighbour answers', 'grep -rn -A 5 bfd_instance /etc/keepalived')],
+  BFD: () => [look('Check whether the neighbour answers', daemon.search('grep -rn -A 5 bfd_instance'))],
   interface: name => [
     look('Check whether it is up now', `ip -br link show ${quoteWord(name)}`),
-    fix('If it is, run', 'systemctl restart keepalived'),
+    runAfter('If it is,', daemon.restart),
   ],
   src: () => [
     look('Compare unicast_src_ip or mcast_src_ip with the addresses of this host', 'ip -br address'),

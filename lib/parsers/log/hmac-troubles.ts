@@ -1,11 +1,11 @@
-import { elsewhere, fix, look } from '../../core/action.ts'
+import { daemon, elsewhere, fix, look } from '../../core/action.ts'
 import { hostAt, say } from '../../core/phrase.ts'
 import { from, ofInstance, sender, thisDirector } from './instance-line.ts'
 import { compareFiles, findSender, orOtherCluster, rejection, rejectsAdverts } from './rejection-troubles.ts'
 import { untilReload } from './reloads.ts'
 import type { TroubleKind } from './trouble-kind.ts'
 
-const check = look('Check auth_hmac', 'check_keepalived_config')
+const check = look('Check auth_hmac', daemon.lint)
 const compare = look('Compare auth_hmac of both directors', compareFiles)
 const compareClocks = [
   look('Compare the clocks of both directors', 'chronyc tracking'),
@@ -67,7 +67,10 @@ export const hmacTroubles: readonly TroubleKind[] = [
     ],
     text: (name, address) =>
       say`${rejectsAdverts(name, address)}: the key of auth_hmac differs, or the version of keepalived`,
-    hint: [compare, look('Versions before 2.4.2 do not understand later ones', 'keepalived --version')],
+    hint: [
+      compare,
+      look('Versions before 2.4.2 do not understand later ones', daemon.inFiles('keepalived --version')),
+    ],
   },
   {
     id: 'signing-key-unknown',
@@ -114,7 +117,7 @@ export const hmacTroubles: readonly TroubleKind[] = [
       say`${rejectsAdverts(name, address)}: its clock was set back, or somebody repeats old adverts`,
     // This director forgets the newest advert that it has seen.
     hint: [
-      fix('Reload keepalived on this director', 'systemctl reload keepalived'),
+      fix('Reload keepalived on this director', daemon.reload),
       elsewhere(fix('Use the same anti_replay on both directors')),
     ],
   },

@@ -1,4 +1,4 @@
-import { fix, look, runCommand } from '../../core/action.ts'
+import { daemon, fix, look, runCommand } from '../../core/action.ts'
 import { say, thisHost } from '../../core/phrase.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { findMemory, findMemoryUser, linkDown, updateKeepalived } from './process-troubles.ts'
@@ -94,7 +94,7 @@ export const kernelTroubles: readonly TroubleKind[] = [
     patterns: [/^IPVS: Scheduler module (ip_vs_\w{1,30}) not found/],
     text: module =>
       `the kernel cannot load ${module}, so virtual servers with this scheduler are missing from the IPVS table`,
-    hint: module => [runCommand(`modprobe ${quoteWord(module)}; systemctl restart keepalived`)],
+    hint: module => [runCommand([`modprobe ${quoteWord(module)}`, daemon.restart])],
   },
   {
     id: 'no-destination',

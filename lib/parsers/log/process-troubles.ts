@@ -1,4 +1,4 @@
-import { fix, look, runCommand } from '../../core/action.ts'
+import { daemon, fix, look, runCommand } from '../../core/action.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { newProcess } from './reloads.ts'
 import { aboutInterface } from './subjects.ts'
@@ -7,9 +7,9 @@ import type { TroubleKind } from './trouble-kind.ts'
 /** From the names in keepalived's log to ours. */
 const childNames: Readonly<Record<string, string>> = { Healthcheck: 'checkers', VRRP: 'VRRP', BFD: 'BFD' }
 
-const readLog = 'journalctl -u keepalived -n 100 --no-pager'
+const readLog = daemon.log('-n 100 --no-pager')
 const findStall = look('Check whether this host was overloaded, paused or migrated', 'uptime; vmstat 1 5')
-const findCause = look('Find the cause', `${readLog}; dmesg -T`)
+const findCause = look('Find the cause', [readLog, 'dmesg -T'])
 const findKiller = {
   ...findCause,
   text: 'Find out who killed it (the kernel when memory ran out, rlimit_rttime or a person)',
@@ -61,7 +61,7 @@ export const processTroubles: readonly TroubleKind[] = [
       /(entered failed state)/,
     ],
     text: what => `the service of keepalived has failed (${what})`,
-    hint: [look('Run', 'systemctl status keepalived'), look('Read the log', readLog)],
+    hint: [look('Run', daemon.status, ''), look('Read the log', readLog)],
     subject: () => '',
     keepsFirst: true,
   },
@@ -149,7 +149,7 @@ export const processTroubles: readonly TroubleKind[] = [
     patterns: [/^Netlink: Receive buffer overrun on (.{1,40}?) socket/],
     text: socket => `keepalived missed changes of interfaces or addresses: its ${socket} socket was full`,
     hint: [
-      runCommand('systemctl reload keepalived'),
+      runCommand(daemon.reload),
       fix(
         'If it happens again, increase vrrp_netlink_monitor_rcv_bufs and lvs_netlink_monitor_rcv_bufs in global_defs',
       ),

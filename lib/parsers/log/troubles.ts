@@ -1,4 +1,4 @@
-import { look } from '../../core/action.ts'
+import { daemon, look } from '../../core/action.ts'
 import type { About } from '../../core/finding.ts'
 import { clean, shorten } from '../../core/text.ts'
 import { maskMessage } from '../keepalived/file/messages.ts'
@@ -22,7 +22,7 @@ const other: TroubleKind = {
   state: 'warning',
   patterns: [/^(.{1,200})/],
   text: what => `keepalived reports an error: ${what}`,
-  hint: [look('Read the log', 'journalctl -u keepalived -n 100 --no-pager')],
+  hint: [look('Read the log', daemon.log('-n 100 --no-pager'))],
   subject: (what = '') => what.replace(/\d+/g, ''),
 }
 

@@ -1,4 +1,4 @@
-import { elsewhere, fix, look } from '../../core/action.ts'
+import { daemon, elsewhere, fix, look } from '../../core/action.ts'
 import { hostAt, type Phrase, say } from '../../core/phrase.ts'
 import { from, instanceName, ofInstance, sender, thisDirector } from './instance-line.ts'
 import { compareOrFind, fromSender } from './rejection-troubles.ts'
@@ -90,7 +90,7 @@ export const vrrpTroubles: readonly TroubleKind[] = [
     text: (name = '') =>
       say`${name} receives adverts from the address of ${thisDirector}: another host uses it, or unicast_peer contains it`,
     hint: [
-      look('Check unicast_peer', 'check_keepalived_config'),
+      look('Check unicast_peer', daemon.lint),
       device => look('Find the other host', `arping -D -c 3 -I ${device} ADDRESS`),
     ],
   },

@@ -1,5 +1,5 @@
 /** Where journald puts the messages of keepalived, and whether it drops them. A quiet log looks the same either way. */
-import { type Action, fix, look } from '../../core/action.ts'
+import { type Action, daemon, fix, look } from '../../core/action.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import {
   findDroppingSetting,
@@ -113,5 +113,5 @@ function explainSetting({ text, path }: JournaldSetting, namespace: string | und
 
 /** A reload is not enough: keepalived would not log the changes of role again that the log has missed. */
 function adviseRestart(change: string, command: string): Action {
-  return fix(`${change}. Then run this, which moves the VIPs`, `${command}; systemctl restart keepalived`)
+  return fix(`${change}. Then run this, which moves the VIPs`, [command, daemon.restart])
 }

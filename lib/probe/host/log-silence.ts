@@ -1,4 +1,4 @@
-import { type Action, fix, look } from '../../core/action.ts'
+import { type Action, daemon, fix, look } from '../../core/action.ts'
 import type { LogLine, LogReading, Silence } from '../../parsers/log/event.ts'
 import type { Deadline } from '../deadline.ts'
 import type { Probes } from '../probes.ts'
@@ -98,7 +98,7 @@ function findMissingStart(
 }
 
 /** journald may have been stopped, or have had a filter, when keepalived started. */
-const logAgain: Action = fix('Make keepalived log again', 'systemctl reload keepalived')
+const logAgain: Action = fix('Make keepalived log again', daemon.reload)
 
 /** Without this, the journal would look as if it had only dropped the old lines. */
 function findOwnLog(

@@ -1,4 +1,4 @@
-import { type Action, elsewhere, fix, look } from '../../../core/action.ts'
+import { type Action, daemon, elsewhere, fix, look } from '../../../core/action.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import type { Cause } from '../../../parsers/log/event.ts'
 
@@ -38,7 +38,7 @@ export function joinClauses(clauses: readonly string[]): string {
   return shown.length < 2 ? shown.join('') : `${shown.slice(0, -1).join(', ')}, and ${shown.at(-1)}`
 }
 
-const readLog = 'journalctl -u keepalived -n 100'
+const readLog = daemon.log('-n 100')
 
 /** What to do about the cause of a role that comes and goes. */
 export function adviseOnCause(
@@ -46,7 +46,7 @@ export function adviseOnCause(
   device = 'INTERFACE',
 ): Action[] {
   // Nagios removes quotes from a notification, so a dot stands for the blank.
-  const find = (block: string): string => `grep -r -A 5 ${quoteWord(`${block}.${name}`)} /etc/keepalived`
+  const find = (block: string) => daemon.search(`grep -r -A 5 ${quoteWord(`${block}.${name}`)}`)
   const findStarter = look('Find out what stops or reloads keepalived', readLog)
   switch (kind) {
     case 'script':
@@ -68,7 +68,7 @@ export function adviseOnCause(
     case 'reload':
       return [findStarter]
     case 'crash':
-      return [look('Find out why it ends', `${readLog}; dmesg -T`)]
+      return [look('Find out why it ends', [readLog, 'dmesg -T'])]
     case 'stall':
       return [look('Check whether this host is overloaded, paused or migrated', 'uptime; vmstat 1 5')]
     case 'priority':

@@ -1,4 +1,4 @@
-import { fix, look } from '../../../core/action.ts'
+import { daemon, fix, look } from '../../../core/action.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import type { Tracker } from '../../../parsers/keepalived/candidate.ts'
 import type { Cause, Trouble } from '../../../parsers/log/event.ts'
@@ -100,7 +100,7 @@ function describeFault({ instance, last }: InstanceLog, { name, path, value }: T
     state: 'critical',
     text: `the tracked file ${name} (${path}) contains ${value}`,
     logged: ['tracked file', name],
-    hint: [look('Find out who wrote it, and why', `ls -l ${quoteWord(path)}`), reset],
+    hint: [look('Find out who wrote it, and why', daemon.inFiles(`ls -l ${quoteWord(path)}`)), reset],
     count: 1,
     lasts: true,
     since: last?.time,

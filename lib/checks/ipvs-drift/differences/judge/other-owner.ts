@@ -1,4 +1,4 @@
-import { fix } from '../../../../core/action.ts'
+import { daemon, fix, runAfter } from '../../../../core/action.ts'
 import type { Finding } from '../../../../core/finding.ts'
 import { formatService } from '../../../../core/service.ts'
 import { count } from '../../../../core/text.ts'
@@ -31,7 +31,7 @@ export function suspectOwner(finding: Finding, owner: OtherOwner | undefined): F
     fix(
       `Add the VIPs to ${option} of ${owner.program}, which may delete virtual servers that it does not know`,
     ),
-    fix('Then run', 'systemctl restart keepalived'),
+    runAfter('Then', daemon.restart),
   ]
   return { ...finding, values: { ...finding.values, otherOwner: owner.program }, actions }
 }

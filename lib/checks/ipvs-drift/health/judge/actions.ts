@@ -1,4 +1,4 @@
-import { type Action, elsewhere, fix, type Hint, look } from '../../../../core/action.ts'
+import { type Action, daemon, elsewhere, fix, type Hint, look, runAfter } from '../../../../core/action.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
 import type { ServerInService, ServerPair } from '../../compare/compare.ts'
 import { isFailed } from '../../compare/compare.ts'
@@ -36,7 +36,7 @@ export function adviseDown(down: readonly ServerInService[], canRepair: boolean)
   const [drained] = down
   if (drained === undefined) return undefined
   const place = placeOf(drained.pair.expected.real.mark)
-  return [fix(`Set a weight above 0 at ${place}, then run`, 'systemctl reload keepalived')]
+  return [runAfter(`Set a weight above 0 at ${place}, then`, daemon.reload)]
 }
 
 /** What to do about a health check that was repeated and fails here, too. */
@@ -87,8 +87,5 @@ function adviseLook({ expected: { real, port } }: ServerPair): Action {
     [0, port].includes(checker.port ?? 0) ? checker.type : `${checker.type} on port ${checker.port}`,
   )
   const names = checks.join(', ') || 'no health check'
-  return look(
-    `Check the service on ${real.address} (${names})`,
-    `journalctl -u keepalived -g ${real.address}`,
-  )
+  return look(`Check the service on ${real.address} (${names})`, daemon.log('', real.address))
 }

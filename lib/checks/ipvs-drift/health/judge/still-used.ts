@@ -1,4 +1,4 @@
-import { fix, look } from '../../../../core/action.ts'
+import { daemon, fix, look, runAfter } from '../../../../core/action.ts'
 import type { Finding } from '../../../../core/finding.ts'
 import { groupAlike } from '../../../../core/group-alike.ts'
 import { hostAt, listPhrases, type Phrase, say } from '../../../../core/phrase.ts'
@@ -34,7 +34,7 @@ export function judgeIgnored(services: readonly ServiceDrift[]): Finding[] {
       values: { ...valuesOf(pairs), isOnce, seconds },
       actions: [
         look('Check whether its health checker hangs', 'check_lvs_director'),
-        fix(isOnce ? 'If this alarm lasts, run' : 'Restart it', 'systemctl restart keepalived'),
+        isOnce ? runAfter('If this alarm lasts,', daemon.restart) : fix('Restart it', daemon.restart),
       ],
     }),
   ]

@@ -1,3 +1,4 @@
+import { daemon } from '../../../../core/action.ts'
 import { type Finding, joinAbout } from '../../../../core/finding.ts'
 import type { NonEmpty } from '../../../../core/group-alike.ts'
 import { groupAlike } from '../../../../core/group-alike.ts'
@@ -109,7 +110,7 @@ function reportOutages(same: NonEmpty<Outage>, hosts: FailedHosts, canRepair: bo
   const down = listServers(drifts).filter(({ pair }) => pair.status !== 'up')
   const pairs = down.map(({ pair }) => pair)
   const isOne = same.length === 1
-  const restart = canRepair ? adviseUndo('systemctl restart keepalived') : undefined
+  const restart = canRepair ? adviseUndo(daemon.restart) : undefined
   const text = isOne ? describeOutage(first, kind, hosts) : describeOutages(drifts, kind, hosts)
   return report(kind, say`${text}${blameCheck(pairs)}`, {
     about: aboutServices(drifts, pairs.map(hostOf)),

@@ -1,4 +1,4 @@
-import { elsewhere, fix } from '../../../../core/action.ts'
+import { daemon, elsewhere, runAfter } from '../../../../core/action.ts'
 import type { Finding } from '../../../../core/finding.ts'
 import { groupAlike } from '../../../../core/group-alike.ts'
 import { hostAt, listPhrases, say } from '../../../../core/phrase.ts'
@@ -41,10 +41,7 @@ export function judgeRefusals(services: readonly ServiceDrift[]): Finding[] {
     // Another scheduler or a missing flag is a difference, with its own hint.
     const isWritten = block.scheduler !== scheduler || block.flags.includes(fallback)
     const where = isOne ? `the virtual server at ${placeOf(block.mark)}` : 'these virtual servers'
-    const addFlag = fix(
-      `Add ${fallback} to ${where} on both directors, then run`,
-      'systemctl reload keepalived',
-    )
+    const addFlag = runAfter(`Add ${fallback} to ${where} on both directors, then`, daemon.reload)
     const actions = isWritten ? [] : [elsewhere(addFlag)]
     return report('clients-refused', text, {
       about: aboutServices(drifts, addresses),

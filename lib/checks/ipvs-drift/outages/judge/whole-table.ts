@@ -1,4 +1,4 @@
-import { type Action, elsewhere, fix, look, runCommand } from '../../../../core/action.ts'
+import { type Action, daemon, elsewhere, fix, look, runCommand } from '../../../../core/action.ts'
 import type { Finding } from '../../../../core/finding.ts'
 import type { Service } from '../../../../core/service.ts'
 import { count } from '../../../../core/text.ts'
@@ -31,10 +31,10 @@ export function judgeForeign(
   const action =
     saved === true
       ? elsewhere(look('Run the check on the director with this file', 'check_ipvs_drift'))
-      : look(
-          'Compare them before you reload keepalived',
-          'ipvsadm -Ln; grep -r virtual_server /etc/keepalived',
-        )
+      : look('Compare them before you reload keepalived', [
+          'ipvsadm -Ln',
+          daemon.search('grep -r virtual_server'),
+        ])
   return report('virtual-server-missing', text, {
     about: aboutServices(services.filter(({ found }) => found === undefined)),
     clients: saved === true ? 'unknown' : undefined,
@@ -63,10 +63,7 @@ export function judgeEmpty(services: readonly ServiceDrift[], table: TableFacts,
 
 function adviseStart({ noModule, pid }: TableFacts): Action {
   if (noModule === true)
-    return fix('Load the module, then restart keepalived', 'modprobe ip_vs; systemctl restart keepalived')
-  if (pid === undefined) return runCommand('systemctl start keepalived', 'Start keepalived')
-  return fix(
-    'Restart keepalived, because a reload does not restore the table',
-    'systemctl restart keepalived',
-  )
+    return fix('Load the module, then restart keepalived', ['modprobe ip_vs', daemon.restart])
+  if (pid === undefined) return runCommand(daemon.start, 'Start keepalived')
+  return fix('Restart keepalived, because a reload does not restore the table', daemon.restart)
 }

@@ -1,4 +1,4 @@
-import { fix, look } from '../../../../core/action.ts'
+import { daemon, fix, look, runAfter } from '../../../../core/action.ts'
 import { describeAge } from '../../../../core/days.ts'
 import type { Finding } from '../../../../core/finding.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
@@ -15,8 +15,8 @@ function judgeNextBoot({ facts: { config: file, configAtBoot } }: DirectorView):
   if (configAtBoot === undefined) return undefined
   const text = `keepalived runs with ${file}, but its service would start it with ${configAtBoot}`
   const actions = [
-    fix(`If ${file} is right, add it to the options of the service`, 'systemctl cat keepalived'),
-    fix('If not, stop this keepalived, then run', 'systemctl restart keepalived'),
+    fix(`If ${file} is right, add it to the options of the service`, daemon.cat),
+    runAfter('If not, stop this keepalived, then', daemon.restart),
   ]
   return [report('config-elsewhere', text, { values: { file, expected: configAtBoot }, actions })]
 }
@@ -25,7 +25,7 @@ function judgeOldCopy({ facts: { config: file, configOriginal } }: DirectorView)
   if (configOriginal === undefined) return []
   const text = `keepalived runs with ${file}, which looks like a copy of ${configOriginal}`
   const actions = [
-    fix('If this is a mistake, correct the options of its service', 'systemctl cat keepalived'),
+    fix('If this is a mistake, correct the options of its service', daemon.cat),
     fix('If not, give the file another ending'),
   ]
   return [report('config-elsewhere', text, { values: { file, expected: configOriginal }, actions })]
@@ -37,7 +37,7 @@ function judgeFile({ facts, loaded, age }: DirectorView): Finding[] {
     const text = `keepalived runs with ${otherConfig}, not with ${file}`
     const actions = [
       fix(`If this is right, run the checks with --config ${quoteWord(otherConfig)}`),
-      fix('If not, correct the options of its service', 'systemctl cat keepalived'),
+      fix('If not, correct the options of its service', daemon.cat),
     ]
     return [report('config-elsewhere', text, { values: { file: otherConfig, expected: file }, actions })]
   }
@@ -57,7 +57,7 @@ function judgeFile({ facts, loaded, age }: DirectorView): Finding[] {
   const seconds = (facts.now - newest.modified) / 1000
   const text = `${newest.path} was changed ${describeAge(seconds)} ago, but keepalived has not loaded it since`
   const values = { file: newest.path, seconds: Math.round(seconds) }
-  const actions = [look('Check the change', lint), fix('Then load it', 'systemctl reload keepalived')]
+  const actions = [look('Check the change', lint), fix('Then load it', daemon.reload)]
   const details = [`keepalived has been running for ${describeAge(age)}`]
   return [report('config-not-loaded', text, { values, actions, details })]
 }

@@ -1,4 +1,4 @@
-import { type Action, fix, look, runCommand } from '../../../../core/action.ts'
+import { type Action, daemon, fix, look, runAfter, runCommand } from '../../../../core/action.ts'
 import { describeAge } from '../../../../core/days.ts'
 import { type Finding, state, type Values } from '../../../../core/finding.ts'
 import { type Phrase, say, thisHost } from '../../../../core/phrase.ts'
@@ -10,7 +10,6 @@ import { allowForChange, type DirectorView, isWithoutModule } from '../../direct
 import { usual } from '../../options.ts'
 import { judgeLeftVips } from '../../roles/judge/vips.ts'
 import { holdingsOf } from '../../roles/vip-locations.ts'
-import { readLog, restartKeepalived, startKeepalived } from '../../words.ts'
 import { report } from '../rules.ts'
 
 export function judgeProcesses(view: DirectorView): Finding[] {
@@ -36,7 +35,7 @@ function reportAbsence(view: DirectorView, reading: KeepalivedReading): Finding 
   const { how, ...values } = describeEnding(view, leftBehind?.pid)
   return report('keepalived-not-running', `keepalived is not running${according}${how}`, {
     values: { ...values, pidFile: file },
-    actions: mayMeanContainer ? [runCommand(startKeepalived), fix(useContainer)] : hintToStart(view, other),
+    actions: mayMeanContainer ? [runCommand(daemon.start), fix(useContainer)] : hintToStart(view, other),
     details: [
       ...(leftBehind === undefined ? [] : [`${leftBehind.file} contains process id ${leftBehind.pid}`]),
       ...(apart === undefined
@@ -51,13 +50,13 @@ function reportAbsence(view: DirectorView, reading: KeepalivedReading): Finding 
  * @param other a keepalived in another network namespace, for example in a container
  */
 function hintToStart(view: DirectorView, other: number | undefined): Action[] {
-  if (isWithoutModule(view)) return [runCommand(`modprobe ip_vs; ${startKeepalived}`)]
+  if (isWithoutModule(view)) return [runCommand(['modprobe ip_vs', daemon.start])]
   if (hasTrouble(view, 'gave-up'))
-    return [look('Find the error', 'check_keepalived_config'), fix('Fix it, then run', startKeepalived)]
+    return [look('Find the error', daemon.lint), runAfter('Fix it, then', daemon.start)]
   return [
-    runCommand(startKeepalived),
+    runCommand(daemon.start),
     other === undefined
-      ? look('Find out why it ended', readLog)
+      ? look('Find out why it ended', daemon.log('-n 50'))
       : look(
           `If you mean process ${other} in another network namespace`,
           `nsenter -t ${other} -n check_lvs_director`,
@@ -125,7 +124,7 @@ function judgeMissing(view: DirectorView, { children, arguments: given }: Keepal
   // A process without a pid file may be any of them.
   const nameless = children.filter(({ role }) => role === undefined).length
   if (missing.length <= nameless) return []
-  const actions = [runCommand(restartKeepalived), look('Find out why the process ended', readLog)]
+  const actions = [runCommand(daemon.restart), look('Find out why the process ended', daemon.log('-n 50'))]
   const reportOne = (text: Phrase, values: Values) =>
     report('child-missing', ...allowForChange(view, text, { values, actions }))
   if (nameless > 0) {
@@ -165,7 +164,9 @@ function judgeRestarted({ facts, options, log }: DirectorView, { parent, childre
     const running = `keepalived has been running for ${describeAge(uptime - parent.started)}`
     return report('child-respawning', text, {
       values: { process: child.role ?? 'child', seconds: Math.round(age), logged: died?.logged?.join(', ') },
-      actions: died?.hint ?? [look('Find out why it ended', `${readLog}; coredumpctl list keepalived`)],
+      actions: died?.hint ?? [
+        look('Find out why it ended', [daemon.log('-n 50'), 'coredumpctl list keepalived']),
+      ],
       details: [`its process id is ${child.pid}`, running],
     })
   })

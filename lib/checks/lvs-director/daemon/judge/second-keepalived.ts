@@ -1,11 +1,10 @@
-import { type Action, fix, runCommand } from '../../../../core/action.ts'
+import { type Action, daemon, fix, runAfter, runCommand } from '../../../../core/action.ts'
 import { describeAge } from '../../../../core/days.ts'
 import type { Finding } from '../../../../core/finding.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
 import { clean, joinWords, shorten } from '../../../../core/text.ts'
 import type { Launch } from '../../../../probe/host/second-keepalived.ts'
 import type { DirectorView } from '../../director-view.ts'
-import { startKeepalived } from '../../words.ts'
 import { report } from '../rules.ts'
 
 /** Seconds that a restart may take: the old keepalived ends while the new one starts. */
@@ -62,7 +61,7 @@ function describe({ pid, startedBy, command }: Launch): string {
 function hintToStop([kept, ...extra]: readonly Launch[]): Action[] {
   if (!isService(kept?.startedBy)) {
     const pids = [kept, ...extra].map(each => each?.pid).join(' ')
-    return [fix('Stop all of them', `kill ${pids}`), fix('When they have ended, run', startKeepalived)]
+    return [fix('Stop all of them', `kill ${pids}`), runAfter('When they have ended,', daemon.start)]
   }
   const services = extra.flatMap(({ startedBy }) => (isService(startedBy) ? [startedBy] : []))
   const pids = extra.flatMap(({ pid, startedBy }) => (isService(startedBy) ? [] : [pid]))

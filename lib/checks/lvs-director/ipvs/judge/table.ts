@@ -1,9 +1,8 @@
-import { fix, runCommand } from '../../../../core/action.ts'
+import { daemon, fix, runCommand } from '../../../../core/action.ts'
 import { type Finding, state } from '../../../../core/finding.ts'
 import type { Metric } from '../../../../core/metric.ts'
 import { count, plural } from '../../../../core/text.ts'
 import { allowForChange, type DirectorView, ifServing } from '../../director-view.ts'
-import { restartKeepalived } from '../../words.ts'
 import { report } from '../rules.ts'
 
 /** The IPVS table of the kernel. */
@@ -21,7 +20,7 @@ export function judgeTable(view: DirectorView): Finding[] {
   if (noModule) {
     const text = `the kernel module ip_vs is not loaded, so ${plural(configured, 'the virtual server does not work', `none of the ${configured} virtual servers works`)}`
     const actions = [
-      runCommand(`modprobe ip_vs; systemctl ${absent ? 'start' : 'restart'} keepalived`),
+      runCommand(['modprobe ip_vs', absent ? daemon.start : daemon.restart]),
       fix('If modprobe does not find the module after a kernel update, reboot this host'),
     ]
     return [report('ip-vs-missing', text, { ...outage, actions })]
@@ -35,15 +34,12 @@ export function judgeTable(view: DirectorView): Finding[] {
   if (keepalived?.arguments.only === 'vrrp') {
     // Another keepalived may run the checkers, but then the table is not empty.
     const text = `keepalived runs without its checkers (option --vrrp), so the IPVS table is empty, expected ${count(configured, 'virtual server')}`
-    const actions = [
-      fix('Remove the option from its service', 'systemctl cat keepalived'),
-      fix('Then restart it'),
-    ]
+    const actions = [fix('Remove the option from its service', daemon.cat), fix('Then restart it')]
     const values = { configured, option: '--vrrp' }
     return [report('table-empty', ...allowForChange(view, text, { ...outage, values, actions }))]
   }
   const text = `the IPVS table is empty, expected ${count(configured, 'virtual server')}`
-  const actions = [runCommand(restartKeepalived), fix('A reload does not restore the table')]
+  const actions = [runCommand(daemon.restart), fix('A reload does not restore the table')]
   // keepalived has a checkers process only if it had virtual servers before the last change too.
   const hasCheckers = keepalived?.children.some(({ role }) => role === 'checkers') === true
   if (hasCheckers && (view.age ?? 60) >= 10) return [report('table-empty', text, { ...outage, actions })]

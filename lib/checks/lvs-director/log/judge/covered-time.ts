@@ -1,4 +1,4 @@
-import { fix, look, orElse } from '../../../../core/action.ts'
+import { daemon, fix, look, orElse } from '../../../../core/action.ts'
 import { describeAge } from '../../../../core/days.ts'
 import { type Finding, state } from '../../../../core/finding.ts'
 import type { Gap } from '../../../../parsers/log/event.ts'
@@ -43,7 +43,7 @@ export function judgeReach(view: DirectorView, log: LogFacts): Finding[] {
     const text = `too many lines in ${log.from}: ${onlySince(keepalived)}, expected ${describeAge(seconds)}`
     const action = log.isFile
       ? fix('Let syslog write the lines of keepalived to /var/log/keepalived.log')
-      : look('Find out what fills it', 'journalctl -u keepalived -n 100')
+      : look('Find out what fills it', daemon.log('-n 100'))
     const values = { log: log.from, seconds: Math.round((now - keepalived) / 1000) }
     const actions = [action, orElse(fix('Use a shorter --since'))]
     found.push(report('log-unreadable', text, { values, actions }))

@@ -1,4 +1,4 @@
-import { elsewhere, fix, look } from '../../../../core/action.ts'
+import { daemon, elsewhere, fix, look } from '../../../../core/action.ts'
 import { describeAge } from '../../../../core/days.ts'
 import { type About, type Finding, joinAbout } from '../../../../core/finding.ts'
 import { hostAt, type Phrase, say, spell } from '../../../../core/phrase.ts'
@@ -40,7 +40,7 @@ export function judgeFlappingServers(view: DirectorView): Finding[] {
         elsewhere(look(`Look for a service that restarts on ${address}`, 'journalctl -n 50')),
         first.causes?.every(({ detail }) => detail === undefined)
           ? fix('To log why the health check fails, set checker_log_all_failures in global_defs')
-          : look('Then look at its health checks here', `journalctl -u keepalived -g ${address} -n 20`),
+          : look('Then look at its health checks here', daemon.log('-n 20', address)),
       ],
       details: often
         .slice(0, shownServers)
@@ -78,7 +78,7 @@ function reportHanging(server: FlappingServer): Finding {
     about: aboutServers([server]),
     values: { removals: server.removals },
     actions: [
-      look('Find out why it fails', 'journalctl -u keepalived -g Removing -n 20'),
+      look('Find out why it fails', daemon.log('-n 20', 'Removing')),
       fix('To disconnect its clients at once', 'sysctl -w net.ipv4.vs.expire_nodest_conn=1'),
     ],
   })

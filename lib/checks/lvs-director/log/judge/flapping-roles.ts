@@ -1,4 +1,4 @@
-import { look } from '../../../../core/action.ts'
+import { daemon, look } from '../../../../core/action.ts'
 import { describeAge } from '../../../../core/days.ts'
 import { type Finding, joinAbout } from '../../../../core/finding.ts'
 import { judgeMetric, type Metric } from '../../../../core/metric.ts'
@@ -32,7 +32,7 @@ export function judgeFlapping(view: DirectorView, log: LogFacts): Finding {
   const actions =
     main === undefined
       ? [
-          look('Find the cause in the log', 'journalctl -u keepalived -n 100'),
+          look('Find the cause in the log', daemon.log('-n 100')),
           look('Check that adverts arrive', `tcpdump -c 20 -ni ${quoteWord(device ?? 'INTERFACE')} vrrp`),
         ]
       : adviseOnCause(main, device)

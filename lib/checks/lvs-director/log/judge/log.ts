@@ -1,4 +1,4 @@
-import { fix, look } from '../../../../core/action.ts'
+import { daemon, fix, look } from '../../../../core/action.ts'
 import { describeAge } from '../../../../core/days.ts'
 import { type Finding, joinAbout, joinAlike, type ProblemFacts, state } from '../../../../core/finding.ts'
 import { judgeMetric, type Metric } from '../../../../core/metric.ts'
@@ -76,9 +76,7 @@ function reportUnread({ what, kind, text, hint }: Unread): Finding {
 }
 
 /** keepalived then forgets what it has logged. */
-const findOut = [
-  fix('To find out whether it lasts, make keepalived log it again', 'systemctl reload keepalived'),
-]
+const findOut = [fix('To find out whether it lasts, make keepalived log it again', daemon.reload)]
 
 const removals = ['vip-removed', 'netlink-error']
 const lossOfAddresses: readonly DirectorRule[] = ['interface-down', 'interface-without-ipv6']
@@ -150,9 +148,7 @@ function judgeTroubles(
 }
 
 function judgeRepeated(view: DirectorView, log: LogFacts): Finding[] {
-  const actions = log.isFile
-    ? [fix(`Read it in ${log.from}`)]
-    : [look('Read the log', 'journalctl -u keepalived -n 100')]
+  const actions = log.isFile ? [fix(`Read it in ${log.from}`)] : [look('Read the log', daemon.log('-n 100'))]
   return (log.repeated ?? []).map(({ text, count: times, time }) => {
     const when = describeTimes({ count: times, time }, view.facts.now, describeWindow(view, log))
     const sentence = `keepalived repeats a message that the check does not know: ${text} (${when})`
@@ -203,9 +199,6 @@ function judgeOtherLog({ started, keepalived }: DirectorView, log: LogFacts): Fi
   if (log.completeSince === undefined || log.completeSince > started) return []
   const text = `${log.from} contains no lines from keepalived`
   // journald may have had a filter when keepalived started.
-  const logAgain = fix(
-    'Make keepalived log again, or use --log FILE for another log',
-    'systemctl reload keepalived',
-  )
+  const logAgain = fix('Make keepalived log again, or use --log FILE for another log', daemon.reload)
   return [reportUnread({ what: 'the log of keepalived', text, hint: log.isFile ? undefined : [logAgain] })]
 }

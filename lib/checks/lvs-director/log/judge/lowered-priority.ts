@@ -1,4 +1,4 @@
-import { type Action, fix, look } from '../../../../core/action.ts'
+import { type Action, daemon, fix, look } from '../../../../core/action.ts'
 import { describeAge } from '../../../../core/days.ts'
 import { type Finding, joinAbout, joinAlike } from '../../../../core/finding.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
@@ -74,7 +74,7 @@ function describeFailure(
   if (kind === 'file' && file !== undefined) {
     const path = quoteWord(file.path)
     const actions = [
-      look('Find out who wrote it, and why', `ls -l ${path}`),
+      look('Find out who wrote it, and why', daemon.inFiles(`ls -l ${path}`)),
       fix('If that is over, write 0 into the file'),
     ]
     return [`the tracked file ${name} (${file.path}) contains ${file.value}`, actions]

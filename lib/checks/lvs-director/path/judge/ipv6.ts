@@ -1,4 +1,4 @@
-import { type Action, fix, runCommand } from '../../../../core/action.ts'
+import { type Action, daemon, fix, runAfter, runCommand } from '../../../../core/action.ts'
 import type { Finding } from '../../../../core/finding.ts'
 import { placeholder, say } from '../../../../core/phrase.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
@@ -7,7 +7,6 @@ import { sysctlName } from '../../../../parsers/host/arp-settings.ts'
 import { mtuReset } from '../../../kernel/commands.ts'
 import { smallestIpv6Mtu } from '../../../kernel/limits.ts'
 import { type DirectorView, namesOf } from '../../director-view.ts'
-import { restartKeepalived } from '../../words.ts'
 import type { Ipv6Loss } from '../facts.ts'
 import { report } from '../rules.ts'
 
@@ -16,8 +15,8 @@ export function judgeMisplaced({ network }: DirectorView): Finding[] {
   return (network?.misplaced ?? []).map(({ address, interface: device, network: home }) => {
     const text = say`VIP ${address} is on ${device}, but its network is on ${home}${placeholder('forecast', ': clients do not find it')}`
     const values = { interface: device, expected: home }
-    const move = `Write it into virtual_ipaddress with dev ${quoteWord(home)}, then run`
-    const actions = [fix(move, 'systemctl reload keepalived')]
+    const move = `Write it into virtual_ipaddress with dev ${quoteWord(home)}, then`
+    const actions = [runAfter(move, daemon.reload)]
     return report('vip-misplaced', text, { about: { vips: [address] }, values, actions })
   })
 }
@@ -28,7 +27,7 @@ export function judgeIpv6({ instances }: DirectorView): Finding[] {
     if (loss === undefined) return []
     const names = namesOf(users)
     const [problem, action] = describe(loss)
-    const restore = fix('Then restore the IPv6 addresses of this host, and run', restartKeepalived)
+    const restore = runAfter('Then restore the IPv6 addresses of this host, and', daemon.restart)
     return report('interface-without-ipv6', `${problem}, so ${joinWords(names)} cannot become MASTER`, {
       about: { instances: names, interfaces: [loss.interface] },
       values: { cause: loss.cause, mtu: loss.mtu },

@@ -1,10 +1,9 @@
-import { elsewhere, look } from '../../../../core/action.ts'
+import { daemon, elsewhere, look } from '../../../../core/action.ts'
 import { describeAge } from '../../../../core/days.ts'
 import { type Finding, state } from '../../../../core/finding.ts'
 import { joinWords, withVerb } from '../../../../core/text.ts'
 import { aboutInstances, type DirectorView, type InstanceView, namesOf } from '../../director-view.ts'
 import type { ExpectedRole } from '../../options.ts'
-import { readLog } from '../../words.ts'
 import { report } from '../rules.ts'
 import type { Role } from '../vip-locations.ts'
 import { isExplained } from './faults.ts'
@@ -54,9 +53,9 @@ function reportRole(
   }
   const actions =
     expected === 'MASTER'
-      ? [look('Find out why it lost the election', readLog)]
+      ? [look('Find out why it lost the election', daemon.log('-n 50'))]
       : [
-          elsewhere(look('Check the other director', 'systemctl status keepalived')),
+          elsewhere(look('Check the other director', daemon.status)),
           elsewhere(look('If it is MASTER too, run on a third host', 'check_vip_conflict -H VIP')),
         ]
   const text = `${withVerb(names)} ${actual}, expected ${expected}`

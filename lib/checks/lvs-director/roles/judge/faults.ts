@@ -1,4 +1,4 @@
-import { look, runCommand } from '../../../../core/action.ts'
+import { daemon, look, runCommand } from '../../../../core/action.ts'
 import { describeAge } from '../../../../core/days.ts'
 import type { Finding } from '../../../../core/finding.ts'
 import { type Phrase, placeholder, say } from '../../../../core/phrase.ts'
@@ -58,9 +58,7 @@ function reportFault(cause: Trouble | undefined, users: readonly InstanceView[])
   const pronoun = plural(users.length, 'it', 'they')
   const why =
     cause === undefined ? `, according to the log, so ${pronoun} cannot become MASTER` : say`: ${cause.text}`
-  const actions = cause?.hint ?? [
-    look('Find the interface or script that failed', 'journalctl -u keepalived -n 100'),
-  ]
+  const actions = cause?.hint ?? [look('Find the interface or script that failed', daemon.log('-n 100'))]
   const details = users.flatMap(({ expected, lastRole }) =>
     lastRole === undefined ? [] : [describeLastRole(expected.name, lastRole)],
   )

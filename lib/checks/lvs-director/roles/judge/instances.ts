@@ -1,4 +1,4 @@
-import { elsewhere, fix, look } from '../../../../core/action.ts'
+import { daemon, elsewhere, fix, look } from '../../../../core/action.ts'
 import { type Finding, state } from '../../../../core/finding.ts'
 import { say, thisHost } from '../../../../core/phrase.ts'
 import { joinWords, withVerb } from '../../../../core/text.ts'
@@ -10,7 +10,7 @@ import {
   namesOf,
 } from '../../director-view.ts'
 import type { DirectorRule } from '../../rules.ts'
-import { describeLocation, restartKeepalived } from '../../words.ts'
+import { describeLocation } from '../../words.ts'
 import { report } from '../rules.ts'
 import { isSplit, type Role } from '../vip-locations.ts'
 import { describeDelay, findOtherRole, judgeRoles } from './expected-roles.ts'
@@ -54,8 +54,8 @@ function judgeGroups(view: DirectorView): Finding[] {
     const having = (expected: Role) => namesOf(instances.filter(({ role }) => role === expected))
     const text = `sync group ${name} is split: ${withVerb(having('MASTER'))} MASTER here, but ${withVerb(having('BACKUP'))} BACKUP`
     const actions = [
-      elsewhere(fix('On the director that should be BACKUP, run', restartKeepalived)),
-      look('Find the cause', 'journalctl -u keepalived -n 100'),
+      elsewhere(fix('On the director that should be BACKUP, run', daemon.restart)),
+      look('Find the cause', daemon.log('-n 100')),
     ]
     const values = { group: name, masters: joinWords(having('MASTER')) }
     const facts = { about: aboutInstances(instances), values, actions }

@@ -1,4 +1,4 @@
-import { elsewhere, fix, look, orElse, runCommand } from '../../../../core/action.ts'
+import { daemon, elsewhere, fix, look, orElse, runCommand } from '../../../../core/action.ts'
 import type { Finding } from '../../../../core/finding.ts'
 import { say, thisHost } from '../../../../core/phrase.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
@@ -11,7 +11,6 @@ import {
   describeLocation,
   nameAddresses,
   removalCommand,
-  startKeepalived,
 } from '../../words.ts'
 import { report } from '../rules.ts'
 import { holdingsOf } from '../vip-locations.ts'
@@ -27,7 +26,7 @@ export function judgeLeftVips({ instances }: DirectorView): Finding[] {
   const holders = instances.filter(each => holdingsOf(each.locations).length > 0)
   const about = { instances: namesOf(holders), vips: addressesOf(left) }
   const actions = [
-    runCommand(startKeepalived, 'Start keepalived'),
+    runCommand(daemon.start, 'Start keepalived'),
     orElse(fix('Remove the VIPs', removalCommand(left))),
   ]
   const details = locations.map(describeLocation)
