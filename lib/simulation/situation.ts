@@ -1,5 +1,5 @@
 import type { Tracker } from '../parsers/keepalived/candidate.ts'
-import type { Model } from '../parsers/keepalived/model.ts'
+import type { DescribedModel } from '../parsers/keepalived/configuration.ts'
 import type { Kernel } from './ipvs/kernel.ts'
 
 /** A cluster at one moment: the start of each prediction, and its result. Plain JSON. */
@@ -10,7 +10,7 @@ export interface Situation {
 export interface Director {
   readonly name: string
   /** The configuration that its keepalived has loaded, or loads at its next start. */
-  readonly model: Model
+  readonly model: DescribedModel
   /** Its own addresses. Empty if they are unknown, as with files alone. */
   readonly addresses: readonly string[]
   /** `unknown`: its agent is silent, so it may or may not take part. */
@@ -60,7 +60,7 @@ export type Event = { readonly director: string } & (
   | { readonly kind: 'starts' }
   | { readonly kind: 'fails' | 'recovers'; readonly tracker: Tracked }
   /** keepalived accepts this configuration. reload/ knows whether it would. */
-  | { readonly kind: 'reloads'; readonly model: Model }
+  | { readonly kind: 'reloads'; readonly model: DescribedModel }
 )
 
 /** The least and the most of a time that depends on chance, such as the moment of the last advert. */

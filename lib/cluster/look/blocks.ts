@@ -1,20 +1,24 @@
 import { listLimit } from '../../checks/keepalived-config/file/gather/about.ts'
 import type { About } from '../../core/finding.ts'
 import { formatService } from '../../core/service.ts'
-import type { Model, VirtualServer, VrrpInstance } from '../../parsers/keepalived/model.ts'
+import type {
+  DescribedInstance,
+  DescribedModel,
+  DescribedVirtualServer,
+} from '../../parsers/keepalived/configuration.ts'
 import { servicesOf } from '../../parsers/keepalived/services.ts'
 
 /** The innermost block of a configuration around a line. */
 export interface Block {
   readonly host: string
-  readonly instance?: VrrpInstance
+  readonly instance?: DescribedInstance
   /** What it defines. */
   findAbout(): About
 }
 
 /** The block of each mark in some models. */
 export function indexBlocks(
-  directors: readonly { readonly name: string; readonly model: Model }[],
+  directors: readonly { readonly name: string; readonly model: DescribedModel }[],
 ): ReadonlyMap<object, Block> {
   const blocks = new Map<object, Block>()
   const add = (part: unknown, block: Block): void => {
@@ -30,7 +34,7 @@ export function indexBlocks(
       add(instance, { host, instance, findAbout: () => aboutInstances([instance]) })
     }
     for (const group of model.syncGroups) {
-      const isMember = ({ name }: VrrpInstance) => group.members.some(({ value }) => value === name)
+      const isMember = ({ name }: DescribedInstance) => group.members.some(({ value }) => value === name)
       add(group, { host, findAbout: () => aboutInstances(model.instances.filter(isMember)) })
     }
     for (const server of model.virtualServers) {
@@ -45,12 +49,12 @@ export function indexBlocks(
   return blocks
 }
 
-function aboutInstances(instances: readonly VrrpInstance[]): About {
+function aboutInstances(instances: readonly DescribedInstance[]): About {
   const vips = instances.flatMap(each => each.vips.map(({ address }) => address))
   return { instances: instances.map(({ name }) => name), vips: vips.length === 0 ? undefined : vips }
 }
 
-function aboutServices(server: VirtualServer): About {
+function aboutServices(server: DescribedVirtualServer): About {
   const services = servicesOf(server)
     .take(listLimit + 1)
     .map(formatService)

@@ -8,15 +8,15 @@ import { elsewhere, fix, type Hint } from '../../core/action.ts'
 import { aboutAll, type Finding, group, state } from '../../core/finding.ts'
 import { spell } from '../../core/phrase.ts'
 import { severity } from '../../core/state.ts'
-import type { Model, VrrpInstance } from '../../parsers/keepalived/model.ts'
+import type { DescribedInstance, DescribedModel } from '../../parsers/keepalived/configuration.ts'
 import type { Description } from '../wire/description/description.ts'
 import { type Block, indexBlocks } from './blocks.ts'
 
 export interface Described {
   readonly name: string
-  readonly model: Model
+  readonly model: DescribedModel
   /** That of its files, if keepalived has not loaded them yet. */
-  readonly next?: Model
+  readonly next?: DescribedModel
   readonly description?: Pick<Description, 'manager'>
 }
 
@@ -33,7 +33,10 @@ const mostDifferences = 300
  * Compares each director with each other one. The one that differs from most others comes first.
  * @param absent the models of further directors, which are not known to be current
  */
-export function compareDirectors(directors: readonly Described[], absent: readonly Model[]): Comparison[] {
+export function compareDirectors(
+  directors: readonly Described[],
+  absent: readonly DescribedModel[],
+): Comparison[] {
   const models = [...directors.map(({ model }) => model), ...absent]
   const blocks = indexBlocks(directors)
   const compare = (own: Described, peer: Described) => {
@@ -70,8 +73,8 @@ export function compareDirectors(directors: readonly Described[], absent: readon
 /** An instance that one director lacks may have its partner on a third one. */
 function isCovered(
   { rule }: Difference,
-  instance: VrrpInstance | undefined,
-  others: readonly Model[],
+  instance: DescribedInstance | undefined,
+  others: readonly DescribedModel[],
 ): boolean {
   if (instance === undefined || rule !== 'pair-instance') return false
   return others

@@ -2,10 +2,9 @@
 import * as z from 'zod'
 import { formatEndpoint } from '../../core/endpoint.ts'
 import { shorten } from '../../core/text.ts'
-import type { Checker } from '../../parsers/keepalived/model.ts'
 import { systemOf } from '../site/agent-system.ts'
 import type { Director } from '../site/directors.ts'
-import { hideInChecker } from '../wire/description/without-secrets.ts'
+import { hideInChecker, type KnownChecker, makeEdition } from '../wire/description/without-secrets.ts'
 import { callAgent, type Reaching } from './transport.ts'
 
 type Result = { readonly isFromDirector: true } & (
@@ -22,7 +21,7 @@ const answer = z.object({
 
 /** NRPE takes no arguments. The restricted key of ssh-setup refuses this call, because it names a host. */
 export async function askDirector(
-  checker: Checker,
+  checker: KnownChecker,
   seconds: number,
   { name, address }: Director,
   asking: Reaching,
@@ -60,9 +59,11 @@ export function readAnswer(output: string): z.output<typeof answer> | undefined 
 }
 
 /** The options of check_vip_service that ask the same. A secret must not get into a command line. */
-function spellCheck(checker: Checker): string[] | undefined {
+function spellCheck(checker: KnownChecker): string[] | undefined {
   const { type, address = '', port, question, source } = checker
-  if (source !== undefined || !port) return undefined
+  // Of a description, only the checksum shows that the check has a source of its own.
+  const isWhole = checker.edition === undefined || checker.edition === makeEdition(checker)
+  if (source !== undefined || !isWhole || !port) return undefined
   if (type === 'TCP_CHECK') return ['--tcp', '-H', address, '-p', `${port}`]
   const page = question?.kind === 'http' ? question.pages[0] : undefined
   if (page === undefined || page.digest !== undefined || page.hasRegex) return undefined

@@ -1,12 +1,12 @@
 import { matchInstances } from '../../checks/keepalived-config/pair/gather/match.ts'
-import type { Model, VirtualServer } from '../../parsers/keepalived/model.ts'
+import type { DescribedModel, DescribedVirtualServer } from '../../parsers/keepalived/configuration.ts'
 
 /**
  * Removes from the old model of a silent director what the others have given up since. It keeps only those instances and
  * VIPs about which no other director knows anything. Returns the same object if nothing was removed.
  * @param current the models of the directors that have answered
  */
-export function narrowModel(old: Model, current: readonly Model[]): Model {
+export function narrowModel(old: DescribedModel, current: readonly DescribedModel[]): DescribedModel {
   if (current.length === 0) return old
   const shared = new Set(
     current.flatMap(each => matchInstances(old.instances, each.instances).pairs.map(([own]) => own)),
@@ -46,11 +46,11 @@ export function narrowModel(old: Model, current: readonly Model[]): Model {
   return isNarrowed ? { ...old, instances, virtualServers } : old
 }
 
-function keyOf({ name, protocol }: VirtualServer): string {
+function keyOf({ name, protocol }: DescribedVirtualServer): string {
   return `${protocol} ${name}`
 }
 
 /** Its first VIP. Nobody knows the VIPs of firewall marks, so they count as one. */
-function placeOf({ targets: [first] }: VirtualServer): string {
+function placeOf({ targets: [first] }: DescribedVirtualServer): string {
   return first?.kind === 'address' ? first.first : 'fwmark'
 }

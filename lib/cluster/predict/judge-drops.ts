@@ -1,8 +1,8 @@
 /** With strict mode or no_accept, keepalived drops all packets to a VIP itself. No check can see that on a standby. */
 import { elsewhere, fix } from '../../core/action.ts'
 import { joinWords } from '../../core/text.ts'
+import type { DescribedInstance, DescribedModel } from '../../parsers/keepalived/configuration.ts'
 import { adviseOnDrops } from '../../parsers/keepalived/lint-model.ts'
-import type { Model, VrrpInstance } from '../../parsers/keepalived/model.ts'
 import type { Situation } from '../../simulation/situation.ts'
 import type { Cluster } from './cluster.ts'
 import { hasMoved, type Move } from './moves.ts'
@@ -10,10 +10,10 @@ import type { Concern } from './prediction.ts'
 import { isOutageAt, listTroubles } from './troubles.ts'
 import { formatPlace } from './words.ts'
 
-type Drop = NonNullable<VrrpInstance['drops']>
+type Drop = NonNullable<DescribedInstance['drops']>
 
 /** Each failure asks for them. */
-const known = new WeakMap<Model, ReadonlyMap<string, Drop>>()
+const known = new WeakMap<DescribedModel, ReadonlyMap<string, Drop>>()
 
 /** By VIP. */
 function findDrops({ directors }: Situation, host: string): ReadonlyMap<string, Drop> {

@@ -1,22 +1,27 @@
 import { formatEndpoint } from '../../core/endpoint.ts'
-import type { Model, Sourced, VirtualServer, VrrpInstance } from '../../parsers/keepalived/model.ts'
+import type {
+  DescribedInstance,
+  DescribedModel,
+  DescribedVirtualServer,
+} from '../../parsers/keepalived/configuration.ts'
+import type { Sourced } from '../../parsers/keepalived/model.ts'
 import { withoutSecrets } from '../wire/description/without-secrets.ts'
 
 type Setting = readonly [name: string, value: unknown]
 
 /** The first setting in which a copy differs from the description of its director, such as `virtual_router_id of VI_1`. */
-export function findDifference(copy: Model, described: Model): string | undefined {
+export function findDifference(copy: DescribedModel, described: DescribedModel): string | undefined {
   const [copied, real] = [new Map(listSettings(withoutSecrets(copy))), new Map(listSettings(described))]
   const names = [...real.keys(), ...copied.keys()]
   return names.find(name => JSON.stringify(copied.get(name)) !== JSON.stringify(real.get(name)))
 }
 
 /** Comments, the order of blocks, and the places of lines do not count. */
-function listSettings({ instances, virtualServers }: Model): Setting[] {
+function listSettings({ instances, virtualServers }: DescribedModel): Setting[] {
   return [...instances.flatMap(listOfInstance), ...virtualServers.flatMap(listOfServer)]
 }
 
-function listOfInstance(instance: VrrpInstance): Setting[] {
+function listOfInstance(instance: DescribedInstance): Setting[] {
   const { name, vips, authentication } = instance
   const listValues = (all: readonly Sourced<string>[]) => all.map(({ value }) => value).toSorted()
   const settings = {
@@ -45,7 +50,7 @@ function listOfServer({
   persistence,
   sorryServer,
   realServers,
-}: VirtualServer): Setting[] {
+}: DescribedVirtualServer): Setting[] {
   const subject = `virtual_server ${name}${protocol === 'TCP' ? '' : ` (${protocol})`}`
   return [
     [subject, [scheduler, persistence?.timeout, sorryServer?.address]],

@@ -1,7 +1,12 @@
 import { fix } from '../../core/action.ts'
 import { parseHost } from '../../core/endpoint.ts'
 import { formatService, type Service } from '../../core/service.ts'
-import type { Model, RealServer, VirtualServer, VrrpInstance } from '../../parsers/keepalived/model.ts'
+import type {
+  DescribedInstance,
+  DescribedModel,
+  DescribedRealServer,
+  DescribedVirtualServer,
+} from '../../parsers/keepalived/configuration.ts'
 import { servicesOf } from '../../parsers/keepalived/services.ts'
 import type { Failure } from '../../probe/outcome.ts'
 import type { Description } from '../wire/description/description.ts'
@@ -14,7 +19,7 @@ import type { SiteDirector } from './site.ts'
 export interface DirectorSource {
   readonly given: SiteDirector
   /** That of its description, or else that of its copy. Without both, it is empty. */
-  readonly model: Model
+  readonly model: DescribedModel
   readonly copy?: Copy
   readonly description?: Description
   /** Seconds, if the description is that of an earlier run. */
@@ -22,7 +27,7 @@ export interface DirectorSource {
   /** The director has just sent this model, or has shown that keepalived still uses it. */
   readonly isCurrent?: true
   /** The model of its files, if keepalived still uses an earlier one. */
-  readonly next?: Model
+  readonly next?: DescribedModel
   /** Why the director has not described itself. */
   readonly silence?: Failure
 }
@@ -30,7 +35,7 @@ export interface DirectorSource {
 /** A copy of keepalived.conf on the monitoring host. */
 export interface Copy {
   readonly path: string
-  readonly model: Model
+  readonly model: DescribedModel
   /** Milliseconds since the epoch. */
   readonly modified?: number
   /** The id for which its @ID lines were read: that of the site file, or one that was concluded from the names of the director. */
@@ -47,23 +52,11 @@ export interface Director extends DirectorSource {
   readonly addresses: readonly string[]
 }
 
-const emptyModel: Model = {
-  global: {
-    version: '',
-    routerId: undefined,
-    vrrpStrict: false,
-    vrrpVersion: 2,
-    scriptSecurity: false,
-    syncDaemon: undefined,
-    nftablesIpvsStart: undefined,
-    netNamespace: undefined,
-    ipvsNamespace: undefined,
-  },
+const emptyModel: DescribedModel = {
+  global: { version: '' },
   instances: [],
   syncGroups: [],
   virtualServers: [],
-  scripts: [],
-  interfaces: [],
 }
 
 /** True if copies alone tell what the cluster has. */
@@ -153,7 +146,7 @@ export interface VirtualService {
   /** As in the site file: `192.0.2.10:80`, `[2001:db8::10]:80/udp`, `fwmark 1`, `fwmark 1 IPv6`. */
   readonly key: string
   readonly service: Service
-  readonly block: Pick<VirtualServer, 'protocol' | 'realServers' | 'sorryServer' | 'persistence'>
+  readonly block: Pick<DescribedVirtualServer, 'protocol' | 'realServers' | 'sorryServer' | 'persistence'>
   /** A program on the directors answers, such as HAProxy. */
   readonly isLocal?: true
 }
@@ -183,12 +176,14 @@ export function listVirtualServices(directors: readonly Director[]): VirtualServ
 /** The block comes from an agent before 0.10.0, which does not describe what DNS_CHECK and UDP_CHECK ask. */
 export function lacksQuestions({ realServers }: VirtualService['block']): boolean {
   return realServers.some(({ checkers }) =>
-    checkers.some(each => /^(?:DNS|UDP)_CHECK$/.test(each.type) && !each.question && !each.publicQuestion),
+    checkers.some(
+      each => /^(?:DNS|UDP)_CHECK$/.test(each.type) && !('question' in each) && !each.publicQuestion,
+    ),
   )
 }
 
 /** The addresses that an instance moves between the directors. */
-export function vipsOf({ vips }: VrrpInstance): string[] {
+export function vipsOf({ vips }: DescribedInstance): string[] {
   return vips.map(({ address }) => address)
 }
 
@@ -196,6 +191,6 @@ export function vipsOf({ vips }: VrrpInstance): string[] {
 export function serversOf({
   realServers,
   sorryServer,
-}: VirtualService['block']): readonly Pick<RealServer, 'address' | 'method'>[] {
+}: VirtualService['block']): readonly Pick<DescribedRealServer, 'address' | 'method'>[] {
   return sorryServer === undefined ? realServers : [...realServers, sorryServer]
 }

@@ -1,5 +1,5 @@
 import { formatService } from '../../core/service.ts'
-import type { Model, VirtualServer } from '../../parsers/keepalived/model.ts'
+import type { DescribedModel, DescribedVirtualServer } from '../../parsers/keepalived/configuration.ts'
 import { servicesOf } from '../../parsers/keepalived/services.ts'
 import type { ConfiguredInstance, Layout, Server, VirtualService } from '../wire/layout.ts'
 
@@ -11,7 +11,7 @@ export function emptyLayout(name: string): Layout {
 }
 
 /** The virtual servers of some directors, each once. */
-export function listServices(models: readonly Pick<Model, 'virtualServers'>[]): VirtualService[] {
+export function listServices(models: readonly Pick<DescribedModel, 'virtualServers'>[]): VirtualService[] {
   const found = new Map<string, VirtualService>()
   for (const block of models.flatMap(({ virtualServers }) => virtualServers)) {
     for (const service of servicesOf(block)) {
@@ -30,7 +30,7 @@ export function listServices(models: readonly Pick<Model, 'virtualServers'>[]): 
   return [...found.values()]
 }
 
-function listServers({ realServers, sorryServer: sorry }: VirtualServer, usual: number): Server[] {
+function listServers({ realServers, sorryServer: sorry }: DescribedVirtualServer, usual: number): Server[] {
   const servers = realServers.map(({ address, port = usual, method, weight }) => ({
     address,
     port,
@@ -45,7 +45,7 @@ function listServers({ realServers, sorryServer: sorry }: VirtualServer, usual: 
 }
 
 /** The instances of a director, each with all that can put it into FAULT state. */
-export function listConfiguredInstances({ instances, syncGroups }: Model): ConfiguredInstance[] {
+export function listConfiguredInstances({ instances, syncGroups }: DescribedModel): ConfiguredInstance[] {
   const byName = new Map(instances.map(each => [each.name, each]))
   const groups = new Map(
     syncGroups.flatMap(group => group.members.map(({ value }) => [value, group] as const)),

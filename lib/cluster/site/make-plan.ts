@@ -1,5 +1,5 @@
 import { fix } from '../../core/action.ts'
-import type { Model } from '../../parsers/keepalived/model.ts'
+import type { DescribedModel } from '../../parsers/keepalived/configuration.ts'
 import { adviseJoins, adviseNames, adviseOptions, adviseServices } from './advice.ts'
 import { anchorOf } from './anchor.ts'
 import { type Call, dropSwitchedOff } from './call.ts'
@@ -217,7 +217,7 @@ function compareCopies(
 /** What the agent of a real server checks. */
 function servicesOfRealServer(
   { name: host, addresses, isDirector }: RealServerHost,
-  models: readonly Model[],
+  models: readonly DescribedModel[],
   vipNames: ReadonlyMap<string, string>,
   site: Site,
 ): PlanService[] {

@@ -7,8 +7,8 @@ import { tcpOptions } from '../../checks/vip-service/tcp/options.ts'
 import { hexBytes, hexPattern } from '../../checks/vip-service/udp/option-types.ts'
 import { fix } from '../../core/action.ts'
 import { formatEndpoint } from '../../core/endpoint.ts'
-import type { PublicQuestion } from '../../parsers/keepalived/model.ts'
-import { findPublicQuestion } from '../wire/description/public-question.ts'
+import type { PublicQuestion } from '../../parsers/keepalived/configuration.ts'
+import { hideInChecker } from '../wire/description/without-secrets.ts'
 import type { WhyUnasked } from '../wire/layout.ts'
 import { type Call, dropSwitchedOff } from './call.ts'
 import { lacksQuestions, type VirtualService } from './directors.ts'
@@ -87,7 +87,7 @@ function listQuestions({ block }: VirtualService, port?: number): PublicQuestion
   return block.realServers.flatMap(server =>
     server.checkers.flatMap(checker => {
       const isElsewhere = port !== undefined && checker.port && checker.port !== (server.port || port)
-      const question = checker.publicQuestion ?? findPublicQuestion(checker.question)
+      const question = hideInChecker(checker).publicQuestion
       return question === undefined || isElsewhere || !isValid(question) ? [] : question
     }),
   )

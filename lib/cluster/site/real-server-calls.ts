@@ -2,7 +2,7 @@ import { targetsOfModel } from '../../checks/lvs-realserver/expected/targets.ts'
 import type { Target } from '../../checks/lvs-realserver/facts.ts'
 import { familyOf, parseAddress } from '../../core/address.ts'
 import { isInSubnet } from '../../core/subnet.ts'
-import type { Model } from '../../parsers/keepalived/model.ts'
+import type { DescribedModel } from '../../parsers/keepalived/configuration.ts'
 import type { Call } from './call.ts'
 import { type Director, serversOf } from './directors.ts'
 
@@ -15,7 +15,9 @@ export interface RealServerCall {
 }
 
 /** Returns a function that selects the virtual servers of a real server. A large cluster has thousands of both. */
-export function indexModels(directors: readonly Director[]): (addresses: readonly string[]) => Model[] {
+export function indexModels(
+  directors: readonly Director[],
+): (addresses: readonly string[]) => DescribedModel[] {
   const indexes = directors.map(({ model }) => {
     const places = model.virtualServers.flatMap((block, at) =>
       serversOf(block).map(({ address }) => ({ address, at })),
@@ -36,7 +38,7 @@ export function indexModels(directors: readonly Director[]): (addresses: readonl
  */
 export function callsOf(
   addresses: readonly string[],
-  models: readonly Model[],
+  models: readonly DescribedModel[],
   markVips: readonly string[],
 ): RealServerCall[] {
   const named = { vips: markVips, ports: [], method: 'DR' } as const
@@ -69,7 +71,7 @@ function firstOfEachFamily(vips: readonly string[]): string[] {
 }
 
 /** The VIPs in the network of a real server behind NAT: its default route must lead to one of them. */
-function gatewaysOf(rips: readonly string[], models: readonly Model[]): string[] {
+function gatewaysOf(rips: readonly string[], models: readonly DescribedModel[]): string[] {
   const vips = models.flatMap(({ instances }) => instances.flatMap(instance => instance.vips))
   const near = vips.filter(
     ({ address, prefix, family }) =>

@@ -2,7 +2,11 @@ import { proxyOptions } from '../../checks/vip-service/options.ts'
 import { parseAddress } from '../../core/address.ts'
 import { parseEndpoint } from '../../core/endpoint.ts'
 import { formatService } from '../../core/service.ts'
-import type { Checker, Model, VirtualServer } from '../../parsers/keepalived/model.ts'
+import type {
+  DescribedChecker,
+  DescribedModel,
+  DescribedVirtualServer,
+} from '../../parsers/keepalived/configuration.ts'
 import { servicesOf } from '../../parsers/keepalived/services.ts'
 import { hideInChecker } from '../wire/description/without-secrets.ts'
 import type { HealthCheck, PageRequest, VirtualService } from '../wire/layout.ts'
@@ -15,7 +19,7 @@ import { toSiteKey } from './service-key.ts'
 /** Adds what the health checks ask the real servers, and what the monitoring host asks as a client. */
 export function addRequests(
   services: readonly VirtualService[],
-  models: readonly Model[],
+  models: readonly DescribedModel[],
   plan: Plan,
 ): VirtualService[] {
   const blocks = indexBlocks(models, new Set(services.map(({ key }) => key)))
@@ -25,7 +29,7 @@ export function addRequests(
       call?.check === 'check_vip_service' ? [[keyOfCall(addresses.get(host) ?? '', call), call]] : [],
     ),
   )
-  const described = new Map<VirtualServer, ReadonlyMap<string, readonly HealthCheck[]>>()
+  const described = new Map<DescribedVirtualServer, ReadonlyMap<string, readonly HealthCheck[]>>()
   return services.map(service => {
     const call = calls.get(keyForClients(service))
     const unasked = plan.unasked[toSiteKey(service.key)]
@@ -43,8 +47,11 @@ export function addRequests(
   })
 }
 
-function indexBlocks(models: readonly Model[], keys: ReadonlySet<string>): Map<string, VirtualServer[]> {
-  const blocks = new Map<string, VirtualServer[]>()
+function indexBlocks(
+  models: readonly DescribedModel[],
+  keys: ReadonlySet<string>,
+): Map<string, DescribedVirtualServer[]> {
+  const blocks = new Map<string, DescribedVirtualServer[]>()
   for (const block of models.flatMap(({ virtualServers }) => virtualServers)) {
     for (const service of servicesOf(block)) {
       // The layout ends at its limit, and a range may have millions of addresses.
@@ -56,7 +63,7 @@ function indexBlocks(models: readonly Model[], keys: ReadonlySet<string>): Map<s
 }
 
 /** By address. A host that a virtual server uses on two ports has no entry. */
-function listChecks({ realServers }: VirtualServer): Map<string, readonly HealthCheck[]> {
+function listChecks({ realServers }: DescribedVirtualServer): Map<string, readonly HealthCheck[]> {
   const hosts = [...Map.groupBy(realServers, ({ address }) => address)]
   return new Map(
     hosts.flatMap(([address, [only, ...others]]) =>
@@ -65,7 +72,7 @@ function listChecks({ realServers }: VirtualServer): Map<string, readonly Health
   )
 }
 
-function describeCheck(checker: Checker): HealthCheck {
+function describeCheck(checker: DescribedChecker): HealthCheck {
   const { type, address, port, timeout, subject, virtualHost, pageCount, comparesPage } =
     hideInChecker(checker)
   const check = { type, address, port, timeout }

@@ -1,6 +1,6 @@
 import { parseAddress } from '../../core/address.ts'
 import { formatEndpoint, parseEndpoint } from '../../core/endpoint.ts'
-import type { RealServer } from '../../parsers/keepalived/model.ts'
+import type { DescribedRealServer } from '../../parsers/keepalived/configuration.ts'
 import { type Call, dropSwitchedOff } from './call.ts'
 import type { VirtualService } from './directors.ts'
 import { callQuestion } from './questions.ts'
@@ -124,7 +124,7 @@ function tlsOptions(isNamed: boolean): Call['options'] {
  * Whether the monitoring host can check each real server directly. With NAT, they are in a network behind the directors.
  * If a health check uses another address or port, the service may not be available at its own.
  */
-function areReachable(servers: readonly RealServer[]): boolean {
+function areReachable(servers: readonly DescribedRealServer[]): boolean {
   return (
     servers.length <= 32 &&
     servers.every(

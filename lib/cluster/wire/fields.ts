@@ -6,13 +6,10 @@ import type { Gap } from '../../core/gap.ts'
 import type { RuleId } from '../../core/rule.ts'
 import type { Manager } from '../../probe/host/keepalived-manager.ts'
 
-type Frozen<Value> = Value extends object ? { readonly [Key in keyof Value]: Frozen<Value[Key]> } : Value
-
-/** The deeply readonly type of a schema. */
-export type TypeOf<Schema extends z.ZodType> = Frozen<z.output<Schema>>
+export type { TypeOf } from '../../parsers/schema.ts'
 
 /** For a type of a lower room that is sent as it is. If it gains a key, its schema does not compile until it has that too. */
-export type KeysOf<Type> = Record<keyof Type, z.ZodType>
+export type KeysOf<Type> = Record<keyof Type & string, z.ZodType>
 
 export const text = z.string().max(2_000)
 export const name = z.string().max(300)

@@ -1,7 +1,7 @@
 import type { Action } from '../../core/action.ts'
 import type { RuleId } from '../../core/rule.ts'
 import type { State } from '../../core/state.ts'
-import type { Model } from '../../parsers/keepalived/model.ts'
+import type { DescribedModel } from '../../parsers/keepalived/configuration.ts'
 import type { Forecast } from '../predict/outlook/forecast.ts'
 import type { RestingOutlook } from '../predict/outlook/weakness.ts'
 import type { Report, SentProblem, View } from './answer.ts'
@@ -55,7 +55,7 @@ export interface Look {
 export interface Source {
   readonly name: string
   /** What its keepalived has loaded: from its description, or else from its copy. Without both, it is empty. */
-  readonly model: Model
+  readonly model: DescribedModel
   /** When the director has described itself, in milliseconds since the epoch. */
   readonly time?: number
   readonly description?: Omit<Description, 'model'>

@@ -2,7 +2,10 @@ import type { Mark } from '../../core/mark.ts'
 import type { Protocol } from '../../core/service.ts'
 import type { Candidate } from './candidate.ts'
 
-/** The configuration in keepalived.conf, with keepalived's defaults and corrections. Only data, no functions. */
+/**
+ * The configuration in keepalived.conf, with keepalived's defaults and corrections. Only data, no functions.
+ * It contains secrets. Code that may get the configuration of another host takes a DescribedModel.
+ */
 export interface Model {
   readonly global: GlobalModel
   readonly instances: readonly VrrpInstance[]
@@ -15,11 +18,6 @@ export interface Model {
    * Interfaces that must exist when keepalived reads its configuration. Each place that names one has its own entry.
    */
   readonly interfaces: readonly NamedInterface[]
-  /**
-   * It comes from an agent before 0.9.0, or from a description that was too long. Then it lacks `alpha`, `inhibit`,
-   * `inhibitOnFailure`, `dynamicWeight`, `upper`, `lower`, `edition`, and all times of health checks except `timeout`.
-   */
-  readonly isAbridged?: true
 }
 
 /** A value, and the place where it is written. Without a mark it is keepalived's default. */
@@ -48,7 +46,7 @@ export interface GlobalModel {
   /** Seconds in which no instance becomes MASTER: vrrp_startup_delay, and vrrp_delay_after_boot, which counts from the boot. */
   readonly delays?: { readonly startup?: number; readonly afterBoot?: number }
   /** Interfaces may appear later: keepalived waits for them. */
-  readonly dynamicInterfaces?: true
+  readonly dynamicInterfaces: boolean
   readonly ipvsNamespace: string | undefined
   /** The multicast groups for instances that set none. Absent: 224.0.0.18 and ff02::12. */
   readonly multicastGroups?: { readonly 4?: string; readonly 6?: string }
@@ -112,7 +110,6 @@ export interface VrrpInstance {
   readonly vips: readonly Vip[]
   readonly trackScripts: readonly TrackedScript[]
   readonly trackInterfaces: readonly TrackedInterface[]
-  /** Absent in the description of an agent before 0.9.0, and in one that was too long. */
   readonly candidate?: Candidate
 }
 
@@ -274,14 +271,6 @@ export interface Checker {
   readonly virtualHost?: string
   /** What it sends and expects. Absent if it only connects, or sends nothing. It may contain secrets. */
   readonly question?: Question
-  /** A description has these two instead of the question of HTTP_GET and SSL_GET. */
-  readonly pageCount?: number
-  /** It has a digest or a regular expression. */
-  readonly comparesPage?: boolean
-  /** A description has this instead of the question of DNS_CHECK and UDP_CHECK. Absent before 0.10.0. */
-  readonly publicQuestion?: PublicQuestion
-  /** A description has this checksum instead of `source` and the rest of the question. It shows an edit of the check. */
-  readonly edition?: string
   /** Where its connections come from. Absent: the kernel chooses. */
   readonly source?: CheckerSource
 }
@@ -316,17 +305,6 @@ export type Question =
       /** Exit codes from 2 to 255 set the weight. */
       readonly dynamic: boolean
     }
-
-/** The question of DNS_CHECK or UDP_CHECK, as far as it contains no secret. */
-export type PublicQuestion =
-  | Extract<Question, { kind: 'dns' }>
-  | {
-      readonly kind: 'udp'
-      readonly payload: string
-      /** Without bytes, any content counts. `max: 0` is no limit. */
-      readonly reply?: { readonly bytes: string; readonly min: number; readonly max: number } | undefined
-    }
-  | { readonly kind: 'secret' }
 
 /** A url block of HTTP_GET or SSL_GET. */
 export interface Page {

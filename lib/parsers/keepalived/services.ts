@@ -1,9 +1,9 @@
 import { parseAddress } from '../../core/address.ts'
 import type { Protocol, Service } from '../../core/service.ts'
-import type { VirtualServer } from './model.ts'
+import type { DescribedVirtualServer } from './configuration.ts'
 import { fromBits, toBits } from './values/address.ts'
 
-type Fronts = Pick<VirtualServer, 'targets' | 'protocol'>
+type Fronts = Pick<DescribedVirtualServer, 'targets' | 'protocol'>
 
 /** Yields the services that the kernel has for a virtual server, one by one: a range may contain thousands. */
 export function* servicesOf({ targets, protocol }: Fronts): Generator<Service> {
@@ -52,7 +52,7 @@ export function serves(
  * For a group with both families the model has only one number. There each service uses all bits of its family.
  */
 export function granularityOf(
-  { targets, persistence }: Pick<VirtualServer, 'targets' | 'persistence'>,
+  { targets, persistence }: Pick<DescribedVirtualServer, 'targets' | 'persistence'>,
   service: Service,
 ): number {
   const whole = service.family === 4 ? 32 : 128

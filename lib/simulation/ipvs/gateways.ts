@@ -1,15 +1,15 @@
 import { networkOf } from '../../core/subnet.ts'
-import type { Model } from '../../parsers/keepalived/model.ts'
+import type { DescribedModel } from '../../parsers/keepalived/configuration.ts'
 import { poolsOf } from './pool.ts'
 
-const known = new WeakMap<Model, ReadonlyMap<string, readonly string[]>>()
+const known = new WeakMap<DescribedModel, ReadonlyMap<string, readonly string[]>>()
 
 /** For each virtual server with NAT: the VIPs in the network of its real servers. One of them is their gateway. */
-export function gatewaysOf(model: Model): ReadonlyMap<string, readonly string[]> {
+export function gatewaysOf(model: DescribedModel): ReadonlyMap<string, readonly string[]> {
   return known.getOrInsertComputed(model, findGateways)
 }
 
-function findGateways(model: Model): Map<string, readonly string[]> {
+function findGateways(model: DescribedModel): Map<string, readonly string[]> {
   // A prefix of a single address says nothing about the network, but networks of IPv6 have 64 bits.
   const vips = model.instances
     .flatMap(instance => instance.vips)

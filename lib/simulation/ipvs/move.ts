@@ -1,4 +1,4 @@
-import type { Model } from '../../parsers/keepalived/model.ts'
+import type { DescribedModel } from '../../parsers/keepalived/configuration.ts'
 import type { Director, Situation } from '../situation.ts'
 import type { Course, VipCourse } from '../vrrp/course.ts'
 import type { ServiceCourse } from './course.ts'
@@ -83,9 +83,9 @@ interface Keys {
   readonly marks: readonly string[]
 }
 
-const knownKeys = new WeakMap<Model, Keys>()
+const knownKeys = new WeakMap<DescribedModel, Keys>()
 
-function indexKeys(model: Model): Keys {
+function indexKeys(model: DescribedModel): Keys {
   return knownKeys.getOrInsertComputed(model, () => {
     const pools = poolsOf({ model })
     const byVip = Map.groupBy(pools.keys(), key => pools.get(key)?.vip)

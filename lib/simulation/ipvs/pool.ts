@@ -1,5 +1,9 @@
 import { formatService } from '../../core/service.ts'
-import type { Model, RealServer, VirtualServer } from '../../parsers/keepalived/model.ts'
+import type {
+  DescribedModel,
+  DescribedRealServer,
+  DescribedVirtualServer,
+} from '../../parsers/keepalived/configuration.ts'
 import { servicesOf } from '../../parsers/keepalived/services.ts'
 import type { Director, TableRow } from '../situation.ts'
 import type { Load } from './kernel.ts'
@@ -9,7 +13,7 @@ export interface Pool {
   readonly key: string
   /** Absent for a firewall mark. */
   readonly vip?: string
-  readonly block: VirtualServer
+  readonly block: DescribedVirtualServer
   readonly scheduler: string
   /** The table lacks it. */
   readonly isMissing: boolean
@@ -21,7 +25,7 @@ export interface Pool {
 export interface Member {
   readonly address: string
   /** Absent for a sorry server, and for a real server that was added by hand. */
-  readonly real?: RealServer
+  readonly real?: DescribedRealServer
   readonly isSorry?: true
   /** In the table. Absent: the table lacks it. */
   readonly weight?: number
@@ -37,7 +41,7 @@ export type Pools = ReadonlyMap<string, Pool>
 const mostPools = 20_000
 const mostMembers = 1_000_000
 
-const known = new WeakMap<Model, WeakMap<object, WeakMap<object, Pools>>>()
+const known = new WeakMap<DescribedModel, WeakMap<object, WeakMap<object, Pools>>>()
 const absent = {}
 
 /** The configured virtual servers of a director, by their keys. Thousands of predictions share them, so they are made once. */
@@ -48,7 +52,11 @@ export function poolsOf({ model, table, kernel }: Pick<Director, 'model' | 'tabl
     .getOrInsertComputed(kernel ?? absent, () => makePools(model, table, kernel?.services))
 }
 
-function makePools(model: Model, table: Director['table'], loads: readonly Load[] | undefined): Pools {
+function makePools(
+  model: DescribedModel,
+  table: Director['table'],
+  loads: readonly Load[] | undefined,
+): Pools {
   const rows = new Map(table?.map(row => [row.key, row]))
   const loadOf = new Map(loads?.map(load => [load.key, load]))
   const pools = new Map<string, Pool>()
@@ -86,7 +94,7 @@ function findEmptyMark(key: string, rows: ReadonlyMap<string, TableRow>): TableR
 }
 
 /** The table that keepalived makes if all health checks pass. */
-function assumeHealthy(block: VirtualServer, reals: readonly RealServer[]): Member[] {
+function assumeHealthy(block: DescribedVirtualServer, reals: readonly DescribedRealServer[]): Member[] {
   const sum = reals.reduce((all, { weight }) => all + weight, 0)
   const isSorry = block.sorryServer !== undefined && (sum === 0 || sum < block.quorum + block.hysteresis)
   return [
@@ -100,15 +108,15 @@ function assumeHealthy(block: VirtualServer, reals: readonly RealServer[]): Memb
   ]
 }
 
-function listSorry({ sorryServer }: VirtualServer, weight?: number): Member[] {
+function listSorry({ sorryServer }: DescribedVirtualServer, weight?: number): Member[] {
   return sorryServer === undefined
     ? []
     : [{ address: sorryServer.address, isSorry: true, weight, entries: 0 }]
 }
 
 function joinRow(
-  block: VirtualServer,
-  reals: readonly RealServer[],
+  block: DescribedVirtualServer,
+  reals: readonly DescribedRealServer[],
   row: TableRow | undefined,
   open: readonly number[] | undefined,
 ): Member[] {
@@ -140,7 +148,7 @@ export function isDown({ real, weight }: Member, pool: Pool): boolean {
   if (real === undefined || real.checkers.length === 0 || pool.isMissing) return false
   // The sorry server replaces healthy real servers too.
   if (weight === undefined) return !pool.members.some(each => each.isSorry && isServing(each))
-  return weight === 0 && real.weight > 0 && real.inhibitOnFailure
+  return weight === 0 && real.weight > 0 && real.inhibitOnFailure === true
 }
 
 /** Sorted, because the order of the kernel changes whenever a real server returns. */

@@ -1,4 +1,4 @@
-import type { Checker } from '../../parsers/keepalived/model.ts'
+import type { DescribedChecker } from '../../parsers/keepalived/configuration.ts'
 import type { Seconds } from '../situation.ts'
 import type { Member } from './pool.ts'
 
@@ -21,7 +21,7 @@ export function timeToNotice(
   })
 }
 
-function timeToFail(checker: Checker, wait: number | undefined): Seconds | undefined {
+function timeToFail(checker: DescribedChecker, wait: number | undefined): Seconds | undefined {
   const { timeout = 0, retry = 0, delayBeforeRetry = 0 } = checker
   if (wait === undefined) return undefined
   return { least: retry * delayBeforeRetry, most: wait + timeout + retry * (delayBeforeRetry + timeout) }
@@ -29,7 +29,7 @@ function timeToFail(checker: Checker, wait: number | undefined): Seconds | undef
 
 function findLast(
   members: readonly Member[],
-  timeOf: (checkers: readonly Checker[]) => Seconds | undefined,
+  timeOf: (checkers: readonly DescribedChecker[]) => Seconds | undefined,
 ): Seconds | undefined {
   let last: Seconds | undefined
   for (const { real } of members) {

@@ -1,4 +1,4 @@
-import type { Model } from '../../parsers/keepalived/model.ts'
+import type { DescribedModel } from '../../parsers/keepalived/configuration.ts'
 import { isNewer } from '../../parsers/keepalived/version.ts'
 import type { Difference } from './compare-outlines.ts'
 import type { ServicePlan } from './services.ts'
@@ -6,8 +6,8 @@ import type { ServicePlan } from './services.ts'
 interface Changes {
   readonly differences: readonly Difference[]
   readonly services: readonly ServicePlan[]
-  readonly loaded: Model
-  readonly next: Model
+  readonly loaded: DescribedModel
+  readonly next: DescribedModel
 }
 
 interface Defect {
@@ -86,7 +86,7 @@ function keywordOf({ before, after }: Difference): string {
   return (after[0] ?? before[0])?.[0] ?? ''
 }
 
-function listScripts({ instances, syncGroups }: Model): Set<string> {
+function listScripts({ instances, syncGroups }: DescribedModel): Set<string> {
   return new Set(
     [...instances, ...syncGroups].flatMap(({ trackScripts }) => trackScripts.map(({ value }) => value)),
   )

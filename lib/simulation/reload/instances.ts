@@ -1,18 +1,18 @@
-import type { Model, VrrpInstance } from '../../parsers/keepalived/model.ts'
+import type { DescribedInstance, DescribedModel } from '../../parsers/keepalived/configuration.ts'
 import { identifyInstance } from '../vrrp/identity.ts'
 
 /** An instance of the new file, and the loaded one that it follows. */
 export interface Succession {
-  readonly instance: VrrpInstance
+  readonly instance: DescribedInstance
   /** Absent: it is new. */
-  readonly predecessor?: VrrpInstance
+  readonly predecessor?: DescribedInstance
   /** keepalived does not recognise it: it gives up the old one, and starts this one from the beginning. */
   readonly isRemade: boolean
 }
 
 /** keepalived ignores the names. But people mean the same instance if it has the same name or VIP. */
-export function matchInstances(loaded: Model, next: Model): Succession[] {
-  const identify = (instance: VrrpInstance) => identifyInstance(instance, loaded.global.version)
+export function matchInstances(loaded: DescribedModel, next: DescribedModel): Succession[] {
+  const identify = (instance: DescribedInstance) => identifyInstance(instance, loaded.global.version)
   const known = new Map(loaded.instances.map(each => [identify(each), each]))
   const kept = new Set(next.instances.map(identify))
   const free = new Set(loaded.instances.filter(each => !kept.has(identify(each))))
@@ -33,7 +33,7 @@ export interface MovedVip {
   readonly address: string
   /** The name of the loaded instance. */
   readonly from: string
-  readonly to: VrrpInstance
+  readonly to: DescribedInstance
 }
 
 /** VIPs that go from one instance to another one, while both go on. One may add the address before the other removes it. */

@@ -1,10 +1,15 @@
-import type { Checker, Model, VirtualServer, VrrpInstance } from '../../parsers/keepalived/model.ts'
+import type {
+  DescribedChecker,
+  DescribedInstance,
+  DescribedModel,
+  DescribedVirtualServer,
+} from '../../parsers/keepalived/configuration.ts'
 import type { Entry, Outline } from './outline.ts'
 
 type Value = string | number | boolean | undefined
 
 /** The lines that each description has, also that of an old agent. The model must be without secrets. */
-export function outlineModel({ global, instances, syncGroups, virtualServers }: Model): Outline {
+export function outlineModel({ global, instances, syncGroups, virtualServers }: DescribedModel): Outline {
   const daemon = global.syncDaemon?.value
   return [
     ...toLines({ net_namespace: global.netNamespace, net_namespace_ipvs: global.ipvsNamespace }),
@@ -25,7 +30,7 @@ export function outlineModel({ global, instances, syncGroups, virtualServers }: 
   ]
 }
 
-function outlineInstance(instance: VrrpInstance): Entry {
+function outlineInstance(instance: DescribedInstance): Entry {
   const { authentication, vips } = instance
   const listVips = (isExcluded: boolean) =>
     vips.flatMap(({ address, prefix, excluded }) =>
@@ -53,11 +58,11 @@ function outlineInstance(instance: VrrpInstance): Entry {
   ])
 }
 
-function outlineTrackers(owner: Pick<VrrpInstance, 'trackScripts' | 'trackInterfaces'>): Entry[] {
+function outlineTrackers(owner: Pick<DescribedInstance, 'trackScripts' | 'trackInterfaces'>): Entry[] {
   return [toList('track_script', owner.trackScripts), toList('track_interface', owner.trackInterfaces)]
 }
 
-function outlineServer(block: VirtualServer): Entry {
+function outlineServer(block: DescribedVirtualServer): Entry {
   const { persistence, sorryServer: sorry } = block
   const targets = block.targets.map(each => ({
     value:
@@ -86,7 +91,7 @@ function outlineServer(block: VirtualServer): Entry {
   ])
 }
 
-function outlineChecker({ type, address, port, timeout, subject, virtualHost }: Checker): Entry {
+function outlineChecker({ type, address, port, timeout, subject, virtualHost }: DescribedChecker): Entry {
   const lines = { connect_ip: address, connect_port: port, connect_timeout: timeout }
   return toBlock(type, '', toLines({ ...lines, path: subject, virtualhost: virtualHost }))
 }

@@ -1,4 +1,4 @@
-import type { Model } from '../../parsers/keepalived/model.ts'
+import type { DescribedModel } from '../../parsers/keepalived/configuration.ts'
 import type { Director } from '../situation.ts'
 import { compareOutlines, type Difference } from './compare-outlines.ts'
 import { type DefectName, listDefects } from './defects.ts'
@@ -10,7 +10,7 @@ import { planServices, type ServicePlan } from './services.ts'
 
 /** A configuration without its secrets. */
 export interface Configuration {
-  readonly model: Model
+  readonly model: DescribedModel
   /** Absent: only the model is known. */
   readonly outline?: Outlined | undefined
 }

@@ -1,15 +1,15 @@
-import type { Checker, RealServer } from '../../parsers/keepalived/model.ts'
+import type { DescribedChecker, DescribedRealServer } from '../../parsers/keepalived/configuration.ts'
 import type { Member } from '../ipvs/pool.ts'
 
 /** A real server of one service after a reload. */
 export interface ServerPlan extends Member {
-  readonly real: RealServer
+  readonly real: DescribedRealServer
   /** keepalived counts it for the quorum. */
   readonly isAlive: boolean
   /** keepalived starts it from the beginning. */
   readonly isNew?: boolean
   /** Its health checks that the loaded file does not have in the same way. */
-  readonly untried: readonly Checker[]
+  readonly untried: readonly DescribedChecker[]
   /** It is down. `surely`: the reload brings it back. `perhaps`: only if the check that fails is among the changed ones. */
   readonly returns?: 'surely' | 'perhaps'
   /** Somebody has changed its weight with ipvsadm, or has removed it. */
@@ -19,7 +19,7 @@ export interface ServerPlan extends Member {
 /** The same real server before the reload. */
 export interface Former {
   readonly member: Member
-  readonly loaded: RealServer
+  readonly loaded: DescribedRealServer
   readonly isDown: boolean
   /** The sorry server stands in for it, so the table does not show its state. */
   readonly isReplaced: boolean
@@ -29,7 +29,11 @@ export interface Former {
  * keepalived compares the two files, not a file with the kernel: clear_diff_rs() of its ipwrapper.c.
  * @param isKnown keepalived recognises the virtual server, and so keeps the states of its real servers
  */
-export function planServer(real: RealServer, former: Former | undefined, isKnown: boolean): ServerPlan {
+export function planServer(
+  real: DescribedRealServer,
+  former: Former | undefined,
+  isKnown: boolean,
+): ServerPlan {
   const { address, weight, checkers } = real
   if (former === undefined)
     return { address, real, weight, entries: 0, open: 0, isAlive: true, isNew: true, untried: checkers }
@@ -50,14 +54,17 @@ export function planServer(real: RealServer, former: Former | undefined, isKnown
 }
 
 /** A check only inherits its failure from an equal one: migrate_checkers() of keepalived's ipwrapper.c. */
-function findReturn(before: readonly Checker[], after: readonly Checker[]): ServerPlan['returns'] {
+function findReturn(
+  before: readonly DescribedChecker[],
+  after: readonly DescribedChecker[],
+): ServerPlan['returns'] {
   const equal = before.filter(old => after.some(each => isSameCheck(old, each)))
   if (equal.length > 0) return equal.length < before.length ? 'perhaps' : undefined
   return after.some(({ alpha }) => alpha) ? undefined : 'surely'
 }
 
 /** The interval and the retries do not count, but connect_timeout does. An abridged model has no edition. */
-function isSameCheck(old: Checker, current: Checker): boolean {
+function isSameCheck(old: DescribedChecker, current: DescribedChecker): boolean {
   const keys = ['type', 'address', 'port', 'subject', 'virtualHost'] as const
   return (
     keys.every(key => old[key] === current[key]) &&

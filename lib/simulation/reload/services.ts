@@ -1,4 +1,8 @@
-import type { Model, RealServer, VirtualServer } from '../../parsers/keepalived/model.ts'
+import type {
+  DescribedModel,
+  DescribedRealServer,
+  DescribedVirtualServer,
+} from '../../parsers/keepalived/configuration.ts'
 import { isDown, isServing, type Member, type Pool, poolsOf } from '../ipvs/pool.ts'
 import type { Director } from '../situation.ts'
 import { type Former, planServer, type ServerPlan } from './servers.ts'
@@ -24,7 +28,7 @@ export interface ServicePlan {
 
 export function planServices(
   director: Pick<Director, 'model' | 'table' | 'kernel'>,
-  next: Model,
+  next: DescribedModel,
 ): ServicePlan[] {
   const [loaded, configured] = [poolsOf(director), poolsOf({ model: next })]
   const [oldKeys, newKeys] = [identifyBlocks(director.model), identifyBlocks(next)]
@@ -50,7 +54,7 @@ export function planServices(
 }
 
 /** keepalived knows a block of a group by its position among the users of this group, and any other by its service. */
-function identifyBlocks({ virtualServers }: Model): ReadonlyMap<VirtualServer, string> {
+function identifyBlocks({ virtualServers }: DescribedModel): ReadonlyMap<DescribedVirtualServer, string> {
   const groups = Map.groupBy(virtualServers, ({ name }) => (name.startsWith('group ') ? name : ''))
   return new Map(
     [...groups].flatMap(([name, blocks]) => blocks.map((each, at) => [each, name && `${name} ${at}`])),
@@ -59,7 +63,8 @@ function identifyBlocks({ virtualServers }: Model): ReadonlyMap<VirtualServer, s
 
 function planService(configured: Pool, before: Pool | undefined, isKnown: boolean): ServicePlan {
   const { key, vip, block } = configured
-  const keyOf = ({ address, port }: RealServer) => `${address} ${port ?? key.slice(key.lastIndexOf(':') + 1)}`
+  const keyOf = ({ address, port }: DescribedRealServer) =>
+    `${address} ${port ?? key.slice(key.lastIndexOf(':') + 1)}`
   const formers = new Map(listFormers(before).map(each => [keyOf(each.loaded), each]))
   const reals = configured.members.flatMap(({ real }) => real ?? [])
   const kept = new Set(reals.map(keyOf))

@@ -1,7 +1,7 @@
 /** Which adverts an instance gets and accepts, as in vrrp_check_packet() and open_vrrp_read_socket() of keepalived. */
 import type { Mark } from '../../core/mark.ts'
 import type { Switch } from '../../parsers/keepalived/candidate.ts'
-import type { Hmac, VrrpInstance } from '../../parsers/keepalived/model.ts'
+import type { DescribedHmac, DescribedInstance } from '../../parsers/keepalived/configuration.ts'
 import { unknownVersion } from '../../parsers/keepalived/version.ts'
 import { listsPeer } from './addresses.ts'
 import type { Deafness } from './course.ts'
@@ -38,7 +38,7 @@ export function findTraits({ host }: Seat, guesses: Guesses): Traits {
   return traitsOf(version === unknownVersion ? (guesses.version ?? version) : version)
 }
 
-export function hasSwitch({ candidate }: VrrpInstance, name: Switch): boolean {
+export function hasSwitch({ candidate }: DescribedInstance, name: Switch): boolean {
   return candidate?.conduct?.switches.includes(name) === true
 }
 
@@ -92,7 +92,7 @@ function findRejection(sender: Seat, receiver: Seat, guesses: Guesses): Refusal 
   return { reason: 'VIPs', mark: (missing ?? expected.at(-1))?.mark, ...skippable }
 }
 
-function listAdvertised({ vips }: VrrpInstance): VrrpInstance['vips'] {
+function listAdvertised({ vips }: DescribedInstance): DescribedInstance['vips'] {
   return vips.filter(({ excluded }) => !excluded)
 }
 
@@ -102,11 +102,15 @@ function differ(reason: Deafness, own: Setting, theirs: Setting): Refusal {
   return { reason, own: String(own?.value), theirs: String(theirs?.value), mark: own?.mark }
 }
 
-function isSigning(hmac: Hmac | undefined): hmac is Hmac {
+function isSigning(hmac: DescribedHmac | undefined): hmac is DescribedHmac {
   return hmac !== undefined && hmac.mode !== 'receive-only'
 }
 
-function acceptsSignature(theirs: Hmac | undefined, own: Hmac | undefined, signsAlike: boolean): boolean {
+function acceptsSignature(
+  theirs: DescribedHmac | undefined,
+  own: DescribedHmac | undefined,
+  signsAlike: boolean,
+): boolean {
   if (!isSigning(theirs)) return own?.mode !== 'enforce'
   const [sent, known] = [theirs, own].map(each => each?.keys.find(({ id }) => id === theirs.activeKey))
   if (sent === undefined || known === undefined || !signsAlike) return false

@@ -1,5 +1,5 @@
 /** What a situation leaves open about an arena. Each gap only counts if another guess gives another result. */
-import type { Model } from '../../parsers/keepalived/model.ts'
+import type { DescribedModel } from '../../parsers/keepalived/configuration.ts'
 import { unknownVersion } from '../../parsers/keepalived/version.ts'
 import { listsPeer } from './addresses.ts'
 import { findTraits, hasSwitch } from './adverts.ts'
@@ -190,7 +190,7 @@ function notModelled(director: string, subject: string): Doubt {
   return { director, kind: 'not modelled', subject }
 }
 
-const crashes = new WeakMap<Model, boolean>()
+const crashes = new WeakMap<DescribedModel, boolean>()
 const blindSpots = new WeakMap<Arena, Doubt | undefined>()
 
 /** What the model cannot play at all. */
@@ -275,7 +275,7 @@ export function findEarlyReturn({ wiring, world }: Before, event: Happening): Do
 }
 
 /** already_exist_sock() of keepalived 2.1 reads the unicast address of a multicast socket. */
-function mayCrash({ global, instances }: Model): boolean {
+function mayCrash({ global, instances }: DescribedModel): boolean {
   if (!global.version.startsWith('2.1.')) return false
   const sockets = new Set<string>()
   return instances.some(each => {

@@ -1,5 +1,5 @@
 /** Splits a cluster into parts that cannot affect each other, so that an event only costs work where it acts. */
-import type { Model, VrrpInstance } from '../../parsers/keepalived/model.ts'
+import type { DescribedInstance, DescribedModel } from '../../parsers/keepalived/configuration.ts'
 import type { Director } from '../situation.ts'
 import { familyOf, identifyInstance } from './identity.ts'
 import { findNetworks } from './networks.ts'
@@ -11,7 +11,7 @@ export type Host = Pick<Director, 'name' | 'model' | 'addresses'>
 export interface Seat {
   readonly director: string
   readonly host: Host
-  readonly instance: VrrpInstance
+  readonly instance: DescribedInstance
   /** Its place in the file. */
   readonly order: number
   /** It is in the file that a reload brings. */
@@ -46,7 +46,7 @@ export interface Layout {
 }
 
 /** All failures of a cluster start from the same models. */
-const latest = new WeakMap<Model, { readonly hosts: readonly Host[]; readonly layout: Layout }>()
+const latest = new WeakMap<DescribedModel, { readonly hosts: readonly Host[]; readonly layout: Layout }>()
 
 /** @param next a director with the model that it reloads */
 export function findLayout(hosts: readonly Host[], next?: Host): Layout {

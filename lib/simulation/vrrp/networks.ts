@@ -1,12 +1,12 @@
-import type { VrrpInstance } from '../../parsers/keepalived/model.ts'
+import type { DescribedInstance } from '../../parsers/keepalived/configuration.ts'
 
 interface Placed {
   readonly director: string
-  readonly instance: VrrpInstance
+  readonly instance: DescribedInstance
 }
 
 /** The strongest evidence comes first. */
-const clues: readonly ((instance: VrrpInstance) => readonly string[])[] = [
+const clues: readonly ((instance: DescribedInstance) => readonly string[])[] = [
   ({ vips }) => vips.map(({ address }) => address),
   ({ name }) => [name],
   ({ interface: device }) => (device === undefined ? [] : [device.value]),

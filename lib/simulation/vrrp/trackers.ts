@@ -5,7 +5,11 @@
  * - A file changes from 0 to 1. With only positive weights that would help, so it changes to -254, which causes the FAULT state.
  */
 import type { Tracker, Watch } from '../../parsers/keepalived/candidate.ts'
-import type { Model, Vip, VrrpInstance } from '../../parsers/keepalived/model.ts'
+import type {
+  DescribedInstance,
+  DescribedModel,
+  DescribedVip,
+} from '../../parsers/keepalived/configuration.ts'
 import type { Director, Seconds, Tracked } from '../situation.ts'
 
 /** The content of a file. For other trackers, 0 means success and 1 means an error. */
@@ -25,8 +29,8 @@ export interface Known extends Readings {
   readonly noticed: (reading: Reading) => Seconds
 }
 
-const known = new WeakMap<Model, ReadonlyMap<string, Known>>()
-const uses = new WeakMap<VrrpInstance, readonly Watch[]>()
+const known = new WeakMap<DescribedModel, ReadonlyMap<string, Known>>()
+const uses = new WeakMap<DescribedInstance, readonly Watch[]>()
 
 export function keyOf({ kind, name }: Tracked): string {
   return `${kind} ${name}`
@@ -38,7 +42,7 @@ export function listTracked({ model }: Pick<Director, 'model'>): Tracked[] {
 }
 
 /** By keyOf(). */
-export function findTrackers(model: Model): ReadonlyMap<string, Known> {
+export function findTrackers(model: DescribedModel): ReadonlyMap<string, Known> {
   return known.getOrInsertComputed(model, () => {
     const byKey = Map.groupBy(model.instances.flatMap(listUses), keyOf)
     return new Map([...byKey].map(([key, watches]) => [key, describe(watches)]))
@@ -46,11 +50,11 @@ export function findTrackers(model: Model): ReadonlyMap<string, Known> {
 }
 
 /** Its watches, and the interfaces that it needs although it may not track them. */
-export function listUses(instance: VrrpInstance): readonly Watch[] {
+export function listUses(instance: DescribedInstance): readonly Watch[] {
   return uses.getOrInsertComputed(instance, collectUses)
 }
 
-function collectUses(instance: VrrpInstance): Watch[] {
+function collectUses(instance: DescribedInstance): Watch[] {
   const devices = new Set([instance.interface?.value, ...instance.vips.map(vip => findDevice(instance, vip))])
   const needed = [...devices].flatMap((name): Watch[] =>
     name === undefined ? [] : [{ kind: 'interface', name, weight: 0, mark: instance.mark }],
@@ -60,8 +64,8 @@ function collectUses(instance: VrrpInstance): Watch[] {
 
 /** The interface that a VIP depends on. One that keepalived creates for the instance lives and dies with the one below it. */
 export function findDevice(
-  { interface: own, ownInterface }: VrrpInstance,
-  { device }: Vip,
+  { interface: own, ownInterface }: DescribedInstance,
+  { device }: DescribedVip,
 ): string | undefined {
   return device === undefined || device === ownInterface ? own?.value : device
 }
@@ -73,7 +77,7 @@ export function listWatches({
   trackInterfaces,
   interface: own,
   mark,
-}: VrrpInstance): readonly Watch[] {
+}: DescribedInstance): readonly Watch[] {
   if (candidate?.conduct !== undefined) return candidate.conduct.watches
   const guess = (kind: Tracker['kind'], { value }: { readonly value: string }): Watch => ({
     kind,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { runsScriptAsMaster } from '../../../lib/checks/lvs-realserver/on-director/notify.ts'
-import { sourceOf } from '../../support/plan.ts'
+import { modelOf } from '../../cluster/description/support.ts'
 
 const instance = (name: string, id: number, line = ''): string =>
   `vrrp_instance ${name} {\n interface eth0\n virtual_router_id ${id}\n virtual_ipaddress {\n 192.0.2.${id}\n }\n ${line}\n}\n`
@@ -28,5 +28,5 @@ test.each([
   ],
   ['any script, for an address that no instance has', instance('DB', 11, 'notify /bin/start'), true],
 ])('%s', (_, config, expected) => {
-  expect(runsScriptAsMaster('192.0.2.10', sourceOf(config, { config: 'lvs1.conf' }).model)).toBe(expected)
+  expect(runsScriptAsMaster('192.0.2.10', modelOf(config))).toBe(expected)
 })

@@ -3,15 +3,20 @@ import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { compareModels } from '../../../lib/checks/keepalived-config/pair/gather/compare.ts'
 import { findDifference } from '../../../lib/cluster/site/compare-copy.ts'
+import { undescribed } from '../../../lib/cluster/site/directors.ts'
 import { makePlan } from '../../../lib/cluster/site/make-plan.ts'
 import { describeCluster } from '../../../lib/cluster/site/plan-layout.ts'
 import { emptySite } from '../../../lib/cluster/site/site.ts'
+import { descriptionSchema } from '../../../lib/cluster/wire/description/description.ts'
 import { makeOutline, unpackOutline } from '../../../lib/cluster/wire/description/outline.ts'
 import { pack, unpack as unpackText } from '../../../lib/cluster/wire/description/pack.ts'
 import { readDescription } from '../../../lib/cluster/wire/description/read.ts'
-import { makeChecksum } from '../../../lib/cluster/wire/description/without-secrets.ts'
-import type { Model } from '../../../lib/parsers/keepalived/model.ts'
+import { makeChecksum, withoutSecrets } from '../../../lib/cluster/wire/description/without-secrets.ts'
+import { writeDescription } from '../../../lib/cluster/wire/description/write.ts'
+import { fix, orElse } from '../../../lib/core/action.ts'
+import { configurationSchema, type DescribedModel } from '../../../lib/parsers/keepalived/configuration.ts'
 import { readConfig } from '../../../lib/parsers/keepalived/read.ts'
+import { failure } from '../../../lib/probe/outcome.ts'
 import { directorConfig } from '../../lab/config.ts'
 import { sourcesOf } from '../../support/config-sources.ts'
 import { describeConfig, instance, irregularConfig, modelOf, repack, unpack } from './support.ts'
@@ -34,7 +39,7 @@ describe('the monitoring host learns from a description what it learns from the 
   const pairs = configs.map(config => [modelOf(config), receive(describeConfig(config)).model] as const)
 
   test('the plan and the layout', () => {
-    const plan = (model: Model) => {
+    const plan = (model: DescribedModel) => {
       const sources = [{ given: { name: 'd1' }, model }]
       const made = makePlan(sources, emptySite)
       return [made, describeCluster(made, sources, emptySite)]
@@ -44,7 +49,7 @@ describe('the monitoring host learns from a description what it learns from the 
   })
 
   test('the differences between two directors, with their lines', () => {
-    const compare = (own: Model, peer: Model) =>
+    const compare = (own: DescribedModel, peer: DescribedModel) =>
       compareModels(own, peer).map(({ rule, text, mark }) => [
         rule,
         text,
@@ -59,7 +64,7 @@ describe('the monitoring host learns from a description what it learns from the 
   })
 
   test('all that predictions need', () => {
-    const extract = ({ instances, virtualServers }: Model) =>
+    const extract = ({ instances, virtualServers }: DescribedModel) =>
       JSON.stringify(
         [instances.map(each => each.candidate?.trackers), virtualServers],
         [
@@ -89,8 +94,38 @@ describe('the monitoring host learns from a description what it learns from the 
     }
   })
 
+  test('each declared key', () => {
+    const toJson = (model: DescribedModel): unknown =>
+      JSON.parse(JSON.stringify(model, (key, each) => (key === 'length' ? 0 : each)))
+    for (const [original, received] of pairs)
+      expect(toJson(received)).toEqual(toJson(withoutSecrets(original)))
+  })
+
   test('that a copy is the same', () => {
     for (const [original, received] of pairs) expect(findDifference(original, received)).toBeUndefined()
+  })
+})
+
+describe('as plain JSON', () => {
+  const save = (value: object): unknown => JSON.parse(JSON.stringify(value))
+
+  test('a description, a copy without its secrets and the empty model are valid, and lose nothing', () => {
+    const descriptions = configs.map(config => receive(describeConfig(config)))
+    for (const each of descriptions.map((own, at) => ({ ...own, edited: descriptions[at + 1] })))
+      expect(descriptionSchema.parse(save(each))).toEqual(each)
+    for (const model of [undescribed({ name: 'd1' }).model, ...configs.map(config => modelOf(config))])
+      expect(configurationSchema.parse(save(withoutSecrets(model)))).toStrictEqual(withoutSecrets(model))
+  })
+
+  test.each([
+    ['"last":"192.0.2.10"', '"last":"192.9.2.10"', 'virtualServers'],
+    ['"last":"192.0.2.10"', '"last":"x"', 'virtualServers.0.targets.0.last'],
+    ['"vips":[', '"vips":[1,2,', 'instances.0.vips.0'],
+    ['"instances":', '"x":', 'instances'],
+  ])('damage is one issue with its place, not an exception: %s %s', (from, to, place) => {
+    const text = JSON.stringify(withoutSecrets(modelOf(directorConfig('d1')))).replace(from, to)
+    const { error } = configurationSchema.safeParse(JSON.parse(text))
+    expect(error?.issues.map(({ path }) => path.join('.'))).toEqual([place])
   })
 })
 
@@ -150,12 +185,27 @@ virtual_server 192.0.2.10 80 {
     expect(`${packed} ${JSON.stringify(sent.mistakes)}`).not.toContain(secret)
   })
 
+  test('a copy loses them too', () => {
+    expect(JSON.stringify(withoutSecrets(modelOf(config('Tr0ub4d0'), '2.4.3')))).not.toMatch(/Tr0ub4d0|words/)
+  })
+
+  test('a key that the parser gains later stays on the director, even if another block has a key of that name', () => {
+    const model = withoutSecrets(modelOf(config('x'), '2.4.3'))
+    const later = JSON.parse(
+      JSON.stringify(model).replaceAll('{"', '{"later":"hunter2","engine":"hunter2","'),
+    )
+    const sent = JSON.parse(describeConfig('', { model: later }))
+    expect(`${['model', 'candidates', 'balancing'].map(key => unpackText(sent[key]))}`).not.toContain(
+      'hunter2',
+    )
+  })
+
   test('two directors with different ones are told apart', () => {
     const [one, other] = ['secret1', 'secret2'].map(each => receive(describeWith(each)).model) as [
-      Model,
-      Model,
+      DescribedModel,
+      DescribedModel,
     ]
-    const rules = (peer: Model) => compareModels(one, peer).map(({ rule }) => rule)
+    const rules = (peer: DescribedModel) => compareModels(one, peer).map(({ rule }) => rule)
     expect(rules(other).filter(rule => !rules(one).includes(rule))).toEqual([
       'pair-authentication',
       'pair-hmac',
@@ -185,6 +235,12 @@ virtual_server 192.0.2.10 80 {
       new Set([password]),
     )
   })
+})
+
+test('the hint of a director that cannot describe itself keeps its alternative', () => {
+  const hint = [fix('Start the container'), orElse(fix('Name the file'))]
+  const answer = writeDescription(failure('missing', 'the container is stopped', hint))
+  expect(readDescription(answer)).toMatchObject({ hint: [{}, { isAlternative: true }] })
 })
 
 test('500 virtual and 2,000 real servers fit into an answer of NRPE', () => {

@@ -24,7 +24,7 @@ import { check } from '../../../plugins/check_lvs_realserver.ts'
 import { makeManualDeadline } from '../../support/deadline.ts'
 import { probesThatAnswer } from '../../support/probes.ts'
 import { makeFolder } from '../../support/temporary.ts'
-import { describeConfig, instance } from '../description/support.ts'
+import { describeConfig, instance, repack, unpack } from '../description/support.ts'
 import { reportOf } from '../support.ts'
 
 const [vip, web] = ['192.0.2.10', '192.0.2.21']
@@ -33,16 +33,26 @@ const service = `virtual_server ${vip} 80 {\nlb_algo rr\nlb_kind DR\nprotocol TC
 interface Scene {
   /** Lines of the instance of d1. */
   readonly more?: string
+  /** Lines of its global_defs. */
+  readonly global?: string
+  /** Its agent does not send whether it has dynamic_interfaces. */
+  readonly isOld?: true
   readonly description?: Partial<OwnDescription>
   readonly reports?: readonly Report[]
 }
 
 /** d1 is MASTER. */
-function makePair({ more, description, reports = [] }: Scene = {}): Cluster {
+function makePair({ more, global, isOld, description, reports = [] }: Scene = {}): Cluster {
   const sources = ['d1', 'd2'].map((name, at) => {
-    const config: string = instance(at === 0 ? { priority: 150, more } : {}) + service
+    const config: string =
+      instance(at === 0 ? { priority: 150, more } : {}) +
+      service +
+      (global ? `global_defs {\n${global}\n}\n` : '')
     const known = { hostName: name, addresses: [`192.0.2.${at + 2}`], ...(at === 0 && description) }
-    const answer = readDescription(describeConfig(config, known))
+    const sent: string = describeConfig(config, known)
+    const answer = readDescription(
+      isOld ? repack(sent, unpack(sent).replace('dynamicInterfaces', 'x')) : sent,
+    )
     return chooseSource({ named: undescribed({ name, address: `192.0.2.${at + 2}` }), answer }, 0)
   })
   const views: View[] = [
@@ -122,13 +132,14 @@ describe('a director', () => {
     expect(listStates(judge(host, [keepalived, forwarding], { more }))).toEqual([`${state} lost-at-boot`])
   })
 
-  test('does not start keepalived without its interface', () => {
+  test.each<[Scene, boolean | undefined, string]>([
+    [{}, false, ', and keepalived does not start'],
+    [{ global: 'dynamic_interfaces' }, true, ''],
+    [{ isOld: true }, undefined, ', and keepalived may not start'],
+  ])('needs its interface for the start of keepalived, unless it waits for it: %j', (scene, starts, end) => {
     const link: BootFact = { kind: 'interface', name: 'eth0', type: 'vlan', ...disabled('vlan.service') }
-    const result = judge('d1', [keepalived, link])
-    expect([result.startsKeepalived, spell(result)[0]]).toEqual([
-      false,
-      'the interface eth0 is gone, and keepalived does not start',
-    ])
+    const result = judge('d1', [keepalived, link], scene)
+    expect([result.startsKeepalived, spell(result)[0]]).toEqual([starts, `the interface eth0 is gone${end}`])
   })
 
   test('gets a command that writes a setting of IPVS, and loads the module before it', () => {

@@ -1,6 +1,6 @@
 /** A testbed with its clusters. It keeps the situation that the agents would report, and makes events happen. */
 import { setTimeout as sleep } from 'node:timers/promises'
-import type { Model } from '../../../lib/parsers/keepalived/model.ts'
+import type { DescribedModel } from '../../../lib/parsers/keepalived/configuration.ts'
 import { readConfig } from '../../../lib/parsers/keepalived/read.ts'
 import type { Director, Event, Situation, Tracked } from '../../../lib/simulation/situation.ts'
 import { findTrackers, keyOf } from '../../../lib/simulation/vrrp/trackers.ts'
@@ -20,7 +20,7 @@ export interface Actor {
   readonly name: string
   readonly real: RealDirector
   readonly deafTo: readonly string[]
-  model: Model
+  model: DescribedModel
   keepalived: Exclude<Director['keepalived'], 'unknown'>
   /** The real state of each tracker, by keyOf(): the content of a file, or 0 for success and 1 for an error. */
   readonly readings: Map<string, number>
@@ -32,7 +32,7 @@ export function writeFile(
   clusters: readonly Cluster[],
   director: number,
   version: string,
-): Model {
+): DescribedModel {
   const text = renderFile(
     clusters,
     director,
@@ -44,7 +44,7 @@ export function writeFile(
 }
 
 /** Creates the trackers of a model that do not exist yet. Some fail from the start. */
-export async function createTrackers(actor: Actor, model: Model, random: Random): Promise<void> {
+export async function createTrackers(actor: Actor, model: DescribedModel, random: Random): Promise<void> {
   const { interfaces } = actor.real.place
   const known = findTrackers(actor.model)
   const lines = [...findTrackers(model)].flatMap(([key, { tracked, healthy, failed }]) => {

@@ -1,6 +1,11 @@
 import { familyOf, parseAddress } from '../../../core/address.ts'
 import type { Service } from '../../../core/service.ts'
-import type { Method, Model, RealServer, VirtualServer } from '../../../parsers/keepalived/model.ts'
+import type {
+  DescribedModel,
+  DescribedRealServer,
+  DescribedVirtualServer,
+} from '../../../parsers/keepalived/configuration.ts'
+import type { Method } from '../../../parsers/keepalived/model.ts'
 import { servicesOf } from '../../../parsers/keepalived/services.ts'
 import type { Expected, Target } from '../facts.ts'
 import type { ServicePort } from '../option-types.ts'
@@ -30,7 +35,7 @@ export function targetsOfOptions({ vips, ports, method }: Named): Target[] {
  * The services that keepalived.conf forwards to one of these addresses.
  * @param named the VIPs and ports of firewall marks, which the file does not contain
  */
-export function targetsOfModel(model: Model, own: ReadonlySet<string>, named: Named): Expected {
+export function targetsOfModel(model: DescribedModel, own: ReadonlySet<string>, named: Named): Expected {
   const targets = new Map<string, Target>()
   const marks = new Set<number>()
   let [excess, hasNamedMark] = [false, false]
@@ -84,7 +89,11 @@ export function targetsOfModel(model: Model, own: ReadonlySet<string>, named: Na
  * IPv6 VIPs that this host probably serves, although no real server there has an address of this host: the same service for
  * IPv4 has this host, and as many real servers.
  */
-export function listLikely(model: Model, own: ReadonlySet<string>, named: readonly string[]): string[] {
+export function listLikely(
+  model: DescribedModel,
+  own: ReadonlySet<string>,
+  named: readonly string[],
+): string[] {
   const all = model.virtualServers
     .values()
     .flatMap(block => {
@@ -104,10 +113,14 @@ export function listLikely(model: Model, own: ReadonlySet<string>, named: readon
   return [...new Set(vips)]
 }
 
-type Server = Pick<RealServer, 'address' | 'port' | 'method'> & Partial<Pick<RealServer, 'checkers'>>
+type Server = Pick<DescribedRealServer, 'address' | 'port' | 'method'> &
+  Partial<Pick<DescribedRealServer, 'checkers'>>
 
 /** A sorry server must serve too. */
-function serversHere({ realServers, sorryServer }: VirtualServer, own: ReadonlySet<string>): Server[] {
+function serversHere(
+  { realServers, sorryServer }: DescribedVirtualServer,
+  own: ReadonlySet<string>,
+): Server[] {
   const all: readonly Server[] = sorryServer === undefined ? realServers : [...realServers, sorryServer]
   return all.filter(({ address }) => own.has(address))
 }
@@ -123,7 +136,7 @@ const protocolOfChecker: Readonly<Record<string, ServicePort['protocol']>> = {
 
 /** The port that must be open. If the kernel balances every port, those of the options or of the health checks. */
 function portsOf(
-  { protocol }: VirtualServer,
+  { protocol }: DescribedVirtualServer,
   { method, port: own, checkers = [] }: Omit<Server, 'address'>,
   service: Service,
   named: readonly ServicePort[],

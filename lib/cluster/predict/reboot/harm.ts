@@ -46,6 +46,11 @@ function getsVips({ cluster, host, startsKeepalived }: Rebooted): boolean {
   return playAll(cluster, events).vips.some(({ after }) => after.includes(host))
 }
 
+/** An agent before 0.11.0 does not report whether the file has dynamic_interfaces. */
+export function mayWaitForInterfaces({ directors }: Cluster, host: string): boolean {
+  return directors.find(({ name }) => name === host)?.model.global.dynamicInterfaces !== false
+}
+
 function tracksPrograms({ cluster, host }: Rebooted): boolean {
   const { instances = [], syncGroups = [] } = cluster.directors.find(({ name }) => name === host)?.model ?? {}
   return (
@@ -54,7 +59,7 @@ function tracksPrograms({ cluster, host }: Rebooted): boolean {
   )
 }
 
-/** keepalived ends if an interface of its file does not exist, and its unit does not start it again. */
+/** Without dynamic_interfaces, keepalived ends if an interface of its file does not exist. Its unit does not start it again. */
 export function isNeededForStart({ kind, name }: BootFact, { directors }: Cluster, host: string): boolean {
   const model = directors.find(each => each.name === host)?.model
   if (kind !== 'interface' || model === undefined || model.global.dynamicInterfaces) return false

@@ -7,7 +7,7 @@ import type { BootFact, HeardBoot } from '../../wire/boot.ts'
 import type { Cluster } from '../cluster.ts'
 import type { Change, Concern } from '../prediction.ts'
 import { judgeConfiguration } from './configuration.ts'
-import { isNeededForStart } from './harm.ts'
+import { isNeededForStart, mayWaitForInterfaces } from './harm.ts'
 import { adviseOnLinks, judgeLosses } from './losses.ts'
 
 import { judgeTable } from './table.ts'
@@ -31,7 +31,8 @@ export function judgeReturn(cluster: Cluster, host: string, heard: Outcome<Heard
   const lacksInterface: boolean = facts.some(
     each => each.effect === 'lost' && isNeededForStart(each, cluster, host),
   )
-  const fails: boolean = file.isFatal === true || keepalived === 'lost' || lacksInterface
+  const fails: boolean =
+    file.isFatal === true || keepalived === 'lost' || (lacksInterface && !mayWaitForInterfaces(cluster, host))
   const concerns: Concern[] = [
     ...file.concerns,
     ...(answer === undefined
@@ -45,7 +46,9 @@ export function judgeReturn(cluster: Cluster, host: string, heard: Outcome<Heard
     concerns: concerns.toSorted((one, other) => severity(one.state) - severity(other.state)),
     changes: [...file.changes, ...facts.map(toChange), ...table.changes],
     unseen: (answer?.gaps ?? []).map(gap => ({ ...gap, subject: `${gap.subject} on ${host}` })),
-    ...(fails ? { startsKeepalived: false } : keepalived === 'restored' && { startsKeepalived: true }),
+    ...(fails
+      ? { startsKeepalived: false }
+      : keepalived === 'restored' && !lacksInterface && { startsKeepalived: true }),
   }
 }
 

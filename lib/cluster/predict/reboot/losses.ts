@@ -4,7 +4,13 @@ import type { BootAnswer, BootFact } from '../../wire/boot.ts'
 import type { Cluster } from '../cluster.ts'
 import type { Concern } from '../prediction.ts'
 import { makePermanent } from './actions.ts'
-import { type HarmFinder, isNeededForStart, makeHarmFinder, type Rebooted } from './harm.ts'
+import {
+  type HarmFinder,
+  isNeededForStart,
+  makeHarmFinder,
+  mayWaitForInterfaces,
+  type Rebooted,
+} from './harm.ts'
 import { describeLoss, explainFate } from './words.ts'
 
 type Group = readonly [BootFact, ...BootFact[]]
@@ -35,9 +41,10 @@ function judgeGroup(
   const isHidden: boolean = gap !== undefined || first.obstacle?.reason === 'unknown restart policy'
   const isCertain: boolean = first.effect === 'lost'
   const harm = facts.map(findHarm).find(each => each !== undefined)
-  const result =
-    harm ??
-    (facts.some(each => isNeededForStart(each, cluster, host)) ? 'keepalived does not start' : undefined)
+  const noStart = mayWaitForInterfaces(cluster, host)
+    ? 'keepalived may not start'
+    : 'keepalived does not start'
+  const result = harm ?? (facts.some(each => isNeededForStart(each, cluster, host)) ? noStart : undefined)
   const cause: string =
     explainFate(first) ??
     `no file or script was found that restores ${plural(facts.length, 'it', 'them')} at boot`
@@ -63,7 +70,8 @@ export function adviseOnLinks(facts: readonly BootFact[], { directors }: Cluster
     ({ kind, name, type = '' }) =>
       kind === 'interface' &&
       /^(?:bond|team|bridge)$/.test(type) &&
-      model.instances.some(each => each.interface?.value === name),
+      // Without the candidates, the description lacks the delays too.
+      model.instances.some(each => each.candidate !== undefined && each.interface?.value === name),
   )
   if (link === undefined) return []
   return [

@@ -2,12 +2,13 @@
 import { fix } from '../../../core/action.ts'
 import type { Gap } from '../../../core/gap.ts'
 import { joinWords } from '../../../core/text.ts'
-import type { Checker, Page, RealServer } from '../../../parsers/keepalived/model.ts'
+import type { DescribedRealServer } from '../../../parsers/keepalived/configuration.ts'
+import type { Page } from '../../../parsers/keepalived/model.ts'
 import { remaining } from '../../../probe/deadline.ts'
 import { repeatCheck } from '../../../probe/host/health/repeat.ts'
 import type { Asking } from '../../look/agents.ts'
 import { askDirector } from '../../look/health-check.ts'
-import { makeEdition } from '../../wire/description/without-secrets.ts'
+import { type KnownChecker, makeEdition } from '../../wire/description/without-secrets.ts'
 import type { Cluster } from '../cluster.ts'
 import type { Pending } from './pending.ts'
 
@@ -20,7 +21,7 @@ export interface Failure {
 
 export interface Health {
   /** The real servers of the new model whose checks fail. */
-  readonly failures: ReadonlyMap<RealServer, Failure>
+  readonly failures: ReadonlyMap<DescribedRealServer, Failure>
   /** The addresses of those that pass all their new checks, from the director. */
   readonly passed: readonly string[]
   readonly gaps: readonly Gap[]
@@ -43,15 +44,15 @@ export async function runHealthChecks(
     pending.plan.services.flatMap(each => each.servers.map(({ real, untried }) => [real, untried] as const)),
   )
   const complete = completeCheckers(pending)
-  const trials = new Map<string, Checker>()
+  const trials = new Map<string, KnownChecker>()
   const keysOf = Map.groupBy(
     [...servers].flatMap(([real, untried]) =>
       untried.flatMap(each => splitPages(complete(each)).map(checker => ({ real, checker }))),
     ),
     ({ real }) => real,
   )
-  const keyOf = ({ type, address, port, question, source }: Checker) =>
-    JSON.stringify([type, address, port, question, source])
+  const keyOf = ({ type, address, port, question, source, edition }: KnownChecker) =>
+    JSON.stringify([type, address, port, question, source, edition])
   for (const { checker } of [...keysOf.values()].flat()) trials.set(keyOf(checker), checker)
   const results = new Map<string, Result>()
   const queue = [...trials].slice(0, limits.checks).values()
@@ -71,8 +72,11 @@ export async function runHealthChecks(
   )
 }
 
-function summarize(results: ReadonlyMap<RealServer, readonly Result[]>, { host, file }: Pending): Health {
-  const failures = new Map<RealServer, Failure>()
+function summarize(
+  results: ReadonlyMap<DescribedRealServer, readonly Result[]>,
+  { host, file }: Pending,
+): Health {
+  const failures = new Map<DescribedRealServer, Failure>()
   const [passed, doubts] = [new Set<string>(), new Map<string, Set<string>>()]
   for (const [real, own] of results) {
     const failure = own
@@ -101,12 +105,12 @@ function summarize(results: ReadonlyMap<RealServer, readonly Result[]>, { host, 
 }
 
 /** The plan has checks without their questions. A description only shows a question that has nothing but its page and a usual status. */
-function completeCheckers({ next: { model, whole } }: Pending): (checker: Checker) => Checker {
+function completeCheckers({ next: { model, whole } }: Pending): (checker: KnownChecker) => KnownChecker {
   const list = ({ virtualServers }: typeof model) =>
     virtualServers.flatMap(each => each.realServers.flatMap(({ checkers }) => checkers))
   const originals = whole === undefined ? [] : list(whole)
   const known = new Map(list(model).map((each, at) => [each, originals[at]]))
-  const guess = (checker: Checker, status: Page['status']): Checker => {
+  const guess = (checker: KnownChecker, status: Page['status']): KnownChecker => {
     const pages = [{ path: checker.subject ?? '', host: checker.virtualHost, status }]
     return { ...checker, question: { kind: 'http', protocol: '1.0', pages } }
   }
@@ -119,7 +123,7 @@ function completeCheckers({ next: { model, whole } }: Pending): (checker: Checke
     checker
 }
 
-function splitPages(checker: Checker): Checker[] {
+function splitPages(checker: KnownChecker): KnownChecker[] {
   const { question } = checker
   if (question?.kind !== 'http') return [checker]
   return question.pages.map(page => ({
@@ -130,7 +134,7 @@ function splitPages(checker: Checker): Checker[] {
 }
 
 async function tryCheck(
-  checker: Checker,
+  checker: KnownChecker,
   pending: Pending,
   cluster: Cluster,
   asking: Asking | undefined,

@@ -1,7 +1,7 @@
 /** One director loads its new file. */
 import { fix } from '../../../core/action.ts'
 import { count, joinWords, withVerb } from '../../../core/text.ts'
-import type { Model } from '../../../parsers/keepalived/model.ts'
+import type { DescribedModel } from '../../../parsers/keepalived/configuration.ts'
 import { countEntries } from '../../../simulation/ipvs/outcome.ts'
 import { applyServices } from '../../../simulation/reload/services.ts'
 import type { Director, Event, Situation } from '../../../simulation/situation.ts'
@@ -92,7 +92,7 @@ export function listHeld(director: Director | undefined): string[] {
 }
 
 /** The models of all directors must be comparable: descriptions have checksums instead of passwords. */
-function chooseModel({ source, next }: Pending): Model {
+function chooseModel({ source, next }: Pending): DescribedModel {
   return (source.description === undefined && next.whole) || next.model
 }
 
@@ -171,7 +171,7 @@ function judgeRepair(concern: Concern, { plan }: Reload, { isActive }: Setting, 
 function judgeIntended(concern: Concern, { loaded, next, plan }: Reload, { vips: courses }: Played): Concern {
   const { vips = [] } = concern.about
   if (concern.id !== 'vip-would-vanish' || vips.length === 0) return concern
-  const has = ({ instances }: Model, vip: string) =>
+  const has = ({ instances }: DescribedModel, vip: string) =>
     instances.some(each => each.vips.some(({ address }) => address === vip))
   const names = joinWords(vips, 3)
   const wasHeld = courses.some(each => each.before.length > 0 && each.vips.some(vip => vips.includes(vip)))

@@ -1,7 +1,8 @@
-import type { Action } from '../../../core/action.ts'
-import type { Model } from '../../../parsers/keepalived/model.ts'
-import type { Manager } from '../../../probe/host/keepalived-manager.ts'
+import * as z from 'zod'
+import { address, configurationSchema, path, port, word } from '../../../parsers/keepalived/configuration.ts'
+import { list, type TypeOf } from '../../../parsers/schema.ts'
 import type { Outline } from '../../../simulation/reload/outline.ts'
+import { actions, flag, managerSchema, text } from '../fields.ts'
 
 /** A later agent may add keys. Any other change needs a new number. */
 export const descriptionFormat = 1
@@ -17,50 +18,57 @@ export const mostListed = {
 /** check_nrpe cuts an answer shortly before 64 KiB. */
 export const nrpeBytes = 65_000
 
-/** What a director tells the monitoring host about itself. It contains no secret. */
-export interface Description {
-  /** The path of keepalived.conf on the director. */
-  readonly file: string
-  /** The value of keepalived -i. Without it, the name of the host selects the lines with `@ID`. */
-  readonly configId?: string
-  /** Whether keepalived has loaded these files. `unknown`: they are newer than the process, and no log shows a reload. */
-  readonly loaded: 'yes' | 'no' | 'unknown' | 'stopped'
-  /** With `no`: seconds since keepalived loaded their earlier content. */
-  readonly loadedAgo?: number
-  /** With `no`: how to reload it, unless it is keepalived.service. */
-  readonly manager?: Manager
-  /** With `no`: keepalived has refused them. `setting`: it cannot change one at a reload. `test`: reload_check_config. */
-  readonly refusedFor?: 'setting' | 'test'
-  readonly hostName: string
-  /** Without its VIPs, and without those of the loopback and of a single link. */
-  readonly addresses: readonly string[]
-  /** Its open TCP ports, except those of the loopback. `0.0.0.0` and `::` stand for all addresses. */
-  readonly listening: readonly { readonly address: string; readonly port: number }[]
-  /** As withoutSecrets() returns it. `global.version` is the version of its keepalived. */
-  readonly model: Model
-  /** Those in the network namespace of its keepalived. Absent if they are unknown or too many, and before 0.9.0. */
-  readonly interfaces?: readonly string[]
-  /** Those of its files. Absent before 0.9.0, and if the description would be too long. */
-  readonly mistakes?: readonly Mistake[]
-  /** As packOutline() writes it. Absent before 0.9.0, and if the description would be too long. */
-  readonly outline?: string
-  /** The monitoring host adds this to an earlier description: that of the files which keepalived has not loaded. */
-  readonly edited?: Description
-}
-
 /** A finding of check_keepalived_config. */
-export interface Mistake {
+const mistake = z.object({
   /** A later agent may send an id that this version does not have. */
-  readonly rule: string
-  readonly text: string
+  rule: word,
+  text,
   /** `/etc/keepalived/keepalived.conf:14` */
-  readonly place?: string
-  readonly actions: readonly Action[]
+  place: z.string().max(5_000).optional(),
+  actions,
   /** keepalived ends if it reads the file. */
-  readonly isFatal?: true
-}
+  isFatal: flag,
+})
+
+/** What a director tells the monitoring host about itself. It contains no secret. */
+export const sentSchema = z.object({
+  /** The path of keepalived.conf on the director. */
+  file: path.regex(/^\/[^\x00-\x1f\x7f]+$/),
+  /** The value of keepalived -i. Without it, the name of the host selects the lines with `@ID`. */
+  configId: z
+    .string()
+    .regex(/^[^\s\x00-\x1f\x7f]{1,255}$/)
+    .optional(),
+  /** Whether keepalived has loaded these files. `unknown`: they are newer than the process, and no log shows a reload. */
+  loaded: z.enum(['yes', 'no', 'unknown', 'stopped']).catch('unknown'),
+  /** With `no`: seconds since keepalived loaded their earlier content. */
+  loadedAgo: z.number().optional(),
+  /** With `no`: how to reload it, unless it is keepalived.service. */
+  manager: managerSchema,
+  /** With `no`: keepalived has refused them. `setting`: it cannot change one at a reload. `test`: reload_check_config. */
+  refusedFor: z.enum(['setting', 'test']).optional().catch(undefined),
+  hostName: word,
+  /** Without its VIPs, and without those of the loopback and of a single link. */
+  addresses: list(address, mostListed.addresses),
+  /** Its open TCP ports, except those of the loopback. `0.0.0.0` and `::` stand for all addresses. */
+  listening: list(z.object({ address, port }), mostListed.listening),
+  /** As withoutSecrets() returns it. `global.version` is the version of its keepalived. */
+  model: configurationSchema,
+  /** Those in the network namespace of its keepalived. Absent if they are unknown or too many, and before 0.9.0. */
+  interfaces: list(word, mostListed.interfaces).optional(),
+  /** Those of its files. Absent before 0.9.0, and if the description would be too long. */
+  mistakes: list(mistake, mostListed.mistakes).optional(),
+  /** As packOutline() writes it. Absent before 0.9.0, and if the description would be too long. */
+  outline: z.string().optional(),
+})
+
+export const descriptionSchema = sentSchema.extend({
+  /** The monitoring host adds this to an earlier description: that of the files which keepalived has not loaded. */
+  edited: sentSchema.optional(),
+})
+
+export type Description = TypeOf<typeof descriptionSchema>
+export type Mistake = TypeOf<typeof mistake>
 
 /** What a director knows about itself, before writeDescription() decides how much of it fits. */
-export interface OwnDescription extends Omit<Description, 'outline' | 'edited'> {
-  readonly lines?: Outline
-}
+export type OwnDescription = Omit<Description, 'outline' | 'edited'> & { readonly lines?: Outline }

@@ -1,10 +1,11 @@
 import * as z from 'zod'
 import { parseAddress } from '../../../core/address.ts'
+import { word } from '../../../parsers/keepalived/configuration.ts'
 import { findSecret } from '../../../parsers/keepalived/file/secrets.ts'
 import type { Parsed } from '../../../parsers/keepalived/parse.ts'
 import type { Statement } from '../../../parsers/keepalived/tree.ts'
+import { list } from '../../../parsers/schema.ts'
 import type { Entry, Outline, Outlined } from '../../../simulation/reload/outline.ts'
-import { list, word } from './model-schema.ts'
 import { pack, unpack } from './pack.ts'
 import { makeChecksum, passwordLength } from './without-secrets.ts'
 

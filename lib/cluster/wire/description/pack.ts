@@ -1,5 +1,8 @@
 import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib'
 import { formatCount, formatSize } from '../../../core/limits.ts'
+import type { Mark } from '../../../core/mark.ts'
+import { path } from '../../../parsers/keepalived/configuration.ts'
+import { list } from '../../../parsers/schema.ts'
 
 /** Enough for 20,000 real servers with a health check each. */
 const limits = { bytes: 8_000_000, objects: 200_000 }
@@ -16,7 +19,8 @@ export function unpack(packed: string): string {
     const text = brotliDecompressSync(Buffer.from(packed, 'base64'), {
       maxOutputLength: limits.bytes,
     }).toString()
-    if (!hasTooManyObjects(text)) return text
+    // Each object costs far more memory than its two characters.
+    if (text.matchAll(/[[{]/g).drop(limits.objects).next().done) return text
   } catch (error) {
     if (Object(error).code !== 'ERR_BUFFER_TOO_LARGE') throw error
   }
@@ -25,7 +29,53 @@ export function unpack(packed: string): string {
   )
 }
 
-/** Each costs far more memory than its two characters. */
-function hasTooManyObjects(json: string): boolean {
-  return !json.matchAll(/[[{]/g).drop(limits.objects).next().done
+/** The line of a mark counts from the mark before it, or from that of the last tracker of the same kind. */
+type Counting = 'in order' | 'by kind'
+
+const isMark = (key: string): boolean => key === 'mark' || key === 'nopreempt' || key === 'delayMark'
+/** A health check or a real server often has these values of its enclosing block. */
+const repeated: ReadonlySet<string> = new Set(['address', 'port', 'subject', 'virtualHost'])
+
+/**
+ * NRPE carries 64 KiB, so blocks must look alike to the compression. A mark is `[file, line, column]`, and `null` repeats
+ * the last value of its key.
+ */
+export function packBlocks(blocks: object, counting: Counting, skipped?: ReadonlySet<string>): string {
+  const files = new Map<string, number>()
+  const lines = new Map<unknown, number>()
+  const last = new Map<string, unknown>()
+  const json = JSON.stringify(blocks, function (this: { kind?: string }, key, value) {
+    if (value === undefined || skipped?.has(key)) return undefined
+    if (isMark(key)) {
+      const { file, line, column }: Mark = value
+      const kind = counting === 'by kind' && this.kind
+      const step = line - (lines.get(kind) ?? 0)
+      lines.set(kind, line)
+      return [files.getOrInsert(file, files.size), step, column]
+    }
+    if (!repeated.has(key)) return value
+    if (last.get(key) === value) return null
+    last.set(key, value)
+    return value
+  })
+  return pack(`${JSON.stringify([...files.keys()])}\n${json}`)
+}
+
+/** @throws if it is damaged, or too large to parse */
+export function unpackBlocks(packed: string, counting: Counting): unknown {
+  const text = unpack(packed)
+  const end = text.indexOf('\n')
+  const files = list(path, 20_000).parse(JSON.parse(text.slice(0, end)))
+  const lines = new Map<unknown, number>()
+  const last = new Map<string, unknown>()
+  return JSON.parse(text.slice(end), function (this: { kind?: string }, key, value) {
+    if (value === null) return last.get(key)
+    // Objects must not repeat: a few bytes could then stand for millions.
+    if (typeof value !== 'object') last.set(key, value)
+    if (!isMark(key)) return value
+    const kind = counting === 'by kind' && this.kind
+    const line = (lines.get(kind) ?? 0) + value[1]
+    lines.set(kind, line)
+    return { file: files[value[0]], line, column: value[2], length: 0 }
+  })
 }

@@ -1,4 +1,5 @@
-import type { PublicQuestion, Question } from '../../../parsers/keepalived/model.ts'
+import type { PublicQuestion } from '../../../parsers/keepalived/configuration.ts'
+import type { Question } from '../../../parsers/keepalived/model.ts'
 import { usualUdpPayload } from '../../../parsers/keepalived/udp-check.ts'
 
 /** These requests have no field for a password: a DNS query without additional records, NTP without a key, and STUN without attributes. */

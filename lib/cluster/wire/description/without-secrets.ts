@@ -1,15 +1,24 @@
-import type { Checker, Model, VrrpInstance } from '../../../parsers/keepalived/model.ts'
+import {
+  configurationSchema,
+  type DescribedChecker,
+  type DescribedInstance,
+  type DescribedModel,
+} from '../../../parsers/keepalived/configuration.ts'
+import type { Checker } from '../../../parsers/keepalived/model.ts'
+import { keepDeclared } from '../../../parsers/schema.ts'
 import { findPublicQuestion } from './public-question.ts'
+
+/** It only has these keys if this host has read its file. In a description, their absence proves nothing. */
+export type KnownChecker = DescribedChecker & Pick<Checker, 'question' | 'source'>
 
 /** An advert contains this many characters of auth_pass. */
 export const passwordLength = 8
 
 /** Replaces passwords and keys by checksums. Removes all that may contain one: scripts, queries, and most payloads of health checks. */
-export function withoutSecrets(model: Model): Model {
-  return {
-    global: model.global,
+export function withoutSecrets(model: DescribedModel): DescribedModel {
+  return keepDeclared(configurationSchema, {
+    ...model,
     instances: model.instances.map(hideInInstance),
-    syncGroups: model.syncGroups,
     virtualServers: model.virtualServers.map(block => ({
       ...block,
       realServers: block.realServers.map(server => ({
@@ -17,12 +26,15 @@ export function withoutSecrets(model: Model): Model {
         checkers: server.checkers.map(each => ({ ...hideInChecker(each), edition: makeEdition(each) })),
       })),
     })),
-    scripts: [],
-    interfaces: [],
-  }
+  })
 }
 
-function hideInInstance({ authentication, hmac, hmacSecrets, ...instance }: VrrpInstance): VrrpInstance {
+function hideInInstance({
+  authentication,
+  hmac,
+  hmacSecrets,
+  ...instance
+}: DescribedInstance): DescribedInstance {
   return {
     ...instance,
     authentication: authentication && {
@@ -38,7 +50,12 @@ function hideInInstance({ authentication, hmac, hmacSecrets, ...instance }: Vrrp
 }
 
 /** A path ends with `?` if a part was cut off, so that the monitoring host knows it. People also put headers into both values. */
-export function hideInChecker({ subject, virtualHost, question, ...checker }: Checker): Checker {
+export function hideInChecker({
+  subject,
+  virtualHost,
+  question,
+  ...checker
+}: KnownChecker): DescribedChecker {
   const isPath = /^(?:HTTP|SSL)_GET$/.test(checker.type) && subject?.startsWith('/')
   const publicQuestion = findPublicQuestion(question)
   return {
@@ -54,7 +71,7 @@ export function hideInChecker({ subject, virtualHost, question, ...checker }: Ch
 }
 
 /** It covers what keepalived compares at a reload, except for what a description shows anyway. */
-export function makeEdition(checker: Checker): string {
+export function makeEdition(checker: KnownChecker): string {
   const { question, source } = checker
   if (question?.kind !== 'http')
     return makeChecksum(

@@ -55,7 +55,7 @@ function toModel(draft: GlobalDraft, version: string): GlobalModel {
     ...(draft.startupDelay === undefined && draft.delayAfterBoot === undefined
       ? {}
       : { delays: { startup: draft.startupDelay?.value, afterBoot: draft.delayAfterBoot?.value } }),
-    ...(draft.dynamicInterfaces ? { dynamicInterfaces: true } : {}),
+    dynamicInterfaces: draft.dynamicInterfaces === true,
     multicastGroups: draft.multicastGroups ?? {},
     ...(draft.vmacPrefix === undefined ? {} : { vmacPrefix: draft.vmacPrefix.value }),
   }

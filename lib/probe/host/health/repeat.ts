@@ -4,6 +4,8 @@ import type { Target } from '../../net/connection.ts'
 import type { Probes } from '../../probes.ts'
 import { failedWith, passed, unknown, type Verdict, wrongAnswer } from './verdict.ts'
 
+type Asked = Pick<Checker, 'type' | 'question' | 'source'> & Partial<Pick<Checker, 'address' | 'port'>>
+
 type Asking = Pick<Probes, 'tcp' | 'udp' | 'ping' | 'command'>
 
 /**
@@ -11,7 +13,7 @@ type Asking = Pick<Probes, 'tcp' | 'udp' | 'ping' | 'command'>
  * @param seconds the longest time, instead of connect_timeout
  */
 export async function repeatCheck(
-  checker: Checker,
+  checker: Asked,
   seconds: number,
   probes: Asking,
   deadline: Deadline,
@@ -23,7 +25,7 @@ export async function repeatCheck(
   return isElsewhere ? unknown('this host does not have the address of bindto') : verdict
 }
 
-async function askServer(checker: Checker, seconds: number, probes: Asking, own: Deadline): Promise<Verdict> {
+async function askServer(checker: Asked, seconds: number, probes: Asking, own: Deadline): Promise<Verdict> {
   const { type, address, port, question, source } = checker
   if (question?.kind === 'script') {
     const { runScript } = await import('./script.ts')
@@ -62,7 +64,7 @@ async function connect(target: Target, probes: Asking, deadline: Deadline): Prom
   return reply.ok ? passed : failedWith(reply)
 }
 
-async function ping(checker: Checker, seconds: number, probes: Asking, deadline: Deadline): Promise<Verdict> {
+async function ping(checker: Asked, seconds: number, probes: Asking, deadline: Deadline): Promise<Verdict> {
   const { address = '', source } = checker
   const wait = Math.max(1, Math.floor(seconds))
   const request = {

@@ -2,7 +2,7 @@ import type { Cluster } from '../../../../lib/cluster/predict/cluster.ts'
 import type { Concern } from '../../../../lib/cluster/predict/prediction.ts'
 import { listServices } from '../../../../lib/cluster/site/layout.ts'
 import type { Report } from '../../../../lib/cluster/wire/answer.ts'
-import type { Model } from '../../../../lib/parsers/keepalived/model.ts'
+import type { DescribedModel } from '../../../../lib/parsers/keepalived/configuration.ts'
 import type { Kernel, Sample } from '../../../../lib/simulation/ipvs/kernel.ts'
 import type { Director, TableRow } from '../../../../lib/simulation/situation.ts'
 import { sourceOf } from '../../../support/plan.ts'
@@ -100,7 +100,7 @@ function makeDirector(name: string, config: string, side: Side): Director {
   }
 }
 
-function makeTable(model: Model, { weights, open = {}, ended = {} }: Side): TableRow[] {
+function makeTable(model: DescribedModel, { weights, open = {}, ended = {} }: Side): TableRow[] {
   return listServices([model]).map(service => ({
     key: service.key,
     scheduler: service.scheduler ?? '',

@@ -1,5 +1,5 @@
 import { say } from '../../../../core/phrase.ts'
-import type { VrrpInstance } from '../../../../parsers/keepalived/model.ts'
+import type { DescribedInstance } from '../../../../parsers/keepalived/configuration.ts'
 import { directors } from '../directors.ts'
 import { contrast, type Difference, difference, nameOf } from './difference.ts'
 import { compareHmac } from './hmac.ts'
@@ -8,7 +8,7 @@ import { compareHmac } from './hmac.ts'
 const passwordLength = 8
 
 /** Compares how two directors authenticate their adverts. */
-export function compareAuthentication(own: VrrpInstance, peer: VrrpInstance): Difference[] {
+export function compareAuthentication(own: DescribedInstance, peer: DescribedInstance): Difference[] {
   // Another rule reports an auth_hmac block that keepalived ignores.
   if ([own, peer].some(({ hmac, hmacSecrets }) => hmac === undefined && hmacSecrets !== undefined)) return []
   const name = nameOf(own, peer)
@@ -37,7 +37,7 @@ export function compareAuthentication(own: VrrpInstance, peer: VrrpInstance): Di
   return [difference('pair-authentication', text, hint, marks, values)]
 }
 
-function nameKind({ hmac, authentication }: VrrpInstance): string {
+function nameKind({ hmac, authentication }: DescribedInstance): string {
   if (hmac !== undefined) return `auth_hmac with mode ${hmac.mode}`
   return authentication === undefined ? 'no authentication' : `auth_type ${authentication.type}`
 }

@@ -1,5 +1,5 @@
 import { say } from '../../../../core/phrase.ts'
-import type { GlobalModel, Model, SyncDaemon, VrrpInstance } from '../../../../parsers/keepalived/model.ts'
+import type { DescribedInstance, DescribedModel } from '../../../../parsers/keepalived/configuration.ts'
 import { directors } from '../directors.ts'
 import { contrast, type Difference, difference, missing } from './difference.ts'
 import { compareGroups } from './groups.ts'
@@ -7,8 +7,11 @@ import { compareInstances } from './instances.ts'
 import { matchInstances } from './match.ts'
 import { compareServers } from './servers.ts'
 
+type Global = DescribedModel['global']
+type SyncDaemon = NonNullable<Global['syncDaemon']>['value']
+
 /** Where the configurations of two directors do not fit together. Compares passwords, but never shows them. */
-export function compareModels(own: Model, peer: Model): Difference[] {
+export function compareModels(own: DescribedModel, peer: DescribedModel): Difference[] {
   const { pairs, ownOnly, peerOnly } = matchInstances(own.instances, peer.instances)
   return [
     ...compareRouterIds(own.global, peer.global),
@@ -21,12 +24,12 @@ export function compareModels(own: Model, peer: Model): Difference[] {
   ]
 }
 
-function reportMissing({ name, routerId, mark }: VrrpInstance, has: 'own' | 'peer'): Difference {
+function reportMissing({ name, routerId, mark }: DescribedInstance, has: 'own' | 'peer'): Difference {
   const subject = routerId === undefined ? name : `${name} (virtual_router_id ${routerId.value})`
   return missing('pair-instance', subject, { has, mark }, ': nobody takes over its VIPs')
 }
 
-function compareRouterIds({ routerId: own }: GlobalModel, { routerId: peer }: GlobalModel): Difference[] {
+function compareRouterIds({ routerId: own }: Global, { routerId: peer }: Global): Difference[] {
   if (own === undefined || own.value !== peer?.value) return []
   const text = say`router_id is ${own.value} on ${directors.both}`
   const hint = 'Write the name of its host on each director'
@@ -34,9 +37,9 @@ function compareRouterIds({ routerId: own }: GlobalModel, { routerId: peer }: Gl
 }
 
 function compareSyncDaemons(
-  { syncDaemon: own }: GlobalModel,
-  { syncDaemon: peer }: GlobalModel,
-  pairs: readonly (readonly [VrrpInstance, VrrpInstance])[],
+  { syncDaemon: own }: Global,
+  { syncDaemon: peer }: Global,
+  pairs: readonly (readonly [DescribedInstance, DescribedInstance])[],
 ): Difference[] {
   const rule = 'pair-sync-daemon'
   if (own === undefined || peer === undefined) {

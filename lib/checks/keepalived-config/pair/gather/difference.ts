@@ -2,8 +2,8 @@ import { elsewhere, fix } from '../../../../core/action.ts'
 import type { Values } from '../../../../core/finding.ts'
 import type { Mark } from '../../../../core/mark.ts'
 import { type Phrase, say, spell } from '../../../../core/phrase.ts'
+import type { DescribedInstance } from '../../../../parsers/keepalived/configuration.ts'
 import type { Diagnostic } from '../../../../parsers/keepalived/diagnostic.ts'
-import type { VrrpInstance } from '../../../../parsers/keepalived/model.ts'
 import { directors } from '../directors.ts'
 import type { differenceRules } from '../rules.ts'
 
@@ -14,7 +14,7 @@ export type Difference = Diagnostic<DifferenceRule, Phrase> & {
 }
 
 /** The name of an instance, or both if they differ. */
-export function nameOf(own: VrrpInstance, peer: VrrpInstance): Phrase {
+export function nameOf(own: DescribedInstance, peer: DescribedInstance): Phrase {
   return own.name === peer.name ? own.name : say`${own.name} (${peer.name} on ${directors.peer})`
 }
 

@@ -1,6 +1,7 @@
 import { type Phrase, say } from '../../../../core/phrase.ts'
 import { joinWords } from '../../../../core/text.ts'
-import type { Model, SyncGroup, VrrpInstance } from '../../../../parsers/keepalived/model.ts'
+import type { DescribedInstance, DescribedModel } from '../../../../parsers/keepalived/configuration.ts'
+import type { SyncGroup } from '../../../../parsers/keepalived/model.ts'
 import { directors } from '../directors.ts'
 import { type Difference, difference } from './difference.ts'
 
@@ -14,9 +15,9 @@ interface Group extends SyncGroup {
  * Groups of one instance have no effect, and an instance that only one director has is reported elsewhere.
  */
 export function compareGroups(
-  own: Model,
-  peer: Model,
-  pairs: readonly (readonly [VrrpInstance, VrrpInstance])[],
+  own: DescribedModel,
+  peer: DescribedModel,
+  pairs: readonly (readonly [DescribedInstance, DescribedInstance])[],
 ): Difference[] {
   const here = listGroups(own, new Map(pairs.map(([a]) => [a.name, a.name])))
   const there = listGroups(peer, new Map(pairs.map(([a, b]) => [b.name, a.name])))
@@ -34,7 +35,7 @@ export function compareGroups(
   ]
 }
 
-function listGroups({ syncGroups }: Model, names: ReadonlyMap<string, string>): Group[] {
+function listGroups({ syncGroups }: DescribedModel, names: ReadonlyMap<string, string>): Group[] {
   return syncGroups
     .map(group => ({
       ...group,

@@ -1,5 +1,5 @@
 import { type Phrase, say } from '../../../../core/phrase.ts'
-import type { Hmac } from '../../../../parsers/keepalived/model.ts'
+import type { DescribedHmac } from '../../../../parsers/keepalived/configuration.ts'
 import { directors } from '../directors.ts'
 import { contrast, type Difference, difference, pairUp } from './difference.ts'
 
@@ -8,14 +8,14 @@ import { contrast, type Difference, difference, pairUp } from './difference.ts'
  * them. A rollout (receive-only, permissive, enforce) and the rotation of a key are fine as long as each director accepts the
  * adverts of the other.
  */
-export function compareHmac(name: Phrase, here: Hmac, there: Hmac): Difference[] {
+export function compareHmac(name: Phrase, here: DescribedHmac, there: DescribedHmac): Difference[] {
   return [compareModes, compareSigners, compareKeys, compareReplay].flatMap(compare =>
     compare(name, here, there),
   )
 }
 
 /** A director with mode enforce refuses unsigned adverts. */
-function compareModes(name: Phrase, here: Hmac, there: Hmac): Difference[] {
+function compareModes(name: Phrase, here: DescribedHmac, there: DescribedHmac): Difference[] {
   const modes = [here.mode, there.mode]
   if (!modes.includes('receive-only') || !modes.includes('enforce')) return []
   const text = contrast(say`${name} has mode`, here.mode, there.mode)
@@ -25,7 +25,7 @@ function compareModes(name: Phrase, here: Hmac, there: Hmac): Difference[] {
 }
 
 /** Each director must have the key with which the other one signs. */
-function compareSigners(name: Phrase, here: Hmac, there: Hmac): Difference[] {
+function compareSigners(name: Phrase, here: DescribedHmac, there: DescribedHmac): Difference[] {
   const [isUnknownThere, isUnknownHere] = [isUnknown(here, there), isUnknown(there, here)]
   if (!isUnknownThere && !isUnknownHere) return []
   if (isUnknownThere && isUnknownHere) {
@@ -43,12 +43,12 @@ function compareSigners(name: Phrase, here: Hmac, there: Hmac): Difference[] {
   return [difference('pair-hmac', text, fixes, [here.mark, there.mark], values)]
 }
 
-function isUnknown({ mode, activeKey }: Hmac, { keys }: Hmac): boolean {
+function isUnknown({ mode, activeKey }: DescribedHmac, { keys }: DescribedHmac): boolean {
   return mode !== 'receive-only' && keys.every(({ id }) => id !== activeKey)
 }
 
 /** A key in a file of its own may be the same. */
-function compareKeys(name: Phrase, here: Hmac, there: Hmac): Difference[] {
+function compareKeys(name: Phrase, here: DescribedHmac, there: DescribedHmac): Difference[] {
   const { both } = pairUp(here.keys, there.keys, ({ id }) => `${id}`)
   const signing = [here, there].flatMap(({ mode, activeKey }) => (mode === 'receive-only' ? [] : [activeKey]))
   return both.flatMap(([one, other]) => {
@@ -65,7 +65,7 @@ function compareKeys(name: Phrase, here: Hmac, there: Hmac): Difference[] {
  * When a clock is corrected, a director with `time` starts again from the new time, but one with `monotonic` never goes
  * back. Each then refuses the adverts of the other.
  */
-function compareReplay(name: Phrase, here: Hmac, there: Hmac): Difference[] {
+function compareReplay(name: Phrase, here: DescribedHmac, there: DescribedHmac): Difference[] {
   if (here.antiReplay === there.antiReplay) return []
   const text = contrast(say`${name} has anti_replay`, here.antiReplay, there.antiReplay)
   const hint = 'Use the same anti_replay on both directors'

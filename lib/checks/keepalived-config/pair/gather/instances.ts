@@ -1,6 +1,6 @@
 import type { Mark } from '../../../../core/mark.ts'
 import { say } from '../../../../core/phrase.ts'
-import type { Vip, VrrpInstance } from '../../../../parsers/keepalived/model.ts'
+import type { DescribedInstance, DescribedVip } from '../../../../parsers/keepalived/configuration.ts'
 import { directors } from '../directors.ts'
 import { compareAuthentication } from './authentication.ts'
 import {
@@ -14,7 +14,7 @@ import {
 } from './difference.ts'
 
 /** Compares the two halves of one VRRP instance. */
-export function compareInstances(own: VrrpInstance, peer: VrrpInstance): Difference[] {
+export function compareInstances(own: DescribedInstance, peer: DescribedInstance): Difference[] {
   const advertRule =
     own.version.value === 3 && peer.version.value === 3 ? 'pair-advert-interval-v3' : 'pair-advert-interval'
   const compare = (rule: DifferenceRule, keyword: string, key: 'routerId' | 'version' | 'advertInterval') => {
@@ -37,9 +37,9 @@ export function compareInstances(own: VrrpInstance, peer: VrrpInstance): Differe
   ]
 }
 
-function compareVips(own: VrrpInstance, peer: VrrpInstance): Difference[] {
+function compareVips(own: DescribedInstance, peer: DescribedInstance): Difference[] {
   const { both, surplus } = pairUp(own.vips, peer.vips, ({ address }) => address)
-  const nameVip = ({ address }: Vip) => say`VIP ${address} of ${nameOf(own, peer)}`
+  const nameVip = ({ address }: DescribedVip) => say`VIP ${address} of ${nameOf(own, peer)}`
   return [
     ...both.flatMap(([here, there]) => {
       const marks = [here.mark, there.mark]
@@ -63,11 +63,11 @@ function compareVips(own: VrrpInstance, peer: VrrpInstance): Difference[] {
   ]
 }
 
-function nameList({ excluded }: Vip): string {
+function nameList({ excluded }: DescribedVip): string {
   return excluded ? 'virtual_ipaddress_excluded' : 'virtual_ipaddress'
 }
 
-function compareUnicast(own: VrrpInstance, peer: VrrpInstance): Difference[] {
+function compareUnicast(own: DescribedInstance, peer: DescribedInstance): Difference[] {
   const [here = '', there = ''] = [own, peer].map(({ unicastPeers, multicastGroup }) =>
     unicastPeers.length > 0 ? 'unicast peers' : `the multicast group ${multicastGroup}`,
   )
@@ -78,12 +78,12 @@ function compareUnicast(own: VrrpInstance, peer: VrrpInstance): Difference[] {
   return [difference('pair-unicast', text, hint, marks, { own: here, peer: there })]
 }
 
-function placeOfPeers({ unicastPeers: [first], mark }: VrrpInstance): Mark {
+function placeOfPeers({ unicastPeers: [first], mark }: DescribedInstance): Mark {
   return first?.mark ?? mark
 }
 
 /** The address that one director sends from has to be a unicast peer of the other. */
-function findStrangeSource(from: VrrpInstance, to: VrrpInstance, isOwn: boolean): Difference[] {
+function findStrangeSource(from: DescribedInstance, to: DescribedInstance, isOwn: boolean): Difference[] {
   const source = from.unicastSource
   const isKnown = to.unicastPeers.some(({ value }) => value === source?.value)
   if (source === undefined || to.unicastPeers.length === 0 || isKnown) return []
@@ -96,7 +96,7 @@ function findStrangeSource(from: VrrpInstance, to: VrrpInstance, isOwn: boolean)
   ]
 }
 
-function compareRoles(own: VrrpInstance, peer: VrrpInstance): Difference[] {
+function compareRoles(own: DescribedInstance, peer: DescribedInstance): Difference[] {
   const found: Difference[] = []
   const name = nameOf(own, peer)
   if (own.priority.value === peer.priority.value) {

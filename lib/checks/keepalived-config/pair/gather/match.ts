@@ -1,15 +1,15 @@
 import { familyOf } from '../../../../core/address.ts'
-import type { VrrpInstance } from '../../../../parsers/keepalived/model.ts'
+import type { DescribedInstance } from '../../../../parsers/keepalived/configuration.ts'
 
 /** The VRRP instances of two directors that belong together, and those that only one director has. */
 interface Matched {
-  readonly pairs: readonly (readonly [VrrpInstance, VrrpInstance])[]
-  readonly ownOnly: readonly VrrpInstance[]
-  readonly peerOnly: readonly VrrpInstance[]
+  readonly pairs: readonly (readonly [DescribedInstance, DescribedInstance])[]
+  readonly ownOnly: readonly DescribedInstance[]
+  readonly peerOnly: readonly DescribedInstance[]
 }
 
 /** The address family of an instance: that of its VIPs, or of its unicast addresses. */
-function findFamily({ vips, unicastSource, unicastPeers }: VrrpInstance): 4 | 6 {
+function findFamily({ vips, unicastSource, unicastPeers }: DescribedInstance): 4 | 6 {
   const vip = vips.find(({ excluded }) => !excluded) ?? vips[0]
   if (vip !== undefined) return vip.family
   const address = unicastSource?.value ?? unicastPeers[0]?.value ?? ''
@@ -21,7 +21,7 @@ function findFamily({ vips, unicastSource, unicastPeers }: VrrpInstance): 4 | 6 
  * unique: a renamed instance is found by its VRID, one with a mistyped VRID by its name or its VIPs. Names of interfaces
  * come last, because they may differ between two hosts.
  */
-const likenesses: readonly ((instance: VrrpInstance) => string | undefined)[] = [
+const likenesses: readonly ((instance: DescribedInstance) => string | undefined)[] = [
   each => `${findFamily(each)} ${each.routerId?.value} ${each.name} ${each.interface?.value}`,
   each => `${findFamily(each)} ${each.routerId?.value} ${each.name}`,
   each => `${findFamily(each)} ${each.routerId?.value} ${vipsOf(each)}`,
@@ -32,7 +32,7 @@ const likenesses: readonly ((instance: VrrpInstance) => string | undefined)[] = 
   each => each.vips[0]?.address,
 ]
 
-function vipsOf({ vips }: VrrpInstance): string {
+function vipsOf({ vips }: DescribedInstance): string {
   return vips
     .map(({ address }) => address)
     .toSorted()
@@ -40,8 +40,11 @@ function vipsOf({ vips }: VrrpInstance): string {
 }
 
 /** Pairs the instances of two directors, in linear time. */
-export function matchInstances(own: readonly VrrpInstance[], peer: readonly VrrpInstance[]): Matched {
-  const pairs: (readonly [VrrpInstance, VrrpInstance])[] = []
+export function matchInstances(
+  own: readonly DescribedInstance[],
+  peer: readonly DescribedInstance[],
+): Matched {
+  const pairs: (readonly [DescribedInstance, DescribedInstance])[] = []
   let [ownOnly, peerOnly] = [own, peer]
   for (const likeness of likenesses) {
     const found = matchBy(likeness, ownOnly, peerOnly)
@@ -55,10 +58,10 @@ export function matchInstances(own: readonly VrrpInstance[], peer: readonly Vrrp
 }
 
 function matchBy(
-  likeness: (instance: VrrpInstance) => string | undefined,
-  own: readonly VrrpInstance[],
-  peer: readonly VrrpInstance[],
-): (readonly [VrrpInstance, VrrpInstance])[] {
+  likeness: (instance: DescribedInstance) => string | undefined,
+  own: readonly DescribedInstance[],
+  peer: readonly DescribedInstance[],
+): (readonly [DescribedInstance, DescribedInstance])[] {
   const others = Map.groupBy(peer, likeness)
   const ours = Map.groupBy(own, likeness)
   return [...ours].flatMap(([key, [first, ...more]]) => {

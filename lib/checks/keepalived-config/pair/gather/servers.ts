@@ -1,19 +1,24 @@
 import { formatEndpoint } from '../../../../core/endpoint.ts'
-import type { Model, RealServer, Target, VirtualServer } from '../../../../parsers/keepalived/model.ts'
+import type {
+  DescribedModel,
+  DescribedRealServer,
+  DescribedVirtualServer,
+} from '../../../../parsers/keepalived/configuration.ts'
+import type { Target } from '../../../../parsers/keepalived/model.ts'
 import { contrast, type Difference, difference, missing, pairUp } from './difference.ts'
 
 /** A service of a director: one target of a virtual server. */
 interface Service {
   readonly name: string
-  readonly server: VirtualServer
+  readonly server: DescribedVirtualServer
   readonly target: Target
 }
 
 /** Compares virtual servers service by service: one director may have them in a group, the other one by one. */
-export function compareServers(own: Model, peer: Model): Difference[] {
+export function compareServers(own: DescribedModel, peer: DescribedModel): Difference[] {
   const { both, surplus } = pairUp(listServices(own), listServices(peer), ({ name }) => name)
   // Each pair of virtual servers is compared once, however many services they share.
-  const seen = new Map<VirtualServer, Set<VirtualServer>>()
+  const seen = new Map<DescribedVirtualServer, Set<DescribedVirtualServer>>()
   const pairs = both.filter(([a, b]) => {
     const others = seen.get(a.server) ?? new Set()
     seen.set(a.server, others)
@@ -30,19 +35,23 @@ export function compareServers(own: Model, peer: Model): Difference[] {
   ]
 }
 
-function listServices({ virtualServers }: Model): Service[] {
+function listServices({ virtualServers }: DescribedModel): Service[] {
   return virtualServers.flatMap(server =>
     server.targets.map(target => ({ name: nameOf(server, target), server, target })),
   )
 }
 
-function nameOf({ protocol }: VirtualServer, target: Target): string {
+function nameOf({ protocol }: DescribedVirtualServer, target: Target): string {
   if (target.kind === 'fwmark') return `fwmark ${target.fwmark}${target.family === 6 ? ' (IPv6)' : ''}`
   const { first, last, port } = target
   return `${protocol} ${formatEndpoint(first, port)}${first === last ? '' : ` to ${last}`}`
 }
 
-function compareSettings(name: string, own: VirtualServer, peer: VirtualServer): Difference[] {
+function compareSettings(
+  name: string,
+  own: DescribedVirtualServer,
+  peer: DescribedVirtualServer,
+): Difference[] {
   const [here, there] = [settingsOf(own), settingsOf(peer)]
   return Object.entries(here).flatMap(([setting, value]) => {
     const other = there[setting] ?? ''
@@ -54,7 +63,7 @@ function compareSettings(name: string, own: VirtualServer, peer: VirtualServer):
 }
 
 /** Everything that decides how a virtual server balances, as sentences name it. */
-function settingsOf(server: VirtualServer): Readonly<Record<string, string>> {
+function settingsOf(server: DescribedVirtualServer): Readonly<Record<string, string>> {
   const { scheduler, flags, persistence, quorum, hysteresis, onePacket, haSuspend, sorryServer } = server
   const { timeout, granularity, engine = '' } = persistence ?? {}
   return {
@@ -76,9 +85,13 @@ const serverSettings = [
   { key: 'weight', setting: 'weight', rule: 'pair-setting' },
 ] as const
 
-function compareRealServers(service: string, own: VirtualServer, peer: VirtualServer): Difference[] {
+function compareRealServers(
+  service: string,
+  own: DescribedVirtualServer,
+  peer: DescribedVirtualServer,
+): Difference[] {
   const { both, surplus } = pairUp(own.realServers, peer.realServers, endpointOf)
-  const describe = (server: RealServer) => `real server ${endpointOf(server)} of ${service}`
+  const describe = (server: DescribedRealServer) => `real server ${endpointOf(server)} of ${service}`
   return [
     ...both.flatMap(([here, there]) =>
       serverSettings.flatMap(({ key, setting, rule }) => {
@@ -101,6 +114,6 @@ function compareRealServers(service: string, own: VirtualServer, peer: VirtualSe
   ]
 }
 
-function endpointOf({ address, port }: RealServer): string {
+function endpointOf({ address, port }: DescribedRealServer): string {
   return port === undefined ? address : formatEndpoint(address, port)
 }

@@ -1,5 +1,5 @@
 /** Plays each single failure of two directors, as far as their files tell. */
-import type { Model } from '../../../../parsers/keepalived/model.ts'
+import type { DescribedModel } from '../../../../parsers/keepalived/configuration.ts'
 import type { Event, Situation, Tracked } from '../../../../simulation/situation.ts'
 import type { VipCourse } from '../../../../simulation/vrrp/course.ts'
 import { play } from '../../../../simulation/vrrp/play.ts'
@@ -7,7 +7,7 @@ import { settle } from '../../../../simulation/vrrp/settle.ts'
 import { listTracked } from '../../../../simulation/vrrp/trackers.ts'
 
 export type Side = 'own' | 'peer'
-export type Models = Readonly<Record<Side, Model>>
+export type Models = Readonly<Record<Side, DescribedModel>>
 
 /** What happens to some VIPs. */
 export interface Trial {
@@ -26,7 +26,8 @@ export function opposite(side: Side): Side {
 
 /** Only certain results. undefined if the files are too large for this. */
 export function playFailures(models: Models): Trial[] | undefined {
-  const isTooLarge = (model: Model) => model.instances.length * (listTracked({ model }).length + 4) > mostWork
+  const isTooLarge = (model: DescribedModel) =>
+    model.instances.length * (listTracked({ model }).length + 4) > mostWork
   if (sides.some(side => isTooLarge(models[side]))) return undefined
   const start = settle(sides.map(name => ({ name, model: models[name], addresses: [] })))
   const trials = sides.flatMap(side => {

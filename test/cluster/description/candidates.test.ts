@@ -1,24 +1,26 @@
-import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib'
 import { expect, test } from 'vitest'
-import { addCandidates, packCandidates } from '../../lib/cluster/wire/description/candidates.ts'
-import type { Model } from '../../lib/parsers/keepalived/model.ts'
-import { instance, read, script, tracking } from '../simulation/vrrp/pairs.ts'
+import { pack, unpack } from '../../../lib/cluster/wire/description/pack.ts'
+import { packParts, unpackParts } from '../../../lib/cluster/wire/description/parts.ts'
+import { withoutSecrets } from '../../../lib/cluster/wire/description/without-secrets.ts'
+import type { DescribedModel } from '../../../lib/parsers/keepalived/configuration.ts'
+import { instance, read, script, tracking } from '../../simulation/vrrp/pairs.ts'
 
 const model = read(`global_defs { vrrp_startup_delay 5; vrrp_skip_check_adv_addr }
 ${script('weight -20; rise 3; init_fail')} track_file f { file /run/f }
 ${instance(150, `${tracking} preempt_delay 30; notify_master "/bin/up --token hunter2"`)}
 ${instance(100, 'strict_mode; nopreempt; track_file { f weight 0 reverse } track_interface { eth1 weight 5 }', 2)}`)
-const bare: Model = {
-  ...model,
-  global: { ...model.global, delays: undefined },
-  instances: model.instances.map(({ candidate, ...rest }) => ({ ...rest, strict: false, drops: undefined })),
-}
-const text = brotliDecompressSync(Buffer.from(packCandidates(model), 'base64')).toString()
+const parts = packParts(withoutSecrets(model))
+const text = unpack(parts.candidates ?? '')
 
 test('a description regains all that decides elections', () => {
-  const withoutLengths = (value: Model) =>
-    JSON.parse(JSON.stringify(value, (key, each) => (key === 'length' ? 0 : each)))
-  expect(withoutLengths(addCandidates(bare, packCandidates(model)))).toEqual(withoutLengths(model))
+  const extract = ({ global, instances }: DescribedModel): unknown =>
+    JSON.parse(
+      JSON.stringify(
+        [global.delays, instances.map(({ strict, drops, candidate }) => [strict, drops, candidate])],
+        (key, each) => (key === 'length' ? 0 : each),
+      ),
+    )
+  expect(extract(unpackParts(parts))).toEqual(extract(model))
 })
 
 test('the arguments of scripts stay on the director', () => {
@@ -33,10 +35,5 @@ test.each([
   ['a delay that keepalived refuses', text.replace('"preemptDelay":30', '"preemptDelay":1e99')],
   ['a million objects', `[]\n[${'{},'.repeat(1_000_000)}{}]`],
 ])('refuses %s', (_, damaged) => {
-  expect(() =>
-    addCandidates(
-      bare,
-      brotliCompressSync(damaged, { params: { [constants.BROTLI_PARAM_QUALITY]: 1 } }).toString('base64'),
-    ),
-  ).toThrow()
+  expect(() => unpackParts({ ...parts, candidates: pack(damaged) })).toThrow()
 })

@@ -1,0 +1,101 @@
+/** A configuration travels in three packed parts, so that a large one can go without the two that only predictions need. */
+import * as z from 'zod'
+import { listTrackers } from '../../../parsers/keepalived/candidate.ts'
+import {
+  balancing,
+  candidate,
+  configurationSchema,
+  type DescribedModel,
+  elections,
+} from '../../../parsers/keepalived/configuration.ts'
+import { keepDeclared, list, type TypeOf } from '../../../parsers/schema.ts'
+import { pack, packBlocks, unpack, unpackBlocks } from './pack.ts'
+
+export const packedParts = z.object({
+  model: z.string(),
+  candidates: z.string().optional(),
+  balancing: z.string().optional(),
+})
+type Parts = TypeOf<typeof packedParts>
+
+/** The reader computes the other keys of a candidate. */
+const sentCandidate = candidate.omit({ priority: true, nopreempt: true, trackers: true })
+const candidatesSchema = elections.global.extend({
+  instances: list(elections.instance.extend({ candidate: sentCandidate.optional() }), 5_000),
+})
+
+const { virtualServer, sorryServer, realServer, checker } = balancing
+const setting = z.object({
+  ...virtualServer.shape,
+  ...sorryServer.shape,
+  ...realServer.shape,
+  ...checker.shape,
+})
+type Setting = TypeOf<typeof setting>
+/** Most blocks have the same settings. So each is sent once, and the blocks have its number, in the order of the model. */
+const balancingSchema = z.tuple([list(setting, 200_000), list(z.int().min(0), 400_000)])
+
+const ofAdditions: ReadonlySet<string> = new Set(
+  [elections.global, elections.instance, setting].flatMap(({ shape }) => Object.keys(shape)),
+)
+
+/** @param model it has only declared keys */
+export function packParts(model: DescribedModel): Parts {
+  const { global, instances, virtualServers } = model
+  const settings = virtualServers.flatMap((block): Setting[] => [
+    { ...block.sorryServer, ...block },
+    ...block.realServers.flatMap(server => [server, ...server.checkers]),
+  ])
+  const known = new Map<string, number>()
+  const keys = Object.keys(setting.shape)
+  const numbers = settings.map(each => known.getOrInsert(JSON.stringify(each, keys), known.size))
+  return {
+    model: packBlocks(model, 'in order', ofAdditions),
+    candidates: packBlocks(keepDeclared(candidatesSchema, { ...global, instances }), 'by kind'),
+    balancing: pack(`[[${[...known.keys()]}],[${numbers}]]`),
+  }
+}
+
+/** @throws if a part is damaged, or belongs to another model */
+export function unpackParts(parts: Parts): DescribedModel {
+  const plain = configurationSchema.parse(unpackBlocks(parts.model, 'in order'))
+  const model = parts.candidates === undefined ? plain : addCandidates(plain, parts.candidates)
+  return parts.balancing === undefined ? { ...model, isAbridged: true } : addBalancing(model, parts.balancing)
+}
+
+function addCandidates(model: DescribedModel, packed: string): DescribedModel {
+  const { instances: added, ...global } = candidatesSchema.parse(unpackBlocks(packed, 'by kind'))
+  if (added.length !== model.instances.length) throw new RangeError('the candidates are of another model')
+  const instances = model.instances.map((instance, at) => {
+    const { candidate, ...rest } = added[at] ?? {}
+    if (candidate?.conduct === undefined) return { ...instance, ...rest }
+    const known = { priority: instance.priority.value, nopreempt: instance.nopreempt && (true as const) }
+    const trackers = listTrackers(candidate.conduct.watches)
+    return { ...instance, ...rest, candidate: { ...known, ...candidate, trackers } }
+  })
+  return { ...model, global: { ...model.global, ...global }, instances }
+}
+
+function addBalancing(model: DescribedModel, packed: string): DescribedModel {
+  const [settings, numbers] = balancingSchema.parse(JSON.parse(unpack(packed)))
+  const rest = numbers.values()
+  const takeNext = (): Setting => {
+    const found = settings[rest.next().value ?? -1]
+    if (found === undefined) throw new RangeError('a block has no settings')
+    return found
+  }
+  const virtualServers = model.virtualServers.map(block => {
+    const own = takeNext()
+    return {
+      ...block,
+      ...keepDeclared(virtualServer, own),
+      sorryServer: block.sorryServer && { ...block.sorryServer, ...keepDeclared(sorryServer, own) },
+      realServers: block.realServers.map(server => ({
+        ...server,
+        ...keepDeclared(realServer, takeNext()),
+        checkers: server.checkers.map(each => ({ ...each, ...keepDeclared(checker, takeNext()) })),
+      })),
+    }
+  })
+  return { ...model, virtualServers }
+}

@@ -1,0 +1,59 @@
+/** For documents that one host writes and another reads. A schema gives the type, the keys that may be sent, and the limits. */
+import * as z from 'zod'
+
+type Frozen<Value> = Value extends object ? { readonly [Key in keyof Value]: Frozen<Value[Key]> } : Value
+
+/** The values of a schema, read-only at every depth. */
+export type TypeOf<Schema extends z.ZodType> = Frozen<z.output<Schema>>
+
+const itemsOfLists = new WeakMap<z.core.$ZodType, z.ZodType>()
+
+/** Stops at the first invalid item. z.array() would keep an error for each, and a short answer can unpack to millions. */
+export function list<Item extends z.ZodType>(item: Item, most: number) {
+  const schema = z.unknown().transform((items, context): z.output<Item>[] => {
+    const refuse = (message: string, path: PropertyKey[] = []): never => {
+      context.issues.push({ code: 'custom', input: undefined, message, path })
+      return z.NEVER
+    }
+    if (!Array.isArray(items) || items.length > most)
+      return refuse(`expected a list of at most ${most} items`)
+    const valid: z.output<Item>[] = []
+    for (const each of items) {
+      const read = item.safeParse(each)
+      const [issue] = read.error?.issues ?? []
+      if (!read.success) return refuse(issue?.message ?? '', [valid.length, ...(issue?.path ?? [])])
+      valid.push(read.data)
+    }
+    return valid
+  })
+  itemsOfLists.set(schema, item)
+  return schema
+}
+
+/** A copy with only the keys that the schema declares, at every depth. Unlike parse(), it refuses no value. */
+export function keepDeclared<Schema extends z.ZodType>(
+  schema: Schema,
+  value: TypeOf<Schema>,
+): TypeOf<Schema> {
+  return keepKeys(schema, value) as TypeOf<Schema>
+}
+
+function keepKeys(schema: z.core.$ZodType, value: unknown): unknown {
+  if (typeof value !== 'object' || value === null) return value
+  const { def } = (schema as z.core.$ZodTypes)._zod
+  if (def.type === 'optional' || def.type === 'catch') return keepKeys(def.innerType, value)
+  const item = def.type === 'array' ? def.element : itemsOfLists.get(schema._zod.parent ?? schema)
+  if (item !== undefined) return Array.isArray(value) ? value.map(each => keepKeys(item, each)) : undefined
+  if (def.type === 'pipe') return keepKeys(def.in, value)
+  if (def.type === 'union') {
+    const option = def.options.find(each => each._zod.propValues?.kind?.has(Reflect.get(value, 'kind')))
+    return option && keepKeys(option, value)
+  }
+  if (def.type !== 'object') return undefined
+  const kept: Record<string, unknown> = {}
+  for (const [key, inner] of Object.entries(def.shape)) {
+    const found = keepKeys(inner, Reflect.get(value, key))
+    if (found !== undefined) kept[key] = found
+  }
+  return kept
+}
