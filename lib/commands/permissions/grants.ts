@@ -29,7 +29,12 @@ export function planCommands(lacks: Lacks, host: Host): string[] {
       : []),
     ...allowPrograms(lacks, host),
   ]
-  const tools = host.missingTools.filter(tool => commands.some(command => command.startsWith(tool)))
+  const uses: Readonly<Record<string, boolean>> = {
+    setfacl: ways.has('add to the access list'),
+    setcap: lacks.refused.some(isForEverybody),
+    visudo: !lacks.refused.every(isForEverybody),
+  }
+  const tools = host.missingTools.filter(tool => uses[tool])
   return [
     ...installPrograms([...lacks.programs, ...tools], host),
     ...commands,
@@ -82,10 +87,10 @@ const showProcesses = [
 ]
 
 /** Debian and Red Hat let every user run them, so a capability opens nothing new. sudo would need a line for each VIP. */
-const forEverybody = ['arping', 'ndisc6', 'ping']
+const isForEverybody = ([path = '']: readonly string[]) =>
+  ['arping', 'ndisc6', 'ping'].includes(basename(path))
 
 function allowPrograms({ refused, bySudo }: Lacks, host: Host): string[] {
-  const isForEverybody = ([path = '']: readonly string[]) => forEverybody.includes(basename(path))
   const paths = new Set(refused.filter(isForEverybody).map(([path = '']) => quoteWord(path)))
   const others = refused.filter(each => !isForEverybody(each))
   return [

@@ -53,9 +53,11 @@ function nameOf(words: readonly string[]): string {
   return (names[0] === 'timeout' ? names[2] : names[0]) ?? ''
 }
 
+/** Many sources need ip. */
 function withoutProgram(program: string): string {
-  const all = Object.values<Source>(sources)
-  return withoutSource(all.find(({ what }) => new RegExp(`\\b${program}\\b`).test(what)))
+  const isUser = ([id, { sudo = [] }]: [string, Source]) =>
+    id === program || sudo.some(line => nameOf(line.split(' ')) === program)
+  return withoutSource(program === 'ip' ? undefined : Object.entries<Source>(sources).find(isUser)?.[1])
 }
 
 function withoutSource(source: Source | undefined): string {

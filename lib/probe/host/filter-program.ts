@@ -18,7 +18,10 @@ export async function askFilterProgram<T>(
   const [program = '', ...argv] = words
   const command = words.join(' ')
   const answer = await runPrivileged(program, argv, probes, deadline)
-  if (!answer.ok) return answer.kind === 'denied' ? { ...answer, hint: adviseAll(answer.hint) } : answer
+  // A line for sudoers allows only the first of several programs.
+  if (!answer.ok && answer.kind === 'denied' && answer.cause !== 'confined')
+    return { ...answer, hint: [...advisePermissions(), ...(answer.hint ?? []).map(orElse)] }
+  if (!answer.ok) return answer
   const output = readOutput(command, answer.value)
   if (!output.ok) return output
   const read = parse(output.value, answer.value.stderr)
@@ -32,11 +35,4 @@ export async function askFilterProgram<T>(
 
 export function lookAtOutput(command: string): Hint {
   return [look('Run as root', command)]
-}
-
-/** A line for sudoers allows only the first of several programs. Other hints stay. */
-function adviseAll(hint: Hint = []): Hint {
-  return hint.some(({ command }) => command?.includes('NOPASSWD'))
-    ? [...advisePermissions(), ...hint.map(orElse)]
-    : hint
 }

@@ -6,6 +6,7 @@ import { type Asking, askFilterProgram } from './filter-program.ts'
 /** What one call of nft has printed. */
 export interface Listing extends NftReading {
   readonly command: string
+  readonly isWhole: boolean
 }
 
 /** With more tables of its own, the check asks nft for all rules at once. */
@@ -33,7 +34,7 @@ export async function completeNft(
   probes: Asking,
   deadline: Deadline,
 ): Promise<Outcome<readonly Listing[]>> {
-  if (first.command.endsWith(' ruleset')) return success([first])
+  if (first.isWhole) return success([first])
   const unread = first.hooked.filter(({ table, name }) => !shown.has(`${table} ${name}`))
   const tables = [...new Set(unread.map(({ table }) => table))]
   if (tables.length === 0) return success([first])
@@ -47,7 +48,8 @@ export async function completeNft(
 }
 
 async function askNft(subject: string, probes: Asking, deadline: Deadline): Promise<Outcome<Listing>> {
-  const command = `nft -j list ${subject}`
-  const read = await askFilterProgram(command.split(' '), parseNftRuleset, probes, deadline)
-  return read.ok ? success({ ...read.value, command }) : read
+  const words = ['nft', '-j', 'list', ...subject.split(' ')]
+  const read = await askFilterProgram(words, parseNftRuleset, probes, deadline)
+  if (!read.ok) return read
+  return success({ ...read.value, command: words.join(' '), isWhole: subject === 'ruleset' })
 }

@@ -28,7 +28,8 @@ export async function runPrivileged(
     return { ...second, ...explainTimeout(program, { seconds: second.seconds ?? deadline.seconds }) }
   const isAllowed = second.ok && !isRefusedBySudo(second.value)
   if (isAllowed && !isRefused(second, result => isRefusal(withoutSudo(result)))) return second
-  if (second.ok && isConfined(second.value.stderr)) return explainRefusal(program, allowSudo)
+  if (second.ok && isConfined(second.value.stderr))
+    return { ...explainRefusal(program, allowSudo), cause: 'confined' }
   return explainRefusal(program, sudoersHint((await probes.thisHost()).user, path, argv))
 }
 

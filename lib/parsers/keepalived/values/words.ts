@@ -14,6 +14,7 @@ export type ScriptWords =
     }
   | {
       readonly problem: string
+      readonly isEmpty?: true
       /**
        * Set if keepalived cannot split the line as a whole. It does not check that for a vrrp_script or a misc_path, and
        * crashes.
@@ -105,11 +106,13 @@ export function splitScript(raw: string): ScriptWords {
   const line = splitEscaped(raw)
   if ('problem' in line) return { ...line, unsplit: true }
   const [, script, user, group] = line.words
-  if (script === undefined) return { problem: 'it names no program' }
+  if (script === undefined) return noProgram
   const inner = splitEscaped(script)
   if ('problem' in inner) return inner
-  return inner.words.length === 0 ? { problem: 'it names no program' } : { words: inner.words, user, group }
+  return inner.words.length === 0 ? noProgram : { words: inner.words, user, group }
 }
+
+const noProgram = { problem: 'it names no program', isEmpty: true } as const
 
 function toByte(code: number): string {
   return decodeBytes(String.fromCharCode(code))

@@ -209,7 +209,7 @@ export const miscPath: CheckerValue = {
     if ('problem' in script) {
       draft.script = undefined
       // The end of the block reports a check without a program.
-      if (script.problem !== 'it names no program')
+      if (!script.isEmpty)
         refuseScript(draft, statement, 'unreadable-script', script.problem, 'keepalived crashes on it')
       return false
     }

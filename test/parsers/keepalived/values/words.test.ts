@@ -32,8 +32,8 @@ test.each([
   ['script "/bin/check -a 1"', { words: ['/bin/check', '-a', '1'], user: undefined, group: undefined }],
   [`script "/bin/check 'a b'"`, { words: ['/bin/check', 'a b'], user: undefined, group: undefined }],
   ['notify /bin/notify www adm', { words: ['/bin/notify'], user: 'www', group: 'adm' }],
-  ['notify', { problem: 'it names no program' }],
-  ['notify ""', { problem: 'it names no program' }],
+  ['notify', { problem: 'it names no program', isEmpty: true }],
+  ['notify ""', { problem: 'it names no program', isEmpty: true }],
   ['notify "/bin/x', { problem: 'its " is not closed', unsplit: true }],
   [`notify "/bin/x 'a"`, { problem: "its ' is not closed" }],
 ])('the script line %j', (raw, expected) => {

@@ -55,9 +55,7 @@ function describeChecks({ address, removals, causes = [] }: FlappingServer, isOn
   const [first] = causes
   if (first === undefined) return ''
   const where = isOneOfMany ? ` on ${address}` : ''
-  const named = causes.map(each =>
-    isOneOfMany ? { ...each, text: each.text.replace(/^its /, 'the ') } : each,
-  )
+  const named = causes.map(each => (isOneOfMany ? { ...each, text: `the ${each.name} failed` } : each))
   if (first.times === removals && !isOneOfMany)
     return `, each time after ${describeCause({ ...first, times: undefined })}`
   return `, after ${joinClauses(named.map(each => describeCause(each, where)))}`
