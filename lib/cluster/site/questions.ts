@@ -8,7 +8,8 @@ import { hexBytes, hexPattern } from '../../checks/vip-service/udp/option-types.
 import { fix } from '../../core/action.ts'
 import { formatEndpoint } from '../../core/endpoint.ts'
 import type { PublicQuestion } from '../../parsers/keepalived/configuration.ts'
-import { hideInChecker } from '../wire/description/without-secrets.ts'
+import { findPublicQuestion } from '../wire/description/public-question.ts'
+import type { KnownChecker } from '../wire/description/without-secrets.ts'
 import type { WhyUnasked } from '../wire/layout.ts'
 import { type Call, dropSwitchedOff } from './call.ts'
 import { lacksQuestions, type VirtualService } from './directors.ts'
@@ -85,9 +86,9 @@ function needsTcp(name: string): boolean {
 /** @param port that of the VIP. With it, only health checks at the port of the service count */
 function listQuestions({ block }: VirtualService, port?: number): PublicQuestion[] {
   return block.realServers.flatMap(server =>
-    server.checkers.flatMap(checker => {
+    server.checkers.flatMap((checker: KnownChecker) => {
       const isElsewhere = port !== undefined && checker.port && checker.port !== (server.port || port)
-      const question = hideInChecker(checker).publicQuestion
+      const question = checker.publicQuestion ?? findPublicQuestion(checker.question)
       return question === undefined || isElsewhere || !isValid(question) ? [] : question
     }),
   )
