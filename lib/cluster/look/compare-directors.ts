@@ -4,7 +4,7 @@ import { compareModels } from '../../checks/keepalived-config/pair/gather/compar
 import type { Difference } from '../../checks/keepalived-config/pair/gather/difference.ts'
 import { joinDifferences } from '../../checks/keepalived-config/pair/judge.ts'
 import { stateOf } from '../../checks/keepalived-config/rules.ts'
-import { elsewhere, fix, type Hint } from '../../core/action.ts'
+import { daemon, elsewhere, fix, type Hint } from '../../core/action.ts'
 import { aboutAll, type Finding, group, state } from '../../core/finding.ts'
 import { spell } from '../../core/phrase.ts'
 import { severity } from '../../core/state.ts'
@@ -93,9 +93,7 @@ function findReload(own: Described, peer: Described): (difference: Difference) =
   if (waiting.length === 0) return () => undefined
   const keyOf = ({ rule, values }: Difference) => JSON.stringify([rule, values])
   const lasting = new Set(compareModels(own.next ?? own.model, peer.next ?? peer.model).map(keyOf))
-  const hint = fitToDirectors(waiting, names =>
-    fix(`Load the changed file on ${names}`, 'systemctl reload keepalived'),
-  )
+  const hint = fitToDirectors(waiting, names => fix(`Load the changed file on ${names}`, daemon.reload))
   return difference => (lasting.has(keyOf(difference)) ? undefined : hint)
 }
 
