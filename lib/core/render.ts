@@ -126,8 +126,8 @@ function prune(finding: Finding, room: { left: number }, longest: number): Publi
 }
 
 /** Writes JSON with `|`, markup and control characters escaped. */
-export function renderFacts(facts: unknown): string {
-  const text = JSON.stringify(facts) ?? 'null'
+export function renderFacts(facts: unknown, replace?: (key: string, value: unknown) => unknown): string {
+  const text = JSON.stringify(facts, replace) ?? 'null'
   return text.replace(/[|<>]|[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu, character =>
     Array.from(
       { length: character.length },

@@ -60,6 +60,7 @@ test.each<[row: string, ...values: (string | number)[]]>([
   ],
   ['results of an agent', 'cluster/answer limit', 'cluster/boot/answer limit', limits.unpackedAnswer],
   ['descriptions of directors', 'cluster/description/pack limits', 'cluster/description/read limits'],
+  ['saved looks', 'cluster/wire/saved-look savedLookLimit', 'cluster/wire/saved-look most'],
   ['the site file', 'cluster/plan/read-cluster siteLimit', 'cluster/plan/read-site limits'],
   [
     'the file of `--extra-opts`',

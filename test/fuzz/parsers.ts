@@ -22,6 +22,7 @@ import { dnsAnswer } from './dns.ts'
 import { extraOpts } from './extra-opts.ts'
 import { httpAnswer } from './http.ts'
 import { predictionTargets } from './predictions.ts'
+import { savedLookTarget } from './saved-looks.ts'
 import { host, readFixtures, root, type Target } from './target.ts'
 
 const clock = { now: Date.UTC(2026, 11, 1), offsets: [0] }
@@ -80,6 +81,7 @@ export async function listParsers(): Promise<Target[]> {
     ...descriptions,
     ...macros,
     ...predictionTargets,
+    savedLookTarget,
   ]
 }
 

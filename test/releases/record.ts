@@ -5,10 +5,12 @@ import { copyFileSync, cpSync, existsSync, mkdirSync, rmSync, writeFileSync } fr
 import { basename, dirname, join } from 'node:path'
 import * as z from 'zod'
 import { answerSchema } from '../../lib/cluster/wire/read-answer.ts'
+import { writeSavedLook } from '../../lib/cluster/wire/saved-look.ts'
 import { formats } from '../../lib/commands/objects/files.ts'
 import { version } from '../../lib/runtime/version.ts'
 import { describeConfig } from '../cluster/description/support.ts'
 import { directorConfig } from '../lab/config.ts'
+import { recorded } from '../lab/status/recordings.ts'
 import { writeAnswers } from './answers.ts'
 import { recordCorpus } from './corpus/record.ts'
 import { clusters, fixtures, siteOf } from './fixtures.ts'
@@ -45,6 +47,7 @@ copyFileSync(join(root, 'docs/public-surface.txt'), join(folder, 'public-surface
 mkdirSync(join(folder, 'answers'))
 for (const [name, text] of writeAnswers()) writeFileSync(join(folder, 'answers', `${name}.json`), text)
 writeFileSync(join(folder, 'description.json'), describeConfig(directorConfig('d1')))
+writeFileSync(join(folder, 'look.json'), writeSavedLook({ look: recorded('keepalived-killed') }))
 writeFileSync(
   join(folder, 'answer.schema.json'),
   `${JSON.stringify(z.toJSONSchema(answerSchema, { io: 'input' }))}\n`,

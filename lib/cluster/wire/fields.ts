@@ -14,7 +14,11 @@ export type KeysOf<Type> = Record<keyof Type & string, z.ZodType>
 export const text = z.string().max(2_000)
 export const name = z.string().max(300)
 export const names = z.array(name).max(20_000)
-export const id = z.string().regex(/^[\w-]{1,60}$/)
+/** Ids are keys of tables, so `constructor` is not one. */
+export const id = z
+  .string()
+  .regex(/^[\w-]{1,60}$/)
+  .refine(each => !(each in Object.prototype))
 /** A later version may have ids that this one lacks. */
 export const rule = id as z.ZodType<RuleId>
 export const state = z.enum(['OK', 'WARNING', 'CRITICAL', 'UNKNOWN'])

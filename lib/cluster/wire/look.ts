@@ -1,102 +1,107 @@
-import type { Action } from '../../core/action.ts'
-import type { RuleId } from '../../core/rule.ts'
-import type { State } from '../../core/state.ts'
-import type { DescribedModel } from '../../parsers/keepalived/configuration.ts'
+import * as z from 'zod'
+import { configurationSchema } from '../../parsers/keepalived/configuration.ts'
 import type { Forecast } from '../predict/outlook/forecast.ts'
 import type { RestingOutlook } from '../predict/outlook/weakness.ts'
-import type { Report, SentProblem, View } from './answer.ts'
-import type { Description } from './description/description.ts'
-import type { Layout } from './layout.ts'
+import { problemSchema, reportSchema, viewSchema } from './answer.ts'
+import { descriptionSchema } from './description/description.ts'
+import { actions, flag, id, name, names, port, rule, state, type TypeOf, text, time } from './fields.ts'
+import { layoutSchema } from './layout.ts'
+
+const source = z.object({
+  name,
+  /** What its keepalived has loaded: from its description, or else from its copy. Without both, it is empty. */
+  model: configurationSchema,
+  /** When the director has described itself. */
+  time: time.optional(),
+  description: descriptionSchema.omit({ model: true }).optional(),
+  /** Only without a description: the copy on the monitoring host. */
+  copy: text.optional(),
+  /** It selects the lines with `@ID` in a new file. */
+  configId: name,
+  /** The director has sent this model in this run, or has shown that keepalived still uses it. */
+  isCurrent: flag,
+  /** Why the director has not described itself. */
+  silence: z.object({ text, hint: actions.optional() }).optional(),
+})
+/** The configuration of one director. */
+export type Source = TypeOf<typeof source>
+
+const directAnswer = z.object({
+  host: name,
+  /** As formatService() writes it. */
+  key: name,
+  from: z.enum(['monitoring host', 'agent']),
+  /** When it arrived. */
+  time: time.optional(),
+  /** A rule of check_vip_service. */
+  problem: z.object({ rule, symptom: text, doesHurt: z.boolean() }).optional(),
+})
+/** The answer of one director for a service that it serves itself. */
+export type DirectAnswer = TypeOf<typeof directAnswer>
+
+const origin = z.object({
+  host: name,
+  from: z.enum(['director', 'earlier answer', 'copy', 'nothing']),
+  file: text.optional(),
+  /** Its version. */
+  keepalived: name.optional(),
+  loaded: descriptionSchema.shape.loaded.optional(),
+  /** Seconds since the earlier answer. */
+  age: z.number().min(-1e10).max(1e10).optional(),
+  /** Why the director has not described itself. */
+  silence: text.optional(),
+  /** Its unicast peers that belong to no director. */
+  strangers: names.optional(),
+  /** The ports on which its programs may serve a VIP. */
+  ports: z.array(port).optional(),
+  /** It sends its adverts by multicast, and no other director is known. */
+  isAlone: flag,
+})
+/** How the check knows the configuration of a director. */
+export type Origin = TypeOf<typeof origin>
+
+export const lookSchema = z.object({
+  /** Nothing was checked. */
+  problem: problemSchema.pick({ text: true, hint: true, actions: true }).optional(),
+  layout: layoutSchema,
+  /** When the checks began and ended. */
+  began: time,
+  ended: time,
+  reports: z.array(reportSchema),
+  /** One for each host that has answered. */
+  views: z.array(viewSchema),
+  /** What the directors answer if they get the request to a VIP themselves. */
+  direct: z.array(directAnswer).optional(),
+  /** Real servers of a large cluster whose agents were not asked, because nothing points to them. */
+  skipped: z.int().min(0).optional(),
+  /** The names of the hosts in maintenance. */
+  planned: names.optional(),
+  /** One for each director. */
+  origins: z.array(origin).optional(),
+  /** From --state, or from the same option in the site file. */
+  states: z.array(z.object({ rule: id, state })).optional(),
+  /** Advice about the site file. */
+  notes: z.array(text).optional(),
+  /** With --configuration: no host and no service was checked. */
+  isOnlyConfiguration: flag,
+  /** What is known about the keepalived.conf of each director. */
+  sources: z.array(source).optional(),
+  /** Trackers whose weight is not meant to move a VIP. */
+  preferences: names.optional(),
+  /** The rules that the site file has switched off for check_lvs_failover. */
+  accepted: names.optional(),
+  /** The words that name this cluster on a command line: `--site shop.yaml`. */
+  naming: z.array(text).optional(),
+  /** The run has left no time for predictions. */
+  isLate: flag,
+})
 
 /** All that one run has learnt about a cluster, as plain JSON without secrets. Equal looks give equal words. */
-export interface Look {
-  /** Nothing was checked. */
-  readonly problem?: Pick<SentProblem, 'text' | 'hint' | 'actions'>
-  readonly layout: Layout
-  /** When the checks began and ended, in milliseconds since the epoch. */
-  readonly began: number
-  readonly ended: number
-  readonly reports: readonly Report[]
-  /** One for each host that has answered. */
-  readonly views: readonly View[]
-  /** What the directors answer if they get the request to a VIP themselves. */
-  readonly direct?: readonly DirectAnswer[]
-  /** Real servers of a large cluster whose agents were not asked, because nothing points to them. */
-  readonly skipped?: number
-  /** The names of the hosts in maintenance. */
-  readonly planned?: readonly string[]
-  /** One for each director. */
-  readonly origins?: readonly Origin[]
-  /** From --state, or from the same option in the site file. */
-  readonly states?: readonly { readonly rule: string; readonly state: State }[]
-  /** Advice about the site file. */
-  readonly notes?: readonly string[]
-  /** With --configuration: no host and no service was checked. */
-  readonly isOnlyConfiguration?: true
+export interface Look extends TypeOf<typeof lookSchema> {
   /** Only for a cluster at rest. Otherwise the predictions would be consequences of what is reported already. */
   readonly outlook?: RestingOutlook
   /** Only for the page of `status`. Absent if no time was left. */
   readonly forecasts?: readonly Forecast[]
-  /** What is known about the keepalived.conf of each director. */
-  readonly sources?: readonly Source[]
-  /** Trackers whose weight is not meant to move a VIP. */
-  readonly preferences?: readonly string[]
-  /** The rules that the site file has switched off for check_lvs_failover. */
-  readonly accepted?: readonly string[]
-  /** The words that name this cluster on a command line: `--site shop.yaml`. */
-  readonly naming?: readonly string[]
-  /** The run has left no time for predictions. */
-  readonly isLate?: true
   /** With --describe or --boot: the answer. */
   readonly description?: string
-}
-
-/** The configuration of one director. */
-export interface Source {
-  readonly name: string
-  /** What its keepalived has loaded: from its description, or else from its copy. Without both, it is empty. */
-  readonly model: DescribedModel
-  /** When the director has described itself, in milliseconds since the epoch. */
-  readonly time?: number
-  readonly description?: Omit<Description, 'model'>
-  /** Only without a description: the copy on the monitoring host. */
-  readonly copy?: string
-  /** It selects the lines with `@ID` in a new file. */
-  readonly configId: string
-  /** The director has sent this model in this run, or has shown that keepalived still uses it. */
-  readonly isCurrent?: true
-  /** Why the director has not described itself. */
-  readonly silence?: { readonly text: string; readonly hint?: readonly Action[] }
-}
-
-/** The answer of one director for a service that it serves itself. */
-export interface DirectAnswer {
-  readonly host: string
-  /** As formatService() writes it. */
-  readonly key: string
-  readonly from: 'monitoring host' | 'agent'
-  /** When it arrived, in milliseconds since the epoch. */
-  readonly time?: number
-  /** A rule of check_vip_service. */
-  readonly problem?: { readonly rule: RuleId; readonly symptom: string; readonly doesHurt: boolean }
-}
-
-/** How the check knows the configuration of a director. */
-export interface Origin {
-  readonly host: string
-  readonly from: 'director' | 'earlier answer' | 'copy' | 'nothing'
-  readonly file?: string
-  /** Its version. */
-  readonly keepalived?: string
-  readonly loaded?: 'yes' | 'no' | 'unknown' | 'stopped'
-  /** Seconds since the earlier answer. */
-  readonly age?: number
-  /** Why the director has not described itself. */
-  readonly silence?: string
-  /** Its unicast peers that belong to no director. */
-  readonly strangers?: readonly string[]
-  /** The ports on which its programs may serve a VIP. */
-  readonly ports?: readonly number[]
-  /** It sends its adverts by multicast, and no other director is known. */
-  readonly isAlone?: true
 }

@@ -1,0 +1,163 @@
+/** The file of `status --save`. People pass it on, so it is hostile input. */
+
+import * as z from 'zod'
+import { fix, type Hint } from '../../core/action.ts'
+import { formatCount, formatSize } from '../../core/limits.ts'
+import { renderFacts } from '../../core/render.ts'
+import { clean, quote, shorten } from '../../core/text.ts'
+import { list } from '../../parsers/schema.ts'
+import { type Failure, failure, type Outcome, success } from '../../probe/outcome.ts'
+import { version } from '../../runtime/version.ts'
+import * as field from './fields.ts'
+import { type Look, lookSchema } from './look.ts'
+
+/** A later version may add keys. Any other change needs a new number. */
+const format = 1
+
+/** Bytes. Two directors with the largest descriptions need about half of it. */
+export const savedLookLimit: number = 64_000_000
+/** Each object and each value costs far more memory than its characters. */
+const most = { objects: 1_500_000, values: 6_000_000, clusters: 200, directors: 100 }
+
+export interface SavedLook {
+  readonly look: Look
+  /** The other clusters of a monitoring host. undefined if the question was about one cluster or host. */
+  readonly others?: readonly Look[]
+  readonly remarks?: readonly string[]
+  /** Seconds of the timeline. */
+  readonly since?: number
+}
+
+/** One line of JSON, without control characters. */
+export function writeSavedLook({ look, others, remarks, since }: SavedLook): string {
+  const keepNumber = (_: string, value: unknown) => (isNotFinite(value) ? { number: `${value}` } : value)
+  return `${renderFacts({ format, version, look, others, remarks, since }, keepNumber)}\n`
+}
+
+/** JSON lacks these numbers. */
+const notFinite = z
+  .object({ number: z.enum(['NaN', 'Infinity', '-Infinity']) })
+  .transform(each => Number(each.number))
+
+function isNotFinite(value: unknown): boolean {
+  return typeof value === 'number' && !Number.isFinite(value)
+}
+
+/** The checks of this host pass no envelope, so their results may be longer than those of an agent. */
+const wider = new Map<z.core.$ZodType, z.ZodType>([
+  [field.name, z.string().max(1_100)],
+  [field.text, z.string().max(100_000)],
+  [field.longText, z.string().max(100_000)],
+  [field.measured, z.union([z.number(), notFinite])],
+])
+
+/** The same schema for a file: it replaces no invalid value. A list may be ten times as long, and stops at its first error. */
+function adapt(schema: z.core.$ZodType): z.ZodType {
+  const own = schema as z.ZodType
+  if (own instanceof z.ZodCatch) return adapt(own.def.innerType)
+  if (own instanceof z.ZodOptional) return adapt(own.def.innerType).optional()
+  if (own instanceof z.ZodArray) return list(adapt(own.element), 10 * Number(own._zod.bag.maximum ?? 20_000))
+  if (own instanceof z.ZodUnion) return own.clone({ ...own.def, options: own.options.map(adapt) })
+  if (own instanceof z.ZodRecord) return own.clone({ ...own.def, valueType: adapt(own.valueType) })
+  if (!(own instanceof z.ZodObject)) return wider.get(own) ?? own
+  const shape = Object.fromEntries(Object.entries(own.shape).map(([key, each]) => [key, adapt(each)]))
+  return own.clone({ ...own.def, shape })
+}
+
+const look = (adapt(lookSchema) as z.ZodType<Look>).superRefine(
+  ({ layout, views, sources = [], origins = [] }, context) => {
+    const lists: readonly [path: string, names: readonly string[], longest?: number][] = [
+      ['layout.directors', layout.directors.map(({ name }) => name), most.directors],
+      ['layout.realServers', layout.realServers.map(({ name }) => name)],
+      ['layout.vips', layout.vips],
+      ['layout.services', layout.services.map(({ key }) => key)],
+      ['views', views.map(({ host }) => host)],
+      ['sources', sources.map(({ name }) => name), most.directors],
+      ['origins', origins.map(({ host }) => host), most.directors],
+    ]
+    for (const [path, names, longest = Infinity] of lists) {
+      const seen = new Set<string>()
+      const twice = names.find(each => seen.size === seen.add(each).size)
+      if (names.length > longest)
+        context.addIssue({ code: 'custom', path: [path], message: `the limit is ${longest}` })
+      if (twice !== undefined)
+        context.addIssue({ code: 'custom', path: [path], message: `it has ${quote(twice)} twice` })
+    }
+  },
+)
+
+const content = z.object({
+  look,
+  others: list(look, most.clusters).optional(),
+  remarks: list(adapt(field.text) as z.ZodString, 100).optional(),
+  since: field.seconds.optional(),
+})
+
+const saveAgain: Hint = [fix('Save it again', 'lvs-checks status --save FILE')]
+
+function refuse(text: string, hint: Hint = saveAgain): Failure {
+  return failure('malformed', text, hint)
+}
+
+/** Reads what writeSavedLook() has written. The text of a failure follows the name of the file: `it is empty`. */
+export function readSavedLook(file: string): Outcome<SavedLook> {
+  const parsed = parseJson(file.replace(/^\ufeff/, '').trimEnd())
+  if (!parsed.ok) return parsed
+  const sent: Readonly<Record<string, unknown>> = Object(parsed.value)
+  if ('causes' in sent) return refuse('it is the output of status --output json, not a saved look')
+  if (typeof sent.format === 'number' && sent.format > format)
+    return refuse(`a later version has saved it, in format ${sent.format}`, [
+      fix('Upgrade nagios-plugins-lvs on this host'),
+    ])
+  if (!('look' in sent)) return refuse('it is JSON, but not a saved look')
+  if (sent.format !== format) return refuse('it has an invalid value at format')
+  const { data, error } = content.safeParse(sent)
+  const path = error?.issues[0]?.path ?? findChange(data, sent)
+  if (data !== undefined && path === undefined) return success(data)
+  const place = (path ?? []).map(key => (typeof key === 'number' ? `[${key}]` : `.${String(key)}`)).join('')
+  const reason = error?.issues[0]?.message.replace(/^Invalid (?:input|option|string)(?:: )?/, '') ?? ''
+  const text = `it has an invalid value at ${place.slice(1)}${reason && `: ${reason}`}`
+  return refuse(shorten(clean(text), 300))
+}
+
+function parseJson(text: string): Outcome<unknown> {
+  if (text === '') return refuse('it is empty')
+  const limit = findExceeded(text)
+  if (limit !== undefined)
+    return refuse(`it is larger than the limit of ${limit}`, [fix('Save one cluster at a time, with --site')])
+  try {
+    return success(JSON.parse(text))
+  } catch (error) {
+    const { message } = error as SyntaxError
+    if (!/^\s*\{/.test(text)) return refuse(`it is not JSON: it begins with ${quote(text, 30)}`)
+    const [, position, line, column] = /position (\d+) \(line (\d+) column (\d+)/.exec(message) ?? []
+    if (message.includes('end of JSON') || Number(position) >= text.length)
+      return refuse(`it is cut off after ${formatCount(Buffer.byteLength(text))} bytes`)
+    const near = /"(.*)"(?:\.\.\.)? is not valid JSON$/s.exec(message)?.[1] ?? text
+    return refuse(
+      `its JSON is damaged ${line === undefined ? `near ${quote(near, 40)}` : `in line ${line}, column ${column}`}`,
+    )
+  }
+}
+
+function findExceeded(text: string): string | undefined {
+  if (Buffer.byteLength(text) > savedLookLimit) return formatSize(savedLookLimit)
+  let [objects, values] = [0, 0]
+  for (let at = 0; at < text.length; at++) {
+    if (text[at] === ',') values++
+    else if (text[at] === '{' || text[at] === '[') objects++
+  }
+  if (objects > most.objects) return `${formatCount(most.objects)} objects`
+  return values > most.values ? `${formatCount(most.values)} values` : undefined
+}
+
+/** The path of the first value that a schema has replaced or dropped. The lists of a configuration hide theirs from adapt(). */
+function findChange(read: unknown, sent: unknown): PropertyKey[] | undefined {
+  if (typeof read !== 'object' || read === null) return read === sent || isNotFinite(read) ? undefined : []
+  if (Array.isArray(read) && read.length !== Object(sent).length) return []
+  for (const [key, value] of Array.isArray(read) ? read.entries() : Object.entries(read)) {
+    const path = findChange(value, Object(sent)[key])
+    if (path !== undefined) return [key, ...path]
+  }
+  return undefined
+}

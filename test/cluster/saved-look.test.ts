@@ -1,0 +1,183 @@
+import { globSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { describe, expect, test } from 'vitest'
+import { emptyLayout } from '../../lib/cluster/site/layout.ts'
+import type { Look } from '../../lib/cluster/wire/look.ts'
+import { readAnswer } from '../../lib/cluster/wire/read-answer.ts'
+import {
+  readSavedLook,
+  type SavedLook,
+  savedLookLimit,
+  writeSavedLook,
+} from '../../lib/cluster/wire/saved-look.ts'
+import { renderStatusJson } from '../../lib/commands/status/output/data.ts'
+import { makeStatus } from '../../lib/commands/status/output/status.ts'
+import { fix } from '../../lib/core/action.ts'
+import { version } from '../../lib/runtime/version.ts'
+import { balancing, pair, synced, tracking } from '../checks/lvs-failover/cluster.ts'
+import { directorConfig } from '../lab/config.ts'
+import { largeConfig } from '../support/large-cluster.ts'
+import { buildCluster, listClosest, plain, smallest } from './generated/cluster.ts'
+import { type FaultName, faults } from './generated/faults.ts'
+import { runChecks } from './generated/run-checks.ts'
+import { lookAt } from './saved-looks.ts'
+import { healthy, reportOf, show } from './support.ts'
+
+const fixtures = join(import.meta.dirname, '../fixtures')
+const readFixture = (path: string) => readFileSync(join(fixtures, path), 'utf8')
+const good = readFixture('saved-looks/format-1.json')
+const nothing: Look = { layout: emptyLayout('lvs'), began: 1, ended: 2, reports: [], views: [] }
+
+function expectSame(saved: SavedLook): void {
+  expect(readSavedLook(writeSavedLook(saved))).toEqual({ ok: true, value: saved })
+}
+
+describe('comes back as it was', () => {
+  test.each([
+    ['trackers', pair(tracking(-60), { failing: ['chk_haproxy'] })],
+    ['a sync daemon', synced(5, 3)],
+    ['a silent director', pair(balancing(), {}, { isSilent: true })],
+    ['every kind of virtual server', [{ config: directorConfig('d1') }, { config: directorConfig('d2') }]],
+    ['a problem instead of results', []],
+  ])('a live run with %s', async (_, directors) => expectSame({ look: await lookAt(directors) }))
+
+  test('a live run with 2,000 real servers', async () => {
+    const directors = [{ config: largeConfig('lvs1', 500) }, { config: largeConfig('lvs2', 500) }]
+    const look = await lookAt(directors, '', '-t', '600')
+    expect(look.layout.realServers).toHaveLength(2_000)
+    expectSame({ look })
+  }, 120_000)
+
+  test('a generated cluster with each fault', async () => {
+    for (const name of Object.keys(faults) as FaultName[])
+      for (const outline of listClosest(name).slice(0, 1))
+        expectSame({ look: await runChecks(buildCluster(outline, smallest, plain)) })
+  })
+
+  test('the answers of the agents of each release', () => {
+    const paths = globSync('releases/*/answers/*.json', { cwd: fixtures })
+    expect(paths).toContain('releases/0.2.0/answers/killed-d1.json')
+    for (const path of paths) {
+      const { view, reports, ...rest } = readAnswer(readFixture(path)) ?? expect.fail(path)
+      const own = {
+        reports: reports.map(each => ({ ...each, host: 'd1' })),
+        views: [{ ...view, host: 'd1' }],
+      }
+      expectSame({ look: { ...nothing, ...rest, ...own } })
+    }
+  })
+
+  test('the results of one host, which no answer of an agent could carry', () => {
+    const long = 'a\x1b\u202e\udc80 '.repeat(4_000)
+    const values = { a: Number.NaN, b: Infinity, c: -Infinity, d: undefined, long }
+    const report = reportOf({ host: 'constructor', check: 'check_ipvs_drift' }, 'not-checked', long, {
+      values,
+      actions: [fix(long, long)],
+    })
+    const metrics = [Number.NaN, undefined, 0].map(value => ({ label: 'x', value, unit: '' }) as const)
+    const look: Look = {
+      ...nothing,
+      layout: { ...nothing.layout, isOneHost: true },
+      reports: [{ ...report, metrics, certificateEnd: Date.parse('9999-12-31') }],
+      views: [
+        {
+          host: 'constructor',
+          manager: { isContainer: true, config: '/a', folder: '/b', logNamespace: 'c' },
+        },
+      ],
+    }
+    expectSame({ look })
+    expect(writeSavedLook({ look })).toMatch(/^[ -~]+\n$/)
+  })
+
+  test('the other clusters, also if there is none', () => {
+    expectSame({ look: nothing, others: [healthy, nothing], remarks: ['a remark'], since: 60 })
+    expectSame({ look: nothing, others: [] })
+    expect(JSON.parse(writeSavedLook({ look: nothing }))).toEqual({ format: 1, version, look: nothing })
+  })
+})
+
+test('a file of format 1 gives its answer, and so does that of each release', () => {
+  const open = (path: string): string => {
+    const read = readSavedLook(readFixture(path))
+    return read.ok ? show(read.value.look) : expect.fail(`${path}: ${read.text}`)
+  }
+  expect(open('saved-looks/format-1.json')).toContain('keepalived on lvs2 is not running')
+  for (const path of globSync('releases/*/look.json', { cwd: fixtures }))
+    expect(open(path)).toContain('shop is CRITICAL')
+})
+
+test.each([
+  ['a byte order mark', `\ufeff${good}`],
+  ['indentation and CRLF', JSON.stringify(JSON.parse(good), null, 2).replaceAll('\n', '\r\n')],
+  [
+    'keys of a later version',
+    good.replaceAll('{"host":', '{"later":[{}],"host":').replace('{', '{"later":1,'),
+  ],
+  ['__proto__', good.replaceAll('{"name":', '{"__proto__":{"isBehindNat":true},"name":')],
+])('ignores %s', (_, text) => {
+  expect(text).not.toBe(good)
+  expect(readSavedLook(text)).toStrictEqual({ ok: true, value: Object(readSavedLook(good)).value })
+})
+
+/** The good file with another value at this path. */
+function change(path: string, value: unknown): string {
+  const file = JSON.parse(good)
+  const keys = path.split(/[.[\]]+/).filter(Boolean)
+  keys.slice(0, -1).reduce((parent, key) => parent[key], file)[keys.at(-1) ?? ''] = value
+  return JSON.stringify(file)
+}
+
+describe('refuses', () => {
+  const { look } = JSON.parse(good)
+  const manyDirectors = Array.from({ length: 101 }, (_, at) => ({ name: `d${at}`, addresses: [] }))
+
+  test.each<[string, () => string]>([
+    ['it is empty', () => '\ufeff\r\n'],
+    ["it is not JSON: it begins with 'shop is OK\\x1b'", () => 'shop is OK\x1b'],
+    ['it is cut off after 1,000 bytes', () => good.slice(0, 1_000)],
+    ['its JSON is damaged in line 2, column 1', () => good + good],
+    ['its JSON is damaged near \'{"format":x,"version\'', () => good.replace('1', 'x')],
+    ['it is JSON, but not a saved look', () => 'null'],
+    [
+      'it is the output of status --output json, not a saved look',
+      () => renderStatusJson(makeStatus(healthy)),
+    ],
+    ['a later version has saved it, in format 2', () => '{"format":2}'],
+    ['it has an invalid value at format', () => change('format', '1')],
+    [
+      "it has an invalid value at look.views: it has 'lvs1' twice",
+      () => change('look.views', [look.views[0], look.views[0]]),
+    ],
+    [
+      'it has an invalid value at look.layout.directors: the limit is 100',
+      () => change('look.layout.directors', manyDirectors),
+    ],
+    ['it is larger than the limit of 64 MB', () => `"${'a'.repeat(savedLookLimit)}"`],
+    ['it is larger than the limit of 1,500,000 objects', () => '['.repeat(1_500_001)],
+    ['it is larger than the limit of 6,000,000 values', () => `[${'0,'.repeat(6_000_001)}0]`],
+  ])('%s', (text, make) => expect(readSavedLook(make())).toMatchObject({ ok: false, text }))
+
+  test('a file that ends anywhere too early', () => {
+    for (let end = 1; end < good.length - 2; end += 7)
+      expect(Object(readSavedLook(good.slice(0, end))).text).toMatch(/^it is cut off/)
+  })
+
+  // In the answer of an agent, most of these would be dropped.
+  test.each<[string, unknown]>([
+    ['look.ended', 1e16],
+    ['look.layout', undefined],
+    ['look.reports[0].check', 'constructor'],
+    ['look.reports[0].state', 'FINE'],
+    ['look.views[0].kernel', 1],
+    ['look.views[0].instances[0].standing.priority', 256],
+    ['look.sources[0].description.loaded', 'perhaps'],
+    ['look.sources[0].model.virtualServers[0].realServers[0].address', 'web1'],
+    ['look.sources[0].model.virtualServers[0].realServers[0].checkers[0].publicQuestion', 1],
+    ['since', -1],
+  ])('an invalid %s', (path, value) => {
+    expect(Object(readSavedLook(change(path, value))).text?.split(':')[0]).toBe(
+      `it has an invalid value at ${path}`,
+    )
+  })
+})

@@ -1,0 +1,19 @@
+import type { Look } from '../../lib/cluster/wire/look.ts'
+
+import { runStatus } from '../../lib/commands/status/command.ts'
+import { parts } from '../../plugins/parts.ts'
+import { type Director, probesOf, siteFile } from '../checks/lvs-failover/cluster.ts'
+
+/** The look of a live run of `status`, whose agents answer without a packet. */
+export async function lookAt(
+  directors: readonly Director[],
+  site = '',
+  ...words: readonly string[]
+): Promise<Look> {
+  const program = { checks: parts, probes: probesOf(directors, site), siteFolder: '/none', colour: false }
+  const argv = ['--site', siteFile, '--output', 'json', ...words]
+  const { outlook: _, ...look } = JSON.parse(
+    (await runStatus(argv, new AbortController().signal, program)).stdout,
+  ).facts
+  return look
+}
