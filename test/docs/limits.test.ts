@@ -56,12 +56,21 @@ test.each<[row: string, ...values: (string | number)[]]>([
     ...pick('probe/host/boot/files most', 0, 1),
     'probe/host/boot/units mostUnits',
     'probe/host/boot/network mostProfiles',
-    'cluster/boot/find/services mostPorts',
+    'cluster/agent/boot/find/services mostPorts',
   ],
-  ['results of an agent', 'cluster/answer limit', 'cluster/boot/answer limit', limits.unpackedAnswer],
-  ['descriptions of directors', 'cluster/description/pack limits', 'cluster/description/read limits'],
+  [
+    'results of an agent',
+    'cluster/wire/write-answer limit',
+    'cluster/agent/boot/answer limit',
+    limits.unpackedAnswer,
+  ],
+  [
+    'descriptions of directors',
+    'cluster/wire/description/pack limits',
+    'parsers/keepalived/configuration most',
+  ],
   ['saved looks', 'cluster/wire/saved-look savedLookLimit', 'cluster/wire/saved-look most'],
-  ['the site file', 'cluster/plan/read-cluster siteLimit', 'cluster/plan/read-site limits'],
+  ['the site file', 'cluster/site/read-cluster siteLimit', 'cluster/site/read-site limits'],
   [
     'the file of `--extra-opts`',
     'runtime/extra-opts/section sizeLimit',
@@ -81,8 +90,8 @@ test.each<[row: string, ...values: (string | number)[]]>([
   ['DNS answers', 'parsers/dns/message mostRecords', 'parsers/dns/message mostBytes'],
   ['UDP datagrams', 'probe/net/udp-exchange mostIgnored'],
   ['connections of IPVS', 'probe/host/ipvs sampleSize'],
-  ['lists in a description', ...pick('cluster/description/description mostListed', 0, 1, 2)],
-  ['peers in keepalived.conf', 'cluster/gather/survey mostDirectors'],
+  ['lists in a description', ...pick('cluster/wire/description/description mostListed', 0, 1, 2)],
+  ['peers in keepalived.conf', 'cluster/look/survey mostDirectors'],
 ])('docs/security.md states the limits of %s', (title, ...values) => {
   const row = rows.findLast(each => each.startsWith(`| ${title} |`))
   for (const value of values.flatMap(each => (typeof each === 'string' ? findNumbers(each) : each)))
