@@ -20,8 +20,10 @@ export function list<Item extends z.ZodType>(item: Item, most: number) {
     const valid: z.output<Item>[] = []
     for (const each of items) {
       const read = item.safeParse(each)
-      const [issue] = read.error?.issues ?? []
-      if (!read.success) return refuse(issue?.message ?? '', [valid.length, ...(issue?.path ?? [])])
+      if (!read.success) {
+        const { message = '', path = [] } = read.error.issues[0] ?? {}
+        return refuse(message, [valid.length, ...path])
+      }
       valid.push(read.data)
     }
     return valid
@@ -38,22 +40,36 @@ export function keepDeclared<Schema extends z.ZodType>(
   return keepKeys(schema, value) as TypeOf<Schema>
 }
 
+type Keeper = (value: object) => unknown
+/** A large cluster has thousands of equal blocks, so each schema is only inspected once. */
+const keepers = new WeakMap<z.core.$ZodType, Keeper>()
+
 function keepKeys(schema: z.core.$ZodType, value: unknown): unknown {
   if (typeof value !== 'object' || value === null) return value
-  const { def } = (schema as z.core.$ZodTypes)._zod
-  if (def.type === 'optional' || def.type === 'catch') return keepKeys(def.innerType, value)
-  const item = def.type === 'array' ? def.element : itemsOfLists.get(schema._zod.parent ?? schema)
-  if (item !== undefined) return Array.isArray(value) ? value.map(each => keepKeys(item, each)) : undefined
-  if (def.type === 'pipe') return keepKeys(def.in, value)
-  if (def.type === 'union') {
-    const option = def.options.find(each => each._zod.propValues?.kind?.has(Reflect.get(value, 'kind')))
-    return option && keepKeys(option, value)
+  return keepers.getOrInsertComputed(schema, makeKeeper)(value)
+}
+
+/** An object in a place where the schema has none is dropped. The options of a union must differ in `kind`. */
+function makeKeeper(schema: z.core.$ZodType): Keeper {
+  const { def, parent } = (schema as z.core.$ZodTypes)._zod
+  const item = def.type === 'array' ? def.element : itemsOfLists.get(parent ?? schema)
+  if (item !== undefined)
+    return value => (Array.isArray(value) ? value.map(each => keepKeys(item, each)) : undefined)
+  if (def.type === 'optional' || def.type === 'catch') return makeKeeper(def.innerType)
+  if (def.type === 'pipe') return makeKeeper(def.in)
+  if (def.type === 'union')
+    return value => {
+      const option = def.options.find(each => each._zod.propValues?.kind?.has(Reflect.get(value, 'kind')))
+      return option && keepKeys(option, value)
+    }
+  if (def.type !== 'object') return () => undefined
+  const fields = Object.entries(def.shape).map(([key, inner]) => ({ key, inner }))
+  return (value: Partial<Record<string, unknown>>) => {
+    const kept: Record<string, unknown> = {}
+    for (const { key, inner } of fields) {
+      const found = keepKeys(inner, value[key])
+      if (found !== undefined) kept[key] = found
+    }
+    return kept
   }
-  if (def.type !== 'object') return undefined
-  const kept: Record<string, unknown> = {}
-  for (const [key, inner] of Object.entries(def.shape)) {
-    const found = keepKeys(inner, Reflect.get(value, key))
-    if (found !== undefined) kept[key] = found
-  }
-  return kept
 }

@@ -84,18 +84,15 @@ function addBalancing(model: DescribedModel, packed: string): DescribedModel {
     if (found === undefined) throw new RangeError('a block has no settings')
     return found
   }
-  const virtualServers = model.virtualServers.map(block => {
+  // Nobody else has this model yet, and copies of thousands of blocks are slow.
+  for (const block of model.virtualServers) {
     const own = takeNext()
-    return {
-      ...block,
-      ...keepDeclared(virtualServer, own),
-      sorryServer: block.sorryServer && { ...block.sorryServer, ...keepDeclared(sorryServer, own) },
-      realServers: block.realServers.map(server => ({
-        ...server,
-        ...keepDeclared(realServer, takeNext()),
-        checkers: server.checkers.map(each => ({ ...each, ...keepDeclared(checker, takeNext()) })),
-      })),
+    Object.assign(block, keepDeclared(virtualServer, own))
+    if (block.sorryServer !== undefined) Object.assign(block.sorryServer, keepDeclared(sorryServer, own))
+    for (const server of block.realServers) {
+      Object.assign(server, keepDeclared(realServer, takeNext()))
+      for (const each of server.checkers) Object.assign(each, keepDeclared(checker, takeNext()))
     }
-  })
-  return { ...model, virtualServers }
+  }
+  return model
 }
