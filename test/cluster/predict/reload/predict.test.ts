@@ -353,6 +353,16 @@ describe('new health checks', () => {
     ])
   })
 
+  test.each([
+    ['', 1],
+    ['bindto 192.0.2.3', 0],
+  ])('a described check only runs on the director if it has no source of its own: %s', async (line, runs) => {
+    const calls: string[] = []
+    const edited = add('service', `real_server 192.0.2.23 80 {\nTCP_CHECK {\n${line}\n}\n}`)
+    await predict({ d2: undefined }, { ...answerBySsh('OK', calls), edited, isRemembered: true })
+    expect(calls).toHaveLength(runs)
+  })
+
   test('a script is never run, and a query never gets into a command line', async () => {
     const calls: string[] = []
     const change = chain(
