@@ -13,7 +13,6 @@ export async function gatherCluster(
   options: ClusterOptions,
   probes: Probes,
   deadline: Deadline,
-  listen?: Context['listen'],
   more?: Pick<Context, 'progress' | 'isForPage'>,
 ): Promise<Look> {
   const began = deadline.today()
@@ -34,7 +33,6 @@ export async function gatherCluster(
     checks,
     probes: shareCommands(probes),
     deadline,
-    listen,
     ...more,
   })
   const planned = gathered.layout.isOneHost ? findPlannedHosts(options, gathered.layout) : {}

@@ -10,7 +10,7 @@ import { versionOfPage } from '../lab/versions.ts'
 import { garble, listDecisions, shuffle } from './generated/distort.ts'
 import { show } from './support.ts'
 
-// The facts are those that `npm run lab -- status --write` has recorded in a real cluster. Today's checks judge them.
+// These are the looks that `npm run lab -- status --write` has saved in a real cluster.
 
 const read = (name: string) => readFileSync(new URL(`../../${name}`, import.meta.url), 'utf8')
 const page = read('test/lab/faults.md')

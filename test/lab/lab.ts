@@ -37,7 +37,7 @@ Starts two directors with keepalived and IPVS, five real servers and a monitorin
   FAULT...         causes a fault, and prints the reports of all checks before, during and after it
   DAY...           runs a quiet day: work that must not cause alarms
   matrix [--write] runs all faults and quiet days; --write updates test/lab/faults.md
-  status [--write | --binary] [NAME...]
+  status [--write] [--binary] [NAME...]
                    asks lvs-checks status about each fault, pair of faults and quiet day; --write updates test/lab/faults.md
   operations [--write]
                    adds and removes a real server and a service; --write updates both operations.md

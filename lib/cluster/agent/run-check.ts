@@ -25,8 +25,6 @@ export interface Context {
   readonly checks: Loaders
   readonly probes: Probes
   readonly deadline: Deadline
-  /** Is told about each check that has run. The lab records its scenes with it. */
-  readonly listen?: ((words: readonly string[], checked: Checked) => void) | undefined
   readonly progress?: Progress | undefined
   /** The run also reads the logs of the directors, and lists what each single failure would do. */
   readonly isForPage?: boolean | undefined
@@ -88,13 +86,11 @@ export async function runCheck(
       colour: false,
       isHurried,
     })
-    const checked = {
+    return {
       report: { check: name, target, ...summarize(finding), ...summarizeFacts(name, facts) },
       options: values,
       facts,
     }
-    context.listen?.([name, ...words], checked)
-    return checked
   } catch (error) {
     return notChecked(name, target, reasonOf(check, reportBug(check, error)))
   }

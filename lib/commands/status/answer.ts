@@ -133,7 +133,7 @@ async function gather(
   const began = deadline.today()
   try {
     const facts = await Promise.race([
-      gatherCluster(checks, options, probes, deadline, undefined, { progress, isForPage }),
+      gatherCluster(checks, options, probes, deadline, { progress, isForPage }),
       deadline.overdue,
     ])
     const problem = describeFailure(`the checks did not finish within ${options.timeout} s`, [

@@ -12,13 +12,13 @@ import { formatEndpoint } from '../../../lib/core/endpoint.ts'
 import { readConfig } from '../../../lib/parsers/keepalived/read.ts'
 import type { ConfigFiles } from '../../../lib/parsers/keepalived/sources.ts'
 import { failure, success } from '../../../lib/probe/outcome.ts'
-import { type RecordedCheck, replay } from '../../lab/status/replay.ts'
 import { sourcesOf } from '../../support/config-sources.ts'
 import { checks } from '../../support/plan.ts'
 import { probesThatAnswer } from '../../support/probes.ts'
 import { type Cluster, listEndpoints, writeConfig } from './cluster.ts'
 import { gatherConflict, gatherDirector, gatherDrift, makeView } from './director.ts'
 import { connectDirectly, connectThroughVip, findApplication, listHolders } from './effects.ts'
+import { judgeAll, type MadeUpCheck } from './judge.ts'
 import { connect, ping } from './network.ts'
 import { gatherRealServer } from './real-server.ts'
 
@@ -72,14 +72,14 @@ export async function runChecks(cluster: Cluster): Promise<Look> {
       ? gatherDrift(cluster, director, model)
       : gatherConflict(cluster, director)
   }
-  const checkHost = ({ name, address, call: own }: PlanHost): (RecordedCheck | Report)[] => {
+  const checkHost = ({ name, address, call: own }: PlanHost): (MadeUpCheck | Report)[] => {
     const host = nameOf(address)
     const planned = plan.services.filter(each => each.host === name && each.name !== 'Ping')
     const services = cluster.isOneCall ? joinCalls(planned, cluster) : planned
     const calls = [{ call: own, command: undefined }, ...services].flatMap(
-      ({ call, command }): RecordedCheck[] => {
+      ({ call, command }): MadeUpCheck[] => {
         if (call === undefined || call.check === 'check_keepalived_config') return []
-        const about = { host, words: [call.check, ...wordsOf(call, checkOf(call, checks))], timeout: 10 }
+        const about = { host, words: [call.check, ...wordsOf(call, checkOf(call, checks))] }
         if (command !== undefined)
           return isUp(address) ? [{ ...about, facts: gatherInside(call, address), byAgent: true }] : []
         const port = call.check === 'check_vip_service' ? Number(call.options.port) : undefined
@@ -96,7 +96,7 @@ export async function runChecks(cluster: Cluster): Promise<Look> {
   const layout = describeCluster(plan, sources, site)
   const rename = (hosts: typeof layout.directors) =>
     hosts.map(each => ({ ...each, name: nameOf(each.addresses[0] ?? '') }))
-  return replay({
+  return judgeAll({
     layout: { ...layout, directors: rename(layout.directors), realServers: rename(layout.realServers) },
     began: 0,
     ended: 0,

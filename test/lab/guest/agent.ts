@@ -4,16 +4,19 @@
  *
  * Each line on fd 3 is an ID. /share/ID.sh contains the words of the command line as JSON, starting with the name of the
  * check. The agent writes the output to /share/ID.stdout, and `ID EXIT-CODE` to fd 4, the console of the guest. Instead of a check,
- * `record` gathers like check_lvs_cluster and keeps all facts, and `director` waits until a director has what it must.
+ * `status` is the command of lvs-checks, and `director` waits until a director has what it must.
  *
- * With words on its own command line, it runs only these. The lab records as root in this way.
+ * With words on its own command line, it runs only these. The lab runs an agent as root in this way.
  */
 import { readFileSync, writeFileSync, writeSync } from 'node:fs'
 import { Socket } from 'node:net'
 import { createInterface } from 'node:readline'
+import { siteFolder } from '../../../lib/cluster/site/site-folder.ts'
+import { runStatus } from '../../../lib/commands/status/command.ts'
+import { world } from '../../../lib/runtime/real-probes.ts'
 import { runCheck } from '../../../plugins/index.ts'
+import { parts } from '../../../plugins/parts.ts'
 import { waitForDirector } from './director.ts'
-import { record } from './record.ts'
 
 // The shims are for this process only, not for its children: see fork.c and clock.c.
 delete process.env.LD_PRELOAD
@@ -32,7 +35,8 @@ async function answer(id: string): Promise<void> {
 }
 
 function run(words: readonly string[]) {
-  if (words[0] === 'record') return record(words.slice(1), never)
+  if (words[0] === 'status')
+    return runStatus(words.slice(1), never, { checks: parts, probes: world, siteFolder, colour: false })
   return words[0] === 'director' ? wait(words) : runCheck(words, never)
 }
 

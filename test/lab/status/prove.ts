@@ -21,11 +21,15 @@ export async function proveStatus(words: readonly string[], say: (text: string) 
     : all.filter(({ name }) => names.length === 0 || names.includes(name))
   const as = words.includes('--binary') ? 'binary' : 'agent'
   const isWriting = words.includes('--write')
-  if (isWriting && as === 'binary')
-    throw new Error('status: --binary records nothing, use it without --write')
   await using pool = makePool(say, 1)
   const play = async (scene: StatusScene) => {
-    const { last, runs, mismatch, first, ...played } = await pool
+    const {
+      last: facts,
+      runs,
+      mismatch,
+      first,
+      ...played
+    } = await pool
       .use(cluster => playScene(cluster, scene, as), as === 'agent')
       .catch(error => ({
         last: undefined,
@@ -35,8 +39,7 @@ export async function proveStatus(words: readonly string[], say: (text: string) 
         problems: [String(error)],
       }))
     const problems = [...played.problems, mismatch ?? []].flat()
-    const { facts, recording } = last ?? {}
-    if (isWriting && recording !== undefined) addRecording(scene.name, recording)
+    if (isWriting && facts !== undefined) addRecording(scene.name, facts)
     const said =
       facts && `run ${runs}, ${Math.round((facts.ended - facts.began) / 1000)} s: ${diagnose(facts).sentence}`
     say(`${problems.length === 0 ? 'ok  ' : 'FAIL'} ${scene.name}, ${said}`)

@@ -2,16 +2,16 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync
 import { basename, join } from 'node:path'
 import { constants, zstdCompressSync, zstdDecompressSync } from 'node:zlib'
 import type { Look } from '../../../lib/cluster/wire/look.ts'
+import { readSavedLook, writeSavedLook } from '../../../lib/cluster/wire/saved-look.ts'
 import { buildFolder } from '../machine/build.ts'
-import { type Recording, replay } from './replay.ts'
 
-/** Each line has the name of a scene, a space, and its recording as JSON. */
+/** Each line has the name of a scene, a space, and its saved look. */
 const file = new URL('../../fixtures/status/lab.txt.zst', import.meta.url)
 /** Compressing takes long, so new recordings wait here until all scenes are played. */
 const waiting = join(buildFolder, 'recordings')
 
 const texts = readTexts()
-const replayed = new Map<string, Look>()
+const opened = new Map<string, Look>()
 
 function readTexts(): Map<string, string> {
   const lines = zstdDecompressSync(readFileSync(file)).toString().split('\n')
@@ -22,34 +22,30 @@ export function listRecorded(): string[] {
   return [...texts.keys()]
 }
 
-/** What today's checks report about the facts that the lab has recorded in a scene. */
+/** The look that `lvs-checks status` has saved in a scene of the lab. */
 export function recorded(name: string): Look {
   const text = texts.get(name)
   if (text === undefined) throw new Error(`no recording: npm run lab -- status --write ${name}`)
-  return replayed.getOrInsertComputed(name, () => replay(addStrict(name, JSON.parse(text))))
+  return opened.getOrInsertComputed(name, () => openLook(text))
 }
 
-/** The fault pair-priority needs --strict, which its recordings lack. The option does not change what a check gathers. */
-function addStrict(name: string, recording: Recording): Recording {
-  const isStrict = recording.reports.some(each => 'words' in each && each.words.includes('--strict'))
-  if (!name.startsWith('pair-priority') || isStrict) return recording
-  const reports = recording.reports.map(each =>
-    'words' in each && each.peer !== undefined ? { ...each, words: [...each.words, '--strict'] } : each,
-  )
-  return { ...recording, reports }
+export function openLook(text: string): Look {
+  const read = readSavedLook(text)
+  if (!read.ok) throw new Error(`cannot open a saved look: ${read.text}`)
+  return read.value.look
 }
 
-export function addRecording(name: string, recording: Recording): void {
+export function addRecording(name: string, look: Look): void {
   mkdirSync(waiting, { recursive: true })
-  writeFileSync(join(waiting, `${name}.json`), JSON.stringify(recording))
+  writeFileSync(join(waiting, `${name}.json`), writeSavedLook({ look }))
 }
 
 /** Moves the new recordings into the fixture, those of an interrupted run too. */
 export function packRecordings(): void {
   if (!existsSync(waiting)) return
   for (const each of readdirSync(waiting))
-    texts.set(basename(each, '.json'), readFileSync(join(waiting, each), 'utf8'))
-  replayed.clear()
+    texts.set(basename(each, '.json'), readFileSync(join(waiting, each), 'utf8').trimEnd())
+  opened.clear()
   const lines = [...texts].map(each => each.join(' ')).toSorted()
   // The scenes are much alike, so the window spans all of them.
   const params = { [constants.ZSTD_c_compressionLevel]: 19, [constants.ZSTD_c_windowLog]: 25 }

@@ -1,5 +1,6 @@
 import { availableParallelism } from 'node:os'
 import { diagnose } from '../../../lib/cluster/diagnose/diagnose.ts'
+import type { Look } from '../../../lib/cluster/wire/look.ts'
 import { isNewer } from '../../../lib/parsers/keepalived/version.ts'
 import { Turns } from '../../../lib/probe/turns.ts'
 import type { Cluster } from '../cluster.ts'
@@ -10,7 +11,7 @@ import type { Done } from '../pool.ts'
 import { dayNames, faultNames, loadDay, loadFault } from '../registry.ts'
 import { findMismatch, watchOf } from './expectation.ts'
 import { pairs } from './pairs.ts'
-import { type As, type Asked, askStatus, type Extras, learnCluster, setUp } from './site.ts'
+import { type As, askStatus, type Extras, learnCluster, setUp } from './site.ts'
 
 /** One fault, a pair of faults, or a quiet day. */
 export interface StatusScene {
@@ -21,7 +22,7 @@ export interface StatusScene {
 }
 
 export interface Answered extends Done {
-  readonly last: Asked | undefined
+  readonly last: Look | undefined
   readonly runs: number
   /** The answer is not as declared. Unlike other problems, this leaves the cluster intact. */
   readonly mismatch?: string | undefined
@@ -72,14 +73,14 @@ export async function playScene(cluster: Cluster, { faults, day }: StatusScene, 
   await learnCluster(cluster, as)
   const ask = () => turns.run(() => askStatus(cluster, extras, as))
   if (day !== undefined) return liveDay(cluster, day, ask)
-  let last: Asked | undefined
+  let last: Look | undefined
   let mismatch: string | undefined
   let first: string | undefined
   let runs = 0
   const examine = async () => {
     for (;;) {
       last = await ask()
-      mismatch = findMismatch(faults, last.facts)
+      mismatch = findMismatch(faults, last)
       if (++runs === mostRuns || mismatch === undefined) return
       first = mismatch
     }
@@ -110,11 +111,11 @@ function join(faults: readonly Fault[]): Fault {
 }
 
 /** Asks whenever the plan waits. It may only name what the day allows, and nothing at the end. */
-async function liveDay(cluster: Cluster, day: Day, ask: () => Promise<Asked>): Promise<Answered> {
+async function liveDay(cluster: Cluster, day: Day, ask: () => Promise<Look>): Promise<Answered> {
   const problems: string[] = []
   let runs = 0
   const round = async () => {
-    const { facts } = await ask()
+    const facts = await ask()
     runs++
     const allowed = [...day.transients.map(({ rule }) => rule), ...(day.besides ?? [])]
     const isAllowed = diagnose(facts).causes.every(({ cause }) => allowed.includes(cause.rule))
@@ -126,5 +127,5 @@ async function liveDay(cluster: Cluster, day: Day, ask: () => Promise<Asked>): P
   await day.plan(cluster, { round, wait, problem: text => problems.push(text) })
   const last = await ask()
   await day.restore?.(cluster)
-  return { last, runs: runs + 1, problems: [...problems, findMismatch([], last.facts) ?? []].flat() }
+  return { last, runs: runs + 1, problems: [...problems, findMismatch([], last) ?? []].flat() }
 }

@@ -1,4 +1,5 @@
 import type { Look } from '../../../lib/cluster/wire/look.ts'
+import { writeSavedLook } from '../../../lib/cluster/wire/saved-look.ts'
 import { nrpeLine } from '../../../lib/commands/objects/write/escape.ts'
 import { renderNrpe } from '../../../lib/commands/objects/write/nrpe.ts'
 import { quoteWord, splitWords } from '../../../lib/core/shell-word.ts'
@@ -7,11 +8,10 @@ import type { Run } from '../../support/binary.ts'
 import { checks, planOf, siteOf, sourceOf } from '../../support/plan.ts'
 import { type Cluster, shell, write } from '../cluster.ts'
 import { directorConfig } from '../config.ts'
-import type { HostRecord } from '../guest/record.ts'
 import { plugins } from '../machine/guest.ts'
 import { addressOf, type DirectorName, directors, type HostName, markPort, vips } from '../network.ts'
 import type { Watch } from '../watches.ts'
-import type { Recording } from './replay.ts'
+import { openLook } from './recordings.ts'
 
 const realServers = ['r1', 'r2', 'r3', 'r4', 'n1'] as const
 const page =
@@ -164,43 +164,27 @@ function callsOn(host: string, watches: readonly Watch[]): string[] {
   )
 }
 
-/** One run for the whole cluster. */
-export interface Asked {
-  readonly facts: Look
-  /** undefined for the built program, which does not show the facts of its checks. */
-  readonly recording?: Recording
-}
-
-/** Gathers like `lvs-checks status` for the whole cluster, as nobody on the monitoring host. */
-export async function askStatus(cluster: Cluster, extras: Extras, as: As): Promise<Asked> {
+/** Runs `lvs-checks status` for the whole cluster, as nobody on the monitoring host. Returns its look, as a file has kept it. */
+export async function askStatus(cluster: Cluster, extras: Extras, as: As): Promise<Look> {
   const { m } = cluster.hosts
-  const words = ['--site', '/run/site/shop.yaml', '-t', '70', ...callsOn('m', extras.watches)]
-  if (as === 'binary') {
-    const [nice = '', ...rest] = gently
-    const run = await m.check(nice, [
-      ...rest,
-      `${plugins}/lvs-checks`,
-      'status',
-      '--output',
-      'json',
-      ...words,
-    ])
-    return { facts: readRecord(run).facts }
+  const words = [
+    '--site',
+    '/run/site/shop.yaml',
+    '-t',
+    '70',
+    '--output',
+    'json',
+    ...callsOn('m', extras.watches),
+  ]
+  const [nice = '', ...rest] = gently
+  if (as === 'agent') {
+    await prepareDescriptions(cluster)
+    await prepareAnswers(cluster, extras)
   }
-  await prepareDescriptions(cluster)
-  const agents = await prepareAnswers(cluster, extras)
-  const { facts, ran } = readRecord(await m.agent.check('record', words))
-  const reports = facts.reports.map((report, index) => {
-    const { host, peer, port, protocol, check } = report
-    const here = ran[index]
-    if (here) return { host, peer, port, protocol, ...here }
-    // The reports of an agent arrive in its order, unless it is silent.
-    const agent = agents.get(host)
-    const at = index - facts.reports.findIndex(each => each.host === host)
-    const there = agent?.facts.reports[at]?.check === check ? agent.ran[at] : undefined
-    return there ? { host, ...there, byAgent: true as const } : report
-  })
-  return { facts, recording: { ...facts, reports } }
+  const run = await (as === 'agent'
+    ? m.agent.check('status', words)
+    : m.check(nice, [...rest, `${plugins}/lvs-checks`, 'status', ...words]))
+  return openLook(writeSavedLook({ look: JSON.parse(expectJson(run)).facts }))
 }
 
 /** The text of the built `lvs-checks status` on the monitoring host. The other hosts answer from their agents. */
@@ -212,21 +196,19 @@ export async function showStatus(cluster: Cluster, extras: Extras): Promise<stri
 }
 
 /** Runs the checks of each host, and leaves their answer for its NRPE. */
-async function prepareAnswers({ guest, hosts }: Cluster, extras: Extras): Promise<Map<string, HostRecord>> {
+async function prepareAnswers({ guest, hosts }: Cluster, extras: Extras): Promise<void> {
   const ask = async (name: HostName) => {
     const words = commandOf(name, extras).slice(1)
     const run = extras.privileged.includes(name)
-      ? hosts[name].root.check('/lab/node', ['/share/agent.js', 'record', ...words])
-      : hosts[name].agent.check('record', words)
-    return [name, readRecord(await run)] as const
+      ? hosts[name].root.check('/lab/node', ['/share/agent.js', 'check_lvs_cluster', ...words])
+      : hosts[name].agent.check('check_lvs_cluster', words)
+    return `printf %s ${quoteWord(expectJson(await run))} >/lab/${name}.answer\n`
   }
-  const all = await Promise.all((extras.site ?? usualSite).withAgent.map(ask))
-  const lines = all.map(([name, { answer = '' }]) => `printf %s ${quoteWord(answer)} >/lab/${name}.answer\n`)
+  const lines = await Promise.all((extras.site ?? usualSite).withAgent.map(ask))
   await shell(guest, 'lab', lines.join(''))
-  return new Map(all)
 }
 
-function readRecord({ stdout, stderr }: Run): HostRecord {
-  if (!stdout.startsWith('{')) throw new Error(`lvs-checks status: ${stdout}${stderr}`)
-  return JSON.parse(stdout)
+function expectJson({ stdout, stderr }: Run): string {
+  if (!stdout.startsWith('{')) throw new Error(`expected JSON, but got: ${stdout}${stderr}`)
+  return stdout
 }
