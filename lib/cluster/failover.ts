@@ -1,6 +1,6 @@
 import type { Deadline } from '../probe/deadline.ts'
 import type { Probes } from '../probe/probes.ts'
-import { shareCommands } from '../probe/programs/share-commands.ts'
+import { shareSources } from '../probe/share.ts'
 import { commonOptions } from '../runtime/cli/common.ts'
 import { defaultsOf } from '../runtime/cli/parse.ts'
 import type { Loaders } from './agent/run-check.ts'
@@ -25,7 +25,11 @@ export async function gatherFailover(
     state: [],
     strict: false,
   }
-  const { gathered, found } = await surveyWhole(options, { checks, probes: shareCommands(probes), deadline })
+  const { gathered, found } = await surveyWhole(options, {
+    checks,
+    probes: shareSources(probes, deadline),
+    deadline,
+  })
   const { layout, problem, planned } = gathered
   if (problem !== undefined || found === undefined) return { cluster: layout.name, problem }
   return { cluster: layout.name, planned, outlook: playFailures(readSurveyed(gathered, found)) }

@@ -1,6 +1,6 @@
 import type { Deadline } from '../probe/deadline.ts'
 import type { Probes } from '../probe/probes.ts'
-import { shareCommands } from '../probe/programs/share-commands.ts'
+import { shareSources } from '../probe/share.ts'
 import type { Context, Gathered, Loaders } from './agent/run-check.ts'
 import { findPlannedHosts } from './look/planned-hosts.ts'
 import { emptyLayout } from './site/layout.ts'
@@ -29,12 +29,9 @@ export async function gatherCluster(
     return { ...nothing, description: await answerBoot(options.call, probes, deadline) }
   }
   const gather = namesCluster(options) ? gatherWhole : (await import('./agent/own-host.ts')).gatherOwnHost
-  const gathered = await gather(options, {
-    checks,
-    probes: shareCommands(probes),
-    deadline,
-    ...more,
-  })
+  const context: Context = { checks, probes: shareSources(probes, deadline), deadline, ...more }
+  if (options.agent) return (await import('./agent/answer.ts')).answerAll(options, context)
+  const gathered = await gather(options, context)
   const planned = gathered.layout.isOneHost ? findPlannedHosts(options, gathered.layout) : {}
   return { ...gathered, ...planned, began, ended: deadline.today() }
 }

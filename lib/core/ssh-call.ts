@@ -6,3 +6,6 @@ export const sshVariable = 'LVS_CHECKS_SSH'
 
 /** The word before the state, if the restricted key refuses a call. */
 export const sshService = 'LVS SSH'
+
+/** Further options of a call by ssh. An older agent ignores this variable, but it would refuse them on its command line. */
+export const newerOptionsVariable = 'LVS_CHECKS_OPTIONS'

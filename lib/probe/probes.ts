@@ -2,6 +2,7 @@ import type { Gap } from '../core/gap.ts'
 import type { ConfigFiles } from '../parsers/keepalived/sources.ts'
 import type { Deadline } from './deadline.ts'
 import type { Remembered } from './files/cache.ts'
+import type { KeptConfigs } from './files/config-files.ts'
 import type { Owner } from './files/copied-include.ts'
 import type { Space } from './files/disk-space.ts'
 import type { FileEnd } from './files/file-end.ts'
@@ -43,7 +44,7 @@ export interface Probes {
   /**
    * keepalived.conf with its included files. `configId` is -i of keepalived: by default this host's name up to the first dot.
    * `reader` is the keepalived that reads them: by default the installed one.
-   * `owner` is `this host` by default.
+   * `owner` is `this host` by default. share.ts adds `kept`.
    */
   configFiles(
     path: string,
@@ -51,6 +52,7 @@ export interface Probes {
     deadline: Deadline,
     reader?: Reader,
     owner?: Owner,
+    kept?: KeptConfigs,
   ): Promise<Outcome<ConfigFiles>>
   /** Type, permissions and age of a file. */
   describeFile(path: string): Promise<Outcome<FileFacts>>
@@ -68,6 +70,8 @@ export interface Probes {
   thisHost(): Promise<ThisHost>
   /** An environment variable of this process; `missing` if it is not set. */
   environment(name: string): Outcome<string>
+  /** Checks that run together get the same result for a moment. share.ts adds this. */
+  share?<T>(name: string, read: () => Promise<T>): Promise<T>
   /** The runtime adds this for each check. Readers call it through gaps.ts. */
   noteGap?(gap: Gap): void
 }

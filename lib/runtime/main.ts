@@ -1,6 +1,7 @@
 import { fstatSync } from 'node:fs'
 import { renderLine } from '../core/render.ts'
-import { sshVariable } from '../core/ssh-call.ts'
+import { splitWords } from '../core/shell-word.ts'
+import { newerOptionsVariable, sshVariable } from '../core/ssh-call.ts'
 import { exitCodes } from '../core/state.ts'
 import { withGuard } from '../probe/programs/kill-children.ts'
 import { Switch } from '../probe/signal.ts'
@@ -49,7 +50,8 @@ async function runProcess(
 
 /** Runs a check with the words of this process: in the executable, or from its source with `node plugins/check_x.ts`. */
 export function mainOf(check: Check): Promise<never> {
-  const words = process.argv.slice(2)
+  const newer = process.env[sshVariable] && process.env[newerOptionsVariable]
+  const words = [...process.argv.slice(2), ...(newer ? splitWords(newer) : [])]
   // Node would have to load AbortController first.
   const signal = new Switch()
   const runHere = () => run(check, words, signal, ownProcess())

@@ -51,8 +51,13 @@ export async function run(
   surroundings: Surroundings,
 ): Promise<Result> {
   const call = await loadCall(check, argv, surroundings.probes)
-  return 'exitCode' in call ? call : runCall(call, signal, surroundings)
+  return 'exitCode' in call
+    ? { exitCode: call.exitCode, stdout: call.stdout }
+    : runCall(call, signal, surroundings)
 }
+
+/** A command line that checks nothing. Without a reason, it asks for the help or the version. */
+export type Refused = Result & { readonly reason?: string }
 
 /** A valid command line. It can run any number of times. */
 export interface Call {
@@ -69,7 +74,7 @@ export async function loadCall(
   check: Check,
   argv: readonly string[],
   probes: Probes,
-): Promise<Call | Result> {
+): Promise<Call | Refused> {
   const mayNameFile = (word: string) =>
     word.startsWith('--e') && '--extra-opts'.startsWith(word.split('=', 1).join())
   if (!argv.some(mayNameFile) || argv[0] === 'help') return readCall(check, argv)
@@ -87,12 +92,12 @@ export async function loadCall(
     const call = readCall(check, [...words.value, ...argv])
     return 'exitCode' in call ? call : { ...call, argv, fileWords: words.value }
   } catch (error) {
-    return reportBug(check, error)
+    return unknown(check, describeBug(check, error))
   }
 }
 
 /** Reads a command line without the files of --extra-opts. Returns the result if there is nothing to check: the help, the version, or a mistake. */
-export function readCall(check: Check, argv: readonly string[]): Call | Result {
+export function readCall(check: Check, argv: readonly string[]): Call | Refused {
   if (argv[0] === 'help') return readCall(check, ['--help', ...argv.slice(1)])
   try {
     const { mode, table, parsed } = readWords(check, argv)
@@ -112,7 +117,7 @@ export function readCall(check: Check, argv: readonly string[]): Call | Result {
       mode.validate?.(values)
     return problem === undefined ? { check, mode, values, argv } : unknown(check, problem)
   } catch (error) {
-    return reportBug(check, error)
+    return unknown(check, describeBug(check, error))
   }
 }
 
@@ -128,10 +133,12 @@ export function reportUnfinished(call: Call, reason: string, hint?: Hint): Resul
 }
 
 export function reportBug(check: Check, error: unknown): Result {
-  return unknown(
-    check,
-    `internal error: ${describeError(error)}. This is a bug in ${check.name}, not a problem of the cluster`,
-  )
+  const { exitCode, stdout } = unknown(check, describeBug(check, error))
+  return { exitCode, stdout }
+}
+
+export function describeBug(check: Check, error: unknown): string {
+  return `internal error: ${describeError(error)}. This is a bug in ${check.name}, not a problem of the cluster`
 }
 
 /** A command line as one mode of the check reads it. */
@@ -351,12 +358,12 @@ export function unknownCheck(name: string, names: readonly string[]): Result {
   return { exitCode: exitCodes.UNKNOWN, stdout: renderLine('LVS', 'UNKNOWN', text) }
 }
 
-function unknown({ service }: Check, text: string, actions?: Hint): Result {
+function unknown({ service }: Check, text: string, actions?: Hint): Refused {
   const stdout =
     actions === undefined
       ? renderLine(service, 'UNKNOWN', text)
       : renderText(state('UNKNOWN', text, { actions }), { service, verbosity: 0, colour: false })
-  return { exitCode: exitCodes.UNKNOWN, stdout }
+  return { exitCode: exitCodes.UNKNOWN, stdout, reason: text }
 }
 
 /** The message of an error and its place in our code. */

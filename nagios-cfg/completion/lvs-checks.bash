@@ -4,8 +4,8 @@
 _lvs_checks_about() {
     case $1 in
     'check_lvs_cluster')
-        options='--relay --config --config-id --site --cluster --ssh --ssh-option --check-nrpe --about --planned --downtimes --previous --alarm --preference --configuration --standby --generated --max-hosts --call --agent --describe --boot --since -t --timeout -4 --use-ipv4 -6 --use-ipv6 --state --strict --output --extra-opts -v --verbose -V --version -h --help'
-        valued=' --config --config-id --site --cluster --ssh-option --check-nrpe --about --planned --downtimes --previous --alarm --preference --generated --max-hosts --call --since -t --timeout --state --output --extra-opts '
+        options='--relay --config --config-id --site --cluster --ssh --ssh-option --check-nrpe --about --planned --downtimes --previous --alarm --preference --configuration --standby --generated --max-hosts --call --agent --describe --with --boot --since -t --timeout -4 --use-ipv4 -6 --use-ipv6 --state --strict --output --extra-opts -v --verbose -V --version -h --help'
+        valued=' --config --config-id --site --cluster --ssh-option --check-nrpe --about --planned --downtimes --previous --alarm --preference --generated --max-hosts --call --with --since -t --timeout --state --output --extra-opts '
         files=' --site --check-nrpe '
         rules='agent-silent not-checked description-missing copy-outdated site-outdated not-monitored standby-failed floating-misplaced vip-not-routed cluster-unreadable'
         operands=

@@ -84,5 +84,5 @@ export const directReaders: readonly string[] = [
   'probe/host/systemd.ts',
   'probe/host/text-file.ts',
   'probe/host/traffic-control.ts',
-  'probe/programs/share-commands.ts',
+  'probe/share.ts',
 ]

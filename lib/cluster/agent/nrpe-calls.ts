@@ -58,6 +58,11 @@ export function listCalls(commands: NrpeConfig['commands'], checks: readonly str
   })
 }
 
+/** The values of --call in a command of the agent. undefined if NRPE lacks the command. */
+export function readAgentCalls(line: string | undefined): string[] | undefined {
+  return line === undefined ? undefined : splitWords(line).filter((_, at, all) => all[at - 1] === '--call')
+}
+
 /** The checks that the agent runs on this host. None if that is unknown. */
 export async function findCalls(
   commands: NrpeConfig['commands'],

@@ -60,18 +60,21 @@ export async function gatherOwnHost(options: ClusterOptions, context: Context): 
     director === undefined
       ? describeRealServer(host, factsOf<RealServerFacts>('check_lvs_realserver', checked))
       : describeDirector(host, instances ?? [], drift)
-  // The monitoring host asks for these with a call of its own.
+  // The monitoring host names these itself.
   const isAlone = director !== undefined && !options.agent && options.call.length === 0
   const localCall = isAlone ? await findLocalCall(layout, context) : undefined
   if (localCall !== undefined) checked.push(await runCheck(localCall, context))
   const services = listReadiness(checked)
   const mayUseSudo = checked.some(each => each.options?.firewall === true)
+  // Only the clock of the monitoring host counts.
+  const time = options.agent ? undefined : context.deadline.today()
   return {
     layout: { ...layout, isOneHost: true },
-    reports: checked.map(({ report }) => ({ host, ...withoutUntested(report) })),
+    reports: checked.map(({ report }) => ({ host, time, ...withoutUntested(report) })),
     views: [
       {
         host,
+        time,
         instances,
         manager: director?.manager,
         table: drift && listRows(drift),
@@ -87,7 +90,7 @@ export async function gatherOwnHost(options: ClusterOptions, context: Context): 
 }
 
 /** Milliseconds without work, in which check_vip_conflict has usually sent its requests. */
-const headStart = 100
+export const headStart = 100
 
 /** check_vip_conflict mostly waits for answers. It begins first, so that the other checks can use this time. */
 async function runOwnChecks(calls: readonly (readonly string[])[], context: Context): Promise<Checked[]> {

@@ -4,7 +4,7 @@ import { readSockets } from '../../probe/host/sockets.ts'
 import { agentCommands } from '../site/agent-commands.ts'
 import { listBoundServices } from '../site/listeners.ts'
 import type { Layout } from '../wire/layout.ts'
-import { readNrpe } from './nrpe-calls.ts'
+import { readAgentCalls, readNrpe } from './nrpe-calls.ts'
 import type { Checked, Context } from './run-check.ts'
 
 /**
@@ -15,8 +15,7 @@ export async function findLocalCall(
   { vips, services }: Pick<Layout, 'vips' | 'services'>,
   { probes, deadline }: Context,
 ): Promise<string[] | undefined> {
-  const words = splitWords((await readNrpe(probes)).commands[agentCommands.services] ?? '')
-  const given = words.find((_, at) => words[at - 1] === '--call')
+  const [given] = readAgentCalls((await readNrpe(probes)).commands[agentCommands.services]) ?? []
   if (given !== undefined) return splitWords(given)
   const idle = vips.filter(vip => services.every(each => each.vip !== vip))
   const read = idle.length === 0 ? undefined : await readSockets(probes, deadline)

@@ -1,11 +1,10 @@
 import { type Action, fix } from '../../core/action.ts'
-import { renderLine } from '../../core/render.ts'
 import { quote } from '../../core/text.ts'
 import { type Deadline, remaining } from '../../probe/deadline.ts'
 import type { Probes } from '../../probe/probes.ts'
 import type { Check } from '../../runtime/check.ts'
 import { graceMs } from '../../runtime/clock.ts'
-import { describeTarget, examine, listGiven, loadCall, type Result, reportBug } from '../../runtime/run.ts'
+import { describeBug, describeTarget, examine, listGiven, loadCall } from '../../runtime/run.ts'
 import { report } from '../rules/cluster.ts'
 import type { Report } from '../wire/answer.ts'
 import type { Look } from '../wire/look.ts'
@@ -70,7 +69,7 @@ export async function runCheck(
   const check = Object.hasOwn(checks, name) ? await checks[name]?.() : undefined
   if (check === undefined) return notChecked('check_lvs_cluster', '', `--call: unknown check ${quote(name)}`)
   const call = await loadCall(check, words, probes)
-  if ('exitCode' in call) return notChecked(name, '', `${name}: ${reasonOf(check, call)}`)
+  if ('exitCode' in call) return notChecked(name, '', `${name}: ${call.reason ?? 'this call checks nothing'}`)
   const target = describeTarget(call)
   const left = secondsLeft(deadline)
   if (left < Math.min(leastSeconds, call.values.timeout))
@@ -92,7 +91,7 @@ export async function runCheck(
       facts,
     }
   } catch (error) {
-    return notChecked(name, target, reasonOf(check, reportBug(check, error)))
+    return notChecked(name, target, describeBug(check, error))
   }
 }
 
@@ -107,9 +106,4 @@ function notChecked(
   return {
     report: { check, target, ...summarize(report('not-checked', text, { values: { reason }, actions })) },
   }
-}
-
-/** The only line of a result, without the words that Nagios needs. */
-function reasonOf({ service }: Check, { stdout }: Result): string {
-  return stdout.slice(renderLine(service, 'UNKNOWN', '').length - 1).split('\n', 1)[0] ?? ''
 }

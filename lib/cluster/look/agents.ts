@@ -1,24 +1,28 @@
 import { say, thisHost } from '../../core/phrase.ts'
 import { withinSeconds } from '../../probe/deadline.ts'
 import { askNrpeVersion } from '../../probe/net/nrpe.ts'
-import { type Failure, failure, type Outcome } from '../../probe/outcome.ts'
+import { type Failure, failure, type Outcome, success } from '../../probe/outcome.ts'
 import { waitAtMost } from '../../probe/pause.ts'
 import { chosenFamily } from '../../runtime/cli/common.ts'
 import { type Context, findSince, secondsLeft } from '../agent/run-check.ts'
 import { summarize } from '../agent/summarize.ts'
 import { report } from '../rules/cluster.ts'
-import { agentCommands, agentWords } from '../site/agent-commands.ts'
+import { agentCommands, agentWords, joinCall } from '../site/agent-commands.ts'
 import type { ClusterOptions } from '../site/options.ts'
 import type { PlanHost } from '../site/plan.ts'
 import type { Site } from '../site/site.ts'
 import type { Report, View } from '../wire/answer.ts'
+import { type MoreAnswers, splitAnswers } from '../wire/more-answers.ts'
 import { splitOlderHint } from '../wire/older-hint.ts'
 import { readAnswer } from '../wire/read-answer.ts'
+import type { Survey } from './survey.ts'
 import { callAgent, nameTransport, type Remote, type Request } from './transport.ts'
 
 /** A host with the command lines of its checks. */
-export interface Agent extends Remote, Pick<PlanHost, 'kind'> {
+export interface Agent extends Remote, Pick<PlanHost, 'kind' | 'description'> {
   readonly calls: readonly (readonly string[])[]
+  /** The check of the services that a director serves itself. */
+  readonly localCall?: readonly string[]
   /** Whether its host check gets no answer. */
   readonly isSilent: Promise<boolean>
 }
@@ -31,43 +35,116 @@ export interface Heard {
 export type Asking = Context & {
   readonly site: Site
   readonly options: ClusterOptions
+  /** It waits for the descriptions that come with the results. */
+  readonly survey?: Survey
   /** Does the work with this key only once in a run. A run makes a second plan if a director has changed. */
   once<Result>(key: readonly unknown[], work: () => Promise<Result>): Promise<Result>
 }
 
-/** Asks a director or a real server for the results of all its checks, with one call. */
-export async function askAgent(agent: Agent, asking: Asking): Promise<Heard> {
-  const { name: host } = agent
-  const { deadline, options, site } = asking
+/** What an agent has answered. */
+interface Reply extends Heard {
+  readonly more: MoreAnswers
+  readonly failure?: Failure
+  /** The check behind `more.services`, unless NRPE has chosen it. */
+  readonly localCall?: readonly string[]
+}
+
+/**
+ * Asks a director or a real server for everything, with one call. An older agent only sends its results, and so does one
+ * whose answer would be too long. The rest then takes calls of its own.
+ * @param turn a second look has another number
+ */
+export async function askHost(agent: Agent, turn: number, asking: Asking): Promise<Heard> {
+  const { name, address, calls, localCall } = agent
+  const isSsh = asking.site.transport === 'ssh'
+  const director = asking.survey?.find(agent)
+  const replied: Promise<Reply> = asking.once([name, address, isSsh && calls, turn], async () => {
+    const reply = await askAgent(agent, asking)
+    const { describe, services } = reply.more
+    if (reply.view !== undefined) await director?.note(!describe || (localCall !== undefined && !services))
+    director?.deliver(describe, reply.failure)
+    return reply
+  })
+  const local =
+    localCall &&
+    asking.once([name, address, 'services', isSsh && localCall, turn], async () => {
+      const reply = director?.isAskedApart ? undefined : await replied
+      if (reply?.failure !== undefined) return undefined
+      const isSameCall = !isSsh || `${reply?.localCall}` === `${localCall}`
+      return askAboutServices(agent, localCall, isSameCall ? reply?.more.services : undefined, asking)
+    })
+  // Nobody waits for it if the agent is silent.
+  local?.catch(() => undefined)
+  const { reports, view } = await replied
+  const { reports: own = [], ...services } = (view && (await local)) ?? {}
+  return { reports: [...reports, ...own], view: view && { ...view, ...services } }
+}
+
+export async function askAgent(agent: Agent, asking: Asking): Promise<Reply> {
+  const { name: host, description, localCall } = agent
+  const { deadline, options } = asking
   const asked = deadline.today()
   const since = agent.kind === 'director' ? findSince(options, asking) : undefined
+  const added = [description?.length === 0 ? ['check_lvs_director'] : description, localCall]
   const request: Request = {
     command: since === undefined ? agentCommands.status : agentCommands.history,
     words: seconds => agentWords(agent.calls, seconds, since),
+    newer: added.flatMap(call => (call ? ['--with', joinCall(call)] : [])),
   }
-  const running = callAgent(agent, request, readAnswer, asking)
+  const read = (output: string) => {
+    const answer = readAnswer(output)
+    return answer && { ...answer, more: splitAnswers(output) }
+  }
+  const running = callAgent(agent, request, read, asking)
   const run =
     (await Promise.race([running, giveUpIfSilent(running, agent, asking)])) ??
     failure('timeout', 'no answer in time')
-  const answered = deadline.today()
+  const time = deadline.today()
   // An NRPE without the command for the log must not cost the page its other results.
   if (!run.ok && run.kind === 'malformed' && since !== undefined && options.since === undefined)
     if (secondsLeft(deadline) > connectSeconds) return askAgent(agent, { ...asking, isForPage: false })
-  if (!run.ok) return reportSilence(host, run, site)
-  const { problem, began, ended, reports, view } = run.value
-  if (problem !== undefined)
+  if (!run.ok) return reportSilence(host, run, asking)
+  const { problem, began, ended, reports, view, more } = run.value
+  if (problem !== undefined || reports.length === 0) {
+    const hint = problem?.actions ?? splitOlderHint(problem?.hint)
     return reportSilence(
       host,
-      { text: problem.text, hint: problem.actions ?? splitOlderHint(problem.hint) },
-      site,
+      failure('missing', problem?.text ?? 'its answer contains no check', hint),
+      asking,
     )
-  if (reports.length === 0) return reportSilence(host, { text: 'its answer contains no check' }, site)
+  }
   // As in NTP: the agent has worked somewhere within our own wait.
-  const ahead = (began + ended - asked - answered) / 2
-  const error = Math.max(0, answered - asked - (ended - began)) / 2
+  const ahead = (began + ended - asked - time) / 2
+  const error = Math.max(0, time - asked - (ended - began)) / 2
   return {
-    reports: reports.map(each => ({ ...each, host })),
-    view: { ...view, host, clock: { ahead, error } },
+    reports: reports.map(each => ({ ...each, host, time })),
+    view: { ...view, host, time, clock: { ahead, error } },
+    more,
+    localCall,
+  }
+}
+
+/**
+ * The services that a director serves itself. Agents before 0.7.0 refuse this, which is not a fault of the cluster.
+ * @param sent the answer, if it has come with the other results
+ */
+async function askAboutServices(
+  director: Remote,
+  call: readonly string[],
+  sent: string | undefined,
+  asking: Asking,
+): Promise<Pick<Heard, 'reports'> & Pick<View, 'services' | 'whyNoServices'>> {
+  const request = { command: agentCommands.services, words: (seconds: number) => agentWords([call], seconds) }
+  const known = sent && readAnswer(sent)
+  const run = known ? success(known) : await callAgent(director, request, readAnswer, asking)
+  if (!run.ok) return { reports: [], whyNoServices: run.text }
+  const { reports, view, problem } = run.value
+  const time = asking.deadline.today()
+  if (view?.services !== undefined)
+    return { reports: reports.map(each => ({ ...each, host: director.name, time })), services: view.services }
+  return {
+    reports: [],
+    whyNoServices: reports[0]?.problems[0]?.text ?? problem?.text ?? 'its answer is empty',
   }
 }
 
@@ -104,12 +181,9 @@ async function isPortSilent(
   return !reply.ok && reply.kind === 'timeout' && reply.connection === undefined
 }
 
-function reportSilence(
-  host: string,
-  { text: reason, hint }: Pick<Failure, 'text' | 'hint'>,
-  site: Site,
-): Heard {
-  const text = say`${nameTransport(site)} gets no results from ${thisHost}: ${reason}`
-  const finding = report('agent-silent', text, { values: { reason }, actions: hint })
-  return { reports: [{ host, check: 'check_lvs_cluster', target: '', ...summarize(finding) }] }
+function reportSilence(host: string, failure: Failure, { site, deadline }: Asking): Reply {
+  const text = say`${nameTransport(site)} gets no results from ${thisHost}: ${failure.text}`
+  const finding = report('agent-silent', text, { values: { reason: failure.text }, actions: failure.hint })
+  const about = { host, check: 'check_lvs_cluster', target: '', time: deadline.today() }
+  return { reports: [{ ...about, ...summarize(finding) }], more: {}, failure }
 }

@@ -21,7 +21,7 @@ export function chooseSource({ named, earlier, answer }: Heard, now: number): Di
     const { description, time } = earlier
     const age = Math.max(0, now - time) / 1000
     if (fresh === undefined && time >= (named.copy?.modified ?? 0))
-      return { ...use(description), age, silence }
+      return { ...use(description), age, silence, ...(answer === undefined && { isAwaited: true }) }
     // Somebody has edited the file, but keepalived still uses what it had then.
     if (fresh?.loaded === 'no' && description.loaded !== 'no' && age < (fresh.loadedAgo ?? 0))
       return {

@@ -46,7 +46,7 @@ export async function checkConfiguration(
   const isKnown = sources.every(each => each.description) || hasOnlyCopies(sources)
   const { generated } = asking.options
   const states = listConfigStates(asking.site)
-  return [
+  const reports: Report[] = [
     ...compared.map(({ finding, ...pair }) => ({
       ...pair,
       check: 'check_keepalived_config',
@@ -60,6 +60,7 @@ export async function checkConfiguration(
     ...own('', isKnown ? reportSite(plan) : undefined),
     ...own('', isKnown && generated ? await reportGenerated(generated, layout, asking) : undefined),
   ]
+  return reports.map(each => ({ ...each, time: asking.deadline.today() }))
 }
 
 /** The site file accepts a difference in the same way as for a service that compares two copies. */

@@ -53,7 +53,7 @@ async function askUntilSure(
     const checked = await Promise.race([running, giveUpIfFiltered(running, request, asking)])
     const attempts = (checked?.facts as ServiceFacts<Conversation> | undefined)?.vip ?? []
     if (checked === undefined || attempts.every(isUnheard)) return undefined
-    answer = toAnswer(host, request, checked.report, 'monitoring host')
+    answer = toAnswer(host, request, checked.report, 'monitoring host', asking)
     if (answer?.problem === undefined || asking.deadline.elapsed() - began > connectSeconds * 1000) break
   }
   return answer
@@ -101,7 +101,7 @@ export async function askThroughAgents(
       const target = each.agentCall && targetOf(each.agentCall, checks)
       const report = run.ok ? run.value.reports.find(one => one.target === target) : undefined
       const isHeard = report?.problems.every(({ rule }) => !ofSilence.includes(rule))
-      return (report && isHeard && toAnswer(name, each, report, 'agent')) || []
+      return (report && isHeard && toAnswer(name, each, report, 'agent', asking)) || []
     })
   })
   return answers.flat()
@@ -117,14 +117,14 @@ function toAnswer(
   { key }: DirectRequest,
   { state, problems: [problem] }: Pick<Report, 'state' | 'problems'>,
   from: DirectAnswer['from'],
+  { deadline }: Asking,
 ): DirectAnswer | undefined {
   if (state === 'UNKNOWN') return undefined
-  if (problem === undefined) return { host, key, from }
+  const heard = { host, key, from, time: deadline.today() }
+  if (problem === undefined) return heard
   const { rule, values, text, clients } = problem
   return {
-    host,
-    key,
-    from,
+    ...heard,
     problem: { rule, symptom: `${values?.symptom ?? text}`, doesHurt: clients !== 'nothing yet' },
   }
 }

@@ -1,5 +1,5 @@
 import { splitWords } from '../../core/shell-word.ts'
-import { runCheck } from '../agent/run-check.ts'
+import { type Checked, runCheck } from '../agent/run-check.ts'
 import { systemOf } from '../site/agent-system.ts'
 import { type Call, type Checks, commandOf } from '../site/call.ts'
 import type { Plan, PlanHost } from '../site/plan.ts'
@@ -8,9 +8,9 @@ import { protocolOf } from '../site/questions.ts'
 import { formatSiteKey } from '../site/service-key.ts'
 import type { Report } from '../wire/answer.ts'
 import type { Layout } from '../wire/layout.ts'
-import { type Asking, askAgent, type Heard } from './agents.ts'
+import { type Asking, askHost, type Heard } from './agents.ts'
 import { correctHostCheck, isSilent } from './host-check.ts'
-import { askAboutServices, correctRoles } from './local-services.ts'
+import { correctRoles } from './local-services.ts'
 
 type About = Pick<Report, 'host' | 'peer' | 'port' | 'protocol'>
 
@@ -42,7 +42,10 @@ export async function listTasks(plan: Plan, layout: Layout, asking: Asking): Pro
     ),
   )
   const runOnce = (words: readonly string[], subject?: string, look: Turn = 1) =>
-    asking.once([words, look], () => runCheck(words, asking, subject))
+    asking.once([words, look], async (): Promise<Checked> => {
+      const checked = await runCheck(words, asking, subject)
+      return { ...checked, report: { ...checked.report, time: asking.deadline.today() } }
+    })
   const runCall = (call: Call, about: About, look?: Turn) =>
     runOnce(commandOf(call, checks), formatSiteKey({ ...about, port: about.port }), look)
   const runHere = async (call: Call, about: About, look?: Turn) => ({
@@ -60,23 +63,9 @@ export async function listTasks(plan: Plan, layout: Layout, asking: Asking): Pro
     const pinged = runCall(ping, { host: name })
     const silent = pinged.then(({ report }) => isSilent(report))
     const family = systemOf(host.name, asking.site)
-    const isSsh = asking.site.transport === 'ssh'
     const localCall = host.local && commandOf(host.local.call, checks)
-    const local =
-      localCall &&
-      asking.once([name, host.address, 'services', isSsh && localCall, look], () =>
-        askAboutServices({ ...host, name, family }, localCall, asking),
-      )
-    // Nobody waits for it if the agent is silent.
-    local?.catch(() => undefined)
-    const heard = await asking.once([name, host.address, isSsh && calls, look], () =>
-      askAgent({ ...host, name, family, calls, isSilent: silent }, asking),
-    )
-    const { reports: own = [], ...services } = (heard.view && (await local)) ?? {}
-    const { reports, view } = correctRoles(
-      { reports: [...heard.reports, ...own], view: heard.view && { ...heard.view, ...services } },
-      layout,
-    )
+    const agent = { ...host, name, family, calls, localCall, isSilent: silent }
+    const { reports, view } = correctRoles(await askHost(agent, look, asking), layout)
     const seen = view === undefined ? (await pinged).report : correctHostCheck(await pinged)
     return { reports: seen === undefined ? reports : [...reports, { host: name, ...seen }], view }
   }

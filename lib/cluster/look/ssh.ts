@@ -1,6 +1,7 @@
 import { quoteWord } from '../../core/shell-word.ts'
-import { sshVariable } from '../../core/ssh-call.ts'
+import { newerOptionsVariable, sshVariable } from '../../core/ssh-call.ts'
 import type { Probes } from '../../probe/probes.ts'
+import { joinCall } from '../site/agent-commands.ts'
 import type { Site } from '../site/site.ts'
 import { acceptsSetup, findSshUser, locateHostKeys, setupKey, setupUser } from '../site/ssh-login.ts'
 
@@ -45,12 +46,15 @@ export async function chooseLogin(address: string, site: Site, probes: Probes): 
 /**
  * The command for the shell of the other host. `lvs-checks ssh-command` reads it too.
  * @param words the name of a check and its options
+ * @param newer options that an older agent must ignore
  */
 export function writeRemoteCommand(
   words: readonly string[],
   folders: readonly string[],
   { ssh }: Site,
+  newer: readonly string[] = [],
 ): string {
   const variables = `PATH=${quoteWord(folders.join(':'))}:"$PATH" ${sshVariable}=${ssh.sudo ? 'sudo' : 'user'}`
-  return `env ${variables} ${words.map(quoteWord).join(' ')}`
+  const more = newer.length === 0 ? '' : ` ${newerOptionsVariable}=${quoteWord(joinCall(newer))}`
+  return `env ${variables}${more} ${joinCall(words)}`
 }

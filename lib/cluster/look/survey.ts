@@ -1,10 +1,11 @@
-import { failure, type Outcome } from '../../probe/outcome.ts'
-import { pause, waitAtMost } from '../../probe/pause.ts'
+import { type Failure, failure, type Outcome } from '../../probe/outcome.ts'
+import { waitAtMost } from '../../probe/pause.ts'
 import { agentCommands, describeWords } from '../site/agent-commands.ts'
 import { systemOf } from '../site/agent-system.ts'
 import { callOfDescription } from '../site/director-calls.ts'
 import { type DirectorSource, nameDirectors, undescribed } from '../site/directors.ts'
 import type { DirectorsOptions } from '../site/directors-options.ts'
+import type { PlanHost } from '../site/plan.ts'
 import { hasTimedService } from '../site/site-options.ts'
 import type { Description } from '../wire/description/description.ts'
 import { type Models, readDescription } from '../wire/description/read.ts'
@@ -15,26 +16,46 @@ import { callAgent, type Reaching } from './transport.ts'
 
 export type Surveying = Reaching & { readonly options: DirectorsOptions }
 
-interface Entry extends Heard {
+/** A director whose description may come with its results. */
+export interface Expected {
+  /** Its last results have lacked a part. So each part gets a call of its own, and none waits for the results. */
+  isAskedApart: boolean
+  /** Remembers for the next run whether these results lack a part. */
+  note(isLacking: boolean): Promise<void>
+  /** Without a description, the survey asks for it. */
+  deliver(description?: string, failure?: Failure): void
+}
+
+interface Entry extends Heard, Expected {
   readonly name: string
   readonly address: string
   /** Only another director has named it. */
   readonly isPeer: boolean
+  /** Why the call for its results has failed. */
+  failure?: Failure
   /** Ends with its answer. */
   readonly asked: Promise<void>
 }
 
-/** When a survey asks a director whose earlier description it knows. With `never`, it does not ask the others either. */
-export type Urgency = 'at once' | 'after the checks have begun' | 'never'
+interface Described {
+  readonly answer: Outcome<Description>
+  /** What to store. */
+  readonly text?: string
+}
+
+/** When a survey asks a director with an earlier description or a copy. With `never`, it does not ask the others either. */
+export type Urgency = 'at once' | 'with the checks' | 'never'
 
 /** Milliseconds in which the agent of a director begins its checks. A second process would slow down a small host. */
 const agentStart = 500
+/** Milliseconds. Slow checks must not keep a changed description from the plan. */
+const slowAgent = 5_000
 /** As in the site file. */
 const mostDirectors = 16
 
 /** Asks the directors for their descriptions, and knows at each moment what is known about each. */
 export class Survey {
-  readonly #entries: Entry[] = []
+  #entries: Entry[] = []
   readonly #models: Models = new Map()
   readonly #surveying: Surveying
   readonly #urgency: Urgency
@@ -111,9 +132,22 @@ export class Survey {
       if ((await waitAtMost(Math.max(0, until - deadline.elapsed()), this.next())) === undefined) return
   }
 
+  find({ address, description }: Pick<PlanHost, 'address' | 'description'>): Expected | undefined {
+    const isSameFile = ({ named }: Entry) =>
+      `${callOfDescription(named.given, this.#surveying.site)}` === `${description}`
+    return description && this.#entries.find(each => each.address === address && isSameFile(each))
+  }
+
+  /** Asks the directors that no check has asked. */
+  askRest(): void {
+    for (const entry of this.#entries) entry.deliver()
+  }
+
   /** Stops waiting. Later answers do not count. */
   close(): void {
-    for (const entry of this.#entries) entry.answer ??= failure('timeout', 'no answer in time')
+    for (const entry of this.#entries)
+      entry.answer ??= entry.failure ?? failure('timeout', 'no answer in time')
+    this.askRest()
   }
 
   async #add(
@@ -123,53 +157,67 @@ export class Survey {
   ): Promise<void> {
     const { probes, options, deadline, site } = this.#surveying
     const key = nameInCache(options, address, named.given.file, named.given['config-id'])
-    const stored = probes.recall(key)
-    const recalled = stored.then(found => {
+    const isWithChecks = this.#urgency === 'with the checks'
+    const addsPeers = this.#seeksPeers && !isPeer
+    const delivered = Promise.withResolvers<string | undefined>()
+    const recall = async () => {
+      const [found, calls] = await Promise.all([probes.recall(key), probes.recall(`${key}-calls`)])
       const read = found.ok ? readDescription(found.value.text, this.#models) : undefined
       if (found.ok && read?.ok) entry.earlier = { description: read.value, time: found.value.time }
-    })
-    const mayWait = this.#urgency === 'after the checks have begun' && !hasTimedService(site)
+      entry.isAskedApart = calls.ok && calls.value.text === 'apart'
+      if (addsPeers && isWithChecks) await this.#setPeers(chooseSource(entry, deadline.today()))
+    }
+    const findPatience = (): number => {
+      if (!entry.isAskedApart) return entry.earlier || named.copy ? slowAgent : 0
+      return entry.earlier && !hasTimedService(site) ? agentStart : 0
+    }
+    const recalled = recall()
     const ask = async () => {
-      if (mayWait && (await stored).ok) await pause(agentStart, deadline)
-      const { answer, text } = await this.#ask(named, name, address)
+      const patience = isWithChecks ? await recalled.then(findPatience) : 0
+      const sent = patience === 0 ? undefined : await waitAtMost(patience, delivered.promise)
+      if (isWithChecks && entry.answer !== undefined) return
+      const { answer, text } = this.#read(sent ?? '') ?? (await this.#ask(named, name, address))
       await recalled
       if (entry.answer !== undefined) return
       const source = chooseSource({ ...entry, answer }, deadline.today())
       if (text !== undefined && source.age === undefined) await probes.remember(key, text)
-      if (this.#seeksPeers && !isPeer) await this.#addPeers(source)
+      if (addsPeers) await this.#setPeers(source)
       entry.answer ??= answer
     }
-    const entry: Entry = { named, name, address, isPeer, asked: ask() }
+    const entry: Entry = {
+      ...{ named, name, address, isPeer, isAskedApart: false, asked: ask() },
+      note: async isLacking => {
+        if (isLacking !== entry.isAskedApart)
+          await probes.remember(`${key}-calls`, isLacking ? 'apart' : 'one')
+      },
+      deliver: (text, failure) => {
+        entry.failure ??= failure
+        delivered.resolve(text)
+      },
+    }
     this.#entries.push(entry)
     await recalled
   }
 
-  async #ask(
-    { given }: DirectorSource,
-    name: string,
-    address: string,
-  ): Promise<{ readonly answer: Outcome<Description>; readonly text?: string }> {
+  async #ask({ given }: DirectorSource, name: string, address: string): Promise<Described> {
     if (this.#urgency === 'never') return { answer: failure('missing', 'it was not asked') }
     const { site } = this.#surveying
     const request = {
       command: agentCommands.describe,
       words: (seconds: number) => describeWords(callOfDescription(given, site), seconds),
     }
-    const read = (text: string) => {
-      const answer = readDescription(text, this.#models)
-      return answer && { answer, text: answer.ok ? text : undefined }
-    }
-    const heard = await callAgent(
-      { name, address, family: systemOf(name, site) },
-      request,
-      read,
-      this.#surveying,
-    )
+    const remote = { name, address, family: systemOf(name, site) }
+    const heard = await callAgent(remote, request, text => this.#read(text), this.#surveying)
     return heard.ok ? heard.value : { answer: heard }
   }
 
+  #read(text: string): Described | undefined {
+    const answer = readDescription(text, this.#models)
+    return answer && { answer, text: answer.ok ? text : undefined }
+  }
+
   /** A director may have a peer in several networks, so only one instance counts. */
-  async #addPeers({ model, description }: DirectorSource): Promise<void> {
+  async #setPeers({ model, description }: DirectorSource): Promise<void> {
     const lists = model.instances.map(({ unicastPeers }) =>
       unicastPeers
         .map(({ value }) => value)
@@ -177,8 +225,10 @@ export class Survey {
     )
     const [longest = []] = lists.toSorted((one, other) => other.length - one.length)
     const peers = [...new Set(longest)].slice(0, mostDirectors - 1)
+    this.#entries = this.#entries.filter(({ isPeer, address }) => !isPeer || peers.includes(address))
+    const added = peers.filter(peer => !this.#entries.some(each => each.isPeer && each.address === peer))
     await Promise.all(
-      peers.map(address => this.#add(undescribed({ address }), { name: address, address }, true)),
+      added.map(address => this.#add(undescribed({ address }), { name: address, address }, true)),
     )
   }
 }

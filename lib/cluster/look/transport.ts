@@ -27,6 +27,8 @@ export interface Request {
   readonly check?: string
   /** Its options. */
   words(seconds: number): string[]
+  /** Further options, which an older agent ignores. */
+  readonly newer?: readonly string[]
 }
 
 /** All that is needed to reach an agent. */
@@ -88,14 +90,14 @@ async function findCheckNrpe({ site, options, probes }: Reaching): Promise<Outco
 
 async function callBySsh<Answer>(
   { address, family }: Remote,
-  { check = 'check_lvs_cluster', words }: Request,
+  { check = 'check_lvs_cluster', words, newer }: Request,
   read: Reader<Answer>,
   { site, options, probes, deadline }: Reaching,
 ): Promise<Outcome<Answer>> {
   const { settings, ...login } = await chooseLogin(address, site, probes)
   const runSsh = (connect: number) => {
     const seconds = Math.max(1, Math.floor(secondsLeft(deadline) - 1))
-    const command = writeRemoteCommand([check, ...words(seconds)], listPluginFolders(site), site)
+    const command = writeRemoteCommand([check, ...words(seconds)], listPluginFolders(site), site, newer)
     const given = [...settings, `ConnectTimeout=${connect}`].flatMap(each => ['-o', each])
     return probes.command('ssh', ['-T', ...familyWords(options), ...given, '--', address, command], deadline)
   }

@@ -55,13 +55,13 @@ export interface Surveyed {
 
 export async function surveyWhole(given: ClusterOptions, context: Context): Promise<Surveyed> {
   try {
-    const urgency: Urgency = given.configuration ? 'at once' : 'after the checks have begun'
+    const urgency: Urgency = given.configuration ? 'at once' : 'with the checks'
     const { site, options, survey } = await startSurvey(given, context, urgency)
     const probes = shareRoutes(context.probes, context.deadline)
     const done = new Map<string, Promise<unknown>>()
     const once: Asking['once'] = (key, work) =>
       done.getOrInsertComputed(JSON.stringify(key), work) as ReturnType<typeof work>
-    const asking = { ...context, probes, site, options, once }
+    const asking = { ...context, probes, site, options, survey, once }
     if (options.configuration) await finishSurvey(site, survey)
     const round = await runRounds(survey, asking)
     const [planned, gathered] = await Promise.all([round.planned, round.gathered])
@@ -109,11 +109,11 @@ async function runRounds(survey: Survey, asking: Asking): Promise<Round> {
   let round = startRound(survey.listSources(), asking)
   while (survey.listWaiting().length > 0) {
     const answered = survey.next()
-    const ended = round.gathered.then(gathered =>
-      survey.listWaiting().every(each => isSilent(each, gathered))
-        ? undefined
-        : waitAtMost(afterChecks, answered),
-    )
+    const ended = round.gathered.then(gathered => {
+      if (survey.listWaiting().every(each => isSilent(each, gathered))) return undefined
+      survey.askRest()
+      return waitAtMost(afterChecks, answered)
+    })
     if ((await Promise.race([answered, ended])) === undefined) survey.close()
     const sources = survey.listSources()
     const hasOtherPorts =

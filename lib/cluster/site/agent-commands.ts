@@ -22,8 +22,12 @@ export function agentWords(calls: readonly (readonly string[])[], seconds: numbe
   return [
     ...['--agent', '-t', `${seconds}`],
     ...(since === undefined ? [] : ['--since', `${since}`]),
-    ...calls.flatMap(words => ['--call', words.map(quoteWord).join(' ')]),
+    ...calls.flatMap(words => ['--call', joinCall(words)]),
   ]
+}
+
+export function joinCall(words: readonly string[]): string {
+  return words.map(quoteWord).join(' ')
 }
 
 /** The options of check_lvs_cluster for the description of a director. */

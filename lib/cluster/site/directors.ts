@@ -24,6 +24,8 @@ export interface DirectorSource {
   readonly description?: Description
   /** Seconds, if the description is that of an earlier run. */
   readonly age?: number
+  /** With `age`: the director may still answer. */
+  readonly isAwaited?: true
   /** The director has just sent this model, or has shown that keepalived still uses it. */
   readonly isCurrent?: true
   /** The model of its files, if keepalived still uses an earlier one. */

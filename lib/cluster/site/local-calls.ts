@@ -79,10 +79,10 @@ export function narrowToStandbys(plan: Plan): Plan {
   return { ...plan, services, hosts: plan.hosts.filter(isAsked) }
 }
 
-/** For each director, the services that the present sockets of all directors show. */
+/** For each director, the services that the present sockets of all directors show. Until a director answers, its last ones count. */
 export function listBoundPorts(sources: readonly DirectorSource[]): string[][] {
   const listeners = sources.flatMap(
-    ({ description, age }) => (age === undefined && description?.listening) || [],
+    ({ description, age, isAwaited }) => ((age === undefined || isAwaited) && description?.listening) || [],
   )
   return sources.map(({ model }) => listBoundServices(model.instances.flatMap(vipsOf), listeners))
 }

@@ -94,6 +94,11 @@ export const clusterOptions = {
     section: 'Agents',
     since: '0.6.0',
   }),
+  with: many(text("'CHECK OPTIONS'", 'check_lvs_director'), {
+    help: 'With --agent: add the description for this call of check_lvs_director, or the results of this call of check_lvs_realserver. Repeatable.',
+    section: 'Agents',
+    since: '0.11.0',
+  }),
   boot: flag({
     help: 'With --agent: print what this host would restore after a reboot instead.',
     section: 'Agents',
@@ -156,7 +161,7 @@ export const clusterIdle: readonly Idle<ClusterOptions>[] = [
   },
   { options: ['output', 'verbose'], when: 'with --agent', applies: ({ agent }) => agent },
   {
-    options: ['since'],
+    options: ['since', 'with'],
     when: 'with --describe or --boot',
     applies: ({ describe, boot }) => describe || boot,
   },
@@ -195,6 +200,7 @@ export function validateCluster(options: ClusterOptions): string | undefined {
   )
     return '--agent only reports results: use --about and --planned on the monitoring host'
   if (options.describe && !options.agent) return '--describe requires --agent'
+  if (options.with.length > 0 && !options.agent) return '--with requires --agent'
   if (options.boot && (!options.agent || options.describe))
     return '--boot requires --agent, without --describe'
   if (options.configuration && options.about !== undefined)
@@ -214,6 +220,7 @@ const {
   previous: _previous,
   alarm: _alarm,
   describe: _describe,
+  with: _with,
   boot: _boot,
   configuration: _configuration,
   standby: _standby,

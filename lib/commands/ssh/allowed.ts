@@ -19,7 +19,7 @@ const limits = (...kinds: readonly string[]): string[] =>
  * or a host to ask. A new option is refused until it is listed here.
  */
 const harmless: Readonly<Record<string, readonly string[]>> = {
-  check_lvs_cluster: ['agent', 'describe', 'boot', 'since', 'call'],
+  check_lvs_cluster: ['agent', 'describe', 'boot', 'since', 'call', 'with'],
   check_lvs_director: [
     'role',
     'firewall',

@@ -1,7 +1,7 @@
 import { readCall, wordsOf } from '../../cluster/site/call.ts'
 import { renderLine } from '../../core/render.ts'
 import { quoteWord, splitWords } from '../../core/shell-word.ts'
-import { sshService, sshVariable } from '../../core/ssh-call.ts'
+import { newerOptionsVariable, sshService, sshVariable } from '../../core/ssh-call.ts'
 import { exitCodes } from '../../core/state.ts'
 import { quote } from '../../core/text.ts'
 import { locateConfig } from '../../probe/host/keepalived-config.ts'
@@ -51,13 +51,19 @@ export async function runSshCommand(
 }
 
 /**
- * The check that a client has asked for. The variables before it have no effect.
+ * The check that a client has asked for. The variables before it have no effect, except that with further options.
  * @throws RangeError if the key does not allow this command
  */
 export function admitCommand(line: string, allowed: readonly string[], checks: Loaders): Promise<Admitted> {
   const words: string[] = splitWords(line)
   const start: number = words[0] === 'env' ? words.findIndex((word, at) => at > 0 && !/^\w+=/.test(word)) : 0
-  return admitCall(words.slice(start), allowed, checks)
+  const prefix = `${newerOptionsVariable}=`
+  const newer =
+    words
+      .slice(0, start)
+      .find(word => word.startsWith(prefix))
+      ?.slice(prefix.length) ?? ''
+  return admitCall([...words.slice(start), ...splitWords(newer)], allowed, checks)
 }
 
 /** Writes the words again from the options that it has tested, so that the check cannot read them in another way. */
@@ -72,22 +78,21 @@ async function admitCall(
   if (check === undefined)
     throw new RangeError(`this key only runs the agent${name === '' ? '' : `, not ${quote(name)}`}`)
   const call = readCall(check, words)
-  const { call: nested, agent, version } = call.options
+  const { agent, version } = call.options
   if (call.mode !== undefined) throw new RangeError(`this key does not allow --${call.mode}`)
   if (isCluster && agent === undefined && version === undefined)
     throw new RangeError(`this key only runs ${name} with --agent`)
   const risky = listRiskyOptions(call).find(option => !allowed.includes(option))
   if (risky !== undefined) throw new RangeError(`this key does not allow the option ${quote(risky)}`)
-  const lines = await Promise.all(
-    [nested ?? []].flat().map(async line => {
-      const inner = await admitCall(splitWords(`${line}`), allowed, checks, true)
-      return [inner.check.name, ...inner.argv].map(quoteWord).join(' ')
-    }),
-  )
-  return {
-    check,
-    argv: wordsOf({ ...call, options: { ...call.options, ...(nested && { call: lines }) } }, check),
+  const admitNested = async (line: string | true): Promise<string> => {
+    const inner = await admitCall(splitWords(`${line}`), allowed, checks, true)
+    return [inner.check.name, ...inner.argv].map(quoteWord).join(' ')
   }
+  const options = { ...call.options }
+  for (const name of ['call', 'with'])
+    if (options[name] !== undefined)
+      options[name] = await Promise.all([options[name]].flat().map(admitNested))
+  return { check, argv: wordsOf({ ...call, options }, check) }
 }
 
 function refuse(text: string): Result {

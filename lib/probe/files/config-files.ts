@@ -6,6 +6,7 @@ import { alternativeLimit } from '../../core/brace-list.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { quote } from '../../core/text.ts'
 import type { Diagnostic } from '../../parsers/keepalived/diagnostic.ts'
+import { type KnownFiles, readConfigOf } from '../../parsers/keepalived/read.ts'
 import {
   type ConfigFiles,
   type IncludeRequest,
@@ -24,7 +25,7 @@ import {
 } from '../programs/keepalived-version.ts'
 import { codeOf, explainSystemError } from '../system-error.ts'
 import { findSshUser } from '../this-host.ts'
-import { type Owner, placesOf } from './copied-include.ts'
+import { type Owner, placesOf, usualFolder } from './copied-include.ts'
 import { readFile } from './file.ts'
 import { Stamps, statOf } from './file-changes.ts'
 import { listParents } from './folder.ts'
@@ -40,6 +41,16 @@ const namesLimit = 200_000
 const roundLimit = 60
 /** How often to read all files if one of them changes meanwhile. */
 const attemptLimit = 3
+
+/** The configurations that the checks of one run have read. */
+export type KeptConfigs = Map<string, Kept>
+
+interface Kept {
+  readonly files: KnownFiles
+  /** undefined if the includes are the same for each owner. */
+  readonly owner: Owner | undefined
+  isCurrent(): boolean
+}
 
 interface Reading {
   readonly deadline: Deadline
@@ -65,15 +76,34 @@ interface Reading {
  * @param configId keepalived's -i
  * @param reader the keepalived that reads the files; by default the installed one
  * @param owner in a copy, the included files are next to it
+ * @param kept earlier readings, which count until a file changes
  */
 export function readConfigFiles(
   path: string,
   configId: string | undefined,
   deadline: Deadline,
-  reader?: Reader,
-  owner?: Owner,
+  reader: Reader = installedPrograms,
+  owner: Owner = 'this host',
+  kept?: KeptConfigs,
 ): Outcome<ConfigFiles> {
-  return watchConfigFiles(path, configId, deadline, reader, owner).outcome
+  if (kept === undefined) return watchConfigFiles(path, configId, deadline, reader, owner).outcome
+  // Checks name the same keepalived and the same id in different ways.
+  const program: ProgramVersion = typeof reader === 'string' ? { version: reader } : readVersion(reader)
+  const key: string = JSON.stringify([path, configId ?? findOwnId(), program.version])
+  const fits = (each: Kept): boolean => each.owner === undefined || each.owner === owner
+  const known = kept.get(key)
+  if (known !== undefined && fits(known) && known.isCurrent()) return success({ ...known.files, ...program })
+  const { outcome, isCurrent } = watchConfigFiles(path, configId, deadline, program.version, owner)
+  if (!outcome.ok) return outcome
+  const { sources } = outcome.value
+  const isSameForAll = sources.includes.size === 0 || `${sources.main[0]?.folder}/` === usualFolder
+  const files: KnownFiles = { ...outcome.value, read: readConfigOf(outcome.value) }
+  kept.set(key, { files, owner: isSameForAll ? undefined : owner, isCurrent })
+  return success({ ...files, ...program })
+}
+
+function findOwnId(): string {
+  return hostname().split('.', 1)[0] || 'localhost'
 }
 
 /** Like readConfigFiles(). Later, `isCurrent` finds out without reading them whether the files are still the same. */
@@ -84,7 +114,7 @@ export function watchConfigFiles(
   reader: Reader = installedPrograms,
   owner: Owner = 'this host',
 ): { readonly outcome: Outcome<ConfigFiles>; isCurrent(): boolean } {
-  const findId = () => configId ?? (hostname().split('.', 1)[0] || 'localhost')
+  const findId = () => configId ?? findOwnId()
   const id = findId()
   for (let attempt = 1; ; attempt++) {
     const reading: Reading = {

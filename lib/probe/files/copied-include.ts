@@ -3,7 +3,7 @@ import type { IncludeRequest } from '../../parsers/keepalived/sources.ts'
 /** Whose keepalived.conf it is: that of this host, a copy of another host's, or one of the two. */
 export type Owner = 'this host' | 'another host' | 'unknown'
 
-const usualFolder = '/etc/keepalived/'
+export const usualFolder = '/etc/keepalived/'
 
 /**
  * Where the files of an include may be, the first place first. An absolute path in a copy leads to files of this host. But

@@ -5,7 +5,7 @@ import type { Probes } from '../probes.ts'
 import { listProcesses, readCommandLine, readProcess, readProcessStatus } from './processes.ts'
 import { readTextFile } from './text-file.ts'
 
-type Asking = Pick<Probes, 'readFile' | 'listFolder'>
+type Asking = Pick<Probes, 'readFile' | 'listFolder' | 'share'>
 
 /** A running keepalived. Calls such as `keepalived -t`, which only test or print something, do not count. */
 export interface Candidate {
@@ -65,15 +65,17 @@ export async function readAllCandidates(probes: Asking): Promise<Outcome<readonl
   const above = named.map(({ parent }) => parent).filter(pid => pid > 1)
   const known = new Set([...named.map(({ pid }) => pid), ...above])
   const family = programs.filter(({ pid, parent }) => known.has(pid) || known.has(parent))
-  for (const few of [family, programs]) {
+  const select = async (few: readonly Process[]): Promise<Candidate[]> => {
     const candidates: Candidate[] = []
     for (const process of few) {
       const candidate = await toCandidate(process, probes)
       if (candidate !== undefined && (await mayBeRoot(process.pid, probes))) candidates.push(candidate)
     }
-    if (candidates.length > 0) return success(candidates)
+    return candidates
   }
-  return success([])
+  const usual = await select(family)
+  if (usual.length > 0) return success(usual)
+  return success(await (probes.share?.('command lines', () => select(programs)) ?? select(programs)))
 }
 
 /** keepalived needs root. In a container, root may have another user id outside. */

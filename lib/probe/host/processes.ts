@@ -30,7 +30,13 @@ export async function isRunning(pid: number, probes: Asking): Promise<boolean> {
 }
 
 /** All processes that this user can see. */
-export async function listProcesses(
+export function listProcesses(
+  probes: Pick<Probes, 'readFile' | 'listFolder' | 'share'>,
+): Promise<Outcome<readonly Process[]>> {
+  return probes.share?.('processes', () => readProcesses(probes)) ?? readProcesses(probes)
+}
+
+async function readProcesses(
   probes: Pick<Probes, 'readFile' | 'listFolder'>,
 ): Promise<Outcome<readonly Process[]>> {
   const names = await probes.listFolder('/proc', processLimit)

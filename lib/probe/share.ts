@@ -1,4 +1,6 @@
-import type { Probes } from '../probes.ts'
+import type { Deadline } from './deadline.ts'
+import type { KeptConfigs } from './files/config-files.ts'
+import type { Probes } from './probes.ts'
 
 /** These programs only read this host. */
 const reading = ['ip', 'ss', 'tc', 'nft', 'netstat', 'iptables-save', 'ip6tables-save']
@@ -25,4 +27,28 @@ export function shareCommands(probes: Probes, once: readonly string[] = []): Pro
     return own
   }
   return { ...probes, command }
+}
+
+/** Milliseconds. A check that looks at the processes again waits longer than this. */
+const momentMs = 900
+
+/**
+ * Probes for several checks that run together. They share programs and the list of processes. keepalived.conf is only read and
+ * parsed again if it has changed.
+ */
+export function shareSources(probes: Probes, deadline: Deadline): Probes {
+  const configs: KeptConfigs = new Map()
+  const readings = new Map<string, { readonly until: number; readonly value: Promise<unknown> }>()
+  const share = <T>(name: string, read: () => Promise<T>): Promise<T> => {
+    const known = readings.get(name)
+    if (known !== undefined && deadline.elapsed() < known.until) return known.value as Promise<T>
+    const value: Promise<T> = read()
+    readings.set(name, { until: deadline.elapsed() + momentMs, value })
+    return value
+  }
+  return {
+    ...shareCommands(probes),
+    share,
+    configFiles: (path, id, own, reader, owner) => probes.configFiles(path, id, own, reader, owner, configs),
+  }
 }

@@ -1,0 +1,51 @@
+import { splitWords } from '../../core/shell-word.ts'
+import { waitAtMost } from '../../probe/pause.ts'
+import type { Probes } from '../../probe/probes.ts'
+import { agentCommands } from '../site/agent-commands.ts'
+import type { ClusterOptions } from '../site/options.ts'
+import type { Look } from '../wire/look.ts'
+import { addAnswers, type MoreAnswers } from '../wire/more-answers.ts'
+import { writeAnswer } from '../wire/write-answer.ts'
+import { waitUntilIdle } from './concurrency.ts'
+import { readAgentCalls, readNrpe } from './nrpe-calls.ts'
+import { gatherOwnHost, headStart } from './own-host.ts'
+import { type Context, secondsLeft } from './run-check.ts'
+
+/** The results of this host. A director adds its description and its own services, so that one call is enough. */
+export async function answerAll(options: ClusterOptions, context: Context): Promise<Look> {
+  const { probes, deadline } = context
+  const gather = async (given: ClusterOptions): Promise<Look> => {
+    const began: number = deadline.today()
+    return { ...(await gatherOwnHost(given, context)), began, ended: deadline.today() }
+  }
+  const answer = async (call: string): Promise<MoreAnswers> => {
+    if (splitWords(call)[0] !== 'check_lvs_director')
+      return { services: writeAnswer(await gather({ ...options, call: [call], since: undefined })) }
+    const { describeSelf } = await import('./describe/describe-self.ts')
+    const { writeDescription } = await import('../wire/description/write.ts')
+    return { describe: writeDescription(await describeSelf(call, probes, deadline)) }
+  }
+  const running: Promise<Look> = gather(options)
+  const isNrpe: boolean = probes.environment('NRPE_PROGRAMVERSION').ok
+  const calls = isNrpe ? await findInNrpe(options.call, probes) : options.with
+  if (calls.length === 0) return running
+  await waitUntilIdle(headStart, running, deadline)
+  // The results must not be lost for an addition. The monitoring host asks for a missing one, and then sees the error.
+  const more = calls.map(call =>
+    waitAtMost(secondsLeft(deadline) * 1000 + 100, answer(call)).catch(() => ({})),
+  )
+  const [look, ...added] = await Promise.all([running, ...more])
+  return { ...look, description: addAnswers(writeAnswer(look), Object.assign({}, ...added), isNrpe) }
+}
+
+/** NRPE takes no arguments. Its other commands only count if its files have the running call too. */
+async function findInNrpe(running: readonly string[], probes: Probes): Promise<string[]> {
+  const { commands } = await readNrpe(probes)
+  const [status, describe, services = []] = [
+    agentCommands.status,
+    agentCommands.describe,
+    agentCommands.services,
+  ].map(name => readAgentCalls(commands[name]))
+  if (describe === undefined || status?.join('\n') !== running.join('\n')) return []
+  return [describe[0] ?? 'check_lvs_director', ...services]
+}
