@@ -5,6 +5,7 @@ const agentCalls: readonly string[] = [
     "--call 'check_ipvs_drift --config CONFIG --config-id lvs1 --table TABLE'",
     "--call 'check_keepalived_config --config CONFIG --config-id lvs1'",
     "--call 'check_vip_conflict -H 127.0.0.1 -I lo'",
+    "--with 'check_lvs_director --config CONFIG --config-id lvs1 --no-log'",
   ].join(' '),
   "--agent -t 5 --call 'check_lvs_realserver --vip 127.0.0.2 -p PORT'",
   "--agent -t 5 --call 'check_lvs_realserver --local-service 127.0.0.1:PORT --config CONFIG --config-id lvs1'",

@@ -138,7 +138,8 @@ describe('a mistake names the line, but repeats nothing of the file', () => {
     [`[a]\n${'#hunter2'.repeat(140_000)}`, 'is longer than 1048576 bytes'],
   ])('%#', async (content, expected) => {
     const result = await load(content, 'x -vvv --extra-opts=a')
-    expect(result).toEqual({ exitCode: 3, stdout: expect.stringContaining(expected) })
+    const text = expect.stringContaining(expected)
+    expect(result).toEqual({ exitCode: 3, stdout: text, reason: text })
     expect(Object(result).stdout).not.toContain('hunter')
   })
 
@@ -152,7 +153,8 @@ describe('a mistake names the line, but repeats nothing of the file', () => {
   ])('--extra-opts=%s', async (locator, expected) => {
     if (locator.endsWith('fifo')) execFileSync('mkfifo', [join(folder.path, 'fifo')])
     const result = await load('', `x --extra-opts=${locator.replace('FOLDER', folder.path)}`)
-    expect(result).toEqual({ exitCode: 3, stdout: expect.stringContaining(expected) })
+    const text = expect.stringContaining(expected)
+    expect(result).toEqual({ exitCode: 3, stdout: text, reason: text })
   })
 
   test('--help works without the file', async () => {

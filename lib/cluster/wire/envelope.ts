@@ -6,6 +6,7 @@ import { fix } from '../../core/action.ts'
 import { limits } from '../../core/limits.ts'
 import { failure, type Outcome, success } from '../../probe/outcome.ts'
 import { actions, longText } from './fields.ts'
+import type { MoreAnswers } from './write-answer.ts'
 
 /** The shell of a user of ssh may print something first. */
 export function findLine(output: string): string {
@@ -45,5 +46,15 @@ export function readEnvelope(output: string, format?: Format): Outcome<unknown> 
     return success(JSON.parse(bytes.toString()))
   } catch {
     return undefined
+  }
+}
+
+/** The answers that addAnswers() has put beside the results. Each still needs its own reader. */
+export function splitAnswers(output: string): MoreAnswers {
+  try {
+    const { describe, services } = JSON.parse(findLine(output))
+    return { describe: JSON.stringify(describe), services: JSON.stringify(services) }
+  } catch {
+    return {}
   }
 }

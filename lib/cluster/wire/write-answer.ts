@@ -1,5 +1,5 @@
 import { cutLists } from '../../core/finding.ts'
-import { limits } from '../../core/limits.ts'
+import { limits, outputLimits } from '../../core/limits.ts'
 import { renderFacts } from '../../core/render.ts'
 import { version } from '../../runtime/version.ts'
 import type { Look } from './look.ts'
@@ -64,4 +64,15 @@ export function writeAnswer({ problem, began, ended, reports, views: [view] }: L
     reports: [],
   }
   return `${JSON.stringify(packed === undefined ? tooLong : { packed })}\n`
+}
+
+/** The answers for lvs_describe and lvs_services, within that for lvs_status. Each is a line of JSON. */
+export type MoreAnswers = { readonly describe?: string; readonly services?: string }
+
+/** Adds those that fit. Older monitoring hosts ignore their keys. */
+export function addAnswers(answer: string, more: MoreAnswers, isNrpe: boolean): string {
+  return Object.entries(more).reduce((sent, [key, line]) => {
+    const longer = `${sent.trimEnd().slice(0, -1)},"${key}":${line.trimEnd()}}\n`
+    return Buffer.byteLength(longer) < (isNrpe ? limit : outputLimits.other / 2) ? longer : sent
+  }, answer)
 }

@@ -21,7 +21,7 @@ export interface FileFacts {
   readonly modified: number
   /** In /proc, it identifies a namespace: see readNetwork(). */
   readonly inode: number
-  /** In latin1, with its line end, at most 256 bytes; undefined if this user cannot read the file. */
+  /** In latin1, with its line end, at most 256 bytes; undefined if nobody may run the file, or if this user cannot read it. */
   readonly firstLine: string | undefined
   /**
    * What users other than root can change: the file, or folders on the way to it. keepalived refuses to run such a
@@ -57,7 +57,10 @@ export function describeFile(path: string): Outcome<FileFacts> {
       size: about.size,
       modified: about.mtimeMs,
       inode: about.ino,
-      firstLine: type === 'file' ? readFirstLine(root === '' ? absolute : path) : undefined,
+      firstLine:
+        type === 'file' && (about.mode & 0o111) !== 0
+          ? readFirstLine(root === '' ? absolute : path)
+          : undefined,
       changeable: [...places].flatMap(([name, place]) => findChangeable(name, place)),
       direct: direct === (root === '' ? absolute : resolve(inner)) ? undefined : direct,
     })
