@@ -1,3 +1,4 @@
+import { makeCluster } from '../lib/cluster/model/cluster.ts'
 import { judgeRelay, passOutput } from '../lib/cluster/relay/judge.ts'
 import { relayIdle, relayOptions, validateRelay } from '../lib/cluster/relay/options.ts'
 import { clusterRules } from '../lib/cluster/rules/cluster.ts'
@@ -28,7 +29,8 @@ export const check: Check = {
       validate: validateCluster,
       idle: clusterIdle,
       gather: async (...given) => (await import('../lib/cluster/gather.ts')).gatherCluster(parts, ...given),
-      judge: judgeCluster,
+      judge: (look, options) =>
+        judgeCluster(makeCluster(look, new Map(options.state.map(each => [each.rule, each.state]))), options),
       answer: (facts, { agent }) => (agent ? (facts.description ?? writeAnswer(facts)) : undefined),
     }),
     defineMode({

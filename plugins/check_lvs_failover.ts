@@ -1,3 +1,4 @@
+import { makeCluster } from '../lib/cluster/model/cluster.ts'
 import { failoverRules } from '../lib/cluster/rules/failover.ts'
 import { failoverIdle, failoverOptions, validateFailover } from '../lib/cluster/site/failover-options.ts'
 import { judgeFailover } from '../lib/cluster/tell/failover-check.ts'
@@ -26,7 +27,7 @@ export const check: Check = {
       idle: failoverIdle,
       gather: async (...given) =>
         (await import('../lib/cluster/failover.ts')).gatherFailover(parts, ...given),
-      judge: judgeFailover,
+      judge: look => judgeFailover(makeCluster(look)),
     }),
   ],
 }

@@ -55,6 +55,14 @@ function levelOf(file: string): number {
   const [top, room = ''] = file.split('/')
   return top === 'lib' ? rooms.indexOf(room) : rooms.length + (top === 'plugins' ? 0 : 1)
 }
+/** The folders of lib/cluster/, lowest first. The files at its top run them in order. */
+const steps = ['rules', 'wire', 'site', 'agent', 'look', 'model', 'predict', 'diagnose', 'tell', 'relay']
+
+function stepOf(file: string): number {
+  const [, folder] = /^lib\/cluster\/([^/]+)\//.exec(file) ?? []
+  return folder === undefined ? steps.length : steps.indexOf(folder)
+}
+
 /** The phase of a check that a file belongs to, by its name or its folder. Undefined for files that all phases share. */
 const phaseOf = (file: string) => /^lib\/checks\/.*?\b(gather|judge|remedies)\b/.exec(file)?.[1]
 /** Node.js modules without I/O, and packages that only parse or validate their arguments. */
@@ -93,6 +101,18 @@ describe('dependencies point one way', () => {
   test('no room imports from a higher one', () => {
     const upwards = imports.filter(({ from, to }) => isOurs(to) && levelOf(to) > levelOf(from))
     expect(upwards.map(show)).toEqual([])
+  })
+
+  test('no folder of lib/cluster imports from a higher one', () => {
+    const own = imports.filter(({ from, to }) => [from, to].every(each => each.startsWith('lib/cluster/')))
+    expect(own.filter(({ from }) => stepOf(from) < 0).map(show)).toEqual([])
+    expect(own.filter(({ from, to }) => stepOf(to) > stepOf(from)).map(show)).toEqual([])
+  })
+
+  test('only the model reads a look', () => {
+    const readers = sources.filter(file => /^lib\/(?:cluster\/(?:predict|diagnose|tell)|commands\/(?:what-if\/output|status\/(?:page|picture)))\//.test(file))
+    expect(readers.length).toBeGreaterThan(50)
+    expect(readers.filter(file => /\b(?:views|reports)\b[.,?]|\.(?:views|reports|look)\b|\b(?:Look|View|Report)\b[,\s]*[)}[]/.test(code(file)))).toEqual([])
   })
 
   test('there are no circular imports', () => {

@@ -36,13 +36,6 @@ export async function gatherCluster(
   return { ...gathered, ...planned, began, ended: deadline.today() }
 }
 
-/** Runs everything that `lvs-checks objects` would monitor, and plays every single failure if nothing is wrong. */
 async function gatherWhole(given: ClusterOptions, context: Context): Promise<Gathered> {
-  const { surveyWhole } = await import('./look/whole-cluster.ts')
-  const { gathered, found } = await surveyWhole(given, context)
-  const isOtherQuestion = given.about === 'clients' || given.configuration || given.standby
-  if (found === undefined || gathered.problem !== undefined || isOtherQuestion) return gathered
-  const { foreseeAtRest, foreseeEach } = await import('./diagnose/at-rest.ts')
-  const outlook = foreseeAtRest(gathered, found)
-  return { ...gathered, outlook, forecasts: context.isForPage ? foreseeEach(gathered, found) : undefined }
+  return (await (await import('./look/whole-cluster.ts')).surveyWhole(given, context)).gathered
 }

@@ -1,26 +1,28 @@
 /** Answers the questions of `lvs-checks what-if`. */
 
+import { fix } from '../core/action.ts'
 import { advise } from '../core/nearest.ts'
 import { quote } from '../core/text.ts'
+import { failure } from '../probe/outcome.ts'
 import { listTracked } from '../simulation/vrrp/trackers.ts'
 import type { Context } from './agent/run-check.ts'
 import { askAboutBoot } from './look/boot.ts'
+import { readFiles } from './look/files.ts'
 import type { Found } from './look/found.ts'
 import { surveyWhole } from './look/whole-cluster.ts'
-import type { Cluster } from './predict/cluster.ts'
+import type { Cluster } from './model/cluster.ts'
+import { assumeHealthyHosts, hasConfiguration, makeCluster } from './model/cluster.ts'
+import type { Director, RealServer } from './model/parts.ts'
 import { type Failure, predictFailure, predictFailures } from './predict/failures.ts'
 import { addReturn, predictReboot, predictStop } from './predict/planned-work.ts'
 import type { Prediction } from './predict/prediction.ts'
-import { readFiles } from './predict/read-files.ts'
 import { addDirectors } from './predict/real-servers.ts'
 import { judgeReturn } from './predict/reboot/judge.ts'
 import { predictReload } from './predict/reload/predict.ts'
 import { predictServerFailure, predictServerStop } from './predict/services/real-server.ts'
-import { readSurveyed } from './predict/surveyed.ts'
 import type { ClusterOptions } from './site/options.ts'
-import { nameOf } from './site/plan-layout.ts'
 import { Refusal } from './site/refusal.ts'
-import type { NamedHost } from './wire/layout.ts'
+import type { Look } from './wire/look.ts'
 
 /** At most one of the first four is set. Without any, the question is about every single failure. */
 export interface Questions {
@@ -45,13 +47,32 @@ export async function askWhatIf(
   context: Context,
 ): Promise<Forecast> {
   if (questions['files-only']) {
-    const cluster = await readFiles(options, questions['keepalived-version'], context)
+    const cluster = assumeHealthyHosts(
+      makeCluster(await readFiles(options, questions['keepalived-version'], context)),
+    )
     return { cluster, predictions: await predict(questions, cluster, undefined, context) }
   }
+  const began = context.deadline.today()
   const { gathered, found } = await surveyWhole(options, context)
-  if (gathered.problem !== undefined || found === undefined)
-    throw new Refusal(gathered.problem?.text ?? 'the cluster was not checked', gathered.problem?.actions)
-  const cluster = readSurveyed(gathered, found)
+  return predictFromLook(questions, { ...gathered, began, ended: context.deadline.today() }, context, found)
+}
+
+/**
+ * @param found absent for a saved look, whose hosts get no further question
+ * @throws Refusal
+ */
+export async function predictFromLook(
+  questions: Questions,
+  look: Look,
+  context: Context,
+  found?: Found,
+): Promise<Forecast> {
+  const cluster = makeCluster(look)
+  if (cluster.failure !== undefined) throw new Refusal(cluster.failure.text, cluster.failure.actions)
+  if (!hasConfiguration(cluster))
+    throw new Refusal('this look does not contain the configuration of the directors', [
+      fix('Save one on the monitoring host', 'lvs-checks status --site FILE --save look.json'),
+    ])
   return { cluster, predictions: await predict(questions, cluster, found, context) }
 }
 
@@ -64,27 +85,30 @@ async function predict(
   if (reload.length > 0) {
     const requests = reload.map(each => ({
       ...each,
-      host: findHost('--reload', each.host, cluster, true).host.name,
+      host: findHost('--reload', each.host, cluster, true).name,
     }))
     if (new Set(requests.map(({ host }) => host)).size < requests.length)
       throw new Refusal('--reload names a director twice')
     return predictReload(cluster, requests, { probes, deadline, asking: found?.asking })
   }
   if (stop !== undefined) {
-    const { host, isDirector } = findHost('--stop', stop, cluster)
-    return isDirector
+    const host = findHost('--stop', stop, cluster)
+    return isDirector(host)
       ? [predictStop(cluster, host.name)]
       : addDirectors([predictServerStop(cluster, host)], cluster)
   }
   if (reboot !== undefined) {
-    const { host, isDirector } = findHost('--reboot', reboot, cluster)
+    const host = findHost('--reboot', reboot, cluster)
+    if (cluster.isFilesOnly) throw new Refusal('--reboot must ask the host: use --stop with --files-only')
     const planned = found?.plan.hosts.find(
       each => each.kind !== 'VIP' && each.addresses[0] === host.addresses[0],
     )
-    if (found === undefined || planned === undefined)
-      throw new Refusal('--reboot must ask the host: use --stop with --files-only')
-    const restored = judgeReturn(cluster, nameOf(planned), await askAboutBoot(planned, found))
-    if (isDirector) return [predictReboot(cluster, host.name, restored)]
+    const heard =
+      found && planned
+        ? await askAboutBoot(planned, found)
+        : failure('missing', 'a saved look does not contain it', [fix('Run this command without --from')])
+    const restored = judgeReturn(cluster, host.name, heard)
+    if (isDirector(host)) return [predictReboot(cluster, host.name, restored)]
     return addDirectors([predictServerStop(cluster, host)], cluster).map(each => addReturn(each, restored))
   }
   return fail.length === 0 ? predictFailures(cluster) : predictNamed(fail, cluster)
@@ -102,24 +126,21 @@ function predictNamed(words: readonly string[], cluster: Cluster): Prediction[] 
 }
 
 /** A failure of a director, or a real server. An IPv6 address and a tracker may both contain colons. */
-function readFailure(word: string, cluster: Cluster): Failure | NamedHost {
+function readFailure(word: string, cluster: Cluster): Failure | RealServer {
   const names = listNames(cluster)
   const cuts = [word.length, ...[...word.matchAll(/:/g)].map(({ index }) => index).toReversed()]
   const cut = cuts.find(at => names.has(word.slice(0, at))) ?? cuts[1] ?? word.length
-  const { host, isDirector } = findHost('--fail', word.slice(0, cut), cluster)
-  if (cut === word.length) return isDirector ? { host: host.name } : host
+  const host = findHost('--fail', word.slice(0, cut), cluster)
+  if (cut === word.length) return isDirector(host) ? { host: host.name } : host
   const name = word.slice(cut + 1)
   const director = cluster.situation.directors.find(each => each.name === host.name)
-  if (!isDirector || director === undefined)
+  if (!isDirector(host) || director === undefined)
     throw new Refusal(`--fail: ${host.name} is a real server, so it has no trackers`)
   const tracked = listTracked(director)
   const tracker = tracked.find(each => each.name === name)
   if (tracker !== undefined) return { host: host.name, tracker }
   if (tracked.length === 0)
-    throw new Refusal(
-      `--fail: the trackers of ${host.name} are unknown`,
-      cluster.directors.find(each => each.name === host.name)?.silence?.hint,
-    )
+    throw new Refusal(`--fail: the trackers of ${host.name} are unknown`, host.silence?.hint)
   const advice = advise(
     name,
     tracked.map(each => each.name),
@@ -128,26 +149,23 @@ function readFailure(word: string, cluster: Cluster): Failure | NamedHost {
   throw new Refusal(`--fail: ${host.name} does not track ${quote(name)}, ${advice}`)
 }
 
-interface Named {
-  readonly host: NamedHost
-  readonly isDirector: boolean
-}
+type Named = Director | RealServer
+
+const isDirector = (host: Named): host is Director => 'keepalived' in host
 
 /** Each host by its name and its addresses. A director that is a real server too counts as a director. */
-function listNames({ facts: { layout } }: Cluster): Map<string, Named> {
-  const hosts = [
-    ...layout.realServers.map(host => ({ host, isDirector: false })),
-    ...layout.directors.map(host => ({ host, isDirector: true })),
-  ]
+function listNames({ directors, realServers }: Cluster): Map<string, Named> {
   return new Map(
-    hosts.flatMap(each => [...each.host.addresses, each.host.name].map(name => [name, each] as const)),
+    [...realServers, ...directors].flatMap(host =>
+      [...host.addresses, host.name].map(name => [name, host] as const),
+    ),
   )
 }
 
 function findHost(option: string, name: string, cluster: Cluster, mustBeDirector = false): Named {
   const found = listNames(cluster).get(name)
-  if (found !== undefined && (found.isDirector || !mustBeDirector)) return found
-  const { directors, realServers } = cluster.facts.layout
+  if (found !== undefined && (isDirector(found) || !mustBeDirector)) return found
+  const { directors, realServers } = cluster
   const names = [...directors, ...(mustBeDirector ? [] : realServers)].map(each => each.name)
   const advice = advise(name, names, 'lvs-checks status shows their names')
   throw new Refusal(`${option}: unknown ${mustBeDirector ? 'director' : 'host'} ${quote(name)}, ${advice}`)

@@ -15,6 +15,26 @@ export interface Links {
   readonly explains?: readonly string[]
 }
 
+/** What a problem has in common with those of other rules. The cluster asks for this, not for a list of ids. */
+export type Trait =
+  | 'silent host' // a host check gets no answer at all
+  | 'absence' // a host passes through it while it shuts down and starts
+  | 'cannot take over' // this director is not a standby
+  | 'hides configuration' // it explains why a director does not describe itself
+  | 'unexpected role' // planned work on any director explains it
+  | 'address not moved' // a script should have moved the address, or its route
+  | 'no socket' // no program listens for the service
+  | 'of program' // a request of the host itself would meet it too
+  | 'way back' // it stops all answers of a host, those to ping too
+  | 'no connection' // a request has not reached a program
+  | 'no answer' // it has, but the client gets nothing that it can use
+  | 'error answer' // the server reports an error
+  | 'answered' // the server has accepted the connection
+  | 'wrong content' // the same, and it has reported success
+  | 'certificate'
+  | 'script cannot run'
+  | 'of draining' // weight 0 in keepalived.conf can cause it
+
 /** A problem that a check can report. Its id is stable: `--state`, the docs and the JSON use it. */
 export interface Rule extends Links {
   /** Its usual state; `range` if thresholds decide. */
@@ -25,6 +45,9 @@ export interface Rule extends Links {
   readonly stateOption?: string
   /** Unless a finding knows better. Default: `nothing yet`. */
   readonly clients?: Impact
+  readonly traits?: readonly Trait[]
+  /** If only ipvsadm can have caused it: what was set by hand, such as `the weight`. */
+  readonly setByHand?: string
   /** These replace the links of the rule. */
   readonly variants?: Readonly<Record<string, Links>>
   /** When the check reports it, as a clause: `no packet was answered`. */

@@ -2,11 +2,11 @@ import { expect, test } from 'vitest'
 import type { DirectorOptions } from '../../lib/checks/lvs-director/options.ts'
 import { listSenders } from '../../lib/checks/lvs-director/packet-filter/gather/senders.ts'
 import { describeAdvertFilter } from '../../lib/cluster/agent/advert-filter.ts'
-import { diagnose } from '../../lib/cluster/diagnose/diagnose.ts'
 import { readAnswer } from '../../lib/cluster/wire/read-answer.ts'
 import { writeAnswer } from '../../lib/cluster/wire/write-answer.ts'
 import { known, master } from '../checks/lvs-director/edits.ts'
 import { filteringAdverts } from '../checks/lvs-director/filters.ts'
+import { diagnose } from './diagnose.ts'
 import { healthy } from './support.ts'
 
 /** d1 is MASTER with these rules, and d2 would send from 192.0.2.3. */

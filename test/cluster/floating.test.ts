@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest'
 import type { Readiness } from '../../lib/checks/lvs-realserver/on-director/readiness.ts'
-import { diagnose } from '../../lib/cluster/diagnose/diagnose.ts'
 import { describeCluster } from '../../lib/cluster/site/plan-layout.ts'
 import type { Instance, Report, View } from '../../lib/cluster/wire/answer.ts'
 import { isUnsettled } from '../../lib/cluster/wire/floating.ts'
@@ -9,6 +8,7 @@ import type { Look } from '../../lib/cluster/wire/look.ts'
 import { spellAction } from '../../lib/core/action.ts'
 import type { Values } from '../../lib/core/finding.ts'
 import { planOf, siteOf, sourceOf } from '../support/plan.ts'
+import { diagnose } from './diagnose.ts'
 import { reportOf } from './support.ts'
 
 const address = '203.0.113.10'
@@ -69,8 +69,8 @@ describe('a floating address', () => {
     ['none', 'BACKUP', 'MASTER', 'd2'],
   ])('bound: %s is well with %s and %s', (bound, one, other, holder) => {
     const facts = factsOf(bound, [one, other])
-    const { state, graph } = diagnose(facts)
-    expect([state, ...graph.holders.of(address)]).toEqual(['OK', holder ?? []].flat())
+    const { state, cluster } = diagnose(facts)
+    expect([state, ...cluster.findVip(address).holders]).toEqual(['OK', holder ?? []].flat())
   })
 
   test.each<[FloatingAddress['bound'], Seen, Seen, string]>([

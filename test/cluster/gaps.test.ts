@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
 import { withoutUntested } from '../../lib/cluster/agent/own-services.ts'
 import { summarize } from '../../lib/cluster/agent/summarize.ts'
-import { diagnose } from '../../lib/cluster/diagnose/diagnose.ts'
 import { readAnswer } from '../../lib/cluster/wire/read-answer.ts'
 import { writeAnswer } from '../../lib/cluster/wire/write-answer.ts'
 import { look } from '../../lib/core/action.ts'
 import { group, state } from '../../lib/core/finding.ts'
 import { renderText } from '../../lib/core/render.ts'
 import { withGaps } from '../../lib/runtime/gaps.ts'
+import { diagnose } from './diagnose.ts'
 import { healthy } from './support.ts'
 
 const gap = {

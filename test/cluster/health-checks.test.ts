@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest'
 import { summarize } from '../../lib/cluster/agent/summarize.ts'
-import { diagnose } from '../../lib/cluster/diagnose/diagnose.ts'
 import { describeCluster } from '../../lib/cluster/site/plan-layout.ts'
 import type { Report, SentProblem } from '../../lib/cluster/wire/answer.ts'
 import type { Look } from '../../lib/cluster/wire/look.ts'
@@ -12,6 +11,7 @@ import { addressOf, directors } from '../lab/network.ts'
 import { siteYaml } from '../lab/status/site.ts'
 import { planOf, siteOf, sourceOf } from '../support/plan.ts'
 import { judge } from '../support/scenario.ts'
+import { diagnose } from './diagnose.ts'
 import { healthy, recorded, reportOf, withReports } from './support.ts'
 
 const same: Change = text => text

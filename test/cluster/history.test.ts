@@ -2,11 +2,11 @@ import { describe, expect, test } from 'vitest'
 import type { LocalFacts } from '../../lib/checks/lvs-director/facts.ts'
 import { digest } from '../../lib/checks/lvs-director/log/gather.ts'
 import { describePast } from '../../lib/cluster/agent/past.ts'
-import { diagnose } from '../../lib/cluster/diagnose/diagnose.ts'
 import type { Report } from '../../lib/cluster/wire/answer.ts'
 import type { Look } from '../../lib/cluster/wire/look.ts'
 import { success } from '../../lib/probe/outcome.ts'
 import { clock, timed } from '../parsers/log/support.ts'
+import { diagnose } from './diagnose.ts'
 import { healthy, recorded, reportOf, withReports } from './support.ts'
 
 type Logs = Readonly<Record<string, readonly string[] | undefined>>

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
-import { diagnose } from '../../lib/cluster/diagnose/diagnose.ts'
 import type { Report, SentProblem } from '../../lib/cluster/wire/answer.ts'
 import type { Look } from '../../lib/cluster/wire/look.ts'
 import { say, thisHost } from '../../lib/core/phrase.ts'
 import { check } from '../../plugins/check_lvs_cluster.ts'
 import { judge } from '../support/scenario.ts'
+import { diagnose } from './diagnose.ts'
 import { healthy, recorded, reportOf, show, withReports } from './support.ts'
 
 const director = (host: string) => ({ host, check: 'check_lvs_director' })

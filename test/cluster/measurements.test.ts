@@ -1,11 +1,13 @@
 import { describe, expect, test } from 'vitest'
+import { makeCluster } from '../../lib/cluster/model/cluster.ts'
 import { measureCluster } from '../../lib/cluster/tell/measurements.ts'
 import type { Instance, Past, View } from '../../lib/cluster/wire/answer.ts'
 import type { Look } from '../../lib/cluster/wire/look.ts'
 import { healthy, recorded } from './support.ts'
 
 const web = 'TCP 192.0.2.10:80'
-const find = (facts: Look, key: string) => measureCluster(facts).services.find(each => each.key === key)
+const find = (facts: Look, key: string) =>
+  measureCluster(makeCluster(facts)).services.find(each => each.key === key)
 const change = (facts: Look, host: string, own: Partial<View>): Look => ({
   ...facts,
   views: facts.views.map(view => (view.host === host ? { ...view, ...own } : view)),
@@ -42,7 +44,7 @@ test('a service has its time and the days of its certificate', () => {
 
 test('a virtual server that only the kernel has comes last', () => {
   const facts = recorded('virtual-server-added-by-hand')
-  const added = measureCluster(facts).services.slice(facts.layout.services.length)
+  const added = measureCluster(makeCluster(facts)).services.slice(facts.layout.services.length)
   expect(added.map(({ tables }) => tables.map(({ host }) => host))).toEqual([['d1']])
 })
 
@@ -101,7 +103,7 @@ describe('the last takeover', () => {
       },
       { host: 'd2', instances: [{ ...instance, role, past: { upsets: [], idle } }] },
     ]
-    return measureCluster({ ...healthy, began: healthy.ended - duration, views }).takeovers.map(
+    return measureCluster(makeCluster({ ...healthy, began: healthy.ended - duration, views })).takeovers.map(
       ({ time, kind }) => [time, kind],
     )
   }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { diagnose } from '../../lib/cluster/diagnose/diagnose.ts'
 import type { SentProblem } from '../../lib/cluster/wire/answer.ts'
+import { diagnose } from './diagnose.ts'
 import { healthy, reportOf, withReports } from './support.ts'
 
 const check = 'check_keepalived_config'

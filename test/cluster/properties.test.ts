@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { diagnose } from '../../lib/cluster/diagnose/diagnose.ts'
-import type { Statement } from '../../lib/cluster/model/problems/statements.ts'
+import type { Statement } from '../../lib/cluster/model/problem.ts'
 import type { Look } from '../../lib/cluster/wire/look.ts'
+import { diagnose } from './diagnose.ts'
 import {
   anyNaming,
   anyOutline,

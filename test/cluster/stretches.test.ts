@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { makeCluster } from '../../lib/cluster/model/cluster.ts'
 import { emptyLayout } from '../../lib/cluster/site/layout.ts'
 import { listStretches } from '../../lib/cluster/tell/words/stretches.ts'
 import type { History, Instance, LogEvent, View } from '../../lib/cluster/wire/answer.ts'
@@ -39,9 +40,10 @@ test.each<[string, View[], string[]]>([
   ['a short log', [viewOf('d1', 'MASTER', {}, { begins: 45 * minute })], ['d1 45-60 MASTER']],
   ['an unreadable log', [viewOf('d1', 'MASTER', {}, { problem: 'permission denied' })], []],
 ])('%s: a role is only known where the logs show it', (_, views, expected) => {
-  const facts = { layout: emptyLayout('shop'), reports: [], views, began: 60 * minute, ended: 60 * minute }
+  const directors = views.map(({ host }) => ({ name: host, addresses: [] }))
+const facts = { layout: { ...emptyLayout('shop'), directors }, reports: [], views, began: 60 * minute, ended: 60 * minute }
   expect(
-    listStretches(facts, 0).map(
+    listStretches(makeCluster(facts), 0).map(
       ({ host, from, to, isMaster }) => `${host} ${from / minute}-${to / minute}${isMaster ? ' MASTER' : ''}`,
     ),
   ).toEqual(expected)

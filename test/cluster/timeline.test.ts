@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { listLogged } from '../../lib/cluster/agent/history.ts'
+import { makeCluster } from '../../lib/cluster/model/cluster.ts'
 import { makeTimeline } from '../../lib/cluster/tell/words/timeline.ts'
 import type { View } from '../../lib/cluster/wire/answer.ts'
 import type { LogLine } from '../../lib/parsers/log/event.ts'
@@ -36,7 +37,7 @@ const second = (ahead: number) =>
   ])
 
 function tell(views: readonly View[], seconds = 3_600) {
-  const { moments, remarks } = makeTimeline({ ...healthy, views }, seconds)
+  const { moments, remarks } = makeTimeline(makeCluster({ ...healthy, views }), seconds)
   return [...moments.map(({ time, text }) => `${(time - start) / 1000} ${text}`), ...remarks]
 }
 

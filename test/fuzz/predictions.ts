@@ -1,8 +1,8 @@
 /** Targets for all that `lvs-checks what-if` reads. */
 
 import { readAnswer } from '../../lib/cluster/look/health-check.ts'
+import { assumeHealthyHosts } from '../../lib/cluster/model/cluster.ts'
 import { predictFailures } from '../../lib/cluster/predict/failures.ts'
-import { nameDirectors } from '../../lib/cluster/site/directors.ts'
 import { makePlan } from '../../lib/cluster/site/make-plan.ts'
 import { describeCluster } from '../../lib/cluster/site/plan-layout.ts'
 import { Refusal } from '../../lib/cluster/site/refusal.ts'
@@ -16,8 +16,8 @@ import { listCommands, listLines, listReferences } from '../../lib/parsers/host/
 import { findTextFlaw } from '../../lib/parsers/host/boot/script-flaw.ts'
 import { summarizeConnections } from '../../lib/parsers/ipvs/connection-sample.ts'
 import { play } from '../../lib/simulation/vrrp/play.ts'
-import { settle } from '../../lib/simulation/vrrp/settle.ts'
 import { describeConfig } from '../cluster/description/support.ts'
+import { clusterOf } from '../cluster/model.ts'
 import { directorConfig } from '../lab/config.ts'
 import { keepalivedConfig } from '../lab/pairs/configs.ts'
 import { readFixtures, type Target } from './target.ts'
@@ -36,17 +36,10 @@ function predict(answer: string): void {
   })
   if (sources[0] === undefined || sources.length < 2) return
   try {
-    const directors = nameDirectors(sources, new Set())
     const layout = describeCluster(makePlan(sources, emptySite), sources, emptySite)
-    const { after: situation } = settle(directors.map(({ name, model }) => ({ name, model, addresses: [] })))
-    predictFailures({
-      situation,
-      directors,
-      facts: { layout, reports: [], views: [] },
-      isFilesOnly: true,
-      preferences: [],
-    })
-    play(situation, { kind: 'reloads', director: 'd1', model: sources[0].model })
+    const cluster = assumeHealthyHosts(clusterOf(sources, { layout, reports: [], views: [] }))
+    predictFailures(cluster)
+    play(cluster.situation, { kind: 'reloads', director: 'd1', model: sources[0].model })
   } catch (error) {
     if (!(error instanceof Refusal)) throw error
   }

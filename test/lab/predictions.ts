@@ -44,7 +44,7 @@ async function playScene(cluster: Cluster, scene: Scene, say?: (text: string) =>
     Object.keys(broken).map(key => [key, prediction.services.find(each => each.key === key)?.broken]),
   )
   say?.(`broken connections: ${JSON.stringify(broken)}`)
-  const concerns = prediction.concerns.flatMap(({ id, state }) => (state === 'OK' ? [] : id))
+  const concerns = prediction.concerns.flatMap(({ rule, state }) => (state === 'OK' ? [] : rule))
   const compare = (what: string, one: unknown, other: unknown) =>
     isDeepStrictEqual(one, other)
       ? []

@@ -110,7 +110,7 @@ export function describeStatusOutput(): string[] {
         .filter(key => !/\.(?:about|values|actions\[\]|phrase)\./.test(key))
         .map(key => `json status: ${key}`),
       ...listMetrics(renderStatusMetrics(status)).map(line => `metric status: ${line}`),
-      ...describeLabels('check_lvs_cluster', metricsOf(judgeCluster(facts, options))).split('\n'),
+      ...describeLabels('check_lvs_cluster', metricsOf(judgeCluster(status.cluster, options))).split('\n'),
     ]
   })
   const series = listMetrics(

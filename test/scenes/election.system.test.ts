@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { diagnose } from '../../lib/cluster/diagnose/diagnose.ts'
 import type { View } from '../../lib/cluster/wire/answer.ts'
 import { readAnswer } from '../../lib/cluster/wire/read-answer.ts'
+import { diagnose } from '../cluster/diagnose.ts'
 import { reportOf } from '../cluster/support.ts'
 import { type Host, until } from '../support/host.ts'
 import { makeLan } from '../support/lan.ts'

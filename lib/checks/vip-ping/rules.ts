@@ -9,11 +9,13 @@ export const hostRules = {
   'no-reply': {
     ...ofVip,
     state: 'CRITICAL',
+    traits: ['silent host', 'absence'],
     when: 'the target answered no packet, and no router reported why',
   },
   unreachable: {
     ...ofVip,
     state: 'CRITICAL',
+    traits: ['silent host', 'absence'],
     when: 'a router or this host reports that the target is unreachable, and no packet was answered',
   },
   loss: { ...ofVip, state: 'range', when: 'the packet loss reaches a threshold' },

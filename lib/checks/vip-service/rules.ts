@@ -29,5 +29,9 @@ export const serverRules = {
   refused: { ...connectionRules.refused, stateOption: undefined },
   'certificate-untrusted': tlsRules['certificate-untrusted'],
   status: httpRules.status,
-  content: { ...httpRules.content, when: 'an expected text is missing from the page or its headers' },
+  content: {
+    ...httpRules.content,
+    traits: ['wrong content', 'answered'],
+    when: 'an expected text is missing from the page or its headers',
+  },
 } as const satisfies Rules

@@ -4,23 +4,22 @@ import { fix } from '../../core/action.ts'
 import type { Gap } from '../../core/gap.ts'
 import { joinWords } from '../../core/text.ts'
 import { findPriority } from '../../simulation/vrrp/priority.ts'
-import { type Gathered, secondsLeft } from '../agent/run-check.ts'
-import type { Found } from '../look/found.ts'
-import type { Cluster } from '../predict/cluster.ts'
+import type { Cluster } from '../model/cluster.ts'
+import { hasConfiguration } from '../model/cluster.ts'
+import type { Director } from '../model/parts.ts'
+import type { Problem } from '../model/problem.ts'
 import { predictFailures } from '../predict/failures.ts'
-import type { Forecast } from '../predict/outlook/forecast.ts'
-import { listForecasts } from '../predict/outlook/forecasts.ts'
+import type { Outlook, Weakness } from '../predict/outlook/outlook.ts'
 import { makeOutlook } from '../predict/outlook/outlook.ts'
-import type { RestingOutlook, Weakness } from '../predict/outlook/weakness.ts'
-import type { Concern, Prediction } from '../predict/prediction.ts'
-import { readSurveyed } from '../predict/surveyed.ts'
-import type { FailoverRule } from '../rules/failover.ts'
-import { nameCluster, writeCommandLine } from '../site/command-line.ts'
-import type { Director } from '../site/directors.ts'
-import { diagnose } from './diagnose.ts'
+import type { Prediction } from '../predict/prediction.ts'
+import { hasTrait } from '../rules/rule-index.ts'
+import type { Incident } from './incidents.ts'
 
-/** The largest clusters need so many seconds. The alarms of this run matter more than its predictions. */
-const leastSeconds = 3
+/** Only the weaknesses that alarm. */
+export interface RestingOutlook extends Pick<Outlook, 'weaknesses' | 'unseen'> {
+  /** Keys of weaknesses that this run can neither show nor rule out. */
+  readonly undecided?: readonly string[] | 'all'
+}
 
 const subject = 'the next failover'
 const noTime: Gap = { subject, reason: 'no time was left', actions: [fix('Use a larger -t')] }
@@ -29,48 +28,40 @@ const noTime: Gap = { subject, reason: 'no time was left', actions: [fix('Use a 
  * The weaknesses of a cluster in which nothing is wrong, and nothing is changing. Otherwise undefined: a prediction would
  * only repeat a fault in other words, or would be over in a moment.
  */
-export function foreseeAtRest(gathered: Gathered, found: Found): RestingOutlook | undefined {
-  const { directors, asking } = found
-  const command = writeCommandLine('what-if', nameCluster(asking.options))
-  if (directors.length < 2) return { command, weaknesses: [], unseen: [] }
-  if (isDisturbed(gathered, directors)) return undefined
-  if (secondsLeft(asking.deadline) < leastSeconds)
-    return { command, weaknesses: [], unseen: [noTime], undecided: 'all' }
+export function foreseeAtRest(cluster: Cluster, faults: readonly Incident[]): RestingOutlook | undefined {
+  const { directors, isLate } = cluster
+  if (!hasConfiguration(cluster) || cluster.isOnlyConfiguration) return undefined
+  if (directors.length < 2) return { weaknesses: [], unseen: [] }
+  if (isDisturbed(cluster, faults)) return undefined
+  if (isLate) return { weaknesses: [], unseen: [noTime], undecided: 'all' }
   const older = directors.filter(each => !hasDescribedTrackers(each))
-  if (older.length > 0) return { command, weaknesses: [], unseen: [describeOlder(older)] }
-  const cluster = readSurveyed(gathered, found)
+  if (older.length > 0) return { weaknesses: [], unseen: [describeOlder(older)] }
+
   if (!isSettled(cluster) || isTakeoverDue(cluster)) return undefined
-  const accepted = new Set(gathered.accepted)
+  const accepted = new Set(cluster.accepted)
   const { weaknesses } = makeOutlook(
     predictAsConfigured(cluster).map(each => ({
       ...each,
-      concerns: each.concerns.filter(({ id }) => !accepted.has(id)),
+      concerns: each.concerns.filter(({ rule }) => !accepted.has(rule)),
     })),
   )
   return {
-    command,
     undecided: isSyncUnproven(cluster) && !accepted.has('sync-would-not-help') ? ['sync-would-not-help'] : [],
     weaknesses: weaknesses.filter(
-      ({ forecast, isByDesign }) => !isByDesign && ['WARNING', 'CRITICAL'].includes(forecast),
+      ({ state, isByDesign }) => !isByDesign && ['WARNING', 'CRITICAL'].includes(state),
     ),
     unseen: weaknesses
-      .filter(({ forecast }) => forecast === 'UNKNOWN')
+      .filter(({ state }) => state === 'UNKNOWN')
       .slice(0, 1)
       .map(describeDoubt),
   }
 }
 
-/** What each single failure would do, also during a fault. undefined if no time is left. */
-export function foreseeEach(gathered: Gathered, found: Found): Forecast[] | undefined {
-  if (secondsLeft(found.asking.deadline) < leastSeconds) return undefined
-  return listForecasts(readSurveyed(gathered, found))
-}
-
 /** Something is wrong, somebody works on a director, or keepalived is yet to load an edited file. */
-function isDisturbed(gathered: Gathered, directors: readonly Director[]): boolean {
-  const isChanging = ({ name, description, next }: Director) =>
-    gathered.planned?.includes(name) || description?.loaded === 'no' || next !== undefined
-  return directors.some(isChanging) || diagnose({ ...gathered, began: 0, ended: 0 }).causes.length > 0
+function isDisturbed({ directors }: Cluster, faults: readonly Incident[]): boolean {
+  const isChanging = ({ isPlanned, description, next }: Director) =>
+    isPlanned || description?.loaded === 'no' || next !== undefined
+  return directors.some(isChanging) || faults.some(({ isPlanned }) => !isPlanned)
 }
 
 function hasDescribedTrackers({ description, model }: Director): boolean {
@@ -80,8 +71,8 @@ function hasDescribedTrackers({ description, model }: Director): boolean {
 }
 
 /** Each instance runs, no tracker fails, and each VIP has been on one director for the whole run. */
-function isSettled({ situation, facts }: Cluster): boolean {
-  const instances = facts.views.flatMap(view => view.instances ?? [])
+function isSettled({ situation, directors }: Cluster): boolean {
+  const instances = directors.flatMap(each => each.instances.or([]))
   const held = instances.flatMap(each => each.held)
   const distinct = new Set(held)
   return (
@@ -117,23 +108,14 @@ function isTakeoverDue({ situation: { directors } }: Cluster): boolean {
   )
 }
 
-/** With weight 0 in keepalived.conf, these follow from planned work on a real server. */
-const ofDraining: readonly string[] = [
-  'no-server-would-remain',
-  'sorry-server-would-answer',
-  'quorum-would-be-lost',
-] satisfies FailoverRule[]
-
 /** check_ipvs_drift reports each table that differs from its configuration. It knows when that is only a matter of seconds. */
 function predictAsConfigured(cluster: Cluster): Prediction[] {
   const directors = cluster.situation.directors.map(({ table: _, ...each }) => each)
   const draining = new Set(
-    cluster.facts.layout.services.flatMap(({ key, servers }) =>
-      servers.some(({ weight }) => weight === 0) ? key : [],
-    ),
+    cluster.services.flatMap(({ key, servers }) => (servers.some(({ weight }) => weight === 0) ? key : [])),
   )
-  const isLasting = ({ id, about: { services = [] } }: Concern) =>
-    id !== 'table-unknown' && !(ofDraining.includes(id) && services.every(key => draining.has(key)))
+  const isLasting = ({ rule, about: { services = [] } }: Problem) =>
+    rule !== 'table-unknown' && !(hasTrait(rule, 'of draining') && services.every(key => draining.has(key)))
   return predictFailures({ ...cluster, situation: { directors } }).map(each => ({
     ...each,
     concerns: each.concerns.filter(isLasting),

@@ -1,12 +1,9 @@
-import type { Statement } from '../model/problems/statements.ts'
-import type { Report } from '../wire/answer.ts'
-import type { VirtualService } from '../wire/layout.ts'
-import type { Look } from '../wire/look.ts'
-import type { Graph } from './graph.ts'
+import type { Parts, Service } from '../model/parts.ts'
+import type { Statement } from '../model/problem.ts'
 import type { Incident } from './incidents.ts'
 
 /** What clients use: a service, or a VIP without any. */
-export type Target = VirtualService | string
+export type Target = Service | string
 
 /** What one incident does to the clients of one target. */
 export interface Harm {
@@ -21,21 +18,18 @@ export interface Harm {
 /** What clients get, as far as the checks know. */
 export class Clients {
   /** The services that were asked through their VIP, with or without success. */
-  readonly asked: ReadonlySet<VirtualService>
+  readonly asked: ReadonlySet<Service>
   /** These got a datagram that needs no answer, and sent none. They may be up or down, so `asked` lacks them. */
-  readonly unconfirmed: ReadonlySet<VirtualService>
+  readonly unconfirmed: ReadonlySet<Service>
   readonly #targets: readonly Target[]
   readonly #vipsWithoutCheck: ReadonlySet<string>
 
-  constructor({ layout, reports }: Look, { index }: Graph) {
-    const results = reports.filter(({ check }) => check === 'check_vip_service')
-    const listServices = (some: readonly Report[]) =>
-      new Set(some.flatMap(each => index.serviceOf(each) ?? []))
-    this.asked = listServices(results.filter(each => !isUnconfirmed(each)))
-    this.unconfirmed = listServices(results).difference(this.asked)
-    const listOthers = (services: Iterable<VirtualService>) =>
-      new Set(layout.vips).difference(new Set([...services].map(({ vip }) => vip)))
-    this.#targets = [...layout.services, ...listOthers(layout.services)]
+  constructor({ services, vips }: Parts) {
+    this.asked = new Set(services.filter(({ test }) => test === 'asked'))
+    this.unconfirmed = new Set(services.filter(({ test }) => test === 'unconfirmed'))
+    const listOthers = (some: Iterable<Service>) =>
+      new Set(vips.map(({ address }) => address)).difference(new Set([...some].map(({ vip }) => vip)))
+    this.#targets = [...services, ...listOthers(services)]
     this.#vipsWithoutCheck = listOthers(this.asked)
   }
 
@@ -85,12 +79,6 @@ export class Clients {
     if (services?.size) return [...services]
     return vips?.size ? this.#targets.filter(target => vips.has(vipOf(target) ?? '')) : this.#targets
   }
-}
-
-/** A datagram was not refused, but not answered either. Only --no-reply-needed is OK without a response time. */
-export function isUnconfirmed({ protocol, state, metrics }: Report): boolean {
-  const isUntimed = metrics.some(({ label, value }) => label === 'time' && value === undefined)
-  return protocol === 'UDP' && state === 'OK' && isUntimed
 }
 
 export function vipOf(target: Target): string | undefined {

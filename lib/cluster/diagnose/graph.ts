@@ -1,16 +1,16 @@
 import { type Dependency, dependencies } from '../../checks/dependencies.ts'
 import type { Part } from '../../core/part.ts'
-import { Holders } from '../model/holders.ts'
-import { AddressIndex, type Subjects } from '../site/address-index.ts'
-import type { ConfiguredInstance, Layout, VirtualService } from '../wire/layout.ts'
-import type { Look } from '../wire/look.ts'
+import type { Cluster } from '../model/cluster.ts'
+import type { Service, Vip } from '../model/parts.ts'
+import type { Subjects } from '../site/address-index.ts'
+import type { ConfiguredInstance } from '../wire/layout.ts'
 
 /** One part of a cluster on some hosts, as far as some subjects need it. */
 export interface Node {
   readonly part: Part
   /** undefined: on any host. */
   readonly hosts: readonly string[] | undefined
-  readonly subjects: Subjects
+  readonly subjects: Subjects<Service>
   /** All dependencies on the way to it are certain. */
   readonly isCertain: boolean
 }
@@ -33,40 +33,25 @@ export function isShared(part: Part | undefined): boolean {
 
 /** What depends on what in one cluster, according to its configuration and to who has each VIP. */
 export class Graph {
-  readonly layout: Layout
-  /** This run has compared the configurations of all directors. */
-  readonly areCompared: boolean
-  /** Hosts on which root would see more: their agent has not answered, or it could not read the packet filter. */
-  readonly unexamined: ReadonlySet<string>
-  readonly index: AddressIndex
-  readonly holders: Holders
+  readonly cluster: Cluster
   readonly #instances = new Map<string, ConfiguredInstance[]>()
   readonly #vips = new Map<string, string[]>()
   readonly #inTables = new Map<string, string[]>()
   readonly #behindNat: ReadonlySet<string>
 
-  constructor(facts: Look) {
-    const { layout, views } = facts
-    const { origins = [] } = facts
-    this.areCompared = origins.length > 1 && origins.every(({ from }) => from === 'director')
-    this.layout = layout
-    this.unexamined = new Set([...layout.directors, ...layout.realServers].map(({ name }) => name))
-      .difference(new Set(views.map(({ host }) => host)))
-      .union(
-        new Set(facts.reports.flatMap(({ host, filterGrant }) => (filterGrant === undefined ? [] : host))),
-      )
-    this.index = new AddressIndex(layout)
-    this.holders = new Holders(facts)
-    this.#behindNat = new Set(
-      layout.realServers.flatMap(({ name, isBehindNat }) => (isBehindNat ? name : [])),
-    )
+  constructor(cluster: Cluster) {
+    const { directors, realServers, index } = cluster
+    this.cluster = cluster
+    this.#behindNat = new Set(realServers.flatMap(({ name, isBehindNat }) => (isBehindNat ? name : [])))
     // A director may run with another file than the one that the monitoring host has.
-    for (const { key, servers } of views.flatMap(({ table = [] }) => table))
-      for (const [address] of servers) this.#inTables.getOrInsert(key, []).push(this.index.nameOf(address))
-    const reported = views.flatMap(({ instances = [] }) =>
-      instances.map(({ name, held, notHeld }) => ({ name, vips: [...held, ...notHeld] })),
+    for (const { key, servers } of directors.flatMap(({ table }) => [
+      ...(table.or(undefined)?.values() ?? []),
+    ]))
+      for (const [address] of servers) this.#inTables.getOrInsert(key, []).push(index.nameOf(address))
+    const reported = directors.flatMap(({ instances }) =>
+      instances.or([]).map(({ name, held, notHeld }) => ({ name, vips: [...held, ...notHeld] })),
     )
-    for (const instance of [...(layout.instances ?? []), ...reported]) {
+    for (const instance of [...cluster.instances, ...reported]) {
       for (const vip of instance.vips) {
         this.#instances.getOrInsert(vip, []).push(instance)
         this.#vips.getOrInsert(instance.name, []).push(vip)
@@ -75,7 +60,7 @@ export class Graph {
   }
 
   /** Adds what the subjects stand on: the real servers of a service, and the instances of a VIP with all that they track. */
-  complete(subjects: Subjects): Subjects {
+  complete(subjects: Subjects<Service>): Subjects<Service> {
     const known = <T>(list: readonly T[]) => (list.length === 0 ? undefined : new Set(list))
     const { services } = subjects
     const vips =
@@ -116,7 +101,7 @@ export class Graph {
   #narrow(
     { part, hosts = [], subjects, isCertain }: Node,
     { on, if: condition }: Dependency,
-  ): Subjects | undefined {
+  ): Subjects<Service> | undefined {
     switch (condition) {
       case undefined:
         // A health check may use another port than its service. That is not enough for a guess about clients.
@@ -124,18 +109,22 @@ export class Graph {
           ? { ...subjects, services: undefined }
           : subjects
       case 'no director is MASTER':
-        return this.#listVips(subjects).some(vip => this.holders.hasNoMaster(vip)) ? subjects : undefined
+        return this.#listVips(subjects).some(vip => !this.cluster.findVip(vip).hasMaster.or(true))
+          ? subjects
+          : undefined
       case 'behind NAT':
         return hosts.some(name => this.#behindNat.has(name)) ? { services: new Set() } : undefined
       case 'local': {
-        const isLocal = ({ scheduler, vip = '' }: VirtualService) =>
-          scheduler === undefined && this.holders.of(vip).length > 0
+        const isLocal = ({ scheduler, vip }: Service) =>
+          scheduler === undefined && this.cluster.findVip(vip).holders.length > 0
         return subjects.services?.values().some(isLocal) ? subjects : undefined
       }
       default: {
-        const servers = [...(subjects.services ?? this.layout.services)].flatMap(each => each.servers)
+        const servers = [...(subjects.services ?? this.cluster.services)].flatMap(each => each.servers)
         const names = new Set(
-          servers.flatMap(({ address, method }) => (method === condition ? this.index.nameOf(address) : [])),
+          servers.flatMap(({ address, method }) =>
+            method === condition ? this.cluster.index.nameOf(address) : [],
+          ),
         )
         return names.size === 0
           ? undefined
@@ -144,8 +133,8 @@ export class Graph {
     }
   }
 
-  #locate({ hosts }: Node, { at }: Dependency, subjects: Subjects): readonly string[] | undefined {
-    const directors = this.layout.directors.map(({ name }) => name)
+  #locate({ hosts }: Node, { at }: Dependency, subjects: Subjects<Service>): readonly string[] | undefined {
+    const directors = this.cluster.directors.map(({ name }) => name)
     switch (at) {
       case undefined:
         return hosts
@@ -154,22 +143,33 @@ export class Graph {
       case 'each director':
         return directors
       case 'holder':
-        return directors.filter(name => this.#listVips(subjects).some(vip => this.holders.mayHold(name, vip)))
+        return directors.filter(name =>
+          this.#listVips(subjects).some(vip => mayHold(name, this.cluster.findVip(vip))),
+        )
       case 'each real server':
-        return [...(subjects.servers ?? this.layout.realServers.map(({ name }) => name))]
+        return [...(subjects.servers ?? this.cluster.realServers.map(({ name }) => name))]
     }
   }
 
-  #listServers(service: VirtualService): string[] {
-    return [...this.index.serversOf(service), ...(this.#inTables.get(service.key) ?? [])]
+  #listServers(service: Service): string[] {
+    return [...this.cluster.index.serversOf(service), ...(this.#inTables.get(service.key) ?? [])]
   }
 
-  #listVips({ vips }: Subjects): readonly string[] {
-    return vips === undefined ? this.layout.vips : [...vips]
+  #listVips({ vips }: Subjects<Service>): readonly string[] {
+    return vips === undefined ? this.cluster.vips.map(({ address }) => address) : [...vips]
   }
 }
 
 /** True unless they name different things of the same kind. */
-export function doOverlap(one: Subjects, other: Subjects, kinds: readonly (keyof Subjects)[]): boolean {
+export function doOverlap(
+  one: Subjects<Service>,
+  other: Subjects<Service>,
+  kinds: readonly (keyof Subjects<Service>)[],
+): boolean {
   return kinds.every(kind => other[kind] === undefined || one[kind]?.isDisjointFrom(other[kind]) !== true)
+}
+
+/** This director has the VIP, or nobody is known to have it and this director cannot tell. */
+function mayHold(director: string, { holders, instances }: Vip): boolean {
+  return holders.length > 0 ? holders.includes(director) : !instances.has(director)
 }

@@ -1,10 +1,10 @@
-import { formatEndpoint } from '../../core/endpoint.ts'
-import { doClientsNotice, type Statement } from '../model/problems/statements.ts'
+import type { Cluster } from '../model/cluster.ts'
+import type { Service } from '../model/parts.ts'
+import type { Statement } from '../model/problem.ts'
+import { doClientsNotice } from '../model/problem.ts'
+import { hasTrait } from '../rules/rule-index.ts'
 import { keyForClients } from '../site/address-index.ts'
-import type { Report } from '../wire/answer.ts'
-import type { HealthCheck, PageRequest, Server, VirtualService } from '../wire/layout.ts'
-import type { Look } from '../wire/look.ts'
-import type { Graph } from './graph.ts'
+import type { HealthCheck, PageRequest, Server } from '../wire/layout.ts'
 import type { Incident } from './incidents.ts'
 
 /** In what a health check differs from the request of a client. */
@@ -22,7 +22,7 @@ export type CheckGap =
 export interface Disagreement {
   /** `blind`: clients fail, but keepalived uses the real servers. `wrong`: it has removed them, but they serve a client. */
   readonly kind: 'blind' | 'wrong'
-  readonly service: VirtualService
+  readonly service: Service
   /** Their names. */
   readonly servers: readonly string[]
   readonly gaps: readonly CheckGap[]
@@ -31,9 +31,9 @@ export interface Disagreement {
 }
 
 /** Compares the health checks of an incident with what the monitoring host has asked as a client. */
-export function findDisagreement(incident: Incident, facts: Look, graph: Graph): Disagreement | undefined {
+export function findDisagreement(incident: Incident, cluster: Cluster): Disagreement | undefined {
   const { cause, alike, consequences, uncertain } = incident
-  if (cause.check === 'check_ipvs_drift') return findWrong(cause, facts, graph)
+  if (cause.check === 'check_ipvs_drift') return findWrong(cause, cluster)
   const certain = [...alike, ...consequences].filter(each => !uncertain.has(each))
   // This health check sees the failure, but keepalived does not react.
   if (certain.some(({ rule }) => rule === 'failed-server-used')) return undefined
@@ -41,38 +41,30 @@ export function findDisagreement(incident: Incident, facts: Look, graph: Graph):
   return (cause.place === 'service' ? [cause] : certain)
     .values()
     .filter(each => each.place === 'service' && (doClientsNotice(each) || each.rule === 'realserver-failed'))
-    .map(symptom => findBlind(symptom, cause, facts, graph))
+    .map(symptom => findBlind(symptom, cause, cluster))
     .find(each => each !== undefined)
 }
 
-/** With these reasons, the real server has accepted the connection. */
-const contentReasons = ['content', 'size', 'document-age', 'dns-answer']
-const answerReasons = [...contentReasons, 'status', 'redirect', 'malformed', 'broken-off', 'dns-error']
-
 /** keepalived may not have noticed the failure yet. So a health check is only blind if it does not ask what has failed. */
-function findBlind(
-  symptom: Statement,
-  cause: Statement,
-  facts: Look,
-  { index, holders }: Graph,
-): Disagreement | undefined {
+function findBlind(symptom: Statement, cause: Statement, cluster: Cluster): Disagreement | undefined {
+  const { index, findVip } = cluster
   const [service] = symptom.services ?? []
-  const [holder, ...others] = holders.of(symptom.host)
+  const [holder, ...others] = findVip(symptom.host).holders
   const reason = String(symptom.values.reason)
   if (service === undefined || holder === undefined || others.length > 0) return undefined
   // No health check asks at the VIP, so none could see the wrong source of an answer.
-  if (reason === 'slow' || reason === 'wrong-source' || reason.startsWith('certificate')) return undefined
-  const isAnswer = answerReasons.includes(reason)
+  if (reason === 'slow' || reason === 'wrong-source' || hasTrait(reason, 'certificate')) return undefined
+  const isAnswer = hasTrait(reason, 'answered')
   const isProgram = cause.place === 'real server' && cause.breaks?.includes('program') === true
   const named = symptom.servers ?? (isProgram ? cause.servers : undefined)
   // Only a real server can give a wrong answer, even if nobody has asked them directly.
   const isAnyServer = cause.place === 'service' && isAnswer && symptom.rule !== 'vip-failed'
   if (named === undefined && !isAnyServer) return undefined
-  const used = listUsed(holder, service, facts)
+  const used = listUsed(holder, service, cluster)
   const failing = service.servers.filter(
     ({ address, isSorry }) => !isSorry && used?.has(address) && named?.has(index.nameOf(address)) !== false,
   )
-  const isContent = contentReasons.includes(reason)
+  const isContent = hasTrait(reason, 'wrong content')
   const isConnected = isAnswer || symptom.values.isConnected === true
   const found = failing.map(server => findBlindSpot(server, service, isConnected, isContent))
   const [gap] = found
@@ -88,7 +80,7 @@ function findBlind(
 
 function findBlindSpot(
   server: Server,
-  service: VirtualService,
+  service: Service,
   isConnected: boolean,
   isContent: boolean,
 ): CheckGap | undefined {
@@ -114,19 +106,17 @@ const unconnected = ['silent', 'closed-port']
 const forbidding = ['403', '429']
 
 /** The director has already compared its health check with all requests that it can make itself. */
-function findWrong(cause: Statement, facts: Look, { index }: Graph): Disagreement | undefined {
+function findWrong(cause: Statement, cluster: Cluster): Disagreement | undefined {
   const { shows, values, host, services = [], servers } = cause
   if ((shows !== 'member' && shows !== 'pool') || values.failure === undefined) return undefined
   if ((values.checkDiffers ?? values.passing ?? values.reachedByOtherDirector) !== undefined) return undefined
-  const reports = facts.reports.filter(({ check }) => check === 'check_vip_service')
-  for (const report of reports) {
-    const service = index.serviceOf(report)
-    const used = service && [...services].includes(service) ? listUsed(host, service, facts) : undefined
-    if (service === undefined || used === undefined) continue
+  for (const service of services) {
+    const used = listUsed(host, service, cluster)
+    if (used === undefined) continue
     const served = service.servers.flatMap(server => {
-      const name = index.nameOf(server.address)
+      const name = cluster.index.nameOf(server.address)
       if (used.has(server.address) || !server.weight || !servers?.has(name)) return []
-      const seconds = findAnswerTime(report, server)
+      const seconds = server.answerSeconds.or(undefined)
       const gaps = seconds === undefined ? [] : listGaps(server, service, seconds, cause)
       return gaps.length === 0 ? [] : { name, gaps }
     })
@@ -138,24 +128,7 @@ function findWrong(cause: Statement, facts: Look, { index }: Graph): Disagreemen
   return undefined
 }
 
-/** The seconds in which a real server has answered a direct request; undefined unless this has succeeded. */
-function findAnswerTime({ problems, metrics }: Report, { address, port }: Server): number | undefined {
-  const isOfOthers = problems.every(
-    ({ rule, about, values }) =>
-      (rule === 'realserver-failed' || rule === 'vip-failed') &&
-      values?.doubtful === undefined &&
-      about?.realServers?.includes(address) !== true,
-  )
-  const label = `${formatEndpoint(address, port)}_time`
-  return isOfOthers ? metrics.find(each => each.label === label)?.value : undefined
-}
-
-function listGaps(
-  server: Server,
-  service: VirtualService,
-  seconds: number,
-  { values }: Statement,
-): CheckGap[] {
+function listGaps(server: Server, service: Service, seconds: number, { values }: Statement): CheckGap[] {
   const [check, ...others] = server.checks ?? []
   if (check === undefined || check.address === undefined || others.length > 0) return []
   const failure = String(values.failure)
@@ -177,7 +150,7 @@ function listGaps(
     : gaps
 }
 
-function comparePlace(check: HealthCheck, server: Server, service: VirtualService): CheckGap[] {
+function comparePlace(check: HealthCheck, server: Server, service: Service): CheckGap[] {
   // A firewall mark keeps the port of the client.
   const port = server.port || service.port
   if (check.address !== server.address)
@@ -187,7 +160,7 @@ function comparePlace(check: HealthCheck, server: Server, service: VirtualServic
 }
 
 /** A name server may fail over UDP, but accept connections. */
-function compareProtocols(checks: readonly HealthCheck[], service: VirtualService): CheckGap | undefined {
+function compareProtocols(checks: readonly HealthCheck[], service: Service): CheckGap | undefined {
   const [client, other] = keyForClients(service).startsWith('UDP ') ? ['UDP', 'TCP'] : ['TCP', 'UDP']
   const isSame = ({ type }: HealthCheck) => /^(?:DNS|UDP)_CHECK$/.test(type) === (client === 'UDP')
   return checks.some(isSame) ? undefined : { of: 'protocol', check: other, client }
@@ -203,8 +176,8 @@ function comparePages(check: PageRequest, client: PageRequest): CheckGap[] {
 }
 
 /** The addresses to which a director sends new clients; undefined if its table is unknown. */
-function listUsed(host: string, { key }: VirtualService, { views }: Look): Set<string> | undefined {
-  const row = views.find(view => view.host === host)?.table?.find(each => each.key === key)
+function listUsed(host: string, { key }: Service, { findDirector }: Cluster): Set<string> | undefined {
+  const row = findDirector(host)?.table.or(undefined)?.get(key)
   return row && new Set(row.servers.flatMap(([address, , , weight]) => (weight > 0 ? address : [])))
 }
 

@@ -1,7 +1,8 @@
 import { worstImpact } from '../../core/finding.ts'
 import type { Impact } from '../../core/rule.ts'
 import { type State, severity, worst } from '../../core/state.ts'
-import { doClientsNotice, isOutage, places, type Statement } from '../model/problems/statements.ts'
+import type { Statement } from '../model/problem.ts'
+import { doesHurt, isOutage, places } from '../model/problem.ts'
 import type { Graph } from './graph.ts'
 import { traceOrigins } from './trace.ts'
 
@@ -41,7 +42,7 @@ export function findIncidents(
     if (cause === undefined) return []
     const own = new Set(alike)
     const consequences = explained.filter(each => origins.get(each)?.causes.isDisjointFrom(own) === false)
-    const hurting = [...alike, ...consequences].filter(each => doesHurt(each, consequences, graph))
+    const hurting = [...alike, ...consequences].filter(each => doesHurt(each, consequences, graph.cluster))
     const hurtsUsers = hurting.length > 0
     const { planned = [], others = [] } = Object.groupBy(alike, each =>
       !hurtsUsers && isExpected(each) ? 'planned' : 'others',
@@ -124,17 +125,6 @@ function keyOf(statement: Statement): string {
   return check === 'check_keepalived_config' ? rule : `${place} ${rule} ${variant} ${about}`
 }
 
-/** Clients use neither a standby, nor a real server that keepalived has removed. */
-function doesHurt(statement: Statement, consequences: readonly Statement[], { holders }: Graph): boolean {
-  const { place, host } = statement
-  if (!doClientsNotice(statement)) return false
-  if (place === 'director') return holders.isActive(host)
-  return (
-    place !== 'real server' ||
-    !consequences.some(({ shows, servers }) => shows === 'member' && servers?.has(host))
-  )
-}
-
 /** What the checks of services have seen counts more than what other checks expect. */
 function findImpact(hurting: readonly Statement[]): Impact | undefined {
   const seen = hurting.filter(({ place }) => place === 'service')
@@ -151,9 +141,10 @@ function countFailing({ alike, consequences }: Incident): number {
     .length
 }
 
-function rankOf({ alike, state, hurtsUsers }: Incident, { holders }: Graph): number {
+function rankOf({ alike, state, hurtsUsers }: Incident, { cluster }: Graph): number {
   const isIdle =
-    !hurtsUsers && alike.every(({ place, host }) => place === 'director' && !holders.isActive(host))
+    !hurtsUsers &&
+    alike.every(({ place, host }) => place === 'director' && !cluster.findDirector(host)?.isActive)
   const digits = [Number(!hurtsUsers), ['CRITICAL', 'WARNING', 'UNKNOWN'].indexOf(state), Number(isIdle)]
   return Number(digits.join(''))
 }

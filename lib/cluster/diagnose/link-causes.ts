@@ -1,6 +1,8 @@
 import { isNamed } from '../../checks/dependencies.ts'
 import type { Part } from '../../core/part.ts'
-import { doClientsNotice, isOutage, type Statement } from '../model/problems/statements.ts'
+import type { Service } from '../model/parts.ts'
+import type { Statement } from '../model/problem.ts'
+import { doClientsNotice, isOutage } from '../model/problem.ts'
 import { isMistakeInFile } from '../rules/rule-index.ts'
 import type { Subjects } from '../site/address-index.ts'
 import { doOverlap, type Graph, isShared, type Node } from './graph.ts'
@@ -108,7 +110,7 @@ function listBroken(statement: Statement): Set<Part> {
 }
 
 /** A statement about real servers is explained server by server, and any other one by service or by VIP. */
-function listShares(symptom: Statement): Subjects[] {
+function listShares(symptom: Statement): Subjects<Service>[] {
   const { servers, services, vips } = symptom
   if (servers !== undefined) return [symptom]
   if (services?.size)
@@ -126,7 +128,7 @@ function listShares(symptom: Statement): Subjects[] {
  */
 function listNodes(
   { shows: part, host, place }: Statement,
-  subjects: Subjects,
+  subjects: Subjects<Service>,
   unhealthy: ReadonlySet<string>,
   graph: Graph,
 ): Node[] {
@@ -139,13 +141,19 @@ function listNodes(
 }
 
 /** True if a problem of this part is about the same things as the symptom. */
-function liesOn({ part, subjects }: Node, cause: Statement, symptom: Statement, { holders }: Graph): boolean {
+function liesOn(
+  { part, subjects }: Node,
+  cause: Statement,
+  symptom: Statement,
+  { cluster: { findVip } }: Graph,
+): boolean {
   // Two symptoms of one part do not explain each other.
   if (cause.shows === symptom.shows || isNamed(symptom, cause)) return false
   if (part === 'file') return true
   // Neither a standby nor a difference between two files matters while a director has the VIP.
   const isSafe = (vip: string) =>
-    holders.of(vip).length > 0 && (cause.peer !== undefined || !holders.of(vip).includes(cause.host))
+    findVip(vip).holders.length > 0 &&
+    (cause.peer !== undefined || !findVip(vip).holders.includes(cause.host))
   if (part === 'holder' && cause.place === 'director' && subjects.vips?.values().every(isSafe)) return false
   // The instances of a problem already tell which VIPs need its interface or tracker.
   const isTracked =
@@ -176,7 +184,7 @@ function linkAt({ part, isCertain }: Node, cause: Statement, symptom: Statement)
 }
 
 /** For the effects that a rule names itself. */
-function linkByName(cause: Statement, effect: Statement, subjects: Subjects): Link | undefined {
+function linkByName(cause: Statement, effect: Statement, subjects: Subjects<Service>): Link | undefined {
   const isAboutServers =
     cause.servers !== undefined && subjects.servers !== undefined && effect.place !== 'VIP'
   const isOfHost = ({ place, peer }: Statement) =>
@@ -199,8 +207,8 @@ function linkMisreading(cause: Statement, difference: Statement): Link | undefin
 
 function listNeeded(
   symptom: Statement,
-  { services = new Set() }: Subjects,
-  { index }: Graph,
+  { services = new Set() }: Subjects<Service>,
+  { cluster: { index } }: Graph,
 ): ReadonlySet<string> {
   // A scheduler that hashes sends all connections of one client to the same real server.
   const isSpread = [...services].every(({ scheduler = '' }) => !/^[smd]h$|^lblc/.test(scheduler))

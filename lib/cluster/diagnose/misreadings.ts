@@ -1,5 +1,6 @@
 import { severity } from '../../core/state.ts'
-import type { Statement } from '../model/problems/statements.ts'
+import type { Service } from '../model/parts.ts'
+import type { Statement } from '../model/problem.ts'
 import { findRule, isMisreading } from '../rules/rule-index.ts'
 import type { Subjects } from '../site/address-index.ts'
 import { doOverlap } from './graph.ts'
@@ -12,12 +13,12 @@ const kinds = ['instances', 'vips', 'services', 'servers'] as const
  */
 export function indexMisreadings(
   statements: readonly Statement[],
-): (difference: Statement, share: Subjects) => Statement[] {
+): (difference: Statement, share: Subjects<Service>) => Statement[] {
   const ofHost = Map.groupBy(
     statements.filter(({ check, rule, peer }) => peer === undefined && isMisreading(check, rule)),
     ({ host }) => host,
   )
-  const listOwn = (host: string, other: string, share: Subjects): Statement[] => {
+  const listOwn = (host: string, other: string, share: Subjects<Service>): Statement[] => {
     const [here = [], there = []] = [host, other].map(name =>
       ofHost.get(name)?.filter(each => concerns(each, share)),
     )
@@ -33,11 +34,11 @@ export function indexMisreadings(
 }
 
 /** A mistake stays in its block, unless its rule says otherwise. */
-function concerns(mistake: Statement, share: Subjects): boolean {
+function concerns(mistake: Statement, share: Subjects<Service>): boolean {
   if ('leavesBlock' in (findRule(mistake.check, mistake.rule) ?? {})) return true
-  const isOfInstance = ({ instances, services }: Subjects) =>
+  const isOfInstance = ({ instances, services }: Subjects<Service>) =>
     instances !== undefined && services === undefined
-  const isInBlock = ({ instances, services }: Subjects) => (instances ?? services) !== undefined
+  const isInBlock = ({ instances, services }: Subjects<Service>) => (instances ?? services) !== undefined
   return (
     isInBlock(mistake) &&
     isInBlock(share) &&

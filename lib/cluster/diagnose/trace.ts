@@ -1,4 +1,5 @@
-import { places, type Statement } from '../model/problems/statements.ts'
+import type { Statement } from '../model/problem.ts'
+import { places } from '../model/problem.ts'
 import type { Graph } from './graph.ts'
 import { type Gap, type Link, linkCauses } from './link-causes.ts'
 

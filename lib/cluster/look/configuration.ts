@@ -8,6 +8,7 @@ import { count, joinWords } from '../../core/text.ts'
 import { commonOptions } from '../../runtime/cli/common.ts'
 import { summarize } from '../agent/summarize.ts'
 import { report } from '../rules/cluster.ts'
+import { hasTrait } from '../rules/rule-index.ts'
 import { type Director, type DirectorSource, hasOnlyCopies, nameDirectors } from '../site/directors.ts'
 import { compareGenerated, type Generated } from '../site/monitored.ts'
 import type { Plan } from '../site/plan.ts'
@@ -70,15 +71,6 @@ function listConfigStates({ options }: Site): Map<string, State> {
   return new Map(parsed.map(({ rule, state }) => [rule, state]))
 }
 
-/** These say already why a director gives no description. */
-const reasons: readonly string[] = [
-  'agent-silent',
-  'config-unreadable',
-  'config-missing',
-  'config-elsewhere',
-  'nothing-configured',
-]
-
 /** A copy is enough for the other checks, so that an older agent causes no alarm. */
 function reportUndescribed(
   { name, silence, copy }: Director,
@@ -87,7 +79,8 @@ function reportUndescribed(
 ): Finding | undefined {
   if (silence === undefined || (copy !== undefined && !options.configuration)) return undefined
   const isExplained = others.some(
-    ({ host, problems }) => host === name && problems.some(({ rule }) => reasons.includes(rule)),
+    ({ host, problems }) =>
+      host === name && problems.some(({ rule }) => hasTrait(rule, 'hides configuration')),
   )
   if (isExplained) return undefined
   const upgrade = site.transport === 'ssh' ? '' : ', and its file from lvs-checks objects nrpe'

@@ -1,12 +1,12 @@
 /** Asks each director what the VIP is asked: at its own address, or else through its agent. */
 
 import { type Conversation, isUnheard, type ServiceFacts } from '../../checks/vip-service/facts.ts'
-import type { RuleId } from '../../core/rule.ts'
 import { withinSeconds } from '../../probe/deadline.ts'
 import { waitAtMost } from '../../probe/pause.ts'
 import { describeTarget, readCall } from '../../runtime/run.ts'
 import { runInTurns } from '../agent/concurrency.ts'
 import { type Checked, runCheck } from '../agent/run-check.ts'
+import { hasTrait } from '../rules/rule-index.ts'
 import { agentCommands, agentWords } from '../site/agent-commands.ts'
 import { systemOf } from '../site/agent-system.ts'
 import { type Call, type Checks, checkOf, commandOf } from '../site/call.ts'
@@ -23,9 +23,6 @@ const usualMs = 200
 const connectSeconds = 1.1
 /** A proxy with one broken backend fails now and then on each director. So only an error that repeats counts. */
 const tries = 3
-/** An agent does not show whether it had a connection. */
-const ofSilence: readonly RuleId[] = ['refused', 'unreachable', 'no-answer']
-
 /** The answers at the own addresses of the directors. A request without a connection has none. */
 export async function askDirectly(
   hosts: readonly PlanHost[],
@@ -100,8 +97,9 @@ export async function askThroughAgents(
       // NRPE runs the requests of its file, which may be others.
       const target = each.agentCall && targetOf(each.agentCall, checks)
       const report = run.ok ? run.value.reports.find(one => one.target === target) : undefined
-      const isHeard = report?.problems.every(({ rule }) => !ofSilence.includes(rule))
-      return (report && isHeard && toAnswer(name, each, report, 'agent', asking)) || []
+      // An agent does not show whether it had a connection.
+      const isHeard = report?.problems.every(({ rule }) => !hasTrait(rule, 'no connection'))
+      return (report && isHeard && toAnswer(name, each, report, 'agent')) || []
     })
   })
   return answers.flat()

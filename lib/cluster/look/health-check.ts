@@ -1,10 +1,13 @@
 /** Lets a director run a health check that it has not loaded yet. */
+
 import * as z from 'zod'
 import { formatEndpoint } from '../../core/endpoint.ts'
 import { shorten } from '../../core/text.ts'
 import { systemOf } from '../site/agent-system.ts'
-import type { Director } from '../site/directors.ts'
-import { hideInChecker, type KnownChecker, makeEdition } from '../wire/description/without-secrets.ts'
+import type { Director  } from '../site/directors.ts'
+import { type KnownChecker, makeEdition  } from '../wire/description/without-secrets.ts'
+import { hideInChecker } from '../wire/description/without-secrets.ts'
+import type { NamedHost } from '../wire/layout.ts'
 import { callAgent, type Reaching } from './transport.ts'
 
 type Result = { readonly isFromDirector: true } & (
@@ -23,7 +26,7 @@ const answer = z.object({
 export async function askDirector(
   checker: KnownChecker,
   seconds: number,
-  { name, address }: Director,
+  { name, addresses: [address = name] }: NamedHost,
   asking: Reaching,
 ): Promise<Result | undefined> {
   const words = asking.site.transport === 'ssh' ? spellCheck(checker) : undefined

@@ -1,22 +1,20 @@
 /** The host check of a director or a real server, beside the answer of its agent. */
+
 import { report as reportOfDirector } from '../../checks/lvs-director/from-outside/rules.ts'
 import { remoteRules } from '../../checks/lvs-realserver/from-outside/rules.ts'
 import { fix } from '../../core/action.ts'
 import { type Finding, makeReporter, override } from '../../core/finding.ts'
 import { say, thisHost } from '../../core/phrase.ts'
-import type { RuleId } from '../../core/rule.ts'
 import { type State, worst } from '../../core/state.ts'
 import type { Checked } from '../agent/run-check.ts'
 import { summarize } from '../agent/summarize.ts'
+import { hasTrait } from '../rules/rule-index.ts'
 import type { Report, SentProblem } from '../wire/answer.ts'
 
 type HostReport = Omit<Report, 'host'>
 
-/** Rules of a host that does not answer at all. */
-const silence: readonly RuleId[] = ['host-down', 'host-silent', 'no-reply', 'unreachable']
-
 export function isSilent({ problems }: HostReport): boolean {
-  return problems.some(({ rule }) => silence.includes(rule))
+  return problems.some(({ rule }) => hasTrait(rule, 'silent host'))
 }
 
 /**
@@ -31,7 +29,7 @@ export function correctHostCheck({ report, options }: Checked): HostReport | und
   const given = (options?.state ?? []) as readonly { readonly rule: string; readonly state: State }[]
   const states = new Map(given.map(({ rule, state }) => [rule, state]))
   const corrected = problems.flatMap(each =>
-    silence.includes(each.rule) ? summarize(override(reportUp(check, each), states)).problems : each,
+    hasTrait(each.rule, 'silent host') ? summarize(override(reportUp(check, each), states)).problems : each,
   )
   return { ...report, state: worst(['OK', ...corrected.map(({ state }) => state)]), problems: corrected }
 }

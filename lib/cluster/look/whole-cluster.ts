@@ -1,4 +1,4 @@
-import { fix, look } from '../../core/action.ts'
+import { look } from '../../core/action.ts'
 import { waitAtMost } from '../../probe/pause.ts'
 import { commonOptions } from '../../runtime/cli/common.ts'
 import type { Context, Gathered } from '../agent/run-check.ts'
@@ -175,7 +175,6 @@ function usesSockets({ options, site }: Asking): boolean {
 }
 
 function planCluster(sources: readonly DirectorSource[], site: Site): Planned {
-  refuseTwins(sources)
   const whole = makePlan(asCopies(sources, site), site)
   const described = whole.hosts.flatMap(({ name }, at) =>
     sources[at]?.description === undefined ? [] : name,
@@ -190,20 +189,6 @@ function planCluster(sources: readonly DirectorSource[], site: Site): Planned {
       look('Check the file', 'check_keepalived_config --copy FILE'),
     ])
   return { plan, layout }
-}
-
-/** One host under two names would look like a split brain. */
-function refuseTwins(sources: readonly DirectorSource[]): void {
-  const described = nameDirectors(sources, new Set()).filter(
-    ({ isCurrent, description }) => isCurrent && description?.addresses.length,
-  )
-  const keyOf = ({ description: each }: DirectorSource) =>
-    JSON.stringify([each?.hostName, each?.addresses, each?.file, each?.configId])
-  for (const [one, other] of Map.groupBy(described, keyOf).values())
-    if (one !== undefined && other !== undefined)
-      throw new Refusal(`${one.name} and ${other.name} are the same host`, [
-        fix('Name each director once, by its own address'),
-      ])
 }
 
 /** Files on the command line are compared with each other. A site file says itself which copies are up to date. */

@@ -1,7 +1,7 @@
 import { elsewhere, fix } from '../../core/action.ts'
 import { count, joinWords, plural } from '../../core/text.ts'
-import { nameService } from '../tell/words/consequences.ts'
-import type { Cluster } from './cluster.ts'
+import type { Cluster } from '../model/cluster.ts'
+import { nameService } from '../model/names.ts'
 import { listPrograms } from './judge-holders.ts'
 import type { Move } from './moves.ts'
 import type { Prediction } from './prediction.ts'
@@ -16,9 +16,9 @@ export function judgeCutConnections(
     before.flatMap(host => (after.includes(host) ? [] : vips.map(vip => ({ host, vip })))),
   )
   const cut = [...Map.groupBy(left, ({ host }) => host)].flatMap(([host, own]) => {
-    const { services = [] } = cluster.facts.views.find(each => each.host === host) ?? {}
+    const { sockets = [] } = cluster.findDirector(host) ?? {}
     return listPrograms(cluster, new Set(own.map(({ vip }) => vip))).map(service => {
-      const seen = services.find(({ key }) => key === service.key)
+      const seen = sockets.find(({ key }) => key === service.key)
       // It has only got the VIP earlier in this prediction.
       return { host, service, connections: seen?.isHeld === false ? 0 : seen?.connections }
     })
@@ -29,7 +29,7 @@ export function judgeCutConnections(
       3,
     )
   const uncounted = cut.filter(({ connections }) => connections === undefined)
-  const knowsNoService = left.length > 0 && cluster.facts.layout.services.length === 0
+  const knowsNoService = left.length > 0 && cluster.services.length === 0
   if (uncounted.length > 0 || knowsNoService)
     return {
       concerns: [],
@@ -39,7 +39,7 @@ export function judgeCutConnections(
   const broken = used.reduce((sum, { connections = 0 }) => sum + connections, 0)
   if (!isPlanned || broken === 0) return { broken, concerns: [] }
   const concern = {
-    id: 'connections-would-break',
+    rule: 'connections-would-break',
     state: 'WARNING',
     text: `${count(broken, 'open connection')} ${plural(broken, 'breaks', 'break')}`,
     because: `a program on ${used[0]?.host} serves ${nameAll(used)}, and no other director can continue its connections`,

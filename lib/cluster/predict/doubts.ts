@@ -1,13 +1,14 @@
 /** Sentences about what a prediction cannot tell. */
+
 import { type Action, elsewhere, fix, look } from '../../core/action.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import type { Doubt } from '../../simulation/vrrp/course.ts'
-import type { Cluster } from './cluster.ts'
+import type { Cluster } from '../model/cluster.ts'
+import { describeStatement } from '../model/names.ts'
+import type { Problem, Statement } from '../model/problem.ts'
+import { filtersAdverts } from '../model/situation.ts'
 import { adviseReload } from './gaps.ts'
 import type { Reason } from './obstacles.ts'
-import type { Concern } from './prediction.ts'
-import { listFilteredAdverts } from './read-cluster.ts'
-import { listTroubles, type Trouble } from './troubles.ts'
 
 export function explainDoubt({ director, kind, subject }: Doubt, cluster: Cluster): Reason {
   const because = (text: string, ...actions: readonly Action[]) => ({
@@ -17,11 +18,9 @@ export function explainDoubt({ director, kind, subject }: Doubt, cluster: Cluste
   const findCause = look(`Find the cause on ${director}`, 'lvs-checks status')
   switch (kind) {
     case 'silent': {
-      const silence = listTroubles(cluster.facts).find(
-        each => each.host === director && each.state === 'UNKNOWN',
-      )
+      const silence = cluster.problems.find(each => each.host === director && each.state === 'UNKNOWN')
       return because(
-        silence?.sentence ?? `${director} has not reported its roles`,
+        silence ? describeStatement(silence, cluster, true) : `${director} has not reported its roles`,
         ...(silence?.actions ?? [findCause]),
       )
     }
@@ -30,7 +29,7 @@ export function explainDoubt({ director, kind, subject }: Doubt, cluster: Cluste
     case 'tracker unseen':
       return because(
         `no log shows whether ${subject ?? 'a tracker'} succeeds on ${director}`,
-        adviseReload(director, cluster.facts)[0] ??
+        adviseReload(director, cluster)[0] ??
           look(`Find out on ${director} why the agent has no log`, 'lvs-checks permissions'),
       )
     case 'no candidate':
@@ -61,47 +60,53 @@ export function explainDoubt({ director, kind, subject }: Doubt, cluster: Cluste
 }
 
 /** What leaves every prediction for this cluster in doubt. */
-export function listGeneralDoubts(cluster: Cluster): Concern[] {
-  const { directors, facts, isFilesOnly } = cluster
-  const doubt = (because: string, actions: readonly Action[]): Concern => ({
-    id: 'cannot-predict',
+export function listGeneralDoubts(cluster: Cluster): Problem[] {
+  const { directors, problems, isFilesOnly } = cluster
+  const doubt = (director: string, reason: string, because: string, actions: readonly Action[]): Problem => ({
+    rule: 'cannot-predict',
     state: 'UNKNOWN',
     text: 'the result is unknown',
     because,
     actions: actions.map(elsewhere),
     about: {},
+    values: { reason, director },
   })
-  const troubles = listTroubles(facts)
+  const fromProblem = (each: Statement) =>
+    doubt(each.host, each.rule, describeStatement(each, cluster, true), each.actions)
   if (isFilesOnly)
-    return troubles
+    return problems
       .filter(({ state, rule }) => state !== 'WARNING' && rule !== 'balanced-vip-dropped')
       .slice(0, 1)
-      .map(each => doubt(each.sentence, each.actions))
-  const ofDirectors = directors.flatMap(({ name, description, copy, next, silence }) => {
-    const isDown = cluster.situation.directors.some(
-      each => each.name === name && each.keepalived === 'host down',
-    )
-    if (description === undefined && copy === undefined && !isDown)
+      .map(fromProblem)
+  const ofDirectors = directors.flatMap(({ name, description, copy, next, silence, isUp }) => {
+    if (description === undefined && copy === undefined && isUp.or(true))
       return doubt(
+        name,
+        'undescribed',
         `${name} does not describe its configuration: ${silence?.text ?? 'no answer'}`,
         silence?.hint ?? [],
       )
     if (description?.loaded !== 'no' || next !== undefined) return []
-    return doubt(`keepalived on ${name} has not loaded its edited file, and the loaded one is unknown`, [
-      fix('Restore the file, run this command, and edit the file again'),
-    ])
+    return doubt(
+      name,
+      'not loaded',
+      `keepalived on ${name} has not loaded its edited file, and the loaded one is unknown`,
+      [fix('Restore the file, run this command, and edit the file again')],
+    )
   })
-  const ofOrigins = (facts.origins ?? []).flatMap(({ host, isAlone, strangers: [stranger] = [] }) => {
-    const addOthers = [fix('Name all directors', `lvs-checks what-if ${quoteWord(host)} OTHER`)]
-    if (isAlone) return doubt(`only ${host} is known, but it may have a standby`, addOthers)
-    const isMissing = stranger !== undefined && directors.length === 1
-    return isMissing
-      ? doubt(`the unicast peer ${stranger} of ${host} does not describe itself`, addOthers)
-      : []
-  })
+  const ofOrigins = directors
+    .flatMap(({ origin }) => origin ?? [])
+    .flatMap(({ host, isAlone, strangers: [stranger] = [] }) => {
+      const addOthers = [fix('Name all directors', `lvs-checks what-if ${quoteWord(host)} OTHER`)]
+      if (isAlone) return doubt(host, 'alone', `only ${host} is known, but it may have a standby`, addOthers)
+      const isMissing = stranger !== undefined && directors.length === 1
+      return isMissing
+        ? doubt(host, 'alone', `the unicast peer ${stranger} of ${host} does not describe itself`, addOthers)
+        : []
+    })
   const odd = [
-    ...troubles.filter(contradictsRoles),
-    ...(directors.length > 2 ? listFilteredAdverts(facts) : []),
+    ...problems.filter(contradictsRoles),
+    ...(directors.length > 2 ? problems.filter(filtersAdverts) : []),
   ]
   const [first] = directors
   const isBlind = cluster.situation.directors.every(({ keepalived }) => keepalived === 'unknown')
@@ -111,14 +116,14 @@ export function listGeneralDoubts(cluster: Cluster): Concern[] {
       : undefined
   return [
     ...ofDirectors,
-    ...(silence ? [doubt(silence.because, silence.actions)] : []),
+    ...(silence ? [doubt(first?.name ?? '', 'silent', silence.because, silence.actions)] : []),
     ...ofOrigins,
-    ...odd.map(each => doubt(each.sentence, each.actions)),
+    ...odd.map(fromProblem),
   ]
 }
 
 /** The model assumes that one keepalived runs on a director, and that the VIPs follow its roles. */
-function contradictsRoles({ rule, place, state, breaks = [] }: Trouble): boolean {
+function contradictsRoles({ rule, place, state, breaks = [] }: Statement): boolean {
   if (place !== 'director' || state !== 'CRITICAL') return false
   return breaks.includes('sole holder') || rule === 'vip-partly-bound' || rule === 'vip-missing-on-master'
 }

@@ -4,14 +4,15 @@ import { elsewhere, fix, look } from '../../core/action.ts'
 import { joinWords } from '../../core/text.ts'
 import type { Director, Event, Tracked } from '../../simulation/situation.ts'
 import { listTracked } from '../../simulation/vrrp/trackers.ts'
-import { nameService } from '../tell/words/consequences.ts'
-import type { NamedHost } from '../wire/layout.ts'
+import type { Cluster } from '../model/cluster.ts'
+import { nameService } from '../model/names.ts'
+import type { RealServer } from '../model/parts.ts'
+import type { Problem } from '../model/problem.ts'
 import { assess } from './assess.ts'
-import type { Cluster } from './cluster.ts'
 import { combine } from './combine.ts'
 import { listPrograms } from './judge-holders.ts'
 import { makeIdleEvent } from './moves.ts'
-import { type Concern, type Prediction, sortConcerns, stateOf } from './prediction.ts'
+import { type Prediction, sortConcerns, stateOf } from './prediction.ts'
 import { addDirectors } from './real-servers.ts'
 import { predictServerFailure, predictServerFailures } from './services/real-server.ts'
 
@@ -90,15 +91,18 @@ function describeFailure({ host, tracker }: Failure): string {
 }
 
 /** The real server that a director is too. */
-export function findServerOn(director: string, { facts: { layout } }: Cluster): NamedHost | undefined {
-  const own = layout.directors.find(({ name }) => name === director)?.addresses ?? []
-  return layout.realServers.find(
+export function findServerOn(
+  director: string,
+  { findDirector, realServers }: Cluster,
+): RealServer | undefined {
+  const own = findDirector(director)?.addresses ?? []
+  return realServers.find(
     ({ name, addresses }) => name === director || addresses.some(each => own.includes(each)),
   )
 }
 
-function judgeUnnoticed({ host, tracker }: Failure, { facts }: Cluster): Concern[] {
-  const { instances = [] } = facts.views.find(each => each.host === host) ?? {}
+function judgeUnnoticed({ host, tracker }: Failure, { findDirector }: Cluster): Problem[] {
+  const instances = findDirector(host)?.instances.or([]) ?? []
   const users = instances.flatMap(({ name, held, standing }) => {
     const found = standing?.trackers.find(each => each.name === tracker?.name && each.state === 'not run')
     return found === undefined || held.length === 0 ? [] : { name, held, found }
@@ -106,7 +110,7 @@ function judgeUnnoticed({ host, tracker }: Failure, { facts }: Cluster): Concern
   const vips = users.flatMap(({ held }) => held)
   return users.slice(0, 1).map(({ found }) => {
     return {
-      id: 'vip-would-stay',
+      rule: 'vip-would-stay',
       state: 'CRITICAL',
       text: `keepalived does not notice it, and keeps ${joinWords(vips, 3)} there`,
       because: `it does not run ${found.program ?? 'this script'}`,
@@ -118,7 +122,7 @@ function judgeUnnoticed({ host, tracker }: Failure, { facts }: Cluster): Concern
 }
 
 /** The death of a host is rare. That of its program is not. */
-function adviseTracking(host: string, cluster: Cluster): Concern[] {
+function adviseTracking(host: string, cluster: Cluster): Problem[] {
   const director = cluster.situation.directors.find(({ name }) => name === host)
   const blind = (director?.model.instances ?? []).filter(
     ({ name, candidate }) =>
@@ -134,7 +138,7 @@ function adviseTracking(host: string, cluster: Cluster): Concern[] {
   const instances = blind.map(({ name }) => name)
   return [
     {
-      id: 'service-untracked',
+      rule: 'service-untracked',
       state: 'OK',
       text: `its VIP moves, but not if only the program behind ${joinWords(services.map(nameService), 3)} dies`,
       because: 'keepalived does not track the service',

@@ -1,18 +1,20 @@
 /** What a prediction has assumed, because nobody could see it. */
+
 import { fitToDirectors } from '../../checks/fit-hints.ts'
 import { type Action, elsewhere, fix, runCommand } from '../../core/action.ts'
 import type { Gap } from '../../core/gap.ts'
 import { joinWords } from '../../core/text.ts'
-import type { Gathered } from '../agent/run-check.ts'
-import type { Cluster } from './cluster.ts'
-import { listUnlogged } from './read-cluster.ts'
-import { listTroubles } from './troubles.ts'
+import type { Cluster } from '../model/cluster.ts'
+import { describeStatement } from '../model/names.ts'
+import { listUnlogged } from '../model/situation.ts'
 
 /** Each failure asks for them. */
-const known = new WeakMap<Gathered, readonly Gap[]>()
+const known = new WeakMap<Cluster['problems'], readonly Gap[]>()
 
 export function listGeneralGaps(cluster: Cluster): readonly Gap[] {
-  return known.getOrInsertComputed(cluster.facts, () => (cluster.isFilesOnly ? [ofFiles] : findGaps(cluster)))
+  return known.getOrInsertComputed(cluster.problems, () =>
+    cluster.isFilesOnly ? [ofFiles] : findGaps(cluster),
+  )
 }
 
 const ofFiles: Gap = {
@@ -21,18 +23,19 @@ const ofFiles: Gap = {
   actions: [],
 }
 
-function findGaps({ directors, facts }: Cluster): Gap[] {
-  const { views, reports, layout } = facts
+function findGaps(cluster: Cluster): Gap[] {
+  const { directors, services, vips } = cluster
   const gap = (subject: string, reason: string, ...actions: Gap['actions']): Gap[] => [
     { subject, reason, actions },
   ]
-  const ofDirectors = directors.flatMap(({ name, description, copy }) => {
-    const { instances = [], whyNoServices } = views.find(({ host }) => host === name) ?? {}
+  const ofDirectors = directors.flatMap(director => {
+    const { name, description, copy, whyNoServices, filterGrant: grant } = director
+    const instances = director.instances.or([])
     const trackers = [...new Set(instances.flatMap(listUnlogged).map(each => each.name))]
-    const grant = reports.find(each => each.host === name && each.filterGrant !== undefined)?.filterGrant
+
     return [
       description === undefined && copy
-        ? gap(`the configuration of ${name}`, `the copy ${copy.path} stands for it`)
+        ? gap(`the configuration of ${name}`, `the copy ${copy} stands for it`)
         : [],
       description?.loaded === 'unknown'
         ? gap(
@@ -44,7 +47,7 @@ function findGaps({ directors, facts }: Cluster): Gap[] {
         ? gap(
             `the state of ${joinWords(trackers, 3)} on ${name}`,
             'the log shows no failure, but no success either',
-            ...adviseReload(name, facts),
+            ...adviseReload(name, cluster),
           )
         : [],
       grant === undefined
@@ -56,10 +59,10 @@ function findGaps({ directors, facts }: Cluster): Gap[] {
           ),
       whyNoServices === undefined ? [] : gap(`the services on ${name}`, whyNoServices),
       // The prediction for a silent director is in doubt anyway.
-      instances.length === 0 ? [] : listUnread(name, facts),
+      instances.length === 0 ? [] : listUnread(name, cluster),
     ].flat()
   })
-  if (layout.services.length > 0 || layout.vips.length === 0) return ofDirectors
+  if (services.length > 0 || vips.length === 0) return ofDirectors
   return [
     ...gap(
       'the services behind the VIPs',
@@ -71,9 +74,10 @@ function findGaps({ directors, facts }: Cluster): Gap[] {
 }
 
 /** If the log of this director works, it has lost its old lines. A reload logs the state of each script again. */
-export function adviseReload(host: string, facts: Gathered): Action[] {
-  const { manager, instances = [] } = facts.views.find(each => each.host === host) ?? {}
-  const hasNoLog = listTroubles(facts).some(
+export function adviseReload(host: string, { findDirector, problems }: Cluster): Action[] {
+  const director = findDirector(host)
+  const [manager, instances = []] = [director?.manager, director?.instances.or([])]
+  const hasNoLog = problems.some(
     each => each.host === host && (each.rule === 'log-unreadable' || each.rule === 'log-silent'),
   )
   if (hasNoLog || !instances.flatMap(listUnlogged).some(({ kind }) => kind === 'script')) return []
@@ -83,11 +87,15 @@ export function adviseReload(host: string, facts: Gathered): Action[] {
 }
 
 /** A check that has not read or understood a source may have missed a reason why this director cannot serve. */
-function listUnread(director: string, facts: Gathered): Gap[] {
-  const unknown = listTroubles(facts)
+function listUnread(director: string, cluster: Cluster): Gap[] {
+  const unknown = cluster.problems
     .filter(({ host, state }) => host === director && state === 'UNKNOWN')
-    .map(({ check, sentence, actions }) => ({ subject: `a part of ${check}`, reason: sentence, actions }))
-  const unchecked = facts.reports.flatMap(({ host, unchecked = [] }) => (host === director ? unchecked : []))
+    .map(each => ({
+      subject: `a part of ${each.check}`,
+      reason: describeStatement(each, cluster, true),
+      actions: each.actions,
+    }))
+  const unchecked = cluster.gaps.filter(({ host }) => host === director)
   return [...Map.groupBy([...unknown, ...unchecked], ({ subject }) => subject).values()].flatMap(same =>
     same.slice(0, 1).map(({ subject, reason, actions }) => ({
       subject: `${subject} on ${director}`,

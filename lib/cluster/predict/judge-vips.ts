@@ -1,12 +1,13 @@
 /** Do clients reach each VIP afterwards? */
+
 import { elsewhere, fix, look } from '../../core/action.ts'
 import type { State } from '../../core/state.ts'
 import { joinWords, plural, withVerb } from '../../core/text.ts'
-import type { Cluster } from './cluster.ts'
+import type { Cluster } from '../model/cluster.ts'
+import type { Problem } from '../model/problem.ts'
 import { explainDoubt } from './doubts.ts'
 import { findGap, hasMoved, listNames, type Move } from './moves.ts'
 import { chooseObstacle, explainObstacle, type Reason } from './obstacles.ts'
-import type { Concern } from './prediction.ts'
 import { formatSeconds } from './words.ts'
 
 /** Seconds without an answer: a usual tracked script needs less than the first, and clients give up before the second. */
@@ -15,11 +16,11 @@ const gaps = { slow: 30, harmful: 120 }
 const usualOverlap = 1.5
 
 /** A concern that VIPs with the same fate can share. */
-interface Fate extends Partial<Reason>, Pick<Concern, 'id' | 'state' | 'isByDesign' | 'values'> {
+interface Fate extends Partial<Reason>, Pick<Problem, 'rule' | 'state' | 'isByDesign' | 'values'> {
   describe(names: readonly string[]): string
 }
 
-export function judgeVips(moves: readonly Move[], cluster: Cluster): Concern[] {
+export function judgeVips(moves: readonly Move[], cluster: Cluster): Problem[] {
   const fates = moves.flatMap(move => {
     const fate = findFate(move, cluster)
     return fate === undefined ? [] : { move, fate }
@@ -47,16 +48,16 @@ function findFate(move: Move, cluster: Cluster): Fate | undefined {
   if (doubt !== undefined) {
     const describe = (names: readonly string[]) => `the next holder of ${joinWords(names, 3)} is unknown`
     return {
-      id: 'cannot-predict',
+      rule: 'cannot-predict',
       state: 'UNKNOWN',
       describe,
-      values: { reason: doubt.kind },
+      values: { reason: doubt.kind, director: doubt.director },
       ...explainDoubt(doubt, cluster),
     }
   }
   if (after.length === 0) return judgeVacancy(move, cluster)
   const split = (state: State, describe: Fate['describe']): Fate => ({
-    id: 'vip-would-split',
+    rule: 'vip-would-split',
     state,
     describe,
     ...explain(move, cluster),
@@ -101,7 +102,7 @@ function explain(move: Move, cluster: Cluster): Partial<Reason> & Pick<Fate, 'is
 function judgeVacancy(move: Move, cluster: Cluster): Fate {
   const start = move.before.length === 0 ? 'still no director has' : 'no director has'
   return {
-    id: 'vip-would-vanish',
+    rule: 'vip-would-vanish',
     state: 'CRITICAL',
     describe: names => `${start} ${joinWords(names, 3)}, and clients get no answer`,
     ...explain(move, cluster),
@@ -121,7 +122,7 @@ function judgeStay(move: Move, cluster: Cluster): Fate | undefined {
     const because = `you have declared ${joinWords(names)} as ${plural(names.length, 'a preference', 'preferences')}`
     return own.length === 0
       ? undefined
-      : { id: 'weight-is-preference', state: 'OK', describe: describeStay, because }
+      : { rule: 'weight-is-preference', state: 'OK', describe: describeStay, because }
   }
   const reason = explain(move, cluster)
   const { kind, name } = last.tracker
@@ -135,7 +136,7 @@ function judgeStay(move: Move, cluster: Cluster): Fate | undefined {
     reason.actions?.[0]?.kind === 'fix' &&
     hasOtherTracker(move, last.director, name, cluster)
   return {
-    id: 'vip-would-stay',
+    rule: 'vip-would-stay',
     state: 'CRITICAL',
     describe: names => `${describeStay(names)}${kind === 'interface' ? '' : ', and clients get no answer'}`,
     ...reason,
@@ -177,7 +178,7 @@ function judgeGap(move: Move, cluster: Cluster): Fate | undefined {
         }
       : explainObstacle(delay, move, cluster)
   return {
-    id: 'failover-slow',
+    rule: 'failover-slow',
     state: most > gaps.harmful ? 'CRITICAL' : 'WARNING',
     describe: names => `clients of ${joinWords(names, 3)} get no answer for up to ${formatSeconds(most)}`,
     values: { seconds: Math.round(most) },

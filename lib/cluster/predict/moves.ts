@@ -1,10 +1,12 @@
 /** The VIPs in a series of events. */
+
 import { joinWords } from '../../core/text.ts'
 import type { Event, Seconds, Situation, Tracked } from '../../simulation/situation.ts'
 import type { Course, VipCourse } from '../../simulation/vrrp/course.ts'
 import { play } from '../../simulation/vrrp/play.ts'
+import type { Cluster } from '../model/cluster.ts'
+import type { Vip } from '../model/parts.ts'
 import { findInstance } from '../wire/floating.ts'
-import type { Cluster } from './cluster.ts'
 
 export interface Move extends VipCourse {
   /** The trackers that have failed for these VIPs. */
@@ -31,7 +33,7 @@ export function playAll(
   moves = explainUnchanged(moves, cluster)
   return {
     after,
-    vips: cluster.facts.layout.floating ? moves.map(each => addFloating(each, cluster)) : moves,
+    vips: moves.map(each => addFloating(each, cluster)),
   }
 }
 
@@ -84,12 +86,19 @@ function add(one: Seconds | undefined, other: Seconds | undefined): Seconds | un
 }
 
 /** A script moves these addresses to the MASTER of their instance. */
-function addFloating(move: Move, { facts, situation }: Cluster): Move {
+function addFloating(move: Move, cluster: Cluster): Move {
+  const own = findFollowers(cluster).get(move.instance)
+  return own === undefined ? move : { ...move, vips: [...move.vips, ...own.map(({ address }) => address)] }
+}
+
+const knownFollowers = new WeakMap<Cluster['vips'], ReadonlyMap<string | undefined, readonly Vip[]>>()
+
+/** The floating addresses, by the name of the instance that they follow. */
+export function findFollowers({ vips, situation }: Cluster): ReadonlyMap<string | undefined, readonly Vip[]> {
   const instances = situation.directors[0]?.model.instances ?? []
-  const own = (facts.layout.floating ?? []).filter(
-    each => findInstance(each, instances)?.name === move.instance,
+  return knownFollowers.getOrInsertComputed(vips, () =>
+    Map.groupBy(vips, ({ floating }) => floating && findInstance(floating, instances)?.name),
   )
-  return { ...move, vips: [...move.vips, ...own.map(({ address }) => address)] }
 }
 
 /** The standbys of which exactly one takes over, if only chance or their addresses decide between them. */

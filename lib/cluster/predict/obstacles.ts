@@ -2,14 +2,14 @@
 import { type Action, elsewhere, fix, look } from '../../core/action.ts'
 import { describeAge } from '../../core/days.ts'
 import type { Deafness, Obstacle } from '../../simulation/vrrp/course.ts'
-import type { Cluster } from './cluster.ts'
+import type { Cluster } from '../model/cluster.ts'
 import type { Move } from './moves.ts'
 import { describeFailing, formatPlace } from './words.ts'
 
 export interface Reason {
   readonly because: string
   readonly actions: readonly Action[]
-  readonly place?: string
+  readonly location?: string
 }
 
 /** A director that is absent says least about a mistake. */
@@ -31,7 +31,7 @@ export function explainObstacle(obstacle: Obstacle, move: Move, cluster: Cluster
   return {
     because,
     actions: [elsewhere(action)],
-    place: place && formatPlace(cluster, place.director, place.mark),
+    location: place && formatPlace(cluster, place.director, place.mark),
   }
 }
 

@@ -1,14 +1,16 @@
 /** May I stop or reboot this director now? */
+
 import { fitToDirectors } from '../../checks/fit-hints.ts'
 import { type Action, elsewhere, fix, look } from '../../core/action.ts'
 import { joinWords } from '../../core/text.ts'
 import type { Director, Situation } from '../../simulation/situation.ts'
+import type { Cluster } from '../model/cluster.ts'
+import type { Problem } from '../model/problem.ts'
 import { assess } from './assess.ts'
-import type { Cluster } from './cluster.ts'
 import { combine } from './combine.ts'
 import { findServerOn } from './failures.ts'
 import { hasMoved } from './moves.ts'
-import { type Concern, type Prediction, type Step, sortConcerns, stateOf } from './prediction.ts'
+import { type Prediction, type Step, sortConcerns, stateOf } from './prediction.ts'
 import type { Return } from './reboot/judge.ts'
 import { predictServerStop } from './services/real-server.ts'
 
@@ -39,9 +41,10 @@ export function predictReboot(cluster: Cluster, host: string, restored: Return):
   if (restored.startsKeepalived === false) return prediction
   const { after: _, ...up } = playStart(cluster, host, 'reboot', after)
   const later = (text: string) => `after the boot, ${text}`
-  const known = new Set(down.concerns.map(({ text }) => text))
+  const keyOf = ({ rule, state, about, values }: Problem) => JSON.stringify([rule, state, about, values])
+  const known = new Set(down.concerns.map(keyOf))
   const concerns = up.concerns.flatMap(each =>
-    known.has(each.text) ? [] : { ...each, text: later(each.text) },
+    known.has(keyOf(each)) ? [] : { ...each, text: later(each.text) },
   )
   const hasReturn = up.vips.some(hasMoved)
   const both = combine(prediction, [{ ...up, concerns, outcome: later(up.outcome), services: [] }])
@@ -80,12 +83,12 @@ function playStop(cluster: Cluster, host: string, kind: Work): Prediction & { re
 }
 
 /** A director in maintenance may go away at any moment. */
-function judgeOtherWork({ question, vips }: Prediction, { facts }: Cluster): Concern[] {
-  const busy = (facts.planned ?? []).filter(
+function judgeOtherWork({ question, vips }: Prediction, { planned }: Cluster): Problem[] {
+  const busy = planned.filter(
     name => name !== question.host && vips.some(each => hasMoved(each) && each.after.includes(name)),
   )
   return busy.map(host => ({
-    id: 'other-maintenance',
+    rule: 'other-maintenance',
     state: 'WARNING',
     text: `${host} takes over, although it is in maintenance`,
     actions: [elsewhere(fix(`Finish the work on ${host} first`))],
@@ -100,7 +103,7 @@ function playStart(
   kind: Work,
   stopped: Situation,
 ): ReturnType<typeof assess> {
-  const next = cluster.directors.find(({ name }) => name === host)?.next
+  const next = cluster.findDirector(host)?.next
   const renew = (each: Director): Director =>
     each.name === host
       ? {
@@ -129,7 +132,7 @@ function isAllowed(prediction: Prediction): boolean {
 
 function listSteps(cluster: Cluster, host: string, prediction: Prediction, last: Action): Step[] {
   const { keepalived } = cluster.situation.directors.find(({ name }) => name === host) ?? {}
-  const manager = cluster.facts.views.find(each => each.host === host)?.manager
+  const manager = cluster.findDirector(host)?.manager
   const fit = (action: Action) => fitToDirectors([{ host, manager }], () => action)[0] ?? action
   const isStopped = keepalived === 'stopped' || keepalived === 'host down'
   const isReady = isAllowed(prediction)

@@ -1,10 +1,10 @@
 import type { Action } from '../../core/action.ts'
-import type { About, Values } from '../../core/finding.ts'
 import type { Gap } from '../../core/gap.ts'
 import { type State, severity, worst } from '../../core/state.ts'
 import type { ServiceCourse } from '../../simulation/ipvs/course.ts'
 import type { Tracked } from '../../simulation/situation.ts'
 import type { VipCourse } from '../../simulation/vrrp/course.ts'
+import type { Problem } from '../model/problem.ts'
 
 /** The answer to one question of `lvs-checks what-if`. */
 export interface Prediction {
@@ -14,7 +14,7 @@ export interface Prediction {
   /** What happens if nothing is wrong: `192.0.2.10 moves to lvs2 within 3.6 s`. */
   readonly outcome: string
   /** The worst first. */
-  readonly concerns: readonly Concern[]
+  readonly concerns: readonly Problem[]
   readonly vips: readonly VipCourse[]
   /** Only those that the event changes. */
   readonly services: readonly ServiceCourse[]
@@ -34,25 +34,6 @@ export type Question =
   /** Without a tracker, the director or real server dies. Without a host, clients are hurt already. */
   | { readonly kind: 'fail'; readonly host: string; readonly tracker?: Tracked }
   | { readonly kind: 'stop' | 'reboot' | 'reload'; readonly host: string }
-
-/** One reason why the answer is not simply "safe". */
-export interface Concern {
-  /** Stable, as the id of a rule: `vip-would-stay`. */
-  readonly id: string
-  /** OK: advice. WARNING: clients are served, but something gets worse. CRITICAL: they are hurt. UNKNOWN: it cannot tell. */
-  readonly state: State
-  /** Follows "if CONDITION,": `192.0.2.10 stays there, and clients get no answer`. */
-  readonly text: string
-  /** Follows "because:". */
-  readonly because?: string
-  readonly actions: readonly Action[]
-  /** The line to change: `lvs1:/etc/keepalived/keepalived.conf:14`. */
-  readonly place?: string
-  readonly about: About
-  readonly values?: Values
-  /** The cluster is built that way, as with a service that has one real server. No fault or mistake is behind it. */
-  readonly isByDesign?: true
-}
 
 export interface Change {
   /** `added`, `made again`, `not found` */
@@ -75,6 +56,6 @@ export function stateOf({ concerns }: Pick<Prediction, 'concerns'>): State {
 }
 
 /** The worst first. */
-export function sortConcerns(concerns: readonly Concern[]): Concern[] {
+export function sortConcerns(concerns: readonly Problem[]): Problem[] {
   return concerns.toSorted((one, other) => severity(one.state) - severity(other.state))
 }

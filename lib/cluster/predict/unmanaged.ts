@@ -1,7 +1,7 @@
 import { elsewhere, fix } from '../../core/action.ts'
 import { joinWords, plural } from '../../core/text.ts'
 import type { Event } from '../../simulation/situation.ts'
-import type { Cluster } from './cluster.ts'
+import type { Cluster } from '../model/cluster.ts'
 import type { Move } from './moves.ts'
 import type { Prediction } from './prediction.ts'
 
@@ -9,12 +9,12 @@ import type { Prediction } from './prediction.ts'
 export function judgeUnmanaged(
   events: readonly Event[],
   moves: readonly Move[],
-  { facts, situation }: Cluster,
+  { services, situation }: Cluster,
 ): Pick<Prediction, 'concerns' | 'unseen'> {
   const leaving = events.find(({ kind }) => kind === 'dies' || kind === 'stops')
   if (leaving === undefined) return { concerns: [], unseen: [] }
   const managed = new Set(moves.flatMap(({ vips }) => vips))
-  const vips = [...new Set(facts.layout.services.flatMap(({ vip }) => vip ?? [])).difference(managed)]
+  const vips = [...new Set(services.flatMap(({ vip }) => vip ?? [])).difference(managed)]
   if (vips.length === 0) return { concerns: [], unseen: [] }
   const names = joinWords(vips, 3)
   const reason = `no VRRP instance moves ${plural(vips.length, 'it', 'them')}`
@@ -30,13 +30,13 @@ export function judgeUnmanaged(
   const concern =
     situation.directors.length === 1
       ? ({
-          id: 'vip-would-vanish',
+          rule: 'vip-would-vanish',
           state: 'CRITICAL',
           text: `clients of ${names} get no answer`,
           because: `${leaving.director} is the only director`,
         } as const)
       : ({
-          id: 'cannot-predict',
+          rule: 'cannot-predict',
           state: 'UNKNOWN',
           text: `the next holder of ${names} is unknown`,
           because: reason,

@@ -2,7 +2,7 @@ import { describeAge } from '../../core/days.ts'
 import type { Mark } from '../../core/mark.ts'
 import { joinWords } from '../../core/text.ts'
 import type { Tracked } from '../../simulation/situation.ts'
-import type { Cluster } from './cluster.ts'
+import type { Cluster } from '../model/cluster.ts'
 
 /** `0.6 s`, `45 s`, `5 min` */
 export function formatSeconds(seconds: number): string {

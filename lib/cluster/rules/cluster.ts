@@ -5,6 +5,7 @@ import type { Rules } from '../../core/rule.ts'
 export const clusterRules = {
   'agent-silent': {
     state: 'UNKNOWN',
+    traits: ['absence', 'hides configuration'],
     when: 'a director or a real server does not answer by NRPE or ssh, or its answer is invalid',
     shows: 'agent',
     breaks: [],
@@ -47,6 +48,7 @@ export const clusterRules = {
   'floating-misplaced': {
     state: 'CRITICAL',
     cases: { 'if clients may still reach it': 'WARNING' },
+    traits: ['address not moved'],
     when: 'no director has a floating address, several have it, or one that is not MASTER',
     breaks: ['roles'],
     variants: {
@@ -59,6 +61,7 @@ export const clusterRules = {
   'vip-not-routed': {
     state: 'CRITICAL',
     clients: 'all fail',
+    traits: ['address not moved'],
     when: 'a routed VIP or a floating address fails, although its director has no problem',
     breaks: ['VIP'],
   },

@@ -24,17 +24,21 @@ export const failoverRules = {
   ),
   'service-would-fail': weakness('the director that takes over could not serve the clients'),
   'service-would-be-missing': weakness('the director that takes over lacks a virtual server'),
-  'no-server-would-remain': weaknessUnless(
-    'with only one real server',
-    'a virtual server would have no real server after a failure',
-  ),
-  'sorry-server-would-answer': weaknessUnless(
-    'with only one real server',
-    'clients would get the sorry server after a failure',
-  ),
-  'quorum-would-be-lost': weakness(
-    'a virtual server would lose its quorum after a failure, although clients are still served',
-  ),
+  'no-server-would-remain': {
+    ...weaknessUnless(
+      'with only one real server',
+      'a virtual server would have no real server after a failure',
+    ),
+    traits: ['of draining'],
+  },
+  'sorry-server-would-answer': {
+    ...weaknessUnless('with only one real server', 'clients would get the sorry server after a failure'),
+    traits: ['of draining'],
+  },
+  'quorum-would-be-lost': {
+    ...weakness('a virtual server would lose its quorum after a failure, although clients are still served'),
+    traits: ['of draining'],
+  },
   'fewer-servers-would-remain': weakness('the director that takes over uses fewer real servers'),
   'failure-would-go-unnoticed': weakness(
     'a real server has no health check, so it would get clients after its death',

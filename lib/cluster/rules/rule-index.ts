@@ -6,9 +6,9 @@ import { realServerRules } from '../../checks/lvs-realserver/rules.ts'
 import { conflictRules } from '../../checks/vip-conflict/rules.ts'
 import { pingRules } from '../../checks/vip-ping/rules.ts'
 import { serviceRules } from '../../checks/vip-service/rules.ts'
-import type { Links, Rule, Rules } from '../../core/rule.ts'
+import type { Links, Rule, Rules, Trait } from '../../core/rule.ts'
+import type { ConfigRule } from '../../parsers/keepalived/config-rule.ts'
 import { parserRules } from '../../parsers/keepalived/rules.ts'
-import type { SentProblem } from '../wire/answer.ts'
 import { clusterRules } from './cluster.ts'
 import { failoverRules } from './failover.ts'
 
@@ -34,7 +34,10 @@ export function findRule(check: string, id: string): Rule | undefined {
   return Object.hasOwn(table, id) ? table[id] : undefined
 }
 
-export function findLinks(check: string, { rule, variant }: Pick<SentProblem, 'rule' | 'variant'>): Links {
+export function findLinks(
+  check: string,
+  { rule, variant }: { readonly rule: string; readonly variant?: string },
+): Links {
   return linksOf(findRule(check, rule), variant)
 }
 
@@ -49,4 +52,21 @@ export function isMistakeInFile(check: string, rule: string): boolean {
 /** The text of keepalived.conf does not mean to keepalived what it seems to say. */
 export function isMisreading(check: string, rule: string): boolean {
   return check === 'check_keepalived_config' && Object.hasOwn(parserRules, rule)
+}
+
+const traits = new Map<Trait, ReadonlySet<string>>()
+
+/** Checks may share an id, and a problem may name the rule of another one as its reason. So this asks all tables. */
+export function hasTrait(id: unknown, trait: Trait): boolean {
+  const listIds = () =>
+    Object.values<Rules>(tables).flatMap(table =>
+      Object.keys(table).filter(each => table[each]?.traits?.includes(trait)),
+    )
+  return traits.getOrInsertComputed(trait, () => new Set(listIds())).has(`${id}`)
+}
+
+export function findConfigRule(id: string): ConfigRule | undefined {
+  return Object.hasOwn(configRules, id)
+    ? (configRules[id as keyof typeof configRules] as ConfigRule)
+    : undefined
 }

@@ -4,9 +4,9 @@ import type { Report } from '../wire/answer.ts'
 import type { Layout, VirtualService } from '../wire/layout.ts'
 
 /** The parts of a cluster that a problem is about. undefined: it names none, so it may concern all of them. */
-export interface Subjects {
+export interface Subjects<Service> {
   readonly vips?: ReadonlySet<string>
-  readonly services?: ReadonlySet<VirtualService>
+  readonly services?: ReadonlySet<Service>
   /** Names of real servers. */
   readonly servers?: ReadonlySet<string>
   readonly instances?: ReadonlySet<string>
@@ -17,14 +17,19 @@ export interface Subjects {
 type Asked = Pick<Report, 'host' | 'port' | 'protocol'>
 
 /** Finds the parts of a cluster by their addresses. */
-export class AddressIndex {
+export class AddressIndex<Service extends VirtualService = VirtualService> {
   readonly #names: ReadonlyMap<string, string>
   readonly #vips: ReadonlySet<string>
   /** By the name of a real server and its port: `web1 80`, `web1 53/udp`. */
-  readonly #served = new Map<string, VirtualService[]>()
-  readonly #services = new Map<string, VirtualService[]>()
+  readonly #served = new Map<string, Service[]>()
+  readonly #services = new Map<string, Service[]>()
 
-  constructor({ directors, realServers, vips, services }: Layout) {
+  constructor({
+    directors,
+    realServers,
+    vips,
+    services,
+  }: Omit<Layout, 'services'> & { readonly services: readonly Service[] }) {
     // A director may be its own real server.
     const used = new Set(services.flatMap(({ servers }) => servers.map(({ address }) => address)))
     const hosts = [
@@ -61,12 +66,12 @@ export class AddressIndex {
     return servers.flatMap(({ address, isSorry }) => (isSorry ? [] : this.nameOf(address)))
   }
 
-  findServices(key: string): readonly VirtualService[] {
+  findServices(key: string): readonly Service[] {
     return this.#services.get(key) ?? []
   }
 
   /** A real server behind NAT knows its ports, but not the services that lead there. */
-  findServed(server: string, { port, ports = port }: Values): Set<VirtualService> | undefined {
+  findServed(server: string, { port, ports = port }: Values): Set<Service> | undefined {
     return setOf(
       String(ports)
         .split(' ')
@@ -75,7 +80,7 @@ export class AddressIndex {
   }
 
   /** The service that a check has connected to. */
-  serviceOf({ host, port, protocol }: Asked): VirtualService | undefined {
+  serviceOf({ host, port, protocol }: Asked): Service | undefined {
     if (port === undefined) return undefined
     return this.findServices(`${protocol ?? 'TCP'} ${formatEndpoint(host, port)}`)[0]
   }
@@ -98,7 +103,7 @@ export class AddressIndex {
     }
   }
 
-  findSubjects(report: Asked, about: About): Subjects {
+  findSubjects(report: Asked, about: About): Subjects<Service> {
     const named = {
       servers: setOf(about.realServers?.map(address => this.nameOf(address))),
       instances: setOf(about.instances),
@@ -109,7 +114,7 @@ export class AddressIndex {
       return {
         ...named,
         vips: new Set([report.host]),
-        services: new Set([this.serviceOf(report) ?? []].flat()),
+        services: new Set([this.serviceOf(report)].filter(each => each !== undefined)),
       }
     const services = about.services?.flatMap(key => this.findServices(key))
     const vips = setOf(about.vips) ?? setOf(services?.flatMap(({ vip }) => vip ?? []))

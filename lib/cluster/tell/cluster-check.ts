@@ -1,16 +1,17 @@
 import { spellAction } from '../../core/action.ts'
-import { aboutAll, type Finding, state } from '../../core/finding.ts'
+import { type Finding, state } from '../../core/finding.ts'
 import type { Metric } from '../../core/metric.ts'
 import { count, shorten } from '../../core/text.ts'
-import { type Cause, type Diagnosis, diagnose } from '../diagnose/diagnose.ts'
-import { aboutOf, type Statement } from '../model/problems/statements.ts'
+import type { Cluster } from '../model/cluster.ts'
+import { describeStatement } from '../model/names.ts'
+import type { Statement } from '../model/problem.ts'
+import { aboutOf } from '../model/problem.ts'
 import type { ClusterOptions } from '../site/options.ts'
-import type { Look } from '../wire/look.ts'
 import { judgeQuestion } from './pager/judge.ts'
 import { makeRobust } from './pager/mail.ts'
 import { judgeNumbered } from './pager/numbered.ts'
 import { judgeStandbys } from './standbys.ts'
-import { describeStatement } from './words/sentence.ts'
+import { type Cause, type Story, tellStory } from './story.ts'
 import { formatMoment, makeTimeline } from './words/timeline.ts'
 
 /** The renderer cuts a first line at 400 characters, and half a command must not be pasted. */
@@ -18,44 +19,45 @@ const firstLineLimit = 400
 const mostListed = 20
 
 /** The verdict on a whole cluster, with the advice about its site file. */
-export function judgeCluster(facts: Look, options: ClusterOptions): Finding {
-  const finding: Finding = judgeFaults(facts, options)
-  const notes = options.about === undefined ? facts.notes : facts.notes?.map(makeRobust)
-  return notes === undefined ? finding : { ...finding, notes }
+export function judgeCluster(cluster: Cluster, options: ClusterOptions): Finding {
+  const finding: Finding = judgeFaults(cluster, options)
+  const notes = options.about === undefined ? cluster.notes : cluster.notes.map(makeRobust)
+  return notes.length === 0 ? finding : { ...finding, notes }
 }
 
 /** Notifications often show only the first line, so it contains the fix too. */
-function judgeFaults(facts: Look, options: ClusterOptions): Finding {
+function judgeFaults(cluster: Cluster, options: ClusterOptions): Finding {
   const { about, alarm, previous } = options
   if (alarm !== undefined && previous !== undefined) return judgeNumbered(alarm, previous, options)
-  const diagnosis = diagnose(facts, new Map(options.state.map(each => [each.rule, each.state])))
-  if (options.standby && facts.problem === undefined) return judgeStandbys(facts, diagnosis)
-  const { causes, sentence, remarks } = diagnosis
+  const story = tellStory(cluster, about !== 'clients' && !options.standby)
+  if (options.standby && cluster.failure === undefined) return judgeStandbys(story)
+  const { causes, sentence, remarks } = story
   const [first] = causes
-  const metrics = facts.problem === undefined ? metricsOf(facts, diagnosis) : []
+  const metrics = cluster.failure === undefined ? metricsOf(story) : []
   const write = about === undefined ? String : makeRobust
-  const history = options.since === undefined ? [] : listHistory(facts, options.since, write)
+  const history = options.since === undefined ? [] : listHistory(cluster, options.since, write)
   if (about !== undefined) {
-    const finding = judgeQuestion(facts, diagnosis, options)
+    const finding = judgeQuestion(story, options)
     return { ...finding, metrics, children: [...finding.children, ...history] }
   }
   const notes = remarks.map(each => state('OK', each))
   if (first === undefined) {
-    const shown = facts.planned?.length
-      ? { children: [...notes, ...history] }
-      : { details: remarks, children: history }
-    return state('OK', `${facts.layout.name}: ${sentence}`, { metrics, ...shown })
+    const shown =
+      cluster.planned.length > 0
+        ? { children: [...notes, ...history] }
+        : { details: remarks, children: history }
+    return state('OK', `${cluster.name}: ${sentence}`, { metrics, ...shown })
   }
   const more = causes.length > 1 ? ` (and ${count(causes.length - 1, 'more fault')})` : ''
   const head = shorten(sentence, firstLineLimit - more.length) + more
   const [step] = first.steps.map(each => `${head}. ${spellAction(each.action)}`)
-  const main = reportCause(first, diagnosis)
+  const main = reportCause(first, story)
   const others = causes
     .slice(1, mostListed)
-    .map((each, at) => reportCause({ ...each, sentence: `fault ${at + 2}: ${each.sentence}` }, diagnosis))
+    .map((each, at) => reportCause({ ...each, sentence: `fault ${at + 2}: ${each.sentence}` }, story))
   return {
     ...main,
-    state: diagnosis.state,
+    state: story.state,
     text: step !== undefined && step.length <= firstLineLimit ? step : head,
     metrics,
     children: [...others, ...main.children, ...notes, ...history],
@@ -63,19 +65,19 @@ function judgeFaults(facts: Look, options: ClusterOptions): Finding {
 }
 
 function reportCause(
-  { cause, alike, state: level, clients, sentence, steps, consequences }: Cause,
-  { graph }: Diagnosis,
+  { cause, about, state: level, clients, sentence, steps, consequences }: Cause,
+  { cluster }: Story,
 ): Finding {
   const listed = consequences
     .slice(0, mostListed)
-    .map(each => reportStatement(each, describeStatement(each, graph)))
+    .map(each => reportStatement(each, describeStatement(each, cluster)))
   const rest = consequences.length - listed.length
   const more =
     rest === 0 ? [] : [state('OK', `lvs-checks status -v lists ${count(rest, 'more consequence')}`)]
   return {
     ...reportStatement(cause, sentence),
     state: level,
-    about: aboutAll(alike.map(aboutOf)),
+    about,
     clients,
     actions: steps.map(({ action }) => action),
     children: [...listed, ...more],
@@ -87,15 +89,15 @@ function reportStatement(statement: Statement, text: string): Finding {
   return { ...state(statement.state, text), rule, about: aboutOf(statement), clients, values, actions: [] }
 }
 
-function listHistory(facts: Look, seconds: number, write: (line: string) => string): Finding[] {
-  const { moments, remarks } = makeTimeline(facts, seconds)
-  const lines = [...moments.slice(-mostListed).map(each => formatMoment(each, facts.ended)), ...remarks]
+function listHistory(cluster: Cluster, seconds: number, write: (line: string) => string): Finding[] {
+  const { moments, remarks } = makeTimeline(cluster, seconds)
+  const lines = [...moments.slice(-mostListed).map(each => formatMoment(each, cluster.ended)), ...remarks]
   return [state('OK', 'what has happened', { children: lines.map(line => state('OK', write(line))) })]
 }
 
-function metricsOf({ reports }: Look, { causes, alarms }: Diagnosis): Metric[] {
+function metricsOf({ cluster, causes, alarms }: Story): Metric[] {
   return [
     { label: 'faults', value: causes.length, unit: '', min: 0 },
-    { label: 'alarms', value: alarms, unit: '', min: 0, max: reports.length },
+    { label: 'alarms', value: alarms, unit: '', min: 0, max: cluster.results.length },
   ]
 }

@@ -2,37 +2,35 @@ import { type Finding, group, state } from '../../core/finding.ts'
 import type { Metric } from '../../core/metric.ts'
 import type { Level } from '../../core/state.ts'
 import { count, withVerb } from '../../core/text.ts'
-import type { Outlook, Weakness } from '../predict/outlook/weakness.ts'
+import type { Cluster } from '../model/cluster.ts'
+import type { Outlook, Weakness } from '../predict/outlook/outlook.ts'
+import { playFailures } from '../predict/outlook/play.ts'
 import { report } from '../rules/failover.ts'
-import { nameCluster, writeCommandLine } from '../site/command-line.ts'
-import type { FailoverOptions } from '../site/failover-options.ts'
-import type { FailoverFacts } from './failover-facts.ts'
-import { adviseWeakness, describeWeakness } from './words/weakness.ts'
+import { writeCommandLine } from '../site/command-line.ts'
+import { adviseWeakness, describeWeakness } from './words/outlook.ts'
 
 /** The verdict of check_lvs_failover. */
-export function judgeFailover(
-  { cluster, problem, planned = [], outlook }: FailoverFacts,
-  options: FailoverOptions,
-): Finding {
-  if (outlook === undefined)
-    return report('cluster-unreadable', problem?.text ?? 'nothing was checked', { actions: problem?.actions })
-  const command = writeCommandLine('what-if', nameCluster(options))
+export function judgeFailover(cluster: Cluster): Finding {
+  const { name, failure, planned, naming } = cluster
+  if (failure !== undefined) return report('cluster-unreadable', failure.text, { actions: failure.actions })
+  const outlook = playFailures(cluster)
+  const command = writeCommandLine('what-if', naming)
   const findings = outlook.weaknesses.map(each => reportWeakness(each, command))
-  const text = `${cluster}: ${describeOutlook(outlook, planned)}`
+  const text = `${name}: ${describeOutlook(outlook, planned)}`
   const extras = { metrics: listMetrics(outlook), details: [`see each failure: ${command}`] }
   const finding = findings.length === 0 ? state('OK', text, extras) : group(text, findings, extras)
   return outlook.unseen.length === 0 ? finding : { ...finding, unchecked: outlook.unseen }
 }
 
 /** Nobody is hurt yet, so no weakness is CRITICAL. */
-function findLevel({ rule, forecast, isByDesign, isPlanned }: Weakness): Level {
+function findLevel({ rule, state: forecast, isByDesign, isPlanned }: Weakness): Level {
   if (isPlanned || rule === 'weight-is-preference') return 'OK'
   if (forecast === 'UNKNOWN') return forecast
   return isByDesign || forecast === 'OK' ? 'advice' : 'WARNING'
 }
 
 function reportWeakness(weakness: Weakness, command: string): Finding {
-  const { rule, forecast, conditions, failures, about, values, place, isPlanned } = weakness
+  const { rule, state: forecast, conditions, failures, about, values, location: place, isPlanned } = weakness
   if (isPlanned) return state('OK', `planned: ${describeWeakness(weakness)}`)
   const level = findLevel(weakness)
   const finding = state(level, describeWeakness(weakness), {
@@ -50,7 +48,7 @@ function reportWeakness(weakness: Weakness, command: string): Finding {
 
 /** It must be true for any state of the weaknesses. */
 function describeOutlook({ failures, weaknesses }: Outlook, planned: readonly string[]): string {
-  const isSafe = weaknesses.every(({ forecast }) => forecast === 'OK')
+  const isSafe = weaknesses.every(({ state }) => state === 'OK')
   const maintenance =
     planned.length === 0 ? '' : `, while ${withVerb(planned, 'is', 'are', 3)} in maintenance`
   const played = count(failures, 'single failure')

@@ -3,12 +3,10 @@
 import { formatEndpoint } from '../../core/endpoint.ts'
 import type { Traffic } from '../../parsers/ipvs/statistics.ts'
 import type { TableRow } from '../../simulation/situation.ts'
-import { Holders } from '../model/holders.ts'
-import { AddressIndex } from '../site/address-index.ts'
-import type { Counters, Instance, Report, TrackerState, View } from '../wire/answer.ts'
+import type { Cluster } from '../model/cluster.ts'
+import type { Director, Service } from '../model/parts.ts'
+import type { Counters, Instance, TrackerState } from '../wire/answer.ts'
 import type { VirtualService } from '../wire/layout.ts'
-import type { Look } from '../wire/look.ts'
-import { offsetOf } from './words/timeline.ts'
 
 export interface Measurements {
   /** Each VRRP instance of each director that has answered. */
@@ -95,15 +93,13 @@ const dayMs = 86_400_000
 /** Milliseconds between the ends of a failover on two directors. */
 const failoverMs = 15_000
 
-export function measureCluster(facts: Look): Measurements {
-  const names = facts.layout.directors.map(({ name }) => name)
-  const directors = names.flatMap(name => facts.views.find(({ host }) => host === name) ?? [])
+export function measureCluster(cluster: Cluster): Measurements {
   return {
-    instances: directors.flatMap(({ host, instances = [] }) =>
-      instances.map(each => measureInstance(host, each)),
+    instances: cluster.directors.flatMap(({ name, instances }) =>
+      instances.or([]).map(each => measureInstance(name, each)),
     ),
-    takeovers: listTakeovers(directors, facts),
-    services: measureServices(facts, directors),
+    takeovers: listTakeovers(cluster),
+    services: measureServices(cluster),
   }
 }
 
@@ -123,19 +119,21 @@ function measureInstance(host: string, { name, role, standing }: Instance): Meas
   }
 }
 
-function listTakeovers(directors: readonly View[], { began, ended }: Look): Takeover[] {
-  const all = directors.flatMap(view => (view.instances ?? []).map(instance => ({ view, ...instance })))
+function listTakeovers({ directors, began, ended }: Cluster): Takeover[] {
+  const all = directors.flatMap(director =>
+    director.instances.or([]).map(instance => ({ director, ...instance })),
+  )
   const takeovers = [...Map.groupBy(all, ({ name }) => name)].flatMap(([instance, own]): Takeover[] => {
     const [master, rival] = own.filter(({ role }) => role === 'MASTER')
     if (master === undefined || rival !== undefined) return []
-    const { host } = master.view
+    const { name: host, clock } = master.director
     // An agent counts back from its own check, at an unknown moment of this run.
     const [middle, margin] = [Math.round((began + ended) / 2), (ended - began) / 2 + failoverMs]
     const ends = own.flatMap(({ past }) => (past?.idle?.isExact ? middle - past.idle.seconds * 1000 : []))
     const handedOver = ends.length === 0 ? undefined : Math.max(...ends)
     const { since, kind = 'before the log' } = master.past?.master ?? {}
     if (since !== undefined && (kind !== 'before the log' || handedOver === undefined)) {
-      const time = Math.round(since - offsetOf(master.view))
+      const time = Math.round(since - clock.ahead)
       const hasPredecessor = handedOver !== undefined && Math.abs(handedOver - time) < margin
       return [{ instance, host, time, kind: hasPredecessor ? 'failover' : kind }]
     }
@@ -147,83 +145,63 @@ function listTakeovers(directors: readonly View[], { began, ended }: Look): Take
   return takeovers.toSorted((one, other) => other.time - one.time)
 }
 
-function measureServices(facts: Look, directors: readonly View[]): MeasuredService[] {
-  const { layout, reports, ended } = facts
-  const [index, holders] = [new AddressIndex(layout), new Holders(facts)]
-  const requests = Map.groupBy(
-    reports.filter(({ check }) => check === 'check_vip_service'),
-    report => index.serviceOf(report),
-  )
-  const kernels = directors.flatMap(view => (view.table === undefined ? [] : indexKernel(view, reports)))
-  const configured = new Set(layout.services.map(({ key }) => key))
+function measureServices({ directors, services, findVip, index, ended }: Cluster): MeasuredService[] {
+  const kernels = directors.flatMap(each => readKernel(each) ?? [])
+  const configured = new Set(services.map(({ key }) => key))
   const strays = new Set(kernels.flatMap(({ rows }) => [...rows.keys()])).difference(configured)
-  const services = [...layout.services, ...[...strays].map((key): VirtualService => ({ key, servers: [] }))]
-  return services.map(service => {
-    const { key, vip, scheduler } = service
+  const all: readonly (VirtualService & Partial<Pick<Service, 'responseSeconds' | 'certificateEnd'>>)[] = [
+    ...services,
+    ...[...strays].map(key => ({ key, servers: [] })),
+  ]
+  return all.map(service => {
+    const { key, vip, scheduler, responseSeconds, certificateEnd } = service
+    const { holders, instances } = findVip(vip)
     const tables = kernels
       .filter(({ rows }) => scheduler !== undefined || rows.has(key))
       .map(
         (kernel): MeasuredTable => ({
-          host: kernel.host,
-          isActive:
-            vip !== undefined && holders.isManaged(vip)
-              ? holders.of(vip).includes(kernel.host)
-              : holders.isActive(kernel.host),
+          host: kernel.director.name,
+          isActive: instances.size > 0 ? holders.includes(kernel.director.name) : kernel.director.isActive,
           traffic: kernel.counters.get(key)?.traffic,
           servers: measureServers(service, kernel, index),
         }),
       )
     return {
       key,
-      ...measureRequests(requests.get(service) ?? [], ended),
+      responseSeconds,
+      certificateEnd,
+      certificateDays: certificateEnd && Math.floor((certificateEnd - ended) / dayMs),
       tables: tables.toSorted((one, other) => Number(other.isActive) - Number(one.isActive)),
     }
   })
 }
 
-function measureRequests(reports: readonly Report[], now: number): Omit<MeasuredService, 'key' | 'tables'> {
-  const times = reports.flatMap(({ metrics }) => metrics.find(({ label }) => label === 'time')?.value ?? [])
-  const ends = reports.flatMap(({ certificateEnd }) => certificateEnd ?? [])
-  const certificateEnd = ends.length === 0 ? undefined : Math.min(...ends)
-  return {
-    responseSeconds: times[0],
-    certificateEnd,
-    certificateDays: certificateEnd === undefined ? undefined : Math.floor((certificateEnd - now) / dayMs),
-  }
-}
-
 /** What one director reports about IPVS, by the keys of its virtual servers. */
 interface IndexedKernel {
-  readonly host: string
+  readonly director: Director
   readonly rows: ReadonlyMap<string, TableRow>
-  readonly hasConnections: boolean
   /** The established connections of each real server. It lacks the virtual servers without any. */
   readonly established: ReadonlyMap<string, readonly number[]> | undefined
   readonly counters: ReadonlyMap<string, Counters>
 }
 
-function indexKernel(
-  { host, table = [], kernel, counters = [] }: View,
-  reports: readonly Report[],
-): IndexedKernel {
-  const drift = reports.find(each => each.host === host && each.check === 'check_ipvs_drift')
-  return {
-    host,
-    rows: new Map(table.map(row => [row.key, row])),
-    // `ipvsadm -S` shows no connections, so its table has 0 for each real server.
-    hasConnections:
-      kernel?.services !== undefined ||
-      drift?.metrics.some(({ label, value }) => label === 'active_connections' && value !== undefined) ===
-        true,
-    established: kernel?.services && new Map(kernel.services.map(({ key, open }) => [key, open])),
-    counters: new Map(counters.map(each => [each.key, each])),
-  }
+function readKernel(director: Director): IndexedKernel | undefined {
+  const [rows, loads] = [director.table.or(undefined), director.kernel.or(undefined)?.services]
+  const counters = new Map(director.counters.or([]).map(each => [each.key, each]))
+  return (
+    rows && {
+      director,
+      rows,
+      counters,
+      established: loads && new Map(loads.map(({ key, open }) => [key, open])),
+    }
+  )
 }
 
 function measureServers(
   { key, servers }: VirtualService,
-  { rows, hasConnections, established, counters }: IndexedKernel,
-  index: AddressIndex,
+  { rows, director: { hasConnections }, established, counters }: IndexedKernel,
+  index: Cluster['index'],
 ): MeasuredServer[] {
   const measured = new Map<string, MeasuredServer>()
   for (const { address, port, weight, isSorry = false } of servers) {

@@ -98,10 +98,7 @@ export const lookSchema = z.object({
 
 /** All that one run has learnt about a cluster, as plain JSON without secrets. Equal looks give equal words. */
 export interface Look extends TypeOf<typeof lookSchema> {
-  /** Only for a cluster at rest. Otherwise the predictions would be consequences of what is reported already. */
-  readonly outlook?: RestingOutlook
-  /** Only for the page of `status`. Absent if no time was left. */
-  readonly forecasts?: readonly Forecast[]
+  
   /** With --describe or --boot: the answer. */
   readonly description?: string
 }

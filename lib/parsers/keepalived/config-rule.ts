@@ -1,8 +1,9 @@
 import type { Links, Rule } from '../../core/rule.ts'
 import type { Level } from '../../core/state.ts'
+import type { Refusal } from '../log/tracking.ts'
 
 /** A problem in keepalived.conf that a check can report. */
-export interface ConfigRule extends Links, Pick<Rule, 'formerId' | 'clients'> {
+export interface ConfigRule extends Links, Pick<Rule, 'formerId' | 'clients' | 'traits'> {
   readonly state: Level
   /** When it is reported, as a clause. */
   readonly when: string
@@ -10,6 +11,10 @@ export interface ConfigRule extends Links, Pick<Rule, 'formerId' | 'clients'> {
   readonly silence?: string
   /** Its effect does not end with the block that it is in: it may concern every instance and service. */
   readonly leavesBlock?: true
+  /** The VRRP process or the parent ends when it reads the file. */
+  readonly isFatal?: true
+  /** What keepalived would log about this script. */
+  readonly refusal?: Refusal
 }
 export type ConfigRules = Readonly<Record<string, ConfigRule>>
 

@@ -233,7 +233,7 @@ test('each concern of a failure has a rule, and each rule a concern', () => {
   const ids = new Set<string>()
   for (const file of files) {
     const text = readFileSync(file, 'utf8')
-    for (const [line] of text.matchAll(/\bid:\s.*/g))
+    for (const [line] of text.matchAll(/\brule:\s.*/g))
       for (const [, id = ''] of line.matchAll(/'([a-z]+(?:-[a-z]+)+)'/g)) ids.add(id)
     for (const [, path = ''] of text.matchAll(/from '(\..*)'/g)) {
       const next = join(dirname(file), path)

@@ -64,11 +64,11 @@ describe('a weakness of a healthy cluster makes Redundancy WARNING', () => {
     })
   })
 
-  test('no host is asked twice, and --about clients plays nothing', async () => {
+  test('no host is asked twice, and --about clients ignores it', async () => {
     const [forClients, forRedundancy]: string[][] = [[], []]
-    const clients = await gather(pair(weak), { words: ['--about', 'clients'], asked: forClients })
+    await gather(pair(weak), { words: ['--about', 'clients'], asked: forClients })
     await gather(pair(weak), { words: ['--about', 'redundancy'], asked: forRedundancy })
-    expect(clients.outlook).toBeUndefined()
+
     expect(forRedundancy?.sort()).toEqual(forClients?.sort())
     expect(ask(await gather(pair(weak)), '--about', 'clients').state).toBe('OK')
   })
@@ -105,9 +105,9 @@ describe('Redundancy stays OK', () => {
     ['while a standby fills its table', pair(balancing(), {}, { view: { table: [] } })],
     ['while keepalived.conf drains a real server', pair(drained)],
   ])('%s', async (_, directors, site) => {
-    const facts = await gather(directors, { site })
-    expect(facts.outlook?.weaknesses ?? []).toEqual([])
-    expect(facts.outlook?.unseen ?? []).toEqual([])
+    const { outlook } = makeStatus(await gather(directors, { site }))
+    expect(outlook?.weaknesses ?? []).toEqual([])
+    expect(outlook?.unseen ?? []).toEqual([])
   })
 
   test('with an older agent, but says what it has not checked', async () => {
@@ -187,8 +187,8 @@ describe('mails', () => {
     const monitor = new Monitor('redundancy')
     monitor.settle(await gather(pair(weak)))
     const facts = await gather(pair(weak))
-    const outlook = { command: '', weaknesses: [], unseen: [], undecided: 'all' } as const
-    expect(monitor.settle({ ...facts, outlook })).toEqual([])
+
+    expect(monitor.settle({ ...facts, isLate: true })).toEqual([])
   })
 
   test('a second weakness is news', async () => {

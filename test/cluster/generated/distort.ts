@@ -1,7 +1,7 @@
 import fc from 'fast-check'
-import { diagnose } from '../../../lib/cluster/diagnose/diagnose.ts'
 import type { SentProblem } from '../../../lib/cluster/wire/answer.ts'
 import type { Look } from '../../../lib/cluster/wire/look.ts'
+import { diagnose } from '../diagnose.ts'
 
 /** All that the diagnosis has decided, without a sentence. */
 export function listDecisions(facts: Look): unknown[] {

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { summarizeFacts } from '../../../lib/cluster/agent/summarize.ts'
+import { makeCluster } from '../../../lib/cluster/model/cluster.ts'
 import { measureCluster } from '../../../lib/cluster/tell/measurements.ts'
 import { listIpvsSamples } from '../../../lib/cluster/tell/metrics/ipvs.ts'
 import type { Report } from '../../../lib/cluster/wire/answer.ts'
@@ -59,7 +60,7 @@ test('a failover that only the former MASTER reports has no exact time', () => {
   const views = healthy.views.map(view =>
     view.host === 'd2' ? { ...view, instances: view.instances?.map(each => ({ ...each, past })) } : view,
   )
-  expect(measureCluster({ ...healthy, views }).takeovers).not.toEqual([])
+  expect(measureCluster(makeCluster({ ...healthy, views })).takeovers).not.toEqual([])
   expect(renderMetrics({ ...healthy, views })).not.toMatch(/failover_timestamp|master_since/)
 })
 
@@ -141,7 +142,7 @@ describe('2,000 real servers, of which one is down', () => {
       layout: { ...healthy.layout, services },
       views: healthy.views.flatMap(view => (view.table ? { ...view, table } : [])),
     })
-    return listIpvsSamples(facts, measureCluster(facts))
+    return listIpvsSamples(makeCluster(facts), measureCluster(makeCluster(facts)))
   }
 
   test.each([

@@ -1,10 +1,19 @@
 /** The recordings of the lab, with what only a privileged agent of today sends. */
 
+import { chooseSource } from '../../../lib/cluster/look/choose-source.ts'
+import { undescribed } from '../../../lib/cluster/site/directors.ts'
 import { emptyLayout } from '../../../lib/cluster/site/layout.ts'
+import { makePlan } from '../../../lib/cluster/site/make-plan.ts'
+import { describeCluster } from '../../../lib/cluster/site/plan-layout.ts'
+import { emptySite } from '../../../lib/cluster/site/site.ts'
 import type { Instance, TrackerState, View } from '../../../lib/cluster/wire/answer.ts'
+import { readDescription } from '../../../lib/cluster/wire/description/read.ts'
 import type { Look } from '../../../lib/cluster/wire/look.ts'
 import { renderStatusMetrics } from '../../../lib/commands/status/output/data.ts'
 import { makeStatus } from '../../../lib/commands/status/output/status.ts'
+import { tracking, vip } from '../../checks/lvs-failover/cluster.ts'
+import { describeConfig } from '../description/support.ts'
+import { lookOf } from '../model.ts'
 import { healthy, recorded } from '../support.ts'
 
 export const tookOver: number = 1_700_000_000_000
@@ -52,27 +61,23 @@ export const unreadable: Look = {
   problem: { text: 'cannot read shop.yaml: no such file' },
 }
 
-/** Nothing is broken, but no script watches a service. */
-export const weak: Look = {
-  ...measured,
-  outlook: {
-    command: 'lvs-checks what-if',
-    unseen: [],
-    weaknesses: [
-      {
-        rule: 'service-untracked',
-        forecast: 'CRITICAL',
-        conditions: ['haproxy fails on d1'],
-        failures: 1,
-        text: '192.0.2.10 stays there',
-        actions: [],
-        about: { host: 'd1' },
-        values: {},
-        keys: ['service-untracked'],
-      },
-    ],
-  },
-}
+const pair = [150, 100].map((priority, at) => {
+  const [name, address] = [`d${at + 1}`, `192.0.2.${at + 2}`]
+  const answer = readDescription(
+    describeConfig(tracking(-20)(priority), { hostName: name, addresses: [address] }),
+  )
+  return chooseSource({ named: undescribed({ name, address }), answer }, 0)
+})
+
+/** Nothing is broken, but the weight of a script is too small. */
+export const weak: Look = lookOf(pair, {
+  layout: describeCluster(makePlan(pair, emptySite), pair, emptySite),
+  reports: [],
+  views: [
+    { host: 'd1', instances: [{ name: 'WEB', role: 'MASTER', held: [vip], notHeld: [] }] },
+    { host: 'd2', instances: [{ name: 'WEB', role: 'BACKUP', held: [], notHeld: [vip] }] },
+  ],
+})
 
 export const withRareSeries: readonly Look[] = [
   planned,
@@ -83,7 +88,6 @@ export const withRareSeries: readonly Look[] = [
 
 /** What `lvs-checks status --output prometheus` prints for the cluster under this name, if the run ends at this time. */
 export function renderMetrics(facts: Look, name: string = facts.layout.name, ended?: number): string {
-  const status = makeStatus(facts)
   const times = ended === undefined ? {} : { began: ended - 2_000, ended }
-  return renderStatusMetrics({ ...status, facts: { ...facts, ...times, layout: { ...facts.layout, name } } })
+  return renderStatusMetrics(makeStatus({ ...facts, ...times, layout: { ...facts.layout, name } }))
 }

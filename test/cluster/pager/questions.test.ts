@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
-import { diagnose } from '../../../lib/cluster/diagnose/diagnose.ts'
 import { emptyLayout } from '../../../lib/cluster/site/layout.ts'
 import { writeStep } from '../../../lib/cluster/tell/pager/mail.ts'
 import { fix } from '../../../lib/core/action.ts'
 import { listRecorded } from '../../lab/status/recordings.ts'
+import { diagnose } from '../diagnose.ts'
 import { healthy, recorded, reportOf, show, withReports } from '../support.ts'
 import { ask, withPorts } from './support.ts'
 

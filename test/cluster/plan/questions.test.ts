@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest'
-import { diagnose } from '../../../lib/cluster/diagnose/diagnose.ts'
 import { type Call, checkOf, wordsOf } from '../../../lib/cluster/site/call.ts'
 import type { DirectorSource } from '../../../lib/cluster/site/directors.ts'
 import type { Plan } from '../../../lib/cluster/site/plan.ts'
@@ -9,6 +8,7 @@ import { readDescription } from '../../../lib/cluster/wire/description/read.ts'
 import { renderFiles } from '../../../lib/commands/objects/write/render.ts'
 import { checks, planOf, siteOf, sourceOf } from '../../support/plan.ts'
 import { describeConfig, instance, repack, unpack } from '../description/support.ts'
+import { diagnose } from '../diagnose.ts'
 
 const vip = '192.0.2.10'
 const dnsCheck = 'DNS_CHECK {\nname example.com\ntype NS\n}'

@@ -5,8 +5,7 @@ import { describe, expect, test } from 'vitest'
 import type { Asking } from '../../../lib/cluster/look/agents.ts'
 import { askAboutBoot } from '../../../lib/cluster/look/boot.ts'
 import { chooseSource } from '../../../lib/cluster/look/choose-source.ts'
-import type { Cluster } from '../../../lib/cluster/predict/cluster.ts'
-import { makeCluster } from '../../../lib/cluster/predict/read-cluster.ts'
+import type { Cluster } from '../../../lib/cluster/model/cluster.ts'
 import { judgeReturn, type Return } from '../../../lib/cluster/predict/reboot/judge.ts'
 import { nameDirectors, undescribed } from '../../../lib/cluster/site/directors.ts'
 import { makePlan } from '../../../lib/cluster/site/make-plan.ts'
@@ -24,7 +23,9 @@ import { check } from '../../../plugins/check_lvs_realserver.ts'
 import { makeManualDeadline } from '../../support/deadline.ts'
 import { probesThatAnswer } from '../../support/probes.ts'
 import { makeFolder } from '../../support/temporary.ts'
-import { describeConfig, instance, repack, unpack } from '../description/support.ts'
+import { repack, unpack  } from '../description/support.ts'
+import { describeConfig, instance } from '../description/support.ts'
+import { clusterOf } from '../model.ts'
 import { reportOf } from '../support.ts'
 
 const [vip, web] = ['192.0.2.10', '192.0.2.21']
@@ -42,12 +43,9 @@ interface Scene {
 }
 
 /** d1 is MASTER. */
-function makePair({ more, global, isOld, description, reports = [] }: Scene = {}): Cluster {
-  const sources = ['d1', 'd2'].map((name, at) => {
-    const config: string =
-      instance(at === 0 ? { priority: 150, more } : {}) +
-      service +
-      (global ? `global_defs {\n${global}\n}\n` : '')
+function listSources({ more, description }: Scene = {}) {
+  return ['d1', 'd2'].map((name, at) => {
+    const config: string = instance(at === 0 ? { priority: 150, more } : {}) + service
     const known = { hostName: name, addresses: [`192.0.2.${at + 2}`], ...(at === 0 && description) }
     const sent: string = describeConfig(config, known)
     const answer = readDescription(
@@ -55,12 +53,16 @@ function makePair({ more, global, isOld, description, reports = [] }: Scene = {}
     )
     return chooseSource({ named: undescribed({ name, address: `192.0.2.${at + 2}` }), answer }, 0)
   })
+}
+
+function makePair(scene: Scene = {}): Cluster {
+  const [sources, reports = []] = [listSources(scene), scene.reports]
   const views: View[] = [
     { host: 'd1', instances: [{ name: 'WEB', role: 'MASTER', held: [vip], notHeld: [] }] },
     { host: 'd2', instances: [{ name: 'WEB', role: 'BACKUP', held: [], notHeld: [vip] }] },
   ]
   const layout = describeCluster(makePlan(sources, emptySite), sources, emptySite)
-  return makeCluster(nameDirectors(sources, new Set()), { layout, reports, views }, [])
+  return clusterOf(sources, { layout, reports, views })
 }
 
 function judge(
@@ -76,7 +78,7 @@ function judge(
   )
 }
 
-const listStates = ({ concerns }: Return): string[] => concerns.map(({ state, id }) => `${state} ${id}`)
+const listStates = ({ concerns }: Return): string[] => concerns.map(({ state, rule }) => `${state} ${rule}`)
 const spell = ({ concerns }: Return): string[] =>
   concerns.flatMap(({ text, because = '', actions }) => [text, because, spellHint(actions) ?? ''])
 
@@ -269,7 +271,7 @@ describe('a real server', () => {
   test('with an older agent: it cannot tell, and shows the way out', async () => {
     const cluster: Cluster = makePair()
     const host =
-      makePlan(cluster.directors, emptySite).hosts.find(({ kind }) => kind === 'real server') ?? expect.fail()
+      makePlan(listSources(), emptySite).hosts.find(({ kind }) => kind === 'real server') ?? expect.fail()
     const asked: string[] = []
     const command: Probes['command'] = async (_, argv) => {
       asked.push(argv.at(-1) ?? '')
@@ -288,7 +290,11 @@ describe('a real server', () => {
       site: { ...emptySite, transport: 'ssh' },
       options: {},
     } as unknown as Asking
-    const result = judgeReturn(cluster, host.address, await askAboutBoot(host, { ...cluster, asking }))
+    const result = judgeReturn(
+      cluster,
+      host.address,
+      await askAboutBoot(host, { directors: nameDirectors(listSources(), new Set()), asking }),
+    )
     expect(asked).toEqual([
       expect.stringMatching(`--call 'check_lvs_realserver .*--vip ${vip} -p 80.*' --boot$`),
     ])

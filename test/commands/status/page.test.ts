@@ -4,6 +4,7 @@ import type { Report } from '../../../lib/cluster/wire/answer.ts'
 import type { Look } from '../../../lib/cluster/wire/look.ts'
 import { addRuns, mostRuns, type Runs } from '../../../lib/commands/status/page/runs.ts'
 import { toneOf } from '../../../lib/commands/status/page/symbols.ts'
+import { weak } from '../../cluster/metrics/scenes.ts'
 import { ask } from '../../cluster/pager/support.ts'
 import { makePair, virtualServer } from '../../cluster/predict/services/pair.ts'
 import { healthy, recorded, show, withReports } from '../../cluster/support.ts'
@@ -41,7 +42,7 @@ describe('the two verdicts', () => {
 
   test('are not green without a proof', () => {
     const { layout } = healthy
-    const unseen = [{ subject: 'the next failover', reason: 'no time was left', actions: [] }]
+
     expect(listVerdicts({ ...healthy, problem: { text: 'no site file' } })).toEqual([
       'UNKNOWN: Clients: unknown',
       'UNKNOWN: Reserve: unknown',
@@ -51,7 +52,7 @@ describe('the two verdicts', () => {
       [
         { ...healthy, layout: { ...layout, directors: layout.directors.slice(0, 1) } },
         { ...healthy, planned: ['d2'] },
-        { ...healthy, outlook: { command: '', weaknesses: [], unseen } },
+        { ...weak, isLate: true as const },
       ].map(facts => listVerdicts(facts)[1]),
     ).toEqual(['neutral: No standby', 'neutral: In maintenance', 'neutral: Reserve is not tested'])
   })

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import type { Cluster as Observed } from '../../../lib/cluster/predict/cluster.ts'
+import type { Cluster as Observed } from '../../../lib/cluster/model/cluster.ts'
 import { type Prediction, stateOf } from '../../../lib/cluster/predict/prediction.ts'
 import { predictReload } from '../../../lib/cluster/predict/reload/predict.ts'
 import { predictServerStop } from '../../../lib/cluster/predict/services/real-server.ts'

@@ -1,13 +1,13 @@
-import type { Cluster as Observed } from '../../../lib/cluster/predict/cluster.ts'
+import type { Cluster as Observed } from '../../../lib/cluster/model/cluster.ts'
+import type { RealServer } from '../../../lib/cluster/model/parts.ts'
 import type { Prediction } from '../../../lib/cluster/predict/prediction.ts'
-import { makeCluster } from '../../../lib/cluster/predict/read-cluster.ts'
-import { type DirectorSource, nameDirectors } from '../../../lib/cluster/site/directors.ts'
+import type { DirectorSource } from '../../../lib/cluster/site/directors.ts'
 import { describeCluster } from '../../../lib/cluster/site/plan-layout.ts'
 import type { Report, View } from '../../../lib/cluster/wire/answer.ts'
 import { readDescription } from '../../../lib/cluster/wire/description/read.ts'
-import type { NamedHost } from '../../../lib/cluster/wire/layout.ts'
 import { readAnswer } from '../../../lib/cluster/wire/read-answer.ts'
 import { renderText } from '../../../lib/commands/what-if/output/text.ts'
+import { clusterOf } from '../../cluster/model.ts'
 import { planOf, siteOf } from '../../support/plan.ts'
 import type { Cluster } from '../cluster.ts'
 import { addressOf, type DirectorName, directors, type HostName, vips } from '../network.ts'
@@ -34,7 +34,7 @@ export async function observe(cluster: Cluster, servers: readonly HostName[] = [
     reports: answers.flatMap(each => each.reports),
     views: answers.map(each => each.view),
   }
-  return makeCluster(nameDirectors(sources, new Set()), facts, [])
+  return clusterOf(sources, facts)
 }
 
 async function describe({ hosts }: Cluster, name: DirectorName): Promise<DirectorSource> {
@@ -62,8 +62,8 @@ async function ask(
   return { reports: answer.reports.map(each => ({ ...each, host })), view: { ...answer.view, host } }
 }
 
-export function findServer({ facts }: Observed, name: HostName): NamedHost {
-  const host = facts.layout.realServers.find(each => each.name === name)
+export function findServer({ realServers }: Observed, name: HostName): RealServer {
+  const host = realServers.find(each => each.name === name)
   if (host === undefined) throw new Error(`the cluster has no real server ${name}`)
   return host
 }

@@ -1,5 +1,5 @@
+import type { Cluster as Observed } from '../../../lib/cluster/model/cluster.ts'
 import { assess } from '../../../lib/cluster/predict/assess.ts'
-import type { Cluster as Observed } from '../../../lib/cluster/predict/cluster.ts'
 import { predictStop } from '../../../lib/cluster/predict/planned-work.ts'
 import type { Prediction } from '../../../lib/cluster/predict/prediction.ts'
 import { predictServerFailure, predictServerStop } from '../../../lib/cluster/predict/services/real-server.ts'

@@ -1,5 +1,5 @@
-import { diagnose } from '../../../lib/cluster/diagnose/diagnose.ts'
 import { escapeCell } from '../../../scripts/generate/cell.ts'
+import { diagnose } from '../../cluster/diagnose.ts'
 import { listRecorded, recorded } from './recordings.ts'
 import { extrasOf, type StatusScene } from './scenes.ts'
 

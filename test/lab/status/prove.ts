@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
-import { diagnose } from '../../../lib/cluster/diagnose/diagnose.ts'
 import { Turns } from '../../../lib/probe/turns.ts'
+import { diagnose } from '../../cluster/diagnose.ts'
 import { playedKeepalived } from '../machine/keepalived.ts'
 import { makePool } from '../pool.ts'
 import { renderStatusChapters, splitPage } from './page.ts'

@@ -2,9 +2,14 @@ import type { Rules } from '../../../core/rule.ts'
 
 /** Whether the check can read the configuration. The parser has the rules for the mistakes in it. */
 export const readingRules = {
-  'config-missing': { state: 'UNKNOWN', when: 'keepalived.conf does not exist on this host' },
+  'config-missing': {
+    state: 'UNKNOWN',
+    traits: ['hides configuration'],
+    when: 'keepalived.conf does not exist on this host',
+  },
   'config-unreadable': {
     state: 'UNKNOWN',
+    traits: ['hides configuration'],
     when: 'this user may not read keepalived.conf, or it is not a regular file, or it is too long',
   },
   'include-not-copied': {

@@ -11,24 +11,31 @@ export const hostRules = {
   'script-missing': {
     state: 'CRITICAL',
     breaks: ['tracker'],
+    traits: ['script cannot run'],
+    refusal: 'missing',
     when: 'a script that keepalived should run does not exist or is not a file',
     silence: runsNoScript,
   },
   'script-not-executable': {
     state: 'CRITICAL',
     breaks: ['tracker'],
+    traits: ['script cannot run'],
+    refusal: 'not executable',
     when: 'a script that keepalived should run is not executable',
     silence: runsNoScript,
   },
   'script-linked-folder': {
     state: 'CRITICAL',
     breaks: ['tracker'],
+    traits: ['script cannot run'],
     when: 'a folder in the path of a script is a symbolic link, as /bin often is: keepalived 2.3.0 and later do not run the script',
     silence: runsNoScript,
   },
   'script-needs-path': {
     state: 'CRITICAL',
     breaks: ['tracker'],
+    traits: ['script cannot run'],
+    refusal: 'not executable',
     when: 'a script has no path and does not run as root: keepalived 2.2.5 and later do not run the script',
     silence: runsNoScript,
     reads: ['keepalived.conf', 'accounts'],
@@ -36,12 +43,16 @@ export const hostRules = {
   'script-interpreter': {
     state: 'CRITICAL',
     breaks: ['tracker'],
+    traits: ['script cannot run'],
+    refusal: 'cannot start',
     when: 'the first line of a script names a program that does not exist, or ends in CR LF',
     silence: 'keepalived does not look into scripts: each run fails, but keepalived counts it as a success.',
   },
   'script-insecure': {
     state: 'WARNING',
     breaks: ['tracker'],
+    traits: ['script cannot run'],
+    refusal: 'unsafe',
     when: 'enable_script_security is set, but a user other than root may change a script or a folder above it',
     silence: 'keepalived disables such a script if it would run as root.',
   },
@@ -65,6 +76,7 @@ export const hostRules = {
   'script-user-missing': {
     state: 'CRITICAL',
     breaks: ['tracker'],
+    traits: ['script cannot run'],
     when: 'the user or group for scripts does not exist: keepalived runs none of these scripts',
     silence:
       'keepalived -t names no line for a notify script. It also does not report that the health checks and tracking of these scripts are gone.',
@@ -88,6 +100,7 @@ export const hostRules = {
   },
   'interface-missing': {
     state: 'CRITICAL',
+    isFatal: true,
     breaks: ['interface', 'instance', 'keepalived', 'adverts'],
     leavesBlock: true,
     when: 'an interface in the configuration does not exist on this host, and dynamic_interfaces is not set: VRRP ends or crashes at the next start or reload',

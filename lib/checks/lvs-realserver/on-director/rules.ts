@@ -5,6 +5,7 @@ export const onDirectorRules = {
   'standby-unready': {
     state: 'WARNING',
     breaks: [],
+    traits: ['cannot take over'],
     when: 'with --local-service: this director does not have the VIP, and could not serve its clients after a failover',
     reads: ['sockets', 'ip address', 'keepalived.conf'],
   },

@@ -5,6 +5,7 @@ export const serviceRules = {
   'service-down': {
     state: 'CRITICAL',
     breaks: ['program'],
+    traits: ['absence', 'no socket', 'of program'],
     when: 'nothing listens on a port of the service',
     reads: ['sockets', 'units'],
   },
@@ -12,6 +13,7 @@ export const serviceRules = {
     state: 'WARNING',
     clients: 'slow',
     breaks: ['program'],
+    traits: ['of program'],
     when: 'connections to the service wait for two seconds or longer because it hangs or is overloaded, or half-open ones fill its backlog',
     reads: ['sockets', 'units'],
   },
@@ -19,6 +21,7 @@ export const serviceRules = {
     state: 'CRITICAL',
     clients: 'some fail',
     breaks: ['program'],
+    traits: ['no socket', 'of program'],
     when: 'the service listens on other addresses, but not on the VIP (NAT: not on the address of the real server)',
     reads: ['sockets', 'units'],
   },

@@ -13,6 +13,7 @@ export const vipRules = {
     state: 'WARNING',
     breaks: ['program'],
     explains: ['service-down'],
+    traits: ['absence'],
     when: 'DR, TUN: the service is stopped and the VIP is missing, as after a planned removal',
     reads: ['ip address', 'ip route', 'sockets'],
   },

@@ -57,6 +57,7 @@ export const answerRules = {
     state: 'WARNING',
     shows: 'roles',
     breaks: [],
+    traits: ['unexpected role'],
     when: 'another director than that of --owner holds the VIP',
     reads: requests,
   },

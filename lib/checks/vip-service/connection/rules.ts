@@ -6,26 +6,35 @@ export const wrongAnswer = { shows: 'content', breaks: [], clients: 'all fail' }
 
 /** What one connection can show, whatever its protocol is. */
 export const connectionRules = {
-  'no-answer': { ...noService, state: 'CRITICAL', when: 'the server did not answer before the deadline' },
+  'no-answer': {
+    ...noService,
+    state: 'CRITICAL',
+    traits: ['no connection'],
+    when: 'the server did not answer before the deadline',
+  },
   refused: {
     ...noService,
     stateOption: '-r',
     state: 'CRITICAL',
+    traits: ['no connection'],
     when: 'the server refused the connection, the datagram or the TLS handshake',
   },
   unreachable: {
     ...noService,
     state: 'CRITICAL',
+    traits: ['no connection'],
     when: 'a router or this host reports that the server is unreachable',
   },
   'broken-off': {
     ...noService,
     state: 'CRITICAL',
+    traits: ['no answer', 'answered'],
     when: 'the server closed the connection before the answer was complete',
   },
   malformed: {
     ...wrongAnswer,
     state: 'CRITICAL',
+    traits: ['answered'],
     when: 'the answer belongs to another protocol, or it is damaged',
   },
   slow: {

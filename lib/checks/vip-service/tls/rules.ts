@@ -6,10 +6,12 @@ export const tlsRules = {
   'certificate-untrusted': {
     ...wrongAnswer,
     state: 'CRITICAL',
+    traits: ['certificate'],
     when: 'the certificate is not valid for this server: wrong name, unknown issuer or wrong date',
   },
   'certificate-expires': {
     state: 'range',
+    traits: ['certificate'],
     when: 'the certificate or one of its issuers expires sooner than -C allows (with --tcp: -D)',
     breaks: [],
   },

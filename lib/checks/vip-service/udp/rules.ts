@@ -7,6 +7,7 @@ export const udpRules = {
     ...noService,
     state: 'CRITICAL',
     cases: { 'if few connections fail': 'WARNING' },
+    traits: ['no answer'],
     when: 'over UDP: the answer comes from another address or port than the one that was asked',
   },
   'datagrams-lost': {

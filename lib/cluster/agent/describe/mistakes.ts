@@ -1,23 +1,15 @@
 import { allowForUnknownFiles } from '../../../checks/keepalived-config/file/gather/unknown-files.ts'
 import { lintInterfaces } from '../../../checks/keepalived-config/host/gather/interfaces.ts'
-import { type ConfigRuleId, stateOf } from '../../../checks/keepalived-config/rules.ts'
+import { rules, stateOf } from '../../../checks/keepalived-config/rules.ts'
 import { type Action, fix } from '../../../core/action.ts'
 import { spell } from '../../../core/phrase.ts'
 import { severity } from '../../../core/state.ts'
 import { listSome, shorten } from '../../../core/text.ts'
+import type { ConfigRule } from '../../../parsers/keepalived/config-rule.ts'
 import { conceal } from '../../../parsers/keepalived/file/conceal.ts'
 import { type Config, linesOf } from '../../../parsers/keepalived/read-config.ts'
 import { success } from '../../../probe/outcome.ts'
 import { type Mistake, mostListed } from '../../wire/description/description.ts'
-
-/** With one of these, the VRRP process or the parent ends when it reads the file. */
-const fatalRules: ReadonlySet<ConfigRuleId> = new Set([
-  'missing-parameter',
-  'vrrp-stops',
-  'duplicate-vrid',
-  'interface-missing',
-  'interface-name',
-])
 
 /**
  * The mistakes of a configuration without their secrets, the worst first.
@@ -33,7 +25,7 @@ export function listMistakes(
   const ofHost = config.readable ? lintInterfaces(config.read.model, present) : []
   const found = [...allowForUnknownFiles(config, isCopy).diagnostics, ...ofHost].map(each => ({
     ...each,
-    isFatal: fatalRules.has(each.rule) || each.isFatal === true,
+    isFatal: (rules[each.rule] as ConfigRule).isFatal === true || each.isFatal === true,
   }))
   const lines = linesOf([config])
   const useExisting = fix(

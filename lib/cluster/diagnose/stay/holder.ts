@@ -1,7 +1,7 @@
-import type { Instance, SentProblem, Standing } from '../../wire/answer.ts'
+import type { Cluster } from '../../model/cluster.ts'
+import type { Statement } from '../../model/problem.ts'
+import type { Instance, Standing } from '../../wire/answer.ts'
 import { findInstance } from '../../wire/floating.ts'
-import type { Look } from '../../wire/look.ts'
-import type { Graph } from '../graph.ts'
 
 type Known = Instance & { readonly standing: Standing }
 
@@ -13,7 +13,7 @@ export interface Holder {
   readonly members: readonly Known[]
   readonly instances: readonly Instance[]
   /** Those in its keepalived.conf. */
-  readonly mistakes: readonly SentProblem[]
+  readonly mistakes: readonly Statement[]
 }
 
 function isKnown(instance: Instance | undefined): instance is Known {
@@ -24,28 +24,26 @@ function isKnown(instance: Instance | undefined): instance is Known {
 export function findOwner(
   vip: string,
   director: string | undefined,
-  { layout, views }: Look,
+  { findDirector, findVip }: Cluster,
 ): Instance | undefined {
-  const instances = views.find(({ host }) => host === director)?.instances ?? []
-  const floating = layout.floating?.find(({ address }) => address === vip)
+  const instances = findDirector(director)?.instances.or([]) ?? []
+  const { floating } = findVip(vip)
   return floating === undefined
     ? instances.find(({ held }) => held.includes(vip))
     : findInstance(floating, instances)
 }
 
-export function findHolder(vip: string, facts: Look, { holders }: Graph): Holder | undefined {
-  const { views, reports } = facts
-  const [name, ...others] = holders.of(vip)
-  const instances = views.find(({ host }) => host === name)?.instances ?? []
-  const instance = findOwner(vip, name, facts)
+export function findHolder(vip: string, cluster: Cluster): Holder | undefined {
+  const { findVip, findDirector, problems } = cluster
+  const [name, ...others] = findVip(vip).holders
+  const instances = findDirector(name)?.instances.or([]) ?? []
+  const instance = findOwner(vip, name, cluster)
   if (name === undefined || others.length > 0 || !isKnown(instance)) return undefined
   if (instance.role !== 'MASTER' || instance.isJustTaken) return undefined
   const { group } = instance.standing
   const together = instances
     .filter(isKnown)
     .filter(each => each !== instance && group !== undefined && each.standing.group === group)
-  const mistakes = reports.flatMap(({ host, check, problems }) =>
-    host === name && check === 'check_keepalived_config' ? problems : [],
-  )
+  const mistakes = problems.filter(({ host, check }) => host === name && check === 'check_keepalived_config')
   return { name, instance, members: [instance, ...together], instances, mistakes }
 }

@@ -1,9 +1,7 @@
-import type { RuleId } from '../../../core/rule.ts'
-import type { Refusal } from '../../../parsers/log/tracking.ts'
 import { isWatching } from '../../../simulation/vrrp/election.ts'
+import type { Cluster } from '../../model/cluster.ts'
+import { findConfigRule } from '../../rules/rule-index.ts'
 import type { TrackerState } from '../../wire/answer.ts'
-import type { Look } from '../../wire/look.ts'
-import type { Graph } from '../graph.ts'
 import type { Holder } from './holder.ts'
 import { elect, foresee, listStandbys, some, type Trackers, type Verdict } from './standbys.ts'
 
@@ -17,17 +15,8 @@ export type Reason =
     }
   | Verdict
 
-/** Without a log, check_keepalived_config shows which scripts cannot run. */
-const refusals: Partial<Record<RuleId, Refusal>> = {
-  'script-missing': 'missing',
-  'script-not-executable': 'not executable',
-  'script-needs-path': 'not executable',
-  'script-insecure': 'unsafe',
-  'script-interpreter': 'cannot start',
-}
-
 /** Follows a failure from the trackers of the holder to the election. */
-export function findReason(holder: Holder, facts: Look, graph: Graph): Reason | undefined {
+export function findReason(holder: Holder, cluster: Cluster): Reason | undefined {
   const listed = holder.members.flatMap(({ standing }) => standing.trackers)
   const all = keepFirst(listed, ({ kind, name }) => `${kind} ${name}`).map(each => addMistake(each, holder))
   const watching = all.filter(isWatching)
@@ -35,9 +24,9 @@ export function findReason(holder: Holder, facts: Look, graph: Graph): Reason | 
   const failing = having('fails')
   // Without a weight, the instance is just entering the FAULT state.
   if (failing?.some(({ weight }) => weight === 0)) return undefined
-  const standbys = listStandbys(holder, facts)
-  if (failing !== undefined) return askAll(standbys.map(each => elect(holder, each, failing, facts)))
-  const foreseen = askAll(standbys.map(each => foresee(holder, each, facts)))
+  const standbys = listStandbys(holder, cluster)
+  if (failing !== undefined) return askAll(standbys.map(each => elect(holder, each, failing, cluster)))
+  const foreseen = askAll(standbys.map(each => foresee(holder, each, cluster)))
   const beginning = having('begins to fail')
   if (beginning !== undefined) return foreseen ?? { kind: 'not-yet', trackers: beginning }
   const hanging = having('hangs')
@@ -46,7 +35,7 @@ export function findReason(holder: Holder, facts: Look, graph: Graph): Reason | 
   if (notRun !== undefined) return { kind: 'not-run', trackers: notRun }
   const ignored = some(all.filter(({ ignoredFor }) => ignoredFor !== undefined))
   if (ignored !== undefined) return { kind: 'ignored', trackers: ignored }
-  const left = findLeft(holder, graph)
+  const left = findLeft(holder, cluster)
   if (left !== undefined) return left
   if (watching.length === 0) return explainUntracked(holder)
   const trackers = some(watching.filter(({ isReversed }) => !isReversed))
@@ -58,10 +47,11 @@ export function findReason(holder: Holder, facts: Look, graph: Graph): Reason | 
     : foreseen
 }
 
+/** Without a log, check_keepalived_config shows which scripts cannot run. */
 function addMistake(tracker: TrackerState, { mistakes }: Holder): TrackerState {
   if (tracker.state !== 'unknown' || tracker.program === undefined) return tracker
   const [refusal] = mistakes.flatMap(({ rule, values }) =>
-    values?.script === tracker.program ? (refusals[rule] ?? []) : [],
+    values.script === tracker.program ? (findConfigRule(rule)?.refusal ?? []) : [],
   )
   return refusal === undefined ? tracker : { ...tracker, state: 'not run', refusal }
 }
@@ -82,11 +72,11 @@ function askAll(reasons: readonly (Reason | undefined)[]): Reason | undefined {
 }
 
 /** Another instance has left the holder because of a failure there. */
-function findLeft({ name, members, instances }: Holder, { holders }: Graph): Reason | undefined {
+function findLeft({ name, members, instances }: Holder, { findVip }: Cluster): Reason | undefined {
   for (const other of instances) {
     const hasFailed =
       other.role === 'FAULT' || other.standing?.trackers.some(({ state }) => state === 'fails')
-    const [director] = holders.of(other.notHeld[0] ?? '')
+    const [director] = findVip(other.notHeld[0]).holders
     if (hasFailed && director !== undefined && director !== name && !members.some(each => each === other))
       return { kind: 'no-sync-group', other: other.name, director }
   }

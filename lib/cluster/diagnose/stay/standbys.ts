@@ -2,8 +2,8 @@
 
 import { type Defeat, findDefeat, findPowerless, suggestWeight } from '../../../simulation/vrrp/election.ts'
 import { findPriority } from '../../../simulation/vrrp/priority.ts'
+import type { Cluster } from '../../model/cluster.ts'
 import type { Instance, Standing, TrackerState } from '../../wire/answer.ts'
-import type { Look } from '../../wire/look.ts'
 import type { Holder } from './holder.ts'
 
 /** Why one standby does not take over. */
@@ -32,41 +32,50 @@ export function some(trackers: readonly TrackerState[]): Trackers | undefined {
 }
 
 /** The other directors, except those that are known not to have the instance. */
-export function listStandbys({ name, instance }: Holder, facts: Look): string[] {
-  const isSilent = (host: string) => facts.views.find(each => each.host === host)?.instances === undefined
-  return facts.layout.directors.flatMap(({ name: host }) =>
-    host !== name && (isSilent(host) || findRival(instance, host, facts) !== undefined) ? host : [],
+export function listStandbys({ name, instance }: Holder, cluster: Cluster): string[] {
+  return cluster.directors.flatMap(({ name: host, instances }) =>
+    host !== name &&
+    (instances.or(undefined) === undefined || findRival(instance, host, cluster) !== undefined)
+      ? host
+      : [],
   )
 }
 
-function findRival({ name, held: [vip] }: Instance, host: string, { views }: Look): Instance | undefined {
-  return views
-    .find(each => each.host === host)
-    ?.instances?.find(each => (vip === undefined ? each.name === name : each.notHeld.includes(vip)))
+function findRival(
+  { name, held: [vip] }: Instance,
+  host: string,
+  { findDirector }: Cluster,
+): Instance | undefined {
+  return findDirector(host)
+    ?.instances.or([])
+    .find(each => (vip === undefined ? each.name === name : each.notHeld.includes(vip)))
 }
 
 /** Each member with its rival; undefined unless all are known. */
-function listRivals({ members }: Holder, standby: string, facts: Look) {
+function listRivals({ members }: Holder, standby: string, cluster: Cluster) {
   const rivals = members.flatMap(each => {
-    const backup = findRival(each, standby, facts)?.standing
+    const backup = findRival(each, standby, cluster)?.standing
     return backup === undefined ? [] : { instance: each.name, master: each.standing, backup }
   })
   return rivals.length === members.length ? rivals : undefined
 }
 
 /** What keeps a standby from taking over while these trackers fail on the holder. */
-export function elect(holder: Holder, standby: string, trackers: Trackers, facts: Look): Verdict | undefined {
-  const rival = findRival(holder.instance, standby, facts)
-  const isDown = facts.reports.some(
-    ({ host, problems }) => host === standby && problems.some(({ rule }) => rule === 'host-down'),
-  )
+export function elect(
+  holder: Holder,
+  standby: string,
+  trackers: Trackers,
+  cluster: Cluster,
+): Verdict | undefined {
+  const rival = findRival(holder.instance, standby, cluster)
+  const isDown = cluster.findDirector(standby)?.isUp.or(true) === false
   if (rival === undefined) return isDown ? { kind: 'standby-unable', standby, role: 'down' } : undefined
   if (rival.role === 'FAULT' || rival.role === 'stopped')
     return { kind: 'standby-unable', standby, role: rival.role }
   const failing = rival.standing?.trackers.filter(({ state }) => state === 'fails') ?? []
   // If a script has failed since the start, the log does not mention the FAULT state.
   if (failing.some(({ weight }) => weight === 0)) return { kind: 'standby-unable', standby, role: 'FAULT' }
-  const rivals = listRivals(holder, standby, facts)
+  const rivals = listRivals(holder, standby, cluster)
   if (rivals === undefined) return undefined
   const findCurrent = (each: Standing) =>
     each.effectivePriority ?? findPriority(each, ({ state }) => state === 'fails')
@@ -89,8 +98,8 @@ export function elect(holder: Holder, standby: string, trackers: Trackers, facts
 }
 
 /** What would keep a healthy standby from taking over if all trackers failed on the holder. */
-export function foresee(holder: Holder, standby: string, facts: Look): Blocked | undefined {
-  const found = findPowerless(listRivals(holder, standby, facts) ?? [])
+export function foresee(holder: Holder, standby: string, cluster: Cluster): Blocked | undefined {
+  const found = findPowerless(listRivals(holder, standby, cluster) ?? [])
   const trackers = some(found?.trackers ?? [])
   return found && trackers && { ...toBlocked(found.obstacle, standby, trackers, holder), isForeseen: true }
 }

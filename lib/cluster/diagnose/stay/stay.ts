@@ -1,11 +1,9 @@
-import type { RuleId } from '../../../core/rule.ts'
-import type { Statement } from '../../model/problems/statements.ts'
+import type { Cluster } from '../../model/cluster.ts'
+import type { Service } from '../../model/parts.ts'
+import type { Statement } from '../../model/problem.ts'
+import { hasTrait } from '../../rules/rule-index.ts'
 import type { Standing } from '../../wire/answer.ts'
-import type { VirtualService } from '../../wire/layout.ts'
-import type { Look } from '../../wire/look.ts'
-import type { Graph } from '../graph.ts'
 import type { Incident } from '../incidents.ts'
-import { findStandbyAnswer } from '../standby-answers.ts'
 import { findHolder, findOwner, type Holder } from './holder.ts'
 import { findReason, type Reason } from './reason.ts'
 
@@ -23,32 +21,27 @@ export interface Stay {
 
 /** Seconds after a change of role in which a service that does not run has probably never started. */
 const afterChange = 3_600
-/** A script should have moved the address, or its route. */
-const ofMoving: readonly RuleId[] = ['floating-misplaced', 'vip-not-routed']
-/** A request of the director itself would meet these faults too. */
-const ofProgram: readonly RuleId[] = ['service-down', 'service-not-on-vip', 'not-accepted', 'no-files']
-
 /** undefined unless this incident is a failure on the one director that has a VIP, and the reason is known. */
-export function findStay(incident: Incident, facts: Look, graph: Graph): Stay | undefined {
-  if (ofMoving.includes(incident.cause.rule)) return findMover(incident.cause, facts)
+export function findStay(incident: Incident, cluster: Cluster): Stay | undefined {
+  if (hasTrait(incident.cause.rule, 'address not moved')) return findMover(incident.cause, cluster)
   const all = [...incident.alike, ...incident.consequences]
   const outage = all.find(isLocalOutage)
   const stuck = all.find(({ rule, values }) => rule === 'no-takeover' && values.holder === 'this host')
   const [vip] = (outage ?? stuck)?.vips ?? []
-  const holder = vip === undefined ? undefined : findHolder(vip, facts, graph)
+  const holder = vip === undefined ? undefined : findHolder(vip, cluster)
   if (vip === undefined || holder === undefined) return undefined
   const [service] = outage?.services ?? []
   const own = all.filter(
     ({ host, values, state }) => host === holder.name && values.role === 'holder' && state !== 'UNKNOWN',
   )
   // Otherwise the fault may lie before the director or behind it, where a failover does not help.
-  if (own.length === 0 && stuck?.host !== holder.name && !isWorseThanStandby(holder, service, facts, graph))
+  if (own.length === 0 && stuck?.host !== holder.name && !isWorseThanStandby(holder, service))
     return undefined
   const notify = own.some(({ rule }) => rule === 'service-down')
-    ? findNotify(holder, service, facts)
+    ? findNotify(holder, service, cluster)
     : undefined
-  const reason = findReason(holder, facts, graph)
-  const caveat = findCaveat(own, service, facts)
+  const reason = findReason(holder, cluster)
+  const caveat = findCaveat(own, service, cluster)
   return (
     (notify ?? reason) && { vip, holder: holder.name, instance: holder.instance.name, notify, reason, caveat }
   )
@@ -56,18 +49,19 @@ export function findStay(incident: Incident, facts: Look, graph: Graph): Stay | 
 
 function findCaveat(
   own: readonly Statement[],
-  service: VirtualService | undefined,
-  { views }: Look,
+  service: Service | undefined,
+  { directors }: Cluster,
 ): Stay['caveat'] {
-  if (own.length > 0 && own.every(({ rule }) => !ofProgram.includes(rule))) return 'fault before the socket'
-  const sockets = views.flatMap(({ services = [] }) => services.filter(({ key }) => key === service?.key))
+  if (own.length > 0 && own.every(({ rule }) => !hasTrait(rule, 'of program')))
+    return 'fault before the socket'
+  const sockets = directors.flatMap(({ sockets }) => sockets.filter(({ key }) => key === service?.key))
   return sockets.some(({ socket }) => socket === 'not started') ? 'started by notify' : undefined
 }
 
 /** The notify script of the new MASTER that an address has not followed. */
-function findMover({ host, vips, variant }: Statement, facts: Look): Stay | undefined {
+function findMover({ host, vips, variant }: Statement, cluster: Cluster): Stay | undefined {
   const [vip] = vips ?? []
-  const instance = vip === undefined ? undefined : findOwner(vip, host, facts)
+  const instance = vip === undefined ? undefined : findOwner(vip, host, cluster)
   const notify =
     instance?.role === 'MASTER' && variant !== 'two-masters' ? instance.standing?.notify : undefined
   if (vip === undefined || instance === undefined || notify === undefined || notify.starts !== undefined)
@@ -85,32 +79,24 @@ function isLocalOutage({ place, state, services = new Set() }: Statement): boole
 }
 
 /** The holder fails a direct request too, but a standby answers it. */
-function isWorseThanStandby(
-  { name }: Holder,
-  service: VirtualService | undefined,
-  facts: Look,
-  graph: Graph,
-): boolean {
-  if (service === undefined) return false
-  const answers = facts.direct?.filter(({ key }) => key === service.key) ?? []
+function isWorseThanStandby({ name }: Holder, service: Service | undefined): boolean {
+  const { direct = [] } = service ?? {}
   return (
-    answers.some(({ host, problem }) => host === name && problem !== undefined) &&
-    answers.some(
-      ({ host, problem }) => !problem && findStandbyAnswer(host, service, facts, graph) !== undefined,
-    )
+    direct.some(({ host, problem }) => host === name && problem !== undefined) &&
+    direct.some(({ host }) => host !== name && service?.answersOn(host).or(false))
   )
 }
 
 /** A service that also runs on a standby does not wait for a change of role. */
 function findNotify(
   { instance }: Holder,
-  service: VirtualService | undefined,
-  { views }: Look,
+  service: Service | undefined,
+  { directors }: Cluster,
 ): Stay['notify'] {
   const { notify } = instance.standing
   const { starts, refusal, seconds = afterChange } = notify ?? {}
-  const runsElsewhere = views.some(({ services = [] }) =>
-    services.some(
+  const runsElsewhere = directors.some(({ sockets }) =>
+    sockets.some(
       ({ key, isHeld, socket }) =>
         key === service?.key && !isHeld && (socket === 'open' || socket === 'VIP only'),
     ),

@@ -7,13 +7,14 @@ import {
 } from '../../../checks/lvs-director/log/causes.ts'
 import { elsewhere, look } from '../../../core/action.ts'
 import { joinAbout } from '../../../core/finding.ts'
-import { placeholder, say } from '../../../core/phrase.ts'
+import type { Phrase } from '../../../core/phrase.ts'
+import { placeholder, say, spell } from '../../../core/phrase.ts'
 import { worst } from '../../../core/state.ts'
 import { joinWords } from '../../../core/text.ts'
 import { foreignKinds } from '../../../parsers/log/role-history.ts'
 import type { Instance, Upset } from '../../wire/answer.ts'
-import type { Look } from '../../wire/look.ts'
-import type { Statement } from './statements.ts'
+import type { Parts } from '../parts.ts'
+import type { Statement } from '../problem.ts'
 
 interface HostUpset extends Upset {
   readonly host: string
@@ -34,24 +35,26 @@ const troublesOf: Readonly<Record<string, readonly string[]>> = {
  * Each director reports that its roles come and go, but the cause is in only one of their logs. This makes one statement of
  * them, on the director with the most frequent cause.
  */
-export function joinFlapping(statements: readonly Statement[], facts: Look): readonly Statement[] {
+export function joinFlapping(statements: readonly Statement[], parts: Parts): readonly Statement[] {
   const flapping = statements.filter(({ rule, values }) => rule === 'flapping' && values.window !== undefined)
   const [busiest] = flapping.toSorted(
     (one, other) => Number(other.values.changes) - Number(one.values.changes),
   )
-  if (busiest === undefined || facts.layout.isOneHost) return statements
+  if (busiest === undefined || parts.isOneHost) return statements
   const name = String(busiest.values.instance)
-  const partners = findPartners(busiest.host, name, facts)
+  const partners = findPartners(busiest.host, name, parts)
   const causes = countCauses(listRoots(partners), ({ host, text }) => `${host} ${text}`)
   const [main] = causes
   if (main === undefined) return statements
   // Other instances may have other causes.
   const joined = flapping.filter(({ host, instances }) => instances?.has(partners.get(host)?.name ?? ''))
-  const areAllKnown = facts.layout.directors.every(({ name }) => partners.get(name)?.past !== undefined)
+  const areAllKnown = parts.directors.every(({ name }) => partners.get(name)?.past !== undefined)
   const senders = areAllKnown ? [...partners.keys()] : []
-  const why = joinClauses(causes.map(each => describe(each, senders)))
+  const rest = causes.slice(1).map(each => spell(describe(each, senders, each.host)))
+  // With the placeholder, the sentence needs no `on lvs1,` before it.
+  const why = say`${describe(main, senders, placeholder('host', main.host))}${joinClauses(['', ...rest])}`
   const { changes, window } = busiest.values
-  const text = `${why}, so ${name} changed its role ${changes} times within ${window}`
+  const text = say`${why}, so ${name} changed its role ${`${changes} times within ${window}`}`
   const named = main.name === undefined ? [] : [main.name]
   const isLink = main.kind === 'link'
   const isTracker = ['script', 'slow script', 'process', 'file', 'BFD'].includes(main.kind)
@@ -59,13 +62,13 @@ export function joinFlapping(statements: readonly Statement[], facts: Look): rea
     ...joined.map(each => each.about),
     isLink ? { interfaces: named } : isTracker ? { trackers: named } : {},
   ])
-  const device = facts.layout.instances?.find(each => each.name === name)?.interfaces?.[0]
+  const device = parts.instances.find(each => each.name === name)?.interfaces?.[0]
   const advice = adviseOnCause(main, device)
   const statement: Statement = {
     ...busiest,
     host: main.host,
     state: worst(joined.map(({ state }) => state)),
-    phrase: nameHost(text, main.host),
+    text,
     about,
     vips: about.vips && new Set(about.vips),
     instances: about.instances && new Set(about.instances),
@@ -86,22 +89,15 @@ export function joinFlapping(statements: readonly Statement[], facts: Look): rea
 
 const checkSwitch = elsewhere(look('Check the packet filters and the switch between the directors'))
 
-/** With the placeholder, the sentence needs no `on lvs1,` before it. */
-function nameHost(text: string, host: string): Statement['phrase'] {
-  const at = text.indexOf(` on ${host}`)
-  if (at < 0) return say`${placeholder('host', host)}${text.slice(host.length)}`
-  return say`${text.slice(0, at)} on ${placeholder('host', host)}${text.slice(at + ` on ${host}`.length)}`
-}
-
 /** The same instance on each director. Its name may differ, but not its VIPs. */
-function findPartners(host: string, name: string, { layout, views }: Look): Map<string, Instance> {
-  const instancesOf = (director: string) => views.find(view => view.host === director)?.instances ?? []
+function findPartners(host: string, name: string, { directors, findDirector }: Parts): Map<string, Instance> {
+  const instancesOf = (director: string) => findDirector(director)?.instances.or([]) ?? []
   const vipsOf = (instance?: Instance) => new Set(instance && [...instance.held, ...instance.notHeld])
   const vips = vipsOf(instancesOf(host).find(each => each.name === name))
   const isSame = (each: Instance) =>
     vips.size === 0 ? each.name === name : !vips.isDisjointFrom(vipsOf(each))
   return new Map(
-    layout.directors.flatMap(({ name: director }) =>
+    directors.flatMap(({ name: director }) =>
       instancesOf(director)
         .filter(isSame)
         .slice(0, 1)
@@ -129,8 +125,13 @@ function listRoots(partners: ReadonlyMap<string, Instance>): HostUpset[] {
 }
 
 /** @param senders all directors, if their logs show no other cause */
-function describe(cause: Counted<HostUpset>, senders: readonly string[]): string {
+function describe(
+  { detail, ...cause }: Counted<HostUpset>,
+  senders: readonly string[],
+  host: Phrase,
+): Phrase {
   const others = senders.filter(name => name !== cause.host)
-  if (cause.kind !== 'no adverts' || others.length !== 1) return describeCause(cause, ` on ${cause.host}`)
-  return describeCause({ ...cause, text: `${cause.host} missed the adverts of ${joinWords(others)}` })
+  const end = describeCause({ ...cause, text: '', times: undefined, detail })
+  if (cause.kind !== 'no adverts' || others.length !== 1) return say`${describeCause(cause)} on ${host}${end}`
+  return say`${host} ${describeCause({ ...cause, text: `missed the adverts of ${joinWords(others)}` })}${end}`
 }

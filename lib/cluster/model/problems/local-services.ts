@@ -2,41 +2,34 @@
 
 import { elsewhere, look } from '../../../core/action.ts'
 import { say, thisHost } from '../../../core/phrase.ts'
-import type { RuleId } from '../../../core/rule.ts'
 import type { State } from '../../../core/state.ts'
-import { isUnconfirmed } from '../../diagnose/clients.ts'
-import type { Graph } from '../../diagnose/graph.ts'
-import { findStandbyAnswer } from '../../diagnose/standby-answers.ts'
+import { withVerb } from '../../../core/text.ts'
 import { clusterRules } from '../../rules/cluster.ts'
-import { nameService } from '../../tell/words/consequences.ts'
-import { compareDirectors } from '../../tell/words/local-services.ts'
-import { listSockets } from '../../tell/words/steps.ts'
-import type { VirtualService } from '../../wire/layout.ts'
+import { hasTrait } from '../../rules/rule-index.ts'
 import type { Look } from '../../wire/look.ts'
-import type { Statement } from './statements.ts'
-
-const ofSocket: readonly string[] = ['service-down', 'service-not-on-vip'] satisfies RuleId[]
-const ofWay: readonly string[] = ['rp-filter', 'vrf', 'no-route-back'] satisfies RuleId[]
-const ofPing: readonly RuleId[] = ['no-reply', 'unreachable']
+import { listSockets, nameService } from '../names.ts'
+import type { Parts, Service, Vip } from '../parts.ts'
+import type { Statement } from '../problem.ts'
+import { isUnconfirmed } from '../services.ts'
 
 /** @param states from --state */
 export function addLocalServices(
   statements: readonly Statement[],
   facts: Look,
-  graph: Graph,
+  parts: Parts,
   states: ReadonlyMap<string, State>,
 ): Statement[] {
   if (facts.direct === undefined && facts.views.every(({ services }) => services === undefined))
     return [...statements]
-  const kept = dropRefuted(statements, facts, graph).filter(each => !isOfErrorPage(each, statements))
+  const kept = dropRefuted(statements, facts, parts).filter(each => !isOfErrorPage(each, statements))
   const state = states.get('standby-failed') ?? clusterRules['standby-failed'].state
-  const all = [...kept, ...(state === 'OK' ? [] : reportStandbys(kept, state, facts, graph))]
-  return all.map(each => addComparison(linkPing(linkTrackers(each, all)), all, facts, graph))
+  const all = [...kept, ...(state === 'OK' ? [] : reportStandbys(kept, state, parts))]
+  return all.map(each => addComparison(linkPing(linkTrackers(each, all)), all, parts))
 }
 
 /** An error page lacks the expected text too. That is one fault. */
 function isOfErrorPage({ rule, shows, services = new Set() }: Statement, all: readonly Statement[]): boolean {
-  if (shows !== 'content' || rule === 'status' || rule.startsWith('certificate')) return false
+  if (shows !== 'content' || rule === 'status' || hasTrait(rule, 'certificate')) return false
   return all.some(each => each.rule === 'status' && each.services?.isDisjointFrom(services) === false)
 }
 
@@ -45,12 +38,12 @@ function isOfErrorPage({ rule, shows, services = new Set() }: Statement, all: re
  * although the monitoring host may not need them.
  */
 function isGuess({ rule, values: { cause, gateway } }: Statement): boolean {
-  if (rule !== 'no-route-back') return ofWay.includes(rule)
+  if (rule !== 'no-route-back') return hasTrait(rule, 'way back')
   return gateway !== undefined || /^(?:device|detour) /.test(`${cause}`)
 }
 
 /** Without root, a director does not see that its packet filter forwards a port. An answer shows that it does. */
-function dropRefuted(statements: readonly Statement[], facts: Look, { index }: Graph): Statement[] {
+function dropRefuted(statements: readonly Statement[], facts: Look, { index }: Parts): Statement[] {
   const accepting = new Set(
     facts.reports.flatMap(report => {
       const isAsked = report.check === 'check_vip_service' && report.state !== 'UNKNOWN'
@@ -61,16 +54,16 @@ function dropRefuted(statements: readonly Statement[], facts: Look, { index }: G
       return service === undefined || fails ? [] : service
     }),
   )
-  const concernsOnly = ({ services }: Statement, test: (service: VirtualService) => boolean): boolean =>
+  const concernsOnly = ({ services }: Statement, test: (service: Service) => boolean): boolean =>
     services !== undefined && services.size > 0 && services.values().every(test)
   const lacksWitness = ({ vips = new Set() }: Statement): boolean =>
     facts.reports.every(
       each => each.check !== 'check_vip_service' || !vips.has(index.serviceOf(each)?.vip ?? ''),
-    ) && statements.every(each => !ofPing.includes(each.rule) || each.vips?.isDisjointFrom(vips) === true)
+    ) && statements.every(each => each.shows !== 'VIP' || each.vips?.isDisjointFrom(vips) === true)
   const refuted = statements.filter(
     each =>
       each.values.role === 'holder' &&
-      (isGuess(each) || ofSocket.includes(each.rule)) &&
+      (isGuess(each) || hasTrait(each.rule, 'no socket')) &&
       (concernsOnly(each, service => accepting.has(service)) || (isGuess(each) && lacksWitness(each))),
   )
   const hidden = new Set(
@@ -78,9 +71,9 @@ function dropRefuted(statements: readonly Statement[], facts: Look, { index }: G
       services.flatMap(({ key, socket }) => (socket === 'hidden' ? key : [])),
     ),
   )
-  const isServed = ({ host, values }: Statement, service: VirtualService): boolean =>
+  const isServed = ({ host, values }: Statement, service: Service): boolean =>
     refuted.some(({ rule, services }) => rule === values.reason && services?.has(service)) ||
-    (ofSocket.includes(`${values.reason}`) && hidden.has(service.key)) ||
+    (hasTrait(values.reason, 'no socket') && hidden.has(service.key)) ||
     (values.reason === 'service-down' &&
       facts.direct?.some(each => each.host === host && each.key === service.key && !each.problem) === true)
   return statements.filter(
@@ -93,20 +86,23 @@ function dropRefuted(statements: readonly Statement[], facts: Look, { index }: G
 function reportStandbys(
   statements: readonly Statement[],
   state: State,
-  facts: Look,
-  graph: Graph,
+  { services, findVip }: Parts,
 ): Statement[] {
-  return (facts.direct ?? []).flatMap(({ host, key }): Statement[] => {
-    const [service] = graph.index.findServices(key)
-    const { problem } = (service && findStandbyAnswer(host, service, facts, graph)) ?? {}
-    if (service?.vip === undefined || problem === undefined) return []
+  const answers = services.flatMap(service => service.direct.map(each => ({ ...each, service })))
+  return answers.flatMap(({ host, key, problem, service }): Statement[] => {
+    if (
+      service.vip === undefined ||
+      problem === undefined ||
+      !isOwnFault(host, service, statements, findVip(service.vip))
+    )
+      return []
     // Its agent knows why.
     if (statements.some(each => each.host === host && each.values.role && each.services?.has(service)))
       return []
     const { vip, port } = service
     const name = nameService(service)
     const action = look(
-      `On ${host}, find the program. Read its log, and compare its settings with those on ${graph.holders.of(vip)[0]}`,
+      `On ${host}, find the program. Read its log, and compare its settings with those on ${findVip(vip).holders[0]}`,
       `sudo ${listSockets(service)} sport = :${port}`,
     )
     return [
@@ -114,7 +110,7 @@ function reportStandbys(
         rule: 'standby-failed',
         variant: problem.rule,
         state,
-        phrase: problem.doesHurt
+        text: problem.doesHurt
           ? say`${thisHost} would not serve after a failover: it fails the request for ${name} (${problem.symptom})`
           : say`the standby ${thisHost} still answers for ${name}, but with a problem (${problem.symptom})`,
         host,
@@ -142,7 +138,9 @@ function linkTrackers(statement: Statement, all: readonly Statement[]): Statemen
   if (values.role === undefined || statement.state === 'UNKNOWN') return statement
   const own = rule === 'standby-unready' ? { ...statement, variant: `${values.reason}` } : statement
   const isDead =
-    [...ofSocket, 'not-accepted'].includes(`${values.reason ?? rule}`) || rule === 'standby-failed'
+    hasTrait(values.reason ?? rule, 'no socket') ||
+    (values.reason ?? rule) === 'not-accepted' ||
+    rule === 'standby-failed'
   if (!isDead || all.some(each => each.host === host && namesProgram(each))) return own
   return {
     ...own,
@@ -154,27 +152,68 @@ function linkTrackers(statement: Statement, all: readonly Statement[]): Statemen
 function linkPing(statement: Statement): Statement {
   const { rule, values, explains = [] } = statement
   const isGeneral =
-    rule === 'firewall-refuses' ? !/tcp|udp|port/.test(`${values.filterRule}`) : ofWay.includes(rule)
+    rule === 'firewall-refuses' ? !/tcp|udp|port/.test(`${values.filterRule}`) : hasTrait(rule, 'way back')
   if (values.role !== 'holder' || !isGeneral) return statement
-  return { ...statement, explains: [...explains, ...ofPing] }
+  return { ...statement, explains: [...explains, 'no-reply', 'unreachable'] }
 }
 
 /** Names the director behind a failing service, and how the others answer. */
-function addComparison(
-  statement: Statement,
-  all: readonly Statement[],
-  facts: Look,
-  graph: Graph,
-): Statement {
+function addComparison(statement: Statement, all: readonly Statement[], parts: Parts): Statement {
   const [service] = statement.services ?? []
   if (statement.place !== 'service' || statement.state === 'UNKNOWN' || service === undefined)
     return statement
   const comparison =
-    service.scheduler === undefined ? compareDirectors(statement, service, all, facts, graph) : undefined
+    service.scheduler === undefined ? compareDirectors(statement, service, all, parts) : undefined
   if (comparison === undefined) return statement
   return {
     ...statement,
-    phrase: say`${statement.phrase}; ${comparison}`,
+    text: say`${statement.text}; ${comparison}`,
     values: { ...statement.values, comparison },
   }
+}
+
+/** All directors may share a broken back end. So a standby has a fault of its own only if the holder does not have it too. */
+function isOwnFault(
+  host: string,
+  service: Service,
+  statements: readonly Statement[],
+  { holders }: Vip,
+): boolean {
+  if (holders.includes(host) || service.answersOn(host).or(true)) return false
+  const [own, usual] = [[host], holders].map(hosts => service.direct.find(each => hosts.includes(each.host)))
+  const ofVip = statements.filter(({ place, services }) => place === 'service' && services?.has(service))
+  const reasons = [usual?.problem?.rule, ...ofVip.map(({ rule, values }) => values.reason ?? rule)]
+  // Without an answer of the holder, only a working VIP shows that the back ends work.
+  return !reasons.includes(own?.problem?.rule) && (usual !== undefined || ofVip.length === 0)
+}
+
+/** `d1 holds the VIP, but d2 answers well`; undefined if not exactly one director is known to hold it. */
+function compareDirectors(
+  { rule, values }: Statement,
+  service: Service,
+  statements: readonly Statement[],
+  { findVip, findDirector }: Parts,
+): string | undefined {
+  const [holder, ...more] = findVip(service.vip).holders
+  if (holder === undefined || more.length > 0) return undefined
+  const reason = values.reason ?? rule
+  const start = `${holder} holds the VIP`
+  // The direct requests have no limit for their time.
+  if (reason === 'slow') return start
+  const { socket } = findDirector(holder)?.sockets.find(({ key }) => key === service.key) ?? {}
+  if (
+    socket !== 'VIP only' &&
+    socket !== 'closed' &&
+    service.direct.some(({ host, problem }) => host === holder && !problem)
+  )
+    return `${start}, and answers well at its own address`
+  const others = service.direct.filter(({ host }) => host !== holder)
+  const well = others.flatMap(({ host }) => (service.answersOn(host).or(false) ? host : []))
+  if (well.length > 0) return `${start}, but ${withVerb(well, 'answers', 'answer', 3)} well`
+  const failed = others.filter(({ host }) => !service.answersOn(host).or(true))
+  const alike = failed.flatMap(({ host, problem }) => (problem?.rule === reason ? host : []))
+  if (alike.length > 0) return `${start}, and ${withVerb(alike, 'fails', 'fail', 3)} in the same way`
+  const unready = statements.filter(each => each.values.role === 'standby' && each.services?.has(service))
+  const failing = [...new Set([...failed, ...unready].map(({ host }) => host))]
+  return failing.length === 0 ? start : `${start}, and ${withVerb(failing, 'fails', 'fail', 3)} too`
 }

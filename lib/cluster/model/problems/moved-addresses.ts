@@ -5,23 +5,23 @@ import { say, thisHost } from '../../../core/phrase.ts'
 import { joinWords } from '../../../core/text.ts'
 import { summarize } from '../../agent/summarize.ts'
 import { report } from '../../rules/cluster.ts'
-import { findLinks } from '../../rules/rule-index.ts'
+import { findLinks, hasTrait } from '../../rules/rule-index.ts'
 import type { Report, SentProblem, View } from '../../wire/answer.ts'
 import { listSightings, type Sighting } from '../../wire/floating.ts'
 import type { FloatingAddress } from '../../wire/layout.ts'
 import type { Look } from '../../wire/look.ts'
-import type { Holders } from '../holders.ts'
+import type { Parts, Vip } from '../parts.ts'
 
 type Located = readonly [host: string, finding: Finding]
 
 /** The problems of addresses that need more than keepalived: a script that binds them, or a route that leads to them. */
-export function judgeMovedAddresses(facts: Look, holders: Holders): Report[] {
+export function judgeMovedAddresses(facts: Look, { findVip }: Parts): Report[] {
   const { layout, views } = facts
   if (layout.isOneHost) return []
   const { floating = [], directors } = layout
   const ordered = directors.flatMap(({ name }) => views.filter(({ host }) => host === name))
   const misplaced = floating.flatMap(each =>
-    judgeFloating(each, listSightings(each, ordered), holders.isCertain(each.address), views),
+    judgeFloating(each, listSightings(each, ordered), findVip(each.address).isCertain, views),
   )
   const explained = new Set(misplaced.flatMap(([, { about }]) => about?.vips ?? []))
   const moved = new Set([
@@ -30,7 +30,7 @@ export function judgeMovedAddresses(facts: Look, holders: Holders): Report[] {
   ])
   const lost = layout.vips
     .filter(vip => moved.has(vip) && !explained.has(vip))
-    .flatMap(vip => judgeRoute(vip, facts, holders))
+    .flatMap(vip => judgeRoute(findVip(vip), facts))
   return [...misplaced, ...lost].map(([host, finding]) => ({
     host,
     check: 'check_lvs_cluster',
@@ -130,8 +130,8 @@ function judgeFloating(
 }
 
 /** No check sees the routers. But if nothing arrives at a sound director, they are what is left. */
-function judgeRoute(vip: string, { layout, reports, views }: Look, holders: Holders): Located[] {
-  const [holder, second] = holders.of(vip)
+function judgeRoute({ address: vip, holders, floating }: Vip, { reports, views }: Look): Located[] {
+  const [holder, second] = holders
   if (holder === undefined || second !== undefined) return []
   const own = reports.filter(({ host }) => host === vip)
   const [pings = [], services = []] = ['check_vip_ping', 'check_vip_service'].map(name =>
@@ -140,7 +140,7 @@ function judgeRoute(vip: string, { layout, reports, views }: Look, holders: Hold
   const findOutage = ({ check, problems }: Report) =>
     problems.find(each =>
       check === 'check_vip_ping'
-        ? each.rule === 'no-reply' || each.rule === 'unreachable'
+        ? hasTrait(each.rule, 'silent host')
         : each.clients === 'all fail' && findLinks(check, each).shows === 'service',
     )
   const isRefused = (each: Report) => findOutage(each)?.values?.reason === 'refused'
@@ -150,11 +150,11 @@ function judgeRoute(vip: string, { layout, reports, views }: Look, holders: Hold
   }
   const isSilent = pings.every(each => findOutage(each) !== undefined) && services.every(isUnheard)
   // The former MASTER still has such an address, so it answers.
-  const isEverywhere = layout.floating?.some(({ address, bound }) => address === vip && bound !== 'master')
+  const isEverywhere = floating !== undefined && floating.bound !== 'master'
   const sockets = views.flatMap(({ host, services = [] }) => (host === holder ? services : []))
   const isListening =
     sockets.length > 0 && sockets.every(({ socket }) => socket === 'open' || socket === 'VIP only')
-  const isElsewhere = isEverywhere === true && isListening && services.every(isRefused)
+  const isElsewhere = isEverywhere && isListening && services.every(isRefused)
   const isSuspect = ({ state, clients }: SentProblem) =>
     state === 'CRITICAL' || (state === 'WARNING' && clients !== 'nothing yet')
   const isSound = !reports.some(({ host, problems }) => host === holder && problems.some(isSuspect))

@@ -1,16 +1,13 @@
-import type { Graph } from '../../diagnose/graph.ts'
 import { findRule } from '../../rules/rule-index.ts'
 import type { ProblemData, SentProblem } from '../../wire/answer.ts'
 import { splitOlderHint } from '../../wire/older-hint.ts'
-
-/** The holders are unknown until all agents have answered. */
-export type Cluster = Pick<Graph, 'layout' | 'index'> & Partial<Pick<Graph, 'holders'>>
+import type { Parts } from '../parts.ts'
 
 /** Agents before 0.4.0 send sentences, and the addresses in them. Only this file reads such sentences. */
 export function adaptOlder(
   { rule, state, text, hint, mentions }: SentProblem,
   check: string,
-  cluster: Cluster,
+  cluster: Parts,
 ): ProblemData {
   const about = cluster.index.readMentions(mentions)
   return {
@@ -23,14 +20,12 @@ export function adaptOlder(
 }
 
 /** "and 2 more" are the other VIPs with the same wrong holders. Any other list stays incomplete, so that it hides no fault. */
-function completeVips(
-  named: readonly string[],
-  text: string,
-  { layout, holders }: Cluster,
-): readonly string[] {
-  const holdersOf = (vip: string) =>
-    holders?.isManaged(vip) && holders.of(vip).length !== 1 ? holders.of(vip).join() : undefined
+function completeVips(named: readonly string[], text: string, { vips, findVip }: Parts): readonly string[] {
+  const holdersOf = (vip: string) => {
+    const { instances, holders } = findVip(vip)
+    return instances.size > 0 && holders.length !== 1 ? holders.join() : undefined
+  }
   const [wrong, ...others] = new Set(named.map(holdersOf))
   if (wrong === undefined || others.length > 0 || !/ and \d+ more/.test(text)) return named
-  return layout.vips.filter(vip => holdersOf(vip) === wrong)
+  return vips.map(({ address }) => address).filter(vip => holdersOf(vip) === wrong)
 }

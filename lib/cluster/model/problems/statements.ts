@@ -1,28 +1,11 @@
 import type { About } from '../../../core/finding.ts'
-import type { Phrase } from '../../../core/phrase.ts'
-import type { Links } from '../../../core/rule.ts'
 import type { State } from '../../../core/state.ts'
 import { findLinks } from '../../rules/rule-index.ts'
-import type { Subjects } from '../../site/address-index.ts'
 import type { ProblemData, Report, SentProblem } from '../../wire/answer.ts'
 import type { Look } from '../../wire/look.ts'
-import { adaptOlder, type Cluster } from './older-agents.ts'
-
-/** In the order in which an operator looks for a fault. */
-export const places = ['monitoring host', 'director', 'real server', 'VIP', 'service'] as const
-export type Place = (typeof places)[number]
-
-/** A problem, with its place in the cluster. */
-export interface Statement
-  extends Pick<SentProblem, 'rule' | 'variant' | 'state'>,
-    ProblemData,
-    Subjects,
-    Links,
-    Pick<Report, 'host' | 'check' | 'peer'> {
-  readonly place: Place
-  /** Only lib/cluster/tell/ uses it. */
-  readonly phrase: Phrase
-}
+import type { Parts } from '../parts.ts'
+import type { Place, Statement } from '../problem.ts'
+import { adaptOlder } from './older-agents.ts'
 
 /** A broken agent must not keep the judge busy. */
 const mostOfHost = 200
@@ -32,11 +15,11 @@ const mostOfHost = 200
  * @param states from --state
  */
 export function listStatements(
-  { reports, origins = [] }: Look,
-  cluster: Cluster,
+  { layout, reports, origins = [] }: Look,
+  cluster: Parts,
   states: ReadonlyMap<string, State>,
 ): Statement[] {
-  const { layout, index } = cluster
+  const { index } = cluster
   const kinds = new Map<string, Place>([
     ...layout.realServers.map(({ name }) => [name, 'real server'] as const),
     ...layout.directors.map(({ name }) => [name, 'director'] as const),
@@ -50,7 +33,7 @@ export function listStatements(
       : (kinds.get(host) ?? 'monitoring host')
   }
   const hosts = [...layout.directors, ...layout.realServers].map(({ name }) => name)
-  const ranks = new Map([...hosts, ...layout.vips, ...layout.services].map((each, at) => [each, at]))
+  const ranks = new Map([...hosts, ...layout.vips, ...cluster.services].map((each, at) => [each, at]))
   const rankOf = (report: Report) => ranks.get(index.serviceOf(report) ?? report.host) ?? -1
   const nameOf = ({ check, target }: Report) => `${check} ${target}`
   const ordered = reports
@@ -84,7 +67,7 @@ export function listStatements(
           rule,
           variant,
           state,
-          phrase,
+          text: phrase,
           host,
           check,
           peer,
@@ -100,25 +83,7 @@ export function listStatements(
   return [...Map.groupBy(all, ({ host }) => host).values()].flatMap(own => own.slice(0, mostOfHost))
 }
 
-export function readData(problem: SentProblem, check: string, cluster: Cluster): ProblemData {
+function readData(problem: SentProblem, check: string, cluster: Parts): ProblemData {
   const { about, clients = 'unknown', values = {}, actions = [] } = problem
   return about === undefined ? adaptOlder(problem, check, cluster) : { about, clients, values, actions }
-}
-
-/** Several connections to a service were tried, and all have failed. */
-export function isOutage({ shows, clients, values }: Statement): boolean {
-  return shows === 'service' && clients === 'all fail' && Number(values.connections) > 1
-}
-
-export function hostsOf(statements: readonly Statement[]): string[] {
-  return [...new Set(statements.map(({ host }) => host))]
-}
-
-export function doClientsNotice({ clients }: Statement): boolean {
-  return clients !== 'nothing yet' && clients !== 'unknown'
-}
-
-/** What a statement is about, with the name of its director or real server. */
-export function aboutOf({ about, host }: Statement): About {
-  return { ...about, host: host || undefined }
 }

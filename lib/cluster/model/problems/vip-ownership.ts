@@ -2,9 +2,8 @@ import { fitToDirectors } from '../../../checks/fit-hints.ts'
 import { type Action, elsewhere, type Hint, look } from '../../../core/action.ts'
 import { joinWords } from '../../../core/text.ts'
 import { findLinks } from '../../rules/rule-index.ts'
-import type { Look } from '../../wire/look.ts'
-import type { Holders } from '../holders.ts'
-import type { Statement } from './statements.ts'
+import type { Parts, Vip } from '../parts.ts'
+import type { Statement } from '../problem.ts'
 
 const check = 'check_vip_conflict'
 
@@ -12,34 +11,28 @@ const check = 'check_vip_conflict'
  * What only the whole cluster shows. Each director hears who answers for a VIP, but it cannot tell the other director from
  * a stranger. Their agents know which of them has the VIP.
  */
-export function addOwnership(
-  statements: readonly Statement[],
-  { layout, views }: Look,
-  holders: Holders,
-): Statement[] {
-  const vips = layout.vips.filter(vip => !layout.floating?.some(({ address }) => address === vip))
-  const directors = layout.directors.map(({ name }) => ({
-    host: name,
-    manager: views.find(({ host }) => host === name)?.manager,
-  }))
+export function addOwnership(statements: readonly Statement[], parts: Parts): Statement[] {
+  const { findVip, isOneHost } = parts
+  const directors = parts.directors.map(({ name, manager }) => ({ host: name, manager }))
   const hasManager = directors.some(({ manager }) => manager !== undefined)
-  const isOwnOnly = layout.isOneHost && hasManager
+  const isOwnOnly = isOneHost && hasManager
   const showStatus = fitToDirectors(directors, (names, isAll) =>
     look(`On ${isAll && !isOwnOnly ? 'each director' : names}, run`, 'systemctl status keepalived'),
   )
-  const doubled = vips.filter(vip => holders.of(vip).length > 1)
-  const isDoubled = ({ vips: own = new Set() }: Statement) => [...own].some(vip => holders.of(vip).length > 1)
+  const doubled = parts.vips.filter(({ floating, holders }) => floating === undefined && holders.length > 1)
+  const isDoubled = ({ vips: own = new Set() }: Statement) =>
+    [...own].some(vip => findVip(vip).holders.length > 1)
   const isDuplicate = ({ rule }: Statement) => rule === 'split-brain' || rule === 'duplicate-on-holder'
   const kept = statements.flatMap((each): Statement | Statement[] => {
-    if (each.rule === 'address-conflict' && isAboutHolder(each, statements, holders)) return []
+    if (each.rule === 'address-conflict' && isAboutHolder(each, statements, findVip)) return []
     // check_vip_conflict does not know how the other directors run keepalived.
     if (each.rule === 'vip-unanswered' && hasManager && each.actions.some(isForService))
       return { ...each, actions: showStatus }
     if (!isDuplicate(each)) return each
     if (isDoubled(each)) return []
     const [vip = ''] = each.vips ?? []
-    const [holder] = holders.of(vip)
-    if (!holders.isCertain(vip) || holder === undefined) return each
+    const [holder] = findVip(vip).holders
+    if (!findVip(vip).isCertain || holder === undefined) return each
     const rule =
       each.servers !== undefined || each.values.isRealServer ? 'realserver-answers' : 'address-conflict'
     // The holder describes it best: to the others, it is one of two unknown hosts.
@@ -51,7 +44,7 @@ export function addOwnership(
     const actions = each.values.dadFailed ? each.actions : each.actions.slice(0, 1)
     return { ...each, rule, ...findLinks(check, { rule }), actions }
   })
-  return [...kept, ...reportDoubled(doubled, holders), ...reportOrphans(statements, holders, showStatus)]
+  return [...kept, ...reportDoubled(doubled), ...reportOrphans(statements, findVip, showStatus)]
 }
 
 function isForService({ command }: Action): boolean {
@@ -62,16 +55,16 @@ function isForService({ command }: Action): boolean {
 function isAboutHolder(
   { host, vips = new Set() }: Statement,
   statements: readonly Statement[],
-  holders: Holders,
+  findVip: Parts['findVip'],
 ): boolean {
   const isContent = (name: string) =>
     name !== host && !statements.some(other => other.host === name && other.check === check)
-  return vips.size > 0 && [...vips].every(vip => holders.of(vip).some(isContent))
+  return vips.size > 0 && [...vips].every(vip => findVip(vip).holders.some(isContent))
 }
 
-function reportDoubled(vips: readonly string[], holders: Holders): Statement[] {
-  return [...Map.groupBy(vips, vip => joinWords(holders.of(vip)))].map(([names, own]) => {
-    const hosts = holders.of(own[0] ?? '')
+function reportDoubled(vips: readonly Vip[]): Statement[] {
+  return [...Map.groupBy(vips, ({ holders }) => joinWords(holders))].map(([names, same]) => {
+    const [hosts = [], own] = [same[0]?.holders, same.map(({ address }) => address)]
     const text = `${names} ${hosts.length === 2 ? 'both' : 'all'} answer for ${joinWords(own, 2)}`
     const action = look(
       'On each director, check that the adverts of the other one arrive',
@@ -82,12 +75,18 @@ function reportDoubled(vips: readonly string[], holders: Holders): Statement[] {
 }
 
 /** For directors that cannot send ARP requests. */
-function reportOrphans(statements: readonly Statement[], holders: Holders, actions: Hint): Statement[] {
+function reportOrphans(
+  statements: readonly Statement[],
+  findVip: Parts['findVip'],
+  actions: Hint,
+): Statement[] {
   if (statements.some(({ rule }) => rule === 'vip-unanswered')) return []
   const failing = statements.flatMap(({ place, state, vips = [] }) =>
     (place === 'VIP' || place === 'service') && state === 'CRITICAL' ? [...vips] : [],
   )
-  const orphans = [...new Set(failing)].filter(vip => holders.isManaged(vip) && holders.hasNoMaster(vip))
+  const orphans = [...new Set(failing)].filter(
+    vip => findVip(vip).instances.size > 0 && !findVip(vip).hasMaster.or(true),
+  )
   if (orphans.length === 0) return []
   return [
     report('vip-unanswered', `no director has ${joinWords(orphans, 2)}`, actions, orphans[0] ?? '', orphans),
@@ -96,7 +95,7 @@ function reportOrphans(statements: readonly Statement[], holders: Holders, actio
 
 function report(
   rule: 'split-brain' | 'vip-unanswered',
-  phrase: string,
+  text: string,
   actions: Hint,
   host: string,
   vips: readonly string[],
@@ -106,7 +105,7 @@ function report(
   return {
     rule,
     state: 'CRITICAL',
-    phrase,
+    text,
     host,
     check,
     place: 'VIP',

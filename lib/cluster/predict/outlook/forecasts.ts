@@ -1,12 +1,12 @@
 /** Every single failure in a short list, for the page of `status`. */
+import type { State } from '../../../core/state.ts'
 import { severity } from '../../../core/state.ts'
 import { count, withVerb } from '../../../core/text.ts'
-import type { Cluster } from '../cluster.ts'
+import type { Cluster } from '../../model/cluster.ts'
 import { predictFailures } from '../failures.ts'
 import { findGap, hasMoved, nameHolders } from '../moves.ts'
 import { type Prediction, stateOf } from '../prediction.ts'
 import { formatSeconds } from '../words.ts'
-import type { Forecast } from './forecast.ts'
 
 const mostNames = 3
 
@@ -17,8 +17,8 @@ export function listForecasts(cluster: Cluster): Forecast[] {
   const identify = (each: Prediction): string => {
     const state = stateOf(each)
     if (!isOfServer(each)) return JSON.stringify([each.question.host, state, describeDirectorResult(each)])
-    const { id, isByDesign } = each.concerns[0] ?? {}
-    return JSON.stringify(state === 'OK' ? [] : [state, id, isByDesign])
+    const { rule, isByDesign } = each.concerns[0] ?? {}
+    return JSON.stringify(state === 'OK' ? [] : [state, rule, isByDesign])
   }
   return [...Map.groupBy(predictFailures(cluster), identify).values()].flatMap(same =>
     same.slice(0, 1).map((first): Forecast => {
@@ -61,4 +61,17 @@ function describeServerResult(first: Prediction, same: readonly Prediction[]): s
   const text = isSafe ? first.outcome : (first.concerns[0]?.text ?? '')
   if (same.length === 1) return text
   return isSafe ? 'the other real servers take its clients' : `for ${first.question.host}: ${text}`
+}
+
+/** What some single failures would do. They have the same result. */
+export interface Forecast {
+  /** `lvs1 dies`, `any one of 4 real servers dies` */
+  readonly condition: string
+  /** The number of these failures; 0 for the present state. */
+  readonly failures: number
+  readonly state: State
+  /** `lvs2 takes over within 3.6 s` */
+  readonly result: string
+  /** The cluster is built that way, as with a service that has one real server. */
+  readonly isByDesign?: true
 }

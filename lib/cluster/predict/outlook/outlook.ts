@@ -1,11 +1,13 @@
 /** Turns the predictions of many failures into a short list of their reasons. */
+
 import { joinAbout } from '../../../core/finding.ts'
+import type { Gap } from '../../../core/gap.ts'
 import { gapLimit } from '../../../core/gap.ts'
 import { severity } from '../../../core/state.ts'
+import type { Problem } from '../../model/problem.ts'
 import type { FailoverRule } from '../../rules/failover.ts'
 import { findGap } from '../moves.ts'
-import type { Concern, Prediction } from '../prediction.ts'
-import type { Outlook, Weakness } from './weakness.ts'
+import type { Prediction } from '../prediction.ts'
 
 const mostConditions = 10
 
@@ -13,7 +15,7 @@ const mostConditions = 10
 const ofTracker: readonly unknown[] = ['weight', 'nopreempt', 'preempt delay', 'tracker ignored', 'not run']
 
 interface Sighting {
-  readonly concern: Concern
+  readonly concern: Problem
   readonly prediction: Prediction
   readonly isPlanned: boolean
 }
@@ -21,7 +23,7 @@ interface Sighting {
 /** @param isPlanned tells whether a concern only exists because of maintenance */
 export function makeOutlook(
   predictions: readonly Prediction[],
-  isPlanned: (concern: Concern, prediction: Prediction) => boolean = () => false,
+  isPlanned: (concern: Problem, prediction: Prediction) => boolean = () => false,
 ): Outlook {
   const sightings = predictions.flatMap(prediction =>
     prediction.concerns.map(concern => ({ concern, prediction, isPlanned: isPlanned(concern, prediction) })),
@@ -50,44 +52,65 @@ export function makeOutlook(
 }
 
 /** What a concern is, without the hosts and numbers that change with the roles. */
-export function keyOf({ id, about, values = {} }: Concern): string {
+export function keyOf({ rule, about, values = {} }: Problem): string {
   const trackers = ofTracker.includes(values.reason) ? (about.trackers ?? []) : []
-  return [id, values.reason ?? values.cause ?? [], trackers].flat().join(' ')
+  return [rule, values.reason ?? values.cause ?? [], trackers].flat().join(' ')
 }
 
 /** Sightings with the same result are one weakness. A dead standby spoils several failures, each in another way. */
 function identify({ concern, isPlanned }: Sighting): string {
-  const { state, isByDesign, because, actions, values = {} } = concern
-  const isOfDirector = values.director !== undefined && !ofTracker.includes(values.reason)
-  const hasOwnReason = state === 'UNKNOWN' || isOfDirector
+  const { state, isByDesign, values: { director, reason, outcome, quorum } = {} } = concern
   const kind = state === 'OK' || isByDesign ? 'advice' : state === 'UNKNOWN' ? 'doubt' : 'problem'
-  // Virtual servers with the same weakness need the same fix.
-  const fix = values.reason === undefined ? actions[0]?.text : ''
-  return `${kind} ${isPlanned} ${(hasOwnReason ? because : undefined) ?? `${keyOf(concern)} ${fix}`}`
+  const isOfDirector = director !== undefined && !ofTracker.includes(reason)
+  return JSON.stringify([
+    kind,
+    isPlanned,
+    isOfDirector ? [director, reason] : [keyOf(concern), outcome, quorum !== undefined],
+  ])
 }
 
 function join(sightings: readonly Sighting[]): Weakness[] {
   const [first] = sightings
   if (first === undefined) return []
-  const { id, state, text, because, actions, place, values = {}, isByDesign } = first.concern
+
   const conditions = [...new Set(sightings.map(({ prediction }) => prediction.condition))]
   const about = joinAbout(sightings.map(({ concern }) => concern.about))
   return [
     {
+      ...first.concern,
       // A test compares the ids of all concerns with the rules.
-      rule: id as FailoverRule,
-      forecast: state,
+      rule: first.concern.rule as FailoverRule,
       conditions: conditions.slice(0, mostConditions),
       failures: conditions.length,
-      text,
-      because,
-      actions,
-      place,
       about: { ...about, host: about.host ?? first.prediction.question.host },
-      values,
       keys: [...new Set(sightings.map(({ concern }) => keyOf(concern)))],
-      isByDesign,
       isPlanned: first.isPlanned || undefined,
     },
   ]
+}
+
+/** What all single failures would do to a cluster. */
+export interface Outlook {
+  /** The number of failures that were played. */
+  readonly failures: number
+  /** The number of those that have a problem, and of those whose result is unknown. */
+  readonly unsafe: number
+  readonly unknown: number
+  /** The most seconds for which no director has a VIP, in the failures after which one has it again. */
+  readonly longestGap?: number
+  /** The worst first. */
+  readonly weaknesses: readonly Weakness[]
+  readonly unseen: readonly Gap[]
+}
+
+/** One reason why some single failures are not safe. Its words are those of the first failure. */
+export interface Weakness extends Problem {
+  readonly rule: FailoverRule
+  /** The first of the failures that show it: `chk_haproxy fails on lvs1`. */
+  readonly conditions: readonly string[]
+  readonly failures: number
+  /** They stay the same if the roles or the numbers change. */
+  readonly keys: readonly string[]
+  /** It only exists while a host is in maintenance. */
+  readonly isPlanned?: true
 }

@@ -1,15 +1,16 @@
 import { look } from '../../../core/action.ts'
 import { settle } from '../../../simulation/vrrp/settle.ts'
-import type { Cluster } from '../cluster.ts'
+import type { Cluster } from '../../model/cluster.ts'
+import type { Problem } from '../../model/problem.ts'
 import { predictFailures } from '../failures.ts'
-import type { Concern, Prediction } from '../prediction.ts'
+import type { Prediction } from '../prediction.ts'
+import type { Outlook, Weakness } from './outlook.ts'
 import { keyOf, makeOutlook } from './outlook.ts'
-import type { Outlook, Weakness } from './weakness.ts'
 
 /** No failure is left to play, but that is not safe. */
 const allDown: Weakness = {
   rule: 'cannot-predict',
-  forecast: 'UNKNOWN',
+  state: 'UNKNOWN',
   conditions: [],
   failures: 0,
   text: 'no director answers, so the check cannot play a failure',
@@ -53,34 +54,33 @@ export function playFailures(cluster: Cluster): Outlook {
   }
 }
 
-function isProblem({ state, isByDesign }: Concern): boolean {
+function isProblem({ state, isByDesign }: Problem): boolean {
   return state !== 'OK' && !isByDesign
 }
 
 /** Returns the test for concerns in which a host in maintenance takes part. undefined without maintenance. */
 function matchPlanned({
-  facts,
-}: Cluster): ((concern: Concern, prediction: Prediction) => boolean) | undefined {
-  const { planned = [], layout } = facts
+  planned,
+  directors,
+  realServers,
+  services,
+}: Cluster): ((concern: Problem, prediction: Prediction) => boolean) | undefined {
   if (planned.length === 0) return undefined
-  if (layout.directors.some(({ name }) => planned.includes(name))) return () => true
-  const addresses = new Set(
-    layout.realServers.flatMap(each => (planned.includes(each.name) ? each.addresses : [])),
-  )
+  if (directors.some(({ isPlanned }) => isPlanned)) return () => true
+  const addresses = new Set(realServers.flatMap(each => (each.isPlanned ? each.addresses : [])))
   const keys = new Set(
-    layout.services.flatMap(({ key, servers }) =>
+    services.flatMap(({ key, servers }) =>
       servers.some(({ address }) => addresses.has(address)) ? key : [],
     ),
   )
-  return ({ about: { services = [] } }) => services.length > 0 && services.every(each => keys.has(each))
+  return ({ about: { services: own = [] } }) => own.length > 0 && own.every(each => keys.has(each))
 }
 
 /** The state that the loaded configurations lead to. */
 function assumeHealthy(cluster: Cluster): Cluster {
-  const { situation, facts } = cluster
   return {
     ...cluster,
-    situation: settle(situation.directors).after,
-    facts: { layout: facts.layout, origins: facts.origins, reports: [], views: [] },
+    situation: settle(cluster.situation.directors).after,
+    problems: [],
   }
 }

@@ -1,15 +1,16 @@
 import { elsewhere, fix, look } from '../../../core/action.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
+import type { Cluster } from '../../model/cluster.ts'
+import type { Problem } from '../../model/problem.ts'
 import { findRule } from '../../rules/rule-index.ts'
 import type { BootAnswer } from '../../wire/boot.ts'
 import type { Description, Mistake } from '../../wire/description/description.ts'
-import type { Cluster } from '../cluster.ts'
-import type { Change, Concern } from '../prediction.ts'
+import type { Change } from '../prediction.ts'
 
 const subject = 'the loaded configuration'
 
 interface Judged {
-  readonly concerns: Concern[]
+  readonly concerns: Problem[]
   readonly changes: Change[]
   /** keepalived does not start with this file. */
   readonly isFatal?: true
@@ -37,12 +38,12 @@ export function judgeConfiguration(
       ? text
       : `${text}. With reload_check_config, each mistake prevents the start`
     const concern = {
-      id: 'file-prevents-start',
+      rule: 'file-prevents-start',
       state: 'WARNING',
       text: 'keepalived does not start',
     } as const
     return {
-      concerns: [{ ...concern, because, actions, place: `${host}:${place}`, about }],
+      concerns: [{ ...concern, because, actions, location: `${host}:${place}`, about }],
       changes: [{ effect: 'lost', subject, detail: text }],
       isFatal: true,
     }
@@ -54,8 +55,8 @@ export function judgeConfiguration(
   const because: string = isKnown
     ? `${file} has changed since keepalived loaded it`
     : `${file} is newer than keepalived, and no log shows a reload`
-  const concern: Concern = {
-    id: isKnown ? 'file-not-loaded' : 'boot-unknown',
+  const concern: Problem = {
+    rule: isKnown ? 'file-not-loaded' : 'boot-unknown',
     state: isKnown ? 'WARNING' : 'UNKNOWN',
     text: `keepalived ${isKnown ? 'starts' : 'may start'} with a different configuration`,
     because,

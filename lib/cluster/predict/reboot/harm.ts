@@ -1,5 +1,5 @@
+import type { Cluster } from '../../model/cluster.ts'
 import type { BootFact } from '../../wire/boot.ts'
-import type { Cluster } from '../cluster.ts'
 import { playAll } from '../moves.ts'
 
 export interface Rebooted {
@@ -22,7 +22,7 @@ export function makeHarmFinder(all: readonly BootFact[], rebooted: Rebooted): Ha
   const hasVip: boolean = ofKind.vip?.some(returns) ?? false
   const tunnels = new Set(ofKind.vip?.map(({ device }) => device))
   const isDirector: boolean = ofKind.keepalived !== undefined
-  const isRealServer: boolean = cluster.facts.layout.realServers.some(({ name }) => name === host)
+  const isRealServer: boolean = cluster.realServers.some(({ name }) => name === host)
   const isMaster: boolean =
     isDirector && !all.every(({ effect }) => effect === 'restored') && getsVips(rebooted)
   return ({ kind, name }) => {

@@ -3,9 +3,12 @@ import type { Gap } from '../../../core/gap.ts'
 import { severity } from '../../../core/state.ts'
 import { count } from '../../../core/text.ts'
 import type { Outcome } from '../../../probe/outcome.ts'
-import type { BootFact, HeardBoot } from '../../wire/boot.ts'
-import type { Cluster } from '../cluster.ts'
-import type { Change, Concern } from '../prediction.ts'
+import type { Concern  } from '../prediction.ts'
+import type { Cluster } from '../../model/cluster.ts'
+import type { Problem } from '../../model/problem.ts'
+import type { BootFact } from '../../wire/boot.ts'
+import type { HeardBoot } from '../../wire/read-boot.ts'
+import type { Change } from '../prediction.ts'
 import { judgeConfiguration } from './configuration.ts'
 import { isNeededForStart, mayWaitForInterfaces } from './harm.ts'
 import { adviseOnLinks, judgeLosses } from './losses.ts'
@@ -15,7 +18,7 @@ import { explainFate, nameFact } from './words.ts'
 
 /** Whether a host comes back as it is. The text of each concern follows "if you reboot HOST,". */
 export interface Return {
-  readonly concerns: Concern[]
+  readonly concerns: Problem[]
   readonly changes: Change[]
   readonly unseen: Gap[]
   /** false: keepalived certainly does not start. Absent for a real server, and if it is unknown. */
@@ -31,9 +34,8 @@ export function judgeReturn(cluster: Cluster, host: string, heard: Outcome<Heard
   const lacksInterface: boolean = facts.some(
     each => each.effect === 'lost' && isNeededForStart(each, cluster, host),
   )
-  const fails: boolean =
-    file.isFatal === true || keepalived === 'lost' || (lacksInterface && !mayWaitForInterfaces(cluster, host))
-  const concerns: Concern[] = [
+  const fails: boolean = file.isFatal === true || keepalived === 'lost' || (lacksInterface && !mayWaitForInterfaces(cluster, host))
+  const concerns: Problem[] = [
     ...file.concerns,
     ...(answer === undefined
       ? []
@@ -53,9 +55,9 @@ export function judgeReturn(cluster: Cluster, host: string, heard: Outcome<Heard
 }
 
 /** A real server does not know which of its addresses the directors use. */
-function isRelevant({ kind, name }: BootFact, { facts: { layout } }: Cluster, host: string): boolean {
-  if (kind !== 'address' || layout.directors.some(each => each.name === host)) return true
-  return layout.realServers.some(each => each.name === host && each.addresses.includes(name))
+function isRelevant({ kind, name }: BootFact, { findDirector, realServers }: Cluster, host: string): boolean {
+  if (kind !== 'address' || findDirector(host) !== undefined) return true
+  return realServers.some(each => each.name === host && each.addresses.includes(name))
 }
 
 function toChange(fact: BootFact): Change {
@@ -63,9 +65,9 @@ function toChange(fact: BootFact): Change {
   return { effect: fact.effect, subject: nameFact(fact), ...(detail && { detail }) }
 }
 
-function judgeSilence(heard: Outcome<HeardBoot>, host: string): Concern[] {
+function judgeSilence(heard: Outcome<HeardBoot>, host: string): Problem[] {
   const text = 'nothing shows whether it comes back as it is'
-  const concern = { id: 'boot-unknown', state: 'UNKNOWN', text, about: { host } } as const
+  const concern = { rule: 'boot-unknown', state: 'UNKNOWN', text, about: { host } } as const
   if (!heard.ok)
     return [
       {

@@ -1,8 +1,8 @@
 import { type Action, fix, orElse } from '../../../core/action.ts'
 import { plural } from '../../../core/text.ts'
+import type { Cluster } from '../../model/cluster.ts'
+import type { Problem } from '../../model/problem.ts'
 import type { BootAnswer, BootFact } from '../../wire/boot.ts'
-import type { Cluster } from '../cluster.ts'
-import type { Concern } from '../prediction.ts'
 import { makePermanent } from './actions.ts'
 import {
   type HarmFinder,
@@ -19,7 +19,7 @@ type Group = readonly [BootFact, ...BootFact[]]
 const joined: readonly BootFact['kind'][] = ['setting', 'vip', 'mark']
 
 /** One concern for each cause: a script that cannot run loses the VIP and its settings together. */
-export function judgeLosses(answer: BootAnswer, rebooted: Rebooted): Concern[] {
+export function judgeLosses(answer: BootAnswer, rebooted: Rebooted): Problem[] {
   const open = answer.facts.filter(({ effect }) => effect !== 'restored')
   const groups = Map.groupBy(open, ({ kind, name, effect, obstacle, hiddenBy }) =>
     JSON.stringify([effect, hiddenBy, obstacle ?? (joined.includes(kind) ? kind : [kind, name])]),
@@ -35,7 +35,7 @@ function judgeGroup(
   findHarm: HarmFinder,
   answer: BootAnswer,
   { cluster, host }: Rebooted,
-): Concern {
+): Problem {
   const [first] = facts
   const gap = first.hiddenBy === undefined ? undefined : answer.gaps[first.hiddenBy]
   const isHidden: boolean = gap !== undefined || first.obstacle?.reason === 'unknown restart policy'
@@ -52,7 +52,7 @@ function judgeGroup(
   const namesOf = (kind: BootFact['kind']): string[] =>
     facts.flatMap(each => (each.kind === kind ? each.name : []))
   return {
-    id: isHidden ? 'boot-unknown' : isCertain ? 'lost-at-boot' : 'not-found-at-boot',
+    rule: isHidden ? 'boot-unknown' : isCertain ? 'lost-at-boot' : 'not-found-at-boot',
     state: isHidden ? 'UNKNOWN' : isCertain && harm !== undefined ? 'CRITICAL' : 'WARNING',
     text: `${describeLoss(facts)}${result === undefined ? '' : `${isCertain ? ', and' : ': then'} ${result}`}`,
     because: gap === undefined ? cause : `${cause}. The agent has not seen everything: ${gap.reason}`,
@@ -63,7 +63,7 @@ function judgeGroup(
 }
 
 /** A bond or a bridge is often up before it passes adverts. */
-export function adviseOnLinks(facts: readonly BootFact[], { directors }: Cluster, host: string): Concern[] {
+export function adviseOnLinks(facts: readonly BootFact[], { directors }: Cluster, host: string): Problem[] {
   const model = directors.find(({ name }) => name === host)?.model
   if (model === undefined || directors.length < 2 || model.global.delays !== undefined) return []
   const link = facts.find(
@@ -76,7 +76,7 @@ export function adviseOnLinks(facts: readonly BootFact[], { directors }: Cluster
   if (link === undefined) return []
   return [
     {
-      id: 'deaf-at-boot',
+      rule: 'deaf-at-boot',
       state: 'OK',
       text: 'it may be a second MASTER for some seconds',
       because: `${link.name} is a ${link.type}, which can be up before it passes adverts`,

@@ -1,11 +1,15 @@
 /** keepalived has loaded the file. Is it in the kernel too? */
+
 import { elsewhere, look } from '../../../core/action.ts'
 import { joinWords } from '../../../core/text.ts'
 import type { Pool } from '../../../simulation/ipvs/pool.ts'
 import type { Outline } from '../../../simulation/reload/outline.ts'
-import type { Cluster } from '../cluster.ts'
+import type { Cluster } from '../../model/cluster.ts'
+import type { Problem } from '../../model/problem.ts'
 import { listGeneralGaps } from '../gaps.ts'
-import type { Concern, Prediction } from '../prediction.ts'
+import type { Prediction } from '../prediction.ts'
+import { sortConcerns } from '../prediction.ts'
+import { judgePresent } from '../present.ts'
 import { aboutServices, nameServices } from '../services/words.ts'
 import { listDoubts, listGaps } from './gaps.ts'
 import type { Pending } from './pending.ts'
@@ -30,7 +34,11 @@ export function confirmArrival(pending: Pending, cluster: Cluster): Prediction {
   const { host, file, plan, source, loaded } = pending
   const { table } = cluster.situation.directors.find(({ name }) => name === host) ?? {}
   const isUnread = table === undefined && plan.services.length > 0
-  const concerns = [...listDoubts(pending), ...(table === undefined ? [] : judgeTable(pending, table))]
+  const concerns = [
+    ...listDoubts(pending),
+    ...(table === undefined ? [] : judgeTable(pending, table)),
+    ...judgePresent([], cluster),
+  ]
   const what = file === undefined ? 'its files' : file
   const hasTable = table !== undefined && plan.services.length > 0
   const outcome =
@@ -46,7 +54,7 @@ export function confirmArrival(pending: Pending, cluster: Cluster): Prediction {
     question: { kind: 'reload', host },
     condition: `you reload ${host}${isLive ? ' again' : ''}`,
     outcome,
-    concerns,
+    concerns: sortConcerns(concerns),
     vips: [],
     services: [],
     changes: [],
@@ -83,7 +91,7 @@ function hasChecksum(entries: Outline): boolean {
   return entries.some(([, , checksum, block = []]) => checksum !== '' || hasChecksum(block))
 }
 
-function judgeTable({ host, plan, loaded }: Pending, table: readonly { readonly key: string }[]): Concern[] {
+function judgeTable({ host, plan, loaded }: Pending, table: readonly { readonly key: string }[]): Problem[] {
   const pools = plan.services.flatMap(({ before }) => before ?? [])
   const configured = new Set(pools.map(({ key }) => key))
   // With nftables_ipvs, keepalived makes services of its own.
@@ -97,7 +105,7 @@ function judgeTable({ host, plan, loaded }: Pending, table: readonly { readonly 
   if (all.length === 0) return []
   return [
     {
-      id: 'kernel-differs',
+      rule: 'kernel-differs',
       state: 'WARNING',
       text: `nothing changes: keepalived has loaded the file, but the kernel differs in ${nameServices(all)}`,
       because: joinWords([...new Set(all.map(({ reason }) => reason))], 3),

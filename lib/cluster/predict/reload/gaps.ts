@@ -1,11 +1,14 @@
 /** What a prediction of a reload has not seen, or cannot see. */
+
 import { elsewhere, fix, look } from '../../../core/action.ts'
 import type { Gap } from '../../../core/gap.ts'
+import { spell } from '../../../core/phrase.ts'
 import { joinWords } from '../../../core/text.ts'
 import type { Edit } from '../../../simulation/reload/plan.ts'
 import { isReplacedBySorry } from '../../../simulation/reload/services.ts'
-import type { Cluster } from '../cluster.ts'
-import type { Concern } from '../prediction.ts'
+import type { Cluster } from '../../model/cluster.ts'
+import type { Problem } from '../../model/problem.ts'
+import { hasTrait } from '../../rules/rule-index.ts'
 import { nameServices } from '../services/words.ts'
 import type { Pending } from './pending.ts'
 
@@ -13,10 +16,10 @@ const script =
   /^(?:vrrp_script|script|misc_path|MISC_CHECK|notify(?:_(?:master|backup|fault|stop|up|down)\w*)?|quorum_(?:up|down))$/
 
 /** These could change the verdict. */
-export function listDoubts({ host, plan, source: { description }, file }: Pending): Concern[] {
-  const doubt = (text: string, because: string, ...actions: Concern['actions']): Concern[] => [
+export function listDoubts({ host, plan, source: { description }, file }: Pending): Problem[] {
+  const doubt = (text: string, because: string, ...actions: Problem['actions']): Problem[] => [
     {
-      id: 'cannot-predict',
+      rule: 'cannot-predict',
       state: 'UNKNOWN',
       text,
       because,
@@ -102,20 +105,16 @@ export function listGaps({ host, plan, loaded, next, waiting, source }: Pending)
 }
 
 /** The agent checks the files on its disk, so it knows their scripts before the reload. */
-export function judgeScripts({ host, plan, waiting }: Pending, { facts }: Cluster): Concern[] {
+export function judgeScripts({ host, plan, waiting }: Pending, { problems }: Cluster): Problem[] {
   if (waiting === undefined || !hasNew(plan.edits, script)) return []
-  return facts.reports
-    .flatMap(each => (each.host === host && each.check === 'check_keepalived_config' ? each.problems : []))
-    .filter(({ rule }) =>
-      /^script-(?:missing|not-executable|linked-folder|needs-path|interpreter|insecure|user-missing)$/.test(
-        rule,
-      ),
-    )
-    .map(({ rule, text, actions = [] }) => ({
-      id: 'file-has-mistake',
+  return problems
+    .filter(each => each.host === host && each.check === 'check_keepalived_config')
+    .filter(({ rule }) => hasTrait(rule, 'script cannot run'))
+    .map(({ rule, text, actions }) => ({
+      rule: 'file-has-mistake',
       state: 'WARNING',
       text: 'keepalived cannot run a script',
-      because: text,
+      because: spell(text),
       actions,
       about: { host },
       values: { rule },

@@ -1,6 +1,8 @@
 /** Runs the health checks that a director has never run, before it relies on them. */
+
 import { fix } from '../../../core/action.ts'
 import type { Gap } from '../../../core/gap.ts'
+import { spell } from '../../../core/phrase.ts'
 import { joinWords } from '../../../core/text.ts'
 import type { DescribedRealServer } from '../../../parsers/keepalived/configuration.ts'
 import type { Page } from '../../../parsers/keepalived/model.ts'
@@ -8,8 +10,9 @@ import { remaining } from '../../../probe/deadline.ts'
 import { repeatCheck } from '../../../probe/host/health/repeat.ts'
 import type { Asking } from '../../look/agents.ts'
 import { askDirector } from '../../look/health-check.ts'
-import { type KnownChecker, makeEdition } from '../../wire/description/without-secrets.ts'
-import type { Cluster } from '../cluster.ts'
+import { type KnownChecker } from '../../wire/description/without-secrets.ts'
+import type { Cluster } from '../../model/cluster.ts'
+import { makeEdition } from '../../wire/description/without-secrets.ts'
 import type { Pending } from './pending.ts'
 
 export interface Failure {
@@ -172,16 +175,16 @@ async function tryCheck(
 }
 
 /** The agent of a director repeats the checks of real servers that its files have, but its table lacks. */
-function findOwnResult(address: string, { host, waiting }: Pending, { facts }: Cluster): Result | undefined {
-  const found = facts.reports
-    .flatMap(each =>
-      waiting && each.host === host && each.check === 'check_ipvs_drift' ? each.problems : [],
-    )
+function findOwnResult(
+  address: string,
+  { host, waiting }: Pending,
+  { problems }: Cluster,
+): Result | undefined {
+  const found = problems
+    .filter(each => waiting && each.host === host && each.check === 'check_ipvs_drift')
     .find(
       ({ about, values }) =>
-        values?.failure !== undefined &&
-        values.passing === undefined &&
-        about?.realServers?.join() === address,
+        values.failure !== undefined && values.passing === undefined && about.realServers?.join() === address,
     )
-  return found && { kind: 'failed', text: found.text, isFromDirector: true }
+  return found && { kind: 'failed', text: spell(found.text), isFromDirector: true }
 }

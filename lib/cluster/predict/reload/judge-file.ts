@@ -1,14 +1,16 @@
 /** What the new file does to keepalived itself. */
+
 import { elsewhere, fix } from '../../../core/action.ts'
 import type { State } from '../../../core/state.ts'
 import { joinWords, withVerb } from '../../../core/text.ts'
 import type { ConfigRule } from '../../../parsers/keepalived/config-rule.ts'
 import { type DefectName, defects } from '../../../simulation/reload/defects.ts'
 import type { Effect } from '../../../simulation/reload/effects.ts'
+import type { Problem } from '../../model/problem.ts'
+import { findConfigRule } from '../../rules/rule-index.ts'
 import type { Mistake } from '../../wire/description/description.ts'
-import type { Concern } from '../prediction.ts'
 import { describeEdit } from './changes.ts'
-import { findRule, type Pending, placeOf, type Side } from './pending.ts'
+import { type Pending, placeOf, type Side } from './pending.ts'
 
 /** @param held the VIPs that the director has */
 export function reportFatal(
@@ -16,10 +18,10 @@ export function reportFatal(
   host: string,
   next: Side,
   held: readonly string[] = [],
-): Concern {
+): Problem {
   const rest = held.length === 0 ? '' : `, and may leave ${joinWords(held, 3)} behind: a split brain`
   return {
-    id: 'keepalived-would-end',
+    rule: 'keepalived-would-end',
     state: 'CRITICAL',
     text: `keepalived ends there${rest}`,
     ...explain(mistake, host, next),
@@ -27,14 +29,14 @@ export function reportFatal(
 }
 
 function explain({ rule, text, actions, place }: Mistake, host: string, next: Side) {
-  return { because: text, actions, place: placeOf(place, next, host), about: { host }, values: { rule } }
+  return { because: text, actions, location: placeOf(place, next, host), about: { host }, values: { rule } }
 }
 
 /** Why keepalived does not run with the new file afterwards. */
 export function judgeRejection(
   { host, plan, next, mistakes, testFailure }: Pending,
   held: readonly string[],
-): Concern[] {
+): Problem[] {
   const fatal = mistakes.filter(({ isFatal }) => isFatal)
   const keeps = 'keepalived refuses the whole file, and keeps the loaded one'
   if (plan.result === 'fatal') return fatal.map(each => reportFatal(each, host, next, held))
@@ -51,7 +53,7 @@ export function judgeRejection(
     ]
     return [
       {
-        id: 'reload-would-be-refused',
+        rule: 'reload-would-be-refused',
         state: 'WARNING',
         text: keeps,
         because: `a reload cannot change ${joinWords(settings)}`,
@@ -79,7 +81,7 @@ export function judgeRejection(
   const because = `the test of reload_check_config fails: ${cause.text}`
   return [
     {
-      id: 'reload-would-be-refused',
+      rule: 'reload-would-be-refused',
       state: 'WARNING',
       text: `${keeps}. Its next start may fail too`,
       ...explain(cause, host, next),
@@ -88,14 +90,14 @@ export function judgeRejection(
   ]
 }
 
-export function judgeMistakes({ host, next, loaded, mistakes }: Pending): Concern[] {
-  return mistakes.flatMap((each): Concern | [] => {
-    const rule = findRule(each.rule)
+export function judgeMistakes({ host, next, loaded, mistakes }: Pending): Problem[] {
+  return mistakes.flatMap((each): Problem | [] => {
+    const rule = findConfigRule(each.rule)
     if (each.isFatal || rule?.state === 'OK' || rule?.state === 'advice' || each.rule === 'include-not-seen')
       return []
     const state: State = rule?.state === 'CRITICAL' && isRuinous(rule) ? 'CRITICAL' : 'WARNING'
     const text = `keepalived loads a file with a ${loaded.mistakes === undefined ? '' : 'new '}mistake`
-    return { id: 'file-has-mistake', state, text, ...explain(each, host, next) }
+    return { rule: 'file-has-mistake', state, text, ...explain(each, host, next) }
   })
 }
 
@@ -105,23 +107,23 @@ function isRuinous({ clients, leavesBlock, breaks }: ConfigRule): boolean {
 }
 
 /** Of a file that keepalived loads. */
-export function judgeEdits(pending: Pending): Concern[] {
+export function judgeEdits(pending: Pending): Problem[] {
   return [...judgeMovedVips(pending), ...judgeDefects(pending), ...judgeIgnored(pending)]
 }
 
-function judgeMovedVips({ host, plan: { movedVips }, next }: Pending): Concern[] {
+function judgeMovedVips({ host, plan: { movedVips }, next }: Pending): Problem[] {
   const [first] = movedVips
   if (first === undefined) return []
   const vips = movedVips.map(({ address }) => address)
   const { file, line } = first.to.vips.find(({ address }) => address === first.address)?.mark ?? first.to.mark
   return [
     {
-      id: 'vip-changes-instance',
+      rule: 'vip-changes-instance',
       state: 'WARNING',
       text: `${withVerb(vips, 'changes its', 'change their', 3)} instance, and may get lost`,
       because: `${first.to.name} may add ${first.address} before ${first.from} removes it`,
       actions: [fix('Remove the VIP with one reload, and add it with a second one')],
-      place: placeOf(`${file}:${line}`, next, host),
+      location: placeOf(`${file}:${line}`, next, host),
       about: { host, vips },
     },
   ]
@@ -136,9 +138,9 @@ const defectWords: Readonly<Record<DefectName, string>> = {
   'checker crashes': 'the process of the health checks may crash, because a sorry server is gone',
 }
 
-function judgeDefects({ host, plan, loaded }: Pending): Concern[] {
+function judgeDefects({ host, plan, loaded }: Pending): Problem[] {
   return plan.defects.map(name => ({
-    id: 'keepalived-defect',
+    rule: 'keepalived-defect',
     state: 'WARNING',
     text: defectWords[name],
     because: `keepalived ${loaded.model.global.version} has this defect, unless your distribution has fixed it`,
@@ -153,7 +155,7 @@ function judgeDefects({ host, plan, loaded }: Pending): Concern[] {
 }
 
 /** `state` only names the first role, and nobody expects more of it. */
-function judgeIgnored({ host, plan }: Pending): Concern[] {
+function judgeIgnored({ host, plan }: Pending): Problem[] {
   const ignored: Effect = 'ignored until a restart'
   const edits = plan.edits.filter(
     ({ effect, before, after }) => effect === ignored && (after[0] ?? before[0])?.[0] !== 'state',
@@ -162,7 +164,7 @@ function judgeIgnored({ host, plan }: Pending): Concern[] {
   const details = edits.map(each => describeEdit(each).detail ?? '')
   return [
     {
-      id: 'change-needs-restart',
+      rule: 'change-needs-restart',
       state: 'OK',
       text: 'keepalived ignores a change until its next start',
       because: `a reload does not apply this: ${joinWords([...new Set(details)], 3)}`,

@@ -1,4 +1,5 @@
 /** What a reload does to the clients of the virtual servers. */
+
 import { type Action, elsewhere, fix, look } from '../../../core/action.ts'
 import type { Mark } from '../../../core/mark.ts'
 import type { State } from '../../../core/state.ts'
@@ -9,7 +10,7 @@ import { addressesOf, countOpen, isServing, type Member, type Pool } from '../..
 import { timeToAdmit, timeToNotice } from '../../../simulation/ipvs/timing.ts'
 import type { ServerPlan } from '../../../simulation/reload/servers.ts'
 import type { ServicePlan } from '../../../simulation/reload/services.ts'
-import type { Concern } from '../prediction.ts'
+import type { Problem } from '../../model/problem.ts'
 import { aboutServices, nameServices } from '../services/words.ts'
 import { formatSeconds } from '../words.ts'
 import type { Health } from './health.ts'
@@ -27,9 +28,9 @@ export interface Setting {
 
 /** Services and real servers with the same finding share a concern. */
 interface Finding {
-  readonly id: string
+  readonly rule: string
   readonly state: State
-  /** Tells findings with the same id apart. */
+  /** Tells findings with the same rule apart. */
   readonly kind?: string
   readonly service: ServicePlan
   readonly members?: readonly Member[]
@@ -38,10 +39,10 @@ interface Finding {
     services: string,
     servers: string,
     all: readonly Finding[],
-  ): Pick<Concern, 'text' | 'because' | 'actions'>
+  ): Pick<Problem, 'text' | 'because' | 'actions'>
 }
 
-export function judgeServices(setting: Setting): Concern[] {
+export function judgeServices(setting: Setting): Problem[] {
   const { host, plan, next } = setting.pending
   const findings = plan.services.flatMap(service =>
     [
@@ -54,18 +55,19 @@ export function judgeServices(setting: Setting): Concern[] {
       judgeHandwork,
     ].flatMap(judge => judge(service, setting)),
   )
-  return [...Map.groupBy(findings, ({ id, state, kind }) => `${id} ${state} ${kind}`).values()].flatMap(all =>
-    all.slice(0, 1).map(({ id, state, mark, describe }) => {
-      const services = all.map(({ service }) => service)
-      const servers = addressesOf(all.flatMap(({ members = [] }) => members))
-      return {
-        id,
-        state,
-        ...describe(nameServices(services), joinWords(servers, 3), all),
-        place: mark && placeOf(`${mark.file}:${mark.line}`, next, host),
-        about: aboutServices(services, host, servers.length > 0 ? servers : undefined),
-      }
-    }),
+  return [...Map.groupBy(findings, ({ rule, state, kind }) => `${rule} ${state} ${kind}`).values()].flatMap(
+    all =>
+      all.slice(0, 1).map(({ rule, state, mark, describe }) => {
+        const services = all.map(({ service }) => service)
+        const servers = addressesOf(all.flatMap(({ members = [] }) => members))
+        return {
+          rule,
+          state,
+          ...describe(nameServices(services), joinWords(servers, 3), all),
+          location: mark && placeOf(`${mark.file}:${mark.line}`, next, host),
+          about: aboutServices(services, host, servers.length > 0 ? servers : undefined),
+        }
+      }),
   )
 }
 
@@ -126,11 +128,11 @@ function judgeRemoval(service: ServicePlan, { isActive, isLive, pending: { host 
     because: `the new file lacks ${plural(all.length, 'this virtual server', 'these virtual servers')}${isLive ? `, but ${host} has ${describeUse(all.flatMap(each => listLeaving(each.service)))} there` : ''}`,
     actions: [fix('Keep the virtual server until its clients have gone')],
   })
-  return [{ id: 'service-would-be-removed', state: isLive ? 'CRITICAL' : 'WARNING', service, describe }]
+  return [{ rule: 'service-would-be-removed', state: isLive ? 'CRITICAL' : 'WARNING', service, describe }]
 }
 
 const outcomeWords: Partial<
-  Record<ServiceCourse['outcome'], readonly [id: string, text: (services: string) => string]>
+  Record<ServiceCourse['outcome'], readonly [rule: string, text: (services: string) => string]>
 > = {
   'no server': ['no-server-would-remain', services => `clients of ${services} get no answer`],
   'sorry server': ['sorry-server-would-answer', services => `clients of ${services} get the sorry server`],
@@ -145,7 +147,7 @@ function judgeOutcome(service: ServicePlan, setting: Setting): Finding[] {
   const { outcome } = serve(pool)
   const words = before !== undefined && serve(before).outcome === outcome ? undefined : outcomeWords[outcome]
   if (words === undefined && (quorum === undefined || outcome !== 'served')) return []
-  const [id, describeClients] = words ?? [
+  const [rule, describeClients] = words ?? [
     'quorum-would-be-lost',
     (services: string) => `the quorum of ${services} is lost, although clients are still served`,
   ]
@@ -173,7 +175,7 @@ function judgeOutcome(service: ServicePlan, setting: Setting): Finding[] {
     because,
     actions: [fix(action)],
   })
-  return [{ id, state, kind: `${start}${because}`, service, mark: after.block.mark, describe }]
+  return [{ rule, state, kind: `${start}${because}`, service, mark: after.block.mark, describe }]
 }
 
 /** A failover takes about so many seconds. */
@@ -196,7 +198,7 @@ function judgeAdmission(service: ServicePlan, { isActive }: Setting): Finding[] 
   })
   const state = most > usualGap ? 'CRITICAL' : 'WARNING'
   return [
-    { id: 'servers-would-wait', state, kind: wait, service, members, mark: after?.block.mark, describe },
+    { rule: 'servers-would-wait', state, kind: wait, service, members, mark: after?.block.mark, describe },
   ]
 }
 
@@ -212,7 +214,7 @@ function judgeDeparture(service: ServicePlan, { isActive, isLive }: Setting): Fi
       actions: [fix('Use weight 0 first, and remove the real server when its connections have ended')],
     }
   }
-  return [{ id: 'connections-would-break', state: 'WARNING', service, members, describe }]
+  return [{ rule: 'connections-would-break', state: 'WARNING', service, members, describe }]
 }
 
 function describeWait(members: readonly Member[]): string {
@@ -234,7 +236,7 @@ function judgeReturn(service: ServicePlan, { isActive, health }: Setting): Findi
   })
   return [
     {
-      id: 'dead-server-would-return',
+      rule: 'dead-server-would-return',
       state: 'WARNING',
       kind: verb,
       service,
@@ -265,7 +267,7 @@ function judgeHealth(service: ServicePlan, { isActive, health, pending: { host }
     })
     const state = isHurting && isFromDirector ? 'CRITICAL' : 'WARNING'
     return {
-      id: 'health-check-would-fail',
+      rule: 'health-check-would-fail',
       state,
       kind: `${isHurting} ${text}`,
       service,
@@ -290,7 +292,7 @@ function judgeHandwork(service: ServicePlan, { pending: { host } }: Setting): Fi
       actions: [fix('Write the weight that it should have into the file'), ...compare],
     })
     findings.push({
-      id: 'change-by-hand-undone',
+      rule: 'change-by-hand-undone',
       state: 'WARNING',
       service,
       members: undone,
@@ -307,7 +309,7 @@ function judgeHandwork(service: ServicePlan, { pending: { host } }: Setting): Fi
       because: 'a reload does not undo what somebody has changed with ipvsadm',
       actions: compare,
     })
-    findings.push({ id: 'change-by-hand-stays', state: 'OK', service, members: kept, describe })
+    findings.push({ rule: 'change-by-hand-stays', state: 'OK', service, members: kept, describe })
   }
   return findings
 }

@@ -3,7 +3,7 @@ import { fitToDirectors } from '../../../checks/fit-hints.ts'
 import { type Action, elsewhere, fix, look } from '../../../core/action.ts'
 import { severity, worst } from '../../../core/state.ts'
 import { joinWords } from '../../../core/text.ts'
-import type { Cluster } from '../cluster.ts'
+import type { Cluster } from '../../model/cluster.ts'
 import { findGap, hasMoved } from '../moves.ts'
 import { type Step, stateOf } from '../prediction.ts'
 import { formatSeconds } from '../words.ts'
@@ -66,7 +66,7 @@ export function findDetour(
   const isSplit = played
     .slice(0, -1)
     .some(({ concerns }) =>
-      concerns.some(({ id, state }) => id === 'vip-would-split' && state === 'CRITICAL'),
+      concerns.some(({ rule, state }) => rule === 'vip-would-split' && state === 'CRITICAL'),
     )
   const [master, ...standbys] = reloads.toSorted(
     (one, other) => countHeld(other, cluster) - countHeld(one, cluster),
@@ -118,14 +118,9 @@ function finishSteps(steps: readonly Omit<Step, 'status'>[], { isFilesOnly }: Cl
 function command(
   verb: 'stop' | 'start' | 'reload',
   { host, file, waiting }: Reload,
-  { facts }: Cluster,
+  { findDirector }: Cluster,
 ): Action {
   const install = verb === 'stop' || file === undefined || waiting !== undefined ? '' : `install ${file} and `
   const action = fix(`On ${host}, ${install}${verb} keepalived`, `systemctl ${verb} keepalived`)
-  return (
-    fitToDirectors(
-      [{ host, manager: facts.views.find(each => each.host === host)?.manager }],
-      () => action,
-    )[0] ?? action
-  )
+  return fitToDirectors([{ host, manager: findDirector(host)?.manager }], () => action)[0] ?? action
 }

@@ -1,7 +1,6 @@
 /** Finds out what a director has loaded, and what it is to load. */
-import { type ConfigRuleId, rules } from '../../../checks/keepalived-config/rules.ts'
+
 import { type Action, elsewhere, fix, look } from '../../../core/action.ts'
-import type { ConfigRule } from '../../../parsers/keepalived/config-rule.ts'
 import type { Model } from '../../../parsers/keepalived/model.ts'
 import { readFiles } from '../../../parsers/keepalived/read-config.ts'
 import { readWhole } from '../../../probe/host/config-model.ts'
@@ -9,13 +8,14 @@ import type { Outline } from '../../../simulation/reload/outline.ts'
 import { type Configuration, planReload, type ReloadPlan } from '../../../simulation/reload/plan.ts'
 import { listMistakes } from '../../agent/describe/mistakes.ts'
 import type { Context } from '../../agent/run-check.ts'
-import type { Director } from '../../site/directors.ts'
+import type { Cluster } from '../../model/cluster.ts'
+import type { Director } from '../../model/parts.ts'
+import type { Problem } from '../../model/problem.ts'
+import { findConfigRule } from '../../rules/rule-index.ts'
 import { Refusal } from '../../site/refusal.ts'
 import type { Description, Mistake } from '../../wire/description/description.ts'
 import { makeOutline, unpackOutline } from '../../wire/description/outline.ts'
 import { withoutSecrets } from '../../wire/description/without-secrets.ts'
-import type { Cluster } from '../cluster.ts'
-import type { Concern } from '../prediction.ts'
 
 export interface Request {
   readonly host: string
@@ -46,7 +46,7 @@ export interface Pending extends Request {
 
 /** A reload of which one side is unknown. */
 export interface Obscure extends Request {
-  readonly concern: Concern
+  readonly concern: Problem
   readonly next?: Side
 }
 
@@ -59,19 +59,19 @@ export async function readPending(
   reading: Reading,
 ): Promise<Pending | Obscure> {
   const { host, file } = request
-  const source = cluster.directors.find(({ name }) => name === host)
+  const source = cluster.findDirector(host)
   if (source === undefined) throw new Refusal(`--reload: ${host} is not a director`)
   const { description, copy, silence } = source
-  const obscure = (because: string, actions: readonly Action[], next?: Side, place?: string): Obscure => ({
+  const obscure = (because: string, actions: readonly Action[], next?: Side, location?: string): Obscure => ({
     ...request,
     next,
     concern: {
-      id: 'cannot-predict',
+      rule: 'cannot-predict',
       state: 'UNKNOWN',
       text: 'the result is unknown',
       because,
       actions: actions.map(elsewhere),
-      place,
+      location,
       about: { host },
     },
   })
@@ -85,8 +85,7 @@ export async function readPending(
       silence?.hint ?? [look('Find the cause', 'lvs-checks status')],
       given,
     )
-  const loaded =
-    description === undefined ? await readSide(copy?.path ?? '', source, reading) : toSide(description)
+  const loaded = description === undefined ? await readSide(copy ?? '', source, reading) : toSide(description)
   const next = given ?? (onDisk && toSide(onDisk)) ?? loaded
   const hole = next.mistakes?.find(each => isHole(each, loaded))
   if (hole !== undefined) return obscure(hole.text, hole.actions, undefined, placeOf(hole.place, next, host))
@@ -143,12 +142,10 @@ function toSide({ model, outline, mistakes }: Description): Side {
 /** Reads a file of this host as the director would. */
 async function readSide(
   path: string,
-  { model, description, copy, given, name }: Director,
+  { model, description, configId }: Director,
   { probes, deadline }: Reading,
 ): Promise<Side> {
-  const id =
-    description?.configId ?? description?.hostName.split('.', 1)[0] ?? copy?.id ?? given['config-id'] ?? name
-  const files = await probes.configFiles(path, id, deadline, model.global.version, 'unknown')
+  const files = await probes.configFiles(path, configId, deadline, model.global.version, 'unknown')
   if (!files.ok) throw new Refusal(`--reload: ${files.text}`)
   const read = await readWhole(files.value)
   if (!read.ok) throw new Refusal(`--reload: ${read.text}`, read.hint)
@@ -162,18 +159,15 @@ async function readSide(
   }
 }
 
-export function findRule(id: string): ConfigRule | undefined {
-  return Object.hasOwn(rules, id) ? (rules[id as ConfigRuleId] as ConfigRule) : undefined
-}
-
 /** A part of the new file is unknown. A pattern without a match is harmless if the loaded file has it too. */
 function isHole({ rule }: Mistake, loaded: Side): boolean {
-  if (rule !== 'include-not-seen') return rule === 'include-not-copied' || findRule(rule)?.state === 'UNKNOWN'
+  if (rule !== 'include-not-seen')
+    return rule === 'include-not-copied' || findConfigRule(rule)?.state === 'UNKNOWN'
   return !loaded.mistakes?.some(each => each.rule === rule || each.rule === 'include-no-match')
 }
 
 function isReportedByTest(rule: string): boolean {
-  const known = findRule(rule)
+  const known = findConfigRule(rule)
   return known !== undefined && known.silence === undefined && !rule.startsWith('include-not')
 }
 

@@ -1,9 +1,11 @@
 /** What does loading these files do? */
+
 import { joinWords, withVerb } from '../../../core/text.ts'
 import type { Context } from '../../agent/run-check.ts'
 import type { Asking } from '../../look/agents.ts'
-import type { Cluster } from '../cluster.ts'
-import { type Concern, type Prediction, sortConcerns } from '../prediction.ts'
+import type { Cluster } from '../../model/cluster.ts'
+import type { Problem } from '../../model/problem.ts'
+import { type Prediction, sortConcerns } from '../prediction.ts'
 import { confirmArrival, hasArrived } from './arrival.ts'
 import { runHealthChecks } from './health.ts'
 import { reportFatal } from './judge-file.ts'
@@ -71,10 +73,12 @@ function predictSequence(
   const isLoaded = best.played.every(({ changes = [] }) =>
     changes.every(({ effect }) => effect !== 'refused'),
   )
-  const isCorrect = best.played.every(({ concerns }) => concerns.every(({ id }) => id !== 'file-has-mistake'))
+  const isCorrect = best.played.every(({ concerns }) =>
+    concerns.every(({ rule }) => rule !== 'file-has-mistake'),
+  )
   const end = detour?.last ?? (isUsable && isLoaded ? last : undefined)
   const later = end === undefined ? [] : judgeLaterFailures(cluster, end.after, others.length > 0)
-  const isMismatch = later.length > 0 || last.concerns.some(({ id }) => id === 'vip-would-split')
+  const isMismatch = later.length > 0 || last.concerns.some(({ rule }) => rule === 'vip-would-split')
   const addAll = others.map(each => `--reload ${each}=FILE`).join(' ')
   const notes = [
     ...describeOrder(orders, detour !== undefined),
@@ -82,8 +86,10 @@ function predictSequence(
       ? [`${withVerb(others, 'keeps its', 'keep their')} file. To change all directors, add ${addAll}`]
       : []),
   ]
-  const advise = (each: Concern) =>
-    detour && each.id === 'vip-would-split' ? { ...each, actions: [detour.action], place: undefined } : each
+  const advise = (each: Problem) =>
+    detour && each.rule === 'vip-would-split'
+      ? { ...each, actions: [detour.action], location: undefined }
+      : each
   return best.played.map(played => {
     const { after: _, ...prediction } = played
     const isLast = played === last
@@ -108,13 +114,13 @@ function describeOrder([best, ...rest]: readonly Sequence[], hasDetour: boolean)
       hasDetour ? 'no order of reloads is safe, so take these steps instead' : 'no order of reloads is safe',
     ]
   const name = ({ reloads }: Sequence) => reloads[0]?.host
-  const known = new Set(best.played.flatMap(({ concerns }) => concerns.map(({ id }) => id)))
+  const known = new Set(best.played.flatMap(({ concerns }) => concerns.map(({ rule }) => rule)))
   const harm =
     rate(worst) === rate(best)
       ? undefined
       : worst.played
           .flatMap(({ concerns }) => concerns)
-          .find(({ id, state }) => state !== 'OK' && !known.has(id))
+          .find(({ rule, state }) => state !== 'OK' && !known.has(rule))
   const order = joinWords(best.reloads.slice(1).map(({ host }) => host))
   return [
     `reload ${name(best)} first, then ${order}${harm === undefined ? '' : `. If you begin with ${name(worst)}, ${harm.text}`}`,
@@ -122,12 +128,12 @@ function describeOrder([best, ...rest]: readonly Sequence[], hasDetour: boolean)
 }
 
 /** Other parts of a prediction take each line for one on its director. */
-function placeHere(concern: Concern, reloads: readonly Reload[]): Concern {
-  const { place } = concern
-  const own = reloads.find(({ host, next }) => next.whole !== undefined && place?.startsWith(`${host}:`))
-  const rest = place?.slice(`${own?.host}:`.length) ?? ''
+function placeHere(concern: Problem, reloads: readonly Reload[]): Problem {
+  const { location } = concern
+  const own = reloads.find(({ host, next }) => next.whole !== undefined && location?.startsWith(`${host}:`))
+  const rest = location?.slice(`${own?.host}:`.length) ?? ''
   const files = own?.next.model.instances.map(({ mark }) => mark.file) ?? []
   return own !== undefined && [own.file, ...files].some(file => rest.startsWith(`${file}:`))
-    ? { ...concern, place: rest }
+    ? { ...concern, location: rest }
     : concern
 }

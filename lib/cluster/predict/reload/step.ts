@@ -1,4 +1,5 @@
 /** One director loads its new file. */
+
 import { fix } from '../../../core/action.ts'
 import { count, joinWords, withVerb } from '../../../core/text.ts'
 import type { DescribedModel } from '../../../parsers/keepalived/configuration.ts'
@@ -6,11 +7,12 @@ import { countEntries } from '../../../simulation/ipvs/outcome.ts'
 import { applyServices } from '../../../simulation/reload/services.ts'
 import type { Director, Event, Situation } from '../../../simulation/situation.ts'
 import type { VipCourse } from '../../../simulation/vrrp/course.ts'
-import { nameService } from '../../tell/words/consequences.ts'
+import type { Cluster } from '../../model/cluster.ts'
+import { nameService } from '../../model/names.ts'
+import type { Problem } from '../../model/problem.ts'
 import { assess } from '../assess.ts'
-import type { Cluster } from '../cluster.ts'
 import { listGeneralGaps } from '../gaps.ts'
-import { type Concern, type Prediction, sortConcerns } from '../prediction.ts'
+import { type Prediction, sortConcerns } from '../prediction.ts'
 import { findLeaders } from '../services/places.ts'
 import { listChanges } from './changes.ts'
 import { judgeScripts, listDoubts, listGaps } from './gaps.ts'
@@ -44,10 +46,8 @@ export function playReload(reload: Reload, cluster: Cluster, earlier: readonly s
   const played =
     result === 'loaded' ? playLoad(known, cluster, director) : playRejection(known, cluster, director)
   const mistakes = judgeMistakes(reload).filter(
-    ({ because, values }) =>
-      !played.concerns.some(
-        each => (because && each.because?.endsWith(because)) || each.values?.reason === values?.rule,
-      ),
+    ({ values }) =>
+      !played.concerns.some(each => (each.values?.rule ?? each.values?.reason) === values?.rule),
   )
   return {
     ...played,
@@ -92,13 +92,13 @@ export function listHeld(director: Director | undefined): string[] {
 }
 
 /** The models of all directors must be comparable: descriptions have checksums instead of passwords. */
-function chooseModel({ source, next }: Pending): DescribedModel {
-  return (source.description === undefined && next.whole) || next.model
+function chooseModel({ next }: Pending, { isFilesOnly }: Cluster): DescribedModel {
+  return (isFilesOnly && next.whole) || next.model
 }
 
 function playLoad(reload: Reload, cluster: Cluster, director: Director | undefined): Played {
   const { host, plan } = reload
-  const model = chooseModel(reload)
+  const model = chooseModel(reload, cluster)
   if (director?.keepalived === 'stopped') {
     const renewed = changeDirector(cluster, host, {
       model,
@@ -155,22 +155,27 @@ function findActive(courses: readonly VipCourse[], host: string, cluster: Cluste
 }
 
 /** An outage may be the reason for the edit. The model does not know each cause of an outage, so it cannot tell whether it lasts. */
-function judgeRepair(concern: Concern, { plan }: Reload, { isActive }: Setting, { facts }: Cluster): Concern {
+function judgeRepair(
+  concern: Problem,
+  { plan }: Reload,
+  { isActive }: Setting,
+  { services }: Cluster,
+): Problem {
   const { services: keys = [] } = concern.about
-  const failing = facts.layout.services.filter(({ key }) => keys.includes(key))
+  const failing = services.filter(({ key }) => keys.includes(key))
   if (plan.edits.length === 0 || !failing.every(isActive)) return concern
   return {
     ...concern,
-    id: 'cannot-predict',
+    rule: 'cannot-predict',
     state: 'UNKNOWN',
-    text: `it is unknown whether the new file ends the outage of ${joinWords(failing.map(nameService), 3)}`,
+    text: `it is unknown whether the new file ends the outage of ${joinWords(failing.map(nameService), 3) || 'clients'}`,
   }
 }
 
 /** A VIP may lack a holder on purpose: it is new, or the new file removes it. */
-function judgeIntended(concern: Concern, { loaded, next, plan }: Reload, { vips: courses }: Played): Concern {
+function judgeIntended(concern: Problem, { loaded, next, plan }: Reload, { vips: courses }: Played): Problem {
   const { vips = [] } = concern.about
-  if (concern.id !== 'vip-would-vanish' || vips.length === 0) return concern
+  if (concern.rule !== 'vip-would-vanish' || vips.length === 0) return concern
   const has = ({ instances }: DescribedModel, vip: string) =>
     instances.some(each => each.vips.some(({ address }) => address === vip))
   const names = joinWords(vips, 3)
@@ -182,14 +187,14 @@ function judgeIntended(concern: Concern, { loaded, next, plan }: Reload, { vips:
       text: `no director has the new VIP ${names} yet`,
       because: 'the MASTER does not have it in its file',
       actions: [],
-      place: undefined,
+      location: undefined,
     }
   if (!wasHeld || vips.some(vip => has(next.model, vip))) return concern
   const isUsed = plan.services.some(
     ({ vip = '', before }) => vips.includes(vip) && before !== undefined && countEntries(before) > 0,
   )
   return {
-    id: 'vip-would-be-removed',
+    rule: 'vip-would-be-removed',
     state: isUsed ? 'CRITICAL' : 'WARNING',
     text: `no director has ${names}, and ${isUsed ? 'its' : 'any'} clients get no answer`,
     because: `the new file lacks it${isUsed ? ', but clients still use it' : ''}`,

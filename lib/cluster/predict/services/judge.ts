@@ -1,8 +1,8 @@
 import { elsewhere, fix, look } from '../../../core/action.ts'
 import { joinWords, plural, withVerb } from '../../../core/text.ts'
 import type { Cause, ServiceCourse } from '../../../simulation/ipvs/course.ts'
-import type { Cluster } from '../cluster.ts'
-import type { Concern } from '../prediction.ts'
+import type { Cluster } from '../../model/cluster.ts'
+import type { Problem } from '../../model/problem.ts'
 import { formatPlace, formatSeconds } from '../words.ts'
 import { judgeLosses } from './losses.ts'
 import { doubtMark, judgeOutcomes } from './outcomes.ts'
@@ -14,10 +14,10 @@ export function judgeServices(
   cluster: Cluster,
   courses: readonly ServiceCourse[],
   { isPlanned }: { readonly isPlanned: boolean },
-): Concern[] {
+): Problem[] {
   if (courses.length === 0) return []
   const served = courses.filter(({ outcome }) => outcome === 'served')
-  const mark = (concerns: (group: readonly [ServiceCourse, ...ServiceCourse[]]) => Concern) => {
+  const mark = (concerns: (group: readonly [ServiceCourse, ...ServiceCourse[]]) => Problem) => {
     return (group: readonly [ServiceCourse, ...ServiceCourse[]]) => {
       const concern = concerns(group)
       return group[0].mayStay ? { ...concern, ...doubtMark(concern) } : concern
@@ -55,7 +55,7 @@ const remedies: Readonly<Partial<Record<Cause, readonly [because: string, fix: s
 }
 
 /** The health checks of the new director have not run yet. */
-function judgeUnchecked(group: Group, cluster: Cluster): Concern {
+function judgeUnchecked(group: Group, cluster: Cluster): Problem {
   const [{ director, key, cause = 'start' }] = group
   const block = findPool(cluster, director, key)?.block
   const [because, action = ''] = remedies[block?.haSuspend ? 'ha_suspend' : cause] ?? []
@@ -64,7 +64,7 @@ function judgeUnchecked(group: Group, cluster: Cluster): Concern {
   const time = Number.isFinite(seconds) ? `for up to ${formatSeconds(seconds)}` : 'at first'
   const services = nameServices(group)
   return {
-    id: dead.length > 0 ? 'dead-server-would-be-used' : 'servers-would-come-late',
+    rule: dead.length > 0 ? 'dead-server-would-be-used' : 'servers-would-come-late',
     state: 'WARNING',
     text:
       dead.length > 0
@@ -72,18 +72,18 @@ function judgeUnchecked(group: Group, cluster: Cluster): Concern {
         : `${director} has no real server for ${services} ${time}`,
     because,
     actions: [elsewhere(fix(`${action} on ${director}`))],
-    place: block?.haSuspend ? formatPlace(cluster, director, block.mark) : undefined,
+    location: block?.haSuspend ? formatPlace(cluster, director, block.mark) : undefined,
     about: aboutServices(group, director, dead.length > 0 ? dead : undefined),
     values: { cause, seconds: Number.isFinite(seconds) ? seconds : undefined },
   }
 }
 
-function judgeDrained(group: Group, cluster: Cluster): Concern {
+function judgeDrained(group: Group, cluster: Cluster): Problem {
   const [{ director, from }] = group
   const drained = [...new Set(group.flatMap(({ wrong = [] }) => wrong))]
   const names = nameServers(cluster, drained)
   return {
-    id: 'drained-server-would-be-used',
+    rule: 'drained-server-would-be-used',
     state: 'WARNING',
     text: `${withVerb(names, 'gets', 'get', 3)} clients of ${nameServices(group)} again`,
     because: `${plural(names.length, 'it has', 'they have')} weight 0 on ${from}, but not on ${director}`,
@@ -99,12 +99,12 @@ function listLacking({ before, after, was }: ServiceCourse): string[] {
   return after.length < before.length ? before.filter(each => !remaining.has(each)) : []
 }
 
-function judgeFewer(group: Group, cluster: Cluster): Concern {
+function judgeFewer(group: Group, cluster: Cluster): Problem {
   const [{ director, from }] = group
   const lacking = [...new Set(group.flatMap(listLacking))]
   const names = nameServers(cluster, lacking)
   return {
-    id: 'fewer-servers-would-remain',
+    rule: 'fewer-servers-would-remain',
     state: 'WARNING',
     text: `fewer real servers remain for ${nameServices(group)}`,
     because: `${withVerb(names, 'gets', 'get', 3)} clients from ${from}, but none from ${director}`,
@@ -120,7 +120,7 @@ function judgeFewer(group: Group, cluster: Cluster): Concern {
 }
 
 /** The configuration has stood for a table that nobody has seen. */
-function judgeUnread({ isFilesOnly, situation }: Cluster, courses: readonly ServiceCourse[]): Concern[] {
+function judgeUnread({ isFilesOnly, situation }: Cluster, courses: readonly ServiceCourse[]): Problem[] {
   if (isFilesOnly) return []
   const unread = situation.directors.filter(
     ({ keepalived, table }) => keepalived === 'running' && table === undefined,
@@ -134,9 +134,9 @@ function judgeUnread({ isFilesOnly, situation }: Cluster, courses: readonly Serv
 export function reportUnread(
   director: string,
   services: readonly Pick<ServiceCourse, 'key' | 'vip'>[],
-): Concern {
+): Problem {
   return {
-    id: 'table-unknown',
+    rule: 'table-unknown',
     state: 'UNKNOWN',
     text: `the real servers of ${nameServices(services)} on ${director} are unknown`,
     because: `the agent of ${director} has not sent its IPVS table`,

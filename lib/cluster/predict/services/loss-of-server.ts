@@ -2,9 +2,10 @@ import { fix } from '../../../core/action.ts'
 import type { Gap } from '../../../core/gap.ts'
 import type { Placed } from '../../../simulation/ipvs/holders.ts'
 import { loseServer } from '../../../simulation/ipvs/lose-server.ts'
+import type { Cluster } from '../../model/cluster.ts'
+import type { Problem } from '../../model/problem.ts'
 import type { NamedHost } from '../../wire/layout.ts'
-import type { Cluster } from '../cluster.ts'
-import { type Concern, type Prediction, sortConcerns } from '../prediction.ts'
+import { type Prediction, sortConcerns } from '../prediction.ts'
 import { reportUnread } from './judge.ts'
 import { judgeOutcomes } from './outcomes.ts'
 import { listPlaces } from './places.ts'
@@ -29,7 +30,7 @@ export function describeLoss(
   }
 }
 
-export function judgeTables({ isFilesOnly }: Cluster, places: readonly Placed[]): Concern[] {
+export function judgeTables({ isFilesOnly }: Cluster, places: readonly Placed[]): Problem[] {
   const unread = isFilesOnly ? [] : places.filter(({ director }) => director.table === undefined)
   return [...Map.groupBy(unread, ({ director }) => director.name)].map(([name, own]) =>
     reportUnread(

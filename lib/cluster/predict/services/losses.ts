@@ -1,9 +1,10 @@
 /** Open connections that break in a failover. */
+
 import { elsewhere, fix, look } from '../../../core/action.ts'
 import { count, plural } from '../../../core/text.ts'
 import type { Loss, ServiceCourse } from '../../../simulation/ipvs/course.ts'
-import type { Cluster } from '../cluster.ts'
-import type { Concern } from '../prediction.ts'
+import type { Cluster } from '../../model/cluster.ts'
+import type { Problem } from '../../model/problem.ts'
 import { doubtMark } from './outcomes.ts'
 import { aboutServices, addUp, groupCourses } from './words.ts'
 
@@ -12,8 +13,10 @@ export function judgeLosses(
   cluster: Cluster,
   courses: readonly ServiceCourse[],
   isPlanned: boolean,
-): Concern[] {
-  const stopped = listStoppedDaemons(cluster)
+): Problem[] {
+  const stopped = new Set(
+    cluster.directors.flatMap(({ name, lacksSyncDaemon }) => (lacksSyncDaemon ? name : [])),
+  )
   const explain = (course: ServiceCourse): ServiceCourse => {
     const { director, from = '', loss, broken, young = 0 } = course
     const isFailing =
@@ -28,8 +31,8 @@ export function judgeLosses(
     const broken = addUp(group, each => each.broken)
     if (loss !== 'sync fails' && !(isPlanned && broken > 0)) return []
     const words = describeLoss(loss, from, director, cluster)
-    const concern: Concern = {
-      id: loss === 'sync fails' ? 'sync-would-not-help' : 'connections-would-break',
+    const concern: Problem = {
+      rule: loss === 'sync fails' ? 'sync-would-not-help' : 'connections-would-break',
       state: 'WARNING',
       text: `${broken === 0 ? 'open connections' : count(broken, 'open connection')} ${plural(broken, 'breaks', 'break')}`,
       ...words,
@@ -41,20 +44,12 @@ export function judgeLosses(
   return isPlanned ? [...concerns, ...judgeUncounted(cluster, moved), ...adviseYoung(moved)] : concerns
 }
 
-function listStoppedDaemons({ facts }: Cluster): ReadonlySet<string> {
-  const own = facts.reports.filter(({ check }) => check === 'check_lvs_director')
-  const stopped = own.filter(({ problems }) =>
-    problems.some(({ rule, state }) => rule === 'sync-daemon-missing' && state === 'WARNING'),
-  )
-  return new Set(stopped.map(({ host }) => host))
-}
-
 function describeLoss(
   loss: Loss,
   from: string,
   to: string,
   { situation }: Cluster,
-): Pick<Concern, 'because' | 'actions'> {
+): Pick<Problem, 'because' | 'actions'> {
   const addSync = elsewhere(
     fix('Add lvs_sync_daemon to global_defs on all directors, or wait for a quiet hour'),
   )
@@ -100,7 +95,7 @@ function describeLoss(
 }
 
 /** Before planned work, "safe" means that the connections were counted. */
-function judgeUncounted({ isFilesOnly, situation }: Cluster, courses: readonly ServiceCourse[]): Concern[] {
+function judgeUncounted({ isFilesOnly, situation }: Cluster, courses: readonly ServiceCourse[]): Problem[] {
   const uncounted = courses.filter(({ from, broken, gateway }) => from && broken === undefined && !gateway)
   const [first] = uncounted
   if (first === undefined || isFilesOnly) return []
@@ -109,7 +104,7 @@ function judgeUncounted({ isFilesOnly, situation }: Cluster, courses: readonly S
   const host = isBlind(first.from ?? '') ? (first.from ?? '') : first.director
   return [
     {
-      id: 'connections-unknown',
+      rule: 'connections-unknown',
       state: 'UNKNOWN',
       text: 'open connections may break',
       because: `the agent of ${host} does not report the connections of IPVS`,
@@ -122,11 +117,11 @@ function judgeUncounted({ isFilesOnly, situation }: Cluster, courses: readonly S
 }
 
 /** A busy cluster always has some, so waiting would not help. */
-function adviseYoung(courses: readonly ServiceCourse[]): Concern[] {
+function adviseYoung(courses: readonly ServiceCourse[]): Problem[] {
   const own = courses.filter(({ young, loss }) => young !== undefined && loss !== 'sync fails')
   const young = addUp(own, each => each.young)
   return own.slice(0, 1).map(({ director }) => ({
-    id: 'connections-may-break',
+    rule: 'connections-may-break',
     state: 'OK',
     text: `${count(young, 'open connection')} may break`,
     because: `${director} has no copy of ${plural(young, 'it', 'them')} yet. The copy of a new connection needs up to 3 s`,

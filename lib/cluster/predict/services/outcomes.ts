@@ -1,15 +1,16 @@
 /** Virtual servers that do not serve all new clients after an event. */
+
 import { type Action, elsewhere, fix, look } from '../../../core/action.ts'
 import { joinWords, plural } from '../../../core/text.ts'
 import type { ServiceCourse } from '../../../simulation/ipvs/course.ts'
-import type { Cluster } from '../cluster.ts'
-import type { Concern } from '../prediction.ts'
+import type { Cluster } from '../../model/cluster.ts'
+import type { Problem } from '../../model/problem.ts'
 import { formatPlace } from '../words.ts'
 import { findPool, nameServers } from './places.ts'
 import { aboutServices, groupCourses, nameServices } from './words.ts'
 
 type Group = readonly [ServiceCourse, ...ServiceCourse[]]
-type Words = Pick<Concern, 'id' | 'text' | 'because' | 'actions' | 'isByDesign'> & {
+type Words = Pick<Problem, 'rule' | 'text' | 'because' | 'actions' | 'isByDesign'> & {
   readonly hasPlace?: true
 }
 
@@ -21,7 +22,7 @@ export function judgeOutcomes(
   cluster: Cluster,
   courses: readonly ServiceCourse[],
   server?: string,
-): Concern[] {
+): Problem[] {
   const keyOf = (course: ServiceCourse) => {
     const { outcome, was, cause, gateway, quorum } = course
     if (outcome === 'served') return quorum && server !== undefined ? 'quorum' : undefined
@@ -42,9 +43,13 @@ export function judgeOutcomes(
     return {
       ...words,
       state: first.outcome === 'served' ? 'WARNING' : 'CRITICAL',
-      place: mark && formatPlace(cluster, first.director, mark),
+      location: mark && formatPlace(cluster, first.director, mark),
       about: aboutServices(group, first.director, wrong.length > 0 ? wrong : undefined),
-      values: { outcome: first.outcome, cause: first.cause },
+      values: {
+        outcome: first.outcome,
+        cause: first.cause,
+        quorum: first.quorum?.weight ? first.quorum.needed : undefined,
+      },
       ...(first.mayStay && doubtMark(words)),
     }
   })
@@ -53,7 +58,7 @@ export function judgeOutcomes(
 /** The concern only holds if the VIP of the firewall mark is among those that move. */
 export function doubtMark({
   because,
-}: Pick<Concern, 'because'>): Pick<Concern, 'state' | 'because' | 'actions'> {
+}: Pick<Problem, 'because'>): Pick<Problem, 'state' | 'because' | 'actions'> {
   return {
     state: 'UNKNOWN',
     because: `${because}. But only some VIPs move, and the VIP of a firewall mark is unknown`,
@@ -91,7 +96,7 @@ function describe(group: Group, cluster: Cluster, server: string | undefined): W
   if (outcome === 'missing') {
     const isConfigured = cause !== 'not configured'
     return {
-      id: 'service-would-be-missing',
+      rule: 'service-would-be-missing',
       text: `clients of ${services} are refused`,
       because: `${isConfigured ? 'the IPVS table' : 'keepalived.conf'} of ${director} lacks ${these}`,
       actions: [
@@ -101,14 +106,14 @@ function describe(group: Group, cluster: Cluster, server: string | undefined): W
   }
   if (gateway !== undefined)
     return {
-      id: 'gateway-would-part',
+      rule: 'gateway-would-part',
       text: `clients of ${services} on ${director} get no answer`,
       because: `the real servers send their answers to the gateway ${gateway.address}, which is then on ${gateway.director}`,
       actions: [edit('Put the instances of the VIP and of the gateway into one vrrp_sync_group')],
     }
   if (cause === 'threshold')
     return {
-      id: 'clients-would-be-refused',
+      rule: 'clients-would-be-refused',
       text: `some clients of ${services} are refused`,
       because: `the remaining real servers on ${director} would reach their uthreshold with the present connections`,
       actions: [edit('Raise uthreshold, or add a real server,')],
@@ -117,7 +122,7 @@ function describe(group: Group, cluster: Cluster, server: string | undefined): W
   if (cause === 'hash') {
     const scheduler = findPool(cluster, director, first.key)?.scheduler === 'mh' ? 'mh' : 'sh'
     return {
-      id: 'clients-would-be-refused',
+      rule: 'clients-would-be-refused',
       text: `some clients of ${services} are refused`,
       because: `${scheduler} on ${director} keeps choosing a real server with weight 0`,
       actions: [edit(`Add ${scheduler}-fallback to ${these}`)],
@@ -126,7 +131,7 @@ function describe(group: Group, cluster: Cluster, server: string | undefined): W
   }
   if (cause === 'persistence')
     return {
-      id: 'clients-would-stay',
+      rule: 'clients-would-stay',
       text: `persistent clients of ${services} stay on ${wrong}, and get no answer`,
       because: `inhibit_on_failure keeps it in the table, and net.ipv4.vs.expire_quiescent_template is 0 on ${director}`,
       actions: [elsewhere(fix('Run on all directors', 'sysctl -w net.ipv4.vs.expire_quiescent_template=1'))],
@@ -134,7 +139,7 @@ function describe(group: Group, cluster: Cluster, server: string | undefined): W
   const isByDesign = isOnlyServer(first, cluster, server) || undefined
   if (outcome === 'some fail')
     return {
-      id: 'failure-would-go-unnoticed',
+      rule: 'failure-would-go-unnoticed',
       text: `${director} keeps sending clients of ${services} to ${wrong}, where they get no answer`,
       because: `${wrong} has no health check there`,
       actions: [edit('Add a health check such as TCP_CHECK to its real_server')],
@@ -142,7 +147,7 @@ function describe(group: Group, cluster: Cluster, server: string | undefined): W
     }
   if (outcome === 'served')
     return {
-      id: 'quorum-would-be-lost',
+      rule: 'quorum-would-be-lost',
       text: `${services} ${plural(group.length, 'loses its', 'lose their')} quorum, although clients are still served`,
       because: describeQuorum(quorum),
       actions: [edit('Add a real server, or lower the quorum,')],
@@ -150,7 +155,7 @@ function describe(group: Group, cluster: Cluster, server: string | undefined): W
     }
   const isSorry = outcome === 'sorry server'
   const words = {
-    id: isSorry ? 'sorry-server-would-answer' : 'no-server-would-remain',
+    rule: isSorry ? 'sorry-server-would-answer' : 'no-server-would-remain',
     text: `clients of ${services} ${isSorry ? 'get the sorry server' : 'get no answer'}`,
   }
   if (server === undefined) {

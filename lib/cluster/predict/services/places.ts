@@ -1,24 +1,23 @@
 import { type Leaders, type Placed, placeServers } from '../../../simulation/ipvs/holders.ts'
 import { type Pool, poolsOf } from '../../../simulation/ipvs/pool.ts'
 import type { Situation } from '../../../simulation/situation.ts'
-import { findInstance } from '../../wire/floating.ts'
-import type { Layout, NamedHost } from '../../wire/layout.ts'
-import type { Cluster } from '../cluster.ts'
+import type { Cluster } from '../../model/cluster.ts'
+import type { NamedHost } from '../../wire/layout.ts'
+import { findFollowers } from '../moves.ts'
 
 /** Each failure asks for these. */
-const knownLeaders = new WeakMap<Layout, Leaders>()
+const knownLeaders = new WeakMap<Cluster['services'], Leaders>()
 const knownPlaces = new WeakMap<Situation, ReadonlyMap<string, readonly Placed[]>>()
-const knownNames = new WeakMap<Layout, ReadonlyMap<string, string>>()
+const knownNames = new WeakMap<Cluster['realServers'], ReadonlyMap<string, string>>()
 
 /** Only the site file knows the VIPs of firewall marks, and which instance a floating address follows. */
-export function findLeaders({ facts: { layout }, situation }: Cluster): Leaders {
-  return knownLeaders.getOrInsertComputed(layout, () => {
-    const instances = situation.directors[0]?.model.instances ?? []
+export function findLeaders(cluster: Cluster): Leaders {
+  return knownLeaders.getOrInsertComputed(cluster.services, () => {
     const floating = new Map(
-      layout.floating?.map(each => [each.address, findInstance(each, instances)?.name]),
+      [...findFollowers(cluster)].flatMap(([name, vips]) => vips.map(({ address }) => [address, name])),
     )
     const leaders = new Map<string, string>()
-    for (const { key, vip } of layout.services) {
+    for (const { key, vip } of cluster.services) {
       const leader = vip && (floating.get(vip) ?? (key.startsWith('FWM') ? vip : undefined))
       if (leader) leaders.set(key, leader)
     }
@@ -40,10 +39,10 @@ export function findPool({ situation }: Cluster, director: string, key: string):
 }
 
 /** The names of the hosts with these addresses, each once. */
-export function nameServers({ facts: { layout } }: Cluster, addresses: readonly string[]): string[] {
+export function nameServers({ realServers }: Cluster, addresses: readonly string[]): string[] {
   const names = knownNames.getOrInsertComputed(
-    layout,
-    () => new Map(layout.realServers.flatMap(host => host.addresses.map(address => [address, host.name]))),
+    realServers,
+    () => new Map(realServers.flatMap(host => host.addresses.map(address => [address, host.name]))),
   )
   return [...new Set(addresses.map(address => names.get(address) ?? address))]
 }

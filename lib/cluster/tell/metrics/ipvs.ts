@@ -1,7 +1,7 @@
 /** The IPVS tables of the directors as series for Prometheus. */
 
 import { formatEndpoint } from '../../../core/endpoint.ts'
-import type { Look } from '../../wire/look.ts'
+import type { Cluster } from '../../model/cluster.ts'
 import type { MeasuredServer, MeasuredTable, Measurements } from '../measurements.ts'
 import { type ClusterSample, listKnown } from './families.ts'
 
@@ -14,8 +14,10 @@ interface Entry {
 
 const mostEntries = 5_000
 
-export function listIpvsSamples({ views }: Look, { services }: Measurements): ClusterSample[] {
-  const withRoles = new Set(views.flatMap(({ host, instances }) => (instances === undefined ? [] : host)))
+export function listIpvsSamples({ directors }: Cluster, { services }: Measurements): ClusterSample[] {
+  const withRoles = new Set(
+    directors.flatMap(({ name, instances }) => (instances.or(undefined) === undefined ? [] : name)),
+  )
   const tables = services.flatMap(({ key: service, tables }) => tables.map(table => ({ service, table })))
   // A sorry server that waits outside the table is not down.
   const entries = tables.flatMap(each =>

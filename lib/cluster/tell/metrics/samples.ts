@@ -3,12 +3,10 @@
 import { listSamples } from '../../../core/prometheus.ts'
 import { exitCodes } from '../../../core/state.ts'
 import { shorten } from '../../../core/text.ts'
-import { Clients } from '../../diagnose/clients.ts'
-import type { Diagnosis } from '../../diagnose/diagnose.ts'
-import type { Look } from '../../wire/look.ts'
 import { type MeasuredTracker, type Measurements, measureCluster } from '../measurements.ts'
 import { askAboutClients } from '../pager/questions.ts'
 import { findVerdicts } from '../pager/verdicts.ts'
+import type { Story } from '../story.ts'
 import { type ClusterSample, listKnown, roleNumbers } from './families.ts'
 import { listIpvsSamples } from './ipvs.ts'
 
@@ -21,30 +19,31 @@ const isTrackerUp: Readonly<Record<NonNullable<MeasuredTracker['state']>, boolea
   'not run': false,
 }
 
-export function listClusterSamples(facts: Look, diagnosis: Diagnosis): ClusterSample[] {
-  const measurements = measureCluster(facts)
+export function listClusterSamples(story: Story): ClusterSample[] {
+  const { cluster } = story
+  const measurements = measureCluster(cluster)
   const samples = [
-    ...listVerdictSamples(facts, diagnosis),
+    ...listVerdictSamples(story),
     ...listVrrpSamples(measurements),
-    ...listServiceSamples(facts, diagnosis, measurements),
-    ...listIpvsSamples(facts, measurements),
-    ...facts.reports.flatMap(report => {
+    ...listServiceSamples(story),
+    ...listIpvsSamples(cluster, measurements),
+    ...cluster.results.flatMap(report => {
       const { host, check, target, protocol } = report
       return listSamples(report, { host, check, target, ...(protocol && { protocol }) })
     }),
   ]
-  return samples.map(each => ({ ...each, labels: { cluster: facts.layout.name, ...each.labels } }))
+  return samples.map(each => ({ ...each, labels: { cluster: cluster.name, ...each.labels } }))
 }
 
-function listVerdictSamples(facts: Look, diagnosis: Diagnosis): ClusterSample[] {
-  const { began, ended, planned = [], problem } = facts
-  const { clients, reserve, causes } = findVerdicts(facts, diagnosis)
-  const weaknesses = new Set(causes).difference(new Set(diagnosis.causes))
+function listVerdictSamples(story: Story): ClusterSample[] {
+  const { began, ended, planned, failure } = story.cluster
+  const { clients, reserve, causes } = findVerdicts(story)
+  const weaknesses = new Set(causes).difference(new Set(story.causes))
   return [
     ...listKnown(
       {},
       {
-        lvs_cluster_state: exitCodes[diagnosis.state],
+        lvs_cluster_state: exitCodes[story.state],
         lvs_cluster_clients_state: exitCodes[clients.state],
         lvs_cluster_redundancy_state: exitCodes[reserve.state],
         lvs_cluster_last_run_timestamp_seconds: ended / 1000,
@@ -54,14 +53,14 @@ function listVerdictSamples(facts: Look, diagnosis: Diagnosis): ClusterSample[] 
     ...Object.entries({ clients, redundancy: reserve }).flatMap(([question, { title, isQualified }]) =>
       listKnown({ question, verdict: title, qualified: `${isQualified}` }, { lvs_cluster_verdict_info: 1 }),
     ),
-    ...diagnosis.causes.flatMap(({ alike, state }) =>
+    ...story.causes.flatMap(({ alike, state }) =>
       alike.flatMap(({ host, rule }) => listKnown({ host, rule }, { lvs_cluster_cause: exitCodes[state] })),
     ),
-    ...[...weaknesses].flatMap(({ cause: { host, rule } }) =>
+    ...[...weaknesses].flatMap(({ cause: { rule }, about: { host = '' } }) =>
       listKnown({ host, rule }, { lvs_cluster_weakness_info: 1 }),
     ),
     ...planned.flatMap(host => listKnown({ host }, { lvs_cluster_maintenance_info: 1 })),
-    ...(problem ? listKnown({ error: shorten(problem.text, 300) }, { lvs_cluster_error_info: 1 }) : []),
+    ...(failure ? listKnown({ error: shorten(failure.text, 300) }, { lvs_cluster_error_info: 1 }) : []),
   ]
 }
 
@@ -96,14 +95,11 @@ function listVrrpSamples({ instances, takeovers }: Measurements): ClusterSample[
   ]
 }
 
-function listServiceSamples(facts: Look, diagnosis: Diagnosis, { services }: Measurements): ClusterSample[] {
-  const { levels } = askAboutClients(facts, diagnosis)
-  const { asked } = new Clients(facts, diagnosis.graph)
-  const measured = new Map(services.map(each => [each.key, each]))
-  return facts.layout.services.flatMap(each => {
-    const { key: service, vip = '', port = '', scheduler = '' } = each
-    const { responseSeconds, certificateEnd } = measured.get(service) ?? {}
-    const state = levels.get(service) ?? (asked.has(each) ? 'OK' : undefined)
+function listServiceSamples(story: Story): ClusterSample[] {
+  const { levels } = askAboutClients(story)
+  return story.cluster.services.flatMap(each => {
+    const { key: service, vip = '', port = '', scheduler = '', responseSeconds, certificateEnd, test } = each
+    const state = levels.get(service) ?? (test === 'asked' ? 'OK' : undefined)
     return [
       ...listKnown({ service, vip, port: `${port}`, scheduler }, { lvs_service_info: 1 }),
       ...listKnown(

@@ -1,12 +1,6 @@
-import type { RuleId } from '../../../core/rule.ts'
 import type { Incident } from '../../diagnose/incidents.ts'
-import type { Statement } from '../../model/problems/statements.ts'
-
-/** A host passes through these while it shuts down and starts. They are one fault. */
-const ofAbsence: readonly RuleId[] = [
-  ...(['host-down', 'host-silent', 'no-reply', 'unreachable', 'agent-silent'] as const),
-  ...(['keepalived-not-running', 'vip-bound-without-keepalived', 'service-down', 'drained'] as const),
-]
+import type { Statement } from '../../model/problem.ts'
+import { hasTrait } from '../../rules/rule-index.ts'
 
 /** Each dead service of a director counts, although one tracked script may stand for all of them. */
 export function listFaults({ alike, consequences }: Incident): Statement[] {
@@ -14,7 +8,7 @@ export function listFaults({ alike, consequences }: Incident): Statement[] {
 }
 
 function isDeadOnDirector({ rule, place, values }: Statement): boolean {
-  return ['service-down', 'service-not-on-vip'].includes(`${values.reason ?? rule}`) && place === 'director'
+  return hasTrait(values.reason ?? rule, 'no socket') && place === 'director'
 }
 
 /** What tells a fault from all others, as long as it lasts: its host, its kind, and its service. */
@@ -26,7 +20,8 @@ export function listFaultKeys(statement: Statement): string[] {
   // A dead program and the tracked script that notices it later are one fault.
   if (isDeadOnDirector(statement))
     return [`${host}\ttracker`, ...[...services].map(({ key }) => `${host}\tdead ${key}`)]
-  if (ofAbsence.includes(rule) && place !== 'service') return [`${host}\taway`]
+  // The steps of a shutdown and a start are one fault.
+  if (hasTrait(rule, 'absence') && place !== 'service') return [`${host}\taway`]
   const kind = shows === 'tracker' ? shows : rule
   const subjects = place === 'service' ? [...services].map(({ key }) => key) : [...(servers ?? [])]
   return subjects.length === 0 ? [`${host}\t${kind}`] : subjects.map(each => `${host}\t${kind} ${each}`)

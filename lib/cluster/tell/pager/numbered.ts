@@ -5,8 +5,8 @@ import type { ClusterOptions } from '../../site/options.ts'
 import type { Notice, Previous } from '../../wire/memory.ts'
 import { makeRobust } from './mail.ts'
 import type { News } from './news.ts'
-import { describeMove, type Trouble } from './questions.ts'
-import { rank, reportTroubles, type Writer } from './report.ts'
+import { type Alarm, describeMove } from './questions.ts'
+import { rank, reportAlarms, type Writer } from './report.ts'
 
 /** The results of the numbered services, until the next run of the main one. */
 export function writeNotices(
@@ -14,25 +14,25 @@ export function writeNotices(
   { memory, states }: Previous,
   writer: Writer,
 ): (Notice | undefined)[] {
-  const writeAbout = (troubles: readonly Trouble[], begin?: (who: string) => string) =>
-    spell(reportTroubles(rank(troubles, new Map()), writer, begin).text)
+  const writeAbout = (alarms: readonly Alarm[], begin?: (who: string) => string) =>
+    spell(reportAlarms(rank(alarms, new Map()), writer, begin).text)
   const recover = (begin: (who: string) => string): Notice => ({
     state: 'OK',
-    text: writeAbout(writer.troubles, begin),
+    text: writeAbout(writer.alarms, begin),
   })
   return turns.map((turn, at) => {
     const last = memory?.notices[at]
     const isShown = states[at + 1] !== 'OK'
     const own = told[at + 1] ?? new Map()
-    const troubles = writer.troubles.filter(({ key }) => own.has(key))
+    const alarms = writer.alarms.filter(({ key }) => own.has(key))
     if (turn === 'ended') return recover(who => writer.describeEnd(over, who))
     if (turn === 'moved') return recover(describeMove)
     // It must not miss the text of its recovery.
     if (turn === 'idle') return isShown ? last : undefined
     if (last === undefined || last.state === 'OK')
-      return { state: writer.stateOf(own), text: writeAbout(troubles) }
+      return { state: writer.stateOf(own), text: writeAbout(alarms) }
     // Another state would notify again, and another text must wait until the first one is sent.
-    return isShown && troubles.length > 0 ? { ...last, text: writeAbout(troubles) } : last
+    return isShown && alarms.length > 0 ? { ...last, text: writeAbout(alarms) } : last
   })
 }
 

@@ -1,42 +1,43 @@
 import { look } from '../../../core/action.ts'
-import { aboutAll, type Finding, state } from '../../../core/finding.ts'
+import { type Finding, state } from '../../../core/finding.ts'
+import type { RuleId } from '../../../core/rule.ts'
 import { count } from '../../../core/text.ts'
-import type { Cause } from '../../diagnose/diagnose.ts'
-import type { Graph } from '../../diagnose/graph.ts'
-import { aboutOf } from '../../model/problems/statements.ts'
+import type { Cluster } from '../../model/cluster.ts'
 import { type Levels, weigh } from '../../wire/levels.ts'
+import type { Account, Cause } from '../story.ts'
+import { explain, isFault } from '../story.ts'
 import { listTargets } from '../words/clients.ts'
 import { adviseStay } from '../words/stay.ts'
 import { listSteps } from '../words/steps.ts'
 import { makeRobust, writeLine, writeStep } from './mail.ts'
-import { type Answer, listLevels, type Trouble } from './questions.ts'
+import { type Alarm, type Answer, listLevels } from './questions.ts'
 
 export const mostListed = 10
 
 /** An answer, with the command that shows all its details. */
-export type Writer = Answer & { readonly status: string; readonly graph: Graph }
+export type Writer = Answer & { readonly status: string; readonly cluster: Cluster }
 
 /** The worst first, and of these the new ones. Otherwise the order of the diagnosis stays. */
-export function rank(troubles: readonly Trouble[], told: Levels): Trouble[] {
-  const isOld = ({ key, level }: Trouble) => Number(weigh(level) <= weigh(told.get(key)))
-  return troubles.toSorted((one, other) => weigh(other.level) - weigh(one.level) || isOld(one) - isOld(other))
+export function rank(alarms: readonly Alarm[], told: Levels): Alarm[] {
+  const isOld = ({ key, level }: Alarm) => Number(weigh(level) <= weigh(told.get(key)))
+  return alarms.toSorted((one, other) => weigh(other.level) - weigh(one.level) || isOld(one) - isOld(other))
 }
 
 /** @param begin makes the beginning of the line from the sentence about clients */
-export function reportTroubles(
-  troubles: readonly Trouble[],
+export function reportAlarms(
+  alarms: readonly Alarm[],
   writer: Writer,
   begin = (who: string) => who,
 ): Finding {
-  const [first = [], ...others] = Map.groupBy(troubles, ({ cause }) => cause).values()
+  const [first = [], ...others] = Map.groupBy(alarms, ({ cause }) => cause).values()
   const [who, ...more] = writer.describeWho(first)
   const cause = focus(first, writer)
-  const listHurt = (some: readonly Trouble[]) => new Set(some.flatMap(({ harm }) => harm?.target ?? []))
+  const listHurt = (some: readonly Alarm[]) => new Set(some.flatMap(({ harm }) => harm?.target ?? []))
   const hurt = [...listHurt(others.flat()).difference(listHurt(first))]
   const which = hurt.length === 0 ? '' : `, for ${listTargets(hurt)}`
   const rest = others.length === 0 ? '' : ` (and ${count(others.length, 'more fault')}${which})`
   const [step, ...steps] = writeSteps(cause, writer)
-  const reportOther = (own: readonly Trouble[]): Finding => {
+  const reportOther = (own: readonly Alarm[]): Finding => {
     const [whoElse] = writer.describeWho(own)
     const why = writer.describeCause(own[0]?.cause)
     const text =
@@ -53,14 +54,14 @@ export function reportTroubles(
     [
       ...new Set([
         ...steps.slice(0, 1),
-        ...adviseStay(cause?.stay).map(({ action }) => writeStep(action, writer.status)),
+        ...adviseStay(findCause(first)?.stay).map(({ action }) => writeStep(action, writer.status)),
       ]),
     ],
     writer,
   )
   return {
     ...main,
-    state: writer.stateOf(listLevels(troubles)),
+    state: writer.stateOf(listLevels(alarms)),
     children: [
       ...more.map(each => state(each.state, makeRobust(each.text))),
       ...others.slice(0, mostListed).map(reportOther),
@@ -68,33 +69,29 @@ export function reportTroubles(
   }
 }
 
-/** The cause of these troubles. If only connections show it, it must not name those of an older outage. */
-function focus(troubles: readonly Trouble[], { graph }: Writer): Cause | undefined {
-  const whole = troubles[0]?.cause
-  const shown = new Set(troubles.map(({ harm }) => harm?.statement))
+/** The cause of these alarms. If only connections show it, it must not name those of an older outage. */
+function focus(alarms: readonly Alarm[], writer: Writer): Account | undefined {
+  const whole = findCause(alarms)
+  const shown = new Set(alarms.map(({ harm }) => harm?.statement))
   const alike = whole?.alike.filter(each => each.place === 'service' && shown.has(each)) ?? []
   const [cause] = alike
-  if (whole === undefined || cause === undefined) return whole
-  return { ...whole, cause, alike, steps: listSteps({ ...whole, cause, alike }, graph) }
+  if (whole === undefined || cause === undefined) return alarms[0]?.cause
+  const narrow = { ...whole, cause, alike }
+  return { ...explain(narrow, writer.cluster), steps: listSteps(narrow, writer.cluster) }
 }
 
-function report(
-  troubles: readonly Trouble[],
-  text: string,
-  steps: readonly string[],
-  writer: Writer,
-): Finding {
-  const finding = state(writer.stateOf(listLevels(troubles)), text, {
+function report(alarms: readonly Alarm[], text: string, steps: readonly string[], writer: Writer): Finding {
+  const finding = state(writer.stateOf(listLevels(alarms)), text, {
     actions: steps.map(each => look(each)),
   })
-  const cause = troubles[0]?.cause
+  const cause = alarms[0]?.cause
   if (cause === undefined) return finding
   const { rule, values } = cause.cause
-  return { ...finding, rule, about: aboutAll(cause.alike.map(aboutOf)), clients: cause.clients, values }
+  return { ...finding, rule: rule as RuleId, about: cause.about, clients: cause.clients, values }
 }
 
 /** There is always one thing to do. */
-function writeSteps(cause: Cause | undefined, { status }: Writer): string[] {
+function writeSteps(cause: Account | undefined, { status }: Writer): string[] {
   if (cause === undefined) return []
   const actions = cause.steps.map(({ action }) => action)
   return [
@@ -104,4 +101,8 @@ function writeSteps(cause: Cause | undefined, { status }: Writer): string[] {
       ),
     ),
   ]
+}
+
+function findCause([first]: readonly Alarm[]): Cause | undefined {
+  return first?.cause !== undefined && isFault(first.cause) ? first.cause : undefined
 }

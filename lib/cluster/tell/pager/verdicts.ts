@@ -3,8 +3,10 @@
 import type { State } from '../../../core/state.ts'
 import { count, withVerb } from '../../../core/text.ts'
 import { Clients, type Harm } from '../../diagnose/clients.ts'
-import type { Cause, Diagnosis } from '../../diagnose/diagnose.ts'
-import type { Look } from '../../wire/look.ts'
+import type { Cluster } from '../../model/cluster.ts'
+import type { Forecast } from '../../predict/outlook/forecasts.ts'
+import { hasTrait } from '../../rules/rule-index.ts'
+import type { Account, Story } from '../story.ts'
 import { describeReservation } from '../words/local-services.ts'
 import { type Answer, askAboutClients, askAboutRedundancy } from './questions.ts'
 
@@ -21,42 +23,36 @@ export interface Verdicts {
   readonly clients: Verdict
   readonly reserve: Verdict
   /** The faults, then the weaknesses of the next failover. */
-  readonly causes: readonly Cause[]
+  readonly causes: readonly Account[]
 }
 
-const preventsTakeover: readonly string[] = [
-  'standby-unready',
-  'keepalived-not-running',
-  'keepalived-stopped',
-]
-
-export function findVerdicts(facts: Look, diagnosis: Diagnosis): Verdicts {
-  const aboutClients = askAboutClients(facts, diagnosis)
-  const aboutReserve = askAboutRedundancy(facts, diagnosis, new Map(), facts.outlook?.command ?? '')
-  const clients = judgeClients(aboutClients, facts, diagnosis)
-  const weaknesses = aboutReserve.troubles.flatMap(({ cause }) => cause ?? [])
+export function findVerdicts(story: Story, forecasts: readonly Forecast[] = []): Verdicts {
+  const aboutClients = askAboutClients(story)
+  const aboutReserve = askAboutRedundancy(story, new Map())
+  const clients = judgeClients(aboutClients, story)
+  const weaknesses = aboutReserve.alarms.flatMap(({ cause }) => cause ?? [])
   return {
     clients,
-    reserve: judgeReserve(aboutReserve, clients, facts, diagnosis),
-    causes: [...new Set([...diagnosis.causes, ...weaknesses])],
+    reserve: judgeReserve(aboutReserve, clients, story, forecasts),
+    causes: [...new Set([...story.causes, ...weaknesses])],
   }
 }
 
-function judgeClients(answer: Answer, facts: Look, { graph }: Diagnosis): Verdict {
-  const { troubles } = answer
+function judgeClients(answer: Answer, { cluster }: Story): Verdict {
+  const { alarms } = answer
   const state = answer.stateOf(answer.levels)
-  const { asked } = new Clients(facts, graph)
-  const text = answer.describeWho(troubles)[0]?.text ?? ''
+  const { asked } = new Clients(cluster)
+  const text = answer.describeWho(alarms)[0]?.text ?? ''
   if (state === 'OK') {
     const isQualified = asked.size === 0
     const title = isQualified ? 'Clients are not tested' : 'Clients are served'
     return { state, isQualified, title, text: answer.allClear }
   }
   if (state === 'UNKNOWN') {
-    const reason = troubles.some(({ cause }) => cause) ? text : answer.describeCause(undefined)
+    const reason = alarms.some(({ cause }) => cause) ? text : answer.describeCause(undefined)
     return { state, isQualified: false, title: 'Clients: unknown', text: reason }
   }
-  const harms = troubles.flatMap(({ harm }) => harm ?? [])
+  const harms = alarms.flatMap(({ harm }) => harm ?? [])
   return { state, isQualified: false, title: nameHarm(harms, [...asked]), text }
 }
 
@@ -70,8 +66,14 @@ function nameHarm(harms: readonly Harm[], asked: readonly Harm['target'][]): str
   return asked.every(each => lost.has(each)) ? 'Clients are not served' : 'Some requests fail'
 }
 
-function judgeReserve(answer: Answer, clients: Verdict, facts: Look, diagnosis: Diagnosis): Verdict {
-  const { layout, planned = [], outlook, forecasts = [] } = facts
+function judgeReserve(
+  answer: Answer,
+  clients: Verdict,
+  story: Story,
+  forecasts: readonly Forecast[],
+): Verdict {
+  const { cluster, outlook } = story
+  const { directors, isOneHost, planned } = cluster
   const state = answer.stateOf(answer.levels)
   const say = (title: string, text: string, isQualified = state === 'OK'): Verdict => ({
     state,
@@ -79,26 +81,26 @@ function judgeReserve(answer: Answer, clients: Verdict, facts: Look, diagnosis: 
     title,
     text,
   })
-  const faults = count(diagnosis.causes.length, 'fault')
+  const faults = count(story.causes.length, 'fault')
   if (state === 'UNKNOWN') return say('Reserve: unknown', 'A part of the cluster was not checked')
-  if (layout.isOneHost || layout.directors.length === 0)
+  if (isOneHost || directors.length === 0)
     return state === 'OK'
       ? say('Reserve is not tested', 'This run has not seen all directors')
       : say('Reserve needs attention', `This run has found ${faults}`)
-  const standbys = listStandbys(facts, diagnosis)
+  const standbys = listStandbys(cluster)
   const standing = `${withVerb(standbys, 'stands', 'stand', 3)} by`
-  const isPair = layout.directors.length > 1
+  const isPair = directors.length > 1
   if (state !== 'OK') {
-    if (diagnosis.causes.length === 0) return say('Failover is not safe', 'Nothing is broken yet')
+    if (story.causes.length === 0) return say('Failover is not safe', 'Nothing is broken yet')
     if (standbys.length === 0 && isPair) return say('No reserve', 'No other director is ready to take over')
     const text = isPair ? `${standing}, but the cluster has ${faults}` : `The cluster has ${faults}`
     return say('Reserve needs attention', text)
   }
-  if (!isPair) return say('No standby', `${layout.directors[0]?.name} is the only known director`)
+  if (!isPair) return say('No standby', `${directors[0]?.name} is the only known director`)
   if (planned.length > 0) return say('In maintenance', answer.allClear)
   if (standbys.length === 0) return say('No reserve', 'No other director is ready to take over')
   if (clients.state !== 'OK') return say('Standby is running', `${standing}. ${answer.allClear}`)
-  if (describeReservation(facts, diagnosis.graph) !== '' || outlook?.unseen.length)
+  if (describeReservation(cluster) !== '' || outlook?.unseen.length)
     return say('Reserve is not tested', answer.allClear)
   const harmful = forecasts.reduce((sum, each) => sum + (each.state === 'CRITICAL' ? each.failures : 0), 0)
   const rest =
@@ -109,15 +111,13 @@ function judgeReserve(answer: Answer, clients: Verdict, facts: Look, diagnosis: 
 }
 
 /** The directors that are BACKUP of an instance, and that no fault keeps from taking over. */
-function listStandbys({ layout, views, planned = [] }: Look, { causes }: Diagnosis): string[] {
-  const unready = causes
-    .flatMap(({ alike, consequences }) => [...alike, ...consequences])
-    .flatMap(({ rule, host }) => (preventsTakeover.includes(rule) ? host : []))
-  const isStandby = (name: string): boolean => {
-    const roles = views.find(({ host }) => host === name)?.instances?.map(({ role }) => role) ?? []
-    return roles.includes('BACKUP') && !roles.includes('FAULT')
-  }
-  return layout.directors
-    .map(({ name }) => name)
-    .filter(name => isStandby(name) && !planned.includes(name) && !unready.includes(name))
+function listStandbys({ directors, problems, services }: Cluster): string[] {
+  return directors.flatMap(({ name, instances, isPlanned }) => {
+    const roles = instances.or([]).map(({ role }) => role)
+    const isUnready = problems.some(({ host, rule }) => host === name && hasTrait(rule, 'cannot take over'))
+    const fails = services.some(each => each.direct.length > 0 && !each.answersOn(name).or(true))
+    return roles.includes('BACKUP') && !roles.includes('FAULT') && !isPlanned && !isUnready && !fails
+      ? name
+      : []
+  })
 }

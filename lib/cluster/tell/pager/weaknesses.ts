@@ -1,74 +1,61 @@
-/** The weaknesses of the next failover, as troubles of the question about redundancy. */
+/** The weaknesses of the next failover, as alarms of the question about redundancy. */
 
-import { type Action, look } from '../../../core/action.ts'
-import type { Cause } from '../../diagnose/diagnose.ts'
-import type { Statement } from '../../model/problems/statements.ts'
+import type { Action } from '../../../core/action.ts'
+import { look } from '../../../core/action.ts'
+import { aboutAll } from '../../../core/finding.ts'
+import type { Problem } from '../../model/problem.ts'
+import { writeCommandLine } from '../../site/command-line.ts'
 import type { Levels } from '../../wire/levels.ts'
-import type { Look } from '../../wire/look.ts'
+import type { Account, Story } from '../story.ts'
+import { adviseWeakness, describeWeakness } from '../words/outlook.ts'
 import { makeStep } from '../words/steps.ts'
-import { adviseWeakness, describeWeakness } from '../words/weakness.ts'
 
 /** A weakness belongs to no host: it stays the same if the roles change. */
 const prefix = '\tweakness '
 
-interface WeakSpot {
-  readonly key: string
-  readonly level: 'WARNING'
-  readonly cause: Cause
+const undecidable: Problem = {
+  rule: 'cannot-predict',
+  state: 'WARNING',
+  text: 'the next failover had a weakness, and the check cannot tell yet whether it has ended',
+  about: {},
+  actions: [],
 }
 
 /**
  * During a fault or planned work, a weakness neither begins nor ends. Otherwise each fault would cause two more mails.
  * @param told the keys with an alarm
- * @param command the call of `lvs-checks what-if` for this cluster
  */
-export function listWeaknesses({ outlook }: Look, told: Levels, command: string): WeakSpot[] {
+export function listWeaknesses(
+  { outlook, cluster }: Story,
+  told: Levels,
+): { key: string; level: 'WARNING'; cause: Account }[] {
+  const command = writeCommandLine('what-if', cluster.naming)
   const { weaknesses, undecided = [] } = outlook ?? { weaknesses: [], undecided: 'all' as const }
-  const found = weaknesses.flatMap(weakness => {
-    const { rule, about, values, keys } = weakness
-    const cause = toCause(
-      { rule, phrase: describeWeakness(weakness), about, values },
-      adviseWeakness(weakness, command),
-    )
-    return keys.map((key): WeakSpot => ({ key: prefix + key, level: 'WARNING', cause }))
-  })
+  const tell = (cause: Problem, reason: string, actions: readonly Action[], keys: readonly string[]) => {
+    const steps = actions.map(each => makeStep('fix it', each, false))
+    const account: Account = {
+      cause,
+      state: 'WARNING',
+      clients: 'nothing yet',
+      about: aboutAll([cause.about]),
+      reason,
+      steps,
+    }
+    return keys.map(key => ({ key, level: 'WARNING', cause: account }) as const)
+  }
+  const found = weaknesses.flatMap(each =>
+    tell(
+      each,
+      describeWeakness(each),
+      adviseWeakness(each, command),
+      each.keys.map(key => prefix + key),
+    ),
+  )
   const isUndecided = (key: string) =>
     undecided === 'all' ? key.startsWith(prefix) : undecided.some(each => prefix + each === key)
   const kept = [...told.keys()].filter(key => isUndecided(key) && !found.some(each => each.key === key))
-  const phrase = 'the next failover had a weakness, and the check cannot tell yet whether it has ended'
-  const cause = toCause({ rule: 'cannot-predict', phrase, about: {}, values: {} }, [
-    look('See each failure on the monitoring host', command),
-  ])
-  return [...found, ...kept.map((key): WeakSpot => ({ key, level: 'WARNING', cause }))]
-}
-
-function toCause(
-  own: Pick<Statement, 'rule' | 'about' | 'values'> & { phrase: string },
-  actions: readonly Action[],
-): Cause {
-  const verdict = { state: 'WARNING', clients: 'nothing yet' } as const
-  const host = own.about.host ?? ''
-  const cause: Statement = {
-    ...own,
-    ...verdict,
-    actions,
-    host,
-    check: 'check_lvs_failover',
-    place: 'monitoring host',
-  }
-  return {
-    ...verdict,
-    cause,
-    alike: [cause],
-    consequences: [],
-    uncertain: new Set(),
-    hasOthersOnItsWay: false,
-    hurting: [],
-    hurtsUsers: false,
-    isPlanned: false,
-    sentence: own.phrase,
-    headline: undefined,
-    follows: [],
-    steps: actions.map(each => makeStep('fix it', each, false)),
-  }
+  return [
+    ...found,
+    ...tell(undecidable, undecidable.text, [look('See each failure on the monitoring host', command)], kept),
+  ]
 }

@@ -1,11 +1,13 @@
+import type { Trait } from '../../../core/rule.ts'
 import { shortenKey } from '../../../core/service.ts'
 import { severity } from '../../../core/state.ts'
 import { count, joinWords, plural } from '../../../core/text.ts'
 import type { Clients, Harm, Target } from '../../diagnose/clients.ts'
-import type { Holders } from '../../model/holders.ts'
+import type { Cluster } from '../../model/cluster.ts'
+import { nameService } from '../../model/names.ts'
+import { listHolders } from '../../model/vips.ts'
+import { hasTrait } from '../../rules/rule-index.ts'
 import { keyForClients } from '../../site/address-index.ts'
-import type { Layout } from '../../wire/layout.ts'
-import { nameService } from './consequences.ts'
 
 /** The first sentence of a notification leaves room for its cause. */
 const longestList = 45
@@ -26,23 +28,10 @@ function describeEffect({ statement: { rule, clients, values }, isSeen }: Harm):
   if (clients === 'slow') return isSeen ? 'Clients wait too long for' : 'Clients may wait too long for'
   const who = clients === 'some fail' ? 'Some clients' : 'Clients'
   if (!isSeen) return `${who} may get no answer from`
-  switch (values.reason) {
-    case 'certificate-expires':
-    case 'certificate-untrusted':
-      return `${who} reject the certificate of`
-    case 'status':
-    case 'dns-error':
-      return `${who} get errors from`
-    case 'no-answer':
-    case 'refused':
-    case 'unreachable':
-    case 'wrong-source':
-    case 'dns-truncated':
-    case 'broken-off':
-      return `${who} get no answer from`
-    default:
-      return `${who} get wrong answers from`
-  }
+  const is = (trait: Trait) => hasTrait(values.reason, trait)
+  if (is('certificate')) return `${who} reject the certificate of`
+  if (is('error answer')) return `${who} get errors from`
+  return `${who} get ${is('no connection') || is('no answer') ? 'no answer' : 'wrong answers'} from`
 }
 
 /** `192.0.2.10:80 and :443`, `7 services on 192.0.2.10` */
@@ -77,14 +66,14 @@ function nameTarget(target: Target, known: string | undefined): string {
 }
 
 /** For a cluster whose clients are well. It only claims what was checked. */
-export function describeServed(layout: Layout, { asked }: Clients, holders: Holders): string {
+export function describeServed(cluster: Cluster, { asked }: Clients): string {
   if (asked.size === 0) return 'No check shows a problem for clients'
-  const active = holders.ofAny(layout)
+  const active = listHolders(cluster)
   return active.length === 0 ? 'Clients are served' : `Clients are served by ${joinWords(active, 3)}`
 }
 
 /** The evidence for describeServed(). */
-export function describeAsked({ services }: Layout, clients: Clients): string {
+export function describeAsked({ services }: Cluster, clients: Clients): string {
   const { asked, unconfirmed } = clients
   const others = services.filter(each => !asked.has(each) && !unconfirmed.has(each))
   if (unconfirmed.size === 0) return describeAnswering(asked, others)

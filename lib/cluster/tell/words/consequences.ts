@@ -1,11 +1,10 @@
 import type { RuleId } from '../../../core/rule.ts'
-import { shortenKey } from '../../../core/service.ts'
 import { joinWords, plural, shorten, withVerb } from '../../../core/text.ts'
-import type { Graph } from '../../diagnose/graph.ts'
-import { hostsOf, type Statement } from '../../model/problems/statements.ts'
-import { keyForClients } from '../../site/address-index.ts'
+import type { Cluster } from '../../model/cluster.ts'
+import { describeStatement, nameService } from '../../model/names.ts'
+import type { Statement } from '../../model/problem.ts'
+import { hostsOf } from '../../model/problem.ts'
 import type { VirtualService } from '../../wire/layout.ts'
-import { describeStatement } from './sentence.ts'
 
 /** Consequences of one kind, in a few words. */
 export interface Brief {
@@ -17,7 +16,7 @@ export interface Brief {
 
 interface Kind {
   readonly is: (statement: Statement) => boolean
-  readonly say: (statements: readonly Statement[], graph: Graph) => string
+  readonly say: (statements: readonly Statement[], cluster: Cluster) => string
   readonly isHeadline?: true
 }
 
@@ -31,7 +30,7 @@ const kinds: readonly Kind[] = [
   {
     is: ({ rule, variant }) =>
       rule === 'split-brain' || (rule === 'floating-misplaced' && variant === 'two-masters'),
-    say: ([first], graph) => (first === undefined ? '' : describeStatement(first, graph, true)),
+    say: ([first], cluster) => (first === undefined ? '' : describeStatement(first, cluster, true)),
     isHeadline: true,
   },
   { is: has('vip-unanswered'), say: all => `no host answers for ${listVips(all)}`, isHeadline: true },
@@ -120,24 +119,17 @@ const kinds: readonly Kind[] = [
 ]
 
 /** Folds the consequences of a cause into a few phrases. */
-export function summarizeConsequences(statements: readonly Statement[], graph: Graph): Brief[] {
+export function summarizeConsequences(statements: readonly Statement[], cluster: Cluster): Brief[] {
   const byKind = Map.groupBy(statements, each => kinds.find(({ is }) => is(each)) ?? each.rule)
   const rankOf = (kind: Kind | string) => (typeof kind === 'string' ? kinds.length : kinds.indexOf(kind))
   return [...byKind]
     .toSorted(([one], [other]) => rankOf(one) - rankOf(other))
     .map(([kind, own]) => {
       if (typeof kind !== 'string')
-        return { text: kind.say(own, graph), statements: own, isHeadline: kind.isHeadline === true }
-      const [text = ''] = own.slice(0, 1).map(each => describeStatement(each, graph))
+        return { text: kind.say(own, cluster), statements: own, isHeadline: kind.isHeadline === true }
+      const [text = ''] = own.slice(0, 1).map(each => describeStatement(each, cluster))
       return { text: shorten(text, 100), statements: own, isHeadline: false }
     })
-}
-
-/** `192.0.2.10:80`, `192.0.2.10:53/udp`, `FWM 1` */
-export function nameService(service: VirtualService): string {
-  const { key, vip, port } = service
-  const isNamedMark = key.startsWith('FWM') && vip !== undefined && port !== undefined
-  return isNamedMark ? `${shortenKey(keyForClients(service))} (${key})` : shortenKey(key)
 }
 
 function servicesOf(statements: readonly Statement[]): VirtualService[] {

@@ -1,8 +1,8 @@
 import { fix } from '../../../core/action.ts'
 import { joinWords, withVerb } from '../../../core/text.ts'
 import type { CheckGap, Disagreement } from '../../diagnose/health-checks.ts'
+import { nameService } from '../../model/names.ts'
 import { keyForClients } from '../../site/address-index.ts'
-import { nameService } from './consequences.ts'
 import { makeStep, type NextStep } from './steps.ts'
 
 /** The sentence that follows the cause. */

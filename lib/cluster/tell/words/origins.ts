@@ -1,6 +1,7 @@
 import { describeAge } from '../../../core/days.ts'
 import { count, joinWords, plural } from '../../../core/text.ts'
-import type { Look, Origin } from '../../wire/look.ts'
+import type { Cluster } from '../../model/cluster.ts'
+import type { Origin } from '../../wire/look.ts'
 
 /** Remarks about the directors whose present configuration the check has not seen. */
 export function describeOrigins(origins: readonly Origin[] = []): string[] {
@@ -31,10 +32,10 @@ function describeOrigin({ host, from, file, loaded, age = 0, silence }: Origin):
 }
 
 /** The sentence of `--configuration` if nothing is wrong. */
-export function describeAgreement({ layout: { directors, vips, services }, reports }: Look): string {
-  const compared = [...new Set(reports.flatMap(({ host, peer }) => (peer === undefined ? [] : [host, peer])))]
+export function describeAgreement({ directors, vips, services }: Cluster): string {
+  const names = joinWords(directors.map(({ name }) => name))
   const content = `${count(vips.length, 'VIP')} and ${count(services.length, 'service')}`
-  return compared.length === directors.length
-    ? `${joinWords(compared)} fit together, with ${content}`
-    : `${joinWords(directors.map(({ name }) => name))} ${plural(directors.length, 'has', 'have')} ${content}`
+  return directors.every(({ isCompared }) => isCompared)
+    ? `${names} fit together, with ${content}`
+    : `${names} ${plural(directors.length, 'has', 'have')} ${content}`
 }

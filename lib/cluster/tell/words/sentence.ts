@@ -1,16 +1,16 @@
 import { describeAge } from '../../../core/days.ts'
-import { type Placeholder, partsOf, spell } from '../../../core/phrase.ts'
 import { count, joinWords, plural, withVerb } from '../../../core/text.ts'
-import type { Graph } from '../../diagnose/graph.ts'
+import type { Fault } from '../../diagnose/diagnose.ts'
 import { type Incident, isGuess, isUnexplained } from '../../diagnose/incidents.ts'
-import type { Stay } from '../../diagnose/stay/stay.ts'
-import { hostsOf, type Statement } from '../../model/problems/statements.ts'
+import type { Cluster } from '../../model/cluster.ts'
+import { describeStatement, namesHost } from '../../model/names.ts'
+import type { Statement } from '../../model/problem.ts'
+import { hostsOf } from '../../model/problem.ts'
+import { hasTrait } from '../../rules/rule-index.ts'
 import { describeStay } from './stay.ts'
 
-type Explained = Incident & { readonly stay?: Stay }
-
 /** The short form of a frequent cause. It fits any number of hosts. */
-function describeBriefly({ cause, alike, stay }: Explained): string | undefined {
+function describeBriefly({ cause, alike, stay }: Fault): string | undefined {
   const hosts = joinWords(hostsOf(alike), 3)
   if (cause.rule === 'vip-bound-without-keepalived')
     return `keepalived on ${hosts} has ended and left its VIPs behind`
@@ -41,10 +41,10 @@ function describeEnd(alike: readonly Statement[]): string {
  * @param guess the main one of those that it may explain, but need not
  */
 export function describeIncident(
-  incident: Explained,
+  incident: Fault,
   result: string | undefined,
   guess: string | undefined,
-  graph: Graph,
+  cluster: Cluster,
 ): string {
   const { cause, hasOthersOnItsWay } = incident
   const short = describeBriefly(incident)
@@ -54,7 +54,7 @@ export function describeIncident(
     : 'No check has found the cause'
   return [
     // A check says what clients would get. The headline says what they do get.
-    short ?? describeCause(incident, graph, hasHeadline),
+    short ?? describeCause(incident, cluster, hasHeadline),
     result && `${short === undefined ? '. As a result, ' : ', so '}${result}`,
     guess && `. This may ${result === undefined ? '' : 'also '}be why ${guess}`,
     !hasHeadline && isUnexplained(cause) ? `. ${doubt}` : '',
@@ -63,7 +63,7 @@ export function describeIncident(
 }
 
 /** The cause of an incident, for a reader who has just been told what clients get. */
-export function describeCauseAlone(incident: Explained, graph: Graph): string {
+export function describeCauseAlone(incident: Fault, cluster: Cluster): string {
   const { cause, hurting } = incident
   if (
     cause.place === 'service' &&
@@ -71,13 +71,13 @@ export function describeCauseAlone(incident: Explained, graph: Graph): string {
     cause.values.symptom &&
     cause.rule !== 'wrong-source'
   )
-    return describeSymptom(incident, graph) + describeStay(incident.stay)
-  const text = describeBriefly(incident) ?? describeCause(incident, graph, true)
+    return describeSymptom(incident, cluster) + describeStay(incident.stay)
+  const text = describeBriefly(incident) ?? describeCause(incident, cluster, true)
   return (isGuess(incident) ? `A possible cause: ${text}` : text) + describeStay(incident.stay)
 }
 
 /** Only the connections show this incident. */
-function describeSymptom({ cause, alike }: Incident, { holders }: Graph): string {
+function describeSymptom({ cause, alike }: Incident, { findVip }: Cluster): string {
   const { host, values } = cause
   const servers = [...new Set(alike.flatMap(each => [...(each.servers ?? [])]))]
   if (servers.length > 0 && values.reason === 'slow')
@@ -85,15 +85,15 @@ function describeSymptom({ cause, alike }: Incident, { holders }: Graph): string
   if (servers.length > 0)
     return `${withVerb(servers, 'fails', 'fail', 3)} a direct request too: ${values.symptom}`
   if (values.comparison !== undefined) return `${values.comparison} (${values.symptom})`
-  if (String(values.reason).startsWith('certificate')) return `The reason: ${values.symptom}`
-  const holding = holders.of(host)
+  if (hasTrait(values.reason, 'certificate')) return `The reason: ${values.symptom}`
+  const holding = findVip(host).holders
   const where = holding.length === 0 ? 'The' : `The VIP is on ${joinWords(holding, 3)}, but the`
   return `${where} cause is unknown${values.reason === 'slow' ? '' : ` (${values.symptom})`}`
 }
 
-function describeCause({ cause, alike }: Incident, graph: Graph, isShort: boolean): string {
+function describeCause({ cause, alike }: Incident, cluster: Cluster, isShort: boolean): string {
   const hosts = hostsOf(alike)
-  const text = describeStatement(cause, graph, isShort)
+  const text = describeStatement(cause, cluster, isShort)
   if (cause.place === 'service' || cause.place === 'VIP') {
     const others =
       cause.check === 'check_vip_conflict' ? 0 : alike.filter(({ place }) => place === cause.place).length - 1
@@ -103,39 +103,7 @@ function describeCause({ cause, alike }: Incident, graph: Graph, isShort: boolea
   const all = { ...cause, host: joinWords(hosts, 3) }
   const factsOf = ({ about, values }: Statement) => JSON.stringify([about, { ...values, seconds: 0 }])
   const isSame = alike.every(each => factsOf(each) === factsOf(cause))
-  if (cause.rule === 'agent-silent' || (isSame && !namesHost(cause, graph)))
-    return describeStatement(all, graph, isShort)
+  if (cause.rule === 'agent-silent' || (isSame && !namesHost(cause, cluster)))
+    return describeStatement(all, cluster, isShort)
   return `${text} (and the same on ${joinWords(hosts.slice(1), 3)})`
-}
-
-/** The sentence of a check, for a reader who does not know where it ran. */
-export function describeStatement(statement: Statement, graph: Graph, isShort = false): string {
-  const { host, peer, place, phrase } = statement
-  const { index, layout } = graph
-  const isOnHost = !index.isVip(host) && place !== 'monitoring host'
-  const named = new Set<string>()
-  const text = spell(phrase, ({ of, text, address = '' }) => {
-    if (of === 'host') return isOnHost ? host : 'the monitoring host'
-    if (of === 'asker') return 'the monitoring host'
-    if (of === 'peer') return peer ?? text
-    if (of === 'pair') return peer === undefined ? text : `${host} and ${peer}`
-    if (of === 'forecast') return isShort ? '' : text
-    const name = isOwnAddress(address, statement, graph) ? host : index.nameOf(address)
-    if (of !== 'address' || name === address || named.has(name)) return text
-    named.add(name)
-    return `${name} at ${text}`
-  })
-  const isClear =
-    !isOnHost || peer !== undefined || place === 'VIP' || layout.isOneHost || namesHost(statement, graph)
-  return isClear ? text : `on ${host}, ${text}`
-}
-
-function namesHost(statement: Statement, graph: Graph): boolean {
-  const isHost = ({ of, address }: Placeholder) => of === 'host' || isOwnAddress(address, statement, graph)
-  return partsOf(statement.phrase).some(part => typeof part !== 'string' && isHost(part))
-}
-
-/** The check has asked this address from outside. */
-function isOwnAddress(address: string | undefined, { about, host }: Statement, { index }: Graph): boolean {
-  return address !== undefined && address === about.host && !index.isVip(host)
 }

@@ -1,12 +1,11 @@
 import { spell } from '../../../core/phrase.ts'
-import type { Graph } from '../../diagnose/graph.ts'
-import type { Look } from '../../wire/look.ts'
+import type { Cluster } from '../../model/cluster.ts'
 
 const mostRemarks = 3
 
 /** Explains uneven shares in the picture. A standby has only copies of the connections, and maintenance needs no remark. */
-export function describeShares({ reports, planned = [] }: Look, { index, holders }: Graph): string[] {
-  const advice = reports.flatMap(({ host, shares = [] }) => (holders.isActive(host) ? shares : []))
+export function describeShares({ directors, planned, index }: Cluster): string[] {
+  const advice = directors.flatMap(({ isActive, shares }) => (isActive ? shares : []))
   const texts = advice
     .filter(({ about }) => !about?.realServers?.every(address => planned.includes(index.nameOf(address))))
     .map(({ text, phrase = text }) =>

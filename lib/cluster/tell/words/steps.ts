@@ -3,11 +3,13 @@ import { shortenKey } from '../../../core/service.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { joinWords } from '../../../core/text.ts'
 import { compareFiles } from '../../../parsers/log/rejection-troubles.ts'
-import type { Graph } from '../../diagnose/graph.ts'
 import { type Incident, isUnexplained } from '../../diagnose/incidents.ts'
-import { hostsOf, type Statement } from '../../model/problems/statements.ts'
-import { keyForClients } from '../../site/address-index.ts'
-import type { VirtualService } from '../../wire/layout.ts'
+import type { Cluster } from '../../model/cluster.ts'
+import { listSockets } from '../../model/names.ts'
+import type { Service } from '../../model/parts.ts'
+import type { Statement } from '../../model/problem.ts'
+import { hostsOf } from '../../model/problem.ts'
+import { hasTrait } from '../../rules/rule-index.ts'
 
 /** An action, for a reader who does not know where the check ran. */
 export interface NextStep extends Pick<Action, 'kind' | 'command'> {
@@ -19,20 +21,22 @@ export interface NextStep extends Pick<Action, 'kind' | 'command'> {
   readonly action: Action
 }
 
-export function listSteps(incident: Incident, graph: Graph): NextStep[] {
+export function listSteps(incident: Incident, cluster: Cluster): NextStep[] {
   const { cause, alike, consequences, uncertain } = incident
-  const { isOneHost } = graph.layout
+  const { isOneHost } = cluster
   const lacksHint = cause.shows === 'content' && cause.actions.length === 0
   if ((isUnexplained(cause) || lacksHint) && !isOneHost)
-    return [...listPlacesToLook(alike, graph), ...adviseOnProxy(cause)]
-  const ofSource = cause.rule === 'wrong-source' ? adviseOnSource(cause, graph) : undefined
+    return [...listPlacesToLook(alike, cluster), ...adviseOnProxy(cause)]
+  const ofSource = cause.rule === 'wrong-source' ? adviseOnSource(cause, cluster) : undefined
   if (ofSource !== undefined) return [ofSource]
   // A command for one host may be wrong for another one.
   const commandsOf = ({ actions }: Statement) => actions.map(({ command }) => command).join()
   const hosts = hostsOf(alike.filter(each => commandsOf(each) === commandsOf(cause)))
-  const where = isOnItsHost(cause, graph) ? ` on ${joinWords(hosts, 3)}` : ''
-  const useful = cause.actions.filter(({ command }) => !graph.areCompared || command !== compareFiles)
-  const actions = [useful, cause.actions].find(({ length }) => length > 0) ?? adviseSilent(cause, graph)
+  const where = isOnItsHost(cause, cluster) ? ` on ${joinWords(hosts, 3)}` : ''
+  const areCompared =
+    cluster.directors.length > 1 && cluster.directors.every(({ origin }) => origin?.from === 'director')
+  const useful = cause.actions.filter(({ command }) => !areCompared || command !== compareFiles)
+  const actions = [useful, cause.actions].find(({ length }) => length > 0) ?? adviseSilent(cause, cluster)
   const steps = actions.map((action, at) => {
     if (at > 0) return makeStep(action.isAlternative ? 'or' : 'also', action, false)
     const place = action.isElsewhere ? '' : where
@@ -43,7 +47,7 @@ export function listSteps(incident: Incident, graph: Graph): NextStep[] {
     ...steps,
     ...(open.length === 0 || isOneHost
       ? []
-      : listPlacesToLook(open, graph, 'if that does not help,').slice(0, 1)),
+      : listPlacesToLook(open, cluster, 'if that does not help,').slice(0, 1)),
   ]
 }
 
@@ -64,17 +68,17 @@ export function makeStep(label: string, action: Action, namesHost: boolean): Nex
 }
 
 /** The check has found the problem on the host itself, not from outside. */
-function isOnItsHost({ place, host, peer, about, check }: Statement, { index }: Graph): boolean {
+function isOnItsHost({ place, host, peer, about, check }: Statement, { index }: Cluster): boolean {
   const isOutside = place === 'service' || place === 'monitoring host' || check === 'check_lvs_cluster'
   return !isOutside && !index.isVip(host) && peer === undefined && about.host === undefined
 }
 
 /** The check itself does not know the forwarding method. undefined if only the port of the answer is wrong. */
-function adviseOnSource(cause: Statement, { index, layout }: Graph): NextStep | undefined {
-  const { host: vip, servers, services: [service] = new Set<VirtualService>() } = cause
+function adviseOnSource(cause: Statement, { index, directors }: Cluster): NextStep | undefined {
+  const { host: vip, servers, services: [service] = new Set<Service>() } = cause
   if (servers === undefined || service === undefined) return undefined
   const hosts = [...servers].map(
-    each => layout.directors.find(({ addresses }) => addresses.includes(each))?.name ?? each,
+    each => directors.find(({ addresses }) => addresses.includes(each))?.name ?? each,
   )
   const isNat = service.servers.some(
     ({ address, method }) => method === 'NAT' && servers.has(index.nameOf(address)),
@@ -90,7 +94,7 @@ function adviseOnProxy({
   clients,
   rule,
   values,
-  services: [service] = new Set<VirtualService>(),
+  services: [service] = new Set<Service>(),
 }: Statement): NextStep[] {
   if (service === undefined || service.sendsProxyHeader || service.question !== undefined) return []
   const asksForPage = service.servers.some(({ port, checks = [] }) =>
@@ -103,21 +107,27 @@ function adviseOnProxy({
 }
 
 /** Ping has no hint if a host is behind a router. */
-function adviseSilent({ place, rule, host }: Statement, { layout }: Graph): Action[] {
-  if (place !== 'real server' || (rule !== 'no-reply' && rule !== 'unreachable')) return []
-  const address = layout.realServers.find(({ name }) => name === host)?.addresses[0] ?? host
+function adviseSilent({ place, rule, host }: Statement, { realServers }: Cluster): Action[] {
+  if (place !== 'real server' || !hasTrait(rule, 'silent host')) return []
+  const address = realServers.find(({ name }) => name === host)?.addresses[0] ?? host
   return [look(`Check whether ${host} is running, and whether a director reaches it`, `ping ${address}`)]
 }
 
 type Place = readonly [where: string, command: string, words?: string]
 
 /** Each step sees something that this run has not seen. */
-function listPlacesToLook(failing: readonly Statement[], graph: Graph, first = 'look next'): NextStep[] {
-  const { layout, index, holders, unexamined } = graph
+function listPlacesToLook(failing: readonly Statement[], cluster: Cluster, first = 'look next'): NextStep[] {
+  const { index, findVip } = cluster
+  // On these hosts, root would see more.
+  const unexamined = new Set(
+    [...cluster.directors, ...cluster.realServers].flatMap(({ name, agent, filterGrant }) =>
+      agent.or(false) && filterGrant === undefined ? [] : name,
+    ),
+  )
   const [vip = failing[0]?.host ?? ''] = failing[0]?.vips ?? []
   const [service] = failing[0]?.services ?? []
-  const holding = holders.of(vip)
-  const directors = holding.length > 0 ? holding : layout.directors.map(({ name }) => name)
+  const holding = findVip(vip).holders
+  const directors = holding.length > 0 ? holding : cluster.directors.map(({ name }) => name)
   const servers = [
     ...new Set(failing.flatMap(({ services = [] }) => [...services].flatMap(each => index.serversOf(each)))),
   ]
@@ -151,11 +161,6 @@ function listPlacesToLook(failing: readonly Statement[], graph: Graph, first = '
   // A refusal is an answer too, but with IPVS it may come from the director or from a real server.
   const isRefusedHere = isLocal && failing[0]?.values.reason === 'refused'
   return makeSteps([...unseen, ...(isRefusedHere ? [...program, watch] : [watch, ...program])], first)
-}
-
-/** The command that shows which programs listen, for the protocol of a service. */
-export function listSockets(service: VirtualService): string {
-  return keyForClients(service).startsWith('UDP ') ? 'ss -lnup' : 'ss -lntp'
 }
 
 function makeSteps(places: readonly Place[], first: string): NextStep[] {

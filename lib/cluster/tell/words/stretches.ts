@@ -1,7 +1,9 @@
+import type { Cluster } from '../../model/cluster.ts'
 import type { Instance } from '../../wire/answer.ts'
-import type { Look } from '../../wire/look.ts'
-import { logNotes } from '../../wire/write-answer.ts'
-import { listEvents, offsetOf } from './timeline.ts'
+import type { Look  } from '../../wire/look.ts'
+import { offsetOf  } from './timeline.ts'
+import { logNotes } from '../../wire/log-notes.ts'
+import { listEvents } from './timeline.ts'
 
 /** A time in which the log shows the role of a director in one instance. Times are milliseconds on the clock of this host. */
 export interface Stretch {
@@ -18,13 +20,14 @@ type Change = 'MASTER' | 'leaves' | 'starts'
 const failoverMs = 15_000
 
 /** Who has been MASTER since this time? A time without a stretch is unknown. */
-export function listStretches({ views, ended }: Look, start: number): Stretch[] {
-  const events = listEvents(views)
-  return views.flatMap(view => {
-    const { host, history, instances = [] } = view
+export function listStretches({ directors, ended }: Cluster, start: number): Stretch[] {
+  const events = listEvents(directors)
+  return directors.flatMap(({ name: host, clock, instances, history: log }) => {
+    const history = log.or(undefined)
     if (history === undefined || history.problem !== undefined) return []
-    const from = history.begins === undefined ? start : Math.max(start, history.begins - offsetOf(view))
+    const from = history.begins === undefined ? start : Math.max(start, history.begins - clock.ahead)
     return instances
+      .or([])
       .flatMap(each => followInstance(each, host, events, ended))
       .flatMap(each => (each.to > from ? { ...each, from: Math.max(from, each.from) } : []))
   })

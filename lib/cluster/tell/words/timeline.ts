@@ -1,9 +1,12 @@
 import { describeAge } from '../../../core/days.ts'
 import { joinWords } from '../../../core/text.ts'
-import { AddressIndex } from '../../site/address-index.ts'
-import type { LogEvent, View } from '../../wire/answer.ts'
-import type { Look } from '../../wire/look.ts'
-import { logNotes } from '../../wire/write-answer.ts'
+import { AddressIndex  } from '../../site/address-index.ts'
+import type { View  } from '../../wire/answer.ts'
+import type { Look  } from '../../wire/look.ts'
+import type { Cluster } from '../../model/cluster.ts'
+import type { Director } from '../../model/parts.ts'
+import type { LogEvent } from '../../wire/answer.ts'
+import { logNotes } from '../../wire/log-notes.ts'
 
 /** What has happened, oldest first. Times are those of this host's clock. */
 export interface Timeline {
@@ -30,12 +33,12 @@ interface Burst {
 const atOnce = { note: 2_000, role: 2_000, server: 10_000 }
 
 /** Puts the events of all directors within so many seconds in order. */
-export function makeTimeline({ layout, views, began }: Look, seconds: number): Timeline {
+export function makeTimeline({ directors, index, began }: Cluster, seconds: number): Timeline {
   const since = began - seconds * 1000
-  const index = new AddressIndex(layout)
+
   const bursts: Burst[] = []
   const open = new Map<string, Burst>()
-  for (const { time, kind, host, subject } of listEvents(views)) {
+  for (const { time, kind, host, subject } of listEvents(directors)) {
     const isServer = kind === 'removed' || kind === 'added'
     const key = kind === 'note' ? `note ${subject}` : isServer ? 'server' : `role ${host}`
     const known = open.get(key)
@@ -51,37 +54,20 @@ export function makeTimeline({ layout, views, began }: Look, seconds: number): T
   const masters = new Map<string, string>()
   const moments = bursts.map(burst => ({
     time: burst.time,
-    text: describeBurst(burst, bursts, masters, views),
+    text: describeBurst(burst, bursts, masters, directors),
   }))
-  const remarks = layout.directors.flatMap(({ name }) =>
-    remarkOn(
-      name,
-      views.find(({ host }) => host === name),
-      since,
-      began,
-    ),
-  )
-  if (layout.directors.length === 0)
-    return { moments: [], remarks: ['--since only reads the logs of directors'] }
+  const remarks = directors.flatMap(each => remarkOn(each, since, began))
+  if (directors.length === 0) return { moments: [], remarks: ['--since only reads the logs of directors'] }
   return { moments: moments.filter(({ time }) => time >= since), remarks }
 }
 
 /** The events of all directors on the clock of this host, oldest first. */
-export function listEvents(views: readonly View[]): (LogEvent & { readonly host: string })[] {
-  return views
-    .flatMap(view =>
-      (view.history?.events ?? []).map(each => ({
-        ...each,
-        host: view.host,
-        time: each.time - offsetOf(view),
-      })),
+export function listEvents(directors: readonly Director[]): (LogEvent & { readonly host: string })[] {
+  return directors
+    .flatMap(({ name: host, history, clock }) =>
+      (history.or(undefined)?.events ?? []).map(each => ({ ...each, host, time: each.time - clock.ahead })),
     )
     .toSorted((one, other) => one.time - other.time)
-}
-
-/** A difference that the measurement cannot prove is not corrected. A log is often exact only to a second. */
-export function offsetOf({ clock }: View): number {
-  return clock !== undefined && Math.abs(clock.ahead) > Math.max(1_000, clock.error) ? clock.ahead : 0
 }
 
 /** @param masters the last MASTER of each instance until now */
@@ -89,7 +75,7 @@ function describeBurst(
   burst: Burst,
   all: readonly Burst[],
   masters: Map<string, string>,
-  views: readonly View[],
+  directors: readonly Director[],
 ): string {
   const { kind, time } = burst
   const [host = ''] = burst.hosts
@@ -97,7 +83,7 @@ function describeBurst(
   if (kind === 'note') return `${hosts}: ${subjects}`
   if (kind === 'removed') return `${hosts}: keepalived removed ${subjects} from the table`
   if (kind === 'added') return `${hosts}: keepalived added ${subjects} to the table`
-  const instances = views.find(view => view.host === host)?.instances ?? []
+  const instances = directors.find(({ name }) => name === host)?.instances.or([]) ?? []
   const isAll = instances.length > 0 && instances.every(({ name }) => burst.subjects.has(name))
   if (kind !== 'MASTER') {
     for (const instance of burst.subjects) if (masters.get(instance) === host) masters.delete(instance)
@@ -116,12 +102,12 @@ function describeBurst(
   return hasLeft && !before.includes(host) ? `${vips} moved to ${host}` : `${host} took ${vips}`
 }
 
-function remarkOn(name: string, view: View | undefined, since: number, now: number): string[] {
-  if (view?.history === undefined) return [`the log of ${name} is missing here: its agent has not sent it`]
-  const { history, clock } = view
-  const offset = offsetOf(view)
+function remarkOn({ name, history: log, clock }: Director, since: number, now: number): string[] {
+  const history = log.or(undefined)
+  if (history === undefined) return [`the log of ${name} is missing here: ${log.whyUnknown}`]
+  const offset = clock.ahead
   const begins = history.begins === undefined ? since : history.begins - offset
-  const error = clock !== undefined && clock.error > 1_000 ? describeAge(clock.error / 1000) : undefined
+  const error = clock.error > 1_000 ? describeAge(clock.error / 1000) : undefined
   return [
     ...(history.problem === undefined ? [] : [`the log of ${name} is missing here: ${history.problem}`]),
     ...(begins > since + 60_000

@@ -4,53 +4,53 @@ import { formatEndpoint } from '../../../core/endpoint.ts'
 import { shortenKey } from '../../../core/service.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { joinWords, plural, withVerb } from '../../../core/text.ts'
-import type { Graph } from '../../diagnose/graph.ts'
+import type { Cluster } from '../../model/cluster.ts'
+import { nameService } from '../../model/names.ts'
 import { suggestQuestion, whyUnasked } from '../../site/questions.ts'
-import type { Look } from '../../wire/look.ts'
-import { nameService } from './consequences.ts'
 
-function lacksServices({ layout, reports, isOnlyConfiguration }: Look): boolean {
+function lacksServices({ directors, vips, services, results, isOnlyConfiguration }: Cluster): boolean {
   return (
     isOnlyConfiguration === undefined &&
-    layout.directors.length > 0 &&
-    layout.vips.length > 0 &&
-    layout.services.length === 0 &&
-    reports.every(({ check }) => check !== 'check_vip_service')
+    directors.length > 0 &&
+    vips.length > 0 &&
+    services.length === 0 &&
+    results.every(({ check }) => check !== 'check_vip_service')
   )
 }
 
 /** The end of a sentence that says that all is well; undefined if the run knows services. */
-export function describeLack(facts: Look): string | undefined {
-  if (!lacksServices(facts)) return undefined
-  const seen = facts.views
-    .flatMap(({ services = [] }) => services)
+export function describeLack(cluster: Cluster): string | undefined {
+  if (!lacksServices(cluster)) return undefined
+  const seen = cluster.directors
+    .flatMap(({ sockets }) => sockets)
     .flatMap(({ key, socket }) => (socket === 'open' || socket === 'VIP only' ? shortenKey(key) : []))
   if (seen.length === 0) return ', but no service was checked'
   return `, and ${withVerb([...new Set(seen)], 'is', 'are', 3)} open, but no request was sent`
 }
 
 /** How to add a service, each a sentence. */
-export function adviseOnServices(facts: Look, { holders }: Graph): string[] {
-  const { layout, views, origins = [] } = facts
-  if (!lacksServices(facts)) return []
-  if (layout.isOneHost) {
-    const example = quoteWord(formatEndpoint(layout.vips[0] ?? '', 80))
-    return views.some(({ services }) => services !== undefined)
+export function adviseOnServices(cluster: Cluster): string[] {
+  const { directors, isOneHost, findDirector } = cluster
+  const vip = cluster.vips[0]?.address ?? ''
+  if (!lacksServices(cluster)) return []
+  if (isOneHost) {
+    const example = quoteWord(formatEndpoint(vip, 80))
+    return directors.some(({ sockets }) => sockets.length > 0)
       ? []
       : [
           `to check a service on this host, name its port: lvs-checks check_lvs_realserver --local-service ${example}`,
         ]
   }
-  const known = origins.filter(({ from }) => from === 'director')
+  const known = directors.flatMap(({ origin }) => (origin?.from === 'director' ? origin : []))
   const ports = [...new Set(known.flatMap(({ ports = [] }) => ports))]
-  const [holder, ...others] = known.filter(({ host }) => holders.isActive(host))
+  const [holder, ...others] = known.filter(({ host }) => findDirector(host)?.isActive)
   // Only the user knows whether clients need such a port.
   const missing =
     others.length > 0 ? [] : ports.filter(port => holder !== undefined && !holder.ports?.includes(port))
   const offering = known.flatMap(({ host, ports = [] }) =>
     ports.some(port => missing.includes(port)) ? host : [],
   )
-  const example = formatEndpoint(layout.vips[0] ?? '', missing[0] ?? ports[0] ?? 80)
+  const example = formatEndpoint(vip, missing[0] ?? ports[0] ?? 80)
   const names = `${plural(missing.length, 'port', 'ports')} ${joinWords(missing.map(String))}`
   return [
     ...(missing.length === 0
@@ -63,9 +63,9 @@ export function adviseOnServices(facts: Look, { holders }: Graph): string[] {
 }
 
 /** One sentence for each reason why UDP services got no request, with the way out. */
-export function describeUnasked({ layout, isOnlyConfiguration }: Look): string[] {
+export function describeUnasked({ services, isOnlyConfiguration }: Cluster): string[] {
   if (isOnlyConfiguration) return []
-  return [...Map.groupBy(layout.services, ({ unasked }) => unasked)].flatMap(([why, own]) => {
+  return [...Map.groupBy(services, ({ unasked }) => unasked)].flatMap(([why, own]) => {
     if (why === undefined) return []
     const names: string[] = own.map(nameService)
     const remedy: string = why === 'older agent' ? 'Update the package there, or name' : 'Name'

@@ -1,18 +1,21 @@
 import { joinClauses } from '../../../checks/lvs-director/log/causes.ts'
 import { describeAge } from '../../../core/days.ts'
 import { joinWords } from '../../../core/text.ts'
-import type { Graph } from '../../diagnose/graph.ts'
 import type { Incident } from '../../diagnose/incidents.ts'
+import type { Cluster } from '../../model/cluster.ts'
 
 /** If an incident leaves a VIP without a MASTER: a sentence about since when, and after what on each director. */
-export function describeVacancy({ alike, consequences }: Incident, { layout, holders }: Graph): string {
+export function describeVacancy(
+  { alike, consequences }: Incident,
+  { directors: all, findVip }: Cluster,
+): string {
   const vip = [...alike, ...consequences]
     .flatMap(({ rule, vips = [] }) => (rule === 'vip-unanswered' ? [...vips] : []))
-    .find(each => holders.hasNoMaster(each))
+    .find(each => !findVip(each).hasMaster.or(true))
   if (vip === undefined) return ''
-  const directors = layout.directors.map(({ name }) => ({
+  const directors = all.map(({ name }) => ({
     name,
-    idle: holders.instanceOf(name, vip)?.past?.idle,
+    idle: findVip(vip).instances.get(name)?.past?.idle,
   }))
   const lasts = directors
     .flatMap(({ name, idle }) => (idle?.last === undefined ? [] : { ...idle.last, name }))

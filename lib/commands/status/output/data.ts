@@ -1,7 +1,8 @@
-import type { Cause } from '../../../cluster/diagnose/diagnose.ts'
-import { aboutOf, hostsOf, type Statement } from '../../../cluster/model/problems/statements.ts'
+import type { Statement } from '../../../cluster/model/problem.ts'
+import { aboutOf, hostsOf } from '../../../cluster/model/problem.ts'
 import { families } from '../../../cluster/tell/metrics/families.ts'
 import { listClusterSamples } from '../../../cluster/tell/metrics/samples.ts'
+import type { Cause } from '../../../cluster/tell/story.ts'
 import { spellHint } from '../../../core/action.ts'
 import { spell } from '../../../core/phrase.ts'
 import { renderPrometheus } from '../../../core/prometheus.ts'
@@ -16,7 +17,8 @@ export function renderStatusJson(worst: Status, others?: readonly Status[]): str
 }
 
 function describeStatus({
-  facts,
+  look,
+  cluster,
   state,
   sentence,
   causes,
@@ -27,8 +29,8 @@ function describeStatus({
   timeline,
 }: Status): object {
   const describe = (statement: Statement) => {
-    const { rule, variant, state, host, peer, check, phrase, clients, values, actions } = statement
-    const words = { text: spell(phrase), hint: spellHint(actions) }
+    const { rule, variant, state, host, peer, check, text, clients, values, actions } = statement
+    const words = { text: spell(text), hint: spellHint(actions) }
     return {
       rule,
       variant,
@@ -56,9 +58,9 @@ function describeStatus({
     consequences: each.consequences.map(one => ({ ...describe(one), isCertain: !each.uncertain.has(one) })),
   })
   return {
-    cluster: facts.layout.name,
+    cluster: cluster.name,
     version,
-    time: new Date(facts.ended).toISOString(),
+    time: new Date(cluster.ended).toISOString(),
     state,
     exitCode: exitCodes[state],
     sentence,
@@ -68,11 +70,11 @@ function describeStatus({
     remarks,
     picture,
     timeline,
-    facts,
+    facts: look,
   }
 }
 
 export function renderStatusMetrics(worst: Status, others: readonly Status[] = []): string {
-  const samples = [worst, ...others].flatMap(status => listClusterSamples(status.facts, status))
+  const samples = [worst, ...others].flatMap(listClusterSamples)
   return renderPrometheus(samples, families)
 }

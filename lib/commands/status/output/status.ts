@@ -1,12 +1,13 @@
-import { type Cause, type Diagnosis, diagnose } from '../../../cluster/diagnose/diagnose.ts'
-import { describeStatement } from '../../../cluster/tell/words/sentence.ts'
+import { makeCluster } from '../../../cluster/model/cluster.ts'
+import { describeStatement } from '../../../cluster/model/names.ts'
+import { type Cause, type Story, tellStory } from '../../../cluster/tell/story.ts'
 import { makeTimeline, type Timeline } from '../../../cluster/tell/words/timeline.ts'
 import type { Look } from '../../../cluster/wire/look.ts'
 import { drawPicture, type Picture } from '../picture/picture.ts'
 
 /** The answer of `lvs-checks status`, for all its formats. */
-export interface Status extends Diagnosis {
-  readonly facts: Look
+export interface Status extends Story {
+  readonly look: Look
   /** undefined if nothing was checked, or no part of a cluster is known. */
   readonly picture: Picture | undefined
   readonly timeline: Timeline | undefined
@@ -20,21 +21,22 @@ export interface Answer {
 }
 
 /** @param since seconds of the timeline */
-export function makeStatus(facts: Look, since?: number): Status {
-  const diagnosis = diagnose(facts)
-  const isChecked = facts.problem === undefined
-  const { directors, vips, services } = facts.layout
+export function makeStatus(look: Look, since?: number): Status {
+  const cluster = makeCluster(look)
+  const story = tellStory(cluster)
+  const isChecked = cluster.failure === undefined
+  const { directors, vips, services } = cluster
   const hasParts = directors.length + vips.length + services.length > 0
   return {
-    ...diagnosis,
-    remarks: [...diagnosis.remarks, ...(facts.notes ?? []).map(note => `note: ${note}`)],
-    facts,
-    picture: isChecked && hasParts ? drawPicture(facts, diagnosis) : undefined,
-    timeline: isChecked && since !== undefined ? makeTimeline(facts, since) : undefined,
+    ...story,
+    remarks: [...story.remarks, ...cluster.notes.map(note => `note: ${note}`)],
+    look,
+    picture: isChecked && hasParts ? drawPicture(story) : undefined,
+    timeline: isChecked && since !== undefined ? makeTimeline(cluster, since) : undefined,
   }
 }
 
 /** The sentences of the checks behind a cause, each once. */
-export function listEvidence({ alike, consequences }: Cause, { graph }: Diagnosis): string[] {
-  return [...new Set([...alike, ...consequences].map(each => describeStatement(each, graph)))]
+export function listEvidence({ alike, consequences }: Cause, { cluster }: Story): string[] {
+  return [...new Set([...alike, ...consequences].map(each => describeStatement(each, cluster)))]
 }

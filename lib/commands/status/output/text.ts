@@ -1,4 +1,4 @@
-import type { Cause } from '../../../cluster/diagnose/diagnose.ts'
+import type { Cause } from '../../../cluster/tell/story.ts'
 import { formatMoment } from '../../../cluster/tell/words/timeline.ts'
 import { paint } from '../../../core/render.ts'
 import { clean, count } from '../../../core/text.ts'
@@ -22,7 +22,7 @@ export function renderAnswer({ worst, others = [] }: Answer, style: Style): stri
 
 /** The causes, then the picture, then the timeline. Sentences are not wrapped, so that commands can be pasted. */
 export function renderStatus(status: Status, style: Style): string {
-  const { facts, state, sentence, causes, remarks, picture } = status
+  const { cluster, state, sentence, causes, remarks, picture } = status
   const shown = style.isVerbose ? causes : causes.slice(0, most.causes)
   const [first = [], ...others] = shown.map((cause, at) => [
     ...(at === 0 ? [] : [`fault ${at + 1} is ${paint(cause.state, style)}: ${clean(cause.sentence)}`]),
@@ -30,7 +30,7 @@ export function renderStatus(status: Status, style: Style): string {
   ])
   const hidden = causes.length - shown.length
   const blocks = [
-    [`${clean(facts.layout.name)} is ${paint(state, style)}: ${clean(sentence)}`, ...first],
+    [`${clean(cluster.name)} is ${paint(state, style)}: ${clean(sentence)}`, ...first],
     ...others,
     [...(hidden === 0 ? [] : [`${count(hidden, 'more fault')}: use -v`]), ...remarks.map(clean)],
     picture === undefined ? [] : renderTerminal(picture, { ...style, faults: causes.length }),
@@ -54,7 +54,7 @@ function renderCause(cause: Cause, status: Status, { isVerbose }: Style): string
   ]
 }
 
-function renderTimeline({ timeline, facts }: Status, { isVerbose }: Style): string[] {
+function renderTimeline({ timeline, cluster }: Status, { isVerbose }: Style): string[] {
   if (timeline === undefined) return []
   const { moments, remarks } = timeline
   const shown = isVerbose ? moments : moments.slice(-most.moments)
@@ -62,7 +62,7 @@ function renderTimeline({ timeline, facts }: Status, { isVerbose }: Style): stri
   return [
     moments.length === 0 ? 'no event is known within this time' : 'what has happened:',
     ...(hidden === 0 ? [] : [`${count(hidden, 'earlier event')}: use -v`]),
-    ...shown.map(each => formatMoment(each, facts.ended)),
+    ...shown.map(each => formatMoment(each, cluster.ended)),
     ...remarks,
   ]
 }

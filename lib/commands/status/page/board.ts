@@ -1,5 +1,7 @@
 import { pageHistory } from '../../../cluster/agent/run-check.ts'
-import { Clients } from '../../../cluster/diagnose/clients.ts'
+import { hasConfiguration } from '../../../cluster/model/cluster.ts'
+import type { Forecast } from '../../../cluster/predict/outlook/forecasts.ts'
+import { listForecasts } from '../../../cluster/predict/outlook/forecasts.ts'
 import {
   type MeasuredService,
   type Measurements,
@@ -17,10 +19,8 @@ export interface Board {
   readonly measurements: Measurements
   /** By the key of a service. */
   readonly measured: ReadonlyMap<string, MeasuredService>
-  /** The keys of the services that were tested through their VIP. */
-  readonly asked: ReadonlySet<string>
-  /** The keys of those whose datagram needs no answer. Silence proves nothing. */
-  readonly unconfirmed: ReadonlySet<string>
+  /** What each single failure would do. Empty if this run cannot predict. */
+  readonly forecasts: readonly Forecast[]
   readonly services: readonly FoldedService[]
   /** Seconds of the time line. */
   readonly since: number
@@ -34,23 +34,22 @@ export interface Board {
 const room = { services: 16, ofLargeCluster: 12, servers: 6, allServers: 36 }
 
 export function makeBoard(status: Status, since: number = pageHistory): Board {
-  const { facts, picture } = status
-  const measurements = measureCluster(facts)
-  const clients = new Clients(facts, status.graph)
+  const { cluster, picture } = status
+  const measurements = measureCluster(cluster)
+  const forecasts = hasConfiguration(cluster) && !cluster.isLate ? listForecasts(cluster) : []
   const times = measurements.services.flatMap(({ responseSeconds }) => responseSeconds ?? [])
   const counts = [
     ...measurements.services.flatMap(({ tables }) =>
       tables.flatMap(each => (each.isActive ? each.servers : [])),
     ),
-    ...facts.views.flatMap(({ services = [] }) => services),
+    ...cluster.directors.flatMap(({ sockets }) => sockets),
   ].flatMap(({ connections }) => connections ?? [])
   return {
     status,
-    verdicts: findVerdicts(facts, status),
+    verdicts: findVerdicts(status, forecasts),
     measurements,
     measured: new Map(measurements.services.map(each => [each.key, each])),
-    asked: new Set([...clients.asked].map(({ key }) => key)),
-    unconfirmed: new Set([...clients.unconfirmed].map(({ key }) => key)),
+    forecasts,
     services: picture === undefined ? [] : chooseServices(picture),
     since,
     seconds: times.length === 0 ? undefined : times.reduce((one, other) => Math.max(one, other)),

@@ -1,5 +1,5 @@
 /** The end of a cluster's page, for somebody who sits in front of it. */
-import type { Cause } from '../../../cluster/diagnose/diagnose.ts'
+import type { Cause } from '../../../cluster/tell/story.ts'
 import { count } from '../../../core/text.ts'
 import { listEvidence, type Status } from '../output/status.ts'
 import { html, type Markup } from './markup.ts'

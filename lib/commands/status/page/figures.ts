@@ -40,7 +40,7 @@ function renderFailover({ measurements: { takeovers }, status }: Board): Markup 
   const title = 'Last failover'
   const last = takeovers.find(({ kind }) => kind === 'failover') ?? takeovers[0]
   if (last === undefined) return renderFigure(title, undefined, 'unknown')
-  const age = describeAge((status.facts.ended - last.time) / 1000)
+  const age = describeAge((status.cluster.ended - last.time) / 1000)
   if (last.kind === 'failover') return renderFigure(title, `${age} ago`, `to ${last.host}`)
   const note = last.kind === 'start' ? `since ${last.host} started` : `or longer: the log begins there`
   return renderFigure(title, `none in ${age}`, note)

@@ -32,12 +32,12 @@ const policy = "default-src 'none'; style-src 'unsafe-inline'; script-src 'unsaf
 /** One self-contained web page. `boards` begins with the worst cluster. */
 export function renderPage(boards: readonly [Board, ...Board[]], refresh?: Refresh): string {
   const [{ status: worst }] = boards
-  const all = boards.map(({ status }) => status.facts)
-  const ended = Math.max(...all.map(facts => facts.ended))
-  const checks = all.reduce((sum, { reports }) => sum + reports.length, 0)
+  const all = boards.map(({ status }) => status.cluster)
+  const ended = Math.max(...all.map(cluster => cluster.ended))
+  const checks = all.reduce((sum, { results }) => sum + results.length, 0)
   const zone = /GMT[+-]\d{4}/.exec(new Date(ended).toTimeString())?.[0].replace('GMT', 'UTC')
   const clock = html`<p class="clock">${count(checks, 'check')} at <b>${formatTime(ended, ended)}</b> <span class="age"></span></p>`
-  const runsOf = ({ status }: Board) => refresh?.runs.get(status.facts.layout.name) ?? []
+  const runsOf = ({ status }: Board) => refresh?.runs.get(status.cluster.name) ?? []
   const advice = refresh === undefined ? 'It shows one run' : 'lvs-checks status has not written it again'
   return html`<!doctype html>
 <html lang="en" data-written="${ended}" data-limit="${refresh?.staleAfter ?? singlePageLife}">
@@ -46,7 +46,7 @@ export function renderPage(boards: readonly [Board, ...Board[]], refresh?: Refre
 <meta http-equiv="Content-Security-Policy" content="${policy}">
 ${refresh && html`<meta http-equiv="refresh" content="${Math.ceil(refresh.every)}">`}
 <link rel="icon" href="data:,">
-<title>${worst.facts.layout.name} is ${worst.state}</title>
+<title>${worst.cluster.name} is ${worst.state}</title>
 <style>${style}</style>
 <body>
 <p class="stale" role="alert"><b>This page is out of date: <span class="age"></span>.</b> ${advice}. Its time is ${formatTime(ended)} ${zone}.</p>
@@ -62,21 +62,21 @@ ${boards.map((each, at) => renderCluster(each, at, runsOf(each), boards.length =
 
 /** If all clusters fit on a wall screen, a fault moves none of them. */
 function placeClusters(boards: readonly Board[]): readonly Board[] {
-  const nameOf = ({ status }: Board) => status.facts.layout.name
+  const nameOf = ({ status }: Board) => status.cluster.name
   return boards.length > onScreen.all
     ? boards
     : boards.toSorted((one, other) => nameOf(one).localeCompare(nameOf(other), 'en', { numeric: true }))
 }
 
 function renderSummary(board: Board, at: number, runs: readonly Run[]): Markup {
-  const { facts, picture } = board.status
-  return html`<article style="--rank:${at}"><h2><a href="#cluster-${at + 1}">${facts.layout.name}</a></h2>${renderVerdicts(board, runs)}${renderCause(board, 0)}${picture && html`${renderDirectors(board)}${renderFigures(board, runs)}`}</article>`
+  const { cluster, picture } = board.status
+  return html`<article style="--rank:${at}"><h2><a href="#cluster-${at + 1}">${cluster.name}</a></h2>${renderVerdicts(board, runs)}${renderCause(board, 0)}${picture && html`${renderDirectors(board)}${renderFigures(board, runs)}`}</article>`
 }
 
 function renderCluster(board: Board, at: number, runs: readonly Run[], clock: Markup | false): Markup {
   const { status } = board
-  const { facts, picture } = status
-  return html`<article id="cluster-${at + 1}"><div class="${picture ? 'screen' : 'screen bare'}"><header><h1>${facts.layout.name}</h1>${clock}</header>
+  const { cluster, picture } = status
+  return html`<article id="cluster-${at + 1}"><div class="${picture ? 'screen' : 'screen bare'}"><header><h1>${cluster.name}</h1>${clock}</header>
 <div class="top">${renderVerdicts(board, runs)}${renderCause(board)}</div>
 ${picture && html`<div class="main">${renderTraffic(board, picture, runs)}<aside>${renderForecasts(board)}${renderTimeline(board, runs)}</aside></div>`}</div>
 ${renderDetails(status)}</article>`

@@ -19,7 +19,7 @@ export const mostRuns = 60
 export function addRuns(earlier: Runs, boards: readonly Board[]): Runs {
   return new Map(
     boards.map(board => {
-      const { name } = board.status.facts.layout
+      const { name } = board.status.cluster
       return [name, [...(earlier.get(name) ?? []), summarizeRun(board)].slice(-mostRuns)]
     }),
   )
@@ -28,7 +28,7 @@ export function addRuns(earlier: Runs, boards: readonly Board[]): Runs {
 function summarizeRun({ status, verdicts, measured, services, seconds, connections }: Board): Run {
   const summarize = ({ text: _, ...rest }: Verdict) => rest
   return {
-    time: status.facts.ended,
+    time: status.cluster.ended,
     clients: summarize(verdicts.clients),
     reserve: summarize(verdicts.reserve),
     seconds,

@@ -12,19 +12,22 @@ const leastShown = 3
 const leastMs = 180_000
 
 /** One lane for each director, and the events in words, the newest first. */
-export function renderTimeline({ status: { facts }, since }: Board, runs: readonly Run[]): Markup {
-  const { moments, remarks } = makeTimeline(facts, since)
-  const earliest = facts.began - since * 1000
-  const events = listEvents(facts.views).filter(({ time }) => time >= earliest)
-  const stretches = listStretches(facts, earliest)
+export function renderTimeline(
+  { status: { cluster }, since, forecasts }: Board,
+  runs: readonly Run[],
+): Markup {
+  const { moments, remarks } = makeTimeline(cluster, since)
+  const earliest = cluster.began - since * 1000
+  const events = listEvents(cluster.directors).filter(({ time }) => time >= earliest)
+  const stretches = listStretches(cluster, earliest)
   const changes = listChanges(runs).filter(({ time }) => time >= earliest)
   // Short logs get the whole width.
   const known = [...stretches.map(({ from }) => from), events[0]?.time ?? [], changes[0]?.time ?? []].flat()
-  const first = known.reduce((one, other) => Math.min(one, other), facts.ended - leastMs)
+  const first = known.reduce((one, other) => Math.min(one, other), cluster.ended - leastMs)
   const start = stretches.length === 0 ? earliest : Math.max(earliest, first)
-  const span = facts.ended - start
+  const span = cluster.ended - start
   const place = (time: number) => Math.min(100, Math.round((200 * (time - start)) / span) / 2)
-  const lanes = facts.layout.directors.map(({ name }) => {
+  const lanes = cluster.directors.map(({ name }) => {
     const bands = stretches
       .filter(({ host }) => host === name)
       .map(({ from, to, isMaster }) => drawPart(isMaster ? 'master' : 'known', place(from), place(to)))
@@ -34,13 +37,13 @@ export function renderTimeline({ status: { facts }, since }: Board, runs: readon
   })
   const all = [...moments, ...changes].toSorted((one, other) => one.time - other.time).toReversed()
   const list = (some: readonly Moment[]) =>
-    html`<ol>${some.map(({ time, text }) => html`<li><time>${formatTime(time, facts.ended)}</time><span>${text}</span></li>`)}</ol>`
-  const shown = countFitting(all, most.lines - 2 * (facts.forecasts?.length ?? 0))
+    html`<ol>${some.map(({ time, text }) => html`<li><time>${formatTime(time, cluster.ended)}</time><span>${text}</span></li>`)}</ol>`
+  const shown = countFitting(all, most.lines - 2 * forecasts.length)
   const rest = all.slice(shown)
   const notes = remarks.map(each => html`<p class="note">${each}</p>`)
-  const hasAllLogs = facts.layout.directors.every(({ name }) => stretches.some(({ host }) => host === name))
+  const hasAllLogs = cluster.directors.every(({ name }) => stretches.some(({ host }) => host === name))
   const tick = (part: number) =>
-    html`<span>${formatTime(start + part * span, facts.ended).slice(0, -3)}</span>`
+    html`<span>${formatTime(start + part * span, cluster.ended).slice(0, -3)}</span>`
   return html`<section class="timeline"><h3>The last ${describeAge(start === earliest ? since : span / 1000)}<span><i class="master"></i> MASTER <i class="event"></i> event <i class="unknown"></i> unknown</span></h3>
 ${lanes.length > 0 && html`<div class="lanes">${lanes}<p>${[0, 0.5, 1].map(tick)}</p></div>`}
 ${all.length === 0 ? html`<p class="note">No event is known within this time</p>` : list(all.slice(0, shown))}

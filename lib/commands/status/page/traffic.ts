@@ -1,5 +1,5 @@
 /** The way of the traffic, from the clients to the real servers. */
-import { findStandbyAnswer } from '../../../cluster/diagnose/standby-answers.ts'
+import type { Service } from '../../../cluster/model/parts.ts'
 import { count, listSome } from '../../../core/text.ts'
 import { describeMark, type FoldedService } from '../picture/fold.ts'
 import {
@@ -104,9 +104,11 @@ function renderDirector({ name, role, isActive, mark }: DirectorBox, board: Boar
 function renderService(service: FoldedService, board: Board, runs: readonly Run[]): Markup {
   const { key, name, settings, mark, servers, moreServers, moreAlike } = service
   const { responseSeconds, certificateDays, tables = [] } = board.measured.get(key) ?? {}
-  const doubt = board.unconfirmed.has(key) ? 'not confirmed' : !board.asked.has(key) && 'not checked'
+  const modelled = board.status.cluster.index.findServices(key).find(each => each.key === key)
+  const doubt =
+    modelled?.test === 'unconfirmed' ? 'not confirmed' : modelled?.test !== 'asked' && 'not checked'
   const time = responseSeconds === undefined ? doubt : formatResponseTime(responseSeconds)
-  const local = listLocalHosts(key, board)
+  const local = listLocalHosts(modelled, board)
   const notes = [
     local.length > 0 ? 'runs on the directors' : settings,
     certificateDays === undefined ? '' : `certificate: ${formatDays(certificateDays)}`,
@@ -139,31 +141,33 @@ function renderServer(server: ServerRow, hasConnections: boolean, { status }: Bo
 }
 
 /** The directors that run a service themselves, each with what its requests have shown. */
-function listLocalHosts(key: string, { status: { facts, graph, causes }, asked }: Board): Markup[] {
-  const service = graph.index.findServices(key).find(each => each.key === key)
+function listLocalHosts(service: Service | undefined, { status: { cluster } }: Board): Markup[] {
   if (service === undefined || service.scheduler !== undefined) return []
-  const statements = causes.flatMap(({ alike, consequences }) => [...alike, ...consequences])
-  const own = statements.filter(({ services }) => services?.has(service))
-  return facts.layout.directors.map(({ name }) => {
-    const isHolder = graph.holders.of(service.vip ?? '').includes(name)
+  const own = cluster.problems.filter(({ services }) => services?.has(service))
+  return cluster.directors.map(({ name }) => {
+    const isHolder = cluster.findVip(service.vip).holders.includes(name)
     const problem = own.find(({ host, clients, place, values }) =>
-      isHolder ? place === 'service' && clients.endsWith('fail') : host === name && values.role === 'standby',
+      isHolder
+        ? place === 'service' && !service.answers.or(true) && clients.endsWith('fail')
+        : host === name && values.role === 'standby',
     )
     if (problem !== undefined)
       return html`<li class="${problem.state} effect"><b>${drawIcon(problem.state)}${name}</b> <span>${isHolder ? 'fails' : 'not ready'}</span></li>`
     if (isHolder)
-      return html`<li style="--share:100%"><b>${name}</b> <span>${asked.has(key) ? 'gets the clients' : 'has the VIP'}</span></li>`
-    const answer = findStandbyAnswer(name, service, facts, graph)
-    return html`<li class="idle"><b>${name}</b> <span>${answer === undefined ? 'not tested' : answer.problem ? 'fails' : 'ready'}</span></li>`
+      return html`<li style="--share:100%"><b>${name}</b> <span>${service.test === 'asked' ? 'gets the clients' : 'has the VIP'}</span></li>`
+    const answers = service.answersOn(name).or(undefined)
+    if (answers === false)
+      return html`<li class="WARNING effect"><b>${drawIcon('WARNING')}${name}</b> <span>fails</span></li>`
+    return html`<li class="idle"><b>${name}</b> <span>${answers ? 'ready' : 'not tested'}</span></li>`
   })
 }
 
 /** `500 services, 16 shown · 2000 real servers, 2 with problems: web7, web9` */
-function describePool({ services }: Picture, { services: shown, status: { facts, graph } }: Board): string {
+function describePool({ services }: Picture, { services: shown, status: { cluster } }: Board): string {
   const servers = services.flatMap(each => each.servers)
   // The picture lacks the real servers of a service that is not in the table.
-  const configured = facts.layout.services.flatMap(each =>
-    each.servers.map(({ address }) => graph.index.nameOf(address)),
+  const configured = cluster.services.flatMap(each =>
+    each.servers.map(({ address }) => cluster.index.nameOf(address)),
   )
   const all = new Set([...configured, ...servers.map(({ name }) => name)])
   const broken = [...new Set(servers.filter(isNoteworthy).map(({ name }) => name))]
@@ -176,7 +180,7 @@ function describePool({ services }: Picture, { services: shown, status: { facts,
   const ofServers = [
     count(all.size, 'real server'),
     broken.length === 0 ? [] : `${broken.length} with problems: ${listSome(broken, most.names)}`,
-    facts.skipped ? `${count(facts.skipped, 'agent')} not asked` : [],
+    cluster.skipped ? `${count(cluster.skipped, 'agent')} not asked` : [],
   ]
   const hasShares = servers.some(({ share }) => share !== undefined)
   return [

@@ -1,7 +1,6 @@
 /** The top of the page: two verdicts, the cause, and one thing to do. */
 
-import type { Cause } from '../../../cluster/diagnose/diagnose.ts'
-import { describeCauseAlone } from '../../../cluster/tell/words/sentence.ts'
+import type { Account } from '../../../cluster/tell/story.ts'
 import type { NextStep } from '../../../cluster/tell/words/steps.ts'
 import { formatTime } from '../../../cluster/tell/words/timeline.ts'
 import { count, shorten } from '../../../core/text.ts'
@@ -17,7 +16,7 @@ export function renderVerdicts({ verdicts, status }: Board, runs: readonly Run[]
     const verdict = verdicts[question]
     const recent =
       runs.length > 1 &&
-      html`<div class="recent"><span>${runs.length} runs since ${formatTime(runs[0]?.time ?? 0, status.facts.ended)}</span>${drawBars(runs.map(each => toneOf(each[question])))}</div>`
+      html`<div class="recent"><span>${runs.length} runs since ${formatTime(runs[0]?.time ?? 0, status.cluster.ended)}</span>${drawBars(runs.map(each => toneOf(each[question])))}</div>`
     return html`<div class="verdict ${toneOf(verdict)}" data-about="${question}" data-state="${verdict.state}">${drawIcon(toneOf(verdict))}<div><h2>${verdict.title}</h2><p>${verdict.text}</p></div>${recent}</div>`
   })
   return html`<div class="verdicts">${tiles}</div>`
@@ -27,7 +26,7 @@ export function renderVerdicts({ verdicts, status }: Board, runs: readonly Run[]
 export function renderCause({ verdicts, status }: Board, listed: number = most.otherFaults): Markup {
   const [first, ...others] = verdicts.causes
   if (first === undefined) return html`<p class="calm"><b>No fault.</b> ${status.sentence}</p>`
-  const describe = (cause: Cause) => shorten(describeCauseAlone(cause, status.graph), most.characters)
+  const describe = ({ reason }: Account) => shorten(reason, most.characters)
   const [step] = first.steps
   const noun = status.causes.length === 0 ? 'Weakness' : 'Fault'
   const rest = others.length - listed

@@ -1,9 +1,9 @@
-import { Clients } from '../../../cluster/diagnose/clients.ts'
-import type { Diagnosis } from '../../../cluster/diagnose/diagnose.ts'
-import type { Statement } from '../../../cluster/model/problems/statements.ts'
-import { nameService } from '../../../cluster/tell/words/consequences.ts'
+import type { Cluster } from '../../../cluster/model/cluster.ts'
+import { nameService } from '../../../cluster/model/names.ts'
+import type { Director, Vip } from '../../../cluster/model/parts.ts'
+import type { Statement } from '../../../cluster/model/problem.ts'
+import type { Story } from '../../../cluster/tell/story.ts'
 import type { Server, VirtualService } from '../../../cluster/wire/layout.ts'
-import type { Look } from '../../../cluster/wire/look.ts'
 import { type State, severity } from '../../../core/state.ts'
 import { joinWords } from '../../../core/text.ts'
 import type { TableRow } from '../../../simulation/situation.ts'
@@ -64,32 +64,26 @@ export interface ServerRow extends Marked {
   readonly share: number | undefined
 }
 
-export function drawPicture(facts: Look, diagnosis: Diagnosis): Picture {
-  const marks = placeMarks(diagnosis)
-  const { holders } = diagnosis.graph
-  const { directors } = facts.layout
-  const activeFirst = directors.toSorted(
-    (one, other) => Number(holders.isActive(other.name)) - Number(holders.isActive(one.name)),
-  )
-  const tables = new Map(
-    facts.views.flatMap(({ host, table }) =>
-      table === undefined ? [] : [[host, new Map(table.map(row => [row.key, row]))] as const],
-    ),
-  )
-  const { asked } = new Clients(facts, diagnosis.graph)
-  const services = facts.layout.services.map(service => {
+export function drawPicture(story: Story): Picture {
+  const { cluster } = story
+  const { directors, findVip } = cluster
+  const marks = placeMarks(story)
+  const services = cluster.services.map(service => {
     // Clients use the table of the director that has the VIP.
-    const names = [...holders.of(service.vip ?? ''), ...activeFirst.map(({ name }) => name)]
-    const table = tables.get(names.find(name => tables.has(name)) ?? '')
-    return drawService(service, table, asked.has(service) || directors.length === 0, marks, diagnosis)
+    const { holders } = findVip(service.vip)
+    const rankOf = ({ name, isActive }: Director) => (holders.includes(name) ? 0 : isActive ? 1 : 2)
+    const [table] = directors
+      .toSorted((one, other) => rankOf(one) - rankOf(other))
+      .flatMap(each => each.table.or([]))
+    return drawService(service, table, service.test === 'asked' || directors.length === 0, marks, cluster)
   })
   return {
-    vips: groupVips(facts, diagnosis, marks),
-    directors: directors.map(({ name }) => ({
-      name,
-      role: describeRole(name, facts) + (facts.planned?.includes(name) ? ', planned' : ''),
-      isActive: holders.isActive(name),
-      mark: marks.get(`host ${name}`) ?? marks.get('directors'),
+    vips: groupVips(cluster, marks),
+    directors: directors.map(each => ({
+      name: each.name,
+      role: describeRole(each, cluster) + (each.isPlanned ? ', planned' : ''),
+      isActive: each.isActive,
+      mark: marks.get(`host ${each.name}`) ?? marks.get('directors'),
     })),
     services,
   }
@@ -98,7 +92,7 @@ export function drawPicture(facts: Look, diagnosis: Diagnosis): Picture {
 type Marks = ReadonlyMap<string, Mark>
 
 /** By `directors`, `host NAME`, `vip ADDRESS`, `service KEY`, `server NAME` and `server NAME KEY`. The first fault wins. */
-function placeMarks({ causes }: Diagnosis): Marks {
+function placeMarks({ causes }: Story): Marks {
   const marks = new Map<string, Mark>()
   const add = (statements: readonly Statement[], fault: number, isCause: boolean) => {
     for (const statement of statements.toSorted((one, other) => severity(one.state) - severity(other.state)))
@@ -128,30 +122,31 @@ function listPlaces(
   return [...hosts, ...(servers.size > 0 ? ofServers : keys.map(key => `service ${key}`))]
 }
 
-function groupVips({ layout }: Look, { graph: { holders } }: Diagnosis, marks: Marks): VipGroup[] {
-  const describe = (vip: string) => {
-    const names = holders.of(vip)
-    if (names.length > 0) return `on ${joinWords(names, 2)}`
-    if (layout.isOneHost) return holders.isManaged(vip) ? 'not on this host' : ''
-    return holders.isCertain(vip) ? 'on no director' : 'holder unknown'
+function groupVips({ vips, isOneHost }: Cluster, marks: Marks): VipGroup[] {
+  const describe = ({ holders, instances, isCertain }: Vip) => {
+    if (holders.length > 0) return `on ${joinWords(holders, 2)}`
+    if (isOneHost) return instances.size > 0 ? 'not on this host' : ''
+    return isCertain ? 'on no director' : 'holder unknown'
   }
-  const draw = (vip: string) => ({
+  const draw = (vip: Vip) => ({
     holder: describe(vip),
-    holders: holders.of(vip),
-    mark: marks.get(`vip ${vip}`),
+    holders: vip.holders,
+    mark: marks.get(`vip ${vip.address}`),
   })
-  return [...Map.groupBy(layout.vips, vip => JSON.stringify(draw(vip))).values()]
-    .map(addresses => ({ addresses, ...draw(addresses[0] ?? '') }))
+  return [...Map.groupBy(vips, vip => JSON.stringify(draw(vip))).values()]
+    .flatMap(same =>
+      same.slice(0, 1).map(first => ({ addresses: same.map(({ address }) => address), ...draw(first) })),
+    )
     .toSorted((one, other) => Number(other.mark !== undefined) - Number(one.mark !== undefined))
 }
 
-function describeRole(name: string, { views }: Look): string {
-  const view = views.find(({ host }) => host === name)
-  if (view === undefined) return 'no answer'
+function describeRole(director: Director, { directors }: Cluster): string {
+  if (!director.agent.or(false)) return 'no answer'
+  const instances = director.instances.or(undefined)
   // A broken keepalived.conf has no instances either.
-  if (views.every(({ instances = [] }) => instances.length === 0) && view.instances !== undefined)
+  if (directors.every(each => each.instances.or([]).length === 0) && instances !== undefined)
     return 'without VRRP'
-  const known = view.instances?.filter(({ role }) => role !== 'unknown') ?? []
+  const known = instances?.filter(({ role }) => role !== 'unknown') ?? []
   const roles = [...Map.groupBy(known, ({ role }) => (role === 'stopped' ? 'no keepalived' : role))]
   return (
     roles.map(([role, { length }]) => (roles.length === 1 ? role : `${length} ${role}`)).join(', ') ||
@@ -164,7 +159,7 @@ function drawService(
   table: ReadonlyMap<string, TableRow> | undefined,
   isAsked: boolean,
   marks: Marks,
-  { graph: { index, layout } }: Diagnosis,
+  { index, isOneHost }: Cluster,
 ): ServiceRow {
   const { key, scheduler, vip } = service
   const row = table?.get(key)
@@ -193,7 +188,7 @@ function drawService(
   const isLost = table !== undefined && row === undefined && scheduler !== undefined
   const mark = marks.get(`service ${key}`)
   // One host sends no requests, so its table counts. But that says nothing about a service whose VIP does not work.
-  const isKnown = isAsked || (layout.isOneHost === true && row !== undefined && !marks.has(`vip ${vip}`))
+  const isKnown = isAsked || (isOneHost && row !== undefined && !marks.has(`vip ${vip}`))
   const isTroubled = mark !== undefined || isLost || servers.some(isNoteworthy)
   return {
     key,

@@ -12,7 +12,7 @@ import { findVerdict, type Style, verdicts } from './verdict.ts'
 export function renderJson({ cluster, predictions }: Forecast, { isTable }: Style): string {
   const gaps = new Map(predictions.flatMap(({ unseen }) => unseen.map(each => [each.subject, each] as const)))
   return `${renderFacts({
-    cluster: cluster.facts.layout.name,
+    cluster: cluster.name,
     ...describeState(findVerdict(predictions)),
     version,
     predictions: predictions.map(each => describePrediction(each, isTable)),
@@ -50,7 +50,7 @@ function describePrediction(prediction: Prediction, isBrief: boolean): object {
     condition,
     ...describeState(stateOf(prediction)),
     outcome: stateOf(prediction) === 'UNKNOWN' ? undefined : outcome,
-    concerns: concerns.map(({ id, state, text, because, actions, place, about, values }) => ({
+    concerns: concerns.map(({ rule: id, state, text, because, actions, location: place, about, values }) => ({
       id,
       state,
       text,

@@ -1,10 +1,10 @@
 /** The tables below the sentences. */
 
-import type { Cluster } from '../../../cluster/predict/cluster.ts'
+import type { Cluster } from '../../../cluster/model/cluster.ts'
+import { nameService } from '../../../cluster/model/names.ts'
 import { findGap, hasMoved, listNames, nameHolders } from '../../../cluster/predict/moves.ts'
 import { type Prediction, stateOf } from '../../../cluster/predict/prediction.ts'
 import { formatSeconds } from '../../../cluster/predict/words.ts'
-import { nameService } from '../../../cluster/tell/words/consequences.ts'
 import { paint } from '../../../core/render.ts'
 import { severity } from '../../../core/state.ts'
 import { clean, count, joinWords, listSome } from '../../../core/text.ts'
@@ -43,7 +43,7 @@ function summarize(prediction: Prediction): string[] {
   const pools = holders.length > 0 || left.length === 0 ? [] : [describePools(services, left)]
   const gap = Math.max(0, ...vips.map(each => findGap(each)?.most ?? 0))
   const noticed = services.reduce((longest, each) => Math.max(longest, each.noticed?.most ?? 0), 0)
-  const isLasting = stateOf(prediction) === 'CRITICAL' && concerns[0]?.id !== 'failover-slow'
+  const isLasting = stateOf(prediction) === 'CRITICAL' && concerns[0]?.rule !== 'failover-slow'
   const silence = gap > 0 ? formatSeconds(gap) : noticed > 0 ? `${formatSeconds(noticed)} for some` : ''
   return [
     [...holders, ...pools].join('; ') || 'no change',
@@ -86,13 +86,9 @@ export function renderVips({ vips }: Prediction, style: Style): string[] {
 }
 
 /** The real servers that remain. Services with the same ones share a line. */
-export function renderServices(
-  { services }: Prediction,
-  { facts: { layout } }: Cluster,
-  style: Style,
-): string[] {
+export function renderServices({ services }: Prediction, { realServers }: Cluster, style: Style): string[] {
   const hosts = new Map(
-    layout.realServers.flatMap(({ name, addresses }) => addresses.map(each => [each, name] as const)),
+    realServers.flatMap(({ name, addresses }) => addresses.map(each => [each, name] as const)),
   )
   const limit = style.isVerbose ? Number.POSITIVE_INFINITY : most.names
   const describe = ({ outcome, before, after }: ServiceCourse) => {

@@ -1,5 +1,6 @@
-import type { Cluster } from '../../../cluster/predict/cluster.ts'
-import { type Concern, type Prediction, type Step, stateOf } from '../../../cluster/predict/prediction.ts'
+import type { Cluster } from '../../../cluster/model/cluster.ts'
+import type { Problem } from '../../../cluster/model/problem.ts'
+import { type Prediction, type Step, stateOf } from '../../../cluster/predict/prediction.ts'
 import type { Refusal } from '../../../cluster/site/refusal.ts'
 import type { Forecast } from '../../../cluster/what-if.ts'
 import { type Action, spellAction, spellHint } from '../../../core/action.ts'
@@ -46,7 +47,7 @@ function renderAll(predictions: readonly Prediction[], style: Style): (readonly 
 function renderOne(prediction: Prediction, cluster: Cluster, style: Style): (readonly string[])[] {
   const { condition, outcome, broken, notes = [], concerns } = prediction
   const state = stateOf(prediction)
-  const isBlind = concerns.some(({ id, about }) => id === 'cannot-predict' && about.vips === undefined)
+  const isBlind = concerns.some(({ rule, about }) => rule === 'cannot-predict' && about.vips === undefined)
   const connections =
     broken === undefined ? [] : [`${count(broken, 'open connection')} ${plural(broken, 'breaks', 'break')}`]
   return [
@@ -69,8 +70,8 @@ function renderConcerns(predictions: readonly Prediction[], style: Style): (read
   const all = predictions
     .flatMap(({ condition, concerns }) => concerns.map(concern => ({ condition, concern })))
     .toSorted((one, other) => severity(one.concern.state) - severity(other.concern.state))
-  const keyOf = ({ id, state, because, text }: Concern) =>
-    `${id} ${state} ${because ?? ''} ${style.isTable && because ? '' : text}`
+  const keyOf = ({ rule, state, because, text }: Problem) =>
+    `${rule} ${state} ${because ?? ''} ${style.isTable && because ? '' : text}`
   const { shown, rest } = cutList(
     [...Map.groupBy(all, ({ concern }) => keyOf(concern)).values()],
     most.concerns,
@@ -78,13 +79,13 @@ function renderConcerns(predictions: readonly Prediction[], style: Style): (read
     style,
   )
   const blocks = shown.flatMap(same =>
-    same.slice(0, 1).map(({ condition, concern: { state, text, because, actions, place } }) => {
+    same.slice(0, 1).map(({ condition, concern: { state, text, because, actions, location } }) => {
       const others = new Set(same.map(each => each.condition)).size - 1
       const sentence = `if ${condition}, ${text}${others === 0 ? '' : ` (and in ${count(others, 'more failure')})`}`
       return [
         state === 'OK' ? `advice: ${clean(sentence)}` : label(state, sentence, style),
         ...(because === undefined ? [] : [clean(`because: ${because}`)]),
-        ...renderActions(actions, place),
+        ...renderActions(actions, location),
       ]
     }),
   )

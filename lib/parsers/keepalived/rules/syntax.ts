@@ -47,6 +47,7 @@ export const syntaxRules = {
   'unmatched-quote': { state: 'CRITICAL', ...losesBlocks, when: 'a line has an odd number of double quotes' },
   'missing-parameter': {
     state: 'CRITICAL',
+    isFatal: true,
     ...losesBlocks,
     leavesBlock: true,
     when: 'a keyword has no value, so that keepalived exits',

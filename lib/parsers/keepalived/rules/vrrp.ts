@@ -10,6 +10,7 @@ export const vrrpRules = {
   },
   'vrrp-stops': {
     state: 'CRITICAL',
+    isFatal: true,
     breaks: ['instance', 'keepalived', 'adverts'],
     leavesBlock: true,
     when: 'a vrrp_instance lacks what VRRP needs, or has unicast peers in strict mode (before 2.2.5, and since 2.4.0), so that the VRRP process ends and keepalived binds no VIP',
@@ -44,6 +45,7 @@ export const vrrpRules = {
   'no-vip': { state: 'advice', when: 'a vrrp_instance of VRRP version 2 has no VIP' },
   'duplicate-vrid': {
     state: 'CRITICAL',
+    isFatal: true,
     breaks: ['instance', 'keepalived', 'adverts'],
     leavesBlock: true,
     when: 'two instances have the same virtual_router_id on one interface and address family',
@@ -193,6 +195,7 @@ export const vrrpRules = {
   },
   'interface-name': {
     state: 'CRITICAL',
+    isFatal: true,
     breaks: ['interface', 'instance', 'keepalived', 'adverts'],
     when: 'no interface can have the name in interface or use_vmac',
   },

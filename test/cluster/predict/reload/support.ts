@@ -2,9 +2,8 @@ import { expect } from 'vitest'
 import type { Asking } from '../../../../lib/cluster/look/agents.ts'
 import { chooseSource } from '../../../../lib/cluster/look/choose-source.ts'
 import type { Prediction } from '../../../../lib/cluster/predict/prediction.ts'
-import { makeCluster } from '../../../../lib/cluster/predict/read-cluster.ts'
 import { predictReload } from '../../../../lib/cluster/predict/reload/predict.ts'
-import { nameDirectors, undescribed } from '../../../../lib/cluster/site/directors.ts'
+import { undescribed } from '../../../../lib/cluster/site/directors.ts'
 import { makePlan } from '../../../../lib/cluster/site/make-plan.ts'
 import { describeCluster } from '../../../../lib/cluster/site/plan-layout.ts'
 import { emptySite } from '../../../../lib/cluster/site/site.ts'
@@ -16,6 +15,7 @@ import type { Probes } from '../../../../lib/probe/probes.ts'
 import type { TableRow } from '../../../../lib/simulation/situation.ts'
 import { sourcesOf } from '../../../support/config-sources.ts'
 import { describeConfig } from '../../description/support.ts'
+import { clusterOf } from '../../model.ts'
 
 export const vip = '192.0.2.10'
 export type Name = 'd1' | 'd2'
@@ -151,11 +151,7 @@ export function predict(
     }
   })
   const layout = describeCluster(makePlan(sources, emptySite), sources, emptySite)
-  const cluster = makeCluster(
-    nameDirectors(sources, new Set()),
-    { layout, reports: scene.reports ?? [], views },
-    [],
-  )
+  const cluster = clusterOf(sources, { layout, reports: scene.reports ?? [], views })
   const configFiles: Probes['configFiles'] = async (path, configId = '') => {
     const name = path.slice(0, 2) as Name
     const text = changes[name]?.(loaded(configOf(name))) ?? ''
@@ -176,8 +172,8 @@ export function predict(
 export function listConcerns(predictions: readonly Prediction[]): string[] {
   return predictions.flatMap(({ question, concerns }) =>
     concerns
-      .filter(({ state, id }) => state !== 'OK' || id !== 'failure-would-be-worse')
-      .map(({ state, id }) => `${question.host} ${state} ${id}`),
+      .filter(({ state, rule }) => state !== 'OK' || rule !== 'failure-would-be-worse')
+      .map(({ state, rule }) => `${question.host} ${state} ${rule}`),
   )
 }
 

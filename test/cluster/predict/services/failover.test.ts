@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { Cluster } from '../../../../lib/cluster/predict/cluster.ts'
+import type { Cluster } from '../../../../lib/cluster/model/cluster.ts'
 import { judgeServices } from '../../../../lib/cluster/predict/services/judge.ts'
 import { moveServices } from '../../../../lib/simulation/ipvs/move.ts'
 import { instance, key, makePair, spell, virtualServer, web1, web2, web3, withSync } from './pair.ts'

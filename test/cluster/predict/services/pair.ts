@@ -1,5 +1,7 @@
-import type { Cluster } from '../../../../lib/cluster/predict/cluster.ts'
-import type { Concern } from '../../../../lib/cluster/predict/prediction.ts'
+import type { Cluster } from '../../../../lib/cluster/model/cluster.ts'
+import { makeCluster } from '../../../../lib/cluster/model/cluster.ts'
+import { Observation } from '../../../../lib/cluster/model/observation.ts'
+import type { Problem } from '../../../../lib/cluster/model/problem.ts'
 import { listServices } from '../../../../lib/cluster/site/layout.ts'
 import type { Report } from '../../../../lib/cluster/wire/answer.ts'
 import type { DescribedModel } from '../../../../lib/parsers/keepalived/configuration.ts'
@@ -12,8 +14,8 @@ export const [web1, web2, web3] = ['192.0.2.21', '192.0.2.22', '192.0.2.23'] as 
 export const tcpCheck = 'TCP_CHECK {\nconnect_timeout 2\nretry 1\ndelay_before_retry 1\n}'
 export const withSync = 'global_defs {\nlvs_sync_daemon eth0 VI_1\n}\n'
 
-export function instance(name: string, id: number, vip: string): string {
-  return `vrrp_instance ${name} {\ninterface eth0\nvirtual_router_id ${id}\nvirtual_ipaddress {\n${vip}/24\n}\n}\n`
+export function instance(name: string, rule: number, vip: string): string {
+  return `vrrp_instance ${name} {\ninterface eth0\nvirtual_router_id ${rule}\nvirtual_ipaddress {\n${vip}/24\n}\n}\n`
 }
 
 /** @param servers by address: the lines of each real server, apart from its health check */
@@ -59,8 +61,11 @@ export function makePair(
     addresses: [address],
   }))
   const layout = { name: 'shop', directors, realServers, vips: [], services }
-  const facts = { layout, reports, views: [] }
-  return { situation: { directors }, directors: [], facts, isFilesOnly: false, preferences: [] }
+  const sources = directors.map(({ name, model }) => ({ name, model, configId: name, copy: `${name}.conf` }))
+  return {
+    ...makeCluster({ layout, sources, reports, views: [], began: 0, ended: 0 }),
+    situation: { directors },
+  }
 }
 
 function makeDirector(name: string, config: string, side: Side): Director {
@@ -113,11 +118,21 @@ function makeTable(model: DescribedModel, { weights, open = {}, ended = {} }: Si
   }))
 }
 
-export function findHost({ facts }: Cluster, name: string) {
-  return facts.layout.realServers.find(each => each.name === name) ?? { name, addresses: [] }
+export function findHost({ realServers }: Cluster, name: string) {
+  const unknown = new Observation<never>(undefined, 'it has no agent')
+  const stranger = { name, addresses: [], isPlanned: false, filterGrant: undefined, sockets: [] }
+  return (
+    realServers.find(each => each.name === name) ?? {
+      ...stranger,
+      isUp: unknown,
+      agent: unknown,
+      listens: unknown,
+      binding: unknown,
+    }
+  )
 }
 
 /** Each concern in one line. */
-export function spell(concerns: readonly Concern[]): string[] {
-  return concerns.map(({ state, id, text, because }) => `${state} ${id}: ${text}, because ${because}`)
+export function spell(concerns: readonly Problem[]): string[] {
+  return concerns.map(({ state, rule, text, because }) => `${state} ${rule}: ${text}, because ${because}`)
 }

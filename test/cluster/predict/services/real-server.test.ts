@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { Cluster } from '../../../../lib/cluster/predict/cluster.ts'
+import type { Cluster } from '../../../../lib/cluster/model/cluster.ts'
 import { stateOf } from '../../../../lib/cluster/predict/prediction.ts'
 import {
   predictServerFailure,
@@ -132,7 +132,7 @@ describe('may I stop a real server?', () => {
   const stop = (cluster: Cluster) => {
     const prediction = predictServerStop(cluster, findHost(cluster, 'web1'))
     const steps = prediction.steps?.map(({ status }) => status).join(' ')
-    return { state: stateOf(prediction), ids: prediction.concerns.map(({ id }) => id), steps, prediction }
+    return { state: stateOf(prediction), ids: prediction.concerns.map(({ rule }) => rule), steps, prediction }
   }
   const drain = (lines = '') => virtualServer(lines, { [web1]: 'weight 0', [web2]: '', [web3]: '' })
   const agent = (listening: number, bound: number): Report[] => {
@@ -202,8 +202,8 @@ describe('may I stop a real server?', () => {
       'sorry-server-would-answer',
     ],
     ['a drain that refuses clients', makePair(drain('lb_algo sh')), 'clients-would-be-refused'],
-  ])('%s is not safe', (_, cluster, id) => {
-    expect(stop(cluster)).toMatchObject({ state: 'CRITICAL', ids: expect.arrayContaining([id]) })
+  ])('%s is not safe', (_, cluster, rule) => {
+    expect(stop(cluster)).toMatchObject({ state: 'CRITICAL', ids: expect.arrayContaining([rule]) })
   })
   test('the first step names the flag that weight 0 needs', () => {
     expect(stop(makePair(virtualServer('lb_algo mh'))).prediction.steps?.[0]?.detail).toContain(
@@ -242,9 +242,7 @@ describe('may I stop a real server?', () => {
     const other = virtualServer('', { [web1]: '', [web2]: 'weight 0', [web3]: '' })
     expect(stop(makePair(other)).ids).toContain('other-maintenance')
     const cluster = makePair(plain)
-    expect(stop({ ...cluster, facts: { ...cluster.facts, planned: ['lvs2'] } }).ids).toContain(
-      'other-maintenance',
-    )
+    expect(stop({ ...cluster, planned: ['lvs2'] }).ids).toContain('other-maintenance')
     expect(stop(makePair(drain(), { weights: { [web1]: 0, [web3]: 1 } })).state).toBe('OK')
   })
   test.each([

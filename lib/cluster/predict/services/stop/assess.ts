@@ -1,15 +1,16 @@
 import { elsewhere, look } from '../../../../core/action.ts'
 import type { Gap } from '../../../../core/gap.ts'
 import type { ServiceCourse } from '../../../../simulation/ipvs/course.ts'
-import type { NamedHost } from '../../../wire/layout.ts'
-import type { Cluster } from '../../cluster.ts'
-import { type Concern, type Prediction, sortConcerns } from '../../prediction.ts'
+import type { Cluster } from '../../../model/cluster.ts'
+import type { RealServer } from '../../../model/parts.ts'
+import type { Problem } from '../../../model/problem.ts'
+import { type Prediction, sortConcerns } from '../../prediction.ts'
 import { describeLoss, judgeTables } from '../loss-of-server.ts'
 import { advisePersistence, judgeClients, judgeOrder, judgeOthers, judgeWeights } from './concerns.ts'
 import { findProgress, type Progress } from './progress.ts'
 import { listSteps } from './steps.ts'
 
-export function assessStop(cluster: Cluster, host: NamedHost): Omit<Prediction, 'question' | 'condition'> {
+export function assessStop(cluster: Cluster, host: RealServer): Omit<Prediction, 'question' | 'condition'> {
   const progress = findProgress(cluster, host)
   const { services, concerns, unseen } = describeLoss(cluster, host)
   const unread = [...judgeTables(cluster, progress.shares), ...judgeFiles(cluster, host)]
@@ -18,11 +19,11 @@ export function assessStop(cluster: Cluster, host: NamedHost): Omit<Prediction, 
     outcome: describeOutcome(progress, isSeen),
     concerns: sortConcerns([
       ...judgeOrder(progress),
-      ...concerns.filter(({ id }) => id !== 'table-unknown'),
+      ...concerns.filter(({ rule }) => rule !== 'table-unknown'),
       ...judgeWeights(progress, services),
       ...(cluster.isFilesOnly ? [] : judgeClients(progress)),
       ...judgeOthers(progress, cluster),
-      ...(concerns.some(({ id }) => id === 'clients-would-stay') ? [] : advisePersistence(progress)),
+      ...(concerns.some(({ rule }) => rule === 'clients-would-stay') ? [] : advisePersistence(progress)),
       ...unread,
     ]),
     vips: [],
@@ -45,11 +46,11 @@ function describeOutcome({ host, serving, open, flows, sticky, shares }: Progres
   return `${host.name} gets no new clients, ${isIdle ? 'and has no open connections' : 'but still has some from before'}`
 }
 
-function judgeFiles({ isFilesOnly }: Cluster, { name, addresses }: NamedHost): Concern[] {
+function judgeFiles({ isFilesOnly }: Cluster, { name, addresses }: RealServer): Problem[] {
   if (!isFilesOnly) return []
   return [
     {
-      id: 'connections-unknown',
+      rule: 'connections-unknown',
       state: 'UNKNOWN',
       text: 'open connections may break',
       because: `files do not show the connections of ${name}`,

@@ -3,8 +3,8 @@ import { count, joinWords, plural, withVerb } from '../../../../core/text.ts'
 import type { ServiceCourse } from '../../../../simulation/ipvs/course.ts'
 import { serve } from '../../../../simulation/ipvs/outcome.ts'
 import { isDown, isServing } from '../../../../simulation/ipvs/pool.ts'
-import type { Cluster } from '../../cluster.ts'
-import type { Concern } from '../../prediction.ts'
+import type { Cluster } from '../../../model/cluster.ts'
+import type { Problem } from '../../../model/problem.ts'
 import { formatSeconds } from '../../words.ts'
 import { nameServers } from '../places.ts'
 import { aboutServices, nameServices } from '../words.ts'
@@ -20,7 +20,7 @@ function describe(shares: readonly Share[], { host }: Progress) {
 }
 
 /** It still gets new clients, or would get them after a failover. */
-export function judgeWeights(progress: Progress, courses: readonly ServiceCourse[]): Concern[] {
+export function judgeWeights(progress: Progress, courses: readonly ServiceCourse[]): Problem[] {
   const { host, serving } = progress
   const setWeight = (shares: readonly Share[]) =>
     elsewhere(fix(`Set the weight of ${host.name} to 0 on ${describe(shares, progress).directors} first`))
@@ -30,7 +30,7 @@ export function judgeWeights(progress: Progress, courses: readonly ServiceCourse
     const time = seconds > 0 ? ` for up to ${formatSeconds(seconds)}` : ''
     return [
       {
-        id: 'server-not-drained',
+        rule: 'server-not-drained',
         state: 'WARNING',
         text: `some new clients of ${services} fail${time}`,
         because: `${directors} sends them to ${host.name} until a health check has failed`,
@@ -44,7 +44,7 @@ export function judgeWeights(progress: Progress, courses: readonly ServiceCourse
   const { services, directors, about } = describe(serving.standby, progress)
   return [
     {
-      id: 'standby-not-drained',
+      rule: 'standby-not-drained',
       state: 'WARNING',
       text: `a failover may send clients of ${services} to ${host.name}`,
       because: `it still has a weight on ${directors}`,
@@ -55,16 +55,16 @@ export function judgeWeights(progress: Progress, courses: readonly ServiceCourse
 }
 
 /** Clients that it has, or that come back although it has weight 0. */
-export function judgeClients(progress: Progress): Concern[] {
+export function judgeClients(progress: Progress): Problem[] {
   const { host, shares, open, flows, sticky, remembered, reusable } = progress
   const busy = shares.filter(({ isActive, own }) => isActive && own.some(({ entries }) => entries > 0))
   const { directors, about } = describe(busy, progress)
   const wait = elsewhere(fix('Wait, and ask again'))
   const list = elsewhere(look(`List the connections on ${directors}`, 'ipvsadm -Lnc'))
-  const concerns: Concern[] = []
+  const concerns: Problem[] = []
   if (open === undefined)
     concerns.push({
-      id: 'connections-unknown',
+      rule: 'connections-unknown',
       state: 'UNKNOWN',
       text: 'open connections may break',
       because: `${directors} has entries for ${host.name}, but its agent does not report which of them are open`,
@@ -74,7 +74,7 @@ export function judgeClients(progress: Progress): Concern[] {
   const left = [(open ?? 0) > 0 && count(open ?? 0, 'open connection'), flows > 0 && count(flows, 'UDP flow')]
   if (left.some(Boolean))
     concerns.push({
-      id: 'connections-would-break',
+      rule: 'connections-would-break',
       state: 'WARNING',
       text: `${left.filter(Boolean).join(' and ')} ${plural((open ?? 0) + flows, 'breaks', 'break')}`,
       because: `${directors} still forwards ${plural((open ?? 0) + flows, 'it', 'them')} to ${host.name}`,
@@ -86,7 +86,7 @@ export function judgeClients(progress: Progress): Concern[] {
     const own = describe(sticky, progress)
     const isKnown = sticky.every(({ director }) => director.kernel?.settings.expire_quiescent_template === 0)
     concerns.push({
-      id: 'clients-would-stay',
+      rule: 'clients-would-stay',
       state: isKnown && remembered !== undefined ? 'WARNING' : 'UNKNOWN',
       text: `${remembered ? count(remembered.clients, 'persistent client') : 'persistent clients'} of ${own.services} may come back, and fail`,
       because: `weight 0 does not keep them away unless net.ipv4.vs.expire_quiescent_template is 1 on ${own.directors}`,
@@ -97,7 +97,7 @@ export function judgeClients(progress: Progress): Concern[] {
   }
   if (reusable > 0)
     concerns.push({
-      id: 'ports-would-be-reused',
+      rule: 'ports-would-be-reused',
       state: 'WARNING',
       text: 'a client that uses its source port again may fail',
       because: `with net.ipv4.vs.conn_reuse_mode 0, ${directors} sends it to ${host.name} despite weight 0`,
@@ -112,14 +112,14 @@ export function judgeClients(progress: Progress): Concern[] {
 }
 
 /** Harm that an earlier step has already done. */
-export function judgeOrder(progress: Progress): Concern[] {
+export function judgeOrder(progress: Progress): Problem[] {
   const { host, shares, serving, service, binding, open = 0 } = progress
-  const concerns: Concern[] = []
+  const concerns: Problem[] = []
   const isRemoved = binding === 'removed' || binding === 'partly removed'
   if (isRemoved && service === 'runs') {
     const isHurting = serving.active.length > 0 || open > 0
     concerns.push({
-      id: 'vip-removed-first',
+      rule: 'vip-removed-first',
       state: isHurting ? 'CRITICAL' : 'OK',
       text: isHurting
         ? 'its clients get no answer, as is already the case'
@@ -139,7 +139,7 @@ export function judgeOrder(progress: Progress): Concern[] {
     if (outcome === 'some refused' && isOwn) {
       const flag = `${same[0]?.pool.scheduler}-fallback`
       concerns.push({
-        id: 'clients-would-be-refused',
+        rule: 'clients-would-be-refused',
         state: 'CRITICAL',
         text: `some clients of ${services} are refused, as is already the case`,
         because: `${directors} keeps choosing ${host.name} despite weight 0, because ${flag} is not set`,
@@ -149,7 +149,7 @@ export function judgeOrder(progress: Progress): Concern[] {
     }
     if (outcome === 'sorry server' || outcome === 'no server')
       concerns.push({
-        id: outcome === 'no server' ? 'no-server-would-remain' : 'sorry-server-would-answer',
+        rule: outcome === 'no server' ? 'no-server-would-remain' : 'sorry-server-would-answer',
         state: 'CRITICAL',
         text: `clients of ${services} keep getting ${outcome === 'no server' ? 'no answer' : 'the sorry server'}`,
         because: `too few real servers have remained on ${directors} since ${host.name} has weight 0`,
@@ -161,9 +161,9 @@ export function judgeOrder(progress: Progress): Concern[] {
 }
 
 /** Other real servers of its services are out too. That only matters as long as it has clients. */
-export function judgeOthers(progress: Progress, cluster: Cluster): Concern[] {
+export function judgeOthers(progress: Progress, cluster: Cluster): Problem[] {
   const { host, serving } = progress
-  const planned = new Set(cluster.facts.planned)
+  const planned = new Set(cluster.planned)
   const others = serving.active.flatMap(({ pool }) =>
     pool.members.filter(({ address, real }) => real !== undefined && !host.addresses.includes(address)),
   )
@@ -186,7 +186,7 @@ export function judgeOthers(progress: Progress, cluster: Cluster): Concern[] {
   ]
   return [
     {
-      id: 'other-maintenance',
+      rule: 'other-maintenance',
       state: 'WARNING',
       text: `${joinWords([host.name, ...out, ...busy], 4)} are out at the same time`,
       because: reasons.filter(Boolean).join(', and '),
@@ -197,7 +197,7 @@ export function judgeOthers(progress: Progress, cluster: Cluster): Concern[] {
 }
 
 /** Before the drain: a setting that would make it endless. */
-export function advisePersistence(progress: Progress): Concern[] {
+export function advisePersistence(progress: Progress): Problem[] {
   const own = progress.serving.active.filter(
     each => keepsClients(each) && each.director.kernel?.settings.expire_quiescent_template === 0,
   )
@@ -205,7 +205,7 @@ export function advisePersistence(progress: Progress): Concern[] {
   const { services, directors, about } = describe(own, progress)
   return [
     {
-      id: 'drain-would-not-end',
+      rule: 'drain-would-not-end',
       state: 'OK',
       text: `weight 0 will not keep persistent clients of ${services} away`,
       because: `net.ipv4.vs.expire_quiescent_template is 0 on ${directors}`,

@@ -1,8 +1,7 @@
 import type { Placed } from '../../../../simulation/ipvs/holders.ts'
 import { countOpen, isServing, type Member } from '../../../../simulation/ipvs/pool.ts'
-import type { Report } from '../../../wire/answer.ts'
-import type { NamedHost } from '../../../wire/layout.ts'
-import type { Cluster } from '../../cluster.ts'
+import type { Cluster } from '../../../model/cluster.ts'
+import type { RealServer } from '../../../model/parts.ts'
 import { listPlaces } from '../places.ts'
 import { addUp } from '../words.ts'
 
@@ -13,7 +12,7 @@ export interface Share extends Placed {
 
 /** How far the removal of a real server has come. */
 export interface Progress {
-  readonly host: NamedHost
+  readonly host: RealServer
   readonly shares: readonly Share[]
   /** The virtual servers in which it has a weight above 0. */
   readonly serving: { readonly active: readonly Share[]; readonly standby: readonly Share[] }
@@ -33,7 +32,7 @@ export interface Progress {
   readonly binding: 'bound' | 'partly removed' | 'removed' | 'unknown'
 }
 
-export function findProgress(cluster: Cluster, host: NamedHost): Progress {
+export function findProgress(cluster: Cluster, host: RealServer): Progress {
   const shares = listPlaces(cluster, host).map(place => ({
     ...place,
     own: place.pool.members.filter(({ address }) => host.addresses.includes(address)),
@@ -70,7 +69,7 @@ function countEntries(members: readonly Member[]): number {
   return addUp(members, ({ entries }) => entries)
 }
 
-function countMarkedFlows(active: readonly Share[], { addresses }: NamedHost): number {
+function countMarkedFlows(active: readonly Share[], { addresses }: RealServer): number {
   const marks = active.filter(({ pool, own }) => pool.vip === undefined && countEntries(own) > 0)
   const flows = [...new Set(marks.map(({ director }) => director))].flatMap(
     ({ kernel }) => kernel?.sample?.flows ?? [],
@@ -84,7 +83,7 @@ export function keepsClients({ director, pool }: Share): boolean {
 
 function findRemembered(
   drained: readonly Share[],
-  { addresses }: NamedHost,
+  { addresses }: RealServer,
 ): Pick<Progress, 'sticky' | 'remembered'> {
   const sticky = drained.filter(keepsClients)
   const samples = [...new Set(sticky.map(({ director }) => director.kernel?.sample))]
@@ -99,44 +98,23 @@ function findRemembered(
   }
 }
 
-/** The agent of a real server checks each VIP in a call of its own. */
 function readAgent(
-  { facts, isFilesOnly }: Cluster,
-  host: NamedHost,
+  { services, isFilesOnly }: Cluster,
+  host: RealServer,
   active: readonly Share[],
 ): Pick<Progress, 'service' | 'vips' | 'binding'> {
   const isDirect = ({ real, isSorry }: Member, { pool }: Share) =>
     (isSorry ? pool.block.sorryServer : real)?.method !== 'NAT'
-  const marks = new Map(facts.layout.services.map(({ key, vip }) => [key, vip]))
+  const marks = new Map(services.map(({ key, vip }) => [key, vip]))
   const direct = active.filter(share => share.own.some(each => isDirect(each, share)))
   const vips = [...new Set(direct.flatMap(({ pool }) => pool.vip ?? marks.get(pool.key) ?? []))]
-  const reports = facts.reports.filter(
-    each => each.host === host.name && each.check === 'check_lvs_realserver',
-  )
-  const [services, listening] = [addMetric(reports, 'services'), addMetric(reports, 'services_listening')]
-  const [needed, bound] = [addMetric(reports, 'vips'), addMetric(reports, 'vips_bound')]
   const isChecked = ({ real }: Member) => (real?.checkers.length ?? 0) > 0
   const passes =
     !isFilesOnly && active.some(({ own }) => own.some(each => isChecked(each) && isServing(each)))
-  const isSeen = Boolean(services) && listening !== undefined
+  const listens = host.listens.or(passes || undefined)
   return {
-    service: isSeen ? (listening === 0 ? 'stopped' : 'runs') : passes ? 'runs' : 'unknown',
+    service: listens === undefined ? 'unknown' : listens ? 'runs' : 'stopped',
     vips,
-    binding:
-      !needed || bound === undefined
-        ? 'unknown'
-        : bound === 0
-          ? 'removed'
-          : bound < needed
-            ? 'partly removed'
-            : 'bound',
+    binding: host.binding.or('unknown'),
   }
-}
-
-/** undefined if no report has this metric, or if one could not measure it. */
-function addMetric(reports: readonly Report[], label: string): number | undefined {
-  const values = reports.flatMap(({ metrics }) =>
-    metrics.filter(each => each.label === label).map(({ value }) => value),
-  )
-  return values.length === 0 || values.includes(undefined) ? undefined : addUp(values, each => each)
 }

@@ -1,49 +1,36 @@
 /** Turns what the agents have answered into the situation from which the model starts. */
-import type { Director, InstanceState, Tracked } from '../../simulation/situation.ts'
-import type { Gathered } from '../agent/run-check.ts'
-import type { Director as Source } from '../site/directors.ts'
-import type { Instance, TrackerState, View } from '../wire/answer.ts'
-import type { Cluster } from './cluster.ts'
-import { listTroubles, type Trouble } from './troubles.ts'
 
-export function makeCluster(
-  directors: readonly Source[],
-  facts: Gathered,
-  preferences: readonly string[],
-): Cluster {
-  const situation = { directors: directors.map(each => readDirector(each, facts)) }
-  return { situation, directors, facts, isFilesOnly: false, preferences }
+import type { InstanceState, Director as Simulated, Situation, Tracked } from '../../simulation/situation.ts'
+import type { Instance, TrackerState } from '../wire/answer.ts'
+import type { Director, Parts } from './parts.ts'
+import type { Statement } from './problem.ts'
+
+export function makeSituation(parts: Parts, problems: readonly Statement[]): Situation {
+  return { directors: parts.directors.map(each => readDirector(each, parts, problems)) }
 }
 
-function readDirector({ name, model, description }: Source, facts: Gathered): Director {
-  const view = facts.views.find(({ host }) => host === name)
-  const own = listTroubles(facts).filter(({ host }) => host === name)
-  const { instances = [] } = view ?? {}
+function readDirector(director: Director, parts: Parts, problems: readonly Statement[]): Simulated {
+  const { name, model, description, keepalived, isUp } = director
+  const own = problems.filter(({ host }) => host === name)
+  const instances = director.instances.or([])
+  const runs = keepalived.or(undefined)
+  const table = director.table.or(undefined)
   const failing = listFailing(instances, own)
-  const deafTo = listUnheard(name, facts)
+  const deafTo = listUnheard(name, parts, problems)
   return {
     name,
     model,
     addresses: description?.addresses ?? [],
-    keepalived: findKeepalived(view, own),
+    keepalived: runs === undefined ? (isUp.or(true) ? 'unknown' : 'host down') : runs ? 'running' : 'stopped',
     instances: Object.fromEntries(instances.flatMap(readInstance)),
     failing,
     unseen: keepDistinct(instances.flatMap(each => (each.past ? [] : listUnlogged(each)))).filter(
       tracker => !failing.some(each => each.name === tracker.name),
     ),
     ...(deafTo.length > 0 && { deafTo }),
-    table: view?.table,
-    kernel: view?.kernel,
+    table: table && [...table.values()],
+    kernel: director.kernel.or(undefined),
   }
-}
-
-function findKeepalived(view: View | undefined, own: readonly Trouble[]): Director['keepalived'] {
-  if (view?.instances === undefined)
-    return view === undefined && own.some(({ rule }) => rule === 'host-down') ? 'host down' : 'unknown'
-  const isStopped =
-    view.instances.some(({ role }) => role === 'stopped') ||
-    own.some(({ rule }) => rule === 'keepalived-not-running')
-  return isStopped ? 'stopped' : 'running'
 }
 
 function readInstance({ name, role, standing }: Instance): [string, InstanceState][] {
@@ -55,7 +42,7 @@ function readInstance({ name, role, standing }: Instance): [string, InstanceStat
   ]
 }
 
-function listFailing(instances: readonly Instance[], own: readonly Trouble[]): Tracked[] {
+function listFailing(instances: readonly Instance[], own: readonly Statement[]): Tracked[] {
   const logged = instances.flatMap(
     ({ standing }) => standing?.trackers.filter(each => each.state === 'fails') ?? [],
   )
@@ -84,18 +71,16 @@ function keepDistinct(trackers: readonly Tracked[]): Tracked[] {
 }
 
 /** The directors whose adverts a packet filter keeps from this one. */
-function listUnheard(name: string, facts: Gathered): string[] {
-  const others = facts.layout.directors.flatMap(each => (each.name === name ? [] : each.name))
+function listUnheard(name: string, { directors }: Parts, problems: readonly Statement[]): string[] {
+  const others = directors.flatMap(each => (each.name === name ? [] : each.name))
   // The report does not name the sender, so only a pair is certain.
   if (others.length !== 1) return []
-  const isLost = listFilteredAdverts(facts).some(
-    ({ host, values }) => values.direction === (host === name ? 'in' : 'out'),
-  )
+  const isLost = problems
+    .filter(filtersAdverts)
+    .some(({ host, values }) => values.direction === (host === name ? 'in' : 'out'))
   return isLost ? others : []
 }
 
-export function listFilteredAdverts(facts: Gathered): Trouble[] {
-  return listTroubles(facts).filter(
-    ({ rule, variant }) => variant === 'adverts' && (rule === 'firewall' || rule === 'firewall-refuses'),
-  )
+export function filtersAdverts({ rule, variant }: Statement): boolean {
+  return variant === 'adverts' && (rule === 'firewall' || rule === 'firewall-refuses')
 }

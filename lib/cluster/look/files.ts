@@ -1,9 +1,9 @@
 /** A cluster of which only copies of keepalived.conf are known. No host is asked. */
+
 import type { ConfigFacts } from '../../checks/keepalived-config/facts.ts'
 import { fix } from '../../core/action.ts'
 import { spell } from '../../core/phrase.ts'
 import { readWhole } from '../../probe/host/config-model.ts'
-import { settle } from '../../simulation/vrrp/settle.ts'
 import { type Context, runCheck } from '../agent/run-check.ts'
 import { type Director, nameDirectors } from '../site/directors.ts'
 import { makePlan } from '../site/make-plan.ts'
@@ -13,7 +13,8 @@ import { refuseUnknownPreferences } from '../site/preferences.ts'
 import { readCluster } from '../site/read-cluster.ts'
 import { Refusal } from '../site/refusal.ts'
 import type { Report, SentProblem } from '../wire/answer.ts'
-import type { Cluster } from './cluster.ts'
+import type { Look } from '../wire/look.ts'
+import { toSource } from './origins.ts'
 
 /**
  * @param version of the keepalived that will read the files
@@ -23,7 +24,7 @@ export async function readFiles(
   options: ClusterOptions,
   version: string | undefined,
   context: Context,
-): Promise<Cluster> {
+): Promise<Look> {
   const { site, named } = await readCluster(options, context.probes, context.deadline)
   const directors = await Promise.all(
     nameDirectors(named, new Set()).map(each => readFor(version, each, context)),
@@ -31,19 +32,16 @@ export async function readFiles(
   refuseUnknownPreferences(directors, options.preference, '--preference')
   const layout = describeCluster(makePlan(directors, site), directors, site)
   const reports = await Promise.all(directors.map(each => checkFile(each, version, context)))
-  const { after } = settle(
-    directors.map(({ name, model }) => ({
-      name,
-      model,
-      addresses: [...new Set(model.instances.flatMap(({ unicastSource }) => unicastSource?.value ?? []))],
-    })),
-  )
-  const facts = { layout, reports, views: [] }
+  const now = context.deadline.today()
+  // This look stays on this host, so its models keep their passwords.
+  const sources = directors.map(each => ({ ...toSource(each, now), model: each.model }))
   return {
-    situation: after,
-    directors,
-    facts,
-    isFilesOnly: true,
+    layout,
+    began: now,
+    ended: now,
+    reports,
+    views: [],
+    sources,
     preferences: [...site.preferences, ...options.preference],
   }
 }

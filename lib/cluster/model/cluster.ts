@@ -1,0 +1,148 @@
+import { fix } from '../../core/action.ts'
+import type { Gap } from '../../core/gap.ts'
+import type { Measured } from '../../core/prometheus.ts'
+import type { State } from '../../core/state.ts'
+import type { Situation } from '../../simulation/situation.ts'
+import { settle } from '../../simulation/vrrp/settle.ts'
+import { describeFailure } from '../agent/summarize.ts'
+import { AddressIndex } from '../site/address-index.ts'
+import { emptyLayout } from '../site/layout.ts'
+import type { Report } from '../wire/answer.ts'
+import type { Look, Source } from '../wire/look.ts'
+import { listHosts } from './hosts.ts'
+import type { Parts } from './parts.ts'
+import type { Statement } from './problem.ts'
+import { findFilteredAdverts } from './problems/filtered-adverts.ts'
+import { joinFlapping } from './problems/flapping.ts'
+import { correctRoles } from './problems/floating-roles.ts'
+import { addLocalServices } from './problems/local-services.ts'
+import { judgeMovedAddresses } from './problems/moved-addresses.ts'
+import { listStatements } from './problems/statements.ts'
+import { addOwnership } from './problems/vip-ownership.ts'
+import { makeServices } from './services.ts'
+import { makeSituation } from './situation.ts'
+import { indexVips } from './vips.ts'
+
+/** The one picture of a cluster. Diagnosis, prediction, pager, page and metrics read nothing else. */
+export interface Cluster
+  extends Parts,
+    Pick<Look, 'began' | 'ended' | 'skipped' | 'isOnlyConfiguration' | 'isLate'> {
+  /** Why nothing was checked. */
+  readonly failure: Look['problem']
+  /** In the order of the configuration. An answer of a service has removed those that it refutes. */
+  readonly problems: readonly Statement[]
+  /** The state and the perfdata of each check. */
+  readonly results: readonly (Measured & Pick<Report, 'host' | 'check' | 'target' | 'protocol'>)[]
+  /** What the checks could not check. */
+  readonly gaps: readonly (Gap & { readonly host: string })[]
+  /** Where the simulation starts. */
+  readonly situation: Situation
+  /** No host was asked, so the situation is that to which the files lead. */
+  readonly isFilesOnly: boolean
+  /** The names of the hosts in maintenance. */
+  readonly planned: readonly string[]
+  /** Trackers whose weight is not meant to move a VIP. */
+  readonly preferences: readonly string[]
+  /** The rules that the site file has switched off for check_lvs_failover. */
+  readonly accepted: readonly string[]
+  /** The words that name this cluster on a command line. */
+  readonly naming: readonly string[]
+  /** Advice about the site file. */
+  readonly notes: readonly string[]
+}
+
+/** @param states from --state */
+export function makeCluster(taken: Look, states: ReadonlyMap<string, State> = new Map()): Cluster {
+  const look = correctRoles(refuseTwins(taken))
+  const { began, ended, skipped, isOnlyConfiguration, isLate, reports } = look
+  const { planned = [], preferences = [], accepted = [], naming = [], notes = [] } = look
+  const parts = makeParts(look)
+  const chosen = new Map([...(look.states ?? []).map(each => [each.rule, each.state] as const), ...states])
+  const problems = listProblems(look, parts, chosen)
+  return {
+    ...parts,
+    ...{ began, ended, skipped, isOnlyConfiguration, isLate, planned, preferences, accepted, naming, notes },
+    failure: look.problem,
+    problems,
+    results: reports,
+    gaps: reports.flatMap(({ host, unchecked = [] }) => unchecked.map(gap => ({ ...gap, host }))),
+    situation: makeSituation(parts, problems),
+    isFilesOnly: false,
+  }
+}
+
+function makeParts(look: Look): Parts {
+  const { layout } = look
+  const findVip = indexVips(look)
+  const { directors, realServers } = listHosts(look, findVip)
+  const findDirector: Parts['findDirector'] = name => directors.find(each => each.name === name)
+  const services = makeServices(look, { findDirector, findVip })
+  return {
+    name: layout.name,
+    isOneHost: layout.isOneHost === true,
+    directors,
+    realServers,
+    vips: layout.vips.map(findVip),
+    services,
+    instances: layout.instances ?? [],
+    index: new AddressIndex({ ...layout, services }),
+    findDirector,
+    findVip,
+  }
+}
+
+/** The problems of the checks, and those that only the whole cluster shows. */
+function listProblems(look: Look, parts: Parts, states: ReadonlyMap<string, State>): Statement[] {
+  if (look.problem !== undefined) {
+    const { text, actions = [] } = look.problem
+    const place = { host: '', check: 'check_lvs_cluster', place: 'monitoring host' } as const
+    return [
+      {
+        rule: 'cluster-unreadable',
+        state: 'UNKNOWN',
+        text,
+        about: {},
+        clients: 'unknown',
+        values: {},
+        actions,
+        ...place,
+      },
+    ]
+  }
+  const known = { ...look, reports: [...look.reports, ...findFilteredAdverts(look)] }
+  const all = { ...look, reports: [...known.reports, ...judgeMovedAddresses(known, parts)] }
+  const joined = joinFlapping(addOwnership(listStatements(all, parts, states), parts), parts)
+  return addLocalServices(joined, look, parts, states)
+}
+
+/** One host under two names would look like a split brain, or would hide that nobody watches the other director. */
+function refuseTwins(look: Look): Look {
+  const { layout, began, ended, sources = [] } = look
+  const described = sources.filter(({ silence, description }) => !silence && description?.addresses.length)
+  const keyOf = ({ description: each }: Source) =>
+    JSON.stringify([each?.hostName, each?.addresses, each?.file, each?.configId])
+  const [one, other] =
+    Map.groupBy(described, keyOf)
+      .values()
+      .find(({ length }) => length > 1) ?? []
+  if (one === undefined || other === undefined) return look
+  const problem = describeFailure(`${one.name} and ${other.name} are the same host`, [
+    fix('Name each director once, by its own address'),
+  ])
+  return { problem, layout: emptyLayout(layout.name), began, ended, reports: [], views: [] }
+}
+
+/** Predictions need that. A look at one host has no configuration. */
+export function hasConfiguration({ directors }: Cluster): boolean {
+  return directors.some(({ description, copy, silence }) => (description ?? copy ?? silence) !== undefined)
+}
+
+/** No host was asked. The prediction starts from the state to which the files lead. */
+export function assumeHealthyHosts(cluster: Cluster): Cluster {
+  const directors = cluster.directors.map(({ name, model }) => ({
+    name,
+    model,
+    addresses: [...new Set(model.instances.flatMap(({ unicastSource }) => unicastSource?.value ?? []))],
+  }))
+  return { ...cluster, situation: settle(directors).after, isFilesOnly: true }
+}

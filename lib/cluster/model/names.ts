@@ -1,0 +1,53 @@
+/** How the sentence of a problem names the parts of a cluster. */
+
+import type { Placeholder } from '../../core/phrase.ts'
+import { partsOf, spell } from '../../core/phrase.ts'
+import { shortenKey } from '../../core/service.ts'
+import { keyForClients } from '../site/address-index.ts'
+import type { VirtualService } from '../wire/layout.ts'
+import type { Parts } from './parts.ts'
+import type { Statement } from './problem.ts'
+
+/** `192.0.2.10:80`, `192.0.2.10:53/udp`, `FWM 1` */
+export function nameService(service: VirtualService): string {
+  const { key, vip, port } = service
+  const isNamedMark = key.startsWith('FWM') && vip !== undefined && port !== undefined
+  return isNamedMark ? `${shortenKey(keyForClients(service))} (${key})` : shortenKey(key)
+}
+
+/** The command that shows which programs listen, for the protocol of a service. */
+export function listSockets(service: VirtualService): string {
+  return keyForClients(service).startsWith('UDP ') ? 'ss -lnup' : 'ss -lntp'
+}
+
+/** The sentence of a check, for a reader who does not know where it ran. */
+export function describeStatement(statement: Statement, parts: Parts, isShort = false): string {
+  const { host, peer, place, text: phrase } = statement
+  const { index, isOneHost } = parts
+  const isOnHost = !index.isVip(host) && place !== 'monitoring host'
+  const named = new Set<string>()
+  const text = spell(phrase, ({ of, text, address = '' }) => {
+    if (of === 'host') return isOnHost ? host : 'the monitoring host'
+    if (of === 'asker') return 'the monitoring host'
+    if (of === 'peer') return peer ?? text
+    if (of === 'pair') return peer === undefined ? text : `${host} and ${peer}`
+    if (of === 'forecast') return isShort ? '' : text
+    const name = isOwnAddress(address, statement, parts) ? host : index.nameOf(address)
+    if (of !== 'address' || name === address || named.has(name)) return text
+    named.add(name)
+    return `${name} at ${text}`
+  })
+  const isClear =
+    !isOnHost || peer !== undefined || place === 'VIP' || isOneHost || namesHost(statement, parts)
+  return isClear ? text : `on ${host}, ${text}`
+}
+
+export function namesHost(statement: Statement, parts: Parts): boolean {
+  const isHost = ({ of, address }: Placeholder) => of === 'host' || isOwnAddress(address, statement, parts)
+  return partsOf(statement.text).some(part => typeof part !== 'string' && isHost(part))
+}
+
+/** The check has asked this address from outside. */
+function isOwnAddress(address: string | undefined, { about, host }: Statement, { index }: Parts): boolean {
+  return address !== undefined && address === about.host && !index.isVip(host)
+}

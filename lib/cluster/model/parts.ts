@@ -1,0 +1,118 @@
+/** The parts of a cluster, each with what is configured and what was observed. */
+
+import type { DescribedModel } from '../../parsers/keepalived/configuration.ts'
+import type { Manager } from '../../probe/host/keepalived-manager.ts'
+import type { Kernel } from '../../simulation/ipvs/kernel.ts'
+import type { TableRow } from '../../simulation/situation.ts'
+import type { AddressIndex } from '../site/address-index.ts'
+import type { Counters, History, Instance, LocalService, SentProblem } from '../wire/answer.ts'
+import type { Description } from '../wire/description/description.ts'
+import type {
+  ConfiguredInstance,
+  FloatingAddress,
+  NamedHost,
+  Server,
+  VirtualService,
+} from '../wire/layout.ts'
+import type { DirectAnswer, Origin, Source } from '../wire/look.ts'
+import type { Observation } from './observation.ts'
+
+export interface Parts {
+  readonly name: string
+  /** Only one host was checked. */
+  readonly isOneHost: boolean
+  readonly directors: readonly Director[]
+  readonly realServers: readonly RealServer[]
+  readonly vips: readonly Vip[]
+  readonly services: readonly Service[]
+  /** Those of all directors, as they are configured. */
+  readonly instances: readonly ConfiguredInstance[]
+  readonly index: AddressIndex<Service>
+  readonly findDirector: (name: string | undefined) => Director | undefined
+  /** It takes any address: a director may have more VIPs than the monitoring host knows. */
+  readonly findVip: (address: string | undefined) => Vip
+}
+
+export interface Host extends NamedHost {
+  readonly isPlanned: boolean
+  readonly isUp: Observation
+  /** Its agent has sent results. Unknown if nobody has asked it. */
+  readonly agent: Observation
+  /** Its agent could not read the packet filter. This command helps; it is empty if none does. */
+  readonly filterGrant: string | undefined
+  /** The services that it serves on a VIP of its own keepalived. */
+  readonly sockets: readonly LocalService[]
+}
+
+export interface RealServer extends Host {
+  /** A program listens for one of its services. */
+  readonly listens: Observation
+  /** The VIPs that it needs on lo. */
+  readonly binding: Observation<'bound' | 'partly removed' | 'removed'>
+}
+
+export interface Director extends Host, Omit<Source, 'description'> {
+  readonly description: Description | undefined
+  /** The model of its files, if keepalived still uses an earlier one. */
+  readonly next: DescribedModel | undefined
+  readonly origin: Origin | undefined
+  /** This run has compared its configuration with another one. */
+  readonly isCompared: boolean
+  /** keepalived runs. */
+  readonly keepalived: Observation
+  /** undefined for keepalived.service. */
+  readonly manager: Manager | undefined
+  /** Each with its role and its trackers. */
+  readonly instances: Observation<readonly Instance[]>
+  /** It has a VIP, or it does not use VRRP. */
+  readonly isActive: boolean
+  /** By the keys of its virtual servers. */
+  readonly table: Observation<ReadonlyMap<string, TableRow>>
+  /** Its table shows connections. `ipvsadm -S` has 0 for each real server. */
+  readonly hasConnections: boolean
+  readonly kernel: Observation<Kernel>
+  readonly counters: Observation<readonly Counters[]>
+  /** Its sync daemon should run, but does not. */
+  readonly lacksSyncDaemon: boolean
+  /** Advice about the shares of connections. */
+  readonly shares: readonly SentProblem[]
+  /** Why its agent has not checked its own services, although it was asked. */
+  readonly whyNoServices: string | undefined
+  readonly history: Observation<History>
+  /** Milliseconds by which its clock is proven to be ahead, and the largest possible error of this value. */
+  readonly clock: { readonly ahead: number; readonly error: number }
+}
+
+export interface Vip {
+  readonly address: string
+  /** undefined unless a script moves it. */
+  readonly floating: FloatingAddress | undefined
+  /** The directors that have it, according to their agents. */
+  readonly holders: readonly string[]
+  /** The instance that moves it, by the names of the directors that know whether they have it. */
+  readonly instances: ReadonlyMap<string, Instance>
+  /** Each director has said whether it has this VIP, or is down. */
+  readonly isCertain: boolean
+  /** A director has it, or another VIP of its instance. */
+  readonly hasMaster: Observation
+  readonly answersPing: Observation
+}
+
+export interface Service extends VirtualService {
+  readonly servers: readonly (Server & {
+    /** The seconds in which it has answered a direct request. */
+    readonly answerSeconds: Observation<number>
+  })[]
+  /** A check has asked it through its VIP. After a datagram that needs no answer, it may be up or down. */
+  readonly test: 'asked' | 'unconfirmed' | 'none'
+  /** The request through its VIP has succeeded. */
+  readonly answers: Observation
+  /** Clients get an answer on this director, or would get one after a failover. */
+  readonly answersOn: (director: string) => Observation
+  /** What each director has answered at its own address. Only for a service that the directors serve themselves. */
+  readonly direct: readonly DirectAnswer[]
+  /** Of several requests, the median. */
+  readonly responseSeconds: number | undefined
+  /** When the first certificate of its chains expires, in milliseconds since the epoch. */
+  readonly certificateEnd: number | undefined
+}

@@ -1,0 +1,80 @@
+import type { Action } from '../../core/action.ts'
+import type { About, Values } from '../../core/finding.ts'
+import type { Phrase } from '../../core/phrase.ts'
+import type { Impact, Links, RuleId } from '../../core/rule.ts'
+import type { State } from '../../core/state.ts'
+import type { Subjects } from '../site/address-index.ts'
+import type { Report } from '../wire/answer.ts'
+import type { Parts, Service } from './parts.ts'
+
+/** Something that is wrong, or that would be after an event. Faults, weaknesses and the concerns of predictions are all this record. */
+export interface Problem<Text extends Phrase = string> {
+  /** A stable id: `service-down`, `vip-would-stay`. */
+  readonly rule: string
+  /** Of a prediction, OK is advice. WARNING: clients are served, but something gets worse. CRITICAL: they are hurt. */
+  readonly state: State
+  /** Of a prediction, it follows "if CONDITION,": `192.0.2.10 stays there, and clients get no answer`. */
+  readonly text: Text
+  /** Follows "because:". */
+  readonly because?: string
+  readonly about: About
+  readonly values?: Values
+  readonly actions: readonly Action[]
+  /** The line to change: `lvs1:/etc/keepalived/keepalived.conf:14`. */
+  readonly location?: string
+  /** The cluster is built that way, as with a service that has one real server. No fault or mistake is behind it. */
+  readonly isByDesign?: true
+}
+
+/** A problem that a check has found, with its place in the cluster. */
+export interface Statement
+  extends Problem<Phrase>,
+    Subjects<Service>,
+    Links,
+    Pick<Report, 'host' | 'check' | 'peer'> {
+  readonly rule: RuleId
+  readonly variant?: string
+  readonly clients: Impact
+  readonly values: Values
+  readonly place: Place
+}
+
+/** In the order in which an operator looks for a fault. */
+export const places = ['monitoring host', 'director', 'real server', 'VIP', 'service'] as const
+
+export type Place = (typeof places)[number]
+
+/** Several connections to a service were tried, and all have failed. */
+export function isOutage({ shows, clients, values }: Statement): boolean {
+  return shows === 'service' && clients === 'all fail' && Number(values.connections) > 1
+}
+
+export function hostsOf(statements: readonly Statement[]): string[] {
+  return [...new Set(statements.map(({ host }) => host))]
+}
+
+export function doClientsNotice({ clients }: Statement): boolean {
+  return clients !== 'nothing yet' && clients !== 'unknown'
+}
+
+/** What a statement is about, with the name of its director or real server. */
+export function aboutOf({ about, host }: Statement): About {
+  return { ...about, host: host || undefined }
+}
+
+/**
+ * Clients use neither a standby, nor a real server that keepalived has removed.
+ * @param others the statements that may show such a removal
+ */
+export function doesHurt(
+  statement: Statement,
+  others: readonly Statement[],
+  { findDirector }: Parts,
+): boolean {
+  const { place, host } = statement
+  if (!doClientsNotice(statement)) return false
+  if (place === 'director') return findDirector(host)?.isActive === true
+  return (
+    place !== 'real server' || !others.some(({ shows, servers }) => shows === 'member' && servers?.has(host))
+  )
+}

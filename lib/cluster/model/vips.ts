@@ -1,0 +1,74 @@
+import type { Instance } from '../wire/answer.ts'
+import { holdsFloating, listSightings } from '../wire/floating.ts'
+import type { Look } from '../wire/look.ts'
+import { isDown } from './hosts.ts'
+import { Observation } from './observation.ts'
+import type { Parts, Vip } from './parts.ts'
+
+interface Claim {
+  readonly host: string
+  readonly instance: Instance
+  readonly isHeld: boolean
+}
+
+/** Returns the search for a VIP. That includes the floating addresses of the site file. */
+export function indexVips(look: Look): Parts['findVip'] {
+  const { layout, reports } = look
+  const claims = listClaims(look)
+  const pings = Map.groupBy(
+    reports.filter(({ check }) => check === 'check_vip_ping'),
+    ({ host }) => host,
+  )
+  const alive = layout.directors.filter(({ name }) => !isDown(name, look))
+  const makeVip = (address: string): Vip => {
+    const own = claims.get(address) ?? []
+    const instances = new Map(own.toReversed().map(({ host, instance }) => [host, instance]))
+    const isCertain = !layout.isOneHost && alive.every(({ name }) => instances.has(name))
+    const hasMaster = own.some(({ instance }) => instance.held.length > 0)
+    const states = pings.get(address)?.flatMap(({ state }) => (state === 'UNKNOWN' ? [] : state)) ?? []
+    return {
+      address,
+      floating: layout.floating?.find(each => each.address === address),
+      holders: [...new Set(own.flatMap(({ host, isHeld }) => (isHeld ? host : [])))],
+      instances,
+      isCertain,
+      hasMaster: new Observation(
+        hasMaster || (isCertain ? false : undefined),
+        'not each director has reported its roles',
+      ),
+      answersPing: new Observation(
+        states.length === 0 ? undefined : states.includes('OK'),
+        'no ping has a result',
+      ),
+    }
+  }
+  const known = new Map<string, Vip>()
+  return (address = '') => known.getOrInsertComputed(address, makeVip)
+}
+
+function listClaims({ layout, views }: Look): Map<string, Claim[]> {
+  const claims = new Map<string, Claim[]>()
+  // The order of the answers must not decide which holder is named first.
+  const ordered = layout.directors.flatMap(({ name }) => views.filter(({ host }) => host === name))
+  for (const { host, instances = [] } of ordered) {
+    for (const instance of instances) {
+      for (const vip of instance.held) claims.getOrInsert(vip, []).push({ host, instance, isHeld: true })
+      for (const vip of instance.notHeld) claims.getOrInsert(vip, []).push({ host, instance, isHeld: false })
+    }
+  }
+  for (const each of layout.floating ?? []) {
+    for (const sighting of listSightings(each, ordered)) {
+      const { host, instance } = sighting
+      const isHeld = holdsFloating(each, sighting)
+      if (isHeld === undefined) continue
+      const held = isHeld || instance.role === 'MASTER' ? [each.address] : instance.held
+      claims.getOrInsert(each.address, []).push({ host, instance: { ...instance, held }, isHeld })
+    }
+  }
+  return claims
+}
+
+/** The directors that have one of the VIPs. */
+export function listHolders({ directors, vips }: Parts): string[] {
+  return directors.map(({ name }) => name).filter(name => vips.some(({ holders }) => holders.includes(name)))
+}

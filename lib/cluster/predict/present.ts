@@ -1,0 +1,101 @@
+/** "Safe" would be false if clients are hurt already, and the event does not cure that. */
+
+import { elsewhere, look } from '../../core/action.ts'
+import { severity } from '../../core/state.ts'
+import { joinWords, withVerb } from '../../core/text.ts'
+import type { Cluster } from '../model/cluster.ts'
+import { describeStatement, nameService } from '../model/names.ts'
+import type { Problem, Statement } from '../model/problem.ts'
+import { doClientsNotice, doesHurt } from '../model/problem.ts'
+import type { Move } from './moves.ts'
+
+type Fate = 'cured' | 'lasts' | 'unknown'
+
+/** Each failure asks for them. */
+const known = new WeakMap<Cluster['problems'], readonly Statement[]>()
+
+/** What clients feel now. The failures that a connection has shown come first. */
+export function listHurting(cluster: Cluster): readonly Statement[] {
+  return known.getOrInsertComputed(cluster.problems, problems => {
+    // Ping is the only witness for a VIP whose services nobody asks.
+    const isUnasked = (vip: string) =>
+      cluster.services.every(each => each.vip !== vip || each.test !== 'asked')
+    const hasFailed = ({ place, shows, host, state, clients }: Statement) => state === 'CRITICAL' && (place === 'service' ? clients !== 'nothing yet' : shows === 'VIP' && isUnasked(host))
+return problems.filter(each => hasFailed(each) || doesHurt(each, problems, cluster))
+      .toSorted(
+        (one, other) =>
+          Number(other.place === 'service') - Number(one.place === 'service') ||
+          severity(one.state) - severity(other.state),
+      )
+  })
+}
+
+/**
+ * @param moves where each VIP is after the event
+ * @param leaving the real server that the event takes out
+ */
+export function judgePresent(moves: readonly Move[], cluster: Cluster, leaving?: string): Problem[] {
+  const hurting = listHurting(cluster)
+  if (hurting.length === 0) return []
+  const next = new Map(moves.flatMap(({ vips, after }) => vips.map(vip => [vip, after] as const)))
+  const { lasts = [], unknown = [] } = Object.groupBy(hurting, each => findFate(each, next, cluster, leaving))
+  const [first] = [...lasts, ...unknown]
+  if (first === undefined) return []
+  const shown = (lasts.length > 0 ? lasts : unknown).filter(({ place }) => place === 'service')
+  const services = [...new Set(shown.flatMap(each => [...(each.services ?? [])]))]
+  const names = services.map(nameService)
+  const common = {
+    because: describeStatement(first, cluster, true),
+    actions: [elsewhere(look('Find the cause', 'lvs-checks status'))],
+    about: { services: services.map(({ key }) => key) },
+    values: { reason: first.rule, isPresent: true },
+  }
+  if (lasts.length === 0) {
+    const text = `it is unknown whether that ends the trouble of ${joinWords(names, 3) || 'clients'}`
+    return [{ rule: 'cannot-predict', state: 'UNKNOWN', text, ...common }]
+  }
+  const state = lasts.some(each => each.state === 'CRITICAL') ? 'CRITICAL' : 'WARNING'
+  const [one, several] =
+    state === 'CRITICAL' ? ['still fails', 'still fail'] : ['still has a problem', 'still have a problem']
+  const text = `${names.length === 0 ? 'clients are still at risk' : withVerb(names, one, several, 3)}, as now`
+  return [{ rule: 'service-would-fail', state, text, ...common }]
+}
+
+function findFate(
+  problem: Statement,
+  next: ReadonlyMap<string, readonly string[]>,
+  cluster: Cluster,
+  leaving: string | undefined,
+): Fate {
+  const { place, host, servers, clients } = problem
+  // Health checks keep clients away from a real server that is gone.
+  const isOfLeaving = leaving !== undefined && servers?.size === 1 && servers.has(leaving)
+  if (isOfLeaving && (place !== 'service' || clients !== 'all fail')) return 'cured'
+  const vips = problem.vips?.size ? [...problem.vips].map(cluster.findVip) : cluster.vips
+  const fates = vips.map(({ address, holders }): Fate => {
+    const [holder, second] = next.get(address) ?? holders
+    if (place === 'director') return next.get(address)?.includes(host) === false ? 'cured' : 'lasts'
+    if (place !== 'service' && place !== 'VIP') return 'lasts'
+    // judgeVips() reports a VIP without exactly one holder.
+    if (next.has(address) && (holder === undefined || second !== undefined)) return 'cured'
+    if (holder === undefined || (holders.length === 1 && holders[0] === holder)) return 'lasts'
+    return holders.length === 1 ? judgeMove(problem, holders[0] ?? '', holder, cluster) : 'cured'
+  })
+  return (['lasts', 'unknown', 'cured'] as const).find(each => fates.includes(each)) ?? 'lasts'
+}
+
+/** Only evidence shows that another director does better: its own answer, or a fault of the one that the VIP leaves. */
+function judgeMove({ services, breaks = [] }: Statement, from: string, to: string, cluster: Cluster): Fate {
+  const [service] = services ?? []
+  const answers = service?.answersOn(to).or(undefined)
+  if (answers !== undefined) return answers ? 'cured' : 'lasts'
+  const related = cluster.problems.filter(
+    each =>
+      each.place !== 'service' &&
+      doClientsNotice(each) &&
+      (service === undefined || each.services?.has(service) !== false),
+  )
+  if (breaks.includes('address') || related.some(({ place, host }) => place === 'real server' || host === to))
+    return 'lasts'
+  return related.some(({ host, place }) => host === from && place === 'director') ? 'cured' : 'unknown'
+}
