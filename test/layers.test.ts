@@ -110,9 +110,19 @@ describe('dependencies point one way', () => {
   })
 
   test('only the model reads a look', () => {
-    const readers = sources.filter(file => /^lib\/(?:cluster\/(?:predict|diagnose|tell)|commands\/(?:what-if\/output|status\/(?:page|picture)))\//.test(file))
+    const readers = sources.filter(file =>
+      /^lib\/(?:cluster\/(?:predict|diagnose|tell)|commands\/(?:what-if\/output|status\/(?:page|picture)))\//.test(
+        file,
+      ),
+    )
     expect(readers.length).toBeGreaterThan(50)
-    expect(readers.filter(file => /\b(?:views|reports)\b[.,?]|\.(?:views|reports|look)\b|\b(?:Look|View|Report)\b[,\s]*[)}[]/.test(code(file)))).toEqual([])
+    expect(
+      readers.filter(file =>
+        /\b(?:views|reports)\b[.,?]|\.(?:views|reports|look)\b|\b(?:Look|View|Report)\b[,\s]*[)}[]/.test(
+          code(file),
+        ),
+      ),
+    ).toEqual([])
   })
 
   test('there are no circular imports', () => {

@@ -41,7 +41,13 @@ test.each<[string, View[], string[]]>([
   ['an unreadable log', [viewOf('d1', 'MASTER', {}, { problem: 'permission denied' })], []],
 ])('%s: a role is only known where the logs show it', (_, views, expected) => {
   const directors = views.map(({ host }) => ({ name: host, addresses: [] }))
-const facts = { layout: { ...emptyLayout('shop'), directors }, reports: [], views, began: 60 * minute, ended: 60 * minute }
+  const facts = {
+    layout: { ...emptyLayout('shop'), directors },
+    reports: [],
+    views,
+    began: 60 * minute,
+    ended: 60 * minute,
+  }
   expect(
     listStretches(makeCluster(facts), 0).map(
       ({ host, from, to, isMaster }) => `${host} ${from / minute}-${to / minute}${isMaster ? ' MASTER' : ''}`,

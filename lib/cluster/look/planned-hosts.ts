@@ -10,7 +10,7 @@ import type { Look } from '../wire/look.ts'
  * monitoring system may still have a host that the cluster has lost.
  */
 export function findPlannedHosts(
-  { planned, downtimes = [] }: ClusterOptions,
+  { planned, downtimes = [] }: Pick<ClusterOptions, 'planned' | 'downtimes'>,
   layout: Layout,
 ): Pick<Look, 'planned' | 'problem'> {
   if (planned.length + downtimes.length === 0) return {}

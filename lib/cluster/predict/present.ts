@@ -20,8 +20,11 @@ export function listHurting(cluster: Cluster): readonly Statement[] {
     // Ping is the only witness for a VIP whose services nobody asks.
     const isUnasked = (vip: string) =>
       cluster.services.every(each => each.vip !== vip || each.test !== 'asked')
-    const hasFailed = ({ place, shows, host, state, clients }: Statement) => state === 'CRITICAL' && (place === 'service' ? clients !== 'nothing yet' : shows === 'VIP' && isUnasked(host))
-return problems.filter(each => hasFailed(each) || doesHurt(each, problems, cluster))
+    const hasFailed = ({ place, shows, host, state, clients }: Statement) =>
+      state === 'CRITICAL' &&
+      (place === 'service' ? clients !== 'nothing yet' : shows === 'VIP' && isUnasked(host))
+    return problems
+      .filter(each => hasFailed(each) || doesHurt(each, problems, cluster))
       .toSorted(
         (one, other) =>
           Number(other.place === 'service') - Number(one.place === 'service') ||

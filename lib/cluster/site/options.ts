@@ -232,6 +232,16 @@ const {
 export const statusOptions = {
   ...forPeople,
   html: single(file, { help: 'Also write the answer to this file, as one web page.', section: 'Output' }),
+  save: single(file, {
+    help: 'Also save all that this run has learnt, without secrets, for --from.',
+    section: 'Output',
+    since: '0.11.0',
+  }),
+  from: single(file, {
+    help: 'Ask no host, but answer for the moment that --save has written to this file.',
+    section: 'Cluster',
+    since: '0.11.0',
+  }),
   every: single(duration, {
     help: 'Repeat after this time, until you stop it. The page of --html reloads itself.',
     section: 'Output',

@@ -1,7 +1,5 @@
 import * as z from 'zod'
 import { configurationSchema } from '../../parsers/keepalived/configuration.ts'
-import type { Forecast } from '../predict/outlook/forecast.ts'
-import type { RestingOutlook } from '../predict/outlook/weakness.ts'
 import { problemSchema, reportSchema, viewSchema } from './answer.ts'
 import { descriptionSchema } from './description/description.ts'
 import { actions, flag, id, name, names, port, rule, state, type TypeOf, text, time } from './fields.ts'
@@ -98,7 +96,6 @@ export const lookSchema = z.object({
 
 /** All that one run has learnt about a cluster, as plain JSON without secrets. Equal looks give equal words. */
 export interface Look extends TypeOf<typeof lookSchema> {
-  
   /** With --describe or --boot: the answer. */
   readonly description?: string
 }

@@ -2,19 +2,18 @@ import { basename } from 'node:path'
 import type { Loaders, Progress } from '../../cluster/agent/run-check.ts'
 import { describeFailure } from '../../cluster/agent/summarize.ts'
 import { gatherCluster } from '../../cluster/gather.ts'
-import { findPlannedHosts } from '../../cluster/look/planned-hosts.ts'
 import { emptyLayout } from '../../cluster/site/layout.ts'
 import { type ClusterOptions, namesCluster, validateCluster } from '../../cluster/site/options.ts'
 import type { Look } from '../../cluster/wire/look.ts'
+import type { SavedLook } from '../../cluster/wire/saved-look.ts'
 import { fix } from '../../core/action.ts'
 import { quoteWord } from '../../core/shell-word.ts'
-import { severity } from '../../core/state.ts'
-import { joinWords, plural, quote } from '../../core/text.ts'
+import { joinWords, plural } from '../../core/text.ts'
 import type { Failure } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
 import { validateCommon } from '../../runtime/cli/common.ts'
 import { startDeadline } from '../../runtime/clock.ts'
-import { type Answer, makeStatus, type Status } from './output/status.ts'
+import { describeStranger, lacksHost } from './from.ts'
 import { chooseSiteFiles, listSiteFiles, nameAfterFile } from './site-files.ts'
 
 export interface Asking {
@@ -30,11 +29,11 @@ export interface Asking {
  * Checks what the options name. If they name nothing: this host if it is a director or a real server, otherwise the clusters
  * of all site files. Returns a sentence if the options are wrong.
  */
-export async function findAnswer(
+export async function takeLooks(
   options: ClusterOptions,
   signal: AbortSignal,
   asking: Asking,
-): Promise<Answer | string> {
+): Promise<SavedLook | string> {
   const isNamed = namesCluster(options) || options.call.length > 0
   const found = isNamed ? undefined : await listSiteFiles(asking.siteFolder, asking.probes)
   if (found === undefined || (found.ok && found.value.length === 0))
@@ -43,7 +42,7 @@ export async function findAnswer(
   const isForSites = options.ssh || options.cluster !== undefined
   if (!isForSites && (await hasOwnChecks(options, signal, asking)))
     return askOne(options, found.ok ? [mentionSiteFiles(found.value)] : [], signal, asking)
-  if (!found.ok) return { worst: describeUnreadable(found), others: [] }
+  if (!found.ok) return { look: describeUnreadable(found), others: [] }
   const paths =
     options.cluster === undefined
       ? found.value
@@ -56,11 +55,10 @@ async function askOne(
   remarks: readonly string[],
   signal: AbortSignal,
   asking: Asking,
-): Promise<Answer | string> {
+): Promise<SavedLook | string> {
   const problem = validateCommon(options) ?? validateCluster(options)
   if (problem !== undefined) return problem
-  const status = makeStatus(await gather(options, signal, asking), options.since)
-  return { worst: { ...status, remarks: [...status.remarks, ...remarks] } }
+  return { look: await gather(options, signal, asking), remarks }
 }
 
 async function askSites(
@@ -68,24 +66,16 @@ async function askSites(
   options: ClusterOptions,
   signal: AbortSignal,
   asking: Asking,
-): Promise<Answer | string> {
+): Promise<SavedLook | string> {
   const problem = validateCommon(options) ?? validateCluster({ ...options, site: paths[0] })
   if (problem !== undefined) return problem
   // Each cluster takes its own hosts from a list of downtimes, but would refuse the others in --planned.
   const shared = { ...options, cluster: undefined, planned: [], downtimes: options.planned }
   const all = await Promise.all(paths.map(site => gather({ ...shared, site }, signal, asking)))
-  const stranger = options.planned.find(host => all.every(facts => lacksHost(facts, host, options)))
-  if (stranger !== undefined)
-    return `--planned: unknown host ${quote(stranger)}, lvs-checks status -v shows their names`
-  const [worst, ...others] = nameClusters(all, paths)
-    .map(facts => makeStatus(facts, options.since))
-    .toSorted((one, other) => severity(one.state) - severity(other.state))
-  return worst === undefined ? 'no site file is given' : { worst, others }
-}
-
-function lacksHost({ problem, layout }: Look, host: string, options: ClusterOptions): boolean {
-  if (problem !== undefined) return false
-  return findPlannedHosts({ ...options, planned: [host] }, layout).problem !== undefined
+  const stranger = options.planned.find(host => all.every(facts => lacksHost(facts, host)))
+  if (stranger !== undefined) return describeStranger(stranger)
+  const [look, ...others] = nameClusters(all, paths)
+  return look === undefined ? 'no site file is given' : { look, others }
 }
 
 /** A cluster is named after its file if it was not checked, or if another one has the same name. */
@@ -119,9 +109,9 @@ function mentionSiteFiles(paths: readonly string[]): string {
   return `this host also has ${files}; for a whole cluster: lvs-checks status --site ${quoteWord(paths[0])}`
 }
 
-function describeUnreadable({ text, kind, hint }: Failure): Status {
+function describeUnreadable({ text, kind, hint }: Failure): Look {
   const actions = kind === 'denied' ? [fix('Run this as root'), ...(hint ?? [])] : hint
-  return makeStatus(describeUnchecked('lvs', describeFailure(text, actions), Date.now(), Date.now()))
+  return describeUnchecked('lvs', describeFailure(text, actions), Date.now(), Date.now())
 }
 
 async function gather(

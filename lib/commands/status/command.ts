@@ -6,6 +6,11 @@ import {
   type StatusOptions,
   statusOptions,
 } from '../../cluster/site/options.ts'
+import { Refusal } from '../../cluster/site/refusal.ts'
+import { formatTime } from '../../cluster/tell/words/timeline.ts'
+import type { Look } from '../../cluster/wire/look.ts'
+import type { SavedLook } from '../../cluster/wire/saved-look.ts'
+import { spellHint } from '../../core/action.ts'
 import { renderLine } from '../../core/render.ts'
 import { exitCodes } from '../../core/state.ts'
 import { quote } from '../../core/text.ts'
@@ -14,10 +19,12 @@ import { commonOptions } from '../../runtime/cli/common.ts'
 import { asksFor, defaultsOf, parseOptions } from '../../runtime/cli/parse.ts'
 import { afterFailedWrite, describeUnwritten } from '../../runtime/print.ts'
 import type { Result } from '../../runtime/run.ts'
-import { type Asking, findAnswer } from './answer.ts'
+import { type Asking, takeLooks } from './answer.ts'
+import { loadLooks } from './from.ts'
 import { statusHelp } from './help.ts'
 import { renderStatusJson, renderStatusMetrics } from './output/data.ts'
 import type { Answer } from './output/status.ts'
+import { makeAnswer } from './output/status.ts'
 import { renderAnswer } from './output/text.ts'
 import { makeBoard } from './page/board.ts'
 import { renderPage } from './page/page.ts'
@@ -47,18 +54,27 @@ export async function runStatus(
     ...values,
     help: undefined,
   }
-  const isForPage = values.html !== undefined
+  // A saved look may become a page later.
+  const isForPage = (values.html ?? values.save) !== undefined
   const renderNextPage = startPages(values)
   for (let isFirst = true; ; isFirst = false) {
     const began = Date.now()
-    const answer = await withProgress(values.output, progress =>
-      findAnswer(options, signal, { ...program, progress, isForPage }),
-    )
+    const looks = await findLooks(values, options, signal, { ...program, isForPage })
     if (signal.aborted) break
-    if (typeof answer === 'string') return refuse(answer)
-    const failed = values.html === undefined ? undefined : writePage(values.html, renderNextPage(answer))
+    if (typeof looks === 'string') return refuse(looks)
+    const since = values.since ?? looks.since
+    const answer = makeAnswer(looks, since)
+    const failures = [
+      values.html && replaceFile(values.html, renderNextPage(answer, since)),
+      values.save && replaceFile(values.save, await writeLooks({ ...looks, since })),
+    ]
+    const failed = failures.find(Boolean)
     const result = addFailure(
-      { exitCode: exitCodes[answer.worst.state], stdout: render(answer, values, program) },
+      {
+        exitCode: exitCodes[answer.worst.state],
+        stdout: render(answer, values, program),
+        stderr: mentionMoment(values.from, looks.look, program),
+      },
       failed,
       values,
     )
@@ -79,6 +95,38 @@ export async function runStatus(
     : { exitCode: exitCodes.OK, stdout: '' }
 }
 
+/** Returns a sentence if the options or the file are wrong. */
+async function findLooks(
+  { from, output }: StatusOptions,
+  options: ClusterOptions,
+  signal: AbortSignal,
+  asking: Asking,
+): Promise<SavedLook | string> {
+  if (from === undefined)
+    return withProgress(output, progress => takeLooks(options, signal, { ...asking, progress }))
+  try {
+    return await loadLooks(from, options, asking.probes)
+  } catch (error) {
+    if (!(error instanceof Refusal)) throw error
+    return [error.message, spellHint(error.hint)].filter(Boolean).join('. ')
+  }
+}
+
+async function writeLooks(looks: SavedLook): Promise<string> {
+  return (await import('../../cluster/wire/saved-look.ts')).writeSavedLook(looks)
+}
+
+/** A person must not take a saved answer for the present one. Programs get the same bytes as from the live run. */
+export function mentionMoment(
+  from: string | undefined,
+  { ended }: Pick<Look, 'ended'>,
+  { colour }: Program,
+): string | undefined {
+  return from !== undefined && colour
+    ? `This is the answer for ${formatTime(ended)}. No host was asked.\n`
+    : undefined
+}
+
 function render(answer: Answer, { output, verbose }: StatusOptions, { colour }: Program): string {
   const { worst, others } = answer
   if (output === 'json') return renderStatusJson(worst, others)
@@ -87,9 +135,9 @@ function render(answer: Answer, { output, verbose }: StatusOptions, { colour }: 
 }
 
 /** Returns a function that renders the page of each run, with charts of the runs before it. */
-function startPages({ every, timeout, since }: StatusOptions): (answer: Answer) => string {
+function startPages({ every, timeout }: StatusOptions): (answer: Answer, since?: number) => string {
   let runs: Runs = new Map()
-  return ({ worst, others = [] }) => {
+  return ({ worst, others = [] }, since) => {
     const boards = [makeBoard(worst, since), ...others.map(each => makeBoard(each, since))] as const
     runs = addRuns(runs, boards)
     return renderPage(
@@ -99,13 +147,13 @@ function startPages({ every, timeout, since }: StatusOptions): (answer: Answer) 
   }
 }
 
-/** Replaces the file at once, so that no browser gets half a page. Returns the problem, as a sentence. */
-function writePage(path: string, page: string): string | undefined {
+/** Replaces the file at once, so that nobody reads half of it. Returns the problem, as a sentence. */
+function replaceFile(path: string, text: string): string | undefined {
   const temporary = `${path}.${process.pid}.new`
   try {
     const old = statSync(path, { throwIfNoEntry: false })
     if (old?.isFile() === false) return `cannot write ${quote(path)}: it is not a regular file`
-    writeFileSync(temporary, page, {
+    writeFileSync(temporary, text, {
       flag: 'wx',
       flush: true,
       mode: old === undefined ? 0o666 : old.mode & 0o777,
@@ -123,7 +171,7 @@ function writePage(path: string, page: string): string | undefined {
   }
 }
 
-/** Adds why the page was not written. JSON and metrics must stay readable for programs. */
+/** Adds why a file was not written. JSON and metrics must stay readable for programs. */
 function addFailure(result: Result, failed: string | undefined, { output }: StatusOptions): Result {
   if (failed === undefined) return result
   const { stdout: line } = refuse(failed)

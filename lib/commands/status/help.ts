@@ -9,6 +9,8 @@ const examples = {
   'lvs-checks status --cluster shop': 'Only one of these clusters.',
   'lvs-checks status --site shop.yaml': 'The cluster of a site file in any folder.',
   'lvs-checks status --since 3h': 'Also show what has happened.',
+  'lvs-checks status --save look.json': 'Keep this moment, for a report of a bug or for the next morning.',
+  'lvs-checks status --from look.json': 'Give the same answer again, on any host.',
   'lvs-checks status --html /var/www/html/lvs.html --every 30s': 'Keep a page for a wall screen up to date.',
 }
 

@@ -5,7 +5,7 @@ import {
   validateCluster,
 } from '../../cluster/site/options.ts'
 import { Refusal } from '../../cluster/site/refusal.ts'
-import { askWhatIf, type Forecast } from '../../cluster/what-if.ts'
+import { askWhatIf, type Forecast, predictFromLook } from '../../cluster/what-if.ts'
 import { fix } from '../../core/action.ts'
 import { exitCodes } from '../../core/state.ts'
 import { joinWords } from '../../core/text.ts'
@@ -14,6 +14,8 @@ import { asksFor, defaultsOf, parseOptions } from '../../runtime/cli/parse.ts'
 import { startDeadline } from '../../runtime/clock.ts'
 import type { Result } from '../../runtime/run.ts'
 import type { Program } from '../status/command.ts'
+import { mentionMoment } from '../status/command.ts'
+import { loadLooks } from '../status/from.ts'
 import { withProgress } from '../status/progress.ts'
 import { chooseSiteFiles, listSiteFiles, nameAfterFile } from '../status/site-files.ts'
 import { whatIfHelp } from './help.ts'
@@ -44,6 +46,7 @@ export async function runWhatIf(
     return {
       exitCode: exitCodes[findVerdict(forecast.predictions)],
       stdout: isJson ? renderJson(forecast, style) : renderText(forecast, style),
+      stderr: mentionMoment(values.from, forecast.cluster, program),
     }
   } catch (error) {
     if (!(error instanceof Refusal || error instanceof RangeError)) throw error
@@ -60,17 +63,28 @@ async function ask(values: WhatIfOptions, signal: AbortSignal, program: Program)
   const mistake = validateWhatIf(values)
   if (mistake !== undefined) throw new Refusal(mistake)
   const given = { ...defaultsOf({ ...commonOptions, ...clusterOptions }), ...values, help: undefined }
-  const options: ClusterOptions = namesCluster(given)
-    ? given
-    : { ...given, cluster: undefined, site: await findSite(given, program) }
+  const saved = values.from === undefined ? undefined : await loadLooks(values.from, given, program.probes)
+  if (saved?.others?.length)
+    refuseSeveral(
+      'the file',
+      [saved.look, ...saved.others].map(({ layout }) => layout.name),
+    )
+  const options: ClusterOptions =
+    saved !== undefined || namesCluster(given)
+      ? given
+      : { ...given, cluster: undefined, site: await findSite(given, program) }
   const problem = validateCommon(options) ?? validateCluster(options)
   if (problem !== undefined) throw new Refusal(problem)
   const { checks, probes } = program
   const deadline = startDeadline(options.timeout, signal)
   try {
-    const forecast = await withProgress(values.output, progress =>
-      Promise.race([askWhatIf(values, options, { checks, probes, deadline, progress }), deadline.overdue]),
-    )
+    const forecast = await withProgress(values.output, progress => {
+      const context = { checks, probes, deadline, progress }
+      return Promise.race([
+        saved ? predictFromLook(values, saved.look, context) : askWhatIf(values, options, context),
+        deadline.overdue,
+      ])
+    })
     if (signal.aborted) throw new Refusal('lvs-checks what-if was stopped before it finished')
     if (forecast === undefined)
       throw new Refusal(`the checks did not finish within ${options.timeout} s`, [fix('Use a larger -t')])
@@ -91,8 +105,11 @@ async function findSite({ cluster }: ClusterOptions, { siteFolder, probes }: Pro
   const paths = cluster === undefined ? found.value : await chooseSiteFiles(cluster, found.value, probes)
   if (typeof paths === 'string') throw new Refusal(paths)
   const [only = '', other] = paths
-  if (other === undefined) return only
-  throw new Refusal(`this host has several clusters: ${joinWords(paths.map(nameAfterFile))}`, [
-    fix('Choose one with --cluster NAME, or --site FILE'),
+  return other === undefined ? only : refuseSeveral('this host', paths.map(nameAfterFile), ', or --site FILE')
+}
+
+function refuseSeveral(owner: string, names: readonly string[], more = ''): never {
+  throw new Refusal(`${owner} has several clusters: ${joinWords(names)}`, [
+    fix(`Choose one with --cluster NAME${more}`),
   ])
 }

@@ -35,6 +35,10 @@ export const whatIfOptions = {
     since: undefined,
   },
   ...directorsOptions,
+  from: {
+    ...statusOptions.from,
+    help: 'Ask no host, but predict for the moment that lvs-checks status --save has written.',
+  },
   'files-only': flag({
     help: 'Ask no host, but assume that all are healthy. Each director needs a file.',
     section: 'Cluster',
@@ -71,6 +75,7 @@ export function validateWhatIf(options: WhatIfOptions): string | undefined {
   if (second !== undefined) return `use only one of --${first} and --${second}`
   if (options.planned.length > 0 && (options['files-only'] || (first !== 'stop' && first !== 'reboot')))
     return '--planned requires --stop or --reboot, without --files-only'
+  if (options.from !== undefined && options['files-only']) return 'use only one of --from and --files-only'
   if (!options['files-only'])
     return options['keepalived-version'] === undefined
       ? undefined

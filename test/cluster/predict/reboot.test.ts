@@ -23,8 +23,7 @@ import { check } from '../../../plugins/check_lvs_realserver.ts'
 import { makeManualDeadline } from '../../support/deadline.ts'
 import { probesThatAnswer } from '../../support/probes.ts'
 import { makeFolder } from '../../support/temporary.ts'
-import { repack, unpack  } from '../description/support.ts'
-import { describeConfig, instance } from '../description/support.ts'
+import { describeConfig, instance, repack, unpack } from '../description/support.ts'
 import { clusterOf } from '../model.ts'
 import { reportOf } from '../support.ts'
 
@@ -43,9 +42,12 @@ interface Scene {
 }
 
 /** d1 is MASTER. */
-function listSources({ more, description }: Scene = {}) {
+function listSources({ more, global, isOld, description }: Scene = {}) {
   return ['d1', 'd2'].map((name, at) => {
-    const config: string = instance(at === 0 ? { priority: 150, more } : {}) + service
+    const config: string =
+      instance(at === 0 ? { priority: 150, more } : {}) +
+      service +
+      (global ? `global_defs {\n${global}\n}\n` : '')
     const known = { hostName: name, addresses: [`192.0.2.${at + 2}`], ...(at === 0 && description) }
     const sent: string = describeConfig(config, known)
     const answer = readDescription(

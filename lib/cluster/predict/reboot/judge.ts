@@ -3,11 +3,9 @@ import type { Gap } from '../../../core/gap.ts'
 import { severity } from '../../../core/state.ts'
 import { count } from '../../../core/text.ts'
 import type { Outcome } from '../../../probe/outcome.ts'
-import type { Concern  } from '../prediction.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Problem } from '../../model/problem.ts'
-import type { BootFact } from '../../wire/boot.ts'
-import type { HeardBoot } from '../../wire/read-boot.ts'
+import type { BootFact, HeardBoot } from '../../wire/boot.ts'
 import type { Change } from '../prediction.ts'
 import { judgeConfiguration } from './configuration.ts'
 import { isNeededForStart, mayWaitForInterfaces } from './harm.ts'
@@ -34,7 +32,8 @@ export function judgeReturn(cluster: Cluster, host: string, heard: Outcome<Heard
   const lacksInterface: boolean = facts.some(
     each => each.effect === 'lost' && isNeededForStart(each, cluster, host),
   )
-  const fails: boolean = file.isFatal === true || keepalived === 'lost' || (lacksInterface && !mayWaitForInterfaces(cluster, host))
+  const fails: boolean =
+    file.isFatal === true || keepalived === 'lost' || (lacksInterface && !mayWaitForInterfaces(cluster, host))
   const concerns: Problem[] = [
     ...file.concerns,
     ...(answer === undefined

@@ -10,9 +10,8 @@ import { remaining } from '../../../probe/deadline.ts'
 import { repeatCheck } from '../../../probe/host/health/repeat.ts'
 import type { Asking } from '../../look/agents.ts'
 import { askDirector } from '../../look/health-check.ts'
-import { type KnownChecker } from '../../wire/description/without-secrets.ts'
 import type { Cluster } from '../../model/cluster.ts'
-import { makeEdition } from '../../wire/description/without-secrets.ts'
+import { type KnownChecker, makeEdition } from '../../wire/description/without-secrets.ts'
 import type { Pending } from './pending.ts'
 
 export interface Failure {

@@ -1,8 +1,6 @@
 import type { Cluster } from '../../model/cluster.ts'
 import type { Instance } from '../../wire/answer.ts'
-import type { Look  } from '../../wire/look.ts'
-import { offsetOf  } from './timeline.ts'
-import { logNotes } from '../../wire/log-notes.ts'
+import { logNotes } from '../../wire/write-answer.ts'
 import { listEvents } from './timeline.ts'
 
 /** A time in which the log shows the role of a director in one instance. Times are milliseconds on the clock of this host. */

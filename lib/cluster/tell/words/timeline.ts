@@ -1,12 +1,9 @@
 import { describeAge } from '../../../core/days.ts'
 import { joinWords } from '../../../core/text.ts'
-import { AddressIndex  } from '../../site/address-index.ts'
-import type { View  } from '../../wire/answer.ts'
-import type { Look  } from '../../wire/look.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Director } from '../../model/parts.ts'
 import type { LogEvent } from '../../wire/answer.ts'
-import { logNotes } from '../../wire/log-notes.ts'
+import { logNotes } from '../../wire/write-answer.ts'
 
 /** What has happened, oldest first. Times are those of this host's clock. */
 export interface Timeline {

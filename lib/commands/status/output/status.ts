@@ -3,6 +3,8 @@ import { describeStatement } from '../../../cluster/model/names.ts'
 import { type Cause, type Story, tellStory } from '../../../cluster/tell/story.ts'
 import { makeTimeline, type Timeline } from '../../../cluster/tell/words/timeline.ts'
 import type { Look } from '../../../cluster/wire/look.ts'
+import type { SavedLook } from '../../../cluster/wire/saved-look.ts'
+import { severity } from '../../../core/state.ts'
 import { drawPicture, type Picture } from '../picture/picture.ts'
 
 /** The answer of `lvs-checks status`, for all its formats. */
@@ -39,4 +41,12 @@ export function makeStatus(look: Look, since?: number): Status {
 /** The sentences of the checks behind a cause, each once. */
 export function listEvidence({ alike, consequences }: Cause, { cluster }: Story): string[] {
   return [...new Set([...alike, ...consequences].map(each => describeStatement(each, cluster)))]
+}
+
+/** @param since seconds of the timeline */
+export function makeAnswer({ look, others, remarks = [] }: SavedLook, since: number | undefined): Answer {
+  const [first = makeStatus(look, since), ...rest] = [look, ...(others ?? [])]
+    .map(each => makeStatus(each, since))
+    .toSorted((one, other) => severity(one.state) - severity(other.state))
+  return { worst: { ...first, remarks: [...first.remarks, ...remarks] }, others: others && rest }
 }
