@@ -25,8 +25,7 @@ export const check: Check = {
       ],
       validate: validateFailover,
       idle: failoverIdle,
-      gather: async (...given) =>
-        (await import('../lib/cluster/failover.ts')).gatherFailover(parts, ...given),
+      gather: async (...given) => (await import('../lib/cluster/gather.ts')).gatherFailover(parts, ...given),
       judge: look => judgeFailover(makeCluster(look)),
     }),
   ],

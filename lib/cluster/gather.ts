@@ -1,10 +1,13 @@
 import type { Deadline } from '../probe/deadline.ts'
 import type { Probes } from '../probe/probes.ts'
 import { shareSources } from '../probe/share.ts'
+import { commonOptions } from '../runtime/cli/common.ts'
+import { defaultsOf } from '../runtime/cli/parse.ts'
 import type { Context, Gathered, Loaders } from './agent/run-check.ts'
 import { findPlannedHosts } from './look/planned-hosts.ts'
+import type { FailoverOptions } from './site/failover-options.ts'
 import { emptyLayout } from './site/layout.ts'
-import { type ClusterOptions, namesCluster } from './site/options.ts'
+import { type ClusterOptions, clusterOptions, namesCluster } from './site/options.ts'
 import type { Look } from './wire/look.ts'
 
 /** Runs all checks of a cluster, or those of this host. */
@@ -38,4 +41,21 @@ export async function gatherCluster(
 
 async function gatherWhole(given: ClusterOptions, context: Context): Promise<Gathered> {
   return (await (await import('./look/whole-cluster.ts')).surveyWhole(given, context)).gathered
+}
+
+/** check_lvs_failover asks the hosts as check_lvs_cluster does. */
+export async function gatherFailover(
+  checks: Loaders,
+  given: FailoverOptions,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Look> {
+  // --state and --strict are about the rules of this check.
+  const options: ClusterOptions = {
+    ...defaultsOf({ ...commonOptions, ...clusterOptions }),
+    ...given,
+    state: [],
+    strict: false,
+  }
+  return gatherCluster(checks, options, probes, deadline)
 }

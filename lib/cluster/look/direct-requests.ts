@@ -99,7 +99,7 @@ export async function askThroughAgents(
       const report = run.ok ? run.value.reports.find(one => one.target === target) : undefined
       // An agent does not show whether it had a connection.
       const isHeard = report?.problems.every(({ rule }) => !hasTrait(rule, 'no connection'))
-      return (report && isHeard && toAnswer(name, each, report, 'agent')) || []
+      return (report && isHeard && toAnswer(name, each, report, 'agent', asking)) || []
     })
   })
   return answers.flat()
