@@ -11,7 +11,7 @@ import { directorConfig } from '../config.ts'
 import { plugins } from '../machine/guest.ts'
 import { addressOf, type DirectorName, directors, type HostName, markPort, vips } from '../network.ts'
 import type { Watch } from '../watches.ts'
-import { openLook } from './recordings.ts'
+import { openLook } from './look-files.ts'
 
 const realServers = ['r1', 'r2', 'r3', 'r4', 'n1'] as const
 const page =

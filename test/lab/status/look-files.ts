@@ -1,0 +1,24 @@
+/** A compressed file of saved looks. Each line has a name, a space, and the text of a look. */
+
+import { readFileSync, writeFileSync } from 'node:fs'
+import { constants, zstdCompressSync, zstdDecompressSync } from 'node:zlib'
+import type { Look } from '../../../lib/cluster/wire/look.ts'
+import { readSavedLook } from '../../../lib/cluster/wire/saved-look.ts'
+
+export function readTexts(file: URL): Map<string, string> {
+  const lines = zstdDecompressSync(readFileSync(file)).toString().split('\n')
+  return new Map(lines.map(line => [line.slice(0, line.indexOf(' ')), line.slice(line.indexOf(' ') + 1)]))
+}
+
+export function writeTexts(file: URL, texts: Iterable<readonly [name: string, text: string]>): void {
+  const lines = [...texts].map(each => each.join(' ').trimEnd()).toSorted()
+  // The scenes are much alike, so the window spans all of them.
+  const params = { [constants.ZSTD_c_compressionLevel]: 19, [constants.ZSTD_c_windowLog]: 25 }
+  writeFileSync(file, zstdCompressSync(lines.join('\n'), { params }))
+}
+
+export function openLook(text: string): Look {
+  const read = readSavedLook(text)
+  if (!read.ok) throw new Error(`cannot open a saved look: ${read.text}`)
+  return read.value.look
+}
