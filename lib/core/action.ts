@@ -12,6 +12,8 @@ export interface Action {
   readonly isAlternative?: true
   /** Its text names the host. Other actions are for the host that the problem is on. */
   readonly isElsewhere?: true
+  /** It compares the files of the directors, which `lvs-checks status` may have done already. */
+  readonly isComparison?: true
   readonly [intent]?: Intent
 }
 

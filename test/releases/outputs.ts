@@ -55,6 +55,7 @@ const action: Required<Omit<Action, symbol>> = {
   isSelfEvident: true,
   isAlternative: true,
   isElsewhere: true,
+  isComparison: true,
 }
 const sample: Required<Finding> = {
   kind: 'statement',

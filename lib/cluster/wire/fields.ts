@@ -34,6 +34,8 @@ export const measured = z.number()
 /** It may contain a path. */
 export const longText = z.string().max(5_000)
 
+const olderComparison = 'check_keepalived_config --peer FILE'
+
 export const actions = z
   .array(
     z.object({
@@ -43,9 +45,14 @@ export const actions = z
       isSelfEvident: flag,
       isAlternative: flag,
       isElsewhere: flag,
+      isComparison: flag,
     } satisfies KeysOf<Action>),
   )
   .max(10)
+  // Agents before 0.11.0 do not send this flag.
+  .overwrite(all =>
+    all.map(each => (each.command === olderComparison ? { ...each, isComparison: true } : each)),
+  )
 
 export const gap = z.object({
   subject: longText,

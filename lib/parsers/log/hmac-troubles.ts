@@ -6,7 +6,7 @@ import { untilReload } from './reloads.ts'
 import type { TroubleKind } from './trouble-kind.ts'
 
 const check = look('Check auth_hmac', daemon.lint)
-const compare = look('Compare auth_hmac of both directors', compareFiles)
+const compare = compareFiles('Compare auth_hmac of both directors')
 const compareClocks = [
   look('Compare the clocks of both directors', 'chronyc tracking'),
   look('Without chrony, use timedatectl'),

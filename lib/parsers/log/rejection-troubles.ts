@@ -1,4 +1,4 @@
-import { elsewhere, fix, look } from '../../core/action.ts'
+import { type Action, elsewhere, fix, look } from '../../core/action.ts'
 import { hostAt, type Phrase, say } from '../../core/phrase.ts'
 import { from, instanceName, ofInstance, sender } from './instance-line.ts'
 import { newConfiguration } from './reloads.ts'
@@ -9,7 +9,9 @@ function listen(text: string): LogAction {
   return device => look(text, `tcpdump -nn -v -c 20 -i ${device} ip proto 112 or ip6 proto 112`)
 }
 
-export const compareFiles = 'check_keepalived_config --peer FILE'
+export function compareFiles(text: string): Action {
+  return { ...look(text, 'check_keepalived_config --peer FILE'), isComparison: true }
+}
 
 /** keepalived reports only the first difference. Adverts of another cluster can differ before their VIPs are compared. */
 export function orOtherCluster(address: string | undefined): LogAction {
@@ -19,7 +21,7 @@ export function orOtherCluster(address: string | undefined): LogAction {
 }
 
 export function compareOrFind(address: string | undefined): LogAction[] {
-  return [look('Compare both directors', compareFiles), orOtherCluster(address)]
+  return [compareFiles('Compare both directors'), orOtherCluster(address)]
 }
 
 export function findSender(address: string | undefined): LogAction[] {

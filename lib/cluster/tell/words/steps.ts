@@ -2,7 +2,6 @@ import { type Action, fix, look, spellAction } from '../../../core/action.ts'
 import { shortenKey } from '../../../core/service.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { joinWords } from '../../../core/text.ts'
-import { compareFiles } from '../../../parsers/log/rejection-troubles.ts'
 import { type Incident, isUnexplained } from '../../diagnose/incidents.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import { listSockets } from '../../model/names.ts'
@@ -35,7 +34,7 @@ export function listSteps(incident: Incident, cluster: Cluster): NextStep[] {
   const where = isOnItsHost(cause, cluster) ? ` on ${joinWords(hosts, 3)}` : ''
   const areCompared =
     cluster.directors.length > 1 && cluster.directors.every(({ origin }) => origin?.from === 'director')
-  const useful = cause.actions.filter(({ command }) => !areCompared || command !== compareFiles)
+  const useful = cause.actions.filter(({ isComparison }) => !(isComparison && areCompared))
   const actions = [useful, cause.actions].find(({ length }) => length > 0) ?? adviseSilent(cause, cluster)
   const steps = actions.map((action, at) => {
     if (at > 0) return makeStep(action.isAlternative ? 'or' : 'also', action, false)

@@ -13,7 +13,7 @@ import { report } from '../rules.ts'
 import { findOtherVips } from '../vip-locations.ts'
 import { isExplained } from './faults.ts'
 
-const compare = look('Compare virtual_ipaddress on both directors', compareFiles)
+const compare = compareFiles('Compare virtual_ipaddress on both directors')
 /** Seconds until the VIPs have moved. An administrator also needs a moment to load a new VIP on both directors. */
 const settling = 10
 

@@ -68,7 +68,7 @@ function explainPair(one: Sender, other: Sender, device: string, facts: Conflict
   if (isCluster(one, other)) {
     const text = say`two directors send VRRP adverts for virtual router ${one.vrid} on ${device}: ${show(one)} and ${show(other)}, expected one MASTER`
     const actions = [
-      look('Compare both configurations', compareFiles),
+      compareFiles('Compare both configurations'),
       look('Check VRRP (protocol 112) between the directors', 'nft list ruleset'),
     ]
     const about = aboutRouter(one, [...one.addresses, ...other.addresses], facts)
