@@ -1,7 +1,7 @@
 /** What a prediction has assumed, because nobody could see it. */
 
 import { fitToDirectors } from '../../checks/fit-hints.ts'
-import { type Action, elsewhere, fix, runCommand } from '../../core/action.ts'
+import { type Action, daemon, elsewhere, fix, runCommand } from '../../core/action.ts'
 import type { Gap } from '../../core/gap.ts'
 import { joinWords } from '../../core/text.ts'
 import type { Cluster } from '../model/cluster.ts'
@@ -82,7 +82,7 @@ export function adviseReload(host: string, { findDirector, problems }: Cluster):
   )
   if (hasNoLog || !instances.flatMap(listUnlogged).some(({ kind }) => kind === 'script')) return []
   return fitToDirectors([{ host, manager }], () =>
-    fix(`Make keepalived on ${host} log its scripts again`, 'systemctl reload keepalived'),
+    fix(`Make keepalived on ${host} log its scripts again`, daemon.reload),
   )
 }
 

@@ -1,7 +1,7 @@
 /** May I stop or reboot this director now? */
 
 import { fitToDirectors } from '../../checks/fit-hints.ts'
-import { type Action, elsewhere, fix, look } from '../../core/action.ts'
+import { type Action, daemon, elsewhere, fix, look } from '../../core/action.ts'
 import { joinWords } from '../../core/text.ts'
 import type { Director, Situation } from '../../simulation/situation.ts'
 import type { Cluster } from '../model/cluster.ts'
@@ -20,12 +20,7 @@ export function predictStop(cluster: Cluster, host: string): Prediction {
   const back = start.vips.some(hasMoved)
     ? `when it starts again, ${start.outcome}`
     : 'when it starts again, no VIP moves'
-  const steps = listSteps(
-    cluster,
-    host,
-    prediction,
-    fix('Do your work, then start keepalived', 'systemctl start keepalived'),
-  )
+  const steps = listSteps(cluster, host, prediction, fix('Do your work, then start keepalived', daemon.start))
   return {
     ...prediction,
     steps,
@@ -143,7 +138,7 @@ function listSteps(cluster: Cluster, host: string, prediction: Prediction, last:
     },
     {
       status: isStopped ? 'done' : isReady ? 'next' : 'later',
-      action: fit(fix(`On ${host}, stop keepalived before any other service`, 'systemctl stop keepalived')),
+      action: fit(fix(`On ${host}, stop keepalived before any other service`, daemon.stop)),
     },
     { status: isStopped && isReady ? 'next' : 'later', action: fit(last) },
   ]

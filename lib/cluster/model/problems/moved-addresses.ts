@@ -1,5 +1,5 @@
 import { fitToDirectors } from '../../../checks/fit-hints.ts'
-import { elsewhere, fix, look } from '../../../core/action.ts'
+import { daemon, elsewhere, fix, look } from '../../../core/action.ts'
 import type { Finding } from '../../../core/finding.ts'
 import { say, thisHost } from '../../../core/phrase.ts'
 import { joinWords } from '../../../core/text.ts'
@@ -118,7 +118,7 @@ function judgeFloating(
   if (master === undefined) {
     const actions = fitToDirectors(
       views.filter(({ host }) => host === holder),
-      name => look(`Find out on ${name} why it is not MASTER`, 'journalctl -u keepalived -n 50'),
+      name => look(`Find out on ${name} why it is not MASTER`, daemon.log('-n 50')),
     )
     const text = say`${thisHost} has ${named}, but is not MASTER of ${instance.name}`
     return misplaced(holder, text, { variant: 'no-master', case: 'if clients may still reach it', actions })

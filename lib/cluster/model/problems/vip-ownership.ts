@@ -1,5 +1,5 @@
 import { fitToDirectors } from '../../../checks/fit-hints.ts'
-import { type Action, elsewhere, type Hint, look } from '../../../core/action.ts'
+import { daemon, elsewhere, type Hint, look, runAfter } from '../../../core/action.ts'
 import { joinWords } from '../../../core/text.ts'
 import { findLinks } from '../../rules/rule-index.ts'
 import type { Parts, Vip } from '../parts.ts'
@@ -17,7 +17,7 @@ export function addOwnership(statements: readonly Statement[], parts: Parts): St
   const hasManager = directors.some(({ manager }) => manager !== undefined)
   const isOwnOnly = isOneHost && hasManager
   const showStatus = fitToDirectors(directors, (names, isAll) =>
-    look(`On ${isAll && !isOwnOnly ? 'each director' : names}, run`, 'systemctl status keepalived'),
+    runAfter(`On ${isAll && !isOwnOnly ? 'each director' : names},`, daemon.status, 'look'),
   )
   const doubled = parts.vips.filter(({ floating, holders }) => floating === undefined && holders.length > 1)
   const isDoubled = ({ vips: own = new Set() }: Statement) =>
@@ -26,8 +26,7 @@ export function addOwnership(statements: readonly Statement[], parts: Parts): St
   const kept = statements.flatMap((each): Statement | Statement[] => {
     if (each.rule === 'address-conflict' && isAboutHolder(each, statements, findVip)) return []
     // check_vip_conflict does not know how the other directors run keepalived.
-    if (each.rule === 'vip-unanswered' && hasManager && each.actions.some(isForService))
-      return { ...each, actions: showStatus }
+    if (each.rule === 'vip-unanswered' && hasManager) return { ...each, actions: showStatus }
     if (!isDuplicate(each)) return each
     if (isDoubled(each)) return []
     const [vip = ''] = each.vips ?? []
@@ -45,10 +44,6 @@ export function addOwnership(statements: readonly Statement[], parts: Parts): St
     return { ...each, rule, ...findLinks(check, { rule }), actions }
   })
   return [...kept, ...reportDoubled(doubled), ...reportOrphans(statements, findVip, showStatus)]
-}
-
-function isForService({ command }: Action): boolean {
-  return command?.startsWith('systemctl status keepalived') === true
 }
 
 /** A BACKUP may not know the MASTER on a second network. If the MASTER hears no other host, it is the unknown one itself. */

@@ -1,6 +1,6 @@
 /** In which order several directors should load their files. */
 import { fitToDirectors } from '../../../checks/fit-hints.ts'
-import { type Action, elsewhere, fix, look } from '../../../core/action.ts'
+import { type Action, daemon, elsewhere, fix, look } from '../../../core/action.ts'
 import { severity, worst } from '../../../core/state.ts'
 import { joinWords } from '../../../core/text.ts'
 import type { Cluster } from '../../model/cluster.ts'
@@ -121,6 +121,6 @@ function command(
   { findDirector }: Cluster,
 ): Action {
   const install = verb === 'stop' || file === undefined || waiting !== undefined ? '' : `install ${file} and `
-  const action = fix(`On ${host}, ${install}${verb} keepalived`, `systemctl ${verb} keepalived`)
+  const action = fix(`On ${host}, ${install}${verb} keepalived`, daemon[verb])
   return fitToDirectors([{ host, manager: findDirector(host)?.manager }], () => action)[0] ?? action
 }
