@@ -21,11 +21,10 @@ export function fitToDirectors(
   write: (names: string, isAll: boolean) => Action,
 ): Action[] {
   const groups = Map.groupBy(directors, ({ manager }) => fitAction(write('', true), manager).command)
-  return [...groups.values()].map(group =>
-    elsewhere(
-      fitAction(write(joinWords(group.map(({ host }) => host)), groups.size === 1), group[0]?.manager),
-    ),
-  )
+  return [...groups.values()].map(group => {
+    const names = joinWords(group.map(({ host }) => host))
+    return elsewhere(fitAction(write(names, groups.size === 1), group[0]?.manager))
+  })
 }
 
 /** A command for the files of the container with this process. */
@@ -45,18 +44,14 @@ function fitAction(action: Action, manager: Manager | undefined): Action {
   const missing = commands.indexOf(undefined)
   if (missing < 0) return { ...action, command: commands.join('; ') }
   const words = inWords[wanted[missing] as keyof typeof inWords]
-  if (missing > 0)
-    return {
-      kind: action.kind,
-      text: `Run this, then ${words}`,
-      command: commands.slice(0, missing).join('; '),
-    }
+  const before = commands.slice(0, missing).join('; ')
+  if (missing > 0) return { kind: action.kind, text: `Run this, then ${words}`, command: before }
   return { kind: action.kind, text: lead ? lead + words : words.charAt(0).toUpperCase() + words.slice(1) }
 }
 
 function writeCommand(step: DaemonStep, manager: Manager): string | undefined {
   const { isContainer, isCopied, pid, config, folder } = manager
-  if (step.wants === 'log') return showLog(step.options, step.pattern, manager)
+  if (step.wants === 'log') return showLog(step, manager)
   if (step.wants === 'search') return folder === undefined ? step.usual : `${step.grep} ${quoteWord(folder)}`
   if (step.wants === 'lint') return config === undefined ? step.usual : `${step.usual} ${quoteWord(config)}`
   if (step.wants === 'files')
@@ -98,12 +93,8 @@ function control(verb: Verb, { isContainer, unit, engine, id, pid, words }: Mana
   return `${engine} ${isLook ? 'inspect' : step} ${shorten(id)}`
 }
 
-/** @param options those of journalctl after the unit */
-function showLog(
-  options: string,
-  pattern: string | undefined,
-  { isContainer, unit, engine, id, instance, logNamespace }: Manager,
-): string | undefined {
+function showLog({ options, pattern }: DaemonStep & { wants: 'log' }, manager: Manager): string | undefined {
+  const { isContainer, unit, engine, id, instance, logNamespace } = manager
   const namespace = logNamespace === undefined ? '' : ` --namespace=+${logNamespace}`
   if (unit !== undefined) return `journalctl${namespace} -u ${nameUnit(unit)} ${options}`
   if (!isContainer) {

@@ -14,18 +14,12 @@ export interface Action {
   readonly isElsewhere?: true
   /** It compares the files of the directors, which `lvs-checks status` may have done already. */
   readonly isComparison?: true
-  readonly [intent]?: Intent
+  /** From this, fit-hints.ts writes the command for a container or another unit. Without one, words follow `lead`. */
+  readonly [intent]?: { readonly steps: Steps; readonly lead: string }
 }
 
 /** A symbol, so that no JSON contains it. */
 export const intent: unique symbol = Symbol('intent')
-
-/** From this, lib/checks/fit-hints.ts writes the action for a keepalived in a container or another unit. */
-export interface Intent {
-  readonly steps: readonly (string | DaemonStep)[]
-  /** The text before words that take the place of the command. */
-  readonly lead: string
-}
 
 export type Verb = 'start' | 'stop' | 'restart' | 'reload' | 'status' | 'cat'
 
@@ -36,8 +30,9 @@ export type DaemonStep = { readonly usual: string } & (
   | { readonly wants: 'search'; readonly grep: string }
 )
 
-/** The steps of a list run one after the other. */
-export type Command = string | DaemonStep | Intent['steps']
+/** They run one after the other. */
+export type Steps = readonly (string | DaemonStep)[]
+export type Command = string | DaemonStep | Steps
 
 const control = (wants: Verb): DaemonStep => ({ wants, usual: `systemctl ${wants} keepalived` })
 

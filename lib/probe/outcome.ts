@@ -9,19 +9,9 @@ import type { ConnectionFacts } from './net/connection-facts.ts'
  * is no route. closed: the peer closed the connection too early. malformed: the answer is invalid. untrusted: the TLS
  * certificate cannot be trusted.
  */
-export type FailureKind =
-  | 'timeout'
-  | 'denied'
-  | 'missing'
-  | 'unresolved'
-  | 'refused'
-  | 'unreachable'
-  | 'closed'
-  | 'malformed'
-  | 'untrusted'
+export type FailureKind = (typeof failureKinds)[number]
 
-/** Every kind, for tests that go through all of them. */
-export const failureKinds: readonly FailureKind[] = [
+export const failureKinds = [
   'timeout',
   'denied',
   'missing',
@@ -31,7 +21,7 @@ export const failureKinds: readonly FailureKind[] = [
   'closed',
   'malformed',
   'untrusted',
-]
+] as const
 
 export interface Failure {
   readonly ok: false

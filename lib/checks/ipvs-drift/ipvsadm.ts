@@ -1,4 +1,4 @@
-import { type Action, daemon, fix, type Hint, type Intent, runAfter } from '../../core/action.ts'
+import { type Action, daemon, fix, type Hint, runAfter, type Steps } from '../../core/action.ts'
 import { formatEndpoint } from '../../core/endpoint.ts'
 import type { Service } from '../../core/service.ts'
 import { formatMask } from '../../parsers/ipvs/field.ts'
@@ -50,12 +50,12 @@ export const commandLimit = 3
 export const reloadIfChanged = runAfter('If keepalived.conf has changed,', daemon.reload)
 
 /** A reload does not undo what somebody did with ipvsadm. */
-export function undo(commands: Intent['steps']): Action {
+export function undo(commands: Steps): Action {
   const all = commands.length > commandLimit ? daemon.restart : commands
   return fix('If somebody used ipvsadm, undo it', all)
 }
 
 /** For a difference between keepalived.conf and the table of this host. */
-export function adviseUndo(...commands: Intent['steps']): Hint {
+export function adviseUndo(...commands: Steps): Hint {
   return [reloadIfChanged, undo(commands)]
 }

@@ -106,13 +106,11 @@ export function splitScript(raw: string): ScriptWords {
   const line = splitEscaped(raw)
   if ('problem' in line) return { ...line, unsplit: true }
   const [, script, user, group] = line.words
-  if (script === undefined) return noProgram
-  const inner = splitEscaped(script)
+  const inner = splitEscaped(script ?? '')
   if ('problem' in inner) return inner
-  return inner.words.length === 0 ? noProgram : { words: inner.words, user, group }
+  if (inner.words.length === 0) return { problem: 'it names no program', isEmpty: true }
+  return { words: inner.words, user, group }
 }
-
-const noProgram = { problem: 'it names no program', isEmpty: true } as const
 
 function toByte(code: number): string {
   return decodeBytes(String.fromCharCode(code))
