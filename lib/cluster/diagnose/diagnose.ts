@@ -1,10 +1,12 @@
 import type { Cluster } from '../model/cluster.ts'
+import type { Director } from '../model/parts.ts'
+import type { Statement } from '../model/problem.ts'
+import { hasTrait } from '../rules/rule-index.ts'
 import { Graph } from './graph.ts'
 import type { Disagreement } from './health-checks.ts'
 import { findDisagreement } from './health-checks.ts'
 import type { Incident } from './incidents.ts'
 import { findIncidents } from './incidents.ts'
-import { expectPlanned } from './planned.ts'
 import type { Stay } from './stay/stay.ts'
 import { findStay } from './stay/stay.ts'
 
@@ -22,4 +24,37 @@ export function findFaults(cluster: Cluster): Fault[] {
     stay: findStay(each, cluster),
     disagreement: findDisagreement(each, cluster),
   }))
+}
+
+/** Returns the test for statements that follow from planned work. It does not ask whether clients are hurt. */
+export function expectPlanned({
+  directors,
+  planned: names,
+  isOneHost,
+  instances,
+}: Cluster): (statement: Statement) => boolean {
+  const usesVrrp = instances.length > 0 || directors.some(each => each.instances.or([]).length > 0)
+  const [able = [], unknown = [], absent = []] = [true, undefined, false].map(ability =>
+    directors.flatMap(each => (canHold(each, usesVrrp) === ability ? each.name : [])),
+  )
+  // No downtime excuses the last director. One host alone does not know the others.
+  const [last, ...others] = able.length > 0 ? able : unknown
+  const planned = new Set(names.filter(name => name !== last || others.length > 0 || isOneHost))
+  const isAnyPlanned = (...names: readonly (string | undefined)[]) =>
+    names.some(name => planned.has(name ?? ''))
+  return ({ rule, host, peer, place, servers }) => {
+    if (hasTrait(rule, 'unexpected role')) return isAnyPlanned(...able, ...unknown, ...absent)
+    // Each restart of a director changes the roles of the others, but its absence does not.
+    if (rule === 'flapping' && isAnyPlanned(...able)) return true
+    const isOwn = (place === 'director' || place === 'real server') && isAnyPlanned(host, peer)
+    // Other hosts report a real server too, for example its weight 0.
+    return isOwn || servers?.isSubsetOf(planned) === true
+  }
+}
+
+/** Whether a director can hold a VIP. undefined if that is unknown. */
+function canHold({ instances, isUp }: Director, usesVrrp: boolean): boolean | undefined {
+  const known = instances.or(undefined)
+  if (known === undefined) return isUp.or(true) ? undefined : false
+  return !usesVrrp || known.some(({ role }) => role !== 'stopped' && role !== 'FAULT')
 }

@@ -11,8 +11,9 @@ import { listGeneralGaps } from './gaps.ts'
 import { judgeDrops } from './judge-drops.ts'
 import { judgeHolders, listUntested } from './judge-holders.ts'
 import { judgeVips } from './judge-vips.ts'
-import { findGap, hasMoved, listNames, listVariants, nameHolders, playAll } from './moves.ts'
+import { findGap, hasMoved, listNames, listVariants, makeIdleEvent, nameHolders, playAll } from './moves.ts'
 import { type Prediction, sortConcerns, stateOf } from './prediction.ts'
+import { judgePresent } from './present.ts'
 import { judgeServices } from './services/judge.ts'
 import { findLeaders } from './services/places.ts'
 import { judgeUnmanaged } from './unmanaged.ts'
@@ -79,4 +80,38 @@ function describeMoves(courses: readonly VipCourse[]): string {
   const gap = Math.max(0, ...courses.map(each => findGap(each)?.most ?? 0))
   const start = parts.length === 0 ? 'no VIP moves' : parts.join(', ')
   return gap < 0.05 ? start : `${start}, and clients get no answer for up to ${formatSeconds(gap)}`
+}
+
+/** Adds what else happens in the same event, such as the loss of a director that is a real server too. */
+export function combine(main: Prediction, others: readonly Prediction[]): Prediction {
+  if (others.length === 0) return main
+  const all = [main, ...others]
+  return {
+    ...main,
+    outcome: all.map(({ outcome }) => outcome).join('; '),
+    concerns: sortConcerns(keepDistinct(all.flatMap(({ concerns }) => concerns))),
+    services: all.flatMap(({ services }) => services),
+    broken: all.some(({ broken }) => broken === undefined)
+      ? undefined
+      : all.reduce((sum, { broken = 0 }) => sum + broken, 0),
+    notes: keepDistinct(all.flatMap(({ notes = [] }) => notes)),
+    unseen: keepDistinct(all.flatMap(({ unseen }) => unseen)),
+  }
+}
+
+/** A real server moves no VIP. But its clients are only served if one director has each VIP. */
+export function addDirectors(predictions: readonly Prediction[], cluster: Cluster): Prediction[] {
+  const { vips } = playAll(cluster, [makeIdleEvent(cluster)])
+  const doubts = listGeneralDoubts(cluster)
+  const present = judgeVips(vips, cluster)
+  const gaps = listGeneralGaps(cluster)
+  return predictions.map(each => ({
+    ...each,
+    vips,
+    concerns:
+      doubts.length > 0
+        ? doubts
+        : sortConcerns([...present, ...each.concerns, ...judgePresent(vips, cluster, each.question.host)]),
+    unseen: [...each.unseen, ...gaps],
+  }))
 }

@@ -8,12 +8,10 @@ import type { Cluster } from '../model/cluster.ts'
 import { nameService } from '../model/names.ts'
 import type { RealServer } from '../model/parts.ts'
 import type { Problem } from '../model/problem.ts'
-import { assess } from './assess.ts'
-import { combine } from './combine.ts'
+import { addDirectors, assess, combine } from './assess.ts'
 import { listPrograms } from './judge-holders.ts'
 import { makeIdleEvent } from './moves.ts'
 import { type Prediction, sortConcerns, stateOf } from './prediction.ts'
-import { addDirectors } from './real-servers.ts'
 import { predictServerFailure, predictServerFailures } from './services/real-server.ts'
 
 /** A director dies, or one of its trackers fails. */

@@ -1,7 +1,7 @@
 import { spellAction } from '../../core/action.ts'
-import { type Finding, state } from '../../core/finding.ts'
+import { type Finding, group, state } from '../../core/finding.ts'
 import type { Metric } from '../../core/metric.ts'
-import { count, shorten } from '../../core/text.ts'
+import { count, joinWords, plural, shorten } from '../../core/text.ts'
 import type { Cluster } from '../model/cluster.ts'
 import { describeStatement } from '../model/names.ts'
 import type { Statement } from '../model/problem.ts'
@@ -10,8 +10,9 @@ import type { ClusterOptions } from '../site/options.ts'
 import { judgeQuestion } from './pager/judge.ts'
 import { makeRobust } from './pager/mail.ts'
 import { judgeNumbered } from './pager/numbered.ts'
-import { judgeStandbys } from './standbys.ts'
-import { type Cause, type Story, tellStory } from './story.ts'
+import type { Story } from './story.ts'
+import { type Cause, tellStory } from './story.ts'
+import { describeUntested, listTestedStandbys } from './words/local-services.ts'
 import { formatMoment, makeTimeline } from './words/timeline.ts'
 
 /** The renderer cuts a first line at 400 characters, and half a command must not be pasted. */
@@ -100,4 +101,23 @@ function metricsOf({ cluster, causes, alarms }: Story): Metric[] {
     { label: 'faults', value: causes.length, unit: '', min: 0 },
     { label: 'alarms', value: alarms, unit: '', min: 0, max: cluster.results.length },
   ]
+}
+
+/** The verdict for `--standby`. All other faults have services of their own. */
+export function judgeStandbys({ cluster, causes }: Story): Finding {
+  const problems = causes
+    .flatMap(({ alike, consequences }) => [...alike, ...consequences])
+    .filter(({ values }) => values.role === 'standby')
+    .map((each): Finding => {
+      const { rule, clients, values, actions } = each
+      const finding = state(each.state, describeStatement(each, cluster), { actions })
+      return { ...finding, rule, about: aboutOf(each), clients, values }
+    })
+  const tested = listTestedStandbys(cluster)
+  const text =
+    tested.length === 0
+      ? 'no standby was tested'
+      : `${joinWords(tested)} ${plural(tested.length, 'answers', 'answer')} like the VIP`
+  const notes = describeUntested(cluster).map(each => state('OK', each))
+  return problems.length === 0 ? state('OK', text, { children: notes }) : group('the standbys', problems)
 }

@@ -14,16 +14,14 @@ import { aboutOf } from '../model/problem.ts'
 import { type Brief, summarizeConsequences } from './words/consequences.ts'
 import { describeGaps, describeSkipped, describeUnreadFilters, mentionUnchecked } from './words/gaps.ts'
 import { adviseHealthCheck, describeDisagreement } from './words/health-checks.ts'
-import { describeHealthy } from './words/healthy.ts'
+import { describeHealthy, describeShares } from './words/healthy.ts'
 import { describeReservation, describeUntested } from './words/local-services.ts'
 import { describeAgreement, describeOrigins } from './words/origins.ts'
 import { describeOutlook } from './words/outlook.ts'
-import { describeCauseAlone, describeIncident } from './words/sentence.ts'
-import { describeShares } from './words/shares.ts'
+import { describeCauseAlone, describeIncident, describeVacancy } from './words/sentence.ts'
 import { adviseStay } from './words/stay.ts'
 import { listSteps, type NextStep } from './words/steps.ts'
 import { adviseOnServices, describeLack, describeUnasked } from './words/unchecked-services.ts'
-import { describeVacancy } from './words/vacancy.ts'
 
 /** What is wrong with a cluster. */
 export interface Story {

@@ -1,3 +1,4 @@
+import { spell } from '../../../core/phrase.ts'
 import { count, joinWords, plural } from '../../../core/text.ts'
 import { Clients } from '../../diagnose/clients.ts'
 import type { Cluster } from '../../model/cluster.ts'
@@ -42,4 +43,19 @@ function describeOwnServices({ services, directors: [director] }: Cluster): stri
   return table === undefined || services.length === 0
     ? []
     : [`its IPVS table has ${count(table.size, 'virtual server')}`]
+}
+
+const mostRemarks = 3
+
+/** Explains uneven shares in the picture. A standby has only copies of the connections, and maintenance needs no remark. */
+export function describeShares({ directors, planned, index }: Cluster): string[] {
+  const advice = directors.flatMap(({ isActive, shares }) => (isActive ? shares : []))
+  const texts = advice
+    .filter(({ about }) => !about?.realServers?.every(address => planned.includes(index.nameOf(address))))
+    .map(({ text, phrase = text }) =>
+      spell(phrase, ({ text, address = '' }) =>
+        index.nameOf(address) === address ? text : `${index.nameOf(address)} at ${text}`,
+      ),
+    )
+  return [...new Set(texts)].toSorted().slice(0, mostRemarks)
 }
