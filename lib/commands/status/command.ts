@@ -59,16 +59,13 @@ export async function runStatus(
   const renderNextPage = startPages(values)
   for (let isFirst = true; ; isFirst = false) {
     const began = Date.now()
-    const looks = await findLooks(values, options, signal, { ...program, isForPage })
+    const found = await findLooks(values, options, signal, { ...program, isForPage })
     if (signal.aborted) break
-    if (typeof looks === 'string') return refuse(looks)
-    const since = values.since ?? looks.since
-    const answer = makeAnswer(looks, since)
-    const failures = [
-      values.html && replaceFile(values.html, renderNextPage(answer, since)),
-      values.save && replaceFile(values.save, await writeLooks({ ...looks, since })),
-    ]
-    const failed = failures.find(Boolean)
+    if (typeof found === 'string') return refuse(found)
+    const taken = { ...found, since: values.since ?? found.since }
+    const { looks, failure } = values.save === undefined ? { looks: taken } : await save(values.save, taken)
+    const answer = makeAnswer(looks)
+    const failed = (values.html && replaceFile(values.html, renderNextPage(answer, looks.since))) ?? failure
     const result = addFailure(
       {
         exitCode: exitCodes[answer.worst.state],
@@ -112,8 +109,13 @@ async function findLooks(
   }
 }
 
-async function writeLooks(looks: SavedLook): Promise<string> {
-  return (await import('../../cluster/wire/saved-look.ts')).writeSavedLook(looks)
+/** Returns the looks as --from will read them, so that both answers are the same. */
+async function save(path: string, taken: SavedLook): Promise<{ looks: SavedLook; failure?: string }> {
+  const { readSavedLook, writeSavedLook } = await import('../../cluster/wire/saved-look.ts')
+  const text = writeSavedLook(taken)
+  const read = readSavedLook(text)
+  if (!read.ok) return { looks: taken, failure: `cannot write ${quote(path)}: ${read.text}` }
+  return { looks: read.value, failure: replaceFile(path, text) }
 }
 
 /** A person must not take a saved answer for the present one. Programs get the same bytes as from the live run. */

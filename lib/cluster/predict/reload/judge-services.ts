@@ -106,9 +106,12 @@ function listLeaving({ before, after, removed }: ServicePlan): readonly Member[]
   return after === undefined ? (before?.members ?? []) : removed
 }
 
+function countUse(members: readonly Member[]): number {
+  return countOpen(members) ?? members.reduce((sum, { entries }) => sum + entries, 0)
+}
+
 function describeUse(members: readonly Member[]): string {
-  const open = countOpen(members)
-  const number = open ?? members.reduce((sum, { entries }) => sum + entries, 0)
+  const [open, number] = [countOpen(members), countUse(members)]
   return number === 0
     ? 'connections that have just ended'
     : count(number, open === undefined ? 'recent connection' : 'open connection')
@@ -209,7 +212,7 @@ function judgeDeparture(service: ServicePlan, { isActive, isLive }: Setting): Fi
     const leaving = all.flatMap(each => each.members ?? [])
     const use = isLive ? describeUse(leaving) : 'any open connections'
     return {
-      text: `${use} to ${servers} ${use.endsWith('s') ? 'break' : 'breaks'}`,
+      text: `${use} to ${servers} ${isLive && countUse(leaving) === 1 ? 'breaks' : 'break'}`,
       because: `keepalived removes ${plural(addressesOf(leaving).length, 'it', 'them')} from ${services} at once`,
       actions: [fix('Use weight 0 first, and remove the real server when its connections have ended')],
     }

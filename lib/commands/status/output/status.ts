@@ -43,8 +43,7 @@ export function listEvidence({ alike, consequences }: Cause, { cluster }: Story)
   return [...new Set([...alike, ...consequences].map(each => describeStatement(each, cluster)))]
 }
 
-/** @param since seconds of the timeline */
-export function makeAnswer({ look, others, remarks = [] }: SavedLook, since: number | undefined): Answer {
+export function makeAnswer({ look, others, remarks = [], since }: SavedLook): Answer {
   const [first = makeStatus(look, since), ...rest] = [look, ...(others ?? [])]
     .map(each => makeStatus(each, since))
     .toSorted((one, other) => severity(one.state) - severity(other.state))
