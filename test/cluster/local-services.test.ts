@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Readiness } from '../../lib/checks/lvs-realserver/on-director/readiness.ts'
-import { matchInterrupted } from '../../lib/cluster/look/failover.ts'
-import { correctRoles } from '../../lib/cluster/look/local-services.ts'
+import { correctRoles, matchInterrupted } from '../../lib/cluster/look/failover.ts'
 import type { Report, SentProblem } from '../../lib/cluster/wire/answer.ts'
 import type { DirectAnswer, Look } from '../../lib/cluster/wire/look.ts'
 import { makeStatus } from '../../lib/commands/status/output/status.ts'

@@ -35,8 +35,9 @@ function gather(options: Partial<ClusterOptions>, probes: Probes): Promise<Look>
   return gatherCluster(parts, all, probes, makeManualDeadline(undefined, 30))
 }
 
+afterEach(() => vi.useRealTimers())
+
 describe('the agent', () => {
-  afterEach(() => vi.useRealTimers())
   /** A file that has just changed is always read again. */
   const ageFiles = () => vi.useFakeTimers({ toFake: ['Date'], now: Date.now() + 60_000 })
 
@@ -120,6 +121,8 @@ command[lvs_services]=check_lvs_cluster --agent --call 'check_lvs_realserver --l
 class Monitor {
   readonly #cache = new Map<string, string>()
   isOlder = false
+  /** The directors hold back their results until this ends. */
+  slow?: Promise<void>
   /** The calls of the last run, and its connections. */
   asked: string[] = []
   directors: readonly Director[]
@@ -135,6 +138,7 @@ class Monitor {
       if (!run.ok) return run
       const [address = '', name = ''] = ['-H', '-c'].map(option => argv[argv.indexOf(option) + 1])
       this.asked.push(`${address} ${name}`)
+      if (name === 'lvs_status') await this.slow
       if (name !== 'lvs_status' || this.isOlder || !/\.[12]$/.test(address)) return run
       const ask = async (other: string) => {
         const answer = await probes.command(program, ['-H', address, '-c', other], deadline)
@@ -183,6 +187,21 @@ describe('the monitoring host', () => {
     await monitor.run()
     expect(monitor.listCalls()).toEqual([...once, ...[21, 22, 23].map(at => `192.0.2.${at} lvs_status`)])
     expect(monitor.asked.filter(each => each === '192.0.2.10:25')).toHaveLength(1)
+  })
+
+  test('does not let slow results hold up a changed description', async () => {
+    const monitor = new Monitor(pair(balancing()))
+    await monitor.run()
+    const slow = Promise.withResolvers<void>()
+    Object.assign(monitor, { slow: slow.promise, directors: pair(balancing({ servers: 3 })) })
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'], shouldAdvanceTime: true })
+    const running = monitor.run()
+    await vi.waitUntil(() => monitor.listCalls('192.0.2.2').length > 0, { timeout: 20_000, interval: 5 })
+    vi.advanceTimersByTime(5_000)
+    await vi.waitUntil(() => monitor.listCalls('192.0.2.23').length > 0, { timeout: 20_000, interval: 5 })
+    slow.resolve()
+    expect((await running).layout.realServers).toHaveLength(3)
+    expect(monitor.listCalls('192.0.2.1')).toEqual(['192.0.2.1 lvs_describe', '192.0.2.1 lvs_status'])
   })
 
   test('asks an older agent for each part, until it is upgraded', async () => {

@@ -11,6 +11,7 @@ import { readBootAnswer } from '../../lib/cluster/wire/boot.ts'
 import { unpackOutline } from '../../lib/cluster/wire/description/outline.ts'
 import { pack, unpack } from '../../lib/cluster/wire/description/pack.ts'
 import { readDescription } from '../../lib/cluster/wire/description/read.ts'
+import { splitAnswers } from '../../lib/cluster/wire/envelope.ts'
 import { listStanzas } from '../../lib/parsers/host/boot/network-files.ts'
 import { listCommands, listLines, listReferences } from '../../lib/parsers/host/boot/script.ts'
 import { findTextFlaw } from '../../lib/parsers/host/boot/script-flaw.ts'
@@ -79,8 +80,9 @@ export const predictionTargets: readonly Target[] = [
     seeds: [
       JSON.stringify({ boot: 1, facts: [bootFact], gaps: [], hasSystemd: true, entries: [] }),
       JSON.stringify({ check: 'check_vip_service', state: 'OK', text: 'well', finding: {} }),
+      JSON.stringify({ reports: [], describe: { format: 1 }, services: { reports: [] } }),
     ],
-    run: input => [readBootAnswer(input), readAnswer(input)],
+    run: input => [readBootAnswer(input), readAnswer(input), splitAnswers(input)],
   },
   {
     name: 'scripts and network files of a boot',

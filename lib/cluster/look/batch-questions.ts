@@ -1,4 +1,5 @@
 import { type Deadline, withinSeconds } from '../../probe/deadline.ts'
+import { sharedRoutes } from '../../probe/host/local-addresses.ts'
 import { success } from '../../probe/outcome.ts'
 import { pause } from '../../probe/pause.ts'
 import type { Probes } from '../../probe/probes.ts'
@@ -86,4 +87,18 @@ async function matchRoutes(
       return [address, success({ ...run.value, ...printed })]
     }),
   )
+}
+
+/** Hundreds of services share the routes of the monitoring host. */
+export function shareRoutes(probes: Probes, deadline: Deadline): Probes {
+  const kept = new Map<string, { readonly until: number; readonly read: ReturnType<Probes['readFile']> }>()
+  const readFile: Probes['readFile'] = (path, limit, piece) => {
+    if (!sharedRoutes.files.includes(path)) return probes.readFile(path, limit, piece)
+    const known = kept.get(path)
+    if (known !== undefined && deadline.elapsed() < known.until) return known.read
+    const read = probes.readFile(path, limit, piece)
+    kept.set(path, { until: deadline.elapsed() + sharedRoutes.ms, read })
+    return read
+  }
+  return { ...probes, readFile, command: batchQuestions(probes, deadline) }
 }

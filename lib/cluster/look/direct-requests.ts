@@ -8,7 +8,6 @@ import { runInTurns } from '../agent/concurrency.ts'
 import { type Checked, runCheck } from '../agent/run-check.ts'
 import { hasTrait } from '../rules/rule-index.ts'
 import { agentCommands, agentWords } from '../site/agent-commands.ts'
-import { systemOf } from '../site/agent-system.ts'
 import { type Call, type Checks, checkOf, commandOf } from '../site/call.ts'
 import type { DirectRequest, PlanHost } from '../site/plan.ts'
 import type { Report, View } from '../wire/answer.ts'
@@ -89,9 +88,8 @@ export async function askThroughAgents(
       command: agentCommands.requests,
       words: (seconds: number) => agentWords(calls, seconds),
     }
-    const remote = { name, address, family: systemOf(name, asking.site) }
     const run = await asking.once([name, address, calls], () =>
-      callAgent(remote, request, readAnswer, asking),
+      callAgent({ name, address }, request, readAnswer, asking),
     )
     return missing.flatMap(each => {
       // NRPE runs the requests of its file, which may be others.

@@ -3,7 +3,6 @@
 import * as z from 'zod'
 import { formatEndpoint } from '../../core/endpoint.ts'
 import { shorten } from '../../core/text.ts'
-import { systemOf } from '../site/agent-system.ts'
 import { hideInChecker, type KnownChecker, makeEdition } from '../wire/description/without-secrets.ts'
 import type { NamedHost } from '../wire/layout.ts'
 import { callAgent, type Reaching } from './transport.ts'
@@ -34,12 +33,7 @@ export async function askDirector(
     check: 'check_vip_service',
     words: () => [...words, '-t', `${Math.max(1, seconds)}`, '--output', 'json'],
   }
-  const run = await callAgent(
-    { name, address, family: systemOf(name, asking.site) },
-    request,
-    readAnswer,
-    asking,
-  )
+  const run = await callAgent({ name, address }, request, readAnswer, asking)
   if (!run.ok) return undefined
   const { state, text, finding } = run.value
   if (state === 'OK') return { kind: 'passed', isFromDirector: true }

@@ -9,8 +9,8 @@ import { formatSiteKey } from '../site/service-key.ts'
 import type { Report } from '../wire/answer.ts'
 import type { Layout } from '../wire/layout.ts'
 import { type Asking, askHost, type Heard } from './agents.ts'
+import { correctRoles } from './failover.ts'
 import { correctHostCheck, isSilent } from './host-check.ts'
-import { correctRoles } from './local-services.ts'
 
 type About = Pick<Report, 'host' | 'peer' | 'port' | 'protocol'>
 

@@ -7,12 +7,11 @@ import type { Plan, PlanHost } from '../site/plan.ts'
 import { nameOf } from '../site/plan-layout.ts'
 import { hasTimedService } from '../site/site-options.ts'
 import type { Report } from '../wire/answer.ts'
-import type { Layout } from '../wire/layout.ts'
+import type { Layout, VirtualService } from '../wire/layout.ts'
 import type { Asking, Heard } from './agents.ts'
 import { askDirectly, askThroughAgents } from './direct-requests.ts'
 import { awaitFloating, findUnconfirmedHolders, matchInterrupted, mayBeStarting } from './failover.ts'
 import { listTasks, type Task } from './plan-tasks.ts'
-import { findSuspects, listHosts } from './suspects.ts'
 
 /** Milliseconds in which a healthy service answers, without those in which this process is busy. */
 const patience = 1_000
@@ -119,4 +118,22 @@ function reportsOf(heard: readonly Heard[]): Report[] {
 
 function countServers(hosts: readonly PlanHost[]): number {
   return hosts.filter(({ kind }) => kind === 'real server').length
+}
+
+/** The real servers and VIPs that some problem points to. Real servers that it names come first. */
+function findSuspects(reports: readonly Report[], index: AddressIndex): string[] {
+  const subjects = reports.flatMap(report =>
+    report.problems.map(problem =>
+      index.findSubjects(report, problem.about ?? index.readMentions(problem.mentions)),
+    ),
+  )
+  const behind = subjects.flatMap(({ servers, services = [] }) =>
+    servers !== undefined ? [] : [...services].flatMap(service => listHosts(service, index)),
+  )
+  return [...new Set([...subjects.flatMap(({ servers = [] }) => [...servers]), ...behind])]
+}
+
+/** The VIP and the real servers of a service. */
+function listHosts(service: VirtualService | undefined, index: AddressIndex): string[] {
+  return service === undefined ? [] : [service.vip ?? [], index.serversOf(service)].flat()
 }

@@ -1,7 +1,6 @@
 import { type Failure, failure, type Outcome } from '../../probe/outcome.ts'
 import { waitAtMost } from '../../probe/pause.ts'
 import { agentCommands, describeWords } from '../site/agent-commands.ts'
-import { systemOf } from '../site/agent-system.ts'
 import { callOfDescription } from '../site/director-calls.ts'
 import { type DirectorSource, nameDirectors, undescribed } from '../site/directors.ts'
 import type { DirectorsOptions } from '../site/directors-options.ts'
@@ -206,8 +205,7 @@ export class Survey {
       command: agentCommands.describe,
       words: (seconds: number) => describeWords(callOfDescription(given, site), seconds),
     }
-    const remote = { name, address, family: systemOf(name, site) }
-    const heard = await callAgent(remote, request, text => this.#read(text), this.#surveying)
+    const heard = await callAgent({ name, address }, request, text => this.#read(text), this.#surveying)
     return heard.ok ? heard.value : { answer: heard }
   }
 

@@ -6,6 +6,7 @@ import { failure, type Outcome, success } from '../../probe/outcome.ts'
 import type { CommandResult } from '../../probe/programs/command.ts'
 import { chosenFamily } from '../../runtime/cli/common.ts'
 import { type Context, secondsLeft } from '../agent/run-check.ts'
+import { systemOf } from '../site/agent-system.ts'
 import type { DirectorsOptions } from '../site/directors-options.ts'
 import type { Site } from '../site/site.ts'
 import { type Explanation, explainOutput, explainSsh } from './explain-ssh.ts'
@@ -15,8 +16,8 @@ import { chooseLogin, writeRemoteCommand } from './ssh.ts'
 export interface Remote {
   readonly name: string
   readonly address: string
-  /** undefined if the site file does not name it. */
-  readonly family: Family | undefined
+  /** By default, the site file has it under `name`. */
+  readonly family?: Family
 }
 
 /** What an agent is asked for. */
@@ -46,11 +47,12 @@ type Reader<Answer> = (output: string, exitCode: number | undefined) => Answer |
 
 /** Calls an agent by NRPE or ssh. */
 export async function callAgent<Answer>(
-  host: Remote,
+  remote: Remote,
   request: Request,
   read: Reader<Answer>,
   reaching: Reaching,
 ): Promise<Outcome<Answer>> {
+  const host = { family: systemOf(remote.name, reaching.site), ...remote }
   using _ = reaching.progress?.waitFor(host.name)
   if (reaching.site.transport === 'ssh') return callBySsh(host, request, read, reaching)
   const run = await runNrpe(host, request, reaching)

@@ -11,7 +11,7 @@ import { addTransport, readSiteFile } from '../site/read-cluster.ts'
 import { Refusal } from '../site/refusal.ts'
 import { emptySite, type Site } from '../site/site.ts'
 import { addSiteOptions } from '../site/site-options.ts'
-import type { RelayFacts } from './facts.ts'
+import type { RelayFacts } from './judge.ts'
 import type { RelayOptions } from './options.ts'
 
 const states: readonly State[] = ['OK', 'WARNING', 'CRITICAL', 'UNKNOWN']

@@ -1,6 +1,7 @@
 import { type Finding, state } from '../../core/finding.ts'
+import type { State } from '../../core/state.ts'
+import type { Failure } from '../../probe/outcome.ts'
 import { report } from '../rules/cluster.ts'
-import type { RelayFacts } from './facts.ts'
 import type { RelayOptions } from './options.ts'
 
 export function judgeRelay(facts: RelayFacts, { on }: RelayOptions): Finding {
@@ -15,3 +16,12 @@ export function judgeRelay(facts: RelayFacts, { on }: RelayOptions): Finding {
 export function passOutput(facts: RelayFacts, { output }: RelayOptions): string | undefined {
   return facts.kind === 'result' && output === 'text' ? facts.output : undefined
 }
+
+/** The result of one call by ssh, as plain JSON. */
+export type RelayFacts =
+  | { readonly kind: 'result'; readonly state: State; readonly output: string }
+  | { readonly kind: 'version'; readonly version: string }
+  | ({ readonly kind: 'agent-silent' | 'cluster-unreadable' | 'not-checked' } & Pick<
+      Failure,
+      'text' | 'hint'
+    >)
