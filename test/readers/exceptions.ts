@@ -39,7 +39,6 @@ export const directReaders: readonly string[] = [
   'cluster/look/batch-questions.ts',
   'cluster/agent/nrpe-calls.ts',
   'cluster/agent/own-host.ts',
-  'cluster/look/shared-probes.ts',
   'cluster/look/ssh.ts',
   'cluster/look/transport.ts',
   'cluster/site/read-cluster.ts',
