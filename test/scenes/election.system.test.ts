@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import type { View } from '../../lib/cluster/wire/answer.ts'
 import { readAnswer } from '../../lib/cluster/wire/read-answer.ts'
+import { describeReason } from '../../lib/commands/status/output/data.ts'
 import { diagnose } from '../cluster/diagnose.ts'
 import { reportOf } from '../cluster/support.ts'
 import { type Host, until } from '../support/host.ts'
@@ -28,6 +29,18 @@ const instances: readonly (readonly [name: string, lines: string, reason?: strin
   ['WEIGHTED', track('chk weight -60'), 'group-member'],
   ['WEIGHTED_2', '', 'group-member'],
   ['LEFT_BEHIND', '', 'no-sync-group'],
+  // These have followed the advice.
+  ['POSITIVE_FIXED', track('chk weight 60')],
+  ['PATIENT_FIXED', `nopreempt\n${track('heavy weight 0')}`],
+  ['DELAYED_FIXED', `preempt_delay 900\n${track('heavy weight 0')}`],
+  ['FILE_FIXED', 'track_file {\nflag weight 0\n}'],
+  ['GROUPED_FIXED', track('heavy weight 0')],
+  ['GROUPED_FIXED_2', ''],
+  ['MOVED', ''],
+  ['MOVED_2', ''],
+  ['WEIGHTED_FIXED', track('heavy')],
+  ['WEIGHTED_FIXED_2', ''],
+  ['OWNER_FIXED', track('heavy weight 0')],
 ]
 const vipOf = (at: number) => `192.0.2.${200 + at}`
 const vips = instances.map((_, at) => vipOf(at))
@@ -35,16 +48,20 @@ const vips = instances.map((_, at) => vipOf(at))
 const script = (name: string, command: string, more = '') =>
   `vrrp_script ${name} {\nscript "${command}"\ninterval 2\ntimeout 60\n${more}\n}\n`
 
+const group = (name: string, more = '') =>
+  `vrrp_sync_group G_${name} {\ngroup {\n${name}\n${name}_2\n}\n${more}\n}\n`
+
 const configOf = (priority: number) => `global_defs {\nenable_script_security\nscript_user nobody\n}
 ${script('chk', '/usr/bin/test ! -e /run/dead')}${script('slow', '/usr/bin/test ! -e /run/dead', 'fall 500')}
 ${script('missing', '/usr/bin/missing')}${script('never', '/usr/bin/false')}
 track_file flag {\nfile /run/dead\nweight -10\n}
-vrrp_sync_group PLAIN {\ngroup {\nGROUPED\nGROUPED_2\n}\n}
-vrrp_sync_group HEAVY {\ngroup {\nWEIGHTED\nWEIGHTED_2\n}\nsync_group_tracking_weight\n}
+${script('heavy', '/usr/bin/test ! -e /run/dead', 'weight -60')}
+${group('GROUPED')}${group('GROUPED_FIXED')}${group('MOVED', track('heavy'))}
+${group('WEIGHTED', 'sync_group_tracking_weight')}${group('WEIGHTED_FIXED', `sync_group_tracking_weight\n${track('heavy')}`)}
 ${instances
   .map(
     ([name, lines], at) =>
-      `vrrp_instance ${name} {\ninterface eth0\nvirtual_router_id ${at + 1}\npriority ${priority}\nvirtual_ipaddress {\n${vipOf(at)}\n}\n${lines}\n}\n`,
+      `vrrp_instance ${name} {\ninterface eth0\nvirtual_router_id ${at + 1}\npriority ${name === 'OWNER_FIXED' && priority === 150 ? 255 : priority}\nvirtual_ipaddress {\n${vipOf(at)}\n}\n${lines}\n}\n`,
   )
   .join('')}`
 
@@ -75,7 +92,8 @@ function findReason(vip: string, views: readonly View[]): string | undefined {
     }),
     reportOf({ host: 'd1', check: 'check_lvs_realserver' }, 'service-down', 'nothing listens', dead),
   ]
-  return diagnose({ layout, began: 0, ended: 0, reports, views }).causes[0]?.stay?.reason?.kind
+  const { reason } = diagnose({ layout, began: 0, ended: 0, reports, views }).causes[0]?.stay ?? {}
+  return reason && describeReason(reason).kind
 }
 
 need(...sceneNeeds)('the elections of a real keepalived', () => {

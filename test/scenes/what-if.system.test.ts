@@ -19,7 +19,11 @@ need(...pairNeeds)('what-if in a pair with keepalived and HAProxy', () => {
     const expectAnswer = async (words: string[], exitCode: number, text: string) =>
       expect(await whatIf(...words)).toMatchObject({ exitCode, stdout: expect.stringContaining(text) })
 
-    await expectAnswer([], 2, `fix it: use weight -60, or no weight (d1:${keepalivedFile}:10)`)
+    await expectAnswer(
+      [],
+      2,
+      `fix it: use weight -60 for chk_haproxy on all directors (d1:${keepalivedFile}:10)`,
+    )
 
     const fixed = keepalivedConfig(strong, 'd1')
     writeFileSync(m.path('/run/new.conf'), fixed)

@@ -8,7 +8,8 @@ import { describeStatement } from '../model/names.ts'
 import type { Problem, Statement } from '../model/problem.ts'
 import { filtersAdverts } from '../model/situation.ts'
 import { adviseReload } from './gaps.ts'
-import type { Reason } from './obstacles.ts'
+
+export type Reason = Pick<Problem, 'actions' | 'location'> & { readonly because: string }
 
 export function explainDoubt({ director, kind, subject }: Doubt, cluster: Cluster): Reason {
   const because = (text: string, ...actions: readonly Action[]) => ({

@@ -1,6 +1,6 @@
 /** Unplanned failures. */
 
-import { elsewhere, fix, look } from '../../core/action.ts'
+import { elsewhere } from '../../core/action.ts'
 import { joinWords } from '../../core/text.ts'
 import type { Director, Event, Tracked } from '../../simulation/situation.ts'
 import { listTracked } from '../../simulation/vrrp/trackers.ts'
@@ -13,6 +13,7 @@ import { listPrograms } from './judge-holders.ts'
 import { makeIdleEvent } from './moves.ts'
 import { type Prediction, sortConcerns, stateOf } from './prediction.ts'
 import { predictServerFailure, predictServerFailures } from './services/real-server.ts'
+import { explainStay } from './stay.ts'
 
 /** A director dies, or one of its trackers fails. */
 export interface Failure {
@@ -106,13 +107,17 @@ function judgeUnnoticed({ host, tracker }: Failure, { findDirector }: Cluster): 
     return found === undefined || held.length === 0 ? [] : { name, held, found }
   })
   const vips = users.flatMap(({ held }) => held)
-  return users.slice(0, 1).map(({ found }) => {
+  return users.slice(0, 1).map(({ name: instance, found }) => {
+    const [because, action] = explainStay(
+      { kind: 'not-run', trackers: [found] },
+      { instance, vips, trackers: [] },
+    )
     return {
       rule: 'vip-would-stay',
       state: 'CRITICAL',
       text: `keepalived does not notice it, and keeps ${joinWords(vips, 3)} there`,
-      because: `it does not run ${found.program ?? 'this script'}`,
-      actions: [elsewhere(look(`Find the cause on ${host}`, 'check_keepalived_config'))],
+      because,
+      actions: [elsewhere(action)],
       about: { host, vips, instances: users.map(({ name }) => name), trackers: [found.name] },
       values: { reason: 'not run' },
     }
@@ -134,19 +139,15 @@ function adviseTracking(host: string, cluster: Cluster): Problem[] {
   )
   if (services.length === 0) return []
   const instances = blind.map(({ name }) => name)
+  const subject = { instance: joinWords(instances, 3), vips: [], trackers: [] }
+  const [because, action] = explainStay({ kind: 'untracked' }, subject)
   return [
     {
       rule: 'service-untracked',
       state: 'OK',
       text: `its VIP moves, but not if only the program behind ${joinWords(services.map(nameService), 3)} dies`,
-      because: 'keepalived does not track the service',
-      actions: [
-        elsewhere(
-          fix(
-            `Test the service in a vrrp_script, and add that to track_script of ${joinWords(instances, 3)} on all directors`,
-          ),
-        ),
-      ],
+      because,
+      actions: [elsewhere(action)],
       about: { host, instances, services: services.map(({ key }) => key) },
     },
   ]

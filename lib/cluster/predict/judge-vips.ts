@@ -3,12 +3,13 @@
 import { elsewhere, fix, look } from '../../core/action.ts'
 import type { State } from '../../core/state.ts'
 import { joinWords, plural, withVerb } from '../../core/text.ts'
+import type { Obstacle } from '../../simulation/vrrp/course.ts'
 import type { Cluster } from '../model/cluster.ts'
 import type { Problem } from '../model/problem.ts'
-import { explainDoubt } from './doubts.ts'
+import { explainDoubt, type Reason } from './doubts.ts'
 import { findGap, hasMoved, listNames, type Move } from './moves.ts'
-import { chooseObstacle, explainObstacle, type Reason } from './obstacles.ts'
-import { formatSeconds } from './words.ts'
+import { explainStay } from './stay.ts'
+import { formatPlace, formatSeconds } from './words.ts'
 
 /** Seconds without an answer: a usual tracked script needs less than the first, and clients give up before the second. */
 const gaps = { slow: 30, harmful: 120 }
@@ -84,7 +85,7 @@ function explain(move: Move, cluster: Cluster): Partial<Reason> & Pick<Fate, 'is
   const obstacle = chooseObstacle(move, cluster)
   if (obstacle !== undefined)
     return {
-      ...explainObstacle(obstacle, move, cluster),
+      ...explainMove(obstacle, move, cluster),
       values: { reason: obstacle.kind, director: obstacle.director },
     }
   const [only, other] = cluster.situation.directors
@@ -96,6 +97,30 @@ function explain(move: Move, cluster: Cluster): Partial<Reason> & Pick<Fate, 'is
     because: `${only.name} is the only director`,
     actions: [elsewhere(fix('Add a second director'))],
     isByDesign: true,
+  }
+}
+
+/** A director that is absent says least about a mistake. */
+const lastResorts: readonly Obstacle['kind'][] = ['FAULT', 'stopped', 'no such instance', 'host down']
+
+function chooseObstacle({ obstacles }: Move, { situation }: Cluster): Obstacle | undefined {
+  // The question itself may have removed a director.
+  const isAssumed = ({ kind, director }: Obstacle) =>
+    (kind === 'host down' || kind === 'stopped') &&
+    situation.directors.some(({ name, keepalived }) => name === director && keepalived === 'running')
+  return obstacles
+    .filter(each => !isAssumed(each))
+    .toSorted((one, other) => lastResorts.indexOf(one.kind) - lastResorts.indexOf(other.kind))[0]
+}
+
+function explainMove(obstacle: Obstacle, move: Move, cluster: Cluster): Reason {
+  const trackers = move.failed.slice(-1).map(({ tracker }) => tracker)
+  const [because, action] = explainStay(obstacle, { ...move, trackers })
+  const place = action.kind === 'fix' ? obstacle.place : undefined
+  return {
+    because,
+    actions: [elsewhere(action)],
+    location: place && formatPlace(cluster, place.director, place.mark),
   }
 }
 
@@ -176,7 +201,7 @@ function judgeGap(move: Move, cluster: Cluster): Fate | undefined {
           ],
           isByDesign: true as const,
         }
-      : explainObstacle(delay, move, cluster)
+      : explainMove(delay, move, cluster)
   return {
     rule: 'failover-slow',
     state: most > gaps.harmful ? 'CRITICAL' : 'WARNING',

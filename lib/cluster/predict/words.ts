@@ -1,7 +1,5 @@
 import { describeAge } from '../../core/days.ts'
 import type { Mark } from '../../core/mark.ts'
-import { joinWords } from '../../core/text.ts'
-import type { Tracked } from '../../simulation/situation.ts'
 import type { Cluster } from '../model/cluster.ts'
 
 /** `0.6 s`, `45 s`, `5 min` */
@@ -13,10 +11,4 @@ export function formatSeconds(seconds: number): string {
 export function formatPlace({ directors }: Cluster, director: string, { file, line }: Mark): string {
   const isThere = directors.find(({ name }) => name === director)?.description !== undefined
   return `${isThere ? `${director}:` : ''}${file}:${line}`
-}
-
-/** `chk_haproxy fails`, `eth1 is down` */
-export function describeFailing(trackers: readonly Tracked[]): string {
-  const one = ({ kind, name }: Tracked) => `${name} ${kind === 'interface' ? 'is down' : 'fails'}`
-  return joinWords(trackers.map(one), 3)
 }

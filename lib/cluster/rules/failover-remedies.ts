@@ -32,7 +32,7 @@ export const failoverRemedies = {
       'If this tracker fails, the VIP stays with the dead service. A weight only lowers the priority. The standby takes over if its own priority is then higher, and never with nopreempt.',
       [
         status,
-        'Remove the weight on all directors: a failure then causes the FAULT state. Without nopreempt, a larger weight works too.',
+        'Use weight 0 on all directors: a failure then causes the FAULT state. Without nopreempt, a larger weight works too.',
         reload,
         'If the failure need not move the VIP, name the tracker under preferences: in the site file.',
       ],
@@ -62,7 +62,7 @@ export const failoverRemedies = {
   'failover-slow': explain(
     'The VIP moves after this failure, but clients get no answer for a long time. preempt_delay also delays a failover that a weight causes.',
     [
-      'Remove the weight of the tracker on all directors, or lower preempt_delay.',
+      'Use weight 0 for the tracker on all directors, or lower preempt_delay.',
       'If keepalived notices the failure late, lower interval and fall of the script, or advert_int.',
       reload,
     ],

@@ -40,8 +40,8 @@ export type Obstacle = {
   readonly place?: { readonly director: string; readonly mark: Mark }
 } & (
   | {
-      /** Its priority is not above that of the holder. */
-      readonly kind: 'weight'
+      /** `weight`: its priority is not above that of the holder. `nopreempt`: that does not matter. */
+      readonly kind: 'weight' | 'nopreempt'
       /** Another member of the sync group, if that one loses. */
       readonly instance: string
       readonly holder: string
@@ -55,7 +55,6 @@ export type Obstacle = {
       /** Trackers that lower its own priority. */
       readonly failing: readonly Tracked[]
     }
-  | { readonly kind: 'nopreempt'; readonly instance: string }
   /** It takes over, but only after so many seconds. */
   | { readonly kind: 'preempt delay'; readonly seconds: number }
   | { readonly kind: 'tracker ignored'; readonly reason: 'sync group' | 'priority 255' }

@@ -1,6 +1,7 @@
 /** Whether a BACKUP takes the VIPs from a living MASTER, as in vrrp_state_backup() of keepalived. */
-import type { Candidate, Tracker } from '../../parsers/keepalived/candidate.ts'
-import { findPriority } from './priority.ts'
+import type { Tracker } from '../../parsers/keepalived/candidate.ts'
+import type { Tracked } from '../situation.ts'
+import type { Obstacle } from './course.ts'
 
 /** One instance on the MASTER and on a BACKUP. */
 export interface Contest {
@@ -13,7 +14,7 @@ export interface Contest {
 }
 
 /** What keeps a BACKUP from taking over. */
-export interface Defeat extends Contest {
+interface Defeat extends Contest {
   readonly kind: 'nopreempt' | 'weight'
 }
 
@@ -31,43 +32,23 @@ export function findDefeat<Own extends Contest>(contests: readonly Own[]): (Own 
   return worst && { ...worst, kind: worst.nopreempt ? 'nopreempt' : 'weight' }
 }
 
-/** It may test a service. */
-export function isWatching({ kind, ignoredFor }: Tracker): boolean {
-  return (kind === 'script' || kind === 'process' || kind === 'file') && ignoredFor === undefined
-}
-
-/** An instance, or a member of a sync group, on two directors. */
-export interface Rivals<Tracked extends Tracker = Tracker> {
-  readonly instance: string
-  readonly master: { readonly priority: number; readonly trackers: readonly Tracked[] }
-  readonly backup: Candidate
-}
-
 /**
- * The scripts and processes that cannot move the VIPs even if they all fail at once. If another one can, a small weight is only
- * a preference.
+ * @param tracker the one that fails on the holder, if the instance of the defeat tracks it
+ * @param failing those that lower the priority of the BACKUP
  */
-export function findPowerless<Tracked extends Tracker>(
-  members: readonly Rivals<Tracked>[],
-): { readonly trackers: readonly Tracked[]; readonly obstacle: Defeat } | undefined {
-  const watching = members.flatMap(({ master }) => master.trackers.filter(isWatching))
-  const trackers = [...new Map(watching.map(each => [each.name, each])).values()]
-  // The content of a file can cause the FAULT state.
-  if (trackers.length === 0 || watching.some(({ kind, weight }) => weight === 0 || kind === 'file'))
-    return undefined
-  const obstacle = findDefeat(
-    members.map(({ instance, master, backup }) => ({
-      instance,
-      master: findPriority(master, isWatching),
-      backup: findPriority(backup),
-      nopreempt: backup.nopreempt,
-    })),
-  )
-  return obstacle && { trackers, obstacle }
+export function toObstacle(
+  defeat: Defeat,
+  directors: { readonly director: string; readonly holder: string },
+  tracker?: Tracker,
+  failing: readonly Tracked[] = [],
+): Obstacle {
+  const { kind, instance, master: holderPriority, backup: priority } = defeat
+  const [weight, neededWeight] = tracker ? [tracker.weight, suggestWeight(tracker, defeat)] : [0, 0]
+  return { kind, ...directors, instance, holderPriority, priority, weight, neededWeight, failing }
 }
 
 /** A round weight with which the BACKUP wins, if all directors use it. 0 if none is enough. */
-export function suggestWeight({ kind, weight }: Tracker, { kind: reason, master, backup }: Defeat): number {
+function suggestWeight({ kind, weight }: Tracker, { kind: reason, master, backup }: Defeat): number {
   const needed = Math.ceil((Math.abs(weight) + master - backup + 1) / 10) * 10
   // Priorities end at 1 and 254.
   const isPossible = needed <= 253 && backup > 1 && master < 254

@@ -5,7 +5,7 @@ import type { Tracked } from '../situation.ts'
 import { findRefusal } from './adverts.ts'
 import type { Before } from './before.ts'
 import type { Obstacle } from './course.ts'
-import { type Contest, findDefeat, suggestWeight } from './election.ts'
+import { type Contest, findDefeat, toObstacle } from './election.ts'
 import type { Lot, Seat } from './layout.ts'
 import { isAccepted, isLive, type Machine, type Node } from './machine.ts'
 import { findEffect } from './priority.ts'
@@ -133,11 +133,12 @@ function explainLateness(holder: Node, nodes: readonly Node[], { before, event }
       ({ role, settings, condition }) =>
         role === 'BACKUP' && settings.nopreempt && condition.priority > holder.condition.priority,
     )
-    .map(({ seat: own }) => ({
-      kind: 'nopreempt',
-      director: own.director,
-      instance: own.instance.name,
-      ...at(own, own.instance.nopreempt),
+    .map(({ seat: { director, instance }, seat: own, condition: { priority: backup } }) => ({
+      ...toObstacle(
+        { kind: 'nopreempt', instance: instance.name, master: holder.condition.priority, backup },
+        { director, holder: seat.director },
+      ),
+      ...at(own, instance.nopreempt),
     }))
 }
 
@@ -192,20 +193,17 @@ function explainStandby(
     return member === node
       ? undefined
       : { kind: 'sync group', director, instance, ...at(member.seat, member.seat.instance.mark) }
-  if (defeat.kind === 'nopreempt')
-    return { kind: 'nopreempt', director, instance, ...at(member.seat, member.seat.instance.nopreempt) }
   const own = listWatches(from.seat.instance).find(each => isSame(each, use) && !each.ignoredFor)
   return {
-    kind: 'weight',
-    director,
-    instance,
-    holder: holder.seat.director,
-    holderPriority: defeat.master,
-    priority: defeat.backup,
-    weight: own?.weight ?? 0,
-    neededWeight: own === undefined ? 0 : suggestWeight(own, defeat),
-    failing: listFailing([member], ending, false),
-    ...at(holder.seat, (own ?? use).mark),
+    ...toObstacle(
+      defeat,
+      { director, holder: holder.seat.director },
+      own,
+      listFailing([member], ending, false),
+    ),
+    ...(defeat.kind === 'nopreempt'
+      ? at(member.seat, member.seat.instance.nopreempt)
+      : at(holder.seat, (own ?? use).mark)),
   }
 }
 

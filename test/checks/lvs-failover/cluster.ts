@@ -118,6 +118,9 @@ function viewOf(director: Director, at: number): View {
     const [held, notHeld] = role === 'MASTER' ? [addresses, []] : [[], addresses]
     const standing = candidate && {
       priority: candidate.priority,
+      nopreempt: candidate.nopreempt,
+      preemptDelay: candidate.preemptDelay,
+      group: candidate.group,
       trackers: candidate.trackers.map(
         each => ({ ...each, state: failing.includes(each.name) ? 'fails' : 'succeeds' }) as const,
       ),

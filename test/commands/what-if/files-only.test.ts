@@ -147,7 +147,7 @@ describe('what-if --files-only', () => {
   test.for(['weight -20', 'weight 20'])('the weight that it suggests instead of %s works', async weight => {
     const { stdout } = await fromFiles(tracking(weight))
     const [, suggested = '', line] =
-      /use (weight -?\d+), or no weight.* \(lvs1.conf:(\d+)\)/.exec(stdout) ?? []
+      /use (weight -?\d+) for \w+ on all directors \(lvs1.conf:(\d+)\)/.exec(stdout) ?? []
     expect(tracking(weight)['lvs1.conf'].split('\n')[Number(line) - 1]).toContain(weight)
     expect((await fromFiles(tracking(suggested))).exitCode).toBe(0)
   })

@@ -1,19 +1,15 @@
-import { isWatching } from '../../../simulation/vrrp/election.ts'
+import type { Obstacle } from '../../../simulation/vrrp/course.ts'
+import { findDefeat, toObstacle } from '../../../simulation/vrrp/election.ts'
+import { findPriority } from '../../../simulation/vrrp/priority.ts'
 import type { Cluster } from '../../model/cluster.ts'
+import type { Director } from '../../model/parts.ts'
+import type { Trackers, Unnoticed } from '../../predict/stay.ts'
 import { findConfigRule } from '../../rules/rule-index.ts'
-import type { TrackerState } from '../../wire/answer.ts'
+import type { Instance, Standing, TrackerState } from '../../wire/answer.ts'
 import type { Holder } from './holder.ts'
-import { elect, foresee, listStandbys, some, type Trackers, type Verdict } from './standbys.ts'
 
-export type Reason =
-  | { readonly kind: 'untracked' | 'track-unknown' }
-  | { readonly kind: 'script-unused'; readonly script: string }
-  | { readonly kind: 'no-sync-group'; readonly other: string; readonly director: string }
-  | {
-      readonly kind: 'ignored' | 'not-run' | 'not-yet' | 'hangs' | 'succeeds' | 'no-failure'
-      readonly trackers: Trackers
-    }
-  | Verdict
+/** `isForeseen`: the trackers are not known to fail, and the priorities are those that a failure would cause. */
+export type Reason = Unnoticed | (Obstacle & { readonly trackers: Trackers; readonly isForeseen?: true })
 
 /** Follows a failure from the trackers of the holder to the election. */
 export function findReason(holder: Holder, cluster: Cluster): Reason | undefined {
@@ -24,9 +20,12 @@ export function findReason(holder: Holder, cluster: Cluster): Reason | undefined
   const failing = having('fails')
   // Without a weight, the instance is just entering the FAULT state.
   if (failing?.some(({ weight }) => weight === 0)) return undefined
-  const standbys = listStandbys(holder, cluster)
-  if (failing !== undefined) return askAll(standbys.map(each => elect(holder, each, failing, cluster)))
-  const foreseen = askAll(standbys.map(each => foresee(holder, each, cluster)))
+  // The other directors, except those that are known not to have the instance.
+  const standbys = cluster.directors.filter(
+    each => each.name !== holder.name && (!each.instances.or(undefined) || findRival(holder.instance, each)),
+  )
+  if (failing !== undefined) return askAll(standbys.map(each => explainStandby(holder, each, failing)))
+  const foreseen = askAll(standbys.map(each => foresee(holder, each, watching)))
   const beginning = having('begins to fail')
   if (beginning !== undefined) return foreseen ?? { kind: 'not-yet', trackers: beginning }
   const hanging = having('hangs')
@@ -34,7 +33,8 @@ export function findReason(holder: Holder, cluster: Cluster): Reason | undefined
   const notRun = having('not run')
   if (notRun !== undefined) return { kind: 'not-run', trackers: notRun }
   const ignored = some(all.filter(({ ignoredFor }) => ignoredFor !== undefined))
-  if (ignored !== undefined) return { kind: 'ignored', trackers: ignored }
+  const reason = ignored?.[0].ignoredFor
+  if (ignored && reason) return { kind: 'tracker ignored', director: holder.name, reason, trackers: ignored }
   const left = findLeft(holder, cluster)
   if (left !== undefined) return left
   if (watching.length === 0) return explainUntracked(holder)
@@ -45,6 +45,79 @@ export function findReason(holder: Holder, cluster: Cluster): Reason | undefined
   return trackers.every(({ state, weight }) => state === 'succeeds' || weight === 0)
     ? { kind: 'no-failure', trackers }
     : foreseen
+}
+
+function some(trackers: readonly TrackerState[]): Trackers | undefined {
+  const [first, ...others] = trackers
+  return first && [first, ...others]
+}
+
+/** It may test a service. */
+function isWatching({ kind, ignoredFor }: TrackerState): boolean {
+  return (kind === 'script' || kind === 'process' || kind === 'file') && ignoredFor === undefined
+}
+
+function findRival({ name, held: [vip] }: Instance, { instances }: Director): Instance | undefined {
+  return instances.or([]).find(each => (vip === undefined ? each.name === name : each.notHeld.includes(vip)))
+}
+
+/** What keeps a standby from taking over while these trackers fail on the holder. */
+function explainStandby(holder: Holder, standby: Director, trackers: Trackers): Reason | undefined {
+  const about = { director: standby.name, trackers }
+  const rival = findRival(holder.instance, standby)
+  if (rival === undefined) return standby.isUp.or(true) ? undefined : { kind: 'host down', ...about }
+  if (rival.role === 'stopped') return { kind: 'stopped', ...about }
+  const fails = ({ state, ignoredFor }: TrackerState) => state === 'fails' && ignoredFor === undefined
+  const failing = rival.standing?.trackers.filter(each => fails(each) && each.weight === 0) ?? []
+  // If a script has failed since the start, the log does not mention the FAULT state.
+  if (rival.role === 'FAULT' || failing.length > 0) return { kind: 'FAULT', failing, ...about }
+  const findCurrent = (each: Standing) => each.effectivePriority ?? findPriority(each, fails)
+  return elect(holder, standby, trackers, [findCurrent, findCurrent], fails)
+}
+
+/** What would keep a healthy standby from taking over if all trackers failed. If one can move the VIP, a small weight is only a preference. */
+function foresee(holder: Holder, standby: Director, watching: readonly TrackerState[]): Reason | undefined {
+  const trackers = some(watching)
+  // The content of a file can cause the FAULT state.
+  const mayFault = (each: TrackerState) => isWatching(each) && (each.weight === 0 || each.kind === 'file')
+  if (!trackers || holder.members.some(({ standing }) => standing.trackers.some(mayFault))) return undefined
+  const reason = elect(holder, standby, trackers, [each => findPriority(each, isWatching), findPriority])
+  return reason && 'holder' in reason ? { ...reason, isForeseen: true } : undefined
+}
+
+/** The election as the standings show it. Unlike the simulation, it needs no description of the directors. */
+function elect(
+  { name: holder, members }: Holder,
+  standby: Director,
+  trackers: Trackers,
+  [ofHolder, ofStandby]: readonly [(each: Standing) => number, (each: Standing) => number],
+  failsThere: (tracker: TrackerState) => boolean = () => false,
+): Reason | undefined {
+  const contests = members.flatMap(member => {
+    const { name: instance, standing: own } = member
+    const rival = findRival(member, standby)?.standing
+    if (rival === undefined) return []
+    return {
+      instance,
+      master: ofHolder(own),
+      backup: ofStandby(rival),
+      nopreempt: rival.nopreempt,
+      own,
+      rival,
+    }
+  })
+  if (contests.length < members.length) return undefined
+  const director = standby.name
+  const defeat = findDefeat(contests)
+  if (defeat === undefined) {
+    const seconds = Math.max(...contests.map(({ rival }) => rival.preemptDelay ?? 0))
+    return seconds > 0 ? { kind: 'preempt delay', director, seconds, trackers } : undefined
+  }
+  const own = some(
+    defeat.own.trackers.filter(each => isWatching(each) && trackers.some(({ name }) => name === each.name)),
+  )
+  const failing = defeat.rival.trackers.filter(failsThere)
+  return { ...toObstacle(defeat, { director, holder }, own?.[0], failing), trackers: own ?? trackers }
 }
 
 /** Without a log, check_keepalived_config shows which scripts cannot run. */
@@ -68,7 +141,7 @@ function explainUntracked({ instance, mistakes }: Holder): Reason {
 /** One standby that takes over is enough. Otherwise the reason of one that runs says most. */
 function askAll(reasons: readonly (Reason | undefined)[]): Reason | undefined {
   if (reasons.includes(undefined)) return undefined
-  return reasons.find(each => each?.kind !== 'standby-unable') ?? reasons[0]
+  return reasons.find(each => each && !['FAULT', 'stopped', 'host down'].includes(each.kind)) ?? reasons[0]
 }
 
 /** Another instance has left the holder because of a failure there. */

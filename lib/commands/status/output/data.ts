@@ -1,3 +1,4 @@
+import type { Reason } from '../../../cluster/diagnose/stay/reason.ts'
 import type { Statement } from '../../../cluster/model/problem.ts'
 import { aboutOf, hostsOf } from '../../../cluster/model/problem.ts'
 import { families } from '../../../cluster/tell/metrics/families.ts'
@@ -53,7 +54,7 @@ function describeStatus({
     hurtsUsers: each.hurtsUsers,
     clients: each.clients,
     steps: each.steps.map(({ label, text, kind, command }) => ({ label, text, kind, command })),
-    stay: each.stay,
+    stay: each.stay && { ...each.stay, reason: each.stay.reason && describeReason(each.stay.reason) },
     statements: each.alike.map(describe),
     consequences: each.consequences.map(one => ({ ...describe(one), isCertain: !each.uncertain.has(one) })),
   })
@@ -77,4 +78,33 @@ function describeStatus({
 export function renderStatusMetrics(worst: Status, others: readonly Status[] = []): string {
   const samples = [worst, ...others].flatMap(listClusterSamples)
   return renderPrometheus(samples, families)
+}
+
+/** The JSON has its own names for the obstacles of the simulation: docs/pairs.md lists them. */
+export function describeReason(reason: Reason): { readonly kind: string; readonly [key: string]: unknown } {
+  switch (reason.kind) {
+    case 'FAULT':
+    case 'stopped':
+    case 'host down':
+      return {
+        kind: 'standby-unable',
+        standby: reason.director,
+        role: reason.kind === 'host down' ? 'down' : reason.kind,
+      }
+    case 'preempt delay':
+      return { kind: 'preempt-delay', standby: reason.director, seconds: reason.seconds }
+    case 'tracker ignored':
+      return { kind: 'ignored', trackers: reason.trackers }
+    case 'weight':
+    case 'nopreempt': {
+      const { director: standby, holderPriority: master, priority: backup, failing, weight } = reason
+      const { trackers, instance, neededWeight, isForeseen } = reason
+      if (reason.kind === 'weight' && failing.length > 0)
+        return { kind: 'standby-fails-too', standby, trackers: failing }
+      const kind = reason.kind === 'weight' && weight === 0 ? 'group-member' : reason.kind
+      return { kind, standby, trackers, instance, master, backup, neededWeight, isForeseen }
+    }
+    default:
+      return reason
+  }
 }

@@ -56,7 +56,7 @@ export function checkWeights(draft: InstanceDraft, priority: number, linked: Lin
   const group = linked?.group.weighted === undefined ? linked?.group : undefined
   if (group === undefined && priority !== 255) return
   const why = group === undefined ? 'priority 255' : `vrrp_sync_group ${group.owner}`
-  const hint = group === undefined ? '' : ', or write sync_group_tracking_weight in the group'
+  const otherWay = group === undefined ? 'a priority below 255' : 'move it to the vrrp_sync_group'
   const { owner, report, tracks } = draft
   if (mayDropScripts(report.changes)) {
     for (const { name, mark } of tracks.script.filter(({ weight }) => weight === 0)) {
@@ -66,7 +66,7 @@ export function checkWeights(draft: InstanceDraft, priority: number, linked: Lin
     }
   }
   for (const kind of kinds) {
-    reportWeights(draft, kind, `Track it without a weight${hint}`, weight => {
+    reportWeights(draft, kind, otherWay, weight => {
       if (kind === 'interface' && group !== undefined && priority !== 255)
         return `keepalived logs that it ignores the weight in ${why}, but a failure only lowers this priority`
       const isTracked = kind === 'file' ? weight === 1 : kind === 'interface' && group !== undefined
@@ -92,19 +92,24 @@ export function checkGroupWeights(
   if (!members.some(({ instance }) => priorities.get(instance.name) === 255)) return
   const effect = 'keepalived ignores the weight, as a member has priority 255'
   for (const kind of ['script', 'interface', 'file', 'process', 'bfd'] as const)
-    reportWeights(group, kind, 'Track it without a weight', () => effect)
+    reportWeights(group, kind, 'a priority below 255', () => effect)
 }
 
 function reportWeights(
   { owner, tracks, report }: StateDraft,
   kind: TrackKind,
-  hint: string,
+  otherWay: string,
   effectOf: (weight: number) => string,
 ): void {
   for (const { name, weight, mark } of tracks[kind]) {
     if (weight === 0) continue
     const text = `${kind} ${nameOf(name)} is tracked with weight ${weight}: ${effectOf(weight)} (${owner})`
-    report('track-weight-ignored', mark, text, hint)
+    report(
+      'track-weight-ignored',
+      mark,
+      text,
+      `Use weight 0 for ${nameOf(name)} on all directors, or ${otherWay}`,
+    )
   }
 }
 

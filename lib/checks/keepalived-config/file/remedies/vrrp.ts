@@ -273,7 +273,7 @@ export const vrrpRemedies = completeRemedies(vrrpRules, {
   'track-weight-ignored': {
     means:
       'A failure does not lower the priority. The VIPs stay where they are, or the instance goes to FAULT state at once. In a sync group, an interface does lower the priority of its own instance, although keepalived logs the opposite.',
-    fix: 'Remove the weight, or write sync_group_tracking_weight into the sync group. Give the instance a priority below 255.',
+    fix: 'Use weight 0 on all directors. To keep the weight, move the tracker to the vrrp_sync_group, and use a priority below 255.',
   },
   'track-name-twice': {
     means: 'keepalived tracks only the first of the two. Nobody notices if the second one fails.',

@@ -1,8 +1,7 @@
-import { describeAge } from '../../../../core/days.ts'
 import { type Phrase, say } from '../../../../core/phrase.ts'
 import { directors } from '../directors.ts'
 import { type Difference, difference } from './difference.ts'
-import { type Models, opposite, type Trial } from './trials.ts'
+import { explainTrial, type Models, type Trial } from './trials.ts'
 
 /** Clients give up before so many seconds have passed. */
 const longestDelay = 30
@@ -37,24 +36,23 @@ function describeFailure(failure: Trial['failure']): Phrase {
     : say`if ${tracker.name} fails on ${directors[side]}`
 }
 
-function findFlaw({ failure, course: { instance, after, isRestless, obstacles } }: Trial): Flaw | undefined {
-  const isOfGroup = obstacles.some(({ kind }) => kind === 'sync group')
-  const hint = isOfGroup
-    ? 'Give the members of a sync group the same order of priorities'
-    : 'Find the reason with lvs-checks what-if --files-only FILE1 FILE2'
+function findFlaw(trial: Trial): Flaw | undefined {
+  const { failure, course } = trial
+  const { instance, after, isRestless, obstacles } = course
+  const group = obstacles.find(each => each.kind === 'sync group')
+  const delay = obstacles.find(each => each.kind === 'preempt delay')
+  const [because = '', hint = 'Find the reason with lvs-checks what-if --files-only FILE1 FILE2'] = group
+    ? explainTrial(group, trial)
+    : []
   if (isRestless)
     return { reason: 'restless', result: `${instance} keeps moving between the directors`, hint }
   if (after.length > 1)
     return { reason: 'split', result: say`${directors.both} are MASTER of ${instance}`, hint }
   if (after.length === 0) return { reason: 'vacant', result: `no director is MASTER of ${instance}`, hint }
   if (failure?.tracker === undefined) return undefined
-  if (isOfGroup && after[0] === failure.side)
-    return { reason: 'sync group', result: `${instance} stays there`, hint }
-  const delay = obstacles.find(each => each.kind === 'preempt delay')
+  if (group !== undefined && after[0] === failure.side)
+    return { reason: 'sync group', result: say`${instance} stays there, because ${because}`, hint }
   if (delay === undefined || delay.seconds <= longestDelay) return undefined
-  return {
-    reason: 'preempt_delay',
-    result: say`${directors[opposite(failure.side)]} waits ${describeAge(delay.seconds)} before it takes over ${instance}`,
-    hint: say`Use weight 0 for ${failure.tracker.name} on ${directors.both}, or lower preempt_delay`,
-  }
+  const [waits, fix = hint] = explainTrial(delay, trial)
+  return { reason: 'preempt_delay', result: say`${instance} moves late, because ${waits}`, hint: fix }
 }

@@ -1,10 +1,13 @@
 /** Plays each single failure of two directors, as far as their files tell. */
+import type { Phrase } from '../../../../core/phrase.ts'
 import type { DescribedModel } from '../../../../parsers/keepalived/configuration.ts'
 import type { Event, Situation, Tracked } from '../../../../simulation/situation.ts'
-import type { VipCourse } from '../../../../simulation/vrrp/course.ts'
+import type { Obstacle, VipCourse } from '../../../../simulation/vrrp/course.ts'
 import { play } from '../../../../simulation/vrrp/play.ts'
 import { settle } from '../../../../simulation/vrrp/settle.ts'
 import { listTracked } from '../../../../simulation/vrrp/trackers.ts'
+import { directors } from '../directors.ts'
+import { type Explanation, explainObstacle } from '../explain-obstacle.ts'
 
 export type Side = 'own' | 'peer'
 export type Models = Readonly<Record<Side, DescribedModel>>
@@ -20,8 +23,16 @@ const sides = ['own', 'peer'] as const
 /** Each tracker may concern each instance. More would take seconds. */
 export const mostWork = 20_000
 
-export function opposite(side: Side): Side {
+function opposite(side: Side): Side {
   return side === 'own' ? 'peer' : 'own'
+}
+
+export function explainTrial(
+  obstacle: Exclude<Obstacle, { kind: 'deaf' }>,
+  { failure, course }: Trial,
+): Explanation {
+  const nameOf = (side: string): Phrase => (side === 'own' ? directors.own : directors.peer)
+  return explainObstacle(obstacle, { ...course, trackers: failure?.tracker ? [failure.tracker] : [] }, nameOf)
 }
 
 /** Only certain results. undefined if the files are too large for this. */

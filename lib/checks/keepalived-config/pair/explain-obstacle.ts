@@ -1,0 +1,97 @@
+/** The one explanation of why a standby does not take over: for --peer, status, what-if and check_lvs_failover. */
+import { describeAge } from '../../../core/days.ts'
+import { type Phrase, say } from '../../../core/phrase.ts'
+import { joinWords, plural } from '../../../core/text.ts'
+import type { Tracked } from '../../../simulation/situation.ts'
+import type { Obstacle } from '../../../simulation/vrrp/course.ts'
+
+export interface Subject {
+  readonly instance: string
+  readonly vips: readonly string[]
+  /** Those that fail on the holder. */
+  readonly trackers: readonly Tracked[]
+  /** They are not known to fail: the priorities are those that a failure would cause. */
+  readonly isForeseen?: true | undefined
+}
+
+/** Without a fix, the standby has a fault of its own, whose cause is still to find. */
+export type Explanation = readonly [because: Phrase, fix?: Phrase]
+
+export function explainObstacle(
+  obstacle: Exclude<Obstacle, { kind: 'deaf' }>,
+  { instance, vips, trackers, isForeseen }: Subject,
+  nameOf: (director: string) => Phrase = director => director,
+): Explanation {
+  const standby = nameOf(obstacle.director)
+  const names = listTrackers(trackers) || 'its trackers'
+  // Not "no weight": a tracked file then has weight 1, and a tracked script that of its vrrp_script.
+  const useWeight = (weight: number, name = names) => `Use weight ${weight} for ${name} on all directors`
+  const order =
+    'Use the same sync groups on all directors, and give their members the same order of priorities'
+  switch (obstacle.kind) {
+    case 'weight': {
+      const { holderPriority, priority, weight, neededWeight, failing } = obstacle
+      const [first, second] = trackers
+      if (failing.length > 0) {
+        const isSame = failing.every(({ name }) => trackers.some(each => each.name === name))
+        const end = isSame ? ' too' : `, which lowers its priority to ${priority}`
+        return [say`${nameTrackers(failing)} ${plural(failing.length, 'fails', 'fail')} on ${standby}${end}`]
+      }
+      const contest = say`priority ${holderPriority} on ${nameOf(obstacle.holder)} ${isForeseen ? 'would not be' : 'is not'} below ${priority} on ${standby}`
+      if (first === undefined) return [say`in ${obstacle.instance}, ${contest}`, order]
+      if (weight === 0)
+        return [
+          `${obstacle.instance} is in the same sync group, but does not track ${names}`,
+          `Track ${names} in the vrrp_sync_group on all directors`,
+        ]
+      const subject = second === undefined ? `weight ${weight} of ${names} is` : `weights of ${names} are`
+      return [say`the ${subject} too small: ${contest}`, useWeight(neededWeight, first.name)]
+    }
+    case 'nopreempt':
+      return [say`${standby} has nopreempt, which ignores the weight of ${names}`, useWeight(0)]
+    case 'preempt delay':
+      return [
+        say`${standby} waits ${describeAge(obstacle.seconds)} before it takes over (preempt_delay)`,
+        say`${useWeight(0)}, or lower preempt_delay on ${standby}`,
+      ]
+    case 'tracker ignored': {
+      const [where, way] =
+        obstacle.reason === 'sync group'
+          ? ['in a sync group', 'move it to the vrrp_sync_group']
+          : ['with priority 255', 'a priority below 255']
+      return [
+        `keepalived ignores ${nameTrackers(trackers.slice(0, 1))}: a weight has no effect ${where}`,
+        `${useWeight(0, trackers[0]?.name)}, or ${way}`,
+      ]
+    }
+    case 'sync group':
+      return [
+        say`${obstacle.instance} is in the same sync group on ${standby}, and cannot become MASTER`,
+        order,
+      ]
+    case 'FAULT': {
+      const describe = ({ kind, name }: Tracked) => `${name} ${kind === 'interface' ? 'is down' : 'fails'}`
+      const failing = joinWords(obstacle.failing.map(describe), 3)
+      return [say`${standby} is in FAULT state${failing && `: ${failing} there`}`]
+    }
+    case 'stopped':
+      return [say`keepalived is not running on ${standby}`]
+    case 'host down':
+      return [say`${standby} is down`, say`Bring ${standby} back`]
+    case 'no such instance':
+      return [
+        say`${standby} has no instance with ${vips[0] ?? `the virtual_router_id of ${instance}`}`,
+        say`Give ${standby} the instance ${instance}, with the same VIPs`,
+      ]
+  }
+}
+
+function listTrackers(trackers: readonly Tracked[]): string {
+  const names = trackers.map(({ name }) => name)
+  return joinWords(names, 3)
+}
+
+/** `the tracked script chk_haproxy` */
+export function nameTrackers(trackers: readonly Tracked[]): string {
+  return `the ${trackers.length === 1 ? `tracked ${trackers[0]?.kind}` : 'trackers'} ${listTrackers(trackers)}`
+}

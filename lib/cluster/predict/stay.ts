@@ -1,0 +1,167 @@
+/** Why a VIP stays on a director where its service fails, or would do so: the reason, its sentence and its advice. */
+import {
+  explainObstacle,
+  nameTrackers,
+  type Subject,
+} from '../../checks/keepalived-config/pair/explain-obstacle.ts'
+import { type Action, fix, look } from '../../core/action.ts'
+import { describeAge } from '../../core/days.ts'
+import { spell } from '../../core/phrase.ts'
+import { plural } from '../../core/text.ts'
+import type { Refusal } from '../../parsers/log/tracking.ts'
+import type { Deafness, Obstacle } from '../../simulation/vrrp/course.ts'
+import type { TrackerState } from '../wire/answer.ts'
+
+export type Trackers = readonly [TrackerState, ...TrackerState[]]
+
+/** keepalived does not notice the failure, so no election begins. */
+export type Unnoticed =
+  | { readonly kind: 'untracked' | 'track-unknown' }
+  | { readonly kind: 'script-unused'; readonly script: string }
+  | { readonly kind: 'no-sync-group'; readonly other: string; readonly director: string }
+  | {
+      readonly kind: 'not-run' | 'not-yet' | 'hangs' | 'succeeds' | 'no-failure'
+      readonly trackers: Trackers
+    }
+
+type Told = readonly [because: string, action: Action]
+
+export function explainStay(reason: Unnoticed | Obstacle, subject: Subject): Told {
+  const { instance } = subject
+  const untracked = 'keepalived does not track the service'
+  const track = `to track_script of ${instance} on all directors`
+  switch (reason.kind) {
+    case 'untracked':
+      return [untracked, fix(`Test the service in a vrrp_script, and add that ${track}`)]
+    case 'track-unknown':
+      return [
+        `${untracked}: ${instance} names a tracker that is not defined above it`,
+        fix(`Correct the name of the tracker, or move its block above vrrp_instance ${instance}`),
+      ]
+    case 'script-unused':
+      return [
+        `${untracked}: no track_script names the script ${reason.script}`,
+        fix(`If ${reason.script} tests the service, add it ${track}`),
+      ]
+    case 'no-sync-group':
+      return [
+        `${instance} is not in a sync group with ${reason.other}, which is on ${reason.director}`,
+        fix(
+          `If ${instance} and ${reason.other} belong together, put them and their trackers into one vrrp_sync_group`,
+        ),
+      ]
+    case 'not-run':
+    case 'not-yet':
+    case 'hangs':
+      return explainScript(reason.kind, reason.trackers[0])
+    case 'succeeds':
+    case 'no-failure':
+      return explainBlind(reason.trackers, reason.kind === 'succeeds')
+    case 'deaf':
+      return describeDeafness(reason)
+    default: {
+      const [because, advice] = explainObstacle(reason, subject)
+      const findCause = look(`Find the cause on ${reason.director}`, 'lvs-checks status')
+      return [spell(because), advice === undefined ? findCause : fix(spell(advice))]
+    }
+  }
+}
+
+function explainScript(kind: 'not-run' | 'not-yet' | 'hangs', tracker: TrackerState): Told {
+  const { name, program = name, refusal, fall = 1, interval = 1 } = tracker
+  const script = nameTrackers([tracker])
+  if (kind === 'hangs')
+    return [`${script} hangs, but has not yet counted as failed`, fix(`Lower timeout and fall of ${name}`)]
+  if (kind === 'not-yet')
+    return [
+      `${script} has not yet failed ${fall} times (fall), which takes ${describeAge(fall * interval)}`,
+      fix(`If that is too slow, lower fall or interval of ${name}`),
+    ]
+  const [why, action] = explainRefusal(program, refusal)
+  return [`keepalived does not run ${script}: ${why}`, action]
+}
+
+/** A script with a longer interval may not have run since the failure. */
+const promptSeconds = 5
+
+/** @param isLogged otherwise only the role shows that they have not failed */
+function explainBlind(trackers: Trackers, isLogged: boolean): Told {
+  const scripts = trackers.filter(({ kind }) => kind === 'script')
+  const verb =
+    isLogged && scripts.length === trackers.length
+      ? plural(trackers.length, 'still succeeds', 'still succeed')
+      : `${plural(trackers.length, 'has', 'have')} reported no failure`
+  const text = `${nameTrackers(trackers)} ${verb}`
+  const slow = trackers.find(({ interval = 0 }) => interval > promptSeconds)
+  if (slow !== undefined)
+    return [
+      `${text} (keepalived runs ${trackers.length === 1 ? 'it' : slow.name} every ${describeAge(slow.interval ?? 0)})`,
+      fix(`Let ${slow.name} send a request to the service, and lower its interval`),
+    ]
+  return scripts[0] === undefined
+    ? [text, fix('Also track a vrrp_script that sends a request to the service')]
+    : [text, fix(`Let ${scripts[0].name} send a request to the service, and fail if that fails`)]
+}
+
+export function explainRefusal(program: string, refusal: Refusal = 'cannot start'): Told {
+  const tell = (why: string, remedy: string): Told => [
+    `${program} ${why}`,
+    fix(`${remedy}, and reload keepalived`),
+  ]
+  switch (refusal) {
+    case 'missing':
+      return tell('is missing', `Install ${program}`)
+    case 'not executable':
+      // keepalived logs the same line if it may not search for a program, and if it may not run it.
+      return program.includes('/')
+        ? tell('is not executable', `Make ${program} executable`)
+        : tell('needs a full path or is not executable', `Write the full path of ${program}`)
+    case 'unsafe':
+      return tell('has unsafe permissions', `Let only root change ${program} and its folders`)
+    case 'no user':
+      return tell('has a user that does not exist', `Add the user of ${program}`)
+    case 'cannot start':
+      return [
+        `${program} cannot start`,
+        look(`Check that ${program} and the program in its first line exist`),
+      ]
+  }
+}
+
+const settings: Readonly<Record<Exclude<Deafness, 'packet filter' | 'unicast_peer' | 'unicast'>, string>> = {
+  virtual_router_id: 'virtual_router_id',
+  version: 'version of VRRP',
+  advert_int: 'advert_int',
+  authentication: 'authentication',
+  VIPs: 'list of VIPs',
+  'multicast group': 'multicast group',
+}
+
+function describeDeafness({ director, sender, reason, own, theirs }: Obstacle & { kind: 'deaf' }): Told {
+  if (reason === 'packet filter')
+    return [
+      `a packet filter keeps the adverts of ${sender} from ${director}`,
+      look('Find its rule on the directors', 'lvs-checks status'),
+    ]
+  if (reason === 'unicast_peer')
+    return [
+      `${director} gets no adverts from ${sender}: their unicast peers do not match`,
+      fix(`List each of the other directors in unicast_peer, on ${sender} and on ${director}`),
+    ]
+  if (reason === 'unicast')
+    return [
+      `only one of ${director} and ${sender} uses unicast`,
+      fix('Use unicast on all directors, or on none'),
+    ]
+  const setting = settings[reason]
+  const values =
+    own === undefined || theirs === undefined ? `another ${setting}` : `${setting} ${theirs}, not ${own}`
+  return [
+    `${director} ignores the adverts of ${sender}, which have ${values}`,
+    fix(
+      reason === 'VIPs'
+        ? 'Put the VIPs that differ into virtual_ipaddress_excluded, or give all directors the same'
+        : `Use the same ${setting} on all directors`,
+    ),
+  ]
+}
