@@ -24,7 +24,7 @@ import {
 import { sourcesOf } from '../support/config-sources.ts'
 import { modelOf } from './description/support.ts'
 import { diagnose } from './diagnose.ts'
-import { ping } from './generated/network.ts'
+import { failures, ping } from './generated/network.ts'
 import { reportOf } from './support.ts'
 
 const tracker = { kind: 'script', name: 'chk_haproxy' } as const
@@ -40,8 +40,10 @@ async function run(directors: readonly Director[]) {
   const noRoute = success({ exitCode: 2, signal: undefined, stdout, stderr: '', cut: false })
   const command: typeof probes.command = async (...given) =>
     given[1].every(isUp) ? probes.command(...given) : noRoute
+  const tcp: typeof probes.tcp = async (...given) =>
+    isUp(given[0].target.host) ? probes.tcp(...given) : failures.unreachable
   return examine(call, new AbortController().signal, {
-    probes: { ...probes, command, ping: async ({ target }) => ping(target, isUp(target)) },
+    probes: { ...probes, command, tcp, ping: async ({ target }) => ping(target, isUp(target)) },
     colour: false,
   })
 }

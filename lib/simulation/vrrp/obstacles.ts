@@ -170,7 +170,9 @@ function explainStandby(
   holder: Node | undefined,
   ending: Ending,
 ): Obstacle | undefined {
-  const { keepalived } = ending.before.world.reports.get(director)?.director ?? {}
+  const { keepalived, model } = ending.before.world.reports.get(director)?.director ?? {}
+  // A dead host could not send its configuration.
+  if (keepalived === 'host down' && model?.instances.length === 0) return { kind: keepalived, director }
   if (node === undefined) return { kind: 'no such instance', director }
   if (node.role === 'off') return { kind: keepalived === 'host down' ? keepalived : 'stopped', director }
   const use = holder && ending.uses.get(holder.seat.unit)
