@@ -3,7 +3,7 @@ import type { Probes } from '../probe/probes.ts'
 import { shareSources } from '../probe/share.ts'
 import { commonOptions } from '../runtime/cli/common.ts'
 import { defaultsOf } from '../runtime/cli/parse.ts'
-import type { Context, Gathered, Loaders } from './agent/run-check.ts'
+import type { Context, Loaders } from './agent/run-check.ts'
 import { findPlannedHosts } from './look/planned-hosts.ts'
 import type { FailoverOptions } from './site/failover-options.ts'
 import { emptyLayout } from './site/layout.ts'
@@ -31,16 +31,14 @@ export async function gatherCluster(
     const { answerBoot } = await import('./agent/boot/answer.ts')
     return { ...nothing, description: await answerBoot(options.call, probes, deadline) }
   }
-  const gather = namesCluster(options) ? gatherWhole : (await import('./agent/own-host.ts')).gatherOwnHost
+
   const context: Context = { checks, probes: shareSources(probes, deadline), deadline, ...more }
   if (options.agent) return (await import('./agent/answer.ts')).answerAll(options, context)
-  const gathered = await gather(options, context)
+  const gathered = namesCluster(options)
+    ? (await (await import('./look/whole-cluster.ts')).surveyWhole(options, context)).gathered
+    : await (await import('./agent/own-host.ts')).gatherOwnHost(options, context)
   const planned = gathered.layout.isOneHost ? findPlannedHosts(options, gathered.layout) : {}
   return { ...gathered, ...planned, began, ended: deadline.today() }
-}
-
-async function gatherWhole(given: ClusterOptions, context: Context): Promise<Gathered> {
-  return (await (await import('./look/whole-cluster.ts')).surveyWhole(given, context)).gathered
 }
 
 /** check_lvs_failover asks the hosts as check_lvs_cluster does. */

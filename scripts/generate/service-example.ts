@@ -1,11 +1,9 @@
+import { type Call, readCall, wordsOf } from '../../lib/cluster/site/call.ts'
 import {
-  type Call,
   icingaCommandName,
   icingaVariables,
   nagiosCommandName,
-  readCall,
-  wordsOf,
-} from '../../lib/cluster/site/call.ts'
+} from '../../lib/commands/objects/write/command-names.ts'
 import {
   icingaString,
   macroFree,

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { LocalFacts } from '../../lib/checks/lvs-director/facts.ts'
 import { digest } from '../../lib/checks/lvs-director/log/gather.ts'
-import { describePast } from '../../lib/cluster/agent/past.ts'
+import { describePast } from '../../lib/cluster/agent/history.ts'
 import type { Report } from '../../lib/cluster/wire/answer.ts'
 import type { Look } from '../../lib/cluster/wire/look.ts'
 import { success } from '../../lib/probe/outcome.ts'

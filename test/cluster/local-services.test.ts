@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Readiness } from '../../lib/checks/lvs-realserver/on-director/readiness.ts'
-import { correctRoles, matchInterrupted } from '../../lib/cluster/look/failover.ts'
+import { matchInterrupted } from '../../lib/cluster/look/failover.ts'
 import type { Report, SentProblem } from '../../lib/cluster/wire/answer.ts'
 import type { DirectAnswer, Look } from '../../lib/cluster/wire/look.ts'
 import { makeStatus } from '../../lib/commands/status/output/status.ts'
@@ -247,22 +247,6 @@ test.each<[string, Situation['sockets'], boolean[]]>([
 ])('after a refused connection, who is asked again if %s', (_, sockets, expected) => {
   const heard = [{ reports: [refused] }, ...factsOf({ sockets }).views.map(view => ({ reports: [], view }))]
   expect(heard.map(matchInterrupted(heard))).toEqual(expected)
-})
-
-test('if all directors have a floating address, only the MASTER serves it', () => {
-  const { layout, views } = factsOf({})
-  const services = [{ key, isHeld: true, socket: 'closed' }] as const
-  const [master, standby] = views.map(view =>
-    correctRoles(
-      { reports: [dead], view: { ...view, services } },
-      { ...layout, floating: [{ address: vip, bound: 'all' }] },
-    ),
-  )
-  expect(master).toMatchObject({ reports: [dead], view: { services } })
-  expect(standby).toMatchObject({
-    reports: [{ state: 'OK', problems: [] }],
-    view: { services: [{ isHeld: false, socket: 'not started' }] },
-  })
 })
 
 test('without a service, the answer says so, and names a port that only the standby has', () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { checkOf, wordsOf } from '../../lib/cluster/site/call.ts'
-import { watchConfiguration } from '../../lib/cluster/site/configuration.ts'
+import { watchConfiguration } from '../../lib/commands/objects/watch-configuration.ts'
 import { describeIdle } from '../../lib/runtime/cli/idle.ts'
 import { idleOf, readCall, tableOf } from '../../lib/runtime/run.ts'
 import { checks, pair, planOf } from '../support/plan.ts'

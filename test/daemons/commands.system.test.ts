@@ -2,15 +2,14 @@ import { copyFileSync, readFileSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { type Call, wordsOf } from '../../lib/cluster/site/call.ts'
+import { readDescription } from '../../lib/cluster/wire/description/read.ts'
+import { readAnswer } from '../../lib/cluster/wire/read-answer.ts'
 import {
-  type Call,
   icingaCommandName,
   icingaVariables,
   nagiosCommandName,
-  wordsOf,
-} from '../../lib/cluster/site/call.ts'
-import { readDescription } from '../../lib/cluster/wire/description/read.ts'
-import { readAnswer } from '../../lib/cluster/wire/read-answer.ts'
+} from '../../lib/commands/objects/write/command-names.ts'
 import { icingaString, macroFree, nagiosArgument } from '../../lib/commands/objects/write/escape.ts'
 import type { Check } from '../../lib/runtime/check.ts'
 import { registry } from '../../plugins/index.ts'

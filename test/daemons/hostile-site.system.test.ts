@@ -1,7 +1,7 @@
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { expect, test } from 'vitest'
-import { validatePlan } from '../../lib/cluster/site/validate.ts'
+import { validatePlan } from '../../lib/commands/objects/validate-plan.ts'
 import { renderFiles } from '../../lib/commands/objects/write/render.ts'
 import { need } from '../support/need.ts'
 import { checks, planOf, siteOf, sourceOf } from '../support/plan.ts'

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { validatePlan } from '../../lib/cluster/site/validate.ts'
+import { validatePlan } from '../../lib/commands/objects/validate-plan.ts'
 import { type BySystem, systems } from '../../lib/core/systems.ts'
 import { checks, pair, planOf, siteOf } from '../support/plan.ts'
 

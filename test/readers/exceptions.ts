@@ -36,7 +36,7 @@ export const directReaders: readonly string[] = [
   'checks/vip-service/tls/gather.ts',
   'cluster/agent/boot/find/services.ts',
   'cluster/agent/describe/describe-self.ts',
-  'cluster/look/batch-questions.ts',
+  'probe/share-routes.ts',
   'cluster/agent/nrpe-calls.ts',
   'cluster/agent/own-host.ts',
   'cluster/look/ssh.ts',

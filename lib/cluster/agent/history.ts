@@ -1,14 +1,16 @@
 import type { LocalFacts } from '../../checks/lvs-director/facts.ts'
+import type { InstanceLog } from '../../checks/lvs-director/log/facts.ts'
 import { isOfNamesake } from '../../checks/lvs-director/log/gather.ts'
 import { spell } from '../../core/phrase.ts'
 import { shorten } from '../../core/text.ts'
 import type { LogLine, Reload } from '../../parsers/log/event.ts'
 import { findReloads } from '../../parsers/log/reloads.ts'
+import { foreignKinds } from '../../parsers/log/role-history.ts'
 import { findServerChanges } from '../../parsers/log/server-changes.ts'
 import { findTransitions } from '../../parsers/log/transitions.ts'
 import { listOutbreaks } from '../../parsers/log/troubles.ts'
 import { readLogOf } from '../../probe/host/keepalived-log.ts'
-import type { History, LogEvent } from '../wire/answer.ts'
+import type { History, LogEvent, Past } from '../wire/answer.ts'
 import { logNotes } from '../wire/write-answer.ts'
 import type { Context } from './run-check.ts'
 
@@ -89,4 +91,41 @@ function withoutRepeats(events: readonly LogEvent[]): LogEvent[] {
 
 function note(time: number | undefined, text: string): LogEvent[] {
   return time === undefined ? [] : [{ time, kind: 'note', subject: shorten(text, 300) }]
+}
+
+/** Of all instances together: the answer of an agent must stay short. */
+const mostUpsets = 200
+
+/** What the log of this director shows about an instance. undefined if the check cannot rely on the log. */
+export function describePast(name: string, { log, now, keepalived }: LocalFacts): Past | undefined {
+  if (log?.ok !== true || log.value.silence !== undefined || !log.value.knowsKeepalived) return undefined
+  const { instances, completeSince } = log.value
+  const own = instances.find(({ instance }) => instance === name)
+  const { steps = [], idle } = own ?? {}
+  const ago = (time: number): number => Math.max(0, Math.round((now - time) / 1000))
+  const upsets = steps.flatMap(({ time, cause, isUpset }, at) => {
+    const end = foreignKinds.includes(cause.kind) ? steps.slice(at + 1).find(({ to }) => to) : steps[at]
+    return isUpset ? { ...cause, seconds: ago(time), ended: ago(end?.time ?? now) } : []
+  })
+  const isStopped = keepalived.ok && keepalived.value.running === undefined
+  // The log does not show when keepalived was killed.
+  const isCurrent = idle !== undefined && isStopped === (idle.last.to === 'stopped')
+  return {
+    upsets: upsets.slice(-Math.max(3, Math.floor(mostUpsets / Math.max(2, instances.length)))),
+    idle: isCurrent
+      ? {
+          seconds: ago(idle.since),
+          isExact: idle.isExact,
+          last: idle.last.to === 'BACKUP' ? undefined : { ...idle.last.cause, seconds: ago(idle.last.time) },
+        }
+      : undefined,
+    master: isStopped ? undefined : describeTakeover(own, completeSince),
+  }
+}
+
+function describeTakeover(log: InstanceLog | undefined, completeSince: number | undefined): Past['master'] {
+  if (log?.last === undefined)
+    return completeSince === undefined ? undefined : { since: completeSince, kind: 'before the log' }
+  const { to, time } = log.last
+  return to === 'MASTER' ? { since: time, kind: log.isFirstMaster ? 'start' : 'failover' } : undefined
 }

@@ -1,6 +1,7 @@
 /** The settings and the connections of IPVS, for predictions. */
 import type { DriftFacts, ExpectedFacts } from '../../checks/ipvs-drift/facts.ts'
 import type { LocalFacts } from '../../checks/lvs-director/facts.ts'
+import { formatEndpoint } from '../../core/endpoint.ts'
 import { formatService } from '../../core/service.ts'
 import { formats } from '../../parsers/host/formats.ts'
 import {
@@ -9,10 +10,14 @@ import {
   summarizeConnections,
 } from '../../parsers/ipvs/connection-sample.ts'
 import type { TableService } from '../../parsers/ipvs/table.ts'
+import { withinSeconds } from '../../probe/deadline.ts'
+import { readServiceCounters } from '../../probe/host/ipvs.ts'
 import { readKernelFileStart } from '../../probe/host/sources.ts'
 import { readSysctl } from '../../probe/host/sysctl.ts'
 import type { Probes } from '../../probe/probes.ts'
 import { type Kernel, kernelSettings, type Load } from '../../simulation/ipvs/kernel.ts'
+import type { View } from '../wire/answer.ts'
+import { type Context, secondsLeft } from './run-check.ts'
 
 export interface Reading {
   readonly settings: Kernel['settings']
@@ -96,5 +101,34 @@ function listLoads(services: readonly TableService[], prints: readonly Print[]):
     const join = (kind: Print['kind']) =>
       own.flatMap(each => (each.kind === kind ? each.fingerprint : [])).join('') || undefined
     return { key, open, idle: join('idle'), busy: join('busy'), closed: join('closed') }
+  })
+}
+
+/** The traffic of each virtual server. No verdict needs it, so a failure only leaves it unknown. */
+
+const mostSeconds = 2
+
+/** @param mayUseSudo a check of this run has --firewall */
+export async function gatherCounters(
+  { table, expected }: DriftFacts,
+  director: LocalFacts | undefined,
+  mayUseSudo: boolean,
+  { probes, deadline }: Context,
+): Promise<View['counters']> {
+  // ipvsadm would load the module, and it only sees its own network namespace.
+  if (!table.ok || !expected.ok || table.value.saved || table.value.services.length === 0) return undefined
+  if (isTableElsewhere(expected.value, director) || secondsLeft(deadline) < mostSeconds) return undefined
+  const { mayAdminister } = await import('../../probe/host/firewall.ts')
+  if (!mayUseSudo && !(await mayAdminister(probes))) return undefined
+  const counters = await readServiceCounters(probes, withinSeconds(mostSeconds, deadline))
+  if (counters === undefined) return undefined
+  return table.value.services.flatMap(({ service, servers }) => {
+    const key = formatService(service)
+    const own = counters.get(key)
+    if (own === undefined) return []
+    const connections = servers.map(
+      ({ address, port }) => own.connections.get(formatEndpoint(address, port)) ?? null,
+    )
+    return { key, traffic: own.traffic, connections }
   })
 }

@@ -3,12 +3,9 @@ import type { Director } from '../model/parts.ts'
 import type { Statement } from '../model/problem.ts'
 import { hasTrait } from '../rules/rule-index.ts'
 import { Graph } from './graph.ts'
-import type { Disagreement } from './health-checks.ts'
-import { findDisagreement } from './health-checks.ts'
-import type { Incident } from './incidents.ts'
-import { findIncidents } from './incidents.ts'
-import type { Stay } from './stay/stay.ts'
-import { findStay } from './stay/stay.ts'
+import { type Disagreement, findDisagreement } from './health-checks.ts'
+import { findIncidents, type Incident } from './incidents.ts'
+import { findStay, type Stay } from './stay/stay.ts'
 
 /** An incident, with the reasons why the cluster has not coped with it. */
 export interface Fault extends Incident {

@@ -1,7 +1,6 @@
 import type { Cluster } from '../model/cluster.ts'
 import type { Service } from '../model/parts.ts'
-import type { Statement } from '../model/problem.ts'
-import { doClientsNotice } from '../model/problem.ts'
+import { doClientsNotice, type Statement } from '../model/problem.ts'
 import { hasTrait } from '../rules/rule-index.ts'
 import { keyForClients } from '../site/address-index.ts'
 import type { HealthCheck, PageRequest, Server } from '../wire/layout.ts'

@@ -1,8 +1,7 @@
 import { worstImpact } from '../../core/finding.ts'
 import type { Impact } from '../../core/rule.ts'
 import { type State, severity, worst } from '../../core/state.ts'
-import type { Statement } from '../model/problem.ts'
-import { doesHurt, isOutage, places } from '../model/problem.ts'
+import { doesHurt, isOutage, places, type Statement } from '../model/problem.ts'
 import type { Graph } from './graph.ts'
 import { traceOrigins } from './trace.ts'
 

@@ -1,5 +1,4 @@
-import type { Statement } from '../model/problem.ts'
-import { places } from '../model/problem.ts'
+import { places, type Statement } from '../model/problem.ts'
 import type { Graph } from './graph.ts'
 import { type Gap, type Link, linkCauses } from './link-causes.ts'
 

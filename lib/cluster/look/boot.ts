@@ -8,8 +8,8 @@ import { makePlan } from '../site/make-plan.ts'
 import type { Plan, PlanHost } from '../site/plan.ts'
 import { nameOf } from '../site/plan-layout.ts'
 import { type HeardBoot, readBootAnswer } from '../wire/boot.ts'
-import type { Found } from './found.ts'
 import { callAgent } from './transport.ts'
+import type { Found } from './whole-cluster.ts'
 
 /** Asks a host what it would restore after a reboot. */
 export async function askAboutBoot(

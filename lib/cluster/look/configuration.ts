@@ -3,9 +3,7 @@ import { elsewhere, fix, type Hint, orElse } from '../../core/action.ts'
 import { type Finding, override } from '../../core/finding.ts'
 import { say, thisHost } from '../../core/phrase.ts'
 import { quoteWord } from '../../core/shell-word.ts'
-import type { State } from '../../core/state.ts'
 import { count, joinWords } from '../../core/text.ts'
-import { commonOptions } from '../../runtime/cli/common.ts'
 import { summarize } from '../agent/summarize.ts'
 import { report } from '../rules/cluster.ts'
 import { hasTrait } from '../rules/rule-index.ts'
@@ -14,7 +12,7 @@ import { compareGenerated, type Generated } from '../site/monitored.ts'
 import type { Plan } from '../site/plan.ts'
 import { findOutdated } from '../site/read-copy.ts'
 import { formatSiteKey } from '../site/service-key.ts'
-import type { Site } from '../site/site.ts'
+import { listStates } from '../site/site-options.ts'
 import type { Report } from '../wire/answer.ts'
 import type { Layout } from '../wire/layout.ts'
 import type { Asking } from './agents.ts'
@@ -46,7 +44,8 @@ export async function checkConfiguration(
   // What only an unknown director has would seem to be gone.
   const isKnown = sources.every(each => each.description) || hasOnlyCopies(sources)
   const { generated } = asking.options
-  const states = listConfigStates(asking.site)
+  // The site file accepts a difference in the same way as for a service that compares two copies.
+  const states = listStates(asking.site, 'check_keepalived_config')
   const reports: Report[] = [
     ...compared.map(({ finding, ...pair }) => ({
       ...pair,
@@ -62,13 +61,6 @@ export async function checkConfiguration(
     ...own('', isKnown && generated ? await reportGenerated(generated, layout, asking) : undefined),
   ]
   return reports.map(each => ({ ...each, time: asking.deadline.today() }))
-}
-
-/** The site file accepts a difference in the same way as for a service that compares two copies. */
-function listConfigStates({ options }: Site): Map<string, State> {
-  const given = [options.check_keepalived_config?.state ?? []].flat()
-  const parsed = given.flatMap(each => commonOptions.state.kind.parse(`${each}`) ?? [])
-  return new Map(parsed.map(({ rule, state }) => [rule, state]))
 }
 
 /** A copy is enough for the other checks, so that an older agent causes no alarm. */

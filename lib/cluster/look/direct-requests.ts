@@ -1,10 +1,10 @@
 /** Asks each director what the VIP is asked: at its own address, or else through its agent. */
 
 import { type Conversation, isUnheard, type ServiceFacts } from '../../checks/vip-service/facts.ts'
+import { runInTurns } from '../../probe/concurrency.ts'
 import { withinSeconds } from '../../probe/deadline.ts'
 import { waitAtMost } from '../../probe/pause.ts'
 import { describeTarget, readCall } from '../../runtime/run.ts'
-import { runInTurns } from '../agent/concurrency.ts'
 import { type Checked, runCheck } from '../agent/run-check.ts'
 import { hasTrait } from '../rules/rule-index.ts'
 import { agentCommands, agentWords } from '../site/agent-commands.ts'

@@ -9,7 +9,6 @@ import { formatSiteKey } from '../site/service-key.ts'
 import type { Report } from '../wire/answer.ts'
 import type { Layout } from '../wire/layout.ts'
 import { type Asking, askHost, type Heard } from './agents.ts'
-import { correctRoles } from './failover.ts'
 import { correctHostCheck, isSilent } from './host-check.ts'
 
 type About = Pick<Report, 'host' | 'peer' | 'port' | 'protocol'>
@@ -65,7 +64,7 @@ export async function listTasks(plan: Plan, layout: Layout, asking: Asking): Pro
     const family = systemOf(host.name, asking.site)
     const localCall = host.local && commandOf(host.local.call, checks)
     const agent = { ...host, name, family, calls, localCall, isSilent: silent }
-    const { reports, view } = correctRoles(await askHost(agent, look, asking), layout)
+    const { reports, view } = await askHost(agent, look, asking)
     const seen = view === undefined ? (await pinged).report : correctHostCheck(await pinged)
     return { reports: seen === undefined ? reports : [...reports, { host: name, ...seen }], view }
   }

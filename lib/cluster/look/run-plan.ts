@@ -1,6 +1,6 @@
+import { runInTurns, waitUntilIdle } from '../../probe/concurrency.ts'
 import { handleEvents, pause } from '../../probe/pause.ts'
 import { Turns } from '../../probe/turns.ts'
-import { runInTurns, waitUntilIdle } from '../agent/concurrency.ts'
 import { type Gathered, secondsLeft } from '../agent/run-check.ts'
 import { AddressIndex } from '../site/address-index.ts'
 import type { Plan, PlanHost } from '../site/plan.ts'

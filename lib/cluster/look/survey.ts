@@ -8,9 +8,8 @@ import type { PlanHost } from '../site/plan.ts'
 import { hasTimedService } from '../site/site-options.ts'
 import type { Description } from '../wire/description/description.ts'
 import { type Models, readDescription } from '../wire/description/read.ts'
-import { chooseSource, type Heard } from './choose-source.ts'
+import { chooseSource, type Heard, narrowModel } from './choose-source.ts'
 import { nameInCache } from './last-known.ts'
-import { narrowModel } from './narrow-model.ts'
 import { callAgent, type Reaching } from './transport.ts'
 
 export type Surveying = Reaching & { readonly options: DirectorsOptions }

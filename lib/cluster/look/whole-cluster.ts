@@ -1,11 +1,10 @@
 import { look } from '../../core/action.ts'
 import { waitAtMost } from '../../probe/pause.ts'
-import { commonOptions } from '../../runtime/cli/common.ts'
-import type { Context, Gathered } from '../agent/run-check.ts'
-import { secondsLeft } from '../agent/run-check.ts'
+import { shareRoutes } from '../../probe/share-routes.ts'
+import { type Context, type Gathered, secondsLeft } from '../agent/run-check.ts'
 import { describeFailure } from '../agent/summarize.ts'
 import { nameCluster } from '../site/command-line.ts'
-import { type DirectorSource, hasOnlyCopies, nameDirectors } from '../site/directors.ts'
+import { type Director, type DirectorSource, hasOnlyCopies, nameDirectors } from '../site/directors.ts'
 import { emptyLayout } from '../site/layout.ts'
 import { addBoundServices, listBoundPorts, narrowToStandbys } from '../site/local-calls.ts'
 import { makePlan } from '../site/make-plan.ts'
@@ -15,12 +14,11 @@ import { describeCluster } from '../site/plan-layout.ts'
 import { refuseUnknownPreferences } from '../site/preferences.ts'
 import { Refusal } from '../site/refusal.ts'
 import type { Site } from '../site/site.ts'
+import { listStates } from '../site/site-options.ts'
 import type { Layout } from '../wire/layout.ts'
 import type { Asking } from './agents.ts'
-import { shareRoutes } from './batch-questions.ts'
 import { checkConfiguration } from './configuration.ts'
 import { finishSurvey, startSurvey } from './find-cluster.ts'
-import type { Found } from './found.ts'
 import { listOrigins, toSource } from './origins.ts'
 import { findPlannedHosts } from './planned-hosts.ts'
 import { runPlan } from './run-plan.ts'
@@ -85,7 +83,9 @@ export async function surveyWhole(given: ClusterOptions, context: Context): Prom
         isOnlyConfiguration,
         sources: directors.map(each => toSource(each, context.deadline.today())),
         preferences: [...site.preferences, ...options.preference],
-        accepted: listAccepted(site),
+        accepted: [...listStates(site, 'check_lvs_failover')].flatMap(([rule, state]) =>
+          state === 'OK' ? rule : [],
+        ),
         naming: nameCluster(options),
         isLate: secondsLeft(context.deadline) < forPredictions || undefined,
         ...(planned.plan.notes.length > 0 && { notes: planned.plan.notes }),
@@ -204,9 +204,9 @@ function refuse(error: unknown, { cluster }: ClusterOptions): Gathered {
   return { problem, layout: emptyLayout(cluster ?? 'lvs'), reports: [], views: [] }
 }
 
-/** The rules that the site file has switched off for check_lvs_failover. */
-function listAccepted({ options }: Site): string[] {
-  const given = [options.check_lvs_failover?.state ?? []].flat()
-  const parsed = given.flatMap(each => commonOptions.state.kind.parse(`${each}`) ?? [])
-  return parsed.flatMap(({ rule, state }) => (state === 'OK' ? rule : []))
+/** All that is needed to ask a cluster further questions after a run. */
+export interface Found {
+  readonly directors: readonly Director[]
+  readonly plan: Plan
+  readonly asking: Asking
 }

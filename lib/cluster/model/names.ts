@@ -1,7 +1,6 @@
 /** How the sentence of a problem names the parts of a cluster. */
 
-import type { Placeholder } from '../../core/phrase.ts'
-import { partsOf, spell } from '../../core/phrase.ts'
+import { type Placeholder, partsOf, spell } from '../../core/phrase.ts'
 import { shortenKey } from '../../core/service.ts'
 import { keyForClients } from '../site/address-index.ts'
 import type { VirtualService } from '../wire/layout.ts'

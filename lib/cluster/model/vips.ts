@@ -72,3 +72,11 @@ function listClaims({ layout, views }: Look): Map<string, Claim[]> {
 export function listHolders({ directors, vips }: Parts): string[] {
   return directors.map(({ name }) => name).filter(name => vips.some(({ holders }) => holders.includes(name)))
 }
+
+/** The same instance on two directors. Its name may differ, but not its VIPs. */
+export function arePartners(one: Instance, other: Instance): boolean {
+  const vips = new Set([...one.held, ...one.notHeld])
+  return vips.size === 0
+    ? one.name === other.name
+    : [...other.held, ...other.notHeld].some(vip => vips.has(vip))
+}

@@ -3,6 +3,7 @@ import type { DescribedModel } from '../../parsers/keepalived/configuration.ts'
 import { adviseJoins, adviseNames, adviseOptions, adviseServices } from './advice.ts'
 import { anchorOf } from './anchor.ts'
 import { type Call, dropSwitchedOff } from './call.ts'
+import { planFailover, planQuestions } from './cluster-services.ts'
 import { optionsOfFile } from './director-calls.ts'
 import {
   type Director,
@@ -12,13 +13,11 @@ import {
   nameDirectors,
   type VirtualService,
 } from './directors.ts'
-import { planFailover } from './failover.ts'
 import { withFirewall } from './firewall.ts'
 import { listRealServers, listVips, planHosts, type RealServerHost, type VipHost } from './hosts.ts'
 import { addLocalCalls, planStandby } from './local-calls.ts'
 import { listLocalServices, listLostServices } from './local-services.ts'
 import { findMismatches, findOverridden } from './mismatches.ts'
-import { planQuestions } from './pager.ts'
 import type { Advice, Plan, PlanGroup, PlanHost, PlanService } from './plan.ts'
 import { findWhyUnasked, isQuestion, protocolOf, refuseOtherProtocol } from './questions.ts'
 import { callsOf, indexModels } from './real-server-calls.ts'

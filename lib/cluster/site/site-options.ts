@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
+import type { State } from '../../core/state.ts'
 import { commonOptions } from '../../runtime/cli/common.ts'
 import { defaultsOf, type Parsed, parseOptions } from '../../runtime/cli/parse.ts'
 import { dropSwitchedOff, writeOption } from './call.ts'
@@ -62,4 +63,11 @@ export function describeSkippedOptions(site: Site): string[] {
 export function hasTimedService({ services, options }: Site): boolean {
   const all = [options.check_vip_service, ...Object.values(services).map(each => each.options)]
   return all.some(each => each?.warning !== undefined || each?.critical !== undefined)
+}
+
+/** The states that the site file gives to the rules of a check. */
+export function listStates({ options }: Site, check: string): Map<string, State> {
+  const given = [options[check]?.state ?? []].flat()
+  const parsed = given.flatMap(each => commonOptions.state.kind.parse(`${each}`) ?? [])
+  return new Map(parsed.map(({ rule, state }) => [rule, state]))
 }

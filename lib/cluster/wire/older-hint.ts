@@ -1,5 +1,4 @@
-import type { Action } from '../../core/action.ts'
-import { elsewhere, fix, look, runCommand } from '../../core/action.ts'
+import { type Action, elsewhere, fix, look, runCommand } from '../../core/action.ts'
 
 /** Agents before 0.4.0 send their actions as one line. */
 export function splitOlderHint(hint: string | undefined): Action[] {

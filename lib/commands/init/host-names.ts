@@ -1,6 +1,6 @@
 import { Resolver } from 'node:dns/promises'
-import { runInTurns } from '../../cluster/agent/concurrency.ts'
 import { parseAddress } from '../../core/address.ts'
+import { runInTurns } from '../../probe/concurrency.ts'
 import { type Deadline, raceDeadline, withinSeconds } from '../../probe/deadline.ts'
 import { readTextFile } from '../../probe/host/text-file.ts'
 import type { Probes } from '../../probe/probes.ts'

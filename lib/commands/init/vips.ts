@@ -1,5 +1,5 @@
-import { runInTurns } from '../../cluster/agent/concurrency.ts'
 import type { Site } from '../../cluster/site/site.ts'
+import { runInTurns } from '../../probe/concurrency.ts'
 import { type Deadline, withinSeconds } from '../../probe/deadline.ts'
 import type { Probes } from '../../probe/probes.ts'
 import type { Entry } from './entry.ts'

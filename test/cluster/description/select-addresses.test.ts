@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { selectAddresses } from '../../../lib/cluster/agent/describe/select-addresses.ts'
+import { selectAddresses } from '../../../lib/cluster/agent/describe/describe-self.ts'
 import type { Model } from '../../../lib/parsers/keepalived/model.ts'
 
 test('of thousands of addresses, a description keeps those that identify the director', () => {

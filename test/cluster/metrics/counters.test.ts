@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import type { DriftFacts } from '../../../lib/checks/ipvs-drift/facts.ts'
-import { gatherCounters } from '../../../lib/cluster/agent/counters.ts'
+import { gatherCounters } from '../../../lib/cluster/agent/kernel.ts'
 import { parseTable } from '../../../lib/parsers/ipvs/parse-table.ts'
 import { success } from '../../../lib/probe/outcome.ts'
 import type { Probes } from '../../../lib/probe/probes.ts'

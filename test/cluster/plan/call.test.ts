@@ -1,14 +1,12 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
+import { type Call, readCall, wordsOf } from '../../../lib/cluster/site/call.ts'
 import {
-  type Call,
   icingaCommandName,
   icingaVariable,
   icingaVariables,
   nagiosCommandName,
-  readCall,
-  wordsOf,
-} from '../../../lib/cluster/site/call.ts'
+} from '../../../lib/commands/objects/write/command-names.ts'
 import { commonOptions } from '../../../lib/runtime/cli/common.ts'
 import type { Option } from '../../../lib/runtime/cli/option.ts'
 import { parseOptions } from '../../../lib/runtime/cli/parse.ts'

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { nameBytes, objectName } from '../../../lib/cluster/site/name.ts'
+import { nameBytes, objectName } from '../../../lib/cluster/site/directors.ts'
 
 test.each([
   '192.0.2.10',

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { parse } from 'yaml'
 import type { Plan, PlanService } from '../../../lib/cluster/site/plan.ts'
-import { validatePlan } from '../../../lib/cluster/site/validate.ts'
+import { validatePlan } from '../../../lib/commands/objects/validate-plan.ts'
 import { directorConfig } from '../../lab/config.ts'
 import { addressOf } from '../../lab/network.ts'
 import { checks, pair, planOf, siteOf, sourceOf } from '../../support/plan.ts'

@@ -3,7 +3,7 @@ import { commandOf } from '../../../lib/cluster/site/call.ts'
 import { makePlan } from '../../../lib/cluster/site/make-plan.ts'
 import { readSite, readSiteForChecks } from '../../../lib/cluster/site/read-site.ts'
 import { addSiteOptions } from '../../../lib/cluster/site/site-options.ts'
-import { validatePlan } from '../../../lib/cluster/site/validate.ts'
+import { validatePlan } from '../../../lib/commands/objects/validate-plan.ts'
 import { checks, siteOf, sourceOf } from '../../support/plan.ts'
 import { instance } from '../description/support.ts'
 

@@ -4,11 +4,14 @@ import { findNewest } from '../../../checks/lvs-director/daemon/gather/expected.
 import { directorOptions } from '../../../checks/lvs-director/options.ts'
 import { fix, look } from '../../../core/action.ts'
 import { quoteWord, splitWords } from '../../../core/shell-word.ts'
+import { networkOf } from '../../../core/subnet.ts'
 import { isLoopbackAddress } from '../../../parsers/host/socket.ts'
+import type { Model } from '../../../parsers/keepalived/model.ts'
 import type { ReadConfig } from '../../../parsers/keepalived/read.ts'
 import { filesOf, readFiles } from '../../../parsers/keepalived/read-config.ts'
 import type { ConfigFiles } from '../../../parsers/keepalived/sources.ts'
-import { findReloads } from '../../../parsers/log/reloads.ts'
+import type { LogLine } from '../../../parsers/log/event.ts'
+import { findReloads, reloadOf } from '../../../parsers/log/reloads.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
 import { readWhole } from '../../../probe/host/config-model.ts'
 import { readDevices } from '../../../probe/host/devices.ts'
@@ -35,8 +38,6 @@ import { type Description, mostListed, type OwnDescription } from '../../wire/de
 import { makeOutline } from '../../wire/description/outline.ts'
 import { withoutSecrets } from '../../wire/description/without-secrets.ts'
 import { listMistakes } from './mistakes.ts'
-import { findRefusal } from './refused-reload.ts'
-import { selectAddresses } from './select-addresses.ts'
 
 type Options = Values<typeof directorOptions>
 
@@ -171,4 +172,63 @@ async function findLoad(
   const loaded = findLoaded(facts, 0)
   if (loaded !== 'no') return { loaded: loaded === 'yes' ? loaded : 'unknown' }
   return { loaded, manager, loadedAgo: (facts.now - Math.max(...listLoads(facts))) / 1000 }
+}
+
+interface Refusal {
+  readonly reason: NonNullable<Description['refusedFor']>
+  /** When keepalived last accepted a configuration, in milliseconds since the epoch. 0 if the log does not show it. */
+  readonly lastLoad: number
+}
+
+/** A time in the log is exact to a second. */
+const tolerance = 2_000
+
+/**
+ * Whether keepalived has refused its last reload. It logs `Reloading ...` before it finds a setting that it cannot change.
+ * @param modified the time of the newest file: an earlier refusal was about other files
+ */
+export function findRefusal(lines: readonly LogLine[], modified: number): Refusal | undefined {
+  const loads: number[] = []
+  let last: { readonly reason: Refusal['reason']; readonly time: number } | undefined
+  let isReloading = false
+  for (const line of lines) {
+    const { source, text, time = 0 } = line
+    const kind = reloadOf(line)
+    if (kind === 'start' || kind === 'reload') {
+      loads.push(time)
+      last = undefined
+      isReloading = kind === 'reload'
+    } else if (source === 'keepalived' && /^Cannot change .{1,60} at a reload/.test(text)) {
+      if (isReloading) loads.pop()
+      isReloading = false
+      last = { reason: 'setting', time }
+    } else if (source === 'keepalived' && text.startsWith('New config failed validation')) {
+      last = { reason: 'test', time }
+    }
+  }
+  if (last === undefined || last.time + tolerance < modified) return undefined
+  return { reason: last.reason, lastLoad: loads.at(-1) ?? 0 }
+}
+
+/** The addresses for a description. Of too many, it keeps those that keepalived.conf names, and then their neighbours. */
+export function selectAddresses(
+  addresses: readonly string[],
+  { instances, virtualServers }: Model,
+): readonly string[] {
+  if (addresses.length <= mostListed.addresses) return addresses
+  const named = new Set([
+    ...instances.flatMap(({ unicastSource, unicastPeers, vips }) => [
+      ...[unicastSource ?? [], unicastPeers].flat().map(({ value }) => value),
+      ...vips.map(({ address }) => address),
+    ]),
+    ...virtualServers.flatMap(({ realServers }) => realServers.map(({ address }) => address)),
+  ])
+  const placeOf = (address: string) => networkOf(address, address.includes(':') ? 64 : 24)
+  const near = new Set([...named].map(placeOf))
+  const ranked = new Set([
+    ...addresses.filter(each => named.has(each)),
+    ...addresses.filter(each => near.has(placeOf(each))),
+    ...addresses,
+  ])
+  return [...ranked].slice(0, mostListed.addresses)
 }

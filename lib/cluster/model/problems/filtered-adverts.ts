@@ -1,6 +1,7 @@
 import { contains, type Span, spanOf } from '../../../parsers/firewall/span.ts'
 import type { Instance, Report, View } from '../../wire/answer.ts'
 import type { Look } from '../../wire/look.ts'
+import { arePartners } from '../vips.ts'
 
 /** The problems of packet filters that drop multicast adverts only from some senders, if another director is one of them. */
 export function findFilteredAdverts({ views }: Look): Report[] {
@@ -34,12 +35,4 @@ function sizeOf({ first, last }: Span): number {
   return typeof first === 'bigint' && typeof last === 'bigint'
     ? Number(last - first)
     : Number(last) - Number(first)
-}
-
-/** Their names may differ. */
-function arePartners(one: Instance, other: Instance): boolean {
-  const vips = new Set([...one.held, ...one.notHeld])
-  return vips.size === 0
-    ? one.name === other.name
-    : [...other.held, ...other.notHeld].some(vip => vips.has(vip))
 }

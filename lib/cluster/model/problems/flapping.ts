@@ -7,14 +7,14 @@ import {
 } from '../../../checks/lvs-director/log/causes.ts'
 import { elsewhere, look } from '../../../core/action.ts'
 import { joinAbout } from '../../../core/finding.ts'
-import type { Phrase } from '../../../core/phrase.ts'
-import { placeholder, say, spell } from '../../../core/phrase.ts'
+import { type Phrase, placeholder, say, spell } from '../../../core/phrase.ts'
 import { worst } from '../../../core/state.ts'
 import { joinWords } from '../../../core/text.ts'
 import { foreignKinds } from '../../../parsers/log/role-history.ts'
 import type { Instance, Upset } from '../../wire/answer.ts'
 import type { Parts } from '../parts.ts'
 import type { Statement } from '../problem.ts'
+import { arePartners } from '../vips.ts'
 
 interface HostUpset extends Upset {
   readonly host: string
@@ -89,19 +89,19 @@ export function joinFlapping(statements: readonly Statement[], parts: Parts): re
 
 const checkSwitch = elsewhere(look('Check the packet filters and the switch between the directors'))
 
-/** The same instance on each director. Its name may differ, but not its VIPs. */
+/** The same instance on each director. */
 function findPartners(host: string, name: string, { directors, findDirector }: Parts): Map<string, Instance> {
-  const instancesOf = (director: string) => findDirector(director)?.instances.or([]) ?? []
-  const vipsOf = (instance?: Instance) => new Set(instance && [...instance.held, ...instance.notHeld])
-  const vips = vipsOf(instancesOf(host).find(each => each.name === name))
-  const isSame = (each: Instance) =>
-    vips.size === 0 ? each.name === name : !vips.isDisjointFrom(vipsOf(each))
+  const own = findDirector(host)
+    ?.instances.or([])
+    .find(each => each.name === name)
+  const isSame = (each: Instance) => (own === undefined ? each.name === name : arePartners(own, each))
   return new Map(
-    directors.flatMap(({ name: director }) =>
-      instancesOf(director)
+    directors.flatMap(({ name, instances }) =>
+      instances
+        .or([])
         .filter(isSame)
         .slice(0, 1)
-        .map(each => [director, each] as const),
+        .map(each => [name, each]),
     ),
   )
 }

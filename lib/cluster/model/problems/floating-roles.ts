@@ -4,6 +4,7 @@ import type { Readiness } from '../../../checks/lvs-realserver/on-director/readi
 import { fix } from '../../../core/action.ts'
 import { say, spell, thisHost } from '../../../core/phrase.ts'
 import type { RuleId } from '../../../core/rule.ts'
+import { worst } from '../../../core/state.ts'
 import { findRule } from '../../rules/rule-index.ts'
 import type { Report, SentProblem, View } from '../../wire/answer.ts'
 import { holdsFloating, listSightings } from '../../wire/floating.ts'
@@ -29,13 +30,14 @@ export function correctRoles(facts: Look): Look {
   if (all.length === 0) return facts
   const find = (host: string, keys: readonly string[] = []) =>
     all.find(each => each.host === host && keys.includes(each.key))
-  const correctReport = (report: Report): Report => ({
-    ...report,
-    problems: report.problems.flatMap(problem => {
-      const own = report.check === check ? find(report.host, problem.about?.services) : undefined
+  const correctReport = (report: Report): Report => {
+    if (report.check !== check) return report
+    const problems = report.problems.flatMap(problem => {
+      const own = find(report.host, problem.about?.services)
       return own === undefined ? problem : (correctProblem(problem, own) ?? [])
-    }),
-  })
+    })
+    return { ...report, problems, state: worst(['OK', ...problems.map(({ state }) => state)]) }
+  }
   const correctView = (view: View): View => ({
     ...view,
     services: view.services?.map(each => correctReadiness(each, find(view.host, [each.key]))),

@@ -1,6 +1,5 @@
 /** Every single failure in a short list, for the page of `status`. */
-import type { State } from '../../../core/state.ts'
-import { severity } from '../../../core/state.ts'
+import { type State, severity } from '../../../core/state.ts'
 import { count, withVerb } from '../../../core/text.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import { predictFailures } from '../failures.ts'

@@ -1,8 +1,7 @@
 /** Turns the predictions of many failures into a short list of their reasons. */
 
 import { joinAbout } from '../../../core/finding.ts'
-import type { Gap } from '../../../core/gap.ts'
-import { gapLimit } from '../../../core/gap.ts'
+import { type Gap, gapLimit } from '../../../core/gap.ts'
 import { severity } from '../../../core/state.ts'
 import type { Problem } from '../../model/problem.ts'
 import type { FailoverRule } from '../../rules/failover.ts'

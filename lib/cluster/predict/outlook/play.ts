@@ -4,8 +4,7 @@ import type { Cluster } from '../../model/cluster.ts'
 import type { Problem } from '../../model/problem.ts'
 import { predictFailures } from '../failures.ts'
 import type { Prediction } from '../prediction.ts'
-import type { Outlook, Weakness } from './outlook.ts'
-import { keyOf, makeOutlook } from './outlook.ts'
+import { keyOf, makeOutlook, type Outlook, type Weakness } from './outlook.ts'
 
 /** No failure is left to play, but that is not safe. */
 const allDown: Weakness = {

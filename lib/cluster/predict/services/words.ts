@@ -1,18 +1,11 @@
 import type { About } from '../../../core/finding.ts'
+import { shortenKey } from '../../../core/service.ts'
 import { joinWords } from '../../../core/text.ts'
 import type { ServiceCourse } from '../../../simulation/ipvs/course.ts'
 
 /** `192.0.2.10:80, 192.0.2.10:53/udp and fwmark 1` */
 export function nameServices(services: readonly { readonly key: string }[]): string {
-  const names = services.map(({ key }) =>
-    key
-      .replace(/^TCP /, '')
-      .replace(/^FWM /, 'fwmark ')
-      .replace(
-        /^(UDP|SCTP) (.*)/,
-        (_, protocol: string, place: string) => `${place}/${protocol.toLowerCase()}`,
-      ),
-  )
+  const names = services.map(({ key }) => shortenKey(key).replace(/^FWM /, 'fwmark '))
   return joinWords([...new Set(names)], 3)
 }
 

@@ -2,8 +2,7 @@ import type { RuleId } from '../../../core/rule.ts'
 import { joinWords, plural, shorten, withVerb } from '../../../core/text.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import { describeStatement, nameService } from '../../model/names.ts'
-import type { Statement } from '../../model/problem.ts'
-import { hostsOf } from '../../model/problem.ts'
+import { hostsOf, type Statement } from '../../model/problem.ts'
 import type { VirtualService } from '../../wire/layout.ts'
 
 /** Consequences of one kind, in a few words. */

@@ -6,8 +6,7 @@ import { type Incident, isUnexplained } from '../../diagnose/incidents.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import { listSockets } from '../../model/names.ts'
 import type { Service } from '../../model/parts.ts'
-import type { Statement } from '../../model/problem.ts'
-import { hostsOf } from '../../model/problem.ts'
+import { hostsOf, type Statement } from '../../model/problem.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
 
 /** An action, for a reader who does not know where the check ran. */

@@ -1,13 +1,8 @@
-import {
-  icingaCommandName,
-  icingaValueVariable,
-  icingaVariable,
-  ownCommandName,
-} from '../../../cluster/site/call.ts'
 import type { AnyMode, Check } from '../../../runtime/check.ts'
 import { commonOptionsBeside } from '../../../runtime/cli/common.ts'
 import { helpOf } from '../../../runtime/cli/help.ts'
 import type { Option, Table } from '../../../runtime/cli/option.ts'
+import { icingaCommandName, icingaValueVariable, icingaVariable, ownCommandName } from './command-names.ts'
 import { icingaString, macroFree } from './escape.ts'
 import { renderServeTemplate } from './icinga2-serve.ts'
 import { addressOption } from './nagios-commands.ts'

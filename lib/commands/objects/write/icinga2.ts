@@ -1,14 +1,8 @@
-import {
-  type Call,
-  type Checks,
-  checkOf,
-  icingaCommandName,
-  icingaVariables,
-  ownCommandName,
-} from '../../../cluster/site/call.ts'
+import { type Call, type Checks, checkOf } from '../../../cluster/site/call.ts'
 import type { Plan, PlanHost, PlanService } from '../../../cluster/site/plan.ts'
 import type { Site } from '../../../cluster/site/site.ts'
 import { familyOf } from '../../../core/address.ts'
+import { icingaCommandName, icingaVariables, ownCommandName } from './command-names.ts'
 import { icingaString, macroFree } from './escape.ts'
 import { hasOwnNotifications, renderDowntimes, renderNotifications, renderPrevious } from './icinga2-pager.ts'
 import { assign, literal, object, variable } from './icinga2-syntax.ts'

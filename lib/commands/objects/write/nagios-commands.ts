@@ -1,6 +1,6 @@
-import { nagiosCommandName } from '../../../cluster/site/call.ts'
 import type { AnyMode, Check } from '../../../runtime/check.ts'
 import type { Table } from '../../../runtime/cli/option.ts'
+import { nagiosCommandName } from './command-names.ts'
 
 /**
  * A Nagios command for each mode of each check. `$USER1$` is the folder of the plugins (resource.cfg), and `$ARG1$` takes

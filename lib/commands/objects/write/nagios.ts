@@ -1,14 +1,7 @@
-import {
-  type Call,
-  type Checks,
-  checkOf,
-  modeOf,
-  nagiosCommandName,
-  optionWordsOf,
-  ownCommandName,
-} from '../../../cluster/site/call.ts'
+import { type Call, type Checks, checkOf, modeOf, optionWordsOf } from '../../../cluster/site/call.ts'
 import type { Plan, PlanHost, PlanQuestion, PlanService } from '../../../cluster/site/plan.ts'
 import type { Site } from '../../../cluster/site/site.ts'
+import { nagiosCommandName, ownCommandName } from './command-names.ts'
 import { macroFree, nagiosArgument, nagiosText } from './escape.ts'
 import { addressOption } from './nagios-commands.ts'
 import { chooseCalls } from './relay.ts'

@@ -1,6 +1,5 @@
 import type { Reason } from '../../../cluster/diagnose/stay/reason.ts'
-import type { Statement } from '../../../cluster/model/problem.ts'
-import { aboutOf, hostsOf } from '../../../cluster/model/problem.ts'
+import { aboutOf, hostsOf, type Statement } from '../../../cluster/model/problem.ts'
 import { families } from '../../../cluster/tell/metrics/families.ts'
 import { listClusterSamples } from '../../../cluster/tell/metrics/samples.ts'
 import type { Cause } from '../../../cluster/tell/story.ts'

@@ -1,6 +1,6 @@
 import { existsSync, writeFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { findRefusal } from '../../../../lib/cluster/agent/describe/refused-reload.ts'
+import { findRefusal } from '../../../../lib/cluster/agent/describe/describe-self.ts'
 import { type Host, makeHost, until } from '../../../support/host.ts'
 import { isBound } from '../../../support/lan.ts'
 import { need } from '../../../support/need.ts'

@@ -1,5 +1,4 @@
-import type { Cluster } from '../../../../lib/cluster/model/cluster.ts'
-import { makeCluster } from '../../../../lib/cluster/model/cluster.ts'
+import { type Cluster, makeCluster } from '../../../../lib/cluster/model/cluster.ts'
 import { Observation } from '../../../../lib/cluster/model/observation.ts'
 import type { Problem } from '../../../../lib/cluster/model/problem.ts'
 import { listServices } from '../../../../lib/cluster/site/layout.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { makePlan } from '../../../../lib/cluster/site/make-plan.ts'
-import { validatePlan } from '../../../../lib/cluster/site/validate.ts'
+import { validatePlan } from '../../../../lib/commands/objects/validate-plan.ts'
 import { renderFiles } from '../../../../lib/commands/objects/write/render.ts'
 import { tracking } from '../../../checks/lvs-failover/cluster.ts'
 import { checks, pair, siteOf, sourceOf } from '../../../support/plan.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { icingaCommandName, icingaVariables } from '../../../../lib/cluster/site/call.ts'
+import { icingaCommandName, icingaVariables } from '../../../../lib/commands/objects/write/command-names.ts'
 import { renderIcingaCommands } from '../../../../lib/commands/objects/write/icinga2-commands.ts'
 import { parseOptions } from '../../../../lib/runtime/cli/parse.ts'
 import { checks, variants } from '../../../support/contract.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { validatePlan } from '../../../../lib/cluster/site/validate.ts'
+import { validatePlan } from '../../../../lib/commands/objects/validate-plan.ts'
 import { renderFiles } from '../../../../lib/commands/objects/write/render.ts'
 import { checks, pair, planOf, siteOf, sourceOf } from '../../../support/plan.ts'
 

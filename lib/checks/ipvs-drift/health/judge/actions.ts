@@ -1,7 +1,6 @@
 import { type Action, daemon, elsewhere, fix, type Hint, look, runAfter } from '../../../../core/action.ts'
 import { quoteWord } from '../../../../core/shell-word.ts'
-import type { ServerInService, ServerPair } from '../../compare/compare.ts'
-import { isFailed } from '../../compare/compare.ts'
+import { isFailed, type ServerInService, type ServerPair } from '../../compare/compare.ts'
 import type { ServerStatus } from '../../compare/differences.ts'
 import { adviseUndo, commandLimit, putServer, reloadIfChanged, undo } from '../../ipvsadm.ts'
 import { placeOf } from '../../names.ts'

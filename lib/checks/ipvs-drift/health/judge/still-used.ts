@@ -2,8 +2,12 @@ import { daemon, fix, look, runAfter } from '../../../../core/action.ts'
 import type { Finding } from '../../../../core/finding.ts'
 import { groupAlike } from '../../../../core/group-alike.ts'
 import { hostAt, listPhrases, type Phrase, say } from '../../../../core/phrase.ts'
-import type { ServerInService, ServerPair, ServiceDrift } from '../../compare/compare.ts'
-import { listServers } from '../../compare/compare.ts'
+import {
+  listServers,
+  type ServerInService,
+  type ServerPair,
+  type ServiceDrift,
+} from '../../compare/compare.ts'
 import { aboutServers, hostOf, nameServer } from '../../names.ts'
 import { report } from '../../rules.ts'
 import { failureOf, listReasons, valuesOf } from './reasons.ts'

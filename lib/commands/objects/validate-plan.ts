@@ -1,11 +1,11 @@
+import { type Call, type Checks, checkOf, modeOf, optionWordsOf } from '../../cluster/site/call.ts'
+import type { Plan } from '../../cluster/site/plan.ts'
+import { Refusal } from '../../cluster/site/refusal.ts'
+import type { Site } from '../../cluster/site/site.ts'
 import { advise } from '../../core/nearest.ts'
 import { quote } from '../../core/text.ts'
 import { commonOptions, validateCommon } from '../../runtime/cli/common.ts'
 import { parseOptions } from '../../runtime/cli/parse.ts'
-import { type Call, type Checks, checkOf, modeOf, optionWordsOf } from './call.ts'
-import type { Plan } from './plan.ts'
-import { Refusal } from './refusal.ts'
-import type { Site } from './site.ts'
 
 /**
  * Parses the options of every call as its check would, so that a mistake in the site file is found here.

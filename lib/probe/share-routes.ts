@@ -1,9 +1,9 @@
-import { type Deadline, withinSeconds } from '../../probe/deadline.ts'
-import { sharedRoutes } from '../../probe/host/local-addresses.ts'
-import { success } from '../../probe/outcome.ts'
-import { pause } from '../../probe/pause.ts'
-import type { Probes } from '../../probe/probes.ts'
-import type { CommandOutcome } from '../../probe/programs/command.ts'
+import { type Deadline, withinSeconds } from './deadline.ts'
+import { sharedRoutes } from './host/local-addresses.ts'
+import { success } from './outcome.ts'
+import { pause } from './pause.ts'
+import type { Probes } from './probes.ts'
+import type { CommandOutcome } from './programs/command.ts'
 
 /** Milliseconds between two programs that answer the same kind of question. */
 const intervalMs = 250

@@ -1,6 +1,6 @@
-import { type Deadline, remaining } from '../../probe/deadline.ts'
-import { waitAtMost } from '../../probe/pause.ts'
-import { Turns } from '../../probe/turns.ts'
+import { type Deadline, remaining } from './deadline.ts'
+import { waitAtMost } from './pause.ts'
+import { Turns } from './turns.ts'
 
 const atOnce = 12
 /** Milliseconds. A check that takes longer only waits for the network, and must not hold up the others. */
