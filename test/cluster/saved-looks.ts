@@ -1,5 +1,4 @@
 import type { Look } from '../../lib/cluster/wire/look.ts'
-
 import { runStatus } from '../../lib/commands/status/command.ts'
 import { parts } from '../../plugins/parts.ts'
 import { type Director, probesOf, siteFile } from '../checks/lvs-failover/cluster.ts'

@@ -19,7 +19,11 @@ export interface Change {
 }
 
 /** Runs a whole check on a recording. The last answer to a question is also that to its repetitions. */
-export async function replay(call: string, answers: Recording, change?: Change): Promise<Replayed> {
+export async function replay(
+  call: string | readonly string[],
+  answers: Recording,
+  change?: Change,
+): Promise<Replayed> {
   const asked = new Map<string, number>()
   const unknown: string[] = []
   let isChanged = false
@@ -42,7 +46,8 @@ export async function replay(call: string, answers: Recording, change?: Change):
     const value = answer(nameQuestion(probe, words))
     return probe === 'environment' ? value : Promise.resolve(value)
   })
-  const result = await runCheck(call.replace(/-t \d+/, '-t 600').split(' '), new AbortController().signal, {
+  const words = typeof call === 'string' ? call.replace(/-t \d+/, '-t 600').split(' ') : call
+  const result = await runCheck(words, new AbortController().signal, {
     probes,
     colour: false,
   })

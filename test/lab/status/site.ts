@@ -1,5 +1,4 @@
 import type { Look } from '../../../lib/cluster/wire/look.ts'
-import { writeSavedLook } from '../../../lib/cluster/wire/saved-look.ts'
 import { nrpeLine } from '../../../lib/commands/objects/write/escape.ts'
 import { renderNrpe } from '../../../lib/commands/objects/write/nrpe.ts'
 import { quoteWord, splitWords } from '../../../lib/core/shell-word.ts'
@@ -96,8 +95,8 @@ export interface Extras {
 export type As = 'binary' | 'agent'
 
 /** The generated command of each host, with the calls of a scene. */
-function commandOf(name: string, { watches, site = usualSite }: Extras): string[] {
-  const line = parseNrpeConfig(site.agentFiles.get(name) ?? '').commands.lvs_status ?? ''
+function commandOf(name: string, { watches, site = usualSite }: Extras, command = 'lvs_status'): string[] {
+  const line = parseNrpeConfig(site.agentFiles.get(name) ?? '').commands[command] ?? ''
   return [...splitWords(line), ...callsOn(name, watches)]
 }
 
@@ -117,8 +116,13 @@ export async function setUp(cluster: Cluster, extras: Extras, as: As): Promise<v
     const asRoot = extras.privileged.includes(name)
       ? ['/run/setpriv', '--reuid=0', '--regid=0', '--clear-groups']
       : []
-    const words =
-      as === 'agent' ? ['cat', `/lab/${name}.answer`] : [...asRoot, ...gently, ...commandOf(name, extras)]
+    const wordsOf = (command: string) =>
+      as === 'agent'
+        ? ['cat', `/lab/${name}.answer`]
+        : [...asRoot, ...gently, ...commandOf(name, extras, command)]
+    // --save and --html ask a director with this command.
+    const history = agentFiles.get(name)?.includes('command[lvs_history]') ? ['lvs_history'] : []
+    const commands = ['lvs_status', ...history].map(each => `command[${each}]=${nrpeLine(wordsOf(each))}\n`)
     const describing =
       as === 'agent'
         ? ['cat', `/lab/${name}.description`]
@@ -129,9 +133,8 @@ nrpe_user=nobody
 nrpe_group=nogroup
 disable_syslog=1
 allowed_hosts=${addressOf('m')}
-command[lvs_status]=${nrpeLine(words)}
 command[lvs_describe]=${nrpeLine(describing)}
-${(agentFiles.get(name) ?? '').match(/^command\[lvs_history\].*\n/m) ?? ''}`
+${commands.join('')}`
     return cluster.hosts[name].shell(`install -m 4755 /usr/bin/setpriv /run/setpriv
 ${write('/run/nrpe.cfg', config)}nrpe -c /run/nrpe.cfg -f >/var/log/nrpe.log 2>&1 &
 until grep -q ':1623 .* 0A ' /proc/net/tcp; do sleep 0.2; done`)
@@ -164,7 +167,9 @@ function callsOn(host: string, watches: readonly Watch[]): string[] {
   )
 }
 
-/** Runs `lvs-checks status` for the whole cluster, as nobody on the monitoring host. Returns its look, as a file has kept it. */
+const lookFile = '/var/cache/lvs-checks/look.json'
+
+/** Runs `lvs-checks status --save` for the whole cluster, as nobody on the monitoring host. */
 export async function askStatus(cluster: Cluster, extras: Extras, as: As): Promise<Look> {
   const { m } = cluster.hosts
   const words = [
@@ -172,8 +177,8 @@ export async function askStatus(cluster: Cluster, extras: Extras, as: As): Promi
     '/run/site/shop.yaml',
     '-t',
     '70',
-    '--output',
-    'json',
+    '--save',
+    lookFile,
     ...callsOn('m', extras.watches),
   ]
   const [nice = '', ...rest] = gently
@@ -184,7 +189,9 @@ export async function askStatus(cluster: Cluster, extras: Extras, as: As): Promi
   const run = await (as === 'agent'
     ? m.agent.check('status', words)
     : m.check(nice, [...rest, `${plugins}/lvs-checks`, 'status', ...words]))
-  return openLook(writeSavedLook({ look: JSON.parse(expectJson(run)).facts }))
+  const saved = await m.check('sh', ['-c', `cat ${lookFile} && rm ${lookFile}`])
+  if (saved.stdout === '') throw new Error(`lvs-checks status has saved nothing: ${run.stdout}${run.stderr}`)
+  return openLook(saved.stdout)
 }
 
 /** The text of the built `lvs-checks status` on the monitoring host. The other hosts answer from their agents. */

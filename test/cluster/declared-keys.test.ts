@@ -1,0 +1,45 @@
+// An agent does not load the schema of its answer, because zod would slow down each run. These tests hold it to the schema.
+
+import { readFileSync } from 'node:fs'
+import { dirname, join, relative } from 'node:path'
+import { expect, test } from 'vitest'
+import { readAnswer } from '../../lib/cluster/wire/read-answer.ts'
+import { readRecordings } from '../readers/recording.ts'
+import { replay } from '../readers/replay.ts'
+import { situations } from '../readers/situations.ts'
+
+const recordings = readRecordings()
+const ofAgents = Object.entries(situations).filter(([, { call }]) => !call.startsWith('check_vip_ping'))
+
+test.each(ofAgents)(
+  'an agent sends only keys of the schema, and loses no value: %s',
+  async (title, { call }) => {
+    const words = ['check_lvs_cluster', '--agent', '-t', '600', '--call', call]
+    const { stdout } = await replay(words, recordings.get(title) ?? {})
+    // The monitoring host knows whom it has asked.
+    const { version: _, reports, view, ...rest } = JSON.parse(stdout)
+    const withoutHost = ({ host: _, ...each }: { host: string }) => each
+    expect(reports[0].check).toBe(call.split(' ')[0])
+    expect(readAnswer(stdout)).toEqual({
+      ...rest,
+      reports: reports.map(withoutHost),
+      view: withoutHost(view),
+    })
+  },
+)
+
+test('the results of an agent do not need zod', () => {
+  const root = join(import.meta.dirname, '../..')
+  const first = ['plugins/check_lvs_cluster.ts', 'lib/cluster/gather.ts', 'lib/cluster/agent/answer.ts']
+  const loaded = new Set(first.map(each => join(root, each)))
+  const withZod: string[] = []
+  for (const file of loaded)
+    for (const [, to = ''] of readFileSync(file, 'utf8').matchAll(
+      /^(?:import|export) (?!type )[^'=(]*from '([^']*)'/gm,
+    )) {
+      if (to === 'zod') withZod.push(relative(root, file))
+      if (to.startsWith('.')) loaded.add(join(dirname(file), to))
+    }
+  expect(loaded).toContain(join(root, 'lib/cluster/wire/write-answer.ts'))
+  expect(withZod).toEqual([])
+})
