@@ -154,9 +154,33 @@ describe('refuses', () => {
       () => change('look.layout.directors', manyDirectors),
     ],
     ['it is larger than the limit of 64 MB', () => `"${'a'.repeat(savedLookLimit)}"`],
-    ['it is larger than the limit of 1,500,000 objects', () => '['.repeat(1_500_001)],
-    ['it is larger than the limit of 6,000,000 values', () => `[${'0,'.repeat(6_000_001)}0]`],
+    ['it is larger than the limit of 1,000,000 objects', () => '['.repeat(1_000_001)],
+    ['it is larger than the limit of 4,000,000 values', () => `[${'0,'.repeat(4_000_001)}0]`],
   ])('%s', (text, make) => expect(readSavedLook(make())).toMatchObject({ ok: false, text }))
+
+  test('a small file that would take long to answer', () => {
+    const many = <Item>(length: number, make: (name: string) => Item) =>
+      Array.from({ length }, (_, at) => make(`n${at}`))
+    const read = (more: object): string => Object(readSavedLook(change('look', { ...look, ...more }))).text
+    const layout = { ...look.layout, realServers: many(10_001, name => ({ name, addresses: [] })) }
+    expect(read({ layout })).toBeUndefined()
+    expect(read({ layout: { ...layout, directors: manyDirectors.slice(1) } })).toContain(
+      'pairs of a director and a part',
+    )
+    const problems = many(500, () => ({ rule: 'a', state: 'CRITICAL', text: '', mentions: [] }))
+    expect(read({ layout, reports: many(10, () => ({ ...look.reports[0], problems })) })).toContain(
+      'pairs of a real server and a problem',
+    )
+    const [{ model, ...source }] = look.sources
+    const [{ candidate, ...instance }] = model.instances
+    const instances = many(1_001, name => {
+      const watches = [{ ...candidate.conduct.watches[0], name }]
+      return { ...instance, name, candidate: { ...candidate, conduct: { ...candidate.conduct, watches } } }
+    })
+    expect(read({ sources: [{ ...source, model: { ...model, instances } }] })).toContain(
+      'pairs of a tracker and an instance',
+    )
+  })
 
   test('a file that ends anywhere too early', () => {
     for (let end = 1; end < good.length - 2; end += 7)

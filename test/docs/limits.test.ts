@@ -69,7 +69,12 @@ test.each<[row: string, ...values: (string | number)[]]>([
     'cluster/wire/description/pack limits',
     'parsers/keepalived/configuration most',
   ],
-  ['saved looks', 'cluster/wire/saved-look savedLookLimit', 'cluster/wire/saved-look most'],
+  [
+    'saved looks',
+    'cluster/wire/saved-look savedLookLimit',
+    'cluster/wire/saved-look most',
+    'cluster/wire/saved-look mostPairs',
+  ],
   ['the site file', 'cluster/site/read-cluster siteLimit', 'cluster/site/read-site limits'],
   [
     'the file of `--extra-opts`',

@@ -13,6 +13,8 @@ type Fate = 'cured' | 'lasts' | 'unknown'
 
 /** Each failure asks for them. */
 const known = new WeakMap<Cluster['problems'], readonly Statement[]>()
+/** The failures of all real servers have the same moves. */
+const fatesAfter = new WeakMap<readonly Move[], Map<Statement, Fate>>()
 
 /** What clients feel now. The failures that a connection has shown come first. */
 export function listHurting(cluster: Cluster): readonly Statement[] {
@@ -41,7 +43,10 @@ export function judgePresent(moves: readonly Move[], cluster: Cluster, leaving?:
   const hurting = listHurting(cluster)
   if (hurting.length === 0) return []
   const next = new Map(moves.flatMap(({ vips, after }) => vips.map(vip => [vip, after] as const)))
-  const { lasts = [], unknown = [] } = Object.groupBy(hurting, each => findFate(each, next, cluster, leaving))
+  const found = fatesAfter.getOrInsertComputed(moves, () => new Map())
+  const { lasts = [], unknown = [] } = Object.groupBy(hurting, each =>
+    isCuredBy(leaving, each) ? 'cured' : found.getOrInsertComputed(each, () => findFate(each, next, cluster)),
+  )
   const [first] = [...lasts, ...unknown]
   if (first === undefined) return []
   const shown = (lasts.length > 0 ? lasts : unknown).filter(({ place }) => place === 'service')
@@ -64,16 +69,14 @@ export function judgePresent(moves: readonly Move[], cluster: Cluster, leaving?:
   return [{ rule: 'service-would-fail', state, text, ...common }]
 }
 
-function findFate(
-  problem: Statement,
-  next: ReadonlyMap<string, readonly string[]>,
-  cluster: Cluster,
-  leaving: string | undefined,
-): Fate {
-  const { place, host, servers, clients } = problem
-  // Health checks keep clients away from a real server that is gone.
+/** Health checks keep clients away from a real server that is gone. */
+function isCuredBy(leaving: string | undefined, { place, servers, clients }: Statement): boolean {
   const isOfLeaving = leaving !== undefined && servers?.size === 1 && servers.has(leaving)
-  if (isOfLeaving && (place !== 'service' || clients !== 'all fail')) return 'cured'
+  return isOfLeaving && (place !== 'service' || clients !== 'all fail')
+}
+
+function findFate(problem: Statement, next: ReadonlyMap<string, readonly string[]>, cluster: Cluster): Fate {
+  const { place, host } = problem
   const vips = problem.vips?.size ? [...problem.vips].map(cluster.findVip) : cluster.vips
   const fates = vips.map(({ address, holders }): Fate => {
     const [holder, second] = next.get(address) ?? holders

@@ -17,7 +17,9 @@ const format = 1
 /** Bytes. Two directors with the largest descriptions need about half of it. */
 export const savedLookLimit: number = 64_000_000
 /** Each object and each value costs far more memory than its characters. */
-const most = { objects: 1_500_000, values: 6_000_000, clusters: 200, directors: 100 }
+const most = { objects: 1_000_000, values: 4_000_000, clusters: 200, directors: 100 }
+/** A view shows each part on each director. A prediction plays each failure for all instances, and for all problems. */
+const mostPairs = { parts: 1_000_000, trackers: 1_000_000, problems: 50_000_000 }
 
 export interface SavedLook {
   readonly look: Look
@@ -99,6 +101,10 @@ function refuse(text: string, hint: Hint = saveAgain): Failure {
   return failure('malformed', text, hint)
 }
 
+function refuseSize(limit: string): Failure {
+  return refuse(`it is larger than the limit of ${limit}`, [fix('Save one cluster at a time, with --site')])
+}
+
 /** Reads what writeSavedLook() has written. The text of a failure follows the name of the file: `it is empty`. */
 export function readSavedLook(file: string): Outcome<SavedLook> {
   const parsed = parseJson(file.replace(/^\ufeff/, '').trimEnd())
@@ -113,18 +119,53 @@ export function readSavedLook(file: string): Outcome<SavedLook> {
   if (sent.format !== format) return refuse('it has an invalid value at format')
   const { data, error } = content.safeParse(sent)
   const path = error?.issues[0]?.path ?? findChange(data, sent)
-  if (data !== undefined && path === undefined) return success(data)
+  if (data !== undefined && path === undefined) return limitWork(data)
   const place = (path ?? []).map(key => (typeof key === 'number' ? `[${key}]` : `.${String(key)}`)).join('')
   const reason = error?.issues[0]?.message.replace(/^Invalid (?:input|option|string)(?:: )?/, '') ?? ''
   const text = `it has an invalid value at ${place.slice(1)}${reason && `: ${reason}`}`
   return refuse(shorten(clean(text), 300))
 }
 
+function limitWork(saved: SavedLook): Outcome<SavedLook> {
+  const sum = <Item>(items: readonly Item[], count: (item: Item) => number): number =>
+    items.reduce((all, each) => all + count(each), 0)
+  const looks = [saved.look, ...(saved.others ?? [])]
+  const parts = sum(
+    looks,
+    ({ layout: { directors, realServers, vips, services } }) =>
+      directors.length *
+      (realServers.length + vips.length + sum(services, ({ servers }) => 1 + servers.length)),
+  )
+  const trackers = sum(looks, ({ sources = [] }) => {
+    const instances = sources.flatMap(({ model }) => model.instances)
+    const named = sum(
+      sources,
+      ({ model }) =>
+        new Set(
+          model.instances.flatMap(
+            ({ candidate }) => candidate?.conduct?.watches.map(({ name }) => name) ?? [],
+          ),
+        ).size,
+    )
+    return named * instances.length
+  })
+  const problems = sum(
+    looks,
+    ({ layout, reports }) => layout.realServers.length * sum(reports, each => each.problems.length),
+  )
+  if (parts > mostPairs.parts)
+    return refuseSize(`${formatCount(mostPairs.parts)} pairs of a director and a part`)
+  if (trackers > mostPairs.trackers)
+    return refuseSize(`${formatCount(mostPairs.trackers)} pairs of a tracker and an instance`)
+  if (problems > mostPairs.problems)
+    return refuseSize(`${formatCount(mostPairs.problems)} pairs of a real server and a problem`)
+  return success(saved)
+}
+
 function parseJson(text: string): Outcome<unknown> {
   if (text === '') return refuse('it is empty')
   const limit = findExceeded(text)
-  if (limit !== undefined)
-    return refuse(`it is larger than the limit of ${limit}`, [fix('Save one cluster at a time, with --site')])
+  if (limit !== undefined) return refuseSize(limit)
   try {
     return success(JSON.parse(text))
   } catch (error) {
