@@ -121,7 +121,10 @@ export function readSavedLook(file: string): Outcome<SavedLook> {
   const path = error?.issues[0]?.path ?? findChange(data, sent)
   if (data !== undefined && path === undefined) return limitWork(data)
   const place = (path ?? []).map(key => (typeof key === 'number' ? `[${key}]` : `.${String(key)}`)).join('')
-  const reason = error?.issues[0]?.message.replace(/^Invalid (?:input|option|string)(?:: )?/, '') ?? ''
+  const reason =
+    error?.issues[0]?.message
+      .replace(/^Invalid (?:input|option|string)(?:: )?/, '')
+      .replaceAll('"|"', '", "') ?? ''
   const text = `it has an invalid value at ${place.slice(1)}${reason && `: ${reason}`}`
   return refuse(shorten(clean(text), 300))
 }

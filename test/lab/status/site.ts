@@ -189,7 +189,7 @@ export async function askStatus(cluster: Cluster, extras: Extras, as: As): Promi
   const run = await (as === 'agent'
     ? m.agent.check('status', words)
     : m.check(nice, [...rest, `${plugins}/lvs-checks`, 'status', ...words]))
-  const saved = await m.check('sh', ['-c', `cat ${lookFile} && rm ${lookFile}`])
+  const saved = await m.check('/bin/sh', ['-c', `cat ${lookFile} && rm ${lookFile}`])
   if (saved.stdout === '') throw new Error(`lvs-checks status has saved nothing: ${run.stdout}${run.stderr}`)
   return openLook(saved.stdout)
 }
