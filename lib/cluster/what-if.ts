@@ -65,7 +65,7 @@ export async function predictFromLook(
   context: Context,
   found?: Found,
 ): Promise<Forecast> {
-  const cluster = makeCluster(look)
+  const cluster = { ...makeCluster(look), isSaved: found === undefined }
   if (cluster.failure !== undefined) throw new Refusal(cluster.failure.text, cluster.failure.actions)
   if (!hasConfiguration(cluster))
     throw new Refusal('this look does not contain the configuration of the directors', [

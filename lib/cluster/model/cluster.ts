@@ -39,6 +39,8 @@ export interface Cluster
   readonly situation: Situation
   /** No host was asked, so the situation is that to which the files lead. */
   readonly isFilesOnly: boolean
+  /** It comes from a saved look, so the same question gets the same answer later. */
+  readonly isSaved?: boolean
   /** The names of the hosts in maintenance. */
   readonly planned: readonly string[]
   /** Trackers whose weight is not meant to move a VIP. */

@@ -108,10 +108,11 @@ export function listSteps({ reloads }: Sequence, cluster: Cluster): Step[] {
   )
 }
 
-function finishSteps(steps: readonly Omit<Step, 'status'>[], { isFilesOnly }: Cluster): Step[] {
-  const confirm = isFilesOnly
-    ? []
-    : [{ action: look('Run this command again, to see whether the file has arrived') }]
+function finishSteps(steps: readonly Omit<Step, 'status'>[], { isFilesOnly, isSaved }: Cluster): Step[] {
+  const confirm =
+    isFilesOnly || isSaved
+      ? []
+      : [{ action: look('Run this command again, to see whether the file has arrived') }]
   return [...steps, ...confirm].map((each, at) => ({ ...each, status: at === 0 ? 'next' : 'later' }))
 }
 
