@@ -11,6 +11,7 @@ import { predictFailures } from '../predict/failures.ts'
 import { makeOutlook, type Outlook, type Weakness } from '../predict/outlook/outlook.ts'
 import type { Prediction } from '../predict/prediction.ts'
 import { hasTrait } from '../rules/rule-index.ts'
+import { isDoubt } from './clients.ts'
 import type { Incident } from './incidents.ts'
 
 /** Only the weaknesses that alarm. */
@@ -35,7 +36,8 @@ export function foreseeAtRest(cluster: Cluster, faults: readonly Incident[]): Re
   const older = directors.filter(each => !hasDescribedTrackers(each))
   if (older.length > 0) return { weaknesses: [], unseen: [describeOlder(older)] }
 
-  if (!isSettled(cluster) || isTakeoverDue(cluster)) return undefined
+  const hasRoles = directors.every(({ instances }) => instances.or(undefined) !== undefined)
+  if ((hasRoles && !isSettled(cluster)) || isTakeoverDue(cluster)) return undefined
   const accepted = new Set(cluster.accepted)
   const { weaknesses } = makeOutlook(
     predictAsConfigured(cluster).map(each => ({
@@ -55,11 +57,14 @@ export function foreseeAtRest(cluster: Cluster, faults: readonly Incident[]): Re
   }
 }
 
-/** Something is wrong, somebody works on a director, or keepalived is yet to load an edited file. */
+/** Something is wrong, somebody works on a director, or keepalived is yet to load an edited file. A request without a result hides no weakness. */
 function isDisturbed({ directors }: Cluster, faults: readonly Incident[]): boolean {
   const isChanging = ({ isPlanned, description, next }: Director) =>
     isPlanned || description?.loaded === 'no' || next !== undefined
-  return directors.some(isChanging) || faults.some(({ isPlanned }) => !isPlanned)
+  return (
+    directors.some(isChanging) ||
+    faults.some(({ isPlanned, cause }) => !isPlanned && !(isDoubt(cause) && cause.place === 'service'))
+  )
 }
 
 function hasDescribedTrackers({ description, model }: Director): boolean {

@@ -71,10 +71,12 @@ export function doesHurt(
   others: readonly Statement[],
   { findDirector }: Parts,
 ): boolean {
-  const { place, host } = statement
+  const { place, host, services } = statement
   if (!doClientsNotice(statement)) return false
   if (place === 'director') return findDirector(host)?.isActive === true
-  return (
-    place !== 'real server' || !others.some(({ shows, servers }) => shows === 'member' && servers?.has(host))
-  )
+  const isRemoval = (each: Statement) =>
+    each.shows === 'member' &&
+    each.servers?.has(host) &&
+    !(services?.size && each.services?.isDisjointFrom(services))
+  return place !== 'real server' || !others.some(isRemoval)
 }

@@ -74,9 +74,9 @@ function findAnswerOn(host: string, service: Service, { findDirector, findVip }:
   const usual = service.direct.find(each => holders.includes(each.host))
   // Its own address may belong to another program, such as the web server behind the proxy.
   const isOfService = seen === undefined || seen.socket === 'open' || seen.socket === 'forwarded'
+  const isStandby = holders.length > 0 || (seen !== undefined && service.answers.or(false))
   const judge = (): boolean | undefined => {
-    if (own === undefined || holders.length === 0 || seen?.isHeld || seen?.socket === 'not started')
-      return undefined
+    if (own === undefined || !isStandby || seen?.isHeld || seen?.socket === 'not started') return undefined
     if (own.problem === undefined) return isOfService || undefined
     const isOwn = usual === undefined ? seen?.socket === 'open' : usual.problem?.rule !== own.problem.rule
     return isOwn || (isOfService && !service.answers.or(true)) ? false : undefined

@@ -49,7 +49,7 @@ function listFailures(director: Director): Failure[] {
   if (keepalived === 'host down') return []
   const isIntact = ({ kind, name }: Tracked) =>
     !failing.some(each => each.kind === kind && each.name === name)
-  const trackers = keepalived === 'running' ? listTracked(director).filter(isIntact) : []
+  const trackers = keepalived === 'stopped' ? [] : listTracked(director).filter(isIntact)
   return [{ host }, ...trackers.map(tracker => ({ host, tracker }))]
 }
 

@@ -14,7 +14,7 @@ type Fate = 'cured' | 'lasts' | 'unknown'
 /** Each failure asks for them. */
 const known = new WeakMap<Cluster['problems'], readonly Statement[]>()
 /** The failures of all real servers have the same moves. */
-const fatesAfter = new WeakMap<readonly Move[], Map<Statement, Fate>>()
+const fatesAfter = new WeakMap<readonly Move[], Map<Statement, [Fate, culprit?: string]>>()
 
 /** What clients feel now. The failures that a connection has shown come first. */
 export function listHurting(cluster: Cluster): readonly Statement[] {
@@ -44,9 +44,13 @@ export function judgePresent(moves: readonly Move[], cluster: Cluster, leaving?:
   if (hurting.length === 0) return []
   const next = new Map(moves.flatMap(({ vips, after }) => vips.map(vip => [vip, after] as const)))
   const found = fatesAfter.getOrInsertComputed(moves, () => new Map())
-  const { lasts = [], unknown = [] } = Object.groupBy(hurting, each =>
-    isCuredBy(leaving, each) ? 'cured' : found.getOrInsertComputed(each, () => findFate(each, next, cluster)),
-  )
+  const { lasts = [], unknown = [] } = Object.groupBy(hurting, each => {
+    const [fate, culprit] = found.getOrInsertComputed(each, () => [
+      findFate(each, next, cluster),
+      findCulprit(each, cluster),
+    ])
+    return leaving !== undefined && culprit === leaving ? 'cured' : fate
+  })
   const [first] = [...lasts, ...unknown]
   if (first === undefined) return []
   const shown = (lasts.length > 0 ? lasts : unknown).filter(({ place }) => place === 'service')
@@ -69,39 +73,59 @@ export function judgePresent(moves: readonly Move[], cluster: Cluster, leaving?:
   return [{ rule: 'service-would-fail', state, text, ...common }]
 }
 
-/** Health checks keep clients away from a real server that is gone. */
-function isCuredBy(leaving: string | undefined, { place, servers, clients }: Statement): boolean {
-  const isOfLeaving = leaving !== undefined && servers?.size === 1 && servers.has(leaving)
-  return isOfLeaving && (place !== 'service' || clients !== 'all fail')
+/** The one real server behind a problem. Health checks keep clients away from it when it is gone. */
+function findCulprit(problem: Statement, cluster: Cluster): string | undefined {
+  const { place, servers, clients } = problem
+  if (place === 'service' && clients === 'all fail') return undefined
+  const reasons = place === 'service' && servers === undefined ? listRelated(problem, cluster) : [problem]
+  const names = new Set(reasons.flatMap(each => [...(each.servers ?? [undefined])]))
+  return names.size === 1 ? [...names][0] : undefined
 }
 
 function findFate(problem: Statement, next: ReadonlyMap<string, readonly string[]>, cluster: Cluster): Fate {
-  const { place, host } = problem
+  const { place, host, shows } = problem
   const vips = problem.vips?.size ? [...problem.vips].map(cluster.findVip) : cluster.vips
-  const fates = vips.map(({ address, holders }): Fate => {
+  const fates = vips.map(({ address, holders, isCertain }): Fate => {
     const [holder, second] = next.get(address) ?? holders
-    if (place === 'director') return next.get(address)?.includes(host) === false ? 'cured' : 'lasts'
-    if (place !== 'service' && place !== 'VIP') return 'lasts'
+    if (place === 'director' && next.get(address)?.includes(host) !== false) return 'lasts'
+    // A director whose clients get no answers need not be the reason.
+    if (place === 'director' && shows !== 'answers') return 'cured'
+    if (place === 'real server' || place === 'monitoring host') return 'lasts'
     // judgeVips() reports a VIP without exactly one holder.
     if (next.has(address) && (holder === undefined || second !== undefined)) return 'cured'
     if (holder === undefined || (holders.length === 1 && holders[0] === holder)) return 'lasts'
-    return holders.length === 1 ? judgeMove(problem, holders[0] ?? '', holder, cluster) : 'cured'
+    if (holders.length === 0) return isCertain ? 'cured' : 'unknown'
+    return holders.length > 1 && place === 'VIP' ? 'cured' : judgeMove(problem, holders, holder, cluster)
   })
   return (['lasts', 'unknown', 'cured'] as const).find(each => fates.includes(each)) ?? 'lasts'
 }
 
-/** Only evidence shows that another director does better: its own answer, or a fault of the one that the VIP leaves. */
-function judgeMove({ services, breaks = [] }: Statement, from: string, to: string, cluster: Cluster): Fate {
-  const [service] = services ?? []
-  const answers = service?.answersOn(to).or(undefined)
-  if (answers !== undefined) return answers ? 'cured' : 'lasts'
-  const related = cluster.problems.filter(
-    each =>
-      each.place !== 'service' &&
-      doClientsNotice(each) &&
-      (service === undefined || each.services?.has(service) !== false),
+/** Only evidence shows that another director does better: a request that only it answers, or a fault of the one that the VIP leaves. */
+function judgeMove(problem: Statement, from: readonly string[], to: string, cluster: Cluster): Fate {
+  const [service] = problem.services ?? []
+  const answers = from.includes(to) ? undefined : service?.answersOn(to).or(undefined)
+  if (answers === false) return 'lasts'
+  if (answers && service?.direct.some(({ host, problem }) => from.includes(host) && problem)) return 'cured'
+  const related = listRelated(problem, cluster)
+  if (
+    problem.breaks?.includes('address') ||
+    related.some(({ place, host }) => place === 'real server' || host === to)
   )
-  if (breaks.includes('address') || related.some(({ place, host }) => place === 'real server' || host === to))
     return 'lasts'
-  return related.some(({ host, place }) => host === from && place === 'director') ? 'cured' : 'unknown'
+  return related.some(({ host, place }) => from.includes(host) && place === 'director') ? 'cured' : 'unknown'
+}
+
+/** The problems that may be the reason for a failed request. A program on the directors needs no IPVS. */
+function listRelated({ services: [service] = new Set() }: Statement, cluster: Cluster): Statement[] {
+  const isOnTheWay = ({ services, vips, breaks = [] }: Statement) =>
+    service === undefined ||
+    (services?.has(service) ??
+      vips?.has(service.vip ?? '') ??
+      (service.scheduler !== undefined || breaks.includes('arrival')))
+  const hurting = new Set(listHurting(cluster))
+  const isFelt = (each: Statement) =>
+    each.place === 'real server' ? hurting.has(each) : doClientsNotice(each)
+  return cluster.problems.filter(
+    each => each.place !== 'service' && each.shows !== 'answers' && isOnTheWay(each) && isFelt(each),
+  )
 }

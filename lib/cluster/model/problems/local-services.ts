@@ -102,7 +102,7 @@ function reportStandbys(
     const { vip, port } = service
     const name = nameService(service)
     const action = look(
-      `On ${host}, find the program. Read its log, and compare its settings with those on ${findVip(vip).holders[0]}`,
+      `On ${host}, find the program. Read its log, and compare its settings with those on ${findVip(vip).holders[0] ?? 'the MASTER'}`,
       `sudo ${listSockets(service)} sport = :${port}`,
     )
     return [

@@ -27,12 +27,12 @@ export function makeOutlook(
   const sightings = predictions.flatMap(prediction =>
     prediction.concerns.map(concern => ({ concern, prediction, isPlanned: isPlanned(concern, prediction) })),
   )
+  // The present state is not a failure.
+  const played = predictions.filter(({ question }) => question.host !== '')
   const countFailures = (states: readonly string[]) =>
-    new Set(
-      sightings.flatMap(({ concern, prediction, isPlanned }) =>
-        states.includes(concern.state) && !concern.isByDesign && !isPlanned ? prediction : [],
-      ),
-    ).size
+    played.filter(each =>
+      each.concerns.some(one => states.includes(one.state) && !one.isByDesign && !isPlanned(one, each)),
+    ).length
   const gaps = predictions.flatMap(({ vips }) =>
     vips.flatMap(each => (each.doubt ? [] : (findGap(each)?.most ?? []))),
   )
@@ -41,7 +41,7 @@ export function makeOutlook(
     (one, other) => severity(one.concern.state) - severity(other.concern.state),
   )
   return {
-    failures: predictions.length,
+    failures: played.length,
     unsafe: countFailures(['WARNING', 'CRITICAL']),
     unknown: countFailures(['UNKNOWN']),
     longestGap: gaps.length === 0 ? undefined : gaps.reduce((most, each) => Math.max(most, each)),

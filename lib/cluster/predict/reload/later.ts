@@ -6,6 +6,7 @@ import type { Situation } from '../../../simulation/situation.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Problem } from '../../model/problem.ts'
 import { predictFailures } from '../failures.ts'
+import { keyOf } from '../outlook/outlook.ts'
 import { stateOf } from '../prediction.ts'
 
 /**
@@ -26,9 +27,11 @@ export function judgeLaterFailures(cluster: Cluster, after: Situation, isPartial
       .filter(each => (each.state === 'CRITICAL' || each.state === 'WARNING') && isNew(each))
       .map(concern => ({ condition: prediction.condition, concern }))
   })
-  return [
-    ...Map.groupBy(worse, ({ concern: { rule, state, because } }) => `${rule} ${state} ${because}`).values(),
-  ].flatMap(same =>
+  const alike = Map.groupBy(
+    worse,
+    ({ concern }) => `${keyOf(concern)} ${concern.state} ${concern.values?.director}`,
+  )
+  return [...alike.values()].flatMap(same =>
     same.slice(0, 1).map(({ condition, concern }) => ({
       ...concern,
       rule: 'failure-would-be-worse',

@@ -3,7 +3,7 @@
 import type { State } from '../../../core/state.ts'
 import { count, withVerb } from '../../../core/text.ts'
 import { Clients, type Harm } from '../../diagnose/clients.ts'
-import type { Cluster } from '../../model/cluster.ts'
+import { type Cluster, hasConfiguration } from '../../model/cluster.ts'
 import type { Forecast } from '../../predict/outlook/forecasts.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
 import type { Account, Story } from '../story.ts'
@@ -102,6 +102,8 @@ function judgeReserve(
   if (clients.state !== 'OK') return say('Standby is running', `${standing}. ${answer.allClear}`)
   if (describeReservation(cluster) !== '' || outlook?.unseen.length)
     return say('Reserve is not tested', answer.allClear)
+  if (outlook === undefined && hasConfiguration(cluster))
+    return say('Reserve is not tested', `${answer.allClear}, but a director is changing`)
   const harmful = forecasts.reduce((sum, each) => sum + (each.state === 'CRITICAL' ? each.failures : 0), 0)
   const rest =
     harmful === 0

@@ -1,10 +1,11 @@
+import { Clients } from '../../../cluster/diagnose/clients.ts'
 import type { Cluster } from '../../../cluster/model/cluster.ts'
 import { nameService } from '../../../cluster/model/names.ts'
 import type { Director, Vip } from '../../../cluster/model/parts.ts'
 import type { Statement } from '../../../cluster/model/problem.ts'
 import type { Story } from '../../../cluster/tell/story.ts'
 import type { Server, VirtualService } from '../../../cluster/wire/layout.ts'
-import { type State, severity } from '../../../core/state.ts'
+import { type State, severity, worst } from '../../../core/state.ts'
 import { joinWords } from '../../../core/text.ts'
 import type { TableRow } from '../../../simulation/situation.ts'
 
@@ -92,7 +93,7 @@ export function drawPicture(story: Story): Picture {
 type Marks = ReadonlyMap<string, Mark>
 
 /** By `directors`, `host NAME`, `vip ADDRESS`, `service KEY`, `server NAME` and `server NAME KEY`. The first fault wins. */
-function placeMarks({ causes }: Story): Marks {
+function placeMarks({ causes, cluster }: Story): Marks {
   const marks = new Map<string, Mark>()
   const add = (statements: readonly Statement[], fault: number, isCause: boolean) => {
     for (const statement of statements.toSorted((one, other) => severity(one.state) - severity(other.state)))
@@ -101,6 +102,15 @@ function placeMarks({ causes }: Story): Marks {
   }
   for (const [at, { alike }] of causes.entries()) add(alike, at + 1, true)
   for (const [at, { consequences }] of causes.entries()) add(consequences, at + 1, false)
+  // A service must not look better than in the alarm about clients.
+  const clients = new Clients(cluster)
+  for (const [at, cause] of causes.entries()) {
+    for (const { target, state } of clients.listHarms(cause)) {
+      if (typeof target === 'string') continue
+      const known = marks.get(`service ${target.key}`) ?? { state, fault: at + 1, isCause: false }
+      marks.set(`service ${target.key}`, { ...known, state: worst([known.state, state]) })
+    }
+  }
   return marks
 }
 
