@@ -15,7 +15,7 @@ import {
   type Size,
   smallest,
 } from './generated/cluster.ts'
-import { garble, listDecisions, shuffle } from './generated/distort.ts'
+import { listDecisions, shuffle } from './generated/distort.ts'
 import { areIndependent, type FaultName, faultNames, faults } from './generated/faults.ts'
 import { runChecks } from './generated/run-checks.ts'
 
@@ -169,13 +169,12 @@ describe('the incidents do not change', () => {
     )
   })
 
-  test('with the order of the answers, or if every sentence is nonsense', async () => {
+  test('with the order of the answers', async () => {
     await fc.assert(
       fc.asyncProperty(anyFaults, anySize, fc.nat(), async (outline, size, seed) => {
         const facts = await gather(outline, size)
-        const expected = listDecisions(facts)
-        expect(listDecisions(shuffle(facts, seed))).toEqual(expected)
-        expect(listDecisions(garble(facts))).toEqual(expected)
+        const expected = listDecisions(diagnose(facts))
+        expect(listDecisions(diagnose(shuffle(facts, seed)))).toEqual(expected)
       }),
       { numRuns: 20 },
     )

@@ -181,13 +181,20 @@ export function listEndpoints({
   return vips.flatMap(vip => ports.map(port => ({ vip, port, endpoint: formatEndpoint(vip, port) })))
 }
 
-export function writeConfig({ family, instances, applications }: Cluster): string {
+export function writeConfig(
+  { family, directors, instances, applications }: Cluster,
+  director: Machine,
+): string {
   const block = (head: string, ...lines: readonly string[]) => [`${head} {`, ...lines, '}'].join('\n')
   const vrrp = instances.flatMap(({ name, script, vips }, at) => [
     block(`vrrp_script "${script}"`, 'script /bin/true'),
     block(
       `vrrp_instance "${name}"`,
-      ...['interface eth0', `virtual_router_id ${at + 1}`],
+      ...[
+        'interface eth0',
+        `virtual_router_id ${at + 1}`,
+        `priority ${150 - 25 * directors.indexOf(director)}`,
+      ],
       block('track_script', `"${script}"`),
       block('virtual_ipaddress', ...vips.map(vip => `${vip}/${family === 4 ? 16 : 64}`)),
     ),

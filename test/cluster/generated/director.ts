@@ -1,5 +1,7 @@
 import type { DriftFacts, HealthFact } from '../../../lib/checks/ipvs-drift/facts.ts'
 import type { DirectorFacts, ExpectedFacts } from '../../../lib/checks/lvs-director/facts.ts'
+import type { LocalFacts, Target } from '../../../lib/checks/lvs-realserver/facts.ts'
+import { listOwnServices } from '../../../lib/checks/lvs-realserver/on-director/readiness.ts'
 import type { ConflictFacts } from '../../../lib/checks/vip-conflict/facts.ts'
 import type { View } from '../../../lib/cluster/wire/answer.ts'
 import { formatEndpoint } from '../../../lib/core/endpoint.ts'
@@ -13,6 +15,7 @@ import { known, logged, master } from '../../checks/lvs-director/edits.ts'
 import { answeredBy, instanceOf, onEth0 } from '../../checks/vip-conflict/lan.ts'
 import { type Cluster, type Instance, listEndpoints, type Machine } from './cluster.ts'
 import {
+  askProxy,
   connectDirectly,
   hasFault,
   isStopped,
@@ -185,11 +188,45 @@ export function gatherConflict(cluster: Cluster, director: Machine): ConflictFac
   }
 }
 
-export function makeView(cluster: Cluster, director: Machine): View {
-  const instances = cluster.instances.map(instance => {
+/** What check_lvs_realserver --local-service gathers. */
+export function gatherProxy(cluster: Cluster, director: Machine): LocalFacts {
+  const { family } = cluster
+  const own = cluster.applications.filter(({ delivery }) => delivery === 'local')
+  const vips = own.flatMap(each => each.vips)
+  const held = listHeld(cluster, vips, director)
+  const targets = own
+    .flatMap(listEndpoints)
+    .map(
+      ({ vip, port }): Target => ({ method: 'DR', vip, rip: undefined, service: { protocol: 'TCP', port } }),
+    )
+  const sockets = own
+    .flatMap(each => (askProxy(cluster, each, director) === 'refused' ? [] : each.ports))
+    .map(port => ({ protocol: 'TCP', port, family, address: family === 4 ? '0.0.0.0' : '::' }) as const)
+  return {
+    from: 'the options',
+    expected: success({ targets, gateways: [], marks: [], excess: false }),
+    interfaces: success([]),
+    facing: {},
+    routes: {},
+    sockets: success({ from: '/proc/net', sockets, asked: {} }),
+    load: success({ averages: [0, 0, 0], cores: 1 }),
+    firewall: 'not asked',
+    ownVips: vips.map(address => ({ address, role: held.includes(address) ? 'holder' : 'standby' })),
+  }
+}
+
+export function makeView(cluster: Cluster, director: Machine, model: Model): View {
+  const instances = cluster.instances.map((instance, at) => {
     const held = listHeld(cluster, instance.vips, director)
     const role = isStopped(cluster) ? ('stopped' as const) : roleOf(cluster, instance, director)
-    return { name: instance.name, role, held, notHeld: instance.vips.filter(vip => !held.includes(vip)) }
+    const { priority = 0, trackers = [] } = model.instances[at]?.candidate ?? {}
+    const stateOf = (kind: string) => (role === 'FAULT' && kind === 'script' ? 'fails' : 'succeeds')
+    const standing = {
+      priority,
+      trackers: trackers.map(each => ({ ...each, state: stateOf(each.kind) }) as const),
+    }
+    const notHeld = instance.vips.filter(vip => !held.includes(vip))
+    return { name: instance.name, role, held, notHeld, standing, past: { upsets: [] } }
   })
   const table = listTable(cluster, director).map(
     ({ service, scheduler, servers }): TableRow => ({
@@ -198,5 +235,7 @@ export function makeView(cluster: Cluster, director: Machine): View {
       servers: servers.map(({ address, port, forward, weight }) => [address, port, forward, weight, 0]),
     }),
   )
-  return { host: director.name, instances, table }
+  const services = listOwnServices(gatherProxy(cluster, director)).map(({ listening: _, ...each }) => each)
+  const kernel = { settings: {}, services: [] }
+  return { host: director.name, instances, table, kernel, ...(services.length > 0 && { services }) }
 }

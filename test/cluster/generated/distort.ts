@@ -1,11 +1,11 @@
 import fc from 'fast-check'
-import type { SentProblem } from '../../../lib/cluster/wire/answer.ts'
+import type { Story } from '../../../lib/cluster/tell/story.ts'
 import type { Look } from '../../../lib/cluster/wire/look.ts'
-import { diagnose } from '../diagnose.ts'
+import { logNotes } from '../../../lib/cluster/wire/write-answer.ts'
 
 /** All that the diagnosis has decided, without a sentence. */
-export function listDecisions(facts: Look): unknown[] {
-  return diagnose(facts).causes.map(({ cause, alike, consequences, state, clients, hurtsUsers, steps }) => {
+export function listDecisions({ causes }: Story): unknown[] {
+  return causes.map(({ cause, alike, consequences, state, clients, hurtsUsers, steps }) => {
     const name = ({ rule, host, check, about }: typeof cause) =>
       `${rule} ${host} ${check} ${JSON.stringify(about)}`
     const statements = { cause: name(cause), alike: alike.map(name), consequences: consequences.map(name) }
@@ -19,23 +19,33 @@ const nonsense = [
   'this host has expired for 10.0.1.1:8001 and 2 more: clients fail, so 1 of 9 connections failed (x)',
 ]
 
-/** The same facts, but each sentence is nonsense. An older agent sends only sentences, so these stay. */
-export function garble(facts: Look): Look {
+/** Fields that contain a sentence or a command, wherever they are. */
+const sentences: ReadonlySet<string> = new Set(
+  'text hint command symptom silence whyNoServices problem notes filterGrant'.split(' '),
+)
+/** Their `reason` is the message of another program. Hosts with the same message share one sentence, so equal ones stay equal. */
+const quoting: readonly unknown[] = ['agent-silent', 'not-checked', 'description-missing']
+
+/** The same look, but each sentence is other nonsense. An agent before 0.4.0 sends only sentences, so these stay. */
+export function garble(look: Look): Look {
   let turn = 0
   const next = () => `${nonsense[turn++ % nonsense.length]} ${turn}`
-  const garbleProblem = (problem: SentProblem): SentProblem => ({
-    ...problem,
-    text: next(),
-    phrase: undefined,
-    hint: next(),
-    mentions: [],
-    actions: problem.actions?.map(action => ({ ...action, text: next() })),
-  })
-  const reports = facts.reports.map(report => ({
-    ...report,
-    problems: report.problems.map(each => (each.about === undefined ? each : garbleProblem(each))),
-  }))
-  return { ...facts, reports }
+  const messages = new Map<unknown, string>()
+  const visit = (value: unknown, key: string): unknown => {
+    if (typeof value === 'string') return sentences.has(key) && value !== '' ? next() : value
+    if (Array.isArray(value)) return value.map(each => visit(each, key))
+    if (typeof value !== 'object' || value === null || key === 'model' || key === 'layout') return value
+    if ('mentions' in value && !('about' in value)) return value
+    const copy = Object.fromEntries(Object.entries(value).map(([name, each]) => [name, visit(each, name)]))
+    if (key === 'unchecked') return { ...copy, reason: next() }
+    if (key === 'events' && copy.kind === 'note' && !Object.values<unknown>(logNotes).includes(copy.subject))
+      return { ...copy, subject: next() }
+    if (!('mentions' in copy)) return copy
+    const { reason, ...values } = Object(copy.values)
+    const message = quoting.includes(copy.rule) ? messages.getOrInsertComputed(reason, next) : reason
+    return { ...copy, phrase: undefined, mentions: [], values: { ...values, reason: message } }
+  }
+  return visit(look, '') as Look
 }
 
 /** The same answers in another order. */

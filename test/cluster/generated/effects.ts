@@ -62,16 +62,57 @@ export function losesClients({ fault }: Server): boolean {
   return losing.includes(fault)
 }
 
+/** What the proxy on a director does with a request. `error`: it answers 503. */
+export function askProxy(
+  { directors }: Cluster,
+  { fault }: Application,
+  director: Machine,
+): 'refused' | 'error' | undefined {
+  const isActive = director === directors[0]
+  const stopped = `the proxy is stopped on the ${isActive ? 'active director' : 'standbys'}` as const
+  if (fault === stopped || fault === 'the proxy is stopped everywhere') return 'refused'
+  const cutOff = isActive ? 'the active director lacks its back ends' : 'the standbys lack their back ends'
+  return fault === cutOff || fault === 'all back ends are dead' ? 'error' : undefined
+}
+
 /** @param turn the number of the connection: round robin chooses its real server */
-export function connectThroughVip(cluster: Cluster, vip: string, turn: number): Loss | undefined {
+export function connectThroughVip(cluster: Cluster, vip: string, turn: number): Loss | 'error' | undefined {
   const application = findApplication(cluster, vip)
-  if (application === undefined || listHolders(cluster, vip).length === 0) return 'unreachable'
+  const [holder] = listHolders(cluster, vip)
+  if (application === undefined || holder === undefined) return 'unreachable'
   const { fault, delivery } = application
   if (fault === 'the director drops packets') return 'timeout'
   if (fault === 'services refuse for no known reason' || fault === 'virtual servers are missing')
     return 'refused'
-  if (delivery === 'local') return undefined
+  if (delivery === 'local') return askProxy(cluster, application, holder)
   const passing = listPassing(application)
   const server = passing[turn % passing.length]
   return server === undefined ? 'refused' : losesClients(server) ? 'timeout' : undefined
+}
+
+/** Some clients of this application get no answer, or may lose their connections. */
+export function isHurt(cluster: Cluster, { vips: [vip = ''], servers }: Application): boolean {
+  const turns = [...servers.keys(), servers.length]
+  return listHolders(cluster, vip).length > 1 || turns.some(turn => connectThroughVip(cluster, vip, turn))
+}
+
+/** Whether its clients are well after a host has left, or after one of its trackers has failed. */
+export function isCured(cluster: Cluster, application: Application, host: string, tracker?: string): boolean {
+  const { fault, vips, servers } = application
+  const instance = cluster.instances.find(each => each.vips.includes(vips[0] ?? ''))
+  const masters = instance === undefined ? [] : listMasters(cluster, instance)
+  // A script does not move the gateway of real servers behind NAT.
+  const moving = [undefined, 'eth0', ...(application.delivery === 'NAT' ? [] : [instance?.script])]
+  const leaves = masters.some(({ name }) => name === host) && moving.includes(tracker)
+  const ofMaster: readonly (FaultName | undefined)[] = [
+    'the director lacks VIPs',
+    'the director drops packets',
+    'virtual servers are missing',
+    'two directors are MASTER',
+    'the active director lacks its back ends',
+    'the proxy is stopped on the active director',
+  ]
+  if (ofMaster.includes(fault)) return leaves
+  const losing = servers.filter(losesClients)
+  return masters.length > 0 && losing.length === 1 && losing[0]?.name === host
 }

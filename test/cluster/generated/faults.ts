@@ -40,9 +40,20 @@ const table = {
   },
 } as const satisfies Record<string, Fault>
 
-export type FaultName = keyof typeof table
-export const faults: Readonly<Record<FaultName, Fault>> = table
+/** Of a proxy on the directors. Two of them may look like one fault, so they come alone. */
+const ofProxy = {
+  'all back ends are dead': { cause: /^(?:status|connections-failed)$/, of: ['local'] },
+  'the active director lacks its back ends': { cause: /^(?:status|connections-failed)$/, of: ['local'] },
+  'the standbys lack their back ends': { cause: /^standby-failed$/, of: ['local'] },
+  'the proxy is stopped on the active director': { cause: /^service-down$/, of: ['local'] },
+  'the proxy is stopped on the standbys': { cause: /^standby-unready$/, of: ['local'] },
+  'the proxy is stopped everywhere': { cause: /^service-down$/, of: ['local'] },
+} as const satisfies Record<string, Fault>
+
+export type FaultName = keyof typeof table | keyof typeof ofProxy
+export const faults: Readonly<Record<FaultName, Fault>> = { ...table, ...ofProxy }
 export const faultNames = Object.keys(table) as FaultName[]
+export const proxyFaults = Object.keys(ofProxy) as FaultName[]
 
 /** The applications that can have a fault beside some others. Without keepalived, nobody reaches a real server behind NAT. */
 export function listDeliveries(name: FaultName, all: readonly FaultName[]): readonly Delivery[] {

@@ -1,9 +1,10 @@
 import type { FirewallFacts } from '../../../lib/checks/packet-filter/facts.ts'
-import type { TcpAttempt } from '../../../lib/checks/vip-service/facts.ts'
+import type { HttpAttempt, TcpAttempt } from '../../../lib/checks/vip-service/facts.ts'
 import { parseIptablesSave } from '../../../lib/parsers/firewall/parse-iptables.ts'
 import type { PingReply } from '../../../lib/probe/net/ping.ts'
 import { type Failure, failure, type Outcome, success } from '../../../lib/probe/outcome.ts'
 import { good, silent } from '../../checks/vip-ping/replies.ts'
+import { page, status } from '../../checks/vip-service/attempts.ts'
 import type { Loss } from './effects.ts'
 
 export const failures: Readonly<Record<Loss, Failure>> = {
@@ -16,8 +17,15 @@ export function ping(address: string, isUp: boolean): Outcome<PingReply> {
   return success({ ...(isUp ? good : silent), address })
 }
 
-export function connect(endpoint: string, loss: Loss | undefined): TcpAttempt {
+export function connect(endpoint: string, loss: Loss | 'error' | undefined): TcpAttempt {
+  if (loss === 'error') throw new Error('only a proxy answers with an error')
   return loss === undefined ? { endpoint, bytes: 0, totalMs: 4 } : { endpoint, trouble: failures[loss] }
+}
+
+export function requestPage(endpoint: string, loss: Loss | 'error' | undefined): HttpAttempt {
+  if (loss === undefined) return { ...page(), endpoint }
+  if (loss === 'error') return { ...status(503, 'Service Unavailable'), endpoint }
+  return { endpoint, hops: [], trouble: failures[loss] }
 }
 
 /** A packet filter with one rule for each VIP. */

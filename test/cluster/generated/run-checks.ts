@@ -1,13 +1,17 @@
 import { readExpected } from '../../../lib/checks/lvs-director/daemon/gather/expected.ts'
 import { summarize } from '../../../lib/cluster/agent/summarize.ts'
+import { listOrigins, toSource } from '../../../lib/cluster/look/origins.ts'
 import { report } from '../../../lib/cluster/rules/cluster.ts'
 import { type Call, checkOf, wordsOf } from '../../../lib/cluster/site/call.ts'
+import { nameDirectors } from '../../../lib/cluster/site/directors.ts'
 import { makePlan } from '../../../lib/cluster/site/make-plan.ts'
 import type { PlanHost, PlanService } from '../../../lib/cluster/site/plan.ts'
 import { describeCluster } from '../../../lib/cluster/site/plan-layout.ts'
 import { emptySite } from '../../../lib/cluster/site/site.ts'
 import type { Report } from '../../../lib/cluster/wire/answer.ts'
-import type { Look } from '../../../lib/cluster/wire/look.ts'
+import type { Description } from '../../../lib/cluster/wire/description/description.ts'
+import { withoutSecrets } from '../../../lib/cluster/wire/description/without-secrets.ts'
+import type { DirectAnswer, Look } from '../../../lib/cluster/wire/look.ts'
 import { formatEndpoint } from '../../../lib/core/endpoint.ts'
 import { readConfig } from '../../../lib/parsers/keepalived/read.ts'
 import type { ConfigFiles } from '../../../lib/parsers/keepalived/sources.ts'
@@ -15,26 +19,35 @@ import { failure, success } from '../../../lib/probe/outcome.ts'
 import { sourcesOf } from '../../support/config-sources.ts'
 import { checks } from '../../support/plan.ts'
 import { probesThatAnswer } from '../../support/probes.ts'
-import { type Cluster, listEndpoints, writeConfig } from './cluster.ts'
-import { gatherConflict, gatherDirector, gatherDrift, makeView } from './director.ts'
-import { connectDirectly, connectThroughVip, findApplication, listHolders } from './effects.ts'
+import { type Cluster, listEndpoints, type Machine, writeConfig } from './cluster.ts'
+import { gatherConflict, gatherDirector, gatherDrift, gatherProxy, makeView } from './director.ts'
+import {
+  askProxy,
+  connectDirectly,
+  connectThroughVip,
+  findApplication,
+  isStopped,
+  listHolders,
+} from './effects.ts'
 import { judgeAll, type MadeUpCheck } from './judge.ts'
-import { connect, ping } from './network.ts'
+import { connect, ping, requestPage } from './network.ts'
 import { gatherRealServer } from './real-server.ts'
 
 /** What `lvs-checks status` would gather. The plan and the judges are the real ones; only the facts are made up. */
 export async function runChecks(cluster: Cluster): Promise<Look> {
   const { directors, applications } = cluster
-  const files = { sources: sourcesOf(writeConfig(cluster)), configId: 'lvs' } as ConfigFiles
-  const config = readConfig(files.sources, files)
-  const { model } = config
-  const expected = await readExpected(files, config, true, probesThatAnswer(failure('missing', 'no files')))
-  const sources = directors.map(({ address }, at) => ({
-    given: { name: `d${at}`, address },
-    model,
+  const configured = await Promise.all(directors.map(each => configure(cluster, each)))
+  const sources = configured.map(({ description }, at) => ({
+    given: { name: `d${at}`, address: description.addresses[0] },
+    model: description.model,
+    description,
+    isCurrent: true as const,
   }))
   const local = applications.filter(({ delivery }) => delivery === 'local').flatMap(listEndpoints)
-  const site = { ...emptySite, services: Object.fromEntries(local.map(({ endpoint }) => [endpoint, {}])) }
+  const site = {
+    ...emptySite,
+    services: Object.fromEntries(local.map(({ endpoint }) => [endpoint, { check: 'http' } as const])),
+  }
   const plan = makePlan(sources, site)
   const findServer = (address: string) =>
     applications.flatMap(({ servers }) => servers).find(each => each.address === address)
@@ -56,36 +69,42 @@ export async function runChecks(cluster: Cluster): Promise<Look> {
     if (check === 'check_lvs_director')
       return { remote: { ping: answer, port: 5666, connection: success({ address, connectMs: 1 }) } }
     const port = Number(options.port)
-    const asked = options.realserver === undefined ? [] : (findApplication(cluster, address)?.servers ?? [])
+    const application = findApplication(cluster, address)
+    const ask = application?.delivery === 'local' ? requestPage : connect
+    const asked = options.realserver === undefined ? [] : (application?.servers ?? [])
     return {
       vip: Array.from({ length: Number(options.connections) }, (_, turn) =>
-        connect(formatEndpoint(address, port), connectThroughVip(cluster, address, turn)),
+        ask(formatEndpoint(address, port), connectThroughVip(cluster, address, turn)),
       ),
       realServers: asked.map(each => connect(formatEndpoint(each.address, port), connectDirectly(each))),
     }
   }
   const gatherInside = ({ check, options }: Call, address: string): unknown => {
-    const director = findDirector(address)
-    if (director === undefined) return gatherRealServer(cluster, address, options)
+    const own = configured.find(({ director }) => director.address === address)
+    if (own === undefined) return gatherRealServer(cluster, address, options)
+    const { director, expected, model } = own
+    if (check === 'check_lvs_realserver') return { local: gatherProxy(cluster, director) }
     if (check === 'check_lvs_director') return gatherDirector(cluster, director, expected)
     return check === 'check_ipvs_drift'
       ? gatherDrift(cluster, director, model)
       : gatherConflict(cluster, director)
   }
-  const checkHost = ({ name, address, call: own }: PlanHost): (MadeUpCheck | Report)[] => {
+  const checkHost = ({ name, address, call: own, local: proxy }: PlanHost): (MadeUpCheck | Report)[] => {
     const host = nameOf(address)
     const planned = plan.services.filter(each => each.host === name && each.name !== 'Ping')
     const services = cluster.isOneCall ? joinCalls(planned, cluster) : planned
-    const calls = [{ call: own, command: undefined }, ...services].flatMap(
-      ({ call, command }): MadeUpCheck[] => {
-        if (call === undefined || call.check === 'check_keepalived_config') return []
-        const about = { host, words: [call.check, ...wordsOf(call, checkOf(call, checks))] }
-        if (command !== undefined)
-          return isUp(address) ? [{ ...about, facts: gatherInside(call, address), byAgent: true }] : []
-        const port = call.check === 'check_vip_service' ? Number(call.options.port) : undefined
-        return [{ ...about, port, facts: gatherOutside(call, address) }]
-      },
-    )
+    const calls = [
+      { call: own, command: undefined },
+      ...services,
+      { call: proxy?.call, command: '' },
+    ].flatMap(({ call, command }): MadeUpCheck[] => {
+      if (call === undefined || call.check === 'check_keepalived_config') return []
+      const about = { host, words: [call.check, ...wordsOf(call, checkOf(call, checks))] }
+      if (command !== undefined)
+        return isUp(address) ? [{ ...about, facts: gatherInside(call, address), byAgent: true }] : []
+      const port = call.check === 'check_vip_service' ? Number(call.options.port) : undefined
+      return [{ ...about, port, facts: gatherOutside(call, address) }]
+    })
     if (isUp(address)) return calls
     const silence = report('agent-silent', 'NRPE gets no results', {
       values: { reason: 'no answer in time' },
@@ -96,12 +115,54 @@ export async function runChecks(cluster: Cluster): Promise<Look> {
   const layout = describeCluster(plan, sources, site)
   const rename = (hosts: typeof layout.directors) =>
     hosts.map(each => ({ ...each, name: nameOf(each.addresses[0] ?? '') }))
+  const named = nameDirectors(sources, new Set()).map(each => ({ ...each, name: nameOf(each.address) }))
   return judgeAll({
     layout: { ...layout, directors: rename(layout.directors), realServers: rename(layout.realServers) },
     began: 0,
     ended: 0,
     reports: plan.hosts.flatMap(checkHost),
-    views: directors.map(each => makeView(cluster, each)),
+    views: configured.map(({ director, model }) => makeView(cluster, director, model)),
+    ...(local.length > 0 && { direct: directors.flatMap(each => askDirectly(cluster, each)) }),
+    origins: listOrigins(named),
+    sources: named.map(each => toSource(each, 0)),
+  })
+}
+
+async function configure(cluster: Cluster, director: Machine) {
+  const files = {
+    sources: sourcesOf(writeConfig(cluster, director)),
+    configId: 'lvs',
+    version: '2.2.7',
+  } as ConfigFiles
+  const config = readConfig(files.sources, files)
+  const { model } = config
+  const expected = await readExpected(files, config, true, probesThatAnswer(failure('missing', 'no files')))
+  const description: Description = {
+    file: '/etc/keepalived/keepalived.conf',
+    loaded: isStopped(cluster) ? 'stopped' : 'yes',
+    hostName: `lvs${cluster.directors.indexOf(director)}`,
+    addresses: [director.address],
+    listening: [],
+    model: withoutSecrets(model),
+    mistakes: [],
+  }
+  return { director, model, expected, description }
+}
+
+/** A request without a connection has no answer. */
+function askDirectly(cluster: Cluster, director: Machine): DirectAnswer[] {
+  const error = { rule: 'status', symptom: '503 Service Unavailable', doesHurt: true } as const
+  return cluster.applications.flatMap(application => {
+    const answer = askProxy(cluster, application, director)
+    if (application.delivery !== 'local' || answer === 'refused') return []
+    return listEndpoints(application).map(
+      ({ endpoint }): DirectAnswer => ({
+        host: director.name,
+        key: `TCP ${endpoint}`,
+        from: 'monitoring host',
+        ...(answer && { problem: error }),
+      }),
+    )
   })
 }
 

@@ -1,0 +1,125 @@
+import fc from 'fast-check'
+import { expect, test } from 'vitest'
+import { gatherCluster } from '../../lib/cluster/gather.ts'
+import { clusterOptions } from '../../lib/cluster/site/options.ts'
+import type { Look } from '../../lib/cluster/wire/look.ts'
+import { writeSavedLook } from '../../lib/cluster/wire/saved-look.ts'
+import { runWhatIf } from '../../lib/commands/what-if/command.ts'
+import { failure, success } from '../../lib/probe/outcome.ts'
+import type { Probes } from '../../lib/probe/probes.ts'
+import { commonOptions } from '../../lib/runtime/cli/common.ts'
+import { defaultsOf } from '../../lib/runtime/cli/parse.ts'
+import { startDeadline } from '../../lib/runtime/clock.ts'
+import { parts } from '../../plugins/parts.ts'
+import {
+  balancing,
+  type Director,
+  pair,
+  probesOf,
+  siteFile,
+  stopped,
+  tracking,
+} from '../checks/lvs-failover/cluster.ts'
+import { openLook } from '../lab/status/look-files.ts'
+import { listAllWords } from './agreement/decisions.ts'
+import { listMismatches } from './agreement/mismatches.ts'
+import { Views } from './agreement/views.ts'
+import { reportOf } from './support.ts'
+
+// Whole runs, whose agents answer without a packet. TEST_SEED=N tries other clusters.
+
+const signal = new AbortController().signal
+
+/** A monitoring host that stores what its runs remember. */
+function makeMonitor(directors: readonly Director[]) {
+  const stored = new Map<string, { text: string; time: number }>()
+  const probes: Probes = {
+    ...probesOf(directors),
+    remember: async (name, text) => success(`${stored.set(name, { text, time: Date.now() }).size}`),
+    recall: async name => {
+      const found = stored.get(name)
+      return found === undefined ? failure('missing', 'it does not exist') : success(found)
+    },
+  }
+  const run = async (): Promise<Look> => {
+    const options = { ...defaultsOf({ ...commonOptions, ...clusterOptions }), site: siteFile, timeout: 600 }
+    const deadline = startDeadline(options.timeout, signal)
+    return gatherCluster(parts, options, probes, deadline).finally(() => deadline.stop())
+  }
+  return { probes, stored, run }
+}
+
+/** Two runs differ in their times. */
+function stopClock(look: Look): Look {
+  const views = look.views.map(({ clock: _, ...view }) => view)
+  return { ...look, views, began: 0, ended: 0 }
+}
+
+async function expectSameRuns(directors: readonly Director[]): Promise<Views> {
+  const { probes, stored, run } = makeMonitor(directors)
+  const look = await run()
+  expect(stored.size > 0).toBe(directors.some(({ isSilent }) => !isSilent))
+  const first = new Views(stopClock(look))
+  expect(listMismatches(first)).toEqual([])
+  expect(await listAllWords(new Views(stopClock(await run())))).toEqual(await listAllWords(first))
+
+  const text = writeSavedLook({ look })
+  expect(await listAllWords(new Views(openLook(text)))).toEqual(await listAllWords(new Views(look)))
+  const ask = async (own: Probes, ...words: readonly string[]) =>
+    (
+      await runWhatIf([...words, '-v', '-t', '600'], signal, {
+        checks: parts,
+        probes: own,
+        siteFolder: '/none',
+        colour: false,
+      })
+    ).stdout
+  const withFile = { ...probesOf([]), readFile: async () => success(Buffer.from(text)) }
+  // --reboot needs one more answer of the host, which a look does not contain.
+  for (const question of [[], ['--stop', 'lvs1'], ['--reload', 'lvs2']])
+    expect(await ask(withFile, '--from', 'look.json', ...question)).toBe(
+      await ask(probes, '--site', siteFile, ...question),
+    )
+  return first
+}
+
+const anyConfig = fc.constantFrom(
+  tracking(0),
+  tracking(-10),
+  tracking(-60, 'nopreempt'),
+  balancing(),
+  balancing({ each: '' }),
+)
+const removed = reportOf({ host: '', check: 'check_ipvs_drift' }, 'real-server-missing', 'web1 is missing', {
+  about: { realServers: ['192.0.2.21'] },
+})
+const anyState = fc.constantFrom<Partial<Director>>(
+  {},
+  stopped,
+  { isSilent: true },
+  { role: 'MASTER' },
+  { role: 'FAULT', failing: ['chk_haproxy'] },
+  { weights: { '192.0.2.21': null }, reports: [removed] },
+  { view: { table: undefined } },
+  { description: { loaded: 'unknown' } },
+  { description: { loaded: 'no', loadedAgo: 600 } },
+)
+
+test('a second run with stored data, and a saved look, say the same as the first run', async () => {
+  await fc.assert(
+    fc.asyncProperty(
+      anyConfig,
+      anyState,
+      anyState,
+      async (...given) => void (await expectSameRuns(pair(...given))),
+    ),
+    { numRuns: process.env.AGREEMENT === 'all' ? 100 : 12 },
+  )
+}, 120_000)
+
+test.each(['MASTER', 'BACKUP'] as const)('each run refuses one %s under two names', async role => {
+  const description = { hostName: 'lvs1', addresses: ['192.0.2.1', '192.0.2.2'] }
+  const twin: Director = { config: balancing()(150), role, description }
+  const { status } = await expectSameRuns([twin, twin])
+  expect([status.state, status.sentence]).toEqual(['UNKNOWN', 'lvs1 and lvs2 are the same host'])
+})

@@ -1,0 +1,191 @@
+import fc from 'fast-check'
+import { describe, expect, test } from 'vitest'
+import { nameService } from '../../lib/cluster/model/names.ts'
+import type { Problem } from '../../lib/cluster/model/problem.ts'
+import { type Prediction, stateOf } from '../../lib/cluster/predict/prediction.ts'
+import { writeSavedLook } from '../../lib/cluster/wire/saved-look.ts'
+import { openLook } from '../lab/status/look-files.ts'
+import { listRecorded, recorded } from '../lab/status/recordings.ts'
+import { readWallScene } from '../lab/status/wall.ts'
+import { listAllDecisions, listAllWords } from './agreement/decisions.ts'
+import { listDoubts, listImprovements } from './agreement/doubts.ts'
+import { isHurting, listMismatches, readProxyTile } from './agreement/mismatches.ts'
+import { Views } from './agreement/views.ts'
+import {
+  anyOutline,
+  anySize,
+  buildCluster,
+  type Cluster,
+  type Outline,
+  plain,
+  type Size,
+  smallest,
+} from './generated/cluster.ts'
+import { garble } from './generated/distort.ts'
+import { askProxy, isCured, isHurt } from './generated/effects.ts'
+import { areIndependent, faultNames, faults, proxyFaults } from './generated/faults.ts'
+import { runChecks } from './generated/run-checks.ts'
+
+// All views of a look agree. TEST_SEED=N tries other clusters and samples, and AGREEMENT=all takes every doubt of every scene.
+
+const isThorough = process.env.AGREEMENT === 'all'
+const seed = fc.readConfigureGlobal().seed ?? 1
+
+function sample<Value>(arbitrary: fc.Arbitrary<Value>, numRuns: number, salt = 0): Value[] {
+  return fc.sample(fc.noBias(arbitrary), { numRuns, seed: seed * 1_000 + salt })
+}
+
+function choose<Item>(items: readonly Item[], most: number, salt: number): readonly Item[] {
+  if (isThorough || items.length <= most) return items
+  return sample(
+    fc.shuffledSubarray([...items], { minLength: most, maxLength: most }),
+    1,
+    salt,
+  ).flat() as Item[]
+}
+
+const healthy: Outline = {
+  applications: (['DR', 'NAT', 'TUN', 'local'] as const).map(delivery => ({ delivery })),
+  isOneInstance: false,
+  sharesServers: true,
+}
+const alone = [...faultNames, ...proxyFaults].flatMap(fault =>
+  [...new Set([faults[fault].of[0], faults[fault].of.at(-1)])].flatMap(
+    (delivery = 'DR'): Outline => ({ ...healthy, applications: [{ delivery, fault }] }),
+  ),
+)
+const anyPair = fc
+  .tuple(fc.constantFrom(...faultNames), fc.constantFrom(...faultNames, ...proxyFaults))
+  .filter(([one, other]) => areIndependent(one, other))
+  .chain(names => anyOutline(...names))
+const anySmallSize = anySize.map(size => ({ ...size, vips: size.vips.map(each => 1 + (each % 2)) }))
+
+const generated = [
+  ...[healthy, ...alone].map((outline): [Outline, Size] => [outline, smallest]),
+  ...sample(fc.tuple(anyPair, anySmallSize), isThorough ? 200 : 12),
+].map(([outline, size]) => {
+  const name = outline.applications
+    .map(({ delivery, fault = 'no fault' }) => `${fault} (${delivery})`)
+    .join(', and ')
+  const truth: Cluster | undefined = buildCluster(outline, size, plain)
+  return { name, truth, take: () => runChecks(truth) }
+})
+const scenes = [
+  ...generated,
+  ...Object.entries(readWallScene()).map(([name, look]) => ({
+    name: `the page: ${name}`,
+    truth: undefined,
+    take: async () => look,
+  })),
+  ...listRecorded().map(name => ({ name, truth: undefined, take: async () => recorded(name) })),
+].map((each, at) => ({ ...each, at }))
+
+/** The generator knows which clients are hurt, and whether an event cures that. */
+function isSafeInTruth({ question }: Prediction, truth: Cluster): boolean {
+  const tracker = question.kind === 'fail' ? question.tracker?.name : undefined
+  return truth.applications.every(
+    each =>
+      !isHurt(truth, each) || (question.kind !== 'reload' && isCured(truth, each, question.host, tracker)),
+  )
+}
+
+/** Why an event may cure a recorded scene: it takes away the host of each fault that hurts, or one of two holders of its VIPs. */
+function hasReasonToBeSafe(
+  { question: { kind, host }, vips: moves }: Prediction,
+  { status, cluster }: Views,
+): boolean {
+  const hurting = status.causes.filter(({ hurtsUsers }) => hurtsUsers)
+  return (
+    kind !== 'reload' &&
+    hurting.length > 0 &&
+    hurting.every(({ alike, hurting: felt }) => {
+      const isOfHost = alike.every(
+        each => each.host === host || (each.servers?.size === 1 && each.servers.has(host)),
+      )
+      const vips = felt.flatMap(each => [...(each.vips ?? [])])
+      const isSplit = vips.some(vip => cluster.findVip(vip).holders.length > 1)
+      return isOfHost || (isSplit && moves.every(({ after }) => after.length === 1))
+    })
+  )
+}
+
+describe.each(scenes.map(each => [each.name, each] as const))('%s', (_, { truth, take, at }) => {
+  // One test for all properties, so that the views of only one scene use memory.
+  test('all views agree', async () => {
+    const views = new Views(await take())
+    const { look } = views
+    const safe = (await views.predictions()).filter(each => stateOf(each) === 'OK')
+    const isFelt = isHurting(views.check('clients').state)
+    const unfounded = safe.filter(each =>
+      truth ? !isSafeInTruth(each, truth) : isFelt && !hasReasonToBeSafe(each, views),
+    )
+    expect
+      .soft(
+        unfounded.map(({ condition }) => condition),
+        'safe, although clients stay hurt',
+      )
+      .toEqual([])
+
+    expect.soft(listMismatches(views), 'views that differ').toEqual([])
+
+    expect
+      .soft(await listAllDecisions(new Views(garble(look))), 'with nonsense')
+      .toEqual(await listAllDecisions(views))
+
+    if (truth !== undefined) {
+      const isStill = ({ state, values }: Problem) => values?.isPresent && isHurting(state)
+      const cured = views.failures.filter(each => isSafeInTruth(each, truth) && each.concerns.some(isStill))
+      expect
+        .soft(
+          cured.map(({ condition }) => condition),
+          'still fails, although that cures it',
+        )
+        .toEqual([])
+      // A recording is a saved look already.
+      const saved = new Views(openLook(writeSavedLook({ look })))
+      expect.soft(await listAllWords(saved), 'the saved look').toEqual(await listAllWords(views))
+      expect
+        .soft(isFelt, 'the alarm about clients')
+        .toBe(truth.applications.some(each => isHurt(truth, each)))
+    }
+
+    const kinds = [...Map.groupBy(listDoubts(look), ({ kind }) => kind).values()]
+    const doubts = choose(kinds, truth ? 3 : 1, at).flatMap(same => choose(same, truth ? 2 : 1, at))
+    for (const { kind, subject, make } of doubts)
+      expect.soft(await listImprovements(views, new Views(make())), `unknown ${kind}: ${subject}`).toEqual([])
+  })
+})
+
+describe('the properties do not hold merely because nothing is safe', () => {
+  const listSafe = async (outline: Outline) => {
+    const { failures } = new Views(await runChecks(buildCluster(outline, smallest, plain)))
+    return failures.flatMap(each => (stateOf(each) === 'OK' ? each.condition : []))
+  }
+
+  test('a healthy cluster', async () => {
+    expect(await listSafe(healthy)).toEqual(expect.arrayContaining(['lvs1 dies', 'lvs2 dies', 'web01 dies']))
+  })
+
+  test.each([
+    ['DR', 'the director drops packets'],
+    ['DR', 'two directors are MASTER'],
+    ['local', 'the active director lacks its back ends'],
+    ['local', 'the proxy is stopped on the active director'],
+  ] as const)('a failover cures it: %s, %s', async (delivery, fault) => {
+    expect(await listSafe({ ...healthy, applications: [{ delivery, fault }] })).toContain('lvs1 dies')
+  })
+})
+
+test.each([undefined, ...proxyFaults])(
+  'the tiles of a proxy show what each director does: %s',
+  async fault => {
+    const truth = buildCluster({ ...healthy, applications: [{ delivery: 'local', fault }] }, smallest, plain)
+    const views = new Views(await runChecks(truth))
+    const [[application], [service]] = [truth.applications, views.cluster.services]
+    if (application === undefined || service === undefined) expect.fail('the cluster has no service')
+    for (const director of truth.directors)
+      expect(readProxyTile(views, nameService(service), director.name), director.name).toMatch(
+        askProxy(truth, application, director) ? /^(?:fails|not ready)$/ : /^(?:ready|gets the clients)$/,
+      )
+  },
+)

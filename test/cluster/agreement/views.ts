@@ -1,0 +1,131 @@
+import { type Cluster, hasConfiguration } from '../../../lib/cluster/model/cluster.ts'
+import { addDirectors } from '../../../lib/cluster/predict/assess.ts'
+import { predictFailures } from '../../../lib/cluster/predict/failures.ts'
+import { addReturn, predictReboot, predictStop } from '../../../lib/cluster/predict/planned-work.ts'
+import type { Prediction } from '../../../lib/cluster/predict/prediction.ts'
+import { predictReload } from '../../../lib/cluster/predict/reload/predict.ts'
+import { predictServerStop } from '../../../lib/cluster/predict/services/real-server.ts'
+import type { ClusterOptions } from '../../../lib/cluster/site/options.ts'
+import { clusterOptions } from '../../../lib/cluster/site/options.ts'
+import { judgeCluster } from '../../../lib/cluster/tell/cluster-check.ts'
+import { judgeFailover } from '../../../lib/cluster/tell/failover-check.ts'
+import type { ClusterSample } from '../../../lib/cluster/tell/metrics/families.ts'
+import { listClusterSamples } from '../../../lib/cluster/tell/metrics/samples.ts'
+import { judgeQuestion } from '../../../lib/cluster/tell/pager/judge.ts'
+import type { Look } from '../../../lib/cluster/wire/look.ts'
+import { readMemory } from '../../../lib/cluster/wire/memory.ts'
+import { renderStatusJson } from '../../../lib/commands/status/output/data.ts'
+import { makeStatus, type Status } from '../../../lib/commands/status/output/status.ts'
+import { renderStatus } from '../../../lib/commands/status/output/text.ts'
+import { type Board, makeBoard } from '../../../lib/commands/status/page/board.ts'
+import { renderPage } from '../../../lib/commands/status/page/page.ts'
+import type { Finding } from '../../../lib/core/finding.ts'
+import type { Deadline } from '../../../lib/probe/deadline.ts'
+import { failure } from '../../../lib/probe/outcome.ts'
+import { commonOptions } from '../../../lib/runtime/cli/common.ts'
+import { defaultsOf } from '../../../lib/runtime/cli/parse.ts'
+import { probesThatAnswer } from '../../support/probes.ts'
+
+export const questions = ['clients', 'redundancy'] as const
+export type Question = (typeof questions)[number]
+
+const options: ClusterOptions = { ...defaultsOf({ ...commonOptions, ...clusterOptions }), site: 'shop.yaml' }
+/** A host that comes back as it is. A look does not contain the answer of `--boot`. */
+const restored = { concerns: [], changes: [], unseen: [] }
+
+/** All that users can see of one look. Each view is computed once, and only if a property needs it. */
+export class Views {
+  readonly look: Look
+  readonly status: Status
+  readonly cluster: Cluster
+  readonly #known = new Map<string, unknown>()
+
+  constructor(look: Look) {
+    this.look = look
+    this.status = makeStatus(look, 3_600)
+    this.cluster = this.status.cluster
+  }
+
+  #once<Value>(name: string, compute: () => Value): Value {
+    return this.#known.getOrInsertComputed(name, compute) as Value
+  }
+
+  get text(): string {
+    return this.#once('text', () => renderStatus(this.status, { colour: false, isVerbose: true }))
+  }
+
+  /** Without its `facts`. */
+  get json(): string {
+    return this.#once('json', () => renderStatusJson({ ...this.status, look: {} as Look }))
+  }
+
+  get board(): Board {
+    return this.#once('board', () => makeBoard(this.status))
+  }
+
+  get page(): string {
+    return this.#once('page', () => renderPage([this.board]))
+  }
+
+  get metrics(): readonly ClusterSample[] {
+    return this.#once('metrics', () => listClusterSamples(this.status))
+  }
+
+  /** check_lvs_cluster, with or without `--about`. */
+  check(about?: Question): Finding {
+    return this.#once(`check ${about}`, () => judgeCluster(this.cluster, { ...options, about }))
+  }
+
+  /** With `--previous`: the first run, and the second one, which finds the memory of the first. */
+  remembering(about: Question): readonly [Finding, Finding] {
+    return this.#once(`remembering ${about}`, () => {
+      const ask = (last?: Finding) => {
+        const states = [last?.state ?? 'OK', 'OK', 'OK'] as const
+        const previous = { states, isHard: true, stamp: '', memory: readMemory(last?.memory ?? '') }
+        return judgeQuestion(this.status, { ...options, about, previous })
+      }
+      const first = ask()
+      return [first, ask(first)]
+    })
+  }
+
+  get canPredict(): boolean {
+    return this.cluster.failure === undefined && hasConfiguration(this.cluster)
+  }
+
+  get failover(): Finding | undefined {
+    return this.#once('failover', () => (this.canPredict ? judgeFailover(this.cluster) : undefined))
+  }
+
+  /** `what-if` without a question. */
+  get failures(): readonly Prediction[] {
+    return this.#once('failures', () => (this.canPredict ? predictFailures(this.cluster) : []))
+  }
+
+  /** `--stop` and `--reboot` of each host, and `--reload` of each director with the files that it has. */
+  work(): Promise<readonly Prediction[]> {
+    return this.#once('work', async () => {
+      const { cluster } = this
+      if (!this.canPredict) return []
+      const context = { probes: probesThatAnswer(failure('missing', 'no file')), deadline: {} as Deadline }
+      const stops = addDirectors(
+        cluster.realServers.map(host => predictServerStop(cluster, host)),
+        cluster,
+      )
+      const ofDirectors = cluster.directors.map(async ({ name: host, copy }) => [
+        predictStop(cluster, host),
+        predictReboot(cluster, host, restored),
+        ...(copy === undefined ? await predictReload(cluster, [{ host }], context) : []),
+      ])
+      return [
+        ...stops,
+        ...stops.map(each => addReturn(each, restored)),
+        ...(await Promise.all(ofDirectors)).flat(),
+      ]
+    })
+  }
+
+  async predictions(): Promise<readonly Prediction[]> {
+    return [...this.failures, ...(await this.work())]
+  }
+}
