@@ -74,6 +74,9 @@ async function expectSameRuns(directors: readonly Director[]): Promise<Views> {
         colour: false,
       })
     ).stdout
+      // A saved look cannot show later that a file has arrived, so it lacks this step.
+      .replace(/^.*Run this command again.*\n/m, '')
+      .replace(/ +/g, ' ')
   const withFile = { ...probesOf([]), readFile: async () => success(Buffer.from(text)) }
   // --reboot needs one more answer of the host, which a look does not contain.
   for (const question of [[], ['--stop', 'lvs1'], ['--reload', 'lvs2']])

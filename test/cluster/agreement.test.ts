@@ -7,7 +7,7 @@ import { writeSavedLook } from '../../lib/cluster/wire/saved-look.ts'
 import { openLook } from '../lab/status/look-files.ts'
 import { listRecorded, recorded } from '../lab/status/recordings.ts'
 import { readWallScene } from '../lab/status/wall.ts'
-import { listAllDecisions, listAllWords } from './agreement/decisions.ts'
+import { listAllDecisions, listAllWords, listWeaknesses } from './agreement/decisions.ts'
 import { listDoubts, listImprovements } from './agreement/doubts.ts'
 import { isHurting, listMismatches, readProxyTile } from './agreement/mismatches.ts'
 import { Views } from './agreement/views.ts'
@@ -131,6 +131,14 @@ describe.each(scenes.map(each => [each.name, each] as const))('%s', (_, { truth,
     expect
       .soft(await listAllDecisions(new Views(garble(look))), 'with nonsense')
       .toEqual(await listAllDecisions(views))
+
+    let turn = 0
+    expect
+      .soft(
+        listWeaknesses(views, () => `blah ${turn++}`),
+        'with nonsense in the predictions',
+      )
+      .toEqual(listWeaknesses(views, String))
 
     if (truth !== undefined) {
       const isStill = ({ state, values }: Problem) => values?.isPresent && isHurting(state)

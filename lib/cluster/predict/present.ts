@@ -5,8 +5,7 @@ import { severity } from '../../core/state.ts'
 import { joinWords, withVerb } from '../../core/text.ts'
 import type { Cluster } from '../model/cluster.ts'
 import { describeStatement, nameService } from '../model/names.ts'
-import type { Problem, Statement } from '../model/problem.ts'
-import { doClientsNotice, doesHurt } from '../model/problem.ts'
+import { doClientsNotice, doesHurt, type Problem, type Statement } from '../model/problem.ts'
 import type { Move } from './moves.ts'
 
 type Fate = 'cured' | 'lasts' | 'unknown'
@@ -95,7 +94,9 @@ function findFate(problem: Statement, next: ReadonlyMap<string, readonly string[
     if (next.has(address) && (holder === undefined || second !== undefined)) return 'cured'
     if (holder === undefined || (holders.length === 1 && holders[0] === holder)) return 'lasts'
     if (holders.length === 0) return isCertain ? 'cured' : 'unknown'
-    return holders.length > 1 && place === 'VIP' ? 'cured' : judgeMove(problem, holders, holder, cluster)
+    return holders.length > 1 && shows === 'sole holder'
+      ? 'cured'
+      : judgeMove(problem, holders, holder, cluster)
   })
   return (['lasts', 'unknown', 'cured'] as const).find(each => fates.includes(each)) ?? 'lasts'
 }
@@ -107,11 +108,8 @@ function judgeMove(problem: Statement, from: readonly string[], to: string, clus
   if (answers === false) return 'lasts'
   if (answers && service?.direct.some(({ host, problem }) => from.includes(host) && problem)) return 'cured'
   const related = listRelated(problem, cluster)
-  if (
-    problem.breaks?.includes('address') ||
-    related.some(({ place, host }) => place === 'real server' || host === to)
-  )
-    return 'lasts'
+  const isThere = ({ place, host }: Statement) => place === 'real server' || host === to
+  if (problem.breaks?.includes('address') || related.some(isThere)) return 'lasts'
   return related.some(({ host, place }) => from.includes(host) && place === 'director') ? 'cured' : 'unknown'
 }
 

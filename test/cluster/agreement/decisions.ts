@@ -1,3 +1,4 @@
+import { makeOutlook } from '../../../lib/cluster/predict/outlook/outlook.ts'
 import { type Prediction, stateOf } from '../../../lib/cluster/predict/prediction.ts'
 import { listStretches } from '../../../lib/cluster/tell/words/stretches.ts'
 import { readMemory } from '../../../lib/cluster/wire/memory.ts'
@@ -34,6 +35,27 @@ export async function listAllDecisions(views: Views): Promise<Record<string, unk
     failover: failover && outline(failover),
     predictions: (await views.predictions()).map(outlinePrediction),
   }
+}
+
+/** The weaknesses of check_lvs_failover, after each sentence of the predictions has been rewritten. */
+export function listWeaknesses({ failures }: Views, rewrite: (sentence: string) => string): unknown[] {
+  const rewritten = failures.map(each => ({
+    ...each,
+    outcome: rewrite(each.outcome),
+    concerns: each.concerns.map(concern => ({
+      ...concern,
+      text: rewrite(concern.text),
+      because: concern.because && rewrite(concern.because),
+      actions: concern.actions.map(action => ({ ...action, text: rewrite(action.text), command: undefined })),
+    })),
+  }))
+  return makeOutlook(rewritten).weaknesses.map(({ rule, state, keys, about, conditions }) => [
+    rule,
+    state,
+    keys,
+    about,
+    conditions,
+  ])
 }
 
 function outline({ state, rule, about, clients, metrics, children }: Finding): unknown {

@@ -1,14 +1,15 @@
+import { look } from '../../../core/action.ts'
 import { type Finding, state } from '../../../core/finding.ts'
+import { spell } from '../../../core/phrase.ts'
 import { nameCluster, writeCommandLine } from '../../site/command-line.ts'
 import type { ClusterOptions } from '../../site/options.ts'
 import { joinLevels } from '../../wire/levels.ts'
-import { writeMemory } from '../../wire/memory.ts'
+import { type Notice, type Previous, writeMemory } from '../../wire/memory.ts'
 import type { Story } from '../story.ts'
 import { makeRobust, writeLine } from './mail.ts'
-import { findNews, listTold } from './news.ts'
-import { writeNotices } from './numbered.ts'
-import { askAboutClients, askAboutRedundancy } from './questions.ts'
-import { mostListed, rank, reportAlarms } from './report.ts'
+import { findNews, listTold, type News } from './news.ts'
+import { type Alarm, askAboutClients, askAboutRedundancy, describeMove } from './questions.ts'
+import { mostListed, rank, reportAlarms, type Writer } from './report.ts'
 
 /** The verdict for `--about`. Its first line is the whole notification, so no later line repeats it. */
 export function judgeQuestion(story: Story, options: ClusterOptions): Finding {
@@ -32,4 +33,56 @@ export function judgeQuestion(story: Story, options: ClusterOptions): Finding {
   const news = findNews(answer, previous)
   const memory = writeMemory({ ...news, notices: writeNotices(news, previous, writer) })
   return { ...finding, state: news.state, children: [...finding.children, ...planned], memory }
+}
+
+/** The results of the numbered services, until the next run of the main one. */
+function writeNotices(
+  { turns, told, over }: News,
+  { memory, states }: Previous,
+  writer: Writer,
+): (Notice | undefined)[] {
+  const writeAbout = (alarms: readonly Alarm[], begin?: (who: string) => string) =>
+    spell(reportAlarms(rank(alarms, new Map()), writer, begin).text)
+  const recover = (begin: (who: string) => string): Notice => ({
+    state: 'OK',
+    text: writeAbout(writer.alarms, begin),
+  })
+  return turns.map((turn, at) => {
+    const last = memory?.notices[at]
+    const isShown = states[at + 1] !== 'OK'
+    const own = told[at + 1] ?? new Map()
+    const alarms = writer.alarms.filter(({ key }) => own.has(key))
+    if (turn === 'ended') return recover(who => writer.describeEnd(over, who))
+    if (turn === 'moved') return recover(describeMove)
+    // It must not miss the text of its recovery.
+    if (turn === 'idle') return isShown ? last : undefined
+    if (last === undefined || last.state === 'OK')
+      return { state: writer.stateOf(own), text: writeAbout(alarms) }
+    // Another state would notify again, and another text must wait until the first one is sent.
+    return isShown && alarms.length > 0 ? { ...last, text: writeAbout(alarms) } : last
+  })
+}
+
+/** The verdict for `--alarm`: what the main service has left for the one with this number. */
+export function judgeNumbered(
+  number: number,
+  { states, memory }: Previous,
+  { about }: ClusterOptions,
+): Finding {
+  const notice = memory?.notices[number - 2]
+  if (notice !== undefined) return state(notice.state, makeRobust(notice.text))
+  if (states[0] === 'OK')
+    return state(
+      'OK',
+      about === 'clients' ? 'Clients are served' : 'Nothing is broken that clients do not feel yet',
+    )
+  if (memory !== undefined || states[number - 1] === 'OK')
+    return state('OK', 'No news: the main service has the alarm')
+  return state(
+    'UNKNOWN',
+    'The check cannot tell whether this problem has ended: the main service has no result',
+    {
+      actions: [look('Read the output of the main service')],
+    },
+  )
 }

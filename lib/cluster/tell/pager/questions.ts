@@ -1,17 +1,21 @@
+import { type Action, look } from '../../../core/action.ts'
+import { aboutAll } from '../../../core/finding.ts'
 import type { State } from '../../../core/state.ts'
 import { joinWords, withVerb } from '../../../core/text.ts'
 import { Clients, type Harm, isDoubt, type Target } from '../../diagnose/clients.ts'
-import { isGuess } from '../../diagnose/incidents.ts'
+import { type Incident, isGuess } from '../../diagnose/incidents.ts'
 import type { Cluster } from '../../model/cluster.ts'
+import type { Problem, Statement } from '../../model/problem.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
+import { writeCommandLine } from '../../site/command-line.ts'
 import { findWorst, joinLevels, type Levels } from '../../wire/levels.ts'
 import type { Account, Cause, Story } from '../story.ts'
 import { describeAsked, describeHarms, describeServed, listTargets } from '../words/clients.ts'
 import { mentionUnchecked } from '../words/gaps.ts'
 import { describeReservation } from '../words/local-services.ts'
-import { hostOfFault, listFaultKeys, listFaults } from './fault-keys.ts'
+import { adviseWeakness, describeWeakness } from '../words/outlook.ts'
+import { makeStep } from '../words/steps.ts'
 import type { Present } from './news.ts'
-import { listWeaknesses } from './weaknesses.ts'
 
 /** One thing to notify about. */
 export interface Alarm {
@@ -33,13 +37,6 @@ export interface Answer extends Present {
   readonly allClear: string
   /** The beginning of a notification about an end, while something else lasts. */
   describeEnd(keys: readonly string[], who: string): string
-}
-
-/** What both questions need to know about clients. */
-interface Witnessed {
-  readonly clients: Clients
-  /** Their harms, and what leaves them in doubt. */
-  readonly alarms: readonly Alarm[]
 }
 
 const wholeCluster = 'cluster'
@@ -141,7 +138,8 @@ export function askAboutRedundancy(story: Story, told: Levels): Answer {
   }
 }
 
-function lookAtClients({ cluster, causes, planned }: Story): Witnessed {
+/** What both questions need to know: the harms to clients, and what leaves them in doubt. */
+function lookAtClients({ cluster, causes, planned }: Story): { clients: Clients; alarms: readonly Alarm[] } {
   const clients = new Clients(cluster)
   const harms = causes.flatMap(cause =>
     clients.listHarms(cause).flatMap(harm => {
@@ -194,4 +192,80 @@ function describeCause(cause: Account | undefined, { isOneHost }: Cluster): stri
   return isOneHost
     ? 'One host alone does not show it: use --site FILE on the monitoring host'
     : 'No check connects to a service, and no director shows that it forwards: name a service in the site file'
+}
+
+/** Each dead service of a director counts, although one tracked script may stand for all of them. */
+function listFaults({ alike, consequences }: Incident): Statement[] {
+  return [...alike, ...consequences.filter(isDeadOnDirector)]
+}
+
+function isDeadOnDirector({ rule, place, values }: Statement): boolean {
+  return hasTrait(values.reason ?? rule, 'no socket') && place === 'director'
+}
+
+/** What tells a fault from all others, as long as it lasts: its host, its kind, and its service. */
+function listFaultKeys(statement: Statement): string[] {
+  const { rule, host, place, shows, servers, services = new Set() } = statement
+  // Whoever notices it first, the fault is that of the real server.
+  if (servers !== undefined && (shows === 'member' || shows === 'program'))
+    return [...servers].map(name => `${name}\taway`)
+  // A dead program and the tracked script that notices it later are one fault.
+  if (isDeadOnDirector(statement))
+    return [`${host}\ttracker`, ...[...services].map(({ key }) => `${host}\tdead ${key}`)]
+  // The steps of a shutdown and a start are one fault.
+  if (hasTrait(rule, 'absence') && place !== 'service') return [`${host}\taway`]
+  const kind = shows === 'tracker' ? shows : rule
+  const subjects = place === 'service' ? [...services].map(({ key }) => key) : [...(servers ?? [])]
+  return subjects.length === 0 ? [`${host}\t${kind}`] : subjects.map(each => `${host}\t${kind} ${each}`)
+}
+
+function hostOfFault(key: string): string {
+  return key.split('\t', 1)[0] ?? ''
+}
+
+/** A weakness belongs to no host: it stays the same if the roles change. */
+const ofWeakness = '\tweakness '
+
+const undecidable: Problem = {
+  rule: 'cannot-predict',
+  state: 'WARNING',
+  text: 'the next failover had a weakness, and the check cannot tell yet whether it has ended',
+  about: {},
+  actions: [],
+}
+
+/**
+ * During a fault or planned work, a weakness neither begins nor ends. Otherwise each fault would cause two more mails.
+ * @param told the keys with an alarm
+ */
+function listWeaknesses({ outlook, cluster }: Story, told: Levels): Alarm[] {
+  const command = writeCommandLine('what-if', cluster.naming)
+  const { weaknesses, undecided = [] } = outlook ?? { weaknesses: [], undecided: 'all' as const }
+  const tell = (cause: Problem, reason: string, actions: readonly Action[], keys: readonly string[]) => {
+    const steps = actions.map(each => makeStep('fix it', each, false))
+    const account: Account = {
+      cause,
+      state: 'WARNING',
+      clients: 'nothing yet',
+      about: aboutAll([cause.about]),
+      reason,
+      steps,
+    }
+    return keys.map(key => ({ key, level: 'WARNING', cause: account }) as const)
+  }
+  const found = weaknesses.flatMap(each =>
+    tell(
+      each,
+      describeWeakness(each),
+      adviseWeakness(each, command),
+      each.keys.map(key => ofWeakness + key),
+    ),
+  )
+  const isUndecided = (key: string) =>
+    undecided === 'all' ? key.startsWith(ofWeakness) : undecided.some(each => ofWeakness + each === key)
+  const kept = [...told.keys()].filter(key => isUndecided(key) && !found.some(each => each.key === key))
+  return [
+    ...found,
+    ...tell(undecidable, undecidable.text, [look('See each failure on the monitoring host', command)], kept),
+  ]
 }
