@@ -158,7 +158,9 @@ describe.each(scenes.map(each => [each.name, each] as const))('%s', (_, { truth,
     }
 
     const kinds = [...Map.groupBy(listDoubts(look), ({ kind }) => kind).values()]
-    const doubts = choose(kinds, truth ? 3 : 1, at).flatMap(same => choose(same, truth ? 2 : 1, at))
+    // Clusters with only a proxy are cheap.
+    const most = truth === undefined ? 1 : views.cluster.realServers.length === 0 ? kinds.length : 2
+    const doubts = choose(kinds, most, at).flatMap(same => choose(same, truth ? 2 : 1, at))
     for (const { kind, subject, make } of doubts)
       expect.soft(await listImprovements(views, new Views(make())), `unknown ${kind}: ${subject}`).toEqual([])
   })
