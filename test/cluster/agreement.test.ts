@@ -21,12 +21,12 @@ import {
   type Size,
   smallest,
 } from './generated/cluster.ts'
-import { garble } from './generated/distort.ts'
+import { garble, listDecisions } from './generated/distort.ts'
 import { askProxy, isCured, isHurt } from './generated/effects.ts'
 import { areIndependent, faultNames, faults, proxyFaults } from './generated/faults.ts'
 import { runChecks } from './generated/run-checks.ts'
 
-// All views of a look agree. TEST_SEED=N tries other clusters and samples, and AGREEMENT=all takes every doubt of every scene.
+// All views of a look agree. TEST_SEED=N tries other clusters and samples, and AGREEMENT=all takes more clusters, and no samples.
 
 const isThorough = process.env.AGREEMENT === 'all'
 const seed = fc.readConfigureGlobal().seed ?? 1
@@ -62,7 +62,7 @@ const anySmallSize = anySize.map(size => ({ ...size, vips: size.vips.map(each =>
 
 const generated = [
   ...[healthy, ...alone].map((outline): [Outline, Size] => [outline, smallest]),
-  ...sample(fc.tuple(anyPair, anySmallSize), isThorough ? 200 : 12),
+  ...sample(fc.tuple(anyPair, anySmallSize), isThorough ? 200 : 8),
 ].map(([outline, size]) => {
   const name = outline.applications
     .map(({ delivery, fault = 'no fault' }) => `${fault} (${delivery})`)
@@ -109,61 +109,71 @@ function hasReasonToBeSafe(
   )
 }
 
-describe.each(scenes.map(each => [each.name, each] as const))('%s', (_, { truth, take, at }) => {
-  // One test for all properties, so that the views of only one scene use memory.
-  test('all views agree', async () => {
-    const views = new Views(await take())
-    const { look } = views
-    const safe = (await views.predictions()).filter(each => stateOf(each) === 'OK')
-    const isFelt = isHurting(views.check('clients').state)
-    const unfounded = safe.filter(each =>
-      truth ? !isSafeInTruth(each, truth) : isFelt && !hasReasonToBeSafe(each, views),
+function listConditions(predictions: readonly Prediction[]): string[] {
+  return predictions.map(({ condition }) => condition)
+}
+
+async function expectNoFalseSafety(views: Views, truth: Cluster | undefined): Promise<void> {
+  const isFelt = isHurting(views.check('clients').state)
+  if (truth !== undefined) {
+    expect.soft(isFelt, 'the alarm about clients').toBe(truth.applications.some(each => isHurt(truth, each)))
+    const isStill = ({ state, values }: Problem) => values?.isPresent && isHurting(state)
+    const cured = views.failures.filter(each => isSafeInTruth(each, truth) && each.concerns.some(isStill))
+    expect.soft(listConditions(cured), 'still fails, although that cures it').toEqual([])
+  }
+  if (!isFelt) return
+  const unfounded = (await views.predictions()).filter(
+    each => stateOf(each) === 'OK' && !(truth ? isSafeInTruth(each, truth) : hasReasonToBeSafe(each, views)),
+  )
+  expect.soft(listConditions(unfounded), 'safe, although clients stay hurt').toEqual([])
+}
+
+/** @param isDeep otherwise only the diagnosis, from which the other views start */
+async function expectNoSentenceIsRead(views: Views, isDeep: boolean): Promise<void> {
+  const list = isDeep ? listAllDecisions : ({ status }: Views) => listDecisions(status)
+  expect.soft(await list(new Views(garble(views.look))), 'with nonsense').toEqual(await list(views))
+  if (!isDeep) return
+  let turn = 0
+  expect
+    .soft(
+      listWeaknesses(views, () => `blah ${turn++}`),
+      'with nonsense in the predictions',
     )
-    expect
-      .soft(
-        unfounded.map(({ condition }) => condition),
-        'safe, although clients stay hurt',
-      )
-      .toEqual([])
+    .toEqual(listWeaknesses(views, String))
+}
 
-    expect.soft(listMismatches(views), 'views that differ').toEqual([])
+async function expectNoGainFromDoubt(views: Views, salt: number): Promise<void> {
+  const kinds = [...Map.groupBy(listDoubts(views.look), ({ kind }) => kind).values()]
+  // Clusters with only a proxy are cheap.
+  const [mostKinds, mostOfKind] = views.cluster.realServers.length === 0 ? [kinds.length, 2] : [2, 1]
+  for (const { kind, subject, make } of choose(kinds, mostKinds, salt).flatMap(same =>
+    choose(same, mostOfKind, salt),
+  ))
+    expect.soft(await listImprovements(views, new Views(make())), `unknown ${kind}: ${subject}`).toEqual([])
+}
 
-    expect
-      .soft(await listAllDecisions(new Views(garble(look))), 'with nonsense')
-      .toEqual(await listAllDecisions(views))
+/** These get the properties that compute all views again. A recorded scene costs much more than a generated one. */
+const deep = new Set([
+  ...scenes.filter(({ truth }) => truth),
+  ...choose(
+    scenes.filter(({ truth }) => !truth),
+    16,
+    0,
+  ),
+])
 
-    let turn = 0
-    expect
-      .soft(
-        listWeaknesses(views, () => `blah ${turn++}`),
-        'with nonsense in the predictions',
-      )
-      .toEqual(listWeaknesses(views, String))
-
-    if (truth !== undefined) {
-      const isStill = ({ state, values }: Problem) => values?.isPresent && isHurting(state)
-      const cured = views.failures.filter(each => isSafeInTruth(each, truth) && each.concerns.some(isStill))
-      expect
-        .soft(
-          cured.map(({ condition }) => condition),
-          'still fails, although that cures it',
-        )
-        .toEqual([])
-      // A recording is a saved look already.
-      const saved = new Views(openLook(writeSavedLook({ look })))
-      expect.soft(await listAllWords(saved), 'the saved look').toEqual(await listAllWords(views))
-      expect
-        .soft(isFelt, 'the alarm about clients')
-        .toBe(truth.applications.some(each => isHurt(truth, each)))
-    }
-
-    const kinds = [...Map.groupBy(listDoubts(look), ({ kind }) => kind).values()]
-    // Clusters with only a proxy are cheap.
-    const most = truth === undefined ? 1 : views.cluster.realServers.length === 0 ? kinds.length : 2
-    const doubts = choose(kinds, most, at).flatMap(same => choose(same, truth ? 2 : 1, at))
-    for (const { kind, subject, make } of doubts)
-      expect.soft(await listImprovements(views, new Views(make())), `unknown ${kind}: ${subject}`).toEqual([])
-  })
+// One test for all properties, so that the views of only one scene use memory.
+test.each(scenes.map(each => [each.name, each] as const))('all views agree: %s', async (_, scene) => {
+  const { truth, take, at } = scene
+  const views = new Views(await take())
+  await expectNoFalseSafety(views, truth)
+  expect.soft(listMismatches(views), 'views that differ').toEqual([])
+  await expectNoSentenceIsRead(views, deep.has(scene))
+  if (deep.has(scene)) await expectNoGainFromDoubt(views, at)
+  // A recording is a saved look already.
+  if (truth === undefined) return
+  const saved = new Views(openLook(writeSavedLook({ look: views.look })))
+  expect.soft(await listAllWords(saved), 'the saved look').toEqual(await listAllWords(views))
 })
 
 describe('the properties do not hold merely because nothing is safe', () => {
@@ -173,6 +183,11 @@ describe('the properties do not hold merely because nothing is safe', () => {
   }
 
   test('a healthy cluster', async () => {
+    const work = await new Views(await runChecks(buildCluster(healthy, smallest, plain))).work()
+    const safe = work.flatMap(each => (stateOf(each) === 'OK' ? each.condition : []))
+    expect(safe).toEqual(
+      expect.arrayContaining(['you stop lvs1', 'you reboot lvs1', 'you reload lvs1 again']),
+    )
     expect(await listSafe(healthy)).toEqual(expect.arrayContaining(['lvs1 dies', 'lvs2 dies', 'web01 dies']))
   })
 

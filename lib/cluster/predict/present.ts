@@ -85,14 +85,15 @@ function findFate(problem: Statement, next: ReadonlyMap<string, readonly string[
   const { place, host, shows } = problem
   const vips = problem.vips?.size ? [...problem.vips].map(cluster.findVip) : cluster.vips
   const fates = vips.map(({ address, holders, isCertain }): Fate => {
-    const [holder, second] = next.get(address) ?? holders
-    if (place === 'director' && next.get(address)?.includes(host) !== false) return 'lasts'
+    const after = next.get(address)
+    if (after === undefined || (place === 'director' && after.includes(host))) return 'lasts'
+    const [holder, second] = after
     // A director whose clients get no answers need not be the reason.
     if (place === 'director' && shows !== 'answers') return 'cured'
     if (place === 'real server' || place === 'monitoring host') return 'lasts'
     // judgeVips() reports a VIP without exactly one holder.
-    if (next.has(address) && (holder === undefined || second !== undefined)) return 'cured'
-    if (holder === undefined || (holders.length === 1 && holders[0] === holder)) return 'lasts'
+    if (holder === undefined || second !== undefined) return 'cured'
+    if (holders.length === 1 && holders[0] === holder) return 'lasts'
     if (holders.length === 0) return isCertain ? 'cured' : 'unknown'
     return holders.length > 1 && shows === 'sole holder'
       ? 'cured'

@@ -10,6 +10,7 @@ import { describeCluster } from '../../../lib/cluster/site/plan-layout.ts'
 import { emptySite } from '../../../lib/cluster/site/site.ts'
 import type { Report } from '../../../lib/cluster/wire/answer.ts'
 import type { Description } from '../../../lib/cluster/wire/description/description.ts'
+import { makeOutline, packOutline } from '../../../lib/cluster/wire/description/outline.ts'
 import { withoutSecrets } from '../../../lib/cluster/wire/description/without-secrets.ts'
 import type { DirectAnswer, Look } from '../../../lib/cluster/wire/look.ts'
 import { formatEndpoint } from '../../../lib/core/endpoint.ts'
@@ -145,6 +146,7 @@ async function configure(cluster: Cluster, director: Machine) {
     listening: [],
     model: withoutSecrets(model),
     mistakes: [],
+    outline: packOutline(makeOutline(config.parsed.trees)).at(-1),
   }
   return { director, model, expected, description }
 }
