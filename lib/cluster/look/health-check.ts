@@ -3,7 +3,7 @@
 import * as z from 'zod'
 import { formatEndpoint } from '../../core/endpoint.ts'
 import { shorten } from '../../core/text.ts'
-import { hideInChecker, type KnownChecker, makeEdition } from '../wire/description/without-secrets.ts'
+import { hideInChecker, type KnownChecker, makeEdition } from '../../parsers/keepalived/without-secrets.ts'
 import type { NamedHost } from '../wire/layout.ts'
 import { callAgent, type Reaching } from './transport.ts'
 

@@ -6,11 +6,11 @@ import type {
 } from '../../parsers/keepalived/configuration.ts'
 import type { Sourced } from '../../parsers/keepalived/model.ts'
 import { unknownVersion } from '../../parsers/keepalived/version.ts'
+import { withoutSecrets } from '../../parsers/keepalived/without-secrets.ts'
 import type { Deadline } from '../../probe/deadline.ts'
 import { readWhole } from '../../probe/host/config-model.ts'
 import { type Outcome, success } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
-import { withoutSecrets } from '../wire/description/without-secrets.ts'
 import { type Copy, type DirectorSource, listPathParts } from './directors.ts'
 import type { SiteDirector } from './site.ts'
 

@@ -8,7 +8,7 @@ import type {
   DescribedVirtualServer,
 } from '../../parsers/keepalived/configuration.ts'
 import { servicesOf } from '../../parsers/keepalived/services.ts'
-import { hideInChecker } from '../wire/description/without-secrets.ts'
+import { hideInChecker } from '../../parsers/keepalived/without-secrets.ts'
 import type { HealthCheck, PageRequest, VirtualService } from '../wire/layout.ts'
 import { keyForClients } from './address-index.ts'
 import type { Call } from './call.ts'

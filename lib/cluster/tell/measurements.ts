@@ -5,31 +5,14 @@ import type { Traffic } from '../../parsers/ipvs/statistics.ts'
 import type { TableRow } from '../../simulation/situation.ts'
 import type { Cluster } from '../model/cluster.ts'
 import type { Director, Service } from '../model/parts.ts'
-import type { Counters, Instance, TrackerState } from '../wire/answer.ts'
+import type { Counters } from '../wire/answer.ts'
 import type { VirtualService } from '../wire/layout.ts'
 
 export interface Measurements {
-  /** Each VRRP instance of each director that has answered. */
-  readonly instances: readonly MeasuredInstance[]
   /** For each instance with exactly one MASTER, if a log shows when it took over. The newest one comes first. */
   readonly takeovers: readonly Takeover[]
   /** In the order of the layout. Virtual servers that only a kernel has come last. */
   readonly services: readonly MeasuredService[]
-}
-
-export interface MeasuredInstance {
-  readonly host: string
-  readonly name: string
-  readonly role?: Exclude<Instance['role'], 'unknown'>
-  /** As configured. */
-  readonly priority?: number
-  /** With the weights of its trackers. */
-  readonly effectivePriority?: number
-  readonly trackers: readonly MeasuredTracker[]
-}
-
-export interface MeasuredTracker extends Pick<TrackerState, 'kind' | 'name' | 'weight'> {
-  readonly state?: Exclude<TrackerState['state'], 'unknown'>
 }
 
 /** How an instance got its present MASTER. */
@@ -94,29 +77,7 @@ const dayMs = 86_400_000
 const failoverMs = 15_000
 
 export function measureCluster(cluster: Cluster): Measurements {
-  return {
-    instances: cluster.directors.flatMap(({ name, instances }) =>
-      instances.or([]).map(each => measureInstance(name, each)),
-    ),
-    takeovers: listTakeovers(cluster),
-    services: measureServices(cluster),
-  }
-}
-
-function measureInstance(host: string, { name, role, standing }: Instance): MeasuredInstance {
-  return {
-    host,
-    name,
-    role: role === 'unknown' ? undefined : role,
-    priority: standing?.priority,
-    effectivePriority: standing?.effectivePriority,
-    trackers: (standing?.trackers ?? []).map(({ kind, name, weight, state }) => ({
-      kind,
-      name,
-      weight,
-      state: state === 'unknown' ? undefined : state,
-    })),
-  }
+  return { takeovers: listTakeovers(cluster), services: measureServices(cluster) }
 }
 
 function listTakeovers({ directors, began, ended }: Cluster): Takeover[] {

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { withoutSecrets } from '../../../lib/cluster/wire/description/without-secrets.ts'
 import type { Look } from '../../../lib/cluster/wire/look.ts'
 import { makeStatus } from '../../../lib/commands/status/output/status.ts'
+import { withoutSecrets } from '../../../lib/parsers/keepalived/without-secrets.ts'
 import { examine, readCall } from '../../../lib/runtime/run.ts'
 import { check } from '../../../plugins/check_lvs_cluster.ts'
 import { modelOf } from '../../cluster/description/support.ts'

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { pack, unpack } from '../../../lib/cluster/wire/description/pack.ts'
 import { packParts, unpackParts } from '../../../lib/cluster/wire/description/parts.ts'
-import { withoutSecrets } from '../../../lib/cluster/wire/description/without-secrets.ts'
 import type { DescribedModel } from '../../../lib/parsers/keepalived/configuration.ts'
+import { withoutSecrets } from '../../../lib/parsers/keepalived/without-secrets.ts'
 import { instance, read, script, tracking } from '../../simulation/vrrp/pairs.ts'
 
 const model = read(`global_defs { vrrp_startup_delay 5; vrrp_skip_check_adv_addr }

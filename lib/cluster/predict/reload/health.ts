@@ -6,12 +6,12 @@ import { spell } from '../../../core/phrase.ts'
 import { joinWords } from '../../../core/text.ts'
 import type { DescribedRealServer } from '../../../parsers/keepalived/configuration.ts'
 import type { Page } from '../../../parsers/keepalived/model.ts'
+import { type KnownChecker, makeEdition } from '../../../parsers/keepalived/without-secrets.ts'
 import { remaining } from '../../../probe/deadline.ts'
 import { repeatCheck } from '../../../probe/host/health/repeat.ts'
 import type { Asking } from '../../look/agents.ts'
 import { askDirector } from '../../look/health-check.ts'
 import type { Cluster } from '../../model/cluster.ts'
-import { type KnownChecker, makeEdition } from '../../wire/description/without-secrets.ts'
 import type { Pending } from './pending.ts'
 
 export interface Failure {

@@ -3,7 +3,9 @@
 import { type Action, elsewhere, fix, look } from '../../../core/action.ts'
 import type { Model } from '../../../parsers/keepalived/model.ts'
 import { readFiles } from '../../../parsers/keepalived/read-config.ts'
+import { withoutSecrets } from '../../../parsers/keepalived/without-secrets.ts'
 import { readWhole } from '../../../probe/host/config-model.ts'
+import { makeOutline } from '../../../simulation/reload/make-outline.ts'
 import type { Outline } from '../../../simulation/reload/outline.ts'
 import { type Configuration, planReload, type ReloadPlan } from '../../../simulation/reload/plan.ts'
 import { listMistakes } from '../../agent/describe/mistakes.ts'
@@ -14,8 +16,7 @@ import type { Problem } from '../../model/problem.ts'
 import { findConfigRule } from '../../rules/rule-index.ts'
 import { Refusal } from '../../site/refusal.ts'
 import type { Description, Mistake } from '../../wire/description/description.ts'
-import { makeOutline, unpackOutline } from '../../wire/description/outline.ts'
-import { withoutSecrets } from '../../wire/description/without-secrets.ts'
+import { unpackOutline } from '../../wire/description/outline.ts'
 
 export interface Request {
   readonly host: string

@@ -3,7 +3,9 @@
 import { listSamples } from '../../../core/prometheus.ts'
 import { exitCodes } from '../../../core/state.ts'
 import { shorten } from '../../../core/text.ts'
-import { type MeasuredTracker, type Measurements, measureCluster } from '../measurements.ts'
+import type { Cluster } from '../../model/cluster.ts'
+import type { TrackerState } from '../../wire/answer.ts'
+import { type Measurements, measureCluster } from '../measurements.ts'
 import { askAboutClients } from '../pager/questions.ts'
 import { findVerdicts } from '../pager/verdicts.ts'
 import type { Story } from '../story.ts'
@@ -11,12 +13,13 @@ import { type ClusterSample, listKnown, roleNumbers } from './families.ts'
 import { listIpvsSamples } from './ipvs.ts'
 
 /** keepalived only acts after `fall` failures. */
-const isTrackerUp: Readonly<Record<NonNullable<MeasuredTracker['state']>, boolean>> = {
+const isTrackerUp: Readonly<Record<TrackerState['state'], boolean | undefined>> = {
   succeeds: true,
   'begins to fail': true,
   hangs: false,
   fails: false,
   'not run': false,
+  unknown: undefined,
 }
 
 export function listClusterSamples(story: Story): ClusterSample[] {
@@ -24,7 +27,7 @@ export function listClusterSamples(story: Story): ClusterSample[] {
   const measurements = measureCluster(cluster)
   const samples = [
     ...listVerdictSamples(story),
-    ...listVrrpSamples(measurements),
+    ...listVrrpSamples(cluster, measurements),
     ...listServiceSamples(story),
     ...listIpvsSamples(cluster, measurements),
     ...cluster.results.flatMap(report => {
@@ -64,17 +67,21 @@ function listVerdictSamples(story: Story): ClusterSample[] {
   ]
 }
 
-function listVrrpSamples({ instances, takeovers }: Measurements): ClusterSample[] {
-  const ofDirectors = instances.flatMap(({ host, name, role, priority, effectivePriority, trackers }) => {
+function listVrrpSamples({ directors }: Cluster, { takeovers }: Measurements): ClusterSample[] {
+  const all = directors.flatMap(({ name: host, instances }) =>
+    instances.or([]).map(each => ({ host, ...each })),
+  )
+  const ofDirectors = all.flatMap(({ host, name, role, standing }) => {
+    const { priority, effectivePriority, trackers = [] } = standing ?? {}
     const labels = { host, vrrp_instance: name }
     return [
       ...listKnown(labels, {
-        lvs_vrrp_role: role && roleNumbers[role],
+        lvs_vrrp_role: role === 'unknown' ? undefined : roleNumbers[role],
         lvs_vrrp_priority: priority,
         lvs_vrrp_effective_priority: effectivePriority,
       }),
       ...trackers.flatMap(({ kind, name: tracker, state }) =>
-        listKnown({ ...labels, kind, tracker }, { lvs_vrrp_tracker_up: state && isTrackerUp[state] }),
+        listKnown({ ...labels, kind, tracker }, { lvs_vrrp_tracker_up: isTrackerUp[state] }),
       ),
     ]
   })

@@ -8,7 +8,8 @@ import { type Notice, type Previous, writeMemory } from '../../wire/memory.ts'
 import type { Story } from '../story.ts'
 import { makeRobust, writeLine } from './mail.ts'
 import { findNews, listTold, type News } from './news.ts'
-import { type Alarm, askAboutClients, askAboutRedundancy, describeMove } from './questions.ts'
+import { type Alarm, askAboutClients, describeMove } from './questions.ts'
+import { askAboutRedundancy } from './redundancy.ts'
 import { mostListed, rank, reportAlarms, type Writer } from './report.ts'
 
 /** The verdict for `--about`. Its first line is the whole notification, so no later line repeats it. */

@@ -1,20 +1,10 @@
-import { type Action, look } from '../../../core/action.ts'
-import { aboutAll } from '../../../core/finding.ts'
 import type { State } from '../../../core/state.ts'
-import { joinWords, withVerb } from '../../../core/text.ts'
 import { Clients, type Harm, isDoubt, type Target } from '../../diagnose/clients.ts'
-import { type Incident, isGuess } from '../../diagnose/incidents.ts'
 import type { Cluster } from '../../model/cluster.ts'
-import type { Problem, Statement } from '../../model/problem.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
-import { writeCommandLine } from '../../site/command-line.ts'
 import { findWorst, joinLevels, type Levels } from '../../wire/levels.ts'
-import type { Account, Cause, Story } from '../story.ts'
+import type { Account, Story } from '../story.ts'
 import { describeAsked, describeHarms, describeServed, listTargets } from '../words/clients.ts'
-import { mentionUnchecked } from '../words/gaps.ts'
-import { describeReservation } from '../words/local-services.ts'
-import { adviseWeakness, describeWeakness } from '../words/outlook.ts'
-import { makeStep } from '../words/steps.ts'
 import type { Present } from './news.ts'
 
 /** One thing to notify about. */
@@ -72,74 +62,11 @@ export function askAboutClients(story: Story): Answer {
   }
 }
 
-/**
- * Is anything broken that clients do not feel yet?
- * @param told faults with an alarm. They do not end when clients begin to feel them
- */
-export function askAboutRedundancy(story: Story, told: Levels): Answer {
-  const { cluster, causes, outlook } = story
-  const { planned, failure, findDirector } = cluster
-  const { alarms: ofClients } = lookAtClients(story)
-  const named = new Set(ofClients.flatMap(({ cause, harm }) => (harm && cause) ?? []))
-  const lacksTakeover = causes.some(
-    each => named.has(each) && each.alike.some(({ rule }) => rule === 'no-takeover'),
-  )
-  const isFelt = (incident: Cause) => {
-    const { cause } = incident
-    // A mere guess may be a fault of its own, but a tracked script watches the service.
-    if (named.has(incident)) return !isGuess(incident) || cause.shows === 'tracker'
-    if (isDoubt(cause)) return failure === undefined
-    // This is why the VIP stays with a dead service.
-    const director = cause.place === 'director' ? findDirector(cause.host) : undefined
-    const isAbsent = director !== undefined && !(director.isUp.or(true) && director.keepalived.or(true))
-    return lacksTakeover && isAbsent && hasTrait(cause.rule, 'absence')
-  }
-  const felt = new Set(causes.filter(isFelt))
-  const faults = causes.flatMap(cause =>
-    listFaults(cause).flatMap(each =>
-      listFaultKeys(each).flatMap(key => {
-        const level = felt.has(cause) ? told.get(key) : each.state
-        return level === undefined ? [] : { key, level, cause }
-      }),
-    ),
-  )
-  const alarms: readonly Alarm[] = [...faults, ...listWeaknesses(story, told)]
-  const unchecked = mentionUnchecked(cluster, outlook?.unseen)
-  const silent = [...cluster.directors, ...cluster.realServers].flatMap(({ name, agent, isPlanned }) =>
-    agent.or(true) || isPlanned ? [] : name,
-  )
-  const [who] = describeWho(ofClients, cluster)
-  const isWell = ofClients.length === 0
-  return {
-    alarms,
-    levels: listLevels(alarms),
-    stateOf: some => (findWorst(some.values()) === 'CRITICAL' ? 'WARNING' : findWorst(some.values())),
-    isHidden: key => failure !== undefined || silent.includes(hostOfFault(key)),
-    describeWho: () => (who === undefined ? [] : [who]),
-    // It must not look like the cause of an outage.
-    describeCause: cause =>
-      (named.size > 0 &&
-      cause !== undefined &&
-      !named.has(cause) &&
-      !story.planned.some(each => each === cause)
-        ? 'Another fault: '
-        : '') + describeCause(cause, cluster),
-    allClear:
-      planned.length > 0
-        ? `${withVerb(planned, 'is', 'are', 3)} in maintenance, and nothing else is broken${unchecked}`
-        : `Nothing ${isWell ? '' : 'else '}is broken${describeReservation(cluster)}${unchecked}`,
-    describeEnd(keys, who) {
-      const hosts = [...new Set(keys.map(hostOfFault).filter(Boolean))]
-      const excused = hosts.filter(host => planned.includes(host))
-      if (excused.length > 0)
-        return `${who}. ${withVerb(excused, 'is', 'are', 3)} in maintenance, but more is broken`
-      return `${who}. A fault${hosts.length === 0 ? '' : ` of ${joinWords(hosts, 3)}`} has ended, but more is broken`
-    },
-  }
-}
-
 /** What both questions need to know: the harms to clients, and what leaves them in doubt. */
-function lookAtClients({ cluster, causes, planned }: Story): { clients: Clients; alarms: readonly Alarm[] } {
+export function lookAtClients({ cluster, causes, planned }: Story): {
+  clients: Clients
+  alarms: readonly Alarm[]
+} {
   const clients = new Clients(cluster)
   const harms = causes.flatMap(cause =>
     clients.listHarms(cause).flatMap(harm => {
@@ -180,92 +107,16 @@ export function listLevels(alarms: readonly Alarm[]): Levels {
   return joinLevels([alarms.map(({ key, level }) => [key, level] as const)])
 }
 
-function describeWho(alarms: readonly Alarm[], cluster: Cluster): { state: State; text: string }[] {
+export function describeWho(alarms: readonly Alarm[], cluster: Cluster): { state: State; text: string }[] {
   if (alarms.length === 0) return [{ state: 'OK', text: describeServed(cluster, new Clients(cluster)) }]
   const doubt = { state: 'UNKNOWN', text: 'The check cannot tell whether clients are served' } as const
   const harms = describeHarms(alarms.flatMap(({ harm }) => harm ?? []))
   return alarms.some(({ harm }) => harm === undefined) ? [...harms, doubt] : harms
 }
 
-function describeCause(cause: Account | undefined, { isOneHost }: Cluster): string {
+export function describeCause(cause: Account | undefined, { isOneHost }: Cluster): string {
   if (cause !== undefined) return cause.reason
   return isOneHost
     ? 'One host alone does not show it: use --site FILE on the monitoring host'
     : 'No check connects to a service, and no director shows that it forwards: name a service in the site file'
-}
-
-/** Each dead service of a director counts, although one tracked script may stand for all of them. */
-function listFaults({ alike, consequences }: Incident): Statement[] {
-  return [...alike, ...consequences.filter(isDeadOnDirector)]
-}
-
-function isDeadOnDirector({ rule, place, values }: Statement): boolean {
-  return hasTrait(values.reason ?? rule, 'no socket') && place === 'director'
-}
-
-/** What tells a fault from all others, as long as it lasts: its host, its kind, and its service. */
-function listFaultKeys(statement: Statement): string[] {
-  const { rule, host, place, shows, servers, services = new Set() } = statement
-  // Whoever notices it first, the fault is that of the real server.
-  if (servers !== undefined && (shows === 'member' || shows === 'program'))
-    return [...servers].map(name => `${name}\taway`)
-  // A dead program and the tracked script that notices it later are one fault.
-  if (isDeadOnDirector(statement))
-    return [`${host}\ttracker`, ...[...services].map(({ key }) => `${host}\tdead ${key}`)]
-  // The steps of a shutdown and a start are one fault.
-  if (hasTrait(rule, 'absence') && place !== 'service') return [`${host}\taway`]
-  const kind = shows === 'tracker' ? shows : rule
-  const subjects = place === 'service' ? [...services].map(({ key }) => key) : [...(servers ?? [])]
-  return subjects.length === 0 ? [`${host}\t${kind}`] : subjects.map(each => `${host}\t${kind} ${each}`)
-}
-
-function hostOfFault(key: string): string {
-  return key.split('\t', 1)[0] ?? ''
-}
-
-/** A weakness belongs to no host: it stays the same if the roles change. */
-const ofWeakness = '\tweakness '
-
-const undecidable: Problem = {
-  rule: 'cannot-predict',
-  state: 'WARNING',
-  text: 'the next failover had a weakness, and the check cannot tell yet whether it has ended',
-  about: {},
-  actions: [],
-}
-
-/**
- * During a fault or planned work, a weakness neither begins nor ends. Otherwise each fault would cause two more mails.
- * @param told the keys with an alarm
- */
-function listWeaknesses({ outlook, cluster }: Story, told: Levels): Alarm[] {
-  const command = writeCommandLine('what-if', cluster.naming)
-  const { weaknesses, undecided = [] } = outlook ?? { weaknesses: [], undecided: 'all' as const }
-  const tell = (cause: Problem, reason: string, actions: readonly Action[], keys: readonly string[]) => {
-    const steps = actions.map(each => makeStep('fix it', each, false))
-    const account: Account = {
-      cause,
-      state: 'WARNING',
-      clients: 'nothing yet',
-      about: aboutAll([cause.about]),
-      reason,
-      steps,
-    }
-    return keys.map(key => ({ key, level: 'WARNING', cause: account }) as const)
-  }
-  const found = weaknesses.flatMap(each =>
-    tell(
-      each,
-      describeWeakness(each),
-      adviseWeakness(each, command),
-      each.keys.map(key => ofWeakness + key),
-    ),
-  )
-  const isUndecided = (key: string) =>
-    undecided === 'all' ? key.startsWith(ofWeakness) : undecided.some(each => ofWeakness + each === key)
-  const kept = [...told.keys()].filter(key => isUndecided(key) && !found.some(each => each.key === key))
-  return [
-    ...found,
-    ...tell(undecidable, undecidable.text, [look('See each failure on the monitoring host', command)], kept),
-  ]
 }

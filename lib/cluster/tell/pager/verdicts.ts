@@ -8,7 +8,8 @@ import type { Forecast } from '../../predict/outlook/forecasts.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
 import type { Account, Story } from '../story.ts'
 import { describeReservation } from '../words/local-services.ts'
-import { type Answer, askAboutClients, askAboutRedundancy } from './questions.ts'
+import { type Answer, askAboutClients } from './questions.ts'
+import { askAboutRedundancy } from './redundancy.ts'
 
 export interface Verdict {
   /** That of `check_lvs_cluster --about`. */

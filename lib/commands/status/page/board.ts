@@ -1,7 +1,6 @@
 import { pageHistory } from '../../../cluster/agent/run-check.ts'
 import { hasConfiguration } from '../../../cluster/model/cluster.ts'
-import type { Forecast } from '../../../cluster/predict/outlook/forecasts.ts'
-import { listForecasts } from '../../../cluster/predict/outlook/forecasts.ts'
+import { type Forecast, listForecasts } from '../../../cluster/predict/outlook/forecasts.ts'
 import {
   type MeasuredService,
   type Measurements,

@@ -94,8 +94,10 @@ export function renderDirectors(board: Board): Markup {
 }
 
 function renderDirector({ name, role, isActive, mark }: DirectorBox, board: Board): Markup {
-  const instances = board.measurements.instances.filter(({ host }) => host === name)
-  const priorities = new Set(instances.flatMap(each => each.effectivePriority ?? each.priority ?? []))
+  const instances = board.status.cluster.findDirector(name)?.instances.or([]) ?? []
+  const priorities = new Set(
+    instances.flatMap(({ standing }) => standing?.effectivePriority ?? standing?.priority ?? []),
+  )
   const note =
     priorities.size > 0 && html`<small>priority ${listSome([...priorities].map(String), 2)}</small>`
   return html`<li class="${isActive ? 'active' : ''} ${classOf(mark)}" data-director="${name}"><span>${name}</span><b>${role}</b>${renderMark(mark, board) ?? note}</li>`

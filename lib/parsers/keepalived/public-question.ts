@@ -1,6 +1,6 @@
-import type { PublicQuestion } from '../../../parsers/keepalived/configuration.ts'
-import type { Question } from '../../../parsers/keepalived/model.ts'
-import { usualUdpPayload } from '../../../parsers/keepalived/udp-check.ts'
+import type { PublicQuestion } from './configuration.ts'
+import type { Question } from './model.ts'
+import { usualUdpPayload } from './udp-check.ts'
 
 /** These requests have no field for a password: a DNS query without additional records, NTP without a key, and STUN without attributes. */
 const standardRequests: readonly RegExp[] = [

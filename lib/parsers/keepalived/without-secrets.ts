@@ -1,11 +1,11 @@
+import { keepDeclared } from '../schema.ts'
 import {
   configurationSchema,
   type DescribedChecker,
   type DescribedInstance,
   type DescribedModel,
-} from '../../../parsers/keepalived/configuration.ts'
-import type { Checker } from '../../../parsers/keepalived/model.ts'
-import { keepDeclared } from '../../../parsers/schema.ts'
+} from './configuration.ts'
+import type { Checker } from './model.ts'
 import { findPublicQuestion } from './public-question.ts'
 
 /** It only has these keys if this host has read its file. In a description, their absence proves nothing. */
