@@ -82,14 +82,19 @@ function findCulprit(problem: Statement, cluster: Cluster): string | undefined {
 }
 
 function findFate(problem: Statement, next: ReadonlyMap<string, readonly string[]>, cluster: Cluster): Fate {
-  const { place, host, shows } = problem
+  const { rule, place, host, shows, services } = problem
   const vips = problem.vips?.size ? [...problem.vips].map(cluster.findVip) : cluster.vips
   const fates = vips.map(({ address, holders, isCertain }): Fate => {
     const after = next.get(address)
     if (after === undefined || (place === 'director' && after.includes(host))) return 'lasts'
     const [holder, second] = after
+    const isSameThere = (each: Statement) =>
+      each.host === holder &&
+      each.rule === rule &&
+      !(services?.size && each.services?.isDisjointFrom(services))
     // A director whose clients get no answers need not be the reason.
-    if (place === 'director' && shows !== 'answers') return 'cured'
+    if (place === 'director' && shows !== 'answers')
+      return cluster.problems.some(isSameThere) ? 'lasts' : 'cured'
     if (place === 'real server' || place === 'monitoring host') return 'lasts'
     // judgeVips() reports a VIP without exactly one holder.
     if (holder === undefined || second !== undefined) return 'cured'
