@@ -82,7 +82,7 @@ function findCulprit(problem: Statement, cluster: Cluster): string | undefined {
 }
 
 function findFate(problem: Statement, next: ReadonlyMap<string, readonly string[]>, cluster: Cluster): Fate {
-  const { rule, place, host, shows, services } = problem
+  const { rule, place, host, shows, services, servers } = problem
   const vips = problem.vips?.size ? [...problem.vips].map(cluster.findVip) : cluster.vips
   const fates = vips.map(({ address, holders, isCertain }): Fate => {
     const after = next.get(address)
@@ -95,7 +95,8 @@ function findFate(problem: Statement, next: ReadonlyMap<string, readonly string[
     // A director whose clients get no answers need not be the reason.
     if (place === 'director' && shows !== 'answers')
       return cluster.problems.some(isSameThere) ? 'lasts' : 'cured'
-    if (place === 'real server' || place === 'monitoring host') return 'lasts'
+    if (place === 'real server' || place === 'monitoring host' || (place === 'service' && servers?.size))
+      return 'lasts'
     // judgeVips() reports a VIP without exactly one holder.
     if (holder === undefined || second !== undefined) return 'cured'
     if (holders.length === 1 && holders[0] === holder) return 'lasts'
@@ -121,9 +122,10 @@ function judgeMove(problem: Statement, from: readonly string[], to: string, clus
 
 /** The problems that may be the reason for a failed request. A program on the directors needs no IPVS. */
 function listRelated({ services: [service] = new Set() }: Statement, cluster: Cluster): Statement[] {
-  const isOnTheWay = ({ services, vips, breaks = [] }: Statement) =>
+  const isOnTheWay = ({ services, vips, servers, breaks = [] }: Statement) =>
     service === undefined ||
     (services?.has(service) ??
+      (servers && service.servers.some(({ address }) => servers.has(cluster.index.nameOf(address)))) ??
       vips?.has(service.vip ?? '') ??
       (service.scheduler !== undefined || breaks.includes('arrival')))
   const hurting = new Set(listHurting(cluster))
