@@ -101,7 +101,7 @@ function metricsOf({ cluster, causes, alarms }: Story): Metric[] {
 }
 
 /** The verdict for `--standby`. All other faults have services of their own. */
-export function judgeStandbys({ cluster, causes }: Story): Finding {
+function judgeStandbys({ cluster, causes }: Story): Finding {
   const problems = causes
     .flatMap(({ alike, consequences }) => [...alike, ...consequences])
     .filter(({ values }) => values.role === 'standby')
