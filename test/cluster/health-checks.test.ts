@@ -100,7 +100,12 @@ describe('clients fail, but the health check passes', () => {
 })
 
 describe('the health check fails, but the monitoring host gets an answer', () => {
-  const moved = recorded('health-page-moved')
+  // As if the director had not found the difference itself.
+  const moved = changeProblems(
+    recorded('health-page-moved'),
+    'check_ipvs_drift',
+    setValues({ checkDiffers: undefined, passing: undefined }),
+  )
   const failing = (values: SentProblem['values']) =>
     changeProblems(moved, 'check_ipvs_drift', setValues(values))
 

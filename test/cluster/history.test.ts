@@ -16,7 +16,8 @@ function withLogs(facts: Look, logs: Logs): Look {
   const now = clock.now + 600_000
   const views = facts.views.map(view => {
     const texts = logs[view.host]
-    if (texts === undefined) return view
+    if (texts === undefined)
+      return { ...view, instances: view.instances?.map(each => ({ ...each, past: undefined })) }
     const reading = {
       from: 'a log',
       lines: timed(...texts),

@@ -75,7 +75,13 @@ describe('connections', () => {
   })
 
   test('an older agent only sends their sum', () => {
-    expect(list(change(healthy, 'd1', { table }))?.[1]).toEqual(['r2', true, 9, undefined, undefined])
+    expect(list(change(healthy, 'd1', { table, kernel: undefined, counters: undefined }))?.[1]).toEqual([
+      'r2',
+      true,
+      9,
+      undefined,
+      undefined,
+    ])
   })
 
   test('are unknown in a table of ipvsadm -S', () => {

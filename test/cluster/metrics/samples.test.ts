@@ -39,7 +39,12 @@ test.each([
 })
 
 test('an older agent has roles and weights, but no series with made-up values', () => {
-  const text = renderMetrics(healthy)
+  const views = healthy.views.map(({ host, table, instances }) => ({
+    host,
+    table,
+    instances: instances?.map(({ name, role, held, notHeld }) => ({ name, role, held, notHeld })),
+  }))
+  const text = renderMetrics({ ...healthy, views, sources: undefined })
   expect(read(text, 'lvs_real_server_weight', 'host="d1"', '192.0.2.10:8080')).toEqual([3, 3])
   expect(read(text, 'lvs_cluster_redundancy_state')).toEqual([0])
   expect(text).not.toMatch(/^lvs_(?:\w+_(?:connections|priority|packets_total)|vrrp_(?:tracker|last)\w+)\{/m)

@@ -58,7 +58,7 @@ describe('the two questions', () => {
     ['firewall-drops-vip', 'CRITICAL', 'OK'],
     ['sorry-server-active', 'CRITICAL', 'OK'],
     ['slow-page', 'WARNING', 'OK'],
-    ['split-brain', 'WARNING', 'OK'],
+    ['keepalived-killed', 'WARNING', 'OK'],
     ['keepalived-stopped', 'OK', 'WARNING'],
     ['certificate-expires', 'OK', 'WARNING'],
     ['ping-filtered-on-director', 'OK', 'WARNING'],

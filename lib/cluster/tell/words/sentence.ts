@@ -23,7 +23,9 @@ function describeBriefly({ cause, alike, stay }: Fault): string | undefined {
     return `${program} is not running on ${hosts}${stays}`
   }
   const scripts = [...cause.trackers]
-  return alike.every(({ rule }) => rule === cause.rule)
+  // A long list of VIPs would push the reason why they stay out of a mail.
+  const isLong = stay?.reason !== undefined && (cause.vips?.size ?? 0) > 2
+  return alike.every(({ rule }) => rule === cause.rule) && !isLong
     ? undefined
     : `the tracked ${plural(scripts.length, 'script', 'scripts')} ${withVerb(scripts, 'fails', 'fail', 3)} on ${hosts}`
 }
