@@ -7,6 +7,7 @@ import type { Owner } from './files/copied-include.ts'
 import type { Space } from './files/disk-space.ts'
 import type { FileEnd } from './files/file-end.ts'
 import type { FileFacts } from './files/file-facts.ts'
+import type { Store, StoreReader } from './files/store.ts'
 import type { HttpReply } from './http/http.ts'
 import type { HttpRequest } from './http/request.ts'
 import type { PingReply, PingRequest } from './net/ping.ts'
@@ -66,6 +67,10 @@ export interface Probes {
   remember(name: string, text: string): Promise<Outcome<string>>
   /** The last text that a run has kept under this name. */
   recall(name: string): Promise<Outcome<Remembered>>
+  /** The files that this very user has stored. */
+  readonly store: Store
+  /** Lets root read the stores of the monitoring systems. Their users can write anything there. */
+  storesOfMonitoring(): Promise<readonly StoreReader[]>
   /** The distribution of this host, and the user of its agent. Only hints ask for it. */
   thisHost(): Promise<ThisHost>
   /** An environment variable of this process; `missing` if it is not set. */

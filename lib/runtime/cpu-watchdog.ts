@@ -39,7 +39,7 @@ export function watchComputing(probes: Probes, deadline: Deadline, giveUp: () =>
       }),
     )
   }
-  const { environment, noteGap: _, ...others } = probes
+  const { environment, store, noteGap: _, ...others } = probes
   const watched = Object.entries<(...asked: never[]) => Promise<unknown>>(others).map(([name, ask]) => [
     name,
     async (...asked: never[]) => {
@@ -55,7 +55,7 @@ export function watchComputing(probes: Probes, deadline: Deadline, giveUp: () =>
       return answer
     },
   ])
-  return { probes: { environment, ...Object.fromEntries(watched) }, resume }
+  return { probes: { environment, store, ...Object.fromEntries(watched) }, resume }
 }
 
 /** Runs all code that waits for fulfilled promises. Returns false if it had to be stopped. */

@@ -27,6 +27,13 @@ export const world: Probes = {
   match: async (...asked) => (await import('../probe/http/pattern.ts')).matchWithin(...asked),
   remember: async (...asked) => (await import('../probe/files/cache.ts')).remember(...asked),
   recall: async (...asked) => (await import('../probe/files/cache.ts')).recall(...asked),
+  store: {
+    write: async (name, text) => (await import('../probe/files/store-write.ts')).writeStored(name, text),
+    read: async (name, limit) => (await import('../probe/files/store.ts')).readStored(name, limit),
+    list: async prefix => (await import('../probe/files/store.ts')).listStored(prefix),
+    remove: async name => (await import('../probe/files/store-write.ts')).removeStored(name),
+  },
+  storesOfMonitoring: async () => (await import('../probe/files/store-users.ts')).listStoresOfMonitoring(),
   thisHost: async () => (await import('../probe/this-host.ts')).describeThisHost(),
   environment: name => {
     const value = process.env[name]

@@ -1,4 +1,5 @@
-import type { Outcome } from '../../lib/probe/outcome.ts'
+import type { Store } from '../../lib/probe/files/store.ts'
+import { type Outcome, success } from '../../lib/probe/outcome.ts'
 import type { Probes } from '../../lib/probe/probes.ts'
 
 /** A Debian host, whatever system runs the tests. */
@@ -27,6 +28,8 @@ export function probesThat(act: () => Promise<Outcome<never>>, environment?: () 
     match: act,
     remember: act,
     recall: act,
+    store: { write: act, read: act, list: async () => [], remove: async () => undefined },
+    storesOfMonitoring: async () => [],
     thisHost: onDebian,
     environment:
       environment ??
@@ -47,4 +50,28 @@ export const deafProbes: Probes = {
   ...probesThat(() => new Promise(() => undefined)),
   remember: nothingKept,
   recall: nothingKept,
+  store: probesThat(nothingKept).store,
+}
+
+/** A store in memory. */
+export function makeStore(files: Map<string, string> = new Map()): Store {
+  return {
+    write: async (name, text) => {
+      files.set(name, text)
+      return success(`/store/${name}`)
+    },
+    read: async (name, limit) => {
+      const text = files.get(name)
+      if (!text) return nothingKept()
+      return Buffer.byteLength(text) > limit
+        ? { ok: false, kind: 'malformed', text: 'too long' }
+        : success(text)
+    },
+    list: async prefix =>
+      [...files.keys()]
+        .filter(name => name.startsWith(prefix))
+        .sort()
+        .map(name => ({ name, bytes: Buffer.byteLength(files.get(name) ?? '') })),
+    remove: async name => void files.delete(name),
+  }
 }

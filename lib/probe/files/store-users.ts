@@ -1,0 +1,42 @@
+import { readdirSync, readFileSync, statSync } from 'node:fs'
+import {
+  attempt,
+  findCommonFolder,
+  findOwnId,
+  listPlaces,
+  listStored,
+  type Place,
+  readStored,
+  type StoreReader,
+} from './store.ts'
+
+const monitoringUsers: readonly string[] = ['nagios', 'icinga', 'naemon']
+
+/** The users of the monitoring systems on this host. The unit of `serve` gives the common folder to its user, whatever its name is. */
+export function listMonitoringIds(): number[] {
+  const users: string = attempt(() => readFileSync('/etc/passwd', 'utf8')) ?? ''
+  const ids: number[] = monitoringUsers.map(name =>
+    Number(new RegExp(`^${name}:[^:]*:(\\d+):`, 'm').exec(users)?.[1]),
+  )
+  return [...new Set([...ids, attempt(() => statSync(findCommonFolder()).uid) ?? 0])].filter(id => id > 0)
+}
+
+/** The folders of another user. A unit with PrivateTmp has a /var/tmp of its own, inside the real one. */
+export function listForeignPlaces(owner: number): Place[] {
+  const names: string[] = process.env.LVS_CHECKS_CACHE ? [] : (attempt(() => readdirSync('/var/tmp')) ?? [])
+  const hidden: Place[] = names
+    .filter(name => /^systemd-private-\w+-(?:nagios|icinga|naemon|lvs-checks)/.test(name))
+    .map(name => ({ folder: `/var/tmp/${name}/tmp/lvs-checks-${owner}`, owner }))
+  return [...listPlaces(owner), ...hidden]
+}
+
+/** One for each other user of a monitoring system. They are empty for all but root. */
+export function listStoresOfMonitoring(): StoreReader[] {
+  return listMonitoringIds()
+    .filter(id => id !== findOwnId())
+    .map(listForeignPlaces)
+    .map(places => ({
+      read: async (name, limit) => readStored(name, limit, places),
+      list: async prefix => listStored(prefix, places),
+    }))
+}
