@@ -1,0 +1,141 @@
+/** Keeps the looks around each change of a verdict, for `status --at` and `status --history`. */
+
+import { basename } from 'node:path'
+import { crc32 } from 'node:zlib'
+import { worst } from '../core/state.ts'
+import type { Probes } from '../probe/probes.ts'
+import { findFaults } from './diagnose/diagnose.ts'
+import { nameInCache } from './look/last-known.ts'
+import { makeCluster } from './model/cluster.ts'
+import { hostsOf } from './model/problem.ts'
+import type { DirectorsOptions } from './site/directors-options.ts'
+import {
+  type Heading,
+  hasFault,
+  historyLimits,
+  historyPrefix,
+  isOnSchedule,
+  listPeriods,
+  nameLook,
+  type Period,
+  type Recorder,
+} from './wire/history.ts'
+import type { Look } from './wire/look.ts'
+
+type Naming = Pick<DirectorsOptions, 'site' | 'config' | 'ssh-option'>
+
+export interface Recording {
+  /** The result of writeSavedLook({ look }), if the caller has it. It may lack the hosts in maintenance. */
+  readonly text?: string
+  /** Seconds until the next look is due. A much later one leaves a gap. */
+  readonly interval?: number
+  readonly recorder?: Recorder
+}
+
+/** The key of a cluster. It stays the same while its site file is unreadable. */
+export function nameHistory(options: Naming): string {
+  const { site, config } = options
+  return nameInCache(options, basename(site ?? config[0] ?? '').replace(/\.ya?ml$/, '') || 'lvs', ...config)
+}
+
+/**
+ * Adds a new look to the history of its cluster. It never throws: a look that is not recorded leaves a gap.
+ * @param look of the whole cluster, with its hosts in maintenance
+ */
+export async function recordLook(
+  look: Look,
+  options: Naming,
+  { store }: Probes,
+  { text, interval = 60, recorder = 'check' }: Recording = {},
+): Promise<void> {
+  try {
+    if (look.isOnlyConfiguration) return
+    const [key, time] = [nameHistory(options), Math.floor(look.ended)]
+    const periods = listPeriods(await store.list(`${historyPrefix}${key}.${recorder}.`))
+    const last = periods.at(-1)
+    const number = (last?.number ?? 0) + 1
+    const own = { key, recorder, number, start: time, interval: Math.ceil(interval), ...summarize(look) }
+    const continues =
+      last?.verdict === own.verdict && last.interval >= own.interval && isOnSchedule(last, time)
+    if (continues && time <= last.end) return
+    const content =
+      (look.planned?.length ? undefined : text) ??
+      (await import('./wire/saved-look.ts')).writeSavedLook({ look })
+    const file = { name: nameLook(continues ? last : own, time), bytes: Buffer.byteLength(content) }
+    // No later run would remove a file whose name it cannot read.
+    if (file.bytes > historyLimits.look || listPeriods([file]).length === 0) return
+    if (!(await store.write(file.name, content)).ok) return
+    const files = [...periods.flatMap(({ looks }) => looks), file]
+    for (const name of listNeedless(listPeriods(files))) await store.remove(name)
+  } catch {
+    // The verdict of this run matters more.
+  }
+}
+
+/**
+ * `status --at` shows one look for a whole period. So the checksum has all that must not differ within it, but no
+ * measured value. The configuration stands for the predictions, which would cost too much here.
+ */
+function summarize(look: Look): Pick<Heading, 'state' | 'verdict'> {
+  const cluster = makeCluster(look)
+  const faults = findFaults(cluster)
+  const state = worst(['OK', ...faults.flatMap(({ isPlanned, state }) => (isPlanned ? [] : state))])
+  const essence = [
+    faults
+      .map(({ cause, alike, state, clients, isPlanned }) => {
+        const subjects = alike.flatMap(({ about }) => Object.values(about).flat())
+        return `${[cause.rule, state, clients, isPlanned, hostsOf(alike).sort(), [...new Set(subjects)].sort()]}`
+      })
+      .sort(),
+    cluster.planned.toSorted(),
+    cluster.vips.map(({ address, holders }) => [address, holders]),
+    cluster.services.map(({ key, test }) => [key, test]),
+    cluster.directors.map(({ name, model }) => [name, model]),
+  ]
+  return {
+    state: state === 'OK' && cluster.planned.length > 0 ? 'PLANNED' : state,
+    verdict: crc32(JSON.stringify(essence)).toString(16),
+  }
+}
+
+/** The names of the looks in the middle of a period, and of those beyond the limits. */
+function listNeedless(periods: readonly Period[]): string[] {
+  const needless = periods.flatMap(({ looks }) => looks.slice(1, -1))
+  let kept: Period[] = periods.map(each => ({
+    ...each,
+    looks: each.looks.toSpliced(1, each.looks.length - 2),
+  }))
+  while (kept.length > 2 && isTooLarge(kept)) {
+    const chosen = listRepeats(kept, 'verdict')[0] ?? listRepeats(kept, 'state')[0] ?? kept[0]
+    needless.push(...(chosen?.looks ?? []))
+    kept = kept.filter(each => each !== chosen)
+  }
+  return needless.map(({ name }) => name)
+}
+
+function isTooLarge(periods: readonly Period[]): boolean {
+  const looks = periods.flatMap(each => each.looks)
+  const bytes = looks.reduce((sum, each) => sum + each.bytes, 0)
+  return looks.length > historyLimits.looks || bytes > historyLimits.bytes
+}
+
+/** Milliseconds. A flapping cluster keeps one example of its fault in this time. */
+const repeatsWithin: number = 6 * 3_600_000
+
+/**
+ * The periods that repeat a recent one, if they fill more than a third of the history. The neighbours of a new fault
+ * and the last two periods are not among them.
+ */
+function listRepeats(periods: readonly Period[], likeness: 'verdict' | 'state'): Period[] {
+  const examples = new Map<string, number>()
+  const isNew = periods.map(({ start, [likeness]: kind }) => {
+    if (Math.abs(start - (examples.get(kind) ?? -Infinity)) < repeatsWithin) return false
+    examples.set(kind, start)
+    return true
+  })
+  const faults = new Set(periods.flatMap((each, at) => (isNew[at] && hasFault(each) ? each.number : [])))
+  const repeats = periods
+    .slice(0, -2)
+    .filter(({ number }, at) => !isNew[at] && !faults.has(number - 1) && !faults.has(number + 1))
+  return repeats.length > periods.length / 3 ? repeats : []
+}

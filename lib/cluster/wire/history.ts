@@ -1,0 +1,95 @@
+/**
+ * The history in the store. Each file is a saved look, and its name is its only index. So a run never rewrites what
+ * another one may be writing.
+ */
+
+import type { State } from '../../core/state.ts'
+
+/** For each history. `look` is the bytes of one look. */
+export const historyLimits = { looks: 200, bytes: 32_000_000, look: 8_000_000 }
+export const historyPrefix: string = 'history.'
+
+/** They have separate histories, because only the monitoring system knows the downtimes. */
+export type Recorder = 'check' | 'status'
+
+/** What all looks of a period have in common. Times are milliseconds since the epoch. */
+export interface Heading {
+  /** Stands for the cluster. */
+  readonly key: string
+  readonly recorder: Recorder
+  /** It gives the order, because a clock may jump. A missing number was removed. */
+  readonly number: number
+  readonly start: number
+  /** Seconds until the next look is due. */
+  readonly interval: number
+  /** PLANNED is OK, with a host in maintenance. */
+  readonly state: State | 'PLANNED'
+  /** A checksum. */
+  readonly verdict: string
+}
+
+export interface StoredLook {
+  readonly name: string
+  readonly bytes: number
+}
+
+/** Looks with the same verdict, without a gap between them. The store keeps the first and the last one. */
+export interface Period extends Heading {
+  readonly end: number
+  /** Oldest first. */
+  readonly looks: readonly (StoredLook & { readonly time: number })[]
+}
+
+export function nameLook(heading: Heading, time: number): string {
+  const { key, recorder, number, start, interval, state, verdict } = heading
+  return historyPrefix + [key, recorder, number, start, interval, state, verdict, time, 'json'].join('.')
+}
+
+const pattern: RegExp =
+  /^history\.([\w.-]{1,120})\.(check|status)\.(\d{1,15})\.(\d{1,13})\.(\d{1,7})\.(OK|PLANNED|WARNING|CRITICAL|UNKNOWN)\.([\da-f]{1,8})\.(\d{1,13})\.json$/
+
+/** The periods in the order in which they were recorded. It ignores other files. */
+export function listPeriods(files: readonly StoredLook[]): Period[] {
+  const periods = new Map<string, Heading & { end: number; looks: Period['looks'][number][] }>()
+  for (const file of files) {
+    const [, key, recorder, number, first, interval, state, verdict = '', own] = pattern.exec(file.name) ?? []
+    const [start, time] = [Number(first), Number(own)]
+    if (key === undefined || time < start) continue
+    const period = periods.getOrInsertComputed(file.name.slice(0, -`${own}.json`.length), () => ({
+      key,
+      recorder: recorder as Recorder,
+      number: Number(number),
+      start,
+      interval: Number(interval),
+      state: state as Heading['state'],
+      verdict,
+      end: time,
+      looks: [],
+    }))
+    period.end = Math.max(period.end, time)
+    period.looks.push({ ...file, time })
+  }
+  for (const { looks } of periods.values()) looks.sort((one, other) => one.time - other.time)
+  return [...periods.values()].sort((one, other) => one.number - other.number || one.start - other.start)
+}
+
+/** Milliseconds. Runs take different times, and two of them may record in the wrong order. */
+const slack: number = 60_000
+
+/** Whether a look at this time comes on schedule after the period. */
+export function isOnSchedule({ end, interval }: Period, time: number): boolean {
+  return time > end - slack && time <= end + interval * 1_500 + slack
+}
+
+export type Gap = 'removed' | 'clock' | 'pause'
+
+/** Why looks are missing between two periods. undefined if none is missing. */
+export function findGap(before: Period, after: Period): Gap | undefined {
+  if (after.number > before.number + 1) return 'removed'
+  if (isOnSchedule(before, after.start)) return undefined
+  return after.start < before.end ? 'clock' : 'pause'
+}
+
+export function hasFault({ state }: Heading): boolean {
+  return state !== 'OK' && state !== 'PLANNED'
+}
