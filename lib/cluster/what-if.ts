@@ -104,7 +104,9 @@ async function predict(
     const heard =
       found && planned
         ? await askAboutBoot(planned, found)
-        : failure('missing', 'a saved look does not contain it', [fix('Run this command without --from')])
+        : failure('missing', 'a saved look does not contain it', [
+            fix('Run this command without --from or --at'),
+          ])
     const restored = judgeReturn(cluster, host.name, heard)
     if (isDirector(host)) return [predictReboot(cluster, host.name, restored)]
     return addDirectors([predictServerStop(cluster, host)], cluster).map(each => addReturn(each, restored))

@@ -145,8 +145,8 @@ _lvs_checks_about() {
         esac
         ;;
     'status')
-        options='--config --config-id --site --cluster --ssh --ssh-option --check-nrpe --planned --preference --max-hosts --call --since -t --timeout --html --save --from --every --output -v --verbose -4 --use-ipv4 -6 --use-ipv6 -h --help'
-        valued=' --config --config-id --site --cluster --ssh-option --check-nrpe --planned --preference --max-hosts --call --since -t --timeout --html --save --from --every --output '
+        options='--config --config-id --site --cluster --ssh --ssh-option --check-nrpe --planned --preference --max-hosts --call --since -t --timeout --html --save --from --at --history --every --output -v --verbose -4 --use-ipv4 -6 --use-ipv6 -h --help'
+        valued=' --config --config-id --site --cluster --ssh-option --check-nrpe --planned --preference --max-hosts --call --since -t --timeout --html --save --from --at --every --output '
         files=' --site --check-nrpe --html --save --from '
         rules=''
         operands=files
@@ -155,8 +155,8 @@ _lvs_checks_about() {
         esac
         ;;
     'what-if')
-        options='--fail --stop --reboot --reload --preference --planned --config --config-id --site --cluster --ssh --ssh-option --check-nrpe --from --files-only --keepalived-version --max-hosts --output -v --verbose -t --timeout -4 --use-ipv4 -6 --use-ipv6 -h --help'
-        valued=' --fail --stop --reboot --reload --preference --planned --config --config-id --site --cluster --ssh-option --check-nrpe --from --keepalived-version --max-hosts --output -t --timeout '
+        options='--fail --stop --reboot --reload --preference --planned --config --config-id --site --cluster --ssh --ssh-option --check-nrpe --from --at --files-only --keepalived-version --max-hosts --output -v --verbose -t --timeout -4 --use-ipv4 -6 --use-ipv6 -h --help'
+        valued=' --fail --stop --reboot --reload --preference --planned --config --config-id --site --cluster --ssh-option --check-nrpe --from --at --keepalived-version --max-hosts --output -t --timeout '
         files=' --site --check-nrpe --from '
         rules=''
         operands=files

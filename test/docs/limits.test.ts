@@ -75,6 +75,7 @@ test.each<[row: string, ...values: (string | number)[]]>([
     'cluster/wire/saved-look most',
     'cluster/wire/saved-look mostPairs',
   ],
+  ['the history', 'cluster/wire/history historyLimits', 'commands/status/history/find mostHistories'],
   ['the site file', 'cluster/site/read-cluster siteLimit', 'cluster/site/read-site limits'],
   [
     'the file of `--extra-opts`',

@@ -158,7 +158,8 @@ export const clusterRemedies = {
     ],
   },
   'cluster-unreadable': {
-    means: 'The check does not know which hosts and services the cluster has. Nothing was checked.',
+    means:
+      'The check does not know which hosts and services the cluster has. Nothing was checked. With status --at, the history has no look for that time: lvs-checks status --history lists its gaps.',
     confirm: [
       {
         run: 'runuser -u nagios -- lvs-checks status --site FILE',

@@ -4,6 +4,7 @@ import { flag, type Kind, many, single, type Values, withDefault } from '../../r
 import { choice, duration, file, integer, seconds, text } from '../../runtime/cli/option-types.ts'
 import { alarmCount, previousResults } from '../wire/memory.ts'
 import { type DirectorsOptions, directorsOptions } from './directors-options.ts'
+import { moment } from './moment.ts'
 import { type Generated, readGenerated } from './monitored.ts'
 
 /** `0,1 lvs1,lvs2`: Nagios has no macro for the hosts in a downtime, only lists for a whole host group. */
@@ -240,6 +241,16 @@ export const statusOptions = {
   from: single(file, {
     help: 'Ask no host, but answer for the moment that --save has written to this file.',
     section: 'Cluster',
+    since: '0.11.0',
+  }),
+  at: single(moment, {
+    help: "Ask no host, but answer for this time from the history: 03:12, 'yesterday 23:50' or '2026-12-28 23:50'.",
+    section: 'Cluster',
+    since: '0.11.0',
+  }),
+  history: flag({
+    help: 'Ask no host, but list the incidents that the history has, with their start, end and cause.',
+    section: 'Output',
     since: '0.11.0',
   }),
   every: single(duration, {

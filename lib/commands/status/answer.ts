@@ -23,6 +23,8 @@ export interface Asking {
   readonly siteFolder: string
   readonly progress?: Progress | undefined
   readonly isForPage?: boolean | undefined
+  /** The run repeats, so each look goes into the history. Without an interval, a timer starts it. */
+  readonly recording?: { readonly interval: number | undefined } | undefined
 }
 
 /**
@@ -114,7 +116,28 @@ function describeUnreadable({ text, kind, hint }: Failure): Look {
   return describeUnchecked('lvs', describeFailure(text, actions), Date.now(), Date.now())
 }
 
-async function gather(
+async function gather(options: ClusterOptions, signal: AbortSignal, asking: Asking): Promise<Look> {
+  const look = await gatherInTime(options, signal, asking)
+  const { recording, probes } = asking
+  if (recording === undefined || signal.aborted || !namesCluster(options)) return look
+  const { recordLook } = await import('../../cluster/history.ts')
+  const pause = recording.interval ?? (await findPause(options, probes))
+  await recordLook(look, options, probes, { recorder: 'status', interval: Math.max(pause, options.timeout) })
+  return look
+}
+
+/** Seconds between the runs of the timer for the metrics. */
+async function findPause({ site }: ClusterOptions, probes: Probes): Promise<number> {
+  const usual = 60
+  if (site === undefined) return usual
+  const { readSiteFile } = await import('../../cluster/site/read-cluster.ts')
+  return readSiteFile(site, probes).then(
+    ({ check }) => Math.max(usual, check.interval),
+    () => usual,
+  )
+}
+
+async function gatherInTime(
   options: ClusterOptions,
   signal: AbortSignal,
   { checks, probes, progress, isForPage }: Asking,

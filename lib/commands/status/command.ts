@@ -1,5 +1,6 @@
 import { renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { joinMoment } from '../../cluster/site/moment.ts'
 import {
   type ClusterOptions,
   clusterOptions,
@@ -7,8 +8,6 @@ import {
   statusOptions,
 } from '../../cluster/site/options.ts'
 import { Refusal } from '../../cluster/site/refusal.ts'
-import { formatTime } from '../../cluster/tell/words/timeline.ts'
-import type { Look } from '../../cluster/wire/look.ts'
 import type { SavedLook } from '../../cluster/wire/saved-look.ts'
 import { spellHint } from '../../core/action.ts'
 import { renderLine } from '../../core/render.ts'
@@ -20,7 +19,7 @@ import { asksFor, defaultsOf, parseOptions } from '../../runtime/cli/parse.ts'
 import { afterFailedWrite, describeUnwritten } from '../../runtime/print.ts'
 import type { Result } from '../../runtime/run.ts'
 import { type Asking, takeLooks } from './answer.ts'
-import { loadLooks } from './from.ts'
+import { loadLooks, mentionMoment } from './from.ts'
 import { statusHelp } from './help.ts'
 import { renderStatusJson, renderStatusMetrics } from './output/data.ts'
 import { type Answer, makeAnswer } from './output/status.ts'
@@ -45,7 +44,7 @@ export async function runStatus(
   program: Program,
 ): Promise<Result> {
   if (asksFor(statusOptions, words, 'help')) return { exitCode: exitCodes.UNKNOWN, stdout: statusHelp() }
-  const parsed = parseOptions(statusOptions, words, 'config')
+  const parsed = parseOptions(statusOptions, joinMoment(words), 'config')
   if (!parsed.ok) return refuse(parsed.problem)
   const { values } = parsed
   const options: ClusterOptions = {
@@ -53,12 +52,23 @@ export async function runStatus(
     ...values,
     help: undefined,
   }
+  const mistake = validatePast(values)
+  if (mistake !== undefined) return refuse(mistake)
+  if (values.history) {
+    const { showHistory } = await import('./history/list.ts')
+    return showHistory(values, options, program, Date.now()).then(
+      stdout => ({ exitCode: exitCodes.OK, stdout }),
+      error => refuse(spellRefusal(error)),
+    )
+  }
+  const isRepeated = values.every !== undefined || values.output === 'prometheus'
+  const recording = isRepeated ? { interval: values.every } : undefined
   // A saved look may become a page later.
   const isForPage = (values.html ?? values.save) !== undefined
   const renderNextPage = startPages(values)
   for (let isFirst = true; ; isFirst = false) {
     const began = Date.now()
-    const found = await findLooks(values, options, signal, { ...program, isForPage })
+    const found = await findLooks(values, options, signal, { ...program, isForPage, recording }, began)
     if (signal.aborted) break
     if (typeof found === 'string') return refuse(found)
     const taken = { ...found, since: values.since ?? found.since }
@@ -66,11 +76,12 @@ export async function runStatus(
     const answer = makeAnswer(looks)
     const failed = (values.html && replaceFile(values.html, renderNextPage(answer, looks.since))) ?? failure
     const result = addFailure(
-      {
-        exitCode: exitCodes[answer.worst.state],
-        stdout: render(answer, values, program),
-        stderr: mentionMoment(values.from, looks.look, program),
-      },
+      mentionMoment(
+        { exitCode: exitCodes[answer.worst.state], stdout: render(answer, values, program) },
+        looks,
+        { ...values, colour: program.colour },
+        began,
+      ),
       failed,
       values,
     )
@@ -93,19 +104,31 @@ export async function runStatus(
 
 /** Returns a sentence if the options or the file are wrong. */
 async function findLooks(
-  { from, output }: StatusOptions,
+  values: StatusOptions,
   options: ClusterOptions,
   signal: AbortSignal,
   asking: Asking,
+  now: number,
 ): Promise<SavedLook | string> {
-  if (from === undefined)
-    return withProgress(output, progress => takeLooks(options, signal, { ...asking, progress }))
-  try {
-    return await loadLooks(from, options, asking.probes)
-  } catch (error) {
-    if (!(error instanceof Refusal)) throw error
-    return [error.message, spellHint(error.hint)].filter(Boolean).join('. ')
-  }
+  return (
+    (await loadLooks(values, options, asking, now).catch(spellRefusal)) ??
+    withProgress(values.output, progress => takeLooks(options, signal, { ...asking, progress }))
+  )
+}
+
+function spellRefusal(error: unknown): string {
+  if (!(error instanceof Refusal)) throw error
+  return [error.message, spellHint(error.hint)].filter(Boolean).join('. ')
+}
+
+function validatePast(values: StatusOptions): string | undefined {
+  if (values.at !== undefined && values.every !== undefined) return 'use only one of --at and --every'
+  if (!values.history) return undefined
+  if (values.output === 'prometheus') return '--history has no metrics: use --output text or json'
+  const other = (['at', 'from', 'every', 'html', 'save', 'call', 'planned', 'preference'] as const).find(
+    name => [values[name] ?? []].flat().length > 0,
+  )
+  return other && `use only one of --history and --${other}`
 }
 
 /** Returns the looks as --from will read them, so that both answers are the same. */
@@ -115,17 +138,6 @@ async function save(path: string, taken: SavedLook): Promise<{ looks: SavedLook;
   const read = readSavedLook(text)
   if (!read.ok) return { looks: taken, failure: `cannot write ${quote(path)}: ${read.text}` }
   return { looks: read.value, failure: replaceFile(path, text) }
-}
-
-/** A person must not take a saved answer for the present one. Programs get the same bytes as from the live run. */
-export function mentionMoment(
-  from: string | undefined,
-  { ended }: Pick<Look, 'ended'>,
-  { colour }: Program,
-): string | undefined {
-  return from !== undefined && colour
-    ? `This is the answer for ${formatTime(ended)}. No host was asked.\n`
-    : undefined
 }
 
 function render(answer: Answer, { output, verbose }: StatusOptions, { colour }: Program): string {

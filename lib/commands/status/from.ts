@@ -1,22 +1,42 @@
-/** `--from`: a saved look stands for the hosts. */
+/** `--from` and `--at`: a saved look stands for the hosts. */
 
 import { findPlannedHosts } from '../../cluster/look/planned-hosts.ts'
-import type { ClusterOptions } from '../../cluster/site/options.ts'
+import { formatSpan } from '../../cluster/site/moment.ts'
+import type { ClusterOptions, StatusOptions } from '../../cluster/site/options.ts'
 import { Refusal } from '../../cluster/site/refusal.ts'
+import { formatTime } from '../../cluster/tell/words/timeline.ts'
 import type { Look } from '../../cluster/wire/look.ts'
 import type { SavedLook } from '../../cluster/wire/saved-look.ts'
 import { advise } from '../../core/nearest.ts'
 import { quote } from '../../core/text.ts'
 import { readTextFile } from '../../probe/host/text-file.ts'
 import type { Probes } from '../../probe/probes.ts'
+import type { Result } from '../../runtime/run.ts'
+import type { Monitor } from './history/find.ts'
 
 const asking = ['site', 'config', 'config-id', 'ssh', 'ssh-option', 'check-nrpe', 'call'] as const
 
+export type Past = Pick<StatusOptions, 'from' | 'at'>
+
 /**
- * The looks in a file, with the options that change their answer.
+ * The looks in a file or in the history, with the options that change their answer. undefined if the question is about the present.
  * @throws Refusal
  */
-export async function loadLooks(path: string, options: ClusterOptions, probes: Probes): Promise<SavedLook> {
+export async function loadLooks(
+  { from, at }: Past,
+  options: ClusterOptions,
+  program: Monitor,
+  now: number,
+): Promise<SavedLook | undefined> {
+  if (from !== undefined && at !== undefined) throw new Refusal('use only one of --from and --at')
+  if (from !== undefined) return chooseLooks(await readLooks(from, options, program.probes), options)
+  if (at === undefined) return undefined
+  if (options.call.length > 0) throw new Refusal('--at asks no host: remove --call')
+  const { loadLooksAt } = await import('./history/at.ts')
+  return chooseLooks(await loadLooksAt(at, options, program, now), { ...options, cluster: undefined })
+}
+
+async function readLooks(path: string, options: ClusterOptions, probes: Probes): Promise<SavedLook> {
   const needless = asking.find(name => [options[name] || []].flat().length > 0)
   if (needless !== undefined)
     throw new Refusal(
@@ -28,7 +48,11 @@ export async function loadLooks(path: string, options: ClusterOptions, probes: P
   if (!text.ok) throw new Refusal(`--from: ${text.text}`, text.hint)
   const read = readSavedLook(text.value)
   if (!read.ok) throw new Refusal(`cannot use ${quote(path)}: ${read.text}`, read.hint)
-  const all = [read.value.look, ...(read.value.others ?? [])]
+  return read.value
+}
+
+function chooseLooks(saved: SavedLook, options: ClusterOptions): SavedLook {
+  const all = [saved.look, ...(saved.others ?? [])]
   const chosen = all.filter(({ layout }) => layout.name === (options.cluster ?? layout.name))
   const stranger = options.planned.find(host => chosen.every(look => lacksHost(look, host)))
   const [look, ...others] = chosen.map(each => addOptions(each, options))
@@ -40,7 +64,23 @@ export async function loadLooks(path: string, options: ClusterOptions, probes: P
     throw new Refusal(`--cluster: unknown cluster ${quote(options.cluster ?? '')}, ${advice}`)
   }
   if (stranger !== undefined) throw new Refusal(describeStranger(stranger))
-  return { ...read.value, look, others: read.value.others && others }
+  return { ...saved, look, others: saved.others && others }
+}
+
+/** A person must not take a saved answer for the present one. With --from, programs get the same bytes as from the live run. */
+export function mentionMoment(
+  result: Result,
+  { look, others }: SavedLook,
+  { from, at, output, colour }: Past & { readonly output: string; readonly colour: boolean },
+  now: number,
+): Result {
+  const write = (time: string) => `This is the answer for ${time}. No host was asked.\n`
+  if (at === undefined)
+    return { ...result, stderr: from !== undefined && colour ? write(formatTime(look.ended)) : undefined }
+  if (output !== 'text') return result
+  const span = at(now)
+  const source = others || look.problem ? '' : `, from the look of ${formatTime(look.ended, span.from)}`
+  return { ...result, stdout: write(formatSpan(span) + source) + result.stdout }
 }
 
 function addOptions(look: Look, { planned, preference }: ClusterOptions): Look {

@@ -9,7 +9,9 @@ const examples = {
   'lvs-checks status --cluster shop': 'Only one of these clusters.',
   'lvs-checks status --site shop.yaml': 'The cluster of a site file in any folder.',
   'lvs-checks status --since 3h': 'Also show what has happened.',
-  'lvs-checks status --save look.json': 'Keep this moment, for a report of a bug or for the next morning.',
+  'lvs-checks status --history': 'On the monitoring host: list the incidents of the last days.',
+  'lvs-checks status --at 03:12': 'Show the cluster as it was then, with the cause.',
+  'lvs-checks status --save look.json': 'Keep this moment, for a report of a bug.',
   'lvs-checks status --from look.json': 'Give the same answer again, on any host.',
   'lvs-checks status --html /var/www/html/lvs.html --every 30s': 'Keep a page for a wall screen up to date.',
 }

@@ -1,3 +1,4 @@
+import { joinMoment } from '../../cluster/site/moment.ts'
 import {
   type ClusterOptions,
   clusterOptions,
@@ -6,6 +7,7 @@ import {
 } from '../../cluster/site/options.ts'
 import { Refusal } from '../../cluster/site/refusal.ts'
 import { askWhatIf, type Forecast, predictFromLook } from '../../cluster/what-if.ts'
+import type { SavedLook } from '../../cluster/wire/saved-look.ts'
 import { fix } from '../../core/action.ts'
 import { exitCodes } from '../../core/state.ts'
 import { joinWords } from '../../core/text.ts'
@@ -13,8 +15,8 @@ import { commonOptions, validateCommon } from '../../runtime/cli/common.ts'
 import { asksFor, defaultsOf, parseOptions } from '../../runtime/cli/parse.ts'
 import { startDeadline } from '../../runtime/clock.ts'
 import type { Result } from '../../runtime/run.ts'
-import { mentionMoment, type Program } from '../status/command.ts'
-import { loadLooks } from '../status/from.ts'
+import type { Program } from '../status/command.ts'
+import { loadLooks, mentionMoment } from '../status/from.ts'
 import { withProgress } from '../status/progress.ts'
 import { chooseSiteFiles, listSiteFiles, nameAfterFile } from '../status/site-files.ts'
 import { whatIfHelp } from './help.ts'
@@ -30,23 +32,28 @@ export async function runWhatIf(
   program: Program,
 ): Promise<Result> {
   if (asksFor(whatIfOptions, words, 'help')) return { exitCode: exitCodes.UNKNOWN, stdout: whatIfHelp() }
-  const parsed = parseOptions(whatIfOptions, words, 'config')
+  const parsed = parseOptions(whatIfOptions, joinMoment(words), 'config')
   if (!parsed.ok)
     return { exitCode: exitCodes.UNKNOWN, stdout: renderRefusal(new Refusal(parsed.problem), program) }
   const { values } = parsed
   const isJson = values.output === 'json'
   try {
-    const forecast = await ask(values, signal, program)
+    const mistake = validateWhatIf(values)
+    if (mistake !== undefined) throw new Refusal(mistake)
+    const given = { ...defaultsOf({ ...commonOptions, ...clusterOptions }), ...values, help: undefined }
+    const now = Date.now()
+    const saved = await loadLooks(values, given, program, now)
+    const forecast = await ask(values, given, saved, signal, program)
     const style = {
       colour: program.colour,
       isVerbose: values.verbose > 0,
       isTable: listQuestions(values).length === 0,
     }
-    return {
+    const result = {
       exitCode: exitCodes[findVerdict(forecast.predictions)],
       stdout: isJson ? renderJson(forecast, style) : renderText(forecast, style),
-      stderr: mentionMoment(values.from, forecast.cluster, program),
     }
+    return saved ? mentionMoment(result, saved, { ...values, colour: program.colour }, now) : result
   } catch (error) {
     if (!(error instanceof Refusal || error instanceof RangeError)) throw error
     const refusal = error instanceof Refusal ? error : new Refusal(error.message)
@@ -58,14 +65,16 @@ export async function runWhatIf(
 }
 
 /** @throws Refusal */
-async function ask(values: WhatIfOptions, signal: AbortSignal, program: Program): Promise<Forecast> {
-  const mistake = validateWhatIf(values)
-  if (mistake !== undefined) throw new Refusal(mistake)
-  const given = { ...defaultsOf({ ...commonOptions, ...clusterOptions }), ...values, help: undefined }
-  const saved = values.from === undefined ? undefined : await loadLooks(values.from, given, program.probes)
+async function ask(
+  values: WhatIfOptions,
+  given: ClusterOptions,
+  saved: SavedLook | undefined,
+  signal: AbortSignal,
+  program: Program,
+): Promise<Forecast> {
   if (saved?.others?.length)
     refuseSeveral(
-      'the file',
+      values.at === undefined ? 'the file' : 'the history',
       [saved.look, ...saved.others].map(({ layout }) => layout.name),
     )
   const options: ClusterOptions =

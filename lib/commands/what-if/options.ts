@@ -39,6 +39,10 @@ export const whatIfOptions = {
     ...statusOptions.from,
     help: 'Ask no host, but predict for the moment that lvs-checks status --save has written.',
   },
+  at: {
+    ...statusOptions.at,
+    help: 'Ask no host, but predict for this time from the history, such as 03:12.',
+  },
   'files-only': flag({
     help: 'Ask no host, but assume that all are healthy. Each director needs a file.',
     section: 'Cluster',
@@ -76,6 +80,7 @@ export function validateWhatIf(options: WhatIfOptions): string | undefined {
   if (options.planned.length > 0 && (options['files-only'] || (first !== 'stop' && first !== 'reboot')))
     return '--planned requires --stop or --reboot, without --files-only'
   if (options.from !== undefined && options['files-only']) return 'use only one of --from and --files-only'
+  if (options.at !== undefined && options['files-only']) return 'use only one of --at and --files-only'
   if (!options['files-only'])
     return options['keepalived-version'] === undefined
       ? undefined

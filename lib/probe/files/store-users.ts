@@ -30,11 +30,20 @@ export function listForeignPlaces(owner: number): Place[] {
   return [...listPlaces(owner), ...hidden]
 }
 
-/** One for each other user of a monitoring system. They are empty for all but root. */
+/** Each unit for the metrics runs as root, with a folder of its own. */
+function listPlacesOfMetrics(): Place[][] {
+  const names: string[] = process.env.LVS_CHECKS_CACHE ? [] : (attempt(() => readdirSync('/var/cache')) ?? [])
+  return names
+    .filter(name => name.startsWith('lvs-metrics-'))
+    .map(name => [{ folder: `/var/cache/${name}/user-0`, owner: 0 }])
+}
+
+/** One for each other user of a monitoring system, and for each unit for the metrics. They are empty for all but root. */
 export function listStoresOfMonitoring(): StoreReader[] {
   return listMonitoringIds()
     .filter(id => id !== findOwnId())
     .map(listForeignPlaces)
+    .concat(listPlacesOfMetrics())
     .map(places => ({
       read: async (name, limit) => readStored(name, limit, places),
       list: async prefix => listStored(prefix, places),

@@ -1,0 +1,164 @@
+/** `--at`: a look of the history stands for the hosts. */
+
+import { describeFailure } from '../../../cluster/agent/summarize.ts'
+import { emptyLayout } from '../../../cluster/site/layout.ts'
+import { formatSpan, type Moment, type Span } from '../../../cluster/site/moment.ts'
+import type { ClusterOptions } from '../../../cluster/site/options.ts'
+import { Refusal } from '../../../cluster/site/refusal.ts'
+import { formatTime } from '../../../cluster/tell/words/timeline.ts'
+import { findGap, hasFault, type Period } from '../../../cluster/wire/history.ts'
+import type { Look } from '../../../cluster/wire/look.ts'
+import type { SavedLook } from '../../../cluster/wire/saved-look.ts'
+import { type Hint, look as lookAt } from '../../../core/action.ts'
+import { severity } from '../../../core/state.ts'
+import {
+  describeGap,
+  findEnd,
+  findRecorded,
+  type History,
+  type Monitor,
+  type RecordedCluster,
+  readLook,
+  writeCommandAt,
+} from './find.ts'
+
+/** A period in its place. */
+interface Placed {
+  readonly history: History
+  readonly period: Period
+  readonly before: Period | undefined
+  readonly after: Period | undefined
+}
+
+/** Milliseconds. A cluster without a look for so long is no longer monitored. */
+const retiredAfter: number = 7 * 86_400_000
+/** Milliseconds. The time of a mail, or the one that a person remembers, may differ so much from that of its fault. */
+const nearby: number = 3_600_000
+
+/**
+ * One look for each cluster. Its notes say from when it is.
+ * @throws Refusal
+ */
+export async function loadLooksAt(
+  moment: Moment,
+  options: ClusterOptions,
+  asking: Monitor,
+  now: number,
+): Promise<SavedLook> {
+  const span = moment(now)
+  if (span.from > now)
+    throw new Refusal(`--at: ${formatSpan(span)} is in the future, this host has ${formatTime(now)}`)
+  const { clusters, remarks } = await findRecorded(options, asking)
+  const found = clusters.map(cluster => ({ cluster, chosen: choosePeriod(cluster, span) }))
+  // A site file that has moved has a new history.
+  const covered = new Set(found.flatMap(({ cluster, chosen }) => (chosen ? cluster.name : [])))
+  const isRetired = ({ name, histories }: RecordedCluster) =>
+    covered.has(name) ||
+    (covered.size > 0 && histories.every(each => findEnd(each) < span.from - retiredAfter))
+  const looks: Look[] = []
+  for (const { cluster, chosen } of found)
+    if (chosen !== undefined) looks.push(await explainLook(cluster, chosen, span))
+    else if (!isRetired(cluster)) looks.push(describeUncovered(cluster, span))
+  const [look, ...others] = looks
+  if (look === undefined) throw new Refusal('no history was found on this host')
+  return { look, others: others.length > 0 ? others : undefined, remarks }
+}
+
+function listPlaced({ histories }: RecordedCluster): Placed[] {
+  return histories.flatMap(history =>
+    history.periods.map((period, at, all) => ({ history, period, before: all[at - 1], after: all[at + 1] })),
+  )
+}
+
+/** The worst period that may have lasted at that time. A verdict changes at some time between two looks. */
+function choosePeriod(cluster: RecordedCluster, { from, to }: Span): Placed | undefined {
+  const all = listPlaced(cluster)
+  // --history names the second of a look.
+  const exact = all.filter(
+    ({ period }) => to - from <= 1000 && period.looks.some(({ time }) => time >= from && time < to),
+  )
+  const possible = all.filter(({ period, before, after }) => {
+    const start = before && !findGap(before, period) ? Math.min(before.end + 1, period.start) : period.start
+    const end = after && !findGap(period, after) ? Math.max(after.start - 1, period.end) : period.end
+    return start < to && end >= from
+  })
+  const rank = ({ state }: Period) => severity(state === 'PLANNED' ? 'advice' : state)
+  return (exact.length > 0 ? exact : possible).sort(
+    ({ period: one }, { period: other }) =>
+      rank(one) - rank(other) || measureDistance(one, from) - measureDistance(other, from),
+  )[0]
+}
+
+function measureDistance({ start, end }: Period, time: number): number {
+  return Math.max(0, start - time, time - end)
+}
+
+async function explainLook(cluster: RecordedCluster, { history, period }: Placed, span: Span): Promise<Look> {
+  const look = await readLook(history, period, span.from)
+  const show = (time: number) => formatTime(time, span.from)
+  if (typeof look === 'string')
+    return describeMissing(cluster, span, `the look of ${formatTime(period.start)} is damaged: ${look}`, [])
+  const reach = hasFault(period) ? span.to - span.from : nearby
+  const [incident] = listPlaced(cluster)
+    .map(each => each.period)
+    .filter(
+      each => hasFault(each) && each.verdict !== period.verdict && measureDistance(each, span.from) < reach,
+    )
+    .sort((one, other) => measureDistance(one, span.from) - measureDistance(other, span.from))
+  const isRepeated = history.periods.some(
+    (each, at) =>
+      each.start < span.to && span.from <= (history.periods[at - 1]?.end ?? 0) && isSetBack(history, at),
+  )
+  const notes = [
+    `this look is from ${formatTime(look.ended)}. ${
+      period.end > period.start
+        ? `All looks from ${show(period.start)} to ${show(period.end)} had this verdict`
+        : 'The looks before and after it do not have this verdict, or are missing'
+    }`,
+    ...(isRepeated ? ['the clock of this host was set back, so this time has occurred twice'] : []),
+    ...(incident === undefined
+      ? []
+      : [
+          `the cluster ${hasFault(period) ? 'had another fault' : `was ${incident.state}`} at ${show(incident.start)}: ${writeCommandAt(cluster, incident.start)}`,
+        ]),
+  ]
+  const name = look.problem === undefined ? look.layout.name : cluster.name
+  return { ...look, layout: { ...look.layout, name }, notes: [...notes, ...(look.notes ?? [])] }
+}
+
+function isSetBack({ periods }: History, at: number): boolean {
+  const [before, period] = [periods[at - 1], periods[at]]
+  return before !== undefined && period !== undefined && findGap(before, period) === 'clock'
+}
+
+function describeUncovered(cluster: RecordedCluster, span: Span): Look {
+  const all = listPlaced(cluster)
+  const [before] = all.filter(each => each.period.end < span.from).sort((a, b) => b.period.end - a.period.end)
+  const [after] = all
+    .filter(each => each.period.start >= span.to)
+    .sort((a, b) => a.period.start - b.period.start)
+  const gap = before?.after && findGap(before.period, before.after)
+  const isPruned = after !== undefined && after.period.number > 1
+  const reason =
+    before === undefined
+      ? isPruned
+        ? describeGap('removed')
+        : 'the history begins later'
+      : after === undefined
+        ? 'the history ends earlier'
+        : describeGap(gap ?? 'pause')
+  const offer = (side: string, time: number) =>
+    lookAt(
+      `See the nearest look ${side} it, of ${formatTime(time, span.from)}`,
+      writeCommandAt(cluster, time),
+    )
+  return describeMissing(cluster, span, `no look covers ${formatSpan(span)}: ${reason}`, [
+    ...(before ? [offer('before', before.period.end)] : []),
+    ...(after ? [offer('after', after.period.start)] : []),
+  ])
+}
+
+function describeMissing({ name }: RecordedCluster, { from }: Span, text: string, hint: Hint): Look {
+  const problem = describeFailure(text, hint)
+  return { problem, layout: emptyLayout(name), began: from, ended: from, reports: [], views: [] }
+}

@@ -1,0 +1,128 @@
+/** `--history`: the incidents of each cluster. */
+
+import type { ClusterOptions, StatusOptions } from '../../../cluster/site/options.ts'
+import { formatTime } from '../../../cluster/tell/words/timeline.ts'
+import { describeAge } from '../../../core/days.ts'
+import { paint, renderFacts } from '../../../core/render.ts'
+import { clean, count } from '../../../core/text.ts'
+import { version } from '../../../runtime/version.ts'
+import {
+  describeGap,
+  findRecorded,
+  type History,
+  type Monitor,
+  type RecordedCluster,
+  writeCommandAt,
+} from './find.ts'
+import { type Blank, type Incident, listEvents } from './incidents.ts'
+
+interface Listed {
+  readonly cluster: RecordedCluster
+  readonly history: History
+  /** The time that the list covers. */
+  readonly start: number
+  readonly end: number
+  readonly events: readonly (Incident | Blank)[]
+}
+
+interface Style {
+  readonly colour: boolean
+  readonly isVerbose: boolean
+}
+
+const mostShown: number = 20
+const recorders = { check: 'the monitoring system', status: 'lvs-checks status' }
+
+/** @throws Refusal */
+export async function showHistory(
+  { output, since, verbose }: StatusOptions,
+  options: ClusterOptions,
+  program: Monitor & Pick<Style, 'colour'>,
+  now: number,
+): Promise<string> {
+  const { clusters, remarks } = await findRecorded(options, program)
+  const from = since === undefined ? 0 : now - since * 1000
+  const lists: Listed[] = []
+  for (const cluster of clusters)
+    for (const history of cluster.histories) {
+      const events = (await listEvents(history, now)).filter(
+        each => (each.end ?? ('gap' in each ? now : each.lastSeen)) >= from,
+      )
+      const [start, end] = [history.periods[0]?.start ?? 0, history.periods.at(-1)?.end ?? 0]
+      lists.push({ cluster, history, events, start: Math.max(start, Math.min(from, end)), end })
+    }
+  if (output === 'json') return `${renderFacts({ version, histories: lists.map(describeList), remarks })}\n`
+  const style = { colour: program.colour, isVerbose: verbose > 0 }
+  return `${[...lists.map(each => renderList(each, style)), ...remarks.map(clean)].join('\n\n')}\n`
+}
+
+function isIncident(event: Incident | Blank): event is Incident {
+  return !('gap' in event)
+}
+
+/** The newest incident comes last, next to the prompt. */
+function renderList({ cluster, history, start, end, events }: Listed, style: Style): string {
+  const { length } = events.filter(each => isIncident(each) && !each.isPlanned)
+  const shown = style.isVerbose ? events : events.slice(-mostShown)
+  const hidden = events.length - shown.length
+  const source = cluster.histories.length > 1 ? `, according to ${recorders[history.recorder]}` : ''
+  const number = length === 0 ? 'no incident' : count(length, 'incident')
+  return [
+    `${clean(cluster.name)}: ${number} in the looks from ${formatTime(start)} to ${formatTime(end)}${source}`,
+    ...(hidden === 0 ? [] : [`${count(hidden, 'earlier entry', 'earlier entries')}: use -v`]),
+    ...shown.map(each => (isIncident(each) ? renderIncident(each, cluster, style) : renderBlank(each))),
+  ].join('\n\n')
+}
+
+function renderIncident(incident: Incident, cluster: RecordedCluster, style: Style): string {
+  const { state, isPlanned, sentence, worstLook } = incident
+  return [
+    describeTimes(incident),
+    `  ${isPlanned ? 'planned' : paint(state, style)}: ${clean(sentence)}`,
+    `  ${clean(writeCommandAt(cluster, worstLook))}`,
+  ].join('\n')
+}
+
+function describeTimes({
+  start,
+  mayBeOlder,
+  lastSeen,
+  end = lastSeen,
+  outcome,
+  isPlanned,
+}: Incident): string {
+  const begin = `${formatTime(start)}${mayBeOlder ? ' or earlier' : ''}`
+  const last = formatTime(end, start)
+  if (outcome === 'lasts') return `${begin}, and it still lasts at ${last}`
+  if (outcome === 'unknown') return `${begin} to ${last} or later: no look shows its end`
+  const length =
+    lastSeen === start
+      ? 'seen by one look'
+      : `${mayBeOlder ? 'at least ' : ''}${describeAge((end - start) / 1000)}`
+  return `${begin} to ${last} (${length})${outcome === 'replaced' && !isPlanned ? ', then the cause changed' : ''}`
+}
+
+function renderBlank({ gap, start, end }: Blank): string {
+  const until = end === undefined ? 'now' : formatTime(end, start)
+  return `${formatTime(start)} to ${until}\n  unknown: ${describeGap(gap)}`
+}
+
+function describeList({ cluster, history, start, end, events }: Listed): object {
+  const write = (time: number | undefined) => (time === undefined ? undefined : new Date(time).toISOString())
+  return {
+    cluster: cluster.name,
+    recorder: history.recorder,
+    start: write(start),
+    end: write(end),
+    incidents: events.filter(isIncident).map(({ key: _, worstLook, ...each }) => ({
+      ...each,
+      start: write(each.start),
+      lastSeen: write(each.lastSeen),
+      end: write(each.end),
+      command: writeCommandAt(cluster, worstLook),
+    })),
+    gaps: events.flatMap(each =>
+      isIncident(each) ? [] : { reason: each.gap, start: write(each.start), end: write(each.end) },
+    ),
+  }
+}
