@@ -186,7 +186,7 @@ _lvs_checks_about() {
         operands=
         ;;
     'ssh-setup')
-        options='--site --run --login --owner -h --help'
+        options='--site --run --undo --login --owner -h --help'
         valued=' --site --login --owner '
         files=' --site '
         rules=''

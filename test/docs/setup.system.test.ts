@@ -125,11 +125,15 @@ END
 echo 'const NodeName = "master"' >>/etc/icinga2/constants.conf`
 
 /** The second play begins without the site file, the key and the knowledge of the first. */
-const forgetFirstPlay = `systemctl disable -q --now icinga2
-rm -r /etc/lvs-checks /var/lib/lvs-checks-ssh
+const forgetFirstPlay = `rm -r /etc/lvs-checks
 rm -rf /var/cache/lvs-checks /var/tmp/lvs-checks-*`
 
-const forgetGrants = 'chgrp -R root /etc/keepalived; chmod -R go= /etc/keepalived/*'
+/** Everything that ssh-setup changes on a director. */
+const describeHost = `cat /etc/passwd /etc/group; dpkg --get-selections
+find /etc/keepalived -printf '%p %u:%g %m\\n' | sort
+find /home /etc/sudoers.d /var/lib/lvs-checks* /var/lib/systemd/linger/* /var/tmp/lvs-checks* 2>/dev/null | sort`
+
+const failingInstaller = '/etc/apt/apt.conf.d/failing'
 
 /** The answer is a WARNING, because the Icinga 2 of the first play is still installed. */
 const askServe = (monitor: BootedHost): Promise<string> =>
@@ -142,6 +146,8 @@ systemctl reload keepalived`
 need(...bootNeeds)('docs/setup.md, on stock hosts with an include folder and three directors', () => {
   let cluster: StockCluster
   let firstAnswer = ''
+  let beforeSetup: string[] = []
+  const describeDirectors = () => Promise.all(cluster.directors.map(host => host.shell(describeHost)))
   /** Without Nagios, the later tests would only wait. */
   let isMonitored = false
 
@@ -157,11 +163,23 @@ need(...bootNeeds)('docs/setup.md, on stock hosts with an include folder and thr
     expect(await cluster.directors[1]?.shell('lvs-checks status')).toMatch(/^lvs2 is OK: it is BACKUP, /)
   })
 
-  test('by ssh alone, the services are OK in Icinga 2', async () => {
+  test('ssh-setup fails if it cannot install sudo, and names the host and the step', async () => {
     const { monitor, directors } = cluster
     await monitor.shell(step(2, 'icinga2'), stepSeconds)
     await monitor.shell(icinga.connect)
-    await monitor.shell(step(3, 'ssh-setup'), stepSeconds)
+    await directors[2]?.shell(`SUDO_FORCE_REMOVE=yes dpkg --purge sudo
+      echo 'DPkg::Pre-Invoke { "false"; };' >${failingInstaller}`)
+    beforeSetup = await describeDirectors()
+    await expect(monitor.shell(step(3, 'ssh-setup'), stepSeconds)).rejects.toThrow(
+      /messages above\.\nOn lvs3, this step failed: apt-get install -y sudo\n\(exit 3\)$/,
+    )
+    await directors[2]?.shell(`rm ${failingInstaller}`)
+  })
+
+  test('by ssh alone, the services are OK in Icinga 2', async () => {
+    const { monitor, directors } = cluster
+    const [print = ''] = blocksIn(read('ssh'), 'its key').join('').split(' #')
+    await monitor.shell(`set -o pipefail; ${print} | sh`, stepSeconds)
     await monitor.shell(step(4, 'icinga2'), stepSeconds)
     await expectStates(monitor, icinga, someGreen('Agent'))
     for (const host of [monitor, ...directors])
@@ -177,6 +195,15 @@ need(...bootNeeds)('docs/setup.md, on stock hosts with an include folder and thr
     await expectPromisedStatus(cluster.monitor)
   })
 
+  test('a login starts no systemd manager, and the journal has each call of sudo in one line', async () => {
+    for (const host of cluster.directors) {
+      await host.shell('test -e /var/lib/systemd/linger/lvs-checks')
+      const journal: string = await host.shell('journalctl -b -t sudo -o cat')
+      expect(journal).toMatch(/^lvs-checks : .*COMMAND=.*nft/m)
+      expect(journal).not.toContain('sudo:session')
+    }
+  })
+
   test('Icinga 2 accepts the files for satellites', async () => {
     const { monitor } = cluster
     await monitor.shell(masterZones)
@@ -184,10 +211,30 @@ need(...bootNeeds)('docs/setup.md, on stock hosts with an include folder and thr
     expect(await monitor.shell(satellites)).toMatch(/^verified .*icinga2 /m)
   })
 
+  test('the undo keeps what another cluster needs, and then leaves each host as it was', async () => {
+    const { monitor, directors } = cluster
+    const undo: string =
+      blocksIn(read('ssh'), 'Undo')
+        .join('')
+        .split('\n')
+        .find(each => each.includes('--run')) ?? ''
+    // Version 0.10.0 kept no records. The second cluster and lvs2 look as if it had set them up.
+    await directors[1]?.shell('rm -r /var/lib/lvs-checks-setup')
+    await monitor.shell(`systemctl disable -q --now icinga2
+      echo '{ cluster: blog, transport: ssh, directors: [{ name: lvs1 }] }' >/etc/lvs-checks/blog.yaml`)
+    expect(await monitor.shell(undo)).toContain(
+      'lvs1 stays as it is, because /etc/lvs-checks/blog.yaml needs it',
+    )
+    await monitor.shell(
+      'runuser -u nagios -- check_lvs_cluster --relay --site /etc/lvs-checks/blog.yaml --on lvs1',
+    )
+    await monitor.shell(`${undo.replace('shop', 'blog')}\ntest ! -e /var/lib/lvs-checks-ssh`)
+    expect(await describeDirectors()).toEqual(beforeSetup)
+  })
+
   test('by NRPE, the services are OK in Nagios', async () => {
     const { monitor } = cluster
     await monitor.shell(forgetFirstPlay)
-    for (const host of cluster.directors) await host.shell(forgetGrants)
     await monitor.shell(step(2, 'nagios4'), stepSeconds)
     await monitor.shell(nagios.connect)
     await monitor.shell(step(3, '--nrpe'), stepSeconds)

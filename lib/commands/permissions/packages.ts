@@ -1,6 +1,6 @@
 import type { Program } from '../../core/systems.ts'
 
-const needed: readonly Program[] = [
+export const neededPrograms: readonly Program[] = [
   'arping',
   'ip',
   'ipvsadm',
@@ -14,5 +14,5 @@ const needed: readonly Program[] = [
 
 /** Programs of the checks, and tools that grant access. The checks do without all other programs. */
 export function isNeeded(program: string): program is Program {
-  return needed.some(each => each === program)
+  return neededPrograms.some(each => each === program)
 }

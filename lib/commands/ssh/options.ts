@@ -15,6 +15,10 @@ const help = flag({ short: 'h', help: 'Print this help.' })
 export const sshSetupOptions = {
   site: single(file, { help: 'The site file of the cluster.' }),
   run: flag({ help: 'Run the script instead of printing it.' }),
+  undo: flag({
+    help: 'Undo the setup on all hosts of the cluster, and on this host. Keep what another cluster needs.',
+    since: '0.11.0',
+  }),
   login: single(user('root'), {
     help: 'Log in as this user for the setup: root, or a user with sudo. Default: ssh.user, otherwise as for ssh.',
   }),
@@ -41,6 +45,8 @@ export function sshSetupHelp(): string {
     '      Print a shell script for all directors and real servers. Change nothing.',
     '  lvs-checks ssh-setup --site FILE --run',
     '      Run it, as root on the monitoring host. It logs in with your own ssh.',
+    '  lvs-checks ssh-setup --site FILE --undo --run',
+    '      Undo it. Without --run, print that script.',
     ...renderSections(sshSetupOptions, ''),
   ].join('\n')}\n`
 }

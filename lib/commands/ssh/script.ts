@@ -1,54 +1,55 @@
-import { setupFolder, setupKey, setupUser } from '../../cluster/site/ssh-login.ts'
+import { locateHostKeys, setupFolder, setupKey, setupUser } from '../../cluster/site/ssh-login.ts'
 import { quoteWord } from '../../core/shell-word.ts'
+import { setupSteps } from './host-steps.ts'
+import { undoSteps } from './undo-steps.ts'
 
 /** A director or a real server that gets the key. */
 export interface Target {
   readonly address: string
-  /** The file for its host keys. */
-  readonly hostKeys: string
   /** Values for --allow of `lvs-checks ssh-command`. */
   readonly allowed: readonly string[]
   /** The command lines of its checks. */
   readonly calls: readonly (readonly string[])[]
 }
 
-export interface Setup {
-  /** The user of the monitoring system. */
-  readonly owner: string
+interface Script {
   /** The words of ssh for the login of the administrator. */
   readonly login: readonly string[]
   /** No director has described itself, so the real servers are unknown. */
   readonly isIncomplete: boolean
+  /** The file that lists the hosts that were set up for this site file. */
+  readonly hostList: string
+}
+
+export interface Setup extends Script {
+  /** The user of the monitoring system. */
+  readonly owner: string
   readonly targets: readonly Target[]
 }
 
-/** The user writes its own files: root would follow its links. */
-const onEachHost = `{
-  set -e
-  PATH=$PATH:/usr/local/bin:/usr/sbin:/sbin
-  program=$(command -v lvs-checks) || { echo 'Install nagios-plugins-lvs on this host first.' >&2; exit 1; }
-  lvs-checks ssh-command --help | grep -q authorized_keys || { echo 'Upgrade nagios-plugins-lvs on this host first.' >&2; exit 1; }
-  id "$user" >/dev/null 2>&1 || useradd --system --create-home --shell /bin/sh --password '*' "$user"
-  printf 'restrict,command="%s ssh-command%s" %s\\n' "$program" "$allow" "$key" | runuser -u "$user" -- sh -ec '
-    cd; umask 077; mkdir -p .ssh; cd .ssh; touch authorized_keys; trap "rm -f authorized_keys.new" EXIT
-    { grep -vF "$0" authorized_keys || test $? = 1; cat; } >authorized_keys.new; mv authorized_keys.new authorized_keys' "$key"
-  if ! report=$(lvs-checks permissions --user "$user" "$@"); then
-    printf '%s\\n' "$report" | sh >&2 || true
-    report=$(lvs-checks permissions --user "$user" "$@") || true
-  fi
-  printf '%s\\n' "$report" >&2
-  echo; sed 's/^/host key: /' /etc/ssh/ssh_host_*_key.pub
-}`
+export interface Undo extends Script {
+  readonly hosts: readonly UndoneHost[]
+  /** Folders with files that the checks read. */
+  readonly folders: readonly string[]
+}
 
-const incomplete =
-  'No director has described itself, so the real servers are unknown. Run lvs-checks ssh-setup again.'
+export interface UndoneHost {
+  readonly address: string
+  /** The site file of another cluster that needs this host, and the address that it uses. */
+  readonly neededBy?: { readonly site: string; readonly address: string } | undefined
+}
 
 /** A shell script for the monitoring host. It can run again at any time. */
-export function renderScript({ owner, login, targets, isIncomplete }: Setup): string {
-  return `# Run this script as root on the monitoring host, or use --run. It logs in to each host below with your own ssh.
-# There it lets the user ${setupUser} run the agent, and nothing else, with a key of this host. It grants what lvs-checks permissions shows.
-{
-set -e
+export function renderSetup({ owner, login, targets, isIncomplete, hostList }: Setup): string {
+  return `# Run this script as root on the monitoring host, or use --run. lvs-checks ssh-setup --undo undoes it.
+# On this host, it writes a key, the host keys and a list of hosts to ${setupFolder}.
+# It logs in to each host at its end with your own ssh. There it makes these changes, and prints each one:
+# - It creates the user ${setupUser}, in which the key can only run the agent.
+# - It installs missing packages with apt-get or dnf, such as sudo. install_packages lists them all.
+# - It lets this user read keepalived.conf, the log and the packet filter. grant lists each kind of change.
+# - It keeps the systemd manager of this user running, and switches off its PAM sessions in sudo. That keeps the journal short.
+${renderStart(login, setupSteps)}
+step='write the key ${setupKey}'
 install -d -m 755 ${setupFolder}
 [ ! -e ${setupKey} ] || chmod 600 ${setupKey}
 if ! ssh-keygen -y -P '' -f ${setupKey} 2>/dev/null | cmp -s - ${setupKey}.pub; then
@@ -57,33 +58,109 @@ if ! ssh-keygen -y -P '' -f ${setupKey} 2>/dev/null | cmp -s - ${setupKey}.pub; 
   ssh-keygen -y -f ${setupKey} >${setupKey}.pub
 fi
 chown ${quoteWord(owner)} ${setupKey}
-failed=
+key=$(cat ${setupKey}.pub)
+list=${quoteWord(hostList)}
+write "$list" "$({ [ ! -e "$list" ] || cat "$list"; printf '%s\\n' ${quoteWords(targets.map(({ address }) => address))}; } | sort -u)"
 
-print_steps() {
-  printf '%s\\n' user=${setupUser} "key='$(cat ${setupKey}.pub)'" "$1"
-  cat <<'END'
-${onEachHost}
-END
-}
-
-# set_up HOST SETTINGS FILE: runs the steps there as root, and writes its host keys to the file.
+# set_up HOST SETTINGS FILE: also writes its host keys to the file.
 set_up() {
-  host=$1 settings=$2 file=$3
-  echo "$host:"
-  keys=$(print_steps "$settings" | ${login.map(quoteWord).join(' ')} -- "$host" ${quoteWord(`sh -c 'if [ $(id -u) = 0 ]; then sh; else sudo -n sh; fi'`)} | sed -n 's/^host key: /* /p')
-  [ -n "$keys" ] || { failed="$failed $host"; return; }
-  printf '%s\\n' "$keys" >"$file.new" || { rm -f "$file.new"; echo "Cannot write $file." >&2; exit 1; }
-  chmod 644 "$file.new"
-  mv "$file.new" "$file"
+  if run_steps "$1" "$2" '^host key: '; then write "$3" "$(printf '%s\\n' "$output" | sed -n 's/^host key: /* /p')"; fi
 }
 
-${[...targets.map(renderTarget), ...(isIncomplete ? [`echo ${quoteWord(incomplete)} >&2`] : [])].join('\n')}
-[ -z "$failed" ] || { echo "These hosts are not set up:$failed. Read their messages above. The login must be root, or have sudo without a password: see --login." >&2; exit 1; }
+${targets.map(renderTarget).join('\n')}
+${renderEnd('The setup is incomplete', isIncomplete)}
 }
 `
 }
 
-function renderTarget({ address, hostKeys, allowed, calls }: Target): string {
+/** The same for the way back. */
+export function renderUndo({ login, hosts, folders, isIncomplete, hostList }: Undo): string {
+  return `# Run this script as root on the monitoring host, or use --run. It undoes lvs-checks ssh-setup, and prints each change.
+# It logs in to each host at its end with your own ssh, and removes the key of this host there.
+# If no other key remains, it also removes the permissions, the user ${setupUser}, and the packages that the setup has installed.
+# On this host, it removes the host keys. If no other host has the key, it removes ${setupFolder}.
+${renderStart(login, undoSteps)}
+step='read the key ${setupKey}.pub'
+key=
+[ ! -e ${setupKey} ] || key=$(cat ${setupKey}.pub)
+
+# undo HOST FILE: also removes the file with its host keys.
+undo() {
+  if run_steps "$1" ${quoteSettings(`set -- ${quoteWords(folders)}`)} '^undone$'; then step="remove $2"; rm -f "$2"; fi
+}
+
+${hosts.map(renderUndone).join('\n')}
+${renderEnd('The setup is not undone everywhere', isIncomplete)}
+step='remove ${setupFolder}'
+left=$(ls ${setupFolder} 2>/dev/null | sed -n 's/+${setupUser}$//p')
+if [ -z "$left" ]; then rm -rf ${setupFolder}; else
+  # An empty list shows that this cluster needs no host.
+  write ${quoteWord(hostList)} ''
+  echo "${setupFolder} stays, because these hosts still have its key:" $left
+fi
+}
+`
+}
+
+function renderStart(login: readonly string[], steps: string): string {
+  return `{
+set -e
+trap '[ $? = 0 ] || [ -z "$step" ] || echo "On this host, this step failed: $step" >&2' EXIT
+failures=
+
+print_steps() {
+  printf '%s\\n' user=${setupUser} "key='$key'" "$1"
+  cat <<'STEPS'
+${steps}
+STEPS
+}
+
+# run_steps HOST SETTINGS PATTERN: runs the steps there as root. If all succeed, they print the pattern.
+run_steps() {
+  echo "$1:"
+  output=$(print_steps "$2" | ${quoteWords(login)} -- "$1" ${quoteWord(`sh -c 'if [ $(id -u) = 0 ]; then sh; else sudo -n sh; fi'`)}) &&
+    printf '%s\\n' "$output" | grep -q "$3" && return
+  reason=$(printf '%s\\n' "$output" | sed -n 's/.*failed step: //p' | tr -d '\\000-\\011\\013-\\037')
+  [ -n "$reason" ] || reason='log in. The login must be root, or have sudo without a password: see --login.'
+  failures="$failures
+On $1, this step failed: $reason"
+  return 1
+}
+
+# write FILE TEXT: keeps the old file if the disk is full.
+write() {
+  step="write $1"
+  printf '%s\\n' "$2" >"$1.new" || { rm -f "$1.new"; echo "Cannot write $1." >&2; exit 1; }
+  chmod 644 "$1.new"
+  mv "$1.new" "$1"
+}
+`
+}
+
+function renderEnd(result: string, isIncomplete: boolean): string {
+  const unknown = `failures="$failures
+No director has described itself, so the real servers are unknown. Run this command again."\n`
+  return `${isIncomplete ? unknown : ''}step=
+[ -z "$failures" ] || { printf '%s\\n' "${result}. Read the messages above.$failures" >&2; exit 1; }`
+}
+
+function renderUndone({ address, neededBy }: UndoneHost): string {
+  const hostKeys: string = quoteWord(locateHostKeys(address))
+  if (neededBy === undefined) return `undo ${quoteWord(address)} ${hostKeys}`
+  const remark = `echo ${quoteWord(`${address} stays as it is, because ${neededBy.site} needs it.`)}`
+  return neededBy.address === address ? remark : `${remark}; rm -f ${hostKeys}`
+}
+
+function quoteWords(words: readonly string[]): string {
+  return words.map(quoteWord).join(' ')
+}
+
+/** Double quotation marks keep the single ones inside readable. */
+function quoteSettings(settings: string): string {
+  return `"${settings.replace(/["$`\\]/g, '\\$&')}"`
+}
+
+function renderTarget({ address, allowed, calls }: Target): string {
   if (allowed.some(each => /[\0-\x1f\x7f]/.test(each)))
     throw new RangeError(
       `an option for ${address} contains a control character, which authorized_keys cannot contain`,
@@ -93,6 +170,6 @@ function renderTarget({ address, hostKeys, allowed, calls }: Target): string {
     .map(each => ` --allow ${quoteWord(each)}`)
     .join('')
     .replaceAll('"', '\\"')
-  const settings = `allow=${quoteWord(allow)}; set -- ${calls.flat().map(quoteWord).join(' ')}`
-  return `set_up ${quoteWord(address)} "${settings.replace(/["$`\\]/g, '\\$&')}" ${quoteWord(hostKeys)}`
+  const settings = `allow=${quoteWord(allow)}; set -- ${quoteWords(calls.flat())}`
+  return `set_up ${quoteWord(address)} ${quoteSettings(settings)} ${quoteWord(locateHostKeys(address))}`
 }

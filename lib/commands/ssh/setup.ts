@@ -4,10 +4,10 @@ import { type Checks, checkOf, wordsOf } from '../../cluster/site/call.ts'
 import type { DirectorSource } from '../../cluster/site/directors.ts'
 import { directorsOptions } from '../../cluster/site/directors-options.ts'
 import { makePlan } from '../../cluster/site/make-plan.ts'
-import { readCluster } from '../../cluster/site/read-cluster.ts'
+import { readCluster, readSiteFile } from '../../cluster/site/read-cluster.ts'
 import { Refusal } from '../../cluster/site/refusal.ts'
 import type { Site } from '../../cluster/site/site.ts'
-import { acceptsSetup, findSshUser, locateHostKeys } from '../../cluster/site/ssh-login.ts'
+import { acceptsSetup, findSshUser } from '../../cluster/site/ssh-login.ts'
 import { fix } from '../../core/action.ts'
 import { state } from '../../core/finding.ts'
 import { renderText } from '../../core/render.ts'
@@ -25,7 +25,8 @@ import type { Result } from '../../runtime/run.ts'
 import { validateCalls } from '../objects/validate-plan.ts'
 import { listRiskyOptions } from './allowed.ts'
 import { sshSetupHelp, sshSetupOptions } from './options.ts'
-import { renderScript, type Setup, type Target } from './script.ts'
+import { type AskedCluster, locateHostList, planUndo } from './plan-undo.ts'
+import { renderSetup, renderUndo, type Target } from './script.ts'
 
 /** What the command needs from the program around it. */
 export interface Program {
@@ -36,7 +37,7 @@ export interface Program {
 const seconds = 60
 const usualOwners: readonly string[] = ['icinga', 'nagios', 'naemon']
 
-/** `lvs-checks ssh-setup`: prints a script that gives all hosts of a cluster the restricted key. */
+/** `lvs-checks ssh-setup`: prints a script that gives all hosts of a cluster the restricted key, or takes it away. */
 export async function runSshSetup(
   words: readonly string[],
   signal: Signal,
@@ -47,7 +48,7 @@ export async function runSshSetup(
   try {
     const parsed = parseOptions(sshSetupOptions, words)
     if (!parsed.ok) throw new Refusal(parsed.problem)
-    const script: string = renderScript(await planSetup(parsed.values, program, deadline))
+    const script: string = await writeScript(parsed.values, program, deadline)
     return parsed.values.run ? runScript(script) : { exitCode: exitCodes.OK, stdout: script }
   } catch (error) {
     if (!(error instanceof Refusal || error instanceof RangeError)) throw error
@@ -68,31 +69,54 @@ function runScript(script: string): Result {
   return { exitCode: status === 0 ? exitCodes.OK : exitCodes.UNKNOWN, stdout: '' }
 }
 
-async function planSetup(
+async function writeScript(
   given: Values<typeof sshSetupOptions>,
-  { checks, probes }: Program,
+  program: Program,
   deadline: Deadline,
-): Promise<Setup> {
+): Promise<string> {
   if (given.site === undefined) throw new Refusal('the site file is missing: use --site FILE')
-  const options = { ...defaultsOf(directorsOptions), site: given.site, ssh: true }
-  const { site } = await readCluster(options, probes, deadline)
-  if (!acceptsSetup(site))
+  const probes: Probes = {
+    ...program.probes,
+    // The monitoring system can write the last known descriptions. They must not choose the hosts and files for root.
+    recall: async () => failure('missing', 'only a new description counts'),
+    remember: async () => failure('denied', 'only the script changes this host'),
+  }
+  const site: Site = await readSiteFile(given.site, probes)
+  if (!given.undo && !acceptsSetup(site))
     throw new Refusal(
       'the site file names your own key or forces a user, so the checks would not use a new key',
       [fix('Remove ssh.key from the site file, and User from ssh.options')],
     )
-  const owner: string = await chooseOwner(given.owner, probes, deadline)
-  const asLogin: string[] = given.login === undefined ? [] : [`User=${given.login}`]
-  // The monitoring system can write the last known descriptions. They must not choose the hosts and files for root.
-  const withoutCache: Probes = {
-    ...probes,
-    recall: async () => failure('missing', 'only a new description counts'),
+  const owner = given.undo ? undefined : await chooseOwner(given.owner, probes, deadline)
+  const ask = (path: string) => askCluster(path, given.login, { ...program, probes }, deadline)
+  const { targets, isIncomplete, files } = await ask(given.site)
+  const common = { login: listLoginWords(site, given.login), hostList: locateHostList(given.site) }
+  if (owner !== undefined) return renderSetup({ ...common, owner, targets, isIncomplete })
+  return renderUndo({
+    ...common,
+    ...(await planUndo(given.site, { targets, isIncomplete, files }, ask, probes)),
+  })
+}
+
+async function askCluster(
+  path: string,
+  login: string | undefined,
+  { checks, probes }: Program,
+  deadline: Deadline,
+): Promise<AskedCluster> {
+  const asLogin: string[] = login === undefined ? [] : [`User=${login}`]
+  const options = { ...defaultsOf(directorsOptions), site: path, ssh: true }
+  const { site } = await readCluster(options, probes, deadline)
+  const { sources } = await findCluster({ ...options, 'ssh-option': asLogin }, { probes, deadline })
+  return {
+    isIncomplete: sources.every(({ copy, description }) => (copy ?? description) === undefined),
+    targets: listTargets(sources, site, new Map(checks.map(each => [each.name, each]))),
+    files: sources.flatMap(({ description }) => description?.file ?? []),
   }
-  const { sources } = await findCluster(
-    { ...options, 'ssh-option': asLogin },
-    { probes: withoutCache, deadline },
-  )
-  const login = given.login ?? findSshUser(site)
+}
+
+function listLoginWords(site: Site, given: string | undefined): string[] {
+  const login = given ?? findSshUser(site)
   const settings: string[] = [
     ...(login === undefined ? [] : [`User=${login}`]),
     ...site.ssh.options,
@@ -100,12 +124,7 @@ async function planSetup(
     'ConnectTimeout=10',
     'RemoteCommand=none',
   ]
-  return {
-    owner,
-    isIncomplete: sources.every(({ copy, description }) => (copy ?? description) === undefined),
-    login: ['ssh', '-T', ...settings.flatMap(each => ['-o', each])],
-    targets: listTargets(sources, site, new Map(checks.map(each => [each.name, each]))),
-  }
+  return ['ssh', '-T', ...settings.flatMap(each => ['-o', each])]
 }
 
 async function chooseOwner(given: string | undefined, probes: Probes, deadline: Deadline): Promise<string> {
@@ -128,7 +147,6 @@ function listTargets(sources: readonly DirectorSource[], site: Site, checks: Che
     if (calls.length === 0) return []
     return {
       address,
-      hostKeys: locateHostKeys(address),
       allowed: [...new Set(calls.flatMap(listRiskyOptions))],
       calls: calls.map(call => [call.check, ...wordsOf(call, checkOf(call, checks))]),
     }

@@ -1,0 +1,109 @@
+import { hostStart } from './host-steps.ts'
+
+const files: string = String.raw`  has_acl() { ls -ldL "$1" | grep -q '^.\{10\}+'; }
+  has_our_group() { [ -e "$1" ] && has_user && [ "$(stat -Lc %g "$1")" = "$(id -g "$user")" ]; }
+  remove_acl() {
+    has_acl "$1" && has_user || return 0
+    run setfacl -x "u:$user" "$1"
+    getfacl -cp "$1" | grep -qE '^(default:|(user|group):[^:])' || run setfacl -b "$1"
+  }
+  # With an access list, chmod would also lock out the users in that list.
+  set_group_mode() { has_acl "$2" || run chmod "g-rx$([ -z "$1" ] || echo "+$1")" "$2"; }
+  # The record lacks copies of these files, and all files of a setup before version 0.11.0.
+  close_files() {
+    step="find the files that $user may read"
+    for folder in /etc /usr/local "$@"; do
+      [ -d "$folder" ] || continue
+      case $folder in /etc | /usr/local) depth=20 ;; *) depth=1 ;; esac
+      find -H "$folder" -maxdepth $depth -xdev -ignore_readdir_race ! -type l ! -user "$user" -print0 |
+        xargs -0r getfacl -psn 2>/dev/null | sed -n "/^# file: /{s///;h;}; /^user:$(id -u "$user"):/{g;p;}" >$record/files
+      while IFS= read -r path; do remove_acl "$path"; done <$record/files
+      [ "$(id -gn "$user")" = "$user" ] || continue
+      find -H "$folder" -maxdepth $depth -xdev -ignore_readdir_race ! -type l ! -user "$user" -group "$user" >$record/files
+      while IFS= read -r path; do set_group_mode '' "$path"; run chgrp 0 "$path"; done <$record/files
+    done
+  }`
+
+const packages: string = String.raw`  is_sudo_used() {
+    [ -n "$SUDO_USER" ] || ls /etc/sudoers.d 2>/dev/null | grep -qvx README || getent group sudo wheel | grep -q ':[^:]\+$' ||
+      { dpkg --verify sudo || rpm --verify sudo; } 2>/dev/null | grep -q ' /etc/sudoers$'
+  }
+  # Removes the packages that the setup has installed, unless something else needs them.
+  remove_packages() {
+    names=$(sed -n 's/^package //p' $record/changes | sort -u)
+    [ -n "$names" ] || return 0
+    if echo "$names" | grep -qx sudo && is_sudo_used; then
+      echo 'sudo stays, because others use it.' >&2; names=$(echo "$names" | sed '/^sudo$/d')
+    fi
+    if command -v dpkg >/dev/null; then is_known='dpkg -s' remove='env SUDO_FORCE_REMOVE=yes dpkg --purge' try=--no-act
+    else is_known='rpm -q' remove='rpm --erase' try=--test; fi
+    # A package may need a later one of this list, so each round removes one level.
+    for round in $names; do
+      for name in $names; do
+        if $is_known "$name" >/dev/null 2>&1 && $remove $try "$name" >/dev/null 2>&1; then run $remove "$name"; fi
+      done
+    done
+    for name in $names; do ! $is_known "$name" >/dev/null 2>&1 || echo "$name stays, because another package needs it." >&2; done
+  }`
+
+/** Runs as root on a director or a real server, after `user` and `key` are set. Its arguments are the folders that the checks read. */
+export const undoSteps: string = String.raw`{
+${hostStart}
+
+${files}
+
+${packages}
+
+  # Undoes one line of the record.
+  restore() {
+    case $1 in
+      group) ! has_our_group "$3" || run chgrp "$2" "$3" ;;
+      mode) [ ! -e "$3" ] || set_group_mode "$(echo "$2" | tr s x | tr -cd rx)" "$3" ;;
+      acl) [ ! -e "$3" ] || remove_acl "$3" ;;
+      member) ! is_member "$2" || run gpasswd -d "$user" "$2" ;;
+      procview) if getent group procview | grep -q ':$'; then
+          run sed -i 's/,gid=procview//g' /etc/fstab; run mount -o remount,gid=0 /proc; run groupdel procview
+        fi ;;
+      capability) [ -z "$(getcap "$3" 2>/dev/null)" ] || run setcap -r "$3" ;;
+      linger) ! has_user || run loginctl disable-linger "$user" ;;
+    esac
+  }
+  remove_user() {
+    uid=$(id -u "$user")
+    loginctl terminate-user "$user" 2>/dev/null || true
+    # userdel refuses while a check still runs.
+    for second in $(seq 60); do grep -qs "^Uid:.$uid[^0-9]" /proc/[0-9]*/status || break; sleep 1; done
+    run find /var/tmp -maxdepth 1 -name 'lvs-checks-*' -uid "$uid" -exec rm -r {} +
+    run userdel --remove "$user"
+  }
+  finish() { echo "$1" >&2; echo; echo undone; exit; }
+
+  keys=
+  if has_user; then step="read ~$user/.ssh/authorized_keys"; keys=$(list_keys); fi
+  if [ -n "$key" ] && printf '%s\n' "$keys" | grep -qF "$key"; then
+    start_record
+    step="remove the key from ~$user/.ssh/authorized_keys"; echo "+ $step" >&2
+    as_user 'cd ~/.ssh; trap "rm -f authorized_keys.new" EXIT
+      { grep -vF "$0" authorized_keys || test $? = 1; } >authorized_keys.new; mv authorized_keys.new authorized_keys'
+    keys=$(list_keys)
+  fi
+  origin=$(sed -n 's/^user //p' $record/changes 2>/dev/null) || true
+  # A user that existed before keeps its own keys. In our user, each other key belongs to somebody who needs it.
+  [ "$origin" = foreign ] && other=' ssh-command' || other='^[^#]'
+  ! printf '%s\n' "$keys" | grep -q "$other" || finish "The user $user and its permissions stay, because another key logs in to it."
+  [ -n "$origin" ] || finish 'This host has nothing of the setup.'
+
+  step="read $record/changes"
+  tac $record/changes >$record/reversed
+  while read -r kind value path <&3; do restore "$kind" "$value" "$path"; done 3<$record/reversed
+  if [ -e $record/sudoers ]; then run cp -p $record/sudoers $sudoers
+  elif [ -e $sudoers ]; then run rm $sudoers; fi
+  if [ "$origin" != foreign ] && has_user; then close_files "$@"; remove_user; fi
+  remove_packages
+  run rm -r $record
+  case $origin in
+    foreign) finish "The user $user stays, because it existed before." ;;
+    old) finish 'The setup is undone. Before version 0.11.0, it kept no record, so installed packages and capabilities stay.' ;;
+    *) finish 'The setup is undone.' ;;
+  esac
+} </dev/null`
