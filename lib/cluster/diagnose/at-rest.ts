@@ -8,7 +8,7 @@ import { type Cluster, hasConfiguration } from '../model/cluster.ts'
 import type { Director } from '../model/parts.ts'
 import type { Problem } from '../model/problem.ts'
 import { predictFailures } from '../predict/failures.ts'
-import { makeOutlook, type Outlook, type Weakness } from '../predict/outlook/outlook.ts'
+import { makeOutlook, type Outlook } from '../predict/outlook/outlook.ts'
 import type { Prediction } from '../predict/prediction.ts'
 import { hasTrait } from '../rules/rule-index.ts'
 import { isDoubt } from './clients.ts'
@@ -53,7 +53,11 @@ export function foreseeAtRest(cluster: Cluster, faults: readonly Incident[]): Re
     unseen: weaknesses
       .filter(({ state }) => state === 'UNKNOWN')
       .slice(0, 1)
-      .map(describeDoubt),
+      .map(({ text, because = text, actions }) => ({
+        subject,
+        reason: because,
+        actions: actions.slice(0, 1),
+      })),
   }
 }
 
@@ -142,8 +146,4 @@ function describeOlder(directors: readonly Director[]): Gap {
     reason: `the trackers of ${names} are unknown`,
     actions: [fix(`Install version 0.9.0 or later of nagios-plugins-lvs on ${names}`)],
   }
-}
-
-function describeDoubt({ text, because = text, actions }: Weakness): Gap {
-  return { subject, reason: because, actions: actions.slice(0, 1) }
 }

@@ -56,7 +56,8 @@ export class Clients {
       const isVague = each.services === undefined && !each.vips?.size
       // The connections show which services such a fault reaches.
       const isRefuted = (target: Target) =>
-        seen.length > 0 && (isVague || (each.clients === 'all fail' && this.#isAsked(target)))
+        seen.length > 0 &&
+        (isVague || (each.clients === 'all fail' && typeof target !== 'string' && target.test === 'asked'))
       const targets = this.#listTargets(each).filter(target => !isRefuted(target))
       add(each, each.clients === 'all fail' ? 'CRITICAL' : 'WARNING', targets)
     }
@@ -69,10 +70,6 @@ export class Clients {
           this.#targets.filter(target => vipOf(target) === each.host),
         )
     return [...harms.values()]
-  }
-
-  #isAsked(target: Target): boolean {
-    return typeof target !== 'string' && this.asked.has(target)
   }
 
   #listTargets({ services, vips }: Statement): readonly Target[] {
