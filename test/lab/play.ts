@@ -1,3 +1,4 @@
+import { findRule } from '../../lib/cluster/rules/rule-index.ts'
 import { type PublishedFinding, renderText } from '../../lib/core/render.ts'
 import { ask, type Verdict } from '../support/verdict.ts'
 import { type Cluster, settle, shell, waitForDirector } from './cluster.ts'
@@ -83,6 +84,7 @@ export async function play(cluster: Cluster, fault: Fault, options: PlayOptions 
   problems.push(...early.flatMap(each => each ?? []).map(each => `not OK before the fault: ${each}`))
   cluster.quiet.clear()
 
+  if (fault.seen.some(isExcusedAtStart)) await perform(cluster, outlastStart)
   await perform(cluster, fault.cause)
   const began = performance.now()
   const since = () => (performance.now() - began) / 1000
@@ -152,6 +154,16 @@ export async function play(cluster: Cluster, fault: Fault, options: PlayOptions 
     problems,
   }
 }
+
+/** The fix of the fault before may have restarted keepalived. */
+function isExcusedAtStart({ rule }: Seen): boolean {
+  return 'while keepalived starts' in (findRule('check_lvs_director', rule)?.cases ?? {})
+}
+
+const outlastStart: readonly Step[] = directors.map(on => ({
+  on,
+  run: 'while [ $(($(date +%s) - $(stat -c %Y /run/keepalived.pid))) -le 10 ]; do sleep 0.5; done',
+}))
 
 /** Clears the logs of the directors. Otherwise the checks would report old messages for 15 minutes. */
 export const clearLogs: readonly Step[] = directors.map(on => ({
