@@ -157,7 +157,7 @@ need('prometheus', 'exporter')('a Prometheus that scrapes node_exporter', () => 
       ['stopped', 'weak', 'unreadable'].map(name => listFiring(name)[0]?.annotations.description),
     ).toEqual([
       `No reserve. Cause: keepalived-not-running on d1. ${next}`,
-      `Failover is not safe. Not safe: service-untracked on d1. ${next}`,
+      `Failover is not safe. Not safe: vip-would-stay on d1. ${next}`,
       expect.stringContaining('Error: cannot read shop.yaml: no such file. '),
     ])
     expect(JSON.stringify(alerts)).not.toMatch(/error expanding|no value/)
