@@ -34,11 +34,9 @@ export async function gatherCluster(
 
   const context: Context = { checks, probes: shareSources(probes, deadline), deadline, ...more }
   if (options.agent) return (await import('./agent/answer.ts')).answerAll(options, context)
-  const gathered = namesCluster(options)
-    ? (await (await import('./look/whole-cluster.ts')).surveyWhole(options, context)).gathered
-    : await (await import('./agent/own-host.ts')).gatherOwnHost(options, context)
-  const planned = gathered.layout.isOneHost ? findPlannedHosts(options, gathered.layout) : {}
-  return { ...gathered, ...planned, began, ended: deadline.today() }
+  if (namesCluster(options)) return (await import('./take-look.ts')).takeLook(options, context)
+  const gathered = await (await import('./agent/own-host.ts')).gatherOwnHost(options, context)
+  return { ...gathered, ...findPlannedHosts(options, gathered.layout), began, ended: deadline.today() }
 }
 
 /** check_lvs_failover asks the hosts as check_lvs_cluster does. */

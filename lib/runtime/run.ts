@@ -318,7 +318,7 @@ export function describeTarget(call: Call): string {
   return shorten(words.map(word => word.replace(/[?#;].*/s, '').replace(/\/\/.*@/s, '//')).join(' '), 200)
 }
 
-function present(call: Call, examined: Examined, surroundings?: Surroundings): Result {
+export function present(call: Call, examined: Examined, surroundings?: Surroundings): Result {
   const { check, mode, values } = call
   const notes = [
     ...describeIdle(idleOf(mode), { ...commonOptions, ...mode.options }, values),

@@ -4,8 +4,8 @@
 _lvs_checks_about() {
     case $1 in
     'check_lvs_cluster')
-        options='--relay --config --config-id --site --cluster --ssh --ssh-option --check-nrpe --about --planned --downtimes --previous --alarm --preference --configuration --standby --generated --max-hosts --call --agent --describe --with --boot --since -t --timeout -4 --use-ipv4 -6 --use-ipv6 --state --strict --output --extra-opts -v --verbose -V --version -h --help'
-        valued=' --config --config-id --site --cluster --ssh-option --check-nrpe --about --planned --downtimes --previous --alarm --preference --generated --max-hosts --call --with --since -t --timeout --state --output --extra-opts '
+        options='--relay --config --config-id --site --cluster --ssh --ssh-option --check-nrpe --about --planned --downtimes --previous --alarm --preference --configuration --standby --generated --shared --max-hosts --call --agent --describe --with --boot --since -t --timeout -4 --use-ipv4 -6 --use-ipv6 --state --strict --output --extra-opts -v --verbose -V --version -h --help'
+        valued=' --config --config-id --site --cluster --ssh-option --check-nrpe --about --planned --downtimes --previous --alarm --preference --generated --shared --max-hosts --call --with --since -t --timeout --state --output --extra-opts '
         files=' --site --check-nrpe '
         rules='agent-silent not-checked description-missing copy-outdated site-outdated not-monitored standby-failed floating-misplaced vip-not-routed cluster-unreadable'
         operands=
@@ -15,9 +15,9 @@ _lvs_checks_about() {
         esac
         ;;
     'check_lvs_cluster --relay')
-        options='--relay --on --call --site --ssh-option -t --timeout -4 --use-ipv4 -6 --use-ipv6 --state --strict --output --extra-opts -v --verbose -V --version -h --help'
-        valued=' --on --call --site --ssh-option -t --timeout --state --output --extra-opts '
-        files=' --site '
+        options='--relay --on --call --nrpe --shared --site --check-nrpe --ssh-option -t --timeout -4 --use-ipv4 -6 --use-ipv6 --state --strict --output --extra-opts -v --verbose -V --version -h --help'
+        valued=' --on --call --nrpe --shared --site --check-nrpe --ssh-option -t --timeout --state --output --extra-opts '
+        files=' --site --check-nrpe '
         rules='agent-silent not-checked description-missing copy-outdated site-outdated not-monitored standby-failed floating-misplaced vip-not-routed cluster-unreadable'
         operands=
         case $2 in
@@ -25,8 +25,8 @@ _lvs_checks_about() {
         esac
         ;;
     'check_lvs_failover')
-        options='--config --config-id --site --cluster --ssh --ssh-option --check-nrpe --preference --planned --downtimes --max-hosts -t --timeout -4 --use-ipv4 -6 --use-ipv6 --state --strict --output --extra-opts -v --verbose -V --version -h --help'
-        valued=' --config --config-id --site --cluster --ssh-option --check-nrpe --preference --planned --downtimes --max-hosts -t --timeout --state --output --extra-opts '
+        options='--config --config-id --site --cluster --ssh --ssh-option --check-nrpe --preference --planned --downtimes --shared --max-hosts -t --timeout -4 --use-ipv4 -6 --use-ipv6 --state --strict --output --extra-opts -v --verbose -V --version -h --help'
+        valued=' --config --config-id --site --cluster --ssh-option --check-nrpe --preference --planned --downtimes --shared --max-hosts -t --timeout --state --output --extra-opts '
         files=' --site --check-nrpe '
         rules='vip-would-stay vip-would-vanish vip-would-split failover-slow service-would-fail service-would-be-missing no-server-would-remain sorry-server-would-answer quorum-would-be-lost fewer-servers-would-remain failure-would-go-unnoticed clients-would-be-refused clients-would-stay gateway-would-part dead-server-would-be-used servers-would-come-late drained-server-would-be-used sync-would-not-help service-untracked weight-is-preference cannot-predict table-unknown cluster-unreadable'
         operands=

@@ -3,7 +3,9 @@
 import { readFileSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
 import { expect, test } from 'vitest'
+import { findOutput } from '../../lib/cluster/wire/outputs.ts'
 import { readAnswer } from '../../lib/cluster/wire/read-answer.ts'
+import { splitWords } from '../../lib/core/shell-word.ts'
 import { readRecordings } from '../readers/recording.ts'
 import { replay } from '../readers/replay.ts'
 import { situations } from '../readers/situations.ts'
@@ -17,9 +19,10 @@ test.each(ofAgents)(
     const words = ['check_lvs_cluster', '--agent', '-t', '600', '--call', call]
     const { stdout } = await replay(words, recordings.get(title) ?? {})
     // The monitoring host knows whom it has asked.
-    const { version: _, reports, view, ...rest } = JSON.parse(stdout)
+    const { version: _, outputs, reports, view, ...rest } = JSON.parse(stdout)
     const withoutHost = ({ host: _, ...each }: { host: string }) => each
     expect(reports[0].check).toBe(call.split(' ')[0])
+    expect(findOutput(JSON.stringify(outputs), splitWords(call))?.[2]).toContain(` ${reports[0].state} - `)
     expect(readAnswer(stdout)).toEqual({
       ...rest,
       reports: reports.map(withoutHost),

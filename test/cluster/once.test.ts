@@ -91,8 +91,8 @@ describe('the agent', () => {
   })
 
   test.each([
-    ['lvs_status', 'check_keepalived_config', ['describe', 'services']],
-    ['lvs_services, or another NRPE', 'check_lvs_realserver --local-service 192.0.2.10:80', []],
+    ['lvs_status', 'check_keepalived_config', ['describe', 'services', 'outputs']],
+    ['lvs_services, or another NRPE', 'check_lvs_realserver --local-service 192.0.2.10:80', ['outputs']],
   ])('finds the additions for %s in the files of NRPE', async (_, call, expected) => {
     const commands = `command[lvs_status]=check_lvs_cluster --agent --call check_keepalived_config
 command[lvs_describe]=check_lvs_cluster --agent --describe

@@ -27,7 +27,7 @@ async function withNagios(scene: Scene): Promise<Monitor> {
       return [...hosts, ...services]
         .map(
           each =>
-            `${each.host}!${each.service} ${each.state} ${each.isHard ? 'hard' : 'soft'}: ${each.output}`,
+            `${each.host}!${each.service} ${each.state} ${each.isHard ? 'hard' : 'soft'}: ${each.output} ${each.more.replaceAll('\n', ' ')}`,
         )
         .join('\n')
     },
@@ -70,7 +70,7 @@ async function withIcinga(scene: Scene): Promise<Monitor> {
     },
     outputs: async () =>
       (await icinga.objects('services'))
-        .map(({ name, attrs }) => `${name}: ${JSON.stringify(attrs.last_check_result ?? null).slice(0, 400)}`)
+        .map(({ name, attrs }) => `${name}: ${JSON.stringify(Object(attrs.last_check_result).output)}`)
         .join('\n'),
     alarms: icinga.alarms,
     [Symbol.asyncDispose]: () => icinga[Symbol.asyncDispose](),

@@ -105,6 +105,19 @@ export function testCluster(
       expect(await monitor.outputs()).toMatch(
         /^shop-cluster!Cluster.*CRITICAL - on r1, nothing listens on port 80/m,
       )
+      // After their retries, the services read the look of Clients.
+      for (const name of [
+        'shop-cluster!Cluster',
+        'shop-cluster!Redundancy',
+        'r1!Real server DR 192.0.2.10',
+      ]) {
+        const isShared = new RegExp(`^${name}[ :].* share one look`, 'm')
+        await until(
+          `${name} to use the shared look`,
+          async () => isShared.test(await monitor.outputs()) || undefined,
+          60,
+        )
+      }
     }, 300_000)
   })
 }

@@ -8,7 +8,7 @@ import { clusterHost, contacts, pace, siteFile, writeSite } from './site.ts'
 import type { System } from './systems.ts'
 
 /** A monitoring host that is set up as docs/setup.md shows. */
-export interface Monitor extends Omit<Recorder, 'release'>, AsyncDisposable {
+export interface Monitor extends Omit<Recorder, 'beginRound' | 'release'>, AsyncDisposable {
   readonly system: System
   /** Lets Clients and Redundancy check once, and waits until the system has started their next checks. */
   checkOnce(): Promise<void>
@@ -54,12 +54,14 @@ export async function startMonitor(host: Host, system: System, shared: string): 
     checkOnce: async () => {
       // ARP remembers a host for longer than an interval of this night lasts.
       await host.shell('ip neighbour flush all')
+      recorder.beginRound()
       const { length } = recorder.checks()
-      const waiting = questions.flatMap(each => findWaiting(each) ?? [])
-      recorder.release(waiting)
-      const isRunning = ({ id, output }: Check) =>
-        output === undefined && waiting.some(each => each.id === id)
-      await until('the checks to end', () => !recorder.checks().some(isRunning) || undefined, 60)
+      // Redundancy reads the look of Clients.
+      for (const waiting of questions.flatMap(each => findWaiting(each) ?? [])) {
+        recorder.release(waiting)
+        const isRunning = ({ id, output }: Check) => output === undefined && id === waiting.id
+        await until('the check to end', () => !recorder.checks().some(isRunning) || undefined, 60)
+      }
       await untilWaiting(length)
     },
     switchDowntime: (director, isOn) =>

@@ -27,8 +27,10 @@ export interface Recorder {
   checks(): Check[]
   /** What all checks have printed, also those of the numbered services. */
   outputs(): string[]
-  /** Lets these checks run, as one round. */
-  release(checks: readonly Check[]): void
+  /** The agents are asked once in each round. */
+  beginRound(): void
+  /** Lets this check run. */
+  release(check: Check): void
 }
 
 const folder = '/run/night'
@@ -71,11 +73,9 @@ export async function installRecorder(host: Host, shared: string): Promise<Recor
       }))
     },
     outputs: () => [...list('end'), ...list('news')].map(({ id }) => readOnce(id)),
-    release: checks => {
-      writeFileSync(host.path(`${folder}/round`), `${shared}/${++round}\n`)
-      // With r+, this does not block if the check is gone.
-      for (const { id } of checks) writeFileSync(host.path(`${folder}/${id}.gate`), '\n', { flag: 'r+' })
-    },
+    beginRound: () => writeFileSync(host.path(`${folder}/round`), `${shared}/${++round}\n`),
+    // With r+, this does not block if the check is gone.
+    release: ({ id }) => writeFileSync(host.path(`${folder}/${id}.gate`), '\n', { flag: 'r+' }),
   }
 }
 

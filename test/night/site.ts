@@ -39,7 +39,8 @@ contacts: { users: [${contacts.Redundancy}] }
 check: { interval: 90, retry: 90, attempts: 1 }
 notify:
   clients: { contacts: { users: [${contacts.Clients}] }, check: ${JSON.stringify(pace)} }
-  redundancy: { check: ${JSON.stringify(pace)} }
+  # It runs each second too, because the other second is for the look of Clients.
+  redundancy: { check: ${JSON.stringify({ ...pace, interval: 2 })} }
 options:
   # The failovers of a whole night happen within minutes. The rule flapping would be right to report them.
   check_lvs_director: { transitions-warning: 1000 }

@@ -1,21 +1,29 @@
+import { renderFacts } from '../../core/render.ts'
 import { splitWords } from '../../core/shell-word.ts'
+import { exitCodes } from '../../core/state.ts'
 import { waitUntilIdle } from '../../probe/concurrency.ts'
 import { waitAtMost } from '../../probe/pause.ts'
 import type { Probes } from '../../probe/probes.ts'
+import { version } from '../../runtime/version.ts'
 import { agentCommands } from '../site/agent-commands.ts'
 import type { ClusterOptions } from '../site/options.ts'
 import type { Look } from '../wire/look.ts'
+import { type Output, versionCall } from '../wire/outputs.ts'
 import { addAnswers, type MoreAnswers, writeAnswer } from '../wire/write-answer.ts'
 import { readAgentCalls, readNrpe } from './nrpe-calls.ts'
 import { gatherOwnHost, headStart } from './own-host.ts'
 import { type Context, secondsLeft } from './run-check.ts'
 
-/** The results of this host. A director adds its description and its own services, so that one call is enough. */
+/** The results of this host. It adds the output of each check, and a director its description and its own services. So one call is enough. */
 export async function answerAll(options: ClusterOptions, context: Context): Promise<Look> {
   const { probes, deadline } = context
-  const gather = async (given: ClusterOptions): Promise<Look> => {
+  const outputs: Output[] = [[versionCall, exitCodes.UNKNOWN, `${versionCall[0]} ${version}\n`]]
+  // The words of a request to a service may be secret.
+  const onResult: Context['onResult'] = (words, { exitCode, stdout }) =>
+    void (words[0] !== 'check_vip_service' && outputs.push([words, exitCode, stdout]))
+  const gather = async (given: ClusterOptions, more?: Pick<Context, 'onResult'>): Promise<Look> => {
     const began: number = deadline.today()
-    return { ...(await gatherOwnHost(given, context)), began, ended: deadline.today() }
+    return { ...(await gatherOwnHost(given, { ...context, ...more })), began, ended: deadline.today() }
   }
   const answer = async (call: string): Promise<MoreAnswers> => {
     if (splitWords(call)[0] !== 'check_lvs_director')
@@ -24,17 +32,17 @@ export async function answerAll(options: ClusterOptions, context: Context): Prom
     const { writeDescription } = await import('../wire/description/write.ts')
     return { describe: writeDescription(await describeSelf(call, probes, deadline)) }
   }
-  const running: Promise<Look> = gather(options)
+  const running: Promise<Look> = gather(options, { onResult })
   const isNrpe: boolean = probes.environment('NRPE_PROGRAMVERSION').ok
   const calls = isNrpe ? await findInNrpe(options.call, probes) : options.with
-  if (calls.length === 0) return running
-  await waitUntilIdle(headStart, running, deadline)
+  if (calls.length > 0) await waitUntilIdle(headStart, running, deadline)
   // The results must not be lost for an addition. The monitoring host asks for a missing one, and then sees the error.
   const more = calls.map(call =>
     waitAtMost(secondsLeft(deadline) * 1000 + 100, answer(call)).catch(() => ({})),
   )
   const [look, ...added] = await Promise.all([running, ...more])
-  return { ...look, description: addAnswers(writeAnswer(look), Object.assign({}, ...added), isNrpe) }
+  const all: MoreAnswers = Object.assign({}, ...added, { outputs: renderFacts(outputs) })
+  return { ...look, description: addAnswers(writeAnswer(look), all, isNrpe) }
 }
 
 /** NRPE takes no arguments. Its other commands only count if its files have the running call too. */

@@ -4,7 +4,15 @@ import { type Deadline, remaining } from '../../probe/deadline.ts'
 import type { Probes } from '../../probe/probes.ts'
 import type { Check } from '../../runtime/check.ts'
 import { graceMs } from '../../runtime/clock.ts'
-import { describeBug, describeTarget, examine, listGiven, loadCall } from '../../runtime/run.ts'
+import {
+  describeBug,
+  describeTarget,
+  examine,
+  listGiven,
+  loadCall,
+  present,
+  type Result,
+} from '../../runtime/run.ts'
 import { report } from '../rules/cluster.ts'
 import type { Report } from '../wire/answer.ts'
 import type { Look } from '../wire/look.ts'
@@ -27,6 +35,10 @@ export interface Context {
   readonly progress?: Progress | undefined
   /** The run also reads the logs of the directors, and lists what each single failure would do. */
   readonly isForPage?: boolean | undefined
+  /** On an agent: gets what each check would print by itself. */
+  readonly onResult?: (words: readonly string[], result: Result) => void
+  /** On the monitoring host: gets these outputs of each agent, as they were sent. */
+  readonly onOutputs?: (address: string, outputs: string | undefined) => void
 }
 
 export type Gathered = Omit<Look, 'began' | 'ended'>
@@ -85,6 +97,7 @@ export async function runCheck(
       colour: false,
       isHurried,
     })
+    if (facts !== undefined) context.onResult?.([name, ...words], present(call, { finding, facts }))
     return {
       report: { check: name, target, ...summarize(finding), ...summarizeFacts(name, facts) },
       options: values,

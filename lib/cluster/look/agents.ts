@@ -61,7 +61,8 @@ export async function askHost(agent: Agent, turn: number, asking: Asking): Promi
   const director = asking.survey?.find(agent)
   const replied: Promise<Reply> = asking.once([name, address, isSsh && calls, turn], async () => {
     const reply = await askAgent(agent, asking)
-    const { describe, services } = reply.more
+    const { describe, services, outputs } = reply.more
+    asking.onOutputs?.(address, outputs)
     if (reply.view !== undefined) await director?.note(!describe || (localCall !== undefined && !services))
     director?.deliver(describe, reply.failure)
     return reply

@@ -3,31 +3,27 @@ import { elsewhere, fix, type Hint, orElse } from '../../core/action.ts'
 import { type Finding, override } from '../../core/finding.ts'
 import { say, thisHost } from '../../core/phrase.ts'
 import { quoteWord } from '../../core/shell-word.ts'
-import { count, joinWords } from '../../core/text.ts'
+import { joinWords } from '../../core/text.ts'
 import { summarize } from '../agent/summarize.ts'
 import { report } from '../rules/cluster.ts'
 import { hasTrait } from '../rules/rule-index.ts'
 import { type Director, type DirectorSource, hasOnlyCopies, nameDirectors } from '../site/directors.ts'
-import { compareGenerated, type Generated } from '../site/monitored.ts'
 import type { Plan } from '../site/plan.ts'
 import { findOutdated } from '../site/read-copy.ts'
 import { formatSiteKey } from '../site/service-key.ts'
 import { listStates } from '../site/site-options.ts'
 import type { Report } from '../wire/answer.ts'
-import type { Layout } from '../wire/layout.ts'
 import type { Asking } from './agents.ts'
 import { compareDirectors } from './compare-directors.ts'
 import type { FoundCluster } from './find-cluster.ts'
-import { nameInCache } from './last-known.ts'
 
 /**
- * Compares the descriptions of the directors with each other, with their copies, with the site file, and with the
- * generated files.
+ * Compares the descriptions of the directors with each other, with their copies, and with the site file.
  * @param others the results of all other checks
  */
 export async function checkConfiguration(
   { sources, silentPeers }: FoundCluster,
-  { plan, layout }: { readonly plan: Plan; readonly layout: Layout },
+  plan: Plan,
   others: readonly Report[],
   asking: Asking,
 ): Promise<Report[]> {
@@ -43,7 +39,7 @@ export async function checkConfiguration(
     finding === undefined ? [] : [{ host, check: 'check_lvs_cluster', target: '', ...summarize(finding) }]
   // What only an unknown director has would seem to be gone.
   const isKnown = sources.every(each => each.description) || hasOnlyCopies(sources)
-  const { generated } = asking.options
+
   // The site file accepts a difference in the same way as for a service that compares two copies.
   const states = listStates(asking.site, 'check_keepalived_config')
   const reports: Report[] = [
@@ -58,7 +54,6 @@ export async function checkConfiguration(
     ...own('', reportIgnoredFile(current)),
     ...own('', await reportCopies(current, asking)),
     ...own('', isKnown ? reportSite(plan) : undefined),
-    ...own('', isKnown && generated ? await reportGenerated(generated, layout, asking) : undefined),
   ]
   return reports.map(each => ({ ...each, time: asking.deadline.today() }))
 }
@@ -147,31 +142,4 @@ function reportSite({ mismatches }: Plan): Finding | undefined {
   if (refusal === undefined) return undefined
   const actions = refusal.hint ?? [fix('Correct the site file')]
   return report('site-outdated', `the site file does not fit the directors: ${refusal.message}`, { actions })
-}
-
-async function reportGenerated(
-  generated: Generated,
-  layout: Layout,
-  { options, probes, site }: Asking,
-): Promise<Finding | undefined> {
-  const changes = compareGenerated(generated, layout)
-  if (changes === undefined) return undefined
-  const { added, removed } = changes
-  const text =
-    added.length > 0
-      ? `the generated files do not monitor ${joinWords(added, 3)}`
-      : removed > 0
-        ? `the generated files monitor ${count(removed, 'host or service', 'hosts or services')} that the cluster no longer has`
-        : 'the directors have other VIPs, services or real servers than the generated files monitor'
-  const last = await probes.recall(nameInCache(options, site.cluster, generated.format))
-  const named = options.site === undefined ? options.config : ['--site', resolve(options.site)]
-  // root will paste it.
-  const isSafe = last.ok && !last.value.isForeign && last.value.text.startsWith('lvs-checks objects ')
-  const command = isSafe
-    ? last.value.text
-    : `lvs-checks objects ${generated.format} ${named.map(quoteWord).join(' ')} -o DIR`
-  const actions = [fix('Generate them again', command)]
-  if (layout.realServers.length > 0)
-    actions.push(fix('For new servers, set up the agents again', 'lvs-checks docs setup'))
-  return report('not-monitored', text, { values: { added: added.length, removed }, actions })
 }

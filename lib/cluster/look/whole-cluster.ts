@@ -49,6 +49,8 @@ export interface Surveyed {
   readonly gathered: Gathered
   /** Absent if nothing was checked. */
   readonly found?: Found
+  /** So many reports at the end compare the configurations. */
+  readonly compared?: number
 }
 
 export async function surveyWhole(given: ClusterOptions, context: Context): Promise<Surveyed> {
@@ -65,10 +67,8 @@ export async function surveyWhole(given: ClusterOptions, context: Context): Prom
     const [planned, gathered] = await Promise.all([round.planned, round.gathered])
     if (planned === undefined) return { gathered }
     const found = await finishSurvey(site, survey, 0)
-    const reports = [
-      ...gathered.reports,
-      ...(await checkConfiguration(found, planned, gathered.reports, asking)),
-    ]
+    const compared = await checkConfiguration(found, planned.plan, gathered.reports, asking)
+    const reports = [...gathered.reports, ...compared]
     const directors = nameDirectors(found.sources, new Set())
     refuseUnknownPreferences(directors, given.preference, '--preference')
     const origins = listOrigins(directors)
@@ -92,6 +92,7 @@ export async function surveyWhole(given: ClusterOptions, context: Context): Prom
         ...findPlannedHosts(options, planned.layout),
       },
       found: { directors, plan: planned.plan, asking },
+      compared: compared.length,
     }
   } catch (error) {
     return { gathered: refuse(error, given) }

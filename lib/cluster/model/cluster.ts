@@ -26,7 +26,7 @@ import { indexVips } from './vips.ts'
 /** The one picture of a cluster. Diagnosis, prediction, pager, page and metrics read nothing else. */
 export interface Cluster
   extends Parts,
-    Pick<Look, 'began' | 'ended' | 'skipped' | 'isOnlyConfiguration' | 'isLate'> {
+    Pick<Look, 'began' | 'ended' | 'skipped' | 'isOnlyConfiguration' | 'isLate' | 'age'> {
   /** Why nothing was checked. */
   readonly failure: Look['problem']
   /** In the order of the configuration. An answer of a service has removed those that it refutes. */
@@ -56,7 +56,7 @@ export interface Cluster
 /** @param states from --state */
 export function makeCluster(taken: Look, states: ReadonlyMap<string, State> = new Map()): Cluster {
   const look = correctRoles(refuseTwins(taken))
-  const { began, ended, skipped, isOnlyConfiguration, isLate, reports } = look
+  const { began, ended, skipped, isOnlyConfiguration, isLate, age, reports } = look
   const { planned = [], preferences = [], accepted = [], naming = [], notes = [] } = look
   const parts = makeParts(look)
   const chosen = new Map([...(look.states ?? []).map(each => [each.rule, each.state] as const), ...states])
@@ -64,6 +64,7 @@ export function makeCluster(taken: Look, states: ReadonlyMap<string, State> = ne
   return {
     ...parts,
     ...{ began, ended, skipped, isOnlyConfiguration, isLate, planned, preferences, accepted, naming, notes },
+    age,
     failure: look.problem,
     problems,
     results: reports,

@@ -3,14 +3,10 @@ import type { State } from '../../core/state.ts'
 import { quote } from '../../core/text.ts'
 import type { Deadline } from '../../probe/deadline.ts'
 import type { Probes } from '../../probe/probes.ts'
-import { defaultsOf } from '../../runtime/cli/parse.ts'
 import type { Loaders } from '../agent/run-check.ts'
-import { callAgent } from '../look/transport.ts'
-import { directorsOptions } from '../site/directors-options.ts'
-import { addTransport, readSiteFile } from '../site/read-cluster.ts'
-import { Refusal } from '../site/refusal.ts'
-import { emptySite, type Site } from '../site/site.ts'
-import { addSiteOptions } from '../site/site-options.ts'
+import { findOutputs, findShared } from '../look/shared.ts'
+import { noteAge } from '../site/sharing.ts'
+import { findOutput, versionCall } from '../wire/outputs.ts'
 import type { RelayFacts } from './judge.ts'
 import type { RelayOptions } from './options.ts'
 
@@ -18,33 +14,40 @@ const states: readonly State[] = ['OK', 'WARNING', 'CRITICAL', 'UNKNOWN']
 /** No check prints more. */
 const outputLimit = 65_000
 
-/** Runs one check on another host, by ssh. */
+/** The result of one check on another host: from the shared look, or else by ssh or NRPE. */
 export async function gatherRelay(
   checks: Loaders,
-  given: RelayOptions,
+  options: RelayOptions,
   probes: Probes,
   deadline: Deadline,
 ): Promise<RelayFacts> {
-  const { on: address = '', call, ...others } = given
-  const [name = '', ...words] = call === undefined ? ['check_lvs_cluster', '--version'] : splitWords(call)
-  const check = Object.hasOwn(checks, name) ? await checks[name]?.() : undefined
-  if (call !== undefined && check === undefined)
+  const { on: address = '', call } = options
+  const words: readonly string[] = call === undefined ? versionCall : splitWords(call)
+  const [name = ''] = words
+  if (call !== undefined && !Object.hasOwn(checks, name))
     return { kind: 'not-checked', text: `--call: unknown check ${quote(name)}` }
-  try {
-    const written: Site = given.site === undefined ? emptySite : await readSiteFile(given.site, probes)
-    const options = addSiteOptions({ ...defaultsOf(directorsOptions), ...others, ssh: true }, written)
-    const site: Site = addTransport(written, options)
-    const answer = await callAgent(
-      { name: address, address, family: site.system },
-      { command: '', check: name, words: () => words },
-      (output, exitCode) =>
-        check === undefined ? readVersion(output) : readResult(output, exitCode, check.service),
-      { site, options, probes, deadline },
-    )
-    return answer.ok ? answer.value : { kind: 'agent-silent', text: answer.text, hint: answer.hint }
-  } catch (error) {
-    if (!(error instanceof Refusal)) throw error
-    return { kind: 'cluster-unreadable', text: error.message, hint: error.hint }
+  const read = (output: string, exitCode: number | undefined, service?: string) =>
+    call === undefined ? readVersion(output) : readResult(output, exitCode, service)
+
+  const shared = await findShared(findOutputs(options, address), options.shared, probes, deadline)
+  const [, exitCode, text = ''] = (shared && findOutput(shared.text, words)) ?? []
+  const known = read(text, exitCode)
+  if (shared !== undefined && known !== undefined) return addAge(known, shared.age)
+  const check = await checks[name]?.()
+  const { askRelay } = await import('./ask.ts')
+  return askRelay(words, (output, code) => read(output, code, check?.service), options, probes, deadline)
+}
+
+/** JSON and metrics have no room for a note. */
+function addAge(facts: RelayFacts, age: number): RelayFacts {
+  if (facts.kind !== 'result' || !/^[A-Z]/.test(facts.output)) return facts
+  return {
+    ...facts,
+    output:
+      facts.output +
+      noteAge(age, facts.state)
+        .map(note => `note: ${note}\n`)
+        .join(''),
   }
 }
 
@@ -54,7 +57,11 @@ function readVersion(output: string): RelayFacts | undefined {
 }
 
 /** A shell profile may print something first. The check begins with its state, or as --output selects. */
-function readResult(output: string, exitCode: number | undefined, service: string): RelayFacts | undefined {
+function readResult(
+  output: string,
+  exitCode: number | undefined,
+  service = '^[A-Z ]{1,40}',
+): RelayFacts | undefined {
   const state: State | undefined = states[exitCode ?? -1]
   const start: number = output.search(new RegExp(`${service} ${state} - |\\{"check":|^# HELP lvs`, 'm'))
   if (state === undefined || start < 0) return undefined

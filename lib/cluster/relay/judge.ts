@@ -4,11 +4,14 @@ import type { Failure } from '../../probe/outcome.ts'
 import { report } from '../rules/cluster.ts'
 import type { RelayOptions } from './options.ts'
 
-export function judgeRelay(facts: RelayFacts, { on }: RelayOptions): Finding {
+export function judgeRelay(facts: RelayFacts, { on, nrpe }: RelayOptions): Finding {
   if (facts.kind === 'result') return state(facts.state, facts.output.split(/ \||\n/, 1)[0] ?? '')
   if (facts.kind === 'version') return state('OK', `ssh reaches the agent of ${on}, version ${facts.version}`)
   const { kind, text: reason, hint: actions } = facts
-  const text: string = kind === 'agent-silent' ? `ssh gets no results from ${on}: ${reason}` : reason
+  const text: string =
+    kind === 'agent-silent'
+      ? `${nrpe === undefined ? 'ssh' : 'NRPE'} gets no results from ${on}: ${reason}`
+      : reason
   return report(kind, text, { values: { reason }, actions })
 }
 
@@ -17,7 +20,7 @@ export function passOutput(facts: RelayFacts, { output }: RelayOptions): string 
   return facts.kind === 'result' && output === 'text' ? facts.output : undefined
 }
 
-/** The result of one call by ssh, as plain JSON. */
+/** The result of one call on another host, as plain JSON. */
 export type RelayFacts =
   | { readonly kind: 'result'; readonly state: State; readonly output: string }
   | { readonly kind: 'version'; readonly version: string }

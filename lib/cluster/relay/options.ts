@@ -3,8 +3,9 @@ import type { Idle } from '../../runtime/cli/idle.ts'
 import { single, withDefault } from '../../runtime/cli/option.ts'
 import { host, seconds, text } from '../../runtime/cli/option-types.ts'
 import { directorsOptions } from '../site/directors-options.ts'
+import { sharedOption } from '../site/sharing.ts'
 
-const section = 'One check by ssh'
+const section = 'One check on another host'
 
 /** The options of check_lvs_cluster --relay. */
 export const relayOptions = {
@@ -15,7 +16,14 @@ export const relayOptions = {
     section,
     main: true,
   }),
-  site: { ...directorsOptions.site, help: 'The site file with the settings of ssh.', section },
+  nrpe: single(text('COMMAND', 'lvs_director'), {
+    help: 'Ask by NRPE instead of ssh. This command of NRPE runs the check of --call.',
+    section,
+    since: '0.11.0',
+  }),
+  shared: { ...sharedOption, section },
+  site: { ...directorsOptions.site, help: 'The site file with the settings of ssh and NRPE.', section },
+  'check-nrpe': { ...directorsOptions['check-nrpe'], section, since: '0.11.0' },
   'ssh-option': { ...directorsOptions['ssh-option'], section },
   timeout: withDefault(seconds(0.1, 3600), '30', {
     short: 't',
@@ -29,6 +37,8 @@ export const relayOptions = {
 export type RelayOptions = Given<typeof relayOptions>
 
 export const relayIdle: readonly Idle<RelayOptions>[] = [
+  { options: ['check-nrpe'], when: 'without --nrpe', applies: ({ nrpe }) => nrpe === undefined },
+  { options: ['ssh-option'], when: 'with --nrpe', applies: ({ nrpe }) => nrpe !== undefined },
   {
     options: ['verbose'],
     when: 'on the other host: use it inside --call',
@@ -36,6 +46,7 @@ export const relayIdle: readonly Idle<RelayOptions>[] = [
   },
 ]
 
-export function validateRelay({ on }: RelayOptions): string | undefined {
+export function validateRelay({ on, nrpe, call }: RelayOptions): string | undefined {
+  if (nrpe !== undefined && call === undefined) return '--nrpe requires --call'
   return on === undefined ? '--relay requires --on HOST' : undefined
 }

@@ -13,6 +13,7 @@ export const failoverOptions = {
     since: undefined,
   },
   downtimes: { ...clusterOptions.downtimes, since: undefined },
+  shared: clusterOptions.shared,
   'max-hosts': clusterOptions['max-hosts'],
   timeout: clusterOptions.timeout,
 } as const

@@ -6,6 +6,7 @@ import { alarmCount, previousResults } from '../wire/memory.ts'
 import { type DirectorsOptions, directorsOptions } from './directors-options.ts'
 import { moment } from './moment.ts'
 import { type Generated, readGenerated } from './monitored.ts'
+import { sharedOption } from './sharing.ts'
 
 /** `0,1 lvs1,lvs2`: Nagios has no macro for the hosts in a downtime, only lists for a whole host group. */
 const hostsInDowntime: Kind<readonly string[]> = {
@@ -78,6 +79,7 @@ export const clusterOptions = {
     section: 'Alarms',
     since: '0.6.0',
   }),
+  shared: sharedOption,
   'max-hosts': withDefault(integer(1, 100_000), '100', {
     help: 'If the cluster has more real servers or VIPs, ping and agents only check those that a director or a connection finds at fault.',
     section: 'Agents',
@@ -148,7 +150,7 @@ export const clusterIdle: readonly Idle<ClusterOptions>[] = [
         'ssh-option',
         'check-nrpe',
       ] as const),
-      ...(['planned', 'preference', 'generated', 'max-hosts', 'call', 'since'] as const),
+      ...(['planned', 'preference', 'generated', 'shared', 'max-hosts', 'call', 'since'] as const),
     ],
     when: 'with --alarm, which checks nothing',
     applies: ({ alarm }) => alarm !== undefined,
@@ -156,7 +158,7 @@ export const clusterIdle: readonly Idle<ClusterOptions>[] = [
   transportIdle,
   idleOnMetrics('cluster'),
   {
-    options: [...families, 'config-id', 'cluster', 'check-nrpe', 'preference', 'max-hosts'],
+    options: [...families, 'config-id', 'cluster', 'check-nrpe', 'preference', 'shared', 'max-hosts'],
     when: 'on the checks of this host: use --site FILE, or name the directors',
     applies: options => !namesCluster(options),
   },
@@ -226,6 +228,7 @@ const {
   configuration: _configuration,
   standby: _standby,
   generated: _generated,
+  shared: _shared,
   ...forPeople
 } = clusterOptions
 

@@ -2,6 +2,7 @@ import type { WhyUnasked } from '../wire/layout.ts'
 import type { Call } from './call.ts'
 import type { Refusal } from './refusal.ts'
 import type { KeyParts } from './service-key.ts'
+import type { Sharing } from './sharing.ts'
 import type { SiteQuestion } from './site.ts'
 
 /** What to monitor in a cluster, as plain data. nagios.ts, icinga2.ts and nrpe.ts write it in their own formats. */
@@ -120,6 +121,8 @@ export interface PlanService {
   /** Seconds. Default: those of the site file. */
   readonly interval?: number
   readonly retry?: number
+  /** Without it, the service asks for itself, and shares nothing. */
+  readonly shared?: Sharing
   /** Where to read about an alarm. */
   readonly notes?: string
   readonly notesUrl?: string

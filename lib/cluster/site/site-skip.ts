@@ -13,6 +13,7 @@ const withoutVerdict: readonly (readonly string[])[] = [
     'templates',
     'contacts',
     'alarms',
+    'share',
     'notify',
     'period',
     'check',

@@ -208,6 +208,12 @@ export const siteSchema = z.strictObject({
       attempts: attempts.default(3),
     })
     .default({ interval: 60, retry: 20, attempts: 3 }),
+  share: z
+    .boolean()
+    .default(true)
+    .describe(
+      'The generated services share one look at the cluster. With false, each asks the hosts itself.',
+    ),
   monitoring: z
     .array(network)
     .default([])

@@ -6,6 +6,7 @@ import type { Cluster } from '../model/cluster.ts'
 import { describeStatement } from '../model/names.ts'
 import { aboutOf, type Statement } from '../model/problem.ts'
 import type { ClusterOptions } from '../site/options.ts'
+import { noteAge } from '../site/sharing.ts'
 import { judgeNumbered, judgeQuestion } from './pager/judge.ts'
 import { makeRobust } from './pager/mail.ts'
 import { type Cause, type Story, tellStory } from './story.ts'
@@ -19,7 +20,8 @@ const mostListed = 20
 /** The verdict on a whole cluster, with the advice about its site file. */
 export function judgeCluster(cluster: Cluster, options: ClusterOptions): Finding {
   const finding: Finding = judgeFaults(cluster, options)
-  const notes = options.about === undefined ? cluster.notes : cluster.notes.map(makeRobust)
+  const all: string[] = [...cluster.notes, ...noteAge(cluster.age, finding.state)]
+  const notes = options.about === undefined ? all : all.map(makeRobust)
   return notes.length === 0 ? finding : { ...finding, notes }
 }
 

@@ -7,6 +7,7 @@ import type { Outlook, Weakness } from '../predict/outlook/outlook.ts'
 import { playFailures } from '../predict/outlook/play.ts'
 import { report } from '../rules/failover.ts'
 import { writeCommandLine } from '../site/command-line.ts'
+import { noteAge } from '../site/sharing.ts'
 import { adviseWeakness, describeWeakness } from './words/outlook.ts'
 
 /** The verdict of check_lvs_failover. */
@@ -19,7 +20,12 @@ export function judgeFailover(cluster: Cluster): Finding {
   const text = `${name}: ${describeOutlook(outlook, planned)}`
   const extras = { metrics: listMetrics(outlook), details: [`see each failure: ${command}`] }
   const finding = findings.length === 0 ? state('OK', text, extras) : group(text, findings, extras)
-  return outlook.unseen.length === 0 ? finding : { ...finding, unchecked: outlook.unseen }
+  const notes: string[] = noteAge(cluster.age, finding.state)
+  return {
+    ...finding,
+    ...(outlook.unseen.length > 0 && { unchecked: outlook.unseen }),
+    ...(notes.length > 0 && { notes }),
+  }
 }
 
 /** Nobody is hurt yet, so no weakness is CRITICAL. */

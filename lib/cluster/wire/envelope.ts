@@ -52,8 +52,12 @@ export function readEnvelope(output: string, format?: Format): Outcome<unknown> 
 /** The answers that addAnswers() has put beside the results. Each still needs its own reader. */
 export function splitAnswers(output: string): MoreAnswers {
   try {
-    const { describe, services } = JSON.parse(findLine(output))
-    return { describe: JSON.stringify(describe), services: JSON.stringify(services) }
+    const { describe, services, outputs } = JSON.parse(findLine(output))
+    return {
+      describe: JSON.stringify(describe),
+      services: JSON.stringify(services),
+      outputs: JSON.stringify(outputs),
+    }
   } catch {
     return {}
   }

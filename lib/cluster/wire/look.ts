@@ -98,4 +98,6 @@ export const lookSchema = z.object({
 export interface Look extends TypeOf<typeof lookSchema> {
   /** With --describe or --boot: the answer. */
   readonly description?: string
+  /** Only in the look of another service: its age in seconds. */
+  readonly age?: number
 }

@@ -24,6 +24,8 @@ export interface Memory {
   readonly ended: readonly string[]
   /** For the numbered services. */
   readonly notices: readonly (Notice | undefined)[]
+  /** `seen` differs from the run before, so the next run must confirm it. */
+  readonly isChanging?: boolean
 }
 
 /** What the monitoring system knows about the services of one question. */
@@ -57,9 +59,19 @@ export const previousResults: Kind<Previous> = {
 }
 
 /** One line that no monitoring system and no shell changes. */
-export function writeMemory({ stamp, seen, seenState, state, told, ended, notices }: Memory): string {
+export function writeMemory(memory: Memory): string {
+  const { stamp, seen, seenState, state, told, ended, notices, isChanging } = memory
   const pairs = notices.map(each => each && [each.state, each.text])
-  const json = JSON.stringify([stamp, [...seen], seenState, state, told.map(each => [...each]), ended, pairs])
+  const json = JSON.stringify([
+    stamp,
+    [...seen],
+    seenState,
+    state,
+    told.map(each => [...each]),
+    ended,
+    pairs,
+    ...(isChanging ? [true] : []),
+  ])
   // Not imported: it would slow down each start.
   return memoryLabel + process.getBuiltinModule('node:zlib').deflateSync(json).toString('base64url')
 }
@@ -71,7 +83,9 @@ export function readMemory(output: string): Memory | undefined {
   const packed = Buffer.from(/^[\w-]*/.exec(output.slice(at + memoryLabel.length))?.[0] ?? '', 'base64url')
   try {
     const json = process.getBuiltinModule('node:zlib').inflateSync(packed, { maxOutputLength: mostBytes })
-    const [stamp, seen, seenState, state, told, ended, notices] = toList(JSON.parse(json.toString()))
+    const [stamp, seen, seenState, state, told, ended, notices, isChanging] = toList(
+      JSON.parse(json.toString()),
+    )
     return {
       stamp: toText(stamp),
       seen: toLevels(seen),
@@ -80,6 +94,7 @@ export function readMemory(output: string): Memory | undefined {
       told: toList(told).slice(0, alarmCount).map(toLevels),
       ended: toList(ended).map(toText),
       notices: toList(notices).map(each => (each === null ? undefined : toNotice(each))),
+      ...(isChanging === true && { isChanging }),
     }
   } catch {
     return undefined

@@ -66,8 +66,12 @@ export function writeAnswer({ problem, began, ended, reports, views: [view] }: L
   return `${JSON.stringify(packed === undefined ? tooLong : { packed })}\n`
 }
 
-/** The answers for lvs_describe and lvs_services, within that for lvs_status. Each is a line of JSON. */
-export type MoreAnswers = { readonly describe?: string; readonly services?: string }
+/** The answers for lvs_describe, lvs_services and the single checks, within that for lvs_status. Each is a line of JSON. */
+export type MoreAnswers = {
+  readonly describe?: string
+  readonly services?: string
+  readonly outputs?: string
+}
 
 /** Adds those that fit. Older monitoring hosts ignore their keys. */
 export function addAnswers(answer: string, more: MoreAnswers, isNrpe: boolean): string {

@@ -81,9 +81,9 @@ export const clusterScenes: Readonly<Record<string, Scene>> = {
     },
   },
   'check_lvs_cluster --relay': {
-    bases: [{ on: '192.0.2.1' }],
+    bases: [{ on: '192.0.2.1' }, { on: '192.0.2.1', call: 'check_lvs_director' }],
     worlds,
-    samples: { site: siteFile, on: '192.0.2.2' },
+    samples: { site: siteFile, on: '192.0.2.2', 'check-nrpe': '/opt/check_nrpe' },
   },
   check_lvs_failover: { bases: [{ site: siteFile }, { config }], worlds, samples, conflict },
 }

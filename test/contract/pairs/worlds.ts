@@ -25,7 +25,11 @@ export function worldOf(probes: Probes): World {
         },
       ],
     )
-    return Object.fromEntries(routed)
+    const read: Probes['store']['read'] = (name, limit) => {
+      record('store', name)
+      return probes.store.read(name, limit)
+    }
+    return { ...Object.fromEntries(routed), store: { ...probes.store, read } }
   }
 }
 
@@ -62,5 +66,5 @@ export function recordedHost(
   const probes = routeProbes(nothing, async (probe, asked) =>
     answer(nameQuestion(probe, asked).replace('/usr/sbin/', '')),
   )
-  return { ...probes, thisHost: onDebian, environment: nothing.environment }
+  return { ...probes, store: nothing.store, thisHost: onDebian, environment: nothing.environment }
 }

@@ -68,7 +68,9 @@ export function findNews({ levels, stateOf, isHidden }: Present, previous: Previ
   } else if (news.size > 0 && numbered.every(at => isBusy(at) && hasNotified(at))) release(1, 'moved')
 
   const [over, open] = turns.includes('ended') ? [ended, []] : [[], ended]
-  return { ...now, state, told, ended: open, turns: turns.slice(1), over }
+  const isChanging =
+    levels.size !== before.size || [...levels].some(([key, level]) => before.get(key) !== level)
+  return { ...now, ...(isChanging && { isChanging }), state, told, ended: open, turns: turns.slice(1), over }
 }
 
 /** What each service has notified about. Without a memory nothing is known, so everything is news. */

@@ -1,8 +1,9 @@
 import { type Call, type Checks, checkOf } from '../../../cluster/site/call.ts'
 import type { Plan, PlanHost, PlanService } from '../../../cluster/site/plan.ts'
+import { type Sharing, writeSharing } from '../../../cluster/site/sharing.ts'
 import type { Site } from '../../../cluster/site/site.ts'
 import { familyOf } from '../../../core/address.ts'
-import { icingaCommandName, icingaVariables, ownCommandName } from './command-names.ts'
+import { icingaCommandName, icingaVariable, icingaVariables, ownCommandName } from './command-names.ts'
 import { icingaString, macroFree } from './escape.ts'
 import { hasOwnNotifications, renderDowntimes, renderNotifications, renderPrevious } from './icinga2-pager.ts'
 import { assign, literal, object, variable } from './icinga2-syntax.ts'
@@ -124,12 +125,13 @@ function renderService(
   checks: Checks,
   more: readonly string[] = [],
 ): string {
-  const { host, name, groups, call, command, interval, retry, attempts, notes, notesUrl } = service
+  const { host, name, groups, call, command, interval, retry, attempts, shared, notes, notesUrl } = service
   return object('Service', name, [
     `import ${icingaString(`lvs-${cluster}-service`)}`,
     assign('host_name', host),
     assign('groups', groups),
     ...(call === undefined ? renderAgentCall(command, nrpe) : renderCall(call, checks)),
+    ...(call === undefined || shared === undefined ? [] : [renderSharing(call, shared, checks)]),
     ...(interval === undefined ? [] : [`check_interval = ${interval}s`]),
     ...(retry === undefined ? [] : [`retry_interval = ${retry}s`]),
     ...(attempts === undefined ? [] : [assign('max_check_attempts', attempts)]),
@@ -145,6 +147,11 @@ function renderCall(call: Call, checks: Checks): string[] {
     assign('check_command', ownCommandName(icingaCommandName(check, call.mode))),
     ...Object.entries(icingaVariables(call, check)).map(([key, value]) => variable(key, value)),
   ]
+}
+
+function renderSharing(call: Call, sharing: Sharing, checks: Checks): string {
+  const name: string = icingaVariable(checkOf(call, checks), call.mode, 'shared')
+  return assign(`vars.${name}`, writeSharing(sharing, '$service.state_type$,$service.state$'))
 }
 
 /** Uses the CheckCommand `nrpe` of Icinga's template library. A timeout is UNKNOWN. */

@@ -1,5 +1,6 @@
 import { type Call, type Checks, checkOf, modeOf, optionWordsOf } from '../../../cluster/site/call.ts'
 import type { Plan, PlanHost, PlanQuestion, PlanService } from '../../../cluster/site/plan.ts'
+import { writeSharing } from '../../../cluster/site/sharing.ts'
 import type { Site } from '../../../cluster/site/site.ts'
 import { nagiosCommandName, ownCommandName } from './command-names.ts'
 import { macroFree, nagiosArgument, nagiosText } from './escape.ts'
@@ -169,7 +170,9 @@ function renderService(
   more: Directives = {},
   macros: readonly string[] = [],
 ): string {
-  const { call, command, interval, retry, notes, notesUrl } = service
+  const { call, command, interval, retry, shared, notes, notesUrl } = service
+  const sharing =
+    shared === undefined ? [] : [`--shared '${writeSharing(shared, '$SERVICESTATETYPE$,$SERVICESTATE$')}'`]
   const agent = ['lvs_nrpe', nrpe.port, nrpe.timeout]
   if (command !== undefined) agent.push(`-c ${nagiosArgument(command)}`)
   return define('service', {
@@ -177,7 +180,7 @@ function renderService(
     host_name: service.host,
     service_description: nagiosText(service.name),
     servicegroups: service.groups.join(','),
-    check_command: call === undefined ? agent.join('!') : renderCall(call, checks, macros),
+    check_command: call === undefined ? agent.join('!') : renderCall(call, checks, [...sharing, ...macros]),
     check_interval: interval && minutes(interval),
     retry_interval: retry && minutes(retry),
     max_check_attempts: service.attempts,

@@ -10,19 +10,26 @@ export function chooseCalls(
   checks: Checks,
 ): (service: PlanService) => Call | undefined {
   const addresses = new Map<string, string>(plan.hosts.map(({ name, address }) => [name, address]))
-  const { site: file, config, 'ssh-option': given = [] } = plan.whole?.call?.options ?? {}
+  const {
+    site: file,
+    config,
+    'ssh-option': given = [],
+    'check-nrpe': program,
+  } = plan.whole?.call?.options ?? {}
   // With `USER@HOST` on the command line, the site file does not name the user.
   const user: string[] = config === undefined || site.ssh.user === undefined ? [] : [`User=${site.ssh.user}`]
   const settings: string[] = [given, user].flat().map(String)
-  return ({ host, call, command }) => {
+  return ({ host, call, command, shared }) => {
     if (call !== undefined && command === undefined) return call
-    if (site.transport !== 'ssh') return undefined
+    const isSsh: boolean = site.transport === 'ssh'
+    if (!isSsh && (command === undefined || shared === undefined)) return undefined
     const words = call && [call.check, ...wordsOf(call, checkOf(call, checks))]
     const options: Call['options'] = {
       on: addresses.get(host) ?? host,
       ...(file !== undefined && { site: file }),
-      ...(settings.length > 0 && { 'ssh-option': settings }),
-      timeout: `${site.ssh.timeout}`,
+      ...(isSsh && settings.length > 0 && { 'ssh-option': settings }),
+      ...(!isSsh && { nrpe: `${command}`, ...(program !== undefined && { 'check-nrpe': program }) }),
+      timeout: `${site[site.transport].timeout}`,
       ...(words && { call: words.map(quoteWord).join(' ') }),
     }
     return { check: 'check_lvs_cluster', mode: 'relay', options }

@@ -13,6 +13,7 @@ import { renderNotifications } from './icinga2-pager.ts'
 import { nagiosAgentCommands, renderNagios } from './nagios.ts'
 import { renderNagiosCommands, renderSomeNagiosCommands } from './nagios-commands.ts'
 import { renderNrpe } from './nrpe.ts'
+import { shareLook } from './share-look.ts'
 import { renderSudoers } from './sudoers.ts'
 
 /** The checks that the monitoring host itself runs, in some cluster. */
@@ -49,7 +50,7 @@ export function renderFiles(
       ].join('\n')
       return [
         { path: 'lvs-commands.cfg', text: commands, isShared: true },
-        { path: `lvs-${cluster}.cfg`, text: renderNagios(plan, site, checks) },
+        { path: `lvs-${cluster}.cfg`, text: renderNagios(shareLook(plan, site), site, checks) },
       ]
     }
     case 'icinga2': {
@@ -65,7 +66,10 @@ export function renderFiles(
       const notifications = icinga2 === undefined ? '' : renderNotifications(plan, site).join('\n')
       return [
         { path: commands, text, isShared: true },
-        { path: `${folderOf(icinga2?.zone)}lvs-${cluster}.conf`, text: renderIcinga2(plan, site, checks) },
+        {
+          path: `${folderOf(icinga2?.zone)}lvs-${cluster}.conf`,
+          text: renderIcinga2(shareLook(plan, site), site, checks),
+        },
         ...(zone === undefined ? [] : [{ path: `conf.d/lvs-${cluster}-zone.conf`, text: zone }]),
         ...(notifications === ''
           ? []

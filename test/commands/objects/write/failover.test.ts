@@ -19,7 +19,9 @@ function render(format: 'nagios' | 'icinga2', yaml: string) {
 test('in Nagios, Failover runs seldom, knows the downtimes, and leaves silent agents to their own alarm', () => {
   const { commands, service } = render('nagios', '')
   expect(commands).toMatch(/command_name +lvs-check_lvs_failover\n/)
-  expect(service).toMatch(/lvs-check_lvs_failover!--site \/etc\/shop\.yaml --downtimes '\$HOSTDOWNTIME:/)
+  expect(service).toMatch(
+    /lvs-check_lvs_failover!--site \/etc\/shop\.yaml --shared \S+ --downtimes '\$HOSTDOWNTIME:/,
+  )
   expect(service).toMatch(/check_interval +10\n +retry_interval +1\n +notification_options +w,r\n/)
 })
 

@@ -1,0 +1,97 @@
+/**
+ * What one service has learnt, for the other services of its cluster. Nobody waits and nothing is locked: a service that finds
+ * nothing young enough asks for itself. So a run that hangs or is killed only costs logins.
+ */
+
+import { resolve } from 'node:path'
+
+import type { Deadline } from '../../probe/deadline.ts'
+import type { Outcome } from '../../probe/outcome.ts'
+import type { Probes } from '../../probe/probes.ts'
+import { version } from '../../runtime/version.ts'
+import type { DirectorsOptions } from '../site/directors-options.ts'
+import type { Sharing } from '../site/sharing.ts'
+import { nameInCache } from './last-known.ts'
+
+/** A moment by two clocks. The uptime never jumps, but it stands still in a paused virtual machine. */
+export interface Moment {
+  readonly boot: string
+  /** Milliseconds since the boot, and since the epoch. */
+  readonly uptime: number
+  readonly time: number
+}
+
+/** The file for one question. Its name is only a hash, so its first line repeats the question. */
+export interface Place {
+  readonly name: string
+  readonly question: string
+}
+
+export interface Shared {
+  readonly text: string
+  /** Seconds since its run began. */
+  readonly age: number
+}
+
+type Naming = Pick<DirectorsOptions, 'site' | 'ssh-option'>
+
+/** @param more whatever else changes the answer */
+export function findPlace(naming: Naming, subject: string, ...more: readonly unknown[]): Place {
+  const cluster = naming.site === undefined ? naming['ssh-option'] : resolve(naming.site)
+  return {
+    name: nameInCache(naming, subject, ...more),
+    question: JSON.stringify([version, cluster, subject, ...more]),
+  }
+}
+
+/** The place for the outputs of the checks of one host. A generated service adds the user of `USER@HOST` as an option. */
+export function findOutputs({ site, 'ssh-option': way }: Naming, address: string): Place {
+  return findPlace(
+    { site, 'ssh-option': way.filter(each => !each.startsWith('User=')) },
+    `outputs-${address}`,
+  )
+}
+
+/** undefined without /proc. Then nothing is shared. */
+export async function readMoment(probes: Probes, deadline: Deadline): Promise<Moment | undefined> {
+  const [boot, uptime] = await Promise.all(
+    ['/proc/sys/kernel/random/boot_id', '/proc/uptime'].map(path => probes.readFile(path, 1_000)),
+  )
+  if (!boot?.ok || !uptime?.ok) return undefined
+  return {
+    boot: `${boot.value}`.trim(),
+    uptime: Number.parseFloat(`${uptime.value}`) * 1000,
+    time: deadline.today(),
+  }
+}
+
+/** @param began the moment before the first question */
+export function share(
+  { name, question }: Place,
+  text: string,
+  began: Moment,
+  probes: Probes,
+): Promise<Outcome<string>> {
+  return probes.store.write(name, `${question}\n${began.boot} ${began.uptime} ${began.time}\n${text}\n`)
+}
+
+/** Bytes. */
+const sizeLimit = 64_000_000
+
+/** Returns undefined unless the text is whole, and both clocks show that it is young enough. */
+export async function findShared(
+  { name, question }: Place,
+  sharing: Sharing | undefined,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Shared | undefined> {
+  if (sharing === undefined || sharing.isNew) return undefined
+  const file = await probes.store.read(name, sizeLimit)
+  if (!file.ok || !file.value.endsWith('\n')) return undefined
+  const [asked, stamp = '', text = ''] = file.value.split('\n', 3)
+  const [boot, uptime, time] = stamp.split(' ')
+  const now = await readMoment(probes, deadline)
+  if (asked !== question || now === undefined || boot !== now.boot) return undefined
+  const ages: number[] = [now.uptime - Number(uptime), now.time - Number(time)].map(ms => ms / 1000)
+  return ages.every(age => age >= 0 && age <= sharing.seconds) ? { text, age: Math.max(...ages) } : undefined
+}

@@ -1,0 +1,39 @@
+import type { Deadline } from '../../probe/deadline.ts'
+import type { Probes } from '../../probe/probes.ts'
+import { defaultsOf } from '../../runtime/cli/parse.ts'
+import { callAgent } from '../look/transport.ts'
+import { directorsOptions } from '../site/directors-options.ts'
+import { addTransport, readSiteFile } from '../site/read-cluster.ts'
+import { Refusal } from '../site/refusal.ts'
+import { emptySite, type Site } from '../site/site.ts'
+import { addSiteOptions } from '../site/site-options.ts'
+import type { RelayFacts } from './judge.ts'
+import type { RelayOptions } from './options.ts'
+
+/** Runs one check on another host. A service that finds its result in the shared look does not load this file. */
+export async function askRelay(
+  [check, ...words]: readonly string[],
+  read: (output: string, exitCode: number | undefined) => RelayFacts | undefined,
+  { on: address = '', call: _, nrpe: command, ...others }: RelayOptions,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<RelayFacts> {
+  try {
+    const written: Site = others.site === undefined ? emptySite : await readSiteFile(others.site, probes)
+    const options = addSiteOptions({ ...defaultsOf(directorsOptions), ...others }, written)
+    const site: Site = {
+      ...addTransport(written, options),
+      transport: command === undefined ? 'ssh' : 'nrpe',
+    }
+    const answer = await callAgent(
+      { name: address, address, family: site.system },
+      { command: command ?? '', check, words: () => words },
+      read,
+      { site, options, probes, deadline },
+    )
+    return answer.ok ? answer.value : { kind: 'agent-silent', text: answer.text, hint: answer.hint }
+  } catch (error) {
+    if (!(error instanceof Refusal)) throw error
+    return { kind: 'cluster-unreadable', text: error.message, hint: error.hint }
+  }
+}

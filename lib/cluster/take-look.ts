@@ -1,0 +1,91 @@
+/** The look at a whole cluster: a new one, or that of another service. */
+
+import type { Context } from './agent/run-check.ts'
+import { findPlannedHosts } from './look/planned-hosts.ts'
+import { findOutputs, findPlace, findShared, type Place, readMoment, share } from './look/shared.ts'
+import type { ClusterOptions } from './site/options.ts'
+import type { Look } from './wire/look.ts'
+
+/** These options change what a run asks or finds. Services with other values get a look of their own. */
+const asking = [
+  'config',
+  'config-id',
+  'cluster',
+  'ssh',
+  'ssh-option',
+  'check-nrpe',
+  'use-ipv4',
+  'use-ipv6',
+  'max-hosts',
+  'call',
+  'planned',
+  'preference',
+  'since',
+  'state',
+] as const
+
+export async function takeLook(options: ClusterOptions, context: Context): Promise<Look> {
+  const place: Place = findPlace(options, 'look', ...asking.map(name => options[name]))
+  const look = (await readLook(place, options, context)) ?? (await lookAgain(place, options, context))
+  if (options.generated === undefined || look.problem !== undefined) return look
+  const { checkGenerated } = await import('./look/generated.ts')
+  return { ...look, reports: [...look.reports, ...(await checkGenerated(look, options, context.probes))] }
+}
+
+/** Each service has its own downtimes, as they are now. */
+function addDowntimes(look: Look, { downtimes }: ClusterOptions): Look {
+  if (look.problem !== undefined) return look
+  return { ...look, ...findPlannedHosts({ planned: look.planned ?? [], downtimes }, look.layout) }
+}
+
+async function readLook(
+  place: Place,
+  options: ClusterOptions,
+  { probes, deadline }: Context,
+): Promise<Look | undefined> {
+  // A change counts once two runs have seen it, so they must not see the same look.
+  if (options.previous?.memory?.isChanging) return undefined
+  const shared = await findShared(place, options.shared, probes, deadline)
+  if (shared === undefined) return undefined
+  const [compared = ''] = shared.text.split(' ', 1)
+  const saved = (await import('./wire/saved-look.ts')).readSavedLook(shared.text.slice(compared.length))
+  if (!saved.ok) return undefined
+  const look: Look = { ...saved.value.look, isLate: undefined, age: shared.age }
+  return options.configuration ? selectConfiguration(look, Number(compared)) : addDowntimes(look, options)
+}
+
+/** The whole look explains a director without a description in another way, so --configuration then asks for itself. */
+function selectConfiguration(look: Look, compared: number): Look | undefined {
+  if (look.sources === undefined || look.sources.some(({ silence }) => silence !== undefined))
+    return undefined
+  const reports = look.reports.slice(look.reports.length - compared)
+  return { ...look, reports, views: [], direct: undefined, skipped: undefined, isOnlyConfiguration: true }
+}
+
+async function lookAgain(place: Place, options: ClusterOptions, context: Context): Promise<Look> {
+  const { probes, deadline } = context
+  const began: number = deadline.today()
+  const isShared: boolean = options.shared !== undefined && !options.configuration && !options.standby
+  const moment = isShared ? await readMoment(probes, deadline) : undefined
+  const outputs = new Map<string, string | undefined>()
+  const { gathered, compared = 0 } = await (await import('./look/whole-cluster.ts')).surveyWhole(
+    { ...options, downtimes: undefined },
+    { ...context, onOutputs: (address, sent) => outputs.set(address, sent) },
+  )
+  const look: Look = { ...gathered, began, ended: deadline.today() }
+  const own: Look = addDowntimes(look, options)
+  if (moment === undefined) return own
+  const text: string = (await import('./wire/saved-look.ts')).writeSavedLook({ look })
+  await Promise.all([
+    share(place, `${compared} ${text.trimEnd()}`, moment, probes),
+    // A silent agent must not keep its last outputs.
+    ...[...outputs].map(([address, sent = '[]']) =>
+      share(findOutputs(options, address), sent, moment, probes),
+    ),
+  ])
+  await (await import('./history.ts')).recordLook(own, options, probes, {
+    text,
+    interval: options.shared?.seconds,
+  })
+  return own
+}
