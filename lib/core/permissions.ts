@@ -174,7 +174,7 @@ export const sources = {
   },
   sysctls: { what: '/proc/sys/net', everybody: true },
   sockets: {
-    what: 'netstat -lntuW, or /proc/net/tcp, udp, tcp6 and udp6; ss -Hlntu; /proc/net/sctp/eps',
+    what: 'ss -Hlntu, or else netstat -lntuW, or else /proc/net/tcp, udp, tcp6 and udp6; /proc/net/sctp/eps; ss -Htn state established',
     everybody: true,
   },
   units: {

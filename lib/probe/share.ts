@@ -5,15 +5,20 @@ import type { Probes } from './probes.ts'
 /** These programs only read this host. */
 const reading = ['ip', 'ss', 'tc', 'nft', 'netstat', 'iptables-save', 'ip6tables-save']
 
+/** Each check of a host needs the rules of the packet filter, often with sudo. No check waits for them to change. */
+const filterCommand =
+  /^(?:sudo .*\/)?(?:nft -j list |ip6?tables\S*(?:-save$| --version$)|tc (?:qdisc|filter) show)/
+
 /**
  * Programs cost most of the time of a check, and checks often ask the same question at the same time. They share a program
  * while it runs, so a second look still gets a new answer.
- * @param once command lines that run only once: later callers get the first answer too
+ * @param isKept whether a command line runs only once: later callers get the first answer too
  */
-export function shareCommands(probes: Probes, once: readonly string[] = []): Probes {
+export function shareCommands(probes: Probes, isKept: (line: string) => boolean): Probes {
   const answers = new Map<string, ReturnType<Probes['command']>>()
   const command: Probes['command'] = async (program, argv, deadline) => {
-    if (!reading.includes(program)) return probes.command(program, argv, deadline)
+    const isOnce: boolean = isKept([program, ...argv].join(' '))
+    if (!isOnce && !reading.includes(program)) return probes.command(program, argv, deadline)
     const key = JSON.stringify([program, argv])
     const shared = answers.get(key)
     if (shared !== undefined) {
@@ -21,8 +26,7 @@ export function shareCommands(probes: Probes, once: readonly string[] = []): Pro
       // It may have ended with the deadline of its first caller.
       if (answer.ok || answer.kind !== 'timeout') return answer
     }
-    const isKept = once.includes([program, ...argv].join(' '))
-    const own = probes.command(program, argv, deadline).finally(() => isKept || answers.delete(key))
+    const own = probes.command(program, argv, deadline).finally(() => isOnce || answers.delete(key))
     answers.set(key, own)
     return own
   }
@@ -33,7 +37,7 @@ export function shareCommands(probes: Probes, once: readonly string[] = []): Pro
 const momentMs = 900
 
 /**
- * Probes for several checks that run together. They share programs and the list of processes. keepalived.conf is only read and
+ * Probes for several checks that run together. They share programs, the packet filter and the list of processes. keepalived.conf is only read and
  * parsed again if it has changed.
  */
 export function shareSources(probes: Probes, deadline: Deadline): Probes {
@@ -47,7 +51,7 @@ export function shareSources(probes: Probes, deadline: Deadline): Probes {
     return value
   }
   return {
-    ...shareCommands(probes),
+    ...shareCommands(probes, line => filterCommand.test(line)),
     share,
     configFiles: (path, id, own, reader, owner) => probes.configFiles(path, id, own, reader, owner, configs),
   }

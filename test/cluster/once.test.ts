@@ -90,6 +90,24 @@ describe('the agent', () => {
     expect(listFolder).toHaveBeenCalledTimes(2)
   })
 
+  test('reads the packet filter once for all checks, but the addresses each time', async () => {
+    const command = vi.fn(async () => missing)
+    const deadline = makeManualDeadline(undefined, 30)
+    const probes = shareSources({ ...world, command }, deadline)
+    const withSudo = 'sudo -n /usr/bin/timeout -k 0.1 60'
+    const once = [
+      'nft -j list chains',
+      `${withSudo} /usr/sbin/nft -j list table inet filter`,
+      `${withSudo} /usr/sbin/ip6tables-save`,
+    ]
+    const always = ['ip -j -d address show', `${withSudo} /usr/sbin/arping -c 1 192.0.2.10`]
+    for (const [program = '', ...argv] of [...once, ...always, ...once, ...always].map(line =>
+      line.split(' '),
+    ))
+      await probes.command(program, argv, deadline)
+    expect(command).toHaveBeenCalledTimes(once.length + 2 * always.length)
+  })
+
   test.each([
     ['lvs_status', 'check_keepalived_config', ['describe', 'services', 'outputs']],
     ['lvs_services, or another NRPE', 'check_lvs_realserver --local-service 192.0.2.10:80', ['outputs']],

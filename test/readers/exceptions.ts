@@ -4,8 +4,8 @@ export const mayBeEmpty: RegExp =
 
 /** The verdict on a healthy host loses nothing without these sources. */
 export const mayBeIgnored: readonly RegExp[] = [
-  // /proc/net replaces it.
-  /command netstat/,
+  // /proc/net replaces them.
+  /command netstat|command ss -Hlntu/,
   // Without these lists, the check asks nft and iptables anyway.
   /proc\/modules|_tables_names/,
   // They help to find keepalived and its file. The check has other ways.

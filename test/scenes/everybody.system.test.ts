@@ -51,6 +51,7 @@ const readings: Readonly<Record<OpenSource, readonly string[]>> = {
   sockets: [
     'netstat -lntuW',
     'ss -Hlntu',
+    'ss -Htn state established',
     'cat /proc/net/tcp /proc/net/udp /proc/net/tcp6 /proc/net/udp6',
     'cat /proc/net/sctp/eps',
   ],

@@ -107,7 +107,7 @@ export interface OwnVip {
 export const waitingSeconds = 2
 
 export interface SocketFacts {
-  readonly from: 'netstat' | '/proc/net'
+  readonly from: 'ss' | 'netstat' | '/proc/net'
   /** Those on expected ports. `waiting` counts connections that waited during `waitingSeconds`. */
   readonly sockets: readonly Socket[]
   /** What connections from this host came to, for TCP ports without a visible socket: `192.0.2.10:80`. */

@@ -22,11 +22,9 @@ import { readRpFilter } from './tunnel/gather.ts'
 import { readLocalRoutes } from './vips/gather.ts'
 
 /** Both the packet filter and the path of packets need the output of these commands. */
-export const askedTwice: readonly string[] = [
-  'tc qdisc show',
-  'ss -Hton state syn-recv',
-  'ip tcp_metrics show',
-]
+export function isAskedTwice(line: string): boolean {
+  return ['tc qdisc show', 'ss -Hton state syn-recv', 'ip tcp_metrics show'].includes(line)
+}
 
 /** Reads the facts on the real server itself, or with -H from the monitoring host. */
 export async function gatherRealServer(
@@ -36,10 +34,10 @@ export async function gatherRealServer(
 ): Promise<RealServerFacts> {
   if (options['local-service'].length > 0) {
     const { gatherOnDirector } = await import('./on-director/gather.ts')
-    return { local: await gatherOnDirector(options, shareCommands(probes, askedTwice), deadline) }
+    return { local: await gatherOnDirector(options, shareCommands(probes, isAskedTwice), deadline) }
   }
   if (options.hostname === undefined) {
-    const local = await gatherLocal(options, shareCommands(probes, askedTwice), deadline)
+    const local = await gatherLocal(options, shareCommands(probes, isAskedTwice), deadline)
     if (options['vip-script'] === undefined) return { local }
     const { gatherScript } = await import('./vip-script/gather.ts')
     return {

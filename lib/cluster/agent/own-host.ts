@@ -79,7 +79,7 @@ export async function gatherOwnHost(options: ClusterOptions, context: Context): 
         counters: drift && (await gatherCounters(drift, director, mayUseSudo, context)),
         ...(director && (await describeAddresses(director, context))),
         advertFilter: await findAdvertFilter(director, checked),
-        services: services && (await addConnections(services, context.probes)),
+        services: services && (await addConnections(services, context)),
         history,
       },
     ],

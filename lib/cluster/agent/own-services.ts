@@ -1,11 +1,7 @@
 import type { Readiness } from '../../checks/lvs-realserver/on-director/readiness.ts'
 import { splitWords } from '../../core/shell-word.ts'
 import { worst } from '../../core/state.ts'
-import { formats } from '../../parsers/host/formats.ts'
-import { parseEstablished } from '../../parsers/host/parse-sockets.ts'
-import { readSockets } from '../../probe/host/sockets.ts'
-import { readKernelFile } from '../../probe/host/sources.ts'
-import type { Probes } from '../../probe/probes.ts'
+import { countConnections, readSockets } from '../../probe/host/sockets.ts'
 import { agentCommands } from '../site/agent-commands.ts'
 import { listBoundServices } from '../site/listeners.ts'
 import type { LocalService } from '../wire/answer.ts'
@@ -40,21 +36,15 @@ export function withoutUntested(report: Checked['report']): Checked['report'] {
   return { ...report, problems, state: worst(['OK', ...problems.map(({ state }) => state)]) }
 }
 
-/** About 100,000 connections. */
-const limit = 16 * 1024 * 1024
-
 /** Adds the connections that break if the VIP leaves this director. A container or a forwarded port hides them. */
 export async function addConnections(
   services: readonly Readiness[],
-  probes: Probes,
+  { probes, deadline }: Context,
 ): Promise<LocalService[]> {
   const isVisible = ({ key, isHeld, socket }: Readiness) =>
     isHeld && key.startsWith('TCP ') && (socket === 'open' || socket === 'VIP only')
-  if (!services.some(isVisible)) return [...services]
-  const files = await Promise.all(
-    ['tcp', 'tcp6'].map(name => readKernelFile(`/proc/net/${name}`, limit, formats.sockets, probes)),
-  )
-  if (files.some(each => !each.ok && each.kind !== 'missing') || !files[0]?.ok) return [...services]
-  const counts = parseEstablished(files.map(each => (each.ok ? each.value : '')).join(''))
+  const ports: number[] = services.filter(isVisible).map(({ key }) => Number(key.split(':').at(-1)))
+  const counts = ports.length === 0 ? undefined : await countConnections(ports, probes, deadline)
+  if (counts === undefined) return [...services]
   return services.map(each => (isVisible(each) ? { ...each, connections: counts.get(each.key) ?? 0 } : each))
 }

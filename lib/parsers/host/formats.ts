@@ -80,10 +80,12 @@ export const formats = {
   halfOpen: { subject: clients, line: /\d+ +\d+ +\S+:\d+ +\S+:\d/, mayBeEmpty: true, isSample: true },
   earlierClients: { subject: clients, line: /[\da-f.:]+ age \d/, mayBeEmpty: true, isSample: true },
   listeners: { subject: 'the programs of the service', line: /LISTEN +\d+ +\d+ +\S+:\d/, mayBeEmpty: true },
-  wildcards: {
-    subject: 'IPv4 on IPv6 sockets',
-    line: /\S+ +(?:LISTEN|UNCONN) +\d+ +\d+ +\S+:\S/,
+  openSockets: {
+    subject: 'the sockets',
+    line: /\S+ +(?:LISTEN|UNCONN) +\d+ +\d+ +\S+:\d+ +\S/,
+    mayBeEmpty: true,
   },
+  established: { subject: 'the connections', line: /\d+ +\d+ +\S+:\d+ +\S+:\d/, mayBeEmpty: true },
   thresholds: {
     subject: 'the limits of IPVS',
     title: /^IP Virtual Server .*\nProt .* Uthreshold .*\n {2}-> RemoteAddress.*\n/,

@@ -23,21 +23,6 @@ export function parseProcSockets(text: string, protocol: 'TCP' | 'UDP'): readonl
   })
 }
 
-/** The established connections in /proc/net/tcp and tcp6, for each local address and port as formatService() writes them. */
-export function parseEstablished(text: string): ReadonlyMap<string, number> {
-  const written = new Map<string, number>()
-  for (const [, local = ''] of text.matchAll(/^ {0,9}\d{1,9}: (\S{13,37}) \S{13,37} 01 /gm))
-    written.set(local, (written.get(local) ?? 0) + 1)
-  const counts = new Map<string, number>()
-  for (const [local, number] of written) {
-    const endpoint = readHexEndpoint(local)
-    const socket = endpoint && toSocket('TCP', endpoint.address, endpoint.port)
-    const key = socket && formatService({ kind: 'address', ...socket })
-    if (key !== undefined) counts.set(key, (counts.get(key) ?? 0) + number)
-  }
-  return counts
-}
-
 /** `0100007F:0050`: the kernel writes each four bytes as a number, least byte first. */
 export function readHexEndpoint(
   text: string,
@@ -73,21 +58,50 @@ export function parseSctpEndpoints(text: string): readonly Socket[] | undefined 
   })
 }
 
-/** A line of `ss -Hlntu` about all IPv6 addresses. */
-export interface Ipv6Wildcard {
-  readonly protocol: Protocol
-  readonly port: number
-  readonly ipv6Only: boolean
+/**
+ * The sockets in the output of `ss -Hlntu`; undefined if one of them cannot be read. `*:80` accepts both families, and
+ * `[::]:80` only IPv6 (iproute2's misc/ss.c).
+ */
+export function parseOpenSockets(text: string): readonly Socket[] | undefined {
+  const sockets: Socket[] = []
+  for (const line of text.split('\n')) {
+    const [kind, state, queue, , local = ''] = line.trim().split(/\s+/, 5)
+    // Since Linux 6.8, ss also shows TCP sockets that are bound but do not listen.
+    if (kind === '' || (kind === 'tcp' && state === 'UNCONN')) continue
+    const socket = kind === 'tcp' || kind === 'udp' ? readEndpoint(kind, local) : undefined
+    if (socket === undefined) return undefined
+    const waiting: number = kind === 'tcp' ? Number(queue) : 0
+    sockets.push({
+      ...socket,
+      ...(socket.address === '::' && { ipv6Only: !local.startsWith('*') }),
+      ...(waiting > 0 && { waiting }),
+    })
+  }
+  return sockets
 }
 
-/** `tcp LISTEN 0 128 *:80 *:*` accepts both families, `[::]:80` only IPv6 (iproute2's misc/ss.c). */
-export function parseIpv6Wildcards(text: string): readonly Ipv6Wildcard[] {
-  return text.split('\n').flatMap(line => {
-    const [kind, , , , local = ''] = line.trim().split(/\s+/, 5)
-    const [, host, digits] = /^(\*|\[::\]|:::?)(?:%\w+)?:(\d{1,5})$/.exec(local) ?? []
-    if (host === undefined || (kind !== 'tcp' && kind !== 'udp')) return []
-    return [{ protocol: kind === 'tcp' ? 'TCP' : 'UDP', port: Number(digits), ipv6Only: host !== '*' }]
-  })
+/** The connections in the output of `ss -Htn state established`, for each local address and port as formatService() writes them. */
+export function parseEstablished(text: string): ReadonlyMap<string, number> {
+  const written = new Map<string, number>()
+  for (const line of text.split('\n')) {
+    const [, , local = ''] = line.split(/ +/, 3)
+    written.set(local, (written.get(local) ?? 0) + 1)
+  }
+  const counts = new Map<string, number>()
+  for (const [local, number] of written) {
+    const socket = readEndpoint('tcp', local)
+    const key = socket && formatService({ kind: 'address', ...socket })
+    if (key !== undefined) counts.set(key, (counts.get(key) ?? 0) + number)
+  }
+  return counts
+}
+
+/** `192.0.2.10:80`, `*:80` or `[fe80::1]%eth0:80` */
+function readEndpoint(kind: 'tcp' | 'udp', text: string): Socket | undefined {
+  const [, ipv6, other, port] =
+    /^(?:\[([^\]]{2,70})\]|(\*|[\d.]{7,15}))(?:%\S{1,20})?:(\d{1,5})$/.exec(text) ?? []
+  const address: string | undefined = ipv6 ?? (other === '*' ? '::' : other)
+  return address === undefined ? undefined : toSocket(kind === 'tcp' ? 'TCP' : 'UDP', address, Number(port))
 }
 
 /** Who has a listening TCP socket. Only root sees the processes of other users, but every user sees the unit. */

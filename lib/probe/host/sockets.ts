@@ -1,15 +1,17 @@
 import nodeNetstat from 'node-netstat'
+import { look } from '../../core/action.ts'
+import { parseCounters } from '../../parsers/host/counters.ts'
 import { formats } from '../../parsers/host/formats.ts'
 import {
-  type Ipv6Wildcard,
-  parseIpv6Wildcards,
+  parseEstablished,
+  parseOpenSockets,
   parseProcSockets,
   parseSctpEndpoints,
   toSocket,
 } from '../../parsers/host/parse-sockets.ts'
 import type { Socket } from '../../parsers/host/socket.ts'
 import type { Deadline } from '../deadline.ts'
-import { type Outcome, success } from '../outcome.ts'
+import { type Failure, failure, type Outcome, success } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
 import { readOutput } from './program-output.ts'
 import { askProgram, readKernelFile } from './sources.ts'
@@ -19,22 +21,38 @@ type Asking = Pick<Probes, 'command' | 'readFile'>
 
 /** The listening sockets and their source. */
 export interface SocketReading {
-  readonly from: 'netstat' | '/proc/net'
+  readonly from: 'ss' | 'netstat' | '/proc/net'
   readonly sockets: readonly Socket[]
+  /** Why ss was not the source. Only ss shows whether a socket on all addresses of IPv6 accepts IPv4. */
+  readonly withoutSs?: Failure
 }
 
 /** A busy host has tens of thousands of connections in these files, with 150 bytes each. */
 const procLimit = 64 * 1024 * 1024
 
 /**
- * All listening sockets of this network namespace, from netstat, or from /proc/net if netstat is missing or fails. Only
- * /proc/net contains SCTP. Needs no privilege.
+ * All listening sockets of this network namespace. Only ss asks the kernel for these alone: for netstat and /proc/net, it prints
+ * each connection. So these two are for hosts on which ss is missing or fails. Only /proc/net contains SCTP. Needs no privilege.
  */
 export async function readSockets(probes: Asking, deadline: Deadline): Promise<Outcome<SocketReading>> {
-  const [netstat, sctp] = await Promise.all([askNetstat(probes, deadline), readSctp(probes)])
-  if (netstat !== undefined) return success({ from: 'netstat', sockets: [...netstat, ...sctp] })
+  const [ss, sctp] = await Promise.all([askSs(probes, deadline), readSctp(probes)])
+  if (ss.ok) return success({ from: 'ss', sockets: [...ss.value, ...sctp] })
+  const netstat = await askNetstat(probes, deadline)
+  if (netstat !== undefined)
+    return success({ from: 'netstat', sockets: [...netstat, ...sctp], withoutSs: ss })
   const read = await readProcNet(probes)
-  return read.ok ? success({ from: '/proc/net', sockets: [...read.value, ...sctp] }) : read
+  return read.ok ? success({ from: '/proc/net', sockets: [...read.value, ...sctp], withoutSs: ss }) : read
+}
+
+/** A failure is not a gap, because other sources follow. */
+export async function askSs({ command }: Asking, deadline: Deadline): Promise<Outcome<readonly Socket[]>> {
+  const output = await askProgram(['ss', '-Hlntu'], formats.openSockets, { command }, deadline)
+  if (!output.ok) return output
+  const sockets = parseOpenSockets(output.value)
+  // ss also prints nothing if it cannot ask the kernel.
+  if (sockets !== undefined && sockets.length > 0) return success(sockets)
+  const problem: string = sockets === undefined ? 'has an unknown format' : 'is empty'
+  return failure('malformed', `the output of ss -Hlntu ${problem}`, [look('Look at it', 'ss -Hlntu')])
 }
 
 /**
@@ -114,11 +132,23 @@ async function readSctp(probes: Asking): Promise<readonly Socket[]> {
   return read.ok ? read.value : []
 }
 
-/** Whether sockets on all addresses of IPv6 also accept IPv4. Only ss shows that; undefined if it is missing or fails. */
-export async function askIpv6Wildcards(
+/** Of the whole host. With more, counting them would cost more than all checks together. */
+const mostConnections = 20_000
+
+/**
+ * The established connections of the services on these TCP ports, by formatService(). undefined if the host has too many, or
+ * if ss fails. The kernel skips the connections of other ports.
+ */
+export async function countConnections(
+  ports: readonly number[],
   probes: Asking,
   deadline: Deadline,
-): Promise<readonly Ipv6Wildcard[] | undefined> {
-  const output = await askProgram(['ss', '-Hlntu'], formats.wildcards, probes, deadline)
-  return output.ok ? parseIpv6Wildcards(output.value) : undefined
+): Promise<ReadonlyMap<string, number> | undefined> {
+  const counters = await readKernelFile('/proc/net/snmp', 65_536, formats.counters, probes)
+  const all = counters.ok ? parseCounters(counters.value).get('CurrEstab') : undefined
+  if (all === undefined || all > mostConnections) return undefined
+  const filter: string = [...new Set(ports)].map(port => `sport = :${port}`).join(' or ')
+  const words: string[] = ['ss', '-Htn', 'state', 'established', filter]
+  const output = await askProgram(words, formats.established, { command: probes.command }, deadline)
+  return output.ok ? parseEstablished(output.value) : undefined
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { listExpected } from '../../../lib/checks/lvs-realserver/expected/gather.ts'
-import { askedTwice } from '../../../lib/checks/lvs-realserver/gather.ts'
+import { isAskedTwice } from '../../../lib/checks/lvs-realserver/gather.ts'
 import { realServerOptions } from '../../../lib/checks/lvs-realserver/options.ts'
 import { readClients } from '../../../lib/probe/host/clients.ts'
 import { readShapers, readTcFilters } from '../../../lib/probe/host/traffic-control.ts'
@@ -18,7 +18,7 @@ test('shared commands run once, and all others each time', async () => {
     started.push(program)
     return failure('missing', `${program} is not installed`)
   }
-  const probes = shareCommands({ ...world, command }, askedTwice)
+  const probes = shareCommands({ ...world, command }, isAskedTwice)
   const deadline = startDeadline(5, new AbortController().signal)
   for (const _ of ['first', 'second']) {
     await readTcFilters(probes, deadline)

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import {
-  parseIpv6Wildcards,
+  parseEstablished,
+  parseOpenSockets,
   parseProcSockets,
   parseSctpEndpoints,
   toSocket,
@@ -64,16 +65,43 @@ describe('/proc/net', () => {
   })
 })
 
-test('ss shows which IPv6 sockets accept IPv4', () => {
-  const text = `udp   UNCONN 0      0             [::]:54         [::]:*
-tcp   LISTEN 0      511              *:80            *:*
-tcp   LISTEN 0      511           [::]:8081       [::]:*
-tcp   LISTEN 0      128        0.0.0.0:22      0.0.0.0:*
+describe('a line of ss -Hlntu', () => {
+  test.each([
+    [
+      'udp UNCONN 768 0 [::]:54 [::]:*',
+      { protocol: 'UDP', family: 6, address: '::', port: 54, ipv6Only: true },
+    ],
+    ['tcp LISTEN 0 511 *:80 *:*', { protocol: 'TCP', family: 6, address: '::', port: 80, ipv6Only: false }],
+    [
+      'tcp LISTEN 3 511 0.0.0.0%eth0:80 0.0.0.0:*',
+      { protocol: 'TCP', family: 4, address: '0.0.0.0', port: 80, waiting: 3 },
+    ],
+    [
+      'tcp LISTEN 0 511 [fe80::1]%eth0:80 [::]:*',
+      { protocol: 'TCP', family: 6, address: 'fe80::1', port: 80 },
+    ],
+    [
+      'tcp LISTEN 0 511 [::ffff:192.0.2.10]:80 *:*',
+      { protocol: 'TCP', family: 4, address: '192.0.2.10', port: 80 },
+    ],
+  ])('%s', (line, socket) => {
+    expect(parseOpenSockets(`${line}\ntcp UNCONN 0 0 0.0.0.0:81 0.0.0.0:*\n`)).toEqual([socket])
+  })
+  // An old ss prints :::80, and means IPv4 by *:80.
+  test.each(['tcp LISTEN 0 511 :::80 :::*', '??? UNCONN 0 0 *:80 *:*', 'tcp LISTEN 0 511 *:http *:*'])(
+    '%s is unknown',
+    line => expect(parseOpenSockets(`${line}\n`)).toBeUndefined(),
+  )
+})
+
+test('the connections of a service are counted together, in sockets of both families', () => {
+  const text = `0      0               192.0.2.10:80          192.0.2.1:40000
+0      12     [::ffff:192.0.2.10]:80 [::ffff:192.0.2.1]:40001
+0      0           [2001:db8::10]:80      [2001:db8::1]:40002
 `
-  expect(parseIpv6Wildcards(text)).toEqual([
-    { protocol: 'UDP', port: 54, ipv6Only: true },
-    { protocol: 'TCP', port: 80, ipv6Only: false },
-    { protocol: 'TCP', port: 8081, ipv6Only: true },
+  expect([...parseEstablished(text)]).toEqual([
+    ['TCP 192.0.2.10:80', 2],
+    ['TCP [2001:db8::10]:80', 1],
   ])
 })
 

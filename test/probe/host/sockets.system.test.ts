@@ -1,13 +1,14 @@
 import { createSocket } from 'node:dgram'
-import { createServer } from 'node:net'
+import { once } from 'node:events'
+import { connect, createServer } from 'node:net'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import type { Socket } from '../../../lib/parsers/host/socket.ts'
-import { askNetstat, readProcNet } from '../../../lib/probe/host/sockets.ts'
+import { askNetstat, askSs, countConnections, readProcNet } from '../../../lib/probe/host/sockets.ts'
 import { world } from '../../../lib/runtime/real-probes.ts'
 import { within } from '../../support/deadline.ts'
 import { need } from '../../support/need.ts'
 
-need('netstat', 'ipv6')('netstat and /proc/net', () => {
+need('netstat', 'ipv6')('ss, netstat and /proc/net', () => {
   const servers = [createServer(), createServer(), createServer(), createServer({})]
   const datagrams = [createSocket('udp4'), createSocket('udp6')]
   const ports: number[] = []
@@ -35,9 +36,23 @@ need('netstat', 'ipv6')('netstat and /proc/net', () => {
     const mine = (sockets: readonly Socket[]) =>
       sockets
         .filter(({ port }) => ports.includes(port))
-        .map(each => JSON.stringify(each))
+        .map(({ ipv6Only: _, ...each }) => JSON.stringify(each))
         .toSorted()
     expect(mine(told)).toHaveLength(6)
     expect(mine(read.ok ? read.value : [])).toEqual(mine(told))
+    const shown = await within(10, deadline => askSs(world, deadline))
+    expect(mine(shown.ok ? shown.value : [])).toEqual(mine(told))
+  })
+
+  test('ss counts only the connections of the given ports', async () => {
+    const clients = [0, 0, 1, 2].map(at => connect(ports[at] ?? 0, '127.0.0.1'))
+    await Promise.all(clients.map(client => once(client, 'connect')))
+    const [first = 0, , third = 0] = ports
+    const counts = await within(10, deadline => countConnections([first, third], world, deadline))
+    for (const client of clients) client.destroy()
+    expect(Object.fromEntries(counts ?? [])).toEqual({
+      [`TCP 127.0.0.1:${first}`]: 2,
+      [`TCP 127.0.0.1:${third}`]: 1,
+    })
   })
 })

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Socket } from '../../../lib/parsers/host/socket.ts'
-import { readNetstat, readSockets } from '../../../lib/probe/host/sockets.ts'
+import { countConnections, readNetstat, readSockets } from '../../../lib/probe/host/sockets.ts'
 import { failure, type Outcome, success } from '../../../lib/probe/outcome.ts'
 import type { CommandResult } from '../../../lib/probe/programs/command.ts'
 import { within } from '../../support/deadline.ts'
@@ -108,10 +108,11 @@ const proc: Readonly<Record<string, string>> = {
   '/proc/net/udp': '   sl  local_address rem_address   st\n',
 }
 
-/** A host with only IPv4, and this answer of netstat. */
+/** A host with only IPv4, without ss, and with this answer of netstat. */
 function hostWith(netstat: Outcome<CommandResult>, files = proc) {
   return {
-    command: () => Promise.resolve(netstat),
+    command: async (program: string) =>
+      program === 'netstat' ? netstat : failure('missing', 'ss is not installed'),
     readFile: (path: string) => {
       const text = files[path]
       return Promise.resolve(
@@ -123,9 +124,44 @@ function hostWith(netstat: Outcome<CommandResult>, files = proc) {
   }
 }
 
+const said = (stdout: string, about: Partial<CommandResult> = {}) =>
+  success({ exitCode: 0, signal: undefined, stdout, stderr: '', cut: false, ...about })
+
+describe('the kernel prints each connection only if ss fails', () => {
+  const line = 'tcp LISTEN 0 511 0.0.0.0:80 0.0.0.0:*\n'
+  test.each([
+    ['it answers', said(line), ['ss', '/proc/net/sctp/eps']],
+    ['it prints nothing', said(''), ['ss', '/proc/net/sctp/eps', 'netstat']],
+    ['it prints too much', said(line, { cut: true }), ['ss', '/proc/net/sctp/eps', 'netstat']],
+  ])('%s', async (_, ss, expected) => {
+    const asked: string[] = []
+    const answer = async <T>(question: string, value: T): Promise<T> => {
+      asked.push(question)
+      return value
+    }
+    const netstat = said(`${heading}tcp 0 0 0.0.0.0:80 0.0.0.0:* LISTEN\n`)
+    const host = {
+      command: (program: string) => answer(program, program === 'ss' ? ss : netstat),
+      readFile: (path: string) => answer(path, failure('missing', 'no such file')),
+    }
+    const read = await within(5, deadline => readSockets(host, deadline))
+    expect(read).toMatchObject(success({ sockets: [{ port: 80 }] }))
+    expect(asked).toEqual(expected)
+  })
+})
+
+test.each([
+  [20_000, new Map([['TCP 192.0.2.10:80', 1]])],
+  [20_001, undefined],
+])('a host with %i connections has these counts: %o', async (all, counts) => {
+  const host = {
+    ...hostWith(said(''), { '/proc/net/snmp': `Tcp: MaxConn CurrEstab\nTcp: -1 ${all}\n` }),
+    command: async () => said('0 0 192.0.2.10:80 192.0.2.1:40000\n'),
+  }
+  expect(await within(5, deadline => countConnections([80], host, deadline))).toEqual(counts)
+})
+
 describe('without the answer of netstat, /proc/net is read', () => {
-  const said = (stdout: string, about: Partial<CommandResult> = {}) =>
-    success({ exitCode: 0, signal: undefined, stdout, stderr: '', cut: false, ...about })
   test.each([
     ['it is not installed', failure('missing', 'netstat is not installed')],
     ['this user cannot run it', failure('denied', 'cannot run netstat: permission denied')],
@@ -135,7 +171,7 @@ describe('without the answer of netstat, /proc/net is read', () => {
   ])('%s', async (_, netstat) => {
     const read = await within(5, deadline => readSockets(hostWith(netstat), deadline))
     const sockets = [{ protocol: 'TCP', family: 4, address: '0.0.0.0', port: 80 }]
-    expect(read).toEqual(success({ from: '/proc/net', sockets }))
+    expect(read).toMatchObject(success({ from: '/proc/net', sockets }))
   })
   test('a missing file is a failure', async () => {
     const netstat = failure('missing', 'netstat is not installed')

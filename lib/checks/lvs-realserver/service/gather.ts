@@ -1,9 +1,10 @@
 import { formatEndpoint } from '../../../core/endpoint.ts'
 import { isLoopbackAddress, type Socket, servesAddress } from '../../../parsers/host/socket.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
+import { noteGap } from '../../../probe/gaps.ts'
 import { findIdleUnits } from '../../../probe/host/idle-units.ts'
 import { findPrograms } from '../../../probe/host/listeners.ts'
-import { askIpv6Wildcards, readSockets } from '../../../probe/host/sockets.ts'
+import { readSockets } from '../../../probe/host/sockets.ts'
 import { type Outcome, success } from '../../../probe/outcome.ts'
 import { pause } from '../../../probe/pause.ts'
 import type { Probes } from '../../../probe/probes.ts'
@@ -34,8 +35,9 @@ export async function gatherSockets(
     const read = await readSockets(probes, deadline)
     return read.ok ? select(read.value.sockets) : []
   }
-  const waited = await watchQueues(select(first.value.sockets), again, deadline)
-  const sockets = await resolveWildcards(waited, targets, probes, deadline)
+  const sockets = await watchQueues(select(first.value.sockets), again, deadline)
+  if (first.value.withoutSs !== undefined && targets.some(target => isUnclear(target, sockets)))
+    noteGap('IPv4 on IPv6 sockets', first.value.withoutSs, probes)
   const invisible = targets.flatMap(target => findInvisible(target, sockets, isLocal) ?? [])
   const asked = await tryPorts(invisible, askedLimit, probes, deadline)
   const facts = { from: first.value.from, sockets, asked }
@@ -89,7 +91,8 @@ function placeOf(socket: Socket): string {
 function mergeSockets(sockets: readonly Socket[]): readonly Socket[] {
   return [...Map.groupBy(sockets, placeOf).values()].flatMap(same => {
     const waiting = same.reduce((sum, each) => sum + (each.waiting ?? 0), 0)
-    return same.slice(0, 1).map(socket => withQueue(socket, waiting))
+    const widest = same.find(({ ipv6Only }) => ipv6Only === false) ?? same[0]
+    return widest === undefined ? [] : withQueue(widest, waiting)
   })
 }
 
@@ -112,26 +115,12 @@ async function watchQueues(
   return sockets
 }
 
-/** Asks which IPv6 sockets accept IPv4, if a target depends on it. */
-async function resolveWildcards(
-  sockets: readonly Socket[],
-  targets: readonly Target[],
-  probes: Probes,
-  deadline: Deadline,
-): Promise<readonly Socket[]> {
-  const isUnclear = targets.some(target => {
-    const [address, { service }] = [servedAddress(target), target]
-    if (address === undefined || service === undefined) return false
-    const serving = sockets.map(each => servesAddress(each, { ...service, address }))
-    return serving.includes('perhaps') && !serving.includes('yes')
-  })
-  const wildcards = isUnclear ? await askIpv6Wildcards(probes, deadline) : undefined
-  if (wildcards === undefined) return sockets
-  return sockets.map(socket => {
-    const same = wildcards.filter(each => portOf(each) === portOf(socket))
-    if (socket.address !== '::' || same.length === 0) return socket
-    return { ...socket, ipv6Only: same.every(({ ipv6Only }) => ipv6Only) }
-  })
+/** Whether a target depends on an IPv6 socket that may or may not accept IPv4. */
+function isUnclear(target: Target, sockets: readonly Socket[]): boolean {
+  const [address, { service }] = [servedAddress(target), target]
+  if (address === undefined || service === undefined) return false
+  const serving = sockets.map(each => servesAddress(each, { ...service, address }))
+  return serving.includes('perhaps') && !serving.includes('yes')
 }
 
 /** The endpoint of a TCP port without a socket. If the VIP is missing here, another host would answer for it. */
