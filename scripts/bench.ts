@@ -7,6 +7,8 @@ import { parseArgs, promisify } from 'node:util'
 import { findProgram } from '../lib/probe/programs/command.ts'
 import { stayOffline } from '../test/support/offline.ts'
 import { commandsOf, type Plan, planBench } from './bench/commands.ts'
+import { measureFootprint } from './bench/footprint/measure.ts'
+import { allVariants, renderFootprint, type Variant } from './bench/footprint/report.ts'
 import { launch } from './bench/launch.ts'
 import { measureUnderNagios, type Served, services } from './bench/nagios.ts'
 import {
@@ -35,8 +37,14 @@ Prints what start-up and a check cost, as ratios from one run. It takes about tw
   --short      only the targets for TCP and HTTP, in about six minutes
   --status     only the time to the answer of lvs-checks status, in under two minutes; needs root
   --what-if    only the time for every single failure of a large cluster, in half a minute
-  --write      write the figures to scripts/bench/results.md and docs/bench.md as well
+  --footprint  only what monitoring costs the directors and the monitoring host, in seven minutes; needs root
+  --write      write the figures to scripts/bench/ and docs/bench.md as well
   --help       this text
+
+With --footprint:
+  --only NAME      only this variant and the idle hosts; repeatable: ${allVariants.slice(1).join(', ')}
+  --minutes N      the length of each of the two windows, 2 by default
+  --release FILE   the built program of release 0.10.0; by default, the first run builds it from git
 `
 const page = fileURLToPath(new URL('bench/results.md', import.meta.url))
 const script = (name: string) => fileURLToPath(new URL(`bench/${name}`, import.meta.url))
@@ -51,6 +59,10 @@ async function main(words: string[]): Promise<number> {
       short: { type: 'boolean', default: false },
       status: { type: 'boolean', default: false },
       'what-if': { type: 'boolean', default: false },
+      footprint: { type: 'boolean', default: false },
+      only: { type: 'string', multiple: true },
+      minutes: { type: 'string' },
+      release: { type: 'string' },
       write: { type: 'boolean', default: false },
       help: { type: 'boolean', default: false },
     } as const
@@ -61,8 +73,13 @@ async function main(words: string[]): Promise<number> {
     if (values.short && values.status) throw new Error('use only one of --short and --status')
     if (values['what-if'] && (values.short || values.status || values.write))
       throw new Error('use --what-if alone')
+    if (values.footprint && (values.short || values.status || values['what-if']))
+      throw new Error('use --footprint without --short, --status and --what-if')
+    if (!values.footprint && (values.only ?? values.minutes ?? values.release) !== undefined)
+      throw new Error('--only, --minutes and --release require --footprint')
     if (values.help) process.stdout.write(help)
     else if (values['what-if']) process.stdout.write(benchWhatIf())
+    else if (values.footprint) await benchFootprint(values)
     else if (values.status) await benchStatus(values.write)
     else {
       const text = await (values.short ? benchShort : bench)(rounds)
@@ -76,8 +93,8 @@ async function main(words: string[]): Promise<number> {
   }
 }
 
-async function writeResults(text: string): Promise<void> {
-  writeFileSync(page, text)
+async function writeResults(text: string, file: string = page): Promise<void> {
+  writeFileSync(file, text)
   const summary = 'docs/bench.md'
   writeFileSync(new URL(`../${summary}`, import.meta.url), (await generateFiles()).get(summary) ?? '')
 }
@@ -96,6 +113,26 @@ async function benchStatus(isWriting: boolean): Promise<void> {
   const verdicts = [...renderTable(['call', 'target', 'measured', 'reached?'], []), ...judgeStatus(timings)]
   process.stdout.write(`${renderStatus(timings, machine)}\n## Reached?\n\n${verdicts.join('\n')}\n`)
   if (isWriting) await writeResults(replaceStatus(readFileSync(page, 'utf8'), timings, machine))
+}
+
+interface FootprintOptions {
+  readonly only?: readonly string[]
+  readonly minutes?: string
+  readonly release?: string
+  readonly write: boolean
+}
+
+async function benchFootprint({ only, minutes = '2', release, write }: FootprintOptions): Promise<void> {
+  const unknown: string | undefined = only?.find(name => !allVariants.some(each => each === name))
+  if (unknown !== undefined) throw new Error(`--only ${unknown}: use one of ${allVariants.join(', ')}`)
+  if (!/^[1-9]\d{0,2}$/.test(minutes))
+    throw new Error(`--minutes ${minutes}: use a whole number from 1 to 999`)
+  if (only !== undefined && write) throw new Error('--write needs all results: remove --only')
+  const variants: Variant[] = allVariants.filter(each => only?.includes(each) ?? true)
+  const head: string = `Measured in windows of ${minutes} min on ${describeMachine()}`
+  const text = `${head}\n\n${renderFootprint(await measureFootprint({ variants, minutes: Number(minutes), release }))}`
+  process.stdout.write(text)
+  if (write) await writeResults(text, script('footprint/results.md'))
 }
 
 async function bench(rounds: number): Promise<string> {

@@ -40,7 +40,11 @@ export async function generateFiles(): Promise<Map<string, string>> {
   files.set('docs/keepalived-values.md', renderValuesPage())
   files.set('docs/README.md', fromPage('README.md', renderIndexPage))
   files.set('docs/faults.md', fromPage('test/lab/faults.md', renderFaultsSummary))
-  files.set('docs/bench.md', fromPage('scripts/bench/results.md', renderBenchSummary))
+  const footprint: string = readFileSync(join(root, 'scripts/bench/footprint/results.md'), 'utf8')
+  files.set(
+    'docs/bench.md',
+    fromPage('scripts/bench/results.md', page => renderBenchSummary(page, footprint)),
+  )
   files.set('docs/permissions.md', fromTables(renderPermissionsPage()))
   for (const [path, page] of await renderRulePages(checks)) files.set(`docs/${path}`, fromRemedies(page))
   files.set('package-lock.json', withoutEngines(readFileSync(join(root, 'package-lock.json'), 'utf8')))

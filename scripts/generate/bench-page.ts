@@ -14,8 +14,8 @@ const starts: Readonly<Record<string, string>> = {
   'drift, 10000 real servers, ours': 'check_ipvs_drift, 10,000 real servers',
 }
 
-/** docs/bench.md: the figures for users, from the tables that the benchmark has written to scripts/bench/results.md. */
-export function renderBenchSummary(results: string): string {
+/** docs/bench.md: the figures for users, from the two files results.md that the benchmark has written to scripts/bench/. */
+export function renderBenchSummary(results: string, footprint: string): string {
   const tables: Map<string, Row[]> = readTables(results)
   const underNagios: Row[] = [...tables].find(([heading]) => heading.startsWith('Under Nagios'))?.[1] ?? []
   const served: Row[] = underNagios.filter(({ check = '' }) => check.endsWith(', serve'))
@@ -26,7 +26,25 @@ export function renderBenchSummary(results: string): string {
 Each start of a check costs much more than that of a plugin in C, because the program contains Node.js.
 [\`lvs-checks serve\`](serve.md) avoids the start.
 
-## The targets
+## What monitoring costs a cluster
+
+The first table shows one hour of a healthy pair, for the master / the standby. The figures in brackets lack the cost of the idle hosts.
+The second table has the ratios to release 0.10.0. Those of 20 clusters compare each of them with a single one.
+
+${footprint}
+\`npm run bench -- --footprint --write\` renews these tables, as root. \`--only today\` measures one setup, and \`--minutes 10\` for longer.
+
+- Each setup has its own [booted hosts](lab.md#booted-hosts): a monitoring host with Nagios, and two directors with keepalived and HAProxy.
+  They serve three ports, one of them with TLS. HAProxy logs each request, as Debian configures it.
+- Our setups follow [setup.md](setup.md) with ssh, each with its own \`ssh-setup\` and \`objects\`.
+- The plugins in C are check_ping for each host, check_http or check_tcp for each port, and one check_procs by ssh. Each runs once a minute.
+- CPU time is that of the whole host, from its cgroup. It includes Nagios, sshd, sudo, systemd and the journal.
+- Nagios runs at its real intervals, and the window begins after the first minute. \`Failover\` runs every ten minutes, so a shorter window lacks it.
+- If a service is not green during a window, or does not run, the benchmark prints no figures.
+- The 20 clusters have one monitoring host. The measured cluster has its own directors, and a second pair answers for the other 19.
+  They get a window of their own, because they load the machine. Their single cluster runs in the same window.
+
+## The targets of one check
 
 From one run of \`npm run bench -- --short\` on 2026-12-29, on two quiet processors. The brackets contain the 95 % confidence interval.
 

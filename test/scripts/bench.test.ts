@@ -184,7 +184,7 @@ test('new timings of status replace the earlier ones, and keep all other figures
     '| status, large, seconds | ≤ 12 | 9.00 | yes |\n| status, large, peak MB | ≤ 300 | 310 | no |\n\n',
   )
   expect(once.split('## Figures')[1]).toBe(page.split('## Figures')[1])
-  expect(renderBenchSummary(once)).toMatch(
+  expect(renderBenchSummary(once, '')).toMatch(
     /on a quiet day\..*\| large \| 12 s, 300 MB \| 9\.0 \| 7\.0 \| 310 \|/s,
   )
 })

@@ -26,5 +26,5 @@ test('a summary is refused if the results do not name their method', () => {
 
 test('the summary of the benchmark finds its ten rows', () => {
   const results: string = readFileSync(new URL('../../scripts/bench/results.md', import.meta.url), 'utf8')
-  expect(renderBenchSummary(results).match(/^\| [^|]+ \| [\d.]+ \| [\d.]+ \|$/gm)).toHaveLength(10)
+  expect(renderBenchSummary(results, '').match(/^\| [^|]+ \| [\d.]+ \| [\d.]+ \|$/gm)).toHaveLength(10)
 })

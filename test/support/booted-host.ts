@@ -21,6 +21,13 @@ export const bootNeeds: readonly NeedName[] = [
 /** A test reaches this limit in seconds only if something is wrong, however busy the machine is. */
 const patience: number = 300
 
+interface BootOptions {
+  /** Our package is not installed. */
+  readonly isStock?: boolean
+  /** A folder whose files replace those of the host. */
+  readonly layer?: string | undefined
+}
+
 /**
  * One Ethernet segment, without a way to other networks. `await using` ends all its hosts.
  * @example
@@ -38,9 +45,10 @@ export class Network<Name extends string> implements AsyncDisposable {
     this.segment.ip('link', 'add', 'br0', 'up', 'type', 'bridge', 'mcast_snooping', '0', 'forward_delay', '0')
   }
 
-  /** Returns when systemd has started all units. Our package is installed, unless `isStock` is set. */
-  async boot(name: Name, { isStock = false } = {}): Promise<BootedHost> {
+  /** Returns when systemd has started all units. */
+  async boot(name: Name, { isStock = false, layer }: BootOptions = {}): Promise<BootedHost> {
     const layers: string[] = isStock ? [hostRoot] : [(await makeHostPackage()).layer, hostRoot]
+    if (layer !== undefined) layers.unshift(layer)
     const address: string = this.addresses[name]
     const host = new BootedHost(name, address, this.segment, {
       LAYERS: layers.join(':'),

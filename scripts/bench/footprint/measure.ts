@@ -1,0 +1,123 @@
+/** `npm run bench -- --footprint` measures what monitoring costs a cluster and the monitoring host. docs/bench.md has the method. */
+import { setTimeout as sleep } from 'node:timers/promises'
+import type { BootedHost } from '../../../test/support/booted-host.ts'
+import { Hosts, measuredPair, standInPair } from './hosts.ts'
+import {
+  askServe,
+  installNagios,
+  listDisturbances,
+  readChecks,
+  readLog,
+  startChecks,
+  startNagios,
+  startServe,
+} from './nagios.ts'
+import { makeReleaseLayer } from './release.ts'
+import { type Footprint, type Footprints, manyClusters, type Variant } from './report.ts'
+import { addClusters, followHandbook, followSetup } from './setups.ts'
+
+export interface FootprintOrder {
+  readonly variants: readonly Variant[]
+  readonly minutes: number
+  /** The path of the built release. */
+  readonly release: string | undefined
+}
+
+/** Each check has then run once, and systemd has ended the sessions of the setup. */
+const settleMs: number = 65_000
+
+const say = (text: string) => process.stderr.write(`${new Date().toTimeString().slice(0, 8)} ${text}\n`)
+
+/** @throws an error that lists the services that were not green */
+export async function measureFootprint({ variants, minutes, release }: FootprintOrder): Promise<Footprints> {
+  if (process.getuid?.() !== 0) throw new Error('--footprint boots hosts: run it as root')
+  const layer: string | undefined = variants.includes('release') ? await makeReleaseLayer(release) : undefined
+  await using stack = new AsyncDisposableStack()
+  const hasMany: boolean = variants.includes('clusters')
+  const chosen = new Set<Variant>(['idle', ...variants, ...(hasMany ? (['today'] as const) : [])])
+  const running = new Map([...chosen].map(variant => [variant, stack.use(new Hosts())]))
+  const only = (wanted: (variant: Variant) => boolean) =>
+    new Map([...running].filter(([each]) => wanted(each)))
+
+  // Many clusters load the machine, so they get a window of their own. One cluster runs beside them, for comparison.
+  const light = only(variant => variant !== 'clusters')
+  const heavy = only(variant => ['idle', 'today', 'clusters'].includes(variant))
+  const many: Hosts | undefined = running.get('clusters')
+  const needsFirstWindow: boolean = variants.some(variant => variant !== 'clusters')
+  say(`setting up: ${[...chosen].join(', ')}`)
+  await forEach(light, (variant, hosts) => setUp(variant, hosts, layer))
+  await forEach(light, (variant, { monitor }) => (variant === 'idle' ? undefined : startChecks(monitor)))
+  await Promise.all([needsFirstWindow && sleep(settleMs), many && setUp('clusters', many)])
+  const alone = needsFirstWindow ? await measureWindow(light, minutes) : {}
+  if (many === undefined) return { alone, loaded: {} }
+
+  await forEach(light, (variant, hosts) => (heavy.has(variant) ? undefined : hosts[Symbol.asyncDispose]()))
+  say(`starting the checks of ${manyClusters} clusters`)
+  await startChecks(many.monitor)
+  await sleep(settleMs)
+  return { alone, loaded: await measureWindow(heavy, minutes) }
+}
+
+/** Waits for all of them, so that no host is still booting when an error ends the others. */
+async function forEach<T>(
+  running: ReadonlyMap<Variant, Hosts>,
+  work: (variant: Variant, hosts: Hosts) => Promise<T> | undefined,
+): Promise<(T | undefined)[]> {
+  const working = [...running].map(async ([variant, hosts]) => work(variant, hosts))
+  await Promise.allSettled(working)
+  return Promise.all(working)
+}
+
+/** Leaves a Nagios that waits for `startChecks`. */
+export async function setUp(variant: Variant, hosts: Hosts, layer?: string): Promise<void> {
+  const pairs = variant === 'clusters' ? [measuredPair, standInPair] : [measuredPair]
+  await hosts.boot(pairs, variant === 'release' ? layer : undefined)
+  if (variant === 'idle') return
+  await installNagios(hosts.monitor)
+  await (variant === 'handbook' ? followHandbook : followSetup)(hosts)
+  if (variant === 'clusters') await addClusters(hosts, manyClusters - 1)
+  await startNagios(hosts.monitor)
+  if (variant === 'serve') await startServe(hosts.monitor)
+}
+
+async function measureWindow(
+  running: ReadonlyMap<Variant, Hosts>,
+  minutes: number,
+): Promise<Footprints['alone']> {
+  say(`measuring for ${minutes} min: ${[...running.keys()].join(', ')}`)
+  const all: BootedHost[] = [...running.values()].flatMap(({ monitor, directors }) => [monitor, ...directors])
+  const readCpu = () => new Map(all.map(host => [host, host.readCpuSeconds()]))
+  const [from, before] = [Date.now() / 1000, readCpu()]
+  await sleep(minutes * 60_000)
+  const [to, after] = [Date.now() / 1000, readCpu()]
+
+  const disturbances = await forEach(running, async (variant, { monitor }) => {
+    const found: string[] =
+      variant === 'idle' ? [] : listDisturbances(readChecks(monitor), readLog(monitor), [from, to])
+    const status: string | undefined = variant === 'serve' ? await askServe(monitor) : undefined
+    if (status !== undefined && !/has sent [1-9]\d* checks$/m.test(status)) found.push(status)
+    return found.slice(0, 10).map(each => `\n  ${variant}: ${each}`)
+  })
+  if (disturbances.flat().length > 0)
+    throw new Error(`no figures, because not all services were green:${disturbances.flat().join('')}`)
+
+  const perHour = (value: number): number => (value * 60) / minutes
+  const cpuOf = (host: BootedHost): number => perHour((after.get(host) ?? 0) - (before.get(host) ?? 0))
+  const entries = await forEach(running, async (variant, { monitor, directors }) => {
+    const costs = directors.map(async host => {
+      const lines: string[] = await readJournal(host, from, to)
+      const logins: string[] = lines.filter(line => line.includes('"Accepted publickey '))
+      return { logins: perHour(logins.length), lines: perHour(lines.length), cpuSeconds: cpuOf(host) }
+    })
+    const footprint: Footprint = { directors: await Promise.all(costs), monitorCpuSeconds: cpuOf(monitor) }
+    return [variant, footprint] as const
+  })
+  return Object.fromEntries(entries.filter(each => each !== undefined))
+}
+
+/** One line of JSON for each entry. */
+async function readJournal(host: BootedHost, from: number, to: number): Promise<string[]> {
+  const window: string = `--since @${from.toFixed(3)} --until @${to.toFixed(3)}`
+  const text: string = await host.shell(`journalctl -q -o json --output-fields MESSAGE ${window}`)
+  return text.split('\n').filter(Boolean)
+}
