@@ -109,12 +109,9 @@ async function explainLook(cluster: RecordedCluster, { history, period }: Placed
     (each, at) =>
       each.start < span.to && span.from <= (history.periods[at - 1]?.end ?? 0) && isSetBack(history, at),
   )
+  const others = `. All looks from ${show(period.start)} to ${show(period.end)} had this verdict`
   const notes = [
-    `this look is from ${formatTime(look.ended)}. ${
-      period.end > period.start
-        ? `All looks from ${show(period.start)} to ${show(period.end)} had this verdict`
-        : 'The looks before and after it do not have this verdict, or are missing'
-    }`,
+    `this look is from ${formatTime(look.ended)}${period.end > period.start ? others : ''}`,
     ...(isRepeated ? ['the clock of this host was set back, so this time has occurred twice'] : []),
     ...(incident === undefined
       ? []
