@@ -3,6 +3,7 @@ import { renderLine } from '../core/render.ts'
 import { splitWords } from '../core/shell-word.ts'
 import { newerOptionsVariable, sshVariable } from '../core/ssh-call.ts'
 import { exitCodes } from '../core/state.ts'
+import { waitForClosing } from '../probe/net/closing.ts'
 import { withGuard } from '../probe/programs/kill-children.ts'
 import { Switch } from '../probe/signal.ts'
 import type { Check } from './check.ts'
@@ -42,7 +43,9 @@ async function runProcess(
   // Icinga would show a warning on stderr as the first line.
   process.removeAllListeners('warning')
   try {
-    return finish(await withGuard(start), patience)
+    const result: Result = await withGuard(start)
+    await waitForClosing()
+    return finish(result, patience)
   } catch (error) {
     return finish(crashed(error))
   }

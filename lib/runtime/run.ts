@@ -7,6 +7,8 @@ import { renderJson, renderLine, renderText } from '../core/render.ts'
 import { findRuleId } from '../core/rule.ts'
 import { exitCodes } from '../core/state.ts'
 import { quote, shorten } from '../core/text.ts'
+import { remaining } from '../probe/deadline.ts'
+import { waitForClosing } from '../probe/net/closing.ts'
 import type { Probes } from '../probe/probes.ts'
 import type { Signal } from '../probe/signal.ts'
 import type { AnyMode, Check } from './check.ts'
@@ -272,6 +274,8 @@ export async function examine(call: Call, signal: Signal, surroundings: Surround
     deadline.stop()
   }
   if (signal.aborted) finding = state('UNKNOWN', `${check.name} was stopped before it finished`)
+  // The caller may give up at the time limit, so the result must be out a second before.
+  if (exit) await waitForClosing(signal.aborted ? 0 : remaining(deadline) - 1_000)
   return { finding: applyStates(call, finding), facts }
 }
 

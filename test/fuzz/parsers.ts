@@ -20,6 +20,7 @@ import { describeConfig, repack, unpack } from '../cluster/description/support.t
 import { directorConfig } from '../lab/config.ts'
 import { dnsAnswer } from './dns.ts'
 import { extraOpts } from './extra-opts.ts'
+import { greeting } from './greeting.ts'
 import { historyTargets } from './history.ts'
 import { httpAnswer } from './http.ts'
 import { predictionTargets } from './predictions.ts'
@@ -78,6 +79,7 @@ export async function listParsers(): Promise<Target[]> {
     journaldConfig,
     httpAnswer,
     dnsAnswer,
+    greeting,
     extraOpts,
     ...descriptions,
     ...macros,

@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url'
 import { findProgram } from '../../lib/probe/programs/command.ts'
 import { findNode, hasNode } from '../../scripts/build/node-runtime.ts'
 import { buildGuest, isBuilt } from '../lab/machine/build.ts'
+import { downloadBackEnds, hasBackEnds, librariesOfBackEnds } from './back-end-files.ts'
 import { isTemplateComplete, makeTemplate } from './bare-root.ts'
 import { downloadHabetsArping, habetsArping } from './habets-arping.ts'
 import { hasHostRoot, makeHostRoot } from './host-root.ts'
@@ -58,6 +59,7 @@ export const requirements = {
   haproxy: program('haproxy', 'haproxy'),
   nginx: program('nginx', 'nginx'),
   nsd: program('nsd', 'nsd'),
+  backEnds: { met: hasBackEnds, packages: librariesOfBackEnds, download: downloadBackEnds },
   samples: {
     met: () => existsSync(samples),
     remedy: 'install keepalived with its documentation: /etc/dpkg/dpkg.cfg.d must not exclude /usr/share/doc',

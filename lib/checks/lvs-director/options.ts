@@ -126,6 +126,11 @@ export const directorOptions = {
     section: fromMonitor,
     since: '0.2.0',
   }),
+  'ping-first': flag({
+    help: 'Connect to the port only if ping gets no answer. Its server then logs nothing, but a closed port goes unnoticed.',
+    section: fromMonitor,
+    since: '0.11.0',
+  }),
 } as const
 
 export type DirectorOptions = Given<typeof directorOptions>
@@ -165,6 +170,7 @@ export function validateDirector(options: DirectorOptions): string | undefined {
   if (options.hostname !== undefined) return validateRemote(options)
   if (options.port !== undefined) return '-p requires -H ADDRESS'
   if (options.nrpe) return '--nrpe requires -H ADDRESS'
+  if (options['ping-first']) return '--ping-first requires -H ADDRESS'
   if (options.log !== undefined && options['no-log']) return 'use only one of --log and --no-log'
   for (const kind of ['errors', 'transitions', 'conntrack'] as const) {
     const { warning, critical } = limitsOf(kind, options)
@@ -182,7 +188,7 @@ function validateRemote(options: DirectorOptions): string | undefined {
   const local = (Object.keys(directorOptions) as (keyof typeof directorOptions)[]).find(name => {
     const value = options[name]
     const isGiven = Array.isArray(value) ? value.length > 0 : value !== undefined && value !== false
-    return isGiven && !['hostname', 'port', 'nrpe'].includes(name)
+    return isGiven && !['hostname', 'port', 'nrpe', 'ping-first'].includes(name)
   })
   return local === undefined ? undefined : `use only one of -H and --${local}`
 }

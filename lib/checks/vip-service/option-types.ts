@@ -1,6 +1,6 @@
 import { type Endpoint, parseEndpoint, parseHost } from '../../core/endpoint.ts'
 import { parseRange, type Range } from '../../core/range.ts'
-import type { TlsVersion } from '../../probe/net/tls.ts'
+import type { TlsVersion } from '../../probe/net/target.ts'
 import type { Kind } from '../../runtime/cli/option.ts'
 import { choice } from '../../runtime/cli/option-types.ts'
 import { compilePattern } from './http/posix-pattern.ts'

@@ -2,8 +2,10 @@
 
 import { type Conversation, isUnheard, type ServiceFacts } from '../../checks/vip-service/facts.ts'
 import { runInTurns } from '../../probe/concurrency.ts'
-import { withinSeconds } from '../../probe/deadline.ts'
+import type { Target } from '../../probe/net/target.ts'
 import { waitAtMost } from '../../probe/pause.ts'
+import type { Probes } from '../../probe/probes.ts'
+import { limitWaiting, type Timer } from '../../probe/timer.ts'
 import { describeTarget, readCall } from '../../runtime/run.ts'
 import { type Checked, runCheck } from '../agent/run-check.ts'
 import { hasTrait } from '../rules/rule-index.ts'
@@ -16,12 +18,11 @@ import { readAnswer } from '../wire/read-answer.ts'
 import type { Asking } from './agents.ts'
 import { callAgent } from './transport.ts'
 
-/** Milliseconds in which most services have answered. */
-const usualMs = 200
-/** Seconds for a connection. The kernel repeats a lost SYN after one. */
-const connectSeconds = 1.1
+/** Milliseconds for a connection. The kernel repeats a lost SYN after one second. */
+const connectMs = 1_300
 /** A proxy with one broken backend fails now and then on each director. So only an error that repeats counts. */
 const tries = 3
+
 /** The answers at the own addresses of the directors. A request without a connection has none. */
 export async function askDirectly(
   hosts: readonly PlanHost[],
@@ -45,27 +46,36 @@ async function askUntilSure(
   let answer: DirectAnswer | undefined
   for (let tried = 0; tried < tries; tried++) {
     const began = asking.deadline.elapsed()
-    const running = runCheck(words, asking, host)
-    const checked = await Promise.race([running, giveUpIfFiltered(running, request, asking)])
+    const checked = await runUnlessFiltered(host, request, words, asking)
     const attempts = (checked?.facts as ServiceFacts<Conversation> | undefined)?.vip ?? []
     if (checked === undefined || attempts.every(isUnheard)) return undefined
     answer = toAnswer(host, request, checked.report, 'monitoring host', asking)
-    if (answer?.problem === undefined || asking.deadline.elapsed() - began > connectSeconds * 1000) break
+    if (answer?.problem === undefined || asking.deadline.elapsed() - began > connectMs) break
   }
   return answer
 }
 
 /** A firewall may open the port only for the VIP. That must not use up the time of a healthy run. */
-async function giveUpIfFiltered(
-  running: Promise<Checked>,
-  { key, address: host, port }: DirectRequest,
-  { probes, deadline }: Asking,
+function runUnlessFiltered(
+  host: string,
+  { key }: DirectRequest,
+  words: readonly string[],
+  asking: Asking,
 ): Promise<Checked | undefined> {
   // UDP has no connection that could show an open port.
-  if (key.startsWith('UDP ')) return waitAtMost(connectSeconds * 1000, running)
-  if ((await waitAtMost(usualMs, running)) !== undefined) return running
-  const reply = await probes.tcp({ target: { host, port } }, withinSeconds(connectSeconds, deadline))
-  return reply.ok ? running : undefined
+  if (key.startsWith('UDP ')) return waitAtMost(connectMs, runCheck(words, asking, host))
+  const { promise: filtered, resolve } = Promise.withResolvers<undefined>()
+  let timer: Timer | undefined
+  const watch = <Request extends { readonly target: Target }>(request: Request): Request => {
+    timer ??= limitWaiting(connectMs, () => resolve(undefined))
+    return { ...request, target: { ...request.target, onOpen: timer.stop } }
+  }
+  const probes: Probes = {
+    ...asking.probes,
+    tcp: (request, deadline) => asking.probes.tcp(watch(request), deadline),
+    http: (request, deadline) => asking.probes.http(watch(request), deadline),
+  }
+  return Promise.race([runCheck(words, { ...asking, probes }, host), filtered])
 }
 
 /** Asks the agents for the services that listen on all addresses, but that the monitoring host does not reach there. */

@@ -90,7 +90,7 @@ export async function listTasks(plan: Plan, layout: Layout, asking: Asking): Pro
 /** The port only shows whether a director is up. If it is closed, the call of the agent reports that. */
 function askIfUp({ options: all, ...call }: Call): Call {
   const state = [all.state ?? [], 'port-closed=ok'].flat().map(String)
-  return { ...call, options: { ...all, state } }
+  return { ...call, options: { ...all, state, 'ping-first': true } }
 }
 
 /** The host that a check of --call is about. */

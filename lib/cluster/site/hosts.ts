@@ -123,7 +123,7 @@ function callWithoutPing(vip: string, services: readonly VirtualService[], site:
   return calls.find(call => protocolOf(call) === 'TCP') ?? calls[0] ?? silent
 }
 
-/** The host check of a director connects to the port of its agent. */
+/** If ping gets no answer, the host check of a director connects to the port of its agent. */
 function chooseAgentPort(site: Site): Call['options'] {
   if (site.transport === 'ssh') return { port: `${findSshPort(site) ?? 22}` }
   return { port: `${site.nrpe.port}`, ...(site.nrpe.port === 5666 ? {} : { nrpe: true }) }
@@ -170,7 +170,8 @@ export function planHosts(
         check: 'check_lvs_director',
         options: {
           ...chooseAgentPort(site),
-          ...dropSwitchedOff(site['host-check']),
+          // A user who names a port wants to know whether it is open.
+          ...dropSwitchedOff({ 'ping-first': site['host-check'].port === undefined, ...site['host-check'] }),
           hostname: address,
         },
       }),

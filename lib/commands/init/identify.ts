@@ -1,8 +1,9 @@
 import { formatEndpoint, parseEndpoint } from '../../core/endpoint.ts'
 import { type Deadline, withinSeconds } from '../../probe/deadline.ts'
 import type { HttpRequest } from '../../probe/http/request.ts'
-import type { Target } from '../../probe/net/connection.ts'
 import type { ProxyVersion } from '../../probe/net/proxy-header.ts'
+import type { Target } from '../../probe/net/target.ts'
+import { findHabit } from '../../probe/net/usual-ports.ts'
 import type { Probes } from '../../probe/probes.ts'
 import { version } from '../../runtime/version.ts'
 
@@ -25,13 +26,13 @@ export type Identity =
       readonly proxyProtocol?: ProxyVersion
     }
 
-const seconds = { connection: 3, greeting: 0.5, page: 5 } as const
+const seconds = { connection: 3, greeting: 0.5, redis: 1, page: 5 } as const
 
 /** These servers get no request: Redis would log an attack, a printer would print it, and a log server would store it. */
 const notForHttp: ReadonlySet<number> = new Set([
   21, 23, 25, 53, 88, 110, 139, 143, 389, 445, 465, 514, 515, 587, 601, 636, 993, 995, 1433, 1521, 1883, 2003,
-  2049, 3260, 3306, 3389, 4222, 5044, 5060, 5061, 5432, 5671, 5672, 6379, 6432, 6514, 8883, 9042, 9092, 9100,
-  11211, 24224, 26379, 27017,
+  2049, 3260, 3306, 3389, 4222, 5044, 5060, 5061, 5432, 5433, 5666, 5671, 5672, 6379, 6380, 6432, 6514, 8883,
+  9042, 9092, 9100, 11211, 24224, 26379, 27017,
 ])
 
 /** Finds out what answers at a port. It sends at most GET, perhaps after a PROXY header, and only to a server that does not greet first. */
@@ -41,7 +42,8 @@ export async function identify(door: Door, probes: Probes, deadline: Deadline): 
   if (!opened.ok) return { kind: 'silent', reason: opened.text }
   if (notForHttp.has(door.port)) return { kind: 'tcp' }
   if (door.port !== 80 && door.port !== 443) {
-    const heard = await probes.tcp({ target, expect: ['\n'] }, withinSeconds(seconds.greeting, deadline))
+    const patience: number = Math.max(seconds.greeting, findHabit(door.port).greetingMs / 1000)
+    const heard = await probes.tcp({ target, expect: ['\n'] }, withinSeconds(patience, deadline))
     if (heard.ok && heard.value.bytes > 0)
       return { kind: heard.value.received.startsWith('SSH-') ? 'ssh' : 'tcp' }
   }
@@ -80,11 +82,20 @@ async function requestPage(
     return { kind: 'https', status: secure.value.status, isUntrusted }
   }
   if (secure?.connection?.tls !== undefined) return { kind: 'tcp' }
+  if (proxyProtocol === undefined && (await isRedis(door, probes, deadline))) return { kind: 'tcp' }
   const plain = await ask()
   if (!plain.ok) return plain.kind === 'timeout' ? { kind: 'tcp' } : { kind: 'tcp', hasClosed: true }
   // The handshake also fails if the server expects a name or a certificate of the client.
   if (plain.value.status === 400 && secure !== undefined && door.port % 1000 === 443) return { kind: 'tcp' }
   return { kind: 'http', status: plain.value.status }
+}
+
+/** Redis logs a request with a Host header as an attack. Without this header, it only answers with an error. */
+async function isRedis({ vip: host, port }: Door, probes: Probes, deadline: Deadline): Promise<boolean> {
+  if (port % 1000 === 80 || port % 1000 === 443) return false
+  const request = { target: { host, port }, send: 'GET / HTTP/1.0\r\n\r\n', expect: ['\n'] }
+  const reply = await probes.tcp(request, withinSeconds(seconds.redis, deadline))
+  return reply.ok && reply.value.received.startsWith('-')
 }
 
 /** True if a real server accepts a connection from this host. */

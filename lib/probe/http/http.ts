@@ -1,8 +1,9 @@
 import type { Flaw } from '../../parsers/http/flaws.ts'
 import { type Deadline, raceDeadline, remaining } from '../deadline.ts'
 import { countGarbage } from '../force-gc.ts'
-import { connect, disconnect } from '../net/connection.ts'
+import { connect } from '../net/connection.ts'
 import type { Connection, ConnectionFacts } from '../net/connection-facts.ts'
+import { closeCleanly } from '../net/hang-up.ts'
 import { explainSocketError, noAnswer } from '../net/socket-error.ts'
 import { failure, type Outcome, success } from '../outcome.ts'
 import { codeOf } from '../system-error.ts'
@@ -42,14 +43,14 @@ export async function request(asked: HttpRequest, deadline: Deadline): Promise<O
   const problem = findRequestProblem(asked)
   if (problem !== undefined) return failure('denied', `the request cannot be sent: ${problem}`)
   const http2 = asked.version === '2' ? await import('./http2.ts') : undefined
-  const opened = await connect(asked.target, deadline)
+  const opened = await connect({ ...asked.target, isHttp: true }, deadline)
   if (!opened.ok) return opened
   const { socket, facts } = opened.value
   const answer = new Answer(asked)
   const isHttp2 = http2 !== undefined && (facts.tls === undefined || facts.tls.protocol === 'h2')
   const speak = isHttp2 ? http2.speakHttp2 : speakHttp1
   const reply = await exchange(update => speak(asked, answer, socket, update), answer, opened.value, deadline)
-  disconnect(socket)
+  closeCleanly(socket)
   // Without TLS, only a try shows whether a server speaks HTTP/2.
   if (isHttp2 && facts.tls === undefined && !answer.isHttp2 && !reply.ok && reply.kind !== 'timeout')
     return request({ ...asked, version: '1.1' }, deadline)
@@ -83,7 +84,7 @@ async function exchange(
     const began = deadline.elapsed() - facts.connectMs - (facts.tlsMs ?? 0)
     let firstByteMs: number | undefined
     const end = (outcome: Outcome<HttpReply>) => {
-      socket.destroy()
+      socket.pause()
       settle(outcome)
     }
     const update = () => {

@@ -1,6 +1,6 @@
 import { fieldValue, token } from '../../parsers/http/head.ts'
 import type { HeadLimits } from '../../parsers/http/response.ts'
-import type { Target } from '../net/connection.ts'
+import type { Target } from '../net/target.ts'
 
 /** One HTTP request on a connection of its own. */
 export interface HttpRequest {

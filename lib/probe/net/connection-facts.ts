@@ -36,7 +36,7 @@ export interface TlsFacts extends Expiry {
 }
 
 export interface Connection {
-  /** An open socket from which nothing was read. The caller must destroy it. */
+  /** An open socket from which nothing was read. The caller must end it with a function of hang-up.ts. */
   readonly socket: Socket
   readonly facts: ConnectionFacts
 }

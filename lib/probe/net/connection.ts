@@ -5,39 +5,19 @@ import { countGarbage } from '../force-gc.ts'
 import { type Failure, failure, type Outcome, success } from '../outcome.ts'
 import { codeOf } from '../system-error.ts'
 import type { Connection, ConnectionFacts } from './connection-facts.ts'
+import { disconnect, hangUp } from './hang-up.ts'
 import { watchOwnDrops } from './own-drops.ts'
-import type { ProxyVersion } from './proxy-header.ts'
 import { tryEachAddress } from './resolve.ts'
 import { type SilenceWatch, silentSeconds, watchSilence } from './silence.ts'
 import { explainSocketError, noAnswer, noAnswerWithin } from './socket-error.ts'
-import type { TlsRequest } from './tls.ts'
-
-/** Where to connect to, and with which TLS. */
-export interface Target {
-  /** An address or a name. */
-  readonly host: string
-  readonly port: number
-  readonly family?: 4 | 6
-  readonly tls?: TlsRequest
-  /** The address of this host that the connection comes from. Absent: the kernel chooses. */
-  readonly source?: string
-  /** The connection begins with a header of the PROXY protocol, before TLS. */
-  readonly proxyProtocol?: ProxyVersion
-}
+import type { Target } from './target.ts'
 
 /**
  * Opens a connection, and TLS over it if the target asks for TLS. If the certificate cannot be trusted, the result is
- * a failure of kind `untrusted`, and nothing has been sent.
+ * a failure of kind `untrusted`, and no request has been sent.
  */
 export function connect(target: Target, deadline: Deadline): Promise<Outcome<Connection>> {
   return tryEachAddress(target, deadline, address => connectTo(address, target, deadline))
-}
-
-/** A closed socket stays in memory until a full collection. Without its listeners, the rest of the check does not. */
-export function disconnect(socket: Socket): void {
-  socket.destroy()
-  for (const event of ['connect', 'data', 'end', 'error']) socket.removeAllListeners(event)
-  socket.on('error', ignore)
 }
 
 const ignore = () => undefined
@@ -56,18 +36,22 @@ async function connectTo(address: string, target: Target, deadline: Deadline): P
     if (!context.ok) return context
     const opened = await openSocket(address, target, deadline)
     if (!opened.ok) return opened
-    const secured = await secure(opened.value, request, context.value, deadline)
+    const secured = await secure(opened.value, request, context.value, deadline, each => hangUp(each, target))
     if (secured !== 'issuer unknown') return secured
     request = { ...request, ca: systemRoots() }
   }
 }
 
-async function openSocket(
-  address: string,
-  { port, source, proxyProtocol }: Target,
-  deadline: Deadline,
-): Promise<Outcome<Connection>> {
+async function openSocket(address: string, target: Target, deadline: Deadline): Promise<Outcome<Connection>> {
+  const { port, source, proxyProtocol } = target
   const proxy = proxyProtocol && (await import('./proxy-header.ts'))
+  // Without setNoDelay, the request would wait 40 ms for the server to acknowledge the header.
+  const begin = (each: Socket) =>
+    proxy && each.setNoDelay().write(proxy.formatProxyHeader(proxyProtocol, each))
+  const leave = (unused: Socket) => {
+    begin(unused)
+    hangUp(unused, target)
+  }
   if (deadline.signal.aborted) return noAnswer(deadline)
   const socket = connectSocket({ host: address, port, localAddress: source, autoSelectFamily: false })
   // The connection begins in the next tick: the time until then is not the server's.
@@ -82,7 +66,7 @@ async function openSocket(
   const opened = await raceDeadline<Outcome<ConnectionFacts>>(deadline, expire, settle => {
     socket.once('error', error => settle(explainConnectError(error, measure(), deadline)))
     socket.once('connect', () => settle(success(measure())))
-    silence = watchSilence({ host: address, port, source }, deadline, () =>
+    silence = watchSilence({ host: address, port, source, leave }, deadline, () =>
       settle(drops.seen ? explainOwnDrops(silentSeconds) : noAnswerWithin(silentSeconds)),
     )
   })
@@ -93,8 +77,8 @@ async function openSocket(
     return opened
   }
   socket.removeAllListeners('error').on('error', ignore)
-  // Otherwise the request would wait 40 ms for the server to acknowledge the header.
-  if (proxy) socket.setNoDelay().write(proxy.formatProxyHeader(proxyProtocol, socket))
+  begin(socket)
+  target.onOpen?.()
   return success({ socket, facts: opened.value })
 }
 

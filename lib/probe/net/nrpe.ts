@@ -1,12 +1,11 @@
 import { crc32 } from 'node:zlib'
-import type { Target } from './connection.ts'
-import type { TcpRequest } from './tcp.ts'
+import type { Target } from './target.ts'
 
 /**
  * Asks an NRPE agent for its version, as check_nrpe does without -c: NRPE logs an error if a client connects and asks
  * nothing. Its TLS usually has no certificates, which TLS 1.3 does not know.
  */
-export function askNrpeVersion(target: Target): TcpRequest {
+export function askNrpeVersion(target: Target): { target: Target; send: Buffer; expect: string[] } {
   const tls = {
     serverName: target.host,
     verify: false,

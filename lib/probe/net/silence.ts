@@ -8,6 +8,8 @@ interface Target {
   readonly host: string
   readonly port: number
   readonly source: string | undefined
+  /** Ends a connection that was only a try. */
+  leave(socket: Socket): void
 }
 
 /** Seconds after which a check in a hurry gives up a port that answers no connection at all. */
@@ -46,9 +48,14 @@ class Port {
   }
 
   #tryAgain(): void {
-    const { host, port, source } = this.#target
-    this.#lastTry = connectSocket({ host, port, localAddress: source, autoSelectFamily: false })
-      .on('connect', () => this.#stop(true))
+    const { host, port, source, leave } = this.#target
+    const socket = connectSocket({ host, port, localAddress: source, autoSelectFamily: false })
+    this.#lastTry = socket
+      .on('connect', () => {
+        this.#lastTry = undefined
+        this.#stop(true)
+        leave(socket)
+      })
       .on('error', error => codeOf(error) === 'ECONNREFUSED' && this.#stop(true))
     this.#timer = limitWaiting(silentSeconds * 1000 - lastTryMs, () => {
       for (const giveUp of this.#waiting) giveUp()

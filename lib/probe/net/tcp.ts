@@ -1,4 +1,3 @@
-import type { Socket } from 'node:net'
 import { type Deadline, raceDeadline } from '../deadline.ts'
 import { countGarbage, release } from '../force-gc.ts'
 import { BoundedBytes } from '../http/bounded-bytes.ts'
@@ -6,9 +5,11 @@ import { Finder } from '../http/stream-search.ts'
 import { type Failure, failure, type Outcome, success } from '../outcome.ts'
 import { pause } from '../pause.ts'
 import { limitWaiting, type Timer } from '../timer.ts'
-import { connect, disconnect, type Target } from './connection.ts'
+import { connect } from './connection.ts'
 import type { Connection, ConnectionFacts } from './connection-facts.ts'
+import { closeCleanly, hangUp, limits } from './hang-up.ts'
 import { explainSocketError, noAnswer } from './socket-error.ts'
+import type { Target } from './target.ts'
 
 /** One TCP conversation. */
 export interface TcpRequest {
@@ -55,22 +56,23 @@ export interface TcpReply {
 const pauseMs = 2_000
 const keptCharacters = 4_000
 
-/** Connects, sends, reads until the expected text has come, and closes. */
+/** Connects, sends, reads until the expected text has come, and closes. A request that sends nothing gets a goodbye that fits the server. */
 export async function converse(request: TcpRequest, deadline: Deadline): Promise<Outcome<TcpReply>> {
   const opened = await connect(request.target, deadline)
   if (!opened.ok) return wasConnected(request, opened) ?? opened
   const { socket, facts } = opened.value
+  const greeting = new BoundedBytes(limits.greeting)
   try {
     const began = deadline.elapsed() + (request.delay ?? 0) * 1000
-    const heard = await talk(opened.value, request, deadline)
+    const heard = await talk(opened.value, request, greeting, deadline)
     if (!heard.ok) return heard
     const waitedMs = Math.max(0, deadline.elapsed() - began)
     const totalMs = facts.connectMs + (facts.tlsMs ?? 0) + waitedMs
-    if (request.quit !== undefined && socket.writable) await sayGoodbye(socket, request.quit)
     const { received, bytes, found, ended, content, answers } = heard.value
     return success({ connection: facts, received, bytes, found, ended, content, answers, totalMs })
   } finally {
-    disconnect(socket)
+    if (request.send?.length || request.quit || request.turns) closeCleanly(socket, request.quit)
+    else hangUp(socket, request.target, greeting.bytes)
   }
 }
 
@@ -101,6 +103,7 @@ type Heard = Pick<TcpReply, 'received' | 'bytes' | 'found' | 'ended' | 'content'
 async function talk(
   connection: Connection,
   request: TcpRequest,
+  greeting: BoundedBytes,
   deadline: Deadline,
 ): Promise<Outcome<Heard>> {
   const { socket } = connection
@@ -112,15 +115,16 @@ async function talk(
     if (!answers.ok) return answers
     return success({ received: '', bytes: 0, found: [], ended: 'closed', answers: answers.value })
   }
-  if (isReading(request)) return listen(connection, request, deadline)
+  if (isReading(request)) return listen(connection, request, greeting, deadline)
   if (deadline.signal.aborted) return noAnswer(deadline, connection.facts)
   return success({ received: '', bytes: 0, found: [], ended: 'not read' })
 }
 
-/** Reads until there is a reason to stop. */
+/** Reads until there is a reason to stop. @param greeting gets the first bytes, whatever `maxBytes` is */
 async function listen(
   { socket, facts }: Connection,
   request: TcpRequest,
+  greeting: BoundedBytes,
   deadline: Deadline,
 ): Promise<Outcome<Heard>> {
   const { expect = [], all = false, toEnd = false, maxBytes = keptCharacters } = request
@@ -144,6 +148,7 @@ async function listen(
     const close = () =>
       fail(failure('closed', 'the server closed the connection without sending anything', undefined, facts))
     socket.on('data', (read: Buffer) => {
+      greeting.add(read)
       const part = read.subarray(0, maxBytes - kept.total)
       kept.add(part)
       finder.add(part)
@@ -163,13 +168,4 @@ async function listen(
   })
   pausing?.stop()
   return outcome
-}
-
-/** Sends the last words, but does not wait for a server that does not read them. */
-function sayGoodbye(socket: Socket, words: string): Promise<void> {
-  const { promise, resolve } = Promise.withResolvers<void>()
-  const timer = setTimeout(resolve, 100)
-  socket.end(words, resolve)
-  socket.once('close', () => resolve())
-  return promise.finally(() => clearTimeout(timer))
 }

@@ -1,5 +1,6 @@
 import { X509Certificate } from 'node:crypto'
 import { existsSync } from 'node:fs'
+import type { Socket } from 'node:net'
 import {
   checkServerIdentity,
   connect as connectTls,
@@ -20,6 +21,7 @@ import { codeOf } from '../system-error.ts'
 import { expiresBefore, findChainEnd } from './chain.ts'
 import type { Connection, ConnectionFacts, TlsFacts } from './connection-facts.ts'
 import { explainSocketError, noAnswer } from './socket-error.ts'
+import type { TlsRequest } from './target.ts'
 
 /** Problems that other root certificates may solve. */
 const issuerProblems = new Set([
@@ -67,12 +69,14 @@ function makeContext(request: TlsRequest): Outcome<SecureContext> {
 /**
  * TLS over an open socket. Node's own root certificates are tried first, because they are in memory. If they do not
  * include the issuer, the caller must try again with those of the system, which take 100 ms to read.
+ * @param leave ends a connection with a server that is not trusted
  */
 export async function secure(
   plain: Connection,
   request: TlsRequest,
   context: SecureContext,
   deadline: Deadline,
+  leave: (socket: Socket) => void,
 ): Promise<Outcome<Connection> | 'issuer unknown'> {
   const began = deadline.elapsed()
   const opened = await handshake(plain, request, context, deadline)
@@ -83,7 +87,7 @@ export async function secure(
   countGarbage(handshakeBytes)
   const facts: ConnectionFacts = { ...plain.facts, tlsMs, tls }
   if (tls.problem === undefined || !request.verify) return success({ socket: secured, facts })
-  secured.destroy()
+  leave(secured)
   if (request.ca === undefined && issuerProblems.has(problemCode(secured))) return 'issuer unknown'
   return failure('untrusted', tls.problem, tls.hint, facts)
 }
@@ -103,14 +107,9 @@ function readSystemRoots(): string[] {
 
 let roots: string | undefined
 
-async function handshake(
-  plain: Connection,
-  request: TlsRequest,
-  context: SecureContext,
-  deadline: Deadline,
-): Promise<Outcome<TLSSocket>> {
-  const secured = connectTls({
-    socket: plain.socket,
+export function startTls(socket: Socket, request: TlsRequest, context: SecureContext): TLSSocket {
+  return connectTls({
+    socket,
     secureContext: context,
     // One record of TLS. The types of Node lack this option.
     ...{ highWaterMark: 16_384 },
@@ -120,6 +119,15 @@ async function handshake(
     servername: parseAddress(request.serverName) === undefined ? request.serverName : undefined,
     ...(request.protocols === undefined ? {} : { ALPNProtocols: [...request.protocols] }),
   })
+}
+
+async function handshake(
+  plain: Connection,
+  request: TlsRequest,
+  context: SecureContext,
+  deadline: Deadline,
+): Promise<Outcome<TLSSocket>> {
+  const secured = startTls(plain.socket, request, context)
   const expire = () => noAnswer(deadline, plain.facts)
   const closed = 'the server closed the connection during the TLS handshake'
   const outcome = await raceDeadline<Outcome<TLSSocket>>(deadline, expire, settle => {
@@ -274,22 +282,3 @@ function isoDate(printed = ''): string {
   if (month === 0) return ''
   return `${year.padStart(4, '0')}-${`${month}`.padStart(2, '0')}-${day.padStart(2, '0')}T${time.slice(0, 8)}Z`
 }
-
-export interface TlsRequest {
-  /** The name that the certificate must contain. It is sent as SNI unless it is an address. */
-  readonly serverName: string
-  /** False: any certificate is accepted. */
-  readonly verify: boolean
-  readonly minVersion?: TlsVersion
-  readonly maxVersion?: TlsVersion
-  /** In the notation of OpenSSL. */
-  readonly ciphers?: string
-  /** PEM texts. */
-  readonly ca?: string
-  readonly certificate?: string
-  readonly key?: string
-  /** Protocols offered with ALPN. */
-  readonly protocols?: readonly string[]
-}
-
-export type TlsVersion = 'TLSv1' | 'TLSv1.1' | 'TLSv1.2' | 'TLSv1.3'

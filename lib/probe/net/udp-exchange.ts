@@ -6,11 +6,11 @@ import { countGarbage } from '../force-gc.ts'
 import { type Failure, failure, type Outcome, success } from '../outcome.ts'
 import { codeOf } from '../system-error.ts'
 import { limitWaiting, type Timer } from '../timer.ts'
-import type { Target } from './connection.ts'
 import type { ConnectionFacts } from './connection-facts.ts'
 import { tryEachAddress } from './resolve.ts'
 import { lastTryMs, silentSeconds } from './silence.ts'
 import { explainSocketError, noAnswer, noAnswerWithin } from './socket-error.ts'
+import type { Target } from './target.ts'
 import { openSocketPair, type SocketPair } from './udp-sockets.ts'
 
 /** A request as a client sends it: again and again, until an answer comes. */

@@ -93,6 +93,12 @@ testScenarios(check, import.meta.dirname, {
     state: 'OK',
     names: ['VI_1 BACKUP'],
   },
+  'host check that needs no connection': {
+    argv: ['-H', '192.0.2.11', '--ping-first'],
+    facts: remote({ connection: undefined }).facts,
+    state: 'OK',
+    names: ['192.0.2.11', '0.09 ms'],
+  },
   'host check with -H': { ...remote(), state: 'OK', names: ['192.0.2.11', '0.09 ms', 'port 22'] },
   ...problemScenarios,
   ...savedScenarios(check),

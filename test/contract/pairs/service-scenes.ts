@@ -1,5 +1,5 @@
 import { decode, encode } from 'dns-packet'
-import type { Target } from '../../../lib/probe/net/connection.ts'
+import type { Target } from '../../../lib/probe/net/target.ts'
 import { failure, success } from '../../../lib/probe/outcome.ts'
 import type { Probes } from '../../../lib/probe/probes.ts'
 import { good } from '../../checks/vip-ping/replies.ts'

@@ -6,7 +6,8 @@ import type { Outcome } from '../../../probe/outcome.ts'
 export interface RemoteFacts {
   readonly ping: Outcome<PingReply>
   readonly port: number
-  readonly connection: Outcome<{ readonly address: string; readonly connectMs: number }>
+  /** With --ping-first, only if ping has got no answer. */
+  readonly connection?: Outcome<{ readonly address: string; readonly connectMs: number }>
   /** Where the packets for the director go first. Only if nothing there has answered. */
   readonly firstHop?: FirstHop
 }

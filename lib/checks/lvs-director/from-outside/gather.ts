@@ -1,3 +1,4 @@
+import { waitUntilIdle } from '../../../probe/concurrency.ts'
 import { type Deadline, remaining, withinSeconds } from '../../../probe/deadline.ts'
 import { prepareLook } from '../../../probe/host/look-ahead.ts'
 import type { ConnectionFacts } from '../../../probe/net/connection-facts.ts'
@@ -17,7 +18,10 @@ const patience = 4
 /** Milliseconds to find out whether a silent host answers ARP. */
 const looking = 1_500
 
-/** Pings a director and connects to a TCP port, at the same time. */
+/** Milliseconds in which a host that is up has answered its pings, without those in which this process is busy. */
+const pingMs = 1_000
+
+/** Pings a director and connects to a TCP port: at the same time, or with --ping-first only if ping gets no answer. */
 export async function gatherRemote(
   options: DirectorOptions,
   probes: Probes,
@@ -32,17 +36,25 @@ export async function gatherRemote(
     if (!options.nrpe && port !== usual.nrpePort) return probes.tcp({ target: endpoint }, deadline)
     return probes.tcp(askNrpeVersion(endpoint), withinSeconds(seconds, deadline))
   }
-  const answers = Promise.all([
-    probes.ping({ target, family, packets, interval, seconds, size: 56 }, deadline),
-    connect(),
-  ])
+  const pinged = probes.ping({ target, family, packets, interval, seconds, size: 56 }, deadline)
+  const connectUnlessUp = async () => {
+    if ((await waitUntilIdle(pingMs, pinged, deadline)) && isAnswered(await pinged)) return undefined
+    const connecting = connect()
+    return isAnswered(await pinged) ? undefined : connecting
+  }
+  const answers = Promise.all([pinged, options['ping-first'] ? connectUnlessUp() : connect()])
   const look = prepareLook(target, answers, probes, deadline)
   const [ping, tcp] = await answers
+  if (tcp === undefined) return { ping, port }
   const facts = { ping, port, connection: connectionOf(tcp) }
   const address = ping.ok && ping.value.received === 0 ? (ping.value.address ?? target) : undefined
   const isSilent = !tcp.ok && tcp.connection === undefined && tcp.kind !== 'refused'
   if (address === undefined || !isSilent || remaining(deadline) < looking) return facts
   return { ...facts, firstHop: await look(address) }
+}
+
+function isAnswered(ping: RemoteFacts['ping']): boolean {
+  return ping.ok && ping.value.received > 0
 }
 
 /** The port is open even if the agent does not answer. Its own services report that. */

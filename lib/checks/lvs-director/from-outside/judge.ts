@@ -18,6 +18,8 @@ export function judgeRemote(
 ): Finding {
   const { ping, connection, port, firstHop } = facts
   const metrics = metricsOf(facts)
+  const rta = ping.ok && ping.value.rta !== undefined ? ` (${formatNumber(ping.value.rta)} ms)` : ''
+  if (connection === undefined) return state('OK', `${host} answers ping${rta}`, { metrics })
   const about = { host: parseAddress(host)?.text ?? host }
   const name = hostAt(about.host, host)
   const answersPing = ping.ok && ping.value.received > 0
@@ -58,7 +60,6 @@ export function judgeRemote(
     ...(connection.ok || !isPeersFault(connection.kind) ? [] : [reportPort(name, about, port, connection)]),
     ...notAsked,
   ]
-  const rta = ping.ok && ping.value.rta !== undefined ? ` (${formatNumber(ping.value.rta)} ms)` : ''
   const [first, ...others] = problems
   if (first === undefined) return state('OK', `${host} answers ping${rta}, port ${port} is open`, { metrics })
   return others.length === 0 ? { ...first, metrics } : group(`${host} is up`, problems, { metrics })
@@ -92,6 +93,6 @@ function metricsOf({ ping, connection }: RemoteFacts): Metric[] {
   return [
     { label: 'rta', value: reply?.rta, unit: 'ms', min: 0 },
     { label: 'pl', value: loss, unit: '%', min: 0, max: 100 },
-    { label: 'connect', value: connection.ok ? connection.value.connectMs : undefined, unit: 'ms', min: 0 },
+    { label: 'connect', value: connection?.ok ? connection.value.connectMs : undefined, unit: 'ms', min: 0 },
   ]
 }

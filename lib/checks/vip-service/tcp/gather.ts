@@ -1,6 +1,6 @@
 import { formatEndpoint } from '../../../core/endpoint.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
-import type { Target } from '../../../probe/net/connection.ts'
+import type { Target } from '../../../probe/net/target.ts'
 import type { TcpRequest } from '../../../probe/net/tcp.ts'
 import type { Probes } from '../../../probe/probes.ts'
 import { proxyVersionOf } from '../connection/proxy-version.ts'

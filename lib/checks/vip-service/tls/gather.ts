@@ -1,6 +1,6 @@
 import { decodeSavedText } from '../../../core/saved-text.ts'
 import { quote } from '../../../core/text.ts'
-import type { TlsRequest } from '../../../probe/net/tls.ts'
+import type { TlsRequest } from '../../../probe/net/target.ts'
 import { failure, type Outcome, success } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'
 import type { ServiceOptions } from '../options.ts'

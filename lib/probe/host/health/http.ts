@@ -3,7 +3,7 @@ import { maskSecrets } from '../../../parsers/keepalived/file/secrets.ts'
 import type { Page, Question } from '../../../parsers/keepalived/model.ts'
 import type { Deadline } from '../../deadline.ts'
 import { PageDigest } from '../../http/page-digest.ts'
-import type { Target } from '../../net/connection.ts'
+import type { Target } from '../../net/target.ts'
 import type { Probes } from '../../probes.ts'
 import { failedWith, passed, unknown, type Verdict, wrongAnswer } from './verdict.ts'
 

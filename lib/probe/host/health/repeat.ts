@@ -1,6 +1,6 @@
 import type { Checker } from '../../../parsers/keepalived/model.ts'
 import { type Deadline, withinSeconds } from '../../deadline.ts'
-import type { Target } from '../../net/connection.ts'
+import type { Target } from '../../net/target.ts'
 import type { Probes } from '../../probes.ts'
 import { failedWith, passed, unknown, type Verdict, wrongAnswer } from './verdict.ts'
 

@@ -2,8 +2,8 @@ import { formatEndpoint } from '../../../../core/endpoint.ts'
 import { shorten } from '../../../../core/text.ts'
 import { type Deadline, remaining } from '../../../../probe/deadline.ts'
 import type { HttpReply } from '../../../../probe/http/http.ts'
-import type { Target } from '../../../../probe/net/connection.ts'
 import type { ConnectionFacts } from '../../../../probe/net/connection-facts.ts'
+import type { Target } from '../../../../probe/net/target.ts'
 import type { Failure } from '../../../../probe/outcome.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import { proxyVersionOf } from '../../connection/proxy-version.ts'
@@ -45,7 +45,10 @@ export async function gatherHttp(
   const tls = buildHttpsRequest(options, virtualHostOf(options), secrets.value)
   const proxyProtocol = proxyVersionOf(options)
   const readCertificate: Ask<HttpAttempt> = async (target, until) =>
-    hideSecrets({ hops: [], ...(await askTcp({ target: { ...target, tls, proxyProtocol } }, probes, until)) })
+    hideSecrets({
+      hops: [],
+      ...(await askTcp({ target: { ...target, tls, proxyProtocol, isHttp: true } }, probes, until)),
+    })
   const readPage: Ask<HttpAttempt> = async (target, until, total) =>
     hideSecrets(await followRedirects(options, target, secrets.value, probes, until, total))
   const ask = asksForPage(options) ? readPage : readCertificate

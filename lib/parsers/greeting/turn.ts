@@ -1,0 +1,8 @@
+/** What a client sends next. Without `next`, it closes the connection after that. */
+export interface Turn {
+  readonly send?: string | Buffer
+  readonly next?: Reply
+}
+
+/** Gets all that the server has sent since the last turn. Returns undefined while that is incomplete. */
+export type Reply = (heard: Buffer) => Turn | undefined

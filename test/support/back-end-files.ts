@@ -1,0 +1,32 @@
+import { execFile } from 'node:child_process'
+import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { promisify } from 'node:util'
+import { buildFolder } from '../lab/machine/build.ts'
+
+/** These packages are only unpacked: their installation would start daemons, and replace the mail server of this machine. */
+const packages: readonly string[] = [
+  ...['mariadb-server-core', 'mariadb-client-core', 'postgresql-15', 'redis-server', 'redis-tools'],
+  ...['postfix', 'fail2ban'],
+]
+
+export const librariesOfBackEnds: readonly string[] = [
+  ...['libaio1', 'libnuma1', 'liburing2', 'libedit2', 'libncurses6', 'libpq5', 'libxml2', 'libicu72'],
+  ...['libjemalloc2', 'liblzf1', 'libdb5.3', 'libnsl2', 'libsasl2-2', 'netbase', 'python3'],
+]
+
+export const backEndFolder: string = join(buildFolder, 'back-ends')
+const stamp: string = join(backEndFolder, 'complete')
+
+export function hasBackEnds(): boolean {
+  return existsSync(stamp)
+}
+
+export async function downloadBackEnds(): Promise<void> {
+  rmSync(backEndFolder, { recursive: true, force: true })
+  mkdirSync(backEndFolder, { recursive: true })
+  const script = `apt-get -qq -o APT::Sandbox::User=root download ${packages.join(' ')}
+    for each in *.deb; do dpkg-deb --extract "$each" .; rm "$each"; done`
+  await promisify(execFile)('sh', ['-ec', script], { cwd: backEndFolder })
+  writeFileSync(stamp, '')
+}
