@@ -48,7 +48,8 @@ export const warmCalls: Readonly<Record<string, readonly string[]>> = {
   'check_vip_service --udp': ['--udp -H 127.0.0.1 -p PORT -s hello -t 0.5'],
   'lvs-checks status': ['status --site SITE --check-nrpe /bin/false -t 5'],
   'lvs-checks ssh-command': agentCalls.map(
-    call => `ssh-command --allow config=CONFIG --allow table=TABLE < check_lvs_cluster ${call}`,
+    call =>
+      `ssh-command --allow config=CONFIG --allow table=TABLE --allow hostname=127.0.0.1 < check_lvs_cluster ${call}`,
   ),
 }
 

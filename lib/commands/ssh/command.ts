@@ -34,14 +34,14 @@ export async function runSshCommand(
     return { exitCode: exitCodes.UNKNOWN, stdout: sshCommandHelp() }
   const parsed = parseOptions(sshCommandOptions, words)
   if (!parsed.ok) return refuse(parsed.problem)
-  const used = await locateConfig({}, program.probes)
-  const allowed: string[] = [...parsed.values.allow, ...(used.ok ? [`config=${used.value.path}`] : [])]
+  const admit = (more: readonly string[]): Promise<Admitted> =>
+    admitCommand(process.env.SSH_ORIGINAL_COMMAND ?? '', [...parsed.values.allow, ...more], program.checks)
   try {
-    const { check, argv } = await admitCommand(
-      process.env.SSH_ORIGINAL_COMMAND ?? '',
-      allowed,
-      program.checks,
-    )
+    // Finding the file of keepalived costs time, and most calls do not name it.
+    const { check, argv } = await admit([]).catch(async () => {
+      const used = await locateConfig({}, program.probes)
+      return admit(used.ok ? [`config=${used.value.path}`] : [])
+    })
     process.env[sshVariable] = 'user'
     return await run(check, argv, signal, program)
   } catch (error) {

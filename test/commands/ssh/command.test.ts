@@ -6,6 +6,7 @@ import { emptySite } from '../../../lib/cluster/site/site.ts'
 import { admitCommand } from '../../../lib/commands/ssh/command.ts'
 import { loadCall } from '../../../lib/runtime/run.ts'
 import { registry } from '../../../plugins/index.ts'
+import { warmCalls } from '../../../scripts/build/warm-calls.ts'
 import { checks, pair, planOf } from '../../support/plan.ts'
 import { probesThat } from '../../support/probes.ts'
 
@@ -26,6 +27,13 @@ test('the key allows each usual call of the monitoring host, unchanged', async (
     const { check, argv } = await admit(send(...words))
     expect([check.name, ...argv]).toEqual(words)
   }
+})
+
+test('the key allows the calls that fill its code cache, because a refused one compiles no check', async () => {
+  const calls: readonly string[] = warmCalls['lvs-checks ssh-command'] ?? []
+  expect(calls).not.toEqual([])
+  for (const [own = '', asked = ''] of calls.map(call => call.split(' < ')))
+    await admit(asked, ...own.split(' --allow ').slice(1))
 })
 
 test.each([
