@@ -192,7 +192,7 @@ need(
     const { d1, d2, r1, x } = lan
     await x.shell(`for port in 22 25; do bash -c "head -n 1 </dev/tcp/${hosts.r1[4]}/$port"; done
       ssh -o BatchMode=yes -o StrictHostKeyChecking=no -o UserKnownHostsFile=/dev/null stranger@${hosts.r1[4]} || true
-      mariadb --no-defaults -h ${hosts.r1[4]} -u stranger || true`)
+      mariadb --no-defaults -h ${hosts.r1[4]} -u app -pwrong || true`)
     await until(
       'Postfix to log it',
       () => /lost connection after \w+ from \S*192.0.2.66/.exec(newLog(r1)) ?? undefined,

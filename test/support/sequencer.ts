@@ -22,6 +22,7 @@ const longest: readonly string[] = [
     'daemons/cluster',
     // These compute more.
     'scenes/ssh',
+    'scenes/harmless',
     'packages/deb',
     'peers/peers',
     'e2e/build',
