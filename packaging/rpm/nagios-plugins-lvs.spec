@@ -32,7 +32,7 @@ a whole cluster.
 cp -al %{tree}/. %{buildroot}
 
 %postun
-# The checks keep the last description of each director there. An upgrade keeps it.
+# The checks keep their store there. An upgrade keeps it.
 if [ "$1" = 0 ]; then
     rm -rf /var/cache/lvs-checks
 fi

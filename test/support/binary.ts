@@ -22,7 +22,7 @@ export interface RunOptions {
 }
 
 /** A host of a test has its own cache. That of this machine must not carry anything from one test to another. */
-export const noCache = { LVS_CHECKS_CACHE: '/dev/null/cache' }
+export const noCache = { LVS_CHECKS_CACHE: '/dev/null' }
 
 /** The exit code and the whole output of a program. */
 export interface Run {

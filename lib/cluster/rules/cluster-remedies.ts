@@ -140,6 +140,21 @@ export const clusterRemedies = {
       },
     ],
   },
+  'cannot-store': {
+    means:
+      'Clients do not notice this. But each service logs in by itself, incidents are missing from the history, and a silent director is unknown.',
+    confirm: [
+      {
+        run: 'ls -ld /var/cache/lvs-checks/user-* /var/tmp/lvs-checks-*',
+        text: 'Each folder must belong to the user whose id is in its name. Nobody else may write to it.',
+      },
+    ],
+    fix: [
+      { text: 'Run the command that the alarm shows, as root on the monitoring host.' },
+      { run: 'df -h /var/cache', text: 'If this file system is full, free some space.' },
+      { text: 'To work without a store, set LVS_CHECKS_CACHE=/dev/null for the monitoring system.' },
+    ],
+  },
   'standby-failed': {
     means:
       'The standby got the same request as the VIP, and has failed it. Clients do not use it yet, but would get this answer after a failover.',

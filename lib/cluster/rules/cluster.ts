@@ -40,6 +40,11 @@ export const clusterRules = {
     when: 'the directors have other VIPs, services or real servers than the generated files monitor',
     breaks: [],
   },
+  'cannot-store': {
+    state: 'WARNING',
+    when: 'a generated service cannot write to its store on the monitoring host',
+    breaks: [],
+  },
   'standby-failed': {
     state: 'WARNING',
     when: 'a standby serves a VIP itself, and fails the request that the director with the VIP passes',

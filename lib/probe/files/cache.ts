@@ -12,7 +12,7 @@ import {
   readText,
   reportMissing,
 } from './store.ts'
-import { listForeignPlaces, listMonitoringIds } from './store-users.ts'
+import { listMonitoringIds } from './store-users.ts'
 import { writeStored } from './store-write.ts'
 
 /** A text of an earlier run. */
@@ -53,7 +53,7 @@ export function recall(name: string): Outcome<Remembered> {
   const places: Place[] = [
     ...listPlaces(),
     ...[...new Set([own, 0, ...foreign])].map(commonPlace),
-    ...foreign.flatMap(listForeignPlaces),
+    ...foreign.flatMap(id => listPlaces(id)),
   ]
   for (const { place, about } of findFiles(places, name)) {
     const read: Outcome<string> = readText(place, name, sizeLimit)

@@ -22,7 +22,7 @@ export function listMonitoringIds(): number[] {
 }
 
 /** The folders of another user. A unit with PrivateTmp has a /var/tmp of its own, inside the real one. */
-export function listForeignPlaces(owner: number): Place[] {
+function listForeignPlaces(owner: number): Place[] {
   const names: string[] = process.env.LVS_CHECKS_CACHE ? [] : (attempt(() => readdirSync('/var/tmp')) ?? [])
   const hidden: Place[] = names
     .filter(name => /^systemd-private-\w+-(?:nagios|icinga|naemon|lvs-checks)/.test(name))

@@ -57,6 +57,7 @@ export function writeStored(
   places: readonly Place[] = listPlaces(),
 ): Outcome<string> {
   if (!isValidName(name)) return failure('malformed', `${quote(name)} is not a valid name of a file`)
+  if (findCommonFolder() === '/dev/null') return failure('missing', 'LVS_CHECKS_CACHE switches the store off')
   attempt(prepareCommonFolder)
   const refusals: Refusal[] = []
   for (const place of places) {
@@ -165,7 +166,9 @@ function advise({ place: { folder, owner }, error }: Refusal): Hint {
     ]
   if (code === 'ENOTDIR' && process.env.LVS_CHECKS_CACHE) return [fix('Set LVS_CHECKS_CACHE to a folder')]
   const steps: string[] = [
-    ...(existsSync(`${findCommonFolder()}/.`) ? [] : [`install -d -m 755 ${common}`]),
+    ...(existsSync(findCommonFolder()) && !existsSync(`${findCommonFolder()}/.`)
+      ? [`chmod a+x ${common}`]
+      : []),
     ...(code === 'ETAKEN' ? [`rm -rf ${own}`] : []),
     `install -d -m 711 -o ${owner} ${own}`,
   ]

@@ -1,0 +1,83 @@
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
+import { type Host, makeHost } from '../../support/host.ts'
+import { need } from '../../support/need.ts'
+
+const module = join(import.meta.dirname, '../../../lib/runtime/real-probes.ts')
+const common = '/var/cache/lvs-checks'
+
+/** Loads the probes as root, because other users may not be able to read this checkout. */
+async function call(host: Host, user: 'root' | 'nagios' | 'nobody', code: string, group = 65534) {
+  const script = `const { world } = await import(${JSON.stringify(module)})
+    const { recall, remember, store, storesOfMonitoring } = world
+    await recall('none')
+    const read = async name => (await store.read(name, 100)).value ?? null
+    const text = async name => (await recall(name)).value?.text ?? null
+    process.setgroups([]); process.setgid(${group}); process.setuid('${user}')
+    console.log(JSON.stringify(${code}))`
+  const { stdout, stderr } = await host.run([process.execPath, '--input-type=module', '-e', script])
+  return stdout === '' ? expect.fail(stderr) : JSON.parse(stdout)
+}
+
+async function makeBareHost(): Promise<Host> {
+  const host = await makeHost('m')
+  await host.shell(
+    'mount -t tmpfs -o mode=755,size=64k none /var/cache; mount -t tmpfs -o mode=1777 none /var/tmp',
+  )
+  return host
+}
+
+need('netns', 'nrpe')('the store', () => {
+  test.each(['0o077', '0'])('keeps the users apart, with the umask %s', async umask => {
+    await using host = await makeBareHost()
+    const id = (await host.shell('id -u nagios')).trim()
+    const write = (user: string) =>
+      `(process.umask(${umask}), [await store.write('look', '${user}'), await remember('${user}', 'known')].map(each => each.value))`
+    expect(await call(host, 'root', write('root'))).toEqual([`${common}/user-0/look`, `${common}/root`])
+    expect(
+      await call(host, 'nagios', `[await read('look'), await text('root'), ${write('nagios')}]`),
+    ).toEqual([null, 'known', [`${common}/user-${id}/look`, `${common}/user-${id}/nagios`]])
+    expect(await host.shell(`find ${common} -perm /022; find ${common} -name look -perm /077`)).toBe('')
+    const all = `[await read('look'), (await recall('nagios')).value.isForeign,
+      (await Promise.all((await storesOfMonitoring()).map(each => each.read('look', 100)))).flatMap(each => each.value ?? [])]`
+    expect(await call(host, 'root', all)).toEqual(['root', true, ['nagios']])
+    expect(await call(host, 'nobody', all)).toEqual([null, true, []])
+  })
+
+  test('reads the folder of 0.10.0, but nothing that a member of its group has put there', async () => {
+    await using host = await makeBareHost()
+    const [id, group] = (await host.shell('id -u nagios; id -g nagios')).trim().split('\n')
+    await host.shell(`install -d -m 2775 -g nagios ${common}; cd ${common}; mkdir user-${id}
+      for each in own root planted open user-${id}/look; do printf old > $each; done
+      chown nagios own open; chmod 666 open; ln -s own link; mkfifo fifo; chown -h nagios link fifo; chown -R nobody planted user-${id}`)
+    const code = `[await Promise.all(['own', 'root', 'planted', 'open', 'link', 'fifo', 'look'].map(text)), await read('look'),
+      (await store.write('look', 'new')).value]`
+    expect(await call(host, 'nagios', code, Number(group))).toEqual([
+      ['old', 'old', null, null, null, null, null],
+      null,
+      `/var/tmp/lvs-checks-${id}/look`,
+    ])
+    expect(await call(host, 'root', "[await text('planted'), (await remember('a', 'b')).ok]")).toEqual([
+      null,
+      true,
+    ])
+    expect(await host.shell(`stat -c %a ${common}`)).toBe('3775\n')
+  })
+
+  test('names a fix that works if another user has taken the folder, and loses nothing on a full disk', async () => {
+    await using host = await makeBareHost()
+    await host.shell('install -d -o nobody -m 777 /var/tmp/lvs-checks-$(id -u nagios)')
+    const refused = await call(host, 'nagios', "await store.write('look', 'first')")
+    expect(refused.text).toMatch(
+      /user-\d+: no such folder; \/var\/tmp\/lvs-checks-\d+: another user controls it$/,
+    )
+    await host.shell(`umask 077; ${refused.hint[0].command}`)
+    const code = `[(await store.write('look', 'first')).ok, (await store.write('look', 'x'.repeat(100_000))).text, await read('look')]`
+    expect(await call(host, 'nagios', code)).toEqual([
+      true,
+      expect.stringContaining('the file system is full'),
+      'first',
+    ])
+    expect(await host.shell(`ls -A ${common}/*`)).toBe('look\n')
+  })
+})
