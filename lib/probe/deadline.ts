@@ -12,6 +12,8 @@ export interface Deadline {
   readonly isHurried?: boolean
   /** Milliseconds since the check began, monotonic, with fractions. */
   elapsed(): number
+  /** Milliseconds in which this host has not run the check, or the run that it is a part of. */
+  readonly lost?: () => number
   /** Milliseconds since the epoch, for dates in certificates and headers. */
   today(): number
 }

@@ -35,7 +35,13 @@ export interface Failure {
   /** If this host has not sent any packet: the error of the system, such as `EINVAL`. */
   readonly code?: string
   /** For callers that describe these failures in their own words. */
-  readonly cause?: 'own-drops' | 'no-own-route' | 'no-route-at-router' | 'confined' | 'older-agent'
+  readonly cause?:
+    | 'own-drops'
+    | 'no-own-route'
+    | 'no-route-at-router'
+    | 'confined'
+    | 'older-agent'
+    | 'overloaded'
 }
 
 export type Outcome<T> = { readonly ok: true; readonly value: T } | Failure

@@ -1,7 +1,11 @@
+import { readLostTime } from './lost-time.ts'
+
 /** Milliseconds. A timer that fires later than this shows that the process was busy. */
 const usualDelay = 50
 /** Milliseconds that a server gets at least, once the process is free again. */
 const leastRest = 500
+/** Milliseconds. A wait that has lost less time does not get it back. */
+const leastLoss = 1_000
 
 /** A timer that can be stopped. */
 export interface Timer {
@@ -10,14 +14,21 @@ export interface Timer {
 
 /**
  * The time limit for a server. Checks share a process, and one of them may compute for seconds. Then an answer waits unread, or
- * a request is not sent yet. That is not the server's fault, so it gets more time, once. The timer does not keep the process alive.
+ * a request is not sent yet. That is not the server's fault, so it gets more time, once. It also gets back the time in which this
+ * host has not run the process. The timer does not keep the process alive.
  */
 export function limitWaiting(ms: number, expire: () => void): Timer {
-  const due = process.uptime() * 1000 + ms
-  let timer = setTimeout(() => {
-    const delay = process.uptime() * 1000 - due
-    if (delay < usualDelay) expire()
-    else timer = setTimeout(expire, Math.min(ms, leastRest + delay)).unref()
-  }, ms).unref()
+  const [began, lostBefore] = [process.uptime() * 1000, readLostTime()]
+  let hasRested = false
+  const decide = (): void => {
+    const lost: number = readLostTime() - lostBefore
+    const delay: number = process.uptime() * 1000 - began - ms
+    const rest: number = hasRested || delay < usualDelay ? 0 : Math.min(ms, leastRest + delay)
+    const more: number = Math.max(rest, lost < leastLoss ? 0 : lost - delay)
+    hasRested = true
+    if (more <= 0) expire()
+    else timer = setTimeout(decide, more).unref()
+  }
+  let timer = setTimeout(decide, ms).unref()
   return { stop: () => clearTimeout(timer) }
 }

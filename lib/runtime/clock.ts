@@ -1,4 +1,6 @@
 import type { Deadline } from '../probe/deadline.ts'
+import { readLostTime, watchLostTime } from '../probe/lost-time.ts'
+import { starvedMs } from '../probe/overload.ts'
 import { type Signal, Switch } from '../probe/signal.ts'
 
 /** A running deadline. Its timer keeps the process alive until `stop` is called. */
@@ -11,31 +13,49 @@ export interface RunningDeadline extends Deadline {
 /** Time for the probes to kill their children and return partial results. */
 export const graceMs = 500
 
+/** The lost time at the start of a run, by the signal of its deadline. Its checks inherit it. */
+const lostAtStart = new WeakMap<Signal, number>()
+
 /**
  * Starts the deadline of one check.
  * @param seconds the time limit of the whole check
  * @param outer ends the check early (SIGTERM, a front end that shuts down)
+ * @param isHurried nobody has chosen the limit. So the check gets back the time that an overloaded host takes from it
  */
 export function startDeadline(seconds: number, outer: Signal, isHurried = false): RunningDeadline {
   const began = process.hrtime()
   const signal = new Switch()
+  const stopWatching = watchLostTime()
+  const lostBefore: number = readLostTime()
+  const origin: number = lostAtStart.get(outer) ?? lostBefore
+  lostAtStart.set(signal, origin)
   const { promise, resolve } = Promise.withResolvers<void>()
   const timers: NodeJS.Timeout[] = []
-  const expire = () => {
+  const elapsed = (): number => {
+    const [s, ns] = process.hrtime(began)
+    return s * 1e3 + ns / 1e6
+  }
+  const expire = (): void => {
     signal.abort()
     timers.push(setTimeout(resolve, graceMs))
   }
-  timers.push(setTimeout(expire, seconds * 1000))
+  const decide = (): void => {
+    const lost: number = readLostTime() - lostBefore
+    const owed: number = seconds * 1000 + lost - elapsed()
+    if (lost < starvedMs) expire()
+    else if (isHurried && owed > 0) timers.push(setTimeout(decide, owed))
+    // Timers fire first, although answers may have been waiting for seconds.
+    else setImmediate(() => signal.aborted || expire())
+  }
+  timers.push(setTimeout(decide, seconds * 1000))
   if (outer.aborted) expire()
   outer.addEventListener('abort', expire)
   return {
     signal,
     seconds,
     isHurried,
-    elapsed: () => {
-      const [s, ns] = process.hrtime(began)
-      return s * 1e3 + ns / 1e6
-    },
+    elapsed,
+    lost: () => readLostTime() - origin,
     today: () => Date.now(),
     overdue: promise,
     stop: () => {
@@ -43,6 +63,7 @@ export function startDeadline(seconds: number, outer: Signal, isHurried = false)
       signal.abort()
       for (const timer of timers) clearTimeout(timer)
       outer.removeEventListener('abort', expire)
+      stopWatching()
     },
   }
 }

@@ -1,5 +1,6 @@
 import { closeSync, openSync } from 'node:fs'
 import { type Deadline, remaining } from '../probe/deadline.ts'
+import { isStarved } from '../probe/overload.ts'
 import type { Probes } from '../probe/probes.ts'
 import { graceMs } from './clock.ts'
 
@@ -14,20 +15,33 @@ export interface Watch {
 const harmlessBytes = 16_384
 /** Each look costs a thread, and a whole cluster has thousands of connections. Their answers have limits of their own. */
 const watchedConnections = 200
+/** A check that has lost so much time ends at its deadline. Judging what it knows would take many seconds. */
+const hopeless = { ms: 20_000, share: 0.9 }
 const connectingProbes: readonly string[] = ['tcp', 'udp', 'udpExchange', 'http']
 
 /**
  * Ends a check that computes beyond its deadline. No timer fires while JavaScript runs, but node:vm can stop a script from another
  * thread. So all code that follows the answer of a probe runs inside such a script. The thread exists only meanwhile, and
- * only after the check has read keepalived.conf or many bytes.
+ * only after the check has read keepalived.conf or many bytes, or on an overloaded host.
+ * @param isSlow the process has started slowly
  * @param giveUp must end the process: all its promises are lost
  */
-export function watchComputing(probes: Probes, deadline: Deadline, giveUp: () => never): Watch {
+export function watchComputing(
+  probes: Probes,
+  deadline: Deadline,
+  isSlow: boolean,
+  giveUp: () => never,
+): Watch {
   let bytes = 0
   let connections = 0
   let isWatched = false
+  deadline.signal.addEventListener('abort', () => {
+    const lost: number = deadline.lost?.() ?? 0
+    if (remaining(deadline) === 0 && lost > Math.max(hopeless.ms, hopeless.share * deadline.elapsed()))
+      giveUp()
+  })
   const resume = async () => {
-    if (isWatched || bytes < harmlessBytes) return
+    if (isWatched || (bytes < harmlessBytes && !isSlow && !isStarved(deadline))) return
     await new Promise<void>(resolve =>
       setImmediate(() => {
         resolve()

@@ -67,7 +67,7 @@ export function mainOf(check: Check): Promise<never> {
 
 /** The surroundings of a check that has this process for itself. */
 export function ownProcess(): Surroundings {
-  return { probes: world, colour: mayColour(), exit: finish }
+  return { probes: world, colour: mayColour(), exit: finish, isOwnProcess: true }
 }
 
 /** Whether stdout is a terminal and plain text was not requested (https://no-color.org). */

@@ -1,4 +1,5 @@
 import { failure, success } from '../probe/outcome.ts'
+import { askFairly, doubts } from '../probe/overload.ts'
 import type { Probes } from '../probe/probes.ts'
 
 /**
@@ -6,15 +7,35 @@ import type { Probes } from '../probe/probes.ts'
  * one or two of them.
  */
 export const world: Probes = {
-  ping: async (...asked) => (await import('../probe/net/ping.ts')).ping(...asked),
-  tcp: async (...asked) => (await import('../probe/net/tcp.ts')).converse(...asked),
-  udp: async (...asked) => (await import('../probe/net/udp.ts')).askByUdp(...asked),
-  udpExchange: async (...asked) => (await import('../probe/net/udp-exchange.ts')).exchange(...asked),
-  http: async (...asked) => (await import('../probe/http/http.ts')).request(...asked),
-  command: async (program, argv, deadline) =>
-    program === 'sudo'
-      ? (await import('../probe/programs/sudo.ts')).runSudo(argv, deadline)
-      : (await import('../probe/programs/command.ts')).runCommand(program, argv, deadline),
+  ping: (request, deadline) =>
+    askFairly(
+      deadline,
+      async () => (await import('../probe/net/ping.ts')).ping(request, deadline),
+      doubts.ping,
+    ),
+  tcp: (request, deadline) =>
+    askFairly(
+      deadline,
+      async () => (await import('../probe/net/tcp.ts')).converse(request, deadline),
+      doubts.tcp,
+    ),
+  udp: (request, deadline) =>
+    askFairly(deadline, async () => (await import('../probe/net/udp.ts')).askByUdp(request, deadline)),
+  udpExchange: (request, deadline) =>
+    askFairly(deadline, async () =>
+      (await import('../probe/net/udp-exchange.ts')).exchange(request, deadline),
+    ),
+  http: (request, deadline) =>
+    askFairly(
+      deadline,
+      async () => (await import('../probe/http/http.ts')).request(request, deadline),
+      doubts.http,
+    ),
+  command: async (program, argv, deadline) => {
+    if (program === 'sudo') return (await import('../probe/programs/sudo.ts')).runSudo(argv, deadline)
+    const run = async () => (await import('../probe/programs/command.ts')).runCommand(program, argv, deadline)
+    return /(?:^|\/)(?:ssh|check_nrpe)$/.test(program) ? askFairly(deadline, run, doubts.transport) : run()
+  },
   findProgram: async (...asked) => (await import('../probe/programs/command.ts')).locateProgram(...asked),
   readFile: async (...asked) => (await import('../probe/files/file.ts')).readFile(...asked),
   readFileStart: async (...asked) => (await import('../probe/files/file.ts')).readFileStart(...asked),

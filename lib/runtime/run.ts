@@ -9,6 +9,7 @@ import { exitCodes } from '../core/state.ts'
 import { quote, shorten } from '../core/text.ts'
 import { remaining } from '../probe/deadline.ts'
 import { waitForClosing } from '../probe/net/closing.ts'
+import { isStarved, overload } from '../probe/overload.ts'
 import type { Probes } from '../probe/probes.ts'
 import type { Signal } from '../probe/signal.ts'
 import type { AnyMode, Check } from './check.ts'
@@ -37,6 +38,8 @@ export interface Surroundings {
   readonly colour: boolean
   /** Ends the process with a result. Only for a process with one check: then even computing ends at the deadline. */
   readonly exit?: (result: Result) => never
+  /** The process has started for this check, so the monitoring system has been waiting since then. */
+  readonly isOwnProcess?: boolean
   /** See `Deadline`. */
   readonly isHurried?: boolean
 }
@@ -243,28 +246,49 @@ export interface Examined {
   readonly facts?: unknown
 }
 
+/**
+ * Milliseconds from the start of a process to its check. After the first, even little computing takes long. After the second,
+ * a look at a cluster would take longer than the 60 s after which Nagios kills it and reports CRITICAL. A -t above 30 s raises it.
+ */
+const startMs = { slow: 3_000, hopeless: 10_000 }
+
+/** Names the reason if this host is to blame. */
+function reportNoResult(text: string, isOverloaded: boolean): Finding {
+  return isOverloaded
+    ? state('UNKNOWN', `${text}: ${overload.text}`, { actions: overload.hint })
+    : state('UNKNOWN', text)
+}
+
 /** Gathers the facts of a call within its deadline, and judges them. */
 export async function examine(call: Call, signal: Signal, surroundings: Surroundings): Promise<Examined> {
   const { check, mode, values } = call
+  const started: number = surroundings.isOwnProcess ? process.uptime() * 1000 : 0
+  if (started > Math.max(startMs.hopeless, (values.timeout * 1000) / 3))
+    return {
+      finding: reportNoResult(`${check.name} has needed ${Math.round(started / 1000)} s to start`, true),
+    }
   const deadline = startDeadline(values.timeout, signal, surroundings.isHurried)
-  const late = state('UNKNOWN', `${check.name} did not finish within ${values.timeout} s`)
+  const reportLate = (): Finding =>
+    reportNoResult(`${check.name} did not finish within ${values.timeout} s`, isStarved(deadline))
   const { probes, exit } = surroundings
   const watch =
     exit &&
-    watchComputing(probes, deadline, () => {
+    watchComputing(probes, deadline, started > startMs.slow, () => {
+      const finding: Finding = reportLate()
       deadline.stop()
-      return exit(present(call, { finding: late }, surroundings))
+      return exit(present(call, { finding }, surroundings))
     })
   const gaps: Gap[] = []
   const noting: Probes = { ...(watch?.probes ?? probes), noteGap: gap => void gaps.push(gap) }
   let facts: unknown
   let finding: Finding
   try {
+    if (started > startMs.slow) await watch?.resume()
     const gathered = mode.gather(values, noting, deadline).then(found => ({ found }))
     const first = await Promise.race([gathered, deadline.overdue])
     if (first === undefined) {
       gathered.catch(() => undefined)
-      finding = late
+      finding = reportLate()
     } else {
       facts = first.found
       await watch?.resume()
@@ -273,7 +297,8 @@ export async function examine(call: Call, signal: Signal, surroundings: Surround
   } finally {
     deadline.stop()
   }
-  if (signal.aborted) finding = state('UNKNOWN', `${check.name} was stopped before it finished`)
+  if (signal.aborted)
+    finding = reportNoResult(`${check.name} was stopped before it finished`, isStarved(deadline))
   // The caller may give up at the time limit, so the result must be out a second before.
   if (exit) await waitForClosing(signal.aborted ? 0 : remaining(deadline) - 1_000)
   return { finding: applyStates(call, finding), facts }

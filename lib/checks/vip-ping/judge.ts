@@ -182,13 +182,22 @@ const ruleOf: Partial<Record<FailureKind, keyof typeof pingRules>> = {
 }
 
 /** Ping could not do its work. That proves nothing about the target. */
-function judgeFailure(name: Phrase, target: string, { kind, text, hint }: Failure, facts: Facts): Finding {
+function judgeFailure(
+  name: Phrase,
+  target: string,
+  { kind, text, hint, cause }: Failure,
+  facts: Facts,
+): Finding {
   // Ping waits for the name server and prints nothing.
   const isName = kind === 'timeout' && parseAddress(target) === undefined
-  return report(ruleOf[kind] ?? 'ping-failed', say`${name} could not be pinged: ${text}`, {
-    ...facts,
-    actions: isName ? [look('Check the name', `getent hosts ${quoteWord(target)}`)] : hint,
-  })
+  return report(
+    ruleOf[cause === 'overloaded' ? 'timeout' : kind] ?? 'ping-failed',
+    say`${name} could not be pinged: ${text}`,
+    {
+      ...facts,
+      actions: isName ? [look('Check the name', `getent hosts ${quoteWord(target)}`)] : hint,
+    },
+  )
 }
 
 function describeDetails({ notices, redirects, damaged }: PingReply): string[] {

@@ -1,6 +1,7 @@
 import { type Action, fix } from '../../core/action.ts'
 import { quote } from '../../core/text.ts'
 import { type Deadline, remaining } from '../../probe/deadline.ts'
+import { isStarved, overload } from '../../probe/overload.ts'
 import type { Probes } from '../../probe/probes.ts'
 import type { Check } from '../../runtime/check.ts'
 import { graceMs } from '../../runtime/clock.ts'
@@ -84,7 +85,16 @@ export async function runCheck(
   if ('exitCode' in call) return notChecked(name, '', `${name}: ${call.reason ?? 'this call checks nothing'}`)
   const target = describeTarget(call)
   const left = secondsLeft(deadline)
-  if (left < Math.min(leastSeconds, call.values.timeout))
+  const isLate = left < Math.min(leastSeconds, call.values.timeout)
+  if (isLate && isStarved(deadline))
+    return notChecked(
+      name,
+      target,
+      `no time was left for ${name}: ${overload.text}`,
+      'timeout',
+      overload.hint,
+    )
+  if (isLate)
     return notChecked(name, target, `no time was left for ${name} within ${deadline.seconds} s`, 'timeout', [
       fix('Use a larger -t'),
     ])

@@ -1,0 +1,66 @@
+/**
+ * The time in which this thread should have run, but did not: the host was overloaded, swapped, or was paused.
+ * A server is not to blame for it. Waiting for an answer is not lost time, and neither is computing.
+ */
+
+/** Milliseconds between two measurements. Most checks have ended before the first one. */
+const beatMs = 200
+
+interface Reading {
+  readonly time: number
+  readonly cpu: number
+  /** The time outside of the wait for events. */
+  readonly active: number | undefined
+}
+
+let watchers = 0
+let timer: NodeJS.Timeout | undefined
+let due = 0
+let hasBeaten = false
+let last: Reading | undefined
+let lost = 0
+
+/** Measures until the result is called. */
+export function watchLostTime(): () => void {
+  if (watchers++ === 0) {
+    last = read()
+    schedule()
+  }
+  let isWatching = true
+  return () => {
+    if (isWatching && --watchers === 0) {
+      clearTimeout(timer)
+      last = undefined
+    }
+    isWatching = false
+  }
+}
+
+/** Milliseconds. Only the difference between two results has a meaning. */
+export function readLostTime(): number {
+  if (last === undefined) return lost
+  const now: Reading = read()
+  const late: number = now.time - Math.max(due, last.time)
+  const busy: number = now.active === undefined || last.active === undefined ? 0 : now.active - last.active
+  // Nothing shows when a long standstill has begun.
+  const kept: number = late > beatMs ? now.time - last.time : Math.max(late, busy)
+  lost += Math.max(0, kept - (now.cpu - last.cpu))
+  last = now
+  return lost
+}
+
+function schedule(): void {
+  due = process.uptime() * 1000 + beatMs
+  timer = setTimeout(() => {
+    hasBeaten = true
+    readLostTime()
+    schedule()
+  }, beatMs).unref()
+}
+
+function read(): Reading {
+  const { user, system } = process.threadCpuUsage()
+  // The first use of `performance` loads a module, which a short check must not pay for.
+  const active: number | undefined = hasBeaten ? performance.eventLoopUtilization().active : undefined
+  return { time: process.uptime() * 1000, cpu: (user + system) / 1000, active }
+}

@@ -1,0 +1,85 @@
+/** A probe that had no fair chance proves nothing about its server. */
+import { type Hint, look } from '../core/action.ts'
+import type { Deadline } from './deadline.ts'
+import type { HttpReply } from './http/http.ts'
+import { readLostTime } from './lost-time.ts'
+import type { PingReply } from './net/ping.ts'
+import type { TcpReply } from './net/tcp.ts'
+import { failure, type Outcome, success } from './outcome.ts'
+import type { CommandResult } from './programs/command.ts'
+
+/** Milliseconds. A check on a host that is merely busy loses less. */
+export const starvedMs = 3_000
+
+/** Milliseconds that a server must have had: at least, and at most if the deadline has ended the wait. */
+const fairMs = { least: 2_000, most: 5_000 }
+
+/** The reason and the hint for all that an overloaded host cannot do. */
+export const overload: { readonly text: string; readonly hint: Hint } = {
+  text: 'the host of the check is overloaded',
+  hint: [look('Find what keeps that host busy', 'top -b -n 1')],
+}
+
+export function isStarved({ lost }: Deadline): boolean {
+  return (lost?.() ?? 0) >= starvedMs
+}
+
+/** Milliseconds of one probe. */
+interface Times {
+  readonly lost: number
+  /** The server had too little time. */
+  readonly isShort: boolean
+}
+
+interface Doubts<T> {
+  /** The probe runs a program, which this host may have starved while the check was waiting for it. */
+  readonly isProgram?: true
+  /** Whether a lack of time can explain this answer. */
+  isDoubtful(answer: T, times: Times): boolean
+}
+
+export const doubts: {
+  readonly tcp: Doubts<TcpReply>
+  readonly http: Doubts<HttpReply>
+  readonly ping: Doubts<PingReply>
+  readonly transport: Doubts<CommandResult>
+} = {
+  tcp: { isDoubtful: ({ ended }, { isShort }) => ended === 'silent' && isShort },
+  http: { isDoubtful: ({ status }, { lost }) => status === 408 && lost >= starvedMs },
+  ping: {
+    isProgram: true,
+    isDoubtful: ({ sent = Number.POSITIVE_INFINITY, received }, { isShort }) =>
+      received < Math.max(1, sent) && isShort,
+  },
+  transport: {
+    isProgram: true,
+    isDoubtful: ({ exitCode, stdout, stderr }, { isShort }) =>
+      exitCode !== 0 && isShort && /^(?!\{).*(?:timed out|Socket timeout)/.test(stderr || stdout),
+  },
+}
+
+/**
+ * On an overloaded host, a timeout becomes a failure of this host, and response times lose the time that it has taken.
+ * A refusal or a wrong answer stays what it is, and so does a silence that has lasted long enough.
+ */
+export async function askFairly<T extends object>(
+  deadline: Deadline,
+  ask: () => Promise<Outcome<T>>,
+  { isProgram, isDoubtful }: Partial<Doubts<T>> = {},
+): Promise<Outcome<T>> {
+  const [began, lostBefore] = [deadline.elapsed(), readLostTime()]
+  const outcome: Outcome<T> = await ask()
+  if (!isStarved(deadline)) return outcome
+  const lost: number = readLostTime() - lostBefore
+  const half: number = deadline.signal.aborted ? Math.min(deadline.seconds * 500, fairMs.most) : 0
+  const isShort: boolean =
+    deadline.elapsed() - began - lost < Math.max(fairMs.least, half) ||
+    (isProgram === true && lost >= starvedMs)
+  const isSpoiled: boolean = outcome.ok
+    ? isDoubtful?.(outcome.value, { lost, isShort }) === true
+    : (outcome.kind === 'timeout' && isShort) || (outcome.kind === 'closed' && lost >= starvedMs)
+  if (isSpoiled)
+    return { ...failure('denied', `no result, because ${overload.text}`, overload.hint), cause: 'overloaded' }
+  if (!outcome.ok || !('totalMs' in outcome.value)) return outcome
+  return success({ ...outcome.value, totalMs: Math.max(0, Number(outcome.value.totalMs) - lost) })
+}
