@@ -1,5 +1,6 @@
 /** The look at a whole cluster: a new one, or that of another service. */
 
+import type { Failure } from '../probe/outcome.ts'
 import type { Context } from './agent/run-check.ts'
 import { findPlannedHosts } from './look/planned-hosts.ts'
 import { findOutputs, findPlace, findShared, type Place, readMoment, share } from './look/shared.ts'
@@ -26,7 +27,7 @@ const asking = [
 
 export async function takeLook(options: ClusterOptions, context: Context): Promise<Look> {
   const place: Place = findPlace(options, 'look', ...asking.map(name => options[name]))
-  const look = (await readLook(place, options, context)) ?? (await lookAgain(place, options, context))
+  const look = (await readLook(place, options, context)) ?? (await lookAndStore(place, options, context))
   if (options.generated === undefined || look.problem !== undefined) return look
   const { checkGenerated } = await import('./look/generated.ts')
   return { ...look, reports: [...look.reports, ...(await checkGenerated(look, options, context.probes))] }
@@ -60,6 +61,15 @@ function selectConfiguration(look: Look, compared: number): Look | undefined {
     return undefined
   const reports = look.reports.slice(look.reports.length - compared)
   return { ...look, reports, views: [], direct: undefined, skipped: undefined, isOnlyConfiguration: true }
+}
+
+async function lookAndStore(place: Place, options: ClusterOptions, context: Context): Promise<Look> {
+  const { addUnstored, watchWrites } = await import('./look/unstored.ts')
+  const failures: Failure[] = []
+  const probes = watchWrites(context.probes, failure => failures.push(failure))
+  const look: Look = await lookAgain(place, options, { ...context, probes })
+  const isService: boolean = (options.shared ?? options.generated ?? options.previous) !== undefined
+  return failures[0] === undefined ? look : addUnstored(look, failures[0], isService)
 }
 
 async function lookAgain(place: Place, options: ClusterOptions, context: Context): Promise<Look> {

@@ -35,15 +35,17 @@ export function watchComputing(
   let bytes = 0
   let connections = 0
   let isWatched = false
-  deadline.signal.addEventListener('abort', () => {
-    const lost: number = deadline.lost?.() ?? 0
-    if (remaining(deadline) === 0 && lost > Math.max(hopeless.ms, hopeless.share * deadline.elapsed()))
-      giveUp()
-  })
+  const endIfHopeless = (): void => {
+    if (remaining(deadline) > 0) return
+    if ((deadline.lost?.() ?? 0) > Math.max(hopeless.ms, hopeless.share * deadline.elapsed())) giveUp()
+  }
+  deadline.signal.addEventListener('abort', endIfHopeless)
   const resume = async () => {
     if (isWatched || (bytes < harmlessBytes && !isSlow && !isStarved(deadline))) return
     await new Promise<void>(resolve =>
       setImmediate(() => {
+        // The timer of the deadline has to wait for all work of this turn.
+        endIfHopeless()
         resolve()
         if (!hasSpareFiles()) return
         isWatched = true

@@ -67,7 +67,10 @@ function isDisturbed({ directors }: Cluster, faults: readonly Incident[]): boole
     isPlanned || description?.loaded === 'no' || next !== undefined
   return (
     directors.some(isChanging) ||
-    faults.some(({ isPlanned, cause }) => !isPlanned && !(isDoubt(cause) && cause.place === 'service'))
+    faults.some(
+      ({ isPlanned, cause }) =>
+        !isPlanned && cause.rule !== 'cannot-store' && !(isDoubt(cause) && cause.place === 'service'),
+    )
   )
 }
 
