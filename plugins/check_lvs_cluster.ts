@@ -4,6 +4,7 @@ import { relayIdle, relayOptions, validateRelay } from '../lib/cluster/relay/opt
 import { clusterRules } from '../lib/cluster/rules/cluster.ts'
 import { clusterIdle, clusterOptions, validateCluster } from '../lib/cluster/site/options.ts'
 import { judgeCluster } from '../lib/cluster/tell/cluster-check.ts'
+import { judgeNumbered } from '../lib/cluster/tell/pager/numbered.ts'
 import { writeAnswer } from '../lib/cluster/wire/write-answer.ts'
 import { type Check, defineMode } from '../lib/runtime/check.ts'
 import { mainOf } from '../lib/runtime/main.ts'
@@ -29,8 +30,12 @@ export const check: Check = {
       validate: validateCluster,
       idle: clusterIdle,
       gather: async (...given) => (await import('../lib/cluster/gather.ts')).gatherCluster(parts, ...given),
-      judge: (look, options) =>
-        judgeCluster(makeCluster(look, new Map(options.state.map(each => [each.rule, each.state]))), options),
+      isLight: ({ alarm }) => alarm !== undefined,
+      judge: (look, options) => {
+        const { alarm, previous, state } = options
+        if (alarm !== undefined && previous !== undefined) return judgeNumbered(alarm, previous, options)
+        return judgeCluster(makeCluster(look, new Map(state.map(each => [each.rule, each.state]))), options)
+      },
       answer: (facts, { agent }) => (agent ? (facts.description ?? writeAnswer(facts)) : undefined),
     }),
     defineMode({

@@ -6,7 +6,15 @@ import { join, relative } from 'node:path'
 import { parseArgs, promisify } from 'node:util'
 import { Turns } from '../lib/probe/turns.ts'
 import { registry } from '../plugins/index.ts'
-import { bundleCheck, bundleLazyParts, bundleProgram, bundleSeaMain, root } from './build/bundle.ts'
+import {
+  bundleCheck,
+  bundleLazyParts,
+  bundleProgram,
+  bundleQuick,
+  bundleSeaMain,
+  quickScripts,
+  root,
+} from './build/bundle.ts'
 import { ignoreVariable } from './build/ignore-variable.ts'
 import {
   type Architecture,
@@ -109,6 +117,7 @@ async function build(options: Options): Promise<void> {
 async function bundleParts(names: readonly string[]): Promise<Parts> {
   const scripts = new Map<string, string>([[program, await bundleProgram()], ...(await bundleLazyParts())])
   for (const name of names) scripts.set(name, await bundleCheck(name))
+  for (const [name, quick] of Object.entries(quickScripts)) scripts.set(name, await bundleQuick(quick))
   return { scripts, seaMain: await bundleSeaMain() }
 }
 

@@ -6,6 +6,7 @@ import { findPlannedHosts } from './look/planned-hosts.ts'
 import { findOutputs, findPlace, findShared, type Place, readMoment, share } from './look/shared.ts'
 import type { ClusterOptions } from './site/options.ts'
 import type { Look } from './wire/look.ts'
+import { readOwnLook } from './wire/own-look.ts'
 
 /** These options change what a run asks or finds. Services with other values get a look of their own. */
 const asking = [
@@ -49,9 +50,9 @@ async function readLook(
   const shared = await findShared(place, options.shared, probes, deadline)
   if (shared === undefined) return undefined
   const [compared = ''] = shared.text.split(' ', 1)
-  const saved = (await import('./wire/saved-look.ts')).readSavedLook(shared.text.slice(compared.length))
-  if (!saved.ok) return undefined
-  const look: Look = { ...saved.value.look, isLate: undefined, age: shared.age }
+  const saved: Look | undefined = readOwnLook(shared.text.slice(compared.length))
+  if (saved === undefined) return undefined
+  const look: Look = { ...saved, isLate: undefined, age: shared.age }
   return options.configuration ? selectConfiguration(look, Number(compared)) : addDowntimes(look, options)
 }
 

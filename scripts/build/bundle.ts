@@ -1,6 +1,6 @@
-import { dirname, join } from 'node:path'
+import { dirname, join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { type BuildOptions, build } from 'esbuild'
+import { type BuildOptions, build, type Plugin } from 'esbuild'
 
 export const root = dirname(dirname(dirname(fileURLToPath(import.meta.url))))
 
@@ -53,6 +53,55 @@ export function bundleCheck(name: string): Promise<string> {
     import { check } from './plugins/${name}.ts'
     mainOf(check)`
   return bundle({ ...asFunction, stdin: { contents, resolveDir: root }, external })
+}
+
+/** What a quick script has of check_lvs_cluster. quick-main.ts explains these scripts, and sea-main.ts chooses one. */
+interface Quick {
+  /** Of all files behind import(), it contains only these. */
+  readonly imports: readonly string[]
+  /** It also lacks these files. quick-gap.ts has their exports. */
+  readonly gaps: readonly string[]
+}
+
+const reading: readonly string[] = [
+  'lib/cluster/gather.ts',
+  'lib/probe/files/file.ts',
+  'lib/probe/files/store.ts',
+]
+
+export const quickScripts = {
+  'quick-result': {
+    imports: [...reading, 'lib/cluster/relay/gather.ts'],
+    gaps: ['lib/cluster/model/cluster.ts', 'lib/cluster/tell/cluster-check.ts'],
+  },
+  'quick-look': {
+    imports: [...reading, 'lib/cluster/take-look.ts', 'lib/cluster/look/generated.ts'],
+    gaps: [],
+  },
+} as const satisfies Record<string, Quick>
+
+export function bundleQuick({ imports, gaps }: Quick): Promise<string> {
+  const gap: string = join(root, 'scripts/build/quick-gap.ts')
+  const leaveGaps: Plugin = {
+    name: 'leave-gaps',
+    setup({ onResolve, onLoad }) {
+      onResolve({ filter: /\.ts$/ }, ({ path, resolveDir, kind }) => {
+        const file: string = relative(root, join(resolveDir, path))
+        if (kind !== 'dynamic-import') return gaps.includes(file) ? { path: gap } : undefined
+        return imports.includes(file) ? undefined : { path: 'gap', namespace: 'gap' }
+      })
+      onLoad({ filter: /^gap$/, namespace: 'gap' }, () => ({
+        contents: "import { giveUp } from './scripts/build/quick-gap.ts'; giveUp()",
+        resolveDir: root,
+      }))
+    },
+  }
+  return bundle({
+    ...asFunction,
+    entryPoints: [join(root, 'scripts/build/quick-main.ts')],
+    external: ['check_lvs_cluster'],
+    plugins: [leaveGaps],
+  })
 }
 
 /** The bundles that sea-main.ts loads on demand, by name. */

@@ -18,6 +18,15 @@ function takeCheck(): string | undefined {
   return isCheck(process.argv[2]) ? process.argv.splice(2, 1)[0] : undefined
 }
 
+/** A smaller script for the usual calls of the generated services. A wrong guess only costs time: see quick-main.ts. */
+function chooseQuick(): string | undefined {
+  const words: string[] = process.argv
+  if (words.includes('--alarm')) return 'quick-result'
+  const at: number = words.indexOf('--shared')
+  if (at < 0 || words[at + 1]?.endsWith(',new')) return undefined
+  return words.includes('--relay') ? 'quick-result' : 'quick-look'
+}
+
 /** Icinga shows stderr before the first line of a check. Commands keep it, for their advice and their log. */
 function silenceStderr(): void {
   const stream = { write: () => true, fd: 2 }
@@ -67,6 +76,6 @@ const check: string | undefined = takeCheck()
 if (check !== undefined) silenceStderr()
 // Otherwise Node writes coverage files when it exits, and hangs if it cannot.
 if (NODE_V8_COVERAGE) getBuiltinModule('node:v8').stopCoverage()
-runScript(check ?? 'lvs-checks')
+runScript((check === 'check_lvs_cluster' ? chooseQuick() : undefined) ?? check ?? 'lvs-checks')
 
 export {}

@@ -11,11 +11,24 @@ const agentCalls: readonly string[] = [
   "--agent -t 5 --call 'check_lvs_realserver --local-service 127.0.0.1:PORT --config CONFIG --config-id lvs1'",
 ]
 
+const previous: string = '--previous HARD,0,OK,OK,OK,'
+const site: string = '--site SITE --check-nrpe NRPE -t 5'
+
+/** The agent behind NRPE. It answers each command with everything. */
+export const warmAgent: string = [
+  '--agent -t 3',
+  ...['check_lvs_director --no-log', 'check_keepalived_config'].map(
+    call => `--call '${call} --config warm-loopback.conf'`,
+  ),
+  "--with 'check_lvs_director --no-log --config warm-loopback.conf'",
+].join(' ')
+
 /**
  * The calls that fill the code caches during the build, by the name of the check, or by its name and the option
  * that selects another path through it. Larger caches take longer to read, so each contains only the code of its calls. The
  * calls ask only this machine. PORT is a web server, CONFIG a keepalived.conf, TABLE a copy of /proc/net/ip_vs,
- * SITE a site file. The words after < come from a client of ssh.
+ * SITE a site file, NRPE a check_nrpe that starts an agent here. A call that begins with `CHECK: ` runs the script of that
+ * check, to prepare the next calls. The words after < come from a client of ssh.
  */
 export const warmCalls: Readonly<Record<string, readonly string[]>> = {
   check_ipvs_drift: ['--config CONFIG --config-id lvs1', '--config CONFIG --config-id lvs1 --table TABLE -v'],
@@ -24,9 +37,25 @@ export const warmCalls: Readonly<Record<string, readonly string[]>> = {
   'check_lvs_cluster --describe': [
     "--agent --describe --call 'check_lvs_director --config CONFIG --config-id lvs1'",
   ],
+  'check_lvs_cluster --site': [
+    `${site} --about clients --shared 600,new ${previous}`,
+    `${site} --about redundancy --shared 600 --generated nagios:0a1b ${previous}`,
+    '--relay --site SITE --on 127.0.0.1 --nrpe lvs_director --shared 0 -t 1',
+  ],
+  'quick-look': [
+    `check_lvs_cluster: ${site} --about clients --shared 600,new`,
+    `${site} --about redundancy --shared 600,HARD,OK --generated nagios:0a1b ${previous}`,
+    `${site} --shared 600 --downtimes '0 lvs1'`,
+    `${site} --shared 600 --configuration`,
+  ],
+  'quick-result': [
+    `--alarm 2 --about clients ${previous}`,
+    '--relay --site SITE --on 127.0.0.1 --shared 600,HARD,OK --call check_lvs_director',
+  ],
   // Any Linux has the files that it reads, except the log.
-  check_lvs_director: ['--config CONFIG --config-id lvs1 --no-log -v', '-H 127.0.0.1 -p PORT -t 5'],
-  check_lvs_failover: ['--site SITE --check-nrpe /bin/false -t 5'],
+  check_lvs_director: ['--config CONFIG --config-id lvs1 --no-log -v'],
+  'check_lvs_director -H': ['-H 127.0.0.1 -p PORT -t 5', '-H localhost -t 5'],
+  check_lvs_failover: [`${site} --shared 600`, `${site} --shared 600`],
   check_lvs_realserver: [
     '--vip 127.0.0.2 -p PORT -w 100 -c 200 -v',
     '--config CONFIG --config-id lvs1',
@@ -46,7 +75,7 @@ export const warmCalls: Readonly<Record<string, readonly string[]>> = {
   ],
   'check_vip_service --dns': ['--dns -H 127.0.0.1 -p PORT -l example.com --transport both -t 0.5'],
   'check_vip_service --udp': ['--udp -H 127.0.0.1 -p PORT -s hello -t 0.5'],
-  'lvs-checks status': ['status --site SITE --check-nrpe /bin/false -t 5'],
+  'lvs-checks status': [`status ${site}`],
   'lvs-checks ssh-command': agentCalls.map(
     call =>
       `ssh-command --allow config=CONFIG --allow table=TABLE --allow hostname=127.0.0.1 < check_lvs_cluster ${call}`,
@@ -61,7 +90,8 @@ export function listCaches(names: readonly string[]): Map<string, readonly strin
     caches.set(`${name} --help`, ['--help', '-h'])
   }
   for (const [key, calls] of Object.entries(warmCalls)) {
-    if ([...names, 'lvs-checks'].includes(key.split(' ', 1)[0] ?? '')) caches.set(key, calls)
+    if ([...names, 'lvs-checks', 'quick-look', 'quick-result'].includes(key.split(' ', 1)[0] ?? ''))
+      caches.set(key, calls)
   }
   return caches
 }

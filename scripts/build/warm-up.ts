@@ -7,31 +7,47 @@
  * reach on demand.
  */
 import { once } from 'node:events'
-import { readFileSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import { createRequire } from 'node:module'
 import type { AddressInfo } from 'node:net'
-import { resolve } from 'node:path'
+import { dirname, join, resolve } from 'node:path'
 import { Script } from 'node:vm'
-import { splitWords } from '../../lib/core/shell-word.ts'
+import { quoteWord, splitWords } from '../../lib/core/shell-word.ts'
+import { warmAgent } from './warm-calls.ts'
 
 const [scriptFile = '', cacheFile = ''] = process.argv.slice(2, 4).map(file => resolve(file))
 const calls: string[] = process.argv.slice(4)
+const load = createRequire(import.meta.url)
 const reallyExit = process.exit.bind(process)
 const server = createServer((request, response) => {
   response.statusCode = request.url === '/' ? 200 : 404
   response.end('hello')
 })
 await once(server.listen(0, '127.0.0.1'), 'listening')
+// The build removes this folder. The calls must not touch the store of this machine.
+const folder: string = mkdtempSync(join(dirname(cacheFile), 'warm-'))
+process.env.LVS_CHECKS_CACHE = folder
+const startAgent: string[] = [
+  ...[process.execPath, '-e', 'eval(fs.readFileSync(process.argv[1], "latin1"))(require)'],
+  join(dirname(scriptFile), 'script:check_lvs_cluster'),
+]
+writeFileSync(
+  join(folder, 'check_nrpe'),
+  `#!/bin/sh\ncd ${quoteWord(import.meta.dirname)}\nexec ${startAgent.map(quoteWord).join(' ')} ${warmAgent}\n`,
+  { mode: 0o755 },
+)
 const samples = new Map([
   ['PORT', String((server.address() as AddressInfo).port)],
   ['CONFIG', 'warm-keepalived.conf'],
   ['TABLE', 'warm-ip_vs'],
+  ['NRPE', quoteWord(join(folder, 'check_nrpe'))],
   ['SITE', 'warm-site.yaml'],
 ])
 
 // Exactly as in sea-main.ts: V8 accepts the cache only for the same text.
-const script = new Script(readFileSync(scriptFile, 'latin1'), { filename: 'lvs-checks.js' })
+const readScript = (file: string) => new Script(readFileSync(file, 'latin1'), { filename: 'lvs-checks.js' })
+const script: Script = readScript(scriptFile)
 process.chdir(import.meta.dirname)
 for (const words of calls) await call(words)
 writeFileSync(cacheFile, script.createCachedData())
@@ -41,13 +57,17 @@ reallyExit(0)
 function call(words: string): Promise<void> {
   const { promise, resolve: end } = Promise.withResolvers<void>()
   const [own = '', asked] = words.replace(/\b[A-Z]+\b/g, word => samples.get(word) ?? word).split(' < ')
-  const argv: string[] = splitWords(own)
+  const [, other, rest = own] = /^(check_\w+): (.*)/.exec(own) ?? []
+  const argv: string[] = splitWords(rest)
   process.env.SSH_ORIGINAL_COMMAND = asked ?? ''
   process.argv = [process.execPath, process.execPath, ...argv]
   // A promise would continue under the time limit of the check (cpu-watchdog.ts). On a busy machine, that would stop us for ever.
   process.exit = (() => setImmediate(end)) as unknown as typeof process.exit
   // Some checks take longer on a machine that is not part of a cluster.
   setTimeout(end, 6_000)
-  script.runInThisContext()(createRequire(import.meta.url))
+  // The quick script hands a call over to the whole check.
+  const chosen: Script =
+    other === undefined ? script : readScript(join(dirname(scriptFile), `script:${other}`))
+  chosen.runInThisContext()((name: string) => (name.startsWith('check_') ? end() : load(name)))
   return promise
 }

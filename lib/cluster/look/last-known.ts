@@ -1,5 +1,5 @@
 import { resolve } from 'node:path'
-import { crc32 } from 'node:zlib'
+import { checksum } from '../../core/checksum.ts'
 import type { DirectorsOptions } from '../site/directors-options.ts'
 
 /**
@@ -14,5 +14,5 @@ export function nameInCache(
   ...more: readonly unknown[]
 ): string {
   const key = JSON.stringify([site === undefined ? way : resolve(site), subject, ...more])
-  return `${subject.replace(/[^\w.-]/g, '_').slice(0, 100)}-${crc32(key).toString(16)}`
+  return `${subject.replace(/[^\w.-]/g, '_').slice(0, 100)}-${checksum(key).toString(16)}`
 }

@@ -1,3 +1,4 @@
+import { checksum } from '../../core/checksum.ts'
 import { formatEndpoint } from '../../core/endpoint.ts'
 import type { Layout } from '../wire/layout.ts'
 
@@ -57,7 +58,5 @@ function listParts({ directors, vips, services }: Layout): string[] {
 }
 
 function hash(text: string): string {
-  // Not imported: it would slow down the start of each agent.
-  const { crc32 } = process.getBuiltinModule('node:zlib')
-  return (crc32(text) % 36 ** hashLength).toString(36).padStart(hashLength, '0')
+  return (checksum(text) % 36 ** hashLength).toString(36).padStart(hashLength, '0')
 }

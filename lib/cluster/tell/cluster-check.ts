@@ -7,7 +7,7 @@ import { describeStatement } from '../model/names.ts'
 import { aboutOf, type Statement } from '../model/problem.ts'
 import type { ClusterOptions } from '../site/options.ts'
 import { noteAge } from '../site/sharing.ts'
-import { judgeNumbered, judgeQuestion } from './pager/judge.ts'
+import { judgeQuestion } from './pager/judge.ts'
 import { makeRobust } from './pager/mail.ts'
 import { type Cause, type Story, tellStory } from './story.ts'
 import { describeUntested, listTestedStandbys } from './words/local-services.ts'
@@ -27,8 +27,7 @@ export function judgeCluster(cluster: Cluster, options: ClusterOptions): Finding
 
 /** Notifications often show only the first line, so it contains the fix too. */
 function judgeFaults(cluster: Cluster, options: ClusterOptions): Finding {
-  const { about, alarm, previous } = options
-  if (alarm !== undefined && previous !== undefined) return judgeNumbered(alarm, previous, options)
+  const { about } = options
   const story = tellStory(cluster, about !== 'clients' && !options.standby)
   if (options.standby && cluster.failure === undefined) return judgeStandbys(story)
   const { causes, sentence, remarks } = story

@@ -16,8 +16,11 @@ interface Thread {
 export const threadMegabytes = 640
 /** Longer than the usual interval of checks, because a thread remembers the files that it has read. */
 const idleMs = 360_000
-/** The other threads end sooner. Otherwise each rare burst of checks would add to the memory for good. */
-const spareMs = 10_000
+/**
+ * The other threads end sooner. Otherwise each rare burst of checks would add to the memory for good.
+ * But two checks often overlap in each minute, and the start of a thread costs more than both.
+ */
+const spareMs = 75_000
 
 export class Overrun extends Error {}
 

@@ -1,0 +1,15 @@
+/**
+ * Most generated services only read their arguments or one file. To load the whole check_lvs_cluster would double their cost.
+ * So this script runs the same check with only a part of its code. If a call needs more, the whole check starts it again.
+ * That is safe, because this script can neither write a file nor ask a host.
+ */
+import { Switch } from '../../lib/probe/signal.ts'
+import { ownProcess } from '../../lib/runtime/main.ts'
+import { run } from '../../lib/runtime/run.ts'
+import { check } from '../../plugins/check_lvs_cluster.ts'
+import { hasGivenUp } from './quick-gap.ts'
+
+const surroundings = ownProcess()
+void run(check, process.argv.slice(2), new Switch(), surroundings).then(result =>
+  hasGivenUp ? require('check_lvs_cluster') : surroundings.exit?.(result),
+)
