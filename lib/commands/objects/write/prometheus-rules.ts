@@ -34,33 +34,37 @@ export function renderRules(cluster: string, status: string, unit: string, pace:
  * would never last long enough for any of them.
  */
 function listAlerts(cluster: string, status: string, unit: string, { oldest }: Pace): Alert[] {
-  const select = (name: string, more = ''): string => `${name}{cluster="${cluster}"${more}}`
+  // If the target has a label of the same name, Prometheus renames ours to exported_NAME.
+  const select = (name: string, more = ''): string =>
+    `(${name}{cluster="${cluster}", exported_cluster=""${more}} or ${name}{exported_cluster="${cluster}"${more}})`
+  const restore = (label: string, expr: string): string =>
+    `label_replace(${expr}, "${label}", "$1", "exported_${label}", "(.+)")`
   // Two hosts may collect the same cluster.
-  const latest = (name: string): string => `max by (cluster) (${select(`lvs_cluster_${name}`)})`
+  const latest = (name: string): string => `max${select(`lvs_cluster_${name}`)}`
   const firing = (...names: readonly string[]): string =>
-    select('ALERTS', `, alertstate="firing", alertname=~"${names.join('|')}"`)
+    `ALERTS{cluster="${cluster}", alertstate="firing", alertname=~"${names.join('|')}"}`
   const list = (expr: string, text: string): string =>
     `{{ range query \`topk(${mostCauses}, ${expr})\` }}${text}{{ end }}`
   const place = '{{ with .Labels.host }} on {{ . }}{{ end }}'
   const causes = list(
-    `max by (rule, host) (${select('lvs_cluster_cause')})`,
+    `max by (rule, host) (${restore('host', select('lvs_cluster_cause'))})`,
     `Cause: {{ .Labels.rule }}${place}. `,
   )
   const weaknesses = list(
-    `max by (rule, host) (${select('lvs_cluster_weakness_info')})`,
+    `max by (rule, host) (${restore('host', select('lvs_cluster_weakness_info'))})`,
     `Not safe: {{ .Labels.rule }}${place}. `,
   )
-  const errors = list(`max by (error) (${select('lvs_cluster_error_info')})`, 'Error: {{ .Labels.error }}. ')
+  const errors = list(`max by (error) ${select('lvs_cluster_error_info')}`, 'Error: {{ .Labels.error }}. ')
   const verdict = (question: Question): string =>
     list(
-      `max by (verdict) (${select('lvs_cluster_verdict_info', `, question="${question}"`)})`,
+      `max by (verdict) ${select('lvs_cluster_verdict_info', `, question="${question}"`)}`,
       '{{ .Labels.verdict }}. ',
     )
   const advice = `To see what to do: ${status.replaceAll('{{', '{{ "{{" }}')}`
   const [clients, redundancy] = [latest('clients_state'), latest('redundancy_state')]
   // UNKNOWN has the highest number, but must not hide a fault that the other host sees.
   const has = (name: string, states: string): string =>
-    `max by (cluster) (${select(`lvs_cluster_${name}_state`)} ${states})`
+    `max(${select(`lvs_cluster_${name}_state`)} ${states})`
   const lastRun = 'lvs_cluster_last_run_timestamp_seconds'
   return [
     {
@@ -68,7 +72,7 @@ function listAlerts(cluster: string, status: string, unit: string, { oldest }: P
       question: 'clients',
       severity: 'critical',
       // One alert for each service, so that a second outage is news.
-      expr: `max by (cluster, service) (${select('lvs_service_state')} == 2)\nor on (cluster) ${has('clients', '== 2')}`,
+      expr: `max by (service) (${restore('service', select('lvs_service_state'))} == 2)\nor on () ${has('clients', '== 2')}`,
       summary: `${cluster}: {{ or $labels.service "a VIP" }} fails for all or many clients`,
       description: causes + advice,
     },
@@ -76,7 +80,7 @@ function listAlerts(cluster: string, status: string, unit: string, { oldest }: P
       alert: 'LvsClientsDegraded',
       question: 'clients',
       severity: 'warning',
-      expr: `${has('clients', '> 0 < 3')}\nunless on (cluster) ${firing('LvsClientsNotServed')}`,
+      expr: `${has('clients', '> 0 < 3')}\nunless on () ${firing('LvsClientsNotServed')}`,
       summary: `${cluster}: some requests fail, may fail, or are slow`,
       description: verdict('clients') + causes + advice,
     },
@@ -84,7 +88,7 @@ function listAlerts(cluster: string, status: string, unit: string, { oldest }: P
       alert: 'LvsClientsUnknown',
       question: 'clients',
       severity: 'warning',
-      expr: `${clients} > 0\nunless on (cluster) ${firing('LvsClientsNotServed', 'LvsClientsDegraded')}`,
+      expr: `${clients} > 0\nunless on () ${firing('LvsClientsNotServed', 'LvsClientsDegraded')}`,
       summary: `${cluster}: the checks cannot tell whether clients are served`,
       description: errors + causes + advice,
     },
@@ -93,7 +97,7 @@ function listAlerts(cluster: string, status: string, unit: string, { oldest }: P
       question: 'redundancy',
       severity: 'warning',
       // A fault leaves this question when clients begin to feel it, but it has not ended.
-      expr: `${has('redundancy', '== 1')}\nor (${clients} > 0 and on (cluster) ${firing('LvsReserveReduced')})`,
+      expr: `${has('redundancy', '== 1')}\nor (${clients} > 0 and on () ${firing('LvsReserveReduced')})`,
       summary: `${cluster}: something is broken, or the next failover would not work`,
       description: verdict('redundancy') + causes + weaknesses + advice,
     },
@@ -101,7 +105,7 @@ function listAlerts(cluster: string, status: string, unit: string, { oldest }: P
       alert: 'LvsReserveUnknown',
       question: 'redundancy',
       severity: 'warning',
-      expr: `${redundancy} > 0\nunless on (cluster) ${firing('LvsReserveReduced')}`,
+      expr: `${redundancy} > 0\nunless on () ${firing('LvsReserveReduced')}`,
       summary: `${cluster}: a part of the cluster was not checked`,
       description: errors + causes + advice,
     },
@@ -109,7 +113,7 @@ function listAlerts(cluster: string, status: string, unit: string, { oldest }: P
       alert: 'LvsMetricsStale',
       question: 'clients',
       severity: 'critical',
-      expr: `time() - max by (cluster) (${select(lastRun)}) > ${oldest}`,
+      expr: `time() - max${select(lastRun)} > ${oldest}`,
       wait: 0,
       summary: `${cluster}: the last check was {{ $value | humanizeDuration }} ago, so an outage would not alarm`,
       description: `Look at the timer on the monitoring host: systemctl status ${unit}.timer ${unit}.service`,
@@ -118,7 +122,7 @@ function listAlerts(cluster: string, status: string, unit: string, { oldest }: P
       alert: 'LvsMetricsMissing',
       question: 'clients',
       severity: 'critical',
-      expr: `absent(${select(lastRun)})`,
+      expr: `absent${select(lastRun)}`,
       wait: oldest,
       summary: `${cluster}: Prometheus gets no metrics, so an outage would not alarm`,
       description: `Check that Prometheus scrapes node_exporter on the monitoring host, and that it reads the file of ${unit}.service.`,

@@ -163,6 +163,19 @@ need('prometheus', 'exporter')('a Prometheus that scrapes node_exporter', () => 
     expect(JSON.stringify(alerts)).not.toMatch(/error expanding|no value/)
   })
 
+  test('an alert names our service and our host, although the target has labels with these names', async () => {
+    const { rules } = parse(renderRules('cluster: expired')).groups[0]
+    const rename = (label: string): string =>
+      `label_replace(label_replace($&, "exported_${label}", "$$1", "${label}", "(.*)"), "${label}", "node", "", "")`
+    const [, causes = ''] = /query `(.*?)`/.exec(renderRules('cluster: stopped')) ?? []
+    const services = await query(rules[0].expr.replace(/lvs_service_state\{.*?\}/, rename('service')))
+    expect(services.map(({ metric }) => metric)).toContainEqual({ service: 'TCP 192.0.2.10:443' })
+    const [cause] = await query(
+      causes.replaceAll('\\"', '"').replace(/lvs_cluster_cause\{.*?\}/, rename('host')),
+    )
+    expect(cause?.metric).toEqual({ rule: 'keepalived-not-running', host: 'd1' })
+  })
+
   test('each query of the dashboard returns data, with the labels of its legend', async () => {
     const queries = listQueries('healthy')
     expect(queries.length).toBeGreaterThan(25)
@@ -210,13 +223,14 @@ need('prometheus')('the default rules over time', () => {
     series: Readonly<Record<string, string>>,
     expr: string,
     expected: Readonly<Record<number, readonly string[]>>,
+    labels = 'cluster="shop"',
   ) {
     using folder = makeFolder()
     folder.write('rules.yml', renderRules('cluster: shop'))
     const tests = {
       interval: '10s',
       input_series: Object.entries(series).map(([name, values]) => ({
-        series: `lvs_cluster_${name}{cluster="shop"}`,
+        series: `lvs_cluster_${name}{${labels}}`,
         values: values.trim(),
       })),
       promql_expr_test: Object.entries(expected).map(([second, names]) => ({
@@ -248,6 +262,13 @@ need('prometheus')('the default rules over time', () => {
         310: [],
       },
     ))
+
+  test.each([
+    ['cluster="production", exported_cluster="shop"', 'LvsClientsNotServed'],
+    ['cluster="shop", exported_cluster="mail"', 'LvsMetricsMissing'],
+  ])('a label of the target has renamed ours: %s', (labels, name) =>
+    play({ clients_state: '2x50', last_run_timestamp_seconds }, firing, { 400: [name] }, labels),
+  )
 
   test('the metrics disappear', () =>
     play({ last_run_timestamp_seconds: '0+10x5 stale' }, firing, { 340: [], 370: ['LvsMetricsMissing'] }))
