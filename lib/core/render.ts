@@ -17,6 +17,8 @@ export interface Style {
 
 /** NRPE silently cuts the output at 64 KiB: we stop earlier, with the worst findings first. */
 const outputLimit = 60_000
+/** After a check has ended, a worker of Nagios reads only so many more bytes. */
+export const nagiosBlock = 4_096
 /** NRPE v2 and NSCA cut the first line at 1 KB, and the perfdata needs some of it. */
 const sentenceLimit = 400
 const lineLimit = 1_000
@@ -37,9 +39,13 @@ export function renderText(finding: Finding, style: Style, facts?: unknown): str
   ]
   const left = items.length - metrics.length
   if (left > 0) lines.unshift(`${left} metrics are missing here: the output would be too long`)
-  if (finding.memory !== undefined) lines.push(finding.memory)
+  const first: string = metrics.length === 0 ? head : `${head} | ${metrics.join(' ')}`
+  if (finding.memory !== undefined) {
+    const isSafe: boolean = Buffer.byteLength([first, ...lines, finding.memory].join('\n')) < nagiosBlock
+    lines.splice(isSafe ? lines.length : 0, 0, finding.memory)
+  }
   if (facts !== undefined) lines.push(`facts: ${renderFacts(facts)}`)
-  return join(metrics.length === 0 ? head : `${head} | ${metrics.join(' ')}`, lines)
+  return join(first, lines)
 }
 
 /** The first items that fit. Half an item would be read as a wrong value. */

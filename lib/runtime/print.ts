@@ -1,5 +1,5 @@
-import { fstatSync, ftruncateSync, writeSync } from 'node:fs'
-import { renderLine } from '../core/render.ts'
+import { fstatSync, ftruncateSync, readFileSync, writeSync } from 'node:fs'
+import { nagiosBlock, renderLine } from '../core/render.ts'
 import { exitCodes } from '../core/state.ts'
 import { codeOf, explainSystemError } from '../probe/system-error.ts'
 import type { Result } from './run.ts'
@@ -18,6 +18,7 @@ interface Unwritten {
 export function printResult(result: Result, patience: number): Result['exitCode'] {
   const lost = write(1, result.stdout, patience)
   const lostRemarks = write(2, result.stderr ?? '', patience)
+  if (Buffer.byteLength(result.stdout) > nagiosBlock) waitForNagios()
   // A reader such as head(1) has closed the pipe on purpose.
   if (lost !== undefined && codeOf(lost.error) !== 'EPIPE') {
     const diagnosis = result.exitCode === exitCodes.OK ? '' : result.stdout
@@ -50,10 +51,25 @@ function write(descriptor: number, text: string, patience: number): Unwritten | 
       // No listener runs while this thread waits, so the signals must end the process themselves.
       if (patience === Number.POSITIVE_INFINITY)
         for (const name of stopSignals) process.removeAllListeners(name)
-      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 5)
+      sleep(5)
     }
   }
   return undefined
+}
+
+/** A busy worker of Nagios would cut the output. Our write has woken it, and it only sleeps again when it has read all. */
+function waitForNagios(): void {
+  const readParent = (name: string): string => readFileSync(`/proc/${process.ppid}/${name}`, 'latin1')
+  try {
+    if (!readParent('cmdline').includes('\0--worker\0')) return
+    for (let pauses = 0; pauses < 200 && !readParent('stat').includes(') S '); pauses++) sleep(5)
+  } catch {
+    // Without /proc, the output only has the usual risk.
+  }
+}
+
+function sleep(ms: number): void {
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms)
 }
 
 export const stopSignals = ['SIGTERM', 'SIGINT', 'SIGHUP'] as const

@@ -34,7 +34,10 @@ export interface Previous {
   readonly states: readonly State[]
   /** The main service is certain about its state, so it has notified if that is a problem. */
   readonly isHard: boolean
-  /** It changes with each notification of the main service. It may be empty while an acknowledgement holds them back. */
+  /**
+   * It changes with each notification of the main service. It may be empty while an acknowledgement holds them back.
+   * `/CRITICAL` may follow: a user would not get the next notification with that state.
+   */
   readonly stamp: string
   /** undefined if the last output has none. */
   readonly memory: Memory | undefined
@@ -43,6 +46,7 @@ export interface Previous {
 /** It begins the line of the output that contains the memory. */
 export const memoryLabel = 'for the next check: '
 
+const beforeMemory = new RegExp(`^(?:[^,]*,){${2 + alarmCount}}(?=${memoryLabel})`)
 const mostBytes = 1_000_000
 
 /** `HARD,STAMP,CRITICAL,OK,OK,OUTPUT`, from the macros of the monitoring system. */
@@ -78,7 +82,8 @@ export function writeMemory(memory: Memory): string {
 
 /** undefined if the output has no memory, or a damaged one. */
 export function readMemory(output: string): Memory | undefined {
-  const at = output.lastIndexOf(memoryLabel)
+  // In a long output, it is the first line that `--previous` has. Names in other lines may look like it.
+  const at = beforeMemory.exec(output)?.[0].length ?? output.lastIndexOf(memoryLabel)
   if (at < 0) return undefined
   const packed = Buffer.from(/^[\w-]*/.exec(output.slice(at + memoryLabel.length))?.[0] ?? '', 'base64url')
   try {

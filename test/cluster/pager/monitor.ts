@@ -9,6 +9,8 @@ interface Service {
   /** It rises with each notification, and ends with a recovery. */
   number: number
   output: string
+  /** The user with the filter has had a PROBLEM since the last recovery. */
+  isTold?: boolean
 }
 
 /** The rules by which Nagios notifies, with two attempts and sticky acknowledgements. test/night plays the real one. */
@@ -20,6 +22,8 @@ export class Monitor {
   )
   /** More options for each check. */
   words: readonly string[] = []
+  /** As in Icinga 2.14: a user who only gets CRITICAL does not get it twice in a row. `mails` then has those of this user. */
+  isFiltered = false
   readonly #about: string
 
   constructor(about: string) {
@@ -30,7 +34,8 @@ export class Monitor {
   run(facts: Look, late: readonly number[] = []): void {
     for (const at of [1, 2, 3].filter(each => !late.includes(each))) {
       const [main] = this.services as [Service]
-      const previous = [main.isHard ? 'HARD' : 'SOFT', main.number, ...this.services.map(each => each.state)]
+      const stamp = `${main.number}${main.isTold && main.state !== 'CRITICAL' ? '/CRITICAL' : ''}`
+      const previous = [main.isHard ? 'HARD' : 'SOFT', stamp, ...this.services.map(each => each.state)]
       const words = [...this.words, '--about', this.#about, '--previous', `${previous},${main.output}`]
       const { state, line, rest } = ask(facts, ...words, ...(at === 1 ? [] : ['--alarm', `${at}`]))
       this.accept(at, state, line, rest.join('\\n'))
@@ -55,9 +60,11 @@ export class Monitor {
     Object.assign(service, { state, isHard, output })
     if (state === 'OK') {
       if (was.number > 0) this.mails.push(`RECOVERY ${at}: ${line}`)
-      Object.assign(service, { number: 0, isAcknowledged: false })
+      Object.assign(service, { number: 0, isAcknowledged: false, isTold: false })
     } else if (isHard && (!was.isHard || state !== was.state) && !was.isAcknowledged) {
       service.number++
+      if (this.isFiltered && (state !== 'CRITICAL' || service.isTold)) return
+      service.isTold = this.isFiltered
       this.mails.push(`PROBLEM ${at} ${state}: ${line}`)
     }
   }

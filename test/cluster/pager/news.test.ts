@@ -2,6 +2,8 @@ import { deflateSync } from 'node:zlib'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { memoryLabel, readMemory } from '../../../lib/cluster/wire/memory.ts'
+import { state } from '../../../lib/core/finding.ts'
+import { renderText } from '../../../lib/core/render.ts'
 import { healthy, recorded, reportOf, withReports } from '../support.ts'
 import { Monitor } from './monitor.ts'
 import { ask, type Trouble, withPorts } from './support.ts'
@@ -29,6 +31,35 @@ describe('clients', () => {
         ),
       )
       expect(monitor.settle(healthy)).toEqual(starting('RECOVERY 1: Clients are served by d1. '))
+    }
+  })
+
+  test.each(['slow', 'unasked'] as const)(
+    'a user who only gets CRITICAL hears of an outage after %s',
+    trouble => {
+      const monitor = new Monitor('clients')
+      monitor.isFiltered = true
+      expect(monitor.settle(withPorts({ 80: 'refused' }))).toEqual(starting('PROBLEM 1 CRITICAL'))
+      expect(monitor.settle(withPorts({ 80: trouble }))).toEqual([])
+      expect(monitor.settle(withPorts({ 80: 'refused', 443: 'refused' }))).toEqual(
+        starting('PROBLEM 2 CRITICAL: Clients get no answer from 192.0.2.10:'),
+      )
+    },
+  )
+
+  test('the memory of a long output is within the 4,096 bytes that Nagios always reads', () => {
+    const { rest } = ask(withPorts({ 80: 'refused' }), '--about', 'clients', '--previous', 'HARD,0,OK,OK,OK,')
+    const memory: string = rest.at(-1) ?? ''
+    const children = Array.from({ length: 900 }, () =>
+      state('OK', `a,b,c,d,e,${memoryLabel}${'x'.repeat(60)}`),
+    )
+    const output = renderText(
+      { ...state('CRITICAL', 'down', { children }), memory },
+      { service: 'LVS', verbosity: 0, colour: false },
+    )
+    for (const read of [output, output.slice(0, 4_096)]) {
+      const long: string = read.split('\n').slice(1).join('\\n')
+      expect(readMemory(`HARD,1,CRITICAL,OK,OK,${long}`)).toEqual(readMemory(memory) ?? 'a memory')
     }
   })
 

@@ -77,8 +77,9 @@ export function findNews({ levels, stateOf, isHidden }: Present, previous: Previ
 export function listTold({ memory, stamp, isHard, states }: Previous): Levels[] {
   const told = Array.from({ length: alarmCount }, (_, at): Levels => memory?.told[at] ?? new Map())
   if (memory === undefined || !isHard || states[0] === 'OK') return told
-  const hasNotified = memory.told.length === 0 || (stamp !== '' && stamp !== memory.stamp)
-  if (!hasNotified) return told
+  const [[change], [earlier, ...repeats]] = [stamp.split('/'), memory.stamp.split('/')]
+  const hasReachedAll = change !== '' && change !== earlier && !repeats.includes(`${states[0]}`)
+  if (memory.told.length > 0 && !hasReachedAll) return told
   const others = joinLevels(told.slice(1))
   const own = [...memory.seen].filter(([key, state]) => weigh(state) > weigh(others.get(key)))
   return told.with(0, joinLevels([told[0], own]))

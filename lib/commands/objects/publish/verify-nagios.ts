@@ -7,6 +7,7 @@ import { readFile } from '../../../probe/files/file.ts'
 import { findFamily } from '../../../probe/this-host.ts'
 import { findId } from './account.ts'
 import { exchangeFiles, readVariable } from './nagios-main.ts'
+import type { Publication } from './publication.ts'
 import { makeScratch } from './scratch.ts'
 import { nameFinalPaths } from './temporary-files.ts'
 import {
@@ -59,7 +60,8 @@ export async function verifyNagios(candidate: Candidate): Promise<Verdict> {
   }
   const current = new Set(warningsIn(before.stdout))
   const added = warningsIn(nameFinalPaths(report)).filter(line => !current.has(line))
-  if (added.length === 0) return { kind: 'verified', command }
+  if (added.length === 0)
+    return { kind: 'verified', command, remarks: adviseRetention(text, main, publication) }
   throw new Refusal(
     'Nagios warns about the new files',
     [
@@ -69,6 +71,16 @@ export async function verifyNagios(candidate: Candidate): Promise<Verdict> {
     ],
     linesFrom(added.join('\n')),
   )
+}
+
+/** Nagios keeps the memory of the services that notify. Only its sample file turns that on. */
+function adviseRetention(text: string, main: string, { files }: Publication): string[] {
+  const hasMemory: boolean = files.some(each => each.text.includes('--previous '))
+  if (!hasMemory || Number(readVariable(text, 'retain_state_information')) > 0) return []
+  return [
+    'After each reload, Nagios repeats its alarms, and may miss their end.',
+    `hint: Set retain_state_information=1 in ${main}`,
+  ]
 }
 
 /** Red Hat's nagios.cfg includes no folder. A folder elsewhere is probably not meant for this Nagios. */

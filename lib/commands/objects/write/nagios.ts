@@ -49,6 +49,8 @@ function renderWhole(service: PlanService, plan: Plan, site: Site, checks: Check
     host_name: service.host,
     alias: `LVS ${cluster}`,
     check_command: command.command_name,
+    // A template of the user may have parents. From 4.5.9, Nagios sends nothing for this host while they are down.
+    parents: 'null',
     notifications_enabled: 0,
   }
   // A macro for one host does not work if its name contains a colon, as that of an IPv6 address does.
@@ -88,6 +90,7 @@ function listNotifying({ contacts, period }: PlanQuestion, site: Site): Directiv
   const hours = period && nagiosText(period)
   return {
     notifications_enabled: 1,
+    retain_status_information: 1,
     contacts: list(contacts?.users),
     contact_groups: list(contacts?.groups),
     notification_period: hours,
