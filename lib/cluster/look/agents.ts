@@ -16,6 +16,7 @@ import { splitAnswers } from '../wire/envelope.ts'
 import { splitOlderHint } from '../wire/older-hint.ts'
 import { readAnswer } from '../wire/read-answer.ts'
 import type { MoreAnswers } from '../wire/write-answer.ts'
+import { estimateQueue } from './ssh.ts'
 import type { Survey } from './survey.ts'
 import { callAgent, nameTransport, type Remote, type Request } from './transport.ts'
 
@@ -167,9 +168,12 @@ async function giveUpIfSilent<Answer>(
   const until = deadline.elapsed() + (agent.kind === 'director' ? silentMs.director : silentMs.other)
   const isUp = Promise.race([running.then(() => true), agent.isSilent.then(isSilent => !isSilent)])
   if (await waitAtMost(pingMs, isUp)) return running
+  const queued: number = estimateQueue()
   const isUnreached = isPortSilent(agent, asking)
   if (!(await agent.isSilent)) return running
-  return (await isUnreached) ? undefined : waitAtMost(Math.max(0, until - deadline.elapsed()), running)
+  return (await isUnreached)
+    ? undefined
+    : waitAtMost(Math.max(0, until + queued - deadline.elapsed()), running)
 }
 
 /** ssh has a time limit for its connection, but check_nrpe only one for the whole answer. So this needs a second connection. */

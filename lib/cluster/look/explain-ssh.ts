@@ -6,8 +6,9 @@ import { quote, shorten } from '../../core/text.ts'
 import type { Failure } from '../../probe/outcome.ts'
 import type { CommandResult } from '../../probe/programs/command.ts'
 import type { Site } from '../site/site.ts'
-import { findSshPort, findSshUser } from '../site/ssh-login.ts'
-import type { Login } from './ssh.ts'
+import { findSshPort, findSshUser, setupKey } from '../site/ssh-login.ts'
+import { type Jump, locateFailure } from './jump-host.ts'
+import { isDropped, type Login } from './ssh.ts'
 
 /** A call by ssh, as far as its hints need it. */
 export interface Attempt extends Omit<Login, 'settings'> {
@@ -20,10 +21,19 @@ export interface Attempt extends Omit<Login, 'settings'> {
 export type Explanation = Pick<Failure, 'text' | 'hint' | 'cause'>
 
 const install: Hint = [fix('Install the current package nagios-plugins-lvs there')]
+/** A second try prints them although nothing is wrong. */
+const verboseLines = /^(?:Authenticated to|Transferred:|Bytes per second:) .*\n/gm
+const dropReasons = 'MaxStartups (too many logins) or a penalty (after refused logins)'
+const keyTrouble = /IDENTIFICATION HAS CHANGED|Host key verification failed/
+const loginRefusal = /Permission denied \(|Too many authentication failures/
 
 /** Why ssh has no answer of the agent. The exit code decides, because a shell profile may print anything. */
 export function explainSsh({ exitCode, stdout, stderr }: CommandResult, attempt: Attempt): Explanation {
-  if (exitCode === 255) return explainConnection(stderr.slice(-4_000), attempt)
+  if (exitCode === 255) {
+    const { jump, message } = locateFailure(stderr.replace(verboseLines, ''), attempt.jumps)
+    const end: string = message.slice(-4_000)
+    return jump === undefined ? explainConnection(end, attempt) : explainJump(end, jump, attempt)
+  }
   if (exitCode === 126 || exitCode === 127) return { text: 'it cannot run check_lvs_cluster', hint: install }
   const last: string = lastLine(stdout) || lastLine(stderr)
   const [, refusal] = last.split(`${sshService} UNKNOWN - `)
@@ -67,7 +77,7 @@ function explainConnection(message: string, attempt: Attempt): Explanation {
       text: 'other users can read the private key',
       hint: [elsewhere(fix('Run on the monitoring host', `chmod 600 ${quoteWord(key)}`))],
     }
-  const isRefused = /Permission denied \(|Too many authentication failures/.test(message)
+  const isRefused = loginRefusal.test(message)
   if (isRefused && attempt.unreadKey !== undefined)
     return {
       text: `the monitoring host cannot read the key ${quote(attempt.unreadKey)}`,
@@ -91,22 +101,72 @@ function explainConnection(message: string, attempt: Attempt): Explanation {
       ],
     }
   if (/No route to host|Network is unreachable/.test(message)) return { text: 'no route to host' }
-  if (/timed out/.test(message)) return { text: 'no answer in time' }
+  if (/timed out/.test(message)) return { text: describeSilence(attempt) }
   if (/resolve hostname/.test(message))
     return { text: 'its name has no address', hint: [fix('Add its address to the site file')] }
-  if (/Connection (?:closed|reset)|closed by remote host/.test(message))
+  if (/Connection (?:closed|reset)|closed by remote host/.test(message) || message.trim() === '')
     return {
-      text: 'it closes the connection',
+      text: isDropped(message) ? 'it closes the connection before the login' : 'it closes the connection',
       hint: [
         look(
-          'Read the log of its ssh server',
+          isDropped(message)
+            ? `Look for ${dropReasons} in the log of its ssh server`
+            : 'Read the log of its ssh server',
           writeFor(family, ({ sshUnit }) => `journalctl -u ${sshUnit}`),
         ),
       ],
     }
-  return {
-    text: message.trim() === '' ? 'its answer is empty' : `ssh reports ${quote(lastLine(message), 160)}`,
+  return { text: `ssh reports ${quote(lastLine(message), 160)}` }
+}
+
+/** ssh does not show which host is silent. */
+export function describeSilence({ jumps }: Pick<Login, 'jumps'>): string {
+  const names: string = jumps.map(({ name }) => name).join(',')
+  return names === '' ? 'no answer in time' : `no answer in time through the jump host ${names}`
+}
+
+/** A command would seem to be for the host of the agent, so the hints only have those for the monitoring host. */
+function explainJump(message: string, { name, destination }: Jump, attempt: Attempt): Explanation {
+  const { site, isSetUp, unreadKey } = attempt
+  const host = `the jump host ${name}`
+  if (keyTrouble.test(message)) {
+    const file: string = site.ssh['known-hosts'] ?? '/etc/ssh/ssh_known_hosts'
+    const words: string[] = ['ssh', '-o', `UserKnownHostsFile=${file}`, ...destination, 'true']
+    if (/HAS CHANGED/.test(message))
+      return {
+        text: `the host key of ${host} has changed`,
+        hint: adviseChangedKey(message, { ...attempt, isSetUp: false }),
+      }
+    return {
+      text: `the host key of ${host} is unknown`,
+      hint: [
+        elsewhere(fix('Accept its key, as root on the monitoring host', words.map(quoteWord).join(' '))),
+      ],
+    }
   }
+  if (loginRefusal.test(message)) {
+    if (unreadKey !== undefined || /are too open/.test(message)) return explainConnection(message, attempt)
+    const key: string | undefined = isSetUp ? setupKey : site.ssh.key
+    const added: string = key === undefined ? 'your public key' : `${key}.pub`
+    return {
+      text: `${host} refuses the login`,
+      hint: [elsewhere(fix(`Write ProxyJump=USER@HOST, and add ${added} to authorized_keys of that user`))],
+    }
+  }
+  if (/administratively prohibited/.test(message))
+    return {
+      text: `${host} does not forward connections`,
+      hint: [
+        elsewhere(
+          fix('Check AllowTcpForwarding and PermitOpen of the jump host, and the options of the key'),
+        ),
+      ],
+    }
+  const { text } = explainConnection(message, { ...attempt, jumps: [] })
+  const reasons: string = isDropped(message)
+    ? `Look for ${dropReasons} in the log of the jump host`
+    : 'Check the jump host, and ProxyJump in the site file'
+  return { text: `${host} fails: ${text}`, hint: [elsewhere(look(reasons))] }
 }
 
 function repeatSetup({ siteFile = 'FILE' }: Attempt, text = 'Run as root on the monitoring host'): Action {

@@ -1,9 +1,14 @@
 import { quoteWord } from '../../core/shell-word.ts'
 import { newerOptionsVariable, sshVariable } from '../../core/ssh-call.ts'
+import { type Deadline, remaining } from '../../probe/deadline.ts'
+import { pause, waitAtMost } from '../../probe/pause.ts'
 import type { Probes } from '../../probe/probes.ts'
+import type { CommandOutcome } from '../../probe/programs/command.ts'
+import { Turns } from '../../probe/turns.ts'
 import { joinCall } from '../site/agent-commands.ts'
 import type { Site } from '../site/site.ts'
 import { acceptsSetup, findSshUser, locateHostKeys, setupKey, setupUser } from '../site/ssh-login.ts'
+import { addCredentials, type Jump, listJumps, locateFailure, writeProxyCommand } from './jump-host.ts'
 
 /** How this user logs in to one host. */
 export interface Login {
@@ -13,10 +18,33 @@ export interface Login {
   readonly unreadKey: string | undefined
   /** Options for ssh, each as after its -o. */
   readonly settings: readonly string[]
+  readonly jumps: readonly (Jump & Pick<Login, 'settings'>)[]
 }
 
+/**
+ * The configuration of the user may be meant for a terminal. A connection that this run shares needs a writable folder,
+ * and its other sessions would end with this one.
+ */
+const unattended: readonly string[] = [
+  ...['BatchMode=yes', 'ControlMaster=no', 'PermitLocalCommand=no', 'RemoteCommand=none'],
+  ...['ForwardAgent=no', 'ForwardX11=no', 'ClearAllForwardings=yes', 'Tunnel=no'],
+]
+/** For the connection and the greeting of sshd. A host that is down must not use up the time of the whole run. */
+const connectSeconds = { first: 4, again: 15 }
+/** Milliseconds before each further try, on average. */
+const pauses: readonly number[] = [500, 1_000, 2_000]
+/** By default, sshd begins to drop connections if ten are not logged in yet. Other runs need some of them. */
+const jumpLogins = new Turns(6)
+/** ssh does not show when it has logged in. A host that is down must not hold up the others. */
+const loginMs = 500
+
 /** Uses the restricted key if this host has it, and this user can read it. Otherwise ssh uses the keys of the user. */
-export async function chooseLogin(address: string, site: Site, probes: Probes): Promise<Login> {
+export async function chooseLogin(
+  address: string,
+  site: Site,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<Login> {
   const hostKeys: string = locateHostKeys(address)
   const isSetUp =
     acceptsSetup(site) &&
@@ -36,11 +64,92 @@ export async function chooseLogin(address: string, site: Site, probes: Probes): 
       : [`IdentityFile="${key}"`, 'IdentitiesOnly=yes']),
     ...(knownHosts === undefined ? [] : [`UserKnownHostsFile="${knownHosts}"`]),
     ...(isSetUp ? ['StrictHostKeyChecking=yes', 'UpdateHostKeys=no', 'CheckHostIP=no'] : []),
-    ...['BatchMode=yes', 'LogLevel=ERROR'],
-    ...['ForwardAgent=no', 'ForwardX11=no', 'ClearAllForwardings=yes', 'RemoteCommand=none'],
+    ...unattended,
   ]
   const unreadKey = key === undefined || (await probes.readFileStart(key, 1)).ok ? undefined : key
-  return { isSetUp, unreadKey, settings: settings.filter(each => each !== false) }
+  const credentials = {
+    key,
+    knownHosts: site.ssh['known-hosts'],
+    keyAgent: keyAgent.ok ? keyAgent.value : undefined,
+  }
+  const jumps = await Promise.all(
+    listJumps(site).map(async jump => ({
+      ...jump,
+      settings: [...(await addCredentials(jump, credentials, probes, deadline)), ...unattended],
+    })),
+  )
+  return { isSetUp, unreadKey, jumps, settings: settings.filter(each => each !== false) }
+}
+
+/**
+ * Runs ssh, and again if a busy server has dropped the connection or greets late.
+ * @param listWords those after the options of the login
+ */
+export async function logIn(
+  login: Login,
+  listWords: () => readonly string[],
+  probes: Probes,
+  deadline: Deadline,
+): Promise<CommandOutcome> {
+  let [connect, drops] = [connectSeconds.first, 0]
+  for (;;) {
+    const options: string[] = listOptions(login, connect, drops > 0)
+    const start = () => probes.command('ssh', ['-T', ...options, ...listWords()], deadline)
+    const run: CommandOutcome = await (login.jumps.length === 0 ? start() : startInTurn(start))
+    if (!run.ok || run.value.exitCode !== 255) return run
+    const { message } = locateFailure(run.value.stderr, login.jumps)
+    if (connect === connectSeconds.first && isGreetingLate(message)) {
+      connect = connectSeconds.again
+      continue
+    }
+    // Runs that were dropped together must not come back together.
+    const wait: number = (pauses[drops] ?? Number.POSITIVE_INFINITY) * (0.5 + Math.random())
+    const isWorthTrying: boolean = isDropped(message) || (drops === 0 && mayBeDropped(message))
+    if (!isWorthTrying || remaining(deadline) < wait + 2_000) return run
+    drops++
+    await pause(wait, deadline)
+  }
+}
+
+/**
+ * The level ERROR hides banners, but also why a jump host gets no connection.
+ * @param isVerbose OpenSSH 10 needs this to report a connection that was dropped before the greeting
+ */
+function listOptions({ jumps, settings }: Login, connect: number, isVerbose: boolean): string[] {
+  const level = (usual: string): string => `LogLevel=${isVerbose ? 'VERBOSE' : usual}`
+  return [
+    ...writeProxyCommand(jumps.map(each => ({ ...each, settings: [...each.settings, level('INFO')] }))),
+    ...[...settings, level('ERROR'), `ConnectTimeout=${connect}`],
+  ].flatMap(each => ['-o', each])
+}
+
+/** Milliseconds until the last login that waits for a jump host begins, at most. */
+export function estimateQueue(): number {
+  return Math.ceil(jumpLogins.waiting / jumpLogins.most) * loginMs
+}
+
+async function startInTurn(start: () => Promise<CommandOutcome>): Promise<CommandOutcome> {
+  await jumpLogins.wait()
+  const running: Promise<CommandOutcome> = start()
+  await waitAtMost(loginMs, running).finally(() => jumpLogins.giveBack())
+  return running
+}
+
+/** The host has accepted the connection, so it may only be busy. */
+function isGreetingLate(message: string): boolean {
+  return /timed out during banner exchange|^Connection to \S+ port \d+ timed out/m.test(message)
+}
+
+/** sshd has closed the connection before its greeting. */
+export function isDropped(message: string): boolean {
+  return (
+    /_exchange_identification: (?:Connection closed|read: Connection reset)/.test(message) &&
+    !/open failed/.test(message)
+  )
+}
+
+function mayBeDropped(message: string): boolean {
+  return message.trim() === '' || /^Connection (?:closed|reset) by /m.test(message)
 }
 
 /**

@@ -9,8 +9,9 @@ import { type Context, secondsLeft } from '../agent/run-check.ts'
 import { systemOf } from '../site/agent-system.ts'
 import type { DirectorsOptions } from '../site/directors-options.ts'
 import type { Site } from '../site/site.ts'
-import { type Explanation, explainOutput, explainSsh } from './explain-ssh.ts'
-import { chooseLogin, writeRemoteCommand } from './ssh.ts'
+import { describeSilence, type Explanation, explainOutput, explainSsh } from './explain-ssh.ts'
+import { nameInCache } from './last-known.ts'
+import { chooseLogin, logIn, writeRemoteCommand } from './ssh.ts'
 
 /** A host with an agent. */
 export interface Remote {
@@ -39,8 +40,10 @@ export type Reaching = Pick<Context, 'probes' | 'deadline' | 'progress'> & {
 }
 
 const pluginFolders = [...listSystems().map(({ plugins }) => plugins), '/usr/local/nagios/libexec']
-/** For the connection and the greeting of sshd. A host that is down must not use up the time of the whole run. */
-const connectSeconds = { first: 4, again: 15 }
+/** A packet of version 2 has 1,023 bytes of text. check_nrpe adds a newline, and half a character grows by up to two bytes. */
+const cutBytes = { least: 1_024, most: 1_026 }
+/** Without TLS, check_nrpe prints this line before the answer in a packet of version 2. */
+const fallbackNotice = /^CHECK_NRPE: Receive header underflow.*\n(?!CHECK_NRPE|$)/
 
 /** Returns undefined for an output that is not the expected answer. A shell profile may print something before it. */
 type Reader<Answer> = (output: string, exitCode: number | undefined) => Answer | undefined
@@ -75,9 +78,41 @@ async function runNrpe(
   const { site, options, probes, deadline } = asking
   const program = await findCheckNrpe(asking)
   if (!program.ok) return program
-  const seconds = Math.max(1, Math.floor(Math.min(site.nrpe.timeout, secondsLeft(deadline))))
-  const words = ['-H', address, '-p', `${site.nrpe.port}`, '-t', `${seconds}`, '-c', command]
-  return probes.command(program.value, [...familyWords(options), ...words], deadline)
+  const ask = async (isVersion3: boolean): Promise<Outcome<CommandResult>> => {
+    const seconds = Math.max(1, Math.floor(Math.min(site.nrpe.timeout, secondsLeft(deadline))))
+    const words = ['-H', address, '-p', `${site.nrpe.port}`, '-t', `${seconds}`, '-c', command]
+    const run = await probes.command(
+      program.value,
+      [...familyWords(options), ...words, ...(isVersion3 ? ['-3'] : [])],
+      deadline,
+    )
+    return run.ok ? success({ ...run.value, stdout: run.value.stdout.replace(fallbackNotice, '') }) : run
+  }
+  // NRPE 3 needs -3, but NRPE 4 refuses it. After a wrong guess, NRPE logs an error, and check_nrpe falls back to version 2.
+  const name = nameInCache(
+    { site: undefined, 'ssh-option': [] },
+    `nrpe-${address}`,
+    site.nrpe.port,
+    program.value,
+  )
+  const known = await probes.recall(name)
+  const isVersion3: boolean = known.ok && known.value.text === '3'
+  const first = await ask(isVersion3)
+  if (!first.ok || !isCutByNrpe(first.value)) return first
+  const second = await ask(!isVersion3)
+  if (!second.ok || !isLongerAnswer(second.value, first.value)) return first
+  await probes.remember(name, isVersion3 ? '4' : '3')
+  return second
+}
+
+function isCutByNrpe({ stdout }: CommandResult): boolean {
+  const bytes: number = Buffer.byteLength(stdout)
+  return bytes >= cutBytes.least && bytes <= cutBytes.most
+}
+
+/** The help of an older check_nrpe is longer too, but it begins differently. */
+function isLongerAnswer({ stdout }: CommandResult, cut: CommandResult): boolean {
+  return Buffer.byteLength(stdout) > cutBytes.most && stdout.startsWith(cut.stdout.slice(0, 4))
 }
 
 async function findCheckNrpe({ site, options, probes }: Reaching): Promise<Outcome<string>> {
@@ -96,29 +131,20 @@ async function callBySsh<Answer>(
   read: Reader<Answer>,
   { site, options, probes, deadline }: Reaching,
 ): Promise<Outcome<Answer>> {
-  const { settings, ...login } = await chooseLogin(address, site, probes)
-  const runSsh = (connect: number) => {
+  const login = await chooseLogin(address, site, probes, deadline)
+  const listWords = (): string[] => {
     const seconds = Math.max(1, Math.floor(secondsLeft(deadline) - 1))
     const command = writeRemoteCommand([check, ...words(seconds)], listPluginFolders(site), site, newer)
-    const given = [...settings, `ConnectTimeout=${connect}`].flatMap(each => ['-o', each])
-    return probes.command('ssh', ['-T', ...familyWords(options), ...given, '--', address, command], deadline)
+    return [...familyWords(options), '--', address, command]
   }
-  const first = await runSsh(connectSeconds.first)
-  const run = first.ok && isGreetingLate(first.value) ? await runSsh(connectSeconds.again) : first
-  if (!run.ok) return run.kind === 'timeout' ? failure('timeout', 'no answer in time') : run
+  const run = await logIn(login, listWords, probes, deadline)
+  if (!run.ok) return run.kind === 'timeout' ? failure('timeout', describeSilence(login)) : run
   const answer = read(run.value.stdout, run.value.exitCode)
   if (answer !== undefined) return success(answer)
   if (run.value.cut)
     return failure('malformed', `its answer is longer than the limit of ${formatSize(outputLimits.other)}`)
   const attempt = { address, family, site, siteFile: options.site, ...login }
   return { ok: false, kind: 'malformed', ...explainSsh(run.value, attempt) }
-}
-
-/** The host has accepted the connection, so it may only be busy. */
-function isGreetingLate({ exitCode, stderr }: CommandResult): boolean {
-  return (
-    exitCode === 255 && /timed out during banner exchange|^Connection to \S+ port \d+ timed out/m.test(stderr)
-  )
 }
 
 function listPluginFolders({ nrpe }: Site): string[] {
@@ -171,7 +197,13 @@ const messages: readonly (readonly [
   [/getaddrinfo|not known/, 'its name has no address', addAddress],
 ]
 
-function explainNrpe({ stdout, stderr }: CommandResult, { family }: Remote): Explanation {
+function explainNrpe(run: CommandResult, { family }: Remote): Explanation {
+  const { stdout, stderr } = run
+  if (stdout.startsWith('{') && isCutByNrpe(run))
+    return {
+      text: 'its answer is cut off after 1,023 bytes',
+      hint: [fix('Upgrade to NRPE 4 there and on the monitoring host, or use --ssh')],
+    }
   const output = `${stderr.slice(0, 2_000)}\n${stdout.slice(0, 2_000)}`.trim()
   const [, text, advice, cause] =
     (!output.startsWith('{') && messages.find(([pattern]) => pattern.test(output))) || []
@@ -179,7 +211,7 @@ function explainNrpe({ stdout, stderr }: CommandResult, { family }: Remote): Exp
   if (output.startsWith('{'))
     return {
       text: 'its answer is invalid or cut off',
-      hint: [fix('Use NRPE 3 or later, and the same version of this package on all hosts')],
+      hint: [fix('Use the same version of this package on all hosts')],
     }
   return explainOutput(output)
 }

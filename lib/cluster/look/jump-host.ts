@@ -1,0 +1,82 @@
+import { quoteWord } from '../../core/shell-word.ts'
+import type { Deadline } from '../../probe/deadline.ts'
+import type { Probes } from '../../probe/probes.ts'
+import type { Site } from '../site/site.ts'
+
+/** One host of ProxyJump. */
+export interface Jump {
+  /** As the user has written it. */
+  readonly name: string
+  /** The words of ssh that select it. */
+  readonly destination: readonly string[]
+}
+
+/** What this run adds to the keys that ssh would use for a jump host. */
+export interface Credentials {
+  readonly key: string | undefined
+  readonly knownHosts: string | undefined
+  readonly keyAgent: string | undefined
+}
+
+const mostJumps = 4
+const failureMark = 'lvs-checks: no way through '
+/** The messages of ssh often lack the name of the host, which is `$0`. Those of a jump host that works would only mislead. */
+const script = `{ said=$(ssh "$@" 2>&1 >&3) || printf "%s\\n" "$said" "${failureMark}$0" >&2; } 3>&1`
+
+/** The jump hosts of the site, the nearest first. A value that only ssh understands, such as one with `%h`, is left to ssh. */
+export function listJumps({ ssh }: Site): Jump[] {
+  // ssh uses the first of these two options.
+  const option: string = ssh.options.find(each => /^\s*Proxy(?:Jump|Command)[\s=]/i.test(each)) ?? ''
+  const [, value = 'none'] = /^\s*ProxyJump[\s=]+(\S+)\s*$/i.exec(option) ?? []
+  const names: string[] = value.toLowerCase() === 'none' ? [] : value.split(',')
+  const jumps: Jump[] = names.flatMap(name => {
+    const [, user, bracketed, host = bracketed, port] =
+      /^(?:ssh:\/\/)?(?:(\w[\w.@-]*)@)?(?:\[([\w.:]+)\]|(\w[\w.-]*))(?::(\d+))?$/.exec(name) ?? []
+    if (host === undefined) return []
+    return { name, destination: [...(user ? ['-l', user] : []), ...(port ? ['-p', port] : []), host] }
+  })
+  return jumps.length === names.length && jumps.length <= mostJumps ? jumps : []
+}
+
+/**
+ * The options that add these credentials for a jump host. An option replaces the defaults of ssh, which may have worked.
+ * So they come first.
+ */
+export async function addCredentials(
+  { destination }: Jump,
+  { key, knownHosts, keyAgent }: Credentials,
+  probes: Probes,
+  deadline: Deadline,
+): Promise<string[]> {
+  const run = await probes.command('ssh', ['-G', ...destination], deadline)
+  const lines: string[] = run.ok ? run.value.stdout.split('\n') : []
+  const listOwn = (name: string): string[] =>
+    lines.flatMap(line => (line.startsWith(`${name} `) ? line.slice(name.length + 1) : []))
+  const files: string[] = listOwn('userknownhostsfile').filter(each => each !== 'none')
+  return [
+    ...(key === undefined ? [] : [...listOwn('identityfile'), key].map(each => `IdentityFile="${each}"`)),
+    ...(knownHosts === undefined ? [] : [`UserKnownHostsFile=${[...files, `"${knownHosts}"`].join(' ')}`]),
+    ...(keyAgent === undefined || listOwn('identityagent').length > 0 ? [] : [`IdentityAgent=${keyAgent}`]),
+  ]
+}
+
+/** The option that does the work of ProxyJump. With ProxyJump itself, no other option would apply to the jump hosts. */
+export function writeProxyCommand(jumps: readonly (Jump & { settings: readonly string[] })[]): string[] {
+  const last = jumps.at(-1)
+  if (last === undefined) return []
+  const settings: string[] = [...writeProxyCommand(jumps.slice(0, -1)), ...last.settings]
+  const words: string[] = ['sh', '-c', script, last.name, ...settings.flatMap(each => ['-o', each])]
+  const command: string = [...words, ...last.destination].map(quoteWord).join(' ').replaceAll('%', '%%')
+  return [`ProxyCommand=${command} -W '[%h]:%p'`]
+}
+
+/** Which host has ended a login, and what ssh has printed about it. Without a jump host, it is the host of the agent. */
+export function locateFailure(stderr: string, jumps: readonly Jump[]): { jump?: Jump; message: string } {
+  const [before = '', after] = stderr.split(failureMark, 2)
+  const at: number = jumps.findIndex(({ name }) => after?.startsWith(`${name}\n`))
+  if (at < 0) return { message: stderr }
+  // The jump host works, but cannot connect to the next host.
+  const isForwarding: boolean =
+    /stdio forwarding failed/.test(before) && !/administratively prohibited/.test(before)
+  return { jump: jumps[isForwarding ? at + 1 : at], message: before }
+}
