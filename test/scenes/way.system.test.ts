@@ -1,12 +1,16 @@
 import { chmodSync, readFileSync, writeFileSync } from 'node:fs'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { makePlan } from '../../lib/cluster/site/make-plan.ts'
+import { renderFiles } from '../../lib/commands/objects/write/render.ts'
 import { builtChecks, startNagios } from '../daemons/nagios.ts'
 import { startNrpe } from '../daemons/nrpe.ts'
 import { type Run, runBinary } from '../support/binary.ts'
 import { type Host, makeHost, until } from '../support/host.ts'
 import { need } from '../support/need.ts'
+import { checks, siteOf, sourceOf } from '../support/plan.ts'
 import { prepareForSsh, sshNeeds } from '../support/sshd.ts'
 import { makeFolder } from '../support/temporary.ts'
+import { vrrpConfig } from '../support/vrrp.ts'
 
 /** Each ssh server has its own port, and listens on all addresses of the loopback. */
 const servers = {
@@ -197,5 +201,29 @@ define service {\n host_name one\n service_description long\n check_command long
     expect(stdout.length).toBeGreaterThan(8_200)
     const { more, perfdata } = await nagios.force('one', 'long')
     expect(more + perfdata).toContain(stdout.trimEnd().slice(-20))
+  })
+})
+
+need('nagios4')('templates of the user', () => {
+  test('give the host of the cluster no parents, and keep the memory of the pager', async () => {
+    const config: string = vrrpConfig({ state: 'MASTER', priority: 150, addresses: ['192.0.2.10'] })
+    const director = { name: 'lvs1', address: '192.0.2.2', config: '/lvs1.conf' }
+    const site = siteOf(
+      `cluster: shop\nalarms: cluster\ntemplates: { host: [own], service: [own] }\ndirectors: [${JSON.stringify(director)}]`,
+    )
+    const plan = makePlan([sourceOf(config, director)], site, { site: '/shop.yaml' })
+    const own = `define host {\n name own\n register 0\n parents switch\n}
+define host {\n host_name switch\n max_check_attempts 1\n contact_groups admins\n}
+define service {\n name own\n register 0\n retain_status_information 0\n}\n`
+    const files = Object.fromEntries(
+      renderFiles('nagios', plan, site, checks).map(({ path, text }) => [path, text]),
+    )
+    const settings = { execute_service_checks: '0', execute_host_checks: '0' }
+    await using nagios = await startNagios({ files: { ...files, 'own.cfg': own }, settings })
+    const objects: string[] = readFileSync(`${nagios.folder}/objects.cache`, 'utf8').split('define ')
+    const find = (line: string) => objects.find(each => each.includes(`\t${line}\n`)) ?? expect.fail(line)
+    expect(find('host_name\tlvs1')).toContain('parents\tswitch')
+    expect(find('host_name\tshop-cluster')).not.toContain('parents')
+    expect(find('service_description\tClients')).toContain('retain_status_information\t1')
   })
 })

@@ -1,4 +1,4 @@
-import { mkdirSync, renameSync, symlinkSync, writeFileSync } from 'node:fs'
+import { appendFileSync, mkdirSync, renameSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { need } from '../../../support/need.ts'
@@ -28,6 +28,14 @@ need('nagios4', 'root')('Nagios verifies the new files', () => {
       verification: { kind: 'verified', command: `nagios4 -v ${live.main}` },
     })
     expect(live.verify()).toMatchObject({ exitCode: 0, stdout: expect.stringMatching(/Checked 3 services/) })
+  })
+
+  test('a Nagios that would forget the memory of the pager gets a hint', async () => {
+    using live = makeNagios()
+    const publish = (note: string) => run(nagiosFilesOf(live, { 'web.cfg': `${good}# --previous ${note}\n` }))
+    expect((await publish('one')).remarks).toContain(`hint: Set retain_state_information=1 in ${live.main}`)
+    appendFileSync(live.main, 'retain_state_information=1\n')
+    expect(await publish('two')).toMatchObject({ written: ['web.cfg'], remarks: [] })
   })
 
   test.each([
