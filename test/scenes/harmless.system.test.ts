@@ -1,6 +1,7 @@
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { startNrpe } from '../daemons/nrpe.ts'
 import { addBackEnds, backEndLogs, findFailures, readLog, startBackEnds } from '../support/back-ends.ts'
 import type { Run } from '../support/binary.ts'
 import { makeCertificates } from '../support/certificates.ts'
@@ -70,6 +71,7 @@ need(
   ...sshNeeds,
   'haproxy',
   'nginx',
+  'nrpe',
   'backEnds',
 )('probes do no harm to real servers', () => {
   let lan: Lan
@@ -152,6 +154,19 @@ need(
     const init: Run = await onMonitor('lvs-checks', 'init', ...words)
     expect(readLog(lan.m, '/run/new.yaml'), init.stdout).toMatch(/:7379"?:\s+\{? ?check: tcp/)
   }, 200_000)
+
+  test('NRPE logs no error for a check that only connects', async () => {
+    await using nrpe = await startNrpe({
+      files: {},
+      host: lan.r1,
+      address: r1,
+      port: 5666,
+      allowed: hosts.m[4],
+    })
+    expect((await onMonitor('check_vip_service', '--tcp', `${r1}:5666`)).exitCode).toBe(0)
+    await nrpe.call('_NRPE_CHECK', { inside: lan.m.enter })
+    expect(nrpe.log()).not.toMatch(/error|could not/i)
+  })
 
   test('the database still accepts the clients of both directors', async () => {
     for (const name of ['d1', 'd2'] as const)
