@@ -68,12 +68,14 @@ ${packages}
       linger) ! has_user || run loginctl disable-linger "$user" ;;
     esac
   }
+  remove_caches() { run find /var/tmp -maxdepth 1 -name 'lvs-checks-*' -user "$user" -exec rm -r {} +; }
   remove_user() {
     uid=$(id -u "$user")
+    [ ! -e "/var/lib/systemd/linger/$user" ] || run loginctl disable-linger "$user"
     loginctl terminate-user "$user" 2>/dev/null || true
     # userdel refuses while a check still runs.
     for second in $(seq 60); do grep -qs "^Uid:.$uid[^0-9]" /proc/[0-9]*/status || break; sleep 1; done
-    run find /var/tmp -maxdepth 1 -name 'lvs-checks-*' -uid "$uid" -exec rm -r {} +
+    remove_caches
     run userdel --remove "$user"
   }
   finish() { echo "$1" >&2; echo; echo undone; exit; }
@@ -98,7 +100,9 @@ ${packages}
   while read -r kind value path <&3; do restore "$kind" "$value" "$path"; done 3<$record/reversed
   if [ -e $record/sudoers ]; then run cp -p $record/sudoers $sudoers
   elif [ -e $sudoers ]; then run rm $sudoers; fi
-  if [ "$origin" != foreign ] && has_user; then close_files "$@"; remove_user; fi
+  if has_user; then
+    if [ "$origin" = foreign ]; then remove_caches; else close_files "$@"; remove_user; fi
+  fi
   remove_packages
   run rm -r $record
   case $origin in
