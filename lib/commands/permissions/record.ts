@@ -34,6 +34,8 @@ export function recordProbes(probes: Probes, asked: Asked): Probes {
   }
   return {
     ...probes,
+    // The checks run as root here, and would leave their cache behind.
+    remember: async () => failure('denied', 'this command changes nothing'),
     ping: async (request, deadline) => {
       const answer = await probes.ping(request, deadline)
       noteProgram('ping', [], answer)

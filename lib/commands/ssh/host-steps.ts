@@ -35,7 +35,7 @@ const packages: string[] = [
 ].toSorted()
 
 /** `lvs-checks permissions` chooses the files and programs, but each kind of change must be visible in this script. */
-const grant: string = String.raw`  list_packages() {
+export const grantFunctions: string = String.raw`  list_packages() {
     if command -v dpkg-query >/dev/null; then dpkg-query -W -f '${'$'}{db:Status-Status} ${'$'}{Package}\n' | sed -n 's/^installed //p'
     else rpm -qa --qf '%{NAME}\n'; fi
   }
@@ -100,7 +100,7 @@ const grant: string = String.raw`  list_packages() {
 export const setupSteps: string = String.raw`{
 ${hostStart}
 
-${grant}
+${grantFunctions}
 
   step='find lvs-checks'
   program=$(command -v lvs-checks) || { echo 'Install nagios-plugins-lvs on this host first.' >&2; exit 1; }
@@ -113,6 +113,7 @@ ${grant}
     cd; mkdir -p .ssh; cd .ssh; touch authorized_keys; trap "rm -f authorized_keys.new" EXIT
     { grep -vF "$0" authorized_keys || test $? = 1; cat; } >authorized_keys.new; mv authorized_keys.new authorized_keys'
 
+  # lvs-checks permissions runs the checks once, and prints what the user lacks.
   # A new program may need a permission too, so this takes up to two rounds.
   for round in 1 2 last; do
     step='lvs-checks permissions'
