@@ -31,6 +31,7 @@ export type Trait =
   | 'error answer' // the server reports an error
   | 'answered' // the server has accepted the connection
   | 'wrong content' // the same, and it has reported success
+  | 'of monitoring' // it changes nothing in the cluster, nor in what the checks see
   | 'certificate'
   | 'script cannot run'
   | 'of draining' // weight 0 in keepalived.conf can cause it

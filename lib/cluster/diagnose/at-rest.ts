@@ -69,7 +69,9 @@ function isDisturbed({ directors }: Cluster, faults: readonly Incident[]): boole
     directors.some(isChanging) ||
     faults.some(
       ({ isPlanned, cause }) =>
-        !isPlanned && cause.rule !== 'cannot-store' && !(isDoubt(cause) && cause.place === 'service'),
+        !isPlanned &&
+        !hasTrait(cause.rule, 'of monitoring') &&
+        !(isDoubt(cause) && cause.place === 'service'),
     )
   )
 }

@@ -44,6 +44,7 @@ export const clusterRules = {
     state: 'WARNING',
     when: 'a generated service cannot write to its store on the monitoring host',
     breaks: [],
+    traits: ['of monitoring'],
   },
   'standby-failed': {
     state: 'WARNING',
