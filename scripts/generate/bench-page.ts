@@ -41,8 +41,8 @@ ${footprint}
 - CPU time is that of the whole host, from its cgroup. It includes Nagios, sshd, sudo, systemd and the journal.
 - Nagios runs at its real intervals, and the window begins after the first minute. \`Failover\` runs every ten minutes, so a shorter window lacks it.
 - If a service is not green during a window, or does not run, the benchmark prints no figures.
-- The 20 clusters have one monitoring host. The measured cluster has its own directors, and a second pair answers for the other 19.
-  They get a window of their own, because they load the machine. Their single cluster runs in the same window.
+- The 20 clusters have one monitoring host. Each has its own directors, and the table shows those of the first.
+  They get a window of their own, because they load the machine. The single cluster and the idle hosts run in that window too.
 
 ## The targets of one check
 

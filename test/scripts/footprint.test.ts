@@ -50,7 +50,7 @@ test.each([
 })
 
 test('each cluster begins with Clients, and all checks begin within a minute', () => {
-  const checks = ['shop', 'site1'].flatMap(host =>
+  const checks = ['shop0', 'shop1'].flatMap(host =>
     ['Agent', 'Clients', 'Ping'].map(service => ({ host, service })),
   )
   expect([...planFirstMinute(checks).values()]).toEqual([5, 0, 32, 7, 2, 33])

@@ -1,35 +1,54 @@
 import { appendFileSync, writeFileSync } from 'node:fs'
+import { Turns } from '../../../lib/probe/turns.ts'
 import { type BootedHost, Network } from '../../../test/support/booted-host.ts'
 import { allowLogins } from '../../../test/support/booted-ssh.ts'
 import { makeIdentity } from '../../../test/support/certificate.ts'
 import { hideLoad, until } from '../../../test/support/host.ts'
 
-export const addresses = {
-  monitor: '192.0.2.1',
-  lvs1: '192.0.2.2',
-  lvs2: '192.0.2.3',
-  lvs3: '192.0.2.4',
-  lvs4: '192.0.2.5',
-  web: '192.0.2.21',
-} as const
-
-type Name = keyof typeof addresses
-
 export interface Pair {
+  readonly cluster: string
   /** The master first. */
-  readonly names: readonly [Name, Name]
+  readonly directors: readonly [Director, Director]
   readonly vip: string
   readonly routerId: number
 }
 
-export const measuredPair: Pair = { names: ['lvs1', 'lvs2'], vip: '192.0.2.10', routerId: 51 }
-/** It answers for all further clusters, so its own cost means nothing. */
-export const standInPair: Pair = { names: ['lvs3', 'lvs4'], vip: '192.0.2.11', routerId: 52 }
+interface Director {
+  readonly name: string
+  readonly address: string
+}
+
+/** The pair with the number 0 is measured. */
+export function makePair(number: number): Pair {
+  const cluster: string = `shop${number}`
+  const director = (at: number): Director => ({
+    name: `${cluster}-lvs${at}`,
+    address: `192.0.2.${100 + 2 * number + at}`,
+  })
+  return {
+    cluster,
+    directors: [director(1), director(2)],
+    vip: `192.0.2.${200 + number}`,
+    routerId: 51 + number,
+  }
+}
+
+const webAddress: string = '192.0.2.21'
+
+/** More hosts at once would only make each other slow. */
+export const pairsAtOnce: number = 5
 
 /** A network of its own, with a monitoring host, pairs of directors, and one host for their back ends. */
 export class Hosts implements AsyncDisposable {
-  private readonly network: Network<Name> = new Network(addresses)
+  readonly pairs: readonly Pair[]
+  private readonly network: Network<string>
   private ended: Promise<void> | undefined
+
+  constructor(clusters: number) {
+    this.pairs = Array.from({ length: clusters }, (_, number) => makePair(number))
+    const directors = this.pairs.flatMap(pair => pair.directors).map(({ name, address }) => [name, address])
+    this.network = new Network({ monitor: '192.0.2.1', web: webAddress, ...Object.fromEntries(directors) })
+  }
 
   get monitor(): BootedHost {
     return this.network.find('monitor')
@@ -37,26 +56,26 @@ export class Hosts implements AsyncDisposable {
 
   /** The master and the standby of the measured pair. */
   get directors(): BootedHost[] {
-    return measuredPair.names.map(name => this.network.find(name))
+    return makePair(0).directors.map(({ name }) => this.network.find(name))
   }
 
   /**
    * Returns when each VIP answers, and root of the monitoring host may log in to each director.
    * @param layer files that replace those of our package
    */
-  async boot(pairs: readonly Pair[], layer?: string): Promise<void> {
-    const names: Name[] = pairs.flatMap(pair => pair.names)
-    const booting = (['monitor', 'web', ...names] as const).map(name => this.network.boot(name, { layer }))
-    // All hosts of the benchmark share one load, which the checks would report.
-    await Promise.all(booting.map(async host => hideLoad(await host)))
+  async boot(layer?: string): Promise<void> {
+    await settleAll(['web', 'monitor'].map(name => this.bootHost(name, layer)))
     const web: BootedHost = this.network.find('web')
     writeFileSync(web.path('/etc/nginx/sites-available/default'), backEnds)
     await web.shell('systemctl start nginx')
-    await Promise.all(pairs.map(pair => this.start(pair)))
-    await allowLogins(
-      this.monitor,
-      names.map(name => this.network.find(name)),
-    )
+    const turns = new Turns(pairsAtOnce)
+    const directors = await settleAll(this.pairs.map(pair => turns.run(() => this.start(pair, layer))))
+    await allowLogins(this.monitor, directors.flat())
+    for (const { vip } of this.pairs) {
+      const ask = () =>
+        this.monitor.shell(`/usr/lib/nagios/plugins/check_http -I ${vip} -t 2`).catch(() => undefined)
+      await until(`${vip} to answer`, ask, 120)
+    }
   }
 
   /** A second call has no effect. */
@@ -65,20 +84,31 @@ export class Hosts implements AsyncDisposable {
     return this.ended
   }
 
-  private async start(pair: Pair): Promise<void> {
+  private async bootHost(name: string, layer: string | undefined): Promise<BootedHost> {
+    const host: BootedHost = await this.network.boot(name, { layer })
+    // All hosts of the benchmark share one load, which the checks would report.
+    await hideLoad(host)
+    return host
+  }
+
+  private async start(pair: Pair, layer: string | undefined): Promise<BootedHost[]> {
+    const hosts: BootedHost[] = await settleAll(pair.directors.map(({ name }) => this.bootHost(name, layer)))
     const { cert, key } = makeIdentity({ name: 'shop.example.com', from: -10, until: 300 })
-    for (const [at, name] of pair.names.entries()) {
-      const host: BootedHost = this.network.find(name)
+    for (const [at, host] of hosts.entries()) {
       writeFileSync(host.path('/etc/ssl/private/shop.pem'), `${cert}\n${key}`)
       appendFileSync(host.path('/etc/haproxy/haproxy.cfg'), services)
       writeFileSync(host.path('/etc/keepalived/keepalived.conf'), writeKeepalived(pair, at === 0))
       await host.shell(`SYSTEMCTL_SKIP_SYSV=1 systemctl enable -q haproxy
         systemctl start haproxy keepalived`)
     }
-    const ask = () =>
-      this.monitor.shell(`/usr/lib/nagios/plugins/check_http -I ${pair.vip} -t 2`).catch(() => undefined)
-    await until(`${pair.vip} to answer`, ask, 120)
+    return hosts
   }
+}
+
+/** Waits for all of them, so that no host is still booting when an error ends the others. */
+export async function settleAll<T>(working: readonly Promise<T>[]): Promise<T[]> {
+  await Promise.allSettled(working)
+  return Promise.all(working)
 }
 
 const backEnds: string = 'server { listen 8081; listen 8082; access_log off; return 200 "well\\n"; }\n'
@@ -93,15 +123,15 @@ frontend api
   bind :8080
   default_backend web
 backend web
-  server web1 ${addresses.web}:8081 check
-  server web2 ${addresses.web}:8082 check
+  server web1 ${webAddress}:8081 check
+  server web2 ${webAddress}:8082 check
 `
 
 /** With unicast, the adverts of one pair cost the other pair nothing. */
-function writeKeepalived({ names, vip, routerId }: Pair, isMaster: boolean): string {
-  const [own, peer] = isMaster ? names : [names[1], names[0]]
+function writeKeepalived({ directors, vip, routerId }: Pair, isMaster: boolean): string {
+  const [own, peer] = isMaster ? directors : [directors[1], directors[0]]
   return `global_defs {
-  router_id ${own}
+  router_id ${own.name}
   enable_script_security
   script_user nobody
 }
@@ -114,9 +144,9 @@ vrrp_instance VI_SHOP {
   interface eth0
   virtual_router_id ${routerId}
   priority ${isMaster ? 150 : 100}
-  unicast_src_ip ${addresses[own]}
+  unicast_src_ip ${own.address}
   unicast_peer {
-    ${addresses[peer]}
+    ${peer.address}
   }
   virtual_ipaddress {
     ${vip}/24

@@ -1,7 +1,7 @@
 /** `npm run bench -- --footprint` measures what monitoring costs a cluster and the monitoring host. docs/bench.md has the method. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { BootedHost } from '../../../test/support/booted-host.ts'
-import { Hosts, measuredPair, standInPair } from './hosts.ts'
+import { Hosts, settleAll } from './hosts.ts'
 import {
   askServe,
   installNagios,
@@ -14,7 +14,7 @@ import {
 } from './nagios.ts'
 import { makeReleaseLayer } from './release.ts'
 import { type Footprint, type Footprints, manyClusters, type Variant } from './report.ts'
-import { addClusters, followHandbook, followSetup } from './setups.ts'
+import { followHandbook, followSetup } from './setups.ts'
 
 export interface FootprintOrder {
   readonly variants: readonly Variant[]
@@ -35,7 +35,9 @@ export async function measureFootprint({ variants, minutes, release }: Footprint
   await using stack = new AsyncDisposableStack()
   const hasMany: boolean = variants.includes('clusters')
   const chosen = new Set<Variant>(['idle', ...variants, ...(hasMany ? (['today'] as const) : [])])
-  const running = new Map([...chosen].map(variant => [variant, stack.use(new Hosts())]))
+  const running = new Map(
+    [...chosen].map(variant => [variant, stack.use(new Hosts(variant === 'clusters' ? manyClusters : 1))]),
+  )
   const only = (wanted: (variant: Variant) => boolean) =>
     new Map([...running].filter(([each]) => wanted(each)))
 
@@ -44,9 +46,10 @@ export async function measureFootprint({ variants, minutes, release }: Footprint
   const heavy = only(variant => ['idle', 'today', 'clusters'].includes(variant))
   const many: Hosts | undefined = running.get('clusters')
   const needsFirstWindow: boolean = variants.some(variant => variant !== 'clusters')
-  say(`setting up: ${[...chosen].join(', ')}`)
+  say(`setting up: ${[...light.keys()].join(', ')}`)
   await forEach(light, (variant, hosts) => setUp(variant, hosts, layer))
   await forEach(light, (variant, { monitor }) => (variant === 'idle' ? undefined : startChecks(monitor)))
+  if (hasMany) say(`setting up ${manyClusters} clusters`)
   await Promise.all([needsFirstWindow && sleep(settleMs), many && setUp('clusters', many)])
   const alone = needsFirstWindow ? await measureWindow(light, minutes) : {}
   if (many === undefined) return { alone, loaded: {} }
@@ -58,24 +61,19 @@ export async function measureFootprint({ variants, minutes, release }: Footprint
   return { alone, loaded: await measureWindow(heavy, minutes) }
 }
 
-/** Waits for all of them, so that no host is still booting when an error ends the others. */
-async function forEach<T>(
+function forEach<T>(
   running: ReadonlyMap<Variant, Hosts>,
   work: (variant: Variant, hosts: Hosts) => Promise<T> | undefined,
 ): Promise<(T | undefined)[]> {
-  const working = [...running].map(async ([variant, hosts]) => work(variant, hosts))
-  await Promise.allSettled(working)
-  return Promise.all(working)
+  return settleAll([...running].map(async ([variant, hosts]) => work(variant, hosts)))
 }
 
 /** Leaves a Nagios that waits for `startChecks`. */
-export async function setUp(variant: Variant, hosts: Hosts, layer?: string): Promise<void> {
-  const pairs = variant === 'clusters' ? [measuredPair, standInPair] : [measuredPair]
-  await hosts.boot(pairs, variant === 'release' ? layer : undefined)
+async function setUp(variant: Variant, hosts: Hosts, layer?: string): Promise<void> {
+  await hosts.boot(variant === 'release' ? layer : undefined)
   if (variant === 'idle') return
   await installNagios(hosts.monitor)
   await (variant === 'handbook' ? followHandbook : followSetup)(hosts)
-  if (variant === 'clusters') await addClusters(hosts, manyClusters - 1)
   await startNagios(hosts.monitor)
   if (variant === 'serve') await startServe(hosts.monitor)
 }

@@ -14,7 +14,7 @@ export function nameOf({ host, service }: Named): string {
  * But each cluster begins with Clients, so its other services find a shared look, and the first minute is already steady.
  */
 export function planFirstMinute<Check extends Named>(checks: readonly Check[]): Map<Check, number> {
-  const clusters = Map.groupBy(checks, ({ host }) => /^site\d+/.exec(host)?.[0])
+  const clusters = Map.groupBy(checks, ({ host }) => /^shop\d+/.exec(host)?.[0])
   return new Map(
     [...clusters.values()].flatMap((own, number) => {
       const look: number = number * pause.clusters

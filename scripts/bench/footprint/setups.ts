@@ -1,39 +1,32 @@
 /** The ways to monitor the hosts. Each leaves its objects in /etc/nagios4/conf.d. */
 import { readFileSync, writeFileSync } from 'node:fs'
+import { Turns } from '../../../lib/probe/turns.ts'
+import type { BootedHost } from '../../../test/support/booted-host.ts'
 import { allowKey } from '../../../test/support/sshd.ts'
-import { addresses, type Hosts, measuredPair, type Pair, standInPair } from './hosts.ts'
+import { type Hosts, makePair, type Pair, pairsAtOnce, settleAll } from './hosts.ts'
 
-const siteFile = (cluster: string): string => `/etc/lvs-checks/${cluster}.yaml`
+const siteFile = ({ cluster }: Pair): string => `/etc/lvs-checks/${cluster}.yaml`
 
-const connect = ({ names }: Pair, cluster: string): string =>
-  `lvs-checks init ${names.join(' ')} --ssh --cluster ${cluster}
-  lvs-checks ssh-setup --site ${siteFile(cluster)} --run`
-
-const writeObjects = (cluster: string): string =>
-  `lvs-checks objects nagios --site ${siteFile(cluster)} -o /etc/nagios4/conf.d`
-
-/** Steps 3 and 4 of docs/setup.md, by ssh. */
-export async function followSetup({ monitor }: Hosts): Promise<void> {
-  await monitor.shell(`${connect(measuredPair, 'shop')}\n${writeObjects('shop')}`)
+/** Steps 3 and 4 of docs/setup.md, by ssh. To save time, further clusters get a copy of the first site file. */
+export async function followSetup({ monitor, pairs }: Hosts): Promise<void> {
+  const first: Pair = makePair(0)
+  const names: string = first.directors.map(({ name }) => name).join(' ')
+  await monitor.shell(`lvs-checks init ${names} --ssh --cluster ${first.cluster}`)
+  await connect(monitor, first)
+  const site: string = readFileSync(monitor.path(siteFile(first)), 'utf8')
+  const turns = new Turns(pairsAtOnce)
+  await settleAll(
+    pairs.slice(1).map(pair => {
+      const own: string = site.replaceAll(first.cluster, pair.cluster).replaceAll(first.vip, pair.vip)
+      writeFileSync(monitor.path(siteFile(pair)), own)
+      return turns.run(() => connect(monitor, pair))
+    }),
+  )
 }
 
-/** Each further cluster has its own site file, names and services, but one pair answers for all of them. */
-export async function addClusters({ monitor }: Hosts, count: number): Promise<void> {
-  await monitor.shell(connect(standInPair, 'site0'))
-  const site: string = readFileSync(monitor.path(siteFile('site0')), 'utf8')
-  for (let number = 1; number <= count; number++) {
-    const cluster: string = `site${number}`
-    const renamed: string = standInPair.names.reduce(
-      (text, name) => text.replace(new RegExp(`^  - .*\\b${name}\\b.*`, 'm'), writeDirector(cluster, name)),
-      site.replace('site0', cluster),
-    )
-    writeFileSync(monitor.path(siteFile(cluster)), renamed)
-    await monitor.shell(writeObjects(cluster))
-  }
-}
-
-function writeDirector(cluster: string, name: keyof typeof addresses): string {
-  return `  - { name: ${cluster}-${name}, address: ${addresses[name]} }`
+async function connect(monitor: BootedHost, pair: Pair): Promise<void> {
+  await monitor.shell(`lvs-checks ssh-setup --site ${siteFile(pair)} --run
+    lvs-checks objects nagios --site ${siteFile(pair)} -o /etc/nagios4/conf.d`)
 }
 
 /** The plugins of monitoring-plugins: ping for each host, a request for each service, and the process of keepalived. */
@@ -52,7 +45,7 @@ export async function followHandbook({ monitor, directors }: Hosts): Promise<voi
   const objects: string[] = [
     'define command {\ncommand_name plugin\ncommand_line $USER1$/$ARG1$\n}',
     ...directors.flatMap(({ name, address }) => [host(name, address), service(name, 'keepalived', bySsh)]),
-    host('vip', measuredPair.vip),
+    host('vip', makePair(0).vip),
     service('vip', 'Ping', ping),
     service('vip', 'HTTP', 'check_http -I $HOSTADDRESS$'),
     service('vip', 'HTTPS', 'check_http -I $HOSTADDRESS$ -S'),
