@@ -8,7 +8,13 @@ import { findProgram } from '../lib/probe/programs/command.ts'
 import { stayOffline } from '../test/support/offline.ts'
 import { commandsOf, type Plan, planBench } from './bench/commands.ts'
 import { measureFootprint } from './bench/footprint/measure.ts'
-import { allVariants, renderFootprint, type Variant } from './bench/footprint/report.ts'
+import {
+  allVariants,
+  type Footprints,
+  manyClusters,
+  renderFootprint,
+  type Variant,
+} from './bench/footprint/report.ts'
 import { launch } from './bench/launch.ts'
 import { measureUnderNagios, type Served, services } from './bench/nagios.ts'
 import {
@@ -37,7 +43,7 @@ Prints what start-up and a check cost, as ratios from one run. It takes about tw
   --short      only the targets for TCP and HTTP, in about six minutes
   --status     only the time to the answer of lvs-checks status, in under two minutes; needs root
   --what-if    only the time for every single failure of a large cluster, in half a minute
-  --footprint  only what monitoring costs the directors and the monitoring host, in seven minutes; needs root
+  --footprint  only what monitoring costs the directors and the monitoring host, in eight minutes; needs root
   --write      write the figures to scripts/bench/ and docs/bench.md as well
   --help       this text
 
@@ -130,9 +136,14 @@ async function benchFootprint({ only, minutes = '2', release, write }: Footprint
   if (only !== undefined && write) throw new Error('--write needs all results: remove --only')
   const variants: Variant[] = allVariants.filter(each => only?.includes(each) ?? true)
   const head: string = `Measured in windows of ${minutes} min on ${describeMachine()}`
-  const text = `${head}\n\n${renderFootprint(await measureFootprint({ variants, minutes: Number(minutes), release }))}`
+  const measured: Footprints = await measureFootprint({ variants, minutes: Number(minutes), release })
+  const lacksClusters: boolean = variants.includes('clusters') && measured.loaded.clusters === undefined
+  const gap: string = lacksClusters ? `\nThis run could not measure the ${manyClusters} clusters.\n` : ''
+  const text: string = `${head}\n\n${renderFootprint(measured)}${gap}`
   process.stdout.write(text)
   if (write) await writeResults(text, script('footprint/results.md'))
+  if (lacksClusters)
+    throw new Error(`the figures of ${manyClusters} clusters are missing: repeat them with --only clusters`)
 }
 
 async function bench(rounds: number): Promise<string> {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { listDisturbances } from '../../scripts/bench/footprint/nagios.ts'
 import { type Footprint, renderFootprint } from '../../scripts/bench/footprint/report.ts'
-import { planFirstMinute } from '../../scripts/bench/footprint/schedule.ts'
+import { planFirstRuns } from '../../scripts/bench/footprint/schedule.ts'
 import { type Checked, parseStatus } from '../daemons/status.ts'
 
 /** The standby costs half as much as the master. */
@@ -49,9 +49,10 @@ test.each([
   expect(listDisturbances(checks, log, [1_000, 1_120])).toEqual(expected)
 })
 
-test('each cluster begins with Clients, and all checks begin within a minute', () => {
+test('each cluster begins with Clients, and each other check within its interval', () => {
+  const intervals = Object.entries({ Agent: '1', Clients: '1', Ping: '1', Redundancy: '0.5' })
   const checks = ['shop0', 'shop1'].flatMap(host =>
-    ['Agent', 'Clients', 'Ping'].map(service => ({ host, service })),
+    intervals.map(([service, minutes]) => ({ host, service, all: { check_interval: minutes } })),
   )
-  expect([...planFirstMinute(checks).values()]).toEqual([5, 0, 32, 7, 2, 33])
+  expect([...planFirstRuns(checks).values()]).toEqual([5, 0, 23, 11, 7, 2, 25, 14])
 })

@@ -23,42 +23,47 @@ export interface FootprintOrder {
   readonly release: string | undefined
 }
 
-/** Each check has then run once, and systemd has ended the sessions of the setup. */
+/** The checks then run at their steady pace, and systemd has ended the sessions of the setup. */
 const settleMs: number = 65_000
 
 const say = (text: string) => process.stderr.write(`${new Date().toTimeString().slice(0, 8)} ${text}\n`)
 
-/** @throws an error that lists the services that were not green */
+/** @throws an error that lists the services that were not green, unless it can return the figures of the first window */
 export async function measureFootprint({ variants, minutes, release }: FootprintOrder): Promise<Footprints> {
   if (process.getuid?.() !== 0) throw new Error('--footprint boots hosts: run it as root')
   const layer: string | undefined = variants.includes('release') ? await makeReleaseLayer(release) : undefined
   await using stack = new AsyncDisposableStack()
-  const hasMany: boolean = variants.includes('clusters')
-  const chosen = new Set<Variant>(['idle', ...variants, ...(hasMany ? (['today'] as const) : [])])
-  const running = new Map(
-    [...chosen].map(variant => [variant, stack.use(new Hosts(variant === 'clusters' ? manyClusters : 1))]),
-  )
-  const only = (wanted: (variant: Variant) => boolean) =>
-    new Map([...running].filter(([each]) => wanted(each)))
+  const running = new Map<Variant, Hosts>()
+  const start = async (added: readonly Variant[]): Promise<void> => {
+    say(`setting up: ${added.join(', ')}`)
+    const own = new Map(
+      added.map(each => [each, stack.use(new Hosts(each === 'clusters' ? manyClusters : 1))]),
+    )
+    for (const [variant, hosts] of own) running.set(variant, hosts)
+    await forEach(own, (variant, hosts) => setUp(variant, hosts, layer))
+    say('starting the checks')
+    await forEach(own, (variant, { monitor }) => (variant === 'idle' ? undefined : startChecks(monitor)))
+    await sleep(settleMs)
+  }
+
+  const single: Variant[] = variants.filter(variant => variant !== 'clusters')
+  if (single.length > 0) await start([...new Set<Variant>(['idle', ...single])])
+  const alone = single.length > 0 ? await measureWindow(running, minutes) : {}
+  if (!variants.includes('clusters')) return { alone, loaded: {} }
 
   // Many clusters load the machine, so they get a window of their own. One cluster runs beside them, for comparison.
-  const light = only(variant => variant !== 'clusters')
-  const heavy = only(variant => ['idle', 'today', 'clusters'].includes(variant))
-  const many: Hosts | undefined = running.get('clusters')
-  const needsFirstWindow: boolean = variants.some(variant => variant !== 'clusters')
-  say(`setting up: ${[...light.keys()].join(', ')}`)
-  await forEach(light, (variant, hosts) => setUp(variant, hosts, layer))
-  await forEach(light, (variant, { monitor }) => (variant === 'idle' ? undefined : startChecks(monitor)))
-  if (hasMany) say(`setting up ${manyClusters} clusters`)
-  await Promise.all([needsFirstWindow && sleep(settleMs), many && setUp('clusters', many)])
-  const alone = needsFirstWindow ? await measureWindow(light, minutes) : {}
-  if (many === undefined) return { alone, loaded: {} }
-
-  await forEach(light, (variant, hosts) => (heavy.has(variant) ? undefined : hosts[Symbol.asyncDispose]()))
-  say(`starting the checks of ${manyClusters} clusters`)
-  await startChecks(many.monitor)
-  await sleep(settleMs)
-  return { alone, loaded: await measureWindow(heavy, minutes) }
+  const together: readonly Variant[] = ['idle', 'today', 'clusters']
+  await forEach(running, (variant, hosts) =>
+    together.includes(variant) ? undefined : hosts[Symbol.asyncDispose]().then(() => running.delete(variant)),
+  )
+  try {
+    await start(together.filter(variant => !running.has(variant)))
+    return { alone, loaded: await measureWindow(running, minutes) }
+  } catch (error) {
+    if (single.length === 0) throw error
+    say(`${manyClusters} clusters: ${error instanceof Error ? error.message : error}`)
+    return { alone, loaded: {} }
+  }
 }
 
 function forEach<T>(

@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { type Checked, parseStatus } from '../../../test/daemons/status.ts'
 import type { BootedHost } from '../../../test/support/booted-host.ts'
 import { until } from '../../../test/support/host.ts'
-import { nameOf, planFirstMinute } from './schedule.ts'
+import { nameOf, planFirstRuns } from './schedule.ts'
 
 const statusFile: string = '/var/lib/nagios4/status.dat'
 const commandFile: string = '/var/lib/nagios4/rw/nagios.cmd'
@@ -18,6 +18,8 @@ export async function installNagios(monitor: BootedHost): Promise<void> {
 export async function startNagios(monitor: BootedHost): Promise<void> {
   await monitor.shell(`systemctl stop nagios4; rm -f ${statusFile} /var/lib/nagios4/retention.dat
     sed -i -E '/^cfg_file=.*localhost/d; s/^(execute_(service|host)_checks|check_for_updates)=1/\\1=0/' /etc/nagios4/nagios.cfg
+    # Without a limit, late looks and the logins that replace them would bring a busy machine to a halt.
+    sed -i 's/^max_concurrent_checks=0/max_concurrent_checks=30/' /etc/nagios4/nagios.cfg
     systemctl start nagios4`)
   const isReady = () => existsSync(monitor.path(commandFile)) && readChecks(monitor).length > 0
   await until('Nagios to start', () => isReady() || undefined, 60)
@@ -39,7 +41,7 @@ export function askServe(monitor: BootedHost): Promise<string> {
 /** Gives each check its first time. From then on, Nagios repeats it at its own interval. */
 export async function startChecks(monitor: BootedHost): Promise<void> {
   const now: number = Math.ceil(Date.now() / 1000)
-  const commands: string[] = [...planFirstMinute(readChecks(monitor))].map(([{ host, service }, second]) =>
+  const commands: string[] = [...planFirstRuns(readChecks(monitor))].map(([{ host, service }, second]) =>
     service === ''
       ? `SCHEDULE_FORCED_HOST_CHECK;${host};${now + second}`
       : `SCHEDULE_FORCED_SVC_CHECK;${host};${service};${now + second}`,
