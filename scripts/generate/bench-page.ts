@@ -28,11 +28,11 @@ Each start of a check costs much more than that of a plugin in C, because the pr
 
 ## What monitoring costs a cluster
 
-The first table shows one hour of a healthy pair, for the master / the standby. The figures in brackets lack the cost of the idle hosts.
+The first table shows one hour of a healthy pair, for the master / the standby. The figures in brackets exclude the cost of the idle hosts.
 The second table has the ratios to release 0.10.0. Those of 20 clusters compare each of them with a single one.
 
 ${footprint}
-\`npm run bench -- --footprint --write\` renews these tables, as root. \`--only today\` measures one setup, and \`--minutes 10\` for longer.
+\`npm run bench -- --footprint --write\` renews these tables, as root. \`--only today\` measures one setup, and \`--minutes 10\` makes each window longer.
 
 - Each setup has its own [booted hosts](lab.md#booted-hosts): a monitoring host with Nagios, and two directors with keepalived and HAProxy.
   They serve three ports, one of them with TLS. HAProxy logs each request, as Debian configures it.
@@ -40,9 +40,12 @@ ${footprint}
 - The plugins in C are check_ping for each host, check_http or check_tcp for each port, and one check_procs by ssh. Each runs once a minute.
 - CPU time is that of the whole host, from its cgroup. It includes Nagios, sshd, sudo, systemd and the journal.
 - Nagios runs at its real intervals, and the window begins after the first minute. \`Failover\` runs every ten minutes, so a shorter window lacks it.
-- If a service is not green during a window, or does not run, the benchmark prints no figures.
+- If a service is not green during a window, or does not run, the benchmark prints no figures for that window.
 - The 20 clusters have one monitoring host. Each has its own directors, and the table shows those of the first.
   They get a window of their own, because they load the machine. The single cluster and the idle hosts run in that window too.
+
+Without \`serve\`, most of the cost on the monitoring host is the start of Node.js: one pair starts the program about 35 times a minute.
+With \`serve\`, the client of ssh is the largest part.
 
 ## The targets of one check
 
