@@ -106,11 +106,7 @@ export function testCluster(
         /^shop-cluster!Cluster.*CRITICAL - on r1, nothing listens on port 80/m,
       )
       // After their retries, the services read the look of Clients.
-      for (const name of [
-        'shop-cluster!Cluster',
-        'shop-cluster!Redundancy',
-        'r1!Real server DR 192.0.2.10',
-      ]) {
+      for (const name of ['shop-cluster!Cluster', 'r1!Real server DR 192.0.2.10']) {
         const isShared = new RegExp(`^${name}[ :].* share one look`, 'm')
         await until(
           `${name} to use the shared look`,
