@@ -43,7 +43,7 @@ Prints what start-up and a check cost, as ratios from one run. It takes about tw
   --short      only the targets for TCP and HTTP, in about six minutes
   --status     only the time to the answer of lvs-checks status, in under two minutes; needs root
   --what-if    only the time for every single failure of a large cluster, in half a minute
-  --footprint  only what monitoring costs the directors and the monitoring host, in eight minutes; needs root
+  --footprint  only what monitoring costs the directors and the monitoring host, in ten minutes; needs root
   --write      write the figures to scripts/bench/ and docs/bench.md as well
   --help       this text
 

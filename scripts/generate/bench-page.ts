@@ -29,7 +29,7 @@ Each start of a check costs much more than that of a plugin in C, because the pr
 ## What monitoring costs a cluster
 
 The first table shows one hour of a healthy pair, for the master / the standby. The figures in brackets exclude the cost of the idle hosts.
-The second table has the ratios to release 0.10.0. Those of 20 clusters compare each of them with a single one.
+The next table has the ratios to release 0.10.0. Those of 20 clusters compare each of them with a single one.
 
 ${footprint}
 \`npm run bench -- --footprint --write\` renews these tables, as root. \`--only today\` measures one setup, and \`--minutes 10\` makes each window longer.
