@@ -20,6 +20,8 @@ const looking = 1_500
 
 /** Milliseconds in which a host that is up has answered its pings, without those in which this process is busy. */
 const pingMs = 1_000
+/** In a hurry, the connection after this wait ends with the pings. The kernel repeats a lost SYN after one and three seconds. */
+const hurriedSeconds = 3.1
 
 /** Pings a director and connects to a TCP port: at the same time, or with --ping-first only if ping gets no answer. */
 export async function gatherRemote(
@@ -32,14 +34,14 @@ export async function gatherRemote(
   const family = chosenFamily(options)
   const endpoint = { host: target, port, family }
   const seconds = Math.max(1, Math.min(patience, Math.floor(timeout - 0.5)))
-  const connect = () => {
-    if (!options.nrpe && port !== usual.nrpePort) return probes.tcp({ target: endpoint }, deadline)
-    return probes.tcp(askNrpeVersion(endpoint), withinSeconds(seconds, deadline))
+  const connect = (until = deadline) => {
+    if (!options.nrpe && port !== usual.nrpePort) return probes.tcp({ target: endpoint }, until)
+    return probes.tcp(askNrpeVersion(endpoint), withinSeconds(seconds, until))
   }
   const pinged = probes.ping({ target, family, packets, interval, seconds, size: 56 }, deadline)
   const connectUnlessUp = async () => {
     if ((await waitUntilIdle(pingMs, pinged, deadline)) && isAnswered(await pinged)) return undefined
-    const connecting = connect()
+    const connecting = connect(deadline.isHurried ? withinSeconds(hurriedSeconds, deadline) : deadline)
     return isAnswered(await pinged) ? undefined : connecting
   }
   const answers = Promise.all([pinged, options['ping-first'] ? connectUnlessUp() : connect()])
