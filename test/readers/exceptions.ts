@@ -39,6 +39,8 @@ export const directReaders: readonly string[] = [
   'probe/share-routes.ts',
   'cluster/agent/nrpe-calls.ts',
   'cluster/agent/own-host.ts',
+  'cluster/look/jump-host.ts',
+  'cluster/look/shared.ts',
   'cluster/look/ssh.ts',
   'cluster/look/transport.ts',
   'cluster/site/read-cluster.ts',

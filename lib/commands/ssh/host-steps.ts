@@ -1,6 +1,8 @@
 import { listSystems } from '../../core/systems.ts'
 import { neededPrograms } from '../permissions/packages.ts'
 
+export const installers: readonly string[] = listSystems().map(({ installer }) => installer)
+
 /** Both scripts for a host begin like this. They report the failed step to the monitoring host. */
 export const hostStart: string = String.raw`  set -e
   trap '[ $? = 0 ] || echo "failed step: $step"' EXIT
@@ -62,7 +64,7 @@ export const grantFunctions: string = String.raw`  list_packages() {
     step=$1
     case $1 in
       # Install a missing program, such as sudo.
-      'apt-get install -y '*' </dev/null' | 'dnf install -y '*' </dev/null')
+      ${installers.map(each => `'${each} install -y '*' </dev/null'`).join(' | ')})
         eval "set -- $1"; installer=$1; shift 3; install_packages "$installer" "$*" ;;
       # Let the user read keepalived.conf, its included files, the log, and the files that the site file names.
       'chgrp '*) eval "set -- $1"; group=$2; shift 2
@@ -90,7 +92,7 @@ export const grantFunctions: string = String.raw`  list_packages() {
       # Restart NRPE or Icinga 2 for the new groups, if it runs as this user.
       'systemctl restart '*) eval "set -- $1"; run systemctl restart "$3" ;;
       'service '*' restart') eval "set -- $1"; run service "$2" restart ;;
-      '# Install these programs: '*) echo 'This host has neither apt-get nor dnf.' >&2; exit 1 ;;
+      '# Install these programs: '*) echo 'This host has neither ${installers.join(' nor ')}.' >&2; exit 1 ;;
       '#'*) ;;
       *) refuse ;;
     esac

@@ -1,6 +1,6 @@
 import { locateHostKeys, setupFolder, setupKey, setupUser } from '../../cluster/site/ssh-login.ts'
 import { quoteWord } from '../../core/shell-word.ts'
-import { setupSteps } from './host-steps.ts'
+import { installers, setupSteps } from './host-steps.ts'
 import { undoSteps } from './undo-steps.ts'
 
 /** A director or a real server that gets the key. */
@@ -45,7 +45,7 @@ export function renderSetup({ owner, login, targets, isIncomplete, hostList }: S
 # On this host, it writes a key, the host keys and a list of hosts to ${setupFolder}.
 # It logs in to each host at its end with your own ssh. There it makes these changes, and prints each one:
 # - It creates the user ${setupUser}, in which the key can only run the agent.
-# - It installs missing packages with apt-get or dnf, such as sudo. install_packages lists them all.
+# - It installs missing packages with ${installers.join(' or ')}, such as sudo. install_packages lists them all.
 # - It lets this user read keepalived.conf, the log and the packet filter. grant lists each kind of change.
 # - It keeps the systemd manager of this user running, and switches off its PAM sessions in sudo. That keeps the journal short.
 ${renderStart(login, setupSteps)}
