@@ -46,7 +46,12 @@ if (import.meta.main) {
         '--min-semi-space-size=16',
         '--max-semi-space-size=16',
         '--no-parallel-scavenge',
+        // Most runs end before optimized code would pay for its compiler. Long ones reach these counts within milliseconds.
+        '--invocation-count-for-maglev=20000',
+        '--invocation-count-for-turbofan=60000',
+        '--no-regexp-peephole-optimization',
         // Node prepares these at each start, but no check uses them.
+        '--disable-sigusr1',
         '--no-warnings',
         '--no-experimental-websocket',
         '--no-experimental-global-navigator',

@@ -44,7 +44,7 @@ ${footprint}
 - The 20 clusters have one monitoring host. Each has its own directors, and the table shows those of the first.
   They get a window of their own, because they load the machine. The single cluster and the idle hosts run in that window too.
 
-Without \`serve\`, most of the cost on the monitoring host is the start of Node.js: one pair starts the program about 35 times a minute.
+Without \`serve\`, most of the cost on the monitoring host is the start of Node.js: one pair starts the program about 23 times a minute.
 With \`serve\`, the client of ssh is the largest part.
 
 ## The targets of one check

@@ -2,6 +2,8 @@ import { type Call, type Checks, checkOf, modeOf, optionWordsOf } from '../../..
 import type { Plan, PlanHost, PlanQuestion, PlanService } from '../../../cluster/site/plan.ts'
 import { writeSharing } from '../../../cluster/site/sharing.ts'
 import type { Site } from '../../../cluster/site/site.ts'
+import { describeCalm } from '../../../cluster/tell/pager/numbered.ts'
+import { renderLine } from '../../../core/render.ts'
 import { nagiosCommandName, ownCommandName } from './command-names.ts'
 import { macroFree, nagiosArgument, nagiosText } from './escape.ts'
 import { addressOption } from './nagios-commands.ts'
@@ -73,14 +75,30 @@ function renderWhole(service: PlanService, plan: Plan, site: Site, checks: Check
     ...(plan.failover === undefined
       ? []
       : [renderService(plan.failover, site, checks, { notification_options: 'w,r' }, [downtimes])]),
-    ...plan.questions.flatMap(question =>
-      question.services.map((each, at) =>
-        renderService(each, site, checks, listNotifying(question, site), [
-          ...(at === 0 ? [downtimes] : []),
-          renderPrevious(question),
-        ]),
-      ),
-    ),
+    ...plan.questions.flatMap(question => renderQuestion(question, downtimes, site, checks)),
+  ]
+}
+
+/**
+ * The numbered services run most often, but have nothing to report while they and their main service are OK. Their command
+ * then prints the result without starting the check.
+ */
+function renderQuestion(question: PlanQuestion, downtimes: string, site: Site, checks: Checks): string[] {
+  const [main, ...numbered] = question.services
+  if (main?.call === undefined) return []
+  const { name, service } = checkOf(main.call, checks)
+  const { about } = main.call.options
+  const isCalm = `test '$SERVICESTATE:${main.host}:${main.name}$,$SERVICESTATE$' = OK,OK`
+  const calm: string = renderLine(service, 'OK', describeCalm(about)).trimEnd()
+  const command = {
+    command_name: `lvs-${site.cluster}-${about}-news`,
+    command_line: `${isCalm} && echo '${calm}' || exec $USER1$/${name} $ARG1$`,
+  }
+  const [notifying, previous] = [listNotifying(question, site), renderPrevious(question)]
+  return [
+    renderService(main, site, checks, notifying, [downtimes, previous]),
+    define('command', command),
+    ...numbered.map(each => renderService(each, site, checks, notifying, [previous], command.command_name)),
   ]
 }
 
@@ -165,6 +183,7 @@ function renderHost(host: PlanHost, cluster: string, checks: Checks): string {
 /**
  * @param service its call is that of the monitoring host; without one, check_nrpe asks the agent
  * @param macros more words for the check, which Nagios completes
+ * @param commandName replaces the usual command of the check
  */
 function renderService(
   service: PlanService,
@@ -172,6 +191,7 @@ function renderService(
   checks: Checks,
   more: Directives = {},
   macros: readonly string[] = [],
+  commandName?: string,
 ): string {
   const { call, command, interval, retry, shared, notes, notesUrl } = service
   const sharing =
@@ -183,7 +203,8 @@ function renderService(
     host_name: service.host,
     service_description: nagiosText(service.name),
     servicegroups: service.groups.join(','),
-    check_command: call === undefined ? agent.join('!') : renderCall(call, checks, [...sharing, ...macros]),
+    check_command:
+      call === undefined ? agent.join('!') : renderCall(call, checks, [...sharing, ...macros], commandName),
     check_interval: interval && minutes(interval),
     retry_interval: retry && minutes(retry),
     max_check_attempts: service.attempts,
@@ -194,11 +215,16 @@ function renderService(
 }
 
 /** `COMMAND!WORDS`. The address is not among the words, because the command takes that of the host. */
-function renderCall(call: Call, checks: Checks, macros: readonly string[] = []): string {
+function renderCall(
+  call: Call,
+  checks: Checks,
+  macros: readonly string[] = [],
+  commandName?: string,
+): string {
   const check = checkOf(call, checks)
   const { [addressOption(modeOf(check, call.mode).options) ?? '']: _address, ...options } = call.options
   const words = [...optionWordsOf({ ...call, options }, check).map(nagiosArgument), ...macros]
-  const name = ownCommandName(nagiosCommandName(check, call.mode))
+  const name = commandName ?? ownCommandName(nagiosCommandName(check, call.mode))
   return words.length === 0 ? name : `${name}!${words.join(' ')}`
 }
 

@@ -1,8 +1,13 @@
+import { execFileSync } from 'node:child_process'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { makePlan } from '../../../../lib/cluster/site/make-plan.ts'
+import { renderFiles } from '../../../../lib/commands/objects/write/render.ts'
 import { shareLook } from '../../../../lib/commands/objects/write/share-look.ts'
-import { pair, siteOf } from '../../../support/plan.ts'
+import { run } from '../../../../lib/runtime/run.ts'
+import { check } from '../../../../plugins/check_lvs_cluster.ts'
+import { checks, pair, siteOf } from '../../../support/plan.ts'
+import { deafProbes } from '../../../support/probes.ts'
 
 function share(yaml: string) {
   const site = siteOf(`alarms: cluster\n${yaml}`)
@@ -39,16 +44,16 @@ const pace = fc.record({
 
 test('Redundancy alarms no later than with looks of its own, at each pace and each offset', () => {
   fc.assert(
-    fc.property(pace, pace, pace, fc.nat(299), (check, clients, wanted, offset) => {
+    fc.property(pace, pace, pace, fc.nat(299), (usual, clients, wanted, offset) => {
       const notify = { clients: { check: clients }, redundancy: { check: wanted } }
-      const shared = share(`check: ${JSON.stringify(check)}\nnotify: ${JSON.stringify(notify)}`)
+      const shared = share(`check: ${JSON.stringify(usual)}\nnotify: ${JSON.stringify(notify)}`)
       const { interval = 0, retry = 0, attempts = 0, shared: own } = shared.redundancy ?? {}
       const oldest = own?.isNew === false ? own.seconds : 0
       expect(shared.clients).toMatchObject({ ...clients, shared: { isNew: true } })
       expect(attempts).toBe(wanted.attempts)
       expect(retry).toBeGreaterThanOrEqual(wanted.retry / 2)
       // The fault begins just after the look at 0.
-      const period = shared.plan.whole?.shared?.isNew ? check.interval : clients.interval
+      const period = shared.plan.whole?.shared?.isNew ? usual.interval : clients.interval
       let seen = offset % interval || interval
       while (seen < period && seen <= oldest) seen += interval
       const promised = wanted.interval + (wanted.attempts - 1) * wanted.retry
@@ -63,3 +68,27 @@ test('with share: false, each service keeps its own look and its pace', () => {
   expect(JSON.stringify(plan)).not.toContain('"shared"')
   expect(redundancy).toMatchObject({ interval: 60, retry: 20 })
 })
+
+test.each(['clients', 'redundancy'])(
+  'in Nagios, a numbered service of %s only starts the check if it may have news',
+  async about => {
+    const site = siteOf('alarms: cluster')
+    const plan = makePlan(pair, site, { site: '/etc/lvs-checks/shop.yaml' })
+    const text = renderFiles('nagios', plan, site, checks)[1]?.text ?? ''
+    const [, line = ''] = new RegExp(`lvs-lvs-${about}-news\\n +command_line +(.*)`).exec(text) ?? []
+    const runLine = (states: string) => {
+      const command = line
+        .replace(/\$SERVICESTATE.*\$SERVICESTATE\$/, states)
+        .replace(/\$USER1\$.*/, 'echo started')
+      return execFileSync('/bin/sh', ['-c', command], { encoding: 'utf8' })
+    }
+    const words = ['--alarm', '2', '--about', about, '--previous', 'HARD,0,OK,OK,OK,']
+    const own = await run(check, words, new AbortController().signal, { probes: deafProbes, colour: false })
+    expect(text.match(new RegExp(`check_command +lvs-lvs-${about}-news!--alarm`, 'g'))).toHaveLength(2)
+    expect(['OK,OK', 'WARNING,OK', 'OK,CRITICAL'].map(runLine)).toEqual([
+      own.stdout,
+      'started\n',
+      'started\n',
+    ])
+  },
+)
