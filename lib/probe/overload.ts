@@ -81,5 +81,6 @@ export async function askFairly<T extends object>(
   if (isSpoiled)
     return { ...failure('denied', `no result, because ${overload.text}`, overload.hint), cause: 'overloaded' }
   if (!outcome.ok || !('totalMs' in outcome.value)) return outcome
-  return success({ ...outcome.value, totalMs: Math.max(0, Number(outcome.value.totalMs) - lost) })
+  const totalMs: number = Math.max(0, Number(outcome.value.totalMs) - lost)
+  return success({ ...outcome.value, totalMs, lostMs: Number(outcome.value.totalMs) - totalMs })
 }

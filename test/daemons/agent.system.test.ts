@@ -30,7 +30,8 @@ need('nrpe')('an agent with a generated file', () => {
       planOf([{ ...first, given: { ...first.given, address: nrpe.address } }], yaml).hosts[0] ?? {}
     if (call === undefined) throw new Error('no host')
     const before = nrpe.log()
-    const words = wordsOf(call, checkOf(call, checks))
+    // It connects only if ping gets no answer.
+    const words = wordsOf(call, checkOf(call, checks)).filter(each => each !== '--ping-first')
     const { stdout } = await runCheck([call.check, ...words], AbortSignal.timeout(10_000))
     expect(stdout).toMatch(/^LVS DIRECTOR OK - .* open/)
     expect(nrpe.log()).toBe(before)

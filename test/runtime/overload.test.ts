@@ -44,8 +44,14 @@ describe.concurrent('a check that its host does not run', () => {
     )
   })
 
-  test('reads the answer that has waited, and does not call it slow', async () => {
-    expect(await starve(4.5, answer('200 OK'), '-t', '4', '-c', '3')).toMatch(/^[A-Z ]+ OK - /)
+  test('reads the answer that has waited', async () => {
+    expect(await starve(4.5, answer('200 OK'), '-t', '4')).toMatch(/^[A-Z ]+ OK - /)
+  })
+
+  test('calls an answer neither slow nor fast, if its own delay would decide that', async () => {
+    expect(await starve(4.5, answer('200 OK'), '-t', '4', '-c', '3')).toMatch(
+      /UNKNOWN - .*answers, but its speed is unknown, because the host of the check is overloaded/,
+    )
   })
 
   test('still alarms for a wrong answer', async () => {

@@ -2,7 +2,7 @@ import type { Flaw } from '../../parsers/http/flaws.ts'
 import type { Model } from '../../parsers/keepalived/model.ts'
 import type { FirstHop } from '../../probe/host/first-hop.ts'
 import type { OwnAddress } from '../../probe/host/own-address.ts'
-import type { ConnectionFacts } from '../../probe/net/connection-facts.ts'
+import type { ConnectionFacts, Timed } from '../../probe/net/connection-facts.ts'
 import type { Failure } from '../../probe/outcome.ts'
 
 /** The service to ask. */
@@ -52,12 +52,11 @@ export interface Conversation {
 }
 
 /** One conversation. Times in ms. */
-export interface TcpAttempt extends Conversation {
+export interface TcpAttempt extends Conversation, Partial<Timed> {
   readonly received?: string
   readonly bytes?: number
   readonly found?: readonly boolean[]
   readonly ended?: string
-  readonly totalMs?: number
 }
 
 /** One redirect that was followed. */
@@ -85,7 +84,7 @@ export interface Searched {
 export type SoughtPattern = Sought & { readonly problem?: string }
 
 /** One request, with the redirects it led to. Times in ms, from the first to the last of them. */
-export interface HttpAttempt extends Conversation {
+export interface HttpAttempt extends Conversation, Partial<Timed> {
   readonly status?: number
   readonly statusLine?: string
   readonly headers?: readonly (readonly [string, string])[]
@@ -105,7 +104,6 @@ export interface HttpAttempt extends Conversation {
   /** The beginning of the body. */
   readonly excerpt?: string
   readonly firstByteMs?: number
-  readonly totalMs?: number
 }
 
 /** No connection was made: the packets stop somewhere on their way to the service and back. */

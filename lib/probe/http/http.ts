@@ -2,7 +2,7 @@ import type { Flaw } from '../../parsers/http/flaws.ts'
 import { type Deadline, raceDeadline, remaining } from '../deadline.ts'
 import { countGarbage } from '../force-gc.ts'
 import { connect } from '../net/connection.ts'
-import type { Connection, ConnectionFacts } from '../net/connection-facts.ts'
+import type { Connection, ConnectionFacts, Timed } from '../net/connection-facts.ts'
 import { closeCleanly } from '../net/hang-up.ts'
 import { explainSocketError, noAnswer } from '../net/socket-error.ts'
 import { failure, type Outcome, success } from '../outcome.ts'
@@ -15,7 +15,7 @@ import { findRequestProblem, type HttpRequest } from './request.ts'
  * An answer. Times in ms, from the start of the connection: resolving the name and loading TLS or HTTP/2
  * are not the server's time.
  */
-export interface HttpReply {
+export interface HttpReply extends Timed {
   readonly connection: ConnectionFacts
   /** `HTTP/1.1 200 OK` */
   readonly statusLine: string
@@ -23,7 +23,7 @@ export interface HttpReply {
   /** In the order they came, with names in lower case. */
   readonly headers: readonly (readonly [name: string, value: string])[]
   readonly firstByteMs: number
-  readonly totalMs: number
+
   /** Bytes of the body before it was decoded. */
   readonly bodyBytes: number
   /** True if the body is longer than `maxBody`. */

@@ -40,3 +40,10 @@ export interface Connection {
   readonly socket: Socket
   readonly facts: ConnectionFacts
 }
+
+/** How long an answer has taken. */
+export interface Timed {
+  readonly totalMs: number
+  /** An overloaded host has taken this time from `totalMs`, but the server may have needed it too. */
+  readonly lostMs?: number
+}

@@ -6,7 +6,7 @@ import { type Failure, failure, type Outcome, success } from '../outcome.ts'
 import { pause } from '../pause.ts'
 import { limitWaiting, type Timer } from '../timer.ts'
 import { connect } from './connection.ts'
-import type { Connection, ConnectionFacts } from './connection-facts.ts'
+import type { Connection, ConnectionFacts, Timed } from './connection-facts.ts'
 import { closeCleanly, hangUp, limits } from './hang-up.ts'
 import { explainSocketError, noAnswer } from './socket-error.ts'
 import type { Target } from './target.ts'
@@ -36,7 +36,7 @@ export interface TcpRequest {
 }
 
 /** The conversation. Times in ms: connecting and waiting for the server, without `delay` and without our own work. */
-export interface TcpReply {
+export interface TcpReply extends Timed {
   readonly connection: ConnectionFacts
   /** The beginning of the answer, as UTF-8 with U+FFFD for invalid bytes. */
   readonly received: string
@@ -49,7 +49,6 @@ export interface TcpReply {
   readonly content?: Buffer
   /** The answers before and after each of `turns`. */
   readonly answers?: readonly string[]
-  readonly totalMs: number
 }
 
 /** After a pause of this length the answer counts as complete, as in check_tcp. */

@@ -6,7 +6,7 @@ import { countGarbage } from '../force-gc.ts'
 import { type Failure, failure, type Outcome, success } from '../outcome.ts'
 import { codeOf } from '../system-error.ts'
 import { limitWaiting, type Timer } from '../timer.ts'
-import type { ConnectionFacts } from './connection-facts.ts'
+import type { ConnectionFacts, Timed } from './connection-facts.ts'
 import { tryEachAddress } from './resolve.ts'
 import { lastTryMs, silentSeconds } from './silence.ts'
 import { explainSocketError, noAnswer, noAnswerWithin } from './socket-error.ts'
@@ -24,15 +24,14 @@ export interface ExchangeRequest {
   readonly isOneWay?: boolean
 }
 
-export interface ExchangeReply {
+/** Its time begins with the datagram that got the answer. */
+export interface ExchangeReply extends Timed {
   readonly connection: ConnectionFacts
   readonly answer: Buffer
   /** `192.0.2.11:53`, if the answer came from another address or port than the one that was asked. */
   readonly answeredFrom?: string
   /** So many datagrams were lost before the one that got the answer. */
   readonly lost: number
-  /** From sending the datagram that got the answer. */
-  readonly totalMs: number
 }
 
 const firstResendMs: number = 1_000

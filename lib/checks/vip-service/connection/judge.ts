@@ -1,8 +1,9 @@
 import { parseEndpoint } from '../../../core/endpoint.ts'
 import { type About, combineProblems, type Finding, type Reporter } from '../../../core/finding.ts'
 import type { Metric } from '../../../core/metric.ts'
-import { hostAt, type Phrase } from '../../../core/phrase.ts'
-import type { TlsFacts } from '../../../probe/net/connection-facts.ts'
+import { hostAt, type Phrase, say } from '../../../core/phrase.ts'
+import type { Timed, TlsFacts } from '../../../probe/net/connection-facts.ts'
+import { overload } from '../../../probe/overload.ts'
 import type { ServiceOptions } from '../options.ts'
 import { report, type serviceRules } from '../rules.ts'
 
@@ -66,6 +67,33 @@ export function describeServer(endpoint: string, about: About): Server {
 export function measureTime(limits: ServiceOptions, seconds: number | undefined, label = 'time'): Metric {
   const { warning, critical, timeout } = limits
   return { label, value: seconds, unit: 's', warning, critical, min: 0, max: timeout }
+}
+
+/** Judges the time of an answer. It is UNKNOWN if the time that this host has lost would decide. */
+export function judgeTime(
+  server: Server,
+  text: Phrase,
+  { totalMs, lostMs = 0 }: Partial<Timed>,
+  limits: ServiceOptions,
+  values: { readonly lost?: number } = {},
+): Finding {
+  const judge = (ms: number | undefined): Finding => {
+    const seconds: number | undefined = ms === undefined ? undefined : ms / 1000
+    return server.report('slow', text, {
+      metric: measureTime(limits, seconds),
+      values: { seconds, ...values },
+    })
+  }
+  const least: Finding = judge(totalMs)
+  if (least.state !== 'OK' || lostMs === 0 || judge((totalMs ?? 0) + lostMs).state === 'OK') return least
+  return server.report(
+    'cannot-ask',
+    say`${server.name} answers, but its speed is unknown, because ${overload.text}`,
+    {
+      actions: overload.hint,
+      metrics: [measureTime(limits, undefined)],
+    },
+  )
 }
 
 /** With three decimal places; the perfdata has six. */

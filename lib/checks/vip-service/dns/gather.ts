@@ -82,8 +82,14 @@ async function askAsClient(query: Query, target: Target, deadline: Deadline): Pr
   const isWhole = larger.answer?.isTruncated === false && larger.answer.rcode === first.answer?.rcode
   const second: DnsAttempt = isWhole ? larger : await askOverTcp(query, same, deadline)
   if (second.trouble !== undefined) return { ...first, tcpTrouble: second.trouble }
-  const { endpoint, lost, totalMs = 0 } = first
-  return { ...second, endpoint, lost, totalMs: totalMs + (second.totalMs ?? 0) }
+  const { endpoint, lost, totalMs = 0, lostMs = 0 } = first
+  return {
+    ...second,
+    endpoint,
+    lost,
+    totalMs: totalMs + (second.totalMs ?? 0),
+    lostMs: lostMs + (second.lostMs ?? 0) || undefined,
+  }
 }
 
 async function askOverUdp(
@@ -128,7 +134,7 @@ async function askOverTcp(query: Query, target: Target, deadline: Deadline): Pro
   const isComplete = (): boolean => read.total >= findEnd()
   const outcome = await query.probes.tcp({ target, send, toEnd: true, maxBytes, watch, isComplete }, deadline)
   if (!outcome.ok) return { endpoint, trouble: outcome, connection: outcome.connection }
-  const { connection, totalMs, ended } = outcome.value
+  const { connection, totalMs, lostMs, ended } = outcome.value
   const answer: Buffer = read.bytes.subarray(lengthBytes, findEnd())
   if (!isComplete()) {
     const isDns: boolean = answer.length < 2 || answer.readUInt16BE() === id
@@ -142,7 +148,7 @@ async function askOverTcp(query: Query, target: Target, deadline: Deadline): Pro
     return { endpoint, connection, trouble }
   }
   const found = identifyResponse(answer, query.question)
-  if (found === id) return readAnswer(query, answer, { endpoint, connection, totalMs })
+  if (found === id) return readAnswer(query, answer, { endpoint, connection, totalMs, lostMs })
   return { endpoint, connection, trouble: failure('malformed', typeof found === 'string' ? found : wrongId) }
 }
 

@@ -9,7 +9,7 @@ import {
   describeServer,
   formatSeconds,
   judgeAnswer,
-  measureTime,
+  judgeTime,
   type Server,
   type Verdict,
 } from '../connection/judge.ts'
@@ -33,10 +33,7 @@ export function judgeHttp(attempt: HttpAttempt, options: HttpGiven, about: About
     'certificate-expires': certificate?.reason,
     slow: 'too slow',
   }
-  const time = server.report('slow', say`${server.name} answers in ${formatSeconds(seconds)}`, {
-    metric: measureTime(options, seconds),
-    values: { seconds },
-  })
+  const time = judgeTime(server, say`${server.name} answers in ${formatSeconds(seconds)}`, attempt, options)
   if (!asksForPage(options) && certificate !== undefined) {
     const timed = (options.warning ?? options.critical) === undefined ? [] : [time]
     const others = [...version, ...timed]

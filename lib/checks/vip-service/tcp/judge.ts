@@ -5,7 +5,7 @@ import {
   describeServer,
   formatSeconds,
   judgeAnswer,
-  measureTime,
+  judgeTime,
   type Server,
   type Verdict,
 } from '../connection/judge.ts'
@@ -24,7 +24,7 @@ export function judgeTcp(attempt: TcpAttempt, expected: TcpGiven, about: About):
   const received = (attempt.received ?? '').trim()
   const answer = received === '' || expected.jail ? 'answers' : `answers ${quote(received)}`
   const text = say`${server.name} ${attempt.bytes === 0 ? 'accepts a connection' : answer} in ${formatSeconds(seconds)}`
-  const slow = server.report('slow', text, { metric: measureTime(expected, seconds), values: { seconds } })
+  const slow = judgeTime(server, text, attempt, expected)
   const judged = [judgeWords(server, attempt, expected), certificate, slow].filter(each => each !== undefined)
   const metrics = [...slow.metrics, ...(certificate?.metrics ?? [])]
   const reasons = { mismatch: 'unexpected answer', 'certificate-expires': expiry, slow: 'too slow' }

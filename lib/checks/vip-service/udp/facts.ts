@@ -1,14 +1,13 @@
 import type { Range } from '../../../core/range.ts'
+import type { Timed } from '../../../probe/net/connection-facts.ts'
 import type { Conversation, ServiceFacts } from '../facts.ts'
 
 /** One request from one source port, with all its repetitions. */
-export interface DatagramAttempt extends Conversation {
+export interface DatagramAttempt extends Conversation, Partial<Timed> {
   /** `192.0.2.11:53`, if the answer came from another address or port than the one that was asked. */
   readonly answeredFrom?: string
   /** So many datagrams were lost before the one that got the answer. */
   readonly lost?: number
-  /** From sending the datagram that got the answer. */
-  readonly totalMs?: number
 }
 
 export interface UdpAttempt extends DatagramAttempt {

@@ -9,7 +9,7 @@ import {
   formatSeconds,
   hasFailed,
   judgeAnswer,
-  measureTime,
+  judgeTime,
   type Server,
   type Verdict,
 } from '../connection/judge.ts'
@@ -25,21 +25,15 @@ import type { DatagramAttempt } from './facts.ts'
  */
 export function judgeReply(
   server: Server,
-  { endpoint, connection, answeredFrom, lost, totalMs }: DatagramAttempt,
+  { endpoint, connection, answeredFrom, lost, totalMs, lostMs }: DatagramAttempt,
   options: ServiceOptions,
   answers: string,
   content: Pick<Verdict, 'finding' | 'reason'> | undefined,
 ): Verdict {
   const seconds: number | undefined = totalMs === undefined ? undefined : totalMs / 1000
   const repeated: string = lost ? `, after ${lost} lost ${plural(lost, 'datagram', 'datagrams')}` : ''
-  const slow: Finding = server.report(
-    'slow',
-    say`${server.name} ${answers} in ${formatSeconds(seconds)}${repeated}`,
-    {
-      metric: measureTime(options, seconds),
-      values: { seconds, lost: lost || undefined },
-    },
-  )
+  const text: Phrase = say`${server.name} ${answers} in ${formatSeconds(seconds)}${repeated}`
+  const slow: Finding = judgeTime(server, text, { totalMs, lostMs }, options, { lost: lost || undefined })
   const asked: string = connection ? formatEndpoint(connection.address, connection.port) : endpoint
   const source = answeredFrom === undefined ? undefined : reportSource(server, asked, answeredFrom)
   const judged: Finding[] = [source, content?.finding, slow].filter(each => each !== undefined)

@@ -75,6 +75,7 @@ async function followRedirects(
   let firstConnection: ConnectionFacts | undefined
   let earlierFlaws: HttpAttempt['flaws']
   let spentMs = 0
+  let lostMs: number | undefined
   const seen: string[] = []
   for (;;) {
     const outcome = await probes.http(buildRequest(options, step, secrets, limits), deadline)
@@ -83,6 +84,7 @@ async function followRedirects(
       return { ...soFar, trouble: explainFailure(outcome, hops), connection: outcome.connection }
     const reply = outcome.value
     const { connection, status, statusLine, body, bodyBytes, bodyCut, decodeProblem, flaws } = reply
+    if (reply.lostMs !== undefined) lostMs = (lostMs ?? 0) + reply.lostMs
     const attempt: HttpAttempt = {
       ...soFar,
       connection,
@@ -96,6 +98,7 @@ async function followRedirects(
       excerpt: body.toString('utf8', 0, 1_000),
       firstByteMs: spentMs + reply.firstByteMs,
       totalMs: spentMs + reply.totalMs,
+      lostMs,
       searched: isSearched(options)
         ? await search(reply, options, probes, Math.min(1_000, remaining(deadline)))
         : undefined,
