@@ -16,6 +16,23 @@ export interface PackOrder {
   readonly assets: Readonly<Record<string, string>>
 }
 
+/** Most flags of V8 would make it discard each code cache, ours and that of Node. A test compares its tag. */
+export const nodeFlags: readonly string[] = [
+  // A broken OPENSSL_CONF could end the program before its first line.
+  '--openssl-config=/dev/null',
+  // A check allocates less than 16 MB, so it runs without garbage collection. This saves 3 ms.
+  '--min-semi-space-size=16',
+  '--max-semi-space-size=16',
+  // With a large configuration, one thread collects for less CPU time than several.
+  '--no-parallel-scavenge',
+  // Node prepares these at each start, but no check uses them.
+  '--disable-sigusr1',
+  '--no-warnings',
+  '--no-experimental-websocket',
+  '--no-experimental-global-navigator',
+  '--no-global-search-paths',
+]
+
 interface Sea {
   default(entry: string, options: object): Promise<void>
 }
@@ -37,26 +54,9 @@ if (import.meta.main) {
       // If Node cannot use this code cache, it prints a warning to stderr. The cache of the checks is an asset instead.
       useCodeCache: false,
       assets: order.assets,
-      // A NODE_OPTIONS for another program could end this one before its first line ...
+      // A NODE_OPTIONS for another program could end this one before its first line.
       execArgvExtension: 'none',
-      // ... and so could a broken OPENSSL_CONF. A check allocates less than 16 MB, so it runs without garbage
-      // collection. This saves 3 ms. With a large configuration, one thread collects for less CPU time than several.
-      execArgv: [
-        '--openssl-config=/dev/null',
-        '--min-semi-space-size=16',
-        '--max-semi-space-size=16',
-        '--no-parallel-scavenge',
-        // Most runs end before optimized code would pay for its compiler. Long ones reach these counts within milliseconds.
-        '--invocation-count-for-maglev=20000',
-        '--invocation-count-for-turbofan=60000',
-        '--no-regexp-peephole-optimization',
-        // Node prepares these at each start, but no check uses them.
-        '--disable-sigusr1',
-        '--no-warnings',
-        '--no-experimental-websocket',
-        '--no-experimental-global-navigator',
-        '--no-global-search-paths',
-      ],
+      execArgv: nodeFlags,
     },
   })
 }

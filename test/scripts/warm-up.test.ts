@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { root } from '../../scripts/build/bundle.ts'
+import { nodeFlags } from '../../scripts/build/pack.ts'
 import { runProgram } from '../support/binary.ts'
 
 /** The first call exits under a time limit, as a check does. The second call takes longer than that limit. */
@@ -27,4 +28,12 @@ test('the time limit of one call does not stop the build', async () => {
   const words = [process.execPath, join(root, 'scripts/build/warm-up.ts'), file, cache, 'quick', 'slow']
   expect(await runProgram(words)).toMatchObject({ exitCode: 0, stderr: '' })
   expect(existsSync(cache)).toBe(true)
+})
+
+test('with the flags of the binary, V8 accepts the code caches', async () => {
+  const readTag = async (flags: readonly string[]) =>
+    (await runProgram([process.execPath, ...flags, '-p', 'v8.cachedDataVersionTag()'])).stdout
+  const usual = await readTag([])
+  expect(await readTag(nodeFlags)).toBe(usual)
+  expect(await readTag(['--no-maglev'])).not.toBe(usual)
 })
