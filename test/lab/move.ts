@@ -1,6 +1,6 @@
 import { isMaster, reloadKeepalived } from './cluster.ts'
 import type { Step } from './fault.ts'
-import { configFile, type DirectorName } from './network.ts'
+import { addressOf, configFile, type DirectorName, type HostName } from './network.ts'
 
 /** Moves all VIPs to d2: it gets a higher priority than d1, and loads its configuration. */
 export const moveToSecond: readonly Step[] = [prioritize(100, 200), ...untilHeld('d2')]
@@ -19,5 +19,14 @@ function prioritize(from: number, to: number): Step {
   return {
     on: 'd2',
     run: `sed -i 's/priority ${from}/priority ${to}/' ${configFile}\n${reloadKeepalived}`,
+  }
+}
+
+/** The hosts that answer the monitoring host learn its MAC. A switch that floods nothing to it would keep their questions from it. */
+export function meetMonitor(family: 4 | 6): Step {
+  const answering: readonly HostName[] = ['d1', 'd2', 'r1', 'r2', 'r3', 'r4']
+  return {
+    on: 'm',
+    run: answering.map(each => `ping -q -c 1 ${addressOf(each, family)} >/dev/null`).join('\n'),
   }
 }

@@ -1,4 +1,5 @@
 import { readFileSync, writeFileSync } from 'node:fs'
+import { overload } from '../../lib/probe/overload.ts'
 import { builtChecks } from '../daemons/nagios.ts'
 import type { Host } from '../support/host.ts'
 import { type Question, questions } from './events.ts'
@@ -132,8 +133,12 @@ mkfifo ${folder}/$id.gate
 exec 3<>${folder}/$id.gate
 echo "start $id $question" >>${folder}/journal
 read -r _ <&3
-${program} "$@" --check-nrpe /run/check_nrpe >${folder}/$id 3>&-
-code=$?
+# Other tests may starve it, and it would rightly report that.
+for _ in 1 2 3; do
+  ${program} "$@" --check-nrpe /run/check_nrpe >${folder}/$id 3>&-
+  code=$?
+  grep -q '${overload.text}' ${folder}/$id || break
+done
 cat ${folder}/$id
 echo "end $id" >>${folder}/journal
 exit $code

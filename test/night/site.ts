@@ -17,8 +17,8 @@ export const clusterHost = 'shop-cluster'
 export const monitoringAddresses = [hosts.m[4], hosts.x[4]]
 export const siteFile = '/run/site/shop.yaml'
 
-/** A slow server needs so long. The threshold is just below, so that the load of this machine does not reach it. */
-export const slowSeconds = 2.1
+/** A slow server needs so long. The threshold is 2 s, so that the load of this machine does not decide. */
+export const slowSeconds = 2.8
 
 /** The real arping, but with one request. Three would make each check two seconds longer. */
 export const quickArping = { file: '/run/arping', text: '#!/bin/sh\nexec arping "$@" -c 1\n' } as const

@@ -1,7 +1,8 @@
 import { statementsOf, worstFirst } from '../../lib/core/finding.ts'
 import type { PublishedFinding } from '../../lib/core/render.ts'
 import type { State } from '../../lib/core/state.ts'
-import type { RunOptions } from './binary.ts'
+import { overload } from '../../lib/probe/overload.ts'
+import type { Run, RunOptions } from './binary.ts'
 import type { Host } from './host.ts'
 
 /** The result of a check on a host of a test. */
@@ -34,7 +35,11 @@ export async function ask(
   options: RunOptions = {},
 ): Promise<Verdict> {
   const words = [...argv, '--output', 'json', '-vvv']
-  const { exitCode, stdout, stderr } = await host.check(check, words, options)
+  let run: Run = await host.check(check, words, options)
+  // Other tests may starve a check, which then reports that. A monitoring system would retry, too.
+  for (let left = 2; left > 0 && run.stdout.includes(overload.text); left--)
+    run = await host.check(check, words, options)
+  const { exitCode, stdout, stderr } = run
   const printed = `${host.name}$ ${check} ${argv.join(' ')}\n${stdout}${stderr}(exit ${exitCode})`
   if (stderr !== '') throw new Error(`unexpected output on stderr: ${printed}`)
   const { state, text, finding, facts } = readJson(stdout, printed)

@@ -1,5 +1,5 @@
 import type { Fault } from '../fault.ts'
-import { moveBack, moveToSecond } from '../move.ts'
+import { meetMonitor, moveBack, moveToSecond } from '../move.ts'
 import { hosts, vips } from '../network.ts'
 
 export const fault: Fault = {
@@ -7,6 +7,7 @@ export const fault: Fault = {
     'the VIPs move to the standby director and back, but a switch drops the unsolicited neighbour advertisements to the monitoring host',
   kind: 'address',
   cause: [
+    meetMonitor(6),
     ...moveToSecond,
     // A fresh answer: the kernel trusts this entry for at least 15 s.
     { on: 'm', run: `ip -6 neigh flush to ${vips.web6}\nping -q -c 1 ${vips.web6} >/dev/null` },

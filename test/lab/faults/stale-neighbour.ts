@@ -1,5 +1,5 @@
 import type { Fault } from '../fault.ts'
-import { moveBack, moveToSecond } from '../move.ts'
+import { meetMonitor, moveBack, moveToSecond } from '../move.ts'
 import { hosts, vips } from '../network.ts'
 
 /** The former MASTER still forwards the packets. So the service works until that director is switched off. */
@@ -8,6 +8,7 @@ export const fault: Fault = {
     'the VIPs move to the standby director and back, but a switch drops the gratuitous ARP to the monitoring host',
   kind: 'address',
   cause: [
+    meetMonitor(4),
     ...moveToSecond,
     // A fresh answer: the kernel trusts this entry for at least 15 s.
     { on: 'm', run: `ip neigh flush to ${vips.web}\nping -q -c 1 ${vips.web} >/dev/null` },
