@@ -7,6 +7,7 @@ import { parseArgs, promisify } from 'node:util'
 import { Turns } from '../lib/probe/turns.ts'
 import { registry } from '../plugins/index.ts'
 import {
+  bundleAgent,
   bundleCheck,
   bundleLazyParts,
   bundleProgram,
@@ -117,6 +118,7 @@ async function build(options: Options): Promise<void> {
 async function bundleParts(names: readonly string[]): Promise<Parts> {
   const scripts = new Map<string, string>([[program, await bundleProgram()], ...(await bundleLazyParts())])
   for (const name of names) scripts.set(name, await bundleCheck(name))
+  scripts.set('ssh-command', await bundleAgent())
   for (const [name, quick] of Object.entries(quickScripts)) scripts.set(name, await bundleQuick(quick))
   return { scripts, seaMain: await bundleSeaMain() }
 }

@@ -56,3 +56,19 @@ export function shareSources(probes: Probes, deadline: Deadline): Probes {
     configFiles: (path, id, own, reader, owner) => probes.configFiles(path, id, own, reader, owner, configs),
   }
 }
+
+/** A first look at a source. It may be that of another check, a moment ago. */
+export function readShared<T>(
+  name: string,
+  read: () => Promise<T>,
+  probes: Pick<Probes, 'share'>,
+): Promise<T> {
+  return probes.share?.(name, read) ?? read()
+}
+
+/** Probes for a first look at this host: the output of a program may be that of another check, a moment ago. */
+export function forFirstLook(probes: Probes): Probes {
+  const command: Probes['command'] = (program, argv, deadline) =>
+    readShared(JSON.stringify([program, argv]), () => probes.command(program, argv, deadline), probes)
+  return { ...probes, command }
+}

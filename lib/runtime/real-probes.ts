@@ -36,6 +36,8 @@ export const world: Probes = {
     const run = async () => (await import('../probe/programs/command.ts')).runCommand(program, argv, deadline)
     return /(?:^|\/)(?:ssh|check_nrpe)$/.test(program) ? askFairly(deadline, run, doubts.transport) : run()
   },
+  hasUsedSudo: async argv =>
+    (await import('../probe/programs/sudo-memory.ts')).recallSudo().commands?.[argv.join(' ')] === true,
   findProgram: async (...asked) => (await import('../probe/programs/command.ts')).locateProgram(...asked),
   readFile: async (...asked) => (await import('../probe/files/file.ts')).readFile(...asked),
   readFileStart: async (...asked) => (await import('../probe/files/file.ts')).readFileStart(...asked),

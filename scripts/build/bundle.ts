@@ -55,6 +55,23 @@ export function bundleCheck(name: string): Promise<string> {
   return bundle({ ...asFunction, stdin: { contents, resolveDir: root }, external })
 }
 
+/** The key of the agent allows nothing that needs these files. */
+const notForAgent = [
+  'remedies.ts',
+  'cluster-remedies.ts',
+  'take-look.ts',
+  'relay/gather.ts',
+  'check_lvs_failover.ts',
+]
+
+export function bundleAgent(): Promise<string> {
+  return bundle({
+    ...asFunction,
+    entryPoints: [join(root, 'scripts/build/agent-main.ts')],
+    external: [...lazyLibraries, ...notForAgent.map(file => `*/${file}`)],
+  })
+}
+
 /** What a quick script has of check_lvs_cluster. quick-main.ts explains these scripts, and sea-main.ts chooses one. */
 interface Quick {
   /** Of all files behind import(), it contains only these. */

@@ -76,6 +76,7 @@ const check: string | undefined = takeCheck()
 if (check !== undefined) silenceStderr()
 // Otherwise Node writes coverage files when it exits, and hangs if it cannot.
 if (NODE_V8_COVERAGE) getBuiltinModule('node:v8').stopCoverage()
-runScript((check === 'check_lvs_cluster' ? chooseQuick() : undefined) ?? check ?? 'lvs-checks')
+const command: string = process.argv[2] === 'ssh-command' ? 'ssh-command' : 'lvs-checks'
+runScript((check === 'check_lvs_cluster' ? chooseQuick() : undefined) ?? check ?? command)
 
 export {}

@@ -76,7 +76,7 @@ export const warmCalls: Readonly<Record<string, readonly string[]>> = {
   'check_vip_service --dns': ['--dns -H 127.0.0.1 -p PORT -l example.com --transport both -t 0.5'],
   'check_vip_service --udp': ['--udp -H 127.0.0.1 -p PORT -s hello -t 0.5'],
   'lvs-checks status': [`status ${site}`],
-  'lvs-checks ssh-command': agentCalls.map(
+  'ssh-command': agentCalls.map(
     call =>
       `ssh-command --allow config=CONFIG --allow table=TABLE --allow hostname=127.0.0.1 < check_lvs_cluster ${call}`,
   ),
@@ -90,7 +90,11 @@ export function listCaches(names: readonly string[]): Map<string, readonly strin
     caches.set(`${name} --help`, ['--help', '-h'])
   }
   for (const [key, calls] of Object.entries(warmCalls)) {
-    if ([...names, 'lvs-checks', 'quick-look', 'quick-result'].includes(key.split(' ', 1)[0] ?? ''))
+    if (
+      [...names, 'lvs-checks', 'ssh-command', 'quick-look', 'quick-result'].includes(
+        key.split(' ', 1)[0] ?? '',
+      )
+    )
       caches.set(key, calls)
   }
   return caches

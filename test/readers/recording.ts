@@ -17,7 +17,10 @@ export function nameQuestion(probe: string, [first, second]: readonly unknown[])
 
 /** Probes that all call one function. ping runs through `command`, so that its output is a text like all others. */
 export function routeProbes(all: Probes, ask: (probe: string, asked: readonly unknown[]) => unknown): Probes {
-  const routed = Object.keys(all).map(probe => [probe, (...asked: unknown[]) => ask(probe, asked)])
+  // The memory of sudo only changes the order of two questions.
+  const routed = Object.keys(all)
+    .filter(probe => probe !== 'hasUsedSudo')
+    .map(probe => [probe, (...asked: unknown[]) => ask(probe, asked)])
   const probes: Probes = Object.fromEntries(routed)
   return { ...probes, ping: (request, deadline) => ping(request, deadline, probes.command) }
 }

@@ -14,7 +14,8 @@ import { readLastReload } from '../../probe/host/systemd.ts'
 import { type Outcome, success } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
 import { readSettled } from '../../probe/second-look.ts'
-import { gatherPacketFilter } from '../packet-filter/gather.ts'
+import type { FirewallFacts } from '../packet-filter/facts.ts'
+import { mayReadPacketFilter, readPacketFilter } from '../packet-filter/gather.ts'
 import { findStartTime } from './daemon/config-loaded.ts'
 import { findOriginal, findOtherConfig, gatherExpected, isNewer } from './daemon/gather/expected.ts'
 import { findNamespace, findTable } from './daemon/gather/namespace.ts'
@@ -26,7 +27,7 @@ import { gatherLog } from './log/gather.ts'
 import { describeLastRun } from './log/last-run.ts'
 import { addTrackedFiles } from './log/tracked-files.ts'
 import { type DirectorOptions, usual } from './options.ts'
-import { selectPacketFilter } from './packet-filter/gather/packet-filter.ts'
+import { selectPacketFilter, usesIpv6 } from './packet-filter/gather/packet-filter.ts'
 import { gatherPath } from './path/gather/path.ts'
 import { readArpIgnore } from './path/gather/settings.ts'
 import { readVmacs } from './path/gather/vmacs.ts'
@@ -65,10 +66,12 @@ async function readLocal(options: DirectorOptions, probes: Probes, deadline: Dea
     probes,
   )
   const config = located.ok ? located.value.path : usual.config
-  const firewall = await gatherPacketFilter(options.firewall, probes, deadline)
-  const isPrivileged = firewall !== 'not asked'
+  const isPrivileged: boolean = await mayReadPacketFilter(options.firewall, probes)
   const { expected, read } = await gatherExpected(located, isPrivileged, probes, deadline)
   const known = expected.ok ? expected.value : undefined
+  const firewall: FirewallFacts = isPrivileged
+    ? await readPacketFilter(options.firewall, known === undefined || usesIpv6(known), probes, deadline)
+    : 'not asked'
   const keepalived = located.ok
     ? await findKeepalivedOf(located.value, pidFile, read?.model.global, probes)
     : await findKeepalived({ pidFile }, probes)

@@ -11,19 +11,38 @@ import { isTooLong, type Journey, listPackets } from './packet-to-follow.ts'
 export const fewClients = 10
 
 /** Without the right to ask, sudo would log a complaint at every run. */
-export async function gatherPacketFilter(
+export async function mayReadPacketFilter(isWanted: boolean, probes: Probes): Promise<boolean> {
+  return isWanted || (await import('../../probe/host/firewall.ts')).mayAdminister(probes)
+}
+
+/** @param usesIpv6 whether the check may follow a packet of IPv6 */
+export async function readPacketFilter(
   isWanted: boolean,
+  usesIpv6: boolean,
   probes: Probes,
   deadline: Deadline,
 ): Promise<FirewallFacts> {
-  const { mayAdminister, readFirewall } = await import('../../probe/host/firewall.ts')
-  if (!isWanted && !(await mayAdminister(probes))) return 'not asked'
-  const firewall = await readFirewall(probes, deadline)
+  const firewall = await (await import('../../probe/host/firewall.ts')).readFirewall(
+    probes,
+    deadline,
+    usesIpv6,
+  )
   const problem = firewall.ok ? firewall.value.gap : firewall
   // With --firewall, a rule reports it.
   if (problem !== undefined && !isWanted)
     noteGap(`${firewall.ok ? 'a part of ' : ''}the packet filter`, problem, probes)
   return firewall
+}
+
+export async function gatherPacketFilter(
+  isWanted: boolean,
+  probes: Probes,
+  deadline: Deadline,
+  usesIpv6 = true,
+): Promise<FirewallFacts> {
+  return (await mayReadPacketFilter(isWanted, probes))
+    ? readPacketFilter(isWanted, usesIpv6, probes, deadline)
+    : 'not asked'
 }
 
 /** Only the rules that may matter for these packets: a packet filter may have thousands. */

@@ -54,7 +54,7 @@ const endings = [...new Set(troubleKinds.flatMap(({ endedBy }) => endedBy ?? [])
 
 /** Frequent lines that are never a trouble. This saves time. */
 const harmless =
-  /^(?:Sending |TCP connection to|MD5 digest success|HTTP status code success|Remote Web server|Activating |Assigned address|Registering |Misc check for|(?:VRRP_Instance)?\([^()\s]{1,200}\) (?:Entering|Sending|setting|removing|sent|Receive advertisement|received lower priority))/
+  /^(?:Starting (?:Keepalived v|\w{1,20} child process)|Running on Linux |Command line: |Configuration file \S{1,4096}$|NOTICE: setting config option max_auto|Startup complete|VRRP_Script\([^()\s]{1,200}\) succeeded|Sending |TCP connection to|MD5 digest success|HTTP status code success|Remote Web server|Activating |Assigned address|Registering |Misc check for|(?:VRRP_Instance)?\([^()\s]{1,200}\) (?:Entering|Sending|setting|removing|sent|Receive advertisement|received lower priority))/
 
 /** emerg, alert, crit and err of syslog(3). */
 const errorPriority = 3

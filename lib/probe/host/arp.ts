@@ -37,14 +37,17 @@ export async function findArping(
   probes: Asking,
   deadline: Deadline,
 ): Promise<Outcome<Arping>> {
+  const version = await probes.command(program, ['-V'], deadline)
+  if (!version.ok) return withPackage(version, 'arping', probes)
+  const printed: string = `${version.value.stdout}\n${version.value.stderr}`
+  const release = parseIputilsVersion(printed)
+  // ping has such a version too.
+  if (release === 'iputils' && /^arping\b/m.test(printed)) return success({ program, kind: release })
   const help = await probes.command(program, ['-h'], deadline)
-  if (!help.ok) return withPackage(help, 'arping', probes)
+  if (!help.ok) return help
   const kind = identifyArping(`${help.value.stdout}\n${help.value.stderr}`)
   if (kind === undefined) return explainUnknown(`${program} -h`, help.value, probes)
   if (kind !== 'iputils') return success({ program, kind })
-  const version = await probes.command(program, ['-V'], deadline)
-  if (!version.ok) return version
-  const release = parseIputilsVersion(`${version.value.stdout}\n${version.value.stderr}`)
   return release === undefined
     ? explainUnknown(`${program} -V`, version.value, probes)
     : success({ program, kind: release })

@@ -39,8 +39,13 @@ export async function mayAdminister(probes: Asking): Promise<boolean> {
 /**
  * All rules, from nft, iptables, tc and IPsec. A program runs only if the kernel already has its tables, because root would load the
  * kernel modules with it. If a permission is missing, the hint grants it.
+ * @param usesIpv6 false saves the search for legacy rules of IPv6, which costs a call of sudo
  */
-export async function readFirewall(probes: Asking, deadline: Deadline): Promise<Outcome<FirewallReading>> {
+export async function readFirewall(
+  probes: Asking,
+  deadline: Deadline,
+  usesIpv6 = true,
+): Promise<Outcome<FirewallReading>> {
   const nft = (await mayHaveNftables(probes)) ? await listNft(probes, deadline) : undefined
   if (nft?.ok === false && nft.kind !== 'missing') return nft
   const listed = nft?.ok === true ? nft.value : undefined
@@ -52,6 +57,7 @@ export async function readFirewall(probes: Asking, deadline: Deadline): Promise<
     const prefix = family === 4 ? 'ip' : 'ip6'
     // Many hosts have iptables for nftables, but not nft.
     const needsNft = nft?.ok === false || listed?.foreign.some(each => each.startsWith(`${prefix} `)) === true
+    if (family === 6 && !usesIpv6 && !needsNft) continue
     const read = await readIptables(family, needsNft, probes, deadline)
     if (!read.ok) return read
     saves.push(...read.value.saves)

@@ -41,6 +41,9 @@ export async function readIptables(
   if (!needsNft && tables?.length === 0) return success({ saves: [], gaps: [] })
   const first = await askSave(`${program}-save`, program, family, probes, deadline)
   if (!first.ok && first.kind !== 'missing') return first
+  // Each variant would show the legacy rules, or warn about them.
+  if (!needsNft && tables === undefined && first.ok && isEmpty(first.value))
+    return success({ saves: [first.value], gaps: [] })
   const usual = first.ok ? await addVariant(first.value, program, probes, deadline) : undefined
   const hasLegacy = usual?.seesLegacy === true || (tables?.length ?? 0) > 0
   const needsLegacy = hasLegacy || (tables === undefined && usual?.variant === undefined)
@@ -66,6 +69,10 @@ export async function readIptables(
   }
   const gaps = [...failures.values()].filter(({ kind }) => kind !== 'missing')
   return success({ saves, gaps: [...gaps, ...(hasLegacy ? findLegacyGap(program, tables, saves) : [])] })
+}
+
+function isEmpty({ ruleset, seesLegacy, hasSkipped }: Save): boolean {
+  return ruleset.length === 0 && !seesLegacy && !hasSkipped
 }
 
 /** Undefined if this user may not read their names. */

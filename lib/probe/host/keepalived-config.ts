@@ -5,6 +5,7 @@ import type { ConfigFiles } from '../../parsers/keepalived/sources.ts'
 import type { Deadline } from '../deadline.ts'
 import { failure, type Outcome, success } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
+import { readShared } from '../share.ts'
 import { matchContainerFile } from './container.ts'
 import { findKeepalived, type KeepalivedReading } from './keepalived.ts'
 import { explainSeveral, explainTwoFiles, hidesOwnKeepalived, isOwnExpected } from './keepalived-choice.ts'
@@ -63,10 +64,19 @@ interface Host {
  * Finds the file and the id that keepalived uses on this host. Given values come first, then those of the running keepalived,
  * then those of its service. It fails if keepalived runs, but its file is unknown.
  */
-export async function locateConfig(
+export function locateConfig(
   request: ConfigRequest,
-  probes: Recalling,
+  probes: Recalling & Pick<Probes, 'share'>,
 ): Promise<Outcome<ConfigLocation>> {
+  const { config, configId, pidFile } = request
+  return readShared(
+    JSON.stringify(['location', config, configId, pidFile]),
+    () => locate(request, probes),
+    probes,
+  )
+}
+
+async function locate(request: ConfigRequest, probes: Recalling): Promise<Outcome<ConfigLocation>> {
   const { config, configId, pidFile } = request
   const [service, usual] = await Promise.all([readServiceOptions(probes), findDefaultConfig(probes)])
   const host = { service, usual, ofService: service?.config ?? usual }

@@ -2,6 +2,7 @@ import { isKeepalived, readKeepalivedArguments } from '../../parsers/host/keepal
 import { isAlive, type Process } from '../../parsers/host/processes.ts'
 import { type Outcome, success } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
+import { readShared } from '../share.ts'
 import { listProcesses, readCommandLine, readProcess, readProcessStatus } from './processes.ts'
 import { readTextFile } from './text-file.ts'
 
@@ -75,7 +76,7 @@ export async function readAllCandidates(probes: Asking): Promise<Outcome<readonl
   }
   const usual = await select(family)
   if (usual.length > 0) return success(usual)
-  return success(await (probes.share?.('command lines', () => select(programs)) ?? select(programs)))
+  return success(await readShared('command lines', () => select(programs), probes))
 }
 
 /** keepalived needs root. In a container, root may have another user id outside. */

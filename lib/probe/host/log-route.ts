@@ -42,7 +42,10 @@ export async function findLogRoute(
   deadline: Deadline,
 ): Promise<LogRoute> {
   if (!(await isSameFile('/dev/log', `${sockets}/dev-log`, probes))) return {}
-  const properties = await readUnitProperties(unit, ['LogNamespace', 'LogFilterPatterns'], probes, deadline)
+  const properties: ReadonlyMap<string, string> =
+    running === undefined || (await mayHavePatterns(unit, probes))
+      ? await readUnitProperties(unit, ['LogNamespace', 'LogFilterPatterns'], probes, deadline)
+      : new Map()
   const named = running === undefined ? properties.get('LogNamespace') : await readNamespace(running, probes)
   const namespace = named !== undefined && namespaceName.test(named) ? named : undefined
   if (running === undefined) return { namespace }
@@ -59,6 +62,15 @@ export async function findLogRoute(
   const journal = ofUnit ?? find('Storage') ?? find('MaxLevelStore')
   // Without this socket, the syslog daemon reads the journal, as on Red Hat.
   return { namespace, journal, syslog: forwarding.ok ? (ofUnit ?? find('MaxLevelSyslog')) : journal }
+}
+
+/** A question to systemd costs ten times as much as its files. */
+async function mayHavePatterns(unit: string, probes: Asking): Promise<boolean> {
+  const main = await readSystemdFile(`system/${unit}`, probes)
+  // These names have further folders for drop-ins.
+  if (main === undefined || /[-@]/.test(unit)) return true
+  const dropIns = await Promise.all([unit, 'service'].map(name => readDropIns(`system/${name}`, probes)))
+  return [main, ...dropIns.flat()].some(({ text }) => text?.includes('LogFilterPatterns') !== false)
 }
 
 /** The unit may have been changed since the start. systemd has mounted the sockets of the namespace over the usual ones. */

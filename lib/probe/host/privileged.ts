@@ -4,33 +4,40 @@ import { hasRefused, isConfined, isOfSudo } from '../../parsers/host/sudo-messag
 import type { Deadline } from '../deadline.ts'
 import { type Failure, failure, type Outcome } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
-import { type CommandResult, explainTimeout } from '../programs/command.ts'
+import { type CommandOutcome, type CommandResult, explainTimeout } from '../programs/command.ts'
 
 /**
  * Runs a program that may need root: first as the user of the check, then with `sudo -n`. If both are refused, the hint of
- * the failure is a line for sudoers that allows exactly this command.
+ * the failure is a line for sudoers that allows exactly this command. If earlier runs have needed sudo, it begins with that.
  * @param isRefusal whether the program failed because the user lacks a permission
  */
 export async function runPrivileged(
   program: string,
   argv: readonly string[],
-  probes: Pick<Probes, 'command' | 'findProgram' | 'thisHost'>,
+  probes: Pick<Probes, 'command' | 'findProgram' | 'hasUsedSudo' | 'thisHost'>,
   deadline: Deadline,
   isRefusal: (result: CommandResult) => boolean = reportsRefusal,
 ): Promise<Outcome<CommandResult>> {
+  // sudoers contains full paths.
+  const locate = async (): Promise<string> => {
+    const found = await probes.findProgram(program)
+    return found.ok ? found.value : `/usr/sbin/${program}`
+  }
+  const forSudo = async (): Promise<string[]> => ['-n', ...withTimeout(await locate(), argv)]
+  const isAllowed = (run: CommandOutcome): boolean =>
+    run.ok && !isRefusedBySudo(run.value) && !isRefused(run, result => isRefusal(withoutSudo(result)))
+  const isUsual: boolean = (await probes.hasUsedSudo?.(await forSudo())) === true
+  const early = isUsual ? await probes.command('sudo', await forSudo(), deadline) : undefined
+  if (early !== undefined && isAllowed(early)) return early
   const first = await probes.command(program, argv, deadline)
   if (!isRefused(first, isRefusal)) return first
-  // sudoers contains full paths.
-  const found = await probes.findProgram(program)
-  const path = found.ok ? found.value : `/usr/sbin/${program}`
-  const second = await probes.command('sudo', ['-n', ...withTimeout(path, argv)], deadline)
+  const second = early ?? (await probes.command('sudo', await forSudo(), deadline))
   if (!second.ok && second.kind === 'timeout')
     return { ...second, ...explainTimeout(program, { seconds: second.seconds ?? deadline.seconds }) }
-  const isAllowed = second.ok && !isRefusedBySudo(second.value)
-  if (isAllowed && !isRefused(second, result => isRefusal(withoutSudo(result)))) return second
+  if (isAllowed(second)) return second
   if (second.ok && isConfined(second.value.stderr))
     return { ...explainRefusal(program, allowSudo), cause: 'confined' }
-  return explainRefusal(program, sudoersHint((await probes.thisHost()).user, path, argv))
+  return explainRefusal(program, sudoersHint((await probes.thisHost()).user, await locate(), argv))
 }
 
 /** No line for sudoers would help then. */

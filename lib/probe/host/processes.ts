@@ -11,6 +11,7 @@ import {
 import { advisePermissions } from '../files/grant-access.ts'
 import { type Failure, failure, type Outcome, success } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
+import { readShared } from '../share.ts'
 import { parseTextFile, readTextFile } from './text-file.ts'
 
 type Asking = Pick<Probes, 'readFile'>
@@ -33,7 +34,7 @@ export async function isRunning(pid: number, probes: Asking): Promise<boolean> {
 export function listProcesses(
   probes: Pick<Probes, 'readFile' | 'listFolder' | 'share'>,
 ): Promise<Outcome<readonly Process[]>> {
-  return probes.share?.('processes', () => readProcesses(probes)) ?? readProcesses(probes)
+  return readShared('processes', () => readProcesses(probes), probes)
 }
 
 async function readProcesses(

@@ -1,6 +1,6 @@
 import type { ChildProcess } from 'node:child_process'
 import { spawn } from 'node:child_process'
-import { accessSync, constants } from 'node:fs'
+import { accessSync, constants, existsSync } from 'node:fs'
 import { look } from '../../core/action.ts'
 import { findOutputLimit, outputLimits } from '../../core/limits.ts'
 import { quoteWord } from '../../core/shell-word.ts'
@@ -109,6 +109,8 @@ function listCandidates(program: string): string[] {
 }
 
 function hasAccess(path: string, mode: number): boolean {
+  // Most folders lack the program, and an exception costs more than the question.
+  if (!existsSync(path)) return false
   try {
     accessSync(path, mode)
     return true

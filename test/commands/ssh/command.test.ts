@@ -30,7 +30,7 @@ test('the key allows each usual call of the monitoring host, unchanged', async (
 })
 
 test('the key allows the calls that fill its code cache, because a refused one compiles no check', async () => {
-  const calls: readonly string[] = warmCalls['lvs-checks ssh-command'] ?? []
+  const calls: readonly string[] = warmCalls['ssh-command'] ?? []
   expect(calls).not.toEqual([])
   for (const [own = '', asked = ''] of calls.map(call => call.split(' < ')))
     await admit(asked, ...own.split(' --allow ').slice(1))

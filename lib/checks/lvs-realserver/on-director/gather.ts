@@ -1,3 +1,4 @@
+import { familyOf } from '../../../core/address.ts'
 import { holdingsOf, type Interface, isLoopback } from '../../../parsers/host/interface.ts'
 import type { Model } from '../../../parsers/keepalived/model.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
@@ -6,6 +7,7 @@ import { readInterfaces } from '../../../probe/host/iproute.ts'
 import { locateConfig } from '../../../probe/host/keepalived-config.ts'
 import { success } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'
+import { forFirstLook } from '../../../probe/share.ts'
 import { gatherPacketFilter } from '../../packet-filter/gather.ts'
 import type { LocalFacts, OwnVip, Target } from '../facts.ts'
 import { findFacing } from '../interfaces/director-links.ts'
@@ -23,10 +25,11 @@ export async function gatherOnDirector(
   probes: Probes,
   deadline: Deadline,
 ): Promise<LocalFacts> {
+  const usesIpv6: boolean = options['local-service'].some(({ vip }) => familyOf(vip) === 6)
   const [interfaces, load, firewall, { model, isElsewhere, ...own }] = await Promise.all([
-    readInterfaces(probes, deadline),
+    readInterfaces(forFirstLook(probes), deadline),
     readLoad(probes),
-    gatherPacketFilter(options.firewall, probes, deadline),
+    gatherPacketFilter(options.firewall, probes, deadline, usesIpv6),
     readOwnConfig(options, probes, deadline),
   ])
   const targets = options['local-service'].map(

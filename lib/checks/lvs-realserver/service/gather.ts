@@ -8,6 +8,7 @@ import { readSockets } from '../../../probe/host/sockets.ts'
 import { type Outcome, success } from '../../../probe/outcome.ts'
 import { pause } from '../../../probe/pause.ts'
 import type { Probes } from '../../../probe/probes.ts'
+import { forFirstLook } from '../../../probe/share.ts'
 import { type Answer, type SocketFacts, servedAddress, type Target, waitingSeconds } from '../facts.ts'
 import { findListening } from './listening.ts'
 
@@ -27,7 +28,7 @@ export async function gatherSockets(
   probes: Probes,
   deadline: Deadline,
 ): Promise<Outcome<SocketFacts>> {
-  const first = await readSockets(probes, deadline)
+  const first = await readSockets(forFirstLook(probes), deadline)
   if (!first.ok) return first
   const ports = new Set(targets.flatMap(({ service }) => (service === undefined ? [] : portOf(service))))
   const select = (all: readonly Socket[]) => mergeSockets(all.filter(each => ports.has(portOf(each))))

@@ -64,13 +64,18 @@ export function listKnownHosts(
   ]
 }
 
-/** Pings the hosts that are missing from the neighbour table, so that the kernel finds out their MACs. */
+/** Pings the other hosts that are missing from the neighbour table, so that the kernel finds out their MACs. */
 export async function findMacs(
   known: readonly KnownHost[],
   table: readonly Neighbour[],
-  { probes, deadline }: Context,
+  { probes, deadline, interfaces }: Context,
 ): Promise<boolean> {
-  const found = new Set(table.flatMap(({ mac, address }) => (mac === undefined ? [] : address)))
+  const found = new Set([
+    ...table.flatMap(({ mac, address }) => (mac === undefined ? [] : address)),
+    ...(interfaces.ok ? interfaces.value : []).flatMap(({ addresses }) =>
+      addresses.map(({ address }) => address),
+    ),
+  ])
   const missing = new Set(known.flatMap(({ address }) => address ?? []).filter(each => !found.has(each)))
   await mapSideBySide([...missing], target =>
     probes.ping({ target, packets: 1, interval: 1, seconds: 1, size: 56 }, deadline),

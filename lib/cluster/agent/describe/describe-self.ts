@@ -32,6 +32,7 @@ import { readLastReload } from '../../../probe/host/systemd.ts'
 import { readTextFile } from '../../../probe/host/text-file.ts'
 import { failure, type Outcome, success } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'
+import { forFirstLook } from '../../../probe/share.ts'
 import { commonOptions } from '../../../runtime/cli/common.ts'
 import type { Values } from '../../../runtime/cli/option.ts'
 import { parseWithFiles } from '../../../runtime/extra-opts/expand.ts'
@@ -72,7 +73,7 @@ export async function describeSelf(
         ])
   const [files, sockets, addresses, name] = await Promise.all([
     readLocated({ ...location.value, source: resolve(location.value.source) }, probes, deadline),
-    readSockets(probes, deadline),
+    readSockets(forFirstLook(probes), deadline),
     readLocalAddresses('/proc/net', probes),
     readTextFile('/proc/sys/kernel/hostname', 1_000, probes),
   ])

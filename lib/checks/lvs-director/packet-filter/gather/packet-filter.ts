@@ -176,3 +176,13 @@ async function findLinks(
     }),
   )
 }
+
+export function usesIpv6({ services = [], instances, syncDaemon }: ExpectedFacts): boolean {
+  const addresses: readonly (string | undefined)[] = [
+    ...instances.flatMap(({ group, source, peers = [] }) => [group, source, ...peers]),
+    ...vipsOf(instances),
+    ...services.flatMap(({ servers }) => servers.map(({ address }) => address)),
+    syncDaemon?.group,
+  ]
+  return services.some(({ family }) => family === 6) || addresses.some(each => each?.includes(':'))
+}
