@@ -14,8 +14,6 @@ test.each(Object.entries<Situation>(situations))("Debian's kernel: %s", async (t
   // A recording does not contain the conversation of a health check.
   const call = situation.call.replace('check_ipvs_drift', '$& --no-health-checks')
   const { stdout, unknown } = await replay(call, recording)
-  // A recording without the answer of ss plays a host that lacks it, and has /proc/net instead.
-  const lacking: string[] = unknown.filter(question => question !== 'command ss -Hlntu')
-  expect(lacking, 'record again: npm run test:vm -- --record').toEqual([])
+  expect(unknown, 'record again: npm run test:vm -- --record').toEqual([])
   assertResult(situation, stdout)
 })

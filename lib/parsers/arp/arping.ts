@@ -5,7 +5,7 @@ import { type Answer, makeRound, type Round } from './round.ts'
 export type ArpingKind = 'iputils' | 'old-iputils' | 'habets' | 'busybox'
 
 /** Recognizes an arping by what `arping -h` prints, on stdout or stderr; undefined for any other program. */
-export function identifyArping(help: string): Exclude<ArpingKind, 'old-iputils'> | undefined {
+export function parseArpingHelp(help: string): Exclude<ArpingKind, 'old-iputils'> | undefined {
   if (/Thomas Habets/i.test(help)) return 'habets'
   if (/^BusyBox v/m.test(help)) return 'busybox'
   return /^[ \t]+-D\s.*duplicate address detection/im.test(help) ? 'iputils' : undefined

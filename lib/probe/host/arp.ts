@@ -8,8 +8,8 @@ import {
   arpingArguments,
   endsAtFirstAnswer,
   hasAnnounced,
-  identifyArping,
   parseArping,
+  parseArpingHelp,
   parseIputilsVersion,
 } from '../../parsers/arp/arping.ts'
 import { joinRounds, ndiscArguments, parseNdisc } from '../../parsers/arp/ndisc6.ts'
@@ -45,7 +45,7 @@ export async function findArping(
   if (release === 'iputils' && /^arping\b/m.test(printed)) return success({ program, kind: release })
   const help = await probes.command(program, ['-h'], deadline)
   if (!help.ok) return help
-  const kind = identifyArping(`${help.value.stdout}\n${help.value.stderr}`)
+  const kind = parseArpingHelp(`${help.value.stdout}\n${help.value.stderr}`)
   if (kind === undefined) return explainUnknown(`${program} -h`, help.value, probes)
   if (kind !== 'iputils') return success({ program, kind })
   return release === undefined

@@ -3,8 +3,8 @@ import { fileURLToPath } from 'node:url'
 import { describe, expect, test } from 'vitest'
 import {
   arpingArguments,
-  identifyArping,
   parseArping,
+  parseArpingHelp,
   parseIputilsVersion,
 } from '../../../lib/parsers/arp/arping.ts'
 import { macsOf } from '../../../lib/parsers/arp/round.ts'
@@ -19,7 +19,7 @@ const [lvs1, lvs2] = ['00:00:5e:00:53:01', '00:00:5e:00:53:02']
 
 describe.each(kinds)('arping of %s', kind => {
   test('is recognized by its help', () => {
-    expect(identifyArping(capture(`${kind}/help`))).toBe(kind)
+    expect(parseArpingHelp(capture(`${kind}/help`))).toBe(kind)
   })
 
   test('two hosts answer: finds both and counts all answers', () => {
@@ -71,7 +71,7 @@ test('a missing interface', () => {
 })
 
 test.each(['', 'pong', 'usage: arping HOST', '\0'.repeat(50)])('%j is not the output of an arping', text => {
-  expect(identifyArping(text)).toBeUndefined()
+  expect(parseArpingHelp(text)).toBeUndefined()
   expect(parseArping(text)).toBeUndefined()
 })
 
