@@ -42,7 +42,10 @@ function hostWith(
       return Promise.resolve(success(Buffer.from(text)))
     },
   }
-  return { asked, read: () => within(5, deadline => readFirewall(probes, deadline)) }
+  return {
+    asked,
+    read: (usesIpv6?: boolean) => within(5, deadline => readFirewall(probes, deadline, usesIpv6)),
+  }
 }
 
 describe('a program runs only if the kernel has its tables', () => {
@@ -68,6 +71,22 @@ describe('a program runs only if the kernel has its tables', () => {
     })
     expect(asked).toEqual(['iptables-save', 'tc qdisc show'])
   })
+  test.each([
+    [true, ['iptables-save', 'ip6tables-save', 'tc qdisc show']],
+    [false, ['iptables-save', 'tc qdisc show']],
+  ])(
+    'closed names and no rules need one call for each family; IPv6 is used: %s',
+    async (usesIpv6, programs) => {
+      const files = {
+        '/proc/modules': 'ip_tables 1 0 - Live 0x0\n',
+        '/proc/net/ip_tables_names': 'closed',
+        '/proc/net/ip6_tables_names': 'closed',
+      }
+      const { asked, read } = hostWith(files, { 'iptables-save': said(''), 'ip6tables-save': said('') })
+      expect(await read(usesIpv6)).toMatchObject({ ok: true, value: { ruleset: [] } })
+      expect(asked).toEqual(programs)
+    },
+  )
   test('no table of iptables', async () => {
     const files = { '/proc/modules': 'x 1 0 - Live 0x0\n', '/proc/net/ip_tables_names': '' }
     const { asked, read } = hostWith(files, { 'iptables-save': said(saved('', 'INPUT')) })

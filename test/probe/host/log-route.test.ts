@@ -44,3 +44,15 @@ test('a closed drop-in file and filter patterns are not checked', async () => {
   expect(await find(journald, {}, 'LogFilterPatterns=~ARP\n')).toEqual(['a part of the log'])
   expect(await find(journald, {}, 'LogFilterPatterns=\n')).toEqual([])
 })
+
+test.each([
+  ['keepalived.service.d/a.conf', 'LogFilterPatterns=~ARP', ['a part of the log']],
+  ['service.d/a.conf', 'LogFilterPatterns=~ARP', ['a part of the log']],
+  ['keepalived.service.d/a.conf', 'Nice=-5', []],
+])('systemd is only asked for patterns if a file may have them: %s with %s', async (name, line, gaps) => {
+  const files = {
+    '/usr/lib/systemd/system/keepalived.service': '[Service]\n',
+    [`/etc/systemd/system/${name}`]: `[Service]\n${line}\n`,
+  }
+  expect(await find(journald, files, 'LogFilterPatterns=~ARP\n')).toEqual(gaps)
+})

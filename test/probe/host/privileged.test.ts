@@ -12,14 +12,14 @@ const refusal = result({ exitCode: 1, stderr: 'nosuch: Operation not permitted\n
 
 const program = 'nosuch-program'
 
-async function run(direct: Outcome<CommandResult>, bySudo: Outcome<CommandResult>) {
+async function run(direct: Outcome<CommandResult>, bySudo: Outcome<CommandResult>, isUsual = false) {
   const asked: string[][] = []
   const command = (name: string, argv: readonly string[]) => {
     asked.push([name, ...argv])
     return Promise.resolve(name === 'sudo' ? bySudo : direct)
   }
   const findProgram = (name: string) => Promise.resolve(success(`/usr/sbin/${name}`))
-  const probes = { command, findProgram, thisHost: onDebian }
+  const probes = { command, findProgram, hasUsedSudo: async () => isUsual, thisHost: onDebian }
   const outcome = await within(5, deadline => runPrivileged(program, ['-n', 'x'], probes, deadline))
   return { outcome, asked }
 }
@@ -56,6 +56,18 @@ test.each([
     '-n',
     'x',
   ])
+})
+
+test('after an earlier run with sudo, sudo comes first, and a refusal still leaves the direct way', async () => {
+  const fine = result({ stdout: 'fine' })
+  const confined = result({
+    exitCode: 1,
+    stderr: 'sudo: The "no new privileges" flag is set, which prevents sudo from running as root.\n',
+  })
+  const programsOf = ({ asked }: { asked: string[][] }) => asked.map(([name]) => name)
+  expect(programsOf(await run(refusal, fine, true))).toEqual(['sudo'])
+  expect((await run(fine, confined, true)).outcome).toBe(fine)
+  expect(programsOf(await run(refusal, confined, true))).toEqual(['sudo', program])
 })
 
 test('a program that fails as root was not refused', async () => {
