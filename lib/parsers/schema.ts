@@ -1,6 +1,9 @@
 /** For documents that one host writes and another reads. A schema gives the type, the keys that may be sent, and the limits. */
 import * as z from 'zod'
 
+// zod would write and compile a function for each schema, but most of them read only one value.
+z.config({ jitless: true })
+
 type Frozen<Value> = Value extends object ? { readonly [Key in keyof Value]: Frozen<Value[Key]> } : Value
 
 /** The values of a schema, read-only at every depth. */

@@ -2,6 +2,8 @@
  * The first code in the binary. It starts the script of a check with its code cache, or else that of the program.
  * Every check runs it, so it must cost nothing. `require` is not used here, because NODE_DEBUG=module reports it.
  */
+import { optimizing } from './late-optimizing.ts'
+
 const { getBuiltinModule } = process
 const { NODE_DEBUG, NODE_EXTRA_CA_CERTS, NODE_USE_SYSTEM_CA, NODE_V8_COVERAGE } = process.env
 const { getRawAsset, getAssetKeys } = getBuiltinModule('node:sea')
@@ -58,17 +60,27 @@ function runScript(name: string): unknown {
     filename: 'lvs-checks.js',
     ...(cache !== undefined && { cachedData: asset(cache) }),
   })
+  if (optimizing.scripts.some(each => each === name)) {
+    // Node loads this one by itself.
+    getBuiltinModule('node:perf_hooks')
+    setFlags = getBuiltinModule('node:v8').setFlagsFromString
+    setFlags(optimizing.late)
+  }
   return script.runInThisContext()(load)
 }
 
-const lazyParts = new Map<string, unknown>()
+const loaded = new Map<string, unknown>()
+let setFlags: ((flags: string) => void) | undefined
 
 /** The `require` of the scripts. That of Node would also build an ES module for each of its modules. */
 function load(name: string): unknown {
   const part: string = name.endsWith('.ts') ? 'config-reader' : name
-  if (!keys.includes(`script:${part}`)) return getBuiltinModule(name)
-  if (!lazyParts.has(part)) lazyParts.set(part, runScript(part))
-  return lazyParts.get(part)
+  if (!loaded.has(part)) {
+    setFlags?.(optimizing.usual)
+    loaded.set(part, keys.includes(`script:${part}`) ? runScript(part) : getBuiltinModule(name))
+    setFlags?.(optimizing.late)
+  }
+  return loaded.get(part)
 }
 
 process.removeAllListeners('warning')
@@ -78,5 +90,3 @@ if (check !== undefined) silenceStderr()
 if (NODE_V8_COVERAGE) getBuiltinModule('node:v8').stopCoverage()
 const command: string = process.argv[2] === 'ssh-command' ? 'ssh-command' : 'lvs-checks'
 runScript((check === 'check_lvs_cluster' ? chooseQuick() : undefined) ?? check ?? command)
-
-export {}

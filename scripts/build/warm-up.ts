@@ -48,8 +48,7 @@ const samples = new Map([
 // Exactly as in sea-main.ts: V8 accepts the cache only for the same text.
 const readScript = (file: string) => new Script(readFileSync(file, 'latin1'), { filename: 'lvs-checks.js' })
 const script: Script = readScript(scriptFile)
-// V8 writes its flags into the cache, and the binary reads that before the script can change them.
-load('node:v8').setFlagsFromString = () => undefined
+
 process.chdir(import.meta.dirname)
 for (const words of calls) await call(words)
 writeFileSync(cacheFile, script.createCachedData())

@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { root } from '../../scripts/build/bundle.ts'
+import { optimizing } from '../../scripts/build/late-optimizing.ts'
 import { nodeFlags } from '../../scripts/build/pack.ts'
 import { runProgram } from '../support/binary.ts'
 
@@ -35,5 +36,6 @@ test('with the flags of the binary, V8 accepts the code caches', async () => {
     (await runProgram([process.execPath, ...flags, '-p', 'v8.cachedDataVersionTag()'])).stdout
   const usual = await readTag([])
   expect(await readTag(nodeFlags)).toBe(usual)
-  expect(await readTag(['--no-maglev'])).not.toBe(usual)
+  expect(await readTag(optimizing.usual.split(' '))).toBe(usual)
+  expect(await readTag(optimizing.late.split(' '))).not.toBe(usual)
 })
