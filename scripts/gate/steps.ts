@@ -63,7 +63,8 @@ export const stages: readonly (readonly Step[])[] = [
     {
       name: 'static',
       about: 'format, lint, types and generated files',
-      script: 'npm run check -- --static',
+      // It has no time limits, so it only takes the time that the others leave.
+      script: '{ echo 19 >/proc/self/autogroup; } 2>/dev/null || true\nnice -n 19 npm run check -- --static',
     },
     {
       name: 'fuzz',

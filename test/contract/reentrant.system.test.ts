@@ -77,10 +77,12 @@ function callsFor(site: Site, secure: Site, banner: number, silent: number, refu
 
 /**
  * A result without measured numbers, which differ between runs. The hint for a silent server depends on how far the connection
- * came before the deadline.
+ * came before the deadline. Only a starved check has `lostMs`.
  */
 function comparable({ exitCode, stdout }: Result): string {
-  const steady = stdout.replace(/^hint: (?:If the VIP has real servers|Run on the active director).*\n/gm, '')
+  const steady = stdout
+    .replace(/,"lostMs":[^,}]+/g, '')
+    .replace(/^hint: (?:If the VIP has real servers|Run on the active director).*\n/gm, '')
   return `${exitCode} ${steady.replace(/\d+(\.\d+)?(e-\d+)?/g, '0')}`
 }
 

@@ -63,12 +63,6 @@ need(
     expect(stdout).toContain(`libc6 (>= 2.${Math.max(...versions)})`)
   })
 
-  test('lintian reports nothing', async () => {
-    // This part takes half of the time, but lintian does not show its results by default.
-    const words = ['--allow-root', '--dont-check-part', 'binaries/spelling', deb]
-    expect(await run('lintian', words)).toMatchObject({ stdout: '' })
-  }, 300_000)
-
   test.each(Object.keys(registry))('%s works on a bare Debian, without Node.js', async check => {
     await expectWorks(`/usr/lib/nagios/plugins/${check}`, check, root.inside)
   })

@@ -6,11 +6,13 @@ const longest: readonly string[] = [
   ...[
     'night/night',
     'docs/setup',
-    // The night and the setup keep the processors busy, so files that mostly wait run beside them.
+    // The night and the setup keep the processors busy, so the files beside them mostly wait.
     'daemons/pager',
+    'e2e/build',
     'probe/host/arp',
     'e2e/vip-ping',
     'oracle/predictions/predictions',
+    'packages/rpm',
     'scenes/vmac',
     'scenes/started-twice',
     'scenes/journal',
@@ -25,12 +27,10 @@ const longest: readonly string[] = [
     'scenes/harmless',
     'packages/deb',
     'peers/peers',
-    'e2e/build',
     'lab/pairs/pairs',
     'commands/serve/nagios',
     'hostile/limits',
     'cluster/local-services',
-    'packages/rpm',
   ].map(name => `/test/${name}.system.test.ts`),
   ...[
     'e2e/vip-service',

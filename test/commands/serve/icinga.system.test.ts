@@ -74,12 +74,13 @@ need(
       perfdata: [expect.stringMatching(/^time=/)],
     })
 
-    const { connections } = server
+    // The answer may come before this process has accepted both connections.
+    await until('both connections', () => server.connections === 2 || undefined)
     expect(await ask(serve.port, 'guess', 'check_vip_service', body)).toMatchObject({
       status: 401,
       exitcode: 3,
     })
-    expect(server.connections).toBe(connections)
+    expect(server.connections).toBe(2)
     const commandLines = globSync('/proc/[0-9]*/cmdline').map(readOrNothing)
     expect(commandLines.join()).not.toContain(serve.password())
     expect(statSync(join(serve.folder, 'icinga')).mode & 0o077).toBe(0)
