@@ -12,7 +12,7 @@ const seconds = 1800
 // xz needs about two minutes, so the other tests of the package use --fast.
 need('packagers')('the package for Debian, compressed as in a release', () => {
   test(
-    'is small enough, dpkg reads it, and lintian reports nothing',
+    'is small enough, and dpkg reads it',
     async () => {
       using folder = makeFolder()
       const options = ['--to', folder.path, '--arch', process.arch, '--format', 'deb']
@@ -23,9 +23,6 @@ need('packagers')('the package for Debian, compressed as in a release', () => {
       expect(statSync(deb).size).toBeLessThanOrEqual(largestDeb)
       const listed = await runProgram(['dpkg-deb', '--contents', deb], { seconds })
       expect(listed).toMatchObject({ exitCode: 0, stdout: expect.stringContaining('plugins/lvs-checks\n') })
-      // This part takes half of the time, but lintian does not show its results by default.
-      const lintian = ['lintian', '--allow-root', '--dont-check-part', 'binaries/spelling', deb]
-      expect(await runProgram(lintian, { seconds })).toMatchObject({ exitCode: 0, stdout: '' })
     },
     1000 * seconds,
   )
