@@ -48,7 +48,6 @@ const samples = new Map([
 // Exactly as in sea-main.ts: V8 accepts the cache only for the same text.
 const readScript = (file: string) => new Script(readFileSync(file, 'latin1'), { filename: 'lvs-checks.js' })
 const script: Script = readScript(scriptFile)
-
 process.chdir(import.meta.dirname)
 for (const words of calls) await call(words)
 writeFileSync(cacheFile, script.createCachedData())

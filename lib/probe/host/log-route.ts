@@ -64,7 +64,7 @@ export async function findLogRoute(
   return { namespace, journal, syslog: forwarding.ok ? (ofUnit ?? find('MaxLevelSyslog')) : journal }
 }
 
-/** A question to systemd costs ten times as much as its files. */
+/** A question to systemd costs more than reading its files. */
 async function mayHavePatterns(unit: string, probes: Asking): Promise<boolean> {
   const main = await readSystemdFile(`system/${unit}`, probes)
   // These names have further folders for drop-ins.

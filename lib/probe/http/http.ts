@@ -23,7 +23,6 @@ export interface HttpReply extends Timed {
   /** In the order they came, with names in lower case. */
   readonly headers: readonly (readonly [name: string, value: string])[]
   readonly firstByteMs: number
-
   /** Bytes of the body before it was decoded. */
   readonly bodyBytes: number
   /** True if the body is longer than `maxBody`. */

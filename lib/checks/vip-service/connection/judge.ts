@@ -112,7 +112,8 @@ export function judgeAnswer(
   reasons: Readonly<Partial<Record<string, string>>>,
 ): Verdict {
   const first = judged.find(each => each.state !== 'OK')
-  return { finding: combineProblems(well, judged), reason: reasons[first?.rule ?? ''] ?? '' }
+  const all: typeof reasons = { 'cannot-ask': `no result, because ${overload.text}`, ...reasons }
+  return { finding: combineProblems(well, judged), reason: all[first?.rule ?? ''] ?? '' }
 }
 
 /** The server was asked, and something is wrong. */
