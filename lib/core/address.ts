@@ -24,6 +24,8 @@ function isDotted(text: string): boolean {
 /** An address in its canonical form, or undefined. Leading zeros in IPv4 are refused: inet_aton reads them as octal. */
 export function parseAddress(text: string): Address | undefined {
   if (isDotted(text)) return { family: 4, text }
+  // `192.0.2.10:80` is common, and each IPv6 address has two colons.
+  if (text.indexOf(':') === text.lastIndexOf(':')) return undefined
   const [, plain = '', zone = ''] = /^([0-9A-Fa-f:.]+)(%[A-Za-z0-9._-]{1,15})?$/.exec(text) ?? []
   const groups = parseIpv6(plain)
   return groups === undefined ? undefined : { family: 6, text: formatIpv6(groups) + zone }
@@ -35,7 +37,6 @@ function parseIpv4(text: string): number[] | undefined {
 
 /** The eight groups of an IPv6 address, or undefined. */
 function parseIpv6(text: string): number[] | undefined {
-  if (!text.includes(':')) return undefined
   const halves = text.split('::')
   if (halves.length > 2) return undefined
   const [head, tail] = halves.map((half, at) => parseGroups(half, at === halves.length - 1))

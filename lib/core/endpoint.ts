@@ -21,7 +21,7 @@ export function parseHost(text: string): string | undefined {
   const address = parseAddress(bare ?? text)
   if (address !== undefined) return bare !== undefined && address.family === 4 ? undefined : address.text
   const name = text.endsWith('.') ? text.slice(0, -1) : text
-  if (bare !== undefined || name.length > 253 || /^[\d.]+$/.test(name)) return undefined
+  if (bare !== undefined || name.length > 253 || name.includes(':') || /^[\d.]+$/.test(name)) return undefined
   return name.split('.').every(part => label.test(part)) ? text : undefined
 }
 

@@ -5,6 +5,8 @@
 
 /** Milliseconds between two measurements. Most checks have ended before the first one. */
 const beatMs = 200
+/** Milliseconds. Thousands of connections may ask at once, and they share a reading. */
+const sharedMs = 5
 
 interface Reading {
   readonly time: number
@@ -38,7 +40,7 @@ export function watchLostTime(): () => void {
 
 /** Milliseconds. Only the difference between two results has a meaning. */
 export function readLostTime(): number {
-  if (last === undefined) return lost
+  if (last === undefined || process.uptime() * 1000 - last.time < sharedMs) return lost
   const now: Reading = read()
   const late: number = now.time - Math.max(due, last.time)
   const busy: number = now.active === undefined || last.active === undefined ? 0 : now.active - last.active

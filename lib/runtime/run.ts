@@ -189,9 +189,12 @@ function showVersion(check: Check): Result {
   return { exitCode: exitCodes.UNKNOWN, stdout: `${check.name} ${version}\n` }
 }
 
+const tables = new WeakMap<Check, Map<AnyMode, Table>>()
+
 /** All options that a mode accepts. */
 export function tableOf(check: Check, mode: AnyMode): Table {
-  return { ...commonOptions, ...modeFlags(check), ...mode.options }
+  const ofModes = tables.getOrInsertComputed(check, () => new Map())
+  return ofModes.getOrInsertComputed(mode, () => ({ ...commonOptions, ...modeFlags(check), ...mode.options }))
 }
 
 /** All calls of a mode in which an option has no effect. */

@@ -44,14 +44,18 @@ export function compareDirectors(
   absent: readonly DescribedModel[],
 ): Comparison[] {
   const models = [...directors.map(({ model }) => model), ...absent]
-  const blocks = indexBlocks(directors)
+  // Most directors do not differ.
+  let blocks: ReadonlyMap<object, Block> | undefined
+  const findBlock: FindBlock = mark => {
+    blocks ??= indexBlocks(directors)
+    return mark && blocks.get(mark)
+  }
   const compare = (own: Described, peer: Described) => {
     const others = models
       .toSpliced(directors.indexOf(peer), 1)
       .toSpliced(directors.filter(each => each !== peer).indexOf(own), 1)
     return compareModels(own.model, peer.model).filter(
-      each =>
-        stateOf(each.rule) !== 'OK' && !isCovered(each, each.mark && blocks.get(each.mark)?.instance, others),
+      each => stateOf(each.rule) !== 'OK' && !isCovered(each, findBlock(each.mark)?.instance, others),
     )
   }
   const pairs = directors.flatMap((own, at) =>
@@ -67,7 +71,7 @@ export function compareDirectors(
     const findings = (isTurned ? compare(own, peer) : pair.differences)
       .toSorted((one, other) => severity(stateOf(one.rule)) - severity(stateOf(other.rule)))
       .slice(0, mostDifferences)
-      .map(each => reportDifference(each, adviseReload(each) ?? nameFixes(each, own, peer), blocks))
+      .map(each => reportDifference(each, adviseReload(each) ?? nameFixes(each, own, peer), findBlock))
     return {
       host: own.name,
       peer: peer.name,
@@ -112,27 +116,27 @@ function nameFixes({ fixes }: Difference, own: Described, peer: Described): Hint
 function reportDifference(
   { rule, text, values, mark, related = [], affected }: Difference,
   hint: Hint,
-  blocks: ReadonlyMap<object, Block>,
+  findBlock: FindBlock,
 ): Finding {
   const marks = affected ?? [mark ?? [], related.map(each => each.mark)].flat()
-  const host = mark && blocks.get(mark)?.host
-  const about = aboutAll(marks.map(each => blocks.get(each)?.findAbout()))
+  const host = findBlock(mark)?.host
+  const about = aboutAll(marks.map(each => findBlock(each)?.findAbout()))
   const place = mark && { ...mark, file: host === undefined ? mark.file : `${host}:${mark.file}` }
   return toFinding({ rule, text, hint, values, about, mark: place, details: [] })
 }
 
 /** The innermost block of a configuration around a line. */
-export interface Block {
+interface Block {
   readonly host: string
   readonly instance?: DescribedInstance
   /** What it defines. */
   findAbout(): About
 }
 
+type FindBlock = (mark: object | undefined) => Block | undefined
+
 /** The block of each mark in some models. */
-export function indexBlocks(
-  directors: readonly { readonly name: string; readonly model: DescribedModel }[],
-): ReadonlyMap<object, Block> {
+function indexBlocks(directors: readonly Described[]): ReadonlyMap<object, Block> {
   const blocks = new Map<object, Block>()
   const add = (part: unknown, block: Block): void => {
     if (typeof part !== 'object' || part === null) return

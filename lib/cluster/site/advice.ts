@@ -26,7 +26,8 @@ export function adviseServices(
 ): Advice[] {
   const idle = listIdleVips(services, directors, site)
   const vips = directors.flatMap(({ model }) => model.instances.flatMap(vipsOf))
-  const free = vips.filter(vip => !services.some(({ key }) => key === formatEndpoint(vip, 80)))
+  const keys = new Set(services.map(({ key }) => key))
+  const free = vips.filter(vip => !keys.has(formatEndpoint(vip, 80)))
   const advice = unchecked.map(each => adviseUnchecked(each, free))
   // The other VIPs may be those of the firewall marks.
   return unchecked.some(({ service }) => service.kind === 'fwmark')

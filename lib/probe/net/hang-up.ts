@@ -110,7 +110,8 @@ async function shutDown(socket: Socket, lastWords?: string | Buffer): Promise<vo
     if ('encrypted' in socket) await read(socket, waits.answer, () => true)
   }
   // The empty text makes TLS send the rest of its handshake first. Otherwise Node may close the connection before.
-  if (socket.writable) socket.end('')
+  if (socket.writable && 'encrypted' in socket) socket.end('')
+  else if (socket.writable) socket.end()
   await read(socket, lastWords || 'encrypted' in socket ? waits.answer : waits.close, () => false)
   disconnect(socket)
 }

@@ -2,16 +2,18 @@ import type { ChildProcess } from 'node:child_process'
 import type { Socket } from 'node:net'
 
 /**
- * Monitoring systems end a late check with SIGKILL, so the check cannot kill its programs. The guard does it: a shell that reads
- * the list of running programs after each change. If its stdin ends, it kills those of the last list.
+ * Monitoring systems end a late check with SIGKILL, so the check cannot kill its programs. The guard does it: a shell that keeps
+ * each running program in a numbered variable. If its stdin ends, it kills them. A shell reads byte by byte, so it only gets the changes.
  */
 const script =
-  'while read -r line; do last=$line; done; for each in $last; do kill -s "${each%:*}" -- "-${each#*:}"; done'
+  'n=0; while read -r at each; do eval "p$at=\\$each"; n=$((at < n ? n : at + 1)); done; ' +
+  'while [ $((n -= 1)) -ge 0 ]; do eval "each=\\$p$n"; [ -z "$each" ] || kill -s "${each%:*}" -- "-${each#*:}"; done'
 
 /** All checks of a process share one guard, because it waits for the end of this process. */
 let guard: ChildProcess | undefined
 let isWanted = false
-const running = new Set<string>()
+/** `KILL:1234` for each variable of the guard; empty if it is free. */
+const running: string[] = []
 
 /** Runs the whole work of a process. The guard starts with its first program. */
 export async function withGuard<T>(work: () => Promise<T> | T): Promise<T> {
@@ -30,13 +32,9 @@ export function startGuarded(start: () => ChildProcess, signal: NodeJS.Signals):
   guard ??= startGuard()
   const child = start()
   if (child.pid === undefined) return child
-  const entry = `${signal.slice(3)}:${child.pid}`
-  running.add(entry)
-  sendList()
-  child.once('exit', () => {
-    running.delete(entry)
-    sendList()
-  })
+  const at: number = running.includes('') ? running.indexOf('') : running.length
+  tellGuard(at, `${signal.slice(3)}:${child.pid}`)
+  child.once('exit', () => tellGuard(at, ''))
   return child
 }
 
@@ -51,8 +49,9 @@ async function endGuard(): Promise<void> {
   })
 }
 
-function sendList(): void {
-  guard?.stdin?.write(`${[...running].join(' ')}\n`)
+function tellGuard(at: number, entry: string): void {
+  running[at] = entry
+  guard?.stdin?.write(`${at} ${entry}\n`)
 }
 
 /** Returns undefined on a host without a shell. The programs still run there. */
@@ -69,6 +68,8 @@ function startGuard(): ChildProcess | undefined {
   if (shell.pid === undefined) return undefined
   shell.unref()
   ;(shell.stdin as Socket).unref().on('error', () => undefined)
+  // Somebody may have killed an earlier guard.
+  if (running.length > 0) shell.stdin?.write(running.map((entry, at) => `${at} ${entry}\n`).join(''))
   return shell.once('exit', () => {
     guard = undefined
   })

@@ -140,7 +140,7 @@ function scanShort(table: Table, word: string, words: string[]): Given[] {
   const given: Given[] = []
   for (let at = 1; at < word.length; at++) {
     const letter = word[at] ?? ''
-    const name = Object.keys(table).find(each => table[each]?.short === letter)
+    const name = indexTable(table).names.find(each => table[each]?.short === letter)
     if (name === undefined) throw new Mistake(unknownLetter(table, word, letter))
     const type = table[name]?.type
     if (type === 'flag' || type === 'count') {
@@ -188,15 +188,33 @@ function assign<T extends Table>(table: T, all: readonly Given[]): Values<T> {
   const given = all.filter(({ name, value }) => value !== '' || table[name]?.mayBeEmpty === undefined)
   const joined = given.flatMap(({ name, value }) => (value === undefined ? [] : `--${name}=${value}`))
   const gathered = minimist(joined, { string: given.map(({ name }) => name) })
-  const values: Record<string, unknown> = {}
-  for (const [name, option] of Object.entries(table)) {
+  const usesOf = Map.groupBy(given, ({ name }) => name)
+  const { names, unused } = indexTable(table)
+  const values: Record<string, unknown> = { ...unused }
+  for (const name of names) {
+    const [uses, option] = [usesOf.get(name), table[name]]
+    if (uses === undefined || option === undefined) continue
     const found: unknown = gathered[name]
     const texts = found === undefined ? [] : [found].flat().map(String)
-    const uses = given.filter(each => each.name === name)
     values[name] = readValue(option, texts, uses[0]?.typed ?? name, uses.length)
   }
-  // V8 has made it a hash table. A copy is smaller, and faster to read.
-  return { ...values } as Values<T>
+  return values as Values<T>
+}
+
+/** The names of a table, and the values of its options if they are not used. */
+interface Index {
+  readonly names: readonly string[]
+  readonly unused: Readonly<Record<string, unknown>>
+}
+
+/** A large cluster reads thousands of calls with the same table. */
+const indexes = new WeakMap<Table, Index>()
+
+function indexTable(table: Table): Index {
+  return indexes.getOrInsertComputed(table, () => {
+    const unused = Object.entries(table).map(([name, option]) => [name, readValue(option, [], name, 0)])
+    return { names: Object.keys(table), unused: Object.fromEntries(unused) }
+  })
 }
 
 function readValue(option: Option, texts: readonly string[], typed: string, uses: number): unknown {

@@ -68,14 +68,22 @@ export function unpackBlocks(packed: string, counting: Counting): unknown {
   const files = list(path, 20_000).parse(JSON.parse(text.slice(0, end)))
   const lines = new Map<unknown, number>()
   const last = new Map<string, unknown>()
-  return JSON.parse(text.slice(end), function (this: { kind?: string }, key, value) {
-    if (value === null) return last.get(key)
-    // Objects must not repeat: a few bytes could then stand for millions.
-    if (typeof value !== 'object') last.set(key, value)
-    if (!isMark(key)) return value
-    const kind = counting === 'by kind' && this.kind
-    const line = (lines.get(kind) ?? 0) + value[1]
-    lines.set(kind, line)
-    return { file: files[value[0]], line, column: value[2], length: 0 }
-  })
+  // A reviver of JSON.parse() would take three times as long.
+  const restore = (block: Record<string, unknown>): unknown => {
+    for (const key of Object.keys(block)) {
+      const value = block[key]
+      if (value === null) block[key] = last.get(key)
+      else if (isMark(key)) {
+        const [file, step, column] = value as [number, number, number]
+        const kind = counting === 'by kind' && block.kind
+        const line = (lines.get(kind) ?? 0) + step
+        lines.set(kind, line)
+        block[key] = { file: files[file], line, column, length: 0 }
+      } else if (typeof value === 'object') restore(value as typeof block)
+      // Objects must not repeat: a few bytes could then stand for millions.
+      else last.set(key, value)
+    }
+    return block
+  }
+  return restore(JSON.parse(text.slice(end)))
 }

@@ -1,0 +1,37 @@
+import { readFileSync } from 'node:fs'
+import { expect, test } from 'vitest'
+import { runProgram } from '../../support/binary.ts'
+
+const guarded = new URL('../../../lib/probe/programs/kill-children.ts', import.meta.url)
+
+/** Twelve programs wait, and short ones end between them. Then the process dies. */
+const script = `
+  import { spawn } from 'node:child_process'
+  import { once } from 'node:events'
+  import { writeSync } from 'node:fs'
+  import { startGuarded, withGuard } from '${guarded}'
+  const start = seconds =>
+    startGuarded(() => spawn('sleep', [seconds], { detached: true, stdio: 'ignore' }), 'SIGKILL')
+  await withGuard(async () => {
+    for (let count = 0; count < 12; count++) {
+      const short = start('0')
+      writeSync(1, start('60').pid + ' ')
+      await once(short, 'exit')
+    }
+    process.kill(process.pid, 'SIGKILL')
+  })`
+
+function isSleeping(pid: string): boolean {
+  try {
+    return readFileSync(`/proc/${pid}/cmdline`, 'utf8').startsWith('sleep')
+  } catch {
+    return false
+  }
+}
+
+test('after SIGKILL, the guard ends all programs that still run', async () => {
+  const { stdout } = await runProgram([process.execPath, '--input-type=module', '-e', script])
+  const pids: string[] = stdout.trim().split(' ')
+  expect(pids).toHaveLength(12)
+  await expect.poll(() => pids.filter(isSleeping), { timeout: 10_000 }).toEqual([])
+})
