@@ -13,6 +13,7 @@ import { assumeHealthyHosts, type Cluster, hasConfiguration, makeCluster } from 
 import type { Director, RealServer } from './model/parts.ts'
 import { addDirectors } from './predict/assess.ts'
 import { type Failure, predictFailure, predictFailures } from './predict/failures.ts'
+import { findSimulated } from './predict/moves.ts'
 import { addReturn, predictReboot, predictStop } from './predict/planned-work.ts'
 import type { Prediction } from './predict/prediction.ts'
 import { judgeReturn } from './predict/reboot/judge.ts'
@@ -45,9 +46,8 @@ export async function askWhatIf(
   context: Context,
 ): Promise<Forecast> {
   if (questions['files-only']) {
-    const cluster = assumeHealthyHosts(
-      makeCluster(await readFiles(options, questions['keepalived-version'], context)),
-    )
+    const files = await readFiles(options, questions['keepalived-version'], context)
+    const cluster = assumeHealthyHosts(makeCluster(files))
     return { cluster, predictions: await predict(questions, cluster, undefined, context) }
   }
   const began = context.deadline.today()
@@ -133,7 +133,7 @@ function readFailure(word: string, cluster: Cluster): Failure | RealServer {
   const host = findHost('--fail', word.slice(0, cut), cluster)
   if (cut === word.length) return isDirector(host) ? { host: host.name } : host
   const name = word.slice(cut + 1)
-  const director = cluster.situation.directors.find(each => each.name === host.name)
+  const director = findSimulated(cluster.situation, host.name)
   if (!isDirector(host) || director === undefined)
     throw new Refusal(`--fail: ${host.name} is a real server, so it has no trackers`)
   const tracked = listTracked(director)
@@ -141,11 +141,8 @@ function readFailure(word: string, cluster: Cluster): Failure | RealServer {
   if (tracker !== undefined) return { host: host.name, tracker }
   if (tracked.length === 0)
     throw new Refusal(`--fail: the trackers of ${host.name} are unknown`, host.silence?.hint)
-  const advice = advise(
-    name,
-    tracked.map(each => each.name),
-    'lvs-checks what-if lists all failures',
-  )
+  const known = tracked.map(each => each.name)
+  const advice = advise(name, known, 'lvs-checks what-if lists all failures')
   throw new Refusal(`--fail: ${host.name} does not track ${quote(name)}, ${advice}`)
 }
 

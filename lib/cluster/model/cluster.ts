@@ -41,6 +41,8 @@ export interface Cluster
   readonly isFilesOnly: boolean
   /** It comes from a saved look, so the same question gets the same answer later. */
   readonly isSaved?: boolean
+  /** `lvs1:new.conf`: the files of this host that a prediction lets a director load. */
+  readonly ownFiles?: ReadonlySet<string>
   /** The names of the hosts in maintenance. */
   readonly planned: readonly string[]
   /** Trackers whose weight is not meant to move a VIP. */

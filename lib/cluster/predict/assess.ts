@@ -1,8 +1,8 @@
 import { severity } from '../../core/state.ts'
 import { withVerb } from '../../core/text.ts'
-import type { ServiceCourse } from '../../simulation/ipvs/course.ts'
+import type { DescribedModel } from '../../parsers/keepalived/configuration.ts'
 import { moveServices } from '../../simulation/ipvs/move.ts'
-import type { Event, Situation } from '../../simulation/situation.ts'
+import type { Director, Event, Situation } from '../../simulation/situation.ts'
 import type { VipCourse } from '../../simulation/vrrp/course.ts'
 import type { Cluster } from '../model/cluster.ts'
 import { judgeCutConnections } from './cut-connections.ts'
@@ -11,24 +11,32 @@ import { listGeneralGaps } from './gaps.ts'
 import { judgeDrops } from './judge-drops.ts'
 import { judgeHolders, listUntested } from './judge-holders.ts'
 import { judgeVips } from './judge-vips.ts'
-import { findGap, hasMoved, listNames, listVariants, makeIdleEvent, nameHolders, playAll } from './moves.ts'
-import { type Prediction, sortConcerns, stateOf } from './prediction.ts'
+import {
+  formatLongestGap,
+  hasMoved,
+  listNames,
+  listVariants,
+  makeIdleEvent,
+  nameHolders,
+  playAll,
+} from './moves.ts'
+import {
+  countBroken,
+  makePrediction,
+  type Played,
+  type Prediction,
+  type Question,
+  sortConcerns,
+  stateOf,
+} from './prediction.ts'
 import { judgePresent } from './present.ts'
 import { judgeServices } from './services/judge.ts'
 import { findLeaders } from './services/places.ts'
 import { judgeUnmanaged } from './unmanaged.ts'
-import { formatSeconds } from './words.ts'
-
-export interface Happening extends Pick<Prediction, 'question' | 'condition'> {
-  readonly events: readonly Event[]
-  readonly isPlanned: boolean
-}
 
 /** Plays some events through VRRP and IPVS, and judges what clients get afterwards. */
-export function assess(
-  cluster: Cluster,
-  { question, condition, events, isPlanned }: Happening,
-): Prediction & { readonly after: Situation } {
+export function assess(cluster: Cluster, question: Question, events: readonly Event[]): Played {
+  const isPlanned = question.kind !== 'fail'
   const { after, vips: moves } = playAll(cluster, events)
   const variants = listVariants(moves).map(vips => {
     const services = moveServices(cluster.situation, { after, vips }, findLeaders(cluster))
@@ -38,7 +46,7 @@ export function assess(
       ...judgeHolders(vips, cluster),
       ...judgeServices(cluster, services, { isPlanned }),
     ]
-    return { services, concerns, unseen: listUntested(vips, cluster) }
+    return { services, concerns, unseen: [...listUntested(vips, cluster)] }
   })
   const general = listGeneralDoubts(cluster)
   const unmanaged = judgeUnmanaged(events, moves, cluster)
@@ -46,29 +54,32 @@ export function assess(
   const own = [...variants.flatMap(({ concerns }) => concerns), ...unmanaged.concerns, ...cut.concerns]
   const { services = [] } =
     variants.toSorted((one, other) => severity(stateOf(one)) - severity(stateOf(other)))[0] ?? {}
-  const balanced = cluster.isFilesOnly ? undefined : countBroken(services)
-  return {
-    question,
-    condition,
+  const prediction = makePrediction(question, {
     outcome: describeMoves(moves),
     // A wrong start would lead to false statements.
-    concerns: general.length > 0 ? general : sortConcerns(variants.length > 1 ? keepDistinct(own) : own),
-    vips: moves.map(({ failed: _, ...each }) => each),
+    concerns: general.length > 0 ? general : variants.length > 1 ? keepDistinct(own) : own,
+    vips: moves,
     services,
-    broken: balanced === undefined || cut.broken === undefined ? undefined : balanced + cut.broken,
+    broken: cluster.isFilesOnly ? undefined : countBroken([...services, cut]),
     notes: cut.notes,
     unseen: [...unmanaged.unseen, ...variants.flatMap(({ unseen }) => unseen), ...listGeneralGaps(cluster)],
-    after,
-  }
+  })
+  return { ...prediction, after }
 }
 
-export function keepDistinct<Item>(items: readonly Item[]): Item[] {
+/** keepalived starts with an empty kernel. Without a model, it has the one that it had before. */
+export function assessStart(cluster: Cluster, question: Question, model?: DescribedModel): Played {
+  const empty = { keepalived: 'stopped', instances: {}, table: undefined, kernel: undefined } as const
+  const situation = changeDirector(cluster.situation, question.host, model ? { ...empty, model } : empty)
+  return assess({ ...cluster, situation }, question, [{ kind: 'starts', director: question.host }])
+}
+
+export function changeDirector({ directors }: Situation, host: string, change: Partial<Director>): Situation {
+  return { directors: directors.map(each => (each.name === host ? { ...each, ...change } : each)) }
+}
+
+function keepDistinct<Item>(items: readonly Item[]): Item[] {
   return [...new Map(items.map(each => [JSON.stringify(each), each])).values()]
-}
-
-function countBroken(services: readonly ServiceCourse[]): number | undefined {
-  if (services.some(({ broken }) => broken === undefined)) return undefined
-  return services.reduce((sum, { broken = 0 }) => sum + broken, 0)
 }
 
 /** `192.0.2.10 moves to lvs2, and nobody answers for up to 3.6 s` */
@@ -77,9 +88,9 @@ function describeMoves(courses: readonly VipCourse[]): string {
   const parts = [...Map.groupBy(moved, each => nameHolders(each) ?? 'an unknown director')].map(
     ([holder, own]) => `${withVerb(own.flatMap(listNames), 'moves', 'move', 3)} to ${holder}`,
   )
-  const gap = Math.max(0, ...courses.map(each => findGap(each)?.most ?? 0))
+  const gap = formatLongestGap(courses)
   const start = parts.length === 0 ? 'no VIP moves' : parts.join(', ')
-  return gap < 0.05 ? start : `${start}, and clients get no answer for up to ${formatSeconds(gap)}`
+  return gap === undefined ? start : `${start}, and clients get no answer for up to ${gap}`
 }
 
 /** Adds what else happens in the same event, such as the loss of a director that is a real server too. */
@@ -91,10 +102,8 @@ export function combine(main: Prediction, others: readonly Prediction[]): Predic
     outcome: all.map(({ outcome }) => outcome).join('; '),
     concerns: sortConcerns(keepDistinct(all.flatMap(({ concerns }) => concerns))),
     services: all.flatMap(({ services }) => services),
-    broken: all.some(({ broken }) => broken === undefined)
-      ? undefined
-      : all.reduce((sum, { broken = 0 }) => sum + broken, 0),
-    notes: keepDistinct(all.flatMap(({ notes = [] }) => notes)),
+    broken: countBroken(all),
+    notes: keepDistinct(all.flatMap(({ notes }) => notes)),
     unseen: keepDistinct(all.flatMap(({ unseen }) => unseen)),
   }
 }

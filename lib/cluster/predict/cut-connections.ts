@@ -4,7 +4,7 @@ import type { Cluster } from '../model/cluster.ts'
 import { nameService } from '../model/names.ts'
 import { listPrograms } from './judge-holders.ts'
 import type { Move } from './moves.ts'
-import type { Prediction } from './prediction.ts'
+import { addUp, type Prediction } from './prediction.ts'
 
 /** Connections to a program on a director, such as HAProxy, end when their VIP leaves. Nothing copies them. */
 export function judgeCutConnections(
@@ -29,15 +29,12 @@ export function judgeCutConnections(
       3,
     )
   const uncounted = cut.filter(({ connections }) => connections === undefined)
-  const knowsNoService = left.length > 0 && cluster.services.length === 0
-  if (uncounted.length > 0 || knowsNoService)
-    return {
-      concerns: [],
-      notes: knowsNoService ? [] : [`all open connections to ${nameAll(uncounted)} break`],
-    }
+  if (left.length > 0 && cluster.services.length === 0) return { concerns: [], notes: [] }
+  if (uncounted.length > 0)
+    return { concerns: [], notes: [`all open connections to ${nameAll(uncounted)} break`] }
   const used = cut.filter(({ connections }) => connections !== 0)
-  const broken = used.reduce((sum, { connections = 0 }) => sum + connections, 0)
-  if (!isPlanned || broken === 0) return { broken, concerns: [] }
+  const broken = addUp(used, ({ connections }) => connections)
+  if (!isPlanned || broken === 0) return { broken, concerns: [], notes: [] }
   const concern = {
     rule: 'connections-would-break',
     state: 'WARNING',
@@ -47,5 +44,5 @@ export function judgeCutConnections(
     about: { services: used.map(({ service }) => service.key) },
     values: { broken },
   } as const
-  return { broken, concerns: [concern] }
+  return { broken, concerns: [concern], notes: [] }
 }

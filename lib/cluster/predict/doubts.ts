@@ -5,17 +5,19 @@ import { quoteWord } from '../../core/shell-word.ts'
 import type { Doubt } from '../../simulation/vrrp/course.ts'
 import type { Cluster } from '../model/cluster.ts'
 import { describeStatement } from '../model/names.ts'
+import type { Director } from '../model/parts.ts'
 import type { Problem, Statement } from '../model/problem.ts'
 import { filtersAdverts } from '../model/situation.ts'
 import { adviseReload } from './gaps.ts'
+import { cannotPredict } from './words.ts'
 
 export type Reason = Pick<Problem, 'actions' | 'location'> & { readonly because: string }
 
+function because(text: string, ...actions: readonly Action[]): Reason {
+  return { because: text, actions: actions.map(elsewhere) }
+}
+
 export function explainDoubt({ director, kind, subject }: Doubt, cluster: Cluster): Reason {
-  const because = (text: string, ...actions: readonly Action[]) => ({
-    because: text,
-    actions: actions.map(elsewhere),
-  })
   const findCause = look(`Find the cause on ${director}`, 'lvs-checks status')
   switch (kind) {
     case 'silent': {
@@ -30,7 +32,7 @@ export function explainDoubt({ director, kind, subject }: Doubt, cluster: Cluste
     case 'tracker unseen':
       return because(
         `no log shows whether ${subject ?? 'a tracker'} succeeds on ${director}`,
-        adviseReload(director, cluster)[0] ??
+        adviseReload(director, cluster) ??
           look(`Find out on ${director} why the agent has no log`, 'lvs-checks permissions'),
       )
     case 'no candidate':
@@ -63,15 +65,8 @@ export function explainDoubt({ director, kind, subject }: Doubt, cluster: Cluste
 /** What leaves every prediction for this cluster in doubt. */
 export function listGeneralDoubts(cluster: Cluster): Problem[] {
   const { directors, problems, isFilesOnly } = cluster
-  const doubt = (director: string, reason: string, because: string, actions: readonly Action[]): Problem => ({
-    rule: 'cannot-predict',
-    state: 'UNKNOWN',
-    text: 'the result is unknown',
-    because,
-    actions: actions.map(elsewhere),
-    about: {},
-    values: { reason, director },
-  })
+  const doubt = (director: string, reason: string, because: string, actions: readonly Action[] = []) =>
+    cannotPredict(because, actions, { values: { reason, director } })
   const fromProblem = (each: Statement) =>
     doubt(each.host, each.rule, describeStatement(each, cluster, true), each.actions)
   if (isFilesOnly)
@@ -79,48 +74,35 @@ export function listGeneralDoubts(cluster: Cluster): Problem[] {
       .filter(({ state, rule }) => state !== 'WARNING' && rule !== 'balanced-vip-dropped')
       .slice(0, 1)
       .map(fromProblem)
-  const ofDirectors = directors.flatMap(({ name, description, copy, next, silence, isUp }) => {
+  const doubts = directors.flatMap(({ name, description, copy, next, silence, isUp }) => {
     if (description === undefined && copy === undefined && isUp.or(true))
-      return doubt(
-        name,
-        'undescribed',
-        `${name} does not describe its configuration: ${silence?.text ?? 'no answer'}`,
-        silence?.hint ?? [],
-      )
+      return doubt(name, 'undescribed', describeSilence(name, silence), silence?.hint)
     if (description?.loaded !== 'no' || next !== undefined) return []
-    return doubt(
-      name,
-      'not loaded',
-      `keepalived on ${name} has not loaded its edited file, and the loaded one is unknown`,
-      [fix('Restore the file, run this command, and edit the file again')],
-    )
+    const because = `keepalived on ${name} has not loaded its edited file, and the loaded one is unknown`
+    return doubt(name, 'not loaded', because, [
+      fix('Restore the file, run this command, and edit the file again'),
+    ])
   })
-  const ofOrigins = directors
-    .flatMap(({ origin }) => origin ?? [])
-    .flatMap(({ host, isAlone, strangers: [stranger] = [] }) => {
-      const addOthers = [fix('Name all directors', `lvs-checks what-if ${quoteWord(host)} OTHER`)]
-      if (isAlone) return doubt(host, 'alone', `only ${host} is known, but it may have a standby`, addOthers)
-      const isMissing = stranger !== undefined && directors.length === 1
-      return isMissing
-        ? doubt(host, 'alone', `the unicast peer ${stranger} of ${host} does not describe itself`, addOthers)
-        : []
-    })
-  const odd = [
-    ...problems.filter(contradictsRoles),
-    ...(directors.length > 2 ? problems.filter(filtersAdverts) : []),
-  ]
   const [first] = directors
   const isBlind = cluster.situation.directors.every(({ keepalived }) => keepalived === 'unknown')
-  const silence =
-    isBlind && first && ofDirectors.length === 0
-      ? explainDoubt({ director: first.name, kind: 'silent' }, cluster)
-      : undefined
-  return [
-    ...ofDirectors,
-    ...(silence ? [doubt(first?.name ?? '', 'silent', silence.because, silence.actions)] : []),
-    ...ofOrigins,
-    ...odd.map(fromProblem),
-  ]
+  if (isBlind && first && doubts.length === 0) {
+    const { because, actions } = explainDoubt({ director: first.name, kind: 'silent' }, cluster)
+    doubts.push(doubt(first.name, 'silent', because, actions))
+  }
+  for (const { host, isAlone, strangers: [stranger] = [] } of directors.flatMap(each => each.origin ?? [])) {
+    const because = isAlone
+      ? `only ${host} is known, but it may have a standby`
+      : `the unicast peer ${stranger} of ${host} does not describe itself`
+    const addOthers = fix('Name all directors', `lvs-checks what-if ${quoteWord(host)} OTHER`)
+    if (isAlone || (stranger !== undefined && directors.length === 1))
+      doubts.push(doubt(host, 'alone', because, [addOthers]))
+  }
+  const filters = directors.length > 2 ? problems.filter(filtersAdverts) : []
+  return [...doubts, ...[...problems.filter(contradictsRoles), ...filters].map(fromProblem)]
+}
+
+export function describeSilence(host: string, silence: Director['silence']): string {
+  return `${host} does not describe its configuration: ${silence?.text ?? 'no answer'}`
 }
 
 /** The model assumes that one keepalived runs on a director, and that the VIPs follow its roles. */

@@ -10,9 +10,9 @@ import type { RealServer } from '../model/parts.ts'
 import type { Problem } from '../model/problem.ts'
 import { addDirectors, assess, combine } from './assess.ts'
 import { listPrograms } from './judge-holders.ts'
-import { makeIdleEvent } from './moves.ts'
-import { type Prediction, sortConcerns, stateOf } from './prediction.ts'
-import { predictServerFailure, predictServerFailures } from './services/real-server.ts'
+import { findSimulated, makeIdleEvent } from './moves.ts'
+import { describeQuestion, type Prediction, sortConcerns, stateOf } from './prediction.ts'
+import { predictServerFailure } from './services/real-server.ts'
 import { explainStay } from './stay.ts'
 
 /** A director dies, or one of its trackers fails. */
@@ -29,19 +29,16 @@ export function predictFailures(cluster: Cluster): Prediction[] {
   const both = new Set(
     cluster.situation.directors.flatMap(({ name }) => findServerOn(name, cluster)?.name ?? []),
   )
-  const ofServers = predictServerFailures(cluster).filter(({ question }) => !both.has(question.host))
-  return [...predictPresent(cluster), ...ofDirectors, ...addDirectors(ofServers, cluster)]
-}
-
-/** Each failure would end a split brain, but the cluster is not safe. */
-function predictPresent(cluster: Cluster): Prediction[] {
-  const { after: _, ...present } = assess(cluster, {
-    question: { kind: 'fail', host: '' },
-    condition: 'nothing changes',
-    events: [makeIdleEvent(cluster)],
-    isPlanned: false,
-  })
-  return stateOf(present) === 'CRITICAL' ? [present] : []
+  const ofServers = cluster.realServers.flatMap(each =>
+    both.has(each.name) ? [] : predictServerFailure(cluster, each),
+  )
+  // Each failure would end a split brain, but the cluster is not safe.
+  const present = assess(cluster, { kind: 'fail', host: '' }, [makeIdleEvent(cluster)])
+  return [
+    ...(stateOf(present) === 'CRITICAL' ? [present] : []),
+    ...ofDirectors,
+    ...addDirectors(ofServers, cluster),
+  ]
 }
 
 function listFailures(director: Director): Failure[] {
@@ -55,7 +52,6 @@ function listFailures(director: Director): Failure[] {
 
 /** What happens if all of these fail. */
 export function predictFailure(cluster: Cluster, failures: readonly [Failure, ...Failure[]]): Prediction {
-  const [first] = failures
   const unnoticed = failures.flatMap(each => judgeUnnoticed(each, cluster))
   const events = failures.flatMap(({ host: director, tracker }): Event[] => {
     if (tracker === undefined) return [{ kind: 'dies', director }]
@@ -65,12 +61,8 @@ export function predictFailure(cluster: Cluster, failures: readonly [Failure, ..
     )
     return [{ kind: isUnnoticed ? 'recovers' : 'fails', director, tracker }]
   })
-  const { after, ...prediction } = assess(cluster, {
-    question: { kind: 'fail', ...first },
-    condition: joinWords(failures.map(describeFailure)),
-    events,
-    isPlanned: false,
-  })
+  const { after, ...prediction } = assess(cluster, { kind: 'fail', ...failures[0] }, events)
+  const condition = joinWords(failures.map(each => describeQuestion({ kind: 'fail', ...each })))
   const dead = failures.flatMap(({ host, tracker }) => (tracker === undefined ? host : []))
   const concerns = sortConcerns([
     ...prediction.concerns,
@@ -79,14 +71,9 @@ export function predictFailure(cluster: Cluster, failures: readonly [Failure, ..
   ])
   const servers = dead.flatMap(each => findServerOn(each, cluster) ?? [])
   return combine(
-    { ...prediction, concerns },
+    { ...prediction, condition, concerns },
     servers.map(each => predictServerFailure({ ...cluster, situation: after }, each)),
   )
-}
-
-function describeFailure({ host, tracker }: Failure): string {
-  if (tracker === undefined) return `${host} dies`
-  return `${tracker.name} ${tracker.kind === 'interface' ? 'goes down' : 'fails'} on ${host}`
 }
 
 /** The real server that a director is too. */
@@ -100,55 +87,51 @@ export function findServerOn(
   )
 }
 
-function judgeUnnoticed({ host, tracker }: Failure, { findDirector }: Cluster): Problem[] {
+function judgeUnnoticed({ host, tracker }: Failure, { findDirector }: Cluster): Problem | [] {
   const instances = findDirector(host)?.instances.or([]) ?? []
   const users = instances.flatMap(({ name, held, standing }) => {
     const found = standing?.trackers.find(each => each.name === tracker?.name && each.state === 'not run')
     return found === undefined || held.length === 0 ? [] : { name, held, found }
   })
+  if (users[0] === undefined) return []
+  const { name: instance, found } = users[0]
   const vips = users.flatMap(({ held }) => held)
-  return users.slice(0, 1).map(({ name: instance, found }) => {
-    const [because, action] = explainStay(
-      { kind: 'not-run', trackers: [found] },
-      { instance, vips, trackers: [] },
-    )
-    return {
-      rule: 'vip-would-stay',
-      state: 'CRITICAL',
-      text: `keepalived does not notice it, and keeps ${joinWords(vips, 3)} there`,
-      because,
-      actions: [elsewhere(action)],
-      about: { host, vips, instances: users.map(({ name }) => name), trackers: [found.name] },
-      values: { reason: 'not run' },
-    }
-  })
+  const [because, action] = explainStay(
+    { kind: 'not-run', trackers: [found] },
+    { instance, vips, trackers: [] },
+  )
+  return {
+    rule: 'vip-would-stay',
+    state: 'CRITICAL',
+    text: `keepalived does not notice it, and keeps ${joinWords(vips, 3)} there`,
+    because,
+    actions: [elsewhere(action)],
+    about: { host, vips, instances: users.map(({ name }) => name), trackers: [found.name] },
+    values: { reason: 'not run' },
+  }
 }
 
 /** The death of a host is rare. That of its program is not. */
-function adviseTracking(host: string, cluster: Cluster): Problem[] {
-  const director = cluster.situation.directors.find(({ name }) => name === host)
+function adviseTracking(host: string, cluster: Cluster): Problem | [] {
+  const director = findSimulated(cluster.situation, host)
   const blind = (director?.model.instances ?? []).filter(
     ({ name, candidate }) =>
       director?.instances[name]?.role === 'MASTER' &&
       candidate?.trackers.every(({ kind }) => kind === 'interface' || kind === 'bfd') &&
       candidate.group === undefined,
   )
-  const services = listPrograms(
-    cluster,
-    new Set(blind.flatMap(({ vips }) => vips.map(({ address }) => address))),
-  )
+  const vips = blind.flatMap(each => each.vips.map(({ address }) => address))
+  const services = listPrograms(cluster, new Set(vips))
   if (services.length === 0) return []
   const instances = blind.map(({ name }) => name)
   const subject = { instance: joinWords(instances, 3), vips: [], trackers: [] }
   const [because, action] = explainStay({ kind: 'untracked' }, subject)
-  return [
-    {
-      rule: 'service-untracked',
-      state: 'OK',
-      text: `its VIP moves, but not if only the program behind ${joinWords(services.map(nameService), 3)} dies`,
-      because,
-      actions: [elsewhere(action)],
-      about: { host, instances, services: services.map(({ key }) => key) },
-    },
-  ]
+  return {
+    rule: 'service-untracked',
+    state: 'OK',
+    text: `its VIP moves, but not if only the program behind ${joinWords(services.map(nameService), 3)} dies`,
+    because,
+    actions: [elsewhere(action)],
+    about: { host, instances, services: services.map(({ key }) => key) },
+  }
 }

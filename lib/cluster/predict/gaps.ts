@@ -1,89 +1,60 @@
 /** What a prediction has assumed, because nobody could see it. */
 
-import { fitToDirectors } from '../../checks/fit-hints.ts'
 import { type Action, daemon, elsewhere, fix, runCommand } from '../../core/action.ts'
 import type { Gap } from '../../core/gap.ts'
+import { groupAlike } from '../../core/group-alike.ts'
 import { joinWords } from '../../core/text.ts'
 import type { Cluster } from '../model/cluster.ts'
 import { describeStatement } from '../model/names.ts'
 import { listUnlogged } from '../model/situation.ts'
+import { fitToHost, makeGap } from './words.ts'
 
 /** Each failure asks for them. */
 const known = new WeakMap<Cluster['problems'], readonly Gap[]>()
 
 export function listGeneralGaps(cluster: Cluster): readonly Gap[] {
-  return known.getOrInsertComputed(cluster.problems, () =>
-    cluster.isFilesOnly ? [ofFiles] : findGaps(cluster),
-  )
+  if (cluster.isFilesOnly)
+    return [makeGap('the hosts', 'the prediction assumes that all of them are healthy')]
+  return known.getOrInsertComputed(cluster.problems, () => [...findGaps(cluster)])
 }
 
-const ofFiles: Gap = {
-  subject: 'the hosts',
-  reason: 'the prediction assumes that all of them are healthy',
-  actions: [],
-}
-
-function findGaps(cluster: Cluster): Gap[] {
-  const { directors, services, vips } = cluster
-  const gap = (subject: string, reason: string, ...actions: Gap['actions']): Gap[] => [
-    { subject, reason, actions },
-  ]
-  const ofDirectors = directors.flatMap(director => {
+function* findGaps(cluster: Cluster): Generator<Gap> {
+  const addServices = fix('Name them in a site file', 'lvs-checks docs site-file')
+  if (cluster.services.length === 0 && cluster.vips.length > 0)
+    yield makeGap('the services behind the VIPs', 'none is known', addServices)
+  for (const director of cluster.directors) {
     const { name, description, copy, whyNoServices, filterGrant: grant } = director
     const instances = director.instances.or([])
     const trackers = [...new Set(instances.flatMap(listUnlogged).map(each => each.name))]
-
-    return [
-      description === undefined && copy
-        ? gap(`the configuration of ${name}`, `the copy ${copy} stands for it`)
-        : [],
-      description?.loaded === 'unknown'
-        ? gap(
-            `whether ${name} has loaded its files`,
-            'they are newer than its keepalived, and no log shows a reload',
-          )
-        : [],
-      trackers.length > 0
-        ? gap(
-            `the state of ${joinWords(trackers, 3)} on ${name}`,
-            'the log shows no failure, but no success either',
-            ...adviseReload(name, cluster),
-          )
-        : [],
-      grant === undefined
-        ? []
-        : gap(
-            `the packet filter of ${name}`,
-            'its agent cannot read it',
-            ...(grant ? [runCommand(grant, 'Run there as root')] : []),
-          ),
-      whyNoServices === undefined ? [] : gap(`the services on ${name}`, whyNoServices),
-      // The prediction for a silent director is in doubt anyway.
-      instances.length === 0 ? [] : listUnread(name, cluster),
-    ].flat()
-  })
-  if (services.length > 0 || vips.length === 0) return ofDirectors
-  return [
-    ...gap(
-      'the services behind the VIPs',
-      'none is known',
-      fix('Name them in a site file', 'lvs-checks docs site-file'),
-    ),
-    ...ofDirectors,
-  ]
+    if (description === undefined && copy)
+      yield makeGap(`the configuration of ${name}`, `the copy ${copy} stands for it`)
+    if (description?.loaded === 'unknown')
+      yield makeGap(
+        `whether ${name} has loaded its files`,
+        'they are newer than its keepalived, and no log shows a reload',
+      )
+    if (trackers.length > 0)
+      yield makeGap(
+        `the state of ${joinWords(trackers, 3)} on ${name}`,
+        'the log shows no failure, but no success either',
+        adviseReload(name, cluster),
+      )
+    const allow = grant ? runCommand(grant, 'Run there as root') : undefined
+    if (grant !== undefined) yield makeGap(`the packet filter of ${name}`, 'its agent cannot read it', allow)
+    if (whyNoServices !== undefined) yield makeGap(`the services on ${name}`, whyNoServices)
+    // The prediction for a silent director is in doubt anyway.
+    if (instances.length > 0) yield* listUnread(name, cluster)
+  }
 }
 
 /** If the log of this director works, it has lost its old lines. A reload logs the state of each script again. */
-export function adviseReload(host: string, { findDirector, problems }: Cluster): Action[] {
-  const director = findDirector(host)
-  const [manager, instances = []] = [director?.manager, director?.instances.or([])]
-  const hasNoLog = problems.some(
+export function adviseReload(host: string, cluster: Cluster): Action | undefined {
+  const instances = cluster.findDirector(host)?.instances.or([]) ?? []
+  const hasNoLog = cluster.problems.some(
     each => each.host === host && (each.rule === 'log-unreadable' || each.rule === 'log-silent'),
   )
-  if (hasNoLog || !instances.flatMap(listUnlogged).some(({ kind }) => kind === 'script')) return []
-  return fitToDirectors([{ host, manager }], () =>
-    fix(`Make keepalived on ${host} log its scripts again`, daemon.reload),
-  )
+  if (hasNoLog || !instances.flatMap(listUnlogged).some(({ kind }) => kind === 'script')) return undefined
+  return fitToHost(cluster, host, fix(`Make keepalived on ${host} log its scripts again`, daemon.reload))
 }
 
 /** A check that has not read or understood a source may have missed a reason why this director cannot serve. */
@@ -96,11 +67,9 @@ function listUnread(director: string, cluster: Cluster): Gap[] {
       actions: each.actions,
     }))
   const unchecked = cluster.gaps.filter(({ host }) => host === director)
-  return [...Map.groupBy([...unknown, ...unchecked], ({ subject }) => subject).values()].flatMap(same =>
-    same.slice(0, 1).map(({ subject, reason, actions }) => ({
-      subject: `${subject} on ${director}`,
-      reason,
-      actions: actions.map(elsewhere),
-    })),
-  )
+  return groupAlike([...unknown, ...unchecked], ({ subject }) => subject).map(([first]) => ({
+    subject: `${first.subject} on ${director}`,
+    reason: first.reason,
+    actions: first.actions.map(elsewhere),
+  }))
 }

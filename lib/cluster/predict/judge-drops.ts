@@ -1,15 +1,16 @@
 /** With strict mode or no_accept, keepalived drops all packets to a VIP itself. No check can see that on a standby. */
 
 import { elsewhere, fix } from '../../core/action.ts'
+import { groupAlike } from '../../core/group-alike.ts'
 import { joinWords } from '../../core/text.ts'
 import type { DescribedInstance, DescribedModel } from '../../parsers/keepalived/configuration.ts'
 import { adviseOnDrops } from '../../parsers/keepalived/lint-model.ts'
 import type { Situation } from '../../simulation/situation.ts'
 import type { Cluster } from '../model/cluster.ts'
 import type { Problem } from '../model/problem.ts'
-import { hasMoved, type Move } from './moves.ts'
+import { findSimulated, hasMoved, type Move } from './moves.ts'
 import { listHurting } from './present.ts'
-import { formatPlace } from './words.ts'
+import { cannotPredict, formatPlace } from './words.ts'
 
 type Drop = NonNullable<DescribedInstance['drops']>
 
@@ -17,8 +18,8 @@ type Drop = NonNullable<DescribedInstance['drops']>
 const known = new WeakMap<DescribedModel, ReadonlyMap<string, Drop>>()
 
 /** By VIP. */
-function findDrops({ directors }: Situation, host: string): ReadonlyMap<string, Drop> {
-  const { model } = directors.find(({ name }) => name === host) ?? {}
+function findDrops(situation: Situation, host: string): ReadonlyMap<string, Drop> {
+  const { model } = findSimulated(situation, host) ?? {}
   if (model === undefined) return new Map()
   return known.getOrInsertComputed(model, ({ instances }) => {
     const pairs = instances.flatMap(({ drops, vips }) =>
@@ -43,22 +44,24 @@ function judgeNextDrops(moves: readonly Move[], after: Situation, cluster: Clust
       return drop && doesHurt(vip, move, cluster) ? { host, vip, drop, isArrival: hasMoved(move) } : []
     })
   })
-  const alike = Map.groupBy(dropped, ({ host, drop, isArrival }) => `${host} ${drop.value} ${isArrival}`)
-  return [...alike.values()].flatMap(same => {
-    const vips = same.map(({ vip }) => vip)
-    const services = cluster.services.filter(({ vip = '' }) => vips.includes(vip))
-    const isBalanced = services.some(({ scheduler }) => scheduler !== undefined)
-    return same.slice(0, 1).map(({ host, drop, isArrival }) => ({
-      rule: 'service-would-fail',
-      state: 'CRITICAL',
-      text: `${host} ${isArrival ? 'takes over, but ' : ''}drops all packets to ${joinWords(vips, 3)}`,
-      because: `keepalived on ${host} has ${drop.value}`,
-      actions: [elsewhere(fix(adviseOnDrops(drop)))],
-      location: drop.mark && formatPlace(cluster, host, drop.mark),
-      about: { host, vips, services: services.map(({ key }) => key) },
-      values: { reason: isBalanced ? 'balanced-vip-dropped' : 'vip-not-reachable', director: host },
-    }))
-  })
+  return groupAlike(dropped, ({ host, drop, isArrival }) => `${host} ${drop.value} ${isArrival}`).map(
+    same => {
+      const [{ host, drop, isArrival }] = same
+      const vips = same.map(({ vip }) => vip)
+      const services = cluster.services.filter(({ vip = '' }) => vips.includes(vip))
+      const isBalanced = services.some(({ scheduler }) => scheduler !== undefined)
+      return {
+        rule: 'service-would-fail',
+        state: 'CRITICAL',
+        text: `${host} ${isArrival ? 'takes over, but ' : ''}drops all packets to ${joinWords(vips, 3)}`,
+        because: `keepalived on ${host} has ${drop.value}`,
+        actions: [elsewhere(fix(adviseOnDrops(drop)))],
+        location: drop.mark && formatPlace(cluster, host, drop.mark),
+        about: { host, vips, services: services.map(({ key }) => key) },
+        values: { reason: isBalanced ? 'balanced-vip-dropped' : 'vip-not-reachable', director: host },
+      }
+    },
+  )
 }
 
 /** If the present holder has the same setting, the VIP may be a mere gateway, or its keepalived may be unable to add the rule. */
@@ -83,15 +86,12 @@ function judgeStaleDrops(moves: readonly Move[], after: Situation, { situation }
       .flatMap(each => (each.before.includes(host) && each.after.includes(host) ? each.vips : []))
       .filter(vip => dropped.has(vip) && !stillDropped.has(vip))
     if (vips.length === 0) return []
-    return {
-      rule: 'cannot-predict',
-      state: 'UNKNOWN',
+    const because =
+      'a reload on a MASTER may keep the drop rule of keepalived, and a later restart does not remove it'
+    return cannotPredict(because, [fix(`Restart keepalived on ${host} instead of the reload`)], {
       text: `${host} may still drop all packets to ${joinWords(vips, 3)}`,
-      because:
-        'a reload on a MASTER may keep the drop rule of keepalived, and a later restart does not remove it',
-      actions: [elsewhere(fix(`Restart keepalived on ${host} instead of the reload`))],
       about: { host, vips },
       values: { reason: 'drop rule stays', director: host },
-    }
+    })
   })
 }

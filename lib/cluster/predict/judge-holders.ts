@@ -1,8 +1,9 @@
 /** Can the directors that have the VIPs afterwards serve their clients? services/ judges their IPVS tables. */
 
 import { isUntested } from '../../checks/lvs-realserver/on-director/readiness.ts'
-import { elsewhere, fix } from '../../core/action.ts'
+import { type Action, elsewhere, fix } from '../../core/action.ts'
 import type { Gap } from '../../core/gap.ts'
+import { groupAlike } from '../../core/group-alike.ts'
 import type { Part } from '../../core/part.ts'
 import { joinWords } from '../../core/text.ts'
 import type { Cluster } from '../model/cluster.ts'
@@ -10,8 +11,9 @@ import { describeStatement, nameService } from '../model/names.ts'
 import type { Service } from '../model/parts.ts'
 import type { Problem, Statement } from '../model/problem.ts'
 import { findRule } from '../rules/rule-index.ts'
-import { hasMoved, type Move } from './moves.ts'
+import { findSimulated, hasMoved, type Move } from './moves.ts'
 import { judgePresent } from './present.ts'
+import { makeGap } from './words.ts'
 
 /** The packets of clients need these parts of a director. */
 const onTheWay: ReadonlySet<Part> = new Set(['arrival', 'forwarding', 'NAT', 'way', 'holder'])
@@ -19,12 +21,8 @@ const onTheWay: ReadonlySet<Part> = new Set(['arrival', 'forwarding', 'NAT', 'wa
 /** The VIPs that arrive at each director. */
 function groupArrivals(moves: readonly Move[]): Map<string, ReadonlySet<string>> {
   const arrived = moves.filter(each => hasMoved(each) && each.after.length === 1 && !each.doubt)
-  return new Map(
-    [...Map.groupBy(arrived, ({ after }) => after.join())].map(([name, own]) => [
-      name,
-      new Set(own.flatMap(({ vips }) => vips)),
-    ]),
-  )
+  const groups = groupAlike(arrived, ({ after }) => after[0])
+  return new Map(groups.map(own => [own[0].after.join(), new Set(own.flatMap(({ vips }) => vips))]))
 }
 
 export function judgeHolders(moves: readonly Move[], cluster: Cluster): Problem[] {
@@ -53,7 +51,7 @@ function judgeHandicap(
   problem: Statement,
   arrived: ReadonlySet<string> | undefined,
   cluster: Cluster,
-): Problem[] {
+): Problem | [] {
   if (arrived === undefined || !isHandicap(problem)) return []
   const { host, rule, check, services, values } = problem
   const concerned = [...(services ?? [])].filter(({ vip }) => vip === undefined || arrived.has(vip))
@@ -64,28 +62,24 @@ function judgeHandicap(
       ? concerned.some(({ direct }) => direct.some(each => each.host === host && each.problem?.doesHurt))
       : rule === 'standby-unready' || findRule(check, rule)?.state === 'CRITICAL'
   const names = joinWords(concerned.length > 0 ? concerned.map(nameService) : vips, 3)
-  return [
-    {
-      rule: 'service-would-fail',
-      state: isHarmful ? 'CRITICAL' : 'WARNING',
-      text: `${host} takes over, but ${isHarmful ? `cannot serve ${names}` : `serves ${names} with a problem`}`,
-      because:
-        rule === 'standby-unready' && values.symptom
-          ? `on ${host}, ${values.symptom}`
-          : describeStatement(problem, cluster, true),
-      actions: problem.actions.map(each =>
-        each.isElsewhere
-          ? each
-          : elsewhere({
-              ...each,
-              isSelfEvident: undefined,
-              text: `On ${host}, ${each.text.charAt(0).toLowerCase()}${each.text.slice(1)}`,
-            }),
-      ),
-      about: { host, vips, services: concerned.map(({ key }) => key) },
-      values: { reason: rule, director: host },
-    },
-  ]
+  return {
+    rule: 'service-would-fail',
+    state: isHarmful ? 'CRITICAL' : 'WARNING',
+    text: `${host} takes over, but ${isHarmful ? `cannot serve ${names}` : `serves ${names} with a problem`}`,
+    because:
+      rule === 'standby-unready' && values.symptom
+        ? `on ${host}, ${values.symptom}`
+        : describeStatement(problem, cluster, true),
+    actions: problem.actions.map(each => addHost(each, host)),
+    about: { host, vips, services: concerned.map(({ key }) => key) },
+    values: { reason: rule, director: host },
+  }
+}
+
+function addHost(action: Action, host: string): Action {
+  if (action.isElsewhere) return action
+  const text = `On ${host}, ${action.text.charAt(0).toLowerCase()}${action.text.slice(1)}`
+  return elsewhere({ ...action, isSelfEvident: undefined, text })
 }
 
 /** The services that a program on the directors offers at these VIPs. */
@@ -94,34 +88,24 @@ export function listPrograms({ services }: Cluster, vips: ReadonlySet<string>): 
 }
 
 /** What only happens at a failover has never been tested. */
-export function listUntested(moves: readonly Move[], cluster: Cluster): Gap[] {
-  return [...groupArrivals(moves)].flatMap(([host, vips]) => {
+export function* listUntested(moves: readonly Move[], cluster: Cluster): Generator<Gap> {
+  const gap = (subject: string) =>
+    makeGap(subject, 'that only shows when it becomes MASTER', fix('Test a failover at a quiet time'))
+  for (const [host, vips] of groupArrivals(moves)) {
     const { sockets = [] } = cluster.findDirector(host) ?? {}
     const untested = listPrograms(cluster, vips).filter(({ key }) =>
       sockets.some(each => each.key === key && isUntested(each)),
     )
-    const { instances = [] } = cluster.situation.directors.find(({ name }) => name === host)?.model ?? {}
+    const { instances = [] } = findSimulated(cluster.situation, host)?.model ?? {}
     const names = new Set(
       moves.flatMap(each => (hasMoved(each) && each.after.includes(host) ? each.instance : [])),
     )
-    const scripts = instances.flatMap(each =>
+    const [script] = instances.flatMap(each =>
       names.has(each.name) || each.vips.some(({ address }) => vips.has(address))
         ? (each.candidate?.notify ?? [])
         : [],
     )
-    const reason = 'that only shows when it becomes MASTER'
-    const actions = [fix('Test a failover at a quiet time')]
-    return [
-      ...scripts.slice(0, 1).map(({ keyword, program }) => ({
-        subject: `what ${keyword} ${program} does on ${host}`,
-        reason,
-        actions,
-      })),
-      ...(untested.length === 0
-        ? []
-        : [
-            { subject: `whether ${host} serves ${joinWords(untested.map(nameService), 3)}`, reason, actions },
-          ]),
-    ]
-  })
+    if (script !== undefined) yield gap(`what ${script.keyword} ${script.program} does on ${host}`)
+    if (untested.length > 0) yield gap(`whether ${host} serves ${joinWords(untested.map(nameService), 3)}`)
+  }
 }

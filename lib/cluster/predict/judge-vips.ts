@@ -1,15 +1,16 @@
 /** Do clients reach each VIP afterwards? */
 
-import { elsewhere, fix, look } from '../../core/action.ts'
+import { elsewhere, fix } from '../../core/action.ts'
+import { groupAlike } from '../../core/group-alike.ts'
 import type { State } from '../../core/state.ts'
 import { joinWords, plural, withVerb } from '../../core/text.ts'
 import type { Obstacle } from '../../simulation/vrrp/course.ts'
 import type { Cluster } from '../model/cluster.ts'
 import type { Problem } from '../model/problem.ts'
 import { explainDoubt, type Reason } from './doubts.ts'
-import { findGap, hasMoved, listNames, type Move } from './moves.ts'
+import { findGap, findSimulated, hasMoved, listNames, type Move } from './moves.ts'
 import { explainStay } from './stay.ts'
-import { formatPlace, formatSeconds } from './words.ts'
+import { findCause, formatPlace, formatSeconds } from './words.ts'
 
 /** Seconds without an answer: a usual tracked script needs less than the first, and clients give up before the second. */
 const gaps = { slow: 30, harmful: 120 }
@@ -26,8 +27,8 @@ export function judgeVips(moves: readonly Move[], cluster: Cluster): Problem[] {
     const fate = findFate(move, cluster)
     return fate === undefined ? [] : { move, fate }
   })
-  const alike = Map.groupBy(fates, ({ fate }) => `${fate.state} ${fate.describe(['VIP'])} ${fate.because}`)
-  return [...alike.values()].flatMap(same => {
+  const alike = groupAlike(fates, ({ fate }) => `${fate.state} ${fate.describe(['VIP'])} ${fate.because}`)
+  return alike.map(same => {
     const all = same.map(({ move }) => move)
     const trackers = new Set(all.flatMap(({ failed }) => failed.map(({ tracker }) => tracker.name)))
     const about = {
@@ -35,27 +36,21 @@ export function judgeVips(moves: readonly Move[], cluster: Cluster): Problem[] {
       instances: all.map(({ instance }) => instance),
       ...(trackers.size > 0 && { trackers: [...trackers] }),
     }
-    return same.slice(0, 1).map(({ fate: { describe, actions = [], ...fate } }) => ({
-      ...fate,
-      text: describe(all.flatMap(listNames)),
-      actions,
-      about,
-    }))
+    const { describe, actions = [], ...fate } = same[0].fate
+    return { ...fate, text: describe(all.flatMap(listNames)), actions, about }
   })
 }
 
 function findFate(move: Move, cluster: Cluster): Fate | undefined {
   const { doubt, after, isRestless, shared } = move
-  if (doubt !== undefined) {
-    const describe = (names: readonly string[]) => `the next holder of ${joinWords(names, 3)} is unknown`
+  if (doubt !== undefined)
     return {
       rule: 'cannot-predict',
       state: 'UNKNOWN',
-      describe,
+      describe: names => `the next holder of ${joinWords(names, 3)} is unknown`,
       values: { reason: doubt.kind, director: doubt.director },
       ...explainDoubt(doubt, cluster),
     }
-  }
   if (after.length === 0) return judgeVacancy(move, cluster)
   const split = (state: State, describe: Fate['describe']): Fate => ({
     rule: 'vip-would-split',
@@ -92,7 +87,7 @@ function explain(move: Move, cluster: Cluster): Partial<Reason> & Pick<Fate, 'is
   if (only === undefined || other !== undefined)
     return hasMoved(move) || move.failed.length > 0
       ? { because: 'no intact director is left' }
-      : { actions: [elsewhere(look('Find the cause', 'lvs-checks status'))] }
+      : { actions: [elsewhere(findCause)] }
   return {
     because: `${only.name} is the only director`,
     actions: [elsewhere(fix('Add a second director'))],
@@ -136,7 +131,8 @@ function judgeVacancy(move: Move, cluster: Cluster): Fate {
 
 function judgeStay(move: Move, cluster: Cluster): Fate | undefined {
   const own = move.failed.filter(({ director }) => move.after.includes(director))
-  const [last] = own.filter(({ tracker }) => !cluster.preferences.includes(tracker.name)).slice(-1)
+  if (own.length === 0) return undefined
+  const last = own.findLast(({ tracker }) => !cluster.preferences.includes(tracker.name))
   const place = own.length < move.failed.length ? `on ${move.after[0]}` : 'there'
   const describeStay = (names: readonly string[]) =>
     hasMoved(move)
@@ -145,40 +141,25 @@ function judgeStay(move: Move, cluster: Cluster): Fate | undefined {
   if (last === undefined) {
     const names = own.map(({ tracker }) => tracker.name)
     const because = `you have declared ${joinWords(names)} as ${plural(names.length, 'a preference', 'preferences')}`
-    return own.length === 0
-      ? undefined
-      : { rule: 'weight-is-preference', state: 'OK', describe: describeStay, because }
+    return { rule: 'weight-is-preference', state: 'OK', describe: describeStay, because }
   }
   const reason = explain(move, cluster)
   const { kind, name } = last.tracker
-  const declare = elsewhere(
-    fix(
-      `If the weight is only a preference, add ${name} to preferences: in the site file, or use --preference`,
-    ),
-  )
+  const declare = `If the weight is only a preference, add ${name} to preferences: in the site file, or use --preference`
+  const { instances = [] } = findSimulated(cluster.situation, last.director)?.model ?? {}
+  const { trackers = [] } = instances.find(each => each.name === move.instance)?.candidate ?? {}
+  // The only tracker of an instance is hardly a mere preference.
   const mayBeMeant =
     reason.values?.reason === 'weight' &&
     reason.actions?.[0]?.kind === 'fix' &&
-    hasOtherTracker(move, last.director, name, cluster)
+    trackers.some(each => each.name !== name)
   return {
     rule: 'vip-would-stay',
     state: 'CRITICAL',
     describe: names => `${describeStay(names)}${kind === 'interface' ? '' : ', and clients get no answer'}`,
     ...reason,
-    ...(mayBeMeant && { actions: [...(reason.actions ?? []), declare] }),
+    ...(mayBeMeant && { actions: [...(reason.actions ?? []), elsewhere(fix(declare))] }),
   }
-}
-
-/** The only tracker of an instance is hardly a mere preference. */
-function hasOtherTracker(
-  { instance }: Move,
-  director: string,
-  tracker: string,
-  { situation }: Cluster,
-): boolean {
-  const { model } = situation.directors.find(({ name }) => name === director) ?? {}
-  const { candidate } = model?.instances.find(({ name }) => name === instance) ?? {}
-  return candidate?.trackers.some(({ name }) => name !== tracker) === true
 }
 
 function judgeGap(move: Move, cluster: Cluster): Fate | undefined {
@@ -187,26 +168,21 @@ function judgeGap(move: Move, cluster: Cluster): Fate | undefined {
     move.failed.length > 0 && move.failed.every(({ tracker }) => cluster.preferences.includes(tracker.name))
   if (most <= gaps.slow || isPreferred) return undefined
   const delay = move.obstacles.find(({ kind }) => kind === 'preempt delay')
-  const tracker = move.failed.at(-1)?.tracker.name
-  const reason =
-    delay === undefined
-      ? {
-          because: `keepalived needs so long to notice ${tracker === undefined ? 'that the MASTER is gone' : `the failure of ${tracker}`}`,
-          actions: [
-            elsewhere(
-              fix(
-                `If that is too slow, lower ${tracker === undefined ? 'advert_int' : 'its interval or fall'}`,
-              ),
-            ),
-          ],
-          isByDesign: true as const,
-        }
-      : explainMove(delay, move, cluster)
   return {
     rule: 'failover-slow',
     state: most > gaps.harmful ? 'CRITICAL' : 'WARNING',
     describe: names => `clients of ${joinWords(names, 3)} get no answer for up to ${formatSeconds(most)}`,
     values: { seconds: Math.round(most) },
-    ...reason,
+    ...(delay === undefined ? explainTimers(move) : explainMove(delay, move, cluster)),
   }
+}
+
+function explainTimers({ failed }: Move): Reason & Pick<Fate, 'isByDesign'> {
+  const tracker = failed.at(-1)?.tracker.name
+  const [event, setting] =
+    tracker === undefined
+      ? ['that the MASTER is gone', 'advert_int']
+      : [`the failure of ${tracker}`, 'its interval or fall']
+  const actions = [elsewhere(fix(`If that is too slow, lower ${setting}`))]
+  return { because: `keepalived needs so long to notice ${event}`, actions, isByDesign: true }
 }

@@ -1,12 +1,13 @@
 /** The VIPs in a series of events. */
 
 import { joinWords } from '../../core/text.ts'
-import type { Event, Seconds, Situation, Tracked } from '../../simulation/situation.ts'
+import type { Director, Event, Seconds, Situation, Tracked } from '../../simulation/situation.ts'
 import type { Course, VipCourse } from '../../simulation/vrrp/course.ts'
 import { play } from '../../simulation/vrrp/play.ts'
 import type { Cluster } from '../model/cluster.ts'
 import type { Vip } from '../model/parts.ts'
 import { findInstance } from '../wire/floating.ts'
+import { formatSeconds } from './words.ts'
 
 export interface Move extends VipCourse {
   /** The trackers that have failed for these VIPs. */
@@ -30,11 +31,12 @@ export function playAll(
       return first === undefined ? { ...each, failed } : join(first, { ...each, failed })
     })
   }
-  moves = explainUnchanged(moves, cluster)
-  return {
-    after,
-    vips: moves.map(each => addFloating(each, cluster)),
-  }
+  return { after, vips: explainUnchanged(moves, cluster).map(each => addFloating(each, cluster)) }
+}
+
+/** The director in this situation. `Cluster.findDirector` has what was observed, and no event changes that. */
+export function findSimulated({ directors }: Situation, host: string): Director | undefined {
+  return directors.find(({ name }) => name === host)
 }
 
 /** Changes nothing, because no instance tracks a script without a name. */
@@ -141,6 +143,12 @@ export function findGap(move: VipCourse): Seconds | undefined {
   if (move.before.length === 0 || move.after.length === 0) return undefined
   if (!hasMoved(move)) return move.vacant
   return move.isTracked ? (move.settled ?? move.vacant) : move.vacant
+}
+
+/** The longest time without an answer. undefined if nobody would notice it. */
+export function formatLongestGap(courses: readonly VipCourse[]): string | undefined {
+  const seconds = courses.reduce((most, each) => Math.max(most, findGap(each)?.most ?? 0), 0)
+  return seconds < 0.05 ? undefined : formatSeconds(seconds)
 }
 
 /** The VIPs, or the role if the instance has none. */

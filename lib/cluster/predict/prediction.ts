@@ -2,7 +2,7 @@ import type { Action } from '../../core/action.ts'
 import type { Gap } from '../../core/gap.ts'
 import { type State, severity, worst } from '../../core/state.ts'
 import type { ServiceCourse } from '../../simulation/ipvs/course.ts'
-import type { Tracked } from '../../simulation/situation.ts'
+import type { Situation, Tracked } from '../../simulation/situation.ts'
 import type { VipCourse } from '../../simulation/vrrp/course.ts'
 import type { Problem } from '../model/problem.ts'
 
@@ -21,13 +21,17 @@ export interface Prediction {
   /** Open connections that break. Absent if that is unknown. */
   readonly broken?: number
   /** Further sentences, such as the order of a reload. */
-  readonly notes?: readonly string[]
+  readonly notes: readonly string[]
   /** Of a reload or a reboot: what differs afterwards. */
   readonly changes?: readonly Change[]
   /** Of planned work: all steps in their order. */
   readonly steps?: readonly Step[]
   /** What it could not see. A gap that could change the verdict is a concern too. */
   readonly unseen: readonly Gap[]
+}
+
+export interface Played extends Prediction {
+  readonly after: Situation
 }
 
 export type Question =
@@ -55,7 +59,36 @@ export function stateOf({ concerns }: Pick<Prediction, 'concerns'>): State {
   return worst(['OK', ...concerns.map(({ state }) => state)])
 }
 
+/** The user may go on. */
+export function isAllowed(prediction: Pick<Prediction, 'concerns'>): boolean {
+  return ['OK', 'WARNING'].includes(stateOf(prediction))
+}
+
 /** The worst first. */
 export function sortConcerns(concerns: readonly Problem[]): Problem[] {
   return concerns.toSorted((one, other) => severity(one.state) - severity(other.state))
+}
+
+export function makePrediction(
+  question: Question,
+  parts: Pick<Prediction, 'outcome' | 'concerns'> & Partial<Prediction>,
+): Prediction {
+  const usual = { condition: describeQuestion(question), vips: [], services: [], notes: [], unseen: [] }
+  return { ...usual, ...parts, question, concerns: sortConcerns(parts.concerns) }
+}
+
+export function describeQuestion(question: Question): string {
+  if (question.kind !== 'fail') return `you ${question.kind} ${question.host}`
+  const { host, tracker } = question
+  if (tracker === undefined) return host === '' ? 'nothing changes' : `${host} dies`
+  return `${tracker.name} ${tracker.kind === 'interface' ? 'goes down' : 'fails'} on ${host}`
+}
+
+/** undefined if one of the numbers is unknown. */
+export function countBroken(parts: readonly Pick<Prediction, 'broken'>[]): number | undefined {
+  return parts.some(({ broken }) => broken === undefined) ? undefined : addUp(parts, ({ broken }) => broken)
+}
+
+export function addUp<Item>(items: readonly Item[], countOf: (item: Item) => number | undefined): number {
+  return items.reduce((sum, each) => sum + (countOf(each) ?? 0), 0)
 }

@@ -1,12 +1,13 @@
 /** "Safe" would be false if clients are hurt already, and the event does not cure that. */
 
-import { elsewhere, look } from '../../core/action.ts'
+import { elsewhere } from '../../core/action.ts'
 import { severity } from '../../core/state.ts'
 import { joinWords, withVerb } from '../../core/text.ts'
 import type { Cluster } from '../model/cluster.ts'
 import { describeStatement, nameService } from '../model/names.ts'
 import { doClientsNotice, doesHurt, type Problem, type Statement } from '../model/problem.ts'
 import type { Move } from './moves.ts'
+import { findCause } from './words.ts'
 
 type Fate = 'cured' | 'lasts' | 'unknown'
 
@@ -57,7 +58,7 @@ export function judgePresent(moves: readonly Move[], cluster: Cluster, leaving?:
   const names = services.map(nameService)
   const common = {
     because: describeStatement(first, cluster, true),
-    actions: [elsewhere(look('Find the cause', 'lvs-checks status'))],
+    actions: [elsewhere(findCause)],
     about: { services: services.map(({ key }) => key) },
     values: { reason: first.rule, isPresent: true },
   }

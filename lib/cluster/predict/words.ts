@@ -1,6 +1,16 @@
+/** The words and the advice that several concerns share. */
+
+import { fitToDirectors } from '../../checks/fit-hints.ts'
+import { type Action, elsewhere, fix, look } from '../../core/action.ts'
 import { describeAge } from '../../core/days.ts'
+import type { About } from '../../core/finding.ts'
+import type { Gap } from '../../core/gap.ts'
 import type { Mark } from '../../core/mark.ts'
+import { shortenKey } from '../../core/service.ts'
+import { joinWords } from '../../core/text.ts'
+import type { ServiceCourse } from '../../simulation/ipvs/course.ts'
 import type { Cluster } from '../model/cluster.ts'
+import type { Problem } from '../model/problem.ts'
 
 /** `0.6 s`, `45 s`, `5 min` */
 export function formatSeconds(seconds: number): string {
@@ -8,7 +18,54 @@ export function formatSeconds(seconds: number): string {
 }
 
 /** `lvs1:/etc/keepalived/keepalived.conf:14`. A copy is on this host, so it needs no name. */
-export function formatPlace({ directors }: Cluster, director: string, { file, line }: Mark): string {
-  const isThere = directors.find(({ name }) => name === director)?.description !== undefined
+export function formatPlace(
+  { findDirector, ownFiles }: Cluster,
+  director: string,
+  { file, line }: Mark,
+): string {
+  const isThere = findDirector(director)?.description !== undefined && !ownFiles?.has(`${director}:${file}`)
   return `${isThere ? `${director}:` : ''}${file}:${line}`
+}
+
+/** `192.0.2.10:80, 192.0.2.10:53/udp and fwmark 1` */
+export function nameServices(services: readonly { readonly key: string }[]): string {
+  const names = services.map(({ key }) => shortenKey(key).replace(/^FWM /, 'fwmark '))
+  return joinWords([...new Set(names)], 3)
+}
+
+export function aboutServices(
+  services: readonly Pick<ServiceCourse, 'key' | 'vip'>[],
+  host?: string,
+  realServers: readonly string[] = [],
+): About {
+  return {
+    host,
+    vips: [...new Set(services.flatMap(({ vip }) => vip ?? []))],
+    services: [...new Set(services.map(({ key }) => key))],
+    realServers: realServers.length > 0 ? realServers : undefined,
+  }
+}
+
+export const findCause: Action = look('Find the cause', 'lvs-checks status')
+
+export const expireTemplates: Action = elsewhere(
+  fix('Run on all directors', 'sysctl -w net.ipv4.vs.expire_quiescent_template=1'),
+)
+
+export function checkDrift(director: string): Action {
+  return elsewhere(look(`On ${director}, run`, 'check_ipvs_drift'))
+}
+
+/** Writes the command for the container or the unit of keepalived on this director. */
+export function fitToHost({ findDirector }: Cluster, host: string, action: Action): Action {
+  return fitToDirectors([{ host, manager: findDirector(host)?.manager }], () => action)[0] ?? action
+}
+
+export function makeGap(subject: string, reason: string, action?: Action): Gap {
+  return { subject, reason, actions: action === undefined ? [] : [action] }
+}
+
+export function cannotPredict(because: string, actions: readonly Action[], more: Partial<Problem>): Problem {
+  const unknown = { rule: 'cannot-predict', state: 'UNKNOWN', text: 'the result is unknown' } as const
+  return { ...unknown, because, actions: actions.map(elsewhere), about: {}, ...more }
 }

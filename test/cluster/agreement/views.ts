@@ -31,7 +31,7 @@ export type Question = (typeof questions)[number]
 
 const options: ClusterOptions = { ...defaultsOf({ ...commonOptions, ...clusterOptions }), site: 'shop.yaml' }
 /** A host that comes back as it is. A look does not contain the answer of `--boot`. */
-const restored = { concerns: [], changes: [], unseen: [] }
+const restored = { concerns: [], changes: [], unseen: [], startsKeepalived: true }
 
 /** All that users can see of one look. Each view is computed once, and only if a property needs it. */
 export class Views {

@@ -136,10 +136,10 @@ describe('a director', () => {
     expect(listStates(judge(host, [keepalived, forwarding], { more }))).toEqual([`${state} lost-at-boot`])
   })
 
-  test.each<[Scene, boolean | undefined, string]>([
+  test.each<[Scene, boolean, string]>([
     [{}, false, ', and keepalived does not start'],
     [{ global: 'dynamic_interfaces' }, true, ''],
-    [{ isOld: true }, undefined, ', and keepalived may not start'],
+    [{ isOld: true }, true, ', and keepalived may not start'],
   ])('needs its interface for the start of keepalived, unless it waits for it: %j', (scene, starts, end) => {
     const link: BootFact = { kind: 'interface', name: 'eth0', type: 'vlan', ...disabled('vlan.service') }
     const result = judge('d1', [keepalived, link], scene)

@@ -80,13 +80,7 @@ export const scenes: readonly Scene[] = [
     title: 'it starts again, and takes the VIPs back without copies',
     old: [],
     young: [to(vips.web, 8082, 4)],
-    predict: cluster =>
-      assess(cluster, {
-        question: { kind: 'reboot', host: 'd1' },
-        condition: 'd1 starts',
-        events: [{ kind: 'starts', director: 'd1' }],
-        isPlanned: true,
-      }),
+    predict: cluster => assess(cluster, { kind: 'reboot', host: 'd1' }, [{ kind: 'starts', director: 'd1' }]),
     state: 'WARNING',
     concerns: ['connections-would-break'],
     event: [untilSent, ...startFirst],

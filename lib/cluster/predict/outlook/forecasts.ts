@@ -1,11 +1,12 @@
 /** Every single failure in a short list, for the page of `status`. */
-import { type State, severity } from '../../../core/state.ts'
+
+import { groupAlike } from '../../../core/group-alike.ts'
+import type { State } from '../../../core/state.ts'
 import { count, withVerb } from '../../../core/text.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import { predictFailures } from '../failures.ts'
-import { findGap, hasMoved, nameHolders } from '../moves.ts'
+import { formatLongestGap, hasMoved, nameHolders } from '../moves.ts'
 import { type Prediction, stateOf } from '../prediction.ts'
-import { formatSeconds } from '../words.ts'
 
 const mostNames = 3
 
@@ -19,19 +20,18 @@ export function listForecasts(cluster: Cluster): Forecast[] {
     const { rule, isByDesign } = each.concerns[0] ?? {}
     return JSON.stringify(state === 'OK' ? [] : [state, rule, isByDesign])
   }
-  return [...Map.groupBy(predictFailures(cluster), identify).values()].flatMap(same =>
-    same.slice(0, 1).map((first): Forecast => {
-      const state = stateOf(first)
-      const problems = first.concerns.filter(each => severity(each.state) < severity('OK'))
-      return {
-        condition: isOfServer(first) ? describeServers(same) : describeConditions(same),
-        failures: first.question.host === '' ? 0 : same.length,
-        state,
-        result: isOfServer(first) ? describeServerResult(first, same) : describeDirectorResult(first),
-        isByDesign: (state !== 'OK' && problems.every(({ isByDesign }) => isByDesign)) || undefined,
-      }
-    }),
-  )
+  return groupAlike(predictFailures(cluster), identify).map((same): Forecast => {
+    const [first] = same
+    const state = stateOf(first)
+    const problems = first.concerns.filter(each => each.state !== 'OK')
+    return {
+      condition: isOfServer(first) ? describeServers(same) : describeConditions(same),
+      failures: first.question.host === '' ? 0 : same.length,
+      state,
+      result: isOfServer(first) ? describeServerResult(first, same) : describeDirectorResult(first),
+      isByDesign: (state !== 'OK' && problems.every(({ isByDesign }) => isByDesign)) || undefined,
+    }
+  })
 }
 
 function describeConditions(same: readonly Prediction[]): string {
@@ -51,8 +51,8 @@ function describeDirectorResult(prediction: Prediction): string {
   if (stateOf(prediction) !== 'OK') return concerns[0]?.text ?? ''
   const holders = new Set(vips.filter(hasMoved).flatMap(each => nameHolders(each) ?? []))
   if (holders.size === 0) return prediction.outcome
-  const gap = vips.reduce((most, each) => Math.max(most, findGap(each)?.most ?? 0), 0)
-  return `${withVerb([...holders], 'takes', 'take', mostNames)} over${gap < 0.05 ? '' : ` within ${formatSeconds(gap)}`}`
+  const gap = formatLongestGap(vips)
+  return `${withVerb([...holders], 'takes', 'take', mostNames)} over${gap === undefined ? '' : ` within ${gap}`}`
 }
 
 function describeServerResult(first: Prediction, same: readonly Prediction[]): string {

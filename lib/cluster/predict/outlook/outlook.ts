@@ -2,6 +2,7 @@
 
 import { joinAbout } from '../../../core/finding.ts'
 import { type Gap, gapLimit } from '../../../core/gap.ts'
+import { groupAlike, type NonEmpty } from '../../../core/group-alike.ts'
 import { severity } from '../../../core/state.ts'
 import type { Problem } from '../../model/problem.ts'
 import type { FailoverRule } from '../../rules/failover.ts'
@@ -22,16 +23,16 @@ interface Sighting {
 /** @param isPlanned tells whether a concern only exists because of maintenance */
 export function makeOutlook(
   predictions: readonly Prediction[],
-  isPlanned: (concern: Problem, prediction: Prediction) => boolean = () => false,
+  isPlanned: (concern: Problem) => boolean = () => false,
 ): Outlook {
   const sightings = predictions.flatMap(prediction =>
-    prediction.concerns.map(concern => ({ concern, prediction, isPlanned: isPlanned(concern, prediction) })),
+    prediction.concerns.map(concern => ({ concern, prediction, isPlanned: isPlanned(concern) })),
   )
   // The present state is not a failure.
   const played = predictions.filter(({ question }) => question.host !== '')
   const countFailures = (states: readonly string[]) =>
     played.filter(each =>
-      each.concerns.some(one => states.includes(one.state) && !one.isByDesign && !isPlanned(one, each)),
+      each.concerns.some(one => states.includes(one.state) && !one.isByDesign && !isPlanned(one)),
     ).length
   const gaps = predictions.flatMap(({ vips }) =>
     vips.flatMap(each => (each.doubt ? [] : (findGap(each)?.most ?? []))),
@@ -45,7 +46,7 @@ export function makeOutlook(
     unsafe: countFailures(['WARNING', 'CRITICAL']),
     unknown: countFailures(['UNKNOWN']),
     longestGap: gaps.length === 0 ? undefined : gaps.reduce((most, each) => Math.max(most, each)),
-    weaknesses: [...Map.groupBy(worstFirst, identify).values()].flatMap(join),
+    weaknesses: groupAlike(worstFirst, identify).map(join),
     unseen: [...unseen.values()].slice(0, gapLimit),
   }
 }
@@ -68,24 +69,20 @@ function identify({ concern, isPlanned }: Sighting): string {
   ])
 }
 
-function join(sightings: readonly Sighting[]): Weakness[] {
+function join(sightings: NonEmpty<Sighting>): Weakness {
   const [first] = sightings
-  if (first === undefined) return []
-
   const conditions = [...new Set(sightings.map(({ prediction }) => prediction.condition))]
   const about = joinAbout(sightings.map(({ concern }) => concern.about))
-  return [
-    {
-      ...first.concern,
-      // A test compares the ids of all concerns with the rules.
-      rule: first.concern.rule as FailoverRule,
-      conditions: conditions.slice(0, mostConditions),
-      failures: conditions.length,
-      about: { ...about, host: about.host ?? first.prediction.question.host },
-      keys: [...new Set(sightings.map(({ concern }) => keyOf(concern)))],
-      isPlanned: first.isPlanned || undefined,
-    },
-  ]
+  return {
+    ...first.concern,
+    // A test compares the ids of all concerns with the rules.
+    rule: first.concern.rule as FailoverRule,
+    conditions: conditions.slice(0, mostConditions),
+    failures: conditions.length,
+    about: { ...about, host: about.host ?? first.prediction.question.host },
+    keys: [...new Set(sightings.map(({ concern }) => keyOf(concern)))],
+    isPlanned: first.isPlanned || undefined,
+  }
 }
 
 /** What all single failures would do to a cluster. */

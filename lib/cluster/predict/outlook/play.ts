@@ -1,9 +1,8 @@
-import { look } from '../../../core/action.ts'
 import { settle } from '../../../simulation/vrrp/settle.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Problem } from '../../model/problem.ts'
 import { predictFailures } from '../failures.ts'
-import type { Prediction } from '../prediction.ts'
+import { findCause } from '../words.ts'
 import { keyOf, makeOutlook, type Outlook, type Weakness } from './outlook.ts'
 
 /** No failure is left to play, but that is not safe. */
@@ -13,7 +12,7 @@ const allDown: Weakness = {
   conditions: [],
   failures: 0,
   text: 'no director answers, so the check cannot play a failure',
-  actions: [look('Find the cause', 'lvs-checks status')],
+  actions: [findCause],
   about: {},
   values: { reason: 'host down' },
   keys: ['cannot-predict'],
@@ -29,13 +28,12 @@ export function playFailures(cluster: Cluster): Outlook {
   const present = predictFailures(cluster)
   const isAffected = matchPlanned(cluster)
   if (isAffected === undefined) return makeOutlook(present)
-  const excused = makeOutlook(
-    present,
-    (concern, prediction) => isProblem(concern) && isAffected(concern, prediction),
-  )
+  const excused = makeOutlook(present, concern => isProblem(concern) && isAffected(concern))
   const shown = new Set(excused.weaknesses.flatMap(({ keys, isPlanned }) => (isPlanned ? [] : keys)))
+  // The state that the loaded configurations lead to.
+  const healthy: Cluster = { ...cluster, situation: settle(cluster.situation.directors).after, problems: [] }
   const lasting = makeOutlook(
-    predictFailures(assumeHealthy(cluster)).map(each => ({
+    predictFailures(healthy).map(each => ({
       ...each,
       concerns: each.concerns.filter(
         concern => isProblem(concern) && concern.state !== 'UNKNOWN' && !shown.has(keyOf(concern)),
@@ -58,12 +56,8 @@ function isProblem({ state, isByDesign }: Problem): boolean {
 }
 
 /** Returns the test for concerns in which a host in maintenance takes part. undefined without maintenance. */
-function matchPlanned({
-  planned,
-  directors,
-  realServers,
-  services,
-}: Cluster): ((concern: Problem, prediction: Prediction) => boolean) | undefined {
+function matchPlanned(cluster: Cluster): ((concern: Problem) => boolean) | undefined {
+  const { planned, directors, realServers, services } = cluster
   if (planned.length === 0) return undefined
   if (directors.some(({ isPlanned }) => isPlanned)) return () => true
   const addresses = new Set(realServers.flatMap(each => (each.isPlanned ? each.addresses : [])))
@@ -73,13 +67,4 @@ function matchPlanned({
     ),
   )
   return ({ about: { services: own = [] } }) => own.length > 0 && own.every(each => keys.has(each))
-}
-
-/** The state that the loaded configurations lead to. */
-function assumeHealthy(cluster: Cluster): Cluster {
-  return {
-    ...cluster,
-    situation: settle(cluster.situation.directors).after,
-    problems: [],
-  }
 }

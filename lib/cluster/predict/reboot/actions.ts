@@ -2,13 +2,14 @@ import { posix } from 'node:path'
 import { fixFlaw } from '../../../checks/lvs-realserver/vip-script/flaw.ts'
 import { type Action, fix, look, orElse, runCommand } from '../../../core/action.ts'
 import { familyOf } from '../../../core/address.ts'
+import type { NonEmpty } from '../../../core/group-alike.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { networkFolders } from '../../../core/systems.ts'
 import type { Obstacle } from '../../../probe/host/boot/source.ts'
 import type { BootFact } from '../../wire/boot.ts'
 
 /** How to make some facts permanent. They have the same obstacle, or else the same kind. */
-export function makePermanent(facts: readonly [BootFact, ...BootFact[]], hasSystemd: boolean): Action[] {
+export function makePermanent(facts: NonEmpty<BootFact>, hasSystemd: boolean): Action[] {
   const [{ obstacle }] = facts
   return obstacle === undefined ? [addToBoot(facts, hasSystemd)] : removeObstacle(obstacle, facts, hasSystemd)
 }
@@ -23,20 +24,12 @@ function removeObstacle(obstacle: Obstacle, facts: readonly BootFact[], hasSyste
     case 'masked':
       return [runCommand(`systemctl unmask ${word} && systemctl enable ${word}`)]
     case 'init script disabled':
-      return [
-        fix(
-          'Start it at boot',
-          hasSystemd
-            ? writeUnit(`start-${posix.basename(name)}`, `${quoteWord(name)} start`)
-            : `update-rc.d ${quoteWord(posix.basename(name))} defaults`,
-        ),
-      ]
-    case 'not called':
-      return [
-        hasSystemd
-          ? fix('Start it at boot', writeUnit(`start-${posix.basename(name)}`, `${quoteWord(name)} start`))
-          : fix(`Call ${name} in /etc/rc.local`),
-      ]
+    case 'not called': {
+      const script: string = posix.basename(name)
+      if (hasSystemd) return [fix('Start it at boot', writeUnit(`start-${script}`, `${word} start`))]
+      if (reason === 'not called') return [fix(`Call ${name} in /etc/rc.local`)]
+      return [fix('Start it at boot', `update-rc.d ${quoteWord(script)} defaults`)]
+    }
     case 'transient':
     case 'other file':
       return [fix('Write a unit for it in /etc/systemd/system, and enable it')]
@@ -70,7 +63,7 @@ function removeObstacle(obstacle: Obstacle, facts: readonly BootFact[], hasSyste
   }
 }
 
-function addToBoot(facts: readonly [BootFact, ...BootFact[]], hasSystemd: boolean): Action {
+function addToBoot(facts: NonEmpty<BootFact>, hasSystemd: boolean): Action {
   const [{ kind, name, device }] = facts
   switch (kind) {
     case 'keepalived':

@@ -1,16 +1,19 @@
 import { fix } from '../../../core/action.ts'
 import type { Gap } from '../../../core/gap.ts'
-import { severity } from '../../../core/state.ts'
 import { count } from '../../../core/text.ts'
 import type { Outcome } from '../../../probe/outcome.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Problem } from '../../model/problem.ts'
 import type { BootFact, HeardBoot } from '../../wire/boot.ts'
-import type { Change } from '../prediction.ts'
+import { type Change, sortConcerns } from '../prediction.ts'
 import { judgeConfiguration } from './configuration.ts'
-import { isNeededForStart, mayWaitForInterfaces } from './harm.ts'
-import { adviseOnLinks, judgeLosses } from './losses.ts'
-
+import {
+  adviseOnLinks,
+  isNeededForStart,
+  judgeLosses,
+  mayWaitForInterfaces,
+  type Rebooted,
+} from './losses.ts'
 import { judgeTable } from './table.ts'
 import { explainFate, nameFact } from './words.ts'
 
@@ -19,8 +22,8 @@ export interface Return {
   readonly concerns: Problem[]
   readonly changes: Change[]
   readonly unseen: Gap[]
-  /** false: keepalived certainly does not start. Absent for a real server, and if it is unknown. */
-  readonly startsKeepalived?: boolean
+  /** Only false if keepalived certainly does not start. */
+  readonly startsKeepalived: boolean
 }
 
 /** @param host its name in the layout */
@@ -28,28 +31,23 @@ export function judgeReturn(cluster: Cluster, host: string, heard: Outcome<Heard
   const answer = heard.ok ? heard.value : undefined
   const facts: BootFact[] = (answer?.facts ?? []).filter(each => isRelevant(each, cluster, host))
   const [file, table] = [judgeConfiguration(cluster, host, answer?.strict), judgeTable(cluster, host, answer)]
-  const keepalived = facts.find(({ kind }) => kind === 'keepalived')?.effect
-  const lacksInterface: boolean = facts.some(
-    each => each.effect === 'lost' && isNeededForStart(each, cluster, host),
-  )
-  const fails: boolean =
-    file.isFatal === true || keepalived === 'lost' || (lacksInterface && !mayWaitForInterfaces(cluster, host))
-  const concerns: Problem[] = [
-    ...file.concerns,
-    ...(answer === undefined
-      ? []
-      : judgeLosses({ ...answer, facts }, { cluster, host, startsKeepalived: !fails })),
-    ...table.concerns,
-    ...adviseOnLinks(facts, cluster, host),
-    ...judgeSilence(heard, host),
-  ]
+  const model = cluster.findDirector(host)?.model
+  const rebooted: Rebooted = { cluster, host, model }
+  const isVital = (fact: BootFact): boolean =>
+    fact.kind === 'keepalived' || (isNeededForStart(fact, model) && !mayWaitForInterfaces(model))
+  const startsKeepalived: boolean =
+    !file.isFatal && !facts.some(each => each.effect === 'lost' && isVital(each))
   return {
-    concerns: concerns.toSorted((one, other) => severity(one.state) - severity(other.state)),
+    concerns: sortConcerns([
+      ...file.concerns,
+      ...(answer === undefined ? [] : judgeLosses({ ...answer, facts }, rebooted, startsKeepalived)),
+      ...table.concerns,
+      ...adviseOnLinks(facts, rebooted),
+      ...judgeSilence(heard, host),
+    ]),
     changes: [...file.changes, ...facts.map(toChange), ...table.changes],
     unseen: (answer?.gaps ?? []).map(gap => ({ ...gap, subject: `${gap.subject} on ${host}` })),
-    ...(fails
-      ? { startsKeepalived: false }
-      : keepalived === 'restored' && !lacksInterface && { startsKeepalived: true }),
+    startsKeepalived,
   }
 }
 
@@ -67,14 +65,10 @@ function toChange(fact: BootFact): Change {
 function judgeSilence(heard: Outcome<HeardBoot>, host: string): Problem[] {
   const text = 'nothing shows whether it comes back as it is'
   const concern = { rule: 'boot-unknown', state: 'UNKNOWN', text, about: { host } } as const
-  if (!heard.ok)
-    return [
-      {
-        ...concern,
-        because: `its agent does not describe its boot: ${heard.text}`,
-        actions: heard.hint ?? [],
-      },
-    ]
+  if (!heard.ok) {
+    const because = `its agent does not describe its boot: ${heard.text}`
+    return [{ ...concern, because, actions: heard.hint ?? [] }]
+  }
   if (heard.value.unknown === 0) return []
   const because = `this version does not understand ${count(heard.value.unknown, 'part')} of the answer of its agent`
   return [{ ...concern, because, actions: [fix('Upgrade nagios-plugins-lvs on the monitoring host')] }]

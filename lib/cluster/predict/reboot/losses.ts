@@ -1,50 +1,46 @@
 import { type Action, fix, orElse } from '../../../core/action.ts'
+import { groupAlike, type NonEmpty } from '../../../core/group-alike.ts'
 import { plural } from '../../../core/text.ts'
+import type { DescribedModel } from '../../../parsers/keepalived/configuration.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Problem } from '../../model/problem.ts'
 import type { BootAnswer, BootFact } from '../../wire/boot.ts'
+import { playAll } from '../moves.ts'
 import { makePermanent } from './actions.ts'
-import {
-  type HarmFinder,
-  isNeededForStart,
-  makeHarmFinder,
-  mayWaitForInterfaces,
-  type Rebooted,
-} from './harm.ts'
 import { describeLoss, explainFate } from './words.ts'
 
-type Group = readonly [BootFact, ...BootFact[]]
+export interface Rebooted {
+  readonly cluster: Cluster
+  readonly host: string
+  /** undefined for a real server. */
+  readonly model: DescribedModel | undefined
+}
 
 /** Without an obstacle, all facts of one of these kinds have the same remedy. */
 const joined: readonly BootFact['kind'][] = ['setting', 'vip', 'mark']
 
 /** One concern for each cause: a script that cannot run loses the VIP and its settings together. */
-export function judgeLosses(answer: BootAnswer, rebooted: Rebooted): Problem[] {
+export function judgeLosses(answer: BootAnswer, rebooted: Rebooted, startsKeepalived: boolean): Problem[] {
   const open = answer.facts.filter(({ effect }) => effect !== 'restored')
-  const groups = Map.groupBy(open, ({ kind, name, effect, obstacle, hiddenBy }) =>
+  if (open.length === 0) return []
+  const findHarm = makeHarmFinder(answer.facts, rebooted, startsKeepalived)
+  return groupAlike(open, ({ kind, name, effect, obstacle, hiddenBy }) =>
     JSON.stringify([effect, hiddenBy, obstacle ?? (joined.includes(kind) ? kind : [kind, name])]),
-  )
-  const findHarm = makeHarmFinder(answer.facts, rebooted)
-  return [...groups.values()].flatMap(([first, ...others]) =>
-    first === undefined ? [] : judgeGroup([first, ...others], findHarm, answer, rebooted),
-  )
+  ).map(facts => judgeGroup(facts, facts.map(findHarm).find(Boolean), answer, rebooted))
 }
 
 function judgeGroup(
-  facts: Group,
-  findHarm: HarmFinder,
+  facts: NonEmpty<BootFact>,
+  harm: string | undefined,
   answer: BootAnswer,
-  { cluster, host }: Rebooted,
+  { host, model }: Rebooted,
 ): Problem {
   const [first] = facts
   const gap = first.hiddenBy === undefined ? undefined : answer.gaps[first.hiddenBy]
   const isHidden: boolean = gap !== undefined || first.obstacle?.reason === 'unknown restart policy'
   const isCertain: boolean = first.effect === 'lost'
-  const harm = facts.map(findHarm).find(each => each !== undefined)
-  const noStart = mayWaitForInterfaces(cluster, host)
-    ? 'keepalived may not start'
-    : 'keepalived does not start'
-  const result = harm ?? (facts.some(each => isNeededForStart(each, cluster, host)) ? noStart : undefined)
+  const noStart = `keepalived ${mayWaitForInterfaces(model) ? 'may' : 'does'} not start`
+  const result = harm ?? (facts.some(each => isNeededForStart(each, model)) ? noStart : undefined)
   const cause: string =
     explainFate(first) ??
     `no file or script was found that restores ${plural(facts.length, 'it', 'them')} at boot`
@@ -63,9 +59,11 @@ function judgeGroup(
 }
 
 /** A bond or a bridge is often up before it passes adverts. */
-export function adviseOnLinks(facts: readonly BootFact[], { directors }: Cluster, host: string): Problem[] {
-  const model = directors.find(({ name }) => name === host)?.model
-  if (model === undefined || directors.length < 2 || model.global.delays !== undefined) return []
+export function* adviseOnLinks(
+  facts: readonly BootFact[],
+  { cluster, host, model }: Rebooted,
+): Generator<Problem> {
+  if (model === undefined || cluster.directors.length < 2 || model.global.delays !== undefined) return
   const link = facts.find(
     ({ kind, name, type = '' }) =>
       kind === 'interface' &&
@@ -73,15 +71,74 @@ export function adviseOnLinks(facts: readonly BootFact[], { directors }: Cluster
       // Without the candidates, the description lacks the delays too.
       model.instances.some(each => each.candidate !== undefined && each.interface?.value === name),
   )
-  if (link === undefined) return []
-  return [
-    {
+  if (link !== undefined)
+    yield {
       rule: 'deaf-at-boot',
       state: 'OK',
       text: 'it may be a second MASTER for some seconds',
       because: `${link.name} is a ${link.type}, which can be up before it passes adverts`,
       actions: [fix('Add vrrp_startup_delay 10 to global_defs')],
       about: { host, interfaces: [link.name] },
-    },
-  ]
+    }
+}
+
+/** How clients notice a loss. undefined if health checks or the other directors keep them away from it. */
+type HarmFinder = (fact: BootFact) => string | undefined
+
+/** @param all the facts of the host */
+function makeHarmFinder(all: readonly BootFact[], rebooted: Rebooted, startsKeepalived: boolean): HarmFinder {
+  const { cluster, host, model } = rebooted
+  const ofKind = Object.groupBy(all, ({ kind }) => kind)
+  const returns = ({ effect }: BootFact): boolean => effect !== 'lost'
+  // Without its service, a real server fails its health checks.
+  const getsClients: boolean = ofKind.service?.some(returns) ?? true
+  const hasVip: boolean = ofKind.vip?.some(returns) ?? false
+  const tunnels = new Set(ofKind.vip?.map(({ device }) => device))
+  const isDirector: boolean = ofKind.keepalived !== undefined
+  const isRealServer: boolean = cluster.realServers.some(({ name }) => name === host)
+  const isMaster: boolean = isDirector && startsKeepalived && getsVips(rebooted)
+  return ({ kind, name }) => {
+    if (name.endsWith('.arp_ignore'))
+      return hasVip ? 'this host takes the VIP from the director by ARP' : undefined
+    const isOnWay: boolean =
+      (kind === 'interface' && tunnels.has(name)) || (name.endsWith('.rp_filter') && !isDirector)
+    if (kind === 'vip' || kind === 'gateway' || isOnWay)
+      return getsClients ? 'the clients that the directors send there get no answer' : undefined
+    const isProgram: boolean = (kind === 'service' && !isRealServer) || name.endsWith('.ip_nonlocal_bind')
+    const isUnnoticed: boolean =
+      kind === 'mark' || name.includes('forward') || (isProgram && !tracksPrograms(model))
+    return isMaster && isUnnoticed ? 'clients get no answer once the VIPs are back' : undefined
+  }
+}
+
+/** Whether a director is MASTER again after its start. */
+function getsVips({ cluster, host }: Rebooted): boolean {
+  const events = (['dies', 'starts'] as const).map(kind => ({ kind, director: host }))
+  return playAll(cluster, events).vips.some(({ after }) => after.includes(host))
+}
+
+/** An agent before 0.11.0 does not report whether the file has dynamic_interfaces. */
+export function mayWaitForInterfaces(model: Rebooted['model']): boolean {
+  return model?.global.dynamicInterfaces !== false
+}
+
+function tracksPrograms(model: Rebooted['model']): boolean {
+  const { instances = [], syncGroups = [] } = model ?? {}
+  return (
+    [...instances, ...syncGroups].some(({ trackScripts }) => trackScripts.length > 0) ||
+    instances.some(({ candidate }) => candidate?.trackers.some(({ kind }) => kind !== 'interface'))
+  )
+}
+
+/** Without dynamic_interfaces, keepalived ends if an interface of its file does not exist. Its unit does not start it again. */
+export function isNeededForStart({ kind, name }: BootFact, model: Rebooted['model']): boolean {
+  if (kind !== 'interface' || model === undefined || model.global.dynamicInterfaces) return false
+  return (
+    model.instances.some(
+      each => each.interface?.value === name || each.vips.some(({ device }) => device === name),
+    ) ||
+    [...model.instances, ...model.syncGroups].some(each =>
+      each.trackInterfaces.some(({ value }) => value === name),
+    )
+  )
 }

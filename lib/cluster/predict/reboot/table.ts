@@ -3,56 +3,44 @@ import { parseEndpoint } from '../../../core/endpoint.ts'
 import { spell } from '../../../core/phrase.ts'
 import { joinWords } from '../../../core/text.ts'
 import type { Cluster } from '../../model/cluster.ts'
-import type { Problem, Statement } from '../../model/problem.ts'
+import type { Statement } from '../../model/problem.ts'
 import { findRule } from '../../rules/rule-index.ts'
 import type { BootAnswer } from '../../wire/boot.ts'
-import type { Change } from '../prediction.ts'
-
-const byHand = ({ check, rule }: Statement): string | undefined => findRule(check, rule)?.setByHand
+import type { Judged } from './configuration.ts'
 
 /** After a boot, the IPVS table only has what keepalived.conf and the scripts of the boot contain. */
-export function judgeTable(
-  cluster: Cluster,
-  host: string,
-  answer: BootAnswer | undefined,
-): { readonly concerns: Problem[]; readonly changes: Change[] } {
+export function judgeTable(cluster: Cluster, host: string, answer: BootAnswer | undefined): Judged {
   const description = cluster.findDirector(host)?.description
   // Otherwise the file explains the differences.
   if (description?.loaded !== 'yes') return { concerns: [], changes: [] }
   const entries = new Map(answer?.entries)
-  const found = cluster.problems
-    .filter(each => each.host === host && each.check === 'check_ipvs_drift')
-    .filter(each => byHand(each) !== undefined && each.values.otherOwner === undefined)
-    .map(problem => {
-      const places = listNames(problem).map(name => entries.get(name))
-      const { realServers = [], services = [] } = problem.about
-      const isOfServers: boolean = realServers.length > 0 && problem.rule !== 'virtual-server-stray'
-      const owner = `${isOfServers ? `${joinWords(realServers, 3)} in ` : ''}${joinWords(services, 3) || 'the IPVS table'}`
-      return {
-        problem,
-        subject: `${byHand(problem)} of ${owner}`,
-        place: places.includes(undefined) ? undefined : places[0],
-      }
+  const { concerns, changes }: Judged = { concerns: [], changes: [] }
+  for (const problem of cluster.problems) {
+    const { check, rule, about, values } = problem
+    const setByHand = check === 'check_ipvs_drift' ? findRule(check, rule)?.setByHand : undefined
+    if (problem.host !== host || setByHand === undefined || values.otherOwner !== undefined) continue
+    const { realServers = [], services = [] } = about
+    const isOfServers: boolean = realServers.length > 0 && rule !== 'virtual-server-stray'
+    const owner = `${isOfServers ? `${joinWords(realServers, 3)} in ` : ''}${joinWords(services, 3) || 'the IPVS table'}`
+    const subject = `${setByHand} of ${owner}`
+    const places = listNames(problem).map(name => entries.get(name))
+    if (places.length > 0 && !places.includes(undefined)) {
+      changes.push({ effect: 'restored', subject, detail: `by ${places[0]}` })
+      continue
+    }
+    changes.push({ effect: 'not found', subject })
+    concerns.push({
+      rule: 'not-found-at-boot',
+      state: 'WARNING',
+      text: `${subject} may be gone`,
+      because: spell(problem.text),
+      actions: [fix('To keep it, write it into keepalived.conf on all directors')],
+      location: `${host}:${description.file}`,
+      about: { ...about, host },
+      values: { kind: 'table', name: rule },
     })
-  return {
-    changes: found.map(({ subject, place }) =>
-      place === undefined
-        ? { effect: 'not found', subject }
-        : { effect: 'restored', subject, detail: `by ${place}` },
-    ),
-    concerns: found
-      .filter(({ place }) => place === undefined)
-      .map(({ problem, subject }) => ({
-        rule: 'not-found-at-boot',
-        state: 'WARNING',
-        text: `${subject} may be gone`,
-        because: spell(problem.text),
-        actions: [fix('To keep it, write it into keepalived.conf on all directors')],
-        location: `${host}:${description.file}`,
-        about: { ...problem.about, host },
-        values: { kind: 'table', name: problem.rule },
-      })),
   }
+  return { concerns, changes }
 }
 
 /** The addresses and marks that a command of ipvsadm needs for this entry. */

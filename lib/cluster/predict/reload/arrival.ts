@@ -1,96 +1,70 @@
 /** keepalived has loaded the file. Is it in the kernel too? */
 
-import { elsewhere, look } from '../../../core/action.ts'
+import { look } from '../../../core/action.ts'
 import { joinWords } from '../../../core/text.ts'
 import type { Pool } from '../../../simulation/ipvs/pool.ts'
 import type { Outline } from '../../../simulation/reload/outline.ts'
+import type { TableRow } from '../../../simulation/situation.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Problem } from '../../model/problem.ts'
 import { listGeneralGaps } from '../gaps.ts'
-import { type Prediction, sortConcerns } from '../prediction.ts'
+import { findSimulated } from '../moves.ts'
+import { makePrediction, type Prediction, type Question } from '../prediction.ts'
 import { judgePresent } from '../present.ts'
-import { aboutServices, nameServices } from '../services/words.ts'
+import { aboutServices, checkDrift, makeGap, nameServices } from '../words.ts'
 import { listDoubts, listGaps } from './gaps.ts'
-import type { Pending } from './pending.ts'
+import { isStopped, type Pending } from './pending.ts'
 
-export function hasArrived(
-  { plan, mistakes, loaded, source, host }: Pending,
-  { situation }: Cluster,
-): boolean {
-  const isStopped = situation.directors.some(each => each.name === host && each.keepalived === 'stopped')
+export function hasArrived({ plan, mistakes, loaded, source, host }: Pending, cluster: Cluster): boolean {
   const hasNewMistake =
     loaded.mistakes !== undefined && mistakes.some(({ rule }) => rule !== 'include-not-seen')
   return (
     plan.edits.length === 0 &&
     plan.result === 'loaded' &&
     !hasNewMistake &&
-    !isStopped &&
+    !isStopped(cluster, host) &&
     source.description?.loaded !== 'stopped'
   )
 }
 
 export function confirmArrival(pending: Pending, cluster: Cluster): Prediction {
-  const { host, file, plan, source, loaded } = pending
-  const { table } = cluster.situation.directors.find(({ name }) => name === host) ?? {}
-  const isUnread = table === undefined && plan.services.length > 0
-  const concerns = [
-    ...listDoubts(pending),
-    ...(table === undefined ? [] : judgeTable(pending, table)),
-    ...judgePresent([], cluster),
-  ]
-  const what = file === undefined ? 'its files' : file
-  const hasTable = table !== undefined && plan.services.length > 0
+  const { host, file, plan, source, loaded, waiting } = pending
+  const { table } = findSimulated(cluster.situation, host) ?? {}
+  const isLive = !cluster.isFilesOnly
+  const what = file ?? 'its files'
+  const hasServices = plan.services.length > 0
   const outcome =
     source.description === undefined
-      ? `nothing changes: ${what} has the same settings as the loaded file`
+      ? `${what} has the same settings as the loaded file`
       : source.next !== undefined
-        ? `nothing changes: keepalived uses the same settings as ${what}`
-        : `nothing changes: keepalived has loaded ${what}${hasTable ? ', and the kernel has all virtual and real servers' : ''}`
-  const isLive = !cluster.isFilesOnly
-  const hasSecrets =
-    source.description !== undefined && file !== undefined && hasChecksum(loaded.outline?.entries ?? [])
-  return {
-    question: { kind: 'reload', host },
+        ? `keepalived uses the same settings as ${what}`
+        : `keepalived has loaded ${what}${table && hasServices ? ', and the kernel has all virtual and real servers' : ''}`
+  const unseen = [...listGaps(pending)]
+  const check = look(`On ${host}, run`, 'check_ipvs_drift')
+  if (table === undefined && hasServices && isLive)
+    unseen.push(makeGap(`the IPVS table of ${host}`, 'its agent has not read it', check))
+  if (source.description !== undefined && file !== undefined && hasChecksum(loaded.outline?.entries ?? []))
+    unseen.push(makeGap('passwords and arguments of scripts', 'only short checksums of them are compared'))
+  const question: Question = { kind: 'reload', host }
+  return makePrediction(question, {
     condition: `you reload ${host}${isLive ? ' again' : ''}`,
-    outcome,
-    concerns: sortConcerns(concerns),
-    vips: [],
-    services: [],
-    changes: [],
-    notes:
-      source.next === undefined || pending.waiting !== undefined
-        ? []
-        : [`the files on ${host} differ from ${what}, and are not loaded`],
-    unseen: [
-      ...listGaps(pending),
-      ...(isUnread && isLive
-        ? [
-            {
-              subject: `the IPVS table of ${host}`,
-              reason: 'its agent has not read it',
-              actions: [look(`On ${host}, run`, 'check_ipvs_drift')],
-            },
-          ]
-        : []),
-      ...(hasSecrets
-        ? [
-            {
-              subject: 'passwords and arguments of scripts',
-              reason: 'only short checksums of them are compared',
-              actions: [],
-            },
-          ]
-        : []),
-      ...listGeneralGaps(cluster),
+    outcome: `nothing changes: ${outcome}`,
+    concerns: [
+      ...listDoubts(pending),
+      ...(table ? judgeTable(pending, table) : []),
+      ...judgePresent([], cluster),
     ],
-  }
+    changes: [],
+    notes: source.next && !waiting ? [`the files on ${host} differ from ${what}, and are not loaded`] : [],
+    unseen: [...unseen, ...listGeneralGaps(cluster)],
+  })
 }
 
 function hasChecksum(entries: Outline): boolean {
   return entries.some(([, , checksum, block = []]) => checksum !== '' || hasChecksum(block))
 }
 
-function judgeTable({ host, plan, loaded }: Pending, table: readonly { readonly key: string }[]): Problem[] {
+function* judgeTable({ host, plan, loaded }: Pending, table: readonly TableRow[]): Generator<Problem> {
   const pools = plan.services.flatMap(({ before }) => before ?? [])
   const configured = new Set(pools.map(({ key }) => key))
   // With nftables_ipvs, keepalived makes services of its own.
@@ -101,17 +75,15 @@ function judgeTable({ host, plan, loaded }: Pending, table: readonly { readonly 
     return reason === undefined ? [] : { ...pool, reason }
   })
   const all = [...different, ...left.map(({ key }) => ({ key, reason: 'the file lacks the virtual server' }))]
-  if (all.length === 0) return []
-  return [
-    {
-      rule: 'kernel-differs',
-      state: 'WARNING',
-      text: `nothing changes: keepalived has loaded the file, but the kernel differs in ${nameServices(all)}`,
-      because: joinWords([...new Set(all.map(({ reason }) => reason))], 3),
-      actions: [elsewhere(look(`On ${host}, run`, 'check_ipvs_drift'))],
-      about: aboutServices(all, host),
-    },
-  ]
+  if (all.length === 0) return
+  yield {
+    rule: 'kernel-differs',
+    state: 'WARNING',
+    text: `nothing changes: keepalived has loaded the file, but the kernel differs in ${nameServices(all)}`,
+    because: joinWords([...new Set(all.map(({ reason }) => reason))], 3),
+    actions: [checkDrift(host)],
+    about: aboutServices(all, host),
+  }
 }
 
 function findDifference({ block, isMissing, scheduler, members }: Pool): string | undefined {

@@ -13,15 +13,11 @@ export function listChanges({ plan, mistakes, testFailure }: Pending): Change[] 
     plan.result === 'strict' || plan.result === 'test fails'
       ? [testFailure ?? []].flat()
       : mistakes.filter(({ isFatal }) => isFatal)
-  return [
-    ...causes.map(({ text }) => ({
-      effect: plan.result === 'test fails' ? 'refused' : 'fatal',
-      subject: text,
-    })),
-    ...plan.edits
-      .toSorted((one, other) => effects.indexOf(one.effect) - effects.indexOf(other.effect))
-      .map(describeEdit),
-  ]
+  const effect = plan.result === 'test fails' ? 'refused' : 'fatal'
+  const edits = plan.edits.toSorted(
+    (one, other) => effects.indexOf(one.effect) - effects.indexOf(other.effect),
+  )
+  return [...causes.map(({ text }) => ({ effect, subject: text })), ...edits.map(describeEdit)]
 }
 
 export function describeEdit({ effect, within, before, after }: Edit): Change {
@@ -33,17 +29,8 @@ export function describeEdit({ effect, within, before, after }: Edit): Change {
     const subject =
       keyword === '' ? `${spell(line)} in ${blocks.join(' of ')}` : [spell(line), ...blocks].join(' of ')
     const isPlain = effect === 'added' || effect === 'removed'
-    return {
-      effect,
-      subject,
-      detail: isPlain
-        ? undefined
-        : before.length === 0
-          ? 'added'
-          : after.length === 0
-            ? 'removed'
-            : 'repeated',
-    }
+    const detail = before.length === 0 ? 'added' : after.length === 0 ? 'removed' : 'repeated'
+    return { effect, subject, detail: isPlain ? undefined : detail }
   }
   return {
     effect,

@@ -1,6 +1,6 @@
 /** What a prediction of a reload has not seen, or cannot see. */
 
-import { elsewhere, fix, look } from '../../../core/action.ts'
+import { fix, look, orElse } from '../../../core/action.ts'
 import type { Gap } from '../../../core/gap.ts'
 import { spell } from '../../../core/phrase.ts'
 import { joinWords } from '../../../core/text.ts'
@@ -9,99 +9,69 @@ import { isReplacedBySorry } from '../../../simulation/reload/services.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Problem } from '../../model/problem.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
-import { nameServices } from '../services/words.ts'
-import type { Pending } from './pending.ts'
+import { cannotPredict, makeGap, nameServices } from '../words.ts'
+import { hasKeyword, type Pending } from './pending.ts'
 
 const script =
   /^(?:vrrp_script|script|misc_path|MISC_CHECK|notify(?:_(?:master|backup|fault|stop|up|down)\w*)?|quorum_(?:up|down))$/
 
 /** These could change the verdict. */
-export function listDoubts({ host, plan, source: { description }, file }: Pending): Problem[] {
-  const doubt = (text: string, because: string, ...actions: Problem['actions']): Problem[] => [
-    {
-      rule: 'cannot-predict',
-      state: 'UNKNOWN',
-      text,
-      because,
-      actions: actions.map(elsewhere),
-      about: { host },
-    },
-  ]
-  const isUnchanged = plan.edits.length === 0
-  const state = isUnchanged
-    ? `${file === undefined ? 'its files' : 'the new file'} may or may not be loaded already`
-    : 'it may start from another configuration'
-  return [
-    plan.compared === 'only the model'
-      ? doubt(
-          'other keywords may change too, and keepalived may refuse them',
-          `${host} has only described the main settings`,
-          fix(`Install version 0.9.0 or later of nagios-plugins-lvs on ${host}`),
-          {
-            ...fix(
-              'Compare the files',
-              `lvs-checks what-if --files-only ${host}=OLD.conf … --reload ${host}=NEW.conf`,
-            ),
-            isAlternative: true,
-          },
-        )
-      : [],
-    description?.loaded === 'unknown'
-      ? doubt(
-          state,
-          `the files on ${host} are newer than its keepalived, and no log shows a reload`,
-          look(`Find out on ${host} why the agent has no log`, 'lvs-checks permissions'),
-        )
-      : [],
-  ].flat()
+export function* listDoubts({ host, plan, source: { description }, file }: Pending): Generator<Problem> {
+  const about = { host }
+  if (plan.compared === 'only the model') {
+    const text = 'other keywords may change too, and keepalived may refuse them'
+    const compare = `lvs-checks what-if --files-only ${host}=OLD.conf … --reload ${host}=NEW.conf`
+    const actions = [
+      fix(`Install version 0.9.0 or later of nagios-plugins-lvs on ${host}`),
+      orElse(fix('Compare the files', compare)),
+    ]
+    yield cannotPredict(`${host} has only described the main settings`, actions, { text, about })
+  }
+  if (description?.loaded === 'unknown') {
+    const text =
+      plan.edits.length === 0
+        ? `${file === undefined ? 'its files' : 'the new file'} may or may not be loaded already`
+        : 'it may start from another configuration'
+    const because = `the files on ${host} are newer than its keepalived, and no log shows a reload`
+    const findLog = look(`Find out on ${host} why the agent has no log`, 'lvs-checks permissions')
+    yield cannotPredict(because, [findLog], { text, about })
+  }
 }
 
-export function listGaps({ host, plan, loaded, next, waiting, source }: Pending): Gap[] {
-  const gap = (subject: string, reason: string, ...actions: Gap['actions']): Gap[] => [
-    { subject, reason, actions },
-  ]
+export function* listGaps({ host, plan, loaded, next, waiting, source }: Pending): Generator<Gap> {
   const checkThere = fix(`Copy the file to ${host}, and run there`, 'check_keepalived_config -f FILE')
   const used = new Set((loaded.whole?.interfaces ?? []).map(({ name }) => name))
   const areKnown = (source.description?.edited ?? source.description)?.interfaces !== undefined
-  const devices = areKnown
-    ? []
-    : [...new Set(next.whole?.interfaces.map(({ name }) => name)).difference(used)]
+  const devices = [...new Set(next.whole?.interfaces.map(({ name }) => name)).difference(used)]
   const replaced = plan.services.filter(({ before }) => before !== undefined && isReplacedBySorry(before))
-  return [
-    replaced.length > 0
-      ? gap(
-          `the real servers of ${nameServices(replaced)} on ${host}`,
-          'the table only shows the sorry server, so the prediction assumes that they are down',
-        )
-      : [],
-    plan.compared === 'not the virtual servers'
-      ? gap(
-          `rare keywords of the virtual servers on ${host}`,
-          'they do not fit into its description',
-          fix('Use --files-only with a copy of the loaded file'),
-        )
-      : [],
-    devices.length > 0
-      ? gap(
-          `whether ${host} has ${joinWords(devices, 3)}`,
-          'keepalived ends if an interface is missing',
-          checkThere,
-        )
-      : [],
-    hasNew(plan.edits, script)
-      ? gap(
-          `the new or changed scripts on ${host}`,
-          'the prediction assumes that they succeed',
-          ...(waiting ? [] : [checkThere]),
-        )
-      : [],
-    hasNew(plan.edits, /^virtual_r(?:oute|ule)s$/)
-      ? gap(
-          `the new virtual routes and rules on ${host}`,
-          'only a MASTER installs them, so a wrong gateway shows at a failover',
-        )
-      : [],
-  ].flat()
+  if (replaced.length > 0)
+    yield makeGap(
+      `the real servers of ${nameServices(replaced)} on ${host}`,
+      'the table only shows the sorry server, so the prediction assumes that they are down',
+    )
+  if (plan.compared === 'not the virtual servers')
+    yield makeGap(
+      `rare keywords of the virtual servers on ${host}`,
+      'they do not fit into its description',
+      fix('Use --files-only with a copy of the loaded file'),
+    )
+  if (!areKnown && devices.length > 0)
+    yield makeGap(
+      `whether ${host} has ${joinWords(devices, 3)}`,
+      'keepalived ends if an interface is missing',
+      checkThere,
+    )
+  if (hasNew(plan.edits, script))
+    yield makeGap(
+      `the new or changed scripts on ${host}`,
+      'the prediction assumes that they succeed',
+      waiting ? undefined : checkThere,
+    )
+  if (hasNew(plan.edits, /^virtual_r(?:oute|ule)s$/))
+    yield makeGap(
+      `the new virtual routes and rules on ${host}`,
+      'only a MASTER installs them, so a wrong gateway shows at a failover',
+    )
 }
 
 /** The agent checks the files on its disk, so it knows their scripts before the reload. */
@@ -122,10 +92,8 @@ export function judgeScripts({ host, plan, waiting }: Pending, { problems }: Clu
 }
 
 function hasNew(edits: readonly Edit[], keyword: RegExp): boolean {
-  const contains = (entries: Edit['after']): boolean =>
-    entries.some(([each, , , block = []]) => keyword.test(each) || contains(block))
   return edits.some(
     ({ within, after }) =>
-      contains(after) || (after.length > 0 && keyword.test(within.at(-1)?.[0] ?? '') && after[0]?.[0] === ''),
+      hasKeyword(after, keyword) || (keyword.test(within.at(-1)?.[0] ?? '') && after[0]?.[0] === ''),
   )
 }

@@ -2,6 +2,7 @@
 
 import { fix } from '../../../core/action.ts'
 import type { Gap } from '../../../core/gap.ts'
+import { groupAlike } from '../../../core/group-alike.ts'
 import { spell } from '../../../core/phrase.ts'
 import { joinWords } from '../../../core/text.ts'
 import type { DescribedRealServer } from '../../../parsers/keepalived/configuration.ts'
@@ -12,16 +13,17 @@ import { repeatCheck } from '../../../probe/host/health/repeat.ts'
 import type { Asking } from '../../look/agents.ts'
 import { askDirector } from '../../look/health-check.ts'
 import type { Cluster } from '../../model/cluster.ts'
+import { makeGap } from '../words.ts'
 import type { Pending } from './pending.ts'
 
-export interface Failure {
+interface Failure {
   /** `HTTP_GET: /health answers 404` */
   readonly text: string
   /** Otherwise from this host, which may have another way to the real server. */
   readonly isFromDirector: boolean
 }
 
-export interface Health {
+interface Health {
   /** The real servers of the new model whose checks fail. */
   readonly failures: ReadonlyMap<DescribedRealServer, Failure>
   /** The addresses of those that pass all their new checks, from the director. */
@@ -29,10 +31,16 @@ export interface Health {
   readonly gaps: readonly Gap[]
 }
 
+export interface Reload extends Pending {
+  readonly health: Health
+}
+
 type Result =
   | { readonly kind: 'passed'; readonly isFromDirector: boolean }
   | ({ readonly kind: 'failed' } & Failure)
   | { readonly kind: 'unknown'; readonly text: string }
+
+type Trial = { readonly real: DescribedRealServer; readonly checker: KnownChecker; result: Result }
 
 /** Each may be a login, and sshd refuses too many at the same time. */
 const limits = { checks: 24, atOnce: 6, seconds: 5 }
@@ -46,63 +54,51 @@ export async function runHealthChecks(
     pending.plan.services.flatMap(each => each.servers.map(({ real, untried }) => [real, untried] as const)),
   )
   const complete = completeCheckers(pending)
-  const trials = new Map<string, KnownChecker>()
-  const keysOf = Map.groupBy(
-    [...servers].flatMap(([real, untried]) =>
-      untried.flatMap(each => splitPages(complete(each)).map(checker => ({ real, checker }))),
+  const tooMany: Result = { kind: 'unknown', text: `at most ${limits.checks} checks are run` }
+  const trials = [...servers].flatMap(([real, untried]) =>
+    untried.flatMap(each =>
+      splitPages(complete(each)).map((checker): Trial => ({ real, checker, result: tooMany })),
     ),
-    ({ real }) => real,
   )
-  const keyOf = ({ type, address, port, question, source, edition }: KnownChecker) =>
-    JSON.stringify([type, address, port, question, source, edition])
-  for (const { checker } of [...keysOf.values()].flat()) trials.set(keyOf(checker), checker)
-  const results = new Map<string, Result>()
-  const queue = [...trials].slice(0, limits.checks).values()
+  const alike = groupAlike(trials, ({ checker: { type, address, port, question, source, edition } }) =>
+    JSON.stringify([type, address, port, question, source, edition]),
+  )
+  const queue = alike.slice(0, limits.checks).values()
   const work = async () => {
-    for (const [key, checker] of queue) results.set(key, await tryCheck(checker, pending, cluster, asking))
+    for (const same of queue) {
+      const result = await tryCheck(same[0].checker, pending, cluster, asking)
+      for (const each of same) each.result = result
+    }
   }
   await Promise.all(Array.from({ length: limits.atOnce }, work))
-  const tooMany: Result = { kind: 'unknown', text: `at most ${limits.checks} checks are run` }
-  return summarize(
-    new Map(
-      [...keysOf].map(([real, own]) => [
-        real,
-        own.map(({ checker }) => results.get(keyOf(checker)) ?? tooMany),
-      ]),
-    ),
-    pending,
-  )
+  return summarize(trials, pending)
 }
 
-function summarize(
-  results: ReadonlyMap<DescribedRealServer, readonly Result[]>,
-  { host, file }: Pending,
-): Health {
+function summarize(trials: readonly Trial[], { host, file }: Pending): Health {
   const failures = new Map<DescribedRealServer, Failure>()
   const [passed, doubts] = [new Set<string>(), new Map<string, Set<string>>()]
-  for (const [real, own] of results) {
+  for (const [real, tried] of Map.groupBy(trials, each => each.real)) {
+    const own = tried.map(({ result }) => result)
     const failure = own
       .filter(each => each.kind === 'failed')
       .toSorted((one, other) => +other.isFromDirector - +one.isFromDirector)[0]
-    const unknown = own.find(each => each.kind === 'unknown')
+    const { text = 'they pass from this host, but were not run on the director' } =
+      own.find(each => each.kind === 'unknown') ?? {}
     const isCertain = own.every(each => each.kind === 'passed' && each.isFromDirector)
     if (failure !== undefined) failures.set(real, failure)
     else if (isCertain) passed.add(real.address)
-    else
-      doubts
-        .getOrInsert(unknown?.text ?? 'they pass from this host, but were not run on the director', new Set())
-        .add(real.address)
+    else doubts.getOrInsert(text, new Set()).add(real.address)
   }
   const copy =
-    file === undefined ? [] : [fix(`Copy the file to ${host}, and run there`, 'check_ipvs_drift -f FILE')]
+    file === undefined
+      ? undefined
+      : fix(`Copy the file to ${host}, and run there`, 'check_ipvs_drift -f FILE')
   return {
     failures,
     passed: [...passed].filter(address => ![...failures.keys()].some(each => each.address === address)),
-    gaps: [...doubts].map(([reason, addresses]) => ({
-      subject: `the new health checks of ${joinWords([...addresses], 3)} on ${host}`,
-      reason,
-      actions: copy,
-    })),
+    gaps: [...doubts].map(([reason, addresses]) =>
+      makeGap(`the new health checks of ${joinWords([...addresses], 3)} on ${host}`, reason, copy),
+    ),
   }
 }
 
@@ -156,12 +152,8 @@ async function tryCheck(
   const isWhole = question !== undefined || type === 'TCP_CHECK' || type === 'PING_CHECK'
   if (!isWhole && !/_GET$|^SMTP/.test(type))
     return unknown(`the description lacks the question of its ${type}`)
-  const verdict = await repeatCheck(
-    { ...checker, source: undefined },
-    seconds,
-    asking.probes,
-    asking.deadline,
-  )
+  const fromHere: KnownChecker = { ...checker, source: undefined }
+  const verdict = await repeatCheck(fromHere, seconds, asking.probes, asking.deadline)
   if (verdict.result === 'unknown') return unknown(verdict.text)
   if (verdict.result === 'passed')
     return isWhole

@@ -1,103 +1,74 @@
 /** What the new file does to keepalived itself. */
 
-import { elsewhere, fix } from '../../../core/action.ts'
+import { elsewhere, fix, orElse } from '../../../core/action.ts'
 import type { State } from '../../../core/state.ts'
 import { joinWords, withVerb } from '../../../core/text.ts'
 import type { ConfigRule } from '../../../parsers/keepalived/config-rule.ts'
 import { type DefectName, defects } from '../../../simulation/reload/defects.ts'
-import type { Effect } from '../../../simulation/reload/effects.ts'
+import type { Edit } from '../../../simulation/reload/plan.ts'
 import type { Problem } from '../../model/problem.ts'
 import { findConfigRule } from '../../rules/rule-index.ts'
 import type { Mistake } from '../../wire/description/description.ts'
 import { describeEdit } from './changes.ts'
-import { type Pending, placeOf, type Side } from './pending.ts'
+import { type Pending, placeOf } from './pending.ts'
 
 /** @param held the VIPs that the director has */
-export function reportFatal(
-  mistake: Mistake,
-  host: string,
-  next: Side,
-  held: readonly string[] = [],
-): Problem {
+export function reportFatal(mistake: Mistake, host: string, held: readonly string[] = []): Problem {
   const rest = held.length === 0 ? '' : `, and may leave ${joinWords(held, 3)} behind: a split brain`
-  return {
-    rule: 'keepalived-would-end',
-    state: 'CRITICAL',
-    text: `keepalived ends there${rest}`,
-    ...explain(mistake, host, next),
-  }
+  const text = `keepalived ends there${rest}`
+  return { rule: 'keepalived-would-end', state: 'CRITICAL', text, ...explain(mistake, host) }
 }
 
-function explain({ rule, text, actions, place }: Mistake, host: string, next: Side) {
-  return { because: text, actions, location: placeOf(place, next, host), about: { host }, values: { rule } }
+function explain({ rule, text, actions, place }: Mistake, host: string) {
+  return { because: text, actions, location: place, about: { host }, values: { rule } }
 }
 
 /** Why keepalived does not run with the new file afterwards. */
 export function judgeRejection(
-  { host, plan, next, mistakes, testFailure }: Pending,
+  { host, plan, mistakes, testFailure }: Pending,
   held: readonly string[],
 ): Problem[] {
   const fatal = mistakes.filter(({ isFatal }) => isFatal)
-  const keeps = 'keepalived refuses the whole file, and keeps the loaded one'
-  if (plan.result === 'fatal') return fatal.map(each => reportFatal(each, host, next, held))
+  const text = 'keepalived refuses the whole file, and keeps the loaded one'
+  const refusal = { rule: 'reload-would-be-refused', state: 'WARNING', text, about: { host } } as const
+  if (plan.result === 'fatal') return fatal.map(each => reportFatal(each, host, held))
   if (plan.result === 'refused') {
-    const settings = plan.edits.flatMap(({ effect, before, after }) =>
-      effect === 'refused' ? ((after[0] ?? before[0])?.[0] ?? []) : [],
-    )
+    const settings = plan.edits.flatMap(each => (each.effect === 'refused' ? (keywordOf(each) ?? []) : []))
+    const because = `a reload cannot change ${joinWords(settings)}`
     const actions = [
       fix('Undo this change'),
-      {
-        ...fix(`Restart keepalived instead, if --stop ${host} is safe`),
-        isAlternative: true,
-      } as const,
+      orElse(fix(`Restart keepalived instead, if --stop ${host} is safe`)),
     ]
     return [
-      {
-        rule: 'reload-would-be-refused',
-        state: 'WARNING',
-        text: keeps,
-        because: `a reload cannot change ${joinWords(settings)}`,
-        actions,
-        about: { host },
-        values: { settings: settings.join() },
-      },
+      { ...refusal, because, actions, values: { settings: settings.join() } },
       ...fatal.map(each => ({
-        ...reportFatal(each, host, next),
+        ...reportFatal(each, host),
         text: 'keepalived cannot start with this file later',
       })),
     ]
   }
   const cause = fatal[0] ?? testFailure
-  if (cause === undefined || plan.result === 'loaded') return []
+  if (cause === undefined) return []
   if (plan.result === 'strict') {
-    const concern = reportFatal(cause, host, next, held)
-    return [
-      {
-        ...concern,
-        because: `with reload_check_config, each finding of keepalived -t is fatal: ${cause.text}`,
-      },
-    ]
+    const because = `with reload_check_config, each finding of keepalived -t is fatal: ${cause.text}`
+    return [{ ...reportFatal(cause, host, held), because }]
   }
   const because = `the test of reload_check_config fails: ${cause.text}`
-  return [
-    {
-      rule: 'reload-would-be-refused',
-      state: 'WARNING',
-      text: `${keeps}. Its next start may fail too`,
-      ...explain(cause, host, next),
-      because,
-    },
-  ]
+  return [{ ...refusal, ...explain(cause, host), text: `${text}. Its next start may fail too`, because }]
 }
 
-export function judgeMistakes({ host, next, loaded, mistakes }: Pending): Problem[] {
+function keywordOf({ before, after }: Edit): string | undefined {
+  return (after[0] ?? before[0])?.[0]
+}
+
+export function judgeMistakes({ host, loaded, mistakes }: Pending): Problem[] {
   return mistakes.flatMap((each): Problem | [] => {
     const rule = findConfigRule(each.rule)
     if (each.isFatal || rule?.state === 'OK' || rule?.state === 'advice' || each.rule === 'include-not-seen')
       return []
     const state: State = rule?.state === 'CRITICAL' && isRuinous(rule) ? 'CRITICAL' : 'WARNING'
     const text = `keepalived loads a file with a ${loaded.mistakes === undefined ? '' : 'new '}mistake`
-    return { rule: 'file-has-mistake', state, text, ...explain(each, host, next) }
+    return { rule: 'file-has-mistake', state, text, ...explain(each, host) }
   })
 }
 
@@ -111,22 +82,21 @@ export function judgeEdits(pending: Pending): Problem[] {
   return [...judgeMovedVips(pending), ...judgeDefects(pending), ...judgeIgnored(pending)]
 }
 
-function judgeMovedVips({ host, plan: { movedVips }, next }: Pending): Problem[] {
+function* judgeMovedVips(pending: Pending): Generator<Problem> {
+  const { movedVips } = pending.plan
   const [first] = movedVips
-  if (first === undefined) return []
+  if (first === undefined) return
   const vips = movedVips.map(({ address }) => address)
-  const { file, line } = first.to.vips.find(({ address }) => address === first.address)?.mark ?? first.to.mark
-  return [
-    {
-      rule: 'vip-changes-instance',
-      state: 'WARNING',
-      text: `${withVerb(vips, 'changes its', 'change their', 3)} instance, and may get lost`,
-      because: `${first.to.name} may add ${first.address} before ${first.from} removes it`,
-      actions: [fix('Remove the VIP with one reload, and add it with a second one')],
-      location: placeOf(`${file}:${line}`, next, host),
-      about: { host, vips },
-    },
-  ]
+  const mark = first.to.vips.find(({ address }) => address === first.address)?.mark ?? first.to.mark
+  yield {
+    rule: 'vip-changes-instance',
+    state: 'WARNING',
+    text: `${withVerb(vips, 'changes its', 'change their', 3)} instance, and may get lost`,
+    because: `${first.to.name} may add ${first.address} before ${first.from} removes it`,
+    actions: [fix('Remove the VIP with one reload, and add it with a second one')],
+    location: placeOf(mark, pending),
+    about: { host: pending.host, vips },
+  }
 }
 
 const defectWords: Readonly<Record<DefectName, string>> = {
@@ -155,21 +125,18 @@ function judgeDefects({ host, plan, loaded }: Pending): Problem[] {
 }
 
 /** `state` only names the first role, and nobody expects more of it. */
-function judgeIgnored({ host, plan }: Pending): Problem[] {
-  const ignored: Effect = 'ignored until a restart'
+function* judgeIgnored({ host, plan }: Pending): Generator<Problem> {
   const edits = plan.edits.filter(
-    ({ effect, before, after }) => effect === ignored && (after[0] ?? before[0])?.[0] !== 'state',
+    each => each.effect === 'ignored until a restart' && keywordOf(each) !== 'state',
   )
-  if (edits.length === 0) return []
+  if (edits.length === 0) return
   const details = edits.map(each => describeEdit(each).detail ?? '')
-  return [
-    {
-      rule: 'change-needs-restart',
-      state: 'OK',
-      text: 'keepalived ignores a change until its next start',
-      because: `a reload does not apply this: ${joinWords([...new Set(details)], 3)}`,
-      actions: [],
-      about: { host },
-    },
-  ]
+  yield {
+    rule: 'change-needs-restart',
+    state: 'OK',
+    text: 'keepalived ignores a change until its next start',
+    because: `a reload does not apply this: ${joinWords([...new Set(details)], 3)}`,
+    actions: [],
+    about: { host },
+  }
 }

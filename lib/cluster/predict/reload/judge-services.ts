@@ -1,8 +1,8 @@
 /** What a reload does to the clients of the virtual servers. */
 
-import { type Action, elsewhere, fix, look } from '../../../core/action.ts'
+import { fix } from '../../../core/action.ts'
+import { groupAlike } from '../../../core/group-alike.ts'
 import type { Mark } from '../../../core/mark.ts'
-import type { State } from '../../../core/state.ts'
 import { count, joinWords, plural } from '../../../core/text.ts'
 import type { ServiceCourse } from '../../../simulation/ipvs/course.ts'
 import { countEntries, failChecks, serve } from '../../../simulation/ipvs/outcome.ts'
@@ -11,15 +11,14 @@ import { timeToAdmit, timeToNotice } from '../../../simulation/ipvs/timing.ts'
 import type { ServerPlan } from '../../../simulation/reload/servers.ts'
 import type { ServicePlan } from '../../../simulation/reload/services.ts'
 import type { Problem } from '../../model/problem.ts'
-import { aboutServices, nameServices } from '../services/words.ts'
-import { formatSeconds } from '../words.ts'
-import type { Health } from './health.ts'
-import { type Pending, placeOf } from './pending.ts'
+import { addUp } from '../prediction.ts'
+import { describeQuorum, harms } from '../services/outcomes.ts'
+import { aboutServices, checkDrift, formatSeconds, nameServices } from '../words.ts'
+import type { Reload } from './health.ts'
+import { placeOf } from './pending.ts'
 
 /** The director, at the moment of its reload. */
-export interface Setting {
-  readonly pending: Pending
-  readonly health: Health
+export interface Setting extends Reload {
   /** Its table was read. */
   readonly isLive: boolean
   /** It has the clients of this service. */
@@ -27,53 +26,51 @@ export interface Setting {
 }
 
 /** Services and real servers with the same finding share a concern. */
-interface Finding {
-  readonly rule: string
-  readonly state: State
+interface Finding extends Pick<Problem, 'rule' | 'state'> {
   /** Tells findings with the same rule apart. */
-  readonly kind?: string
-  readonly service: ServicePlan
+  readonly kind?: unknown
   readonly members?: readonly Member[]
   readonly mark?: Mark
-  describe(
-    services: string,
-    servers: string,
-    all: readonly Finding[],
-  ): Pick<Problem, 'text' | 'because' | 'actions'>
+  describe(group: Group): Pick<Problem, 'text' | 'because' | 'actions'>
 }
 
+/** All that shares a concern, and its names. */
+interface Group {
+  readonly plans: readonly ServicePlan[]
+  readonly services: string
+  readonly members: readonly Member[]
+  readonly servers: string
+}
+
+type Findings = Generator<Finding>
+
 export function judgeServices(setting: Setting): Problem[] {
-  const { host, plan, next } = setting.pending
-  const findings = plan.services.flatMap(service =>
-    [
-      judgeRemoval,
-      judgeOutcome,
-      judgeAdmission,
-      judgeDeparture,
-      judgeReturn,
-      judgeHealth,
-      judgeHandwork,
-    ].flatMap(judge => judge(service, setting)),
+  const judges = [
+    judgeRemoval,
+    judgeOutcome,
+    judgeAdmission,
+    judgeDeparture,
+    judgeReturn,
+    judgeHealth,
+    judgeHandwork,
+  ]
+  const findings = setting.plan.services.flatMap(service =>
+    judges.flatMap(judge => [...judge(service, setting)].map(each => ({ ...each, service }))),
   )
-  return [...Map.groupBy(findings, ({ rule, state, kind }) => `${rule} ${state} ${kind}`).values()].flatMap(
-    all =>
-      all.slice(0, 1).map(({ rule, state, mark, describe }) => {
-        const services = all.map(({ service }) => service)
-        const servers = addressesOf(all.flatMap(({ members = [] }) => members))
-        return {
-          rule,
-          state,
-          ...describe(nameServices(services), joinWords(servers, 3), all),
-          location: mark && placeOf(`${mark.file}:${mark.line}`, next, host),
-          about: aboutServices(services, host, servers.length > 0 ? servers : undefined),
-        }
-      }),
-  )
+  return groupAlike(findings, ({ rule, state, kind }) => JSON.stringify([rule, state, kind])).map(all => {
+    const [{ rule, state, mark, describe }] = all
+    const plans = all.map(({ service }) => service)
+    const members = all.flatMap(each => each.members ?? [])
+    const servers = addressesOf(members)
+    const words = describe({ services: nameServices(plans), servers: joinWords(servers, 3), members, plans })
+    const about = aboutServices(plans, setting.host, servers)
+    return { rule, state, ...words, location: mark && placeOf(mark, setting), about }
+  })
 }
 
 /** The services whose real servers change, on the director that has their clients. */
 export function listCourses(setting: Setting): ServiceCourse[] {
-  return setting.pending.plan.services.flatMap((service): ServiceCourse | [] => {
+  return setting.plan.services.flatMap((service): ServiceCourse | [] => {
     const { key, vip, before, after } = service
     const old = before && serve(before)
     const result =
@@ -86,7 +83,7 @@ export function listCourses(setting: Setting): ServiceCourse[] {
     return {
       key,
       vip,
-      director: setting.pending.host,
+      director: setting.host,
       before: old?.after ?? [],
       was: old?.outcome,
       ...result,
@@ -107,7 +104,7 @@ function listLeaving({ before, after, removed }: ServicePlan): readonly Member[]
 }
 
 function countUse(members: readonly Member[]): number {
-  return countOpen(members) ?? members.reduce((sum, { entries }) => sum + entries, 0)
+  return countOpen(members) ?? addUp(members, ({ entries }) => entries)
 }
 
 function describeUse(members: readonly Member[]): string {
@@ -117,107 +114,88 @@ function describeUse(members: readonly Member[]): string {
     : count(number, open === undefined ? 'recent connection' : 'open connection')
 }
 
-function judgeRemoval(service: ServicePlan, { isActive, isLive, pending: { host } }: Setting): Finding[] {
+function* judgeRemoval(service: ServicePlan, { isActive, isLive, host }: Setting): Findings {
   const { before, after } = service
-  if (
-    before === undefined ||
-    after !== undefined ||
-    !isActive(service) ||
-    (isLive && countEntries(before) === 0)
-  )
-    return []
-  const describe: Finding['describe'] = (services, _, all) => ({
+  if (before === undefined || after !== undefined) return
+  if (!isActive(service) || (isLive && countEntries(before) === 0)) return
+  const describe = ({ services, plans }: Group) => ({
     text: `${isLive ? '' : 'any '}clients of ${services} are refused`,
-    because: `the new file lacks ${plural(all.length, 'this virtual server', 'these virtual servers')}${isLive ? `, but ${host} has ${describeUse(all.flatMap(each => listLeaving(each.service)))} there` : ''}`,
+    because: `the new file lacks ${plural(plans.length, 'this virtual server', 'these virtual servers')}${isLive ? `, but ${host} has ${describeUse(plans.flatMap(listLeaving))} there` : ''}`,
     actions: [fix('Keep the virtual server until its clients have gone')],
   })
-  return [{ rule: 'service-would-be-removed', state: isLive ? 'CRITICAL' : 'WARNING', service, describe }]
+  yield { rule: 'service-would-be-removed', state: isLive ? 'CRITICAL' : 'WARNING', describe }
 }
 
-const outcomeWords: Partial<
-  Record<ServiceCourse['outcome'], readonly [rule: string, text: (services: string) => string]>
-> = {
-  'no server': ['no-server-would-remain', services => `clients of ${services} get no answer`],
-  'sorry server': ['sorry-server-would-answer', services => `clients of ${services} get the sorry server`],
-  'some refused': ['clients-would-be-refused', services => `some clients of ${services} are refused`],
-}
-
-function judgeOutcome(service: ServicePlan, setting: Setting): Finding[] {
+function* judgeOutcome(service: ServicePlan, setting: Setting): Findings {
   const { before, after } = service
-  if (after === undefined) return []
+  if (after === undefined) return
   const { pool, quorum: later } = settle(after, setting)
   const quorum = service.quorum ?? later
   const { outcome } = serve(pool)
-  const words = before !== undefined && serve(before).outcome === outcome ? undefined : outcomeWords[outcome]
-  if (words === undefined && (quorum === undefined || outcome !== 'served')) return []
-  const [rule, describeClients] = words ?? [
-    'quorum-would-be-lost',
-    (services: string) => `the quorum of ${services} is lost, although clients are still served`,
-  ]
-  const [because, action] =
-    outcome === 'some refused'
-      ? [
-          `${pool.scheduler} keeps choosing a real server with weight 0`,
-          `Add ${pool.scheduler}-fallback to the virtual server`,
-        ]
-      : quorum !== undefined && quorum.weight > 0
-        ? [
-            `the remaining weights add up to ${quorum.weight}, but the quorum needs ${quorum.needed}`,
-            'Keep more weight, or lower the quorum',
-          ]
-        : [
-            'each remaining real server is down, fails its health check, or has weight 0',
-            'Keep a healthy real server with a weight above 0',
-          ]
+  const isNew = before === undefined || serve(before).outcome !== outcome
+  const harm = isNew && outcome in harms ? harms[outcome as keyof typeof harms] : undefined
+  if (harm === undefined && (quorum === undefined || outcome !== 'served')) return
+  const cause = outcome === 'some refused' ? pool.scheduler : quorum?.weight ? quorum : undefined
+  const [because, action] = explainHarm(cause)
   const isActive = setting.isActive(service)
   // A new service has no clients yet.
-  const state = isActive && words !== undefined && before !== undefined ? 'CRITICAL' : 'WARNING'
-  const start = isActive || words === undefined ? '' : `after a failover to ${setting.pending.host}, `
-  const describe = (services: string) => ({
-    text: `${start}${describeClients(services)}`,
+  const state = isActive && harm !== undefined && before !== undefined ? 'CRITICAL' : 'WARNING'
+  const describe = ({ services }: Group) => ({
+    text: harm
+      ? `${isActive ? '' : `after a failover to ${setting.host}, `}${harm.tell(services)}`
+      : `the quorum of ${services} is lost, although clients are still served`,
     because,
     actions: [fix(action)],
   })
-  return [{ rule, state, kind: `${start}${because}`, service, mark: after.block.mark, describe }]
+  const kind = [harm && isActive, cause]
+  yield { rule: harm?.rule ?? 'quorum-would-be-lost', state, kind, mark: after.block.mark, describe }
+}
+
+/** @param cause a scheduler that refuses clients, or a quorum that the remaining weights miss */
+function explainHarm(cause: string | ServiceCourse['quorum']): [because: string, action: string] {
+  if (typeof cause === 'string')
+    return [
+      `${cause} keeps choosing a real server with weight 0`,
+      `Add ${cause}-fallback to the virtual server`,
+    ]
+  if (cause !== undefined) return [describeQuorum(cause), 'Keep more weight, or lower the quorum']
+  return [
+    'each remaining real server is down, fails its health check, or has weight 0',
+    'Keep a healthy real server with a weight above 0',
+  ]
 }
 
 /** A failover takes about so many seconds. */
 const usualGap = 5
 
 /** With alpha, a new real server waits for its first check. But the old ones go at once. */
-function judgeAdmission(service: ServicePlan, { isActive }: Setting): Finding[] {
+function* judgeAdmission(service: ServicePlan, { isActive }: Setting): Findings {
   const { before, after, servers } = service
   const members = servers.filter(isServing)
   const isWaiting = ({ isNew, real }: ServerPlan) => isNew && real.checkers.some(({ alpha }) => alpha)
-  if (before === undefined || members.length === 0 || !members.every(isWaiting)) return []
-  if (!isActive(service) || serve(before).outcome !== 'served') return []
+  if (before === undefined || members.length === 0 || !members.every(isWaiting)) return
+  if (!isActive(service) || serve(before).outcome !== 'served') return
   const { most = Number.POSITIVE_INFINITY } = timeToAdmit(members, 'warmup') ?? {}
-  const wait = Number.isFinite(most) ? `for up to ${formatSeconds(most)}` : 'until a health check has passed'
-  const describe = (services: string) => ({
-    text: `clients of ${services} get ${after?.block.sorryServer ? 'the sorry server' : 'no answer'} ${wait}`,
+  const seconds = Number.isFinite(most) ? formatSeconds(most) : undefined
+  const describe = ({ services }: Group) => ({
+    text: `clients of ${services} get ${after?.block.sorryServer ? 'the sorry server' : 'no answer'} ${seconds ? `for up to ${seconds}` : 'until a health check has passed'}`,
     because:
       'keepalived takes all its real servers for new, and with alpha they must pass their checks first',
     actions: [fix('Add the new real servers with one reload and remove the old ones later, or lower warmup')],
   })
   const state = most > usualGap ? 'CRITICAL' : 'WARNING'
-  return [
-    { rule: 'servers-would-wait', state, kind: wait, service, members, mark: after?.block.mark, describe },
-  ]
+  yield { rule: 'servers-would-wait', state, kind: seconds, members, mark: after?.block.mark, describe }
 }
 
-function judgeDeparture(service: ServicePlan, { isActive, isLive }: Setting): Finding[] {
+function* judgeDeparture(service: ServicePlan, { isActive, isLive }: Setting): Findings {
   const members = service.removed.filter(each => (isLive ? (each.open ?? each.entries) > 0 : isServing(each)))
-  if (members.length === 0 || !isActive(service)) return []
-  const describe: Finding['describe'] = (services, servers, all) => {
-    const leaving = all.flatMap(each => each.members ?? [])
-    const use = isLive ? describeUse(leaving) : 'any open connections'
-    return {
-      text: `${use} to ${servers} ${isLive && countUse(leaving) === 1 ? 'breaks' : 'break'}`,
-      because: `keepalived removes ${plural(addressesOf(leaving).length, 'it', 'them')} from ${services} at once`,
-      actions: [fix('Use weight 0 first, and remove the real server when its connections have ended')],
-    }
-  }
-  return [{ rule: 'connections-would-break', state: 'WARNING', service, members, describe }]
+  if (members.length === 0 || !isActive(service)) return
+  const describe = ({ services, servers, members: all }: Group) => ({
+    text: `${isLive ? describeUse(all) : 'any open connections'} to ${servers} ${isLive && countUse(all) === 1 ? 'breaks' : 'break'}`,
+    because: `keepalived removes ${plural(addressesOf(all).length, 'it', 'them')} from ${services} at once`,
+    actions: [fix('Use weight 0 first, and remove the real server when its connections have ended')],
+  })
+  yield { rule: 'connections-would-break', state: 'WARNING', members, describe }
 }
 
 function describeWait(members: readonly Member[]): string {
@@ -225,94 +203,71 @@ function describeWait(members: readonly Member[]): string {
   return most === undefined ? 'until a health check notices' : `for up to ${formatSeconds(most)}`
 }
 
+const addAlpha = fix('Add alpha to the virtual server, so that a real server must pass its checks first')
+
 /** A check that was only too strict may have been repaired. */
-function judgeReturn(service: ServicePlan, { isActive, health }: Setting): Finding[] {
+function* judgeReturn(service: ServicePlan, { isActive, health }: Setting): Findings {
   const isDoubtful = ({ returns, real }: ServerPlan) =>
     returns !== undefined && !health.passed.includes(real.address) && !health.failures.has(real)
   const members = service.servers.filter(isDoubtful)
-  if (members.length === 0 || !isActive(service)) return []
-  const verb = members.every(({ returns }) => returns === 'surely') ? 'go' : 'may go'
-  const describe = (services: string, servers: string) => ({
-    text: `clients of ${services} ${verb} to ${servers} again, which is down now`,
+  if (members.length === 0 || !isActive(service)) return
+  const isCertain = members.every(({ returns }) => returns === 'surely')
+  const describe = ({ services, servers }: Group) => ({
+    text: `clients of ${services} ${isCertain ? 'go' : 'may go'} to ${servers} again, which is down now`,
     because: 'a changed health check forgets its failure',
-    actions: [fix('Add alpha to the virtual server, so that a real server must pass its checks first')],
+    actions: [addAlpha],
   })
-  return [
-    {
-      rule: 'dead-server-would-return',
-      state: 'WARNING',
-      kind: verb,
-      service,
-      members,
-      mark: members[0]?.real.mark,
-      describe,
-    },
-  ]
+  const mark = members[0]?.real.mark
+  yield { rule: 'dead-server-would-return', state: 'WARNING', kind: isCertain, members, mark, describe }
 }
 
-function judgeHealth(service: ServicePlan, { isActive, health, pending: { host } }: Setting): Finding[] {
-  return service.servers.flatMap((member): Finding | [] => {
+function* judgeHealth(service: ServicePlan, { isActive, health, host }: Setting): Findings {
+  for (const member of service.servers) {
     const { real, isNew, returns, untried } = member
     const failure = health.failures.get(real)
-    if (failure === undefined || (!member.isAlive && returns === undefined)) return []
+    if (failure === undefined || (!member.isAlive && returns === undefined)) continue
     const { text, isFromDirector } = failure
     const isTrusted = (isNew && !real.checkers.some(({ alpha }) => alpha)) || returns === 'surely'
     const isHurting = isTrusted && isServing(member) && isActive(service) && service.before !== undefined
-    const actions: Action[] = [fix('Repair the real server, or correct its health check')]
-    if (isTrusted)
-      actions.push(fix('Add alpha to the virtual server, so that a real server must pass its checks first'))
-    const describe: Finding['describe'] = (services, servers, all) => ({
+    const describe = ({ services, servers, members }: Group) => ({
       text: isHurting
-        ? `some clients of ${services} go to ${servers} ${describeWait(all.flatMap(({ members = [] }) => members))}, although it fails its health check`
+        ? `some clients of ${services} go to ${servers} ${describeWait(members)}, although it fails its health check`
         : `${host} ${isFromDirector ? 'does' : 'may'} not use ${servers} for ${services}`,
       because: `the ${isNew ? '' : 'changed '}check fails from ${isFromDirector ? host : `this host (not run on ${host})`}: ${text}`,
-      actions,
+      actions: [fix('Repair the real server, or correct its health check'), ...(isTrusted ? [addAlpha] : [])],
     })
     const state = isHurting && isFromDirector ? 'CRITICAL' : 'WARNING'
-    return {
+    const kind = [isHurting, text]
+    yield {
       rule: 'health-check-would-fail',
       state,
-      kind: `${isHurting} ${text}`,
-      service,
+      kind,
       members: [member],
       mark: untried[0]?.mark,
       describe,
     }
-  })
+  }
 }
 
 /** A reload compares two files, so it neither knows nor repairs what differs in the kernel. */
-function judgeHandwork(service: ServicePlan, { pending: { host } }: Setting): Finding[] {
-  const { after, servers, strangers } = service
-  const compare = [elsewhere(look(`On ${host}, run`, 'check_ipvs_drift'))]
+function* judgeHandwork({ after, servers, strangers }: ServicePlan, { host }: Setting): Findings {
   const undone = servers.filter(({ byHand }) => byHand === 'undone')
   const kept = [...servers.filter(({ byHand }) => byHand === 'kept'), ...strangers]
-  const findings: Finding[] = []
   if (undone.length > 0) {
-    const describe = (services: string, names: string) => ({
-      text: `${names} in ${services} gets the weight of the file again`,
+    const describe = (group: Group) => ({
+      text: `${group.servers} in ${group.services} gets the weight of the file again`,
       because: 'somebody has changed it with ipvsadm, and this reload sends the real server to the kernel',
-      actions: [fix('Write the weight that it should have into the file'), ...compare],
+      actions: [fix('Write the weight that it should have into the file'), checkDrift(host)],
     })
-    findings.push({
-      rule: 'change-by-hand-undone',
-      state: 'WARNING',
-      service,
-      members: undone,
-      mark: undone[0]?.real.mark,
-      describe,
-    })
+    const mark = undone[0]?.real.mark
+    yield { rule: 'change-by-hand-undone', state: 'WARNING', members: undone, mark, describe }
   }
-  if (
-    after !== undefined &&
-    (kept.length > 0 || after.isMissing || after.scheduler !== after.block.scheduler)
-  ) {
-    const describe = (services: string) => ({
+  if (after && (kept.length > 0 || after.isMissing || after.scheduler !== after.block.scheduler)) {
+    const describe = ({ services }: Group) => ({
       text: `the kernel still differs from the file in ${services}`,
       because: 'a reload does not undo what somebody has changed with ipvsadm',
-      actions: compare,
+      actions: [checkDrift(host)],
     })
-    findings.push({ rule: 'change-by-hand-stays', state: 'OK', service, members: kept, describe })
+    yield { rule: 'change-by-hand-stays', state: 'OK', members: kept, describe }
   }
-  return findings
 }

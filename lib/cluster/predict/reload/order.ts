@@ -1,17 +1,23 @@
 /** In which order several directors should load their files. */
-import { fitToDirectors } from '../../../checks/fit-hints.ts'
-import { type Action, daemon, elsewhere, fix, look } from '../../../core/action.ts'
-import { severity, worst } from '../../../core/state.ts'
+import { type Action, daemon, elsewhere, fix, look, type Verb } from '../../../core/action.ts'
+import { severity } from '../../../core/state.ts'
 import { joinWords } from '../../../core/text.ts'
+import type { Event } from '../../../simulation/situation.ts'
 import type { Cluster } from '../../model/cluster.ts'
-import { findGap, hasMoved } from '../moves.ts'
-import { type Step, stateOf } from '../prediction.ts'
-import { formatSeconds } from '../words.ts'
-import { listHeld, type Played, playEvents, playReload, type Reload } from './step.ts'
+import type { Problem } from '../../model/problem.ts'
+import { assess } from '../assess.ts'
+import { formatLongestGap, hasMoved } from '../moves.ts'
+import { isAllowed, type Played, type Step, stateOf } from '../prediction.ts'
+import { fitToHost } from '../words.ts'
+import type { Reload } from './health.ts'
+import { isStopped } from './pending.ts'
+import { listHeld, playReload } from './step.ts'
 
 export interface Sequence {
   readonly reloads: readonly Reload[]
   readonly played: readonly Played[]
+  /** Of all its steps. */
+  readonly concerns: readonly Problem[]
 }
 
 /** With more directors, only two orders are tried. */
@@ -24,8 +30,8 @@ export function rankOrders(reloads: readonly Reload[], cluster: Cluster): Sequen
   return orders.map(order => playOrder(order, cluster)).toSorted(compare)
 }
 
-function countHeld({ host }: Reload, { situation }: Cluster): number {
-  return listHeld(situation.directors.find(({ name }) => name === host)).length
+function countHeld({ host }: Reload, cluster: Cluster): number {
+  return listHeld(cluster, host).length
 }
 
 function permute<Item>(items: readonly Item[]): Item[][] {
@@ -37,32 +43,23 @@ function playOrder(reloads: readonly Reload[], cluster: Cluster): Sequence {
   const played: Played[] = []
   for (const each of reloads) {
     const situation = played.at(-1)?.after ?? cluster.situation
-    played.push(
-      playReload(
-        each,
-        { ...cluster, situation },
-        played.map(({ question }) => question.host),
-      ),
-    )
+    const earlier = played.map(({ question }) => question.host)
+    played.push(playReload(each, { ...cluster, situation }, earlier))
   }
-  return { reloads, played }
-}
-
-export function rate({ played }: Pick<Sequence, 'played'>): ReturnType<typeof stateOf> {
-  return worst(['OK', ...played.map(stateOf)])
+  return { reloads, played, concerns: played.flatMap(({ concerns }) => concerns) }
 }
 
 function compare(one: Sequence, other: Sequence): number {
   const countMoves = ({ played }: Sequence) =>
     played.flatMap(({ vips }) => vips.filter(each => hasMoved(each) || each.vacant)).length
-  return severity(rate(other)) - severity(rate(one)) || countMoves(one) - countMoves(other)
+  return severity(stateOf(other)) - severity(stateOf(one)) || countMoves(one) - countMoves(other)
 }
 
 /** If the directors reject each other in between, only one of them may run meanwhile. */
 export function findDetour(
   { reloads, played }: Sequence,
   cluster: Cluster,
-): { readonly action: Action; readonly steps: Step[]; readonly last: Played } | undefined {
+): { readonly action: Action; readonly steps: Step[]; readonly last?: Played } | undefined {
   const isSplit = played
     .slice(0, -1)
     .some(({ concerns }) =>
@@ -72,56 +69,38 @@ export function findDetour(
     (one, other) => countHeld(other, cluster) - countHeld(one, cluster),
   )
   if (!isSplit || master === undefined) return undefined
-  const stopped = playEvents(
-    cluster,
-    master.host,
-    ...standbys.map(({ host }) => ({ kind: 'stops', director: host }) as const),
-  )
+  const stops = standbys.map(({ host }): Event => ({ kind: 'stops', director: host }))
+  const stopped = assess(cluster, { kind: 'reload', host: master.host }, stops)
   const rest = playOrder([master, ...standbys], { ...cluster, situation: stopped.after })
-  const all = [stopped, ...rest.played]
-  const last = all.at(-1)
-  if (last === undefined || !['OK', 'WARNING'].includes(rate({ played: all }))) return undefined
+  if (!isAllowed(stopped) || !isAllowed(rest)) return undefined
   const names = joinWords(standbys.map(({ host }) => host))
-  const describeGap = ({ vips }: Played) => {
-    const seconds = Math.max(0, ...vips.map(each => findGap(each)?.most ?? 0))
-    return seconds < 0.05 ? undefined : `clients get no answer for up to ${formatSeconds(seconds)}`
-  }
   const steps = [
     ...standbys.map(each => ({ action: command('stop', each, cluster) })),
-    ...rest.reloads.map((each, at) => ({
-      action: command(at === 0 ? 'reload' : 'start', each, cluster),
-      detail: describeGap(rest.played[at] ?? last),
-    })),
+    ...rest.reloads.map((each, at) => {
+      const gap = formatLongestGap(rest.played[at]?.vips ?? [])
+      const detail = gap && `clients get no answer for up to ${gap}`
+      return { action: command(at === 0 ? 'reload' : 'start', each, cluster), detail }
+    }),
   ]
   const action = elsewhere(
     fix(`Stop keepalived on ${names}, reload ${master.host}, and then start ${names} with the new file`),
   )
-  return { action, steps: finishSteps(steps, cluster), last }
+  return { action, steps: finishSteps(steps, cluster), last: rest.played.at(-1) }
 }
 
 export function listSteps({ reloads }: Sequence, cluster: Cluster): Step[] {
-  const isStopped = ({ host }: Reload) =>
-    cluster.situation.directors.some(each => each.name === host && each.keepalived === 'stopped')
-  return finishSteps(
-    reloads.map(each => ({ action: command(isStopped(each) ? 'start' : 'reload', each, cluster) })),
-    cluster,
-  )
+  const load = (each: Reload) => command(isStopped(cluster, each.host) ? 'start' : 'reload', each, cluster)
+  const steps = reloads.map(each => ({ action: load(each) }))
+  return finishSteps(steps, cluster)
 }
 
 function finishSteps(steps: readonly Omit<Step, 'status'>[], { isFilesOnly, isSaved }: Cluster): Step[] {
-  const confirm =
-    isFilesOnly || isSaved
-      ? []
-      : [{ action: look('Run this command again, to see whether the file has arrived') }]
-  return [...steps, ...confirm].map((each, at) => ({ ...each, status: at === 0 ? 'next' : 'later' }))
+  const confirm = { action: look('Run this command again, to see whether the file has arrived') }
+  const all = isFilesOnly || isSaved ? steps : [...steps, confirm]
+  return all.map((each, at) => ({ ...each, status: at === 0 ? 'next' : 'later' }))
 }
 
-function command(
-  verb: 'stop' | 'start' | 'reload',
-  { host, file, waiting }: Reload,
-  { findDirector }: Cluster,
-): Action {
+function command(verb: Verb, { host, file, waiting }: Reload, cluster: Cluster): Action {
   const install = verb === 'stop' || file === undefined || waiting !== undefined ? '' : `install ${file} and `
-  const action = fix(`On ${host}, ${install}${verb} keepalived`, daemon[verb])
-  return fitToDirectors([{ host, manager: findDirector(host)?.manager }], () => action)[0] ?? action
+  return fitToHost(cluster, host, fix(`On ${host}, ${install}${verb} keepalived`, daemon[verb]))
 }

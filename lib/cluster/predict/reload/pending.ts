@@ -1,6 +1,7 @@
 /** Finds out what a director has loaded, and what it is to load. */
 
-import { type Action, elsewhere, fix, look } from '../../../core/action.ts'
+import { type Action, fix } from '../../../core/action.ts'
+import type { Mark } from '../../../core/mark.ts'
 import type { Model } from '../../../parsers/keepalived/model.ts'
 import { readFiles } from '../../../parsers/keepalived/read-config.ts'
 import { withoutSecrets } from '../../../parsers/keepalived/without-secrets.ts'
@@ -17,6 +18,9 @@ import { findConfigRule } from '../../rules/rule-index.ts'
 import { Refusal } from '../../site/refusal.ts'
 import type { Description, Mistake } from '../../wire/description/description.ts'
 import { unpackOutline } from '../../wire/description/outline.ts'
+import { describeSilence } from '../doubts.ts'
+import { findSimulated } from '../moves.ts'
+import { cannotPredict, findCause } from '../words.ts'
 
 export interface Request {
   readonly host: string
@@ -48,7 +52,8 @@ export interface Pending extends Request {
 /** A reload of which one side is unknown. */
 export interface Obscure extends Request {
   readonly concern: Problem
-  readonly next?: Side
+  /** Of the new file, if that side is known. */
+  readonly mistakes?: readonly Mistake[]
 }
 
 type Reading = Pick<Context, 'probes' | 'deadline'>
@@ -65,33 +70,24 @@ export async function readPending(
   const { description, copy, silence } = source
   const obscure = (because: string, actions: readonly Action[], next?: Side, location?: string): Obscure => ({
     ...request,
-    next,
-    concern: {
-      rule: 'cannot-predict',
-      state: 'UNKNOWN',
-      text: 'the result is unknown',
-      because,
-      actions: actions.map(elsewhere),
-      location,
-      about: { host },
-    },
+    mistakes: next?.mistakes,
+    concern: cannotPredict(because, actions, { location, about: { host } }),
   })
   const onDisk = description && (description.edited ?? description)
   const given = file === undefined ? undefined : await readSide(file, source, reading)
   const isSilent =
     description === undefined ? copy === undefined || file === undefined : source.isCurrent !== true
-  if (isSilent)
-    return obscure(
-      `${host} does not describe its configuration: ${silence?.text ?? 'no answer'}`,
-      silence?.hint ?? [look('Find the cause', 'lvs-checks status')],
-      given,
-    )
-  const loaded = description === undefined ? await readSide(copy ?? '', source, reading) : toSide(description)
-  const next = given ?? (onDisk && toSide(onDisk)) ?? loaded
+  if (isSilent) return obscure(describeSilence(host, silence), silence?.hint ?? [findCause], given)
+  const loaded =
+    description === undefined ? await readSide(copy ?? '', source, reading) : toSide(description, host)
+  const next = given ?? (onDisk && toSide(onDisk, host)) ?? loaded
   const hole = next.mistakes?.find(each => isHole(each, loaded))
-  if (hole !== undefined) return obscure(hole.text, hole.actions, undefined, placeOf(hole.place, next, host))
-  const state = cluster.situation.directors.find(({ name }) => name === host) ?? {}
-  const pending = makePending({ ...request, source, loaded, next }, state)
+  if (hole !== undefined) return obscure(hole.text, hole.actions, undefined, hole.place)
+  const pending = {
+    ...request,
+    source,
+    ...compareSides(loaded, next, findSimulated(cluster.situation, host)),
+  }
   if (description?.loaded === 'no' && description.edited === undefined) {
     const isThere = pending.plan.edits.length === 0
     const what = isThere ? `the new file is on ${host}, but keepalived has` : `keepalived on ${host} has`
@@ -99,7 +95,9 @@ export async function readPending(
     return obscure(because, listWaysToLoaded(request, cluster), next)
   }
   const { edited } = description ?? {}
-  const isWaiting = edited !== undefined && (given === undefined || areEqual(toSide(edited), given))
+  const isWaiting =
+    edited !== undefined &&
+    (given === undefined || compareSides(toSide(edited, host), given).plan.edits.length === 0)
   return { ...pending, waiting: isWaiting ? edited : undefined }
 }
 
@@ -114,30 +112,27 @@ function listWaysToLoaded({ host, file = 'NEW.conf' }: Request, { directors }: C
   ]
 }
 
-function makePending(
-  known: Pick<Pending, 'host' | 'file' | 'source' | 'loaded' | 'next'>,
-  state: Parameters<typeof planReload>[2],
-): Pending {
-  const { loaded, next } = known
+function compareSides(
+  loaded: Side,
+  next: Side,
+  state: Parameters<typeof planReload>[2] = {},
+): Omit<Pending, 'host' | 'source'> {
   const all = next.mistakes ?? []
-  const old = new Set(loaded.mistakes?.map(({ rule, text }) => `${rule} ${text}`))
-  const testFailure =
-    all.find(({ rule }) => isReportedByTest(rule)) ?? findInsecurity(next.outline?.entries ?? [])
+  // A description has nothing but the sentence to tell two mistakes with the same rule apart: each edit moves their lines.
+  const identify = ({ rule, text }: Mistake) => `${rule} ${text}`
+  const old = new Set(loaded.mistakes?.map(identify))
+  const testFailure = findTestFailure(all, isInsecure(next.outline?.entries ?? []))
   const verdicts = { isFatal: all.some(({ isFatal }) => isFatal), failsTest: testFailure !== undefined }
+  const mistakes = all.filter(each => each.isFatal || !old.has(identify(each)))
+  return { loaded, next, plan: planReload(loaded, { ...next, ...verdicts }, state), mistakes, testFailure }
+}
+
+function toSide({ model, outline, mistakes }: Description, host: string): Side {
   return {
-    ...known,
-    plan: planReload(loaded, { ...next, ...verdicts }, state),
-    mistakes: all.filter(({ rule, text, isFatal }) => isFatal || !old.has(`${rule} ${text}`)),
-    testFailure,
+    model,
+    outline: outline === undefined ? undefined : unpackOutline(outline),
+    mistakes: mistakes?.map(each => ({ ...each, place: each.place && `${host}:${each.place}` })),
   }
-}
-
-function areEqual(one: Side, other: Side): boolean {
-  return planReload(one, { ...other, isFatal: false, failsTest: false }, {}).edits.length === 0
-}
-
-function toSide({ model, outline, mistakes }: Description): Side {
-  return { model, outline: outline === undefined ? undefined : unpackOutline(outline), mistakes }
 }
 
 /** Reads a file of this host as the director would. */
@@ -162,28 +157,38 @@ async function readSide(
 
 /** A part of the new file is unknown. A pattern without a match is harmless if the loaded file has it too. */
 function isHole({ rule }: Mistake, loaded: Side): boolean {
-  if (rule !== 'include-not-seen')
-    return rule === 'include-not-copied' || findConfigRule(rule)?.state === 'UNKNOWN'
+  if (rule !== 'include-not-seen') return findConfigRule(rule)?.state === 'UNKNOWN'
   return !loaded.mistakes?.some(each => each.rule === rule || each.rule === 'include-no-match')
 }
 
-function isReportedByTest(rule: string): boolean {
-  const known = findConfigRule(rule)
-  return known !== undefined && known.silence === undefined && !rule.startsWith('include-not')
+/** The first reason why `keepalived -t` fails. A rule explains its silence if that test does not report it. */
+export function findTestFailure(mistakes: readonly Mistake[], isInsecure: boolean): Mistake | undefined {
+  const reported = mistakes.find(({ rule }) => {
+    const known = findConfigRule(rule)
+    return known !== undefined && known.silence === undefined && rule !== 'include-not-seen'
+  })
+  if (reported !== undefined || !isInsecure) return reported
+  const actions = [fix('Add enable_script_security to global_defs')]
+  return { rule: 'script-security', text: 'the file has scripts, but no enable_script_security', actions }
 }
 
 const script = /^(?:script|misc_path|notify(?:_(?:master|backup|fault|stop|up|down)\w*)?|quorum_(?:up|down))$/
 
 /** keepalived runs such scripts, but its test fails. */
-function findInsecurity(entries: Outline): Mistake | undefined {
-  const has = (pattern: RegExp, lines: Outline): boolean =>
-    lines.some(([keyword, , , block = []]) => pattern.test(keyword) || has(pattern, block))
-  if (!has(script, entries) || has(/^enable_script_security$/, entries)) return undefined
-  const actions = [fix('Add enable_script_security to global_defs')]
-  return { rule: 'script-security', text: 'the file has scripts, but no enable_script_security', actions }
+function isInsecure(entries: Outline): boolean {
+  return hasKeyword(entries, script) && !hasKeyword(entries, /^enable_script_security$/)
 }
 
-/** A file of this host needs no name. */
-export function placeOf(place: string | undefined, { whole }: Side, host: string): string | undefined {
-  return place === undefined || whole !== undefined ? place : `${host}:${place}`
+export function hasKeyword(entries: Outline, pattern: RegExp): boolean {
+  return entries.some(([keyword, , , block = []]) => pattern.test(keyword) || hasKeyword(block, pattern))
+}
+
+/** A line of the new file. A file of this host needs no name. */
+export function placeOf({ file, line }: Mark, { host, next }: Pending): string {
+  return `${next.whole === undefined ? `${host}:` : ''}${file}:${line}`
+}
+
+/** Such a director starts with the new file. */
+export function isStopped({ situation }: Cluster, host: string): boolean {
+  return findSimulated(situation, host)?.keepalived === 'stopped'
 }

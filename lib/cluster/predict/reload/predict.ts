@@ -1,18 +1,21 @@
 /** What does loading these files do? */
 
-import { joinWords, withVerb } from '../../../core/text.ts'
+import { groupAlike } from '../../../core/group-alike.ts'
+import { severity } from '../../../core/state.ts'
+import { count, joinWords, withVerb } from '../../../core/text.ts'
+import type { Situation } from '../../../simulation/situation.ts'
 import type { Context } from '../../agent/run-check.ts'
 import type { Asking } from '../../look/agents.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Problem } from '../../model/problem.ts'
-import { type Prediction, sortConcerns } from '../prediction.ts'
+import { predictFailures } from '../failures.ts'
+import { keyOf } from '../outlook/outlook.ts'
+import { isAllowed, makePrediction, type Prediction, sortConcerns, stateOf } from '../prediction.ts'
 import { confirmArrival, hasArrived } from './arrival.ts'
-import { runHealthChecks } from './health.ts'
+import { type Reload, runHealthChecks } from './health.ts'
 import { reportFatal } from './judge-file.ts'
-import { judgeLaterFailures } from './later.ts'
-import { findDetour, listSteps, rankOrders, rate, type Sequence } from './order.ts'
+import { findDetour, listSteps, rankOrders, type Sequence } from './order.ts'
 import { type Obscure, type Request, readPending } from './pending.ts'
-import type { Reload } from './step.ts'
 
 /**
  * One prediction for each request: first the files that have arrived, then the others in their best order.
@@ -38,24 +41,19 @@ export async function predictReload(
   return [
     ...obscure.map(reportObscure),
     ...arrived.map(each => confirmArrival(each, cluster)),
-    ...predictSequence(reloads, cluster, others),
+    ...predictSequence(reloads, { ...cluster, ownFiles: new Set(reloads.flatMap(listOwnFiles)) }, others),
   ]
 }
 
+function listOwnFiles({ host, file, next: { whole, model } }: Reload): string[] {
+  const files = whole === undefined ? [] : [file, ...model.instances.map(({ mark }) => mark.file)]
+  return files.map(each => `${host}:${each}`)
+}
+
 /** A fatal mistake is fatal whatever is loaded. */
-function reportObscure({ host, concern, next }: Obscure): Prediction {
-  const fatal = (next?.mistakes ?? []).flatMap(each =>
-    each.isFatal && next ? reportFatal(each, host, next) : [],
-  )
-  return {
-    question: { kind: 'reload', host },
-    condition: `you reload ${host}`,
-    outcome: 'the result is unknown',
-    concerns: [...fatal, concern],
-    vips: [],
-    services: [],
-    unseen: [],
-  }
+function reportObscure({ host, concern, mistakes = [] }: Obscure): Prediction {
+  const fatal = mistakes.flatMap(each => (each.isFatal ? reportFatal(each, host) : []))
+  return makePrediction({ kind: 'reload', host }, { outcome: concern.text, concerns: [...fatal, concern] })
 }
 
 /** @param others the directors that keep their files */
@@ -69,71 +67,80 @@ function predictSequence(
   const last = best?.played.at(-1)
   if (best === undefined || last === undefined) return []
   const detour = findDetour(best, cluster)
-  const isUsable = ['OK', 'WARNING'].includes(rate(best))
+  const isUsable = isAllowed(best)
   const isLoaded = best.played.every(({ changes = [] }) =>
     changes.every(({ effect }) => effect !== 'refused'),
   )
-  const isCorrect = best.played.every(({ concerns }) =>
-    concerns.every(({ rule }) => rule !== 'file-has-mistake'),
-  )
+  const isCorrect = best.concerns.every(({ rule }) => rule !== 'file-has-mistake')
   const end = detour?.last ?? (isUsable && isLoaded ? last : undefined)
   const later = end === undefined ? [] : judgeLaterFailures(cluster, end.after, others.length > 0)
   const isMismatch = later.length > 0 || last.concerns.some(({ rule }) => rule === 'vip-would-split')
   const addAll = others.map(each => `--reload ${each}=FILE`).join(' ')
-  const notes = [
-    ...describeOrder(orders, detour !== undefined),
-    ...(isMismatch && others.length > 0
-      ? [`${withVerb(others, 'keeps its', 'keep their')} file. To change all directors, add ${addAll}`]
-      : []),
-  ]
+  const notes = describeOrder(orders, detour !== undefined)
+  if (isMismatch && others.length > 0)
+    notes.push(`${withVerb(others, 'keeps its', 'keep their')} file. To change all directors, add ${addAll}`)
+  const steps = detour?.steps ?? (isUsable && isLoaded && isCorrect ? listSteps(best, cluster) : undefined)
   const advise = (each: Problem) =>
     detour && each.rule === 'vip-would-split'
       ? { ...each, actions: [detour.action], location: undefined }
       : each
   return best.played.map(played => {
-    const { after: _, ...prediction } = played
-    const isLast = played === last
+    const concerns = played.concerns.map(advise)
+    if (played !== last) return { ...played, concerns }
     return {
-      ...prediction,
-      concerns: sortConcerns([...played.concerns.map(advise), ...(isLast ? later : [])]).map(each =>
-        placeHere(each, reloads),
-      ),
-      notes: [...(played.notes ?? []), ...(isLast ? notes : [])],
-      steps: !isLast
-        ? undefined
-        : (detour?.steps ?? (isUsable && isLoaded && isCorrect ? listSteps(best, cluster) : undefined)),
+      ...last,
+      concerns: sortConcerns([...concerns, ...later]),
+      notes: [...last.notes, ...notes],
+      steps,
     }
   })
 }
 
 function describeOrder([best, ...rest]: readonly Sequence[], hasDetour: boolean): string[] {
   const worst = rest.at(-1)
-  if (best === undefined || worst === undefined || rate(best) === 'UNKNOWN') return []
-  if (rate(best) === 'CRITICAL')
+  if (best === undefined || worst === undefined || stateOf(best) === 'UNKNOWN') return []
+  if (stateOf(best) === 'CRITICAL')
     return [
       hasDetour ? 'no order of reloads is safe, so take these steps instead' : 'no order of reloads is safe',
     ]
   const name = ({ reloads }: Sequence) => reloads[0]?.host
-  const known = new Set(best.played.flatMap(({ concerns }) => concerns.map(({ rule }) => rule)))
-  const harm =
-    rate(worst) === rate(best)
-      ? undefined
-      : worst.played
-          .flatMap(({ concerns }) => concerns)
-          .find(({ rule, state }) => state !== 'OK' && !known.has(rule))
+  const known = new Set(best.concerns.map(({ rule }) => rule))
+  const isWorse = stateOf(worst) !== stateOf(best)
+  const harm = worst.concerns.find(({ rule, state }) => isWorse && state !== 'OK' && !known.has(rule))
   const order = joinWords(best.reloads.slice(1).map(({ host }) => host))
   return [
     `reload ${name(best)} first, then ${order}${harm === undefined ? '' : `. If you begin with ${name(worst)}, ${harm.text}`}`,
   ]
 }
 
-/** Other parts of a prediction take each line for one on its director. */
-function placeHere(concern: Problem, reloads: readonly Reload[]): Problem {
-  const { location } = concern
-  const own = reloads.find(({ host, next }) => next.whole !== undefined && location?.startsWith(`${host}:`))
-  const rest = location?.slice(`${own?.host}:`.length) ?? ''
-  const files = own?.next.model.instances.map(({ mark }) => mark.file) ?? []
-  return own !== undefined && [own.file, ...files].some(file => rest.startsWith(`${file}:`))
-    ? { ...concern, location: rest }
-    : concern
+/**
+ * Does a failover still work with the new files? Lists the single failures that end worse after the reloads than they would now.
+ * @param isPartial other directors keep their files for now. Each change begins so, and a slight difference is then only advice
+ */
+function judgeLaterFailures(cluster: Cluster, after: Situation, isPartial: boolean): Problem[] {
+  const now = new Map(predictFailures(cluster).map(each => [JSON.stringify(each.question), each]))
+  const worse = predictFailures({ ...cluster, situation: after }).flatMap(prediction => {
+    const before = now.get(JSON.stringify(prediction.question))
+    // Nobody knows whether it is worse.
+    if (before !== undefined && stateOf(before) === 'UNKNOWN') return []
+    const isNew = ({ rule, state, isByDesign }: Problem) =>
+      before === undefined
+        ? !isByDesign
+        : !before.concerns.some(each => each.rule === rule && severity(each.state) <= severity(state))
+    return prediction.concerns
+      .filter(each => (each.state === 'CRITICAL' || each.state === 'WARNING') && isNew(each))
+      .map(concern => ({ condition: prediction.condition, concern }))
+  })
+  const alike = groupAlike(
+    worse,
+    ({ concern }) => `${keyOf(concern)} ${concern.state} ${concern.values?.director}`,
+  )
+  return alike.map(([{ condition, concern }, ...more]) => ({
+    ...concern,
+    rule: 'failure-would-be-worse',
+    state: isPartial && concern.state === 'WARNING' ? 'OK' : 'WARNING',
+    text: `a later failure gets worse: if ${condition}, ${concern.text}${more.length > 0 ? ` (and ${count(more.length, 'more failure')})` : ''}`,
+    values: { ...concern.values, concern: concern.rule, state: concern.state },
+    isByDesign: undefined,
+  }))
 }

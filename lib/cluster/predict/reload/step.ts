@@ -4,121 +4,80 @@ import { fix } from '../../../core/action.ts'
 import { count, joinWords, withVerb } from '../../../core/text.ts'
 import type { DescribedModel } from '../../../parsers/keepalived/configuration.ts'
 import { countEntries } from '../../../simulation/ipvs/outcome.ts'
+import type { ReloadPlan } from '../../../simulation/reload/plan.ts'
 import { applyServices } from '../../../simulation/reload/services.ts'
-import type { Director, Event, Situation } from '../../../simulation/situation.ts'
 import type { VipCourse } from '../../../simulation/vrrp/course.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import { nameService } from '../../model/names.ts'
 import type { Problem } from '../../model/problem.ts'
-import { assess } from '../assess.ts'
+import { assess, assessStart, changeDirector } from '../assess.ts'
 import { listGeneralGaps } from '../gaps.ts'
-import { type Prediction, sortConcerns } from '../prediction.ts'
+import { findSimulated, playAll } from '../moves.ts'
+import { countBroken, makePrediction, type Played, type Question, sortConcerns } from '../prediction.ts'
 import { findLeaders } from '../services/places.ts'
 import { listChanges } from './changes.ts'
 import { judgeScripts, listDoubts, listGaps } from './gaps.ts'
-import type { Health } from './health.ts'
+import type { Reload } from './health.ts'
 import { judgeEdits, judgeMistakes, judgeRejection } from './judge-file.ts'
 import { judgeServices, listCourses, type Setting, settle } from './judge-services.ts'
-import type { Pending } from './pending.ts'
-
-export interface Reload extends Pending {
-  readonly health: Health
-}
-
-export type Played = Prediction & { readonly after: Situation }
+import { isStopped } from './pending.ts'
 
 /** @param earlier the directors that have been reloaded before it */
 export function playReload(reload: Reload, cluster: Cluster, earlier: readonly string[]): Played {
   const { host, plan, health } = reload
-  const director = cluster.situation.directors.find(({ name }) => name === host)
-  const isStopped = director?.keepalived === 'stopped'
-  const action = isStopped ? `start keepalived on ${host}` : `reload ${host}`
-  const condition = `you ${action}${earlier.length === 0 ? '' : ` after ${joinWords(earlier)}`}`
-  // At a start, the loaded file does not count.
-  const result = !isStopped
-    ? plan.result
-    : reload.mistakes.some(({ isFatal }) => isFatal)
-      ? 'fatal'
-      : /strict|test/.test(plan.result)
-        ? 'strict'
-        : 'loaded'
+  const isStart = isStopped(cluster, host)
+  const action = isStart ? `start keepalived on ${host}` : `reload ${host}`
+  const result = isStart ? findStartResult(reload) : plan.result
   const known: Reload = { ...reload, plan: { ...plan, result } }
-  const played =
-    result === 'loaded' ? playLoad(known, cluster, director) : playRejection(known, cluster, director)
+  const played = result === 'loaded' ? playLoad(known, cluster) : playRejection(known, cluster)
   const mistakes = judgeMistakes(reload).filter(
     ({ values }) =>
       !played.concerns.some(each => (each.values?.rule ?? each.values?.reason) === values?.rule),
   )
   return {
     ...played,
-    question: { kind: 'reload', host },
-    condition,
+    condition: `you ${action}${earlier.length === 0 ? '' : ` after ${joinWords(earlier)}`}`,
     concerns: sortConcerns([
       ...played.concerns,
       ...(result === 'loaded' ? mistakes : []),
       ...listDoubts(reload),
     ]),
     changes: listChanges(known),
-    notes: [...describeState(reload), ...(played.notes ?? [])],
+    notes: [...describeState(reload), ...played.notes],
     unseen: [...health.gaps, ...listGaps(reload), ...played.unseen],
   }
 }
 
-function describeState({ host, waiting, health: { passed } }: Reload): string[] {
+/** At a start, the loaded file does not count. */
+function findStartResult({ mistakes, plan: { result } }: Reload): ReloadPlan['result'] {
+  if (mistakes.some(({ isFatal }) => isFatal)) return 'fatal'
+  return result === 'strict' || result === 'test fails' ? 'strict' : 'loaded'
+}
+
+function* describeState({ host, waiting, health: { passed } }: Reload): Generator<string> {
   const verb = waiting?.refusedFor === undefined ? 'has not loaded it' : 'has refused it at its last reload'
-  return [
-    ...(waiting === undefined ? [] : [`the new file is on ${host}, but keepalived ${verb}`]),
-    ...(passed.length === 0
-      ? []
-      : [`${withVerb(passed, 'passes', 'pass', 3)} the new health checks from ${host}`]),
-  ]
+  if (waiting !== undefined) yield `the new file is on ${host}, but keepalived ${verb}`
+  if (passed.length > 0) yield `${withVerb(passed, 'passes', 'pass', 3)} the new health checks from ${host}`
 }
 
-export function playEvents(cluster: Cluster, host: string, ...events: readonly Event[]): Played {
-  return assess(cluster, { question: { kind: 'reload', host }, condition: '', events, isPlanned: true })
-}
-
-function changeDirector(cluster: Cluster, host: string, change: Partial<Director>): Cluster {
-  const directors = cluster.situation.directors.map(each =>
-    each.name === host ? { ...each, ...change } : each,
-  )
-  return { ...cluster, situation: { directors } }
-}
-
-export function listHeld(director: Director | undefined): string[] {
+export function listHeld({ situation }: Cluster, host: string): string[] {
+  const director = findSimulated(situation, host)
   return (director?.model.instances ?? []).flatMap(({ name, vips }) =>
     director?.instances[name]?.role === 'MASTER' ? vips.map(({ address }) => address) : [],
   )
 }
 
-/** The models of all directors must be comparable: descriptions have checksums instead of passwords. */
-function chooseModel({ next }: Pending, { isFilesOnly }: Cluster): DescribedModel {
-  return (isFilesOnly && next.whole) || next.model
-}
-
-function playLoad(reload: Reload, cluster: Cluster, director: Director | undefined): Played {
-  const { host, plan } = reload
-  const model = chooseModel(reload, cluster)
-  if (director?.keepalived === 'stopped') {
-    const renewed = changeDirector(cluster, host, {
-      model,
-      instances: {},
-      table: undefined,
-      kernel: undefined,
-    })
-    return playEvents(renewed, host, { kind: 'starts', director: host })
-  }
-  const played = playEvents(cluster, host, { kind: 'reloads', director: host, model })
-  const setting = {
-    pending: reload,
-    health: reload.health,
-    isLive: director?.table !== undefined,
-    isActive: findActive(played.vips, host, cluster),
-  }
+function playLoad(reload: Reload, cluster: Cluster): Played {
+  const { host, plan, next } = reload
+  // The models of all directors must be comparable: descriptions have checksums instead of passwords.
+  const model = (cluster.isFilesOnly && next.whole) || next.model
+  if (isStopped(cluster, host)) return assessStart(cluster, { kind: 'reload', host }, model)
+  const played = assess(cluster, { kind: 'reload', host }, [{ kind: 'reloads', director: host, model }])
+  const director = findSimulated(cluster.situation, host)
+  const isActive = findActive(played.vips, host, cluster)
+  const setting: Setting = { ...reload, isLive: director?.table !== undefined, isActive }
   const courses = listCourses(setting)
   const pools = plan.services.flatMap(({ after }) => (after === undefined ? [] : settle(after, reload).pool))
-  const kernel = applyServices(director ?? {}, pools)
-  const broken = [played.broken, ...courses.map(each => each.broken)]
   const own = new Set(courses.map(({ key }) => key))
   const { present = [], caused = [] } = Object.groupBy(played.concerns, ({ values }) =>
     values?.isPresent ? 'present' : 'caused',
@@ -128,7 +87,7 @@ function playLoad(reload: Reload, cluster: Cluster, director: Director | undefin
     outcome: `keepalived applies ${count(plan.edits.length, 'change')}; ${played.outcome}`,
     concerns: [
       ...caused.map(each => judgeIntended(each, reload, played)),
-      ...present.map(each => judgeRepair(each, reload, setting, cluster)),
+      ...present.map(each => judgeRepair(each, setting, cluster)),
       ...judgeServices(setting),
       ...judgeEdits(reload),
       ...judgeScripts(reload, cluster),
@@ -137,8 +96,8 @@ function playLoad(reload: Reload, cluster: Cluster, director: Director | undefin
       ...played.services.filter(({ key, director }) => director !== host || !own.has(key)),
       ...courses,
     ],
-    broken: broken.includes(undefined) ? undefined : broken.reduce((sum = 0, each = 0) => sum + each, 0),
-    after: changeDirector({ ...cluster, situation: played.after }, host, kernel).situation,
+    broken: countBroken([played, ...courses]),
+    after: changeDirector(played.after, host, applyServices(director ?? {}, pools)),
   }
 }
 
@@ -155,12 +114,7 @@ function findActive(courses: readonly VipCourse[], host: string, cluster: Cluste
 }
 
 /** An outage may be the reason for the edit. The model does not know each cause of an outage, so it cannot tell whether it lasts. */
-function judgeRepair(
-  concern: Problem,
-  { plan }: Reload,
-  { isActive }: Setting,
-  { services }: Cluster,
-): Problem {
+function judgeRepair(concern: Problem, { plan, isActive }: Setting, { services }: Cluster): Problem {
   const { services: keys = [] } = concern.about
   const failing = services.filter(({ key }) => keys.includes(key))
   if (plan.edits.length === 0 || !failing.every(isActive)) return concern
@@ -203,27 +157,21 @@ function judgeIntended(concern: Problem, { loaded, next, plan }: Reload, { vips:
   }
 }
 
-function playRejection(reload: Reload, cluster: Cluster, director: Director | undefined): Played {
+function playRejection(reload: Reload, cluster: Cluster): Played {
   const { host, plan, mistakes } = reload
-  const concerns = judgeRejection(reload, listHeld(director))
-  const base = {
-    question: { kind: 'reload', host },
-    condition: '',
+  const question: Question = { kind: 'reload', host }
+  const concerns = judgeRejection(reload, listHeld(cluster, host))
+  const base = makePrediction(question, {
+    outcome: 'nothing changes',
     concerns,
-    services: [],
     unseen: listGeneralGaps(cluster),
-  } as const
-  if (plan.result === 'refused' || plan.result === 'test fails')
-    return {
-      ...base,
-      outcome: 'nothing changes',
-      vips: [],
-      notes: plan.edits.some(({ effect }) => effect !== 'refused')
-        ? ['none of these changes has an effect until keepalived accepts the file']
-        : [],
-      after: cluster.situation,
-    }
-  const { vips, after } = playEvents(cluster, host, { kind: 'stops', director: host })
+  })
+  if (plan.result === 'refused' || plan.result === 'test fails') {
+    const hasOthers = plan.edits.some(({ effect }) => effect !== 'refused')
+    const notes = hasOthers ? ['none of these changes has an effect until keepalived accepts the file'] : []
+    return { ...base, notes, after: cluster.situation }
+  }
+  const { vips, after } = playAll(cluster, [{ kind: 'stops', director: host }])
   // The VRRP process ends without removing its VIPs. Only if another process ends first does it remove them.
   const isCertain =
     plan.result === 'fatal' &&

@@ -1,13 +1,13 @@
-import { elsewhere, fix, look } from '../../../core/action.ts'
+import { elsewhere, fix } from '../../../core/action.ts'
 import { joinWords, plural, withVerb } from '../../../core/text.ts'
 import type { Cause, ServiceCourse } from '../../../simulation/ipvs/course.ts'
+import type { Director } from '../../../simulation/situation.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Problem } from '../../model/problem.ts'
-import { formatPlace, formatSeconds } from '../words.ts'
+import { aboutServices, checkDrift, formatPlace, formatSeconds, nameServices } from '../words.ts'
 import { judgeLosses } from './losses.ts'
-import { doubtMark, judgeOutcomes } from './outcomes.ts'
+import { type Group, judgeGroups, judgeOutcomes, listWrong } from './outcomes.ts'
 import { findPool, nameServers } from './places.ts'
-import { aboutServices, groupCourses, nameServices } from './words.ts'
 
 /** What gets worse for the clients of virtual servers that move to another director. */
 export function judgeServices(
@@ -17,30 +17,19 @@ export function judgeServices(
 ): Problem[] {
   if (courses.length === 0) return []
   const served = courses.filter(({ outcome }) => outcome === 'served')
-  const mark = (concerns: (group: readonly [ServiceCourse, ...ServiceCourse[]]) => Problem) => {
-    return (group: readonly [ServiceCourse, ...ServiceCourse[]]) => {
-      const concern = concerns(group)
-      return group[0].mayStay ? { ...concern, ...doubtMark(concern) } : concern
-    }
-  }
-  const isDrained = ({ wrong, cause }: ServiceCourse) => wrong !== undefined && cause === undefined
+  const judgeServed = (judge: typeof judgeDrained, keyOf: Parameters<typeof judgeGroups>[1]) =>
+    judgeGroups(served, keyOf, group => judge(group, cluster))
+  const running = cluster.situation.directors.filter(({ keepalived }) => keepalived === 'running')
+  const listOwn = ({ name }: Director) => courses.filter(({ director }) => director === name)
   return [
     ...judgeOutcomes(cluster, courses),
-    ...groupCourses(served, ({ cause, wrong }) => cause && `${cause} ${wrong === undefined}`).map(
-      mark(group => judgeUnchecked(group, cluster)),
-    ),
-    ...groupCourses(served.filter(isDrained), () => 'drained').map(
-      mark(group => judgeDrained(group, cluster)),
-    ),
-    ...groupCourses(served, each => (listLacking(each).length > 0 ? 'fewer' : undefined)).map(
-      mark(group => judgeFewer(group, cluster)),
-    ),
+    ...judgeServed(judgeUnchecked, ({ cause, wrong }) => cause && `${cause} ${wrong === undefined}`),
+    ...judgeServed(judgeDrained, ({ cause, wrong }) => wrong && !cause && 'drained'),
+    ...judgeServed(judgeFewer, each => listLacking(each).length > 0 && 'fewer'),
     ...judgeLosses(cluster, courses, isPlanned),
-    ...judgeUnread(cluster, courses),
+    ...running.flatMap(each => judgeUnread(cluster, each, listOwn(each))),
   ]
 }
-
-type Group = readonly [ServiceCourse, ...ServiceCourse[]]
 
 const remedies: Readonly<Partial<Record<Cause, readonly [because: string, fix: string]>>> = {
   ha_suspend: ['with ha_suspend, its health checks only begin when it has the VIP', 'Remove ha_suspend'],
@@ -59,7 +48,7 @@ function judgeUnchecked(group: Group, cluster: Cluster): Problem {
   const [{ director, key, cause = 'start' }] = group
   const block = findPool(cluster, director, key)?.block
   const [because, action = ''] = remedies[block?.haSuspend ? 'ha_suspend' : cause] ?? []
-  const dead = [...new Set(group.flatMap(({ wrong = [] }) => wrong))]
+  const dead = listWrong(group)
   const seconds = group.reduce((most, { noticed }) => Math.max(most, noticed?.most ?? Infinity), 0)
   const time = Number.isFinite(seconds) ? `for up to ${formatSeconds(seconds)}` : 'at first'
   const services = nameServices(group)
@@ -73,14 +62,14 @@ function judgeUnchecked(group: Group, cluster: Cluster): Problem {
     because,
     actions: [elsewhere(fix(`${action} on ${director}`))],
     location: block?.haSuspend ? formatPlace(cluster, director, block.mark) : undefined,
-    about: aboutServices(group, director, dead.length > 0 ? dead : undefined),
+    about: aboutServices(group, director, dead),
     values: { cause, seconds: Number.isFinite(seconds) ? seconds : undefined },
   }
 }
 
 function judgeDrained(group: Group, cluster: Cluster): Problem {
   const [{ director, from }] = group
-  const drained = [...new Set(group.flatMap(({ wrong = [] }) => wrong))]
+  const drained = listWrong(group)
   const names = nameServers(cluster, drained)
   return {
     rule: 'drained-server-would-be-used',
@@ -109,38 +98,27 @@ function judgeFewer(group: Group, cluster: Cluster): Problem {
     text: `fewer real servers remain for ${nameServices(group)}`,
     because: `${withVerb(names, 'gets', 'get', 3)} clients from ${from}, but none from ${director}`,
     actions: [
-      elsewhere(
-        cluster.isFilesOnly
-          ? fix('Use the same real servers and weights on all directors')
-          : look(`On ${director}, run`, 'check_ipvs_drift'),
-      ),
+      cluster.isFilesOnly
+        ? elsewhere(fix('Use the same real servers and weights on all directors'))
+        : checkDrift(director),
     ],
     about: aboutServices(group, director, lacking),
   }
 }
 
 /** The configuration has stood for a table that nobody has seen. */
-function judgeUnread({ isFilesOnly, situation }: Cluster, courses: readonly ServiceCourse[]): Problem[] {
-  if (isFilesOnly) return []
-  const unread = situation.directors.filter(
-    ({ keepalived, table }) => keepalived === 'running' && table === undefined,
-  )
-  return unread.flatMap(({ name }) => {
-    const own = courses.filter(({ director }) => director === name)
-    return own.length === 0 ? [] : reportUnread(name, own)
-  })
-}
-
-export function reportUnread(
-  director: string,
+export function judgeUnread(
+  { isFilesOnly }: Cluster,
+  { name, table }: Director,
   services: readonly Pick<ServiceCourse, 'key' | 'vip'>[],
-): Problem {
+): Problem | [] {
+  if (isFilesOnly || table !== undefined || services.length === 0) return []
   return {
     rule: 'table-unknown',
     state: 'UNKNOWN',
-    text: `the real servers of ${nameServices(services)} on ${director} are unknown`,
-    because: `the agent of ${director} has not sent its IPVS table`,
-    actions: [elsewhere(look(`On ${director}, run`, 'check_ipvs_drift'))],
-    about: aboutServices(services, director),
+    text: `the real servers of ${nameServices(services)} on ${name} are unknown`,
+    because: `the agent of ${name} has not sent its IPVS table`,
+    actions: [checkDrift(name)],
+    about: aboutServices(services, name),
   }
 }

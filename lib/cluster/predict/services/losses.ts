@@ -1,12 +1,15 @@
 /** Open connections that break in a failover. */
 
-import { elsewhere, fix, look } from '../../../core/action.ts'
+import { type Action, elsewhere, fix, look } from '../../../core/action.ts'
+import type { About } from '../../../core/finding.ts'
 import { count, plural } from '../../../core/text.ts'
 import type { Loss, ServiceCourse } from '../../../simulation/ipvs/course.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Problem } from '../../model/problem.ts'
-import { doubtMark } from './outcomes.ts'
-import { aboutServices, addUp, groupCourses } from './words.ts'
+import { findSimulated } from '../moves.ts'
+import { addUp } from '../prediction.ts'
+import { aboutServices } from '../words.ts'
+import { judgeGroups } from './outcomes.ts'
 
 /** In a failure, they are only a concern if a configured sync does not work. Planned work can wait. */
 export function judgeLosses(
@@ -26,20 +29,21 @@ export function judgeLosses(
       : course
   }
   const moved = courses.filter(({ outcome }) => outcome !== 'missing').map(explain)
-  const concerns = groupCourses(moved, ({ loss, from }) => loss && `${loss} ${from}`).flatMap(group => {
-    const [{ director, from = '', loss = 'no sync', mayStay }] = group
+  const keyOf = ({ loss, from }: ServiceCourse) => loss && `${loss} ${from}`
+  const concerns = judgeGroups(moved, keyOf, group => {
+    const [{ director, from = '', loss = 'no sync' }] = group
     const broken = addUp(group, each => each.broken)
-    if (loss !== 'sync fails' && !(isPlanned && broken > 0)) return []
-    const words = describeLoss(loss, from, director, cluster)
-    const concern: Problem = {
+    if (loss !== 'sync fails' && !(isPlanned && broken > 0)) return undefined
+    const [because, ...actions] = describeLoss(loss, from, director, cluster)
+    return {
       rule: loss === 'sync fails' ? 'sync-would-not-help' : 'connections-would-break',
       state: 'WARNING',
       text: `${broken === 0 ? 'open connections' : count(broken, 'open connection')} ${plural(broken, 'breaks', 'break')}`,
-      ...words,
+      because,
+      actions: actions.map(elsewhere),
       about: aboutServices(group, director),
       values: { broken, loss },
     }
-    return mayStay ? { ...concern, ...doubtMark(words) } : concern
   })
   return isPlanned ? [...concerns, ...judgeUncounted(cluster, moved), ...adviseYoung(moved)] : concerns
 }
@@ -48,49 +52,39 @@ function describeLoss(
   loss: Loss,
   from: string,
   to: string,
-  { situation }: Cluster,
-): Pick<Problem, 'because' | 'actions'> {
-  const addSync = elsewhere(
-    fix('Add lvs_sync_daemon to global_defs on all directors, or wait for a quiet hour'),
-  )
-  const period = situation.directors.find(({ name }) => name === from)?.kernel?.settings.sync_refresh_period
+  cluster: Cluster,
+): [because: string, ...Action[]] {
+  const addSync = fix('Add lvs_sync_daemon to global_defs on all directors, or wait for a quiet hour')
+  const period = findSimulated(cluster.situation, from)?.kernel?.settings.sync_refresh_period
   const refresh = fix(
     'To copy future connections sooner and more often, run on all directors',
     "sysctl -w net.ipv4.vs.sync_threshold='0 0' net.ipv4.vs.sync_refresh_period=60",
   )
   switch (loss) {
     case 'no sync':
-      return { because: `no lvs_sync_daemon copies them from ${from} to ${to}`, actions: [addSync] }
+      return [`no lvs_sync_daemon copies them from ${from} to ${to}`, addSync]
     case 'other hash':
-      return {
-        because: `${to} has sloppy_tcp, but its real servers differ from those of ${from} in order or weight`,
-        actions: [addSync],
-      }
+      return [
+        `${to} has sloppy_tcp, but its real servers differ from those of ${from} in order or weight`,
+        addSync,
+      ]
     case 'sync fails':
-      return {
-        because: `lvs_sync_daemon is configured, but ${to} gets no copies from ${from}`,
-        actions: [
-          elsewhere(look(`On ${from} and ${to}, run`, 'ipvsadm -L --daemon')),
-          elsewhere(
-            look(`Check that the packet filter of ${to} accepts the copies, by default on UDP port 8848`),
-          ),
-        ],
-      }
+      return [
+        `lvs_sync_daemon is configured, but ${to} gets no copies from ${from}`,
+        look(`On ${from} and ${to}, run`, 'ipvsadm -L --daemon'),
+        look(`Check that the packet filter of ${to} accepts the copies, by default on UDP port 8848`),
+      ]
     case 'start':
-      return {
-        because: `${to} takes the VIP back after its start, and IPVS does not copy existing connections at once`,
-        actions: [
-          elsewhere(fix(`Use state BACKUP and nopreempt on ${to}, so that the VIP stays on ${from}`)),
-        ],
-      }
+      return [
+        `${to} takes the VIP back after its start, and IPVS does not copy existing connections at once`,
+        fix(`Use state BACKUP and nopreempt on ${to}, so that the VIP stays on ${from}`),
+      ]
     case 'not copied':
-      return {
-        because: `${to} has no copy of them: IPVS copies a connection at its third packet, and then only at every 50th`,
-        actions: [
-          elsewhere(fix('Wait until they have ended')),
-          ...(period === 0 ? [elsewhere(refresh)] : []),
-        ],
-      }
+      return [
+        `${to} has no copy of them: IPVS copies a connection at its third packet, and then only at every 50th`,
+        fix('Wait until they have ended'),
+        ...(period === 0 ? [refresh] : []),
+      ]
   }
 }
 
@@ -99,21 +93,23 @@ function judgeUncounted({ isFilesOnly, situation }: Cluster, courses: readonly S
   const uncounted = courses.filter(({ from, broken, gateway }) => from && broken === undefined && !gateway)
   const [first] = uncounted
   if (first === undefined || isFilesOnly) return []
-  const isBlind = (name: string) =>
-    situation.directors.some(each => each.name === name && !each.kernel?.services)
-  const host = isBlind(first.from ?? '') ? (first.from ?? '') : first.director
-  return [
-    {
-      rule: 'connections-unknown',
-      state: 'UNKNOWN',
-      text: 'open connections may break',
-      because: `the agent of ${host} does not report the connections of IPVS`,
-      actions: [
-        elsewhere(look(`On ${host}, check that the version is 0.9.0 or later`, 'lvs-checks --version')),
-      ],
-      about: aboutServices(uncounted, host),
-    },
-  ]
+  const { from = '', director } = first
+  const host = findSimulated(situation, from)?.kernel?.services ? director : from
+  const check = look(`On ${host}, check that the version is 0.9.0 or later`, 'lvs-checks --version')
+  const because = `the agent of ${host} does not report the connections of IPVS`
+  return [reportUncounted(because, aboutServices(uncounted, host), check)]
+}
+
+export function reportUncounted(because: string, about: About, ...actions: readonly Action[]): Problem {
+  const text = 'open connections may break'
+  return {
+    rule: 'connections-unknown',
+    state: 'UNKNOWN',
+    text,
+    because,
+    actions: actions.map(elsewhere),
+    about,
+  }
 }
 
 /** A busy cluster always has some, so waiting would not help. */

@@ -1,18 +1,29 @@
 /** Virtual servers that do not serve all new clients after an event. */
 
-import { type Action, elsewhere, fix, look } from '../../../core/action.ts'
+import { type Action, elsewhere, fix } from '../../../core/action.ts'
+import { groupAlike, type NonEmpty } from '../../../core/group-alike.ts'
 import { joinWords, plural } from '../../../core/text.ts'
 import type { ServiceCourse } from '../../../simulation/ipvs/course.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Problem } from '../../model/problem.ts'
-import { formatPlace } from '../words.ts'
+import { aboutServices, checkDrift, expireTemplates, formatPlace, nameServices } from '../words.ts'
 import { findPool, nameServers } from './places.ts'
-import { aboutServices, groupCourses, nameServices } from './words.ts'
 
-type Group = readonly [ServiceCourse, ...ServiceCourse[]]
-type Words = Pick<Problem, 'rule' | 'text' | 'because' | 'actions' | 'isByDesign'> & {
-  readonly hasPlace?: true
-}
+export type Group = NonEmpty<ServiceCourse>
+type Words = Pick<Problem, 'rule' | 'text' | 'because' | 'actions' | 'isByDesign' | 'location'>
+
+/** What the clients get, whether a failure or a reload is the reason. */
+export const harms = {
+  'no server': { rule: 'no-server-would-remain', tell: (of: string) => `clients of ${of} get no answer` },
+  'sorry server': {
+    rule: 'sorry-server-would-answer',
+    tell: (of: string) => `clients of ${of} get the sorry server`,
+  },
+  'some refused': {
+    rule: 'clients-would-be-refused',
+    tell: (of: string) => `some clients of ${of} are refused`,
+  },
+} as const
 
 /**
  * One concern for each director and cause. An outcome that clients already get has nothing to do with the event.
@@ -35,37 +46,36 @@ export function judgeOutcomes(
       isOnlyServer(course, cluster, server),
     ].join()
   }
-  return groupCourses(courses, keyOf).map(group => {
-    const [first] = group
-    const { hasPlace, ...words } = describe(group, cluster, server)
-    const mark = hasPlace && findPool(cluster, first.director, first.key)?.block.mark
-    const wrong = [...new Set(group.flatMap(each => each.wrong ?? []))]
+  return judgeGroups(courses, keyOf, group => {
+    const [{ director, outcome, cause, quorum }] = group
     return {
-      ...words,
-      state: first.outcome === 'served' ? 'WARNING' : 'CRITICAL',
-      location: mark && formatPlace(cluster, first.director, mark),
-      about: aboutServices(group, first.director, wrong.length > 0 ? wrong : undefined),
-      values: {
-        outcome: first.outcome,
-        cause: first.cause,
-        quorum: first.quorum?.weight ? first.quorum.needed : undefined,
-      },
-      ...(first.mayStay && doubtMark(words)),
+      ...describe(group, cluster, server),
+      state: outcome === 'served' ? 'WARNING' : 'CRITICAL',
+      about: aboutServices(group, director, listWrong(group)),
+      values: { outcome, cause, quorum: quorum?.weight ? quorum.needed : undefined },
     }
   })
 }
 
-/** The concern only holds if the VIP of the firewall mark is among those that move. */
-export function doubtMark({
-  because,
-}: Pick<Problem, 'because'>): Pick<Problem, 'state' | 'because' | 'actions'> {
-  return {
-    state: 'UNKNOWN',
-    because: `${because}. But only some VIPs move, and the VIP of a firewall mark is unknown`,
-    actions: [
-      elsewhere(fix('Name the VIP of each firewall mark in a site file', 'lvs-checks docs site-file')),
-    ],
-  }
+/** Judges the courses with the same director and key together, and skips those without a key. */
+export function judgeGroups(
+  courses: readonly ServiceCourse[],
+  keyOf: (course: ServiceCourse) => string | false | undefined,
+  judge: (group: Group) => Problem | undefined,
+): Problem[] {
+  const alike = groupAlike(courses.filter(keyOf), each => `${each.director} ${keyOf(each)} ${each.mayStay}`)
+  return alike.flatMap(group => {
+    const concern = judge(group)
+    if (concern === undefined || !group[0].mayStay) return concern ?? []
+    // The concern only holds if the VIP of the firewall mark is among those that move.
+    const because = `${concern.because}. But only some VIPs move, and the VIP of a firewall mark is unknown`
+    const nameVip = fix('Name the VIP of each firewall mark in a site file', 'lvs-checks docs site-file')
+    return { ...concern, state: 'UNKNOWN', because, actions: [elsewhere(nameVip)] }
+  })
+}
+
+export function listWrong(group: Group): string[] {
+  return [...new Set(group.flatMap(({ wrong = [] }) => wrong))]
 }
 
 function isOnlyServer(
@@ -83,16 +93,18 @@ function describe(group: Group, cluster: Cluster, server: string | undefined): W
   const [first] = group
   const { outcome, cause, director, gateway, quorum } = first
   const services = nameServices(group)
-  const wrong = joinWords(
-    nameServers(
-      cluster,
-      group.flatMap(each => each.wrong ?? []),
-    ),
-    3,
-  )
-  const compare = elsewhere(look(`On ${director}, run`, 'check_ipvs_drift'))
+  const wrong = joinWords(nameServers(cluster, listWrong(group)), 3)
+  const pool = findPool(cluster, director, first.key)
+  const compare = checkDrift(director)
   const these = plural(group.length, 'this virtual server', 'these virtual servers')
   const edit = (text: string): Action => elsewhere(fix(`${text} on all directors`))
+  const editBlock = (because: string, text: string) => ({
+    because,
+    actions: [edit(text)],
+    location: pool && formatPlace(cluster, director, pool.block.mark),
+  })
+  const report = (harm: keyof typeof harms) => ({ rule: harms[harm].rule, text: harms[harm].tell(services) })
+  const ofQuorum = editBlock(describeQuorum(quorum), 'Add a real server, or lower the quorum,')
   if (outcome === 'missing') {
     const isConfigured = cause !== 'not configured'
     return {
@@ -111,84 +123,57 @@ function describe(group: Group, cluster: Cluster, server: string | undefined): W
       because: `the real servers send their answers to the gateway ${gateway.address}, which is then on ${gateway.director}`,
       actions: [edit('Put the instances of the VIP and of the gateway into one vrrp_sync_group')],
     }
-  if (cause === 'threshold')
-    return {
-      rule: 'clients-would-be-refused',
-      text: `some clients of ${services} are refused`,
-      because: `the remaining real servers on ${director} would reach their uthreshold with the present connections`,
-      actions: [edit('Raise uthreshold, or add a real server,')],
-      hasPlace: true,
-    }
+  if (cause === 'threshold') {
+    const because = `the remaining real servers on ${director} would reach their uthreshold with the present connections`
+    return { ...report('some refused'), ...editBlock(because, 'Raise uthreshold, or add a real server,') }
+  }
   if (cause === 'hash') {
-    const scheduler = findPool(cluster, director, first.key)?.scheduler === 'mh' ? 'mh' : 'sh'
-    return {
-      rule: 'clients-would-be-refused',
-      text: `some clients of ${services} are refused`,
-      because: `${scheduler} on ${director} keeps choosing a real server with weight 0`,
-      actions: [edit(`Add ${scheduler}-fallback to ${these}`)],
-      hasPlace: true,
-    }
+    const scheduler = pool?.scheduler === 'mh' ? 'mh' : 'sh'
+    const because = `${scheduler} on ${director} keeps choosing a real server with weight 0`
+    return { ...report('some refused'), ...editBlock(because, `Add ${scheduler}-fallback to ${these}`) }
   }
   if (cause === 'persistence')
     return {
       rule: 'clients-would-stay',
       text: `persistent clients of ${services} stay on ${wrong}, and get no answer`,
       because: `inhibit_on_failure keeps it in the table, and net.ipv4.vs.expire_quiescent_template is 0 on ${director}`,
-      actions: [elsewhere(fix('Run on all directors', 'sysctl -w net.ipv4.vs.expire_quiescent_template=1'))],
+      actions: [expireTemplates],
     }
-  const isByDesign = isOnlyServer(first, cluster, server) || undefined
   if (outcome === 'some fail')
     return {
       rule: 'failure-would-go-unnoticed',
       text: `${director} keeps sending clients of ${services} to ${wrong}, where they get no answer`,
-      because: `${wrong} has no health check there`,
-      actions: [edit('Add a health check such as TCP_CHECK to its real_server')],
-      hasPlace: true,
+      ...editBlock(
+        `${wrong} has no health check there`,
+        'Add a health check such as TCP_CHECK to its real_server',
+      ),
     }
   if (outcome === 'served')
     return {
       rule: 'quorum-would-be-lost',
       text: `${services} ${plural(group.length, 'loses its', 'lose their')} quorum, although clients are still served`,
-      because: describeQuorum(quorum),
-      actions: [edit('Add a real server, or lower the quorum,')],
-      hasPlace: true,
+      ...ofQuorum,
     }
   const isSorry = outcome === 'sorry server'
-  const words = {
-    rule: isSorry ? 'sorry-server-would-answer' : 'no-server-would-remain',
-    text: `clients of ${services} ${isSorry ? 'get the sorry server' : 'get no answer'}`,
-  }
+  const words = report(isSorry ? outcome : 'no server')
   if (server === undefined) {
     const because = `${director} has ${isSorry ? 'too few real servers' : 'no real server'} for them`
     return cluster.isFilesOnly
-      ? { ...words, because, actions: [edit('Use the same real servers and weights')], hasPlace: true }
+      ? { ...words, ...editBlock(because, 'Use the same real servers and weights') }
       : { ...words, because, actions: [compare] }
   }
-  if ((quorum?.weight ?? 0) > 0)
-    return {
-      ...words,
-      because: describeQuorum(quorum),
-      actions: [edit('Add a real server, or lower the quorum,')],
-      hasPlace: true,
-    }
-  if (isByDesign)
-    return {
-      ...words,
-      because: `${server} is ${plural(group.length, 'its', 'their')} only real server`,
-      actions: [edit('Add a second real server')],
-      hasPlace: true,
-      isByDesign,
-    }
-  return {
-    ...words,
-    because: `${server} is the last real server that gets their clients`,
-    actions: [
-      elsewhere(fix('Bring another real server back first')),
-      ...(cluster.isFilesOnly ? [] : [compare]),
-    ],
+  if ((quorum?.weight ?? 0) > 0) return { ...words, ...ofQuorum }
+  if (isOnlyServer(first, cluster, server)) {
+    const because = `${server} is ${plural(group.length, 'its', 'their')} only real server`
+    return { ...words, ...editBlock(because, 'Add a second real server'), isByDesign: true }
   }
+  const actions = [
+    elsewhere(fix('Bring another real server back first')),
+    ...(cluster.isFilesOnly ? [] : [compare]),
+  ]
+  return { ...words, because: `${server} is the last real server that gets their clients`, actions }
 }
 
-function describeQuorum(quorum: ServiceCourse['quorum']): string {
+export function describeQuorum(quorum: ServiceCourse['quorum']): string {
   return `the remaining weights add up to ${quorum?.weight}, but the quorum needs ${quorum?.needed}`
 }

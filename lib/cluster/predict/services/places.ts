@@ -3,7 +3,7 @@ import { type Pool, poolsOf } from '../../../simulation/ipvs/pool.ts'
 import type { Situation } from '../../../simulation/situation.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { NamedHost } from '../../wire/layout.ts'
-import { findFollowers } from '../moves.ts'
+import { findFollowers, findSimulated } from '../moves.ts'
 
 /** Each failure asks for these. */
 const knownLeaders = new WeakMap<Cluster['services'], Leaders>()
@@ -34,7 +34,7 @@ export function listPlaces(cluster: Cluster, { addresses }: NamedHost): Placed[]
 }
 
 export function findPool({ situation }: Cluster, director: string, key: string): Pool | undefined {
-  const found = situation.directors.find(({ name }) => name === director)
+  const found = findSimulated(situation, director)
   return found && poolsOf({ model: found.model }).get(key)
 }
 

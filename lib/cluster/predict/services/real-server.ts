@@ -1,41 +1,77 @@
+/** A real server dies, or is stopped. */
+
+import { elsewhere, fix, look } from '../../../core/action.ts'
+import type { Gap } from '../../../core/gap.ts'
+import { groupAlike } from '../../../core/group-alike.ts'
 import { count } from '../../../core/text.ts'
 import type { ServiceCourse } from '../../../simulation/ipvs/course.ts'
+import type { Placed } from '../../../simulation/ipvs/holders.ts'
+import { loseServer } from '../../../simulation/ipvs/lose-server.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { RealServer } from '../../model/parts.ts'
-import type { Prediction } from '../prediction.ts'
-import { formatSeconds } from '../words.ts'
-import { describeLoss } from './loss-of-server.ts'
-import { assessStop } from './stop/assess.ts'
+import type { Problem } from '../../model/problem.ts'
+import { countBroken, makePrediction, type Prediction, type Question } from '../prediction.ts'
+import { formatSeconds, makeGap } from '../words.ts'
+import { judgeUnread } from './judge.ts'
+import { reportUncounted } from './losses.ts'
+import { judgeOutcomes } from './outcomes.ts'
+import { listPlaces } from './places.ts'
+import { advisePersistence, judgeClients, judgeOrder, judgeOthers, judgeWeights } from './stop/concerns.ts'
+import { findProgress, type Progress } from './stop/progress.ts'
+import { listSteps } from './stop/steps.ts'
 
-export function predictServerFailures(cluster: Cluster): Prediction[] {
-  return cluster.realServers.map(host => predictServerFailure(cluster, host))
-}
-
+/** What the clients of the active directors get if a real server stops answering. */
 export function predictServerFailure(cluster: Cluster, host: RealServer): Prediction {
-  const { services, concerns, broken, unseen } = describeLoss(cluster, host)
-  return {
-    question: { kind: 'fail', host: host.name },
-    condition: `${host.name} dies`,
-    outcome: describeOutcome(services, host),
-    concerns,
-    vips: [],
+  const addresses = new Set(host.addresses)
+  const active = listPlaces(cluster, host).filter(({ isActive }) => isActive)
+  // If several directors may have the clients, the first one is the busiest.
+  const first = groupAlike(active, ({ pool }) => pool.key).map(([busiest]) => busiest)
+  const services = first.map(place => loseServer(place, addresses))
+  const question: Question = { kind: 'fail', host: host.name }
+  return makePrediction(question, {
+    outcome: describeRemoval(services, host),
+    concerns: [...judgeOutcomes(cluster, services, host.name), ...judgeTables(cluster, first)],
     services,
-    broken,
-    unseen,
-  }
+    broken: cluster.isFilesOnly ? undefined : countBroken(services),
+    unseen: listAbridged(first),
+  })
 }
 
 /** Whether the service of a real server may be stopped now. It is only OK if that hurts nobody, so a script can wait for it. */
 export function predictServerStop(cluster: Cluster, host: RealServer): Prediction {
-  return {
-    question: { kind: 'stop', host: host.name },
-    condition: `you stop ${host.name}`,
-    ...assessStop(cluster, host),
-  }
+  const { name, addresses } = host
+  const { isFilesOnly } = cluster
+  const progress = findProgress(cluster, host)
+  const { services, concerns, unseen } = predictServerFailure(cluster, host)
+  const ask = look('Ask the directors: run the command without --files-only')
+  const unread = isFilesOnly
+    ? [reportUncounted(`files do not show the connections of ${name}`, { realServers: addresses }, ask)]
+    : judgeTables(cluster, progress.shares)
+  const isSeen = unread.length === 0
+  const isReported = isFilesOnly || (progress.binding !== 'unknown' && progress.service !== 'unknown')
+  const check = elsewhere(look(`On ${name}, run`, 'check_lvs_realserver'))
+  const gap = makeGap(`the service and the VIPs on ${name}`, 'no agent has reported them', check)
+  const question: Question = { kind: 'stop', host: name }
+  return makePrediction(question, {
+    outcome: describeProgress(progress, isSeen),
+    concerns: [
+      ...judgeOrder(progress),
+      ...concerns.filter(({ rule }) => rule !== 'table-unknown'),
+      ...judgeWeights(progress, services),
+      ...(isFilesOnly ? [] : judgeClients(progress)),
+      ...judgeOthers(progress, cluster),
+      ...(concerns.some(({ rule }) => rule === 'clients-would-stay') ? [] : advisePersistence(progress)),
+      ...unread,
+    ],
+    services,
+    broken: isSeen ? progress.open : undefined,
+    steps: listSteps(progress, { isSeen, isNeeded: services.some(isLeftShort) }),
+    unseen: isReported ? unseen : [...unseen, gap],
+  })
 }
 
 /** `health checks remove web2 within 5 s, and 3 real servers remain` */
-function describeOutcome(services: readonly ServiceCourse[], { name, addresses }: RealServer): string {
+function describeRemoval(services: readonly ServiceCourse[], { name, addresses }: RealServer): string {
   const own = services.filter(({ before }) => before.some(each => addresses.includes(each)))
   if (own.length === 0) return `${name} gets no new clients anyway`
   const seconds = own.reduce((most, { noticed }) => Math.max(most, noticed?.most ?? Infinity), 0)
@@ -49,4 +85,32 @@ function describeOutcome(services: readonly ServiceCourse[], { name, addresses }
   return Number.isFinite(seconds)
     ? `health checks remove ${name} within ${formatSeconds(seconds)}, and ${rest}`
     : rest
+}
+
+function judgeTables(cluster: Cluster, places: readonly Placed[]): Problem[] {
+  return groupAlike(places, ({ director }) => director).flatMap(own => {
+    const pools = own.map(({ pool }) => pool)
+    return judgeUnread(cluster, own[0].director, pools)
+  })
+}
+
+function listAbridged(places: readonly Placed[]): Gap[] {
+  const names = new Set(places.flatMap(({ director: { name, model } }) => (model.isAbridged ? name : [])))
+  return [...names].map(name => ({
+    subject: `inhibit_on_failure, uthreshold and the times of the health checks on ${name}`,
+    reason: 'its description lacks them',
+    actions: [fix(`Install version 0.9.0 or later on ${name}`)],
+  }))
+}
+
+function isLeftShort({ outcome, was, cause }: ServiceCourse): boolean {
+  return outcome !== was && (outcome === 'no server' || outcome === 'sorry server' || cause === 'threshold')
+}
+
+function describeProgress({ host, serving, open, flows, sticky, shares }: Progress, isSeen: boolean): string {
+  if (shares.length === 0) return `no running director has ${host.name} as a real server`
+  if (serving.active.length > 0) return `${host.name} still gets new clients`
+  if (!isSeen || open === undefined) return `${host.name} should get no new clients`
+  const isIdle = open + flows + sticky.length === 0
+  return `${host.name} gets no new clients, ${isIdle ? 'and has no open connections' : 'but still has some from before'}`
 }

@@ -3,7 +3,6 @@ import type { Cluster } from '../../../../lib/cluster/model/cluster.ts'
 import { stateOf } from '../../../../lib/cluster/predict/prediction.ts'
 import {
   predictServerFailure,
-  predictServerFailures,
   predictServerStop,
 } from '../../../../lib/cluster/predict/services/real-server.ts'
 import type { Report } from '../../../../lib/cluster/wire/answer.ts'
@@ -122,7 +121,8 @@ describe('a real server dies', () => {
       const servers = [1, 2, 3, 4].map(last => [`2001:db8:1:${at + 1}::${last}`, ''])
       return virtualServer('', Object.fromEntries(servers), { head: `2001:db8::10 ${at + 1}` })
     })
-    const all = predictServerFailures(makePair(blocks.join('')))
+    const cluster = makePair(blocks.join(''))
+    const all = cluster.realServers.map(host => predictServerFailure(cluster, host))
     expect(all).toHaveLength(2_000)
     expect(all.every(({ services }) => services.length === 1 && services[0]?.after.length === 3)).toBe(true)
   })

@@ -2,12 +2,13 @@ import { elsewhere, fix, look, orElse } from '../../../../core/action.ts'
 import { count, joinWords, plural, withVerb } from '../../../../core/text.ts'
 import type { ServiceCourse } from '../../../../simulation/ipvs/course.ts'
 import { serve } from '../../../../simulation/ipvs/outcome.ts'
-import { isDown, isServing } from '../../../../simulation/ipvs/pool.ts'
+import { isDown, isServing, type Member } from '../../../../simulation/ipvs/pool.ts'
 import type { Cluster } from '../../../model/cluster.ts'
 import type { Problem } from '../../../model/problem.ts'
-import { formatSeconds } from '../../words.ts'
+import { aboutServices, expireTemplates, formatSeconds, nameServices } from '../../words.ts'
+import { reportUncounted } from '../losses.ts'
+import { harms } from '../outcomes.ts'
 import { nameServers } from '../places.ts'
-import { aboutServices, nameServices } from '../words.ts'
 import { keepsClients, type Progress, type Share } from './progress.ts'
 
 function describe(shares: readonly Share[], { host }: Progress) {
@@ -20,7 +21,7 @@ function describe(shares: readonly Share[], { host }: Progress) {
 }
 
 /** It still gets new clients, or would get them after a failover. */
-export function judgeWeights(progress: Progress, courses: readonly ServiceCourse[]): Problem[] {
+export function* judgeWeights(progress: Progress, courses: readonly ServiceCourse[]): Generator<Problem> {
   const { host, serving } = progress
   const setWeight = (shares: readonly Share[]) =>
     elsewhere(fix(`Set the weight of ${host.name} to 0 on ${describe(shares, progress).directors} first`))
@@ -28,52 +29,40 @@ export function judgeWeights(progress: Progress, courses: readonly ServiceCourse
     const { services, directors, about } = describe(serving.active, progress)
     const seconds = courses.reduce((most, { noticed }) => Math.max(most, noticed?.most ?? 0), 0)
     const time = seconds > 0 ? ` for up to ${formatSeconds(seconds)}` : ''
-    return [
-      {
-        rule: 'server-not-drained',
-        state: 'WARNING',
-        text: `some new clients of ${services} fail${time}`,
-        because: `${directors} sends them to ${host.name} until a health check has failed`,
-        actions: [setWeight([...serving.standby, ...serving.active])],
-        about,
-        values: { seconds: seconds || undefined },
-      },
-    ]
-  }
-  if (serving.standby.length === 0) return []
-  const { services, directors, about } = describe(serving.standby, progress)
-  return [
-    {
+    yield {
+      rule: 'server-not-drained',
+      state: 'WARNING',
+      text: `some new clients of ${services} fail${time}`,
+      because: `${directors} sends them to ${host.name} until a health check has failed`,
+      actions: [setWeight([...serving.standby, ...serving.active])],
+      about,
+      values: { seconds: seconds || undefined },
+    }
+  } else if (serving.standby.length > 0) {
+    const { services, directors, about } = describe(serving.standby, progress)
+    yield {
       rule: 'standby-not-drained',
       state: 'WARNING',
       text: `a failover may send clients of ${services} to ${host.name}`,
       because: `it still has a weight on ${directors}`,
       actions: [setWeight(serving.standby)],
       about,
-    },
-  ]
+    }
+  }
 }
 
 /** Clients that it has, or that come back although it has weight 0. */
-export function judgeClients(progress: Progress): Problem[] {
+export function* judgeClients(progress: Progress): Generator<Problem> {
   const { host, shares, open, flows, sticky, remembered, reusable } = progress
   const busy = shares.filter(({ isActive, own }) => isActive && own.some(({ entries }) => entries > 0))
   const { directors, about } = describe(busy, progress)
   const wait = elsewhere(fix('Wait, and ask again'))
   const list = elsewhere(look(`List the connections on ${directors}`, 'ipvsadm -Lnc'))
-  const concerns: Problem[] = []
-  if (open === undefined)
-    concerns.push({
-      rule: 'connections-unknown',
-      state: 'UNKNOWN',
-      text: 'open connections may break',
-      because: `${directors} has entries for ${host.name}, but its agent does not report which of them are open`,
-      actions: [list, wait],
-      about,
-    })
+  const uncounted = `${directors} has entries for ${host.name}, but its agent does not report which of them are open`
+  if (open === undefined) yield reportUncounted(uncounted, about, list, wait)
   const left = [(open ?? 0) > 0 && count(open ?? 0, 'open connection'), flows > 0 && count(flows, 'UDP flow')]
   if (left.some(Boolean))
-    concerns.push({
+    yield {
       rule: 'connections-would-break',
       state: 'WARNING',
       text: `${left.filter(Boolean).join(' and ')} ${plural((open ?? 0) + flows, 'breaks', 'break')}`,
@@ -81,22 +70,22 @@ export function judgeClients(progress: Progress): Problem[] {
       actions: [wait, list],
       about,
       values: { broken: open, flows },
-    })
+    }
   if (sticky.length > 0) {
     const own = describe(sticky, progress)
     const isKnown = sticky.every(({ director }) => director.kernel?.settings.expire_quiescent_template === 0)
-    concerns.push({
+    yield {
       rule: 'clients-would-stay',
       state: isKnown && remembered !== undefined ? 'WARNING' : 'UNKNOWN',
       text: `${remembered ? count(remembered.clients, 'persistent client') : 'persistent clients'} of ${own.services} may come back, and fail`,
       because: `weight 0 does not keep them away unless net.ipv4.vs.expire_quiescent_template is 1 on ${own.directors}`,
-      actions: [elsewhere(fix('Run on all directors', 'sysctl -w net.ipv4.vs.expire_quiescent_template=1'))],
+      actions: [expireTemplates],
       about: own.about,
       values: { clients: remembered?.clients, seconds: remembered?.seconds },
-    })
+    }
   }
   if (reusable > 0)
-    concerns.push({
+    yield {
       rule: 'ports-would-be-reused',
       state: 'WARNING',
       text: 'a client that uses its source port again may fail',
@@ -107,18 +96,16 @@ export function judgeClients(progress: Progress): Problem[] {
       ],
       about,
       values: { entries: reusable },
-    })
-  return concerns
+    }
 }
 
 /** Harm that an earlier step has already done. */
-export function judgeOrder(progress: Progress): Problem[] {
+export function* judgeOrder(progress: Progress): Generator<Problem> {
   const { host, shares, serving, service, binding, open = 0 } = progress
-  const concerns: Problem[] = []
   const isRemoved = binding === 'removed' || binding === 'partly removed'
   if (isRemoved && service === 'runs') {
     const isHurting = serving.active.length > 0 || open > 0
-    concerns.push({
+    yield {
       rule: 'vip-removed-first',
       state: isHurting ? 'CRITICAL' : 'OK',
       text: isHurting
@@ -127,7 +114,7 @@ export function judgeOrder(progress: Progress): Problem[] {
       because: `${host.name} lacks a VIP while its service runs, so its health checks still pass`,
       actions: [elsewhere(fix(`Stop the service on ${host.name} now, or add the VIP again`))],
       about: describe(serving.active, progress).about,
-    })
+    }
   }
   const drained = shares.filter(
     ({ isActive, own, pool }) =>
@@ -138,79 +125,69 @@ export function judgeOrder(progress: Progress): Problem[] {
     const isOwn = same.some(({ own }) => own.some(({ weight }) => weight === 0))
     if (outcome === 'some refused' && isOwn) {
       const flag = `${same[0]?.pool.scheduler}-fallback`
-      concerns.push({
+      yield {
         rule: 'clients-would-be-refused',
         state: 'CRITICAL',
         text: `some clients of ${services} are refused, as is already the case`,
         because: `${directors} keeps choosing ${host.name} despite weight 0, because ${flag} is not set`,
         actions: [elsewhere(fix(`Add ${flag} on all directors, then run`, 'systemctl reload keepalived'))],
         about,
-      })
+      }
     }
     if (outcome === 'sorry server' || outcome === 'no server')
-      concerns.push({
-        rule: outcome === 'no server' ? 'no-server-would-remain' : 'sorry-server-would-answer',
+      yield {
+        rule: harms[outcome].rule,
         state: 'CRITICAL',
         text: `clients of ${services} keep getting ${outcome === 'no server' ? 'no answer' : 'the sorry server'}`,
         because: `too few real servers have remained on ${directors} since ${host.name} has weight 0`,
         actions: [elsewhere(fix(`Give ${host.name} its weight back, or bring another real server back`))],
         about,
-      })
+      }
   }
-  return concerns
 }
 
 /** Other real servers of its services are out too. That only matters as long as it has clients. */
-export function judgeOthers(progress: Progress, cluster: Cluster): Problem[] {
+export function* judgeOthers(progress: Progress, cluster: Cluster): Generator<Problem> {
   const { host, serving } = progress
-  const planned = new Set(cluster.planned)
   const others = serving.active.flatMap(({ pool }) =>
     pool.members.filter(({ address, real }) => real !== undefined && !host.addresses.includes(address)),
   )
-  const out = nameServers(
-    cluster,
-    others.flatMap(each => (isServing(each) ? [] : each.address)),
-  )
-  const hosts = [
-    ...nameServers(
+  const name = (members: readonly Member[]) =>
+    nameServers(
       cluster,
-      others.map(({ address }) => address),
-    ),
-    ...(serving.active.length > 0 ? cluster.situation.directors.map(({ name }) => name) : []),
-  ]
-  const busy = hosts.filter(name => planned.has(name) && !out.includes(name))
-  if (out.length + busy.length === 0) return []
+      members.map(({ address }) => address),
+    )
+  const out = name(others.filter(each => !isServing(each)))
+  const hosts = [...name(others), ...cluster.situation.directors.map(each => each.name)]
+  const busy = hosts.filter(each => cluster.planned.includes(each) && !out.includes(each))
+  if (serving.active.length === 0 || out.length + busy.length === 0) return
   const reasons = [
     out.length > 0 && `${withVerb(out, 'gets', 'get', 3)} no clients`,
     busy.length > 0 && `${withVerb(busy, 'is', 'are', 3)} in maintenance`,
   ]
-  return [
-    {
-      rule: 'other-maintenance',
-      state: 'WARNING',
-      text: `${joinWords([host.name, ...out, ...busy], 4)} are out at the same time`,
-      because: reasons.filter(Boolean).join(', and '),
-      actions: [elsewhere(fix(`Bring ${joinWords([...out, ...busy], 3)} back first`))],
-      about: describe(serving.active, progress).about,
-    },
-  ]
+  yield {
+    rule: 'other-maintenance',
+    state: 'WARNING',
+    text: `${joinWords([host.name, ...out, ...busy], 4)} are out at the same time`,
+    because: reasons.filter(Boolean).join(', and '),
+    actions: [elsewhere(fix(`Bring ${joinWords([...out, ...busy], 3)} back first`))],
+    about: describe(serving.active, progress).about,
+  }
 }
 
 /** Before the drain: a setting that would make it endless. */
-export function advisePersistence(progress: Progress): Problem[] {
+export function* advisePersistence(progress: Progress): Generator<Problem> {
   const own = progress.serving.active.filter(
     each => keepsClients(each) && each.director.kernel?.settings.expire_quiescent_template === 0,
   )
-  if (own.length === 0) return []
+  if (own.length === 0) return
   const { services, directors, about } = describe(own, progress)
-  return [
-    {
-      rule: 'drain-would-not-end',
-      state: 'OK',
-      text: `weight 0 will not keep persistent clients of ${services} away`,
-      because: `net.ipv4.vs.expire_quiescent_template is 0 on ${directors}`,
-      actions: [elsewhere(fix('Run on all directors', 'sysctl -w net.ipv4.vs.expire_quiescent_template=1'))],
-      about,
-    },
-  ]
+  yield {
+    rule: 'drain-would-not-end',
+    state: 'OK',
+    text: `weight 0 will not keep persistent clients of ${services} away`,
+    because: `net.ipv4.vs.expire_quiescent_template is 0 on ${directors}`,
+    actions: [expireTemplates],
+    about,
+  }
 }

@@ -2,8 +2,8 @@ import type { Placed } from '../../../../simulation/ipvs/holders.ts'
 import { countOpen, isServing, type Member } from '../../../../simulation/ipvs/pool.ts'
 import type { Cluster } from '../../../model/cluster.ts'
 import type { RealServer } from '../../../model/parts.ts'
+import { addUp } from '../../prediction.ts'
 import { listPlaces } from '../places.ts'
-import { addUp } from '../words.ts'
 
 /** A virtual server on one director, with the entries of the real server in it. */
 export interface Share extends Placed {

@@ -4,16 +4,11 @@ import { count, joinWords, plural } from '../../../../core/text.ts'
 import { lacksFallback } from '../../../../simulation/ipvs/outcome.ts'
 import { isDown } from '../../../../simulation/ipvs/pool.ts'
 import type { Step } from '../../prediction.ts'
-import { formatSeconds } from '../../words.ts'
-import { nameServices } from '../words.ts'
+import { formatSeconds, nameServices } from '../../words.ts'
 import type { Progress, Share } from './progress.ts'
 
 /** `isDone` is undefined if nobody can see it. */
-interface Draft {
-  readonly isDone: boolean | undefined
-  readonly action: Action
-  readonly detail?: string
-}
+type Draft = readonly [isDone: boolean | undefined, action: Action, detail?: string]
 
 interface Findings {
   /** The tables of all directors are known. */
@@ -23,55 +18,35 @@ interface Findings {
 }
 
 /** The order in which no client notices: the standby, the active director, the connections, the service, the VIP, the files. */
-export function listSteps(progress: Progress, { isSeen, isNeeded }: Findings): Step[] {
-  const { host, shares, service, binding, vips } = progress
+export function listSteps(progress: Progress, findings: Findings): Step[] {
+  const drafts = [...draftSteps(progress, findings)]
+  const next = drafts.findIndex(([isDone]) => isDone !== true)
+  return drafts.map(([isDone, action, detail], at) => ({
+    action: elsewhere(action),
+    detail,
+    status: isDone ? 'done' : at > next ? 'later' : isDone === undefined ? 'unknown' : 'next',
+  }))
+}
+
+function* draftSteps(progress: Progress, { isSeen, isNeeded }: Findings): Generator<Draft> {
+  const { host, shares, serving, service, binding, vips, open } = progress
   const { active = [], standby = [] } = Object.groupBy(shares, ({ isActive }) =>
     isActive ? 'active' : 'standby',
   )
-  const isDrained = progress.serving.active.length === 0
-  const drafts: Draft[] = [
-    ...(isNeeded
-      ? [
-          {
-            isDone: false,
-            action: elsewhere(fix('Make sure that the other real servers can serve all clients')),
-          },
-        ]
-      : []),
-    ...drain(standby, progress.serving.standby, host.name),
-    ...drain(active, progress.serving.active, host.name),
-    {
-      isDone:
-        isSeen && progress.open !== undefined ? isDrained && describeLeft(progress) === undefined : undefined,
-      action: elsewhere(fix('Wait until its connections have ended')),
-      detail: describeLeft(progress),
-    },
-    {
-      isDone: service === 'unknown' ? undefined : service === 'stopped',
-      action: elsewhere(fix(`Stop the service on ${host.name}`)),
-    },
-    ...(vips.length === 0
-      ? []
-      : [
-          {
-            isDone: binding === 'unknown' ? undefined : binding === 'removed',
-            action: elsewhere(
-              fix(`Remove the ${plural(vips.length, 'VIP', 'VIPs')} from ${host.name}`, removeVips(vips)),
-            ),
-          },
-        ]),
-    {
-      isDone: false,
-      action: elsewhere(
-        fix(`If ${host.name} leaves for good, remove it from keepalived.conf, on the standby first`),
-      ),
-    },
+  if (isNeeded) yield [false, fix('Make sure that the other real servers can serve all clients')]
+  yield* drain(standby, serving.standby, host.name)
+  yield* drain(active, serving.active, host.name)
+  const left = describeLeft(progress)
+  const isIdle = serving.active.length === 0 && left === undefined
+  yield [
+    isSeen && open !== undefined ? isIdle : undefined,
+    fix('Wait until its connections have ended'),
+    left,
   ]
-  const next = drafts.findIndex(({ isDone }) => isDone !== true)
-  return drafts.map(({ isDone, ...step }, at) => ({
-    ...step,
-    status: isDone ? 'done' : at > next ? 'later' : isDone === undefined ? 'unknown' : 'next',
-  }))
+  yield [service === 'unknown' ? undefined : service === 'stopped', fix(`Stop the service on ${host.name}`)]
+  const remove = fix(`Remove the ${plural(vips.length, 'VIP', 'VIPs')} from ${host.name}`, removeVips(vips))
+  if (vips.length > 0) yield [binding === 'unknown' ? undefined : binding === 'removed', remove]
+  yield [false, fix(`If ${host.name} leaves for good, remove it from keepalived.conf, on the standby first`)]
 }
 
 function drain(shares: readonly Share[], serving: readonly Share[], host: string): Draft[] {
@@ -89,18 +64,9 @@ function drain(shares: readonly Share[], serving: readonly Share[], host: string
       `add ${flags} to ${nameServices(hashed.map(({ pool }) => pool))} too, or weight 0 refuses some clients`,
     serving.length === 0 && isFailing && 'only its failing health checks keep clients away',
   ]
-  return [
-    {
-      isDone: serving.length === 0,
-      action: elsewhere(
-        fix(
-          `Set the weight of ${host} to 0 in keepalived.conf of ${directors}, then run there`,
-          'systemctl reload keepalived',
-        ),
-      ),
-      detail: details.filter(Boolean).join('; ') || undefined,
-    },
-  ]
+  const text = `Set the weight of ${host} to 0 in keepalived.conf of ${directors}, then run there`
+  const detail = details.filter(Boolean).join('; ') || undefined
+  return [[serving.length === 0, fix(text, 'systemctl reload keepalived'), detail]]
 }
 
 /** undefined if nothing is left. */
