@@ -15,26 +15,17 @@ export interface Harm {
   readonly isSeen: boolean
 }
 
-/** What clients get, as far as the checks know. */
-export class Clients {
-  /** The services that were asked through their VIP, with or without success. */
-  readonly asked: ReadonlySet<Service>
-  /** These got a datagram that needs no answer, and sent none. They may be up or down, so `asked` lacks them. */
-  readonly unconfirmed: ReadonlySet<Service>
-  readonly #targets: readonly Target[]
-  readonly #vipsWithoutCheck: ReadonlySet<string>
-
-  constructor({ services, vips }: Parts) {
-    this.asked = new Set(services.filter(({ test }) => test === 'asked'))
-    this.unconfirmed = new Set(services.filter(({ test }) => test === 'unconfirmed'))
-    const listOthers = (some: Iterable<Service>) =>
-      new Set(vips.map(({ address }) => address)).difference(new Set([...some].map(({ vip }) => vip)))
-    this.#targets = [...services, ...listOthers(services)]
-    this.#vipsWithoutCheck = listOthers(this.asked)
+/** Returns the search for the worst harm to each target. Its result is empty if clients do not feel an incident. */
+export function indexHarms({ services, vips }: Parts): (incident: Incident) => Harm[] {
+  const listVipsWithout = (some: readonly Service[]) =>
+    new Set(vips.map(({ address }) => address)).difference(new Set(some.map(({ vip }) => vip)))
+  const all: readonly Target[] = [...services, ...listVipsWithout(services)]
+  const unasked = listVipsWithout(listAsked({ services }))
+  const listTargets = ({ services, vips }: Pick<Statement, 'services' | 'vips'>): readonly Target[] => {
+    if (services?.size) return [...services]
+    return vips?.size ? all.filter(each => vips.has(typeof each === 'string' ? each : (each.vip ?? ''))) : all
   }
-
-  /** The worst harm to each target. It is empty if clients do not feel this incident. */
-  listHarms({ hurting, alike, consequences }: Incident): Harm[] {
+  return ({ hurting, alike, consequences }) => {
     const { seen = [], expected = [] } = Object.groupBy(hurting, ({ place }) =>
       place === 'service' ? 'seen' : 'expected',
     )
@@ -58,28 +49,20 @@ export class Clients {
       const isRefuted = (target: Target) =>
         seen.length > 0 &&
         (isVague || (each.clients === 'all fail' && typeof target !== 'string' && target.test === 'asked'))
-      const targets = this.#listTargets(each).filter(target => !isRefuted(target))
+      const targets = listTargets(each).filter(target => !isRefuted(target))
       add(each, each.clients === 'all fail' ? 'CRITICAL' : 'WARNING', targets)
     }
     // Ping is the only witness for a VIP whose services nobody asks.
     for (const each of [...alike, ...consequences])
-      if (each.shows === 'VIP' && each.state === 'CRITICAL' && this.#vipsWithoutCheck.has(each.host))
-        add(
-          each,
-          'CRITICAL',
-          this.#targets.filter(target => vipOf(target) === each.host),
-        )
+      if (each.shows === 'VIP' && each.state === 'CRITICAL' && unasked.has(each.host))
+        add(each, 'CRITICAL', listTargets({ vips: new Set([each.host]) }))
     return [...harms.values()]
-  }
-
-  #listTargets({ services, vips }: Statement): readonly Target[] {
-    if (services?.size) return [...services]
-    return vips?.size ? this.#targets.filter(target => vips.has(vipOf(target) ?? '')) : this.#targets
   }
 }
 
-export function vipOf(target: Target): string | undefined {
-  return typeof target === 'string' ? target : target.vip
+/** The services that were asked through their VIP, with or without success. */
+export function listAsked({ services }: Pick<Parts, 'services'>): Service[] {
+  return services.filter(({ test }) => test === 'asked')
 }
 
 /** True if this statement leaves open whether the clients of a service are served. */

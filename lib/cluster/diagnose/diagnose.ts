@@ -2,13 +2,14 @@ import type { Cluster } from '../model/cluster.ts'
 import type { Director } from '../model/parts.ts'
 import type { Statement } from '../model/problem.ts'
 import { hasTrait } from '../rules/rule-index.ts'
-import { Graph } from './graph.ts'
+import { type Harm, indexHarms } from './clients.ts'
 import { type Disagreement, findDisagreement } from './health-checks.ts'
 import { findIncidents, type Incident } from './incidents.ts'
 import { findStay, type Stay } from './stay/stay.ts'
 
-/** An incident, with the reasons why the cluster has not coped with it. */
+/** An incident, with its harm to clients, and the reasons why the cluster has not coped with it. */
 export interface Fault extends Incident {
+  readonly harms: readonly Harm[]
   /** Why the VIP has not left the director on which its service fails. */
   readonly stay?: Stay
   readonly disagreement?: Disagreement
@@ -16,20 +17,18 @@ export interface Fault extends Incident {
 
 /** Tells causes from their consequences. */
 export function findFaults(cluster: Cluster): Fault[] {
-  return findIncidents(cluster.problems, new Graph(cluster), expectPlanned(cluster)).map(each => ({
+  const listHarms = indexHarms(cluster)
+  return findIncidents(cluster, expectPlanned(cluster)).map(each => ({
     ...each,
+    harms: listHarms(each),
     stay: findStay(each, cluster),
     disagreement: findDisagreement(each, cluster),
   }))
 }
 
 /** Returns the test for statements that follow from planned work. It does not ask whether clients are hurt. */
-export function expectPlanned({
-  directors,
-  planned: names,
-  isOneHost,
-  instances,
-}: Cluster): (statement: Statement) => boolean {
+function expectPlanned(cluster: Cluster): (statement: Statement) => boolean {
+  const { directors, planned: names, isOneHost, instances } = cluster
   const usesVrrp = instances.length > 0 || directors.some(each => each.instances.or([]).length > 0)
   const [able = [], unknown = [], absent = []] = [true, undefined, false].map(ability =>
     directors.flatMap(each => (canHold(each, usesVrrp) === ability ? each.name : [])),

@@ -33,7 +33,7 @@ export function isShared(part: Part | undefined): boolean {
 
 /** What depends on what in one cluster, according to its configuration and to who has each VIP. */
 export class Graph {
-  readonly cluster: Cluster
+  readonly #cluster: Cluster
   readonly #instances = new Map<string, ConfiguredInstance[]>()
   readonly #vips = new Map<string, string[]>()
   readonly #inTables = new Map<string, string[]>()
@@ -41,7 +41,7 @@ export class Graph {
 
   constructor(cluster: Cluster) {
     const { directors, realServers, index } = cluster
-    this.cluster = cluster
+    this.#cluster = cluster
     this.#behindNat = new Set(realServers.flatMap(({ name, isBehindNat }) => (isBehindNat ? name : [])))
     // A director may run with another file than the one that the monitoring host has.
     for (const { key, servers } of directors.flatMap(({ table }) => [
@@ -109,21 +109,21 @@ export class Graph {
           ? { ...subjects, services: undefined }
           : subjects
       case 'no director is MASTER':
-        return this.#listVips(subjects).some(vip => !this.cluster.findVip(vip).hasMaster.or(true))
+        return this.#listVips(subjects).some(vip => !this.#cluster.findVip(vip).hasMaster.or(true))
           ? subjects
           : undefined
       case 'behind NAT':
         return hosts.some(name => this.#behindNat.has(name)) ? { services: new Set() } : undefined
       case 'local': {
         const isLocal = ({ scheduler, vip }: Service) =>
-          scheduler === undefined && this.cluster.findVip(vip).holders.length > 0
+          scheduler === undefined && this.#cluster.findVip(vip).holders.length > 0
         return subjects.services?.values().some(isLocal) ? subjects : undefined
       }
       default: {
-        const servers = [...(subjects.services ?? this.cluster.services)].flatMap(each => each.servers)
+        const servers = [...(subjects.services ?? this.#cluster.services)].flatMap(each => each.servers)
         const names = new Set(
           servers.flatMap(({ address, method }) =>
-            method === condition ? this.cluster.index.nameOf(address) : [],
+            method === condition ? this.#cluster.index.nameOf(address) : [],
           ),
         )
         return names.size === 0
@@ -134,7 +134,7 @@ export class Graph {
   }
 
   #locate({ hosts }: Node, { at }: Dependency, subjects: Subjects<Service>): readonly string[] | undefined {
-    const directors = this.cluster.directors.map(({ name }) => name)
+    const directors = this.#cluster.directors.map(({ name }) => name)
     switch (at) {
       case undefined:
         return hosts
@@ -144,19 +144,19 @@ export class Graph {
         return directors
       case 'holder':
         return directors.filter(name =>
-          this.#listVips(subjects).some(vip => mayHold(name, this.cluster.findVip(vip))),
+          this.#listVips(subjects).some(vip => mayHold(name, this.#cluster.findVip(vip))),
         )
       case 'each real server':
-        return [...(subjects.servers ?? this.cluster.realServers.map(({ name }) => name))]
+        return [...(subjects.servers ?? this.#cluster.realServers.map(({ name }) => name))]
     }
   }
 
   #listServers(service: Service): string[] {
-    return [...this.cluster.index.serversOf(service), ...(this.#inTables.get(service.key) ?? [])]
+    return [...this.#cluster.index.serversOf(service), ...(this.#inTables.get(service.key) ?? [])]
   }
 
   #listVips({ vips }: Subjects<Service>): readonly string[] {
-    return vips === undefined ? this.cluster.vips.map(({ address }) => address) : [...vips]
+    return vips === undefined ? this.#cluster.vips.map(({ address }) => address) : [...vips]
   }
 }
 

@@ -1,8 +1,8 @@
 import { worstImpact } from '../../core/finding.ts'
 import type { Impact } from '../../core/rule.ts'
 import { type State, severity, worst } from '../../core/state.ts'
+import type { Cluster } from '../model/cluster.ts'
 import { doesHurt, isOutage, places, type Statement } from '../model/problem.ts'
-import type { Graph } from './graph.ts'
 import { traceOrigins } from './trace.ts'
 
 /** One fault, with everything that the checks report about it. */
@@ -26,13 +26,9 @@ export interface Incident {
 }
 
 /** One incident for each independent fault. Those that hurt users come first. What could not be checked, and planned work, come last. */
-export function findIncidents(
-  statements: readonly Statement[],
-  graph: Graph,
-  isExpected: (statement: Statement) => boolean,
-): Incident[] {
-  const origins = traceOrigins(statements, graph)
-  const { causes = [], explained = [] } = Object.groupBy(statements, each =>
+export function findIncidents(cluster: Cluster, isExpected: (statement: Statement) => boolean): Incident[] {
+  const origins = traceOrigins(cluster)
+  const { causes = [], explained = [] } = Object.groupBy(cluster.problems, each =>
     origins.get(each)?.causes.has(each) ? 'causes' : 'explained',
   )
   const uncertain = new Set(explained.filter(each => origins.get(each)?.isCertain === false))
@@ -41,7 +37,7 @@ export function findIncidents(
     if (cause === undefined) return []
     const own = new Set(alike)
     const consequences = explained.filter(each => origins.get(each)?.causes.isDisjointFrom(own) === false)
-    const hurting = [...alike, ...consequences].filter(each => doesHurt(each, consequences, graph.cluster))
+    const hurting = [...alike, ...consequences].filter(each => doesHurt(each, consequences, cluster))
     const hurtsUsers = hurting.length > 0
     const { planned = [], others = [] } = Object.groupBy(alike, each =>
       !hurtsUsers && isExpected(each) ? 'planned' : 'others',
@@ -63,7 +59,7 @@ export function findIncidents(
       },
     ]
   }
-  const found = groupByFault(causes.toSorted(byState)).flatMap(collect)
+  const found = groupByFault(causes).flatMap(collect)
   // Planned work must not hide the trouble of another host, even if it may explain it.
   const { excused = [], open = [] } = Object.groupBy(found, ({ isPlanned }) =>
     isPlanned ? 'excused' : 'open',
@@ -72,10 +68,10 @@ export function findIncidents(
   const hidden = new Set(
     excused.flatMap(({ consequences }) => consequences.filter(each => !isExpected(each))),
   ).difference(shown)
-  const ranked = [...found, ...groupByFault([...hidden].toSorted(byState)).flatMap(collect)].toSorted(
+  const ranked = [...found, ...groupByFault([...hidden]).flatMap(collect)].toSorted(
     (one, other) =>
       Number(one.isPlanned) - Number(other.isPlanned) ||
-      rankOf(one, graph) - rankOf(other, graph) ||
+      rankOf(one, cluster) - rankOf(other, cluster) ||
       Number(splitsBrain(other)) - Number(splitsBrain(one)) ||
       countFailing(other) - countFailing(one) ||
       places.indexOf(one.cause.place) - places.indexOf(other.cause.place),
@@ -90,7 +86,8 @@ export function findIncidents(
 }
 
 /** Statements with the same key are one fault. A VIP that does not answer ping belongs to the outage of its services. */
-function groupByFault(causes: readonly Statement[]): Statement[][] {
+function groupByFault(unsorted: readonly Statement[]): Statement[][] {
+  const causes = unsorted.toSorted(byState)
   const outages = new Map(causes.filter(isOutage).map(each => [each.host, each]))
   const standsFor = (each: Statement) =>
     (each.check === 'check_vip_ping' && each.state === 'CRITICAL' ? outages.get(each.host) : undefined) ??
@@ -140,7 +137,7 @@ function countFailing({ alike, consequences }: Incident): number {
     .length
 }
 
-function rankOf({ alike, state, hurtsUsers }: Incident, { cluster }: Graph): number {
+function rankOf({ alike, state, hurtsUsers }: Incident, cluster: Cluster): number {
   const isIdle =
     !hurtsUsers &&
     alike.every(({ place, host }) => place === 'director' && !cluster.findDirector(host)?.isActive)

@@ -1,10 +1,11 @@
 import { isNamed } from '../../checks/dependencies.ts'
 import type { Part } from '../../core/part.ts'
+import type { Cluster } from '../model/cluster.ts'
 import type { Service } from '../model/parts.ts'
 import { doClientsNotice, isOutage, type Statement } from '../model/problem.ts'
 import { isMistakeInFile } from '../rules/rule-index.ts'
 import type { Subjects } from '../site/address-index.ts'
-import { doOverlap, type Graph, isShared, type Node } from './graph.ts'
+import { doOverlap, Graph, isShared, type Node } from './graph.ts'
 import { indexMisreadings } from './misreadings.ts'
 
 /** A problem on something that a symptom depends on. */
@@ -34,7 +35,8 @@ const forAllVips: readonly Part[] = ['host', 'reach', 'way', 'health check', 'ga
 const mostFollowed = 5_000
 
 /** Finds the possible causes of each statement. */
-export function linkCauses(statements: readonly Statement[], graph: Graph): Map<Statement, Gap[]> {
+export function linkCauses(cluster: Cluster): Map<Statement, Gap[]> {
+  const [statements, graph] = [cluster.problems, new Graph(cluster)]
   const located = new Map<string, Statement[]>()
   const keyOf = (part: Part, host: string | undefined) => (host === undefined ? part : `${part}/${host}`)
   for (const each of statements)
@@ -65,14 +67,14 @@ export function linkCauses(statements: readonly Statement[], graph: Graph): Map<
       const links = [
         ...nodes.flatMap(node =>
           findAt(node)
-            .filter(cause => liesOn(node, cause, symptom, graph))
+            .filter(cause => liesOn(node, cause, symptom, cluster))
             .map(cause => linkAt(node, cause, symptom)),
         ),
         ...named.flatMap(cause => linkByName(cause, symptom, subjects) ?? []),
         ...findMisreadings(symptom, share).flatMap(cause => linkMisreading(cause, symptom) ?? []),
       ]
       const fitting = symptom.rule === 'wrong-source' ? links.filter(skipsDirector) : links
-      return { links: fitting, servers: listNeeded(symptom, subjects, graph) }
+      return { links: fitting, servers: listNeeded(symptom, subjects, cluster) }
     })
   }
   return new Map(statements.map(each => [each, findGaps(each)]))
@@ -85,23 +87,12 @@ function skipsDirector({ cause: { breaks = [] } }: Link): boolean {
 
 /** The parts on which a problem lies. */
 function listBroken(statement: Statement): Set<Part> {
-  const {
-    breaks = [],
-    state,
-    check,
-    rule,
-    peer,
-    place,
-    vips,
-    services,
-    servers,
-    instances,
-    trackers,
-  } = statement
+  const { breaks, state, check, rule, peer, place } = statement
   const parts = new Set(breaks)
   if (peer === undefined && isMistakeInFile(check, rule)) parts.add('file')
   if (state === 'UNKNOWN' || place === 'service') return parts
-  if (place === 'VIP') return statement.breaks === undefined ? parts.add('VIP') : parts
+  if (place === 'VIP') return breaks === undefined ? parts.add('VIP') : parts
+  const { vips, services, servers, instances, trackers } = statement
   // No service depends on a backup, or on a line outside the blocks of instances and servers.
   const isAside =
     check === 'check_keepalived_config' && !(vips ?? services ?? servers ?? instances ?? trackers)
@@ -144,7 +135,7 @@ function liesOn(
   { part, subjects }: Node,
   cause: Statement,
   symptom: Statement,
-  { cluster: { findVip } }: Graph,
+  { findVip }: Cluster,
 ): boolean {
   // Two symptoms of one part do not explain each other.
   if (cause.shows === symptom.shows || isNamed(symptom, cause)) return false
@@ -207,7 +198,7 @@ function linkMisreading(cause: Statement, difference: Statement): Link | undefin
 function listNeeded(
   symptom: Statement,
   { services = new Set() }: Subjects<Service>,
-  { cluster: { index } }: Graph,
+  { index }: Cluster,
 ): ReadonlySet<string> {
   // A scheduler that hashes sends all connections of one client to the same real server.
   const isSpread = [...services].every(({ scheduler = '' }) => !/^[smd]h$|^lblc/.test(scheduler))

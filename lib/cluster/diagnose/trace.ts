@@ -1,9 +1,9 @@
+import type { Cluster } from '../model/cluster.ts'
 import { places, type Statement } from '../model/problem.ts'
-import type { Graph } from './graph.ts'
 import { type Gap, type Link, linkCauses } from './link-causes.ts'
 
 /** Where a statement comes from. */
-export interface Origin {
+interface Origin {
   /** The problems that nothing else explains. Such a problem is its own cause. */
   readonly causes: ReadonlySet<Statement>
   /** Otherwise they are only possible causes. */
@@ -13,8 +13,9 @@ export interface Origin {
 }
 
 /** Follows each statement back to its causes. */
-export function traceOrigins(statements: readonly Statement[], graph: Graph): Map<Statement, Origin> {
-  const gaps = linkCauses(statements, graph)
+export function traceOrigins(cluster: Cluster): Map<Statement, Origin> {
+  const statements = cluster.problems
+  const gaps = linkCauses(cluster)
   const gapsOf = (statement: Statement) => gaps.get(statement) ?? []
   // A possible cause only counts if no cause is certain.
   const certainties = new Map(

@@ -66,7 +66,5 @@ export function hasTrait(id: unknown, trait: Trait): boolean {
 }
 
 export function findConfigRule(id: string): ConfigRule | undefined {
-  return Object.hasOwn(configRules, id)
-    ? (configRules[id as keyof typeof configRules] as ConfigRule)
-    : undefined
+  return findRule('check_keepalived_config', id) as ConfigRule | undefined
 }

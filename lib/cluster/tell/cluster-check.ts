@@ -41,11 +41,9 @@ function judgeFaults(cluster: Cluster, options: ClusterOptions): Finding {
   }
   const notes = remarks.map(each => state('OK', each))
   if (first === undefined) {
-    const shown =
-      cluster.planned.length > 0
-        ? { children: [...notes, ...history] }
-        : { details: remarks, children: history }
-    return state('OK', `${cluster.name}: ${sentence}`, { metrics, ...shown })
+    // Only planned work is shown without -v.
+    const [details, shown] = cluster.planned.length > 0 ? [[], notes] : [remarks, []]
+    return state('OK', `${cluster.name}: ${sentence}`, { metrics, details, children: [...shown, ...history] })
   }
   const more = causes.length > 1 ? ` (and ${count(causes.length - 1, 'more fault')})` : ''
   const head = shorten(sentence, firstLineLimit - more.length) + more
@@ -106,11 +104,7 @@ function judgeStandbys({ cluster, causes }: Story): Finding {
   const problems = causes
     .flatMap(({ alike, consequences }) => [...alike, ...consequences])
     .filter(({ values }) => values.role === 'standby')
-    .map((each): Finding => {
-      const { rule, clients, values, actions } = each
-      const finding = state(each.state, describeStatement(each, cluster), { actions })
-      return { ...finding, rule, about: aboutOf(each), clients, values }
-    })
+    .map(each => ({ ...reportStatement(each, describeStatement(each, cluster)), actions: each.actions }))
   const tested = listTestedStandbys(cluster)
   const text =
     tested.length === 0

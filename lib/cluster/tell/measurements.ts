@@ -2,10 +2,8 @@
 
 import { formatEndpoint } from '../../core/endpoint.ts'
 import type { Traffic } from '../../parsers/ipvs/statistics.ts'
-import type { TableRow } from '../../simulation/situation.ts'
 import type { Cluster } from '../model/cluster.ts'
 import type { Director, Service } from '../model/parts.ts'
-import type { Counters } from '../wire/answer.ts'
 import type { VirtualService } from '../wire/layout.ts'
 
 export interface Measurements {
@@ -35,9 +33,7 @@ export interface MeasuredService {
   readonly key: string
   /** The time of a request through the VIP; of several, the median. */
   readonly responseSeconds?: number
-  /** When the first certificate of its chains expires, in milliseconds since the epoch. */
-  readonly certificateEnd?: number
-  /** Whole days until then; negative if it has expired. */
+  /** Whole days until the first certificate of its chains expires; negative if it has expired. */
   readonly certificateDays?: number
   /** One for each director whose IPVS table is known. Those that get the clients come first. */
   readonly tables: readonly MeasuredTable[]
@@ -106,80 +102,61 @@ function listTakeovers({ directors, began, ended }: Cluster): Takeover[] {
   return takeovers.toSorted((one, other) => other.time - one.time)
 }
 
-function measureServices({ directors, services, findVip, index, ended }: Cluster): MeasuredService[] {
-  const kernels = directors.flatMap(each => readKernel(each) ?? [])
-  const configured = new Set(services.map(({ key }) => key))
-  const strays = new Set(kernels.flatMap(({ rows }) => [...rows.keys()])).difference(configured)
+function measureServices(cluster: Cluster): MeasuredService[] {
+  const { directors, services, ended } = cluster
+  const measurers = directors.map(each => indexTable(each, cluster))
+  const inKernels = new Set(directors.flatMap(({ table }) => [...(table.or(undefined)?.keys() ?? [])]))
+  const strays = inKernels.difference(new Set(services.map(({ key }) => key)))
   const all: readonly (VirtualService & Partial<Pick<Service, 'responseSeconds' | 'certificateEnd'>>)[] = [
     ...services,
     ...[...strays].map(key => ({ key, servers: [] })),
   ]
   return all.map(service => {
-    const { key, vip, scheduler, responseSeconds, certificateEnd } = service
-    const { holders, instances } = findVip(vip)
-    const tables = kernels
-      .filter(({ rows }) => scheduler !== undefined || rows.has(key))
-      .map(
-        (kernel): MeasuredTable => ({
-          host: kernel.director.name,
-          isActive: instances.size > 0 ? holders.includes(kernel.director.name) : kernel.director.isActive,
-          traffic: kernel.counters.get(key)?.traffic,
-          servers: measureServers(service, kernel, index),
-        }),
-      )
+    const { key, responseSeconds, certificateEnd } = service
+    const tables = measurers.flatMap(measure => measure(service) ?? [])
     return {
       key,
       responseSeconds,
-      certificateEnd,
       certificateDays: certificateEnd && Math.floor((certificateEnd - ended) / dayMs),
       tables: tables.toSorted((one, other) => Number(other.isActive) - Number(one.isActive)),
     }
   })
 }
 
-/** What one director reports about IPVS, by the keys of its virtual servers. */
-interface IndexedKernel {
-  readonly director: Director
-  readonly rows: ReadonlyMap<string, TableRow>
-  /** The established connections of each real server. It lacks the virtual servers without any. */
-  readonly established: ReadonlyMap<string, readonly number[]> | undefined
-  readonly counters: ReadonlyMap<string, Counters>
-}
-
-function readKernel(director: Director): IndexedKernel | undefined {
+/** Returns the search for a virtual server in the kernel of this director. */
+function indexTable(
+  director: Director,
+  { index, findVip }: Cluster,
+): (service: VirtualService) => MeasuredTable | undefined {
   const [rows, loads] = [director.table.or(undefined), director.kernel.or(undefined)?.services]
   const counters = new Map(director.counters.or([]).map(each => [each.key, each]))
-  return (
-    rows && {
-      director,
-      rows,
-      counters,
-      established: loads && new Map(loads.map(({ key, open }) => [key, open])),
+  // The agent omits the virtual servers without an established connection.
+  const established = loads && new Map(loads.map(({ key, open }) => [key, open]))
+  return ({ key, vip, scheduler, servers }) => {
+    if (rows === undefined || (scheduler === undefined && !rows.has(key))) return undefined
+    const measured = new Map<string, MeasuredServer>()
+    for (const { address, port, weight, isSorry = false } of servers) {
+      const name = index.nameOf(address)
+      const server = { name, address, port, isSorry, isUp: false, configuredWeight: weight }
+      measured.getOrInsert(formatEndpoint(address, port), server)
     }
-  )
-}
-
-function measureServers(
-  { key, servers }: VirtualService,
-  { rows, director: { hasConnections }, established, counters }: IndexedKernel,
-  index: Cluster['index'],
-): MeasuredServer[] {
-  const measured = new Map<string, MeasuredServer>()
-  for (const { address, port, weight, isSorry = false } of servers) {
-    const name = index.nameOf(address)
-    const server = { name, address, port, isSorry, isUp: false, configuredWeight: weight }
-    measured.getOrInsert(formatEndpoint(address, port), server)
+    for (const [at, [address, port, , weight, connections]] of (rows.get(key)?.servers ?? []).entries()) {
+      const endpoint = formatEndpoint(address, port)
+      measured.set(endpoint, {
+        ...(measured.get(endpoint) ?? { name: index.nameOf(address), address, port, isSorry: false }),
+        isUp: weight > 0,
+        weight,
+        connections: director.hasConnections ? connections : undefined,
+        activeConnections: established && (established.has(key) ? established.get(key)?.[at] : 0),
+        totalConnections: counters.get(key)?.connections?.[at] ?? undefined,
+      })
+    }
+    const { holders, instances } = findVip(vip)
+    return {
+      host: director.name,
+      isActive: instances.size > 0 ? holders.includes(director.name) : director.isActive,
+      traffic: counters.get(key)?.traffic,
+      servers: [...measured.values()],
+    }
   }
-  for (const [at, [address, port, , weight, connections]] of (rows.get(key)?.servers ?? []).entries()) {
-    const endpoint = formatEndpoint(address, port)
-    measured.set(endpoint, {
-      ...(measured.get(endpoint) ?? { name: index.nameOf(address), address, port, isSorry: false }),
-      isUp: weight > 0,
-      weight,
-      connections: hasConnections ? connections : undefined,
-      activeConnections: established && (established.has(key) ? established.get(key)?.[at] : 0),
-      totalConnections: counters.get(key)?.connections?.[at] ?? undefined,
-    })
-  }
-  return [...measured.values()]
 }

@@ -1,23 +1,22 @@
 import { type About, aboutAll } from '../../core/finding.ts'
-import type { Phrase } from '../../core/phrase.ts'
 import type { Impact } from '../../core/rule.ts'
 import { type State, worst } from '../../core/state.ts'
 import { count, withVerb } from '../../core/text.ts'
 import { foreseeAtRest, type RestingOutlook } from '../diagnose/at-rest.ts'
+import { listAsked } from '../diagnose/clients.ts'
 import { type Fault, findFaults } from '../diagnose/diagnose.ts'
 import type { Cluster } from '../model/cluster.ts'
 import { aboutOf, type Problem } from '../model/problem.ts'
 import { type Brief, summarizeConsequences } from './words/consequences.ts'
-import { describeGaps, describeSkipped, describeUnreadFilters, mentionUnchecked } from './words/gaps.ts'
+import { describeUnchecked } from './words/gaps.ts'
 import { adviseHealthCheck, describeDisagreement } from './words/health-checks.ts'
 import { describeHealthy, describeShares } from './words/healthy.ts'
-import { describeReservation, describeUntested } from './words/local-services.ts'
-import { describeAgreement, describeOrigins } from './words/origins.ts'
+import { describeUntested } from './words/local-services.ts'
 import { describeOutlook } from './words/outlook.ts'
 import { describeCauseAlone, describeIncident, describeVacancy } from './words/sentence.ts'
 import { adviseStay } from './words/stay.ts'
 import { listSteps, type NextStep } from './words/steps.ts'
-import { adviseOnServices, describeLack, describeUnasked } from './words/unchecked-services.ts'
+import { adviseOnServices } from './words/unchecked-services.ts'
 
 /** What is wrong with a cluster. */
 export interface Story {
@@ -38,7 +37,7 @@ export interface Story {
 
 /** What a reader is told about one problem, whether it was found or predicted. */
 export interface Account {
-  readonly cause: Problem<Phrase>
+  readonly cause: Pick<Problem, 'rule' | 'about' | 'values'>
   /** With its consequences. */
   readonly state: State
   readonly clients: Impact
@@ -55,7 +54,7 @@ export interface Cause extends Fault, Omit<Account, 'cause'> {
   /** The consequence that the sentence names. */
   readonly headline: Brief | undefined
   /** All other consequences. */
-  readonly follows: readonly Brief[]
+  readonly follows: readonly string[]
 }
 
 const mostPlanned = 10
@@ -68,14 +67,10 @@ export function tellStory(cluster: Cluster, foresees = true): Story {
     ({ isPlanned }) => (isPlanned ? 'planned' : 'causes'),
   )
   const outlook = foresees ? foreseeAtRest(cluster, faults) : undefined
-  const describeCalm = () =>
-    cluster.isOnlyConfiguration
-      ? describeAgreement(cluster)
-      : describeHealthy(cluster) + (describeLack(cluster) ?? describeReservation(cluster))
   return {
     cluster,
     state: worst(['OK', ...causes.map(({ state }) => state)]),
-    sentence: causes[0]?.sentence ?? describeCalm() + mentionUnchecked(cluster),
+    sentence: causes[0]?.sentence ?? describeHealthy(cluster),
     causes,
     planned,
     outlook,
@@ -87,16 +82,12 @@ export function tellStory(cluster: Cluster, foresees = true): Story {
       ...describeUntested(cluster),
       ...describeShares(cluster),
       ...adviseOnServices(cluster),
-      ...describeUnasked(cluster),
-      ...describeSkipped(cluster),
-      ...describeOrigins(cluster.directors.flatMap(({ origin }) => origin ?? [])),
-      ...describeUnreadFilters(cluster),
-      ...describeGaps(cluster),
+      ...describeUnchecked(cluster),
     ],
   }
 }
 
-export function explain(fault: Fault, cluster: Cluster): Cause {
+function explain(fault: Fault, cluster: Cluster): Cause {
   const { cause, alike, consequences, uncertain, stay, disagreement } = fault
   const [certain = [], possible = []] = [false, true].map(is =>
     summarizeConsequences(
@@ -118,8 +109,8 @@ export function explain(fault: Fault, cluster: Cluster): Cause {
     about: aboutAll(alike.map(aboutOf)),
     headline: result ?? guess,
     follows: [
-      ...certain.filter(each => each !== result),
-      ...possible.filter(each => each !== guess).map(each => ({ ...each, text: `perhaps: ${each.text}` })),
+      ...certain.filter(each => each !== result).map(({ text }) => text),
+      ...possible.filter(each => each !== guess).map(({ text }) => `perhaps: ${text}`),
     ],
     steps: [
       ...listSteps(fault, cluster),
@@ -130,8 +121,8 @@ export function explain(fault: Fault, cluster: Cluster): Cause {
 }
 
 /** At night, this decides how urgent it is. */
-function describeServices({ services }: Cluster, causes: readonly Cause[]): string[] {
-  const asked = services.filter(({ test }) => test === 'asked')
+function describeServices(cluster: Cluster, causes: readonly Cause[]): string[] {
+  const asked = listAsked(cluster)
   if (causes.length === 0 || asked.length === 0 || causes.some(({ hurtsUsers }) => hurtsUsers)) return []
   if (!asked.every(({ answers }) => answers.or(false))) return []
   return [
@@ -146,8 +137,4 @@ function describePlanned({ planned: hosts }: Cluster, planned: readonly Cause[])
   if (planned.length > mostPlanned)
     lines.push(`planned: ${count(planned.length - mostPlanned, 'more fault')}`)
   return hosts.length === 0 ? [] : [`${withVerb(hosts)} in maintenance`, ...lines]
-}
-
-export function isFault(account: Account): account is Cause {
-  return 'alike' in account
 }

@@ -1,3 +1,4 @@
+import { groupAlike } from '../../../core/group-alike.ts'
 import type { Obstacle } from '../../../simulation/vrrp/course.ts'
 import { findDefeat, toObstacle } from '../../../simulation/vrrp/election.ts'
 import { findPriority } from '../../../simulation/vrrp/priority.ts'
@@ -14,7 +15,9 @@ export type Reason = Unnoticed | (Obstacle & { readonly trackers: Trackers; read
 /** Follows a failure from the trackers of the holder to the election. */
 export function findReason(holder: Holder, cluster: Cluster): Reason | undefined {
   const listed = holder.members.flatMap(({ standing }) => standing.trackers)
-  const all = keepFirst(listed, ({ kind, name }) => `${kind} ${name}`).map(each => addMistake(each, holder))
+  const all = groupAlike(listed, ({ kind, name }) => `${kind} ${name}`).map(([each]) =>
+    addMistake(each, holder),
+  )
   const watching = all.filter(isWatching)
   const having = (state: TrackerState['state']) => some(watching.filter(each => each.state === state))
   const failing = having('fails')
@@ -154,8 +157,4 @@ function findLeft({ name, members, instances }: Holder, { findVip }: Cluster): R
       return { kind: 'no-sync-group', other: other.name, director }
   }
   return undefined
-}
-
-function keepFirst<Item>(items: readonly Item[], keyOf: (item: Item) => string): Item[] {
-  return [...Map.groupBy(items, keyOf).values()].flatMap(same => same.slice(0, 1))
 }

@@ -16,23 +16,19 @@ export function judgeQuestion(story: Story, options: ClusterOptions): Finding {
   const { about, previous } = options
   const told = joinLevels(previous === undefined ? [] : listTold(previous))
   const answer = about === 'clients' ? askAboutClients(story) : askAboutRedundancy(story, told)
-  const writer = {
-    ...answer,
-    status: writeCommandLine('status', nameCluster(options)),
-    cluster: story.cluster,
-  }
+  const status = writeCommandLine('status', nameCluster(options))
+  const writer: Writer = { ...answer, status, cluster: story.cluster }
   const planned = story.planned
     .slice(0, mostListed)
     .map(each => state('OK', makeRobust(`planned: ${answer.describeCause(each)}`)))
   if (answer.alarms.length === 0)
-    return state('OK', writeLine(answer.describeWho([])[0]?.text ?? '', answer.allClear), {
-      children: planned,
-    })
-  const finding = reportAlarms(rank(answer.alarms, told), writer)
-  if (previous === undefined) return { ...finding, children: [...finding.children, ...planned] }
+    return state('OK', writeLine(answer.describeWho([])[0].text, answer.allClear), { children: planned })
+  const alarming = reportAlarms(rank(answer.alarms, told), writer)
+  const finding = { ...alarming, children: [...alarming.children, ...planned] }
+  if (previous === undefined) return finding
   const news = findNews(answer, previous)
   const memory = writeMemory({ ...news, notices: writeNotices(news, previous, writer) })
-  return { ...finding, state: news.state, children: [...finding.children, ...planned], memory }
+  return { ...finding, state: news.state, memory }
 }
 
 /** The results of the numbered services, until the next run of the main one. */

@@ -1,9 +1,10 @@
+import type { NonEmpty } from '../../../core/group-alike.ts'
 import type { State } from '../../../core/state.ts'
-import { Clients, type Harm, isDoubt, type Target } from '../../diagnose/clients.ts'
+import { type Harm, isDoubt, listAsked, type Target } from '../../diagnose/clients.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
 import { findWorst, joinLevels, type Levels } from '../../wire/levels.ts'
-import type { Account, Story } from '../story.ts'
+import type { Account, Cause, Story } from '../story.ts'
 import { describeAsked, describeHarms, describeServed, listTargets } from '../words/clients.ts'
 import type { Present } from './news.ts'
 
@@ -13,7 +14,7 @@ export interface Alarm {
   readonly key: string
   readonly level: State
   /** undefined if the check cannot tell, although nothing has failed. */
-  readonly cause: Account | undefined
+  readonly cause: Cause | Account | undefined
   readonly harm?: Harm
 }
 
@@ -21,7 +22,7 @@ export interface Alarm {
 export interface Answer extends Present {
   readonly alarms: readonly Alarm[]
   /** Who is affected by some of these alarms. The first sentence begins the notification. */
-  describeWho(alarms: readonly Alarm[]): readonly { readonly state: State; readonly text: string }[]
+  describeWho(alarms: readonly Alarm[]): NonEmpty<{ readonly state: State; readonly text: string }>
   describeCause(cause: Account | undefined): string
   /** The second sentence if nothing is wrong. */
   readonly allClear: string
@@ -37,13 +38,11 @@ const keyOfTarget = (target: Target): string => (typeof target === 'string' ? ta
 /** Do clients get their service? */
 export function askAboutClients(story: Story): Answer {
   const { cluster } = story
-  const { alarms, clients } = lookAtClients(story)
+  const alarms = listClientAlarms(story)
   const levels = listLevels(alarms)
-  const targets = new Map(
-    [...cluster.vips.map(({ address }) => address), ...cluster.services].map(each => [
-      keyOfTarget(each),
-      each,
-    ]),
+  const targets = Map.groupBy(
+    [...cluster.vips.map(({ address }) => address), ...cluster.services],
+    keyOfTarget,
   )
   return {
     alarms,
@@ -52,7 +51,7 @@ export function askAboutClients(story: Story): Answer {
     isHidden: key => levels.has(wholeCluster) || levels.get(key.replace(forAll, '')) === 'UNKNOWN',
     describeWho: some => describeWho(some, cluster),
     describeCause: cause => describeCause(cause, cluster),
-    allClear: describeAsked(cluster, clients),
+    allClear: describeAsked(cluster),
     describeEnd(keys, who) {
       const back = keys.flatMap(key => targets.get(key.replace(forAll, '')) ?? [])
       return back.length === 0
@@ -63,13 +62,9 @@ export function askAboutClients(story: Story): Answer {
 }
 
 /** What both questions need to know: the harms to clients, and what leaves them in doubt. */
-export function lookAtClients({ cluster, causes, planned }: Story): {
-  clients: Clients
-  alarms: readonly Alarm[]
-} {
-  const clients = new Clients(cluster)
+export function listClientAlarms({ cluster, causes, planned }: Story): Alarm[] {
   const harms = causes.flatMap(cause =>
-    clients.listHarms(cause).flatMap(harm => {
+    cause.harms.flatMap(harm => {
       const key = keyOfTarget(harm.target)
       const { clients: impact, values } = harm.statement
       // Some clients accept any certificate.
@@ -85,14 +80,14 @@ export function lookAtClients({ cluster, causes, planned }: Story): {
     }),
   )
   const alarms: Alarm[] = [...harms, ...doubts]
-  if (alarms.length > 0 || hasWitness(cluster, clients)) return { clients, alarms }
+  if (alarms.length > 0 || hasWitness(cluster)) return alarms
   const cause = causes.find(({ state }) => state === 'UNKNOWN')
-  return { clients, alarms: [{ key: wholeCluster, level: 'UNKNOWN', cause }] }
+  return [{ key: wholeCluster, level: 'UNKNOWN', cause }]
 }
 
 /** A connection, a ping for a cluster without services, or the table of an active director. */
-function hasWitness({ isOneHost, directors, services, vips }: Cluster, { asked }: Clients): boolean {
-  if (asked.size > 0) return true
+function hasWitness({ isOneHost, directors, services, vips }: Cluster): boolean {
+  if (listAsked({ services }).length > 0) return true
   if (isOneHost) return false
   const active = directors.filter(({ isActive }) => isActive)
   if (services.length > 0) return active.some(({ table }) => table.or(undefined) !== undefined)
@@ -107,11 +102,11 @@ export function listLevels(alarms: readonly Alarm[]): Levels {
   return joinLevels([alarms.map(({ key, level }) => [key, level] as const)])
 }
 
-export function describeWho(alarms: readonly Alarm[], cluster: Cluster): { state: State; text: string }[] {
-  if (alarms.length === 0) return [{ state: 'OK', text: describeServed(cluster, new Clients(cluster)) }]
+export function describeWho(alarms: readonly Alarm[], cluster: Cluster): ReturnType<Answer['describeWho']> {
   const doubt = { state: 'UNKNOWN', text: 'The check cannot tell whether clients are served' } as const
   const harms = describeHarms(alarms.flatMap(({ harm }) => harm ?? []))
-  return alarms.some(({ harm }) => harm === undefined) ? [...harms, doubt] : harms
+  const [first, ...others] = alarms.some(({ harm }) => harm === undefined) ? [...harms, doubt] : harms
+  return [first ?? { state: 'OK', text: describeServed(cluster) }, ...others]
 }
 
 export function describeCause(cause: Account | undefined, { isOneHost }: Cluster): string {

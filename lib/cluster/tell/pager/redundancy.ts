@@ -5,7 +5,7 @@ import { aboutAll } from '../../../core/finding.ts'
 import { joinWords, withVerb } from '../../../core/text.ts'
 import { isDoubt } from '../../diagnose/clients.ts'
 import { type Incident, isGuess } from '../../diagnose/incidents.ts'
-import type { Problem, Statement } from '../../model/problem.ts'
+import type { Statement } from '../../model/problem.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
 import { writeCommandLine } from '../../site/command-line.ts'
 import { findWorst, type Levels } from '../../wire/levels.ts'
@@ -19,8 +19,8 @@ import {
   type Answer,
   describeCause,
   describeWho,
+  listClientAlarms,
   listLevels,
-  lookAtClients,
 } from './questions.ts'
 
 /**
@@ -30,7 +30,7 @@ import {
 export function askAboutRedundancy(story: Story, told: Levels): Answer {
   const { cluster, causes, outlook } = story
   const { planned, failure, findDirector } = cluster
-  const { alarms: ofClients } = lookAtClients(story)
+  const ofClients = listClientAlarms(story)
   const named = new Set(ofClients.flatMap(({ cause, harm }) => (harm && cause) ?? []))
   const lacksTakeover = causes.some(
     each => named.has(each) && each.alike.some(({ rule }) => rule === 'no-takeover'),
@@ -61,20 +61,16 @@ export function askAboutRedundancy(story: Story, told: Levels): Answer {
   )
   const [who] = describeWho(ofClients, cluster)
   const isWell = ofClients.length === 0
+  // It must not look like the cause of an outage.
+  const isOther = (cause: Account | undefined) =>
+    named.size > 0 && cause !== undefined && ![...named, ...story.planned].includes(cause)
   return {
     alarms,
     levels: listLevels(alarms),
     stateOf: some => (findWorst(some.values()) === 'CRITICAL' ? 'WARNING' : findWorst(some.values())),
     isHidden: key => failure !== undefined || silent.includes(hostOfFault(key)),
-    describeWho: () => (who === undefined ? [] : [who]),
-    // It must not look like the cause of an outage.
-    describeCause: cause =>
-      (named.size > 0 &&
-      cause !== undefined &&
-      !named.has(cause) &&
-      !story.planned.some(each => each === cause)
-        ? 'Another fault: '
-        : '') + describeCause(cause, cluster),
+    describeWho: () => [who],
+    describeCause: cause => (isOther(cause) ? 'Another fault: ' : '') + describeCause(cause, cluster),
     allClear:
       planned.length > 0
         ? `${withVerb(planned, 'is', 'are', 3)} in maintenance, and nothing else is broken${unchecked}`
@@ -121,14 +117,6 @@ function hostOfFault(key: string): string {
 /** A weakness belongs to no host: it stays the same if the roles change. */
 const ofWeakness = '\tweakness '
 
-const undecidable: Problem = {
-  rule: 'cannot-predict',
-  state: 'WARNING',
-  text: 'the next failover had a weakness, and the check cannot tell yet whether it has ended',
-  about: {},
-  actions: [],
-}
-
 /**
  * During a fault or planned work, a weakness neither begins nor ends. Otherwise each fault would cause two more mails.
  * @param told the keys with an alarm
@@ -136,31 +124,22 @@ const undecidable: Problem = {
 function listWeaknesses({ outlook, cluster }: Story, told: Levels): Alarm[] {
   const command = writeCommandLine('what-if', cluster.naming)
   const { weaknesses, undecided = [] } = outlook ?? { weaknesses: [], undecided: 'all' as const }
-  const tell = (cause: Problem, reason: string, actions: readonly Action[], keys: readonly string[]) => {
-    const steps = actions.map(each => makeStep('fix it', each, false))
-    const account: Account = {
-      cause,
-      state: 'WARNING',
-      clients: 'nothing yet',
-      about: aboutAll([cause.about]),
-      reason,
-      steps,
-    }
-    return keys.map(key => ({ key, level: 'WARNING', cause: account }) as const)
-  }
-  const found = weaknesses.flatMap(each =>
-    tell(
-      each,
-      describeWeakness(each),
-      adviseWeakness(each, command),
-      each.keys.map(key => ofWeakness + key),
-    ),
-  )
+  const found = weaknesses.flatMap(each => {
+    const cause = makeAccount(each, describeWeakness(each), adviseWeakness(each, command))
+    return each.keys.map((key): Alarm => ({ key: ofWeakness + key, level: 'WARNING', cause }))
+  })
   const isUndecided = (key: string) =>
     undecided === 'all' ? key.startsWith(ofWeakness) : undecided.some(each => ofWeakness + each === key)
   const kept = [...told.keys()].filter(key => isUndecided(key) && !found.some(each => each.key === key))
-  return [
-    ...found,
-    ...tell(undecidable, undecidable.text, [look('See each failure on the monitoring host', command)], kept),
-  ]
+  const cause = makeAccount(
+    { rule: 'cannot-predict', about: {} },
+    'the next failover had a weakness, and the check cannot tell yet whether it has ended',
+    [look('See each failure on the monitoring host', command)],
+  )
+  return [...found, ...kept.map((key): Alarm => ({ key, level: 'WARNING', cause }))]
+}
+
+function makeAccount(cause: Account['cause'], reason: string, actions: readonly Action[]): Account {
+  const steps = actions.map(each => makeStep('fix it', each, false))
+  return { cause, state: 'WARNING', clients: 'nothing yet', about: aboutAll([cause.about]), reason, steps }
 }

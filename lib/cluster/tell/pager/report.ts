@@ -4,8 +4,9 @@ import type { RuleId } from '../../../core/rule.ts'
 import { count } from '../../../core/text.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import { type Levels, weigh } from '../../wire/levels.ts'
-import { type Account, type Cause, explain, isFault } from '../story.ts'
+import type { Account, Cause } from '../story.ts'
 import { listTargets } from '../words/clients.ts'
+import { describeCauseAlone } from '../words/sentence.ts'
 import { adviseStay } from '../words/stay.ts'
 import { listSteps } from '../words/steps.ts'
 import { makeRobust, writeLine, writeStep } from './mail.ts'
@@ -39,27 +40,13 @@ export function reportAlarms(
   const reportOther = (own: readonly Alarm[]): Finding => {
     const [whoElse] = writer.describeWho(own)
     const why = writer.describeCause(own[0]?.cause)
-    const text =
-      whoElse === undefined || whoElse.text === who?.text ? makeRobust(why) : writeLine(whoElse.text, why)
+    const text = whoElse.text === who.text ? makeRobust(why) : writeLine(whoElse.text, why)
     return report(own, text, writeSteps(own[0]?.cause, writer).slice(0, 1), writer)
   }
-  const main = report(
-    first,
-    writeLine(
-      begin(who?.text ?? ''),
-      writer.describeCause(cause),
-      rest + (step === undefined ? '' : `. ${step}`),
-    ),
-    [
-      ...new Set([
-        ...steps.slice(0, 1),
-        ...adviseStay(findCause(first)?.stay).map(({ action }) => writeStep(action, writer.status)),
-      ]),
-    ],
-    writer,
-  )
+  const line = writeLine(begin(who.text), writer.describeCause(cause), rest + (step ? `. ${step}` : ''))
+  const forStay = adviseStay(findCause(first)?.stay).map(({ action }) => writeStep(action, writer.status))
   return {
-    ...main,
+    ...report(first, line, [...new Set([...steps.slice(0, 1), ...forStay])], writer),
     state: writer.stateOf(listLevels(alarms)),
     children: [
       ...more.map(each => state(each.state, makeRobust(each.text))),
@@ -69,14 +56,14 @@ export function reportAlarms(
 }
 
 /** The cause of these alarms. If only connections show it, it must not name those of an older outage. */
-function focus(alarms: readonly Alarm[], writer: Writer): Account | undefined {
+function focus(alarms: readonly Alarm[], { cluster }: Writer): Account | undefined {
   const whole = findCause(alarms)
   const shown = new Set(alarms.map(({ harm }) => harm?.statement))
   const alike = whole?.alike.filter(each => each.place === 'service' && shown.has(each)) ?? []
   const [cause] = alike
   if (whole === undefined || cause === undefined) return alarms[0]?.cause
   const narrow = { ...whole, cause, alike }
-  return { ...explain(narrow, writer.cluster), steps: listSteps(narrow, writer.cluster) }
+  return { ...whole, reason: describeCauseAlone(narrow, cluster), steps: listSteps(narrow, cluster) }
 }
 
 function report(alarms: readonly Alarm[], text: string, steps: readonly string[], writer: Writer): Finding {
@@ -92,16 +79,13 @@ function report(alarms: readonly Alarm[], text: string, steps: readonly string[]
 /** There is always one thing to do. */
 function writeSteps(cause: Account | undefined, { status }: Writer): string[] {
   if (cause === undefined) return []
-  const actions = cause.steps.map(({ action }) => action)
-  return [
-    ...new Set(
-      (actions.length > 0 ? actions : [look('Look next on the monitoring host', status)]).map(each =>
-        writeStep(each, status),
-      ),
-    ),
-  ]
+  const steps = cause.steps.map(({ action }) => writeStep(action, status))
+  return steps.length > 0
+    ? [...new Set(steps)]
+    : [writeStep(look('Look next on the monitoring host', status), status)]
 }
 
+/** undefined for a weakness, and for a doubt without a cause. */
 function findCause([first]: readonly Alarm[]): Cause | undefined {
-  return first?.cause !== undefined && isFault(first.cause) ? first.cause : undefined
+  return first?.cause !== undefined && 'alike' in first.cause ? first.cause : undefined
 }

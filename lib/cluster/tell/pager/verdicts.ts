@@ -2,12 +2,12 @@
 
 import type { State } from '../../../core/state.ts'
 import { count, withVerb } from '../../../core/text.ts'
-import { Clients, type Harm } from '../../diagnose/clients.ts'
+import { type Harm, listAsked } from '../../diagnose/clients.ts'
 import { type Cluster, hasConfiguration } from '../../model/cluster.ts'
 import type { Forecast } from '../../predict/outlook/forecasts.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
 import type { Account, Story } from '../story.ts'
-import { describeReservation } from '../words/local-services.ts'
+import { listUntestedStandbys } from '../words/local-services.ts'
 import { type Answer, askAboutClients } from './questions.ts'
 import { askAboutRedundancy } from './redundancy.ts'
 
@@ -42,10 +42,10 @@ export function findVerdicts(story: Story, forecasts: readonly Forecast[] = []):
 function judgeClients(answer: Answer, { cluster }: Story): Verdict {
   const { alarms } = answer
   const state = answer.stateOf(answer.levels)
-  const { asked } = new Clients(cluster)
-  const text = answer.describeWho(alarms)[0]?.text ?? ''
+  const asked = listAsked(cluster)
+  const text = answer.describeWho(alarms)[0].text
   if (state === 'OK') {
-    const isQualified = asked.size === 0
+    const isQualified = asked.length === 0
     const title = isQualified ? 'Clients are not tested' : 'Clients are served'
     return { state, isQualified, title, text: answer.allClear }
   }
@@ -54,7 +54,7 @@ function judgeClients(answer: Answer, { cluster }: Story): Verdict {
     return { state, isQualified: false, title: 'Clients: unknown', text: reason }
   }
   const harms = alarms.flatMap(({ harm }) => harm ?? [])
-  return { state, isQualified: false, title: nameHarm(harms, [...asked]), text }
+  return { state, isQualified: false, title: nameHarm(harms, asked), text }
 }
 
 function nameHarm(harms: readonly Harm[], asked: readonly Harm['target'][]): string {
@@ -101,7 +101,7 @@ function judgeReserve(
   if (planned.length > 0) return say('In maintenance', answer.allClear)
   if (standbys.length === 0) return say('No reserve', 'No other director is ready to take over')
   if (clients.state !== 'OK') return say('Standby is running', `${standing}. ${answer.allClear}`)
-  if (describeReservation(cluster) !== '' || outlook?.unseen.length)
+  if (listUntestedStandbys(cluster).length > 0 || outlook?.unseen.length)
     return say('Reserve is not tested', answer.allClear)
   if (outlook === undefined && hasConfiguration(cluster))
     return say('Reserve is not tested', `${answer.allClear}, but a director is changing`)

@@ -1,8 +1,9 @@
+import { groupAlike } from '../../../core/group-alike.ts'
 import type { Trait } from '../../../core/rule.ts'
 import { shortenKey } from '../../../core/service.ts'
 import { severity } from '../../../core/state.ts'
 import { count, joinWords, plural } from '../../../core/text.ts'
-import type { Clients, Harm, Target } from '../../diagnose/clients.ts'
+import { type Harm, listAsked, type Target } from '../../diagnose/clients.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import { nameService } from '../../model/names.ts'
 import { listHolders } from '../../model/vips.ts'
@@ -17,9 +18,9 @@ export function describeHarms(harms: readonly Harm[]): { state: Harm['state']; t
   const ranked = harms.toSorted(
     (one, other) => severity(one.state) - severity(other.state) || Number(other.isSeen) - Number(one.isSeen),
   )
-  return [...Map.groupBy(ranked, describeEffect)].map(([effect, own]) => ({
-    state: own[0]?.state ?? 'WARNING',
-    text: `${effect} ${listTargets(own.map(({ target }) => target))}`,
+  return groupAlike(ranked, describeEffect).map(own => ({
+    state: own[0].state,
+    text: `${describeEffect(own[0])} ${listTargets(own.map(({ target }) => target))}`,
   }))
 }
 
@@ -38,9 +39,7 @@ function describeEffect({ statement: { rule, clients, values }, isSeen }: Harm):
 export function listTargets(targets: readonly Target[]): string {
   const unique = [...new Set(targets)]
   const byVip = Map.groupBy(unique, each => (typeof each === 'string' ? each : (each.vip ?? each.key)))
-  const names = [...byVip].flatMap(([vip, own]) =>
-    own.map((each, at) => nameTarget(each, at === 0 ? undefined : vip)),
-  )
+  const names = [...byVip.values()].flatMap(own => own.map((each, at) => nameTarget(each, at > 0)))
   const vips = [...byVip.keys()]
   const noun = unique.every(each => typeof each === 'string') ? 'VIP' : 'service'
   const choices = [
@@ -55,39 +54,32 @@ export function listTargets(targets: readonly Target[]): string {
   )
 }
 
-/** @param known the VIP that the reader has just seen */
-function nameTarget(target: Target, known: string | undefined): string {
+/** @param isVipKnown the reader has just seen its VIP */
+function nameTarget(target: Target, isVipKnown: boolean): string {
   if (typeof target === 'string') return target
-  const { key, vip, port } = target
+  if (target.vip === undefined || target.port === undefined) return nameService(target)
   // Clients know nothing of a firewall mark.
-  const isMark = key.startsWith('FWM') && vip !== undefined && port !== undefined
-  const name = isMark ? shortenKey(keyForClients(target)) : nameService(target)
-  return known === undefined ? name : name.slice(name.lastIndexOf(':'))
+  const [protocol, endpoint] = keyForClients(target).split(' ')
+  return shortenKey(`${protocol} ${isVipKnown ? `:${target.port}` : endpoint}`)
 }
 
 /** For a cluster whose clients are well. It only claims what was checked. */
-export function describeServed(cluster: Cluster, { asked }: Clients): string {
-  if (asked.size === 0) return 'No check shows a problem for clients'
+export function describeServed(cluster: Cluster): string {
+  if (listAsked(cluster).length === 0) return 'No check shows a problem for clients'
   const active = listHolders(cluster)
   return active.length === 0 ? 'Clients are served' : `Clients are served by ${joinWords(active, 3)}`
 }
 
 /** The evidence for describeServed(). */
-export function describeAsked({ services }: Cluster, clients: Clients): string {
-  const { asked, unconfirmed } = clients
-  const others = services.filter(each => !asked.has(each) && !unconfirmed.has(each))
-  if (unconfirmed.size === 0) return describeAnswering(asked, others)
-  const doubt = describeUnconfirmed(clients)
-  return asked.size + others.length === 0 ? doubt : `${describeAnswering(asked, others)}. ${doubt}`
+export function describeAsked({ services }: Cluster): string {
+  if (services.length === 0) return 'The site file names no service, so only the VIPs are checked'
+  const { asked, none, unconfirmed } = Object.groupBy(services, ({ test }) => test)
+  const answer = asked && `${listTargets(asked)} ${plural(asked.length, 'answers', 'answer')}`
+  const lack = none && `${answer ? `${answer}, but no` : 'No'} check connects to ${listTargets(none)}`
+  return [lack ?? answer, unconfirmed && describeUnconfirmed(unconfirmed)].filter(Boolean).join('. ')
 }
 
-export function describeUnconfirmed({ unconfirmed }: Clients): string {
-  return `Nothing confirms ${listTargets([...unconfirmed])}, which need not answer`
-}
-
-function describeAnswering(asked: ReadonlySet<Target>, others: readonly Target[]): string {
-  const answer = `${listTargets([...asked])} ${plural(asked.size, 'answers', 'answer')}`
-  if (others.length === 0)
-    return asked.size === 0 ? 'The site file names no service, so only the VIPs are checked' : answer
-  return `${asked.size === 0 ? 'No' : `${answer}, but no`} check connects to ${listTargets(others)}`
+/** These got a datagram that needs no answer, and sent none. They may be up or down. */
+export function describeUnconfirmed(services: readonly Target[]): string {
+  return `Nothing confirms ${listTargets(services)}, which need not answer`
 }

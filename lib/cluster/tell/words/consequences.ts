@@ -1,3 +1,4 @@
+import { groupAlike, type NonEmpty } from '../../../core/group-alike.ts'
 import type { RuleId } from '../../../core/rule.ts'
 import { joinWords, plural, shorten, withVerb } from '../../../core/text.ts'
 import type { Cluster } from '../../model/cluster.ts'
@@ -15,8 +16,7 @@ export interface Brief {
 
 interface Kind {
   readonly is: (statement: Statement) => boolean
-  readonly say: (statements: readonly Statement[], cluster: Cluster) => string
-  readonly isHeadline?: true
+  readonly say: (statements: NonEmpty<Statement>, cluster: Cluster) => string
 }
 
 const has =
@@ -24,77 +24,59 @@ const has =
   ({ rule }: Statement) =>
     rules.includes(rule)
 
-/** The most important ones come first. */
-const kinds: readonly Kind[] = [
+/** These belong into the sentence about the cause. The most important ones come first. */
+const headlines: readonly Kind[] = [
   {
     is: ({ rule, variant }) =>
       rule === 'split-brain' || (rule === 'floating-misplaced' && variant === 'two-masters'),
-    say: ([first], cluster) => (first === undefined ? '' : describeStatement(first, cluster, true)),
-    isHeadline: true,
+    say: ([first], cluster) => describeStatement(first, cluster, true),
   },
-  { is: has('vip-unanswered'), say: all => `no host answers for ${listVips(all)}`, isHeadline: true },
-  {
-    is: has('realserver-answers'),
-    say: all => `a real server answers for ${listVips(all)}`,
-    isHeadline: true,
-  },
-  {
-    is: has('address-conflict', 'duplicate-on-holder'),
-    say: all => `two hosts answer for ${listVips(all)}`,
-    isHeadline: true,
-  },
+  { is: has('vip-unanswered'), say: all => `no host answers for ${listVips(all)}` },
+  { is: has('realserver-answers'), say: all => `a real server answers for ${listVips(all)}` },
+  { is: has('address-conflict', 'duplicate-on-holder'), say: all => `two hosts answer for ${listVips(all)}` },
   {
     is: has('no-real-server'),
     say: all => `${sayOfServices(all, 'has', 'have')} no usable real server on ${listHosts(all)}`,
-    isHeadline: true,
   },
-  {
-    is: has('quorum-lost'),
-    say: all => `${sayOfServices(all, 'has lost its', 'have lost their')} quorum`,
-    isHeadline: true,
-  },
+  { is: has('quorum-lost'), say: all => `${sayOfServices(all, 'has lost its', 'have lost their')} quorum` },
   {
     is: has('sorry-server-active'),
     say: all => `${sayOfServices(all, 'uses its', 'use their')} sorry server`,
-    isHeadline: true,
   },
   {
     is: has('wrong-source'),
     say: all =>
       `${sayOf(listServers(all), 'answers', 'answer')} clients of ${listServices(all)} from a wrong address`,
-    isHeadline: true,
   },
   {
     is: ({ shows, clients }) => shows === 'service' && clients === 'all fail',
     say: all => sayOfServices(all, 'fails', 'fail'),
-    isHeadline: true,
   },
   {
     is: ({ shows }) => shows === 'service',
     say: all => `some connections to ${listServices(all)} fail or are slow`,
-    isHeadline: true,
   },
   {
     is: ({ shows }) => shows === 'content',
     say: all => sayOfServices(all, 'gives wrong answers', 'give wrong answers'),
-    isHeadline: true,
   },
   {
     is: ({ shows }) => shows === 'member',
     say: all => `${sayOf(listServers(all), 'fails', 'fail')} the health checks of ${listHosts(all)}`,
-    isHeadline: true,
   },
   {
     is: ({ shows, state }) => shows === 'VIP' && state === 'CRITICAL',
     say: all => `ping to ${listVips(all)} fails`,
-    isHeadline: true,
   },
   {
     is: ({ rule, values }) => rule === 'flapping' && values.cause !== undefined,
     say: ([first]) =>
-      `${first?.values.instance} changed its role ${first?.values.changes} times within ${first?.values.window}`,
-    isHeadline: true,
+      `${first.values.instance} changed its role ${first.values.changes} times within ${first.values.window}`,
   },
+]
+
+const kinds: readonly Kind[] = [
+  ...headlines,
   {
     is: has('realserver-failed'),
     say: all => `${sayOf(listServers(all), 'fails', 'fail')} a direct request`,
@@ -119,16 +101,16 @@ const kinds: readonly Kind[] = [
 
 /** Folds the consequences of a cause into a few phrases. */
 export function summarizeConsequences(statements: readonly Statement[], cluster: Cluster): Brief[] {
-  const byKind = Map.groupBy(statements, each => kinds.find(({ is }) => is(each)) ?? each.rule)
-  const rankOf = (kind: Kind | string) => (typeof kind === 'string' ? kinds.length : kinds.indexOf(kind))
-  return [...byKind]
-    .toSorted(([one], [other]) => rankOf(one) - rankOf(other))
-    .map(([kind, own]) => {
-      if (typeof kind !== 'string')
-        return { text: kind.say(own, cluster), statements: own, isHeadline: kind.isHeadline === true }
-      const [text = ''] = own.slice(0, 1).map(each => describeStatement(each, cluster))
-      return { text: shorten(text, 100), statements: own, isHeadline: false }
-    })
+  const findKind = (statement: Statement) => kinds.find(({ is }) => is(statement))
+  const rankOf = ({ kind }: { kind?: Kind }) => (kind === undefined ? kinds.length : kinds.indexOf(kind))
+  return groupAlike(statements, each => findKind(each) ?? each.rule)
+    .map(own => ({ own, kind: findKind(own[0]) }))
+    .toSorted((one, other) => rankOf(one) - rankOf(other))
+    .map(({ own, kind }) => ({
+      text: kind?.say(own, cluster) ?? shorten(describeStatement(own[0], cluster), 100),
+      statements: own,
+      isHeadline: kind !== undefined && headlines.includes(kind),
+    }))
 }
 
 function servicesOf(statements: readonly Statement[]): VirtualService[] {

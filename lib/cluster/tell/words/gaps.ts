@@ -1,23 +1,20 @@
 /** Sentences about the sources and hosts that a run has not checked. */
 
 import { spellHint } from '../../../core/action.ts'
+import { describeAge } from '../../../core/days.ts'
 import { type Gap, gapLimit, mentionGaps } from '../../../core/gap.ts'
-import { count, joinWords } from '../../../core/text.ts'
+import { groupAlike } from '../../../core/group-alike.ts'
+import { count, joinWords, plural } from '../../../core/text.ts'
 import type { Cluster } from '../../model/cluster.ts'
-
-interface Unchecked {
-  readonly subject: string
-  readonly reason: string
-  readonly hint: string | undefined
-}
+import { nameService } from '../../model/names.ts'
+import { suggestQuestion, whyUnasked } from '../../site/questions.ts'
+import type { Origin } from '../../wire/look.ts'
 
 /** Each subject once, with its hosts. */
-function listUnchecked({ gaps, isOneHost }: Cluster): Unchecked[] {
-  return [...Map.groupBy(gaps, ({ subject }) => subject).values()].flatMap(same => {
+function listUnchecked({ gaps, isOneHost }: Cluster): Gap[] {
+  return groupAlike(gaps, ({ subject }) => subject).map(same => {
     const hosts = isOneHost ? '' : ` for ${joinWords([...new Set(same.map(({ host }) => host))], 3)}`
-    return same
-      .slice(0, 1)
-      .map(({ subject, reason, actions }) => ({ subject: subject + hosts, reason, hint: spellHint(actions) }))
+    return { ...same[0], subject: same[0].subject + hosts }
   })
 }
 
@@ -28,13 +25,25 @@ export function mentionUnchecked(cluster: Cluster, more: readonly Gap[] = []): s
   return mentionGaps([...[...listUnchecked(cluster), ...more].map(({ subject }) => subject), ...agents])
 }
 
-export function describeGaps(cluster: Cluster): string[] {
-  return listUnchecked(cluster)
-    .slice(0, gapLimit)
-    .map(({ subject, reason, hint }) => `not checked: ${subject}: ${reason}${hint ? `. ${hint}` : ''}`)
+export function describeGap({ subject, reason, actions }: Gap): string {
+  return [`not checked: ${subject}: ${reason}`, spellHint(actions)].filter(Boolean).join('. ')
 }
 
-export function describeUnreadFilters({ directors, realServers }: Cluster): string[] {
+/** What a run has not checked, each a sentence. */
+export function describeUnchecked(cluster: Cluster): string[] {
+  const { skipped, directors } = cluster
+  return [
+    ...describeUnasked(cluster),
+    ...(skipped === undefined
+      ? []
+      : [`the agents of ${count(skipped, 'real server')} were not asked: use a larger --max-hosts`]),
+    ...describeOrigins(directors.flatMap(({ origin }) => origin ?? [])),
+    ...describeUnreadFilters(cluster),
+    ...listUnchecked(cluster).slice(0, gapLimit).map(describeGap),
+  ]
+}
+
+function describeUnreadFilters({ directors, realServers }: Cluster): string[] {
   const unread = [...directors, ...realServers].filter(({ filterGrant }) => filterGrant !== undefined)
   return [...Map.groupBy(unread, ({ filterGrant }) => filterGrant)].slice(0, 3).map(([command, same]) => {
     const hosts: string = joinWords([...new Set(same.map(({ name }) => name))])
@@ -42,7 +51,36 @@ export function describeUnreadFilters({ directors, realServers }: Cluster): stri
   })
 }
 
-export function describeSkipped({ skipped }: Cluster): string[] {
-  if (skipped === undefined) return []
-  return [`the agents of ${count(skipped, 'real server')} were not asked: use a larger --max-hosts`]
+/** One sentence for each reason why UDP services got no request, with the way out. */
+function describeUnasked({ services, isOnlyConfiguration }: Cluster): string[] {
+  if (isOnlyConfiguration) return []
+  return [...Map.groupBy(services, ({ unasked }) => unasked)].flatMap(([why, own]) => {
+    if (why === undefined) return []
+    const names: string[] = own.map(nameService)
+    const remedy: string = why === 'older agent' ? 'Update the package there, or name' : 'Name'
+    const example: string = `services: { ${suggestQuestion(names[0] ?? '')} }`
+    return `not checked: ${joinWords(names, 3)}, because ${whyUnasked[why]}. ${remedy} a question in the site file: ${example}`
+  })
+}
+
+/** Remarks about the directors whose present configuration the check has not seen. */
+export function describeOrigins(origins: readonly Origin[]): string[] {
+  const own = origins.flatMap(origin => describeOrigin(origin) ?? [])
+  if (origins[0]?.isAlone)
+    return [...own, 'only one director is known: name the others too, so that they are checked']
+  const strangers = [...new Set(origins.flatMap(each => each.strangers ?? []))]
+  const peers = `${plural(strangers.length, 'peer', 'peers')} ${joinWords(strangers)}`
+  return strangers.length === 0 ? own : [...own, `no known director has the unicast ${peers}`]
+}
+
+function describeOrigin({ host, from, file, loaded, age = 0, silence }: Origin): string | undefined {
+  const earlier = `is ${describeAge(age)} old`
+  if (from === 'nothing')
+    return `the configuration of ${host} is unknown, so its VIPs and services may be missing`
+  if (from === 'copy')
+    return `the copy ${file} stands in for ${host}, which does not describe itself: ${silence}`
+  if (loaded !== 'no')
+    return from === 'director' ? undefined : `the last known description of ${host} ${earlier}`
+  const effect = from === 'director' ? 'but only this file is known' : `so its description ${earlier}`
+  return `keepalived on ${host} has not loaded the last change of ${file}, ${effect}`
 }

@@ -1,29 +1,46 @@
 import { spell } from '../../../core/phrase.ts'
 import { count, joinWords, plural } from '../../../core/text.ts'
-import { Clients } from '../../diagnose/clients.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Service } from '../../model/parts.ts'
 import { listHolders } from '../../model/vips.ts'
 import { describeUnconfirmed, listTargets } from './clients.ts'
+import { mentionUnchecked } from './gaps.ts'
+import { describeReservation } from './local-services.ts'
+import { describeLack } from './unchecked-services.ts'
 
 /** The sentence for a cluster without a fault. It counts only what was checked. */
 export function describeHealthy(cluster: Cluster): string {
+  const sentence = cluster.isOnlyConfiguration
+    ? describeAgreement(cluster)
+    : describeRunning(cluster) + (describeLack(cluster) ?? describeReservation(cluster))
+  return sentence + mentionUnchecked(cluster)
+}
+
+/** For `--configuration`. */
+function describeAgreement({ directors, vips, services }: Cluster): string {
+  const names = joinWords(directors.map(({ name }) => name))
+  const content = `${count(vips.length, 'VIP')} and ${count(services.length, 'service')}`
+  return directors.every(({ isCompared }) => isCompared)
+    ? `${names} fit together, with ${content}`
+    : `${names} ${plural(directors.length, 'has', 'have')} ${content}`
+}
+
+function describeRunning(cluster: Cluster): string {
   const { directors, vips, services, isOneHost, results } = cluster
   const active = listHolders(cluster)
   const isStandby =
     isOneHost && active.length === 0 && directors.some(({ instances }) => instances.or([]).length > 0)
   const held = count(vips.filter(({ holders }) => holders.length > 0).length, 'VIP')
-  const clients = new Clients(cluster)
+  const { asked = [], none, unconfirmed } = Object.groupBy(services, ({ test }) => test)
   const parts = [
     ...(isStandby ? ['it is BACKUP'] : []),
     ...(active.length === 0
       ? []
       : [`${isOneHost ? 'it' : joinWords(active)} ${plural(active.length, 'holds', 'hold')} ${held}`]),
-    ...(isOneHost ? describeOwnServices(cluster) : describeAnswers([...clients.asked], cluster)),
+    ...(isOneHost ? describeOwnServices(cluster) : describeAnswers(asked, cluster)),
   ]
-  const unasked = isOneHost ? [] : services.filter(({ test }) => test === 'none')
-  const rest = unasked.length === 0 ? '' : `, but no request was sent to ${listTargets(unasked)}`
-  const doubt = clients.unconfirmed.size === 0 ? '' : `. ${describeUnconfirmed(clients)}`
+  const rest = none === undefined || isOneHost ? '' : `, but no request was sent to ${listTargets(none)}`
+  const doubt = unconfirmed === undefined ? '' : `. ${describeUnconfirmed(unconfirmed)}`
   return (parts.join(', and ') || `${count(results.length, 'check')} found no problem`) + rest + doubt
 }
 

@@ -1,6 +1,7 @@
 /** Sentences about the services that the directors serve themselves. */
 
 import { isUntested, type Readiness } from '../../../checks/lvs-realserver/on-director/readiness.ts'
+import { groupAlike } from '../../../core/group-alike.ts'
 import { shortenKey } from '../../../core/service.ts'
 import { joinWords, plural, shorten, withVerb } from '../../../core/text.ts'
 import type { Cluster } from '../../model/cluster.ts'
@@ -54,18 +55,15 @@ const reasons: Readonly<Record<Readiness['socket'], string>> = {
 
 /** What a run does not know about these services, each a sentence. */
 export function describeUntested(cluster: Cluster): string[] {
-  const untested = Map.groupBy(listUntested(cluster), ({ host, socket }) => `${host} ${socket}`)
-  const unasked = Map.groupBy(
-    cluster.directors.filter(({ whyNoServices }) => whyNoServices !== undefined),
-    ({ whyNoServices = '' }) => whyNoServices,
-  )
+  const untested = groupAlike(listUntested(cluster), ({ host, socket }) => `${host} ${socket}`)
+  const unasked = Map.groupBy(cluster.directors, ({ whyNoServices }) => whyNoServices)
   return [
-    ...[...untested.values()].flatMap(same =>
-      same
-        .slice(0, 1)
-        .map(({ host, socket }) => `${host} was not tested for ${listKeys(same)}: ${reasons[socket]}`),
-    ),
-    ...[...unasked].map(([reason, same]) => {
+    ...untested.map(same => {
+      const keys = joinWords([...new Set(same.map(({ key }) => shortenKey(key)))], 3)
+      return `${same[0].host} was not tested for ${keys}: ${reasons[same[0].socket]}`
+    }),
+    ...[...unasked].flatMap(([reason, same]) => {
+      if (reason === undefined) return []
       const hosts = same.map(({ name }) => name)
       const agents = `the ${plural(hosts.length, 'agent', 'agents')} of ${joinWords(hosts, 3)}`
       return `${agents} did not check the local services (${shorten(reason, 120)}). Update the package there. With NRPE, also copy the new file from lvs-checks objects nrpe`
@@ -73,21 +71,20 @@ export function describeUntested(cluster: Cluster): string[] {
   ]
 }
 
-/** The end of a sentence that says that all is well: `, but the standby d2 was not tested`. */
-export function describeReservation(cluster: Cluster): string {
-  const { directors, planned, isOneHost } = cluster
-  const unasked = directors.flatMap(({ name, whyNoServices, isActive }) =>
+/** The standbys that may be unable to serve, although no check shows that. */
+export function listUntestedStandbys(cluster: Cluster): string[] {
+  const unasked = cluster.directors.flatMap(({ name, whyNoServices, isActive }) =>
     whyNoServices === undefined || isActive ? [] : name,
   )
-  const excused = [...planned, ...(unasked.length === 0 ? [] : listTestedStandbys(cluster))]
-  const hosts = new Set([...listUntested(cluster).map(({ host }) => host), ...unasked]).difference(
-    new Set(excused),
-  )
-  if (hosts.size === 0) return ''
-  if (isOneHost) return ', but its own service was not tested'
-  return `, but the ${plural(hosts.size, 'standby', 'standbys')} ${withVerb([...hosts], 'was', 'were', 3)} not tested`
+  const excused = [...cluster.planned, ...(unasked.length === 0 ? [] : listTestedStandbys(cluster))]
+  const hosts = new Set([...listUntested(cluster).map(({ host }) => host), ...unasked])
+  return [...hosts].filter(host => !excused.includes(host))
 }
 
-function listKeys(services: readonly { readonly key: string }[]): string {
-  return joinWords([...new Set(services.map(({ key }) => shortenKey(key)))], 3)
+/** The end of a sentence that says that all is well: `, but the standby d2 was not tested`. */
+export function describeReservation(cluster: Cluster): string {
+  const hosts = listUntestedStandbys(cluster)
+  if (hosts.length === 0) return ''
+  if (cluster.isOneHost) return ', but its own service was not tested'
+  return `, but the ${plural(hosts.length, 'standby', 'standbys')} ${withVerb(hosts, 'was', 'were', 3)} not tested`
 }

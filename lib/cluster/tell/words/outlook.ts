@@ -6,6 +6,7 @@ import type { RestingOutlook } from '../../diagnose/at-rest.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Weakness } from '../../predict/outlook/outlook.ts'
 import { writeCommandLine } from '../../site/command-line.ts'
+import { describeGap } from './gaps.ts'
 
 const mostShown = 3
 
@@ -14,18 +15,13 @@ export function describeOutlook(outlook: RestingOutlook | undefined, { naming }:
   const { weaknesses, unseen } = outlook
   const command = writeCommandLine('what-if', naming)
   const rest = weaknesses.length - mostShown
+  const more = rest > 0 ? `${count(rest, 'more weakness', 'more weaknesses')} and ` : ''
   return [
     ...weaknesses
       .slice(0, mostShown)
       .map(each => `not safe: ${describeWeakness(each)}. ${spellHint(adviseWeakness(each, command))}`),
-    ...(weaknesses.length === 0
-      ? []
-      : [
-          `see ${rest > 0 ? `${count(rest, 'more weakness', 'more weaknesses')} and ` : ''}each failure: ${command}`,
-        ]),
-    ...unseen.map(({ subject, reason, actions }) =>
-      [`not checked: ${subject}: ${reason}`, spellHint(actions)].filter(Boolean).join('. '),
-    ),
+    ...(weaknesses.length === 0 ? [] : [`see ${more}each failure: ${command}`]),
+    ...unseen.map(describeGap),
   ]
 }
 

@@ -1,5 +1,6 @@
 import { joinClauses } from '../../../checks/lvs-director/log/causes.ts'
 import { describeAge } from '../../../core/days.ts'
+import { groupAlike } from '../../../core/group-alike.ts'
 import { count, joinWords, plural, withVerb } from '../../../core/text.ts'
 import type { Fault } from '../../diagnose/diagnose.ts'
 import { type Incident, isGuess, isUnexplained } from '../../diagnose/incidents.ts'
@@ -111,24 +112,19 @@ function describeCause({ cause, alike }: Incident, cluster: Cluster, isShort: bo
 }
 
 /** If an incident leaves a VIP without a MASTER: a sentence about since when, and after what on each director. */
-export function describeVacancy(
-  { alike, consequences }: Incident,
-  { directors: all, findVip }: Cluster,
-): string {
+export function describeVacancy({ alike, consequences }: Incident, cluster: Cluster): string {
   const vip = [...alike, ...consequences]
     .flatMap(({ rule, vips = [] }) => (rule === 'vip-unanswered' ? [...vips] : []))
-    .find(each => !findVip(each).hasMaster.or(true))
+    .find(each => !cluster.findVip(each).hasMaster.or(true))
   if (vip === undefined) return ''
-  const directors = all.map(({ name }) => ({
-    name,
-    idle: findVip(vip).instances.get(name)?.past?.idle,
-  }))
+  const { instances } = cluster.findVip(vip)
+  const directors = cluster.directors.map(({ name }) => ({ name, idle: instances.get(name)?.past?.idle }))
   const lasts = directors
     .flatMap(({ name, idle }) => (idle?.last === undefined ? [] : { ...idle.last, name }))
     .toSorted((one, other) => other.seconds - one.seconds)
     .map(({ name, text, seconds }) => ({ name, text, age: describeAge(seconds) }))
-  const events = [...Map.groupBy(lasts, ({ text, age }) => `${text} ${age}`).values()].map(
-    same => `${same[0]?.text} on ${joinWords(same.map(({ name }) => name))} ${same[0]?.age} ago`,
+  const events = groupAlike(lasts, ({ text, age }) => `${text} ${age}`).map(
+    same => `${same[0].text} on ${joinWords(same.map(({ name }) => name))} ${same[0].age} ago`,
   )
   if (events.length === 0) return ''
   const known = directors.flatMap(({ idle }) => idle ?? [])

@@ -34,22 +34,19 @@ function describeNotify({ holder, notify }: Stay): string | undefined {
 export function adviseStay(stay: Stay | undefined): NextStep[] {
   if (stay === undefined) return []
   const { holder, notify, reason } = stay
-  const forNotify =
-    notify &&
-    (notify.refusal === undefined
-      ? look(
-          `Find out whether ${notify.starts === undefined ? notify.program : `the start of ${notify.starts}`} has failed, because keepalived does not log the exit code`,
-          notify.starts === undefined ? undefined : `journalctl -n 30 -u ${quoteWord(notify.starts)}`,
-        )
-      : explainRefusal(notify.program, notify.refusal)[1])
+  const forReason = reason && adviseReason(reason, stay)
   return [
-    ...toStep(`also on ${holder}`, forNotify),
-    ...toStep('for the next failover', reason && adviseReason(reason, stay)),
+    ...(notify ? [makeStep(`also on ${holder}`, adviseNotify(notify), true)] : []),
+    ...(forReason ? [makeStep('for the next failover', forReason, true)] : []),
   ]
 }
 
-function toStep(label: string, action: Action | undefined): NextStep[] {
-  return action === undefined ? [] : [makeStep(label, action, true)]
+function adviseNotify({ program, starts, refusal }: NonNullable<Stay['notify']>): Action {
+  if (refusal !== undefined) return explainRefusal(program, refusal)[1]
+  return look(
+    `Find out whether ${starts === undefined ? program : `the start of ${starts}`} has failed, because keepalived does not log the exit code`,
+    starts === undefined ? undefined : `journalctl -n 30 -u ${quoteWord(starts)}`,
+  )
 }
 
 /** The advice for these reasons is to test the service. */

@@ -1,11 +1,10 @@
-import { type Action, fix, look, spellAction } from '../../../core/action.ts'
+import { type Action, fix, look } from '../../../core/action.ts'
 import { shortenKey } from '../../../core/service.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { joinWords } from '../../../core/text.ts'
 import { type Incident, isUnexplained } from '../../diagnose/incidents.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import { listSockets } from '../../model/names.ts'
-import type { Service } from '../../model/parts.ts'
 import { hostsOf, type Statement } from '../../model/problem.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
 
@@ -15,6 +14,8 @@ export interface NextStep extends Pick<Action, 'kind' | 'command'> {
   readonly label: string
   /** A command, or a sentence that may end with one. */
   readonly text: string
+  /** The same without the command. */
+  readonly lead: string
   /** The same as an action of check_lvs_cluster. */
   readonly action: Action
 }
@@ -53,16 +54,11 @@ export function listSteps(incident: Incident, cluster: Cluster): NextStep[] {
 export function makeStep(label: string, action: Action, namesHost: boolean): NextStep {
   const { kind, command, isSelfEvident, isAlternative } = action
   const words = isAlternative ? `${action.text.charAt(0).toLowerCase()}${action.text.slice(1)}` : action.text
-  const text = isSelfEvident && command !== undefined ? command : spellAction({ kind, text: words, command })
+  const lead = command === undefined ? words : isSelfEvident ? '' : `${words}: `
   const start = `${label.charAt(0).toUpperCase()}${label.slice(1)}`
   const labelled = { kind, text: isSelfEvident ? start : `${start}: ${words}`, command }
-  return {
-    label,
-    text,
-    kind,
-    command,
-    action: namesHost || (isSelfEvident && !isAlternative) ? labelled : action,
-  }
+  const isLabelled = namesHost || (isSelfEvident && !isAlternative)
+  return { label, lead, text: lead + (command ?? ''), kind, command, action: isLabelled ? labelled : action }
 }
 
 /** The check has found the problem on the host itself, not from outside. */
@@ -73,7 +69,7 @@ function isOnItsHost({ place, host, peer, about, check }: Statement, { index }: 
 
 /** The check itself does not know the forwarding method. undefined if only the port of the answer is wrong. */
 function adviseOnSource(cause: Statement, { index, directors }: Cluster): NextStep | undefined {
-  const { host: vip, servers, services: [service] = new Set<Service>() } = cause
+  const { host: vip, servers, services: [service] = [] } = cause
   if (servers === undefined || service === undefined) return undefined
   const hosts = [...servers].map(
     each => directors.find(({ addresses }) => addresses.includes(each))?.name ?? each,
@@ -88,12 +84,8 @@ function adviseOnSource(cause: Statement, { index, directors }: Cluster): NextSt
 }
 
 /** A server closes each connection without the header that it expects. keepalived cannot send that either. */
-function adviseOnProxy({
-  clients,
-  rule,
-  values,
-  services: [service] = new Set<Service>(),
-}: Statement): NextStep[] {
+function adviseOnProxy({ clients, rule, values, services }: Statement): NextStep[] {
+  const [service] = services ?? []
   if (service === undefined || service.sendsProxyHeader || service.question !== undefined) return []
   const asksForPage = service.servers.some(({ port, checks = [] }) =>
     checks.some(check => check.page !== undefined && (check.port || port) === port),
@@ -132,16 +124,9 @@ function listPlacesToLook(failing: readonly Statement[], cluster: Cluster, first
   const on = (hosts: readonly string[]) => `on ${joinWords(hosts, 3)}, as root`
   const isLocal = service !== undefined && service.scheduler === undefined
   const serving = isLocal ? directors : servers
+  const sockets = service && listSockets(service) + (isLocal ? ` sport = :${service.port}` : '')
   const program: Place[] =
-    service === undefined || serving.length === 0
-      ? []
-      : [
-          [
-            on(serving),
-            isLocal ? `${listSockets(service)} sport = :${service.port}` : listSockets(service),
-            'Find the program, and read its log',
-          ],
-        ]
+    sockets && serving.length > 0 ? [[on(serving), sockets, 'Find the program, and read its log']] : []
   // The packets of a wrong answer have made their way.
   if (failing[0]?.shows === 'content' && program.length > 0) return makeSteps(program, first)
   const examine = isLocal

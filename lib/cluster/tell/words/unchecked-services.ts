@@ -5,8 +5,6 @@ import { shortenKey } from '../../../core/service.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { joinWords, plural, withVerb } from '../../../core/text.ts'
 import type { Cluster } from '../../model/cluster.ts'
-import { nameService } from '../../model/names.ts'
-import { suggestQuestion, whyUnasked } from '../../site/questions.ts'
 
 function lacksServices({ directors, vips, services, results, isOnlyConfiguration }: Cluster): boolean {
   return (
@@ -60,16 +58,4 @@ export function adviseOnServices(cluster: Cluster): string[] {
         ]),
     `to check a service, name it in a site file: services: { "${example}": {} }. lvs-checks init writes such a file`,
   ]
-}
-
-/** One sentence for each reason why UDP services got no request, with the way out. */
-export function describeUnasked({ services, isOnlyConfiguration }: Cluster): string[] {
-  if (isOnlyConfiguration) return []
-  return [...Map.groupBy(services, ({ unasked }) => unasked)].flatMap(([why, own]) => {
-    if (why === undefined) return []
-    const names: string[] = own.map(nameService)
-    const remedy: string = why === 'older agent' ? 'Update the package there, or name' : 'Name'
-    const example: string = `services: { ${suggestQuestion(names[0] ?? '')} }`
-    return `not checked: ${joinWords(names, 3)}, because ${whyUnasked[why]}. ${remedy} a question in the site file: ${example}`
-  })
 }

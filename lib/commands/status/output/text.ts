@@ -40,7 +40,7 @@ export function renderStatus(status: Status, style: Style): string {
 }
 
 function renderCause(cause: Cause, status: Status, { isVerbose }: Style): string[] {
-  const follows = cause.follows.map(({ text }) => text)
+  const { follows } = cause
   const rest = follows.length - most.follows
   const brief = rest > 1 ? [...follows.slice(0, most.follows), `${rest} more`] : follows
   return [

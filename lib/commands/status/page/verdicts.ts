@@ -39,7 +39,6 @@ export function renderCause({ verdicts, status }: Board, listed: number = most.o
   }</div>`
 }
 
-export function renderStep({ text, command = '' }: NextStep): Markup {
-  const words = text.slice(0, text.length - command.length)
-  return html`${words}${command !== '' && html`<code>${command}</code>`}`
+export function renderStep({ lead, command = '' }: NextStep): Markup {
+  return html`${lead}${command !== '' && html`<code>${command}</code>`}`
 }

@@ -1,4 +1,3 @@
-import { Clients } from '../../../cluster/diagnose/clients.ts'
 import type { Cluster } from '../../../cluster/model/cluster.ts'
 import { nameService } from '../../../cluster/model/names.ts'
 import type { Director, Vip } from '../../../cluster/model/parts.ts'
@@ -93,7 +92,7 @@ export function drawPicture(story: Story): Picture {
 type Marks = ReadonlyMap<string, Mark>
 
 /** By `directors`, `host NAME`, `vip ADDRESS`, `service KEY`, `server NAME` and `server NAME KEY`. The first fault wins. */
-function placeMarks({ causes, cluster }: Story): Marks {
+function placeMarks({ causes }: Story): Marks {
   const marks = new Map<string, Mark>()
   const add = (statements: readonly Statement[], fault: number, isCause: boolean) => {
     for (const statement of statements.toSorted((one, other) => severity(one.state) - severity(other.state)))
@@ -103,9 +102,8 @@ function placeMarks({ causes, cluster }: Story): Marks {
   for (const [at, { alike }] of causes.entries()) add(alike, at + 1, true)
   for (const [at, { consequences }] of causes.entries()) add(consequences, at + 1, false)
   // A service must not look better than in the alarm about clients.
-  const clients = new Clients(cluster)
-  for (const [at, cause] of causes.entries()) {
-    for (const { target, state } of clients.listHarms(cause)) {
+  for (const [at, { harms }] of causes.entries()) {
+    for (const { target, state } of harms) {
       if (typeof target === 'string') continue
       const known = marks.get(`service ${target.key}`) ?? { state, fault: at + 1, isCause: false }
       marks.set(`service ${target.key}`, { ...known, state: worst([known.state, state]) })
