@@ -41,7 +41,7 @@ afterAll(() => folder[Symbol.dispose]())
 
 // If one of these fails, its code has gained an import(). Add it to quickScripts, unless it writes a file or asks a host.
 test.each([
-  ['quick-result', `--alarm 2 --about clients ${previous}`, /^LVS CLUSTER OK - Clients are served/],
+  ['quick-result', `--alarm 2 --about clients ${previous}`, /^LVS CLUSTER OK - No news/],
   ['quick-result', `${relay} --shared 600,HARD,OK`, /^LVS DIRECTOR OK - fine/],
   ['quick-look', `${cluster} --shared 600,HARD,OK`, /share one look/],
   [

@@ -12,6 +12,14 @@ const starting = (...beginnings: readonly string[]) =>
   beginnings.map(each => expect.toSatisfy((mail: string) => mail.startsWith(each), each))
 
 describe('clients', () => {
+  test('a numbered service only reports that clients are served when its own alarm ends', () => {
+    const tell = (states: string) =>
+      ask(healthy, '--about', 'clients', '--alarm', '2', '--previous', `HARD,0,${states},`).line
+    // Nagios and Icinga also pass these states before the first check of the main service.
+    expect(tell('OK,OK,OK')).toBe('No news: the main service has no alarm')
+    expect(tell('OK,CRITICAL,OK')).toBe('Clients are served')
+  })
+
   test('two outages that overlap each have their alarm and their end, whichever ends first', () => {
     for (const [ends, lasts] of [
       [80, 443],

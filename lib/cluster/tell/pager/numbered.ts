@@ -4,9 +4,11 @@ import type { ClusterOptions } from '../../site/options.ts'
 import type { Previous } from '../../wire/memory.ts'
 import { makeRobust } from './mail.ts'
 
-/** The sentence of a numbered service while its main service is OK. */
-export function describeCalm(about: unknown): string {
-  return about === 'clients' ? 'Clients are served' : 'Nothing is broken that clients do not feel yet'
+/** While a numbered service and its main service are OK. It promises nothing: a service is also OK before its first check. */
+export const noNews: string = 'No news: the main service has no alarm'
+const recoveries = {
+  clients: 'Clients are served',
+  redundancy: 'Nothing is broken that clients do not feel yet',
 }
 
 /** The verdict for `--alarm`: what the main service has left for the one with this number. It needs no model of the cluster. */
@@ -17,14 +19,9 @@ export function judgeNumbered(
 ): Finding {
   const notice = memory?.notices[number - 2]
   if (notice !== undefined) return state(notice.state, makeRobust(notice.text))
-  if (states[0] === 'OK') return state('OK', describeCalm(about))
-  if (memory !== undefined || states[number - 1] === 'OK')
-    return state('OK', 'No news: the main service has the alarm')
-  return state(
-    'UNKNOWN',
-    'The check cannot tell whether this problem has ended: the main service has no result',
-    {
-      actions: [look('Read the output of the main service')],
-    },
-  )
+  const isOk: boolean = states[number - 1] === 'OK'
+  if (states[0] === 'OK') return state('OK', isOk ? noNews : recoveries[about ?? 'clients'])
+  if (memory !== undefined || isOk) return state('OK', 'No news: the main service has the alarm')
+  const text = 'The check cannot tell whether this problem has ended: the main service has no result'
+  return state('UNKNOWN', text, { actions: [look('Read the output of the main service')] })
 }

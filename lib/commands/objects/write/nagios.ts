@@ -2,7 +2,7 @@ import { type Call, type Checks, checkOf, modeOf, optionWordsOf } from '../../..
 import type { Plan, PlanHost, PlanQuestion, PlanService } from '../../../cluster/site/plan.ts'
 import { writeSharing } from '../../../cluster/site/sharing.ts'
 import type { Site } from '../../../cluster/site/site.ts'
-import { describeCalm } from '../../../cluster/tell/pager/numbered.ts'
+import { noNews } from '../../../cluster/tell/pager/numbered.ts'
 import { renderLine } from '../../../core/render.ts'
 import { nagiosCommandName, ownCommandName } from './command-names.ts'
 import { macroFree, nagiosArgument, nagiosText } from './escape.ts'
@@ -89,7 +89,7 @@ function renderQuestion(question: PlanQuestion, downtimes: string, site: Site, c
   const { name, service } = checkOf(main.call, checks)
   const { about } = main.call.options
   const isCalm = `test '$SERVICESTATE:${main.host}:${main.name}$,$SERVICESTATE$' = OK,OK`
-  const calm: string = renderLine(service, 'OK', describeCalm(about)).trimEnd()
+  const calm: string = renderLine(service, 'OK', noNews).trimEnd()
   const command = {
     command_name: `lvs-${site.cluster}-${about}-news`,
     command_line: `${isCalm} && echo '${calm}' || exec $USER1$/${name} $ARG1$`,
