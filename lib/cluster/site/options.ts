@@ -140,16 +140,8 @@ const isBrief = ({ verbose, output }: ClusterOptions) => verbose === 0 && output
 export const clusterIdle: readonly Idle<ClusterOptions>[] = [
   {
     options: [
-      ...([
-        ...families,
-        'config',
-        'config-id',
-        'site',
-        'cluster',
-        'ssh',
-        'ssh-option',
-        'check-nrpe',
-      ] as const),
+      ...families,
+      ...(['config', 'config-id', 'site', 'cluster', 'ssh', 'ssh-option', 'check-nrpe'] as const),
       ...(['planned', 'preference', 'generated', 'shared', 'max-hosts', 'call', 'since'] as const),
     ],
     when: 'with --alarm, which checks nothing',
@@ -216,25 +208,15 @@ export function validateCluster(options: ClusterOptions): string | undefined {
   return needy && `--${needy} requires --site FILE, or the names of the directors`
 }
 
-const {
-  agent: _,
-  about: _about,
-  downtimes: _downtimes,
-  previous: _previous,
-  alarm: _alarm,
-  describe: _describe,
-  with: _with,
-  boot: _boot,
-  configuration: _configuration,
-  standby: _standby,
-  generated: _generated,
-  shared: _shared,
-  ...forPeople
-} = clusterOptions
-
 /** The options of `lvs-checks status`. */
 export const statusOptions = {
-  ...forPeople,
+  ...directorsOptions,
+  planned: clusterOptions.planned,
+  preference: clusterOptions.preference,
+  'max-hosts': clusterOptions['max-hosts'],
+  call: clusterOptions.call,
+  since: clusterOptions.since,
+  timeout: clusterOptions.timeout,
   html: single(file, { help: 'Also write the answer to this file, as one web page.', section: 'Output' }),
   save: single(file, {
     help: 'Also save all that this run has learnt, without secrets, for --from.',

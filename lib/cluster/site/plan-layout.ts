@@ -6,8 +6,8 @@ import { type DirectorSource, vipsOf } from './directors.ts'
 import { listFloating } from './floating.ts'
 import { listConfiguredInstances, listServices } from './layout.ts'
 import type { Plan, PlanHost } from './plan.ts'
-import { keyOfCall, usesUdp } from './questions.ts'
-import { addRequests } from './requests.ts'
+import { usesUdp } from './questions.ts'
+import { addRequests, indexCalls } from './requests.ts'
 import { parseSiteKey, toSiteKey } from './service-key.ts'
 import type { Site } from './site.ts'
 
@@ -22,13 +22,14 @@ export function describeCluster(plan: Plan, sources: readonly DirectorSource[], 
     'real server': realServers = [],
     VIP: vips = [],
   } = Object.groupBy(plan.hosts, ({ kind }) => kind)
-  const balanced = listServices(sources.map(({ model }) => model)).map(service => {
+  const models = sources.map(({ model }) => model)
+  const balanced = listServices(models).map(service => {
     const given = service.vip === undefined ? site.services[toSiteKey(service.key)] : undefined
     if (given === undefined) return service
     const mark = { ...service, vip: given.address, port: given.port }
     return usesUdp(given) ? { ...mark, isUdpMark: true as const } : mark
   })
-  const configured = new Set(sources.flatMap(({ model }) => model.instances.flatMap(vipsOf)))
+  const configured = new Set(models.flatMap(model => model.instances.flatMap(vipsOf)))
   const floating = listFloating(site).filter(({ address }) => !configured.has(address))
   return {
     name: plan.cluster,
@@ -39,12 +40,8 @@ export function describeCluster(plan: Plan, sources: readonly DirectorSource[], 
       isBehindNat: host.parents.length > 0 || undefined,
     })),
     vips: vips.map(({ address }) => address),
-    services: addRequests(
-      [...balanced, ...listPrograms(plan, vips, balanced)],
-      sources.map(({ model }) => model),
-      plan,
-    ),
-    instances: sources.flatMap(({ model }) => addFloating(listConfiguredInstances(model), floating)),
+    services: addRequests([...balanced, ...listPrograms(plan, balanced)], models, plan),
+    instances: models.flatMap(model => addFloating(listConfiguredInstances(model), floating)),
     ...(floating.length > 0 && { floating }),
   }
 }
@@ -61,18 +58,9 @@ function addFloating(
 }
 
 /** Services without a virtual server, such as HAProxy on the directors. */
-function listPrograms(
-  { services, unasked }: Plan,
-  vips: readonly PlanHost[],
-  balanced: readonly VirtualService[],
-): VirtualService[] {
-  const addresses = new Map(vips.map(({ name, address }) => [name, address]))
+function listPrograms(plan: Plan, balanced: readonly VirtualService[]): VirtualService[] {
   const known = new Set(balanced.map(keyForClients))
-  const asked = services.flatMap(({ host, call }) => {
-    const vip = addresses.get(host)
-    return vip === undefined || call?.check !== 'check_vip_service' ? [] : toSiteKey(keyOfCall(vip, call))
-  })
-  return [...asked, ...Object.keys(unasked)].flatMap(name => {
+  return [...indexCalls(plan).keys().map(toSiteKey), ...Object.keys(plan.unasked)].flatMap(name => {
     const { host: vip = '', port, protocol = 'TCP' } = parseSiteKey(name) ?? {}
     const key = `${protocol} ${formatEndpoint(vip, port)}`
     return port === undefined || known.has(key) ? [] : { key, vip, port, servers: [] }

@@ -16,19 +16,23 @@ import type { Plan } from './plan.ts'
 import { isQuestion, keyOfCall } from './questions.ts'
 import { toSiteKey } from './service-key.ts'
 
+/** The call that asks each service through its VIP, by the key that clients know. */
+export function indexCalls({ hosts, services }: Plan): Map<string, Call> {
+  const addresses = new Map(hosts.map(({ name, address }) => [name, address]))
+  return new Map(
+    services.flatMap(({ host, call }) =>
+      call?.check === 'check_vip_service' ? [[keyOfCall(addresses.get(host) ?? '', call), call]] : [],
+    ),
+  )
+}
+
 /** Adds what the health checks ask the real servers, and what the monitoring host asks as a client. */
 export function addRequests(
   services: readonly VirtualService[],
   models: readonly DescribedModel[],
   plan: Plan,
 ): VirtualService[] {
-  const blocks = indexBlocks(models, new Set(services.map(({ key }) => key)))
-  const addresses = new Map(plan.hosts.map(({ name, address }) => [name, address]))
-  const calls = new Map(
-    plan.services.flatMap(({ host, call }) =>
-      call?.check === 'check_vip_service' ? [[keyOfCall(addresses.get(host) ?? '', call), call]] : [],
-    ),
-  )
+  const [blocks, calls] = [indexBlocks(models), indexCalls(plan)]
   const described = new Map<DescribedVirtualServer, ReadonlyMap<string, readonly HealthCheck[]>>()
   return services.map(service => {
     const call = calls.get(keyForClients(service))
@@ -47,18 +51,11 @@ export function addRequests(
   })
 }
 
-function indexBlocks(
-  models: readonly DescribedModel[],
-  keys: ReadonlySet<string>,
-): Map<string, DescribedVirtualServer[]> {
+/** The plan has refused a cluster with too many services. */
+function indexBlocks(models: readonly DescribedModel[]): Map<string, DescribedVirtualServer[]> {
   const blocks = new Map<string, DescribedVirtualServer[]>()
-  for (const block of models.flatMap(({ virtualServers }) => virtualServers)) {
-    for (const service of servicesOf(block)) {
-      // The layout ends at its limit, and a range may have millions of addresses.
-      if (!keys.has(formatService(service))) break
-      blocks.getOrInsert(formatService(service), []).push(block)
-    }
-  }
+  for (const block of models.flatMap(({ virtualServers }) => virtualServers))
+    for (const service of servicesOf(block)) blocks.getOrInsert(formatService(service), []).push(block)
   return blocks
 }
 

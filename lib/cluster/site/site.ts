@@ -1,9 +1,8 @@
 import * as z from 'zod'
-import { parseAddress } from '../../core/address.ts'
-import { formatEndpoint } from '../../core/endpoint.ts'
 import { families } from '../../core/systems.ts'
-import { sshOption } from './directors-options.ts'
 import type { Refusal } from './refusal.ts'
+import { normalizeSiteKey } from './service-key.ts'
+import { nrpe, ssh } from './site-agents.ts'
 import {
   host,
   link,
@@ -12,19 +11,15 @@ import {
   network,
   port,
   reference,
-  remoteFolder,
   remotePath,
   satelliteHost,
   seconds,
   text,
-  timeout,
 } from './site-values.ts'
 
 /** Files, groups and templates are named after the cluster. */
 export const clusterName = /^[A-Za-z0-9][A-Za-z0-9_-]{0,39}$/
 
-/** ssh expands % and ${…} in a path, and has no way to quote a quotation mark in all versions. */
-const path = localPath.regex(/^[^"%$\\]+$/, 'expected a path without " % $ and \\')
 const word = z.union([z.string(), z.number().transform(String)])
 const options = z
   .record(z.string(), z.union([z.boolean(), word, z.array(word)]))
@@ -151,7 +146,9 @@ export const siteSchema = z.strictObject({
     ),
   services: z
     .record(text, service)
-    .transform(all => Object.fromEntries(Object.entries(all).map(([key, each]) => [serviceKey(key), each])))
+    .transform(all =>
+      Object.fromEntries(Object.entries(all).map(([key, each]) => [normalizeSiteKey(key), each])),
+    )
     .default({})
     .describe(
       'What is behind the VIPs, by 192.0.2.10:80, [2001:db8::10]:80, 192.0.2.10:53/udp, fwmark 1 or fwmark 1 IPv6: virtual servers, or programs on the directors.',
@@ -234,59 +231,12 @@ export const siteSchema = z.strictObject({
     .enum(['nrpe', 'ssh'])
     .default('nrpe')
     .describe('How the monitoring host reaches the agents of the directors and real servers.'),
-  ssh: z
-    .strictObject({
-      user: z
-        .string()
-        .regex(/^[A-Za-z_][\w.-]{0,31}$/, 'expected the name of a user')
-        .optional()
-        .describe(
-          'Your own login on the directors and real servers. After lvs-checks ssh-setup, the checks use the user lvs-checks instead.',
-        ),
-      port: port.optional().describe('Port of their ssh servers. Default: as for ssh.'),
-      key: path
-        .optional()
-        .describe(
-          'Your own private key, without a passphrase. Default: that of lvs-checks ssh-setup, otherwise as for ssh.',
-        ),
-      'known-hosts': path.optional().describe('Your own file with the host keys. Default: as for key.'),
-      sudo: z
-        .boolean()
-        .default(true)
-        .describe('Run the agent as root if the user may run every command with sudo, without a password.'),
-      timeout: timeout
-        .default(30)
-        .describe(
-          'Seconds that a generated service waits. Above 60, also raise the time limit of the monitoring system.',
-        ),
-      options: z
-        .array(text.regex(sshOption, 'expected an option of ssh without -o, such as ConnectTimeout=5'))
-        .default([])
-        .describe('Options for ssh, each as after its -o.'),
-    })
-    .prefault({}),
+  ssh,
   firewall: z
     .boolean()
     .default(true)
     .describe('The agents also read the packet filter, if they have the permission.'),
-  nrpe: z
-    .strictObject({
-      port: port.default(5666),
-      timeout: timeout
-        .default(30)
-        .describe(
-          'Seconds that check_nrpe waits. Above 60, also raise command_timeout of NRPE and the time limit of the monitoring system.',
-        ),
-      user: z
-        .string()
-        .regex(/^[a-z_][a-z0-9_-]{0,31}$/, 'expected the name of a user')
-        .optional()
-        .describe('User of all NRPE agents, for the sudoers file. Default: that of their system.'),
-      plugins: remoteFolder
-        .optional()
-        .describe('Folder of the checks on all directors and real servers. Default: that of their system.'),
-    })
-    .default({ port: 5666, timeout: 30 }),
+  nrpe,
   'notes-url': link
     .optional()
     .describe(
@@ -305,15 +255,6 @@ export const siteSchema = z.strictObject({
     .optional()
     .describe('Satellites that run the checks of this cluster, in a zone of their own.'),
 })
-
-/** The key of a service in its usual form: `[2001:DB8::10]:80` and `192.0.2.10 80` are accepted too. */
-function serviceKey(key: string): string {
-  const [, host = '', port = '', protocol = ''] =
-    /^(\[.+\](?=:)|[\d.]+(?=:)|\S+(?= ))[: ](\d+)(\/\w+)?$/.exec(key) ?? []
-  const address = parseAddress(host.replace(/^\[|\]$/g, ''))
-  const suffix = protocol.toLowerCase().replace(/^\/tcp$/, '')
-  return address === undefined ? key : `${formatEndpoint(address.text, Number(port))}${suffix}`
-}
 
 export type Site = z.output<typeof siteSchema> & {
   /** Advice about doubtful and skipped settings. Each sentence begins with its place in the file. */
