@@ -13,6 +13,6 @@ test('an answer of unknown speed has a reason, which the sentence about many con
   )
   expect(judgeAnswer(time, [time], { slow: 'too slow' })).toMatchObject({
     finding: { state: 'UNKNOWN' },
-    reason: 'no result, because the host of the check is overloaded',
+    reason: 'the host of the check is overloaded',
   })
 })

@@ -112,7 +112,7 @@ export function judgeAnswer(
   reasons: Readonly<Partial<Record<string, string>>>,
 ): Verdict {
   const first = judged.find(each => each.state !== 'OK')
-  const all: typeof reasons = { 'cannot-ask': `no result, because ${overload.text}`, ...reasons }
+  const all: typeof reasons = { 'cannot-ask': overload.text, ...reasons }
   return { finding: combineProblems(well, judged), reason: all[first?.rule ?? ''] ?? '' }
 }
 

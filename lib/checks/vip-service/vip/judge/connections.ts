@@ -47,7 +47,7 @@ export function judgeConnections(
   const [example] = untried
   if (example === undefined) return judgeShare(vip, tried, options, actions)
   if (tried.length === 0) return example.finding
-  const text = `${vip.name}: ${count(untried.length, 'connection')} could not be tried: ${example.reason}`
+  const text = `${vip.name}: ${count(untried.length, 'connection')} could not be judged: ${example.reason}`
   const unasked = report('cannot-ask', text, { about: vip.about, actions: example.finding.actions })
   return group(vip.name, [judgeShare(vip, tried, options, actions), unasked])
 }
