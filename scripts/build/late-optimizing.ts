@@ -1,9 +1,10 @@
 /**
- * A look at a cluster runs much code a few hundred times, and ends before optimized code would pay for its compiler. Large
- * inputs reach the higher count within milliseconds. V8 accepts a code cache only with its usual count, which a test compares.
+ * A look at a cluster runs much code a few hundred times, and ends before compiled code would pay for its compiler. Large
+ * inputs reach the higher counts within milliseconds. V8 accepts a code cache only with its usual values, which a test compares.
  */
 export const optimizing = {
-  usual: '--invocation-count-for-maglev=400',
-  late: '--invocation-count-for-maglev=10000',
+  usual:
+    '--invocation-count-for-maglev=400 --baseline-batch-compilation-threshold=4096 --regexp-tier-up-ticks=1 --regexp-peephole-optimization',
+  late: '--invocation-count-for-maglev=10000 --baseline-batch-compilation-threshold=1000000 --regexp-tier-up-ticks=200 --no-regexp-peephole-optimization',
   scripts: ['check_lvs_cluster', 'check_lvs_failover', 'ssh-command'],
 } as const

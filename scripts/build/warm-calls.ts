@@ -1,10 +1,11 @@
 /** What the monitoring host asks of the agents of a director and of a real server. */
 const agentCalls: readonly string[] = [
   [
-    "--agent -t 5 --call 'check_lvs_director --config CONFIG --config-id lvs1 --no-log'",
+    "--agent -t 5 --call 'check_lvs_director --config CONFIG --config-id lvs1 --log LOG'",
     "--call 'check_ipvs_drift --config CONFIG --config-id lvs1 --table TABLE'",
     "--call 'check_keepalived_config --config CONFIG --config-id lvs1'",
     "--call 'check_vip_conflict -H 127.0.0.1 -I lo'",
+    "--call 'check_vip_conflict --config warm-loopback.conf'",
     "--with 'check_lvs_director --config CONFIG --config-id lvs1 --no-log'",
   ].join(' '),
   "--agent -t 5 --call 'check_lvs_realserver --vip 127.0.0.2 -p PORT'",
@@ -26,7 +27,7 @@ export const warmAgent: string = [
 /**
  * The calls that fill the code caches during the build, by the name of the check, or by its name and the option
  * that selects another path through it. Larger caches take longer to read, so each contains only the code of its calls. The
- * calls ask only this machine. PORT is a web server, CONFIG a keepalived.conf, TABLE a copy of /proc/net/ip_vs,
+ * calls ask only this machine. PORT is a web server, CONFIG a keepalived.conf, LOG its log, TABLE a copy of /proc/net/ip_vs,
  * SITE a site file, NRPE a check_nrpe that starts an agent here. A call that begins with `CHECK: ` runs the script of that
  * check, to prepare the next calls. The words after < come from a client of ssh.
  */
@@ -34,9 +35,6 @@ export const warmCalls: Readonly<Record<string, readonly string[]>> = {
   check_ipvs_drift: ['--config CONFIG --config-id lvs1', '--config CONFIG --config-id lvs1 --table TABLE -v'],
   check_keepalived_config: ['CONFIG --config-id lvs1 -v'],
   check_lvs_cluster: agentCalls,
-  'check_lvs_cluster --describe': [
-    "--agent --describe --call 'check_lvs_director --config CONFIG --config-id lvs1'",
-  ],
   'check_lvs_cluster --site': [
     `${site} --about clients --shared 600,new ${previous}`,
     `${site} --about redundancy --shared 600 --generated nagios:0a1b ${previous}`,
@@ -52,8 +50,7 @@ export const warmCalls: Readonly<Record<string, readonly string[]>> = {
     `--alarm 2 --about clients ${previous}`,
     '--relay --site SITE --on 127.0.0.1 --shared 600,HARD,OK --call check_lvs_director',
   ],
-  // Any Linux has the files that it reads, except the log.
-  check_lvs_director: ['--config CONFIG --config-id lvs1 --no-log -v'],
+  check_lvs_director: ['--config CONFIG --config-id lvs1 --log LOG -v'],
   'check_lvs_director -H': ['-H 127.0.0.1 -p PORT -t 5', '-H localhost -t 5'],
   check_lvs_failover: [`${site} --shared 600`, `${site} --shared 600`],
   check_lvs_realserver: [
@@ -78,7 +75,7 @@ export const warmCalls: Readonly<Record<string, readonly string[]>> = {
   'lvs-checks status': [`status ${site}`],
   'ssh-command': agentCalls.map(
     call =>
-      `ssh-command --allow config=CONFIG --allow table=TABLE --allow hostname=127.0.0.1 < check_lvs_cluster ${call}`,
+      `ssh-command --allow config=CONFIG --allow config=warm-loopback.conf --allow log=LOG --allow table=TABLE --allow hostname=127.0.0.1 < check_lvs_cluster ${call}`,
   ),
 }
 

@@ -11,7 +11,7 @@ import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import { createRequire } from 'node:module'
 import type { AddressInfo } from 'node:net'
-import { dirname, join, resolve } from 'node:path'
+import { dirname, join, relative, resolve } from 'node:path'
 import { Script } from 'node:vm'
 import { quoteWord, splitWords } from '../../lib/core/shell-word.ts'
 import { warmAgent } from './warm-calls.ts'
@@ -37,9 +37,21 @@ writeFileSync(
   `#!/bin/sh\ncd ${quoteWord(import.meta.dirname)}\nexec ${startAgent.map(quoteWord).join(' ')} ${warmAgent}\n`,
   { mode: 0o755 },
 )
+const logged: readonly string[] = [
+  'Keepalived[1]: Starting Keepalived v2.2.7 (01/16,2022)',
+  'Keepalived_vrrp[2]: (VI_1) Entering BACKUP STATE (init)',
+  'Keepalived_vrrp[2]: VRRP_Script(chk_port) succeeded',
+  'Keepalived_vrrp[2]: (VI_1) Entering MASTER STATE',
+  'kernel: IPVS: ipvs loaded.',
+]
+writeFileSync(
+  join(folder, 'syslog'),
+  logged.map(line => `${new Date().toISOString()} lvs1 ${line}\n`).join(''),
+)
 const samples = new Map([
   ['PORT', String((server.address() as AddressInfo).port)],
   ['CONFIG', 'warm-keepalived.conf'],
+  ['LOG', relative(import.meta.dirname, join(folder, 'syslog'))],
   ['TABLE', 'warm-ip_vs'],
   ['NRPE', quoteWord(join(folder, 'check_nrpe'))],
   ['SITE', 'warm-site.yaml'],
