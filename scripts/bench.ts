@@ -43,13 +43,13 @@ Prints what start-up and a check cost, as ratios from one run. It takes about tw
   --short      only the targets for TCP and HTTP, in about six minutes
   --status     only the time to the answer of lvs-checks status, in under two minutes; needs root
   --what-if    only the time for every single failure of a large cluster, in half a minute
-  --footprint  only what monitoring costs the directors and the monitoring host, in ten minutes; needs root
+  --footprint  only what monitoring costs the directors and the monitoring host, in 20 minutes; needs root
   --write      write the figures to scripts/bench/ and docs/bench.md as well
   --help       this text
 
 With --footprint:
   --only NAME      only this variant and the idle hosts; repeatable: ${allVariants.slice(1).join(', ')}
-  --minutes N      the length of each of the two windows, 2 by default
+  --minutes N      the length of the window, 10 by default; that of many clusters is at most 2
   --release FILE   the built program of release 0.10.0; by default, the first run builds it from git
 `
 const page = fileURLToPath(new URL('bench/results.md', import.meta.url))
@@ -128,14 +128,14 @@ interface FootprintOptions {
   readonly write: boolean
 }
 
-async function benchFootprint({ only, minutes = '2', release, write }: FootprintOptions): Promise<void> {
+async function benchFootprint({ only, minutes = '10', release, write }: FootprintOptions): Promise<void> {
   const unknown: string | undefined = only?.find(name => !allVariants.some(each => each === name))
   if (unknown !== undefined) throw new Error(`--only ${unknown}: use one of ${allVariants.join(', ')}`)
   if (!/^[1-9]\d{0,2}$/.test(minutes))
     throw new Error(`--minutes ${minutes}: use a whole number from 1 to 999`)
   if (only !== undefined && write) throw new Error('--write needs all results: remove --only')
   const variants: Variant[] = allVariants.filter(each => only?.includes(each) ?? true)
-  const head: string = `Measured in windows of ${minutes} min on ${describeMachine()}`
+  const head: string = `Measured for ${minutes} min on ${describeMachine()}`
   const measured: Footprints = await measureFootprint({ variants, minutes: Number(minutes), release })
   const lacksClusters: boolean = variants.includes('clusters') && measured.loaded.clusters === undefined
   const gap: string = lacksClusters ? `\nThis run could not measure the ${manyClusters} clusters.\n` : ''

@@ -32,7 +32,7 @@ The first table shows one hour of a healthy pair, for the master / the standby. 
 The next table has the ratios to release 0.10.0. Those of 20 clusters compare each of them with a single one.
 
 ${footprint}
-\`npm run bench -- --footprint --write\` renews these tables, as root. \`--only today\` measures one setup, and \`--minutes 10\` makes each window longer.
+\`npm run bench -- --footprint --write\` renews these tables, as root. \`--only today\` measures one setup, and \`--minutes 2\` makes the window shorter.
 
 - Each setup has its own [booted hosts](lab.md#booted-hosts): a monitoring host with Nagios, and two directors with keepalived and HAProxy.
   They serve three ports, one of them with TLS. HAProxy logs each request, as Debian configures it.
@@ -42,7 +42,7 @@ ${footprint}
 - Nagios runs at its real intervals, and the window begins after the first minute. \`Failover\` runs every ten minutes, so a shorter window lacks it.
 - If a service is not green during a window, or does not run, the benchmark prints no figures for that window.
 - The 20 clusters have one monitoring host. Each has its own directors, and the table shows those of the first.
-  They get a window of their own, because they load the machine. The single cluster and the idle hosts run in that window too.
+  They get a window of two minutes for themselves, because they load the machine. The single cluster and the idle hosts run in that window too.
 
 Without \`serve\`, most of the cost on the monitoring host is the start of Node.js: one pair starts the program about 23 times a minute.
 With \`serve\`, the client of ssh is the largest part.

@@ -58,7 +58,7 @@ export async function measureFootprint({ variants, minutes, release }: Footprint
   )
   try {
     await start(together.filter(variant => !running.has(variant)))
-    return { alone, loaded: await measureWindow(running, minutes) }
+    return { alone, loaded: await measureWindow(running, Math.min(minutes, 2)) }
   } catch (error) {
     if (single.length === 0) throw error
     say(`${manyClusters} clusters: ${error instanceof Error ? error.message : error}`)
