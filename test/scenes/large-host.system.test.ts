@@ -27,12 +27,28 @@ async function load(host: Host, command: string, text: string): Promise<void> {
   })
 }
 
-/** The output of the check. It needs less than 200 MB, and so does each program that it runs. */
+/** The output of a check. It needs less than 200 MB, and so does each program that it runs. */
+async function measure(
+  host: Host,
+  name: 'check_lvs_realserver' | 'check_lvs_director',
+  argv: readonly string[],
+  before: readonly string[] = [],
+): Promise<string> {
+  const inside = [...host.enter, 'time', '-qf', '%M %U %S', ...before]
+  const { stdout, stderr } = await runBinary(name, [...argv, '--firewall', '-t', '100'], {
+    inside,
+    seconds: 110,
+  })
+  const [kilobytes = Number.NaN, user = 0, system = 0] = stderr.split(' ').map(Number)
+  expect(kilobytes / 1000, stderr).toBeLessThan(200)
+  // Far above the usual two seconds, so that a slow machine passes. Quadratic work needs more.
+  expect(user + system, stderr).toBeLessThan(15)
+  return stdout
+}
+
 async function check(host: Host, ...before: readonly string[]): Promise<string> {
-  const argv = ['--vip', vips[4], '--vip', vips[6], '-p', '80', '--firewall', '-t', '100']
-  const inside = [...host.enter, 'time', '-qf', '%M', ...before]
-  const { stdout, stderr } = await runBinary('check_lvs_realserver', argv, { inside, seconds: 110 })
-  expect(Number(stderr) / 1000, stderr).toBeLessThan(200)
+  const argv = ['--vip', vips[4], '--vip', vips[6], '-p', '80']
+  const stdout = await measure(host, 'check_lvs_realserver', argv, before)
   expect(stdout).toMatch(/^LVS REALSERVER /)
   return stdout
 }
@@ -42,6 +58,22 @@ const plainlyOk = /^LVS REALSERVER OK (?!.*not checked)/s
 /** As fail2ban makes them. */
 const bans = (count: number) => `*filter\n:f2b - [0:0]\n-A INPUT -p tcp -m multiport --dports 22,80 -j f2b
 ${repeat(count, bytes => `-A f2b -s 10.${bytes}.7 -j REJECT`)}\nCOMMIT`
+
+/** As kube-proxy makes them: 8 rules in 3 chains for a service with two pods. */
+function kubernetes(services: number): string {
+  const chains = repeat(services, (_, at) => `:SVC-${at} - [0:0]\n:SEP-${at}-0 - [0:0]\n:SEP-${at}-1 - [0:0]`)
+  const rules = repeat(services, (bytes, at) => {
+    const comment = `-m comment --comment "namespace/service-${at}:http cluster IP"`
+    const service = `-d 10.96.${bytes} -p tcp ${comment} -m tcp --dport 80`
+    const pod = (number: number, chance: string) => `-A SVC-${at} ${comment} ${chance} -j SEP-${at}-${number}
+-A SEP-${at}-${number} -s 10.${number}.${bytes} ${comment} -j MASQ
+-A SEP-${at}-${number} -p tcp ${comment} -j DNAT --to-destination 10.${number}.${bytes}:8080`
+    return `-A SERVICES ${service} -j SVC-${at}\n-A SVC-${at} ! -s 10.0.0.0/15 ${service} -j MASQ
+${pod(0, '-m statistic --mode random --probability 0.5')}\n${pod(1, '')}`
+  })
+  return `*nat\n:SERVICES - [0:0]\n:MASQ - [0:0]\n${chains}\n-A PREROUTING -j SERVICES\n-A OUTPUT -j SERVICES
+-A MASQ -j MARK --set-xmark 0x4000/0x4000\n${rules}\nCOMMIT`
+}
 
 need(
   'netns',
@@ -67,6 +99,30 @@ need(
     expect(await check(host)).toMatch(plainlyOk)
     await host.shell('iptables-nft -A INPUT -p tcp --dport 80 -j DROP')
     expect(await check(host)).toMatch(/^LVS REALSERVER CRITICAL .*--dport 80 -j DROP/)
+  })
+
+  test('50,000 rules of kube-proxy, also on a director with a firewall mark', slow, async () => {
+    await using host = await makeRealServer()
+    await load(host, 'iptables-nft-restore', kubernetes(6_250))
+    await host.shell(`iptables-nft -t nat -N OWN; iptables-nft -t nat -A SERVICES -d ${vips[4]} -j OWN
+      iptables-nft -t nat -A OWN -p tcp --dport 80 -j REDIRECT --to-ports 81`)
+    expect(await check(host)).toMatch(/^LVS REALSERVER CRITICAL .*nat OWN .*--to-ports 81/)
+    const config = 'virtual_server fwmark 7 {\n lb_kind DR\n real_server 192.0.2.22 80 {\n }\n}\n'
+    writeFileSync(host.path('/run/marked.conf'), config)
+    const output = await measure(host, 'check_lvs_director', ['-f', '/run/marked.conf'])
+    // keepalived does not run.
+    expect(output).toMatch(/^LVS DIRECTOR CRITICAL /)
+  })
+
+  test('25,000 bans that nft itself must print', slow, async () => {
+    await using host = await makeRealServer()
+    await load(
+      host,
+      'nft -f -',
+      `table inet filter {\nchain input { type filter hook input priority 0
+      ${repeat(25_000, bytes => `ip saddr 10.${bytes}.7 counter drop`)}\ntcp dport 80 drop\n}\n}`,
+    )
+    expect(await check(host)).toMatch(/^LVS REALSERVER CRITICAL .*nft inet filter input handle/)
   })
 
   test('the sudoers file of 0.10.0 still works, and sudo logs no refusal', slow, async () => {

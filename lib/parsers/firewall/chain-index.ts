@@ -38,12 +38,33 @@ export class ChainIndex {
   }
 }
 
-const named = new WeakMap<Ruleset, ReadonlyMap<string, Chain>>()
+const named = new WeakMap<Ruleset, Map<string, Map<string, Chain>>>()
 
 /** Kubernetes makes thousands of chains. */
 export function findChain(ruleset: Ruleset, table: string, name: string): Chain | undefined {
-  const index = () => new Map(ruleset.map(each => [`${each.table} ${each.name}`, each]))
-  return named.getOrInsertComputed(ruleset, index).get(`${table} ${name}`)
+  let tables = named.get(ruleset)
+  if (tables === undefined) {
+    tables = new Map()
+    for (const each of ruleset) tables.getOrInsertComputed(each.table, () => new Map()).set(each.name, each)
+    named.set(ruleset, tables)
+  }
+  return tables.get(table)?.get(name)
+}
+
+/** The selected rules of these chains, and of all chains to which a selected rule leads. */
+export function mapReached(
+  ruleset: Ruleset,
+  starts: readonly Chain[],
+  select: (chain: Chain) => readonly Rule[],
+): ReadonlyMap<Chain, readonly Rule[]> {
+  const reached = new Map(starts.map(chain => [chain, select(chain)]))
+  for (const [{ table }, rules] of reached)
+    for (const { actions } of rules)
+      for (const each of actions) {
+        const next = 'chain' in each ? findChain(ruleset, table, each.chain) : undefined
+        if (next !== undefined && !reached.has(next)) reached.set(next, select(next))
+      }
+  return reached
 }
 
 /** The most rules that a packet can meet: a chain counts once for each way to it. */

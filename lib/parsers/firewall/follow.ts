@@ -1,7 +1,7 @@
 import { limits } from '../../core/limits.ts'
 import { ChainIndex, findChain } from './chain-index.ts'
 import { type Match, matchAll, type Traced, trace } from './match.ts'
-import type { Packet } from './packet.ts'
+import { meetsNat, type Packet } from './packet.ts'
 import type { Action, Chain, Condition, Hook, Rule, Ruleset } from './ruleset.ts'
 
 /** Where a packet certainly ends. */
@@ -131,9 +131,7 @@ class Walk {
 
   /** Follows the packet through a base chain and the chains that this one leads to. */
   enter(chain: Chain): Stop | undefined {
-    // Only the first packet of a connection meets the rules of NAT.
-    const isFirst = this.#packet.states?.every(state => state === 'new') ?? false
-    if (chain.base?.isNat === true && (!isFirst || this.#packet.skipsNat)) return undefined
+    if (chain.base?.isNat === true && !meetsNat(this.#packet)) return undefined
     const { isOpen, returns, stop } = this.#run(chain)
     if (isOpen || (returns && chain.base?.drops !== true)) return undefined
     return returns ? { how: 'dropped', chain, isMissing: true } : stop

@@ -6,27 +6,27 @@ import type { Condition, Range, TextField } from './ruleset.ts'
 const modules =
   /^(?:tcp|udp|udplite|sctp|multiport|conntrack|state|comment|mark|limit|icmp|icmp6|iprange|addrtype|length|pkttype)$/
 
-const textFields: Readonly<Record<string, TextField>> = {
-  '-p': 'protocol',
-  '-s': 'source',
-  '-d': 'address',
-  '-i': 'in',
-  '-o': 'out',
-  '--src-range': 'source',
-  '--dst-range': 'address',
-  '--dst-type': 'place',
-  '--ctstate': 'state',
-  '--state': 'state',
-  '--icmp-type': 'type',
-  '--icmpv6-type': 'type',
-}
-const rangeFields: Readonly<Record<string, 'port' | 'source port' | 'length'>> = {
-  '--length': 'length',
-  '--dport': 'port',
-  '--dports': 'port',
-  '--sport': 'source port',
-  '--sports': 'source port',
-}
+const textFields = new Map<string, TextField>([
+  ['-p', 'protocol'],
+  ['-s', 'source'],
+  ['-d', 'address'],
+  ['-i', 'in'],
+  ['-o', 'out'],
+  ['--src-range', 'source'],
+  ['--dst-range', 'address'],
+  ['--dst-type', 'place'],
+  ['--ctstate', 'state'],
+  ['--state', 'state'],
+  ['--icmp-type', 'type'],
+  ['--icmpv6-type', 'type'],
+])
+const rangeFields = new Map<string, 'port' | 'source port' | 'length'>([
+  ['--length', 'length'],
+  ['--dport', 'port'],
+  ['--dports', 'port'],
+  ['--sport', 'source port'],
+  ['--sports', 'source port'],
+])
 
 /** The conditions of a rule of `iptables-save`, without its target. */
 export function readMatches(words: readonly string[]): Condition[] {
@@ -50,7 +50,7 @@ export function readMatches(words: readonly string[]): Condition[] {
       values.push(words[at] ?? '')
       if (name === '--comment') break
     }
-    const condition = readOption(name, values)
+    const condition = readOption(name, values[0], values[1])
     if (condition !== undefined) conditions.push(isNegated ? { ...condition, not: true } : condition)
   }
   return conditions
@@ -60,13 +60,13 @@ function isOption(word: string): boolean {
   return word.startsWith('-') || word === '!'
 }
 
-function readOption(name: string, [value = '', second = '']: readonly string[]): Condition | undefined {
-  const [field, rangeField] = [textFields[name], rangeFields[name]]
+function readOption(name: string, value = '', second = ''): Condition | undefined {
+  if (name === '-m') return modules.test(value) ? undefined : { on: 'unknown' }
+  const field = textFields.get(name)
   if (field !== undefined) return { on: field, values: readValues(field, value) }
+  const rangeField = rangeFields.get(name)
   if (rangeField !== undefined) return { on: rangeField, ranges: value.split(',').map(readRange) }
   switch (name) {
-    case '-m':
-      return modules.test(value) ? undefined : { on: 'unknown' }
     case '--comment':
     case '--limit-burst':
       return undefined

@@ -1,3 +1,4 @@
+import { findChain, mapReached } from './chain-index.ts'
 import { type FilterPosition, followMark } from './follow.ts'
 import type { Packet } from './packet.ts'
 import type { Action, Chain, Condition, Range, Rule, Ruleset } from './ruleset.ts'
@@ -36,12 +37,13 @@ export function findMarkedValues(
 
 /** The rules that may set this mark. */
 function findSetters(ruleset: Ruleset, family: 4 | 6, mark: number): readonly Rule[] {
-  const own = ruleset.filter(({ families }) => families.includes(family))
-  return listReached(own).flatMap(chain =>
-    chain.rules.filter(({ actions }) =>
-      actions.some(action => maySet(action, mark) || isTarget(action, chain, ruleset)),
-    ),
-  )
+  return marking
+    .getOrInsertComputed(ruleset, () => new Map())
+    .getOrInsertComputed(family, () => listMarking(ruleset, family))
+    .filter(({ chain, rule }) =>
+      rule.actions.some(each => maySet(each, mark) || isTarget(each, chain, ruleset)),
+    )
+    .map(({ rule }) => rule)
 }
 
 /**
@@ -82,23 +84,25 @@ function packetFor(
   }
 }
 
-/** Chains that incoming packets may reach. After a reload, a chain may exist to which no rule leads. */
-function listReached(ruleset: Ruleset): Chain[] {
-  const reached = new Set(ruleset.filter(({ base }) => base?.hook === 'prerouting' || base?.hook === 'input'))
-  for (const chain of reached) {
-    for (const action of chain.rules.flatMap(({ actions }) => actions)) {
-      if (action.do !== 'jump' && action.do !== 'goto') continue
-      const next = ruleset.find(({ table, name }) => table === chain.table && name === action.chain)
-      if (next !== undefined) reached.add(next)
-    }
-  }
-  return [...reached]
+const marking = new WeakMap<Ruleset, Map<4 | 6, readonly FilterPosition[]>>()
+
+/** The rules that may change the mark of an incoming packet. After a reload, a chain may exist to which no rule leads. */
+function listMarking(ruleset: Ruleset, family: 4 | 6): readonly FilterPosition[] {
+  const starts = ruleset.filter(
+    ({ base, families }) =>
+      (base?.hook === 'prerouting' || base?.hook === 'input') && families.includes(family),
+  )
+  const found: FilterPosition[] = []
+  for (const chain of mapReached(ruleset, starts, ({ rules }) => rules).keys())
+    for (const rule of chain.rules)
+      if (rule.actions.some(each => each.do === 'mark' || maySet(each, 0) || isTarget(each, chain, ruleset)))
+        found.push({ chain, rule })
+  return found
 }
 
 /** What looks like a jump to an unknown chain is a target that the parser does not know, such as TPROXY: it may set marks. */
 function isTarget(action: Action, { table }: Chain, ruleset: Ruleset): boolean {
-  if (action.do !== 'jump') return false
-  return !ruleset.some(each => each.table === table && each.name === action.chain)
+  return action.do === 'jump' && findChain(ruleset, table, action.chain) === undefined
 }
 
 /** Bits outside the mask may come from another rule. */

@@ -45,3 +45,8 @@ export interface Packet {
   /** The tables of NAT do not see it. */
   readonly skipsNat?: boolean
 }
+
+/** Only the first packet of a connection meets the rules of NAT. */
+export function meetsNat({ states, skipsNat }: Packet): boolean {
+  return !skipsNat && states?.every(state => state === 'new') === true
+}

@@ -25,27 +25,33 @@ export function parseIptablesSave(
   family: 4 | 6,
   program: string = family === 4 ? 'iptables' : 'ip6tables',
 ): Ruleset | undefined {
-  const chains = new Map<string, Omit<Chain, 'rules'> & { readonly rules: Rule[] }>()
-  let table = ''
+  const all: Chain[] = []
+  const rulesOf = new Map<string, Rule[]>()
+  const families = [family]
+  let [table, title] = ['', '']
   for (const line of text.split('\n')) {
     if (line.startsWith('*')) {
       if (table !== '') return undefined
       table = line.slice(1).trim()
-    } else if (line === 'COMMIT') table = ''
-    else if (line.startsWith(':')) {
+      title = `${program} ${table}`
+    } else if (line === 'COMMIT') {
+      table = ''
+      rulesOf.clear()
+    } else if (line.startsWith(':')) {
       const [name = '', policy] = line.slice(1).split(' ')
       const base = readBase(table, name, policy)
-      const about = { table: `${program} ${table}`, name, families: [family], rules: [] }
-      chains.set(`${table} ${name}`, base === undefined ? about : { ...about, base })
+      const about = { table: title, name, families, rules: [] }
+      all.push(base === undefined ? about : { ...about, base })
+      rulesOf.set(name, about.rules)
     } else if (line.startsWith('-A ')) {
       // Thousands of rules: this is faster than a pattern.
-      const end = `${line} `.indexOf(' ', 3)
-      const chain = chains.get(`${table} ${line.slice(3, end)}`)
-      if (chain === undefined) return undefined
-      chain.rules.push(readRule(line.slice(end + 1)))
+      const end = line.includes(' ', 3) ? line.indexOf(' ', 3) : line.length
+      const rules = rulesOf.get(line.slice(3, end))
+      if (rules === undefined) return undefined
+      rules.push(readRule(line.slice(end + 1)))
     } else if (line !== '' && !line.startsWith('#')) return undefined
   }
-  return table === '' ? [...chains.values()] : undefined
+  return table === '' ? all : undefined
 }
 
 function readBase(table: string, name: string, policy: string | undefined): Base | undefined {
@@ -62,11 +68,12 @@ function readBase(table: string, name: string, policy: string | undefined): Base
 }
 
 function readRule(text: string): Rule {
-  const words = splitWords(text)
+  // Kubernetes has a comment in each rule, and words with quotation marks are slow to split.
+  const words = splitWords(text.replace(/^([^"]* )?-m comment --comment "[^"\\]*" /, '$1-m comment '))
   const at = words.findIndex(word => word === '-j' || word === '-g')
-  const [matches, target] = at < 0 ? [words, []] : [words.slice(0, at), words.slice(at)]
+  const target = at < 0 ? [] : words.splice(at)
   // An array that has grown has room for 17 items, but its copy has none to spare.
-  return { text, conditions: readMatches(matches).slice(), actions: readTarget(target) }
+  return { text, conditions: readMatches(words).slice(), actions: readTarget(target) }
 }
 
 /** iptables-save quotes words with blanks, as in `--comment "a \"b\""`. */
@@ -77,7 +84,10 @@ function splitWords(text: string): string[] {
   )
 }
 
-function readTarget([kind, target = '', ...options]: readonly string[]): Action[] {
+function readTarget(words: readonly string[]): Action[] {
+  const kind = words[0]
+  const target = words[1] ?? ''
+  const options = words.slice(2)
   const find = (name: string) => options[options.indexOf(name) + 1] ?? ''
   if (kind === undefined || harmless.test(target)) return []
   if (kind === '-g') return [{ do: 'goto', chain: target }]

@@ -90,6 +90,20 @@ export type Action =
   /** It may decide about the packet. */
   | { readonly do: 'unknown' }
 
+/** The values of the conditions about the sender that pass the test. A host may ban 50,000 clients, so this makes no other list. */
+export function listSources(
+  ruleset: Ruleset,
+  isSelected: (value: string, isNegated: boolean, rule: Rule) => boolean,
+): string[] {
+  const found = new Set<string>()
+  for (const { rules } of ruleset)
+    for (const rule of rules)
+      for (const each of rule.conditions)
+        if (each.on === 'source')
+          for (const value of each.values) if (isSelected(value, each.not === true, rule)) found.add(value)
+  return [...found]
+}
+
 /** The command that removes a rule. */
 export function removalOf(chain: Pick<Chain, 'table' | 'name'>, rule: Pick<Rule, 'text'>): string {
   const [program = '', ...names] = chain.table.split(' ').map(quoteWord)

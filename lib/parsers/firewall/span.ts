@@ -16,7 +16,9 @@ const whole4 = 2 ** 32 - 1
 const whole6 = (1n << 128n) - 1n
 
 function spanOf4(text: string): Span {
-  if (!/[/-]/.test(text)) return { family: 4, first: toNumber(text), last: toNumber(text) }
+  // Most are single addresses, which iptables writes with their length.
+  const single = text.endsWith('/32') ? text.slice(0, -3) : text
+  if (!/[/-]/.test(single)) return { family: 4, first: toNumber(single), last: toNumber(single) }
   const [from = '', to] = text.split('-')
   const [network = '', mask = '32'] = from.split('/')
   const first = toNumber(network)

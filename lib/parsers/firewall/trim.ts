@@ -1,17 +1,24 @@
-import type { Packet } from './packet.ts'
-import type { Condition, Rule, Ruleset } from './ruleset.ts'
+import { mapReached } from './chain-index.ts'
+import { meetsNat, type Packet } from './packet.ts'
+import type { Chain, Condition, Rule, Ruleset } from './ruleset.ts'
 import { isWhole, type Span, spanOf } from './span.ts'
 
 /** Longer lists of addresses, such as those of banned clients, are replaced. */
 const limit = 50
 
-/** The rules that may match one of these packets. Facts contain no others. */
+/** The chains that one of these packets may reach, with the rules that may match. Facts contain no others. */
 export function trimRuleset(ruleset: Ruleset, packets: readonly Packet[]): Ruleset {
-  const selection = new Selection(packets)
-  return ruleset.map(chain => ({
-    ...chain,
-    rules: chain.rules.flatMap(rule => selection.trim(rule) ?? []),
-  }))
+  const trimFrom = (isNat: boolean, meeting: readonly Packet[]): ReadonlyMap<Chain, readonly Rule[]> => {
+    const selection = new Selection(packets, meeting)
+    const bases = ruleset.filter(({ base }) => base?.isNat === isNat)
+    return mapReached(ruleset, bases, ({ rules }) => rules.flatMap(rule => selection.trim(rule) ?? []))
+  }
+  // An answer may go to any address, but never meets the thousands of chains that Kubernetes has for NAT.
+  const [ofAll, ofNat] = [trimFrom(false, packets), trimFrom(true, packets.filter(meetsNat))]
+  return ruleset.flatMap(chain => {
+    const rules = ofAll.get(chain) ?? ofNat.get(chain)
+    return rules === undefined ? [] : { ...chain, rules }
+  })
 }
 
 class Selection {
@@ -22,14 +29,15 @@ class Selection {
   /** Many rules may use the same large set. */
   readonly #foreign = new Map<Condition, boolean>()
 
-  constructor(packets: readonly Packet[]) {
+  /** @param meeting those of the packets that meet these rules */
+  constructor(packets: readonly Packet[], meeting: readonly Packet[]) {
     const bits = (text: string | undefined) => (text === undefined ? undefined : spanOf(text).first)
-    this.#addresses = new Numbers([...new Set(packets.map(({ address }) => address))].map(bits))
+    this.#addresses = new Numbers([...new Set(meeting.map(({ address }) => address))].map(bits))
     this.#sources = new Numbers(
       [...new Set(packets.map(({ source }) => source))].flatMap(each => bits(each) ?? []),
     )
     const hasPort = ({ protocol }: Packet) => ['tcp', 'udp', 'sctp'].includes(protocol)
-    this.#ports = new Numbers(packets.filter(hasPort).map(({ port }) => port))
+    this.#ports = new Numbers(meeting.filter(hasPort).map(({ port }) => port))
     this.#outside = [...new Set(packets.flatMap(({ outside = [] }) => outside))].map(spanOf)
   }
 

@@ -3,10 +3,14 @@ import type { Deadline } from '../deadline.ts'
 import { advisePermissions } from '../files/grant-access.ts'
 import { failure, type Outcome, success } from '../outcome.ts'
 import type { Probes } from '../probes.ts'
+import type { CommandResult } from '../programs/command.ts'
 import { runPrivileged } from './privileged.ts'
 import { readOutput } from './program-output.ts'
 
 export type Asking = Pick<Probes, 'command' | 'findProgram' | 'readFile' | 'thisHost' | 'noteGap'>
+
+/** The checks of an agent share the output of a program. With 50,000 rules, a second copy of its values needs 40 MB. */
+const parsed = new WeakMap<CommandResult, Map<string, unknown>>()
 
 /** Runs a program that prints rules of the packet filter. `parse` returns undefined if the output has an unknown format. */
 export async function askFilterProgram<T>(
@@ -24,7 +28,9 @@ export async function askFilterProgram<T>(
   if (!answer.ok) return answer
   const output = readOutput(command, answer.value)
   if (!output.ok) return output
-  const read = parse(output.value, answer.value.stderr)
+  const read = parsed
+    .getOrInsertComputed(answer.value, () => new Map())
+    .getOrInsertComputed(command, () => parse(output.value, answer.value.stderr)) as T | undefined
   if (read !== undefined) return success(read)
   return failure(
     'malformed',

@@ -60,3 +60,18 @@ test('without them, each packet ends where it did', () => {
     { numRuns: 300 },
   )
 })
+
+test('a chain of NAT is a fact only if the first packet of a connection may reach it', () => {
+  const chains = ['own', 'other', 'unused'].map(name => `:${name} - [0:0]\n-A ${name} -j ACCEPT\n`).join('')
+  const jumps = '-A OUTPUT -d 192.0.2.10/32 -j own\n-A OUTPUT -d 10.96.0.1/32 -j other\n'
+  const table = (name: string) => `*${name}\n:OUTPUT ACCEPT [0:0]\n${chains}${jumps}COMMIT\n`
+  const answer: Packet = { family: 4, protocol: 'tcp', source: '192.0.2.10', states: ['established'] }
+  const kept = trimRuleset(parseIptablesSave(table('nat') + table('filter'), 4) ?? [], [...packets, answer])
+  expect(kept.map(({ table, name, rules }) => `${table} ${name} ${rules.length}`)).toEqual([
+    'iptables nat OUTPUT 1',
+    'iptables nat own 1',
+    'iptables filter OUTPUT 2',
+    'iptables filter own 1',
+    'iptables filter other 1',
+  ])
+})

@@ -1,6 +1,6 @@
 import { formatEndpoint } from '../../../../core/endpoint.ts'
 import { formatCount, limits } from '../../../../core/limits.ts'
-import type { Ruleset } from '../../../../parsers/firewall/ruleset.ts'
+import { listSources, type Ruleset } from '../../../../parsers/firewall/ruleset.ts'
 import { makeRouter } from '../../../../parsers/host/route-table.ts'
 import { formatPlace } from '../../../../parsers/ipvs/connections.ts'
 import type { VirtualServer } from '../../../../parsers/keepalived/model.ts'
@@ -154,8 +154,7 @@ async function addClients(services: readonly BalancedService[], probes: Probes):
  * matter, and a director may have hundreds.
  */
 async function findOwnSources(ruleset: Ruleset, probes: Pick<Probes, 'readFile'>): Promise<string[]> {
-  const conditions = ruleset.flatMap(({ rules }) => rules.flatMap(rule => rule.conditions))
-  const values = conditions.flatMap(each => (each.on === 'source' && each.not === true ? each.values : []))
+  const values = listSources(ruleset, (_, isNegated) => isNegated)
   const excluded = new Set(values.map(value => value.replace(/\/(?:32|128)$/, '')))
   if (excluded.size === 0) return []
   const own = await readLocalAddresses('/proc/net', probes)

@@ -1,22 +1,19 @@
 import { networkOf } from '../../../../core/subnet.ts'
-import type { Ruleset } from '../../../../parsers/firewall/ruleset.ts'
+import { listSources, type Ruleset } from '../../../../parsers/firewall/ruleset.ts'
 import { contains, spanOf } from '../../../../parsers/firewall/span.ts'
 import type { NetworkFacts } from '../../facts.ts'
 
 /** With more, the check does not follow the adverts of single senders. */
 const most = 100
 
-/** The networks from which multicast adverts come, and the parts of them that rules name. None if no rule names a sender. */
+/** The networks from which multicast adverts come, and the parts of them that rules name. */
 export function listSenders(ruleset: Ruleset, { interfaces }: NetworkFacts): string[] {
-  const conditions = ruleset.flatMap(({ rules }) => rules.flatMap(rule => rule.conditions))
-  const named = new Set(conditions.flatMap(each => (each.on === 'source' ? each.values : [])))
-  if (named.size === 0) return []
   const networks = interfaces
     .flatMap(({ addresses = [] }) => addresses)
     .filter(({ address }) => !address.includes(':') || address.startsWith('fe80:'))
     .flatMap(({ address, prefix }) => networkOf(address, prefix) ?? [])
   const spans = networks.map(spanOf)
-  const parts = [...named].filter(value => {
+  const parts = listSources(ruleset, value => {
     const { family, first, last } = spanOf(value)
     return [first, last].some(end => spans.some(span => contains(span, { family, first: end, last: end })))
   })

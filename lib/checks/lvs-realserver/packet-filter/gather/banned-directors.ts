@@ -1,12 +1,14 @@
 import { familyOf } from '../../../../core/address.ts'
-import type { Ruleset } from '../../../../parsers/firewall/ruleset.ts'
+import { networkOf } from '../../../../core/subnet.ts'
+import { listSources, type Ruleset } from '../../../../parsers/firewall/ruleset.ts'
+import { contains, spanOf } from '../../../../parsers/firewall/span.ts'
 import type { Interface } from '../../../../parsers/host/interface.ts'
 import type { Deadline } from '../../../../probe/deadline.ts'
 import { askArp, findArping } from '../../../../probe/host/arp.ts'
 import { readNeighbours } from '../../../../probe/host/neighbours.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import type { LocalFacts, Target } from '../../facts.ts'
-import { hasAddress, isInNetwork } from '../../interfaces/director-links.ts'
+import { hasAddress } from '../../interfaces/director-links.ts'
 
 /** More banned neighbours are probably a list of strangers. */
 const limit = 20
@@ -29,7 +31,7 @@ export async function findBannedDirectors(
   const vip = target?.vip ?? ''
   const link = interfaces.find(({ name }) => name === facing[vip]?.[0])
   if (link === undefined) return []
-  const banned = listBanned(ruleset).filter(source => isInNetwork(source, link) && !hasAddress(link, source))
+  const banned = listBanned(ruleset, link).filter(source => !hasAddress(link, source))
   if (banned.length === 0 || banned.length > limit) return []
   const arping = await findArping('arping', probes, deadline)
   if (!arping.ok) return []
@@ -44,15 +46,14 @@ export async function findBannedDirectors(
   )
 }
 
-/** Single IPv4 addresses whose packets a rule drops. */
-function listBanned(ruleset: Ruleset): string[] {
-  const dropping = ruleset.flatMap(({ rules }) =>
-    rules.filter(({ actions }) => actions.some(each => each.do === 'drop')),
-  )
-  const sources = dropping.flatMap(({ conditions }) =>
-    conditions.flatMap(each => (each.on === 'source' && each.not !== true ? each.values : [])),
-  )
-  return [...new Set(sources.map(value => value.replace(/\/32$/, '')))].filter(value =>
-    /^[\d.]+$/.test(value),
-  )
+/** Single IPv4 addresses in the networks of this interface whose packets a rule drops. */
+function listBanned(ruleset: Ruleset, { addresses }: Interface): string[] {
+  const networks = addresses.flatMap(({ address, prefix }) => networkOf(address, prefix) ?? []).map(spanOf)
+  const banned = listSources(ruleset, (value, isNegated, { actions }) => {
+    if (isNegated || !actions.some(each => each.do === 'drop') || !/^[\d.]+(?:\/32)?$/.test(value))
+      return false
+    const span = spanOf(value)
+    return networks.some(network => contains(network, span))
+  })
+  return [...new Set(banned.map(value => value.replace(/\/32$/, '')))]
 }
