@@ -31,9 +31,13 @@ export function predictStop(cluster: Cluster, host: string): Prediction {
 /** @param restored what its agent has found out about its next boot */
 export function predictReboot(cluster: Cluster, host: string, restored: Return): Prediction {
   const [down, up] = stopAndStart(cluster, { kind: 'reboot', host })
+  const returned = addReturn(down, restored)
+  const whole = restored.startsKeepalived ? addStart(returned, down, up) : returned
   const last = fix('Reboot it. Afterwards, check the cluster', 'lvs-checks status')
-  const prediction = addReturn({ ...down, steps: listSteps(cluster, down, last) }, restored)
-  if (!restored.startsKeepalived) return prediction
+  return { ...whole, steps: listSteps(cluster, down, last, whole) }
+}
+
+function addStart(prediction: Prediction, down: Prediction, up: Prediction): Prediction {
   const later = (text: string) => `after the boot, ${text}`
   const keyOf = ({ rule, state, about, values }: Problem) => JSON.stringify([rule, state, about, values])
   const known = new Set(down.concerns.map(keyOf))
@@ -86,15 +90,18 @@ function judgeOtherWork({ question, vips }: Prediction, { planned }: Cluster): P
   }))
 }
 
-function listSteps(cluster: Cluster, down: Prediction, last: Action): Step[] {
+/** @param whole with the return of the director. No step may begin the work unless its verdict allows that */
+function listSteps(cluster: Cluster, down: Prediction, last: Action, whole = down): Step[] {
   const { host } = down.question
   const { keepalived } = findSimulated(cluster.situation, host) ?? {}
   const isStopped = keepalived === 'stopped' || keepalived === 'host down'
-  const isReady = isAllowed(down)
+  const [isReplaced, isReady] = [isAllowed(down), isAllowed(whole)]
   const check = elsewhere(look('Make sure that another director can serve all clients'))
+  const checkReturn = elsewhere(look(`Make sure that ${host} comes back as it is`))
   const stop = fix(`On ${host}, stop keepalived before any other service`, daemon.stop)
   return [
-    { status: isReady ? 'done' : 'next', action: check },
+    { status: isReplaced ? 'done' : 'next', action: check },
+    ...(isReplaced && !isReady ? [{ status: 'next', action: checkReturn } as const] : []),
     { status: isStopped ? 'done' : isReady ? 'next' : 'later', action: fitToHost(cluster, host, stop) },
     { status: isStopped && isReady ? 'next' : 'later', action: fitToHost(cluster, host, last) },
   ]

@@ -63,7 +63,7 @@ describe('a saved look', () => {
     await live(runStatus, '--save', file)
     expect(await saved(runWhatIf, '--reboot', 'lvs2')).toMatchObject({
       exitCode: 3,
-      stdout: expect.stringContaining('without --from'),
+      stdout: expect.stringMatching(/without --from.*next +Make sure that.*later +On lvs2, stop keepalived/s),
     })
   })
 
