@@ -30,7 +30,7 @@ function judgeFaults(cluster: Cluster, options: ClusterOptions): Finding {
   const { about } = options
   const story = tellStory(cluster, about !== 'clients' && !options.standby)
   if (options.standby && cluster.failure === undefined) return judgeStandbys(story)
-  const { causes, sentence, remarks } = story
+  const { causes, sentence, remarks, unknowns } = story
   const [first] = causes
   const metrics = cluster.failure === undefined ? metricsOf(story) : []
   const write = about === undefined ? String : makeRobust
@@ -39,10 +39,10 @@ function judgeFaults(cluster: Cluster, options: ClusterOptions): Finding {
     const finding = judgeQuestion(story, options)
     return { ...finding, metrics, children: [...finding.children, ...history] }
   }
-  const notes = remarks.map(each => state('OK', each))
+  const notes = [...remarks.map(each => state('OK', each)), ...unknowns.map(each => state('UNKNOWN', each))]
   if (first === undefined) {
     // Only planned work is shown without -v.
-    const [details, shown] = cluster.planned.length > 0 ? [[], notes] : [remarks, []]
+    const [details, shown] = cluster.planned.length > 0 ? [[], notes] : [[...remarks, ...unknowns], []]
     return state('OK', `${cluster.name}: ${sentence}`, { metrics, details, children: [...shown, ...history] })
   }
   const more = causes.length > 1 ? ` (and ${count(causes.length - 1, 'more fault')})` : ''

@@ -8,7 +8,7 @@ import { type Fault, findFaults } from '../diagnose/diagnose.ts'
 import type { Cluster } from '../model/cluster.ts'
 import { aboutOf, type Problem } from '../model/problem.ts'
 import { type Brief, summarizeConsequences } from './words/consequences.ts'
-import { describeUnchecked } from './words/gaps.ts'
+import { describeUnchecked, describeUnknown } from './words/gaps.ts'
 import { adviseHealthCheck, describeDisagreement } from './words/health-checks.ts'
 import { describeHealthy, describeShares } from './words/healthy.ts'
 import { describeUntested } from './words/local-services.ts'
@@ -31,6 +31,8 @@ export interface Story {
   readonly alarms: number
   /** What else the reader should know, each a sentence. */
   readonly remarks: readonly string[]
+  /** More remarks, about the directors whose configuration is unknown. */
+  readonly unknowns: readonly string[]
   /** The next failover. Only for a cluster at rest: otherwise it would repeat a fault. */
   readonly outlook: RestingOutlook | undefined
 }
@@ -84,6 +86,7 @@ export function tellStory(cluster: Cluster, foresees = true): Story {
       ...adviseOnServices(cluster),
       ...describeUnchecked(cluster),
     ],
+    unknowns: describeUnknown(cluster),
   }
 }
 

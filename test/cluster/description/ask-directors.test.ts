@@ -203,7 +203,7 @@ describe('a director that does not answer', () => {
     const monitor = new Monitor(`${names}services: { "192.0.2.10:443": { check: tcp } }`)
     const output = await monitor.check()
     expect(monitor.connected).toContain('192.0.2.10:443')
-    expect(output).toContain('the configuration of d1 is unknown')
+    expect(output).toContain('[UNKNOWN] the configuration of d1 is unknown')
     expect(output).not.toContain('site-outdated')
     expect(await monitor.objects('nagios')).toContain(
       'UNKNOWN - NRPE gets no description from d1: connection refused',

@@ -37,7 +37,9 @@ export function describeUnchecked(cluster: Cluster): string[] {
     ...(skipped === undefined
       ? []
       : [`the agents of ${count(skipped, 'real server')} were not asked: use a larger --max-hosts`]),
-    ...describeOrigins(directors.flatMap(({ origin }) => origin ?? [])),
+    ...describeOrigins(
+      directors.flatMap(({ origin }) => (origin && origin.from !== 'nothing' ? origin : [])),
+    ),
     ...describeUnreadFilters(cluster),
     ...listUnchecked(cluster).slice(0, gapLimit).map(describeGap),
   ]
@@ -71,6 +73,10 @@ export function describeOrigins(origins: readonly Origin[]): string[] {
   const strangers = [...new Set(origins.flatMap(each => each.strangers ?? []))]
   const peers = `${plural(strangers.length, 'peer', 'peers')} ${joinWords(strangers)}`
   return strangers.length === 0 ? own : [...own, `no known director has the unicast ${peers}`]
+}
+
+export function describeUnknown({ directors }: Cluster): string[] {
+  return describeOrigins(directors.flatMap(({ origin }) => (origin?.from === 'nothing' ? origin : [])))
 }
 
 function describeOrigin({ host, from, file, loaded, age = 0, silence }: Origin): string | undefined {

@@ -31,7 +31,7 @@ export function makeStatus(look: Look, since?: number): Status {
   const hasParts = directors.length + vips.length + services.length > 0
   return {
     ...story,
-    remarks: [...story.remarks, ...cluster.notes.map(note => `note: ${note}`)],
+    remarks: [...story.remarks, ...story.unknowns, ...cluster.notes.map(note => `note: ${note}`)],
     look,
     picture: isChecked && hasParts ? drawPicture(story) : undefined,
     timeline: isChecked && since !== undefined ? makeTimeline(cluster, since) : undefined,
