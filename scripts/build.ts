@@ -16,6 +16,7 @@ import {
   quickScripts,
   root,
 } from './build/bundle.ts'
+import { findScript } from './build/find-script.ts'
 import { ignoreVariable } from './build/ignore-variable.ts'
 import {
   type Architecture,
@@ -117,7 +118,10 @@ async function build(options: Options): Promise<void> {
 
 async function bundleParts(names: readonly string[]): Promise<Parts> {
   const scripts = new Map<string, string>([[program, await bundleProgram()], ...(await bundleLazyParts())])
-  for (const name of names) scripts.set(name, await bundleCheck(name))
+  for (const [name, checks] of Map.groupBy(names, findScript)) {
+    const other: string | undefined = checks.find(each => each !== name)
+    scripts.set(name, await bundleCheck(name, other))
+  }
   scripts.set('ssh-command', await bundleAgent())
   for (const [name, quick] of Object.entries(quickScripts)) scripts.set(name, await bundleQuick(quick))
   return { scripts, seaMain: await bundleSeaMain() }
@@ -188,7 +192,7 @@ async function pack(
 async function makeCaches(names: readonly string[], work: string): Promise<Record<string, string>> {
   // The calls mostly wait.
   const turns = new Turns(3)
-  const made = [...listCaches(names)].map(async ([key, calls]) => {
+  const made = [...listCaches([...new Set(names.map(findScript))])].map(async ([key, calls]) => {
     const [name = ''] = key.split(' ', 1)
     const cache = join(work, `cache:${key}`)
     const words = [script('warm-up.ts'), join(work, `script:${name}`), cache, ...calls]

@@ -20,9 +20,9 @@ const shared = {
 /** Few calls need these libraries. Each has its own bundle, which sea-main.ts loads when a script requires it. */
 const lazyLibraries = ['dns-packet', 'undici']
 
-/** The binary calls this function. */
+/** The binary calls this function. `calledCheck` is the name of the check that it was called as. */
 const asFunction = {
-  banner: { js: '(function(require){' },
+  banner: { js: '(function(require,calledCheck){' },
   footer: { js: '})' },
   define: { 'import.meta.main': 'false' },
   // Code in vm.Script cannot use import(), so esbuild turns it into a lazy require.
@@ -42,16 +42,23 @@ export function bundleProgram(): Promise<string> {
   })
 }
 
-/** One check alone starts faster, because V8 prepares each function of a script. Only `lvs-checks explain` loads remedies. */
-export function bundleCheck(name: string): Promise<string> {
+/**
+ * One check alone starts faster, because V8 prepares each function of a script. Only `lvs-checks explain` loads remedies.
+ * @param other a second check in the same script
+ */
+export function bundleCheck(name: string, other?: string): Promise<string> {
   const external = [
     ...lazyLibraries,
     '*/remedies.ts',
     ...(seldomReadConfig.includes(name) ? configReader.map(file => `*/${file}`) : []),
   ]
+  const orOther: string =
+    other === undefined
+      ? ''
+      : `if (calledCheck === '${other}') import('./plugins/${other}.ts').then(each => mainOf(each.check)); else`
   const contents = `import { mainOf } from './lib/runtime/main.ts'
     import { check } from './plugins/${name}.ts'
-    mainOf(check)`
+    ${orOther} mainOf(check)`
   return bundle({ ...asFunction, stdin: { contents, resolveDir: root }, external })
 }
 

@@ -2,6 +2,7 @@
  * The first code in the binary. It starts the script of a check with its code cache, or else that of the program.
  * Every check runs it, so it must cost nothing. `require` is not used here, because NODE_DEBUG=module reports it.
  */
+import { findScript } from './find-script.ts'
 import { optimizing } from './late-optimizing.ts'
 
 const { getBuiltinModule } = process
@@ -11,7 +12,7 @@ const keys: string[] = getAssetKeys()
 
 /** The check that was called, if any. Removes its name from the arguments. */
 function takeCheck(): string | undefined {
-  const isCheck = (name = '') => name.startsWith('check_') && keys.includes(`script:${name}`)
+  const isCheck = (name = '') => name.startsWith('check_') && keys.includes(`script:${findScript(name)}`)
   const called: string = getBuiltinModule('node:path').basename(process.argv0)
   if (isCheck(called)) return called
   // A file that was built for one check always runs this check, whatever its name is.
@@ -66,7 +67,7 @@ function runScript(name: string): unknown {
     setFlags = getBuiltinModule('node:v8').setFlagsFromString
     setFlags(optimizing.late)
   }
-  return script.runInThisContext()(load)
+  return script.runInThisContext()(load, check)
 }
 
 const loaded = new Map<string, unknown>()
@@ -89,4 +90,4 @@ if (check !== undefined) silenceStderr()
 // Otherwise Node writes coverage files when it exits, and hangs if it cannot.
 if (NODE_V8_COVERAGE) getBuiltinModule('node:v8').stopCoverage()
 const command: string = process.argv[2] === 'ssh-command' ? 'ssh-command' : 'lvs-checks'
-runScript((check === 'check_lvs_cluster' ? chooseQuick() : undefined) ?? check ?? command)
+runScript((check === 'check_lvs_cluster' ? chooseQuick() : undefined) ?? findScript(check ?? command))

@@ -28,8 +28,8 @@ export const warmAgent: string = [
  * The calls that fill the code caches during the build, by the name of the check, or by its name and the option
  * that selects another path through it. Larger caches take longer to read, so each contains only the code of its calls. The
  * calls ask only this machine. PORT is a web server, CONFIG a keepalived.conf, LOG its log, TABLE a copy of /proc/net/ip_vs,
- * SITE a site file, NRPE a check_nrpe that starts an agent here. A call that begins with `CHECK: ` runs the script of that
- * check, to prepare the next calls. The words after < come from a client of ssh.
+ * SITE a site file, NRPE a check_nrpe that starts an agent here. A call that begins with `CHECK: ` runs that
+ * check, in its own script. The words after < come from a client of ssh.
  */
 export const warmCalls: Readonly<Record<string, readonly string[]>> = {
   check_ipvs_drift: ['--config CONFIG --config-id lvs1', '--config CONFIG --config-id lvs1 --table TABLE -v'],
@@ -39,6 +39,7 @@ export const warmCalls: Readonly<Record<string, readonly string[]>> = {
     `${site} --about clients --shared 600,new ${previous}`,
     `${site} --about redundancy --shared 600 --generated nagios:0a1b ${previous}`,
     '--relay --site SITE --on 127.0.0.1 --nrpe lvs_director --shared 0 -t 1',
+    `check_lvs_failover: ${site} --shared 600`,
   ],
   'quick-look': [
     `check_lvs_cluster: ${site} --about clients --shared 600,new`,
@@ -52,7 +53,6 @@ export const warmCalls: Readonly<Record<string, readonly string[]>> = {
   ],
   check_lvs_director: ['--config CONFIG --config-id lvs1 --log LOG -v'],
   'check_lvs_director -H': ['-H 127.0.0.1 -p PORT -t 5', '-H localhost -t 5'],
-  check_lvs_failover: [`${site} --shared 600`, `${site} --shared 600`],
   check_lvs_realserver: [
     '--vip 127.0.0.2 -p PORT -w 100 -c 200 -v',
     '--config CONFIG --config-id lvs1',

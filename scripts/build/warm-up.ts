@@ -14,6 +14,7 @@ import type { AddressInfo } from 'node:net'
 import { dirname, join, relative, resolve } from 'node:path'
 import { Script } from 'node:vm'
 import { quoteWord, splitWords } from '../../lib/core/shell-word.ts'
+import { findScript } from './find-script.ts'
 import { warmAgent } from './warm-calls.ts'
 
 const [scriptFile = '', cacheFile = ''] = process.argv.slice(2, 4).map(file => resolve(file))
@@ -78,8 +79,9 @@ function call(words: string): Promise<void> {
   // Some checks take longer on a machine that is not part of a cluster.
   setTimeout(end, 6_000)
   // The quick script hands a call over to the whole check.
-  const chosen: Script =
-    other === undefined ? script : readScript(join(dirname(scriptFile), `script:${other}`))
-  chosen.runInThisContext()((name: string) => (name.startsWith('check_') ? end() : load(name)))
+  const file: string =
+    other === undefined ? scriptFile : join(dirname(scriptFile), `script:${findScript(other)}`)
+  const chosen: Script = file === scriptFile ? script : readScript(file)
+  chosen.runInThisContext()((name: string) => (name.startsWith('check_') ? end() : load(name)), other)
   return promise
 }
