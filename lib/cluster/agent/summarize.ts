@@ -38,6 +38,11 @@ export function summarize(
   }
 }
 
+/** A problem that check_lvs_cluster itself has found. `host` is empty for the monitoring host. */
+export function toOwnReport(host: string, finding: Finding, time?: number): Report {
+  return { host, check: 'check_lvs_cluster', target: '', ...summarize(finding), time }
+}
+
 /** What a result lacks, but the facts of its check contain. */
 export function summarizeFacts(check: string, facts: unknown): Pick<Report, 'certificateEnd'> {
   if (check !== 'check_vip_service' || facts === undefined) return {}

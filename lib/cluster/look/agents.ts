@@ -5,7 +5,7 @@ import { type Failure, failure, type Outcome, success } from '../../probe/outcom
 import { waitAtMost } from '../../probe/pause.ts'
 import { chosenFamily } from '../../runtime/cli/common.ts'
 import { type Context, findSince, secondsLeft } from '../agent/run-check.ts'
-import { summarize } from '../agent/summarize.ts'
+import { toOwnReport } from '../agent/summarize.ts'
 import { report } from '../rules/cluster.ts'
 import { agentCommands, agentWords, joinCall } from '../site/agent-commands.ts'
 import type { ClusterOptions } from '../site/options.ts'
@@ -109,12 +109,8 @@ export async function askAgent(agent: Agent, asking: Asking): Promise<Reply> {
   if (!run.ok) return reportSilence(host, run, asking)
   const { problem, began, ended, reports, view, more } = run.value
   if (problem !== undefined || reports.length === 0) {
-    const hint = problem?.actions ?? splitOlderHint(problem?.hint)
-    return reportSilence(
-      host,
-      failure('missing', problem?.text ?? 'its answer contains no check', hint),
-      asking,
-    )
+    const { text = 'its answer contains no check', hint, actions = splitOlderHint(hint) } = problem ?? {}
+    return reportSilence(host, failure('missing', text, actions), asking)
   }
   // As in NTP: the agent has worked somewhere within our own wait.
   const ahead = (began + ended - asked - time) / 2
@@ -145,10 +141,8 @@ async function askAboutServices(
   const time = asking.deadline.today()
   if (view?.services !== undefined)
     return { reports: reports.map(each => ({ ...each, host: director.name, time })), services: view.services }
-  return {
-    reports: [],
-    whyNoServices: reports[0]?.problems[0]?.text ?? problem?.text ?? 'its answer is empty',
-  }
+  const { text = 'its answer is empty' } = reports[0]?.problems[0] ?? problem ?? {}
+  return { reports: [], whyNoServices: text }
 }
 
 /** Milliseconds in which a host that is up answers its pings. */
@@ -190,6 +184,5 @@ async function isPortSilent(
 function reportSilence(host: string, failure: Failure, { site, deadline }: Asking): Reply {
   const text = say`${nameTransport(site)} gets no results from ${thisHost}: ${failure.text}`
   const finding = report('agent-silent', text, { values: { reason: failure.text }, actions: failure.hint })
-  const about = { host, check: 'check_lvs_cluster', target: '', time: deadline.today() }
-  return { reports: [{ ...about, ...summarize(finding) }], more: {}, failure }
+  return { reports: [toOwnReport(host, finding, deadline.today())], more: {}, failure }
 }

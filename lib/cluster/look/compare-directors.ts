@@ -16,15 +16,9 @@ import type {
   DescribedVirtualServer,
 } from '../../parsers/keepalived/configuration.ts'
 import { servicesOf } from '../../parsers/keepalived/services.ts'
-import type { Description } from '../wire/description/description.ts'
+import type { Director } from '../site/directors.ts'
 
-export interface Described {
-  readonly name: string
-  readonly model: DescribedModel
-  /** That of its files, if keepalived has not loaded them yet. */
-  readonly next?: DescribedModel
-  readonly description?: Pick<Description, 'manager'>
-}
+type Described = Pick<Director, 'name' | 'model' | 'next' | 'description'>
 
 export interface Comparison {
   readonly host: string
@@ -43,7 +37,6 @@ export function compareDirectors(
   directors: readonly Described[],
   absent: readonly DescribedModel[],
 ): Comparison[] {
-  const models = [...directors.map(({ model }) => model), ...absent]
   // Most directors do not differ.
   let blocks: ReadonlyMap<object, Block> | undefined
   const findBlock: FindBlock = mark => {
@@ -51,9 +44,10 @@ export function compareDirectors(
     return mark && blocks.get(mark)
   }
   const compare = (own: Described, peer: Described) => {
-    const others = models
-      .toSpliced(directors.indexOf(peer), 1)
-      .toSpliced(directors.filter(each => each !== peer).indexOf(own), 1)
+    const others = [
+      ...directors.flatMap(each => (each === own || each === peer ? [] : each.model)),
+      ...absent,
+    ]
     return compareModels(own.model, peer.model).filter(
       each => stateOf(each.rule) !== 'OK' && !isCovered(each, findBlock(each.mark)?.instance, others),
     )

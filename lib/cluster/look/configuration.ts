@@ -4,7 +4,7 @@ import { type Finding, override } from '../../core/finding.ts'
 import { say, thisHost } from '../../core/phrase.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { joinWords } from '../../core/text.ts'
-import { summarize } from '../agent/summarize.ts'
+import { summarize, toOwnReport } from '../agent/summarize.ts'
 import { report } from '../rules/cluster.ts'
 import { hasTrait } from '../rules/rule-index.ts'
 import { type Director, type DirectorSource, hasOnlyCopies, nameDirectors } from '../site/directors.ts'
@@ -15,7 +15,7 @@ import { listStates } from '../site/site-options.ts'
 import type { Report } from '../wire/answer.ts'
 import type { Asking } from './agents.ts'
 import { compareDirectors } from './compare-directors.ts'
-import type { FoundCluster } from './find-cluster.ts'
+import type { FoundCluster } from './survey.ts'
 
 /**
  * Compares the descriptions of the directors with each other, with their copies, and with the site file.
@@ -36,7 +36,7 @@ export async function checkConfiguration(
     absent.map(({ model }) => model),
   )
   const own = (host: string, finding: Finding | undefined) =>
-    finding === undefined ? [] : [{ host, check: 'check_lvs_cluster', target: '', ...summarize(finding) }]
+    finding === undefined ? [] : [toOwnReport(host, finding)]
   // What only an unknown director has would seem to be gone.
   const isKnown = sources.every(each => each.description) || hasOnlyCopies(sources)
 

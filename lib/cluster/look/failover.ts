@@ -10,20 +10,23 @@ import { isUnsettled } from '../wire/floating.ts'
 import type { Layout } from '../wire/layout.ts'
 import type { Heard } from './agents.ts'
 
+/** Takes a second look at those results that pass the test. */
+export type Repeat = (heard: readonly Heard[], isOld: (each: Heard) => boolean) => Promise<readonly Heard[]>
+
 /**
- * Directors that hold a VIP which another one holds too, but that have not heard it. Their agents may have run one after the
- * other, with a failover in between.
+ * Returns a test for directors that hold a VIP which another one holds too, but that have not heard it. Their agents may have
+ * run one after the other, with a failover in between.
  */
-export function findUnconfirmedHolders(heard: readonly Heard[]): Set<string> {
+export function matchUnconfirmed(heard: readonly Heard[]): (result: Heard) => boolean {
   const holders = heard.flatMap(({ view, reports }) => {
     const isContent = reports.every(({ check, state }) => check !== 'check_vip_conflict' || state === 'OK')
     const vips = new Set(view?.instances?.flatMap(({ held }) => held))
-    return view === undefined || vips.size === 0 ? [] : [{ host: view.host, vips, isContent }]
+    return view === undefined || vips.size === 0 ? [] : [{ view, vips, isContent }]
   })
   const doubtful = holders.filter(
     one => one.isContent && holders.some(other => other !== one && !one.vips.isDisjointFrom(other.vips)),
   )
-  return new Set(doubtful.map(({ host }) => host))
+  return ({ view }) => doubtful.some(each => each.view === view)
 }
 
 /**
@@ -69,13 +72,10 @@ function isTorn({ instances = [], services = [] }: View): boolean {
 /** Seconds that a script gets to move an address, and that the second look needs after that. */
 const forScript = { wait: 2, look: 6 }
 
-/**
- * A script moves a floating address only after the change of role. If one is not where it belongs, the directors are asked again.
- * @param again repeats the result at the same position
- */
+/** A script moves a floating address only after the change of role. If one is not where it belongs, the directors are asked again. */
 export async function awaitFloating(
   heard: readonly Heard[],
-  again: readonly (() => Promise<Heard>)[],
+  repeat: Repeat,
   { floating = [] }: Layout,
   deadline: Deadline,
 ): Promise<readonly Heard[]> {
@@ -83,20 +83,14 @@ export async function awaitFloating(
     const views = all.flatMap(({ view }) => view ?? [])
     return new Set(floating.filter(each => isUnsettled(each, views)).map(({ address }) => address))
   }
-  const repeat = (all: readonly Heard[], isOld: (each: Heard) => boolean) =>
-    Promise.all(
-      all.map(async (each, at) =>
-        isOld(each) && secondsLeft(deadline) >= forScript.look ? ((await again[at]?.()) ?? each) : each,
-      ),
-    )
+  const hasTime = (): boolean => secondsLeft(deadline) >= forScript.look
   const unsettled = listUnsettled(heard)
   if (unsettled.size === 0 || secondsLeft(deadline) < forScript.wait + forScript.look) return heard
   await pause(forScript.wait * 1000, deadline)
-  const later = await repeat(heard, ({ view }) => view?.instances !== undefined)
+  const later = await repeat(heard, ({ view }) => hasTime() && view?.instances !== undefined)
   const arrived = unsettled.difference(listUnsettled(later))
-  return repeat(later, ({ reports }) =>
-    reports.some(({ host, state }) => state !== 'OK' && arrived.has(host)),
-  )
+  const hasFailed = ({ host, state }: Report): boolean => state !== 'OK' && arrived.has(host)
+  return hasTime() ? repeat(later, ({ reports }) => reports.some(hasFailed)) : later
 }
 
 function vipOfService({ key }: Readiness): string {

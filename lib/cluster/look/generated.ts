@@ -3,7 +3,7 @@ import { fix } from '../../core/action.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import { count, joinWords } from '../../core/text.ts'
 import type { Probes } from '../../probe/probes.ts'
-import { summarize } from '../agent/summarize.ts'
+import { toOwnReport } from '../agent/summarize.ts'
 import { report } from '../rules/cluster.ts'
 import { compareGenerated } from '../site/monitored.ts'
 import type { ClusterOptions } from '../site/options.ts'
@@ -40,5 +40,5 @@ export async function checkGenerated(
   if (layout.realServers.length > 0)
     actions.push(fix('For new servers, set up the agents again', 'lvs-checks docs setup'))
   const finding = report('not-monitored', text, { values: { added: added.length, removed }, actions })
-  return [{ host: '', check: 'check_lvs_cluster', target: '', ...summarize(finding), time: ended }]
+  return [toOwnReport('', finding, ended)]
 }

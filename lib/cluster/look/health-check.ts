@@ -4,6 +4,7 @@ import * as z from 'zod'
 import { formatEndpoint } from '../../core/endpoint.ts'
 import { shorten } from '../../core/text.ts'
 import { hideInChecker, type KnownChecker, makeEdition } from '../../parsers/keepalived/without-secrets.ts'
+import { readEnvelope } from '../wire/envelope.ts'
 import type { NamedHost } from '../wire/layout.ts'
 import { callAgent, type Reaching } from './transport.ts'
 
@@ -46,11 +47,8 @@ export async function askDirector(
 }
 
 export function readAnswer(output: string): z.output<typeof answer> | undefined {
-  try {
-    return answer.parse(JSON.parse(output.trimEnd().split('\n').at(-1) ?? ''))
-  } catch {
-    return undefined
-  }
+  const sent = readEnvelope(output)
+  return sent?.ok ? answer.safeParse(sent.value).data : undefined
 }
 
 /** The options of check_vip_service that ask the same. A secret must not get into a command line. */

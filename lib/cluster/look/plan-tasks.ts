@@ -42,8 +42,9 @@ export async function listTasks(plan: Plan, layout: Layout, asking: Asking): Pro
   )
   const runOnce = (words: readonly string[], subject?: string, look: Turn = 1) =>
     asking.once([words, look], async (): Promise<Checked> => {
-      const checked = await runCheck(words, asking, subject)
-      return { ...checked, report: { ...checked.report, time: asking.deadline.today() } }
+      // The facts of thousands of connections must not stay in memory.
+      const { report, options } = await runCheck(words, asking, subject)
+      return { report: { ...report, time: asking.deadline.today() }, options }
     })
   const runCall = (call: Call, about: About, look?: Turn) =>
     runOnce(commandOf(call, checks), formatSiteKey({ ...about, port: about.port }), look)

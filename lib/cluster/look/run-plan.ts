@@ -10,7 +10,7 @@ import type { Report } from '../wire/answer.ts'
 import type { Layout, VirtualService } from '../wire/layout.ts'
 import type { Asking, Heard } from './agents.ts'
 import { askDirectly, askThroughAgents } from './direct-requests.ts'
-import { awaitFloating, findUnconfirmedHolders, matchInterrupted, mayBeStarting } from './failover.ts'
+import { awaitFloating, matchInterrupted, matchUnconfirmed, mayBeStarting, type Repeat } from './failover.ts'
 import { listTasks, type Task } from './plan-tasks.ts'
 
 /** Milliseconds in which a healthy service answers, without those in which this process is busy. */
@@ -79,24 +79,23 @@ export async function runPlan(plan: Plan, layout: Layout, asking: Asking): Promi
   const directors = plan.hosts.filter(({ local }) => local !== undefined)
   const askedDirectly = hadHeadStart.then(() => askDirectly(directors, checks, asking))
   askedDirectly.catch(() => undefined)
-  const lookAtFew = async () => {
-    const heard = await runInTurns(few, host => follow(lookFirst(host)))
-    const doubtful = findUnconfirmedHolders(heard)
-    return Promise.all(
-      heard.map((each, at) => {
-        const host = few[at]
-        return host !== undefined && doubtful.has(nameOf(host)) ? lookAt(host, 2) : each
-      }),
-    )
+  // In the order of the results.
+  const again = [...few.map(host => () => lookAt(host, 2)), ...here.map(task => () => task.run(2))]
+  const repeat: Repeat = async (heard, isOld) => {
+    const later = [...heard]
+    const old = [...heard.entries()].filter(([, each]) => isOld(each))
+    await runInTurns(old, async ([at, each]) => {
+      later[at] = (await again[at]?.()) ?? each
+    })
+    return later
   }
-  const results = (await Promise.all([lookAtFew(), connecting])).flat()
+  const ofFew = runInTurns(few, host => follow(lookFirst(host))).then(all =>
+    repeat(all, matchUnconfirmed(all)),
+  )
+  const results = (await Promise.all([ofFew, connecting])).flat()
   const isInterrupted = secondsLeft(asking.deadline) >= secondLook ? matchInterrupted(results) : () => false
   if (mayBeStarting(results) && results.some(isInterrupted)) await pause(startMs, asking.deadline)
-  const again = [...few.map(host => () => lookAt(host, 2)), ...here.map(task => () => task.run(2))]
-  const repeated = await runInTurns([...results.entries()], async ([at, each]) =>
-    isInterrupted(each) ? ((await again[at]?.()) ?? each) : each,
-  )
-  const first = await awaitFloating(repeated, again, layout, asking.deadline)
+  const first = await awaitFloating(await repeat(results, isInterrupted), repeat, layout, asking.deadline)
   const chosen = select(findSuspects(reportsOf(first), index)).slice(0, most)
   const heard = [...first, ...(await runInTurns(chosen, lookOnce))]
   const views = heard.flatMap(({ view }) => view ?? [])

@@ -5,6 +5,7 @@ import { callOfDescription } from '../site/director-calls.ts'
 import { type DirectorSource, nameDirectors, undescribed } from '../site/directors.ts'
 import type { DirectorsOptions } from '../site/directors-options.ts'
 import type { PlanHost } from '../site/plan.ts'
+import type { Site } from '../site/site.ts'
 import { hasTimedService } from '../site/site-options.ts'
 import type { Description } from '../wire/description/description.ts'
 import { type Models, readDescription } from '../wire/description/read.ts'
@@ -13,6 +14,13 @@ import { nameInCache } from './last-known.ts'
 import { callAgent, type Reaching } from './transport.ts'
 
 export type Surveying = Reaching & { readonly options: DirectorsOptions }
+
+export interface FoundCluster {
+  readonly site: Site
+  readonly sources: readonly DirectorSource[]
+  /** Unicast peers of the only named director that do not answer. They are not among the sources. */
+  readonly silentPeers: readonly DirectorSource[]
+}
 
 /** A director whose description may come with its results. */
 export interface Expected {
@@ -48,6 +56,8 @@ export type Urgency = 'at once' | 'with the checks' | 'never'
 const agentStart = 500
 /** Milliseconds. Slow checks must not keep a changed description from the plan. */
 const slowAgent = 5_000
+/** Milliseconds. A director that needs longer counts as silent. */
+const longestWait = 10_000
 /** As in the site file. */
 const mostDirectors = 16
 
@@ -59,25 +69,20 @@ export class Survey {
   readonly #urgency: Urgency
   #seeksPeers = false
 
-  private constructor(surveying: Surveying, urgency: Urgency) {
+  constructor(surveying: Surveying, urgency: Urgency) {
     this.#surveying = surveying
     this.#urgency = urgency
   }
 
   /** Returns as soon as the last known descriptions are read. */
-  static async start(
-    named: readonly DirectorSource[],
-    surveying: Surveying,
-    urgency: Urgency,
-  ): Promise<Survey> {
-    const survey = new Survey(surveying, urgency)
-    survey.#seeksPeers =
-      surveying.site.directors === undefined && named.length === 1 && named[0]?.copy === undefined
+  async start(named: readonly DirectorSource[]): Promise<this> {
+    this.#seeksPeers =
+      this.#surveying.site.directors === undefined && named.length === 1 && named[0]?.copy === undefined
     const directors = nameDirectors(named, new Set())
     await Promise.all(
-      named.map((source, at) => survey.#add(source, directors[at] ?? { name: '', address: '' })),
+      named.map((source, at) => this.#add(source, directors[at] ?? { name: '', address: '' })),
     )
-    return survey
+    return this
   }
 
   listSources(): DirectorSource[] {
@@ -103,12 +108,13 @@ export class Survey {
     })
   }
 
-  /** The unicast peers about which nothing is known. */
-  listSilentPeers(): DirectorSource[] {
-    return this.#entries
-      .filter(({ isPeer }) => isPeer)
-      .map(entry => chooseSource(entry, this.#surveying.deadline.today()))
-      .filter(({ description }) => description === undefined)
+  /** @param ms the longest wait for the directors that have not answered yet */
+  async finish(ms = longestWait): Promise<FoundCluster> {
+    await this.wait(ms)
+    this.close()
+    const { site, deadline } = this.#surveying
+    const peers = this.#entries.flatMap(entry => (entry.isPeer ? chooseSource(entry, deadline.today()) : []))
+    return { site, sources: this.listSources(), silentPeers: peers.filter(({ description }) => !description) }
   }
 
   /** The addresses of the directors that have not answered yet. */

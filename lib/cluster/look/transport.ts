@@ -1,6 +1,6 @@
-import { fix, type Hint } from '../../core/action.ts'
+import { fix } from '../../core/action.ts'
 import { formatSize, outputLimits } from '../../core/limits.ts'
-import { type Family, listSystems, writeFor } from '../../core/systems.ts'
+import { type Family, listSystems } from '../../core/systems.ts'
 import { installCommand } from '../../probe/host/install-command.ts'
 import { failure, type Outcome, success } from '../../probe/outcome.ts'
 import type { CommandResult } from '../../probe/programs/command.ts'
@@ -9,7 +9,7 @@ import { type Context, secondsLeft } from '../agent/run-check.ts'
 import { systemOf } from '../site/agent-system.ts'
 import type { DirectorsOptions } from '../site/directors-options.ts'
 import type { Site } from '../site/site.ts'
-import { describeSilence, type Explanation, explainOutput, explainSsh } from './explain-ssh.ts'
+import { describeSilence, explainNrpe, explainSsh } from './explain.ts'
 import { nameInCache } from './last-known.ts'
 import { chooseLogin, logIn, writeRemoteCommand } from './ssh.ts'
 
@@ -36,7 +36,8 @@ export interface Request {
 /** All that is needed to reach an agent. */
 export type Reaching = Pick<Context, 'probes' | 'deadline' | 'progress'> & {
   readonly site: Site
-  readonly options: Pick<DirectorsOptions, 'check-nrpe' | 'site'> & Parameters<typeof chosenFamily>[0]
+  readonly options: Pick<DirectorsOptions, 'check-nrpe' | 'site'> &
+    Partial<Parameters<typeof chosenFamily>[0]>
 }
 
 const pluginFolders = [...listSystems().map(({ plugins }) => plugins), '/usr/local/nagios/libexec']
@@ -62,7 +63,10 @@ export async function callAgent<Answer>(
   if (!run.ok) return run
   const answer = read(run.value.stdout, run.value.exitCode)
   if (answer !== undefined) return success(answer)
-  return { ok: false, kind: 'malformed', ...explainNrpe(run.value, host) }
+  if (!run.value.stdout.startsWith('{') || !isCutByNrpe(run.value)) return explainNrpe(run.value, host.family)
+  return failure('malformed', 'its answer is cut off after 1,023 bytes', [
+    fix('Upgrade to NRPE 4 there and on the monitoring host, or use --ssh'),
+  ])
 }
 
 /** `NRPE` or `ssh`, for sentences. */
@@ -143,8 +147,7 @@ async function callBySsh<Answer>(
   if (answer !== undefined) return success(answer)
   if (run.value.cut)
     return failure('malformed', `its answer is longer than the limit of ${formatSize(outputLimits.other)}`)
-  const attempt = { address, family, site, siteFile: options.site, ...login }
-  return { ok: false, kind: 'malformed', ...explainSsh(run.value, attempt) }
+  return explainSsh(run.value, { address, family, site, siteFile: options.site, ...login })
 }
 
 function listPluginFolders({ nrpe }: Site): string[] {
@@ -152,66 +155,6 @@ function listPluginFolders({ nrpe }: Site): string[] {
 }
 
 function familyWords(options: Reaching['options']): string[] {
-  const family = chosenFamily(options)
+  const family = chosenFamily({ 'use-ipv4': false, 'use-ipv6': false, ...options })
   return family === undefined ? [] : [`-${family}`]
-}
-
-/** What to do about a host. It may depend on its system. */
-type Advice = (family: Family | undefined) => Hint
-
-const always =
-  (text: string): Advice =>
-  () => [fix(text)]
-const startNrpe: Advice = family => [
-  fix(
-    'Start NRPE there',
-    writeFor(family, ({ nrpe }) => `systemctl restart ${nrpe.unit}`),
-  ),
-  fix('Without NRPE, use --ssh'),
-]
-const copyCommands: Advice = family => [
-  fix(
-    `Copy its file from lvs-checks objects nrpe to ${writeFor(family, ({ nrpe }) => nrpe.folder)} there, and restart NRPE`,
-  ),
-]
-const install = always('Install the current package nagios-plugins-lvs there')
-const addAddress = always('Add its address to the site file')
-
-/** Messages of check_nrpe, in plain words. */
-const messages: readonly (readonly [
-  pattern: RegExp,
-  text: string,
-  advice?: Advice,
-  cause?: 'older-agent',
-])[] = [
-  [/Connection refused/, 'connection refused', startNrpe],
-  [/No route to host|Network is unreachable/, 'no route to host'],
-  [/timed out|Socket timeout/i, 'no answer in time'],
-  [/not defined/, 'it does not know the command', copyCommands, 'older-agent'],
-  [
-    /SSL handshake|Connection reset/,
-    'it closes the connection',
-    always('Add the monitoring host to allowed_hosts of its NRPE'),
-  ],
-  [/Unable to read output|No such file|not found/, 'it cannot run check_lvs_cluster', install],
-  [/getaddrinfo|not known/, 'its name has no address', addAddress],
-]
-
-function explainNrpe(run: CommandResult, { family }: Remote): Explanation {
-  const { stdout, stderr } = run
-  if (stdout.startsWith('{') && isCutByNrpe(run))
-    return {
-      text: 'its answer is cut off after 1,023 bytes',
-      hint: [fix('Upgrade to NRPE 4 there and on the monitoring host, or use --ssh')],
-    }
-  const output = `${stderr.slice(0, 2_000)}\n${stdout.slice(0, 2_000)}`.trim()
-  const [, text, advice, cause] =
-    (!output.startsWith('{') && messages.find(([pattern]) => pattern.test(output))) || []
-  if (text !== undefined) return { text, hint: advice?.(family), cause }
-  if (output.startsWith('{'))
-    return {
-      text: 'its answer is invalid or cut off',
-      hint: [fix('Use the same version of this package on all hosts')],
-    }
-  return explainOutput(output)
 }

@@ -1,7 +1,7 @@
 import { spellHint } from '../../core/action.ts'
 import type { Failure, Outcome } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
-import { summarize } from '../agent/summarize.ts'
+import { toOwnReport } from '../agent/summarize.ts'
 import { report } from '../rules/cluster.ts'
 import type { Look } from '../wire/look.ts'
 
@@ -30,9 +30,6 @@ export function addUnstored(
   const text = `the monitoring host cannot store what it knows: ${reason}`
   if (!isService)
     return { ...look, notes: [...(look.notes ?? []), [text, spellHint(actions) ?? []].flat().join('. ')] }
-  const own = { host: '', check: 'check_lvs_cluster', target: '', time: look.ended }
-  return {
-    ...look,
-    reports: [...look.reports, { ...own, ...summarize(report('cannot-store', text, { actions })) }],
-  }
+  const own = toOwnReport('', report('cannot-store', text, { actions }), look.ended)
+  return { ...look, reports: [...look.reports, own] }
 }

@@ -12,17 +12,16 @@ import type { ClusterOptions } from '../site/options.ts'
 import type { Plan } from '../site/plan.ts'
 import { describeCluster } from '../site/plan-layout.ts'
 import { refuseUnknownPreferences } from '../site/preferences.ts'
+import { readCluster } from '../site/read-cluster.ts'
 import { Refusal } from '../site/refusal.ts'
 import type { Site } from '../site/site.ts'
 import { listStates } from '../site/site-options.ts'
-import type { Layout } from '../wire/layout.ts'
 import type { Asking } from './agents.ts'
 import { checkConfiguration } from './configuration.ts'
-import { finishSurvey, startSurvey } from './find-cluster.ts'
 import { listOrigins, toSource } from './origins.ts'
 import { findPlannedHosts } from './planned-hosts.ts'
 import { runPlan } from './run-plan.ts'
-import type { Survey, Urgency } from './survey.ts'
+import { Survey, type Urgency } from './survey.ts'
 
 /** Milliseconds that the checks wait for directors about which nothing is known: for the first one, then for the others. */
 const beforeChecks = { first: 2_000, others: 500 }
@@ -34,14 +33,9 @@ const forPredictions = 3
 
 /** The checks for one state of knowledge about the directors. */
 interface Round {
-  readonly sources: readonly DirectorSource[]
-  readonly planned: Promise<Planned | undefined>
-  readonly gathered: Promise<Gathered>
-}
-
-interface Planned {
-  readonly plan: Plan
-  readonly layout: Layout
+  readonly gathered: Gathered
+  /** Absent if nothing was checked. */
+  readonly plan?: Plan
 }
 
 /** The results of a run, with all that is needed to ask further questions. */
@@ -56,18 +50,18 @@ export interface Surveyed {
 export async function surveyWhole(given: ClusterOptions, context: Context): Promise<Surveyed> {
   try {
     const urgency: Urgency = given.configuration ? 'at once' : 'with the checks'
-    const { site, options, survey } = await startSurvey(given, context, urgency)
+    const { site, options, named } = await readCluster(given, context.probes, context.deadline)
+    const survey = await new Survey({ ...context, site, options }, urgency).start(named)
     const probes = shareRoutes(context.probes, context.deadline)
     const done = new Map<string, Promise<unknown>>()
     const once: Asking['once'] = (key, work) =>
       done.getOrInsertComputed(JSON.stringify(key), work) as ReturnType<typeof work>
     const asking = { ...context, probes, site, options, survey, once }
-    if (options.configuration) await finishSurvey(site, survey)
-    const round = await runRounds(survey, asking)
-    const [planned, gathered] = await Promise.all([round.planned, round.gathered])
-    if (planned === undefined) return { gathered }
-    const found = await finishSurvey(site, survey, 0)
-    const compared = await checkConfiguration(found, planned.plan, gathered.reports, asking)
+    if (options.configuration) await survey.finish()
+    const { plan, gathered } = await runRounds(survey, asking)
+    if (plan === undefined) return { gathered }
+    const found = await survey.finish(0)
+    const compared = await checkConfiguration(found, plan, gathered.reports, asking)
     const reports = [...gathered.reports, ...compared]
     const directors = nameDirectors(found.sources, new Set())
     refuseUnknownPreferences(directors, given.preference, '--preference')
@@ -88,10 +82,10 @@ export async function surveyWhole(given: ClusterOptions, context: Context): Prom
         ),
         naming: nameCluster(options),
         isLate: secondsLeft(context.deadline) < forPredictions || undefined,
-        ...(planned.plan.notes.length > 0 && { notes: planned.plan.notes }),
-        ...findPlannedHosts(options, planned.layout),
+        ...(plan.notes.length > 0 && { notes: plan.notes }),
+        ...findPlannedHosts(options, gathered.layout),
       },
-      found: { directors, plan: planned.plan, asking },
+      found: { directors, plan, asking },
       compared: compared.length,
     }
   } catch (error) {
@@ -107,19 +101,21 @@ async function runRounds(survey: Survey, asking: Asking): Promise<Round> {
   const isUnknown = ({ copy, description }: DirectorSource) => !copy && !description
   await survey.wait(beforeChecks.first, () => survey.listSources().every(isUnknown))
   await survey.wait(beforeChecks.others, () => survey.listSources().some(isUnknown))
-  let round = startRound(survey.listSources(), asking)
+  let planned = survey.listSources()
+  let round = runRound(planned, asking)
   while (survey.listWaiting().length > 0) {
     const answered = survey.next()
-    const ended = round.gathered.then(gathered => {
+    const ended = round.then(({ gathered }) => {
       if (survey.listWaiting().every(each => isSilent(each, gathered))) return undefined
       survey.askRest()
       return waitAtMost(afterChecks, answered)
     })
     if ((await Promise.race([answered, ended])) === undefined) survey.close()
     const sources = survey.listSources()
-    const hasOtherPorts =
-      usesSockets(asking) && `${listBoundPorts(sources)}` !== `${listBoundPorts(round.sources)}`
-    if (hasOtherPorts || !havePlanInCommon(sources, round.sources)) round = startRound(sources, asking)
+    const hasOtherPorts = usesSockets(asking) && `${listBoundPorts(sources)}` !== `${listBoundPorts(planned)}`
+    if (!hasOtherPorts && havePlanInCommon(sources, planned)) continue
+    planned = sources
+    round = runRound(sources, asking)
   }
   return round
 }
@@ -144,24 +140,19 @@ function havePlanInCommon(one: readonly DirectorSource[], other: readonly Direct
   return first.length === second.length && first.every((each, at) => each === second[at])
 }
 
-function startRound(sources: readonly DirectorSource[], asking: Asking): Round {
-  const planning = Promise.try(() => planCluster(sources, asking.site))
-  const gathered = planning
-    .then(({ plan, layout }) =>
-      asking.options.configuration
-        ? { layout, reports: [], views: [] }
-        : runPlan(choosePlan(plan, sources, asking), layout, asking),
-    )
-    .catch(error => refuse(error, asking.options))
-  // Nobody waits for a round that a later one has replaced.
-  gathered.catch(() => undefined)
-  return {
-    sources,
-    gathered,
-    planned: gathered.then(
-      ({ problem }) => (problem ? undefined : planning),
-      () => undefined,
-    ),
+async function runRound(sources: readonly DirectorSource[], asking: Asking): Promise<Round> {
+  const { site, options } = asking
+  try {
+    const plan = planChecks(sources, site)
+    const layout = describeCluster(plan, sources, site)
+    if (hasOnlyCopies(sources) && layout.vips.length + layout.services.length === 0)
+      throw new Refusal(`${sources[0]?.copy?.path} contains no VIP and no virtual server`, [
+        look('Check the file', 'check_keepalived_config --copy FILE'),
+      ])
+    if (options.configuration) return { plan, gathered: { layout, reports: [], views: [] } }
+    return { plan, gathered: await runPlan(choosePlan(plan, sources, asking), layout, asking) }
+  } catch (error) {
+    return { gathered: refuse(error, options) }
   }
 }
 
@@ -175,7 +166,7 @@ function usesSockets({ options, site }: Asking): boolean {
   return options.site === undefined && site.transport === 'ssh'
 }
 
-function planCluster(sources: readonly DirectorSource[], site: Site): Planned {
+function planChecks(sources: readonly DirectorSource[], site: Site): Plan {
   const whole = makePlan(asCopies(sources, site), site)
   const described = whole.hosts.flatMap(({ name }, at) =>
     sources[at]?.description === undefined ? [] : name,
@@ -183,13 +174,7 @@ function planCluster(sources: readonly DirectorSource[], site: Site): Planned {
   const services = whole.services.filter(
     ({ host, peer }) => peer === undefined || ![host, peer].some(each => described.includes(each)),
   )
-  const plan = { ...whole, services }
-  const layout = describeCluster(plan, sources, site)
-  if (hasOnlyCopies(sources) && layout.vips.length + layout.services.length === 0)
-    throw new Refusal(`${sources[0]?.copy?.path} contains no VIP and no virtual server`, [
-      look('Check the file', 'check_keepalived_config --copy FILE'),
-    ])
-  return { plan, layout }
+  return { ...whole, services }
 }
 
 /** Files on the command line are compared with each other. A site file says itself which copies are up to date. */

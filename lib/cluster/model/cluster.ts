@@ -26,7 +26,8 @@ import { indexVips } from './vips.ts'
 /** The one picture of a cluster. Diagnosis, prediction, pager, page and metrics read nothing else. */
 export interface Cluster
   extends Parts,
-    Pick<Look, 'began' | 'ended' | 'skipped' | 'isOnlyConfiguration' | 'isLate' | 'age'> {
+    Pick<Look, 'began' | 'ended' | 'skipped' | 'isOnlyConfiguration' | 'isLate' | 'age'>,
+    Required<Pick<Look, 'planned' | 'preferences' | 'accepted' | 'naming' | 'notes'>> {
   /** Why nothing was checked. */
   readonly failure: Look['problem']
   /** In the order of the configuration. An answer of a service has removed those that it refutes. */
@@ -43,16 +44,6 @@ export interface Cluster
   readonly isSaved?: boolean
   /** `lvs1:new.conf`: the files of this host that a prediction lets a director load. */
   readonly ownFiles?: ReadonlySet<string>
-  /** The names of the hosts in maintenance. */
-  readonly planned: readonly string[]
-  /** Trackers whose weight is not meant to move a VIP. */
-  readonly preferences: readonly string[]
-  /** The rules that the site file has switched off for check_lvs_failover. */
-  readonly accepted: readonly string[]
-  /** The words that name this cluster on a command line. */
-  readonly naming: readonly string[]
-  /** Advice about the site file. */
-  readonly notes: readonly string[]
 }
 
 /** @param states from --state */
@@ -101,18 +92,8 @@ function listProblems(look: Look, parts: Parts, states: ReadonlyMap<string, Stat
   if (look.problem !== undefined) {
     const { text, actions = [] } = look.problem
     const place = { host: '', check: 'check_lvs_cluster', place: 'monitoring host' } as const
-    return [
-      {
-        rule: 'cluster-unreadable',
-        state: 'UNKNOWN',
-        text,
-        about: {},
-        clients: 'unknown',
-        values: {},
-        actions,
-        ...place,
-      },
-    ]
+    const data = { about: {}, clients: 'unknown', values: {}, actions } as const
+    return [{ rule: 'cluster-unreadable', state: 'UNKNOWN', text, ...data, ...place }]
   }
   const known = { ...look, reports: [...look.reports, ...findFilteredAdverts(look)] }
   const all = { ...look, reports: [...known.reports, ...judgeMovedAddresses(known, parts)] }

@@ -16,10 +16,7 @@ export function listHosts(look: Look, findVip: Parts['findVip']): Pick<Parts, 'd
     return {
       ...named,
       isPlanned: planned.includes(named.name),
-      isUp: new Observation(
-        view ? true : has(reports, 'host-down') ? false : undefined,
-        'its agent has not answered',
-      ),
+      isUp: observeUp(view, reports),
       agent: new Observation(has(reports, 'agent-silent') ? false : view && true, 'its agent was not asked'),
       filterGrant: reports.find(({ filterGrant }) => filterGrant !== undefined)?.filterGrant,
       sockets: view?.services ?? [],
@@ -39,15 +36,10 @@ export function listHosts(look: Look, findVip: Parts['findVip']): Pick<Parts, 'd
   }
 }
 
-/** Neither its host check nor its agent gets an answer. */
-export function isDown(name: string, { reports, views }: Look): boolean {
-  return (
-    !views.some(({ host }) => host === name) &&
-    has(
-      reports.filter(({ host }) => host === name),
-      'host-down',
-    )
-  )
+/** A host is down if neither its host check nor its agent gets an answer. */
+export function observeUp(view: View | undefined, reports: readonly Report[]): Observation {
+  const isUp = view ? true : has(reports, 'host-down') ? false : undefined
+  return new Observation(isUp, 'its agent has not answered')
 }
 
 function has(reports: readonly Report[], id: RuleId, state?: State): boolean {

@@ -1,7 +1,8 @@
-import type { Instance } from '../wire/answer.ts'
+import type { Instance, View } from '../wire/answer.ts'
 import { holdsFloating, listSightings } from '../wire/floating.ts'
+import type { Layout } from '../wire/layout.ts'
 import type { Look } from '../wire/look.ts'
-import { isDown } from './hosts.ts'
+import { observeUp } from './hosts.ts'
 import { Observation } from './observation.ts'
 import type { Parts, Vip } from './parts.ts'
 
@@ -14,12 +15,15 @@ interface Claim {
 /** Returns the search for a VIP. That includes the floating addresses of the site file. */
 export function indexVips(look: Look): Parts['findVip'] {
   const { layout, reports } = look
-  const claims = listClaims(look)
+  const claims = listClaims(layout, orderViews(look))
   const pings = Map.groupBy(
     reports.filter(({ check }) => check === 'check_vip_ping'),
     ({ host }) => host,
   )
-  const alive = layout.directors.filter(({ name }) => !isDown(name, look))
+  const alive = layout.directors.filter(({ name }) => {
+    const isOwn = ({ host }: { readonly host: string }) => host === name
+    return observeUp(look.views.find(isOwn), reports.filter(isOwn)).or(true)
+  })
   const makeVip = (address: string): Vip => {
     const own = claims.get(address) ?? []
     const instances = new Map(own.toReversed().map(({ host, instance }) => [host, instance]))
@@ -46,17 +50,20 @@ export function indexVips(look: Look): Parts['findVip'] {
   return (address = '') => known.getOrInsertComputed(address, makeVip)
 }
 
-function listClaims({ layout, views }: Look): Map<string, Claim[]> {
+/** The order of the answers must not decide which holder is named first. */
+export function orderViews({ layout, views }: Look): View[] {
+  return layout.directors.flatMap(({ name }) => views.filter(({ host }) => host === name))
+}
+
+function listClaims({ floating = [] }: Layout, ordered: readonly View[]): Map<string, Claim[]> {
   const claims = new Map<string, Claim[]>()
-  // The order of the answers must not decide which holder is named first.
-  const ordered = layout.directors.flatMap(({ name }) => views.filter(({ host }) => host === name))
   for (const { host, instances = [] } of ordered) {
     for (const instance of instances) {
       for (const vip of instance.held) claims.getOrInsert(vip, []).push({ host, instance, isHeld: true })
       for (const vip of instance.notHeld) claims.getOrInsert(vip, []).push({ host, instance, isHeld: false })
     }
   }
-  for (const each of layout.floating ?? []) {
+  for (const each of floating) {
     for (const sighting of listSightings(each, ordered)) {
       const { host, instance } = sighting
       const isHeld = holdsFloating(each, sighting)

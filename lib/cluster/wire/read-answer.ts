@@ -1,14 +1,10 @@
 import * as z from 'zod'
-import { problemSchema, sentReport, sentView } from './answer.ts'
+import { sentReport, sentView } from './answer.ts'
 import { readEnvelope } from './envelope.ts'
-import { type TypeOf, time } from './fields.ts'
+import type { TypeOf } from './fields.ts'
+import { lookSchema } from './look.ts'
 
-export const answerSchema = z.object({
-  /** Nothing was checked. */
-  problem: problemSchema.pick({ text: true, hint: true, actions: true }).optional(),
-  /** When the checks began and ended. */
-  began: time,
-  ended: time,
+export const answerSchema = lookSchema.pick({ problem: true, began: true, ended: true }).extend({
   reports: z.array(sentReport).max(2_000),
   view: sentView.optional(),
 })

@@ -1,4 +1,4 @@
-import type { FoundCluster } from '../../cluster/look/find-cluster.ts'
+import type { FoundCluster } from '../../cluster/look/survey.ts'
 import { nameTransport } from '../../cluster/look/transport.ts'
 import { type Director, nameDirectors } from '../../cluster/site/directors.ts'
 import { quotePath, Refusal } from '../../cluster/site/refusal.ts'

@@ -1,9 +1,8 @@
 import { fitToDirectors } from '../../../checks/fit-hints.ts'
 import { daemon, elsewhere, fix, look } from '../../../core/action.ts'
-import type { Finding } from '../../../core/finding.ts'
-import { say, thisHost } from '../../../core/phrase.ts'
+import { type Phrase, say, thisHost } from '../../../core/phrase.ts'
 import { joinWords } from '../../../core/text.ts'
-import { summarize } from '../../agent/summarize.ts'
+import { toOwnReport } from '../../agent/summarize.ts'
 import { report } from '../../rules/cluster.ts'
 import { findLinks, hasTrait } from '../../rules/rule-index.ts'
 import type { Report, SentProblem, View } from '../../wire/answer.ts'
@@ -11,19 +10,16 @@ import { listSightings, type Sighting } from '../../wire/floating.ts'
 import type { FloatingAddress } from '../../wire/layout.ts'
 import type { Look } from '../../wire/look.ts'
 import type { Parts, Vip } from '../parts.ts'
-
-type Located = readonly [host: string, finding: Finding]
+import { orderViews } from '../vips.ts'
+import { checkAdverts } from './vip-ownership.ts'
 
 /** The problems of addresses that need more than keepalived: a script that binds them, or a route that leads to them. */
 export function judgeMovedAddresses(facts: Look, { findVip }: Parts): Report[] {
   const { layout, views } = facts
   if (layout.isOneHost) return []
-  const { floating = [], directors } = layout
-  const ordered = directors.flatMap(({ name }) => views.filter(({ host }) => host === name))
-  const misplaced = floating.flatMap(each =>
-    judgeFloating(each, listSightings(each, ordered), findVip(each.address).isCertain, views),
-  )
-  const explained = new Set(misplaced.flatMap(([, { about }]) => about?.vips ?? []))
+  const { floating = [] } = layout
+  const misplaced = floating.flatMap(each => judgeFloating(each, findVip(each.address), orderViews(facts)))
+  const explained = new Set(misplaced.flatMap(({ problems }) => problems[0]?.about?.vips ?? []))
   const moved = new Set([
     ...floating.map(({ address }) => address),
     ...views.flatMap(({ routed = [] }) => routed),
@@ -31,35 +27,26 @@ export function judgeMovedAddresses(facts: Look, { findVip }: Parts): Report[] {
   const lost = layout.vips
     .filter(vip => moved.has(vip) && !explained.has(vip))
     .flatMap(vip => judgeRoute(findVip(vip), facts))
-  return [...misplaced, ...lost].map(([host, finding]) => ({
-    host,
-    check: 'check_lvs_cluster',
-    target: '',
-    ...summarize(finding),
-  }))
+  return [...misplaced, ...lost]
 }
 
-/** @param isComplete each director has answered, or is down */
-function judgeFloating(
-  { address, bound }: FloatingAddress,
-  sightings: readonly Sighting[],
-  isComplete: boolean,
-  views: readonly View[],
-): Located[] {
+function judgeFloating(floating: FloatingAddress, { isCertain }: Vip, views: readonly View[]): Report[] {
+  const { address, bound } = floating
+  const sightings = listSightings(floating, views)
   const select = (test: (each: Sighting) => boolean) => sightings.filter(test).map(({ host }) => host)
   const masters = select(({ instance }) => instance.role === 'MASTER')
   const [having, lacking] = [select(each => each.isBound === true), select(each => each.isBound === false)]
   const [master] = masters
-  const [{ instance } = { instance: undefined }] = sightings
+  const instance = sightings[0]?.instance
   if (instance === undefined) return []
   const named = `the floating address ${address}`
   const about = { vips: [address], instances: [instance.name] }
   const values = { holders: having.join(' '), masters: masters.join(' ') }
   const misplaced = (
     host: string,
-    text: Finding['text'],
+    text: Phrase,
     more: Parameters<typeof report<'floating-misplaced'>>[2],
-  ): Located[] => [[host, report('floating-misplaced', text, { about, values, ...more })]]
+  ): Report[] => [toOwnReport(host, report('floating-misplaced', text, { about, values, ...more }))]
   const rerun = elsewhere(
     fix(`Run the notify script by hand on ${master ?? 'the MASTER'}, and read its errors`),
   )
@@ -68,16 +55,8 @@ function judgeFloating(
   if (master !== undefined && masters.length > 1) {
     // The VIPs of the instance show the same.
     if (instance.held.length + instance.notHeld.length > 0) return []
-    const action = look(
-      'On each director, check that the adverts of the other one arrive',
-      'tcpdump -c 20 -ni any vrrp',
-    )
     const text = say`${isMaster}, but so ${masters.length > 2 ? 'are' : 'is'} ${joinWords(masters.slice(1))}`
-    return misplaced(master, text, {
-      variant: 'two-masters',
-      clients: 'some fail',
-      actions: [elsewhere(action)],
-    })
+    return misplaced(master, text, { variant: 'two-masters', clients: 'some fail', actions: [checkAdverts] })
   }
   if (bound === 'none') return []
   if (bound === 'all')
@@ -95,7 +74,7 @@ function judgeFloating(
   if (holder === undefined) {
     // Without a MASTER, the problems of the instance are the cause.
     if (master === undefined || !lacking.includes(master)) return []
-    const text = say`${isMaster}, but ${isComplete ? 'no director has' : 'does not have'} ${named}, which a script should move there`
+    const text = say`${isMaster}, but ${isCertain ? 'no director has' : 'does not have'} ${named}, which a script should move there`
     const actions = [
       rerun,
       elsewhere(fix('If no director needs it on an interface, write bound: none in the site file')),
@@ -130,7 +109,7 @@ function judgeFloating(
 }
 
 /** No check sees the routers. But if nothing arrives at a sound director, they are what is left. */
-function judgeRoute({ address: vip, holders, floating }: Vip, { reports, views }: Look): Located[] {
+function judgeRoute({ address: vip, holders, floating }: Vip, { reports, views }: Look): Report[] {
   const [holder, second] = holders
   if (holder === undefined || second !== undefined) return []
   const own = reports.filter(({ host }) => host === vip)
@@ -166,5 +145,5 @@ function judgeRoute({ address: vip, holders, floating }: Vip, { reports, views }
     fix(`Point the route of ${vip} to ${holder}, in the router or in the cloud`),
     look('See on each director whether the packets arrive', `tcpdump -c 10 -ni any host ${vip}`),
   ].map(elsewhere)
-  return [[holder, report('vip-not-routed', text, { about: { vips: [vip] }, actions })]]
+  return [toOwnReport(holder, report('vip-not-routed', text, { about: { vips: [vip] }, actions }))]
 }

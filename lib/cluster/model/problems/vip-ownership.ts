@@ -1,11 +1,15 @@
 import { fitToDirectors } from '../../../checks/fit-hints.ts'
-import { daemon, elsewhere, type Hint, look, runAfter } from '../../../core/action.ts'
+import { type Action, daemon, elsewhere, type Hint, look, runAfter } from '../../../core/action.ts'
 import { joinWords } from '../../../core/text.ts'
 import { findLinks } from '../../rules/rule-index.ts'
 import type { Parts, Vip } from '../parts.ts'
 import type { Statement } from '../problem.ts'
 
 const check = 'check_vip_conflict'
+
+export const checkAdverts: Action = elsewhere(
+  look('On each director, check that the adverts of the other one arrive', 'tcpdump -c 20 -ni any vrrp'),
+)
 
 /**
  * What only the whole cluster shows. Each director hears who answers for a VIP, but it cannot tell the other director from
@@ -61,11 +65,7 @@ function reportDoubled(vips: readonly Vip[]): Statement[] {
   return [...Map.groupBy(vips, ({ holders }) => joinWords(holders))].map(([names, same]) => {
     const [hosts = [], own] = [same[0]?.holders, same.map(({ address }) => address)]
     const text = `${names} ${hosts.length === 2 ? 'both' : 'all'} answer for ${joinWords(own, 2)}`
-    const action = look(
-      'On each director, check that the adverts of the other one arrive',
-      'tcpdump -c 20 -ni any vrrp',
-    )
-    return report('split-brain', text, [elsewhere(action)], hosts[0] ?? '', own)
+    return report('split-brain', text, [checkAdverts], hosts[0] ?? '', own)
   })
 }
 
@@ -96,16 +96,6 @@ function report(
   vips: readonly string[],
 ): Statement {
   const clients = rule === 'split-brain' ? 'some fail' : 'all fail'
-  const data = { about: { vips }, clients, values: {}, actions } as const
-  return {
-    rule,
-    state: 'CRITICAL',
-    text,
-    host,
-    check,
-    place: 'VIP',
-    vips: new Set(vips),
-    ...data,
-    ...findLinks(check, { rule }),
-  }
+  const data = { about: { vips }, vips: new Set(vips), clients, values: {}, actions } as const
+  return { rule, state: 'CRITICAL', text, host, check, place: 'VIP', ...data, ...findLinks(check, { rule }) }
 }

@@ -1,0 +1,199 @@
+/** Why NRPE or ssh has no answer of an agent, and what to do about it. */
+
+import { type Action, elsewhere, fix, type Hint, look, orElse } from '../../core/action.ts'
+import { quoteWord } from '../../core/shell-word.ts'
+import { sshService } from '../../core/ssh-call.ts'
+import { type Family, writeFor } from '../../core/systems.ts'
+import { quote, shorten } from '../../core/text.ts'
+import { type Failure, failure } from '../../probe/outcome.ts'
+import type { CommandResult } from '../../probe/programs/command.ts'
+import { joinCall } from '../site/agent-commands.ts'
+import type { Site } from '../site/site.ts'
+import { findSshPort, findSshUser, setupKey } from '../site/ssh-login.ts'
+import { type Jump, locateFailure } from './jump-host.ts'
+import { isDropped, type Login } from './ssh.ts'
+
+/** A call by ssh, as far as its hints need it. */
+export interface Attempt extends Omit<Login, 'settings'> {
+  readonly address: string
+  readonly family: Family | undefined
+  readonly site: Site
+  readonly siteFile: string | undefined
+}
+
+const install: Action = fix('Install the current package nagios-plugins-lvs there')
+const notInstalled: Failure = explain('it cannot run check_lvs_cluster', install)
+const unresolved: Failure = explain('its name has no address', fix('Add its address to the site file'))
+/** A second try prints them although nothing is wrong. */
+const verboseLines = /^(?:Authenticated to|Transferred:|Bytes per second:) .*\n/gm
+const dropReasons = 'MaxStartups (too many logins) or a penalty (after refused logins)'
+const keyTrouble = /IDENTIFICATION HAS CHANGED|Host key verification failed/
+const loginRefusal = /Permission denied \(|Too many authentication failures/
+
+function explain(text: string, ...hint: Hint): Failure {
+  return failure('malformed', text, hint.length === 0 ? undefined : hint)
+}
+
+/** The messages of check_nrpe, in plain words. */
+export function explainNrpe({ stdout, stderr }: CommandResult, family: Family | undefined): Failure {
+  const output = `${stderr.slice(0, 2_000)}\n${stdout.slice(0, 2_000)}`.trim()
+  if (output.startsWith('{')) return explainOutput(output)
+  if (/Connection refused/.test(output)) {
+    const restart = writeFor(family, ({ nrpe }) => `systemctl restart ${nrpe.unit}`)
+    return explain('connection refused', fix('Start NRPE there', restart), fix('Without NRPE, use --ssh'))
+  }
+  if (/No route to host|Network is unreachable/.test(output)) return explain('no route to host')
+  if (/timed out|Socket timeout/i.test(output)) return explain('no answer in time')
+  if (/not defined/.test(output)) {
+    const folder = writeFor(family, ({ nrpe }) => nrpe.folder)
+    const copy = fix(`Copy its file from lvs-checks objects nrpe to ${folder} there, and restart NRPE`)
+    return { ...explain('it does not know the command', copy), cause: 'older-agent' }
+  }
+  if (/SSL handshake|Connection reset/.test(output))
+    return explain('it closes the connection', fix('Add the monitoring host to allowed_hosts of its NRPE'))
+  if (/Unable to read output|No such file|not found/.test(output)) return notInstalled
+  return /getaddrinfo|not known/.test(output) ? unresolved : explainOutput(output)
+}
+
+/** The exit code decides, because a shell profile may print anything. */
+export function explainSsh({ exitCode, stdout, stderr }: CommandResult, attempt: Attempt): Failure {
+  if (exitCode === 255) {
+    const { jump, message } = locateFailure(stderr.replace(verboseLines, ''), attempt.jumps)
+    const end: string = message.slice(-4_000)
+    return jump === undefined ? explainConnection(end, attempt) : explainJump(end, jump, attempt)
+  }
+  if (exitCode === 126 || exitCode === 127) return notInstalled
+  const last: string = lastLine(stdout) || lastLine(stderr)
+  const [, refusal] = last.split(`${sshService} UNKNOWN - `)
+  if (refusal !== undefined) return explain(shorten(refusal, 200), repeatSetup(attempt))
+  if (/^(?!\{).*account is currently not available/s.test(last) || (last === '' && exitCode === 1))
+    return explain(
+      'its user has no shell',
+      fix('Give this user the shell /bin/sh, or name another one in ssh.user'),
+    )
+  return explainOutput(last)
+}
+
+/** An output that is not an answer. A released agent reports an unknown option only in these words. */
+function explainOutput(output: string): Failure {
+  if (output === '') return explain('its answer is empty')
+  if (output.startsWith('{'))
+    return explain(
+      'its answer is invalid or cut off',
+      fix('Use the same version of this package on all hosts'),
+    )
+  const text = `it answers ${quote(output, 160)}`
+  return /unknown option/.test(output) ? { ...explain(text, install), cause: 'older-agent' } : explain(text)
+}
+
+function lastLine(output: string): string {
+  return output.trimEnd().split('\n').at(-1) ?? ''
+}
+
+function explainConnection(message: string, attempt: Attempt): Failure {
+  const { family, unreadKey } = attempt
+  if (/IDENTIFICATION HAS CHANGED/.test(message))
+    return explain('its host key has changed', adviseChangedKey(message, attempt))
+  if (/Host key verification failed/.test(message)) {
+    const hint: Hint = adviseLogin('Log in once from here, and accept its key', 'ssh', attempt)
+    return explain('its host key is unknown', ...hint)
+  }
+  const [, key] = /Permissions \d+ for '([^\n]+)' are too open/.exec(message) ?? []
+  if (key !== undefined) {
+    const protect: Action = fix('Run on the monitoring host', `chmod 600 ${quoteWord(key)}`)
+    return explain('other users can read the private key', elsewhere(protect))
+  }
+  if (loginRefusal.test(message)) {
+    if (unreadKey === undefined)
+      return explain(
+        'the login is refused',
+        ...adviseLogin('Copy your key from here', 'ssh-copy-id', attempt),
+      )
+    const check: Action = look('Check its path and its owner there', `namei -l ${quoteWord(unreadKey)}`)
+    return explain(`the monitoring host cannot read the key ${quote(unreadKey)}`, elsewhere(check))
+  }
+  const forServer = (command: string): string => writeFor(family, ({ sshUnit }) => `${command} ${sshUnit}`)
+  if (/Connection refused/.test(message))
+    return explain('connection refused', fix('Start its ssh server', forServer('systemctl start')))
+  if (/No route to host|Network is unreachable/.test(message)) return explain('no route to host')
+  if (/timed out/.test(message)) return explain(describeSilence(attempt))
+  if (/resolve hostname/.test(message)) return unresolved
+  if (!/Connection (?:closed|reset)|closed by remote host/.test(message) && message.trim() !== '')
+    return explain(`ssh reports ${quote(lastLine(message), 160)}`)
+  const [text, advice] = isDropped(message)
+    ? ['it closes the connection before the login', `Look for ${dropReasons} in the log of its ssh server`]
+    : ['it closes the connection', 'Read the log of its ssh server']
+  return explain(text, look(advice, forServer('journalctl -u')))
+}
+
+/** ssh does not show which host is silent. */
+export function describeSilence({ jumps }: Pick<Login, 'jumps'>): string {
+  const names: string = jumps.map(({ name }) => name).join(',')
+  return names === '' ? 'no answer in time' : `no answer in time through the jump host ${names}`
+}
+
+/** A command would seem to be for the host of the agent, so the hints only have those for the monitoring host. */
+function explainJump(message: string, { name, destination }: Jump, attempt: Attempt): Failure {
+  const { site, isSetUp, unreadKey } = attempt
+  const host = `the jump host ${name}`
+  if (keyTrouble.test(message)) {
+    if (/HAS CHANGED/.test(message))
+      return explain(
+        `the host key of ${host} has changed`,
+        adviseChangedKey(message, { ...attempt, isSetUp: false }),
+      )
+    const file: string = site.ssh['known-hosts'] ?? '/etc/ssh/ssh_known_hosts'
+    const command: string = joinCall(['ssh', '-o', `UserKnownHostsFile=${file}`, ...destination, 'true'])
+    const accept: Action = fix('Accept its key, as root on the monitoring host', command)
+    return explain(`the host key of ${host} is unknown`, elsewhere(accept))
+  }
+  if (loginRefusal.test(message)) {
+    if (unreadKey !== undefined || /are too open/.test(message)) return explainConnection(message, attempt)
+    const key: string | undefined = isSetUp ? setupKey : site.ssh.key
+    const added: string = key === undefined ? 'your public key' : `${key}.pub`
+    const allow: Action = fix(`Write ProxyJump=USER@HOST, and add ${added} to authorized_keys of that user`)
+    return explain(`${host} refuses the login`, elsewhere(allow))
+  }
+  if (/administratively prohibited/.test(message)) {
+    const check = fix('Check AllowTcpForwarding and PermitOpen of the jump host, and the options of the key')
+    return explain(`${host} does not forward connections`, elsewhere(check))
+  }
+  const { text } = explainConnection(message, { ...attempt, jumps: [] })
+  const reasons: string = isDropped(message)
+    ? `Look for ${dropReasons} in the log of the jump host`
+    : 'Check the jump host, and ProxyJump in the site file'
+  return explain(`${host} fails: ${text}`, elsewhere(look(reasons)))
+}
+
+function repeatSetup({ siteFile = 'FILE' }: Attempt, text = 'Run as root on the monitoring host'): Action {
+  return elsewhere(fix(text, `lvs-checks ssh-setup --site ${quoteWord(siteFile)} --run`))
+}
+
+/** The user of a monitoring system has no keys of its own, and cannot log in by hand. */
+function adviseLogin(text: string, program: 'ssh' | 'ssh-copy-id', attempt: Attempt): Hint {
+  const { address, site, siteFile, isSetUp } = attempt
+  const { key, 'known-hosts': knownHosts } = site.ssh
+  const [user, port] = [findSshUser(site), findSshPort(site)]
+  const words: string[] = [
+    program,
+    ...(port === undefined ? [] : ['-p', `${port}`]),
+    ...(key === undefined ? [] : ['-i', key]),
+    ...(knownHosts === undefined ? [] : ['-o', `UserKnownHostsFile=${knownHosts}`]),
+    user === undefined ? address : `${user}@${address}`,
+    ...(program === 'ssh' ? ['true'] : []),
+  ]
+  const byHand: Action = elsewhere(fix(text, joinCall(words)))
+  if (key !== undefined || (program === 'ssh' && knownHosts !== undefined)) return [byHand]
+  if (isSetUp) return [repeatSetup(attempt)]
+  return siteFile === undefined ? [byHand] : [repeatSetup(attempt), orElse(byHand)]
+}
+
+/** Somebody else may answer at this address, so the hint has a condition. */
+function adviseChangedKey(message: string, attempt: Attempt): Action {
+  const condition = 'If you have replaced this host or its key, run on the monitoring host'
+  if (attempt.isSetUp && attempt.site.ssh['known-hosts'] === undefined) return repeatSetup(attempt, condition)
+  const [, file] = /^Offending \S+ key in ([^\n]+):\d+\s*$/m.exec(message) ?? []
+  const [, name = attempt.address] = /ost key for (\S+) has changed/.exec(message) ?? []
+  const words: string[] = ['ssh-keygen', ...(file === undefined ? [] : ['-f', file]), '-R', name]
+  return elsewhere(fix(condition, joinCall(words)))
+}
