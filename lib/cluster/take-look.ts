@@ -75,15 +75,13 @@ async function lookAndStore(place: Place, options: ClusterOptions, context: Cont
 
 async function lookAgain(place: Place, options: ClusterOptions, context: Context): Promise<Look> {
   const { probes, deadline } = context
-  const began: number = deadline.today()
   const isShared: boolean = options.shared !== undefined && !options.configuration && !options.standby
   const moment = isShared ? await readMoment(probes, deadline) : undefined
   const outputs = new Map<string, string | undefined>()
-  const { gathered, compared = 0 } = await (await import('./look/whole-cluster.ts')).surveyWhole(
+  const { look, compared = 0 } = await (await import('./look/whole-cluster.ts')).surveyWhole(
     { ...options, downtimes: undefined },
     { ...context, onOutputs: (address, sent) => outputs.set(address, sent) },
   )
-  const look: Look = { ...gathered, began, ended: deadline.today() }
   const own: Look = addDowntimes(look, options)
   if (moment === undefined) return own
   const text: string = (await import('./wire/saved-look.ts')).writeSavedLook({ look })

@@ -50,9 +50,8 @@ export async function askWhatIf(
     const cluster = assumeHealthyHosts(makeCluster(files))
     return { cluster, predictions: await predict(questions, cluster, undefined, context) }
   }
-  const began = context.deadline.today()
-  const { gathered, found } = await surveyWhole(options, context)
-  return predictFromLook(questions, { ...gathered, began, ended: context.deadline.today() }, context, found)
+  const { look, found } = await surveyWhole(options, context)
+  return predictFromLook(questions, look, context, found)
 }
 
 /**

@@ -49,7 +49,8 @@ export function compareDirectors(
       ...absent,
     ]
     return compareModels(own.model, peer.model).filter(
-      each => stateOf(each.rule) !== 'OK' && !isCovered(each, findBlock(each.mark)?.instance, others),
+      ({ rule, mark }) =>
+        stateOf(rule) !== 'OK' && !(rule === 'pair-instance' && isCovered(findBlock(mark)?.instance, others)),
     )
   }
   const pairs = directors.flatMap((own, at) =>
@@ -75,12 +76,8 @@ export function compareDirectors(
 }
 
 /** An instance that one director lacks may have its partner on a third one. */
-function isCovered(
-  { rule }: Difference,
-  instance: DescribedInstance | undefined,
-  others: readonly DescribedModel[],
-): boolean {
-  if (instance === undefined || rule !== 'pair-instance') return false
+function isCovered(instance: DescribedInstance | undefined, others: readonly DescribedModel[]): boolean {
+  if (instance === undefined) return false
   return others
     .flatMap(({ instances }) => instances)
     .some(

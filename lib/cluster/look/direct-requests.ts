@@ -23,45 +23,38 @@ const connectMs = 1_300
 /** A proxy with one broken backend fails now and then on each director. So only an error that repeats counts. */
 const tries = 3
 
+type Subject = Pick<DirectAnswer, 'host' | 'key'>
+/** A request to one director, with its command line. */
+type Question = Subject & { readonly words: readonly string[] }
+
 /** The answers at the own addresses of the directors. A request without a connection has none. */
 export async function askDirectly(
   hosts: readonly PlanHost[],
   checks: Checks,
   asking: Asking,
 ): Promise<DirectAnswer[]> {
-  const all = hosts.flatMap(({ name, local }) => (local?.requests ?? []).map(request => ({ name, request })))
-  const answers = await runInTurns(all, ({ name, request }) => {
-    const words = commandOf(request.call, checks)
-    return asking.once([name, request.key, words], () => askUntilSure(name, request, words, asking))
-  })
+  const all = hosts.flatMap(({ name: host, local }) =>
+    (local?.requests ?? []).map(({ key, call }): Question => ({ host, key, words: commandOf(call, checks) })),
+  )
+  const answers = await runInTurns(all, each => asking.once([each], () => askUntilSure(each, asking)))
   return answers.flatMap(each => each ?? [])
 }
 
-async function askUntilSure(
-  host: string,
-  request: DirectRequest,
-  words: readonly string[],
-  asking: Asking,
-): Promise<DirectAnswer | undefined> {
+async function askUntilSure(question: Question, asking: Asking): Promise<DirectAnswer | undefined> {
   let answer: DirectAnswer | undefined
   for (let tried = 0; tried < tries; tried++) {
     const began = asking.deadline.elapsed()
-    const checked = await runUnlessFiltered(host, request, words, asking)
+    const checked = await runUnlessFiltered(question, asking)
     const attempts = (checked?.facts as ServiceFacts<Conversation> | undefined)?.vip ?? []
     if (checked === undefined || attempts.every(isUnheard)) return undefined
-    answer = toAnswer(host, request, checked.report, 'monitoring host', asking)
+    answer = toAnswer(question, checked.report, 'monitoring host', asking)
     if (answer?.problem === undefined || asking.deadline.elapsed() - began > connectMs) break
   }
   return answer
 }
 
 /** A firewall may open the port only for the VIP. That must not use up the time of a healthy run. */
-function runUnlessFiltered(
-  host: string,
-  { key }: DirectRequest,
-  words: readonly string[],
-  asking: Asking,
-): Promise<Checked | undefined> {
+function runUnlessFiltered({ host, key, words }: Question, asking: Asking): Promise<Checked | undefined> {
   // UDP has no connection that could show an open port.
   if (key.startsWith('UDP ')) return waitAtMost(connectMs, runCheck(words, asking, host))
   const { promise: filtered, resolve } = Promise.withResolvers<undefined>()
@@ -107,7 +100,7 @@ export async function askThroughAgents(
       const report = run.ok ? run.value.reports.find(one => one.target === target) : undefined
       // An agent does not show whether it had a connection.
       const isHeard = report?.problems.every(({ rule }) => !hasTrait(rule, 'no connection'))
-      return (report && isHeard && toAnswer(name, each, report, 'agent', asking)) || []
+      return (report && isHeard && toAnswer({ host: name, key: each.key }, report, 'agent', asking)) || []
     })
   })
   return answers.flat()
@@ -119,8 +112,7 @@ function targetOf(call: Call, checks: Checks): string | undefined {
 }
 
 function toAnswer(
-  host: string,
-  { key }: DirectRequest,
+  { host, key }: Subject,
   { state, problems: [problem] }: Pick<Report, 'state' | 'problems'>,
   from: DirectAnswer['from'],
   { deadline }: Asking,

@@ -53,25 +53,22 @@ export async function chooseLogin(
   const user = isSetUp ? setupUser : findSshUser(site)
   const key = isSetUp ? setupKey : site.ssh.key
   const knownHosts = site.ssh['known-hosts'] ?? (isSetUp ? hostKeys : undefined)
-  const keyAgent = probes.environment('SSH_AUTH_SOCK')
+  const socket = probes.environment('SSH_AUTH_SOCK')
+  const keyAgent = socket.ok ? socket.value : undefined
   // ssh uses the first value of each option.
   const settings = [
     ...site.ssh.options,
     user !== undefined && `User=${user}`,
     site.ssh.port !== undefined && `Port=${site.ssh.port}`,
     ...(key === undefined
-      ? [keyAgent.ok && `IdentityAgent=${keyAgent.value}`]
+      ? [keyAgent !== undefined && `IdentityAgent=${keyAgent}`]
       : [`IdentityFile="${key}"`, 'IdentitiesOnly=yes']),
     ...(knownHosts === undefined ? [] : [`UserKnownHostsFile="${knownHosts}"`]),
     ...(isSetUp ? ['StrictHostKeyChecking=yes', 'UpdateHostKeys=no', 'CheckHostIP=no'] : []),
     ...unattended,
   ]
   const unreadKey = key === undefined || (await probes.readFileStart(key, 1)).ok ? undefined : key
-  const credentials = {
-    key,
-    knownHosts: site.ssh['known-hosts'],
-    keyAgent: keyAgent.ok ? keyAgent.value : undefined,
-  }
+  const credentials = { key, knownHosts: site.ssh['known-hosts'], keyAgent }
   const jumps = await Promise.all(
     listJumps(site).map(async jump => ({
       ...jump,

@@ -16,6 +16,7 @@ import { readCluster } from '../site/read-cluster.ts'
 import { Refusal } from '../site/refusal.ts'
 import type { Site } from '../site/site.ts'
 import { listStates } from '../site/site-options.ts'
+import type { Look } from '../wire/look.ts'
 import type { Asking } from './agents.ts'
 import { checkConfiguration } from './configuration.ts'
 import { listOrigins, toSource } from './origins.ts'
@@ -40,7 +41,7 @@ interface Round {
 
 /** The results of a run, with all that is needed to ask further questions. */
 export interface Surveyed {
-  readonly gathered: Gathered
+  readonly look: Look
   /** Absent if nothing was checked. */
   readonly found?: Found
   /** So many reports at the end compare the configurations. */
@@ -48,48 +49,43 @@ export interface Surveyed {
 }
 
 export async function surveyWhole(given: ClusterOptions, context: Context): Promise<Surveyed> {
+  const { deadline } = context
+  const began: number = deadline.today()
+  const finish = (gathered: Gathered): Look => ({ ...gathered, began, ended: deadline.today() })
   try {
+    const { site, options, named } = await readCluster(given, context.probes, deadline)
     const urgency: Urgency = given.configuration ? 'at once' : 'with the checks'
-    const { site, options, named } = await readCluster(given, context.probes, context.deadline)
     const survey = await new Survey({ ...context, site, options }, urgency).start(named)
-    const probes = shareRoutes(context.probes, context.deadline)
+    const probes = shareRoutes(context.probes, deadline)
     const done = new Map<string, Promise<unknown>>()
     const once: Asking['once'] = (key, work) =>
       done.getOrInsertComputed(JSON.stringify(key), work) as ReturnType<typeof work>
     const asking = { ...context, probes, site, options, survey, once }
     if (options.configuration) await survey.finish()
     const { plan, gathered } = await runRounds(survey, asking)
-    if (plan === undefined) return { gathered }
+    if (plan === undefined) return { look: finish(gathered) }
     const found = await survey.finish(0)
     const compared = await checkConfiguration(found, plan, gathered.reports, asking)
-    const reports = [...gathered.reports, ...compared]
     const directors = nameDirectors(found.sources, new Set())
     refuseUnknownPreferences(directors, given.preference, '--preference')
-    const origins = listOrigins(directors)
-    const states = options.state.length === 0 ? undefined : options.state
-    const isOnlyConfiguration = options.configuration || undefined
-    return {
-      gathered: {
-        ...gathered,
-        reports,
-        origins,
-        states,
-        isOnlyConfiguration,
-        sources: directors.map(each => toSource(each, context.deadline.today())),
-        preferences: [...site.preferences, ...options.preference],
-        accepted: [...listStates(site, 'check_lvs_failover')].flatMap(([rule, state]) =>
-          state === 'OK' ? rule : [],
-        ),
-        naming: nameCluster(options),
-        isLate: secondsLeft(context.deadline) < forPredictions || undefined,
-        ...(plan.notes.length > 0 && { notes: plan.notes }),
-        ...findPlannedHosts(options, gathered.layout),
-      },
-      found: { directors, plan, asking },
-      compared: compared.length,
-    }
+    const failoverStates = [...listStates(site, 'check_lvs_failover')]
+    const look = finish({
+      ...gathered,
+      reports: [...gathered.reports, ...compared],
+      origins: listOrigins(directors),
+      states: options.state.length === 0 ? undefined : options.state,
+      isOnlyConfiguration: options.configuration || undefined,
+      sources: directors.map(each => toSource(each, deadline.today())),
+      preferences: [...site.preferences, ...options.preference],
+      accepted: failoverStates.flatMap(([rule, state]) => (state === 'OK' ? rule : [])),
+      naming: nameCluster(options),
+      isLate: secondsLeft(deadline) < forPredictions || undefined,
+      ...(plan.notes.length > 0 && { notes: plan.notes }),
+      ...findPlannedHosts(options, gathered.layout),
+    })
+    return { look, found: { directors, plan, asking }, compared: compared.length }
   } catch (error) {
-    return { gathered: refuse(error, given) }
+    return { look: finish(refuse(error, given)) }
   }
 }
 

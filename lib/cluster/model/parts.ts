@@ -1,11 +1,10 @@
 /** The parts of a cluster, each with what is configured and what was observed. */
 
 import type { DescribedModel } from '../../parsers/keepalived/configuration.ts'
-import type { Manager } from '../../probe/host/keepalived-manager.ts'
 import type { Kernel } from '../../simulation/ipvs/kernel.ts'
 import type { TableRow } from '../../simulation/situation.ts'
 import type { AddressIndex } from '../site/address-index.ts'
-import type { Counters, History, Instance, LocalService, SentProblem } from '../wire/answer.ts'
+import type { Counters, History, Instance, LocalService, SentProblem, View } from '../wire/answer.ts'
 import type { Description } from '../wire/description/description.ts'
 import type {
   ConfiguredInstance,
@@ -51,7 +50,7 @@ export interface RealServer extends Host {
   readonly binding: Observation<'bound' | 'partly removed' | 'removed'>
 }
 
-export interface Director extends Host, Omit<Source, 'description'> {
+export interface Director extends Host, Omit<Source, 'description'>, Pick<View, 'manager' | 'whyNoServices'> {
   readonly description: Description | undefined
   /** The model of its files, if keepalived still uses an earlier one. */
   readonly next: DescribedModel | undefined
@@ -60,8 +59,6 @@ export interface Director extends Host, Omit<Source, 'description'> {
   readonly isCompared: boolean
   /** keepalived runs. */
   readonly keepalived: Observation
-  /** undefined for keepalived.service. */
-  readonly manager: Manager | undefined
   /** Each with its role and its trackers. */
   readonly instances: Observation<readonly Instance[]>
   /** It has a VIP, or it does not use VRRP. */
@@ -76,8 +73,6 @@ export interface Director extends Host, Omit<Source, 'description'> {
   readonly lacksSyncDaemon: boolean
   /** Advice about the shares of connections. */
   readonly shares: readonly SentProblem[]
-  /** Why its agent has not checked its own services, although it was asked. */
-  readonly whyNoServices: string | undefined
   readonly history: Observation<History>
   /** Milliseconds by which its clock is proven to be ahead, and the largest possible error of this value. */
   readonly clock: { readonly ahead: number; readonly error: number }

@@ -1,5 +1,5 @@
 import type { Instance, View } from '../wire/answer.ts'
-import { holdsFloating, listSightings } from '../wire/floating.ts'
+import { listSightings } from '../wire/floating.ts'
 import type { Layout } from '../wire/layout.ts'
 import type { Look } from '../wire/look.ts'
 import { observeUp } from './hosts.ts'
@@ -64,9 +64,7 @@ function listClaims({ floating = [] }: Layout, ordered: readonly View[]): Map<st
     }
   }
   for (const each of floating) {
-    for (const sighting of listSightings(each, ordered)) {
-      const { host, instance } = sighting
-      const isHeld = holdsFloating(each, sighting)
+    for (const { host, instance, isHeld } of listSightings(each, ordered)) {
       if (isHeld === undefined) continue
       const held = isHeld || instance.role === 'MASTER' ? [each.address] : instance.held
       claims.getOrInsert(each.address, []).push({ host, instance: { ...instance, held }, isHeld })

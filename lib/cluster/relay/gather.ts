@@ -41,14 +41,8 @@ export async function gatherRelay(
 /** JSON and metrics have no room for a note. */
 function addAge(facts: RelayFacts, age: number): RelayFacts {
   if (facts.kind !== 'result' || !/^[A-Z]/.test(facts.output)) return facts
-  return {
-    ...facts,
-    output:
-      facts.output +
-      noteAge(age, facts.state)
-        .map(note => `note: ${note}\n`)
-        .join(''),
-  }
+  const notes: string[] = noteAge(age, facts.state).map(note => `note: ${note}\n`)
+  return { ...facts, output: facts.output + notes.join('') }
 }
 
 function readVersion(output: string): RelayFacts | undefined {

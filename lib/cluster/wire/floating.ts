@@ -7,6 +7,8 @@ export interface Sighting {
   readonly instance: Instance
   /** undefined: its agent does not list its addresses. */
   readonly isBound: boolean | undefined
+  /** It gets the packets of the address. If all directors have it, or none, only the role can tell. */
+  readonly isHeld: boolean | undefined
 }
 
 export function findInstance<Named extends { readonly name: string }>(
@@ -20,24 +22,18 @@ export function findInstance<Named extends { readonly name: string }>(
 export function listSightings(floating: FloatingAddress, views: readonly View[]): Sighting[] {
   return views.flatMap(({ host, instances = [], addresses }) => {
     const instance = findInstance(floating, instances)
-    return instance === undefined ? [] : { host, instance, isBound: addresses?.includes(floating.address) }
+    if (instance === undefined) return []
+    const isBound = addresses?.includes(floating.address)
+    const isMaster = instance.role === 'unknown' ? undefined : instance.role === 'MASTER'
+    return { host, instance, isBound, isHeld: floating.bound === 'master' ? isBound : isMaster }
   })
-}
-
-/** Whether a director gets the packets of the address. If all directors have it, or none, only the role can tell. */
-export function holdsFloating(
-  { bound }: FloatingAddress,
-  { instance, isBound }: Sighting,
-): boolean | undefined {
-  if (bound === 'master') return isBound
-  return instance.role === 'unknown' ? undefined : instance.role === 'MASTER'
 }
 
 /** True unless exactly one director is MASTER, and holds the address. */
 export function isUnsettled(floating: FloatingAddress, views: readonly View[]): boolean {
-  const known = listSightings(floating, views).filter(each => holdsFloating(floating, each) !== undefined)
-  const holders = known.filter(each => holdsFloating(floating, each))
-  const isWrong = (each: Sighting) =>
-    each.instance.role !== 'unknown' && (each.instance.role === 'MASTER') !== holders.includes(each)
+  const known = listSightings(floating, views).filter(({ isHeld }) => isHeld !== undefined)
+  const holders = known.filter(({ isHeld }) => isHeld)
+  const isWrong = ({ instance: { role }, isHeld }: Sighting) =>
+    role !== 'unknown' && (role === 'MASTER') !== isHeld
   return known.length > 0 && (holders.length !== 1 || known.some(isWrong))
 }

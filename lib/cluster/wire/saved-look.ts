@@ -9,7 +9,7 @@ import { list } from '../../parsers/schema.ts'
 import { type Failure, failure, type Outcome, success } from '../../probe/outcome.ts'
 import { version } from '../../runtime/version.ts'
 import * as field from './fields.ts'
-import { type Look, lookSchema } from './look.ts'
+import { type Look, lookSchema, type Source } from './look.ts'
 
 /** A later version may add keys. Any other change needs a new number. */
 const format = 1
@@ -139,19 +139,14 @@ function limitWork(saved: SavedLook): Outcome<SavedLook> {
       directors.length *
       (realServers.length + vips.length + sum(services, ({ servers }) => 1 + servers.length)),
   )
-  const trackers = sum(looks, ({ sources = [] }) => {
-    const instances = sources.flatMap(({ model }) => model.instances)
-    const named = sum(
-      sources,
-      ({ model }) =>
-        new Set(
-          model.instances.flatMap(
-            ({ candidate }) => candidate?.conduct?.watches.map(({ name }) => name) ?? [],
-          ),
-        ).size,
-    )
-    return named * instances.length
-  })
+  const countTracked = ({ model }: Source): number =>
+    new Set(
+      model.instances.flatMap(({ candidate }) => candidate?.conduct?.watches ?? []).map(({ name }) => name),
+    ).size
+  const trackers = sum(
+    looks,
+    ({ sources = [] }) => sum(sources, countTracked) * sum(sources, ({ model }) => model.instances.length),
+  )
   const problems = sum(
     looks,
     ({ layout, reports }) => layout.realServers.length * sum(reports, each => each.problems.length),

@@ -2,6 +2,7 @@ import { cutLists } from '../../core/finding.ts'
 import { limits, outputLimits } from '../../core/limits.ts'
 import { renderFacts } from '../../core/render.ts'
 import { version } from '../../runtime/version.ts'
+import type { View } from './answer.ts'
 import type { Look } from './look.ts'
 
 /** The notes in a History that show whether keepalived runs. Agents send these words, so they must not change. */
@@ -25,12 +26,8 @@ export function writeAnswer({ problem, began, ended, reports, views: [view] }: L
   if (Buffer.byteLength(plain) < limit) return `${plain}\n`
   const kernel = view?.kernel && { settings: view.kernel.settings }
   const counters = view?.counters?.map(({ key, traffic }) => ({ key, traffic }))
-  const withFewerCounters = [counters, undefined].map(each => ({
-    ...whole,
-    view: { ...view, counters: each },
-  }))
-  const withoutConnections = { ...whole, view: { ...view, kernel, counters: undefined } }
-  const withoutTable = { ...whole, view: { ...withoutConnections.view, table: undefined } }
+  const change = (parts: Partial<View>) => ({ ...whole, view: { ...view, ...parts } })
+  const withoutTable = change({ kernel, counters: undefined, table: undefined })
   const brief = (most: number, longest: number) => ({
     ...withoutTable,
     reports: reports.map(each => ({
@@ -45,8 +42,8 @@ export function writeAnswer({ problem, began, ended, reports, views: [view] }: L
   const { deflateSync } = process.getBuiltinModule('node:zlib')
   const packed = [
     whole,
-    ...(counters ? withFewerCounters : []),
-    withoutConnections,
+    ...(counters ? [change({ counters }), change({ counters: undefined })] : []),
+    change({ kernel, counters: undefined }),
     withoutTable,
     brief(20, 20_000),
     brief(20, 200),

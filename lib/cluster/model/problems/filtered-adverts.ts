@@ -2,6 +2,7 @@ import { contains, type Span, spanOf } from '../../../parsers/firewall/span.ts'
 import type { Instance, Report, View } from '../../wire/answer.ts'
 import type { Look } from '../../wire/look.ts'
 import { arePartners } from '../vips.ts'
+import { toReport } from './statements.ts'
 
 /** The problems of packet filters that drop multicast adverts only from some senders, if another director is one of them. */
 export function findFilteredAdverts({ views }: Look): Report[] {
@@ -20,14 +21,7 @@ function findDrops({ host, instances = [], advertFilter }: View, views: readonly
     const isDropped = ({ sources = [] }: Instance) =>
       sources.length > 0 && sources.every(source => senders.includes(classify(source)))
     if (own === undefined || !others.some(other => arePartners(own, other) && isDropped(other))) return []
-    return {
-      host,
-      check: 'check_lvs_director',
-      target: '',
-      state: problem.state,
-      problems: [problem],
-      metrics: [],
-    }
+    return toReport(host, 'check_lvs_director', problem)
   })
 }
 

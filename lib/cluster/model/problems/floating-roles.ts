@@ -7,8 +7,9 @@ import type { RuleId } from '../../../core/rule.ts'
 import { worst } from '../../../core/state.ts'
 import { findRule } from '../../rules/rule-index.ts'
 import type { Report, SentProblem, View } from '../../wire/answer.ts'
-import { holdsFloating, listSightings } from '../../wire/floating.ts'
+import { listSightings } from '../../wire/floating.ts'
 import type { Look } from '../../wire/look.ts'
+import { toReport } from './statements.ts'
 
 const check = 'check_lvs_realserver'
 
@@ -55,18 +56,10 @@ function listCorrected({ layout, views }: Look): Corrected[] {
     const { address: vip, bound } = floating
     if (bound === 'master') return []
     const services = layout.services.filter(each => each.vip === vip && each.scheduler === undefined)
-    return listSightings(floating, views).flatMap(sighting => {
-      const { host, instance } = sighting
-      const isHeld = holdsFloating(floating, sighting)
+    return listSightings(floating, views).flatMap(({ host, instance, isHeld }) => {
       if (isHeld === undefined) return []
-      const common = {
-        host,
-        vip,
-        isHeld,
-        isBound: bound === 'all',
-        hasScript: instance.standing?.notify !== undefined,
-      }
-      return services.map(({ key, port }) => ({ ...common, key, port }))
+      const [isBound, hasScript] = [bound === 'all', instance.standing?.notify !== undefined]
+      return services.map(({ key, port }) => ({ host, vip, isHeld, isBound, hasScript, key, port }))
     })
   })
 }
@@ -120,7 +113,7 @@ function correctProblem(
 
 /** Its agent has waited for a notify script, although that has run already. */
 function reportClosed({ host, key, vip, port }: Corrected): Report {
-  const problem: SentProblem = {
+  return toReport(host, check, {
     rule: 'service-down',
     state: 'CRITICAL',
     text: `nothing listens on port ${port}`,
@@ -129,6 +122,5 @@ function reportClosed({ host, key, vip, port }: Corrected): Report {
     clients: 'all fail',
     values: { role: 'holder' },
     actions: [fix('Start the service')],
-  }
-  return { host, check, target: '', state: problem.state, problems: [problem], metrics: [] }
+  })
 }

@@ -62,25 +62,16 @@ export function listStatements(
         servers: new Set([host]),
         services: subjects.services ?? index.findServed(host, data.values),
       }
-      return [
-        {
-          rule,
-          variant,
-          state,
-          text: phrase,
-          host,
-          check,
-          peer,
-          place,
-          ...data,
-          ...subjects,
-          ...own,
-          ...findLinks(check, problem),
-        },
-      ]
+      const reported = { rule, variant, state, text: phrase, host, check, peer, place }
+      return [{ ...reported, ...data, ...subjects, ...own, ...findLinks(check, problem) }]
     }),
   )
   return [...Map.groupBy(all, ({ host }) => host).values()].flatMap(own => own.slice(0, mostOfHost))
+}
+
+/** For a problem that only the whole cluster shows, as if a check had reported it. */
+export function toReport(host: string, check: string, problem: SentProblem): Report {
+  return { host, check, target: '', state: problem.state, problems: [problem], metrics: [] }
 }
 
 function readData(problem: SentProblem, check: string, cluster: Parts): ProblemData {
