@@ -1,30 +1,14 @@
 /** The look at a whole cluster: a new one, or that of another service. */
 
-import type { Failure } from '../probe/outcome.ts'
 import type { Context } from './agent/run-check.ts'
 import { findPlannedHosts } from './look/planned-hosts.ts'
 import { findOutputs, findPlace, findShared, type Place, readMoment, share } from './look/shared.ts'
-import type { ClusterOptions } from './site/options.ts'
+import { askingOptions, type ClusterOptions } from './site/options.ts'
 import type { Look } from './wire/look.ts'
 import { readOwnLook } from './wire/own-look.ts'
 
 /** These options change what a run asks or finds. Services with other values get a look of their own. */
-const asking = [
-  'config',
-  'config-id',
-  'cluster',
-  'ssh',
-  'ssh-option',
-  'check-nrpe',
-  'use-ipv4',
-  'use-ipv6',
-  'max-hosts',
-  'call',
-  'planned',
-  'preference',
-  'since',
-  'state',
-] as const
+const asking = ['config', 'config-id', 'cluster', ...askingOptions] as const
 
 export async function takeLook(options: ClusterOptions, context: Context): Promise<Look> {
   const place: Place = findPlace(options, 'look', ...asking.map(name => options[name]))
@@ -65,12 +49,9 @@ function selectConfiguration(look: Look, compared: number): Look | undefined {
 }
 
 async function lookAndStore(place: Place, options: ClusterOptions, context: Context): Promise<Look> {
-  const { addUnstored, watchWrites } = await import('./look/unstored.ts')
-  const failures: Failure[] = []
-  const probes = watchWrites(context.probes, failure => failures.push(failure))
-  const look: Look = await lookAgain(place, options, { ...context, probes })
+  const { watchStore } = await import('./look/unstored.ts')
   const isService: boolean = (options.shared ?? options.generated ?? options.previous) !== undefined
-  return failures[0] === undefined ? look : addUnstored(look, failures[0], isService)
+  return watchStore(context.probes, isService, probes => lookAgain(place, options, { ...context, probes }))
 }
 
 async function lookAgain(place: Place, options: ClusterOptions, context: Context): Promise<Look> {

@@ -39,11 +39,8 @@ export async function askDirector(
   const { state, text, finding } = run.value
   if (state === 'OK') return { kind: 'passed', isFromDirector: true }
   const place = formatEndpoint(checker.address ?? '', checker.port ?? 0)
-  return {
-    kind: 'failed',
-    text: `${checker.type} of ${place}: ${shorten(finding.values?.symptom ?? text, 200)}`,
-    isFromDirector: true,
-  }
+  const symptom: string = shorten(finding.values?.symptom ?? text, 200)
+  return { kind: 'failed', text: `${checker.type} of ${place}: ${symptom}`, isFromDirector: true }
 }
 
 export function readAnswer(output: string): z.output<typeof answer> | undefined {
@@ -68,15 +65,8 @@ function spellCheck(checker: KnownChecker): string[] | undefined {
       : Array.from({ length: last - first + 1 }, (_, at) => first + at),
   )
   return [
-    ...[
-      '-I',
-      address,
-      '-p',
-      `${port}`,
-      '-u',
-      page.path,
-      ...(page.host === undefined ? [] : ['-H', page.host]),
-    ],
+    ...['-I', address, '-p', `${port}`, '-u', page.path],
+    ...(page.host === undefined ? [] : ['-H', page.host]),
     ...(type === 'SSL_GET' ? ['-S', '--no-verify'] : []),
     ...['-N', '-e', codes.flatMap(code => [`HTTP/1.0 ${code}`, `HTTP/1.1 ${code}`]).join()],
   ]

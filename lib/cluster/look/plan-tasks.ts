@@ -48,7 +48,7 @@ export async function listTasks(plan: Plan, layout: Layout, asking: Asking): Pro
     })
   const runCall = (call: Call, about: About, look?: Turn) =>
     runOnce(commandOf(call, checks), formatSiteKey({ ...about, port: about.port }), look)
-  const runHere = async (call: Call, about: About, look?: Turn) => ({
+  const runHere = async (call: Call, about: About, look?: Turn): Promise<Heard> => ({
     reports: [{ ...about, ...(await runCall(call, about, look)).report }],
   })
   const servicesOf = Map.groupBy(plan.services, ({ host }) => host)

@@ -1,16 +1,12 @@
 import type { Instance, View } from '../wire/answer.ts'
-import { listSightings } from '../wire/floating.ts'
+import { listSightings, type Sighting } from '../wire/floating.ts'
 import type { Layout } from '../wire/layout.ts'
 import type { Look } from '../wire/look.ts'
 import { observeUp } from './hosts.ts'
 import { Observation } from './observation.ts'
 import type { Parts, Vip } from './parts.ts'
 
-interface Claim {
-  readonly host: string
-  readonly instance: Instance
-  readonly isHeld: boolean
-}
+type Claim = Pick<Sighting, 'host' | 'instance' | 'isHeld'>
 
 /** Returns the search for a VIP. That includes the floating addresses of the site file. */
 export function indexVips(look: Look): Parts['findVip'] {

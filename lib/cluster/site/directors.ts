@@ -217,20 +217,16 @@ export function objectName(text: string): string {
 }
 
 function shorten(name: string, text: string): string {
-  if (byteLength(name) <= nameBytes) return name
+  if (Buffer.byteLength(name) <= nameBytes) return name
   const end = `-${digest(text)}`
   let left = nameBytes - end.length
   let short = ''
   for (const character of name) {
-    left -= byteLength(character)
+    left -= Buffer.byteLength(character)
     if (left < 0) break
     short += character
   }
   return `${short.trimEnd()}${end}`
-}
-
-function byteLength(text: string): number {
-  return new TextEncoder().encode(text).length
 }
 
 /** FNV-1a with 32 bits. */

@@ -20,9 +20,10 @@ export function listLocalServices(
   const { services } = site
   const vips = new Set(listMoving(directors, site))
   const balancedVips = new Set(balanced.map(({ service }) => service.kind === 'address' && service.address))
+  const keys = new Set(balanced.map(({ key }) => key))
   return Object.entries(services).flatMap(([key, { check }]) => {
     const { host: address = '', port, protocol } = parseSiteKey(key) ?? {}
-    if (port === undefined || !vips.has(address) || balanced.some(each => each.key === key)) return []
+    if (port === undefined || !vips.has(address) || keys.has(key)) return []
     if (balancedVips.has(address) && check === undefined) return []
     return { ...toLocalService(key, address, port, protocol), isLocal: true }
   })

@@ -257,3 +257,19 @@ export const statusOptions = {
 } as const
 
 export type StatusOptions = Values<typeof statusOptions>
+
+/** They decide what is asked, and how. The others only have an effect on the process of a generated service. */
+export const askingOptions = [
+  'ssh',
+  'ssh-option',
+  'check-nrpe',
+  'max-hosts',
+  'call',
+  'planned',
+  'preference',
+  'since',
+  'state',
+  'use-ipv4',
+  'use-ipv6',
+] as const
+export type AskingOption = (typeof askingOptions)[number]

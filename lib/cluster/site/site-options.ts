@@ -3,32 +3,17 @@ import type { State } from '../../core/state.ts'
 import { commonOptions } from '../../runtime/cli/common.ts'
 import { defaultsOf, type Parsed, parseOptions } from '../../runtime/cli/parse.ts'
 import { dropSwitchedOff, writeOption } from './call.ts'
-import { clusterOptions } from './options.ts'
+import { type AskingOption, askingOptions, clusterOptions } from './options.ts'
 import type { Site } from './site.ts'
 
 const table = { ...commonOptions, ...clusterOptions }
 
-/** They decide what is asked, and how. The others only have an effect on the process of a generated service. */
-const shared = [
-  'ssh',
-  'ssh-option',
-  'check-nrpe',
-  'max-hosts',
-  'call',
-  'planned',
-  'preference',
-  'since',
-  'state',
-  'use-ipv4',
-  'use-ipv6',
-] as const
-
-/** Each of these options that the site file has, with its value or its mistake. */
+/** Each of the asking options that the site file has, with its value or its mistake. */
 function parseShared({
   options,
-}: Site): { readonly name: (typeof shared)[number]; readonly parsed: Parsed<typeof table> }[] {
+}: Site): { readonly name: AskingOption; readonly parsed: Parsed<typeof table> }[] {
   const written = dropSwitchedOff(options.check_lvs_cluster)
-  return shared.flatMap(name => {
+  return askingOptions.flatMap(name => {
     const value = written[name]
     if (value === undefined) return []
     try {

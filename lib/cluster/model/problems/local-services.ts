@@ -89,42 +89,36 @@ function reportStandbys(
   { services, findVip }: Parts,
 ): Statement[] {
   const answers = services.flatMap(service => service.direct.map(each => ({ ...each, service })))
-  return answers.flatMap(({ host, key, problem, service }): Statement[] => {
-    if (
-      service.vip === undefined ||
-      problem === undefined ||
-      !isOwnFault(host, service, statements, findVip(service.vip))
-    )
-      return []
+  return answers.flatMap(({ host, key, problem, service }): Statement | Statement[] => {
+    const { vip, port } = service
+    if (vip === undefined || problem === undefined) return []
+    if (!isOwnFault(host, service, statements, findVip(vip))) return []
     // Its agent knows why.
     if (statements.some(each => each.host === host && each.values.role && each.services?.has(service)))
       return []
-    const { vip, port } = service
     const name = nameService(service)
     const action = look(
       `On ${host}, find the program. Read its log, and compare its settings with those on ${findVip(vip).holders[0] ?? 'the MASTER'}`,
       `sudo ${listSockets(service)} sport = :${port}`,
     )
-    return [
-      {
-        rule: 'standby-failed',
-        variant: problem.rule,
-        state,
-        text: problem.doesHurt
-          ? say`${thisHost} would not serve after a failover: it fails the request for ${name} (${problem.symptom})`
-          : say`the standby ${thisHost} still answers for ${name}, but with a problem (${problem.symptom})`,
-        host,
-        check: 'check_lvs_cluster',
-        place: 'director',
-        about: { vips: [vip], services: [key] },
-        vips: new Set([vip]),
-        services: new Set([service]),
-        clients: 'nothing yet',
-        values: { role: 'standby', reason: problem.rule, symptom: problem.symptom },
-        actions: [elsewhere(action)],
-        breaks: [],
-      },
-    ]
+    return {
+      rule: 'standby-failed',
+      variant: problem.rule,
+      state,
+      text: problem.doesHurt
+        ? say`${thisHost} would not serve after a failover: it fails the request for ${name} (${problem.symptom})`
+        : say`the standby ${thisHost} still answers for ${name}, but with a problem (${problem.symptom})`,
+      host,
+      check: 'check_lvs_cluster',
+      place: 'director',
+      about: { vips: [vip], services: [key] },
+      vips: new Set([vip]),
+      services: new Set([service]),
+      clients: 'nothing yet',
+      values: { role: 'standby', reason: problem.rule, symptom: problem.symptom },
+      actions: [elsewhere(action)],
+      breaks: [],
+    }
   })
 }
 
@@ -162,8 +156,7 @@ function addComparison(statement: Statement, all: readonly Statement[], parts: P
   const [service] = statement.services ?? []
   if (statement.place !== 'service' || statement.state === 'UNKNOWN' || service === undefined)
     return statement
-  const comparison =
-    service.scheduler === undefined ? compareDirectors(statement, service, all, parts) : undefined
+  const comparison = compareDirectors(statement, service, all, parts)
   if (comparison === undefined) return statement
   return {
     ...statement,
@@ -187,7 +180,7 @@ function isOwnFault(
   return !reasons.includes(own?.problem?.rule) && (usual !== undefined || ofVip.length === 0)
 }
 
-/** `d1 holds the VIP, but d2 answers well`; undefined if not exactly one director is known to hold it. */
+/** `d1 holds the VIP, but d2 answers well`; undefined for a virtual server, and unless exactly one director holds it. */
 function compareDirectors(
   { rule, values }: Statement,
   service: Service,
@@ -195,7 +188,7 @@ function compareDirectors(
   { findVip, findDirector }: Parts,
 ): string | undefined {
   const [holder, ...more] = findVip(service.vip).holders
-  if (holder === undefined || more.length > 0) return undefined
+  if (service.scheduler !== undefined || holder === undefined || more.length > 0) return undefined
   const reason = values.reason ?? rule
   const start = `${holder} holds the VIP`
   // The direct requests have no limit for their time.
