@@ -75,8 +75,8 @@ export type Extras = Partial<Pick<Finding, 'span' | 'actions' | 'details' | 'met
 
 /** Makes a statement without a rule. */
 export function state(level: Level, text: Phrase, extras: Extras = {}): Finding {
-  const verdict = level === 'advice' ? ({ state: 'OK', advice: true } as const) : { state: level }
-  return { kind: 'statement', ...verdict, text, details: [], metrics: [], children: [], ...extras }
+  if (level === 'advice') return { ...state('OK', text, extras), advice: true }
+  return { kind: 'statement', state: level, text, details: [], metrics: [], children: [], ...extras }
 }
 
 /** The facts of a problem. Only a rule with thresholds or an option lets the judge choose the state. */

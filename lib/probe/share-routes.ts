@@ -7,6 +7,8 @@ import type { CommandOutcome } from './programs/command.ts'
 
 /** Milliseconds between two programs that answer the same kind of question. */
 const intervalMs = 250
+/** After so many questions at once, the interval is longer. The checks of a large cluster wait for seconds anyway. */
+const crowd = { questions: 10, intervalMs: 600 }
 /** Seconds. If such a program hangs, each check asks for itself, within its own time limit. */
 const patience = 2
 const matchRoute = 'route get fibmatch'
@@ -41,20 +43,20 @@ function makeBatches(
   answer: (questions: readonly string[]) => Promise<Answers>,
   deadline: Deadline,
 ): (question: string) => Promise<CommandOutcome | undefined> {
-  let open: { readonly questions: Set<string>; readonly answers: Promise<Answers> } | undefined
+  let open: { readonly questions: string[]; readonly answers: Promise<Answers> } | undefined
   let earliest = 0
   const collect = () => {
-    const questions = new Set<string>()
+    const questions: string[] = []
     const answers = pause(Math.max(0, earliest - deadline.elapsed()), deadline).then(() => {
       open = undefined
-      earliest = deadline.elapsed() + intervalMs
-      return answer([...questions])
+      earliest = deadline.elapsed() + (questions.length < crowd.questions ? intervalMs : crowd.intervalMs)
+      return answer([...new Set(questions)])
     })
     return { questions, answers }
   }
   return async question => {
     open ??= collect()
-    open.questions.add(question)
+    open.questions.push(question)
     return (await open.answers).get(question)
   }
 }

@@ -2,17 +2,19 @@ import { resolve } from 'node:path'
 import { checksum } from '../../core/checksum.ts'
 import type { DirectorsOptions } from '../site/directors-options.ts'
 
+export type Naming = Pick<DirectorsOptions, 'site' | 'ssh-option'>
+
+/** Two clusters may use the same addresses, for example behind different jump hosts. */
+export function identifyCluster({ site, 'ssh-option': way }: Naming): string | readonly string[] {
+  return site === undefined ? way : resolve(site)
+}
+
 /**
- * The name under which a run remembers something about a cluster. Two clusters may use the same addresses, for example
- * behind different jump hosts.
+ * The name under which a run remembers something about a cluster.
  * @param subject what is remembered: `lvs1`
  * @param more whatever else tells it from others
  */
-export function nameInCache(
-  { site, 'ssh-option': way }: Pick<DirectorsOptions, 'site' | 'ssh-option'>,
-  subject: string,
-  ...more: readonly unknown[]
-): string {
-  const key = JSON.stringify([site === undefined ? way : resolve(site), subject, ...more])
+export function nameInCache(naming: Naming, subject: string, ...more: readonly unknown[]): string {
+  const key = JSON.stringify([identifyCluster(naming), subject, ...more])
   return `${subject.replace(/[^\w.-]/g, '_').slice(0, 100)}-${checksum(key).toString(16)}`
 }

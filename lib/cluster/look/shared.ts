@@ -3,15 +3,12 @@
  * nothing young enough asks for itself. So a run that hangs or is killed only costs logins.
  */
 
-import { resolve } from 'node:path'
-
 import type { Deadline } from '../../probe/deadline.ts'
 import type { Outcome } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
 import { version } from '../../runtime/version.ts'
-import type { DirectorsOptions } from '../site/directors-options.ts'
 import type { Sharing } from '../site/sharing.ts'
-import { nameInCache } from './last-known.ts'
+import { identifyCluster, type Naming, nameInCache } from './last-known.ts'
 
 /** A moment by two clocks. The uptime never jumps, but it stands still in a paused virtual machine. */
 export interface Moment {
@@ -33,15 +30,10 @@ export interface Shared {
   readonly age: number
 }
 
-type Naming = Pick<DirectorsOptions, 'site' | 'ssh-option'>
-
 /** @param more whatever else changes the answer */
 export function findPlace(naming: Naming, subject: string, ...more: readonly unknown[]): Place {
-  const cluster = naming.site === undefined ? naming['ssh-option'] : resolve(naming.site)
-  return {
-    name: nameInCache(naming, subject, ...more),
-    question: JSON.stringify([version, cluster, subject, ...more]),
-  }
+  const question: string = JSON.stringify([version, identifyCluster(naming), subject, ...more])
+  return { name: nameInCache(naming, subject, ...more), question }
 }
 
 /** The place for the outputs of the checks of one host. A generated service adds the user of `USER@HOST` as an option. */
