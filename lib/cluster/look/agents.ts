@@ -8,8 +8,9 @@ import { type Context, findSince, secondsLeft } from '../agent/run-check.ts'
 import { toOwnReport } from '../agent/summarize.ts'
 import { report } from '../rules/cluster.ts'
 import { agentCommands, agentWords, joinCall } from '../site/agent-commands.ts'
+import type { Director } from '../site/directors.ts'
 import type { ClusterOptions } from '../site/options.ts'
-import type { PlanHost } from '../site/plan.ts'
+import type { Plan, PlanHost } from '../site/plan.ts'
 import type { Site } from '../site/site.ts'
 import type { Report, View } from '../wire/answer.ts'
 import { splitAnswers } from '../wire/envelope.ts'
@@ -41,6 +42,13 @@ export type Asking = Context & {
   readonly survey?: Survey
   /** Does the work with this key only once in a run. A run makes a second plan if a director has changed. */
   once<Result>(key: readonly unknown[], work: () => Promise<Result>): Promise<Result>
+}
+
+/** All that is needed to ask a cluster further questions after a run. */
+export interface Found {
+  readonly directors: readonly Director[]
+  readonly plan: Plan
+  readonly asking: Asking
 }
 
 /** What an agent has answered. */

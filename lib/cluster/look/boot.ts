@@ -4,20 +4,18 @@ import { agentCommands, bootWords } from '../site/agent-commands.ts'
 import { systemOf } from '../site/agent-system.ts'
 import { wordsOf } from '../site/call.ts'
 import { addBoundServices } from '../site/local-calls.ts'
-import { makePlan } from '../site/make-plan.ts'
 import type { Plan, PlanHost } from '../site/plan.ts'
 import { nameOf } from '../site/plan-layout.ts'
 import { type HeardBoot, readBootAnswer } from '../wire/boot.ts'
+import type { Found } from './agents.ts'
 import { callAgent } from './transport.ts'
-import type { Found } from './whole-cluster.ts'
 
 /** Asks a host what it would restore after a reboot. */
 export async function askAboutBoot(
   host: PlanHost,
-  { directors, asking }: Omit<Found, 'plan'>,
+  { directors, plan: planned, asking }: Found,
 ): Promise<Outcome<HeardBoot>> {
   const { site, options } = asking
-  const planned: Plan = makePlan(directors, site)
   // Without a site file, the sockets of the directors show their services.
   const plan: Plan = options.site === undefined ? addBoundServices(planned, directors, site) : planned
   const local = plan.hosts.find(({ name }) => name === host.name)?.local

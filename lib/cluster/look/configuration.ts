@@ -7,38 +7,31 @@ import { joinWords } from '../../core/text.ts'
 import { summarize, toOwnReport } from '../agent/summarize.ts'
 import { report } from '../rules/cluster.ts'
 import { hasTrait } from '../rules/rule-index.ts'
-import { type Director, type DirectorSource, hasOnlyCopies, nameDirectors } from '../site/directors.ts'
+import { type Director, type DirectorSource, hasOnlyCopies } from '../site/directors.ts'
 import type { Plan } from '../site/plan.ts'
 import { findOutdated } from '../site/read-copy.ts'
 import { formatSiteKey } from '../site/service-key.ts'
 import { listStates } from '../site/site-options.ts'
 import type { Report } from '../wire/answer.ts'
-import type { Asking } from './agents.ts'
+import type { Asking, Found } from './agents.ts'
 import { compareDirectors } from './compare-directors.ts'
-import type { FoundCluster } from './survey.ts'
 
 /**
  * Compares the descriptions of the directors with each other, with their copies, and with the site file.
  * @param others the results of all other checks
  */
 export async function checkConfiguration(
-  { sources, silentPeers }: FoundCluster,
-  plan: Plan,
+  { directors, plan, asking }: Found,
+  silentPeers: readonly DirectorSource[],
   others: readonly Report[],
-  asking: Asking,
 ): Promise<Report[]> {
-  const directors = nameDirectors(sources, new Set())
-  const { current = [], absent = [] } = Object.groupBy(directors, each =>
-    each.isCurrent ? 'current' : 'absent',
-  )
-  const compared = compareDirectors(
-    current,
-    absent.map(({ model }) => model),
-  )
+  const current = directors.filter(({ isCurrent }) => isCurrent)
+  const absent = directors.flatMap(({ isCurrent, model }) => (isCurrent ? [] : model))
+  const compared = compareDirectors(current, absent)
   const own = (host: string, finding: Finding | undefined) =>
     finding === undefined ? [] : [toOwnReport(host, finding)]
   // What only an unknown director has would seem to be gone.
-  const isKnown = sources.every(each => each.description) || hasOnlyCopies(sources)
+  const isKnown = directors.every(each => each.description) || hasOnlyCopies(directors)
 
   // The site file accepts a difference in the same way as for a service that compares two copies.
   const states = listStates(asking.site, 'check_keepalived_config')

@@ -64,9 +64,10 @@ function listServices(heard: readonly Heard[]): Readiness[] {
 
 /** The two calls of an agent disagree about its VIPs. */
 function isTorn({ instances = [], services = [] }: View): boolean {
-  return services.some(service =>
-    instances.some(({ held, notHeld }) => (service.isHeld ? notHeld : held).includes(vipOfService(service))),
-  )
+  return services.some(({ key, isHeld }) => {
+    const vip: string = parseEndpoint(key.slice(key.indexOf(' ') + 1))?.host ?? ''
+    return instances.some(({ held, notHeld }) => (isHeld ? notHeld : held).includes(vip))
+  })
 }
 
 /** Seconds that a script gets to move an address, and that the second look needs after that. */
@@ -91,8 +92,4 @@ export async function awaitFloating(
   const arrived = unsettled.difference(listUnsettled(later))
   const hasFailed = ({ host, state }: Report): boolean => state !== 'OK' && arrived.has(host)
   return hasTime() ? repeat(later, ({ reports }) => reports.some(hasFailed)) : later
-}
-
-function vipOfService({ key }: Readiness): string {
-  return parseEndpoint(key.slice(key.indexOf(' ') + 1))?.host ?? ''
 }

@@ -6,7 +6,6 @@ import { AddressIndex } from '../site/address-index.ts'
 import type { Plan, PlanHost } from '../site/plan.ts'
 import { nameOf } from '../site/plan-layout.ts'
 import { hasTimedService } from '../site/site-options.ts'
-import type { Report } from '../wire/answer.ts'
 import type { Layout, VirtualService } from '../wire/layout.ts'
 import type { Asking, Heard } from './agents.ts'
 import { askDirectly, askThroughAgents } from './direct-requests.ts'
@@ -48,7 +47,7 @@ export async function runPlan(plan: Plan, layout: Layout, asking: Asking): Promi
   }
   const follow = async (running: Promise<Heard>) => {
     const heard = await running
-    lookEarly(findSuspects(heard.reports, index))
+    lookEarly(findSuspects([heard], index))
     return heard
   }
   // Early looks keep the order of the plan, as the real suspects do. So the limit cuts both lists at the same host.
@@ -96,13 +95,13 @@ export async function runPlan(plan: Plan, layout: Layout, asking: Asking): Promi
   const isInterrupted = secondsLeft(asking.deadline) >= secondLook ? matchInterrupted(results) : () => false
   if (mayBeStarting(results) && results.some(isInterrupted)) await pause(startMs, asking.deadline)
   const first = await awaitFloating(await repeat(results, isInterrupted), repeat, layout, asking.deadline)
-  const chosen = select(findSuspects(reportsOf(first), index)).slice(0, most)
+  const chosen = select(findSuspects(first, index)).slice(0, most)
   const heard = [...first, ...(await runInTurns(chosen, lookOnce))]
   const views = heard.flatMap(({ view }) => view ?? [])
   const direct = await askedDirectly
   return {
     layout,
-    reports: reportsOf(heard),
+    reports: heard.flatMap(({ reports }) => reports),
     views,
     ...(directors.length > 0 && {
       direct: [...direct, ...(await askThroughAgents(directors, views, direct, checks, asking))],
@@ -111,16 +110,13 @@ export async function runPlan(plan: Plan, layout: Layout, asking: Asking): Promi
   }
 }
 
-function reportsOf(heard: readonly Heard[]): Report[] {
-  return heard.flatMap(({ reports }) => reports)
-}
-
 function countServers(hosts: readonly PlanHost[]): number {
   return hosts.filter(({ kind }) => kind === 'real server').length
 }
 
 /** The real servers and VIPs that some problem points to. Real servers that it names come first. */
-function findSuspects(reports: readonly Report[], index: AddressIndex): string[] {
+function findSuspects(heard: readonly Heard[], index: AddressIndex): string[] {
+  const reports = heard.flatMap(each => each.reports)
   const subjects = reports.flatMap(report =>
     report.problems.map(problem =>
       index.findSubjects(report, problem.about ?? index.readMentions(problem.mentions)),

@@ -10,7 +10,7 @@ import { systemOf } from '../site/agent-system.ts'
 import type { DirectorsOptions } from '../site/directors-options.ts'
 import type { Site } from '../site/site.ts'
 import { describeSilence, explainNrpe, explainSsh } from './explain.ts'
-import { nameInCache } from './last-known.ts'
+import { type Naming, nameInCache } from './last-known.ts'
 import { chooseLogin, logIn, writeRemoteCommand } from './ssh.ts'
 
 /** A host with an agent. */
@@ -40,6 +40,7 @@ export type Reaching = Pick<Context, 'probes' | 'deadline' | 'progress'> & {
     Partial<Parameters<typeof chosenFamily>[0]>
 }
 
+const anyCluster: Naming = { site: undefined, 'ssh-option': [] }
 const pluginFolders = [...listSystems().map(({ plugins }) => plugins), '/usr/local/nagios/libexec']
 /** A packet of version 2 has 1,023 bytes of text. check_nrpe adds a newline, and half a character grows by up to two bytes. */
 const cutBytes = { least: 1_024, most: 1_026 }
@@ -93,12 +94,7 @@ async function runNrpe(
     return run.ok ? success({ ...run.value, stdout: run.value.stdout.replace(fallbackNotice, '') }) : run
   }
   // NRPE 3 needs -3, but NRPE 4 refuses it. After a wrong guess, NRPE logs an error, and check_nrpe falls back to version 2.
-  const name = nameInCache(
-    { site: undefined, 'ssh-option': [] },
-    `nrpe-${address}`,
-    site.nrpe.port,
-    program.value,
-  )
+  const name = nameInCache(anyCluster, `nrpe-${address}`, site.nrpe.port, program.value)
   const known = await probes.recall(name)
   const isVersion3: boolean = known.ok && known.value.text === '3'
   const first = await ask(isVersion3)

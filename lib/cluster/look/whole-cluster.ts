@@ -4,7 +4,7 @@ import { shareRoutes } from '../../probe/share-routes.ts'
 import { type Context, type Gathered, secondsLeft } from '../agent/run-check.ts'
 import { describeFailure } from '../agent/summarize.ts'
 import { nameCluster } from '../site/command-line.ts'
-import { type Director, type DirectorSource, hasOnlyCopies, nameDirectors } from '../site/directors.ts'
+import { type DirectorSource, hasOnlyCopies, nameDirectors } from '../site/directors.ts'
 import { emptyLayout } from '../site/layout.ts'
 import { addBoundServices, listBoundPorts, narrowToStandbys } from '../site/local-calls.ts'
 import { makePlan } from '../site/make-plan.ts'
@@ -17,7 +17,7 @@ import { Refusal } from '../site/refusal.ts'
 import type { Site } from '../site/site.ts'
 import { listStates } from '../site/site-options.ts'
 import type { Look } from '../wire/look.ts'
-import type { Asking } from './agents.ts'
+import type { Asking, Found } from './agents.ts'
 import { checkConfiguration } from './configuration.ts'
 import { listOrigins, toSource } from './origins.ts'
 import { findPlannedHosts } from './planned-hosts.ts'
@@ -64,9 +64,10 @@ export async function surveyWhole(given: ClusterOptions, context: Context): Prom
     if (options.configuration) await survey.finish()
     const { plan, gathered } = await runRounds(survey, asking)
     if (plan === undefined) return { look: finish(gathered) }
-    const found = await survey.finish(0)
-    const compared = await checkConfiguration(found, plan, gathered.reports, asking)
-    const directors = nameDirectors(found.sources, new Set())
+    const { sources, silentPeers } = await survey.finish(0)
+    const directors = nameDirectors(sources, new Set())
+    const found: Found = { directors, plan, asking }
+    const compared = await checkConfiguration(found, silentPeers, gathered.reports)
     refuseUnknownPreferences(directors, given.preference, '--preference')
     const failoverStates = [...listStates(site, 'check_lvs_failover')]
     const look = finish({
@@ -83,7 +84,7 @@ export async function surveyWhole(given: ClusterOptions, context: Context): Prom
       ...(plan.notes.length > 0 && { notes: plan.notes }),
       ...findPlannedHosts(options, gathered.layout),
     })
-    return { look, found: { directors, plan, asking }, compared: compared.length }
+    return { look, found, compared: compared.length }
   } catch (error) {
     return { look: finish(refuse(error, given)) }
   }
@@ -184,11 +185,4 @@ function refuse(error: unknown, { cluster }: ClusterOptions): Gathered {
   if (!(error instanceof Refusal || error instanceof RangeError)) throw error
   const problem = describeFailure(error.message, error instanceof Refusal ? error.hint : undefined)
   return { problem, layout: emptyLayout(cluster ?? 'lvs'), reports: [], views: [] }
-}
-
-/** All that is needed to ask a cluster further questions after a run. */
-export interface Found {
-  readonly directors: readonly Director[]
-  readonly plan: Plan
-  readonly asking: Asking
 }

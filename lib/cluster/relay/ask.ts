@@ -21,10 +21,8 @@ export async function askRelay(
   try {
     const written: Site = others.site === undefined ? emptySite : await readSiteFile(others.site, probes)
     const options = addSiteOptions({ ...defaultsOf(directorsOptions), ...others }, written)
-    const site: Site = {
-      ...addTransport(written, options),
-      transport: command === undefined ? 'ssh' : 'nrpe',
-    }
+    const transport = command === undefined ? 'ssh' : 'nrpe'
+    const site: Site = { ...addTransport(written, options), transport }
     const answer = await callAgent(
       { name: address, address, family: site.system },
       { command: command ?? '', check, words: () => words },

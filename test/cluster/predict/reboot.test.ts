@@ -272,8 +272,9 @@ describe('a real server', () => {
 
   test('with an older agent: it cannot tell, and shows the way out', async () => {
     const cluster: Cluster = makePair()
-    const host =
-      makePlan(listSources(), emptySite).hosts.find(({ kind }) => kind === 'real server') ?? expect.fail()
+    const directors = nameDirectors(listSources(), new Set())
+    const plan = makePlan(directors, emptySite)
+    const host = plan.hosts.find(({ kind }) => kind === 'real server') ?? expect.fail()
     const asked: string[] = []
     const command: Probes['command'] = async (_, argv) => {
       asked.push(argv.at(-1) ?? '')
@@ -292,11 +293,7 @@ describe('a real server', () => {
       site: { ...emptySite, transport: 'ssh' },
       options: {},
     } as unknown as Asking
-    const result = judgeReturn(
-      cluster,
-      host.address,
-      await askAboutBoot(host, { directors: nameDirectors(listSources(), new Set()), asking }),
-    )
+    const result = judgeReturn(cluster, host.address, await askAboutBoot(host, { directors, plan, asking }))
     expect(asked).toEqual([
       expect.stringMatching(`--call 'check_lvs_realserver .*--vip ${vip} -p 80.*' --boot$`),
     ])
