@@ -13,6 +13,10 @@ export interface Step {
 
 const asNobody = 'setpriv --reuid=nobody --regid=nogroup --clear-groups env HOME="$PWD.home"'
 
+/** Some kernels share the processors by session, and each step has its own. */
+const shareProcessors = (nice: number): string =>
+  `{ echo ${nice} >/proc/self/autogroup; } 2>/dev/null || true`
+
 /** The user nobody follows the README in a clone of its own, with this version of npm. */
 const startWithNpm = (version: string): string => `git clone --quiet --no-hardlinks . ../npm-${version}
 cd ../npm-${version}
@@ -28,13 +32,19 @@ export const stages: readonly (readonly Step[])[] = [
     {
       name: 'prepare',
       about: 'the packages and downloads of the tests',
-      script: 'npm run test:prepare -- system lab',
+      // It takes longest, and mostly uses one processor. So the other steps must not delay it.
+      script: `${shareProcessors(-5)}\nnpm run test:prepare -- system lab`,
     },
     { name: 'build', about: 'the program', script: 'scripts/offline npm run build -- --quiet' },
     {
       name: 'start',
       about: "npm ci and npm start as nobody, with Debian's npm",
       script: startWithNpm('9.2.0'),
+    },
+    {
+      name: 'fuzz',
+      about: 'the fuzzer, always with the same cases',
+      script: 'npm run fuzz -- --cases 60 --seed 1',
     },
     { name: 'start-npm-10', about: 'the same with npm 10', script: startWithNpm('10'), isSlow: true },
   ],
@@ -64,12 +74,7 @@ export const stages: readonly (readonly Step[])[] = [
       name: 'static',
       about: 'format, lint, types and generated files',
       // It has no time limits, so it only takes the time that the others leave.
-      script: '{ echo 19 >/proc/self/autogroup; } 2>/dev/null || true\nnice -n 19 npm run check -- --static',
-    },
-    {
-      name: 'fuzz',
-      about: 'the fuzzer, always with the same cases',
-      script: 'npm run fuzz -- --cases 60 --seed 1',
+      script: `${shareProcessors(19)}\nnice -n 19 npm run check -- --static`,
     },
   ],
   [
