@@ -9,10 +9,15 @@ import { join } from 'node:path'
 import { type BareRoot, makeBareRoot } from '../test/support/bare-root.ts'
 import { describeMissing } from '../test/support/requirements.ts'
 
-/** The tests in these places start programs, or depend on their user or on the machine's network. */
+/**
+ * These tests start other programs, or depend on their user or on the machine's network. Tests that only start our program
+ * are not listed: test/packages/deb.system.test.ts runs each check on a bare Debian.
+ */
 const usingSystem: readonly string[] = [
-  ...['commands/init/', 'commands/objects/publish/', 'commands/serve/', 'contract/binary'],
-  ...['e2e/', 'hostile/', 'packages/', 'probe/', 'runtime/'],
+  ...['commands/init/init', 'commands/objects/publish/', 'commands/serve/self', 'packages/'],
+  ...['e2e/build', 'e2e/demo', 'e2e/ipvs-drift', 'e2e/keepalived-config'],
+  ...['probe/files/', 'probe/host/log', 'probe/http/http', 'probe/net/', 'probe/programs/'],
+  ...['runtime/extra-opts', 'runtime/print'],
 ].map(place => `test/${place}`)
 
 process.exitCode = await main(process.argv.slice(2))
