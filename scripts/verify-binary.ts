@@ -73,16 +73,16 @@ async function verifyEnvironment(
   checks: readonly string[],
   port: string,
 ): Promise<{ calls: number; complaints: string[] }> {
-  const cases = checks.flatMap(check => [
+  const cases = checks.flatMap(check =>
     // The further calls of most checks load no other part of Node.js, so one environment is enough for them.
-    ...listCalls(check).filter(({ argv }, at) => environment === bare || at === 0 || argv.includes('PORT')),
-    ...(environment === bare ? listMoreCalls(check) : []),
-  ])
-  const calls = cases.flatMap(each => {
+    listCalls(check).filter(({ argv }, at) => environment === bare || at === 0 || argv.includes('PORT')),
+  )
+  const more = environment === bare ? checks.flatMap(listMoreCalls) : []
+  const calls = [...cases, ...more].flatMap(each => {
     const argv = each.argv.map(word => (word === 'PORT' ? port : word))
     const direct = { each, file: join(dist, each.check), argv }
     const viaProgram = { each, file: join(dist, program), argv: [each.check, ...argv] }
-    return environment === bare ? [direct, viaProgram] : [direct]
+    return environment === bare && cases.includes(each) ? [direct, viaProgram] : [direct]
   })
   const complaints: string[] = []
   for (const { each, file, argv } of calls) {
