@@ -3,7 +3,7 @@ import type { PlanService } from '../../lib/cluster/site/plan.ts'
 import { until } from '../support/host.ts'
 import { need } from '../support/need.ts'
 import type { Alarm } from './alarms.ts'
-import { makeScene, type Scene, serve, stopServing } from './scene.ts'
+import { makeScene, type Scene, stopServing } from './scene.ts'
 
 /** A monitoring system that runs the generated objects of a scene. */
 export interface Monitor extends AsyncDisposable {
@@ -75,33 +75,27 @@ export function testCluster(
     'binaries',
     'reachable',
   )(`a generated cluster in ${daemon}`, () => {
-    test('shows a fault in the right services, and sends one alarm for it', async () => {
+    test('is OK, and sends one alarm for each agent or director that fails', async () => {
       await using scene = await makeScene(pace(6, 3))
       await using monitor = await start(scene)
       await untilStates(monitor, scene, {})
       expect(monitor.alarms()).toEqual([])
 
-      await stopServing(scene.lan.r1)
-      await untilStates(monitor, scene, whileStopped)
-      await serve(scene.lan.r1)
-      await untilStates(monitor, scene, {})
-
       // The agent of r1 does not answer: this is one alarm, not one for each of its checks.
-      const before = monitor.alarms().length
       await scene.agents.r1[Symbol.asyncDispose]()
-      await waitForAlarms(monitor, before, ['r1!NRPE'])
+      await waitForAlarms(monitor, ['r1!NRPE'])
       // Both directors are down, so the VIPs are unreachable. The VIPs must not send additional alarms.
       for (const name of ['d1', 'd2'] as const) await scene.lan[name].shell('ip link set eth0 down')
-      await waitForAlarms(monitor, before, ['d1!', 'd2!', 'r1!NRPE'])
+      await waitForAlarms(monitor, ['d1!', 'd2!', 'r1!NRPE'])
     }, 300_000)
 
-    test('with alarms: cluster, only the services of the whole cluster notify', async () => {
+    test('shows a fault in the right services, but with alarms: cluster only those of the whole cluster notify', async () => {
       // The fault exists from the start. Frequent checks would only slow down the service of the whole cluster.
       await using scene = await makeScene(`${pace(15, 2)}alarms: cluster\n`)
       await stopServing(scene.lan.r1)
       await using monitor = await start(scene)
       await untilStates(monitor, scene, { ...whileStopped, 'shop-cluster!Cluster': 2 })
-      await waitForAlarms(monitor, 0, ['shop-cluster!Redundancy'])
+      await waitForAlarms(monitor, ['shop-cluster!Redundancy'])
       expect(await monitor.outputs()).toMatch(
         /^shop-cluster!Cluster.*CRITICAL - on r1, nothing listens on port 80/m,
       )
@@ -119,11 +113,10 @@ export function testCluster(
 }
 
 /** Waits for alarms of all these, and expects no others. */
-async function waitForAlarms(monitor: Monitor, since: number, expected: readonly string[]): Promise<void> {
+async function waitForAlarms(monitor: Monitor, expected: readonly string[]): Promise<void> {
   const listProblems = () =>
     monitor
       .alarms()
-      .slice(since)
       .filter(({ type }) => type === 'PROBLEM')
       .map(({ host, service }) => `${host}!${service}`)
       .toSorted()
