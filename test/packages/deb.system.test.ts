@@ -5,8 +5,8 @@ import { promisify } from 'node:util'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { registry } from '../../plugins/index.ts'
 import { type BareRoot, makeBareRoot } from '../support/bare-root.ts'
+import { makeHostPackage } from '../support/host-package.ts'
 import { need } from '../support/need.ts'
-import { makePackages } from '../support/packages.ts'
 import { makeFolder, type TemporaryFolder } from '../support/temporary.ts'
 import { expectWorks } from './calls.ts'
 import { expectPrintedCommandsWork, expectStatus } from './printed.ts'
@@ -26,6 +26,7 @@ need(
   'root',
   'packagers',
   'bareRoot',
+  'hostRoot',
 )('the package for Debian', () => {
   let folder: TemporaryFolder
   let root: BareRoot
@@ -41,7 +42,7 @@ need(
   beforeAll(async () => {
     folder = makeFolder()
     root = await makeBareRoot()
-    ;[deb = ''] = await makePackages(folder.path, '--arch', process.arch, '--format', 'deb', '--fast')
+    deb = (await makeHostPackage()).deb
     await run('sh', ['-ec', makeOlder, deb], { cwd: folder.path })
     copyFileSync(deb, join(root.path, 'tmp/new.deb'))
     copyFileSync(join(folder.path, 'older.deb'), join(root.path, 'tmp/older.deb'))

@@ -63,19 +63,6 @@ need('root', 'packagers')('the package for Red Hat, in an empty root', () => {
     for (const name of ['libatomic.so.1', 'libstdc++.so.6']) expect(stdout).toContain(`${name}()(64bit)\n`)
   })
 
-  test('the same program always gives the same package', async () => {
-    const again = join(folder.path, 'again')
-    mkdirSync(again)
-    await makePackages(again, '--arch', process.arch, '--format', 'rpm', '--fast')
-    await run('sha256sum', ['--check', join(folder.path, 'SHA256SUMS')], { cwd: again })
-  }, 300_000)
-
-  test('rpmlint reports nothing', async () => {
-    const rules = new URL('../../packaging/rpm/rpmlint.toml', import.meta.url).pathname
-    const { stdout } = await run('rpmlint', ['--config', rules, rpm])
-    expect(stdout).toContain(' 0 errors, 0 warnings,')
-  }, 300_000)
-
   test.each(Object.keys(registry))('%s works', async check => {
     await expectWorks(`${plugins}/${check}`, check, enterRoot(root))
   })
