@@ -141,11 +141,16 @@ for (let i = 0; i < ${requests}; i++) {
   setTimeout(() => socket.close(), 3000).unref()
 }`
 
-/** With TLS: by name, and with the certificate authority of the lab. */
+/**
+ * All requests in one process. The server closes each connection, so each request gets a new one.
+ * With TLS: by name, and with the certificate authority of the lab.
+ */
 function curl(url: string): string {
   const { protocol, hostname } = new URL(url)
-  if (protocol === 'http:') return `curl -sS --max-time 5 '${url}'`
-  return `curl -sS --max-time 5 --cacert /run/lvs/ca.pem --resolve ${siteName}:443:${hostname} https://${siteName}/`
+  const start = 'curl -sS --fail-early --max-time 5'
+  if (protocol === 'http:') return start + ` '${url}'`.repeat(requests)
+  const trust = `--cacert /run/lvs/ca.pem --resolve ${siteName}:443:${hostname}`
+  return `${start} ${trust}${` https://${siteName}/`.repeat(requests)}`
 }
 
 need(
@@ -181,7 +186,7 @@ need(
         )
         return
       }
-      const pages = await m.shell(`for i in $(seq ${requests}); do ${curl(url)}; done`)
+      const pages = await m.shell(curl(url))
       const served = pages
         .trim()
         .split('\n')
@@ -221,7 +226,8 @@ need(
       // Only the directors reach a real server behind NAT.
       const isDirect = servedBy[0] !== 'n1'
       const family = vip.includes(':') ? 6 : 4
-      const verdict = await ask(cluster.hosts.m, 'check_vip_service', [
+      // The matrix runs this check as the binary.
+      const verdict = await ask(cluster.hosts.m.agent, 'check_vip_service', [
         ...['-I', vip, '-H', siteName, '-p', number, '-s', 'Welcome', '--connections', '4', ...tls],
         ...(isDirect ? servedBy : []).flatMap(name => {
           const address = addressOf(name, family)
