@@ -1,3 +1,4 @@
+import { runCheck } from '../../plugins/index.ts'
 import { type Run, runBinary, runProgram } from '../support/binary.ts'
 import { type Host, makeHost } from '../support/host.ts'
 import { type Case, ourCommand, type Peer, splitWords } from './case.ts'
@@ -30,7 +31,11 @@ export function openRunner(): Runner {
       const key = [name, ...choice, each.scene, each.words].join(' ')
       const asked =
         known.get(key) ??
-        fill(each).then(async argv => runBinary(name, [...choice, ...argv], await optionsOf(each)))
+        fill(each).then(async argv =>
+          isPlain(each)
+            ? runHere([name, ...choice, ...argv])
+            : runBinary(name, [...choice, ...argv], await optionsOf(each)),
+        )
       known.set(key, asked)
       return asked
     },
@@ -39,6 +44,19 @@ export function openRunner(): Runner {
       await (await isolated)?.[Symbol.asyncDispose]()
     },
   }
+}
+
+/**
+ * Such a case needs no process of its own, which costs ten times as much as the check. It has no certificate to trust,
+ * no name to resolve, and no time limit or threshold that other cases in this process could disturb.
+ */
+function isPlain({ scene, words }: Case): boolean {
+  return (scene === 'web' || scene === 'mail') && !/(?:^| )--?[twc]|\.invalid/.test(words)
+}
+
+async function runHere(words: readonly string[]): Promise<Run> {
+  const { exitCode, stdout, stderr = '' } = await runCheck(words, new AbortController().signal)
+  return { exitCode, signal: null, stdout, stderr }
 }
 
 /** Its resolver reads only /etc/hosts: an unknown name has no address, and no query is sent. */
