@@ -271,7 +271,9 @@ need(...bootNeeds)('docs/setup.md, on stock hosts with an include folder and thr
     const [command = 'false'] = /lvs-checks objects .*/.exec(`${more}\n${output}`) ?? []
     const [reload = 'false'] = /^systemctl reload .*/m.exec(step(4, 'nagios4')) ?? []
     await monitor.shell(`${command}\n${reload}`)
-    await expectStates(monitor, nagios, { [service]: 0, 'shop-vip-192.0.2.11!Ping': 0 })
+    // Nagios loses a forced check during its reload. The new service shows that the reload has ended.
+    await expectStates(monitor, nagios, { 'shop-vip-192.0.2.11!Ping': 0 })
+    await expectStates(monitor, nagios, { [service]: 0 })
   })
 
   test('the user of the agent sees that the unit of a closed port has failed, and the hint starts it', async () => {
