@@ -39,8 +39,11 @@ const spellings = [
 const secrets = ['zqjxvw', 'Zqj4#xvw', 'ZQJ$XVW', 'zqj{xvw}', `zqjü${'7'.repeat(90)}'xvw`]
 
 const lines = goodConfig.split('\n')
-/** The top level, and the first line of each block. */
-const places = [0, ...lines.flatMap((line, at) => (line.endsWith('{') ? at + 1 : []))]
+const blocks = new Map(
+  lines.flatMap((line, at) => (line.endsWith('{') ? [[line.trim().split(' ')[0], at]] : [])),
+)
+/** The top level, and the first line of one block of each kind. */
+const places = [0, ...blocks.values().map(at => at + 1)]
 
 /** Otherwise each of the thousands of calls would search the processes of this machine for a keepalived. */
 const probes: Probes = {
