@@ -48,11 +48,8 @@ export async function answerAll(options: ClusterOptions, context: Context): Prom
 /** NRPE takes no arguments. Its other commands only count if its files have the running call too. */
 async function findInNrpe(running: readonly string[], probes: Probes): Promise<string[]> {
   const { commands } = await readNrpe(probes)
-  const [status, describe, services = []] = [
-    agentCommands.status,
-    agentCommands.describe,
-    agentCommands.services,
-  ].map(name => readAgentCalls(commands[name]))
-  if (describe === undefined || status?.join('\n') !== running.join('\n')) return []
-  return [describe[0] ?? 'check_lvs_director', ...services]
+  const callsOf = (name: keyof typeof agentCommands) => readAgentCalls(commands[agentCommands[name]])
+  const describe = callsOf('describe')
+  if (describe === undefined || callsOf('status')?.join('\n') !== running.join('\n')) return []
+  return [describe[0] ?? 'check_lvs_director', ...(callsOf('services') ?? [])]
 }

@@ -4,11 +4,7 @@ import type { LocalFacts } from '../../checks/lvs-director/facts.ts'
 import { formatEndpoint } from '../../core/endpoint.ts'
 import { formatService } from '../../core/service.ts'
 import { formats } from '../../parsers/host/formats.ts'
-import {
-  type ConnectionSample,
-  type Print,
-  summarizeConnections,
-} from '../../parsers/ipvs/connection-sample.ts'
+import { type Print, summarizeConnections } from '../../parsers/ipvs/connection-sample.ts'
 import type { TableService } from '../../parsers/ipvs/table.ts'
 import { withinSeconds } from '../../probe/deadline.ts'
 import { readServiceCounters } from '../../probe/host/ipvs.ts'
@@ -19,9 +15,9 @@ import { type Kernel, kernelSettings, type Load } from '../../simulation/ipvs/ke
 import type { View } from '../wire/answer.ts'
 import { type Context, secondsLeft } from './run-check.ts'
 
-export interface Reading {
-  readonly settings: Kernel['settings']
-  readonly sample?: ConnectionSample & { readonly isWhole: boolean }
+export interface Reading extends Pick<Kernel, 'settings' | 'sample'> {
+  /** Only those of a whole list. */
+  readonly prints?: readonly Print[]
 }
 
 /** About 3,500 connections of IPv4. For each page of the file, the kernel walks through its list from the beginning. */
@@ -40,7 +36,9 @@ export async function readKernel(pid: number | undefined, probes: Probes): Promi
   }
   if (!text.ok) return { settings }
   const isWhole = text.value.length < sampleSize - longestLine
-  return { settings, sample: { ...summarizeConnections(text.value), isWhole } }
+  const { prints, ...counts } = summarizeConnections(text.value)
+  const sample = { isWhole, hasFingerprints: isWhole && prints !== undefined, ...counts }
+  return { settings, sample, prints: isWhole ? prints : undefined }
 }
 
 /** @param own what readKernel() has found in our own network namespace */
@@ -54,26 +52,13 @@ export async function describeKernel(
   const { pid, source, services } = table.value
   const isElsewhere = isTableElsewhere(expected.value, director)
   const isKnown = expected.value.global.ipvsNamespace === undefined && pid !== undefined
-  const { settings, sample } = !isElsewhere ? own : isKnown ? await readKernel(pid, probes) : nothing
-  const prints = sample?.isWhole ? sample.prints : undefined
-  return {
-    settings,
-    // `ipvsadm -S` shows no connections.
-    services: source === 'save' ? undefined : listLoads(services, prints ?? []),
-    sample: sample && {
-      isWhole: sample.isWhole,
-      hasFingerprints: prints !== undefined,
-      idleShare: sample.idleShare,
-      ended: sample.ended,
-      endedCopies: sample.endedCopies,
-      remembered: sample.remembered,
-      flows: sample.flows,
-    },
-  }
+  const { prints = [], ...kernel } = !isElsewhere ? own : isKnown ? await readKernel(pid, probes) : nothing
+  // `ipvsadm -S` shows no connections.
+  return { ...kernel, services: source === 'save' ? undefined : listLoads(services, prints) }
 }
 
 /** True if the table is in another network namespace than this process. */
-export function isTableElsewhere({ global }: ExpectedFacts, director: LocalFacts | undefined): boolean {
+function isTableElsewhere({ global }: ExpectedFacts, director: LocalFacts | undefined): boolean {
   return (
     global.ipvsNamespace !== undefined ||
     (director?.keepalived.ok === true && director.keepalived.value.running?.network === 'other')
@@ -104,11 +89,12 @@ function listLoads(services: readonly TableService[], prints: readonly Print[]):
   })
 }
 
-/** The traffic of each virtual server. No verdict needs it, so a failure only leaves it unknown. */
-
 const mostSeconds = 2
 
-/** @param mayUseSudo a check of this run has --firewall */
+/**
+ * The traffic of each virtual server. No verdict needs it, so a failure only leaves it unknown.
+ * @param mayUseSudo a check of this run has --firewall
+ */
 export async function gatherCounters(
   { table, expected }: DriftFacts,
   director: LocalFacts | undefined,

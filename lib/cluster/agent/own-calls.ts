@@ -75,14 +75,7 @@ async function chooseByVips({ probes, deadline }: Context): Promise<Calls> {
     const isTunnel = ['tunl0', 'ip6tnl0'].includes(name)
     if (name !== 'lo' && kind !== 'dummy' && !isTunnel) return []
     const vips = addresses.filter(({ address, scope }) => scope !== 'link' && !/^127\.|^::1$/.test(address))
-    if (vips.length === 0) return []
-    return [
-      [
-        'check_lvs_realserver',
-        '--method',
-        isTunnel ? 'TUN' : 'DR',
-        ...vips.flatMap(each => ['--vip', each.address]),
-      ],
-    ]
+    const words: string[] = vips.flatMap(each => ['--vip', each.address])
+    return vips.length === 0 ? [] : [['check_lvs_realserver', '--method', isTunnel ? 'TUN' : 'DR', ...words]]
   })
 }

@@ -85,19 +85,12 @@ export async function runCheck(
   if ('exitCode' in call) return notChecked(name, '', `${name}: ${call.reason ?? 'this call checks nothing'}`)
   const target = describeTarget(call)
   const left = secondsLeft(deadline)
-  const isLate = left < Math.min(leastSeconds, call.values.timeout)
-  if (isLate && isStarved(deadline))
-    return notChecked(
-      name,
-      target,
-      `no time was left for ${name}: ${overload.text}`,
-      'timeout',
-      overload.hint,
-    )
-  if (isLate)
-    return notChecked(name, target, `no time was left for ${name} within ${deadline.seconds} s`, 'timeout', [
-      fix('Use a larger -t'),
-    ])
+  if (left < Math.min(leastSeconds, call.values.timeout)) {
+    const late = `no time was left for ${name}`
+    return isStarved(deadline)
+      ? notChecked(name, target, `${late}: ${overload.text}`, 'timeout', overload.hint)
+      : notChecked(name, target, `${late} within ${deadline.seconds} s`, 'timeout', [fix('Use a larger -t')])
+  }
   const values = { ...call.values, timeout: Math.min(call.values.timeout, left) }
   const isHurried = !listGiven(call).some(option => option.name === 'timeout')
   using _ = context.progress?.waitFor(subject)

@@ -19,11 +19,10 @@ const longestText = 1_000
 export function summarize(
   finding: Finding,
 ): Pick<Report, 'state' | 'problems' | 'metrics' | 'filterGrant' | 'shares' | 'unchecked'> {
-  const problems = worstFirst(statementsOf(finding).filter(({ state }) => state !== 'OK'))
-  const excused = statementsOf(finding).find(
-    ({ rule, state }) => rule === 'firewall-unreadable' && state === 'OK',
-  )
-  const shares = statementsOf(finding).filter(({ rule = '', advice }) => advice && rule in shareRules)
+  const statements: Finding[] = statementsOf(finding)
+  const problems = worstFirst(statements.filter(({ state }) => state !== 'OK'))
+  const excused = statements.find(({ rule, state }) => rule === 'firewall-unreadable' && state === 'OK')
+  const shares = statements.filter(({ rule = '', advice }) => advice && rule in shareRules)
   return {
     ...(shares.length > 0 && { shares: shares.slice(0, 3).map(toProblem) }),
     ...(excused && { filterGrant: excused.actions?.[0]?.command ?? '' }),

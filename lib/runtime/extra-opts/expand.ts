@@ -2,8 +2,8 @@ import { quote } from '../../core/text.ts'
 import { type Failure, failure, type Outcome, success } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
 import { commonOptions } from '../cli/common.ts'
-import type { Option, Table } from '../cli/option.ts'
-import { type Given, type Parsed, parseOptions, textsOf } from '../cli/parse.ts'
+import type { Option, Table, Values } from '../cli/option.ts'
+import { type Given, parseOptions, textsOf } from '../cli/parse.ts'
 import { findOption, isOff, readEntry } from './entry.ts'
 import { type Entry, readSection } from './section.ts'
 
@@ -45,15 +45,18 @@ export async function readFileWords(
   return writeWords(syntax.table, entries, scan(syntax, argv) ?? [])
 }
 
-/** Parses the words of a check with one mode, with its --extra-opts. */
-export async function parseWithFiles<T extends Table>(
+/** Parses the words of a --call of a check with one mode, with its --extra-opts. */
+export async function parseCall<T extends Table>(
   check: string,
-  table: T,
+  options: T,
   argv: readonly string[],
   probes: Probes,
-): Promise<Parsed<T>> {
+): Promise<Outcome<Values<typeof commonOptions & T>>> {
+  const table = { ...commonOptions, ...options }
   const words = await readFileWords(check, [{ table }], argv, probes)
-  return words.ok ? parseOptions(table, [...words.value, ...argv]) : { ok: false, problem: words.text }
+  if (!words.ok) return failure('malformed', `--call: ${words.text}`)
+  const parsed = parseOptions(table, [...words.value, ...argv])
+  return parsed.ok ? success(parsed.values) : failure('malformed', `--call: ${parsed.problem}`)
 }
 
 function scan({ table, positional }: Syntax, argv: readonly string[]): readonly Given[] | undefined {

@@ -15,8 +15,7 @@ import { readInterfaces } from '../../../probe/host/iproute.ts'
 import { type ConfigLocation, locateConfig, readLocated } from '../../../probe/host/keepalived-config.ts'
 import { failure, type Outcome, success } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'
-import { commonOptions } from '../../../runtime/cli/common.ts'
-import { parseWithFiles } from '../../../runtime/extra-opts/expand.ts'
+import { parseCall } from '../../../runtime/extra-opts/expand.ts'
 import { findOwnCalls } from '../own-calls.ts'
 
 /** What a host does in its cluster. A director may be a real server too. */
@@ -62,15 +61,10 @@ export async function readRoles(
   if (director?.ok === false) return director
   const parts: Omit<Roles, 'interfaces'>[] = []
   for (const words of ofRealServer) {
-    const parsed = await parseWithFiles(
-      'check_lvs_realserver',
-      { ...commonOptions, ...realServerOptions },
-      words,
-      probes,
-    )
-    if (!parsed.ok) return failure('malformed', `--call: ${parsed.problem}`)
-    const { 'local-service': local, 'vip-script': script } = parsed.values
-    const expected = await listExpected(parsed.values, interfaces, probes, deadline)
+    const parsed = await parseCall('check_lvs_realserver', realServerOptions, words, probes)
+    if (!parsed.ok) return parsed
+    const { 'local-service': local, 'vip-script': script } = parsed.value
+    const expected = await listExpected(parsed.value, interfaces, probes, deadline)
     if (!expected.ok) return expected
     const { targets, gateways } = expected.value
     parts.push({ targets: local.length > 0 ? [] : targets, gateways, local, scripts: script ? [script] : [] })
@@ -90,14 +84,9 @@ async function readKeepalived(
   probes: Probes,
   deadline: Deadline,
 ): Promise<Outcome<OwnKeepalived>> {
-  const parsed = await parseWithFiles(
-    'check_lvs_director',
-    { ...commonOptions, ...directorOptions },
-    words,
-    probes,
-  )
-  if (!parsed.ok) return failure('malformed', `--call: ${parsed.problem}`)
-  const { config, 'config-id': configId, 'pid-file': pidFile } = parsed.values
+  const parsed = await parseCall('check_lvs_director', directorOptions, words, probes)
+  if (!parsed.ok) return parsed
+  const { config, 'config-id': configId, 'pid-file': pidFile } = parsed.value
   const location = await locateConfig({ config, configId, pidFile }, probes)
   if (!location.ok) return location
   const files = await readLocated(location.value, probes, deadline)

@@ -58,8 +58,12 @@ export function withCommand(command: RegExp, test: Test): Test {
 
 const addresses = new WeakMap<Source, ReadonlyMap<string, Line>>()
 
-export function namingAddress(address: string): Test {
-  return source => addresses.getOrInsertComputed(source, indexAddresses).get(address)
+/** @param other also counts, if no line names the address itself */
+export function namingAddress(address: string, other = address): Test {
+  return source => {
+    const lines = addresses.getOrInsertComputed(source, indexAddresses)
+    return lines.get(address) ?? lines.get(other)
+  }
 }
 
 function indexAddresses({ lines }: Source): Map<string, Line> {
@@ -77,12 +81,4 @@ export function listAddresses({ text }: Line): string[] {
 
 export function namingWord(word: string): Test {
   return ({ lines }) => lines.find(({ text }) => text.includes(word) && text.split(/[^\w.-]+/).includes(word))
-}
-
-export function either(...tests: readonly Test[]): Test {
-  return source =>
-    tests
-      .values()
-      .map(test => test(source))
-      .find(line => line !== undefined)
 }

@@ -1,7 +1,7 @@
 import { resolve } from 'node:path'
 import { findLoaded, findStartTime, listLoads } from '../../../checks/lvs-director/daemon/config-loaded.ts'
 import { findNewest } from '../../../checks/lvs-director/daemon/gather/expected.ts'
-import { directorOptions } from '../../../checks/lvs-director/options.ts'
+import { type DirectorOptions, directorOptions } from '../../../checks/lvs-director/options.ts'
 import { fix, look } from '../../../core/action.ts'
 import { quoteWord, splitWords } from '../../../core/shell-word.ts'
 import { networkOf } from '../../../core/subnet.ts'
@@ -33,14 +33,10 @@ import { readTextFile } from '../../../probe/host/text-file.ts'
 import { failure, type Outcome, success } from '../../../probe/outcome.ts'
 import type { Probes } from '../../../probe/probes.ts'
 import { forFirstLook } from '../../../probe/share.ts'
-import { commonOptions } from '../../../runtime/cli/common.ts'
-import type { Values } from '../../../runtime/cli/option.ts'
-import { parseWithFiles } from '../../../runtime/extra-opts/expand.ts'
+import { parseCall } from '../../../runtime/extra-opts/expand.ts'
 import { makeOutline } from '../../../simulation/reload/make-outline.ts'
 import { type Description, mostListed, type OwnDescription } from '../../wire/description/description.ts'
 import { listMistakes } from './mistakes.ts'
-
-type Options = Values<typeof directorOptions>
 
 /**
  * Describes this director.
@@ -52,15 +48,9 @@ export async function describeSelf(
   deadline: Deadline,
 ): Promise<Outcome<OwnDescription>> {
   const words = splitWords(call ?? '').slice(1)
-  const parsed = await parseWithFiles(
-    'check_lvs_director',
-    { ...commonOptions, ...directorOptions },
-    words,
-    probes,
-  )
-  if (!parsed.ok) return failure('malformed', `--call: ${parsed.problem}`)
-  const options = parsed.values
-  const { config, 'config-id': configId, 'pid-file': pidFile } = options
+  const options = await parseCall('check_lvs_director', directorOptions, words, probes)
+  if (!options.ok) return options
+  const { config, 'config-id': configId, 'pid-file': pidFile } = options.value
   const location = await locateConfig({ config, configId, pidFile }, probes)
   if (!location.ok) return location
   const { running, other } = location.value
@@ -80,10 +70,7 @@ export async function describeSelf(
   if (!files.ok) return mismatch ?? files
   const read = await readComplete(file, files.value)
   if (!read.ok) return mismatch ?? read
-  const {
-    model,
-    parsed: { trees },
-  } = read.value
+  const { model, parsed } = read.value
   const keepalived = await findKeepalivedOf(location.value, pidFile, model.global, probes)
   const own = keepalived.ok ? keepalived.value.running : undefined
   // With `instance`, the other keepalived runs beside this one.
@@ -97,7 +84,7 @@ export async function describeSelf(
   return success({
     file,
     configId: location.value.configId,
-    ...(await findLoad(files.value, keepalived, manager, options, probes, deadline)),
+    ...(await findLoad(files.value, keepalived, manager, options.value, probes, deadline)),
     hostName: name.ok ? name.value.trim() : '',
     addresses: selectAddresses(
       (addresses.ok ? addresses.value : []).filter(each => isPublic(each) && !vips.has(each)),
@@ -110,7 +97,7 @@ export async function describeSelf(
     model: withoutSecrets(model),
     interfaces,
     mistakes: listMistakes(readFiles({ ...files.value, read: read.value }), interfaces, false),
-    lines: makeOutline(trees),
+    lines: makeOutline(parsed.trees),
   })
 }
 
@@ -133,7 +120,7 @@ async function findLoad(
   { sources }: ConfigFiles,
   keepalived: Outcome<KeepalivedReading>,
   manager: Manager | undefined,
-  options: Options,
+  options: Pick<DirectorOptions, 'log' | 'no-log'>,
   probes: Probes,
   deadline: Deadline,
 ): Promise<Pick<Description, 'loaded' | 'loadedAgo' | 'manager' | 'refusedFor'>> {

@@ -8,7 +8,7 @@ import type { Boot } from '../../../../probe/host/boot/boot.ts'
 import { readDefaultRoutes } from '../../../../probe/host/iproute.ts'
 import type { Need } from '../../../wire/boot.ts'
 import type { Roles } from '../roles.ts'
-import { either, type Found, matching, namingAddress, namingWord, search, withCommand } from '../search.ts'
+import { type Found, matching, namingAddress, namingWord, search, withCommand } from '../search.ts'
 
 type Fact = Need & Found
 
@@ -38,16 +38,12 @@ export async function findVips(roles: Roles, boot: Boot): Promise<Fact[]> {
     const isTunnelled: boolean = roles.targets.some(each => each.vip === vip && each.method === 'TUN')
     const device: string = route?.device ?? (!isTunnelled ? 'lo' : familyOf(vip) === 4 ? 'tunl0' : 'ip6tnl0')
     const isRedirected: boolean = local?.ok === true && route === undefined
-    const test = either(
-      withCommand(addsAddress, either(namingAddress(vip), namingAddress(route?.address ?? vip))),
-      source => (isRedirected ? withCommand(redirects, namingAddress(vip))(source) : undefined),
-    )
-    return {
-      kind: 'vip',
-      name: vip,
-      device,
-      ...search(boot, test, isRedirected ? [...topics, 'firewall'] : topics),
-    }
+    const adds = withCommand(addsAddress, namingAddress(vip, route?.address))
+    const delivers = withCommand(redirects, namingAddress(vip))
+    const found: Found = isRedirected
+      ? search(boot, source => adds(source) ?? delivers(source), [...topics, 'firewall'])
+      : search(boot, adds, topics)
+    return { kind: 'vip', name: vip, device, ...found }
   })
 }
 
