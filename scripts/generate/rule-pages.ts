@@ -1,4 +1,3 @@
-import { anchorOf } from '../../lib/cluster/site/anchor.ts'
 import { type OrderOfWork, ordersOfWork } from '../../lib/commands/explain/order-of-work.ts'
 import { aboutAdvice, describeCases, stateOf } from '../../lib/commands/explain/render.ts'
 import type { Remedy, Step } from '../../lib/core/remedy.ts'
@@ -56,10 +55,10 @@ function renderIndex(checks: readonly Check[]): string[] {
     'If no alarm names the cause, follow an order of work:',
     '',
     ...Object.entries(ordersOfWork).map(
-      ([word, { title }]) => `- ${renderAnchor(anchorOf(word))}[${title}](${pathOf(word)})`,
+      ([word, { title }]) => `- ${renderAnchor(word)}[${title}](${pathOf(word)})`,
     ),
     '',
-    `The rules, by check: ${checks.map(({ name }) => `[${name}](#${anchorOf(name)})`).join(', ')}.`,
+    `The rules, by check: ${checks.map(({ name }) => `[${name}](#${name})`).join(', ')}.`,
     '',
     ...checks.flatMap(({ name, summary, rules }) => [
       `## ${name}`,
@@ -74,7 +73,7 @@ function renderIndex(checks: readonly Check[]): string[] {
 
 function renderIndexLine(check: string, id: string, { when, formerId }: Rule): string {
   const former: readonly string[] = formerId === undefined ? [] : [formerId]
-  const anchors: string = [id, ...former].map(each => renderAnchor(anchorOf(check, each))).join('')
+  const anchors: string = [id, ...former].map(each => renderAnchor(`${check}-${each}`)).join('')
   const also: string = former.map(each => ` (also \`${each}\`)`).join('')
   return `- ${anchors}[\`${id}\`](${linkToRule(check, id)})${also}: ${escapeText(when)}`
 }

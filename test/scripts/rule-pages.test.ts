@@ -1,6 +1,5 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { anchorOf } from '../../lib/cluster/site/anchor.ts'
 import { renderRulePages } from '../../scripts/generate/rule-pages.ts'
 import { checks } from '../support/contract.ts'
 import { anchorsOf, relativeLinksOf } from '../support/markdown.ts'
@@ -43,14 +42,14 @@ test('each released anchor of a rule or an order of work leads on to its page', 
 test.each(checks)(
   '$name has the anchor of its notes_url, and each rule a section with its remedy',
   ({ name, rules }) => {
-    expect(anchors).toContain(anchorOf(name))
+    expect(anchors).toContain(name)
     for (const id of Object.keys(rules)) {
       const section = pages
         .get(`rules/${id}.md`)
         ?.split('\n## ')
         .find(each => each.startsWith(`${name}\n`))
       expect(section, id).toContain('To fix it:')
-      expect(follow(anchorOf(name, id))).toBe(`rules/${id}.md#${name}`)
+      expect(follow(`${name}-${id}`)).toBe(`rules/${id}.md#${name}`)
     }
   },
 )

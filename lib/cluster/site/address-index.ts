@@ -53,10 +53,6 @@ export class AddressIndex<Service extends VirtualService = VirtualService> {
     return this.#names.get(address) ?? address
   }
 
-  isRealServer(address: string): boolean {
-    return this.#names.has(address)
-  }
-
   isVip(address: string): boolean {
     return this.#vips.has(address)
   }
@@ -99,7 +95,7 @@ export class AddressIndex<Service extends VirtualService = VirtualService> {
     return {
       vips: addresses.filter(each => this.isVip(each)),
       services: keys.filter(key => this.findServices(key).length > 0),
-      realServers: addresses.filter(each => this.isRealServer(each)),
+      realServers: addresses.filter(each => this.#names.has(each)),
     }
   }
 

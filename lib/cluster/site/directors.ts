@@ -219,14 +219,9 @@ export function objectName(text: string): string {
 function shorten(name: string, text: string): string {
   if (Buffer.byteLength(name) <= nameBytes) return name
   const end = `-${digest(text)}`
-  let left = nameBytes - end.length
-  let short = ''
-  for (const character of name) {
-    left -= Buffer.byteLength(character)
-    if (left < 0) break
-    short += character
-  }
-  return `${short.trimEnd()}${end}`
+  // It only takes whole characters.
+  const { read } = new TextEncoder().encodeInto(name, new Uint8Array(nameBytes - end.length))
+  return `${name.slice(0, read).trimEnd()}${end}`
 }
 
 /** FNV-1a with 32 bits. */

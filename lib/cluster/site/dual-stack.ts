@@ -1,4 +1,5 @@
 import { familyOf } from '../../core/address.ts'
+import { groupAlike } from '../../core/group-alike.ts'
 import type { VirtualService } from './directors.ts'
 
 /** The IPv4 address of a real server and its IPv6 address. */
@@ -9,9 +10,9 @@ export type AddressPair = readonly [ipv4: string, ipv6: string]
  * and number of real servers, all addresses end alike, as 192.0.2.21 and 2001:db8::21 do, and no other service contradicts it.
  */
 export function joinAddresses(services: readonly VirtualService[]): AddressPair[] {
-  const pairs = pairServices(services, each => `${signatureOf(each)} ${endOf(vipOf(each))}`)
-    .filter(({ isOnly }) => isOnly)
-    .map(pairServers)
+  const pairs = groupAlike(services, each => `${signatureOf(each)} ${endOf(vipOf(each))}`)
+    .filter(alike => alike.length === 2)
+    .flatMap(pairServers)
     .filter(own => own.every(pair => endOf(pair[0]) === endOf(pair[1])))
     .flat()
   const partners = Map.groupBy(
@@ -24,8 +25,8 @@ export function joinAddresses(services: readonly VirtualService[]): AddressPair[
 
 /** Addresses that may belong to the same real servers: they end alike, or have the same place in the same service. */
 export function guessAddresses(services: readonly VirtualService[]): AddressPair[] {
-  return pairServices(services, signatureOf)
-    .map(pairServers)
+  return groupAlike(services, signatureOf)
+    .flatMap(pairServers)
     .flatMap(own =>
       own.map(([ipv4, ipv6]) => {
         const [, alike] = own.find(([, other]) => endOf(other) === endOf(ipv4)) ?? []
@@ -34,34 +35,17 @@ export function guessAddresses(services: readonly VirtualService[]): AddressPair
     )
 }
 
-interface ServicePair {
-  readonly ipv4: VirtualService
-  readonly ipv6: VirtualService
-  /** No other service is like these two. */
-  readonly isOnly: boolean
-}
-
-/** The same services of both families, in their order. */
-function pairServices(
-  services: readonly VirtualService[],
-  keyOf: (service: VirtualService) => string,
-): ServicePair[] {
-  return [...Map.groupBy(services, keyOf).values()].flatMap(alike => {
-    const { 4: four = [], 6: six = [] } = Object.groupBy(alike, ({ service }) => service.family)
-    if (four.length !== six.length) return []
-    return four.flatMap((ipv4, at) => {
-      const ipv6 = six[at]
-      return ipv6 === undefined ? [] : { ipv4, ipv6, isOnly: four.length === 1 }
-    })
-  })
-}
-
-function pairServers({ ipv4, ipv6 }: ServicePair): AddressPair[] {
-  return ipv4.block.realServers.flatMap(({ address }, at) => {
-    const other = ipv6.block.realServers[at]?.address ?? ''
-    // An IPv4 service may have IPv6 real servers behind a tunnel.
-    return familyOf(address) === 6 || familyOf(other) === 4 ? [] : [[address, other] as const]
-  })
+/** Pairs the services of both families in their order, and returns the real servers of each pair. */
+function pairServers(alike: readonly VirtualService[]): AddressPair[][] {
+  const { 4: four = [], 6: six = [] } = Object.groupBy(alike, ({ service }) => service.family)
+  if (four.length !== six.length) return []
+  return four.map(({ block }, service) =>
+    block.realServers.flatMap(({ address }, at) => {
+      const other = six[service]?.block.realServers[at]?.address ?? ''
+      // An IPv4 service may have IPv6 real servers behind a tunnel.
+      return familyOf(address) === 6 || familyOf(other) === 4 ? [] : [[address, other] as const]
+    }),
+  )
 }
 
 function signatureOf({ service, block }: VirtualService): string {

@@ -1,6 +1,7 @@
 import { proxyOptions } from '../../checks/vip-service/options.ts'
 import { fix } from '../../core/action.ts'
 import { familyOf, parseAddress } from '../../core/address.ts'
+import { groupAlike } from '../../core/group-alike.ts'
 import { type Call, dropSwitchedOff } from './call.ts'
 import { callOfDescription } from './director-calls.ts'
 import { type Director, serversOf, type VirtualService } from './directors.ts'
@@ -9,7 +10,7 @@ import { listMoving } from './floating.ts'
 import type { PlanHost } from './plan.ts'
 import { protocolOf } from './questions.ts'
 import { Refusal } from './refusal.ts'
-import type { Site, SiteService } from './site.ts'
+import type { Site, SiteService, SiteVip } from './site.ts'
 import { findSshPort } from './ssh-login.ts'
 import { callService, endpointOf } from './virtual-services.ts'
 
@@ -19,14 +20,6 @@ export interface RealServerHost {
   readonly addresses: readonly string[]
   /** A director that is its own real server has a host and an agent already. */
   readonly isDirector: boolean
-}
-
-export interface VipHost {
-  readonly name: string
-  readonly address: string
-  readonly answersPing: boolean
-  /** The host check if the VIP does not answer ping, and has a service. */
-  readonly hostCall: Call | undefined
 }
 
 /**
@@ -74,33 +67,25 @@ export function listRealServers(
   }))
 }
 
+/** The settings of the site file for each VIP, by the usual form of its address. */
+export function indexVips({ vips }: Site): Map<string, SiteVip> {
+  return new Map(Object.entries(vips).map(([key, value]) => [parseAddress(key)?.text ?? key, value]))
+}
+
 /** The VIPs of all VRRP instances and virtual servers. */
 export function listVips(
   directors: readonly Director[],
   services: readonly VirtualService[],
   site: Site,
-): VipHost[] {
-  const bound = listMoving(directors, site)
+): string[] {
   const balanced = services.flatMap(({ service }) => (service.kind === 'address' ? service.address : []))
-  const endpoints = services.flatMap(each => endpointOf(each, site.services[each.key]) ?? [])
-  const byVip = Map.groupBy(services, each => endpointOf(each, site.services[each.key])?.vip)
-  const settings = new Map(
-    Object.entries(site.vips).map(([key, value]) => [parseAddress(key)?.text ?? key, value]),
-  )
+  const asked = services.flatMap(each => endpointOf(each, site.services[each.key])?.vip ?? [])
   // If the directors lose a VIP by mistake, its clients get no answer.
-  const named = [...settings].flatMap(([key, { ping = true }]) => (ping && parseAddress(key) ? key : []))
-  const addresses = new Set([...bound, ...balanced, ...endpoints.map(({ vip }) => vip), ...named])
-  return [...addresses]
-    .filter(address => !address.startsWith('fe80:'))
-    .map(address => ({
-      name: settings.get(address)?.name ?? `${site.cluster}-vip-${address}`,
-      address,
-      answersPing: settings.get(address)?.ping ?? true,
-      hostCall:
-        settings.get(address)?.ping === false
-          ? callWithoutPing(address, byVip.get(address) ?? [], site)
-          : undefined,
-    }))
+  const named = [...indexVips(site)].flatMap(([key, { ping = true }]) =>
+    ping && parseAddress(key) ? key : [],
+  )
+  const addresses = new Set([...listMoving(directors, site), ...balanced, ...asked, ...named])
+  return [...addresses].filter(address => !address.startsWith('fe80:'))
 }
 
 /** Connects to the first TCP port of a VIP. Without one, it asks the first UDP service whose question is known. */
@@ -136,7 +121,6 @@ function chooseAgentPort(site: Site): Call['options'] {
 export function planHosts(
   directors: readonly Director[],
   realServers: readonly RealServerHost[],
-  vips: readonly VipHost[],
   services: readonly VirtualService[],
   site: Site,
 ): PlanHost[] {
@@ -164,6 +148,8 @@ export function planHosts(
       .flatMap(({ block }) => serversOf(block))
       .flatMap(({ method, address }) => (method === 'NAT' ? [] : address)),
   )
+  const settings = indexVips(site)
+  const byVip = Map.groupBy(services, each => endpointOf(each, site.services[each.key])?.vip)
   const hosts = [
     ...directors.map(({ name, address, addresses, given }) => ({
       ...host('director', name, addresses, [], {
@@ -186,25 +172,18 @@ export function planHosts(
           options: { ...dropSwitchedOff(site['host-check']), hostname: addresses[0] ?? '' },
         }),
       ),
-    ...vips.map(({ name, address, hostCall }) => ({
-      ...host(
-        'VIP',
-        name,
-        [address],
-        parents,
-        hostCall ?? {
-          check: 'check_vip_ping',
-          options: { ...dropSwitchedOff(site.options.check_vip_ping), hostname: [address] },
-        },
-      ),
-      isRedundant: hostCall !== undefined,
-    })),
+    ...listVips(directors, services, site).map(address => {
+      const { name = `${cluster}-vip-${address}`, ping = true } = settings.get(address) ?? {}
+      const instead = ping ? undefined : callWithoutPing(address, byVip.get(address) ?? [], site)
+      const options = { ...dropSwitchedOff(site.options.check_vip_ping), hostname: [address] }
+      const call: Call = instead ?? { check: 'check_vip_ping', options }
+      return { ...host('VIP', name, [address], parents, call), isRedundant: instead !== undefined }
+    }),
   ]
-  const byName = Map.groupBy(hosts, ({ name }) => name)
-  for (const [name, [one, other]] of byName)
-    if (one !== undefined && other !== undefined)
+  for (const [one, other] of groupAlike(hosts, ({ name }) => name))
+    if (other !== undefined)
       throw new Refusal(
-        `the ${one.alias} and the ${other.alias} have the same name, ${name}`,
+        `the ${one.alias} and the ${other.alias} have the same name, ${one.name}`,
         one.kind === 'director' && other.kind === 'director'
           ? [fix('Name each director: NAME=FILE on the command line, or name: in the site file')]
           : [fix('Give one of them another name in the site file')],

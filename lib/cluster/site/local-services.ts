@@ -9,35 +9,26 @@ import { parseSiteKey } from './service-key.ts'
 import type { Site } from './site.ts'
 
 /**
- * The services of the site file that no virtual server balances: keepalived in front of HAProxy, nginx or an API server.
- * On a VIP with virtual servers, another port is probably a mistake, unless the site file says how to check it.
+ * The services of the site file that no virtual server balances.
+ * - `local`: keepalived in front of HAProxy, nginx or an API server. On a VIP with virtual servers, another port is probably
+ *   a mistake, unless the site file says how to check it.
+ * - `lost`: no director has them. If a director has lost one by mistake, its clients get no answer.
  */
-export function listLocalServices(
+export function listUnbalanced(
   directors: readonly Director[],
   balanced: readonly VirtualService[],
   site: Site,
-): VirtualService[] {
-  const { services } = site
+): Partial<Record<'local' | 'lost', VirtualService[]>> {
   const vips = new Set(listMoving(directors, site))
   const balancedVips = new Set(balanced.map(({ service }) => service.kind === 'address' && service.address))
   const keys = new Set(balanced.map(({ key }) => key))
-  return Object.entries(services).flatMap(([key, { check }]) => {
-    const { host: address = '', port, protocol } = parseSiteKey(key) ?? {}
-    if (port === undefined || !vips.has(address) || keys.has(key)) return []
-    if (balancedVips.has(address) && check === undefined) return []
-    return { ...toLocalService(key, address, port, protocol), isLocal: true }
-  })
-}
-
-/** The services of the site file that no director has. If a director has lost one by mistake, its clients get no answer. */
-export function listLostServices(known: readonly VirtualService[], { services }: Site): VirtualService[] {
-  const keys = new Set(known.map(({ key }) => key))
-  return Object.keys(services).flatMap(key => {
+  const services = Object.entries(site.services).flatMap(([key, { check }]): VirtualService[] => {
     const { host = '', port, protocol } = parseSiteKey(key) ?? {}
-    return keys.has(key) || !port || parseAddress(host) === undefined
-      ? []
-      : toLocalService(key, host, port, protocol)
+    if (port === undefined || parseAddress(host) === undefined || keys.has(key)) return []
+    const isLocal: boolean = vips.has(host) && (!balancedVips.has(host) || check !== undefined)
+    return [{ ...toLocalService(key, host, port, protocol), ...(isLocal && { isLocal }) }]
   })
+  return Object.groupBy(services, ({ isLocal }) => (isLocal ? 'local' : 'lost'))
 }
 
 export function toLocalService(

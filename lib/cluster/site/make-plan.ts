@@ -1,7 +1,6 @@
 import { fix } from '../../core/action.ts'
 import type { DescribedModel } from '../../parsers/keepalived/configuration.ts'
 import { adviseJoins, adviseNames, adviseOptions, adviseServices } from './advice.ts'
-import { anchorOf } from './anchor.ts'
 import { type Call, dropSwitchedOff } from './call.ts'
 import { planFailover, planQuestions } from './cluster-services.ts'
 import { optionsOfFile } from './director-calls.ts'
@@ -14,9 +13,9 @@ import {
   type VirtualService,
 } from './directors.ts'
 import { withFirewall } from './firewall.ts'
-import { listRealServers, listVips, planHosts, type RealServerHost, type VipHost } from './hosts.ts'
+import { indexVips, listRealServers, planHosts, type RealServerHost } from './hosts.ts'
 import { addLocalCalls, planStandby } from './local-calls.ts'
-import { listLocalServices, listLostServices } from './local-services.ts'
+import { listUnbalanced } from './local-services.ts'
 import { findMismatches, findOverridden } from './mismatches.ts'
 import type { Advice, Plan, PlanGroup, PlanHost, PlanService } from './plan.ts'
 import { findWhyUnasked, isQuestion, protocolOf, refuseOtherProtocol } from './questions.ts'
@@ -45,18 +44,19 @@ export function makePlan(
   refuseOtherProtocol(site)
   const directors = nameDirectors(sources, earlier)
   const balanced = listVirtualServices(directors)
-  const local = listLocalServices(directors, balanced, site)
+  const { local = [], lost = [] } = listUnbalanced(directors, balanced, site)
   const configured = [...balanced, ...local]
-  const virtualServices = [...configured, ...listLostServices(configured, site)]
+  const virtualServices = [...configured, ...lost]
   const realServers = listRealServers(directors, virtualServices, site, earlier)
-  const vips = listVips(directors, virtualServices, site)
-  const hosts = planHosts(directors, realServers, vips, virtualServices, site)
-  const mismatches = findMismatches(directors, configured, hosts, site)
+  const hosts = planHosts(directors, realServers, virtualServices, site)
+  const vips = hosts.filter(({ kind }) => kind === 'VIP')
+  const mismatches = findMismatches(directors, configured, lost, hosts, site)
   // A change on the directors must not end the monitoring of everything else.
   const mistake = mismatches.find(({ isAboutNames }) => !isAboutNames)
   if (mistake !== undefined && hasOnlyCopies(sources)) throw mistake.refusal
   const modelsOf = indexModels(directors)
   const vipNames = new Map(vips.map(({ address, name }) => [address, name]))
+  const vipSettings = indexVips(site)
 
   const services = [
     ...directors.flatMap(director => servicesOfDirector(director, balanced.length > 0, site)),
@@ -64,7 +64,7 @@ export function makePlan(
     ...realServers.flatMap(server =>
       servicesOfRealServer(server, modelsOf(server.addresses), vipNames, site),
     ),
-    ...vips.filter(({ answersPing }) => answersPing).map(pingVip),
+    ...vips.filter(({ address }) => vipSettings.get(address)?.ping !== false).map(pingVip),
   ]
   const unchecked: VirtualService[] = []
   const incomplete: Advice[] = []
@@ -144,7 +144,8 @@ function completeService({ call, ...service }: PlanService, site: Site): PlanSer
   // Nagios and Icinga must know that an agent is down before they are certain about any service that needs it.
   if (call === undefined)
     return { ...service, name: agentServices[site.transport], groups, attempts: Math.max(1, attempts - 1) }
-  const url = site['notes-url']
+  // docs/rules.md has a heading for each check.
+  const url = site['notes-url']?.replace(/[\s"<>`]/g, encodeURIComponent)
   const general = Object.entries(dropSwitchedOff(site.options[call.check])).filter(
     // The call of a service has chosen those that fit its mode, and that it has not switched off.
     ([name]) => call.check !== 'check_vip_service' || (!isQuestion(call) && name in call.options),
@@ -156,10 +157,7 @@ function completeService({ call, ...service }: PlanService, site: Site): PlanSer
     call: service.command === undefined ? complete : withFirewall(complete, site),
     attempts: service.command === undefined ? undefined : attempts + 1,
     notes: `What an alarm means, and how to fix it: lvs-checks explain ${call.check}`,
-    notesUrl:
-      url === undefined
-        ? undefined
-        : `${url.replace(/[\s"<>`]/g, encodeURIComponent)}#${anchorOf(call.check)}`,
+    notesUrl: url === undefined ? undefined : `${url}#${call.check}`,
   }
 }
 
@@ -236,7 +234,7 @@ function servicesOfRealServer(
   ]
 }
 
-function pingVip({ name: host, address }: VipHost): PlanService {
+function pingVip({ name: host, address }: PlanHost): PlanService {
   const call = { check: 'check_vip_ping', options: { hostname: [address] } }
   return { host, name: 'Ping', groups: [host], call }
 }
@@ -249,7 +247,7 @@ function listGroups(
   hosts: readonly PlanHost[],
   services: readonly PlanService[],
   realServers: readonly RealServerHost[],
-  vips: readonly VipHost[],
+  vips: readonly PlanHost[],
   { cluster }: Site,
 ): PlanGroup[] {
   const group = (kind: PlanGroup['kind'], name: string, members = ''): PlanGroup => ({

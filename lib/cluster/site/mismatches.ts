@@ -16,6 +16,7 @@ import type { Site } from './site.ts'
 export function findMismatches(
   directors: readonly Director[],
   services: readonly VirtualService[],
+  lostServices: readonly VirtualService[],
   hosts: readonly PlanHost[],
   site: Site,
 ): Mismatch[] {
@@ -27,39 +28,28 @@ export function findMismatches(
       service.kind === 'address' ? service.address : (site.services[key]?.address ?? []),
     ),
   ])
-  const keys = new Set(services.map(({ key }) => key))
-  const lost = Object.keys(site.services)
-    .flatMap(key => (keys.has(key) ? [] : (parseSiteKey(key) ?? [])))
-    .filter(({ host, port }) => port && parseAddress(host))
+  const lost = lostServices.flatMap(({ key }) => parseSiteKey(key) ?? [])
   const named = toAddresses(Object.keys(site.vips))
   const lostVips = named.flatMap(host =>
     vips.has(host) || parseAddress(host) === undefined ? [] : { host, port: undefined },
   )
   const hint = adviseFloating([...lost, ...lostVips].find(({ host }) => !vips.has(host))?.host, directors)
-  const advise = ({ refusal }: Mismatch): Mismatch =>
-    hint === undefined ? { refusal } : { refusal: new Refusal(refusal.message, hint), mayFloat: true }
+  const advise = (mismatch: Mismatch): Mismatch =>
+    hint === undefined
+      ? mismatch
+      : { ...mismatch, refusal: new Refusal(mismatch.refusal.message, hint), mayFloat: true }
+  const namedServers = toAddresses(Object.values(site['real-servers']).flat())
+  const hostNames = hosts.map(({ name }) => name)
+  const aboutNames = { isAboutNames: true } as const
   return [
-    ...attempt(() => refuseUnknownServices(services, directors, site)).map(each => ({
-      ...advise(each),
-      lost,
-    })),
-    ...attempt(() =>
-      refuseUnknown('real-servers', toAddresses(Object.values(site['real-servers']).flat()), servers),
-    ).map(aboutNames),
-    ...attempt(() => refuseUnknown('vips', named, vips)).map(each => ({ ...advise(each), lost: lostVips })),
+    ...attempt(() => refuseUnknownServices(services, directors, site), { lost }).map(advise),
+    ...attempt(() => refuseUnknown('real-servers', namedServers, servers), aboutNames),
+    ...attempt(() => refuseUnknown('vips', named, vips), { lost: lostVips }).map(advise),
     ...attempt(() => refuseUnclearFloating(directors, site)),
     ...attempt(() => refuseUnknownPreferences(directors, site.preferences)),
-    ...attempt(() =>
-      refuseUnknown(
-        'existing-hosts',
-        site['existing-hosts'],
-        hosts.map(({ name }) => name),
-      ),
-    ).map(aboutNames),
+    ...attempt(() => refuseUnknown('existing-hosts', site['existing-hosts'], hostNames), aboutNames),
   ]
 }
-
-const aboutNames = (mismatch: Mismatch): Mismatch => ({ ...mismatch, isAboutNames: true })
 
 /** Finds options for every call of a check that a service must set itself, such as the VIP of a real server. */
 export function findOverridden(services: readonly PlanService[], { options }: Site): string[] {
@@ -78,12 +68,12 @@ export function findOverridden(services: readonly PlanService[], { options }: Si
   return []
 }
 
-function attempt(refuse: () => void): Mismatch[] {
+function attempt(refuse: () => void, about?: Omit<Mismatch, 'refusal'>): Mismatch[] {
   try {
     refuse()
     return []
   } catch (error) {
-    if (error instanceof Refusal) return [{ refusal: error }]
+    if (error instanceof Refusal) return [{ ...about, refusal: error }]
     throw error
   }
 }

@@ -17,7 +17,7 @@ import { adapt } from './site-adapt.ts'
 import { explainUnknown, explainValue, type Shape } from './site-shape.ts'
 import { findSkippable, removeSetting } from './site-skip.ts'
 import { findMistyped, keepSpelling, type Placed, replaceOddSpaces } from './site-text.ts'
-import { type Path, typedText, WrongValue } from './site-typing.ts'
+import { type Path, typedText } from './site-typing.ts'
 
 /** A file may have thousands of doubtful values. */
 const mostNotes = 5
@@ -70,12 +70,12 @@ export function readSiteForChecks(text: string, file: string, home?: string): Si
   const doubt = (path: Path, problem: string): void => {
     if (doubts.length < mostNotes) doubts.push(place(path, problem))
   }
-  let value: unknown
-  try {
-    value = adapt(written, readShape(), [], { folder: dirname(file), home, doubt })
-  } catch (wrong) {
-    throw wrong instanceof WrongValue ? refuse(place(wrong.path, wrong.message)) : wrong
-  }
+  const value: unknown = adapt(written, readShape(), [], {
+    folder: dirname(file),
+    home,
+    doubt,
+    refuse: (path, problem) => refuse(place(path, problem)),
+  })
   const { site, skipped } = validate(value, issue => refuse(explainIssue(issue, document, value)))
   const notes: string[] = [
     ...skipped.map(({ message }) => `the checks ignore this setting: ${message}`),
@@ -119,20 +119,16 @@ function validate(
     const read = siteSchema.safeParse(value)
     if (read.success) return { site: read.data, skipped }
     // A misspelt setting may be the reason why another one is missing.
-    const { unknown = [], others = [] } = Object.groupBy(read.error.issues, ({ code }) =>
-      code === 'unrecognized_keys' ? 'unknown' : 'others',
-    )
-    const issues = [...unknown, ...others]
-    const settings: Path[] = issues.flatMap(
-      issue => findSkippable(issue, readShape()) ?? raise(refuse(issue)),
-    )
+    const isUnknown = ({ code }: z.core.$ZodIssue): number => Number(code === 'unrecognized_keys')
+    const issues = read.error.issues.toSorted((one, other) => isUnknown(other) - isUnknown(one))
+    const settings: Path[] = issues.flatMap(issue => {
+      const skippable = findSkippable(issue, readShape())
+      if (skippable === undefined) throw refuse(issue)
+      return skippable
+    })
     skipped.push(...issues.slice(0, mostNotes).map(refuse))
     if (settings.filter(path => removeSetting(value, path)).length === 0) throw skipped[0]
   }
-}
-
-function raise(refusal: Refusal): never {
-  throw refusal
 }
 
 function explainIssue(issue: z.core.$ZodIssue, document: Document, value: unknown): Placed {

@@ -1,6 +1,4 @@
 import { proxyOptions } from '../../checks/vip-service/options.ts'
-import { parseAddress } from '../../core/address.ts'
-import { parseEndpoint } from '../../core/endpoint.ts'
 import { formatService } from '../../core/service.ts'
 import type {
   DescribedChecker,
@@ -15,6 +13,7 @@ import type { Call } from './call.ts'
 import type { Plan } from './plan.ts'
 import { isQuestion, keyOfCall } from './questions.ts'
 import { toSiteKey } from './service-key.ts'
+import { findHostName } from './virtual-services.ts'
 
 /** The call that asks each service through its VIP, by the key that clients know. */
 export function indexCalls({ hosts, services }: Plan): Map<string, Call> {
@@ -74,7 +73,11 @@ function describeCheck(checker: DescribedChecker): HealthCheck {
     hideInChecker(checker)
   const check = { type, address, port, timeout }
   if (subject === undefined || pageCount !== 1) return check
-  const page = { isTls: type === 'SSL_GET', path: subject.replace(/\?$/, ''), host: nameOf(virtualHost) }
+  const page = {
+    isTls: type === 'SSL_GET',
+    path: subject.replace(/\?$/, ''),
+    host: findHostName(virtualHost),
+  }
   return { ...check, page, comparesPage }
 }
 
@@ -87,10 +90,9 @@ function describeQuestion({ mode, options }: Call): VirtualService['question'] {
 function describeCall({ mode, options: { url = '/', hostname, ssl } }: Call): PageRequest | undefined {
   if (mode === 'tcp') return undefined
   const path = String(url).replace(/[?#;&\s\\].*/s, '')
-  return { isTls: ssl !== undefined, path, host: nameOf(typeof hostname === 'string' ? hostname : undefined) }
-}
-
-function nameOf(header: string | undefined): string | undefined {
-  const host = header === undefined ? undefined : parseEndpoint(header)?.host
-  return host === undefined || parseAddress(host) !== undefined ? undefined : host.toLowerCase()
+  return {
+    isTls: ssl !== undefined,
+    path,
+    host: findHostName(typeof hostname === 'string' ? hostname : undefined),
+  }
 }

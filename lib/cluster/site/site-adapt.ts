@@ -14,7 +14,7 @@ import { doubtText } from './site-values.ts'
 /**
  * Reads a value as it was meant: an item as a list, `"5666"` and `30s` as numbers, `01` as a text, `no` as false, and an
  * empty line as the default. The schema refuses what remains wrong.
- * @throws WrongValue
+ * @throws Refusal
  */
 export function adapt(value: unknown, shape: Shape | undefined, path: Path, reading: Reading): unknown {
   // With an alias, a value can contain itself.

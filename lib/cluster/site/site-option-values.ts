@@ -22,7 +22,6 @@ import {
   resolveLocal,
   typedText,
   Unquoted,
-  WrongValue,
 } from './site-typing.ts'
 
 /** The options of some checks, and whether these run on the monitoring host. */
@@ -48,7 +47,7 @@ const receivers = new Map<unknown, Receiver>([
 /**
  * Reads the value of an option of a check as it was meant. Later steps refuse unknown options and invalid values.
  * @param path its place in the site file, which ends with its name
- * @throws WrongValue
+ * @throws Refusal
  */
 export function adaptOption(value: unknown, path: Path, reading: Reading): unknown {
   const [section, check] = path
@@ -57,10 +56,10 @@ export function adaptOption(value: unknown, path: Path, reading: Reading): unkno
   const tables: readonly Table[] = [...(receiver?.tables ?? []), commonOptions]
   const option: Option | undefined = tables.find(table => Object.hasOwn(table, name))?.[name]
   if (value === null)
-    throw new WrongValue(path, 'the value is missing: use yes or no for a flag, and quotes for a text')
+    throw reading.refuse(path, 'the value is missing: use yes or no for a flag, and quotes for a text')
   const switched: boolean | undefined = readSwitch(value, option)
   if (switched === false && (option?.type === 'single' || option?.type === 'many'))
-    throw new WrongValue(path, `expected ${option.kind.expected}: only a flag can be switched off`)
+    throw reading.refuse(path, `expected ${option.kind.expected}: only a flag can be switched off`)
   if (switched !== undefined) return switched
   const adaptOne = (each: unknown): unknown => {
     const text: string | undefined = typedText(each)

@@ -38,16 +38,6 @@ export function readSeconds(text: string): number | undefined {
   return Math.round(total) / 1_000
 }
 
-/** Thrown for a value that has no certain meaning. */
-export class WrongValue extends Error {
-  readonly path: Path
-
-  constructor(path: Path, message: string) {
-    super(message)
-    this.path = path
-  }
-}
-
 export type Path = readonly PropertyKey[]
 
 /** The surroundings of the values of one site file. */
@@ -57,6 +47,8 @@ export interface Reading {
   readonly home: string | undefined
   /** Advises about a value that is used anyway. */
   doubt(path: Path, problem: string): void
+  /** The error for a value that has no certain meaning. */
+  refuse(path: Path, problem: string): Error
 }
 
 /** The full path of a file on the monitoring host. */

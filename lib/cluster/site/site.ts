@@ -267,6 +267,7 @@ export type Site = z.output<typeof siteSchema> & {
 export type SiteOptions = z.output<typeof options>
 export type SiteDirector = z.output<typeof director>
 export type SiteQuestion = z.output<typeof question>
+export type SiteVip = z.output<typeof vip>
 export type SiteService = z.output<typeof service>
 
 /** A site of default values. */

@@ -79,7 +79,7 @@ export function callOverTcp(
     }
   // The query may contain a token, and everybody can read the generated files and the command lines.
   const url = findPath(block)?.replace(/[?#;].*/s, '')
-  const hostname = checkers.map(each => each.virtualHost).find(isHostName)
+  const hostname = checkers.map(each => each.virtualHost).find(each => findHostName(each) !== undefined)
   const own: SiteOptions = {
     ...(hostname === undefined ? {} : { hostname }),
     ...general,
@@ -105,10 +105,10 @@ export function findPath({ realServers }: VirtualService['block']): string | und
     ?.subject
 }
 
-/** True for a name that a certificate can have. */
-function isHostName(text: string | undefined): boolean {
-  const host = text === undefined ? undefined : parseEndpoint(text)?.host
-  return host !== undefined && parseAddress(host) === undefined
+/** The name in a Host header. undefined if it is not a name that a certificate can have. */
+export function findHostName(header: string | undefined): string | undefined {
+  const host = header === undefined ? undefined : parseEndpoint(header)?.host
+  return host === undefined || parseAddress(host) !== undefined ? undefined : host.toLowerCase()
 }
 
 /**

@@ -33,13 +33,11 @@ export async function draftSite(
 ): Promise<Draft> {
   const { probes, deadline } = context
   const balanced = listVirtualServices(directors)
-  const vips: string[] = listVips(directors, balanced, site).map(({ address }) => address)
+  const vips: string[] = listVips(directors, balanced, site)
   const servers = listRealServers(directors, balanced, site, new Set())
   const local = listLocalPorts(
     // The site file can name a program only on a VIP that VRRP moves.
-    listVips(directors, [], site)
-      .map(({ address }) => address)
-      .slice(0, mostEntries),
+    listVips(directors, [], site).slice(0, mostEntries),
     new Set(balanced.flatMap(({ service }) => (service.kind === 'address' ? service.address : []))),
     directors.flatMap(({ description }) => description?.listening ?? []),
   )
