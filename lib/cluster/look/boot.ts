@@ -19,7 +19,7 @@ export async function askAboutBoot(
   // Without a site file, the sockets of the directors show their services.
   const plan: Plan = options.site === undefined ? addBoundServices(planned, directors, site) : planned
   const local = plan.hosts.find(({ name }) => name === host.name)?.local
-  const own = plan.services.flatMap(each =>
+  const own = (plan.planLater?.(host.name) ?? plan.services).flatMap(each =>
     each.host === host.name && each.command ? (each.call ?? []) : [],
   )
   if (own.length === 0)

@@ -55,9 +55,8 @@ export async function listTasks(plan: Plan, layout: Layout, asking: Asking): Pro
   const lookAt = async (host: PlanHost, look: Turn = 1) => {
     if (host.isRedundant) return { reports: [] }
     const name = nameOf(host)
-    const calls = (servicesOf.get(host.name) ?? []).flatMap(({ call, command }) =>
-      call && command ? [commandOf(call, checks)] : [],
-    )
+    const own = plan.planLater?.(host.name) ?? servicesOf.get(host.name) ?? []
+    const calls = own.flatMap(({ call, command }) => (call && command ? [commandOf(call, checks)] : []))
     const ping = host.kind === 'director' ? askIfUp(host.call) : host.call
     if (calls.length === 0) return runHere(ping, { host: name }, host.kind === 'VIP' ? look : 1)
     const pinged = runCall(ping, { host: name })

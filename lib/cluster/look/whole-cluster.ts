@@ -164,7 +164,7 @@ function usesSockets({ options, site }: Asking): boolean {
 }
 
 function planChecks(sources: readonly DirectorSource[], site: Site): Plan {
-  const whole = makePlan(asCopies(sources, site), site)
+  const whole = makePlan(asCopies(sources, site), site, undefined, undefined, true)
   const described = whole.hosts.flatMap(({ name }, at) =>
     sources[at]?.description === undefined ? [] : name,
   )

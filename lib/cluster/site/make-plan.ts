@@ -29,6 +29,7 @@ import { callService, endpointOf, findPath } from './virtual-services.ts'
  * Decides what to monitor in a cluster.
  * @param files the options with which check_lvs_cluster finds the cluster; without them, it gets no service
  * @param earlier the hosts of an earlier run. Their names stay, because history and the user's own objects refer to them
+ * @param isForRun the plan may leave the real servers to planLater()
  * @throws Refusal if two hosts have the same name, or the site file names something that the copies do not have
  */
 export function makePlan(
@@ -36,6 +37,7 @@ export function makePlan(
   site: Site,
   files?: Call['options'],
   earlier: ReadonlySet<string> = new Set(),
+  isForRun = false,
 ): Plan {
   if (sources.length === 0)
     throw new Refusal('no director is given', [
@@ -57,13 +59,20 @@ export function makePlan(
   const modelsOf = indexModels(directors)
   const vipNames = new Map(vips.map(({ address, name }) => [address, name]))
   const vipSettings = indexVips(site)
+  const planServer = (server: RealServerHost) =>
+    servicesOfRealServer(server, modelsOf(server.addresses), vipNames, site)
+  // findOverridden() compares these options with each service.
+  const mayWait: boolean = isForRun && site.options.check_lvs_realserver === undefined
+  const later = new Map(realServers.flatMap(each => (mayWait && !each.isDirector ? [[each.name, each]] : [])))
+  const planLater: Plan['planLater'] = host => {
+    const server = later.get(host)
+    return server && planServer(server).map(service => completeService(service, site))
+  }
 
   const services = [
     ...directors.flatMap(director => servicesOfDirector(director, balanced.length > 0, site)),
     ...directors.flatMap((director, at) => compareCopies(director, directors.slice(at + 1), site)),
-    ...realServers.flatMap(server =>
-      servicesOfRealServer(server, modelsOf(server.addresses), vipNames, site),
-    ),
+    ...realServers.filter(({ name }) => !later.has(name)).flatMap(planServer),
     ...vips.filter(({ address }) => vipSettings.get(address)?.ping !== false).map(pingVip),
   ]
   const unchecked: VirtualService[] = []
@@ -100,6 +109,7 @@ export function makePlan(
     hosts: serving,
     groups: listGroups(hosts, complete, realServers, vips, site),
     services: complete,
+    ...(mayWait && { planLater }),
     advice: [
       ...adviseNames(sources, directors),
       ...adviseServices(unchecked, virtualServices, directors, site),

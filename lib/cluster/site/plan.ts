@@ -11,6 +11,8 @@ export interface Plan {
   readonly hosts: readonly PlanHost[]
   readonly groups: readonly PlanGroup[]
   readonly services: readonly PlanService[]
+  /** A run asks only a few real servers of a large cluster. This plans the services of one that `services` lacks. */
+  readonly planLater?: (host: string) => readonly PlanService[] | undefined
   readonly advice: readonly Advice[]
   /** The UDP services that get no request, by their keys in the site file. */
   readonly unasked: Readonly<Record<string, WhyUnasked>>
