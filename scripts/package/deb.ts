@@ -47,7 +47,11 @@ async function compressData(deb: string, order: Pick<Order, 'arch' | 'release' |
   const { arch, release, work } = order
   const data: string = join(work, 'data.tar')
   await pack('ar', ['x', `--output=${work}`, deb, 'data.tar'], release)
-  await pack('xz', [...(arch === 'x64' ? ['--x86'] : []), '--lzma2=preset=9', '--threads=1', data], release)
+  await pack(
+    'xz',
+    [...(arch === 'x64' ? ['--x86'] : []), '--lzma2=preset=9,nice=273', '--threads=1', data],
+    release,
+  )
   await pack('ar', ['dD', deb, 'data.tar'], release)
   await pack('ar', ['qSD', deb, `${data}.xz`], release)
 }
