@@ -94,18 +94,18 @@ export async function identifyHosts(
   const { probes, deadline } = context
   const interfaces = context.interfaces.ok ? context.interfaces.value : []
   const seen = new Set(vips.flatMap(listMacs))
-  const readTable = async () => {
-    const entries = await readNeighbours(probes, deadline)
-    return entries.ok ? entries.value : context.neighbours
-  }
-  let table = await readTable()
+  let table = context.neighbours
   let hosts = describeHosts(known, interfaces, table)
-  const directorMacs = new Set(hosts.flatMap(({ role, macs }) => (role === 'director' ? macs : [])))
-  if ([...seen].some(mac => !directorMacs.has(mac))) {
-    const servers = known.filter(({ role }) => role === 'realserver')
-    if (await findMacs(servers, table, context)) table = await readTable()
+  const readAgain = async (): Promise<void> => {
+    const entries = await readNeighbours(probes, deadline)
+    table = entries.ok ? keepForgotten(entries.value, table) : table
     hosts = describeHosts(known, interfaces, table)
   }
+  const listDirectors = (): HostFacts[] => hosts.filter(({ role }) => role === 'director')
+  const hasStranger = (): boolean => !seen.isSubsetOf(new Set(listDirectors().flatMap(({ macs }) => macs)))
+  if (hasStranger() || listDirectors().some(({ macs }) => macs.length === 0)) await readAgain()
+  const servers = known.filter(({ role }) => role === 'realserver')
+  if (hasStranger() && (await findMacs(servers, table, context))) await readAgain()
   const asked = new Set(vips.map(({ vip }) => vip))
   return {
     hosts: hosts.filter(({ role, macs }) => role === 'director' || macs.some(mac => seen.has(mac))),
@@ -114,6 +114,12 @@ export async function identifyHosts(
       .filter(({ mac = '', address }) => seen.has(mac) && !asked.has(address) && !address.startsWith('fe80:'))
       .slice(0, otherAddressLimit),
   }
+}
+
+/** With more than 128 neighbours, the kernel removes those that it has not used for a minute. That may happen during a check. */
+function keepForgotten(now: readonly Neighbour[], before: readonly Neighbour[]): Neighbour[] {
+  const present = new Set(now.map(({ address }) => address))
+  return [...now, ...before.filter(({ address }) => !present.has(address))]
 }
 
 function listMacs({ rounds = [], oldEntry, byKernel }: VipFacts): string[] {
