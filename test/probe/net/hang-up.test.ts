@@ -151,3 +151,14 @@ test('a goodbye at the port of HTTPS completes its handshake, also if this proce
   setTimeout(() => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 200))
   expect(await once(worker, 'message')).toEqual(['complete'])
 })
+
+test('a probe of a silent database stays until a proxy has had time to reach it', async () => {
+  const client: Client = async port => {
+    const socket = connect(port, '127.0.0.1')
+    await once(socket, 'connect')
+    hangUp(socket, { host: '127.0.0.1', port: 5432 })
+  }
+  const began = performance.now()
+  expect(await overhear([], client)).toEqual([])
+  expect(performance.now() - began).toBeGreaterThan(400)
+})
