@@ -60,7 +60,7 @@ const samples = {
 
 export const clusterScenes: Readonly<Record<string, Scene>> = {
   check_lvs_cluster: {
-    bases: [{}, { site: siteFile }, { config, about: 'redundancy', previous: 'HARD,0,OK,OK,OK,' }],
+    bases: [{}, { site: siteFile }, { config, about: 'redundancy', previous: 'HARD,0,OK,WARNING,OK,' }],
     worlds: [...worlds, troubled(0, 0)],
     samples: {
       ...samples,
