@@ -160,7 +160,12 @@ need('chromium')('the page of --html, in a browser', () => {
   })
 
   test('a screen whose clock is behind counts the age from its first sight of the page', async () => {
-    await using page = await open(renderRuns([], healthy))
+    const body = renderRuns([], healthy)
+    await using page = await open(body)
+    // A page from a file sometimes loses its storage in a quick reload.
+    await page.setRequestInterception(true)
+    page.on('request', request => void request.respond({ contentType: 'text/html', body }))
+    await page.goto('http://wall.example/')
     const dayBefore = healthy.ended - 86_400_000
     for (const [time, isCurrent] of [
       [dayBefore, true],
