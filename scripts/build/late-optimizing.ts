@@ -4,7 +4,7 @@
  */
 export const optimizing = {
   usual:
-    '--invocation-count-for-maglev=400 --baseline-batch-compilation-threshold=4096 --regexp-tier-up-ticks=1 --regexp-peephole-optimization',
-  late: '--invocation-count-for-maglev=10000 --baseline-batch-compilation-threshold=1000000 --regexp-tier-up-ticks=200 --no-regexp-peephole-optimization',
+    '--invocation-count-for-maglev=400 --sparkplug --regexp-tier-up-ticks=1 --regexp-peephole-optimization',
+  late: '--invocation-count-for-maglev=10000 --no-sparkplug --regexp-tier-up-ticks=200 --no-regexp-peephole-optimization',
   scripts: ['check_lvs_cluster', 'ssh-command'],
 } as const

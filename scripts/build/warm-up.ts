@@ -12,6 +12,7 @@ import { createServer } from 'node:http'
 import { createRequire } from 'node:module'
 import type { AddressInfo } from 'node:net'
 import { dirname, join, relative, resolve } from 'node:path'
+import { setFlagsFromString } from 'node:v8'
 import { Script } from 'node:vm'
 import { quoteWord, splitWords } from '../../lib/core/shell-word.ts'
 import { findScript } from './find-script.ts'
@@ -62,7 +63,10 @@ const samples = new Map([
 const readScript = (file: string) => new Script(readFileSync(file, 'latin1'), { filename: 'lvs-checks.js' })
 const script: Script = readScript(scriptFile)
 process.chdir(import.meta.dirname)
+// The cache would remember each function that V8 has turned into machine code, and each start would do that again.
+setFlagsFromString('--no-sparkplug')
 for (const words of calls) await call(words)
+setFlagsFromString('--sparkplug')
 writeFileSync(cacheFile, script.createCachedData())
 reallyExit(0)
 
