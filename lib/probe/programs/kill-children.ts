@@ -12,6 +12,7 @@ const script =
 /** All checks of a process share one guard, because it waits for the end of this process. */
 let guard: ChildProcess | undefined
 let isWanted = false
+let isOwnGuard = false
 /** `KILL:1234` for each variable of the guard; empty if it is free. */
 const running: string[] = []
 
@@ -23,13 +24,27 @@ export async function withGuard<T>(work: () => Promise<T> | T): Promise<T> {
   return result
 }
 
+/** For a process that no monitoring system kills, such as one behind sshd. It ends its programs itself, which costs less. */
+export function guardSelf(): void {
+  isOwnGuard = true
+  process.once('exit', () => {
+    for (const [signal, pid] of running.filter(each => each !== '').map(each => each.split(':'))) {
+      try {
+        process.kill(-Number(pid), `SIG${signal}`)
+      } catch {
+        // ESRCH: the group has already ended.
+      }
+    }
+  })
+}
+
 /**
  * Starts a program. Inside withGuard(), it gets a signal when this process ends.
  * @param start must give the program its own process group
  */
 export function startGuarded(start: () => ChildProcess, signal: NodeJS.Signals): ChildProcess {
   if (!isWanted) return start()
-  guard ??= startGuard()
+  if (!isOwnGuard) guard ??= startGuard()
   const child = start()
   if (child.pid === undefined) return child
   const at: number = running.includes('') ? running.indexOf('') : running.length

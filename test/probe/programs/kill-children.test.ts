@@ -5,20 +5,21 @@ import { runProgram } from '../../support/binary.ts'
 const guarded = new URL('../../../lib/probe/programs/kill-children.ts', import.meta.url)
 
 /** Twelve programs wait, and short ones end between them. Then the process dies. */
-const script = `
+const script = (begin: string, end: string) => `
   import { spawn } from 'node:child_process'
   import { once } from 'node:events'
   import { writeSync } from 'node:fs'
-  import { startGuarded, withGuard } from '${guarded}'
+  import { guardSelf, startGuarded, withGuard } from '${guarded}'
   const start = seconds =>
     startGuarded(() => spawn('sleep', [seconds], { detached: true, stdio: 'ignore' }), 'SIGKILL')
+  ${begin}
   await withGuard(async () => {
     for (let count = 0; count < 12; count++) {
       const short = start('0')
       writeSync(1, start('60').pid + ' ')
       await once(short, 'exit')
     }
-    process.kill(process.pid, 'SIGKILL')
+    ${end}
   })`
 
 function isSleeping(pid: string): boolean {
@@ -29,8 +30,11 @@ function isSleeping(pid: string): boolean {
   }
 }
 
-test('after SIGKILL, the guard ends all programs that still run', async () => {
-  const { stdout } = await runProgram([process.execPath, '--input-type=module', '-e', script])
+test.each([
+  ['after SIGKILL, the guard', '', "process.kill(process.pid, 'SIGKILL')"],
+  ['at its exit, a process that guards itself', 'guardSelf()', 'process.exit(3)'],
+])('%s ends all programs that still run', async (_, begin, end) => {
+  const { stdout } = await runProgram([process.execPath, '--input-type=module', '-e', script(begin, end)])
   const pids: string[] = stdout.trim().split(' ')
   expect(pids).toHaveLength(12)
   await expect.poll(() => pids.filter(isSleeping), { timeout: 10_000 }).toEqual([])
