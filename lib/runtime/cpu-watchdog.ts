@@ -1,4 +1,4 @@
-import { closeSync, openSync } from 'node:fs'
+import { closeSync, openSync, readFileSync } from 'node:fs'
 import { type Deadline, remaining } from '../probe/deadline.ts'
 import { isStarved } from '../probe/overload.ts'
 import type { Probes } from '../probe/probes.ts'
@@ -35,6 +35,7 @@ export function watchComputing(
   let bytes = 0
   let connections = 0
   let isWatched = false
+  let isFarFromLimit: boolean | undefined
   const endIfHopeless = (): void => {
     if (remaining(deadline) > 0) return
     if ((deadline.lost?.() ?? 0) > Math.max(hopeless.ms, hopeless.share * deadline.elapsed())) giveUp()
@@ -47,7 +48,8 @@ export function watchComputing(
         // The timer of the deadline has to wait for all work of this turn.
         endIfHopeless()
         resolve()
-        if (!hasSpareFiles()) return
+        isFarFromLimit ??= readFileLimit() >= ampleFiles
+        if (!isFarFromLimit && !hasSpareFiles()) return
         isWatched = true
         // After the deadline, the check still has to judge what it knows.
         if (!runPromises(Math.max(remaining(deadline), graceMs) + graceMs)) giveUp()
@@ -85,6 +87,17 @@ function runPromises(ms: number): boolean {
   } catch (error) {
     if (Object(error).code === 'ERR_SCRIPT_EXECUTION_TIMEOUT') return false
     throw error
+  }
+}
+
+/** No check opens so many files at once. */
+const ampleFiles = 16_384
+
+function readFileLimit(): number {
+  try {
+    return Number(/^Max open files +(\d+)/m.exec(readFileSync('/proc/self/limits', 'utf8'))?.[1])
+  } catch {
+    return 0
   }
 }
 

@@ -10,7 +10,11 @@ const limits = { bytes: 8_000_000, objects: 200_000 }
 export class TooLarge extends RangeError {}
 
 export function pack(text: string): string {
-  return brotliCompressSync(text, { params: { [constants.BROTLI_PARAM_QUALITY]: 5 } }).toString('base64')
+  // A higher quality prepares large tables, and saves a short text only a few bytes.
+  const quality: number = text.length < 4_096 ? 2 : 5
+  return brotliCompressSync(text, { params: { [constants.BROTLI_PARAM_QUALITY]: quality } }).toString(
+    'base64',
+  )
 }
 
 /** @throws if it is damaged, or too large to parse */

@@ -13,7 +13,11 @@ export async function findPlace(
   { options, interfaces, instances, probes, deadline }: Omit<Context, 'neighbours' | 'arping'>,
 ): Promise<Outcome<VipPlace>> {
   if (!interfaces.ok) return interfaces
-  const route = await readRoute(vip, probes, deadline)
+  // The interface that holds the VIP decides, so no program needs to ask for the route.
+  const isHeld: boolean = holdingsOf(vip, interfaces.value).some(each => usesArp(each.interface))
+  const route: Outcome<Route> = isHeld
+    ? success({ type: 'local', device: 'lo', gateway: undefined, source: vip })
+    : await readRoute(vip, probes, deadline)
   const configured = instances.find(each => allVipsOf(each).includes(vip))?.interface
   return choosePlace(vip, options.interface, configured, interfaces.value, route)
 }
