@@ -5,7 +5,10 @@ import { clusterRules } from '../lib/cluster/rules/cluster.ts'
 import { clusterIdle, clusterOptions, validateCluster } from '../lib/cluster/site/options.ts'
 import { judgeCluster } from '../lib/cluster/tell/cluster-check.ts'
 import { judgeNumbered } from '../lib/cluster/tell/pager/numbered.ts'
+import type { Look } from '../lib/cluster/wire/look.ts'
 import { writeAnswer } from '../lib/cluster/wire/write-answer.ts'
+import { type Finding, state } from '../lib/core/finding.ts'
+import { worst } from '../lib/core/state.ts'
 import { type Check, defineMode } from '../lib/runtime/check.ts'
 import { mainOf } from '../lib/runtime/main.ts'
 import { parts } from './parts.ts'
@@ -34,6 +37,8 @@ export const check: Check = {
       judge: (look, options) => {
         const { alarm, previous, state } = options
         if (alarm !== undefined && previous !== undefined) return judgeNumbered(alarm, previous, options)
+        // The caller of --with only reads the answer, so a diagnosis would cost each director time in vain.
+        if (options.agent && options.with.length > 0) return judgeReports(look)
         return judgeCluster(makeCluster(look, new Map(state.map(each => [each.rule, each.state]))), options)
       },
       answer: (facts, { agent }) => (agent ? (facts.description ?? writeAnswer(facts)) : undefined),
@@ -55,6 +60,10 @@ export const check: Check = {
       answer: passOutput,
     }),
   ],
+}
+
+function judgeReports({ reports }: Look): Finding {
+  return state(worst(reports.map(each => each.state)), 'the worst state of the checks')
 }
 
 if (import.meta.main) void mainOf(check)

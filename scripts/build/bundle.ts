@@ -71,8 +71,28 @@ const notForAgent = [
   'check_lvs_failover.ts',
 ]
 
+/** The usual call of a director makes no diagnosis. So these functions load their files when they are called. */
+const lateFunctions: Readonly<Record<string, string>> = {
+  '../lib/cluster/model/cluster.ts': 'makeCluster',
+  '../lib/cluster/tell/cluster-check.ts': 'judgeCluster',
+}
+
+const loadLate: Plugin = {
+  name: 'load-late',
+  setup({ onResolve, onLoad }) {
+    onResolve({ filter: /^\.\.\/lib\/cluster\// }, ({ path, kind }) =>
+      kind === 'import-statement' && path in lateFunctions ? { path, namespace: 'late' } : undefined,
+    )
+    onLoad({ filter: /./, namespace: 'late' }, ({ path }) => ({
+      contents: `export const ${lateFunctions[path]} = (...given) => require('${path}').${lateFunctions[path]}(...given)`,
+      resolveDir: join(root, 'plugins'),
+    }))
+  },
+}
+
 export function bundleAgent(): Promise<string> {
   return bundle({
+    plugins: [loadLate],
     ...asFunction,
     entryPoints: [join(root, 'scripts/build/agent-main.ts')],
     external: [...lazyLibraries, ...notForAgent.map(file => `*/${file}`)],

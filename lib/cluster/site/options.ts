@@ -98,7 +98,7 @@ export const clusterOptions = {
     since: '0.6.0',
   }),
   with: many(text("'CHECK OPTIONS'", 'check_lvs_director'), {
-    help: 'With --agent: add the description for this call of check_lvs_director, or the results of this call of check_lvs_realserver. Repeatable.',
+    help: 'With --agent: add the description for this call of check_lvs_director, or the results of this call of check_lvs_realserver. The exit code is then the worst of the checks. Repeatable.',
     section: 'Agents',
     since: '0.11.0',
   }),
