@@ -24,7 +24,7 @@ dpkg-deb --build older older.deb`
 
 need(
   'root',
-  'packagers',
+  'deb',
   'bareRoot',
   'hostRoot',
 )('the package for Debian', () => {

@@ -9,14 +9,7 @@ import { hostRoot } from './host-root.ts'
 import { makeNamespace, type Namespace } from './netns.ts'
 import type { NeedName } from './requirements.ts'
 
-export const bootNeeds: readonly NeedName[] = [
-  'netns',
-  'nspawn',
-  'cgroups',
-  'hostRoot',
-  'packagers',
-  'binaries',
-]
+export const bootNeeds: readonly NeedName[] = ['netns', 'nspawn', 'cgroups', 'hostRoot', 'deb', 'binaries']
 
 /** A test reaches this limit in seconds only if something is wrong, however busy the machine is. */
 const patience: number = 300

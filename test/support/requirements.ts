@@ -29,8 +29,10 @@ const peers = ['check_tcp', 'check_http', 'check_icmp', 'check_ping', 'check_cur
 const thisFile = fileURLToPath(import.meta.url)
 const builtBinary = fileURLToPath(new URL('../../dist/lvs-checks', import.meta.url))
 
-/** The programs that make and examine packages. */
-const packagers = ['dpkg-deb', 'rpmbuild', 'lintian', 'rpmlint', 'strip', 'aarch64-linux-gnu-strip']
+/** The programs that make the .deb for this machine. */
+const debPackagers = ['dpkg-deb', 'strip']
+/** The programs that make and examine the other packages. */
+const packagers = ['rpmbuild', 'lintian', 'rpmlint', 'aarch64-linux-gnu-strip']
 
 /** The libraries of a program for arm64, from Debian's packages for cross-compiling. */
 const arm64Libraries = ['libc.so.6', 'libstdc++.so.6', 'libatomic.so.1']
@@ -52,7 +54,7 @@ export const requirements = {
   bzip2: program('bzip2', 'bzip2'),
   ping: program('ping', 'iputils-ping'),
   netstat: program('netstat', 'net-tools'),
-  openssl: program('openssl', 'openssl'),
+  openssl: program('openssl', 'openssl', 'ca-certificates'),
   setpriv: program('setpriv', 'util-linux'),
   journald: { met: () => isExecutable('/lib/systemd/systemd-journald'), packages: ['systemd'] },
   keepalived: program('keepalived', 'keepalived'),
@@ -111,8 +113,12 @@ export const requirements = {
     ],
     download: () => findNode('arm64', () => undefined),
   },
+  deb: {
+    met: () => debPackagers.every(name => findProgram(name) !== undefined),
+    packages: ['binutils'],
+  },
   packagers: {
-    met: () => packagers.every(name => findProgram(name) !== undefined),
+    met: () => [...debPackagers, ...packagers].every(name => findProgram(name) !== undefined),
     packages: ['rpm', 'lintian', 'rpmlint', 'binutils', 'binutils-aarch64-linux-gnu'],
   },
   bareRoot: { met: isTemplateComplete, packages: ['mmdebstrap'], download: makeTemplate },
@@ -139,7 +145,7 @@ const outsideLab = (Object.keys(requirements) as NeedName[]).filter(
 
 /** The requirements of a whole tier, except for the binary, which the command of the tier builds. */
 export const requirementsOfTier: Readonly<Record<string, readonly NeedName[]>> = {
-  system: outsideLab.filter(name => name !== 'npm' && name !== 'qemu'),
+  system: outsideLab.filter(name => !['npm', 'qemu', 'packagers'].includes(name)),
   packaging: outsideLab,
   lab: ['ip', 'lab'],
 }
