@@ -3,7 +3,9 @@
  * without streams. It must always exit with 0 to 3, print its result in the first line, and leave no files behind.
  * Only a failed write may appear on stderr.
  *
- *     node scripts/verify-binary.ts [DIR]
+ *     node scripts/verify-binary.ts [--sample] [DIR]
+ *
+ * All checks share the code that handles the environment. So --sample tries each environment with only a few calls.
  */
 import { spawn } from 'node:child_process'
 import { mkdtempSync, readdirSync, rmSync, statSync } from 'node:fs'
@@ -12,6 +14,7 @@ import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { text } from 'node:stream/consumers'
+import { parseArgs } from 'node:util'
 import { Turns } from '../lib/probe/turns.ts'
 import { type BinaryCase, listCalls, listMoreCalls } from './build/binary-cases.ts'
 import { bare, type Environment, hostile } from './build/hostile-environments.ts'
@@ -25,10 +28,14 @@ interface Ended {
   readonly files: readonly string[]
 }
 
-/** The calls have a time limit of 5 s: a process that runs longer than this hangs. */
-const patience = 12_000
+/** A process that runs longer than this hangs, however busy the machine is. */
+const patience = 60_000
 const verdict = /^[A-Z][A-Z ]* (OK|WARNING|CRITICAL|UNKNOWN) - \S/
-const dist = resolve(process.argv[2] ?? 'dist')
+const { values, positionals } = parseArgs({
+  options: { sample: { type: 'boolean' } },
+  allowPositionals: true,
+})
+const dist = resolve(positionals[0] ?? 'dist')
 
 process.exitCode = await main()
 
@@ -73,16 +80,13 @@ async function verifyEnvironment(
   checks: readonly string[],
   port: string,
 ): Promise<{ calls: number; complaints: string[] }> {
-  const cases = checks.flatMap(check =>
-    // The further calls of most checks load no other part of Node.js, so one environment is enough for them.
-    listCalls(check).filter(({ argv }, at) => environment === bare || at === 0 || argv.includes('PORT')),
-  )
-  const more = environment === bare ? checks.flatMap(listMoreCalls) : []
-  const calls = [...cases, ...more].flatMap(each => {
+  const isThorough: boolean = environment === bare && !values.sample
+  const cases: BinaryCase[] = chooseCases(environment, checks)
+  const calls = [...cases, ...(isThorough ? checks.flatMap(listMoreCalls) : [])].flatMap(each => {
     const argv = each.argv.map(word => (word === 'PORT' ? port : word))
     const direct = { each, file: join(dist, each.check), argv }
     const viaProgram = { each, file: join(dist, program), argv: [each.check, ...argv] }
-    return environment === bare && cases.includes(each) ? [direct, viaProgram] : [direct]
+    return isThorough && cases.includes(each) ? [direct, viaProgram] : [direct]
   })
   const complaints: string[] = []
   for (const { each, file, argv } of calls) {
@@ -91,6 +95,20 @@ async function verifyEnvironment(
       complaints.push(`${environment.name}: ${each.check} ${argv.join(' ')}: ${problem}`)
   }
   return { calls: calls.length, complaints }
+}
+
+function chooseCases(environment: Environment, checks: readonly string[]): BinaryCase[] {
+  if (environment === bare) return checks.flatMap(listCalls)
+  // The further calls of most checks load no other part of Node.js, so one environment is enough for them.
+  const cases: BinaryCase[] = checks.flatMap(check =>
+    listCalls(check).filter(({ argv }, at) => at === 0 || argv.includes('PORT')),
+  )
+  if (!values.sample || environment.affectsProbes) return cases
+  // Only check_vip_service loads TLS, which reads more variables. The other calls take turns.
+  const isAlways = ({ check }: BinaryCase): boolean => check === 'check_vip_service'
+  const others: BinaryCase[] = cases.filter(each => !isAlways(each))
+  const turn: number = hostile.indexOf(environment) % others.length
+  return [...cases.filter(isAlways), ...others.slice(turn, turn + 1)]
 }
 
 async function call(file: string, argv: readonly string[], environment: Environment): Promise<Ended> {

@@ -8,6 +8,8 @@ export interface Environment {
   readonly deafReader?: boolean
   /** The check cannot write its result, so it must not exit with 0. stderr must match this pattern. */
   readonly failedWrite?: RegExp
+  /** It disturbs the files and programs that a check uses, so each check may react differently. */
+  readonly affectsProbes?: boolean
 }
 
 /** `env -i`, without even a PATH. */
@@ -36,7 +38,11 @@ const variables: readonly string[] = [
 ]
 
 export const hostile: readonly Environment[] = [
-  ...variables.map(name => ({ name, variables: Object.fromEntries(name.split(' ').map(splitVariable)) })),
+  ...variables.map(name => ({
+    name,
+    variables: Object.fromEntries(name.split(' ').map(splitVariable)),
+    affectsProbes: name.includes(' PATH='),
+  })),
   { name: 'stdin closed', variables: {}, redirect: '<&-' },
   { name: 'stdin a folder', variables: {}, redirect: '</' },
   { name: 'stderr closed', variables: {}, redirect: '2>&-' },
@@ -49,7 +55,7 @@ export const hostile: readonly Environment[] = [
   },
   { name: 'all closed', variables: {}, redirect: '<&- >&- 2>&-' },
   { name: 'stdout a pipe nobody reads', variables: {}, deafReader: true, failedWrite: /^$/ },
-  { name: 'few files', variables: {}, redirect: '; ulimit -n 24' },
+  { name: 'few files', variables: {}, redirect: '; ulimit -n 24', affectsProbes: true },
 ]
 
 function splitVariable(text: string): [string, string] {
