@@ -1,6 +1,7 @@
 /**
  * `npm run test:bare` proves that `npm test` needs no package. It runs the tests that use the system on a bare Debian without
  * git, Perl and IPv6. Further words replace the list of these tests.
+ * It first builds the program there. With --built, it uses the program in dist/ instead.
  */
 
 import { execFileSync, spawnSync } from 'node:child_process'
@@ -20,25 +21,30 @@ const usingSystem: readonly string[] = [
   ...['runtime/extra-opts', 'runtime/print'],
 ].map(place => `test/${place}`)
 
-process.exitCode = await main(process.argv.slice(2))
+const given: string[] = process.argv.slice(2)
+process.exitCode = await main(
+  given.filter(word => word !== '--built'),
+  given.includes('--built'),
+)
 
-async function main(words: readonly string[]): Promise<number> {
+async function main(words: readonly string[], isBuilt: boolean): Promise<number> {
   const missing = describeMissing(['root', 'bareRoot'])
   if (missing !== undefined) {
     console.error(missing)
     return 1
   }
   using root = await makeBareRoot()
-  await furnish(root)
+  await furnish(root, isBuilt)
   const withoutIpv6 = ['sh', '-ec', 'echo 1 >/proc/sys/net/ipv6/conf/all/disable_ipv6; exec "$@"', 'sh']
-  const script = 'cd /project && . scripts/path && node scripts/test.ts plain "$@"'
+  const command: string = isBuilt ? "vitest run '--project=plain*'" : 'node scripts/test.ts plain'
+  const script = `cd /project && . scripts/path && ${command} "$@"`
   const inRoot = [...root.inside, 'sh', '-c', script, 'sh', ...(words.length > 0 ? words : usingSystem)]
   const env = { PATH: '/usr/sbin:/usr/bin' }
   return spawnSync('scripts/offline', [...withoutIpv6, ...inRoot], { stdio: 'inherit', env }).status ?? 1
 }
 
 /** Copies the sources and node_modules into the root. */
-async function furnish(root: BareRoot): Promise<void> {
+async function furnish(root: BareRoot, isBuilt: boolean): Promise<void> {
   // Node.js itself needs this library.
   await root.install('libatomic1')
   for (const path of globSync(join(root.path, 'usr/bin/perl*'))) rmSync(path)
@@ -46,6 +52,8 @@ async function furnish(root: BareRoot): Promise<void> {
   writeFileSync(join(root.path, 'etc/resolv.conf'), 'nameserver 192.0.2.53\noptions timeout:1 attempts:1\n')
   const project = join(root.path, 'project')
   mkdirSync(project)
-  const names = readdirSync('.').filter(name => !['.git', '.lab', 'dist'].includes(name))
+  const names = readdirSync('.').filter(
+    name => !['.git', '.lab', ...(isBuilt ? [] : ['dist'])].includes(name),
+  )
   execFileSync('cp', ['-a', '--reflink=auto', ...names, project])
 }

@@ -67,7 +67,7 @@ export const stages: readonly (readonly Step[])[] = [
     {
       name: 'bare',
       about: 'the part of npm test that uses the system, as root on a bare Debian',
-      script: 'npm run test:bare',
+      script: 'npm run test:bare -- --built',
       needs: ['prepare', 'build'],
     },
     {
@@ -88,9 +88,18 @@ export const stages: readonly (readonly Step[])[] = [
   [
     {
       name: 'packaging',
-      about: 'the slow variants of packaging',
+      about: 'the slow variants of packaging and of the build',
       script: 'npm run test:prepare -- packaging\nnpm run test:packaging',
       needs: ['prepare', 'build'],
+      isSlow: true,
+    },
+  ],
+  [
+    {
+      name: 'bare-build',
+      about: 'the build on a bare Debian',
+      script: 'npm run test:bare -- test/e2e/build',
+      needs: ['prepare'],
       isSlow: true,
     },
   ],
