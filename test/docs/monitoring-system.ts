@@ -86,7 +86,12 @@ export async function expectStates(
   }
 }
 
-async function force(monitor: BootedHost, { commandFile }: MonitoringSystem, name: string): Promise<void> {
+/** Starts the check of a `host!service`, but does not wait for it. */
+export async function force(
+  monitor: BootedHost,
+  { commandFile }: MonitoringSystem,
+  name: string,
+): Promise<void> {
   const now: number = Math.floor(Date.now() / 1000)
   const subject: string = name.endsWith('!')
     ? `HOST_CHECK;${name.slice(0, -1)}`

@@ -3,7 +3,14 @@ import { afterAll, beforeAll, expect, test, vi } from 'vitest'
 import { type BootedHost, bootNeeds } from '../support/booted-host.ts'
 import { until } from '../support/host.ts'
 import { need } from '../support/need.ts'
-import { expectStates, icinga, type MonitoringSystem, nagios, readServices } from './monitoring-system.ts'
+import {
+  expectStates,
+  force,
+  icinga,
+  type MonitoringSystem,
+  nagios,
+  readServices,
+} from './monitoring-system.ts'
 import { makeStockCluster, type StockCluster } from './stock-cluster.ts'
 
 /** apt and the steps of the page compute. Beside the daemons of other tests, they get only a small share of a processor. */
@@ -265,6 +272,8 @@ need(...bootNeeds)('docs/setup.md, on stock hosts with an include folder and thr
     for (const host of directors) await host.shell(addVip)
     const isUp = () => monitor.shell('busybox wget -qO- http://192.0.2.11/').catch(() => undefined)
     await until('the new VIP to answer', isUp, 120)
+    // Otherwise Configuration would read the last look of Clients for 70 s.
+    await force(monitor, nagios, 'shop-cluster!Clients')
     await expectStates(monitor, nagios, { [service]: 1 })
     const { output = '', more = '' } = readServices(monitor, nagios).get(service) ?? {}
     expect(output).toContain('192.0.2.11')

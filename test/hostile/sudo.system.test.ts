@@ -32,8 +32,10 @@ need(
       [...words, '-h'],
       ...words.slice(1).map((_, at) => words.slice(0, at + 1)),
     ])
-    const output = await runInSandbox(others.map(call).join('\n'))
-    expect(output).toBe('sudo: a password is required\n'.repeat(others.length))
+    // Many rules begin with the same words.
+    const calls: string[] = [...new Set(others.map(call))]
+    const output = await runInSandbox(calls.join('\n'))
+    expect(output).toBe('sudo: a password is required\n'.repeat(calls.length))
   }, 120_000)
 
   test('show no other messages and packets if words are joined', async () => {

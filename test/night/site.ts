@@ -35,8 +35,8 @@ services:
   "${vips[4]}:8080": { check: http, options: { warning: 2 } }
 nrpe: { plugins: ${builtChecks} }
 contacts: { users: [${contacts.Redundancy}] }
-# With one attempt, a silent service that could notify would do so.
-check: { interval: 90, retry: 90, attempts: 1 }
+# With one attempt, a silent service that could notify would do so. Each runs about once in the night.
+check: { interval: 300, retry: 300, attempts: 1 }
 notify:
   clients: { contacts: { users: [${contacts.Clients}] }, check: ${JSON.stringify(pace)} }
   # It runs each second too, because the other second is for the look of Clients.
