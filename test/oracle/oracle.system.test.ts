@@ -4,13 +4,20 @@ import { compare, type Discrepancy } from './compare.ts'
 import { probeCases, validCases } from './configurations.ts'
 import { differences } from './differences.ts'
 import { describeUnexplained, explains } from './explain.ts'
-import { type ConfigCase, type Judged, type Oracle, startOracle } from './keepalived.ts'
+import type { ConfigCase, Judged, Oracle } from './keepalived.ts'
 import { mutate } from './mutate.ts'
 import { readOurs } from './ours.ts'
+import { startRememberingOracle } from './recording.ts'
 import { valueCases } from './values.ts'
 
 const mutants = mutate(validCases, 16)
 const lines = valueCases(3)
+/** The real keepalived judges these cases in each run. For the others, its recorded answer is enough. */
+const live = new Set<ConfigCase>([
+  ...validCases,
+  ...probeCases,
+  ...[...mutants, ...lines].filter((_, at) => at % 20 === 0),
+])
 const kinds = [...new Set(mutants.map(kindOf))]
 
 /** The change without its place: `line lost` for `dr-pair.conf:12: line lost`. */
@@ -29,7 +36,7 @@ need('netns', 'keepalived')('keepalived -t and our reader', () => {
   let oracle: Oracle | undefined
 
   beforeAll(async () => {
-    oracle = startOracle()
+    oracle = startRememberingOracle(each => live.has(each))
     const left = [...validCases, ...probeCases, ...mutants, ...lines]
     const work = async () => {
       for (let each = left.pop(); each !== undefined; each = left.pop()) {
@@ -39,7 +46,7 @@ need('netns', 'keepalived')('keepalived -t and our reader', () => {
       }
     }
     await Promise.all([work(), work(), work()])
-    // It runs keepalived two thousand times, at the same time as other tests.
+    // Without a recording, it runs keepalived two thousand times, at the same time as other tests.
   }, 240_000)
   afterAll(() => oracle?.[Symbol.dispose]())
 

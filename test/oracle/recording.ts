@@ -27,11 +27,15 @@ interface Recorded {
   readonly judgement: Judgement
 }
 
+/** The keepalived of Debian 12. */
+const installedVersion = '2.2.7'
+
 /** Asks a keepalived about all configurations of the oracle, and returns its answers. */
 export async function recordJudgements(program: string, version: string): Promise<readonly Recorded[]> {
   using oracle = startOracle(program)
   // The parser is the same for all versions, and each replayed case takes time. So only the newer ones get all cases.
-  const many = isNewer('2.3.0', version) ? [] : [...mutate(validCases, 16), ...valueCases(3, version)]
+  const hasAll: boolean = version === installedVersion || !isNewer('2.3.0', version)
+  const many = hasAll ? [...mutate(validCases, 16), ...valueCases(3, version)] : []
   const left = [...validCases, ...probeCases, ...sinceCases(), ...many]
   const recorded: Recorded[] = []
   const judge = async (each: ConfigCase, tries: number): Promise<Judged> => {
@@ -79,4 +83,29 @@ export function replay(version: string): Recording {
     },
     [Symbol.dispose]: () => root[Symbol.dispose](),
   }
+}
+
+/**
+ * The installed keepalived always gives the same answer to the same files. So this oracle starts it only for the cases that
+ * its recording lacks, and for those that `isLive` selects.
+ */
+export function startRememberingOracle(isLive: (each: ConfigCase) => boolean): Oracle {
+  const stack = new DisposableStack()
+  const live: Oracle = stack.use(startOracle())
+  const recording: Recording = stack.use(replay(installedVersion))
+  const known = new Map(recording.cases.map(each => [describeFiles(each), each]))
+  return {
+    judge: each => {
+      const recorded: ConfigCase | undefined = isLive(each) ? undefined : known.get(describeFiles(each))
+      return recorded === undefined ? live.judge(each) : recording.judge(recorded)
+    },
+    [Symbol.dispose]: () => stack.dispose(),
+  }
+}
+
+function describeFiles({ main, files }: ConfigCase): string {
+  return JSON.stringify([
+    main,
+    [...files].map(([path, { text, executable }]) => [path, text, executable === true]),
+  ])
 }
