@@ -17,12 +17,15 @@ describe('the built checks', () => {
     const { name } = check
     const unknown = { exitCode: 3, signal: null, stderr: '' }
 
-    test.each(['-h', '--help'])('%s goes to stdout', async word => {
+    // All checks share the code for these options, so the short forms take turns with the long ones.
+    const [helpWord, versionWord] = checks.indexOf(check) % 2 === 0 ? ['-h', '--version'] : ['--help', '-V']
+
+    test.each([helpWord])('%s goes to stdout', async word => {
       const run = await runBinary(name, [word])
       expect(run).toMatchObject(unknown)
       expect(run.stdout.startsWith(`${name} ${version} - ${check.summary.slice(0, 20)}`)).toBe(true)
     })
-    test.each(['-V', '--version'])('%s goes to stdout', async word => {
+    test.each([versionWord])('%s goes to stdout', async word => {
       expect(await runBinary(name, [word])).toEqual({ ...unknown, stdout: `${name} ${version}\n` })
     })
     test('the link and lvs-checks NAME run the same check', async () => {
@@ -47,9 +50,9 @@ describe('the built checks', () => {
         ? [{ typed: `--${name}`, option }]
         : [],
     )
-    // contract.test.ts tries each option, without a process.
-    test('its last option without a value, with an invalid value, and with two values', async () => {
-      const { typed, option } =
+    // contract.test.ts tries each mistake with each option, without a process.
+    test('its last option with an invalid value', async () => {
+      const { typed } =
         valued.findLast(
           ({ option }) =>
             option.type === 'single' &&
@@ -57,10 +60,7 @@ describe('the built checks', () => {
             !option.mayBeEmpty &&
             option.kind.parse('') === undefined,
         ) ?? expect.fail()
-      const { example } = option.kind
-      expect(await refuse(typed)).toContain(`${typed} needs a value: `)
       expect(await refuse(`${typed}=`)).toContain(`${typed}: `)
-      expect(await refuse(typed, example, typed, `${example}0`)).toMatch(new RegExp(`${typed} .*2 times`))
     })
     test('an unknown option: the message suggests the right one', async () => {
       expect(await refuse('--tiemout=5')).toBe("unknown option '--tiemout', did you mean --timeout?")
