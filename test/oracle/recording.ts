@@ -95,9 +95,13 @@ export function startRememberingOracle(isLive: (each: ConfigCase) => boolean): O
   const recording: Recording = stack.use(replay(installedVersion))
   const known = new Map(recording.cases.map(each => [describeFiles(each), each]))
   return {
-    judge: each => {
-      const recorded: ConfigCase | undefined = isLive(each) ? undefined : known.get(describeFiles(each))
-      return recorded === undefined ? live.judge(each) : recording.judge(recorded)
+    judge: async each => {
+      const recorded: ConfigCase | undefined = known.get(describeFiles(each))
+      if (recorded === undefined) return live.judge(each)
+      const judged: Judged | undefined = isLive(each) ? await live.judge(each) : undefined
+      // On a busy machine, keepalived may exceed its time limit with any file.
+      const isUsable = judged !== undefined && judged.judgement.signal !== 'SIGKILL'
+      return isUsable ? judged : recording.judge(recorded)
     },
     [Symbol.dispose]: () => stack.dispose(),
   }
