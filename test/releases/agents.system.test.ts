@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { inflateSync } from 'node:zlib'
-import { describe, expect, test } from 'vitest'
+import { describe, expect, test, vi } from 'vitest'
 import * as z from 'zod'
 import { listCalls } from '../../lib/cluster/agent/nrpe-calls.ts'
 import { readCall } from '../../lib/cluster/site/call.ts'
@@ -22,6 +22,9 @@ import { checks } from '../support/plan.ts'
 import { factsOfHost, writeAnswers } from './answers.ts'
 import { fixtures, readFiles, readSurface, releases } from './fixtures.ts'
 import { generate } from './generate.ts'
+
+// The first test of all scenes also reads them, beside the daemons of other tests.
+vi.setConfig({ testTimeout: 180_000 })
 
 function unpack(text: string) {
   const sent = JSON.parse(text)
