@@ -123,12 +123,14 @@ export const startKeepalived = 'keepalived --log-detail\n'
 /** Tells keepalived to reload, and does not wait for it. */
 export const reloadKeepalived = 'kill -HUP $(cat /run/keepalived.pid)\n'
 
+/** The command of the service, see guest/server.c. */
+export const server = `/share/server ${vips.web}`
+
 /** Starts the service, and waits until it listens. */
 export function startService(address = ''): string {
   return `echo well >/run/mode
 rm -f /run/serves
-. /share/node-settings
-env $node_env /lab/node $node_options /share/server.js ${address} >/var/log/service.log 2>&1 &
+${server} ${address} >/var/log/service.log 2>&1 &
 echo $! >/run/service.pid
 until [ -e /run/serves ]; do sleep 0.1; done
 `
@@ -154,9 +156,10 @@ function labHost(guest: Guest, name: HostName, turns: Turns): LabHost {
   const checkAs =
     (who: string): LabHost['check'] =>
     (check, argv) => {
-      const program = check.startsWith('/') ? check : `${plugins}/${check}`
+      // Without guest/fork.c, each program that a check starts would cost more than the check.
+      const program = check.startsWith('/') ? [check] : ['LD_PRELOAD=/share/fork.so', `${plugins}/${check}`]
       return turns.run(() =>
-        guest.run(name, `cd /\nexec ${who} ${clean} ${[program, ...argv].map(quote).join(' ')}\n`),
+        guest.run(name, `cd /\nexec ${who} ${clean} ${[...program, ...argv].map(quote).join(' ')}\n`),
       )
     }
   return {

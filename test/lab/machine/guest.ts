@@ -20,7 +20,7 @@ import { buildFolder, built } from './build.ts'
 import { bringKeepalived } from './keepalived.ts'
 import { takeProcessor } from './processor.ts'
 import { bundlePrograms, scripts } from './programs.ts'
-import { compileShim } from './shim.ts'
+import { compileServer, compileShim } from './shim.ts'
 
 const dist = fileURLToPath(new URL('../../../dist', import.meta.url))
 
@@ -77,6 +77,7 @@ export async function bootGuest(options: GuestOptions = {}): Promise<Guest> {
   await keepDist(join(folder, 'dist'))
   for (const name of ['fork', 'clock'] as const)
     copyFileSync(await compileShim(name), join(folder, `${name}.so`))
+  copyFileSync(await compileServer(), join(folder, 'server'))
   await bringKeepalived(join(folder, 'keepalived'))
   const shim = await compileShim('ptrace')
   const processor = takeProcessor()

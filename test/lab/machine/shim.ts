@@ -4,25 +4,40 @@ import { existsSync, readFileSync, renameSync } from 'node:fs'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { findProgram } from '../../../lib/probe/programs/command.ts'
-import { buildFolder } from './build.ts'
+import { buildFolder, built } from './build.ts'
 import { scripts } from './programs.ts'
 
 const compilers = { gcc: ['-O2', '-fPIC', '-fno-builtin'], cc: ['-O2', '-fPIC'], tcc: ['-nostdlib'] }
 
+/** Compiles a library for LD_PRELOAD, and returns its path. */
+export function compileShim(name: 'ptrace' | 'fork' | 'clock'): Promise<string> {
+  return compile(name, '.so', ['-shared'])
+}
+
+/** Compiles the service of the real servers with the libraries of the guest, and returns its path. */
+export function compileServer(): Promise<string> {
+  const libraries = [
+    'usr/lib/x86_64-linux-gnu/libssl.so.3',
+    'usr/lib/x86_64-linux-gnu/libcrypto.so.3',
+    'lib/x86_64-linux-gnu/libc.so.6',
+  ]
+  return compile('server', '', ['-nostdlib', ...libraries.map(each => join(built.root, each))])
+}
+
 /**
- * Compiles a library for LD_PRELOAD from a file in guest/, unless this has been done before. Returns its path.
+ * Compiles a file in guest/, unless this has been done before.
  * @throws an error if this machine has no compiler
  */
-export async function compileShim(name: 'ptrace' | 'fork' | 'clock'): Promise<string> {
+async function compile(name: string, extension: string, words: readonly string[]): Promise<string> {
   const source = join(scripts, `${name}.c`)
   const hash = createHash('sha256').update(readFileSync(source)).digest('hex').slice(0, 8)
-  const library = join(buildFolder, `${name}-${hash}.so`)
-  if (existsSync(library)) return library
+  const compiled = join(buildFolder, `${name}-${hash}${extension}`)
+  if (existsSync(compiled)) return compiled
   const found = Object.entries(compilers).find(([compiler]) => findProgram(compiler) !== undefined)
   if (found === undefined) throw new Error('the lab needs a C compiler: apt-get install tcc')
   const [compiler, flags] = found
-  const output = `${library}.${randomUUID()}`
-  await promisify(execFile)(compiler, [...flags, '-shared', '-o', output, source])
-  renameSync(output, library)
-  return library
+  const output = `${compiled}.${randomUUID()}`
+  await promisify(execFile)(compiler, [...flags, '-o', output, source, ...words])
+  renameSync(output, compiled)
+  return compiled
 }

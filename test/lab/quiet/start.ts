@@ -34,10 +34,14 @@ export const day: Day = {
       ...servers.map(name => on[name].shell(stopService)),
     ])
   },
-  plan: async cluster => {
+  plan: async (cluster, during) => {
     const { hosts: on } = cluster
     // The services first: the health checks start at once, and remove services that do not listen yet.
-    for (const name of servers) await on[name].shell(startService())
+    for (const name of servers) {
+      // The watches must also see the cluster without its services.
+      await during.wait(2)
+      await on[name].shell(startService())
+    }
     // If both start at once on a busy processor, keepalived may split its sync group. The alarms about that are right.
     await on.d1.shell(startKeepalived)
     await waitForDirector(cluster.guest, 'd1', isMaster)
@@ -50,7 +54,7 @@ export const day: Day = {
         by,
         rule,
         state,
-        why: 'it has not started yet: the services need seconds of the only processor, and VRRP waits four seconds before it takes the VIPs',
+        why: 'it has not started yet: the services start one after the other, and VRRP waits four seconds before it takes the VIPs',
       })),
     ),
   ),

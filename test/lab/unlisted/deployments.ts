@@ -1,3 +1,4 @@
+import { startService, stopService } from '../cluster.ts'
 import type { HostName } from '../network.ts'
 import type { Unlisted } from './unlisted.ts'
 
@@ -31,16 +32,6 @@ const stop = `kill $(cat /run/keepalived.pid)
 while [ -e /run/keepalived.pid ]; do sleep 0.1; done
 `
 const start = 'keepalived --log-detail\n'
-
-const stopService = `kill $(cat /run/service.pid)
-while [ -d /proc/$(cat /run/service.pid) ]; do sleep 0.1; done
-`
-const startService = (words = '/share/server.js') => `echo well >/run/mode
-rm -f /run/serves
-/lab/node ${words} >/var/log/service.log 2>&1 &
-echo $! >/run/service.pid
-until [ -e /run/serves ]; do sleep 0.1; done
-`
 
 const plainCheck = String.raw`/^virtual_server group SECURE {/,/^}/s/TCP_CHECK {/HTTP_GET {\n            url {\n                path \/health\n                status_code 200\n            }/`
 const wrongProtocol = '/^virtual_server 192.0.2.10 53 {/,/^}/s/protocol UDP/protocol TCP/'
@@ -165,12 +156,10 @@ ${startService()}`,
     cause: [
       {
         on: 'r1',
-        run: `grep -q node:https /share/server.js
-sed 's/node:https/node:http/g' /share/server.js >/run/release.js
-${stopService}${startService('/run/release.js')}`,
+        run: `${stopService}export NO_TLS=1\n${startService()}`,
       },
     ],
-    fix: [{ on: 'r1', run: `${stopService}${startService()}rm /run/release.js` }],
+    fix: [{ on: 'r1', run: `${stopService}${startService()}` }],
     seconds: 10,
   },
   {
@@ -179,15 +168,7 @@ ${stopService}${startService('/run/release.js')}`,
     cause: [
       {
         on: 'r3',
-        run: `cat >/run/workers.js <<'END'
-const { Server } = require('node:net')
-const { listen } = Server.prototype
-Server.prototype.listen = function (...all) {
-  this.maxConnections = 20
-  return listen.apply(this, all)
-}
-END
-${stopService}${startService('-r /run/workers.js /share/server.js')}`,
+        run: `${stopService}export WORKERS=20\n${startService()}`,
       },
       {
         on: 'x',
@@ -201,7 +182,7 @@ echo $! >/run/crawler.pid`,
     ],
     fix: [
       { on: 'x', run: 'kill $(cat /run/crawler.pid)\nrm /run/crawler.pid' },
-      { on: 'r3', run: `${stopService}${startService()}rm /run/workers.js` },
+      { on: 'r3', run: `${stopService}${startService()}` },
     ],
     seconds: 20,
   },

@@ -1,3 +1,4 @@
+import { startService } from '../cluster.ts'
 import type { Unlisted } from './unlisted.ts'
 
 export const quiet: readonly Unlisted[] = [
@@ -62,7 +63,7 @@ export const quiet: readonly Unlisted[] = [
     cause: [
       {
         on: 'r1',
-        run: 'kill $(cat /run/service.pid); sleep 1; rm -f /run/serves; /lab/node /share/server.js >/var/log/service.log 2>&1 &\necho $! >/run/service.pid; sleep 2',
+        run: `kill $(cat /run/service.pid); sleep 1; ${startService()}sleep 2`,
       },
     ],
     fix: [{ on: 'r1', run: 'true' }],

@@ -1,4 +1,5 @@
 import { certificate } from '../certificates.ts'
+import { server } from '../cluster.ts'
 import { install } from '../tls.ts'
 import type { Unlisted } from './unlisted.ts'
 
@@ -41,13 +42,13 @@ export const realServer: readonly Unlisted[] = [
     cause: [
       {
         on: 'r1',
-        run: '(while :; do kill $(cat /run/service.pid); sleep 1.5; rm -f /run/serves; /lab/node /share/server.js >/dev/null 2>&1 & echo $! >/run/service.pid; sleep 7.5; done) >/dev/null 2>&1 &\necho $! >/run/loop.pid',
+        run: `(while :; do kill $(cat /run/service.pid); sleep 1.5; rm -f /run/serves; ${server} >/dev/null 2>&1 & echo $! >/run/service.pid; sleep 7.5; done) >/dev/null 2>&1 &\necho $! >/run/loop.pid`,
       },
     ],
     fix: [
       {
         on: 'r1',
-        run: 'kill $(cat /run/loop.pid)\nkill $(cat /run/service.pid) || true\nsleep 1\necho well >/run/mode\nrm -f /run/serves\n/lab/node /share/server.js >/var/log/service.log 2>&1 &\necho $! >/run/service.pid\nuntil [ -e /run/serves ]; do sleep 0.1; done',
+        run: `kill $(cat /run/loop.pid)\nkill $(cat /run/service.pid) || true\nsleep 1\necho well >/run/mode\nrm -f /run/serves\n${server} >/var/log/service.log 2>&1 &\necho $! >/run/service.pid\nuntil [ -e /run/serves ]; do sleep 0.1; done`,
       },
     ],
     seconds: 45,
@@ -89,7 +90,7 @@ export const realServer: readonly Unlisted[] = [
   {
     title: 'the service has no free file descriptor',
     names: /file descriptor|open files/,
-    cause: [{ on: 'r2', run: 'prlimit --pid $(cat /run/service.pid) --nofile=24:4096' }],
+    cause: [{ on: 'r2', run: 'prlimit --pid $(cat /run/service.pid) --nofile=10:4096' }],
     fix: [{ on: 'r2', run: 'prlimit --pid $(cat /run/service.pid) --nofile=1024:4096' }],
   },
   {
