@@ -20,6 +20,9 @@ const modules = [
 export function topology(): string {
   return `modprobe -a ${modules.join(' ')}
 : >/lab/node
+mkdir /lab/dev
+(cd /dev; cp -a null zero full random urandom tty /lab/dev)
+ln -s /proc/self/fd /lab/dev/fd
 mount --bind '/host${realpathSync(process.execPath)}' /lab/node
 ${eachHost(makeHost)}
 ${eachHost(waitForHost)}
@@ -49,8 +52,8 @@ unshare_${name}=$!`
 function waitForHost(name: HostName): string {
   const children = `/proc/$unshare_${name}/task/$unshare_${name}/children`
   return `pid_${name}=
-until [ -n "$pid_${name}" ]; do read -r pid_${name} _ <${children} || sleep 0.01; done
-until [ -e /lab/${name}.up ]; do sleep 0.01; done
+until [ -n "$pid_${name}" ]; do read -r pid_${name} _ <${children} || sleep 0.1; done
+until [ -e /lab/${name}.up ]; do sleep 0.1; done
 echo $pid_${name} >/lab/${name}.pid`
 }
 
@@ -75,42 +78,50 @@ function innerDevice(name: HostName): string {
   return outer === undefined ? 'eth0' : 'eth1'
 }
 
-/** The lines that configure a host. They run in its network and mount namespaces. */
+/** The lines that configure a host. They run in its network and mount namespaces. Each program costs a guest 30 ms, so they call only one. */
 function configure(name: HostName): string {
   const { role, outer, inner }: LabAddress = hosts[name]
   // The setting of systemd: every user may ping.
-  const lines = ['ip link set lo up', 'echo "0 2147483647" >/proc/sys/net/ipv4/ping_group_range']
-  if (outer !== undefined) lines.push(...addresses('eth0', `192.0.2.${outer}`, `2001:db8::${outer}`))
-  if (inner !== undefined) {
-    lines.push(...addresses(innerDevice(name), `198.51.100.${inner}`, `2001:db8:1::${inner}`))
-  }
-  if (role === 'director') {
-    lines.push(
-      'sysctl -qw net.ipv4.ip_forward=1 net.ipv6.conf.all.forwarding=1',
-      // Clients must leave a real server that was removed, or that has weight 0.
-      'sysctl -qw net.ipv4.vs.expire_nodest_conn=1 net.ipv4.vs.expire_quiescent_template=1',
+  const settings = ['ipv4/ping_group_range=0 2147483647']
+  const commands = ['link set lo up']
+  const connect = (device: string, ipv4: string, ipv6: string) => {
+    // Duplicate address detection would prevent IPv6 adverts for up to two seconds.
+    settings.push(`ipv6/conf/${device}/accept_dad=0`)
+    commands.push(
+      `address add ${ipv4}/24 dev ${device}`,
+      `address add ${ipv6}/64 dev ${device} nodad`,
+      `link set ${device} up`,
     )
   }
-  if (role === 'real server') lines.push(...(outer === undefined ? behindNat : withVips))
-  return lines.join('\n')
+  if (outer !== undefined) connect('eth0', `192.0.2.${outer}`, `2001:db8::${outer}`)
+  if (inner !== undefined) connect(innerDevice(name), `198.51.100.${inner}`, `2001:db8:1::${inner}`)
+  if (role === 'director') settings.push(...ofDirector)
+  if (role === 'real server' && outer === undefined) commands.push(...behindNat)
+  if (role === 'real server' && outer !== undefined) {
+    settings.push(...withVips.settings)
+    commands.push(...withVips.commands)
+  }
+  const writes = settings.map(each => each.replace(/(.*)=(.*)/, 'echo $2 >/proc/sys/net/$1'))
+  return [...writes, "ip -batch - <<'BATCH'", ...commands, 'BATCH'].join('\n')
 }
 
-/** Without duplicate address detection: it would prevent IPv6 adverts for up to two seconds. */
-function addresses(device: string, ipv4: string, ipv6: string): string[] {
-  return [
-    `sysctl -qw net.ipv6.conf.${device}.accept_dad=0`,
-    `ip address add ${ipv4}/24 dev ${device}`,
-    `ip address add ${ipv6}/64 dev ${device} nodad`,
-    `ip link set ${device} up`,
-  ]
-}
-
-const withVips = [
-  'sysctl -qw net.ipv4.conf.all.arp_ignore=1 net.ipv4.conf.all.arp_announce=2',
-  ...outerVips.map(vip => `ip address add ${prefixed(vip)} dev lo${vip.includes(':') ? ' nodad' : ''}`),
-  'ip link set tunl0 up',
-  'sysctl -qw net.ipv4.conf.all.rp_filter=0 net.ipv4.conf.tunl0.rp_filter=0',
-  'ip link set ip6tnl0 up',
+const ofDirector = [
+  'ipv4/ip_forward=1',
+  'ipv6/conf/all/forwarding=1',
+  // Clients must leave a real server that was removed, or that has weight 0.
+  'ipv4/vs/expire_nodest_conn=1',
+  'ipv4/vs/expire_quiescent_template=1',
 ]
 
-const behindNat = [`ip route add default via ${vips.gateway}`, `ip -6 route add default via ${vips.gateway6}`]
+const withVips = {
+  settings: ['all/arp_ignore=1', 'all/arp_announce=2', 'all/rp_filter=0', 'tunl0/rp_filter=0'].map(
+    each => `ipv4/conf/${each}`,
+  ),
+  commands: [
+    ...outerVips.map(vip => `address add ${prefixed(vip)} dev lo${vip.includes(':') ? ' nodad' : ''}`),
+    'link set tunl0 up',
+    'link set ip6tnl0 up',
+  ],
+}
+
+const behindNat = [`route add default via ${vips.gateway}`, `route add ::/0 via ${vips.gateway6}`]
