@@ -88,7 +88,7 @@ until grep -q 'nsd started' /var/log/nsd.log; do kill -0 $! || { cat /var/log/ns
 }
 
 /** Waits until the health checks of both directors have removed so many real servers from their tables. */
-export async function waitForTables({ guest }: Cluster, removed = 0): Promise<void> {
+async function waitForTables({ guest }: Cluster, removed = 0): Promise<void> {
   const entries: number = virtualServers.length * nameServers.length - removed
   await Promise.all(
     directors.map(name => waitForDirector(guest, name, { realServers: entries, mostRealServers: entries })),
@@ -105,6 +105,8 @@ export async function serveNames(cluster: Cluster): Promise<void> {
   await waitForTables(cluster)
 }
 
-export function askAboutNames(cluster: Cluster): Promise<string> {
+/** Runs `lvs-checks status`, when the health checks have removed so many real servers. */
+export async function askAboutNames(cluster: Cluster, removed = 0): Promise<string> {
+  await waitForTables(cluster, removed)
   return showStatus(cluster, extras)
 }

@@ -3,132 +3,15 @@ import { need } from '../support/need.ts'
 import { ask, type Verdict } from '../support/verdict.ts'
 import { siteName } from './certificates.ts'
 import { type Cluster, startCluster } from './cluster.ts'
+import { kinds } from './kinds.ts'
 import { bootGuest } from './machine/guest.ts'
-import {
-  askAboutNames,
-  restartNameServer,
-  serveNames,
-  stopNameServer,
-  waitForTables,
-} from './name-servers.ts'
-import { addressOf, type HostName, markPort, vips } from './network.ts'
+import { askAboutNames, restartNameServer, serveNames, stopNameServer } from './name-servers.ts'
+import { addressOf, type HostName, vips } from './network.ts'
 
 // Other tests can slow down the guest.
 vi.setConfig({ testTimeout: 120_000 })
 
-const { web, web6, mark, mark6 } = vips
-
-/** A virtual server of the directors. */
-interface Kind {
-  readonly title: string
-  /** Values in its line of check_ipvs_drift with -v. */
-  readonly drift: readonly string[]
-  /** Missing for UDP. */
-  readonly url?: string
-  readonly servedBy: readonly HostName[]
-  /** With persistence or the scheduler sh, a client always reaches the same real server. */
-  readonly stays?: boolean
-  /** The report of check_lvs_realserver about this service on one of its real servers. */
-  readonly onRealServer: string
-}
-
-const four: readonly HostName[] = ['r1', 'r2', 'r3', 'r4']
-const two: readonly HostName[] = ['r1', 'r2']
-
-const kinds: readonly Kind[] = [
-  {
-    title: 'DR, IPv4, with a quorum',
-    drift: [`${web}:80 TCP`, '4 of 4', 'rr', 'DR'],
-    url: `http://${web}/`,
-    servedBy: four,
-    onRealServer: `${web}:80 TCP open`,
-  },
-  {
-    title: 'DR, IPv6',
-    drift: [`[${web6}]:80 TCP`, '4 of 4', 'rr', 'DR'],
-    url: `http://[${web6}]/`,
-    servedBy: four,
-    onRealServer: `[${web6}]:80 TCP open`,
-  },
-  {
-    title: 'persistence, with inhibit_on_failure',
-    drift: [`${web}:8080 TCP`, '2 of 2', 'wlc', 'DR', '60 s'],
-    url: `http://${web}:8080/`,
-    servedBy: two,
-    stays: true,
-    onRealServer: `${web}:8080 TCP open`,
-  },
-  {
-    title: 'a sorry server, which has nothing to do',
-    drift: [`${web}:8000 TCP`, '2 of 2', 'wrr', 'DR'],
-    url: `http://${web}:8000/`,
-    servedBy: two,
-    onRealServer: `${web}:8000 TCP open`,
-  },
-  {
-    title: 'a virtual_server_group with TLS, by its first address',
-    drift: [`${web}:443 TCP`, '2 of 2', 'rr', 'DR'],
-    url: `https://${web}/`,
-    servedBy: two,
-    onRealServer: `${web}:443 TCP open`,
-  },
-  {
-    title: 'a virtual_server_group with TLS, by its second address',
-    drift: [`${mark}:443 TCP`, '2 of 2', 'rr', 'DR'],
-    url: `https://${mark}/`,
-    servedBy: two,
-    onRealServer: `${mark}:443 TCP open`,
-  },
-  {
-    title: 'UDP, packet by packet',
-    drift: [`${web}:53 UDP`, '2 of 2', 'rr', 'DR'],
-    servedBy: two,
-    onRealServer: `${web}:53 UDP open`,
-  },
-  {
-    title: 'a firewall mark, IPv4',
-    drift: ['FWM 1', '2 of 2', 'sh', 'DR'],
-    url: `http://${mark}:${markPort}/`,
-    servedBy: two,
-    stays: true,
-    onRealServer: `${mark}:${markPort} TCP open`,
-  },
-  {
-    title: 'a firewall mark, IPv6',
-    drift: ['FWM 2 IPv6', '2 of 2', 'rr', 'DR'],
-    url: `http://[${mark6}]:${markPort}/`,
-    servedBy: two,
-    onRealServer: `[${mark6}]:${markPort} TCP open`,
-  },
-  {
-    title: 'NAT, IPv4',
-    drift: [`${web}:8081 TCP`, '1 of 1', 'rr', 'NAT'],
-    url: `http://${web}:8081/`,
-    servedBy: ['n1'],
-    onRealServer: '198.51.100.1',
-  },
-  {
-    title: 'NAT, IPv6',
-    drift: [`[${web6}]:8081 TCP`, '1 of 1', 'rr', 'NAT'],
-    url: `http://[${web6}]:8081/`,
-    servedBy: ['n1'],
-    onRealServer: '2001:db8:1::1',
-  },
-  {
-    title: 'TUN, IPv4',
-    drift: [`${web}:8082 TCP`, '2 of 2', 'lc', 'TUN'],
-    url: `http://${web}:8082/`,
-    servedBy: two,
-    onRealServer: `${web}:8082 TCP open`,
-  },
-  {
-    title: 'TUN, IPv6',
-    drift: [`[${web6}]:8082 TCP`, '2 of 2', 'lc', 'TUN'],
-    url: `http://[${web6}]:8082/`,
-    servedBy: two,
-    onRealServer: `[${web6}]:8082 TCP open`,
-  },
-]
+const { web, mark, mark6 } = vips
 
 const requests = 8
 
@@ -153,19 +36,39 @@ function curl(url: string): string {
   return `${start} ${trust}${` https://${siteName}/`.repeat(requests)}`
 }
 
+/** The tests of one cluster run one after the other. Two clusters run at the same time, each on its own processor. */
+function withCluster(title: string, body: (cluster: Cluster) => void): void {
+  describe(title, { concurrent: true }, () => {
+    // The tests are defined before the cluster exists.
+    const cluster = {} as Cluster
+    beforeAll(async () => {
+      Object.assign(cluster, await startCluster(await bootGuest()))
+    }, 300_000)
+    afterAll(() => cluster.guest?.[Symbol.asyncDispose]())
+    describe('in a real LVS', { concurrent: false }, () => body(cluster))
+  })
+}
+
 need(
   'lab',
   'binaries',
   'nsd',
-)('each kind of virtual server, in a real LVS', () => {
-  let cluster: Cluster
-  beforeAll(async () => {
-    cluster = await startCluster(await bootGuest())
-  }, 300_000)
-  afterAll(async () => {
-    await cluster?.guest[Symbol.asyncDispose]()
+)('the scenes of the lab', () => {
+  withCluster('each kind of virtual server', cluster => {
+    testKinds(cluster)
+    // This test comes last, because it replaces keepalived.conf. Here it lets both clusters end at about the same time.
+    test('lvs-checks status names a dead name server', async () => {
+      await serveNames(cluster)
+      await stopNameServer(cluster, 'r2')
+      expect(await askAboutNames(cluster, 2)).toMatch(
+        /^shop is CRITICAL: on r2, nothing listens on ports 5300\/udp and 5300/,
+      )
+    }, 240_000)
   })
+  withCluster('lvs-checks status, with NSD behind IPVS', testNameServers)
+})
 
+function testKinds(cluster: Cluster): void {
   /** Each check runs only once on each host. */
   const known = new Map<string, Promise<Verdict>>()
   const see = (host: HostName, check: string, ...argv: readonly string[]) => {
@@ -264,38 +167,28 @@ need(
     expect(verdict.state, verdict.stdout).toBe('OK')
     expect(verdict.text).toContain(`${ports.length} virtual servers`)
   })
+}
 
-  // These come last, because they replace keepalived.conf. They save the boot of another cluster.
-  describe('lvs-checks status, with NSD behind IPVS', () => {
-    beforeAll(() => serveNames(cluster), 120_000)
-    const ask = async (removed = 0): Promise<string> => {
-      await waitForTables(cluster, removed)
-      return askAboutNames(cluster)
-    }
+function testNameServers(cluster: Cluster): void {
+  beforeAll(() => serveNames(cluster), 120_000)
 
-    test('healthy name servers and an echo raise no alarm', async () => {
-      expect(await ask()).toMatch(/^shop is OK: .* 3 services run on 2 real servers/)
-    })
-
-    test('an answer from another address and a stale zone are named, although the health checks pass', async () => {
-      await restartNameServer(cluster, 'r1', { address: '203.0.113.79' })
-      await restartNameServer(cluster, 'r2', { isOnAllAddresses: true })
-      const output = await ask()
-      expect(output).toMatch(/CRITICAL: .* answers come from r2 at 192\.0\.2\.22:5300.*\nfix it on r2: /)
-      expect(output).toMatch(/CRITICAL: .* r1 at 192\.0\.2\.21:5300 .*203\.0\.113\.79.* blind .* records/)
-    })
-
-    test('a name server with the wrong zone is named', async () => {
-      await restartNameServer(cluster, 'r1')
-      await restartNameServer(cluster, 'r2', { zone: 'example.org' })
-      const output = await ask(2)
-      expect(output).toMatch(/^shop is WARNING: .* r2 .* is down .*example\.com SOA fails with REFUSED/)
-      expect(output).toContain('r2 fails a direct request')
-    })
-
-    test('a dead name server is named', async () => {
-      await stopNameServer(cluster, 'r2')
-      expect(await ask(2)).toMatch(/^shop is CRITICAL: on r2, nothing listens on ports 5300\/udp and 5300/)
-    })
+  test('healthy name servers and an echo raise no alarm', async () => {
+    expect(await askAboutNames(cluster)).toMatch(/^shop is OK: .* 3 services run on 2 real servers/)
   })
-})
+
+  test('an answer from another address and a stale zone are named, although the health checks pass', async () => {
+    await restartNameServer(cluster, 'r1', { address: '203.0.113.79' })
+    await restartNameServer(cluster, 'r2', { isOnAllAddresses: true })
+    const output = await askAboutNames(cluster)
+    expect(output).toMatch(/CRITICAL: .* answers come from r2 at 192\.0\.2\.22:5300.*\nfix it on r2: /)
+    expect(output).toMatch(/CRITICAL: .* r1 at 192\.0\.2\.21:5300 .*203\.0\.113\.79.* blind .* records/)
+  })
+
+  test('a name server with the wrong zone is named', async () => {
+    await restartNameServer(cluster, 'r1')
+    await restartNameServer(cluster, 'r2', { zone: 'example.org' })
+    const output = await askAboutNames(cluster, 2)
+    expect(output).toMatch(/^shop is WARNING: .* r2 .* is down .*example\.com SOA fails with REFUSED/)
+    expect(output).toContain('r2 fails a direct request')
+  })
+}
