@@ -27,7 +27,7 @@ need('lab', 'binaries')('a real cluster', async () => {
     while (playing.size > 0) await Promise.allSettled(playing)
   }
   // The other clusters play so many faults during each operation. Then all lanes end at about the same time.
-  const [long, short] = [-5 * lanes, -3 * lanes]
+  const [long, short] = [-6 * lanes, -4 * lanes]
 
   test.concurrent.each(tasks.slice(0, long))('$kind $name', run)
 

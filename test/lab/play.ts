@@ -168,7 +168,7 @@ const outlastStart: readonly Step[] = directors.map(on => ({
 /** Clears the logs of the directors. Otherwise the checks would report old messages for 15 minutes. */
 export const clearLogs: readonly Step[] = directors.map(on => ({
   on,
-  run: ': >/var/log/messages; rm -f /var/log/messages.0',
+  run: ': >/var/log/messages; [ ! -e /var/log/messages.0 ] || rm /var/log/messages.0',
 }))
 
 /** Runs steps one after the other. */
@@ -222,7 +222,8 @@ async function untilSeen(
       return `${seen.by} reports ${verdict.state} ${rule}, expected ${seen.state} ${seen.rule}: ${show(verdict)}`
     if (isLate(asked, seen.within))
       return `${seen.by} does not report ${seen.rule} within ${seen.within} s: ${show(verdict)}`
-    await pause()
+    // A report that takes long needs fewer looks.
+    await pause(Math.min(2, Math.max(0.5, asked / 4)))
   }
 }
 
