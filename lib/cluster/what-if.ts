@@ -15,21 +15,23 @@ import type { Director, RealServer } from './model/parts.ts'
 import { addDirectors } from './predict/assess.ts'
 import { type Failure, predictFailure, predictFailures } from './predict/failures.ts'
 import { findSimulated } from './predict/moves.ts'
-import { addReturn, predictReboot, predictStop } from './predict/planned-work.ts'
+import { addDowntime, addReturn, predictReboot, predictStop } from './predict/planned-work.ts'
 import type { Prediction } from './predict/prediction.ts'
 import { judgeReturn } from './predict/reboot/judge.ts'
 import { predictReload } from './predict/reload/predict.ts'
+import { predictRestart } from './predict/restart.ts'
 import { predictServerFailure, predictServerStop } from './predict/services/real-server.ts'
 import type { ClusterOptions } from './site/options.ts'
 import { Refusal } from './site/refusal.ts'
 import type { Look } from './wire/look.ts'
 
-/** At most one of the first four is set. Without any, the question is about every single failure. */
+/** At most one of the first five is set. Without any, the question is about every single failure. */
 export interface Questions {
   /** `HOST` or `HOST:TRACKER` */
   readonly fail: readonly string[]
   readonly stop: string | undefined
   readonly reboot: string | undefined
+  readonly restart: string | undefined
   readonly reload: readonly { readonly host: string; readonly file?: string }[]
   readonly 'files-only': boolean
   readonly 'keepalived-version': string | undefined
@@ -75,7 +77,18 @@ export async function predictFromLook(
 }
 
 async function predict(
-  { fail, stop, reboot, reload }: Questions,
+  questions: Questions,
+  cluster: Cluster,
+  found: Found | undefined,
+  context: Context,
+): Promise<Prediction[]> {
+  const predictions = await answer(questions, cluster, found, context)
+  const isWork = (questions.stop ?? questions.reboot ?? questions.restart) !== undefined
+  return isWork ? predictions.map(each => addDowntime(each, cluster)) : predictions
+}
+
+async function answer(
+  { fail, stop, reboot, restart, reload }: Questions,
   cluster: Cluster,
   found: Found | undefined,
   { probes, deadline }: Context,
@@ -89,6 +102,8 @@ async function predict(
       throw new Refusal('--reload names a director twice')
     return predictReload(cluster, requests, { probes, deadline, asking: found?.asking })
   }
+  if (restart !== undefined)
+    return [predictRestart(cluster, findHost('--restart', restart, cluster, true).name)]
   if (stop !== undefined) {
     const host = findHost('--stop', stop, cluster)
     return isDirector(host)

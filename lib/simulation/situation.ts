@@ -27,6 +27,18 @@ export interface Director {
   readonly table?: readonly TableRow[]
   /** The settings and connections of IPVS. Absent: they were not read. */
   readonly kernel?: Kernel
+  /** Its interfaces with IPv4 VIPs. One that is absent was not read. */
+  readonly links?: readonly Link[]
+  /** The kernel has removed these VIPs in an earlier event, although their instances are still MASTER. */
+  readonly lostVips?: readonly string[]
+}
+
+export interface Link {
+  readonly device: string
+  /** Its IPv4 addresses that are not VIPs, and the first VIP of each subnet. */
+  readonly addresses: readonly (readonly [address: string, prefix: number])[]
+  /** promote_secondaries is 1. Absent if that is unknown. */
+  readonly promotes?: boolean
 }
 
 export interface InstanceState {

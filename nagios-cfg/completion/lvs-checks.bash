@@ -155,8 +155,8 @@ _lvs_checks_about() {
         esac
         ;;
     'what-if')
-        options='--fail --stop --reboot --reload --preference --planned --config --config-id --site --cluster --ssh --ssh-option --check-nrpe --from --at --files-only --keepalived-version --max-hosts --output -v --verbose -t --timeout -4 --use-ipv4 -6 --use-ipv6 -h --help'
-        valued=' --fail --stop --reboot --reload --preference --planned --config --config-id --site --cluster --ssh-option --check-nrpe --from --at --keepalived-version --max-hosts --output -t --timeout '
+        options='--fail --stop --reboot --reload --restart --preference --planned --config --config-id --site --cluster --ssh --ssh-option --check-nrpe --from --at --files-only --keepalived-version --max-hosts --output -v --verbose -t --timeout -4 --use-ipv4 -6 --use-ipv6 -h --help'
+        valued=' --fail --stop --reboot --reload --restart --preference --planned --config --config-id --site --cluster --ssh-option --check-nrpe --from --at --keepalived-version --max-hosts --output -t --timeout '
         files=' --site --check-nrpe --from '
         rules=''
         operands=files

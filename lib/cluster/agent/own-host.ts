@@ -20,6 +20,7 @@ import type { AdvertFilter, Instance, View } from '../wire/answer.ts'
 import type { Layout, VirtualService } from '../wire/layout.ts'
 import { describePast, readHistory } from './history.ts'
 import { describeKernel, gatherCounters, readKernel } from './kernel.ts'
+import { describeLinks } from './links.ts'
 import { findOwnCalls } from './own-calls.ts'
 import { addConnections, findLocalCall, withoutUntested } from './own-services.ts'
 import { type Checked, type Context, findSince, type Gathered, runCheck } from './run-check.ts'
@@ -78,6 +79,7 @@ export async function gatherOwnHost(options: ClusterOptions, context: Context): 
         kernel: drift && early && (await describeKernel(drift, director, early, context.probes)),
         counters: drift && (await gatherCounters(drift, director, mayUseSudo, context)),
         ...(director && (await describeAddresses(director, context))),
+        links: director && (await describeLinks(director, context.probes)),
         advertFilter: await findAdvertFilter(director, checked),
         services: services && (await addConnections(services, context)),
         history,

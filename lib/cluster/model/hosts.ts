@@ -80,6 +80,7 @@ function readDirector(view: View | undefined, reports: readonly Report[], holdsF
       kernel?.services !== undefined ||
       (drift !== undefined && addMetric([drift], 'active_connections') !== undefined),
     kernel: new Observation(kernel, unsent),
+    links: view?.links,
     counters: new Observation(counters, unsent),
     lacksSyncDaemon: has(reports, 'sync-daemon-missing', 'WARNING'),
     shares: reports.flatMap(({ shares = [] }) => shares),

@@ -50,7 +50,10 @@ export interface RealServer extends Host {
   readonly binding: Observation<'bound' | 'partly removed' | 'removed'>
 }
 
-export interface Director extends Host, Omit<Source, 'description'>, Pick<View, 'manager' | 'whyNoServices'> {
+export interface Director
+  extends Host,
+    Omit<Source, 'description'>,
+    Pick<View, 'manager' | 'whyNoServices' | 'links'> {
   readonly description: Description | undefined
   /** The model of its files, if keepalived still uses an earlier one. */
   readonly next: DescribedModel | undefined

@@ -30,6 +30,7 @@ function readDirector(director: Director, parts: Parts, problems: readonly State
     ...(deafTo.length > 0 && { deafTo }),
     table: table && [...table.values()],
     kernel: director.kernel.or(undefined),
+    links: director.links,
   }
 }
 

@@ -1,5 +1,6 @@
 /** Sentences about what a prediction cannot tell. */
 
+import { promoteSecondaries } from '../../checks/keepalived-config/pair/explain-obstacle.ts'
 import { type Action, elsewhere, fix, look } from '../../core/action.ts'
 import { quoteWord } from '../../core/shell-word.ts'
 import type { Doubt } from '../../simulation/vrrp/course.ts'
@@ -56,6 +57,11 @@ export function explainDoubt({ director, kind, subject }: Doubt, cluster: Cluste
       return because(
         `the result depends on which timer expires first on ${director}`,
         fix('Use priorities that differ more'),
+      )
+    case 'secondary':
+      return because(
+        `if ${subject} is the first address of its subnet on ${director}, the kernel may remove the others with it`,
+        fix(promoteSecondaries),
       )
     case 'not modelled':
       return because(`the prediction does not cover ${subject ?? 'a setting'}, which ${director} uses`)

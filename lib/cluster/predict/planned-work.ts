@@ -16,6 +16,7 @@ import {
 } from './prediction.ts'
 import type { Return } from './reboot/judge.ts'
 import { predictServerStop } from './services/real-server.ts'
+import { judgeSchedulers } from './services/schedulers.ts'
 import { fitToHost } from './words.ts'
 
 export function predictStop(cluster: Cluster, host: string): Prediction {
@@ -32,7 +33,8 @@ export function predictStop(cluster: Cluster, host: string): Prediction {
 export function predictReboot(cluster: Cluster, host: string, restored: Return): Prediction {
   const [down, up] = stopAndStart(cluster, { kind: 'reboot', host })
   const returned = addReturn(down, restored)
-  const whole = restored.startsKeepalived ? addStart(returned, down, up) : returned
+  const concerns = [...up.concerns, ...judgeSchedulers(cluster, host)]
+  const whole = restored.startsKeepalived ? addStart(returned, down, { ...up, concerns }) : returned
   const last = fix('Reboot it. Afterwards, check the cluster', 'lvs-checks status')
   return { ...whole, steps: listSteps(cluster, down, last, whole) }
 }
@@ -76,8 +78,16 @@ function stopAndStart(cluster: Cluster, question: Question): [down: Prediction, 
   ]
 }
 
+/** Only the monitoring system knows its downtimes, so no later step waits for this one. */
+export function addDowntime(prediction: Prediction, { planned }: Cluster): Prediction {
+  const { host } = prediction.question
+  const action = elsewhere(fix(`Schedule a downtime for the host ${host} in your monitoring system`))
+  const first: Step = { status: planned.includes(host) ? 'done' : 'unknown', action }
+  return { ...prediction, steps: [first, ...(prediction.steps ?? [])] }
+}
+
 /** A director in maintenance may go away at any moment. */
-function judgeOtherWork({ question, vips }: Prediction, { planned }: Cluster): Problem[] {
+export function judgeOtherWork({ question, vips }: Prediction, { planned }: Cluster): Problem[] {
   const busy = planned.filter(
     name => name !== question.host && vips.some(each => hasMoved(each) && each.after.includes(name)),
   )

@@ -37,7 +37,7 @@ export interface Played extends Prediction {
 export type Question =
   /** Without a tracker, the director or real server dies. Without a host, clients are hurt already. */
   | { readonly kind: 'fail'; readonly host: string; readonly tracker?: Tracked }
-  | { readonly kind: 'stop' | 'reboot' | 'reload'; readonly host: string }
+  | { readonly kind: 'stop' | 'reboot' | 'reload' | 'restart'; readonly host: string }
 
 export interface Change {
   /** `added`, `made again`, `not found` */

@@ -46,7 +46,7 @@ export const failoverRules = {
   'clients-would-be-refused': weakness(
     'IPVS would refuse some clients after a failure, because of its scheduler or uthreshold',
   ),
-  'clients-would-stay': weakness('persistent clients would stay on a dead real server'),
+  'clients-would-stay': weakness('persistent clients or UDP flows would stay on a dead real server'),
   'gateway-would-part': weakness(
     'a VIP and the gateway of its real servers would be on different directors after a failure',
   ),

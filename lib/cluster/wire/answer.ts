@@ -14,7 +14,7 @@ import {
 import type { Cause } from '../../parsers/log/event.ts'
 import { refusals } from '../../parsers/log/tracking.ts'
 import type { Kernel, Load, Sample } from '../../simulation/ipvs/kernel.ts'
-import type { TableRow } from '../../simulation/situation.ts'
+import type { Link, TableRow } from '../../simulation/situation.ts'
 import type { KeysOf, TypeOf } from './fields.ts'
 import * as field from './fields.ts'
 
@@ -247,6 +247,12 @@ const kernel = z.object({
   sample: sample.optional(),
 } satisfies KeysOf<Kernel>)
 
+const link = z.object({
+  device: name,
+  addresses: z.array(z.tuple([name, z.int().min(0).max(32)])).max(200),
+  promotes: z.boolean().optional(),
+} satisfies KeysOf<Link>)
+
 const event = z.object({
   /** On the clock of its host. */
   time,
@@ -280,6 +286,8 @@ export const sentView = z.object({
   manager: field.managerSchema,
   /** VIPs outside its networks. */
   routed: names.optional().catch(undefined),
+  /** undefined without IPv4 VIPs that have a subnet, and from agents before 0.11.0. */
+  links: z.array(link).max(100).optional().catch(undefined),
   /** Its packet filter drops the multicast adverts of some senders. */
   advertFilter: advertFilter.optional().catch(undefined),
   /** The services that a director serves itself. */

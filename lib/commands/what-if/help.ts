@@ -8,6 +8,7 @@ const examples = {
   '--site shop.yaml --stop web2': 'May I take this host out now, and what is the next step?',
   '--site shop.yaml --reboot lvs2': 'The same, and will it come back as it is?',
   '--site shop.yaml --reload lvs2=new.conf': 'What does loading this file do? Afterwards: has it arrived?',
+  '--site shop.yaml --restart lvs2': 'May I restart its keepalived now?',
   '--from look.json --stop lvs1': 'A question about the moment that lvs-checks status --save has written.',
   '--files-only lvs1=a.conf lvs2=b.conf': 'Without any host, for CI and Ansible.',
 }

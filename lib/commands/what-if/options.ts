@@ -27,10 +27,15 @@ export const whatIfOptions = {
     help: 'What does loading this file do? Without FILE: the edited files on the director. Repeatable.',
     section,
   }),
+  restart: single(text('HOST', 'lvs2'), {
+    help: 'May I restart keepalived on this director now? It loads the files that are there.',
+    section,
+    since: '0.11.0',
+  }),
   preference: { ...clusterOptions.preference, section, since: undefined },
   planned: {
     ...clusterOptions.planned,
-    help: 'This other host is in maintenance, so --stop and --reboot must not rely on it. Repeatable.',
+    help: 'This other host is in maintenance, so --stop, --reboot and --restart must not rely on it. Repeatable.',
     section,
     since: undefined,
   },
@@ -68,7 +73,7 @@ export type WhatIfOptions = Values<typeof whatIfOptions>
 
 /** The options that ask a question of their own. */
 export function listQuestions(options: WhatIfOptions): string[] {
-  return (['fail', 'stop', 'reboot', 'reload'] as const).filter(
+  return (['fail', 'stop', 'reboot', 'reload', 'restart'] as const).filter(
     name => [options[name] ?? []].flat().length > 0,
   )
 }
@@ -77,8 +82,11 @@ export function listQuestions(options: WhatIfOptions): string[] {
 export function validateWhatIf(options: WhatIfOptions): string | undefined {
   const [first, second] = listQuestions(options)
   if (second !== undefined) return `use only one of --${first} and --${second}`
-  if (options.planned.length > 0 && (options['files-only'] || (first !== 'stop' && first !== 'reboot')))
-    return '--planned requires --stop or --reboot, without --files-only'
+  if (
+    options.planned.length > 0 &&
+    (options['files-only'] || !['stop', 'reboot', 'restart'].includes(first ?? ''))
+  )
+    return '--planned requires --stop, --reboot or --restart, without --files-only'
   if (options.from !== undefined && options['files-only']) return 'use only one of --from and --files-only'
   if (options.at !== undefined && options['files-only']) return 'use only one of --at and --files-only'
   if (!options['files-only'])

@@ -64,6 +64,7 @@ export const switches = [
   'owner_ignore_adverts',
   'v3_checksum_as_v2',
   'unicast_fault_no_peer',
+  'promote_secondaries',
 ] as const
 export type Switch = (typeof switches)[number]
 

@@ -204,7 +204,8 @@ export const configTroubles: readonly TroubleKind[] = [
     about: aboutService,
     endedBy: newProcess,
     patterns: [
-      /^IPVS cmd \S{1,60} error: Scheduler or persistence engine not found\(\d+\)(?: \((.{1,120}?)(?: -> .{0,80})?\))?$/,
+      // After a failed EDIT, the virtual server stays with its old scheduler. check_ipvs_drift reports that.
+      /^IPVS cmd (?!IP_VS_SO_SET_EDIT\()\S{1,60} error: Scheduler or persistence engine not found\(\d+\)(?: \((.{1,120}?)(?: -> .{0,80})?\))?$/,
       /^IPVS ?: Scheduler (?:or persistence engine )?not found()/,
     ],
     text: service =>
@@ -233,7 +234,7 @@ export const configTroubles: readonly TroubleKind[] = [
     endedBy: newProcess,
     patterns: [
       // keepalived starts the sync daemon at each reload. When it ends, it also deletes entries that it did not add.
-      /^IPVS cmd IP_VS_SO_SET_(?!(?:START|STOP)DAEMON|DEL|TIMEOUT)(\w{1,30})\(\d+\) error: (?!(?:Service|Destination) already exists)(.{1,80}?)\(\d+\)(?: \((.{1,120}?)(?: -> (.{0,80}?))?\))?$/,
+      /^IPVS cmd IP_VS_SO_SET_(?!(?:START|STOP)DAEMON|DEL|TIMEOUT)(\w{1,30})\(\d+\) error: (?!(?:Service|Destination) already exists|Scheduler or)(.{1,80}?)\(\d+\)(?: \((.{1,120}?)(?: -> (.{0,80}?))?\))?$/,
       // Older versions do not name the command.
       /^IPVS(?: \(cmd \d+, errno \d+\))? ?: ()(?!(?:Service|Destination) already exists|Daemon has already run|No daemon is running)(.{1,100})/,
     ],

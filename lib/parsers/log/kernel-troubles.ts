@@ -91,9 +91,11 @@ export const kernelTroubles: readonly TroubleKind[] = [
     id: 'scheduler-missing',
     state: 'critical',
     source,
+    // If keepalived only wanted to change a virtual server, that one stays. It logs a missing one itself.
+    endedBy:
+      /^(?:IPVS cmd IP_VS_SO_SET_EDIT\(\d+\) error: Scheduler or|Reloading \.\.\.$|Starting Keepalived v)/,
     patterns: [/^IPVS: Scheduler module (ip_vs_\w{1,30}) not found/],
-    text: module =>
-      `the kernel cannot load ${module}, so virtual servers with this scheduler are missing from the IPVS table`,
+    text: module => `the kernel cannot load ${module}, so no virtual server can use this scheduler`,
     hint: module => [runCommand([`modprobe ${quoteWord(module)}`, daemon.restart])],
   },
   {

@@ -1,3 +1,4 @@
+import { findScheduler } from '../../parsers/ipvs/schedulers.ts'
 import type { Director } from '../situation.ts'
 import type { ServiceCourse } from './course.ts'
 import { fingerprintLength, type Load, type Sample } from './kernel.ts'
@@ -76,14 +77,15 @@ function compareCounters(
   return { idle, busy: Math.max(0, open - copies - idle) }
 }
 
-/** The real server depends only on the client. */
+/** The real server depends only on the addresses in the packet. */
 function isHashed({ scheduler, members }: Pool): boolean {
   return (
-    scheduler === 'sh' || scheduler === 'mh' || members.filter(each => each.weight !== undefined).length === 1
+    findScheduler(scheduler).hashes !== undefined ||
+    members.filter(each => each.weight !== undefined).length === 1
   )
 }
 
-/** sh and mh fill their buckets in the order of the kernel's list. */
+/** Schedulers with a hash fill their buckets in the order of the kernel's list. */
 function choosesAlike(one: Pool, other: Pool): boolean {
   const describe = ({ scheduler, block, members }: Pool) =>
     [

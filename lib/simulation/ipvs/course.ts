@@ -24,6 +24,11 @@ export interface ServiceCourse {
   readonly gateway?: { readonly address: string; readonly director: string }
   /** The weights of the remaining real servers add up to less than the quorum needs. */
   readonly quorum?: { readonly weight: number; readonly needed: number }
+  /**
+   * UDP clients that keep their port. `stay`: on the dead real server, for as long as they send. `wait`: until their entries expire.
+   * `may wait`: the setting that decides this is unknown.
+   */
+  readonly flows?: 'stay' | 'wait' | 'may wait'
   /** Open connections that break. Absent if that is unknown. */
   readonly broken?: number
   /** Further connections without a copy. They may be so new that it is on its way. */
@@ -49,7 +54,7 @@ export type Outcome =
   | 'unknown'
 
 export type Cause =
-  /** Of `some refused`: sh or mh meets weight 0, or all real servers reach their uthreshold. */
+  /** Of `some refused`: a hash meets weight 0, or real servers are full. `hash` may also explain `unknown` and `sorry server`. */
   | 'hash'
   | 'threshold'
   /** Of `some fail`. `persistence`: remembered clients stay on an inhibited real server. */

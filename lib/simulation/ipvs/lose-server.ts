@@ -1,7 +1,7 @@
 import type { ServiceCourse } from './course.ts'
 import type { Placed } from './holders.ts'
-import { countEntries, failChecks, isOverloaded, serve } from './outcome.ts'
-import { addressesOf, countOpen, isServing, type Member } from './pool.ts'
+import { failChecks, isOverloaded, serve } from './outcome.ts'
+import { addressesOf, countOpen, hasFlows, isDown, isServing, type Member } from './pool.ts'
 import { timeToNotice } from './timing.ts'
 
 /** What happens to a virtual server if the real server with these addresses stops answering. */
@@ -24,6 +24,7 @@ export function loseServer({ director, pool }: Placed, addresses: ReadonlySet<st
     noticed: timeToNotice(serving),
     broken: director.kernel?.services && countOpen(lost),
   }
+  const flows = findFlows({ director, pool }, lost)
   // A sorry server has no health check either.
   const unnoticed = rest.members.filter(each => isLost(each) && isServing(each))
   if (unnoticed.length > 0) {
@@ -38,12 +39,29 @@ export function loseServer({ director, pool }: Placed, addresses: ReadonlySet<st
       noticed: undefined,
     }
   }
-  if (result.outcome !== 'served' || serving.length === 0) return course
+  if (result.outcome !== 'served') return course
+  if (serving.length === 0) return { ...course, flows }
   const keepsClients =
     pool.block.persistence !== undefined && director.kernel?.settings.expire_quiescent_template === 0
   if (keepsClients && serving.some(({ real }) => real?.inhibitOnFailure))
     return { ...course, outcome: 'some fail', cause: 'persistence', wrong: addressesOf(serving) }
-  const entries = countEntries(pool)
-  const isFull = isOverloaded(rest, entries) && !isOverloaded(pool, entries)
-  return isFull ? { ...course, outcome: 'some refused', cause: 'threshold' } : course
+  const isFull = isOverloaded(rest, pool) && !isOverloaded(pool, pool)
+  return isFull ? { ...course, outcome: 'some refused', cause: 'threshold' } : { ...course, flows }
+}
+
+/** ip_vs_in() only gives up an entry if its real server has left the table. Weight 0 moves no entry. */
+function findFlows(
+  { director: { kernel }, pool }: Omit<Placed, 'isActive'>,
+  lost: readonly Member[],
+): ServiceCourse['flows'] {
+  const isMarked = ({ address, entries }: Member) =>
+    pool.vip === undefined && entries > 0 && kernel?.sample?.flows.some(([each]) => each === address)
+  const used = lost.filter(
+    each =>
+      (hasFlows(pool) || isMarked(each)) && (isServing(each) || (each.entries > 0 && !isDown(each, pool))),
+  )
+  if (used.length === 0) return undefined
+  if (used.some(({ real }) => real?.inhibitOnFailure)) return 'stay'
+  const setting = kernel?.settings.expire_nodest_conn
+  return setting === undefined ? 'may wait' : setting === 0 ? 'wait' : undefined
 }

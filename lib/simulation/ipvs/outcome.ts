@@ -1,5 +1,6 @@
+import { findScheduler } from '../../parsers/ipvs/schedulers.ts'
 import type { ServiceCourse } from './course.ts'
-import { addressesOf, isServing, type Member, type Pool } from './pool.ts'
+import { addressesOf, countOpen, isServing, type Member, type Pool } from './pool.ts'
 
 type Result = Pick<ServiceCourse, 'after' | 'outcome' | 'cause'>
 
@@ -15,26 +16,46 @@ function schedule(pool: Pool): Result {
   const serving = pool.members.filter(isServing)
   const after = addressesOf(serving)
   if (serving.length === 0) return { after, outcome: 'no server' }
-  if (serving.every(({ isSorry }) => isSorry)) return { after, outcome: 'sorry server' }
-  if (lacksFallback(pool) && pool.members.some(each => isHashedInVain(each, pool)))
-    return { after, outcome: 'some refused', cause: 'hash' }
-  return { after, outcome: 'served' }
+  const refusal = findRefusal(pool)
+  const cause = refusal && 'hash'
+  if (serving.every(({ isSorry }) => isSorry)) return { after, outcome: 'sorry server', cause }
+  return refusal === undefined ? { after, outcome: 'served' } : { after, outcome: refusal, cause }
 }
 
-/** sh and mh refuse the clients of a real server with weight 0, unless their fallback flag is set. */
+/** Its scheduler refuses the clients whose hash leads to a real server that is full or has weight 0. */
 export function lacksFallback({ scheduler, block }: Pool): boolean {
-  return (scheduler === 'sh' || scheduler === 'mh') && !block.flags.includes(`${scheduler}-fallback`)
+  const { hashes, fallback = '' } = findScheduler(scheduler)
+  return hashes !== undefined && !block.flags.includes(fallback)
 }
 
-/** mh sends no clients to a real server that never had another weight than 0. */
-function isHashedInVain({ weight, real, entries }: Member, { scheduler }: Pool): boolean {
-  return weight === 0 && (scheduler === 'sh' || entries > 0 || (real?.weight ?? 0) > 0)
+function findRefusal(pool: Pool): 'some refused' | 'unknown' | undefined {
+  if (!lacksFallback(pool)) return undefined
+  const { hashes, skipsUnused } = findScheduler(pool.scheduler)
+  const idle = pool.members.filter(
+    ({ weight, hadWeight }) => weight === 0 && !(skipsUnused && hadWeight === false),
+  )
+  if (idle.length === 0) return undefined
+  // All clients of one VIP have the same real server. Which one that is depends on the history of the table.
+  if (hashes === 'VIP' && pool.vip !== undefined) return 'unknown'
+  const wasUsed = ({ hadWeight, entries, real }: Member) =>
+    hadWeight || entries > 0 || (real?.weight ?? 0) > 0
+  return !skipsUnused || idle.some(wasUsed) ? 'some refused' : 'unknown'
 }
 
-/** Whether so many connections fill all real servers up to their uthreshold. The kernel counts those that have ended too. */
-export function isOverloaded({ members }: Pool, entries: number): boolean {
-  const limits = members.filter(isServing).map(({ real }) => real?.upper ?? 0)
-  return limits.length > 0 && !limits.includes(0) && entries >= limits.reduce((sum, each) => sum + each, 0)
+/** Whether the present connections of `load` would fill the real servers of `pool`, so that the kernel refuses clients. */
+export function isOverloaded(pool: Pool, load: Pool): boolean {
+  const serving = pool.members.filter(isServing)
+  if (serving.length === 0) return false
+  const { hashes, isLimitedByWeight } = findScheduler(pool.scheduler)
+  const weights = serving.reduce((sum, { weight = 0 }) => sum + weight, 0)
+  if (isLimitedByWeight && (countOpen(load.members) ?? 0) >= weights + serving.length) return true
+  // For uthreshold, the kernel also counts the connections that have ended.
+  const entries = countEntries(load)
+  const limitOf = ({ real }: Member) => real?.upper || Number.POSITIVE_INFINITY
+  if (!lacksFallback(pool)) return entries >= serving.reduce((sum, each) => sum + limitOf(each), 0)
+  const shareOf = ({ weight = 0 }: Member) =>
+    hashes === 'client' ? weight / weights : pool.vip === undefined ? 1 / serving.length : 1
+  return serving.some(each => entries * shareOf(each) >= limitOf(each))
 }
 
 export function countEntries({ members }: Pool): number {
@@ -51,6 +72,7 @@ export function failChecks(
 ): { readonly pool: Pool; readonly quorum?: ServiceCourse['quorum'] } {
   const withdraw = (member: Member): Member => ({
     ...member,
+    hadWeight: isServing(member) || member.hadWeight,
     weight: member.real?.inhibitOnFailure && member.weight !== undefined ? 0 : undefined,
   })
   const members = pool.members.map(each => (each.real && isFailing(each) ? withdraw(each) : each))

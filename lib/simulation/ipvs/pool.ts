@@ -29,6 +29,8 @@ export interface Member {
   readonly isSorry?: true
   /** In the table. Absent: the table lacks it. */
   readonly weight?: number
+  /** It has had a weight above 0 since it entered the table. Absent if that is unknown. */
+  readonly hadWeight?: boolean
   /** Its entries in the list of connections, also those that have ended. */
   readonly entries: number
   /** Its established connections. Absent if that is unknown. */
@@ -101,17 +103,18 @@ function assumeHealthy(block: DescribedVirtualServer, reals: readonly DescribedR
     ...reals.map(real => ({
       address: real.address,
       real,
-      weight: isSorry ? undefined : real.weight,
+      weight: isSorry ? (real.inhibitOnFailure ? 0 : undefined) : real.weight,
+      hadWeight: real.weight > 0,
       entries: 0,
     })),
-    ...listSorry(block, isSorry ? 1 : undefined),
+    ...listSorry(block, isSorry ? 1 : block.sorryServer?.inhibit ? 0 : undefined),
   ]
 }
 
 function listSorry({ sorryServer }: DescribedVirtualServer, weight?: number): Member[] {
   return sorryServer === undefined
     ? []
-    : [{ address: sorryServer.address, isSorry: true, weight, entries: 0 }]
+    : [{ address: sorryServer.address, isSorry: true, weight, hadWeight: weight === 1, entries: 0 }]
 }
 
 function joinRow(
@@ -136,6 +139,16 @@ function joinRow(
     ...reals.flatMap(real => (found.has(real) ? [] : { address: real.address, real, entries: 0 })),
     ...(present.some(({ isSorry }) => isSorry) ? [] : listSorry(block)),
   ]
+}
+
+/** IPVS keeps an entry for each port of a UDP client, unless it schedules each datagram on its own. */
+export function hasFlows({ key, vip, block }: Pool): boolean {
+  return !block.onePacket && (vip === undefined ? block.protocol === 'UDP' : key.startsWith('UDP'))
+}
+
+/** Resolvers use a new port for each question. */
+export function isForNames(key: string): boolean {
+  return key.endsWith(':53')
 }
 
 /** It gets new clients. */

@@ -1,7 +1,7 @@
 import type { Seconds } from '../situation.ts'
 import { countLosses, type Side } from './connections.ts'
 import type { ServiceCourse } from './course.ts'
-import { countEntries, failChecks, isOverloaded, serve } from './outcome.ts'
+import { failChecks, isOverloaded, serve } from './outcome.ts'
 import { addressesOf, countOpen, isDown, isServing, type Member, type Pool, poolsOf } from './pool.ts'
 import { timeToAdmit, timeToNotice } from './timing.ts'
 
@@ -19,9 +19,8 @@ export function takeOver(old: Side | undefined, next: Side, started: Seconds | u
     ? beginChecks(old?.pool, next, started)
     : compare(old?.pool, next.pool)
   const result = serve(pool)
-  const entries = old === undefined ? 0 : countEntries(old.pool)
   const isFull =
-    result.outcome === 'served' && isOverloaded(pool, entries) && !(old && isOverloaded(old.pool, entries))
+    result.outcome === 'served' && old && isOverloaded(pool, old.pool) && !isOverloaded(old.pool, old.pool)
   const losses = old === undefined ? { broken: 0 } : countLosses(old, next, started !== undefined)
   const isLost = result.outcome === 'missing' && old?.director.kernel !== undefined
   return {

@@ -1,5 +1,5 @@
 import type { DescribedChecker, DescribedRealServer } from '../../parsers/keepalived/configuration.ts'
-import type { Member } from '../ipvs/pool.ts'
+import { isServing, type Member } from '../ipvs/pool.ts'
 
 /** A real server of one service after a reload. */
 export interface ServerPlan extends Member {
@@ -36,10 +36,20 @@ export function planServer(
 ): ServerPlan {
   const { address, weight, checkers } = real
   if (former === undefined)
-    return { address, real, weight, entries: 0, open: 0, isAlive: true, isNew: true, untried: checkers }
+    return {
+      address,
+      real,
+      weight,
+      hadWeight: weight > 0,
+      entries: 0,
+      open: 0,
+      isAlive: true,
+      isNew: true,
+      untried: checkers,
+    }
   const { member, loaded, isDown, isReplaced } = former
   const untried = checkers.filter(each => !loaded.checkers.some(old => isSameCheck(old, each)))
-  const same = { ...member, real, untried, isNew: !isKnown }
+  const same = { ...member, hadWeight: isServing(member) || member.hadWeight, real, untried, isNew: !isKnown }
   if (isDown || isReplaced) {
     const returns = findReturn(isKnown ? loaded.checkers : [], checkers)
     if (returns === 'surely') return { ...same, weight, isAlive: true, returns: isDown ? returns : undefined }

@@ -80,7 +80,7 @@ function planService(configured: Pool, before: Pool | undefined, isKnown: boolea
   const isSorry = weight < needed && block.sorryServer !== undefined
   const withdraw = (each: ServerPlan) => ({ ...each, weight: each.real.inhibitOnFailure ? 0 : undefined })
   const sorry = configured.members.flatMap(each =>
-    each.isSorry ? { ...each, weight: isSorry ? 1 : undefined } : [],
+    each.isSorry ? { ...each, weight: isSorry ? 1 : block.sorryServer?.inhibit ? 0 : undefined } : [],
   )
   const isMissing = isKnown && before?.isMissing === true
   return {

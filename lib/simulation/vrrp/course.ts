@@ -62,6 +62,8 @@ export type Obstacle = {
   | { readonly kind: 'sync group'; readonly instance: string }
   /** `failing` is empty if the cause is unknown. */
   | { readonly kind: 'FAULT'; readonly failing: readonly Tracked[] }
+  /** It is MASTER, but the kernel has removed the VIPs together with the first address of their subnet. */
+  | { readonly kind: 'secondary'; readonly primary: string }
   | { readonly kind: 'stopped' | 'host down' | 'no such instance' }
   | {
       /** It does not get or accept the adverts of `sender`. */
@@ -98,8 +100,10 @@ export interface Doubt {
     | 'address unknown'
     /** The result depends on which timer expires first. */
     | 'race'
+    /** The kernel may remove the VIPs together with another one. */
+    | 'secondary'
     | 'not modelled'
-  /** The tracker or the keyword. */
+  /** The tracker, the keyword or the VIP. */
   readonly subject?: string
   /** All lists of holders that can come about. Absent if not even they are known. */
   readonly outcomes?: readonly (readonly string[])[]

@@ -6,6 +6,7 @@ import type { Director, Event, InstanceState, Situation, Tracked } from '../situ
 import type { Course, VipCourse } from './course.ts'
 import { type Arena, findLayout, type Layout, type Lot } from './layout.ts'
 import { leaveAlone, nameLot, type Resolved, resolve } from './resolve.ts'
+import { dropSecondaries } from './secondaries.ts'
 import { findTrackers, keyOf } from './trackers.ts'
 import { findReports, type World } from './world.ts'
 
@@ -21,7 +22,8 @@ export function play(situation: Situation, event: Event): Course {
   for (const arena of layout.arenas)
     for (const course of resolved.get(arena)?.vips ?? idle(arena)) vips.push(course)
   const changed = directors.map(each => (each === own ? apply(each, event) : each))
-  return { after: { ...situation, directors: addStates(changed, resolved.values()) }, vips }
+  const after = { ...situation, directors: addStates(changed, resolved.values()) }
+  return dropSecondaries(situation, { after, vips })
 }
 
 function listConcerned({ arenas, users }: Layout, event: Event): Arena[] {

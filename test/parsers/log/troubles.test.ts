@@ -548,6 +548,19 @@ test.each([
   expect(found.map(aboutTrouble)).toEqual([about])
 })
 
+test('a virtual server that keeps its old scheduler is not missing', () => {
+  const line = { time: 0, pid: undefined, priority: undefined }
+  const module = { ...line, source: 'kernel', text: 'IPVS: Scheduler module ip_vs_twos not found' } as const
+  const refuse = (command: string) =>
+    ({
+      ...line,
+      source: 'keepalived',
+      text: `IPVS cmd IP_VS_SO_SET_${command} error: Scheduler or persistence engine not found(2) (192.0.2.10:tcp:80)`,
+    }) as const
+  expect(findTroubles([module, refuse('EDIT(1155)')])).toEqual([])
+  expect(findTroubles([module, refuse('ADD(1154)')])).toHaveLength(2)
+})
+
 test('each instance has its own trouble', () => {
   const lines = ['VI_1', 'VI_2', 'VI_1'].map(name => line(`(${name}) received an invalid passwd!`))
   expect(findTroubles(lines).map(({ text, count }) => [text.slice(0, 4), count])).toEqual([

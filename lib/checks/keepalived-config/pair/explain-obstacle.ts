@@ -17,6 +17,9 @@ export interface Subject {
 /** Without a fix, the standby has a fault of its own, whose cause is still to find. */
 export type Explanation = readonly [because: Phrase, fix?: Phrase]
 
+export const promoteSecondaries =
+  'On all directors, add promote_secondaries to the instances of these VIPs, and reload keepalived'
+
 export function explainObstacle(
   obstacle: Exclude<Obstacle, { kind: 'deaf' }>,
   { instance, vips, trackers, isForeseen }: Subject,
@@ -47,6 +50,11 @@ export function explainObstacle(
       const subject = second === undefined ? `weight ${weight} of ${names} is` : `weights of ${names} are`
       return [say`the ${subject} too small: ${contest}`, useWeight(neededWeight, first.name)]
     }
+    case 'secondary':
+      return [
+        say`the kernel of ${standby} removes all addresses of a subnet together with the first one, ${obstacle.primary}`,
+        promoteSecondaries,
+      ]
     case 'nopreempt':
       return [say`${standby} has nopreempt, which ignores the weight of ${names}`, useWeight(0)]
     case 'preempt delay':

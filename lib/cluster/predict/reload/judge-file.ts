@@ -37,7 +37,7 @@ export function judgeRejection(
     const because = `a reload cannot change ${joinWords(settings)}`
     const actions = [
       fix('Undo this change'),
-      orElse(fix(`Restart keepalived instead, if --stop ${host} is safe`)),
+      orElse(fix(`Restart keepalived instead, if --restart ${host} is safe`)),
     ]
     return [
       { ...refusal, because, actions, values: { settings: settings.join() } },

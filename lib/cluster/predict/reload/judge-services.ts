@@ -6,13 +6,21 @@ import type { Mark } from '../../../core/mark.ts'
 import { count, joinWords, plural } from '../../../core/text.ts'
 import type { ServiceCourse } from '../../../simulation/ipvs/course.ts'
 import { countEntries, failChecks, serve } from '../../../simulation/ipvs/outcome.ts'
-import { addressesOf, countOpen, isServing, type Member, type Pool } from '../../../simulation/ipvs/pool.ts'
+import {
+  addressesOf,
+  countOpen,
+  hasFlows,
+  isForNames,
+  isServing,
+  type Member,
+  type Pool,
+} from '../../../simulation/ipvs/pool.ts'
 import { timeToAdmit, timeToNotice } from '../../../simulation/ipvs/timing.ts'
 import type { ServerPlan } from '../../../simulation/reload/servers.ts'
 import type { ServicePlan } from '../../../simulation/reload/services.ts'
 import type { Problem } from '../../model/problem.ts'
 import { addUp } from '../prediction.ts'
-import { describeQuorum, harms } from '../services/outcomes.ts'
+import { adviseOnHash, describeQuorum, explainHash, harms } from '../services/outcomes.ts'
 import { aboutServices, checkDrift, formatSeconds, nameServices } from '../words.ts'
 import type { Reload } from './health.ts'
 import { placeOf } from './pending.ts'
@@ -132,14 +140,16 @@ function* judgeOutcome(service: ServicePlan, setting: Setting): Findings {
   const { pool, quorum: later } = settle(after, setting)
   const quorum = service.quorum ?? later
   const { outcome } = serve(pool)
-  const isNew = before === undefined || serve(before).outcome !== outcome
+  const isNew = before === undefined || serve(before).outcome !== outcome || outcome === 'unknown'
   const harm = isNew && outcome in harms ? harms[outcome as keyof typeof harms] : undefined
   if (harm === undefined && (quorum === undefined || outcome !== 'served')) return
-  const cause = outcome === 'some refused' ? pool.scheduler : quorum?.weight ? quorum : undefined
-  const [because, action] = explainHarm(cause)
+  const cause =
+    outcome === 'some refused' || outcome === 'unknown' ? pool.scheduler : quorum?.weight ? quorum : undefined
+  const [because, action] = explainHarm(cause, outcome !== 'unknown')
   const isActive = setting.isActive(service)
   // A new service has no clients yet.
-  const state = isActive && harm !== undefined && before !== undefined ? 'CRITICAL' : 'WARNING'
+  const isFelt = isActive && harm !== undefined && before !== undefined
+  const state = !isFelt ? 'WARNING' : outcome === 'unknown' ? 'UNKNOWN' : 'CRITICAL'
   const describe = ({ services }: Group) => ({
     text: harm
       ? `${isActive ? '' : `after a failover to ${setting.host}, `}${harm.tell(services)}`
@@ -152,12 +162,12 @@ function* judgeOutcome(service: ServicePlan, setting: Setting): Findings {
 }
 
 /** @param cause a scheduler that refuses clients, or a quorum that the remaining weights miss */
-function explainHarm(cause: string | ServiceCourse['quorum']): [because: string, action: string] {
+function explainHarm(
+  cause: string | ServiceCourse['quorum'],
+  isCertain: boolean,
+): [because: string, action: string] {
   if (typeof cause === 'string')
-    return [
-      `${cause} keeps choosing a real server with weight 0`,
-      `Add ${cause}-fallback to the virtual server`,
-    ]
+    return [explainHash(cause, '', isCertain), adviseOnHash(cause, 'the virtual server')]
   if (cause !== undefined) return [describeQuorum(cause), 'Keep more weight, or lower the quorum']
   return [
     'each remaining real server is down, fails its health check, or has weight 0',
@@ -188,7 +198,10 @@ function* judgeAdmission(service: ServicePlan, { isActive }: Setting): Findings 
 }
 
 function* judgeDeparture(service: ServicePlan, { isActive, isLive }: Setting): Findings {
-  const members = service.removed.filter(each => (isLive ? (each.open ?? each.entries) > 0 : isServing(each)))
+  // A UDP flow is never established.
+  const isUdp = service.before !== undefined && hasFlows(service.before) && !isForNames(service.key)
+  const removed = isUdp ? service.removed.map(each => ({ ...each, open: undefined })) : service.removed
+  const members = removed.filter(each => (isLive ? (each.open ?? each.entries) > 0 : isServing(each)))
   if (members.length === 0 || !isActive(service)) return
   const describe = ({ services, servers, members: all }: Group) => ({
     text: `${isLive ? describeUse(all) : 'any open connections'} to ${servers} ${isLive && countUse(all) === 1 ? 'breaks' : 'break'}`,

@@ -15,6 +15,7 @@ import { listGeneralGaps } from '../gaps.ts'
 import { findSimulated, playAll } from '../moves.ts'
 import { countBroken, makePrediction, type Played, type Question, sortConcerns } from '../prediction.ts'
 import { findLeaders } from '../services/places.ts'
+import { listUntriedSchedulers } from '../services/schedulers.ts'
 import { listChanges } from './changes.ts'
 import { judgeScripts, listDoubts, listGaps } from './gaps.ts'
 import type { Reload } from './health.ts'
@@ -44,7 +45,12 @@ export function playReload(reload: Reload, cluster: Cluster, earlier: readonly s
     ]),
     changes: listChanges(known),
     notes: [...describeState(reload), ...played.notes],
-    unseen: [...health.gaps, ...listGaps(reload), ...played.unseen],
+    unseen: [
+      ...health.gaps,
+      ...listGaps(reload),
+      ...listUntriedSchedulers(cluster, host, reload.next.model),
+      ...played.unseen,
+    ],
   }
 }
 

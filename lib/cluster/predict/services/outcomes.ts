@@ -3,6 +3,7 @@
 import { type Action, elsewhere, fix } from '../../../core/action.ts'
 import { groupAlike, type NonEmpty } from '../../../core/group-alike.ts'
 import { joinWords, plural } from '../../../core/text.ts'
+import { findScheduler } from '../../../parsers/ipvs/schedulers.ts'
 import type { ServiceCourse } from '../../../simulation/ipvs/course.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Problem } from '../../model/problem.ts'
@@ -23,7 +24,24 @@ export const harms = {
     rule: 'clients-would-be-refused',
     tell: (of: string) => `some clients of ${of} are refused`,
   },
+  unknown: { rule: 'clients-would-be-refused', tell: (of: string) => `clients of ${of} may be refused` },
 } as const
+
+/** What makes a scheduler with a hash skip real servers of weight 0. */
+export function adviseOnHash(scheduler: string, place: string): string {
+  const { fallback } = findScheduler(scheduler)
+  return fallback === undefined
+    ? `Replace ${scheduler} with another scheduler in ${place}`
+    : `Add ${fallback} to ${place}`
+}
+
+/** @param isCertain otherwise it is unknown whether the hash leads to the real server with weight 0 */
+export function explainHash(scheduler: string, where: string, isCertain: boolean): string {
+  if (isCertain) return `${scheduler}${where} keeps choosing a real server with weight 0`
+  return findScheduler(scheduler).skipsUnused
+    ? `${scheduler}${where} keeps choosing a real server with weight 0, if that has ever had another weight`
+    : `${scheduler}${where} sends all clients of a VIP to one real server, even if that has weight 0`
+}
 
 /**
  * One concern for each director and cause. An outcome that clients already get has nothing to do with the event.
@@ -37,10 +55,20 @@ export function judgeOutcomes(
   const keyOf = (course: ServiceCourse) => {
     const { outcome, was, cause, gateway, quorum } = course
     if (outcome === 'served') return quorum && server !== undefined ? 'quorum' : undefined
-    if (outcome === was && cause !== 'no health check') return undefined
+    // No check reports these refusals, so they count although they are not new.
+    const isUnreported =
+      cause === 'hash' &&
+      outcome !== 'sorry server' &&
+      (cluster.isFilesOnly ||
+        outcome === 'unknown' ||
+        findPool(cluster, course.director, course.key)?.scheduler === 'dh')
+    if (outcome === was && cause !== 'no health check' && !isUnreported) return undefined
     return [
       outcome,
       cause,
+      cause === 'hash' || cause === 'threshold'
+        ? findPool(cluster, course.director, course.key)?.scheduler
+        : '',
       gateway?.address,
       (quorum?.weight ?? 0) > 0,
       isOnlyServer(course, cluster, server),
@@ -50,7 +78,7 @@ export function judgeOutcomes(
     const [{ director, outcome, cause, quorum }] = group
     return {
       ...describe(group, cluster, server),
-      state: outcome === 'served' ? 'WARNING' : 'CRITICAL',
+      state: outcome === 'served' ? 'WARNING' : outcome === 'unknown' ? 'UNKNOWN' : 'CRITICAL',
       about: aboutServices(group, director, listWrong(group)),
       values: { outcome, cause, quorum: quorum?.weight ? quorum.needed : undefined },
     }
@@ -123,14 +151,21 @@ function describe(group: Group, cluster: Cluster, server: string | undefined): W
       because: `the real servers send their answers to the gateway ${gateway.address}, which is then on ${gateway.director}`,
       actions: [edit('Put the instances of the VIP and of the gateway into one vrrp_sync_group')],
     }
+  const scheduler = pool?.scheduler ?? ''
+  if (cause === 'threshold' && findScheduler(scheduler).isLimitedByWeight) {
+    const because = `with ${scheduler}, the weights on ${director} limit the connections, and too few would remain`
+    return {
+      ...report('some refused'),
+      ...editBlock(because, 'Raise the weights and any uthreshold, or add a real server,'),
+    }
+  }
   if (cause === 'threshold') {
     const because = `the remaining real servers on ${director} would reach their uthreshold with the present connections`
     return { ...report('some refused'), ...editBlock(because, 'Raise uthreshold, or add a real server,') }
   }
-  if (cause === 'hash') {
-    const scheduler = pool?.scheduler === 'mh' ? 'mh' : 'sh'
-    const because = `${scheduler} on ${director} keeps choosing a real server with weight 0`
-    return { ...report('some refused'), ...editBlock(because, `Add ${scheduler}-fallback to ${these}`) }
+  if (cause === 'hash' && (outcome === 'some refused' || outcome === 'unknown')) {
+    const because = explainHash(scheduler, ` on ${director}`, outcome !== 'unknown')
+    return { ...report(outcome), ...editBlock(because, adviseOnHash(scheduler, these)) }
   }
   if (cause === 'persistence')
     return {
@@ -155,7 +190,8 @@ function describe(group: Group, cluster: Cluster, server: string | undefined): W
       ...ofQuorum,
     }
   const isSorry = outcome === 'sorry server'
-  const words = report(isSorry ? outcome : 'no server')
+  const plain = report(isSorry ? outcome : 'no server')
+  const words = cause === 'hash' ? { ...plain, text: `${plain.text}, or are refused` } : plain
   if (server === undefined) {
     const because = `${director} has ${isSorry ? 'too few real servers' : 'no real server'} for them`
     return cluster.isFilesOnly

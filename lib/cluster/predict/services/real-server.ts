@@ -12,6 +12,7 @@ import type { RealServer } from '../../model/parts.ts'
 import type { Problem } from '../../model/problem.ts'
 import { countBroken, makePrediction, type Prediction, type Question } from '../prediction.ts'
 import { formatSeconds, makeGap } from '../words.ts'
+import { judgeFlows } from './flows.ts'
 import { judgeUnread } from './judge.ts'
 import { reportUncounted } from './losses.ts'
 import { judgeOutcomes } from './outcomes.ts'
@@ -30,7 +31,11 @@ export function predictServerFailure(cluster: Cluster, host: RealServer): Predic
   const question: Question = { kind: 'fail', host: host.name }
   return makePrediction(question, {
     outcome: describeRemoval(services, host),
-    concerns: [...judgeOutcomes(cluster, services, host.name), ...judgeTables(cluster, first)],
+    concerns: [
+      ...judgeOutcomes(cluster, services, host.name),
+      ...judgeFlows(services, host.name),
+      ...judgeTables(cluster, first),
+    ],
     services,
     broken: cluster.isFilesOnly ? undefined : countBroken(services),
     unseen: listAbridged(first),
@@ -56,11 +61,14 @@ export function predictServerStop(cluster: Cluster, host: RealServer): Predictio
     outcome: describeProgress(progress, isSeen),
     concerns: [
       ...judgeOrder(progress),
-      ...concerns.filter(({ rule }) => rule !== 'table-unknown'),
+      // After a drain, judgeClients() counts the UDP flows that are left.
+      ...concerns.filter(
+        each => each.rule !== 'table-unknown' && !(isOfFlows(each) && progress.serving.active.length === 0),
+      ),
       ...judgeWeights(progress, services),
       ...(isFilesOnly ? [] : judgeClients(progress)),
       ...judgeOthers(progress, cluster),
-      ...(concerns.some(({ rule }) => rule === 'clients-would-stay') ? [] : advisePersistence(progress)),
+      ...(concerns.some(({ values }) => values?.cause === 'persistence') ? [] : advisePersistence(progress)),
       ...unread,
     ],
     services,
@@ -68,6 +76,10 @@ export function predictServerStop(cluster: Cluster, host: RealServer): Predictio
     steps: listSteps(progress, { isSeen, isNeeded: services.some(isLeftShort) }),
     unseen: isReported ? unseen : [...unseen, gap],
   })
+}
+
+function isOfFlows({ rule, values }: Problem): boolean {
+  return rule === 'clients-would-stay' && values?.cause !== 'persistence'
 }
 
 /** `health checks remove web2 within 5 s, and 3 real servers remain` */

@@ -1,5 +1,6 @@
 import { advise } from '../../../core/nearest.ts'
 import { quote } from '../../../core/text.ts'
+import { schedulers as known } from '../../ipvs/schedulers.ts'
 import type { BlockDraft, Value } from '../keyword.ts'
 import type { Method } from '../model.ts'
 import { inBlock, whole } from '../value.ts'
@@ -10,10 +11,7 @@ import { takeMethod } from './forwarding.ts'
 /** Lines of a virtual_server that control how it balances, from check_parser.c of keepalived. */
 type ServerValue = Value<VirtualServerDraft>
 
-const schedulers = [
-  ...['rr', 'wrr', 'lc', 'wlc', 'lblc', 'sh', 'mh', 'dh'],
-  ...['fo', 'ovf', 'lblcr', 'sed', 'nq', 'twos'],
-]
+const schedulers = [...known.keys()]
 
 export const scheduler: ServerValue = {
   expected: schedulers.join(', '),

@@ -13,7 +13,7 @@ export interface Defaults {
 }
 
 /** These ignore a word such as `off`. */
-const bare: readonly string[] = ['check_unicast_src', 'unicast_fault_no_peer']
+const bare: readonly string[] = ['check_unicast_src', 'unicast_fault_no_peer', 'promote_secondaries']
 
 export function readDefaults(vrrp: Tree, parent: Tree | undefined, changes: Changes): Defaults {
   const lines = listLines(parent?.statements ?? [], 'global_defs')

@@ -3,14 +3,12 @@ import type { Finding } from '../../../../core/finding.ts'
 import { groupAlike } from '../../../../core/group-alike.ts'
 import { hostAt, listPhrases, say } from '../../../../core/phrase.ts'
 import { count, listSome, plural } from '../../../../core/text.ts'
+import { findScheduler } from '../../../../parsers/ipvs/schedulers.ts'
 import type { TableServer } from '../../../../parsers/ipvs/table.ts'
 import { nameOf, type ServiceDrift } from '../../compare/compare.ts'
 import { aboutServices, nameService, nameServices, placeOf } from '../../names.ts'
 import { report } from '../../rules.ts'
 import { isSuspended } from './outages.ts'
-
-/** The flag that makes a scheduler skip real servers of weight 0. */
-const fallbackOf: Readonly<Record<string, string>> = { sh: 'sh-fallback', mh: 'mh-fallback' }
 
 /** A virtual server that sends some clients to real servers of weight 0. */
 interface Refusal {
@@ -58,13 +56,12 @@ function causeOf({ scheduler, refusing }: Refusal): string {
 function findRefusal(drift: ServiceDrift): Refusal | undefined {
   const { expected, found, pairs, strays, sorry } = drift
   const { block } = expected
-  const fallback = fallbackOf[found?.scheduler ?? '']
+  const { fallback, skipsUnused } = findScheduler(found?.scheduler ?? '')
   if (found === undefined || fallback === undefined || isSuspended(drift)) return undefined
   // If the table shows no flags, the configured ones count, but only for the configured scheduler.
   const flags = found.flags ?? (block.scheduler === found.scheduler ? block.flags : undefined)
   if (flags === undefined || flags.includes(fallback)) return undefined
-  // mh sends no clients to a real server that never had another weight.
-  const hashed = pairs.filter(({ status }) => found.scheduler !== 'mh' || status !== 'drained')
+  const hashed = pairs.filter(({ status }) => !skipsUnused || status !== 'drained')
   const servers = [...hashed.map(pair => pair.found), ...strays, sorry].filter(each => each !== undefined)
   const refusing = servers.filter(({ weight }) => weight === 0)
   // If all have weight 0, that is another problem.

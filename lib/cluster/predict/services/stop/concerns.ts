@@ -1,5 +1,6 @@
 import { elsewhere, fix, look, orElse } from '../../../../core/action.ts'
 import { count, joinWords, plural, withVerb } from '../../../../core/text.ts'
+import { findScheduler } from '../../../../parsers/ipvs/schedulers.ts'
 import type { ServiceCourse } from '../../../../simulation/ipvs/course.ts'
 import { serve } from '../../../../simulation/ipvs/outcome.ts'
 import { isDown, isServing, type Member } from '../../../../simulation/ipvs/pool.ts'
@@ -7,7 +8,7 @@ import type { Cluster } from '../../../model/cluster.ts'
 import type { Problem } from '../../../model/problem.ts'
 import { aboutServices, expireTemplates, formatSeconds, nameServices } from '../../words.ts'
 import { reportUncounted } from '../losses.ts'
-import { harms } from '../outcomes.ts'
+import { adviseOnHash, harms } from '../outcomes.ts'
 import { nameServers } from '../places.ts'
 import { keepsClients, type Progress, type Share } from './progress.ts'
 
@@ -124,13 +125,21 @@ export function* judgeOrder(progress: Progress): Generator<Problem> {
     const { services, directors, about } = describe(same, progress)
     const isOwn = same.some(({ own }) => own.some(({ weight }) => weight === 0))
     if (outcome === 'some refused' && isOwn) {
-      const flag = `${same[0]?.pool.scheduler}-fallback`
+      const scheduler = same[0]?.pool.scheduler ?? ''
+      const { fallback } = findScheduler(scheduler)
       yield {
         rule: 'clients-would-be-refused',
         state: 'CRITICAL',
         text: `some clients of ${services} are refused, as is already the case`,
-        because: `${directors} keeps choosing ${host.name} despite weight 0, because ${flag} is not set`,
-        actions: [elsewhere(fix(`Add ${flag} on all directors, then run`, 'systemctl reload keepalived'))],
+        because: `${directors} keeps choosing ${host.name} despite weight 0, because ${fallback ? `${fallback} is not set` : `${scheduler} has no fallback`}`,
+        actions: [
+          elsewhere(
+            fix(
+              `${adviseOnHash(scheduler, services)} on all directors, then run`,
+              'systemctl reload keepalived',
+            ),
+          ),
+        ],
         about,
       }
     }

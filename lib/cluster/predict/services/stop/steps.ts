@@ -5,6 +5,7 @@ import { lacksFallback } from '../../../../simulation/ipvs/outcome.ts'
 import { isDown } from '../../../../simulation/ipvs/pool.ts'
 import type { Step } from '../../prediction.ts'
 import { formatSeconds, nameServices } from '../../words.ts'
+import { adviseOnHash } from '../outcomes.ts'
 import type { Progress, Share } from './progress.ts'
 
 /** `isDone` is undefined if nobody can see it. */
@@ -54,14 +55,15 @@ function drain(shares: readonly Share[], serving: readonly Share[], host: string
   if (weighted.length === 0) return []
   const directors = joinWords([...new Set(weighted.map(({ director }) => director.name))])
   const hashed = serving.filter(({ pool }) => lacksFallback(pool))
-  const flags = joinWords([...new Set(hashed.map(({ pool }) => `${pool.scheduler}-fallback`))])
   const isFailing = weighted.some(({ own, pool }) =>
     own.some(each => isDown(each, pool) && (each.real?.weight ?? 0) > 0),
   )
   const details = [
     serving.length > 0 && `it has a weight in ${nameServices(serving.map(({ pool }) => pool))}`,
-    hashed.length > 0 &&
-      `add ${flags} to ${nameServices(hashed.map(({ pool }) => pool))} too, or weight 0 refuses some clients`,
+    ...[...Map.groupBy(hashed, ({ pool }) => pool.scheduler)].map(([scheduler, same]) => {
+      const advice = adviseOnHash(scheduler, nameServices(same.map(({ pool }) => pool)))
+      return `${advice.charAt(0).toLowerCase()}${advice.slice(1)} too, or weight 0 refuses some clients`
+    }),
     serving.length === 0 && isFailing && 'only its failing health checks keep clients away',
   ]
   const text = `Set the weight of ${host} to 0 in keepalived.conf of ${directors}, then run there`

@@ -1,0 +1,42 @@
+/** What decides whether the kernel removes several VIPs together. */
+import { readSetting } from '../../checks/kernel/gather.ts'
+import type { LocalFacts } from '../../checks/lvs-director/facts.ts'
+import { familyOf } from '../../core/address.ts'
+import { networkOf } from '../../core/subnet.ts'
+import type { Probes } from '../../probe/probes.ts'
+import type { Link } from '../../simulation/situation.ts'
+
+const most = { links: 100, addresses: 200 }
+
+/** The interfaces with IPv4 VIPs that have a subnet. No check needs them, so a failure only leaves them unknown. */
+export async function describeLinks(
+  { expected, network }: LocalFacts,
+  probes: Probes,
+): Promise<Link[] | undefined> {
+  if (!expected.ok || !network.ok) return undefined
+  const hasSubnet = ({ address, prefix = 32 }: { address: string; prefix?: number | undefined }) =>
+    familyOf(address) === 4 && prefix < 32
+  const used = new Set(
+    expected.value.instances.flatMap(each =>
+      each.vips.filter(hasSubnet).map(vip => vip.device ?? each.interface),
+    ),
+  )
+  const held = Map.groupBy(network.value.holdings.filter(hasSubnet), each => each.interface)
+  const links: Link[] = []
+  for (const { name: device, addresses: own } of network.value.interfaces) {
+    if (own === undefined || !used.has(device)) continue
+    // The kernel lists the primary address of a subnet before the others.
+    const firsts = Map.groupBy(held.get(device) ?? [], ({ address, prefix = 32 }) =>
+      networkOf(address, prefix),
+    )
+    const addresses = [...own.filter(hasSubnet), ...firsts.values().flatMap(same => same.slice(0, 1))]
+    if (addresses.length > most.addresses || links.length === most.links) continue
+    const setting = await readSetting(device, 'promote_secondaries', { readFile: probes.readFile })
+    links.push({
+      device,
+      addresses: addresses.map(({ address, prefix = 32 }) => [address, prefix]),
+      promotes: setting.ok ? setting.value.all + setting.value.own > 0 : undefined,
+    })
+  }
+  return links.length > 0 ? links : undefined
+}

@@ -1,0 +1,141 @@
+/** May I restart keepalived on this director now? */
+
+import { daemon, elsewhere, fix, look } from '../../core/action.ts'
+import { joinWords } from '../../core/text.ts'
+import { poolsOf } from '../../simulation/ipvs/pool.ts'
+import type { VipCourse } from '../../simulation/vrrp/course.ts'
+import type { Cluster } from '../model/cluster.ts'
+import type { Problem } from '../model/problem.ts'
+import { assess, assessStart, combine } from './assess.ts'
+import { findGap, findSimulated, hasMoved } from './moves.ts'
+import { judgeOtherWork } from './planned-work.ts'
+import {
+  isAllowed,
+  type Played,
+  type Prediction,
+  type Question,
+  type Step,
+  sortConcerns,
+} from './prediction.ts'
+import { reportFatal } from './reload/judge-file.ts'
+import { judgeSchedulers } from './services/schedulers.ts'
+import { aboutServices, fitToHost, formatSeconds, nameServices } from './words.ts'
+
+/** keepalived needs about so many seconds to end and to start. */
+const pause = 2
+/** Harm that ends within so many seconds is `degraded`. */
+const brief = 120
+
+export function predictRestart(cluster: Cluster, host: string): Prediction {
+  const question: Question = { kind: 'restart', host }
+  const { description, next } = cluster.findDirector(host) ?? {}
+  const down = assess(cluster, question, [{ kind: 'stops', director: host }])
+  const { mistakes = [] } = description?.edited ?? description ?? {}
+  // The interface of use_vmac only exists while keepalived runs, so only a start notices that mistake.
+  const fatal = mistakes.find(({ isFatal, rule }) => isFatal || rule === 'interface-made-later')
+  const { after: _, ...both } = fatal
+    ? {
+        ...down,
+        concerns: [
+          { ...reportFatal(fatal, host), text: 'keepalived does not start again' },
+          ...down.concerns,
+        ],
+      }
+    : join(down, assessStart({ ...cluster, situation: down.after }, question, next))
+  const concerns = sortConcerns([
+    ...both.concerns,
+    ...judgeOtherWork(down, cluster),
+    ...judgeSchedulers(cluster, host),
+    ...judgeRemoved(both, cluster),
+  ])
+  const edited = next && `keepalived loads the edited files: --reload ${host} lists their changes`
+  const prediction = { ...both, concerns, notes: [...both.notes, ...(edited ? [edited] : [])] }
+  return { ...prediction, steps: listSteps(prediction, cluster) }
+}
+
+/** The stop only hurts for as long as its VIPs are away. */
+function join(down: Played, up: Played): Played {
+  const { host } = down.question
+  const later = new Map(up.vips.flatMap(each => listKeys(each).map(key => [key, each] as const)))
+  const findLater = (course: VipCourse) => later.get(listKeys(course)[0] ?? '')
+  const secondsAway = (course: VipCourse): number => {
+    const { after = [], doubt, settled } = findLater(course) ?? {}
+    return after.join() === host && !doubt ? pause + (settled?.most ?? 0) : Number.POSITIVE_INFINITY
+  }
+  const moved = down.vips.filter(hasMoved)
+  const limit = (concern: Problem): Problem => {
+    const { vips = [] } = concern.about
+    const own = moved.filter(each => vips.length === 0 || each.vips.some(vip => vips.includes(vip)))
+    const seconds = own.reduce((most, each) => Math.max(most, secondsAway(each)), 0)
+    if (concern.state !== 'CRITICAL' || concern.values?.isPresent || own.length === 0 || seconds > brief)
+      return concern
+    return { ...concern, state: 'WARNING', text: `${concern.text} for up to ${formatSeconds(seconds)}` }
+  }
+  // The start shows which of the present troubles last.
+  const stop = { ...down, concerns: down.concerns.filter(each => !each.values?.isPresent).map(limit) }
+  const start = {
+    ...up,
+    outcome: `after the start, ${up.outcome}`,
+    concerns: up.concerns.map(each => doubtCure(each, up)),
+  }
+  const vips = down.vips.map((first): VipCourse => {
+    const second = findLater(first) ?? first
+    const gaps = [findGap(first)?.most ?? 0, findGap(second)?.most ?? 0]
+    const away = first.after.length === 0 && first.before.length > 0 ? secondsAway(first) : 0
+    const most = Math.max(...gaps, away)
+    const vacant = most > 0 && Number.isFinite(most) ? { least: 0, most } : undefined
+    return { ...first, after: second.after, doubt: first.doubt ?? second.doubt, vacant }
+  })
+  const returned = new Set(up.services.map(({ key }) => key))
+  const services = [...down.services.filter(({ key }) => !returned.has(key)), ...up.services]
+  const outcome = up.vips.some(hasMoved) ? {} : { outcome: down.outcome }
+  // The sync daemon and the programs of the standby have nothing to report yet, so only the stop counts connections.
+  const broken = moved.some(({ after }) => after.length === 0) ? undefined : down.broken
+  const whole = combine(stop, [start])
+  return { ...whole, ...outcome, vips, services, broken: up.broken ? whole.broken : broken, after: up.after }
+}
+
+function listKeys({ vips, instance }: VipCourse): readonly string[] {
+  return vips.length > 0 ? vips : [instance]
+}
+
+/** An outage may be the reason for the restart. The model does not know each cause, so it cannot tell whether that lasts. */
+function doubtCure(concern: Problem, { question, vips }: Played): Problem {
+  if (!concern.values?.isPresent || !vips.some(({ after }) => after.includes(question.host))) return concern
+  const services = joinWords(concern.about.services?.map(key => nameServices([{ key }])) ?? [], 3)
+  const text = `it is unknown whether that ends the trouble of ${services || 'clients'}`
+  return { ...concern, rule: 'cannot-predict', state: 'UNKNOWN', text }
+}
+
+/** Without a standby no virtual server moves, so nothing else notices that the edited file lacks one. */
+function judgeRemoved({ question: { host }, vips, services }: Prediction, cluster: Cluster): Problem[] {
+  const [director, next] = [findSimulated(cluster.situation, host), cluster.findDirector(host)?.next]
+  if (director === undefined || next === undefined) return []
+  const held = new Set(vips.flatMap(each => (each.after.includes(host) ? each.vips : [])))
+  const known = new Set(services.flatMap(({ key, outcome }) => (outcome === 'missing' ? key : [])))
+  const kept = poolsOf({ model: next })
+  const lost = [...poolsOf(director).values()].filter(
+    ({ key, vip }) =>
+      !kept.has(key) && !known.has(key) && (vip === undefined ? held.size > 0 : held.has(vip)),
+  )
+  return lost.slice(0, 1).map(() => ({
+    rule: 'service-would-be-removed',
+    state: 'CRITICAL',
+    text: `clients of ${nameServices(lost)} are refused`,
+    because: `the edited file on ${host} lacks their virtual server`,
+    actions: [elsewhere(fix('Keep the virtual server until its clients have gone'))],
+    about: aboutServices(lost, host),
+  }))
+}
+
+function listSteps(prediction: Prediction, cluster: Cluster): Step[] {
+  const { host } = prediction.question
+  const isReady = isAllowed(prediction)
+  const check = elsewhere(look('Make sure that clients are served during the restart, and afterwards'))
+  const restart = fitToHost(cluster, host, fix(`On ${host}, restart keepalived`, daemon.restart))
+  return [
+    { status: isReady ? 'done' : 'next', action: check },
+    { status: isReady ? 'next' : 'later', action: restart },
+    { status: 'later', action: elsewhere(look('Check the cluster', 'lvs-checks status')) },
+  ]
+}

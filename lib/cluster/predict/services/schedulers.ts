@@ -1,0 +1,61 @@
+/** Each scheduler is a module of the kernel. If it does not load, a reload keeps the old scheduler, but a start loses the virtual server. */
+
+import { elsewhere, fix } from '../../../core/action.ts'
+import type { Gap } from '../../../core/gap.ts'
+import { quoteWord } from '../../../core/shell-word.ts'
+import type { DescribedModel } from '../../../parsers/keepalived/configuration.ts'
+import { type Pool, poolsOf } from '../../../simulation/ipvs/pool.ts'
+import type { Cluster } from '../../model/cluster.ts'
+import type { Problem } from '../../model/problem.ts'
+import { findSimulated } from '../moves.ts'
+import { aboutServices, makeGap, nameServices } from '../words.ts'
+
+/** By their schedulers: the virtual servers of a file whose scheduler no row of the table uses. */
+function findUnproven(
+  { situation }: Cluster,
+  host: string,
+  next: DescribedModel | undefined,
+): Map<string, Pool[]> {
+  const director = findSimulated(situation, host)
+  // A stopped keepalived has no table, and with ha_suspend a standby may have none.
+  if (director?.keepalived !== 'running' || director.table === undefined) return new Map()
+  const used = new Set(director.table.map(({ scheduler }) => scheduler))
+  const present = poolsOf(director)
+  const pools = [...poolsOf({ model: next ?? director.model }).values()].filter(({ key, scheduler }) => {
+    const { isMissing, block } = present.get(key) ?? {}
+    // Other checks report a virtual server that is missing already.
+    return !used.has(scheduler) && !(isMissing && block?.scheduler === scheduler)
+  })
+  return Map.groupBy(pools, ({ scheduler }) => scheduler)
+}
+
+function loadModule(host: string, scheduler: string) {
+  return elsewhere(fix(`On ${host}, run`, `modprobe ${quoteWord(`ip_vs_${scheduler}`)}`))
+}
+
+/** Before keepalived starts again. */
+export function judgeSchedulers(cluster: Cluster, host: string): Problem[] {
+  return [...findUnproven(cluster, host, cluster.findDirector(host)?.next)].map(([scheduler, pools]) => ({
+    rule: 'cannot-predict',
+    state: 'UNKNOWN',
+    text: `${host} may lack ${nameServices(pools)} afterwards`,
+    because: `its file names the scheduler ${scheduler}, but its IPVS table does not use it, so the module may not load`,
+    actions: [
+      loadModule(host, scheduler),
+      elsewhere(fix(`Then give ${nameServices(pools)} this scheduler, with a reload or with ipvsadm -E`)),
+    ],
+    about: aboutServices(pools, host),
+    values: { reason: 'scheduler', director: host },
+  }))
+}
+
+/** Before a reload, which hurts no client. */
+export function listUntriedSchedulers(cluster: Cluster, host: string, next: DescribedModel): Gap[] {
+  return [...findUnproven(cluster, host, next).keys()].map(scheduler =>
+    makeGap(
+      `whether the kernel of ${host} has the scheduler ${scheduler}`,
+      'without it, a virtual server keeps its old scheduler, and a new one is missing',
+      loadModule(host, scheduler),
+    ),
+  )
+}
