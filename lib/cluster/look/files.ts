@@ -43,6 +43,7 @@ export async function readFiles(
     views: [],
     sources,
     preferences: [...site.preferences, ...options.preference],
+    failoverTested: site['failover-tested'],
   }
 }
 

@@ -78,6 +78,7 @@ export async function surveyWhole(given: ClusterOptions, context: Context): Prom
       isOnlyConfiguration: options.configuration || undefined,
       sources: directors.map(each => toSource(each, deadline.today())),
       preferences: [...site.preferences, ...options.preference],
+      failoverTested: site['failover-tested'],
       accepted: failoverStates.flatMap(([rule, state]) => (state === 'OK' ? rule : [])),
       naming: nameCluster(options),
       isLate: secondsLeft(deadline) < forPredictions || undefined,

@@ -7,10 +7,11 @@ import { settle } from '../../simulation/vrrp/settle.ts'
 import { describeFailure } from '../agent/summarize.ts'
 import { AddressIndex } from '../site/address-index.ts'
 import { emptyLayout } from '../site/layout.ts'
+import { toSiteKey } from '../site/service-key.ts'
 import type { Report } from '../wire/answer.ts'
 import type { Look, Source } from '../wire/look.ts'
 import { listHosts } from './hosts.ts'
-import type { Parts } from './parts.ts'
+import type { Parts, Service } from './parts.ts'
 import type { Statement } from './problem.ts'
 import { findFilteredAdverts } from './problems/filtered-adverts.ts'
 import { joinFlapping } from './problems/flapping.ts'
@@ -36,6 +37,8 @@ export interface Cluster
   readonly results: readonly (Measured & Pick<Report, 'host' | 'check' | 'target' | 'protocol'>)[]
   /** What the checks could not check. */
   readonly gaps: readonly (Gap & { readonly host: string })[]
+  /** The site file lists this service or its VIP under `failover-tested`. */
+  readonly isVouched: (target: Service | string | undefined) => boolean
   /** Where the simulation starts. */
   readonly situation: Situation
   /** No host was asked, so the situation is that to which the files lead. */
@@ -53,6 +56,7 @@ export function makeCluster(taken: Look, states: ReadonlyMap<string, State> = ne
   const { planned = [], preferences = [], accepted = [], naming = [], notes = [] } = look
   const parts = makeParts(look)
   const chosen = new Map([...(look.states ?? []).map(each => [each.rule, each.state] as const), ...states])
+  const vouched = new Set<string | undefined>(look.failoverTested)
   const problems = listProblems(look, parts, chosen)
   return {
     ...parts,
@@ -62,6 +66,11 @@ export function makeCluster(taken: Look, states: ReadonlyMap<string, State> = ne
     problems,
     results: reports,
     gaps: reports.flatMap(({ host, unchecked = [] }) => unchecked.map(gap => ({ ...gap, host }))),
+    isVouched: target =>
+      vouched.size > 0 &&
+      (typeof target === 'object' ? [toSiteKey(target.key), target.vip] : [target]).some(each =>
+        vouched.has(each),
+      ),
     situation: makeSituation(parts, problems),
     isFilesOnly: false,
   }

@@ -5,17 +5,16 @@ import { moveServices } from '../../simulation/ipvs/move.ts'
 import type { Director, Event, Situation } from '../../simulation/situation.ts'
 import type { VipCourse } from '../../simulation/vrrp/course.ts'
 import type { Cluster } from '../model/cluster.ts'
+import type { Problem } from '../model/problem.ts'
 import { judgeCutConnections } from './cut-connections.ts'
 import { listGeneralDoubts } from './doubts.ts'
 import { listGeneralGaps } from './gaps.ts'
-import { judgeDrops } from './judge-drops.ts'
-import { judgeHolders, listUntested } from './judge-holders.ts'
-import { judgeVips } from './judge-vips.ts'
 import {
   formatLongestGap,
   hasMoved,
   listNames,
   listVariants,
+  type Move,
   makeIdleEvent,
   nameHolders,
   playAll,
@@ -30,9 +29,9 @@ import {
   stateOf,
 } from './prediction.ts'
 import { judgePresent } from './present.ts'
-import { judgeServices } from './services/judge.ts'
 import { findLeaders } from './services/places.ts'
-import { judgeUnmanaged } from './unmanaged.ts'
+import { listScripts } from './way/handicaps.ts'
+import { judgeWays } from './way/judge.ts'
 
 /** Plays some events through VRRP and IPVS, and judges what clients get afterwards. */
 export function assess(cluster: Cluster, question: Question, events: readonly Event[]): Played {
@@ -41,17 +40,14 @@ export function assess(cluster: Cluster, question: Question, events: readonly Ev
   const variants = listVariants(moves).map(vips => {
     const services = moveServices(cluster.situation, { after, vips }, findLeaders(cluster))
     const concerns = [
-      ...judgeVips(vips, cluster),
-      ...judgeDrops(vips, after, cluster),
-      ...judgeHolders(vips, cluster),
-      ...judgeServices(cluster, services, { isPlanned }),
+      ...judgeWays(cluster, { events, after, vips, services, isPlanned }),
+      ...judgePresent(vips, cluster),
     ]
-    return { services, concerns, unseen: [...listUntested(vips, cluster)] }
+    return { services, concerns, unseen: [...listScripts(vips, cluster)] }
   })
   const general = listGeneralDoubts(cluster)
-  const unmanaged = judgeUnmanaged(events, moves, cluster)
   const cut = judgeCutConnections(moves, cluster, isPlanned)
-  const own = [...variants.flatMap(({ concerns }) => concerns), ...unmanaged.concerns, ...cut.concerns]
+  const own = [...variants.flatMap(({ concerns }) => concerns), ...cut.concerns]
   const { services = [] } =
     variants.toSorted((one, other) => severity(stateOf(one)) - severity(stateOf(other)))[0] ?? {}
   const prediction = makePrediction(question, {
@@ -62,7 +58,7 @@ export function assess(cluster: Cluster, question: Question, events: readonly Ev
     services,
     broken: cluster.isFilesOnly ? undefined : countBroken([...services, cut]),
     notes: cut.notes,
-    unseen: [...unmanaged.unseen, ...variants.flatMap(({ unseen }) => unseen), ...listGeneralGaps(cluster)],
+    unseen: [...variants.flatMap(({ unseen }) => unseen), ...listGeneralGaps(cluster)],
   })
   return { ...prediction, after }
 }
@@ -108,11 +104,19 @@ export function combine(main: Prediction, others: readonly Prediction[]): Predic
   }
 }
 
-/** A real server moves no VIP. But its clients are only served if one director has each VIP. */
+/** An event that moves no VIP is only safe if clients pass each hop as it is. */
+export function judgeIdle(cluster: Cluster): {
+  readonly vips: readonly Move[]
+  readonly concerns: Problem[]
+} {
+  const { after, vips } = playAll(cluster, [makeIdleEvent(cluster)])
+  return { vips, concerns: judgeWays(cluster, { events: [], after, vips, services: [], isPlanned: false }) }
+}
+
+/** A real server moves no VIP, but its clients need a director too. */
 export function addDirectors(predictions: readonly Prediction[], cluster: Cluster): Prediction[] {
-  const { vips } = playAll(cluster, [makeIdleEvent(cluster)])
+  const { vips, concerns: present } = judgeIdle(cluster)
   const doubts = listGeneralDoubts(cluster)
-  const present = judgeVips(vips, cluster)
   const gaps = listGeneralGaps(cluster)
   return predictions.map(each => ({
     ...each,
@@ -120,7 +124,16 @@ export function addDirectors(predictions: readonly Prediction[], cluster: Cluste
     concerns:
       doubts.length > 0
         ? doubts
-        : sortConcerns([...present, ...each.concerns, ...judgePresent(vips, cluster, each.question.host)]),
+        : sortConcerns([
+            ...present.filter(one => !repeats(one, each)),
+            ...each.concerns,
+            ...judgePresent(vips, cluster, each.question.host),
+          ]),
     unseen: [...each.unseen, ...gaps],
   }))
+}
+
+/** The prediction for a real server reports the unknown tables of its own services. */
+function repeats({ rule }: Problem, { concerns }: Prediction): boolean {
+  return rule === 'table-unknown' && concerns.some(each => each.rule === rule)
 }

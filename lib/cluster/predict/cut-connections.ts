@@ -2,9 +2,9 @@ import { elsewhere, fix } from '../../core/action.ts'
 import { count, joinWords, plural } from '../../core/text.ts'
 import type { Cluster } from '../model/cluster.ts'
 import { nameService } from '../model/names.ts'
-import { listPrograms } from './judge-holders.ts'
 import type { Move } from './moves.ts'
 import { addUp, type Prediction } from './prediction.ts'
+import { listPrograms } from './services/places.ts'
 
 /** Connections to a program on a director, such as HAProxy, end when their VIP leaves. Nothing copies them. */
 export function judgeCutConnections(

@@ -23,16 +23,9 @@ function* findGaps(cluster: Cluster): Generator<Gap> {
   if (cluster.services.length === 0 && cluster.vips.length > 0)
     yield makeGap('the services behind the VIPs', 'none is known', addServices)
   for (const director of cluster.directors) {
-    const { name, description, copy, whyNoServices, filterGrant: grant } = director
+    const { name, whyNoServices, filterGrant: grant } = director
     const instances = director.instances.or([])
     const trackers = [...new Set(instances.flatMap(listUnlogged).map(each => each.name))]
-    if (description === undefined && copy)
-      yield makeGap(`the configuration of ${name}`, `the copy ${copy} stands for it`)
-    if (description?.loaded === 'unknown')
-      yield makeGap(
-        `whether ${name} has loaded its files`,
-        'they are newer than its keepalived, and no log shows a reload',
-      )
     if (trackers.length > 0)
       yield makeGap(
         `the state of ${joinWords(trackers, 3)} on ${name}`,

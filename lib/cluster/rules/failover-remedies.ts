@@ -168,9 +168,10 @@ export const failoverRemedies = {
     ],
   ),
   'cannot-predict': explain(
-    'The check cannot tell what this failure does. A director is silent, its agent is too old, or the result depends on chance.',
+    'The check cannot tell what this failure does. A director is silent, its agent is too old, a standby is untested, or the result depends on chance.',
     [
       status,
+      'If only a failover can show it, test one. Then list the service under failover-tested: in the site file.',
       'Install version 0.9.0 or later of nagios-plugins-lvs on all directors.',
       'Use priorities and weights that never lead to a tie.',
     ],

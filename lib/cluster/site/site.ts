@@ -1,4 +1,5 @@
 import * as z from 'zod'
+import { parseAddress } from '../../core/address.ts'
 import { families } from '../../core/systems.ts'
 import type { Refusal } from './refusal.ts'
 import { normalizeSiteKey } from './service-key.ts'
@@ -159,6 +160,13 @@ export const siteSchema = z.strictObject({
     .default([])
     .describe(
       'Tracked scripts, processes, files and interfaces whose weight is only a preference: their failure need not move a VIP.',
+    ),
+  'failover-tested': z
+    .array(text.max(100).transform(each => parseAddress(each)?.text ?? normalizeSiteKey(each)))
+    .max(1000)
+    .optional()
+    .describe(
+      'Services, or VIPs with all their services, whose failover you have tested. Predictions then trust the steps that no check can see.',
     ),
   options: z
     .record(z.string(), options)

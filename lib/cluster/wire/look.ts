@@ -86,6 +86,8 @@ export const lookSchema = z.object({
   sources: z.array(source).optional(),
   /** Trackers whose weight is not meant to move a VIP. */
   preferences: names.optional(),
+  /** The services and VIPs for which the user vouches, as the site file names them. */
+  failoverTested: names.optional(),
   /** The rules that the site file has switched off for check_lvs_failover. */
   accepted: names.optional(),
   /** The words that name this cluster on a command line: `--site shop.yaml`. */

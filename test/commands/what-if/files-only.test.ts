@@ -88,7 +88,7 @@ const cases: Record<string, readonly [Record<string, string>, readonly string[],
     ['--fail', 'lvs1'],
     0,
   ],
-  'a gateway in strict mode': [strictOn(['lvs1', 'lvs2']), ['--fail', 'lvs1'], 0],
+  'strict mode, but no known service': [strictOn(['lvs1', 'lvs2']), ['--fail', 'lvs1'], 3],
   'a virtual server in strict mode': [
     strictOn(['lvs1', 'lvs2'], virtualServer(servers)),
     ['--fail', 'lvs1'],

@@ -7,6 +7,7 @@ import type { Outline } from '../../../simulation/reload/outline.ts'
 import type { TableRow } from '../../../simulation/situation.ts'
 import type { Cluster } from '../../model/cluster.ts'
 import type { Problem } from '../../model/problem.ts'
+import { judgeIdle } from '../assess.ts'
 import { listGeneralGaps } from '../gaps.ts'
 import { findSimulated } from '../moves.ts'
 import { makePrediction, type Prediction, type Question } from '../prediction.ts'
@@ -52,6 +53,9 @@ export function confirmArrival(pending: Pending, cluster: Cluster): Prediction {
     concerns: [
       ...listDoubts(pending),
       ...(table ? judgeTable(pending, table) : []),
+      ...judgeIdle(cluster).concerns.filter(
+        ({ values }) => values?.reason !== 'load unseen' || values.director !== host,
+      ),
       ...judgePresent([], cluster),
     ],
     changes: [],

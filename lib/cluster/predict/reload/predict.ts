@@ -122,7 +122,8 @@ function judgeLaterFailures(cluster: Cluster, after: Situation, isPartial: boole
   const worse = predictFailures({ ...cluster, situation: after }).flatMap(prediction => {
     const before = now.get(JSON.stringify(prediction.question))
     // Nobody knows whether it is worse.
-    if (before !== undefined && stateOf(before) === 'UNKNOWN') return []
+    const isOpen = ({ state, values }: Problem) => state === 'UNKNOWN' && values?.hop === undefined
+    if (before !== undefined && stateOf(before) === 'UNKNOWN' && before.concerns.some(isOpen)) return []
     const isNew = ({ rule, state, isByDesign }: Problem) =>
       before === undefined
         ? !isByDesign

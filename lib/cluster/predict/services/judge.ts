@@ -19,15 +19,12 @@ export function judgeServices(
   const served = courses.filter(({ outcome }) => outcome === 'served')
   const judgeServed = (judge: typeof judgeDrained, keyOf: Parameters<typeof judgeGroups>[1]) =>
     judgeGroups(served, keyOf, group => judge(group, cluster))
-  const running = cluster.situation.directors.filter(({ keepalived }) => keepalived === 'running')
-  const listOwn = ({ name }: Director) => courses.filter(({ director }) => director === name)
   return [
     ...judgeOutcomes(cluster, courses),
     ...judgeServed(judgeUnchecked, ({ cause, wrong }) => cause && `${cause} ${wrong === undefined}`),
     ...judgeServed(judgeDrained, ({ cause, wrong }) => wrong && !cause && 'drained'),
     ...judgeServed(judgeFewer, each => listLacking(each).length > 0 && 'fewer'),
     ...judgeLosses(cluster, courses, isPlanned),
-    ...running.flatMap(each => judgeUnread(cluster, each, listOwn(each))),
   ]
 }
 

@@ -2,6 +2,7 @@ import { type Leaders, type Placed, placeServers } from '../../../simulation/ipv
 import { type Pool, poolsOf } from '../../../simulation/ipvs/pool.ts'
 import type { Situation } from '../../../simulation/situation.ts'
 import type { Cluster } from '../../model/cluster.ts'
+import type { Service } from '../../model/parts.ts'
 import type { NamedHost } from '../../wire/layout.ts'
 import { findFollowers, findSimulated } from '../moves.ts'
 
@@ -45,4 +46,9 @@ export function nameServers({ realServers }: Cluster, addresses: readonly string
     () => new Map(realServers.flatMap(host => host.addresses.map(address => [address, host.name]))),
   )
   return [...new Set(addresses.map(address => names.get(address) ?? address))]
+}
+
+/** The services that a program on the directors offers at these VIPs. */
+export function listPrograms({ services }: Cluster, vips: ReadonlySet<string>): Service[] {
+  return services.filter(({ scheduler, vip = '' }) => scheduler === undefined && vips.has(vip))
 }

@@ -1,7 +1,9 @@
+import { mentionGaps } from '../../../core/gap.ts'
 import type { NonEmpty } from '../../../core/group-alike.ts'
 import type { State } from '../../../core/state.ts'
 import { type Harm, isDoubt, listAsked, type Target } from '../../diagnose/clients.ts'
 import type { Cluster } from '../../model/cluster.ts'
+import { findEnd, followClients, type Way } from '../../predict/way/follow.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
 import { findWorst, joinLevels, type Levels } from '../../wire/levels.ts'
 import type { Account, Cause, Story } from '../story.ts'
@@ -40,6 +42,7 @@ export function askAboutClients(story: Story): Answer {
   const { cluster } = story
   const alarms = listClientAlarms(story)
   const levels = listLevels(alarms)
+  const unproven = alarms.length === 0 ? listUnproven(cluster) : []
   const targets = Map.groupBy(
     [...cluster.vips.map(({ address }) => address), ...cluster.services],
     keyOfTarget,
@@ -51,7 +54,9 @@ export function askAboutClients(story: Story): Answer {
     isHidden: key => levels.has(wholeCluster) || levels.get(key.replace(forAll, '')) === 'UNKNOWN',
     describeWho: some => describeWho(some, cluster),
     describeCause: cause => describeCause(cause, cluster),
-    allClear: describeAsked(cluster),
+    allClear:
+      describeAsked(cluster) +
+      mentionGaps(unproven.length === 0 ? [] : [`the way to ${listTargets(unproven)}`]),
     describeEnd(keys, who) {
       const back = keys.flatMap(key => targets.get(key.replace(forAll, '')) ?? [])
       return back.length === 0
@@ -80,18 +85,35 @@ export function listClientAlarms({ cluster, causes, planned }: Story): Alarm[] {
     }),
   )
   const alarms: Alarm[] = [...harms, ...doubts]
-  if (alarms.length > 0 || hasWitness(cluster)) return alarms
+  if (alarms.length > 0) return alarms
   const cause = causes.find(({ state }) => state === 'UNKNOWN')
-  return [{ key: wholeCluster, level: 'UNKNOWN', cause }]
+  const { ways } = followClients(cluster)
+  if (ways.some(({ service, vip }) => !service && !vip))
+    return [{ key: wholeCluster, level: 'UNKNOWN', cause: explainUndescribed(cause) }]
+  return hasWitness(ways, cluster) ? [] : [{ key: wholeCluster, level: 'UNKNOWN', cause }]
 }
 
-/** A connection, a ping for a cluster without services, or the table of an active director. */
-function hasWitness({ isOneHost, directors, services, vips }: Cluster): boolean {
+function explainUndescribed(cause: Cause | undefined): Account {
+  const reason: string = 'no director has described itself, so VIPs and services may be missing'
+  return {
+    ...{ state: 'UNKNOWN', clients: 'unknown', about: {}, steps: cause?.steps ?? [] },
+    cause: cause?.cause ?? { rule: 'description-missing', about: {} },
+    reason: cause === undefined ? reason : `${reason}: ${cause.reason}`,
+  }
+}
+
+/** The clients of one service pass each hop, or those of one VIP if no service is known. */
+function hasWitness(ways: readonly Way[], { isOneHost, directors, services }: Cluster): boolean {
   if (listAsked({ services }).length > 0) return true
   if (isOneHost) return false
-  const active = directors.filter(({ isActive }) => isActive)
-  if (services.length > 0) return active.some(({ table }) => table.or(undefined) !== undefined)
-  return active.length > 0 || vips.some(({ answersPing }) => answersPing.or(false))
+  if (ways.length === 0) return directors.some(({ isActive }) => isActive)
+  return ways.some(way => (way.service !== undefined || services.length === 0) && findEnd(way) === undefined)
+}
+
+/** The services and VIPs with a hop that lacks evidence. Nobody is paged for them, but no good news covers them. */
+export function listUnproven(cluster: Cluster): Target[] {
+  const { ways } = followClients(cluster)
+  return ways.flatMap(way => (findEnd(way) === undefined ? [] : (way.service ?? way.vip ?? [])))
 }
 
 export function describeMove(who: string): string {

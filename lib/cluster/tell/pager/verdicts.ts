@@ -8,7 +8,7 @@ import type { Forecast } from '../../predict/outlook/forecasts.ts'
 import { hasTrait } from '../../rules/rule-index.ts'
 import type { Account, Story } from '../story.ts'
 import { listUntestedStandbys } from '../words/local-services.ts'
-import { type Answer, askAboutClients } from './questions.ts'
+import { type Answer, askAboutClients, listUnproven } from './questions.ts'
 import { askAboutRedundancy } from './redundancy.ts'
 
 export interface Verdict {
@@ -45,8 +45,9 @@ function judgeClients(answer: Answer, { cluster }: Story): Verdict {
   const asked = listAsked(cluster)
   const text = answer.describeWho(alarms)[0].text
   if (state === 'OK') {
-    const isQualified = asked.length === 0
-    const title = isQualified ? 'Clients are not tested' : 'Clients are served'
+    const isQualified = asked.length === 0 || listUnproven(cluster).length > 0
+    const untested = asked.length === 0 ? 'Clients are not tested' : 'Some clients are not tested'
+    const title = isQualified ? untested : 'Clients are served'
     return { state, isQualified, title, text: answer.allClear }
   }
   if (state === 'UNKNOWN') {

@@ -13,7 +13,7 @@ interface Untested {
   readonly socket: Readiness['socket']
 }
 
-function listUntested({ directors, realServers, problems, index }: Cluster): Untested[] {
+function listUntested({ directors, realServers, problems, index, isVouched }: Cluster): Untested[] {
   const isUnready = (host: string, key: string) =>
     problems.some(
       each => each.host === host && each.values.role === 'standby' && each.about.services?.includes(key),
@@ -23,9 +23,9 @@ function listUntested({ directors, realServers, problems, index }: Cluster): Unt
   )
   return [...directors, ...(directors.length === 0 ? realServers : [])].flatMap(({ name: host, sockets }) =>
     sockets.flatMap(({ key, isHeld, socket }) => {
-      if (isHeld || isUnready(host, key)) return []
-      if (isUntested({ socket })) return { host, key, socket }
       const [service] = index.findServices(key)
+      if (isHeld || isUnready(host, key) || isVouched(service)) return []
+      if (isUntested({ socket })) return { host, key, socket }
       // Without a request to the VIP, nobody expects one to a standby. While the VIP fails, its sentence compares them.
       if (service === undefined || failing.has(service)) return []
       return service.answersOn(host).or(undefined) === undefined ? { host, key, socket } : []

@@ -6,7 +6,7 @@ import { renderFacts } from '../../../core/render.ts'
 import { exitCodes, type State } from '../../../core/state.ts'
 import { version } from '../../../runtime/version.ts'
 import type { VipCourse } from '../../../simulation/vrrp/course.ts'
-import { findVerdict, type Style, verdicts } from './verdict.ts'
+import { describeLimit, findVerdict, type Style, verdicts } from './verdict.ts'
 
 /** Everything as one JSON object. It names each key itself, so that the model may change. */
 export function renderJson({ cluster, predictions }: Forecast, { isTable }: Style): string {
@@ -14,6 +14,7 @@ export function renderJson({ cluster, predictions }: Forecast, { isTable }: Styl
   return `${renderFacts({
     cluster: cluster.name,
     ...describeState(findVerdict(predictions)),
+    limit: describeLimit(cluster),
     version,
     predictions: predictions.map(each => describePrediction(each, isTable)),
     unseen: [...gaps.values()],

@@ -1,6 +1,6 @@
 import type { Cluster } from '../../../cluster/model/cluster.ts'
 import type { Problem } from '../../../cluster/model/problem.ts'
-import { type Prediction, type Step, stateOf } from '../../../cluster/predict/prediction.ts'
+import { isAllowed, type Prediction, type Step, stateOf } from '../../../cluster/predict/prediction.ts'
 import type { Refusal } from '../../../cluster/site/refusal.ts'
 import type { Forecast } from '../../../cluster/what-if.ts'
 import { type Action, spellAction, spellHint } from '../../../core/action.ts'
@@ -10,16 +10,20 @@ import { type State, severity } from '../../../core/state.ts'
 import { clean, count, plural } from '../../../core/text.ts'
 import { alignColumns, cutList } from './columns.ts'
 import { renderFailures, renderServices, renderVips } from './tables.ts'
-import { findVerdict, type Style, verdicts } from './verdict.ts'
+import { describeLimit, findVerdict, type Style, verdicts } from './verdict.ts'
 
 const most = { concerns: 4, changes: 20, gaps: 6 }
 
 /** The verdict comes first. Sentences are not wrapped, so that commands can be pasted. */
 export function renderText({ cluster, predictions }: Forecast, style: Style): string {
   const blocks = style.isTable
-    ? renderAll(predictions, style)
+    ? renderAll(predictions, cluster, style)
     : predictions.flatMap(each => renderOne(each, cluster, style))
-  return joinBlocks([...blocks, renderGaps(predictions, style)])
+  const text = joinBlocks([...blocks, renderGaps(predictions, style)])
+  const limit = describeLimit(cluster)
+  // The first line is about all failures, or about the first question.
+  const isGood = (style.isTable ? predictions : predictions.slice(0, 1)).every(isAllowed)
+  return limit !== undefined && isGood ? text.replace('\n', ` (${limit})\n`) : text
 }
 
 export function renderRefusal({ message, hint }: Refusal, style: Pick<Style, 'colour'>): string {
@@ -34,11 +38,15 @@ function label(state: State, text: string, style: Pick<Style, 'colour'>): string
   return `${paint(state, style, verdicts[state])}: ${clean(text)}`
 }
 
-function renderAll(predictions: readonly Prediction[], style: Style): (readonly string[])[] {
+function renderAll(
+  predictions: readonly Prediction[],
+  { services }: Cluster,
+  style: Style,
+): (readonly string[])[] {
   const isSafe = findVerdict(predictions) === 'OK'
   const headline = label(
     'OK',
-    `clients are served after each of ${count(predictions.length, 'single failure')}`,
+    `${services.length === 0 ? 'the VIPs have a director' : 'clients are served'} after each of ${count(predictions.length, 'single failure')}`,
     style,
   )
   return [isSafe ? [headline] : [], ...renderConcerns(predictions, style), renderFailures(predictions, style)]

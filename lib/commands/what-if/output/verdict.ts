@@ -1,3 +1,4 @@
+import type { Cluster } from '../../../cluster/model/cluster.ts'
 import { type Prediction, stateOf } from '../../../cluster/predict/prediction.ts'
 import { type State, worst } from '../../../core/state.ts'
 
@@ -17,4 +18,10 @@ export const verdicts: Readonly<Record<State, string>> = {
 
 export function findVerdict(predictions: readonly Prediction[]): State {
   return worst(predictions.map(stateOf))
+}
+
+/** Why an answer does not cover the whole way of the clients. undefined if it does. */
+export function describeLimit({ isFilesOnly, services }: Cluster): string | undefined {
+  if (services.length === 0) return 'covers only the VIPs: no service is known'
+  return isFilesOnly ? 'covers only the VIPs and the files: no host was asked' : undefined
 }

@@ -69,7 +69,6 @@ describe('the real servers after a failover', () => {
       { config: '' },
       /^CRITICAL service-would-be-missing.*keepalived.conf of lvs2/,
     ],
-    ['has not sent its table', plain, { also: { table: undefined } }, /^UNKNOWN table-unknown/],
     [
       'uses the sorry server',
       virtualServer('sorry_server 192.0.2.29 80'),

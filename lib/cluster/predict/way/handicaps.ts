@@ -1,19 +1,16 @@
-/** Can the directors that have the VIPs afterwards serve their clients? services/ judges their IPVS tables. */
+/** The faults of a standby that its clients would feel after a failover. */
 
-import { isUntested } from '../../checks/lvs-realserver/on-director/readiness.ts'
-import { type Action, elsewhere, fix } from '../../core/action.ts'
-import type { Gap } from '../../core/gap.ts'
-import { groupAlike } from '../../core/group-alike.ts'
-import type { Part } from '../../core/part.ts'
-import { joinWords } from '../../core/text.ts'
-import type { Cluster } from '../model/cluster.ts'
-import { describeStatement, nameService } from '../model/names.ts'
-import type { Service } from '../model/parts.ts'
-import type { Problem, Statement } from '../model/problem.ts'
-import { findRule } from '../rules/rule-index.ts'
-import { findSimulated, hasMoved, type Move } from './moves.ts'
-import { judgePresent } from './present.ts'
-import { makeGap } from './words.ts'
+import { type Action, elsewhere, fix } from '../../../core/action.ts'
+import type { Gap } from '../../../core/gap.ts'
+import { groupAlike } from '../../../core/group-alike.ts'
+import type { Part } from '../../../core/part.ts'
+import { joinWords } from '../../../core/text.ts'
+import type { Cluster } from '../../model/cluster.ts'
+import { describeStatement, nameService } from '../../model/names.ts'
+import type { Problem, Statement } from '../../model/problem.ts'
+import { findRule } from '../../rules/rule-index.ts'
+import { findSimulated, hasMoved, type Move } from '../moves.ts'
+import { makeGap } from '../words.ts'
 
 /** The packets of clients need these parts of a director. */
 const onTheWay: ReadonlySet<Part> = new Set(['arrival', 'forwarding', 'NAT', 'way', 'holder'])
@@ -25,13 +22,10 @@ function groupArrivals(moves: readonly Move[]): Map<string, ReadonlySet<string>>
   return new Map(groups.map(own => [own[0].after.join(), new Set(own.flatMap(({ vips }) => vips))]))
 }
 
-export function judgeHolders(moves: readonly Move[], cluster: Cluster): Problem[] {
+export function judgeHandicaps(moves: readonly Move[], cluster: Cluster): Problem[] {
   if (cluster.problems.length === 0) return []
   const arrivals = groupArrivals(moves)
-  return [
-    ...cluster.problems.flatMap(each => judgeHandicap(each, arrivals.get(each.host), cluster)),
-    ...judgePresent(moves, cluster),
-  ]
+  return cluster.problems.flatMap(each => judgeHandicap(each, arrivals.get(each.host), cluster))
 }
 
 function isHandicap({ rule, check, place, state, breaks = [] }: Statement): boolean {
@@ -82,20 +76,9 @@ function addHost(action: Action, host: string): Action {
   return elsewhere({ ...action, isSelfEvident: undefined, text })
 }
 
-/** The services that a program on the directors offers at these VIPs. */
-export function listPrograms({ services }: Cluster, vips: ReadonlySet<string>): Service[] {
-  return services.filter(({ scheduler, vip = '' }) => scheduler === undefined && vips.has(vip))
-}
-
-/** What only happens at a failover has never been tested. */
-export function* listUntested(moves: readonly Move[], cluster: Cluster): Generator<Gap> {
-  const gap = (subject: string) =>
-    makeGap(subject, 'that only shows when it becomes MASTER', fix('Test a failover at a quiet time'))
+/** A notify script only runs at a failover. The evidence for each hop does not depend on it. */
+export function* listScripts(moves: readonly Move[], cluster: Cluster): Generator<Gap> {
   for (const [host, vips] of groupArrivals(moves)) {
-    const { sockets = [] } = cluster.findDirector(host) ?? {}
-    const untested = listPrograms(cluster, vips).filter(({ key }) =>
-      sockets.some(each => each.key === key && isUntested(each)),
-    )
     const { instances = [] } = findSimulated(cluster.situation, host)?.model ?? {}
     const names = new Set(
       moves.flatMap(each => (hasMoved(each) && each.after.includes(host) ? each.instance : [])),
@@ -105,7 +88,10 @@ export function* listUntested(moves: readonly Move[], cluster: Cluster): Generat
         ? (each.candidate?.notify ?? [])
         : [],
     )
-    if (script !== undefined) yield gap(`what ${script.keyword} ${script.program} does on ${host}`)
-    if (untested.length > 0) yield gap(`whether ${host} serves ${joinWords(untested.map(nameService), 3)}`)
+    const isTested = (): boolean =>
+      [...vips, ...cluster.services.filter(({ vip = '' }) => vips.has(vip))].some(cluster.isVouched)
+    if (script === undefined || isTested()) continue
+    const subject: string = `what ${script.keyword} ${script.program} does on ${host}`
+    yield makeGap(subject, 'that only shows when it becomes MASTER', fix('Test a failover at a quiet time'))
   }
 }

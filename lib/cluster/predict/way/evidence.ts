@@ -1,0 +1,160 @@
+/** The evidence for each hop at a director. Without any, a hop is unknown. */
+
+import { daemon, elsewhere, fix, runCommand } from '../../../core/action.ts'
+import type { Outcome, ServiceCourse } from '../../../simulation/ipvs/course.ts'
+import { serve } from '../../../simulation/ipvs/outcome.ts'
+import { isServing, type Member, poolsOf } from '../../../simulation/ipvs/pool.ts'
+import type { Situation } from '../../../simulation/situation.ts'
+import type { Cluster } from '../../model/cluster.ts'
+import { describeStatement } from '../../model/names.ts'
+import type { Director, Service } from '../../model/parts.ts'
+import { describeSilence } from '../doubts.ts'
+import { findSimulated } from '../moves.ts'
+import { checkDrift, fitToHost } from '../words.ts'
+import { type Hop, type Reason, type Visit, yes } from './hop.ts'
+
+function doubt(host: string, id: string, because: string, more: Partial<Reason> = {}): Hop {
+  const describe = (names: string): string => `it is unknown whether ${host} serves ${names}`
+  return { is: 'unknown', reason: { id, host, because, actions: [], describe, ...more } }
+}
+
+/** Each running keepalived takes part in the election, so the file that it has loaded must be known. */
+export function checkFiles(cluster: Cluster, after: Situation): Hop {
+  const describe = (names: string): string => `the next holder of ${names} is unknown`
+  for (const { name, model, silence, copy, description, keepalived } of cluster.directors) {
+    if (!keepalived.or(false)) continue
+    if (silence !== undefined) {
+      const source: string = copy === undefined ? 'Its last description' : `The copy ${copy}`
+      const update = fix(`Install version 0.9.0 or later of nagios-plugins-lvs on ${name}`)
+      const because: string = `${describeSilence(name, silence)}. ${source} may be outdated`
+      return doubt(name, 'outdated', because, { describe, isOfVip: true, actions: silence.hint ?? [update] })
+    }
+    if (description?.loaded === 'unknown' && findSimulated(after, name)?.model === model) {
+      const reload = fitToHost(cluster, name, fix(`Reload keepalived on ${name}`, daemon.reload))
+      const because: string = `no log shows that keepalived on ${name} has loaded its present files`
+      return doubt(name, 'load unseen', because, { describe, isOfVip: true, actions: [reload] })
+    }
+  }
+  return yes
+}
+
+/** The election judges the log, and checkService() the table. */
+const judgedElsewhere: ReadonlySet<string> = new Set(['log-unreadable', 'log-silent', 'table-unreadable'])
+const ofHost: ReadonlySet<string> = new Set(['check_lvs_director', 'check_lvs_realserver'])
+
+/** Each failure asks for them. */
+const knownHosts = new WeakMap<Director, Readonly<Record<'address' | 'filter', Hop>>>()
+
+/** A source that the agent has not read or understood may contain the reason why clients fail. */
+export function checkSources(hop: 'address' | 'filter', { cluster, director, isProven }: Visit): Hop {
+  return isProven ? yes : knownHosts.getOrInsertComputed(director, () => readSources(director, cluster))[hop]
+}
+
+function readSources({ name, filterGrant }: Director, cluster: Cluster): Record<'address' | 'filter', Hop> {
+  const unread = cluster.problems.filter(
+    ({ host, state, check, rule }) =>
+      host === name && state === 'UNKNOWN' && ofHost.has(check) && !judgedElsewhere.has(rule),
+  )
+  const findUnread = (isFilter: boolean): Hop | undefined => {
+    const first = unread.find(({ rule }) => (rule === 'firewall-unreadable') === isFilter)
+    return (
+      first && doubt(name, first.rule, describeStatement(first, cluster, true), { actions: first.actions })
+    )
+  }
+  const gap = cluster.gaps.find(
+    ({ host, subject }) => host === name && /filter|traffic control/.test(subject),
+  )
+  const ofFilter = (because: string, actions: Reason['actions']): Hop =>
+    doubt(name, 'filter unseen', because, { actions, isUntestable: true })
+  const grant = filterGrant ? [runCommand(filterGrant, `Run on ${name} as root`)] : []
+  const filter: Hop | undefined =
+    filterGrant === undefined
+      ? gap && ofFilter(`${gap.subject} on ${name} was not checked: ${gap.reason}`, gap.actions.slice(0, 1))
+      : ofFilter(`the agent of ${name} cannot read its packet filter`, grant)
+  return { address: findUnread(false) ?? yes, filter: findUnread(true) ?? filter ?? yes }
+}
+
+/** A program has answered at the own address of this director, perhaps with a warning. */
+function hasAnswered(service: Service, host: string): boolean {
+  const answers = service.direct.length > 0 ? service.answersOn(host).or(undefined) : undefined
+  return answers !== undefined && service.direct.some(each => each.host === host && !each.problem?.doesHurt)
+}
+
+/** The packet filter of the host, apart from the rule that keepalived adds. */
+export function checkFilter(visit: Visit): Hop {
+  const { service, director } = visit
+  return service === undefined || hasAnswered(service, director.name) ? yes : checkSources('filter', visit)
+}
+
+const withoutSocket: Readonly<Record<string, string>> = {
+  'not started': 'nothing listens there yet, and only a failover shows whether a script starts the service',
+  'name server': 'its name server has no socket for the VIP, and may not open one when the VIP arrives',
+  forwarded: 'its packet filter forwards the port, but no request shows that a program answers',
+  closed: 'it has no socket for this port',
+}
+
+/** A socket for the VIP, or an entry in the IPVS table. */
+export function checkService(visit: Visit, course: ServiceCourse | undefined): Hop {
+  const { cluster, service, director, after, isProven } = visit
+  const { name, sockets, whyNoServices } = director
+  if (service === undefined || isProven) return yes
+  if (service.scheduler === undefined) {
+    if (cluster.isFilesOnly || hasAnswered(service, name)) return yes
+    const { socket = 'unknown' } = sockets.find(({ key }) => key === service.key) ?? {}
+    if (socket === 'open' || socket === 'VIP only' || socket === 'hidden') return yes
+    const why: string = withoutSocket[socket] ?? whyNoServices ?? 'its agent has not reported its sockets'
+    return doubt(name, 'untested', `${name} was not tested: ${why}`, { isUntestable: true })
+  }
+  // A keepalived that starts fills its table from its file.
+  const isUnread: boolean = after.table === undefined && !cluster.isFilesOnly
+  if (isUnread && findSimulated(cluster.situation, name)?.keepalived === 'running')
+    return doubt(name, 'table unseen', `the agent of ${name} has not sent its IPVS table`, {
+      rule: 'table-unknown',
+      actions: [checkDrift(name)],
+      describe: names => `the real servers of ${names} on ${name} are unknown`,
+    })
+  return findOutcome(visit, service, course) === 'missing'
+    ? refuse(visit, 'it lacks the virtual server')
+    : yes
+}
+
+/** A real server whose health checks pass, or a program that does not fail the request. */
+export function checkServer(visit: Visit, course: ServiceCourse | undefined): Hop {
+  const { cluster, service, director, after, isProven } = visit
+  const { name } = director
+  if (service === undefined || isProven) return yes
+  if (service.scheduler === undefined)
+    return service.answersOn(name).or(true) || hasAnswered(service, name)
+      ? yes
+      : doubt(name, 'own address', `${name} fails the request at its own address`, { isUntestable: true })
+  const outcome: Outcome = findOutcome(visit, service, course)
+  if (outcome === 'some refused') return refuse(visit, 'its scheduler chooses a real server with weight 0')
+  if (outcome !== 'served') return refuse(visit, 'no real server gets its clients')
+  if (cluster.isFilesOnly || after.model !== director.model || service.answers.or(false)) return yes
+  const isSeen = ({ real, address }: Member): boolean =>
+    (real?.checkers.length ?? 0) > 0 ||
+    cluster.realServers.some(({ addresses, listens }) => addresses.includes(address) && listens.or(false))
+  const serving: readonly Member[] = poolsOf(after).get(service.key)?.members.filter(isServing) ?? []
+  if (serving.length === 0 || serving.some(isSeen)) return yes
+  return doubt(name, 'servers unseen', 'no health check, request or agent shows that a real server answers', {
+    actions: [fix('Add a health check to each real_server')],
+    isUntestable: true,
+  })
+}
+
+/** The prediction of a reload judges the table of a director that loads another file. */
+function findOutcome(
+  { director, after }: Visit,
+  { key }: Service,
+  course: ServiceCourse | undefined,
+): Outcome {
+  if (after.model !== director.model) return 'served'
+  const pool = poolsOf(after).get(key)
+  return course?.outcome ?? (pool === undefined ? 'missing' : serve(pool).outcome)
+}
+
+function refuse({ cluster, director: { name: host } }: Visit, why: string): Hop {
+  const actions = [cluster.isFilesOnly ? elsewhere(fix(`Correct the file of ${host}`)) : checkDrift(host)]
+  const describe = (names: string): string => `${host} cannot serve ${names}`
+  return { is: 'no', reason: { id: 'table', host, because: why, actions, describe } }
+}

@@ -1,0 +1,204 @@
+/** Follows the clients of each service from hop to hop. A good verdict needs a yes for each hop. */
+
+import { fix } from '../../../core/action.ts'
+import type { ServiceCourse } from '../../../simulation/ipvs/course.ts'
+import type { Event, Situation } from '../../../simulation/situation.ts'
+import { type Cluster, hasConfiguration } from '../../model/cluster.ts'
+import type { Service } from '../../model/parts.ts'
+import type { Problem } from '../../model/problem.ts'
+import { judgeVips } from '../judge-vips.ts'
+import { findSimulated, hasMoved, type Move } from '../moves.ts'
+import { listHurting } from '../present.ts'
+import { judgeServices } from '../services/judge.ts'
+import { checkDrop, judgeStaleDrops } from './drops.ts'
+import { checkFiles, checkFilter, checkServer, checkService, checkSources } from './evidence.ts'
+import { judgeHandicaps } from './handicaps.ts'
+import { type Hop, type HopName, hopNames, type Visit, yes } from './hop.ts'
+
+/** The cluster after some events, as the simulation has played them. */
+export interface Aftermath {
+  readonly events: readonly Event[]
+  readonly after: Situation
+  readonly vips: readonly Move[]
+  readonly services: readonly ServiceCourse[]
+  readonly isPlanned: boolean
+}
+
+export interface Way {
+  /** Without both, it stands for the VIPs and services that no director has described. */
+  readonly service: Service | undefined
+  readonly vip: string | undefined
+  readonly hops: Readonly<Record<HopName, Hop>>
+}
+
+export interface Ways {
+  /** One for each service, and for each VIP without any. */
+  readonly ways: readonly Way[]
+  /** What the simulation and the checks object to. A hop that one of these decides has no reason of its own. */
+  readonly objections: readonly Problem[]
+}
+
+const unknown: Hop = { is: 'unknown' }
+const no: Hop = { is: 'no' }
+/** A request through the VIP has passed each hop. */
+const open: Way['hops'] = { holder: yes, address: yes, filter: yes, service: yes, server: yes }
+/** Nothing is known behind a holder that is unknown or absent. */
+const blind: Way['hops'] = {
+  holder: unknown,
+  address: unknown,
+  filter: unknown,
+  service: unknown,
+  server: unknown,
+}
+
+/** @param aftermath absent for the present */
+export function followClients(cluster: Cluster, aftermath?: Aftermath): Ways {
+  const objections = listObjections(cluster, aftermath)
+  const findObjection = indexObjections(objections)
+  const { after: situation = cluster.situation, vips: moves = [], services = [] } = aftermath ?? {}
+  const moveOf = new Map<string | undefined, Move>(moves.flatMap(each => each.vips.map(vip => [vip, each])))
+  const courseOf = new Map(services.map(each => [each.key, each]))
+  const files: Hop = aftermath ? checkFiles(cluster, situation) : yes
+  const unmanaged: Hop = aftermath ? checkUnmanaged(cluster, aftermath) : yes
+  const usual: readonly string[] = findUsualHolder(cluster, aftermath)
+
+  const follow = (service: Service | undefined, vip: string | undefined): Way['hops'] => {
+    const [move, seen] = [moveOf.get(vip), cluster.findVip(vip)]
+    const isHurt: boolean = feelsHarm(cluster, service, vip)
+    const isAnswered: boolean = !isHurt && service?.answers.or(undefined) !== undefined
+    if (aftermath === undefined && (isAnswered || (!service && seen.answersPing.or(false)))) return open
+    const course = service && courseOf.get(service.key)
+    const isManaged: boolean = aftermath
+      ? move !== undefined
+      : cluster.vips.includes(seen) && seen.instances.size > 0
+    const holders = move?.after ?? (course ? [course.director] : isManaged ? seen.holders : usual)
+    const [director, after] = [cluster.findDirector(holders[0]), findSimulated(situation, holders[0] ?? '')]
+    const objected = (hop: HopName): Hop | undefined => findObjection(hop, service, vip)
+    const address: Hop = isManaged || vip === undefined ? yes : vouch(unmanaged, cluster, service, vip)
+    if (move?.doubt || holders.length !== 1 || director === undefined || after === undefined) {
+      const isKnown: boolean = aftermath ? !move?.doubt : seen.isCertain
+      return {
+        ...blind,
+        holder: objected('holder') ?? (address.is !== 'yes' ? address : isKnown ? no : unknown),
+      }
+    }
+    const from = move?.before ?? (course?.from ? [course.from] : holders)
+    const isPresent: boolean =
+      seen.instances.size > 0 ? seen.holders.includes(director.name) : director.isActive
+    const visit: Visit = { cluster, service, vip, director, after, from, isProven: isAnswered && isPresent }
+    // judgePresent() reports the harm that clients feel already.
+    const isStillHurt: boolean = isHurt && from.includes(director.name)
+    const decide = (hop: HopName, ...evidence: readonly Hop[]): Hop =>
+      objected(hop) ??
+      evidence.map(each => vouch(each, cluster, service, vip)).find(({ is }) => is !== 'yes') ??
+      yes
+    return {
+      holder: decide('holder', files),
+      address: decide('address', address, isStillHurt ? yes : checkSources('address', visit)),
+      filter: decide('filter', checkDrop(visit), isStillHurt ? yes : checkFilter(visit)),
+      service: decide('service', isStillHurt ? yes : checkService(visit, course)),
+      server: decide('server', isStillHurt ? no : checkServer(visit, course)),
+    }
+  }
+
+  const vips = new Set(aftermath ? moveOf.keys() : cluster.vips.map(({ address }) => address))
+  const bare = vips.difference(new Set(cluster.services.map(({ vip }) => vip)))
+  const isUndescribed: boolean =
+    hasConfiguration(cluster) && cluster.directors.every(({ description, copy }) => !description && !copy)
+  const ways: Way[] = [
+    ...cluster.services.map(service => ({ service, vip: service.vip, hops: follow(service, service.vip) })),
+    ...[...bare].map(vip => ({ service: undefined, vip, hops: follow(undefined, vip) })),
+    ...(isUndescribed ? [{ service: undefined, vip: undefined, hops: blind }] : []),
+  ]
+  return { ways, objections: Object.values(objections).flat() }
+}
+
+/** The hop at which a way ends: the first no, or else the first unknown. undefined if each is a yes. */
+export function findEnd({ hops }: Way): HopName | undefined {
+  return hopNames.find(each => hops[each].is === 'no') ?? hopNames.find(each => hops[each].is !== 'yes')
+}
+
+type Objections = Partial<Record<HopName, readonly Problem[]>>
+
+function listObjections(cluster: Cluster, aftermath: Aftermath | undefined): Objections {
+  if (aftermath === undefined) return {}
+  const { vips, after, services, isPlanned } = aftermath
+  const { entries = [], servers = [] } = Object.groupBy(
+    judgeServices(cluster, services, { isPlanned }),
+    ({ rule }) => (rule === 'service-would-be-missing' ? 'entries' : 'servers'),
+  )
+  return {
+    holder: judgeVips(vips, cluster),
+    filter: judgeStaleDrops(vips, after, cluster),
+    service: [...judgeHandicaps(vips, cluster), ...entries],
+    server: servers,
+  }
+}
+
+function indexObjections(objections: Objections) {
+  const found = new Map<string, Hop>()
+  for (const hop of hopNames)
+    for (const { state, about } of objections[hop] ?? [])
+      for (const subject of about.services?.length ? about.services : (about.vips ?? [])) {
+        if (state === 'CRITICAL') found.set(`${hop} ${subject}`, no)
+        if (state === 'UNKNOWN') found.getOrInsert(`${hop} ${subject}`, unknown)
+      }
+  return (hop: HopName, service: Service | undefined, vip: string | undefined): Hop | undefined =>
+    found.size === 0 ? undefined : (found.get(`${hop} ${service?.key}`) ?? found.get(`${hop} ${vip}`))
+}
+
+/** The director that gets the clients of a firewall mark, or of an address that no instance moves. */
+function findUsualHolder({ directors }: Cluster, aftermath: Aftermath | undefined): string[] {
+  const candidates =
+    aftermath === undefined
+      ? directors.filter(({ isActive }) => isActive)
+      : aftermath.after.directors.filter(({ name, keepalived }) =>
+          aftermath.vips.length > 0
+            ? aftermath.vips.some(({ after }) => after.includes(name))
+            : keepalived === 'running' || keepalived === 'unknown',
+        )
+  return candidates.slice(0, 1).map(({ name }) => name)
+}
+
+/** For the addresses that no instance moves. A router or another program decides where their clients go. */
+function checkUnmanaged({ situation }: Cluster, { events, vips }: Aftermath): Hop {
+  const leaving = events.find(({ kind }) => kind === 'dies' || kind === 'stops')
+  const usesVrrp: boolean = vips.length > 0
+  // A router often reaches such addresses through the VIP of an instance.
+  if (usesVrrp ? !vips.some(hasMoved) : leaving === undefined) return yes
+  const shared = { isOfVip: true, isByDesign: usesVrrp ? undefined : true } as const
+  if (!usesVrrp && situation.directors.length === 1) {
+    const because: string = `${leaving?.director} is the only director`
+    const describe = (names: string): string => `clients of ${names} get no answer`
+    return {
+      is: 'no',
+      reason: { ...shared, rule: 'vip-would-vanish', id: 'alone', because, actions: [], describe },
+    }
+  }
+  const declare = fix(
+    'If the address follows an instance, declare it as floating',
+    'lvs-checks docs site-file',
+  )
+  return {
+    is: 'unknown',
+    reason: {
+      ...shared,
+      id: 'unmanaged',
+      because: usesVrrp ? 'the VRRP instances only move other addresses' : 'the directors use no VRRP',
+      actions: usesVrrp ? [declare] : [],
+      isUntestable: true,
+      describe: names => `the next holder of ${names} is unknown`,
+    },
+  }
+}
+
+/** The user's word never outranks a no. */
+function vouch(hop: Hop, { isVouched }: Cluster, service: Service | undefined, vip: string | undefined): Hop {
+  return hop.reason?.isUntestable && isVouched(service ?? vip) ? yes : hop
+}
+
+function feelsHarm(cluster: Cluster, service: Service | undefined, vip: string | undefined): boolean {
+  return listHurting(cluster).some(({ services, vips }) =>
+    services?.size && service ? services.has(service) : !vips?.size || vips.has(vip ?? ''),
+  )
+}

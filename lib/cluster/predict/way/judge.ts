@@ -1,0 +1,68 @@
+import { type Action, elsewhere, fix, orElse } from '../../../core/action.ts'
+import { groupAlike } from '../../../core/group-alike.ts'
+import { joinWords } from '../../../core/text.ts'
+import type { Cluster } from '../../model/cluster.ts'
+import { nameService } from '../../model/names.ts'
+import type { Problem } from '../../model/problem.ts'
+import { toSiteKey } from '../../site/service-key.ts'
+import { type Aftermath, findEnd, followClients } from './follow.ts'
+
+/** The concerns of a prediction. Ways that end for the same reason share one. */
+export function judgeWays(cluster: Cluster, aftermath: Aftermath): Problem[] {
+  const { ways, objections } = followClients(cluster, aftermath)
+  const ends = ways.flatMap(way => {
+    const hop = findEnd(way)
+    const { is, reason } = hop === undefined ? {} : way.hops[hop]
+    return reason === undefined ? [] : { ...way, hop, is, reason }
+  })
+  const alike = groupAlike(
+    ends,
+    ({ is, reason }) => `${is} ${reason.host} ${reason.because} ${reason.describe('')}`,
+  )
+  const own = alike.map((same): Problem => {
+    const [{ hop, is, reason }] = same
+    const { id, host, because, location, isByDesign, isOfVip, isUntestable } = reason
+    const vips = [...new Set(same.flatMap(({ vip }) => vip ?? []))]
+    const services = same.flatMap(({ service }) => service ?? [])
+    const listNames = (name: typeof nameService): string[] => [
+      ...new Set(
+        same.flatMap(({ service, vip }) => (service && !(isOfVip && vip) ? name(service) : (vip ?? []))),
+      ),
+    ]
+    const steps: readonly Action[] = isUntestable
+      ? addVouching(
+          reason.actions,
+          listNames(({ key }) => toSiteKey(key)),
+          vips,
+        )
+      : reason.actions
+    return {
+      ...(is === 'no'
+        ? { rule: 'service-would-fail', state: 'CRITICAL' }
+        : { rule: 'cannot-predict', state: 'UNKNOWN' }),
+      ...(reason.rule !== undefined && { rule: reason.rule }),
+      ...{ text: reason.describe(joinWords(listNames(nameService), 3)), because, location, isByDesign },
+      actions: steps.map(elsewhere),
+      about: { host, vips, services: services.map(({ key }) => key) },
+      values: { reason: id, director: host, hop },
+    }
+  })
+  return [...objections, ...own]
+}
+
+const mostListed: number = 4
+
+function addVouching(
+  actions: readonly Action[],
+  names: readonly string[],
+  vips: readonly string[],
+): Action[] {
+  const all: readonly string[] = names.length > mostListed && vips.length > 0 ? vips : names
+  const list: string = all
+    .slice(0, mostListed)
+    .map(each => `"${each}"`)
+    .join(', ')
+  const line: string = `failover-tested: [${list}${all.length > mostListed ? ', …' : ''}]`
+  const test: Action = fix(`Test a failover once. If it works, write into the site file: ${line}`)
+  return [...actions, actions.length > 0 ? orElse(test) : test]
+}

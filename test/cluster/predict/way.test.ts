@@ -1,0 +1,179 @@
+import { describe, expect, test } from 'vitest'
+import { makeCluster } from '../../../lib/cluster/model/cluster.ts'
+import { predictFailure } from '../../../lib/cluster/predict/failures.ts'
+import { predictStop } from '../../../lib/cluster/predict/planned-work.ts'
+import { stateOf } from '../../../lib/cluster/predict/prediction.ts'
+import { findEnd, followClients } from '../../../lib/cluster/predict/way/follow.ts'
+import type { LocalService, Report } from '../../../lib/cluster/wire/answer.ts'
+import type { Look } from '../../../lib/cluster/wire/look.ts'
+import { spell } from '../../../lib/core/phrase.ts'
+import { balancing, instance, pair, tracking, vip } from '../../checks/lvs-failover/cluster.ts'
+import * as files from '../../commands/what-if/support.ts'
+import { Views } from '../agreement/views.ts'
+import { lookAt } from '../saved-looks.ts'
+import { reportOf } from '../support.ts'
+
+const key = `TCP ${vip}:80`
+const program = `services: { "${vip}:80": { check: tcp } }\n`
+const vouching = `failover-tested: ["${vip}:80"]\n`
+const strict = 'global_defs {\nvrrp_strict\n}\n'
+const director = { host: 'lvs2', check: 'check_lvs_director' } as const
+const well: Report = { ...director, target: '', state: 'OK', problems: [], metrics: [] }
+
+/** The verdict on the death of the MASTER, with the hop that decides it. */
+function failOver(look: Look): string {
+  const prediction = predictFailure(makeCluster(look), [{ host: 'lvs1' }])
+  return [stateOf(prediction), prediction.concerns.find(({ state }) => state !== 'OK')?.values?.hop]
+    .join(' ')
+    .trim()
+}
+
+/** A pair with a proxy, whose standby has this socket and has got no request. */
+async function lookAtProxy(socket: LocalService['socket'], site = ''): Promise<Look> {
+  const look = await lookAt(pair(tracking(-60)), program + site)
+  const views = look.views.map(({ whyNoServices: _, ...view }) => {
+    const isHeld = view.host === 'lvs1'
+    return { ...view, services: [{ key, isHeld, socket: isHeld ? 'open' : socket, connections: 0 } as const] }
+  })
+  return { ...look, views, direct: [] }
+}
+
+const withReport = (look: Look, report: Report): Look => ({ ...look, reports: [...look.reports, report] })
+const withoutRequests = (look: Look): Look => ({
+  ...look,
+  reports: look.reports.filter(({ check }) => check !== 'check_vip_service'),
+})
+
+describe('a program on the directors', () => {
+  test.each(['open', 'VIP only', 'hidden'] as const)('a socket that is %s is evidence', async socket => {
+    expect(failOver(await lookAtProxy(socket))).toBe('OK')
+  })
+
+  test.each(['not started', 'name server', 'forwarded', 'closed', 'unknown'] as const)(
+    'a socket that is %s needs the word of the user',
+    async socket => {
+      expect(failOver(await lookAtProxy(socket))).toBe('UNKNOWN service')
+      expect(failOver(await lookAtProxy(socket, vouching))).toBe('OK')
+    },
+  )
+
+  test('all views name the untested standby, and the line that they advise ends that', async () => {
+    const views = new Views(await lookAtProxy('not started'))
+    const { concerns, steps } = predictStop(views.cluster, 'lvs1')
+    expect(steps?.[0]?.status).toBe('next')
+    expect([views.failover?.state, views.board.verdicts.reserve.title]).toEqual([
+      'UNKNOWN',
+      'Reserve is not tested',
+    ])
+    expect(views.check('clients').state).toBe('OK')
+    const [line = ''] = /failover-tested: .*/.exec(concerns[0]?.actions[0]?.text ?? '') ?? []
+    const vouched = new Views(await lookAtProxy('not started', line))
+    expect([vouched.failover?.state, vouched.board.verdicts.reserve.title]).toEqual([
+      'OK',
+      'Reserve is ready',
+    ])
+  })
+
+  test.each([
+    [vip, 'OK'],
+    [`"${vip} 80"`, 'OK'],
+    [`"${vip}:80/udp"`, 'UNKNOWN service'],
+  ])('failover-tested: [%s]', async (entry, verdict) => {
+    expect(failOver(await lookAtProxy('not started', `failover-tested: [${entry}]`))).toBe(verdict)
+  })
+})
+
+describe('virtual servers', () => {
+  const gap = { subject: 'a part of the packet filter', reason: 'a rule is unknown', actions: [] }
+  const unread = reportOf(director, 'addresses-unreadable', 'ip has failed', { state: 'UNKNOWN' })
+
+  test.each([
+    ['nothing special', well, 'OK', 'OK'],
+    ['a filter that it may not read', { ...well, filterGrant: 'grant' }, 'UNKNOWN filter', 'OK'],
+    ['an unknown rule', { ...well, unchecked: [gap] }, 'UNKNOWN filter', 'OK'],
+    ['a gap in its log', { ...well, unchecked: [{ ...gap, subject: 'the earlier log' }] }, 'OK', 'OK'],
+    ['unreadable addresses', unread, 'UNKNOWN address', 'UNKNOWN address'],
+  ])('a standby with %s', async (_, report, verdict, vouched) => {
+    expect(failOver(withReport(await lookAt(pair(balancing())), report))).toBe(verdict)
+    expect(failOver(withReport(await lookAt(pair(balancing()), vouching), report))).toBe(vouched)
+  })
+
+  test('a standby without a table', async () => {
+    const look = await lookAt(pair(balancing(), {}, { view: { table: undefined } }), vouching)
+    expect(failOver(look)).toBe('UNKNOWN service')
+  })
+
+  test('real servers need a health check or a request', async () => {
+    const unchecked = await lookAt(pair(balancing({ each: '' })))
+    expect([failOver(unchecked), failOver(withoutRequests(unchecked))]).toEqual(['OK', 'UNKNOWN server'])
+    expect(failOver(withoutRequests(await lookAt(pair(balancing()))))).toBe('OK')
+  })
+
+  test('a service that fails before and after a failover is a no, although no check has reported it', async () => {
+    const empty = { weights: { '192.0.2.21': null, '192.0.2.22': null } }
+    expect(failOver(withoutRequests(await lookAt(pair(balancing(), empty, empty), vouching)))).toBe(
+      'CRITICAL server',
+    )
+  })
+
+  test('an address that no instance moves', async () => {
+    const config = (priority: number) => balancing()(priority).replace(`${vip}/24`, '192.0.2.11/24')
+    expect(failOver(await lookAt(pair(config)))).toBe('UNKNOWN address')
+  })
+})
+
+describe('keepalived.conf', () => {
+  test.each([
+    ['a copy', { description: undefined, copy: 'lvs2.conf' }],
+    ['an earlier description', {}],
+  ])('%s may be outdated, and nobody can vouch for it', async (_, change) => {
+    const look = await lookAt(pair(balancing()), vouching)
+    const silence = { text: "unknown option '--describe'" }
+    const sources = look.sources?.map(each => (each.name === 'lvs2' ? { ...each, ...change, silence } : each))
+    expect(failOver({ ...look, sources })).toBe('UNKNOWN holder')
+  })
+
+  test('a file that may not be loaded', async () => {
+    expect(failOver(await lookAt(pair(balancing(), {}, { description: { loaded: 'unknown' } })))).toBe(
+      'UNKNOWN holder',
+    )
+  })
+
+  test('strict mode, if no service is known', async () => {
+    const directors = pair(priority => strict + instance(priority))
+    expect(failOver(await lookAt(directors))).toBe('UNKNOWN filter')
+    expect(failOver(await lookAt(directors, `failover-tested: [${vip}]`))).toBe('OK')
+    const { exitCode, stdout } = await files.fromFiles(
+      files.pair(priority => strict + files.instance({ priority })),
+    )
+    expect([exitCode, stdout]).toEqual([3, expect.stringMatching(/^cannot tell: .*strict mode/)])
+  })
+
+  test('the word of the user does not hide strict mode on the standby', async () => {
+    const directors = pair(balancing(), {}, { config: strict + balancing()(100) })
+    expect(failOver(await lookAt(directors, vouching))).toBe('CRITICAL filter')
+  })
+
+  test('the first line says that files cover only the VIPs', async () => {
+    const { stdout } = await files.fromFiles(files.pair(priority => files.instance({ priority })))
+    expect(stdout).toMatch(/^safe: .*covers only the VIPs/)
+  })
+})
+
+describe('the present', () => {
+  const silent = { isSilent: true } as const
+
+  test('Clients cannot tell while no director has described itself, although a request succeeds', async () => {
+    const { state, text } = new Views(await lookAt(pair(instance, silent, silent), program)).check('clients')
+    expect([state, spell(text)]).toEqual(['UNKNOWN', expect.stringContaining('may be missing')])
+    expect(new Views(await lookAt(pair(instance, {}, silent), program)).check('clients').state).toBe('OK')
+  })
+
+  test('an answer proves each hop, and a table stands in for it', async () => {
+    const listEnds = (look: Look) => followClients(makeCluster(look)).ways.map(findEnd)
+    const blind = await lookAt(pair(balancing(), { view: { table: undefined } }))
+    expect(listEnds(blind)).toEqual([undefined])
+    expect(listEnds(withoutRequests(blind))).toEqual(['service'])
+    expect(listEnds(withoutRequests(await lookAt(pair(balancing()))))).toEqual([undefined])
+  })
+})
