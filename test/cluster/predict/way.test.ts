@@ -116,6 +116,14 @@ describe('virtual servers', () => {
     )
   })
 
+  test('NAT needs a gateway that moves too', async () => {
+    const near = balancing({ method: 'NAT' })
+    const apart = (priority: number) => near(priority).replace(`${vip}/24`, `${vip}/28`)
+    const withGateway = (priority: number) => apart(priority).replace(`${vip}/28`, '$&\n192.0.2.20')
+    const verdicts = [near, apart, withGateway].map(async each => failOver(await lookAt(pair(each))))
+    expect(await Promise.all(verdicts)).toEqual(['OK', 'UNKNOWN server', 'OK'])
+  })
+
   test('an address that no instance moves', async () => {
     const config = (priority: number) => balancing()(priority).replace(`${vip}/24`, '192.0.2.11/24')
     expect(failOver(await lookAt(pair(config)))).toBe('UNKNOWN address')

@@ -26,7 +26,7 @@ describe('the two verdicts', () => {
     ['standby-vrrp-stopped', 'OK: Clients are served', 'WARNING: No reserve'],
     ['unicast-copied', 'OK: Clients are served', 'WARNING: No reserve'],
     ['service-stopped', 'OK: Clients are served', 'WARNING: Reserve needs attention'],
-    ['config-unreadable', 'OK: Clients are served', 'UNKNOWN: Reserve: unknown'],
+    ['config-unreadable', 'neutral: Some clients are not tested', 'UNKNOWN: Reserve: unknown'],
     ['no-master', 'CRITICAL: Clients are not served', 'neutral: No reserve'],
     ['wrong-page', 'CRITICAL: Some requests fail', 'neutral: Standby is running'],
     ['slow-page', 'WARNING: Clients wait too long', 'neutral: Standby is running'],

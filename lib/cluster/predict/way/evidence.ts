@@ -2,6 +2,7 @@
 
 import { daemon, elsewhere, fix, runCommand } from '../../../core/action.ts'
 import type { Outcome, ServiceCourse } from '../../../simulation/ipvs/course.ts'
+import { gatewaysOf } from '../../../simulation/ipvs/gateways.ts'
 import { serve } from '../../../simulation/ipvs/outcome.ts'
 import { isServing, type Member, poolsOf } from '../../../simulation/ipvs/pool.ts'
 import type { Situation } from '../../../simulation/situation.ts'
@@ -130,7 +131,18 @@ export function checkServer(visit: Visit, course: ServiceCourse | undefined): Ho
   const outcome: Outcome = findOutcome(visit, service, course)
   if (outcome === 'some refused') return refuse(visit, 'its scheduler chooses a real server with weight 0')
   if (outcome !== 'served') return refuse(visit, 'no real server gets its clients')
-  if (cluster.isFilesOnly || after.model !== director.model || service.answers.or(false)) return yes
+  if (cluster.isFilesOnly || after.model !== director.model) return yes
+  if (lacksGateway(visit, service))
+    return doubt(
+      name,
+      'gateway unseen',
+      'with NAT, answers must pass the director, but no VIP can be the gateway of the real servers',
+      {
+        actions: [fix('Let keepalived move their gateway together with the VIP')],
+        isUntestable: true,
+      },
+    )
+  if (service.answers.or(false)) return yes
   const isSeen = ({ real, address }: Member): boolean =>
     (real?.checkers.length ?? 0) > 0 ||
     cluster.realServers.some(({ addresses, listens }) => addresses.includes(address) && listens.or(false))
@@ -142,6 +154,14 @@ export function checkServer(visit: Visit, course: ServiceCourse | undefined): Ho
   })
 }
 
+/** A gateway is in the network of the real servers, or is a VIP without a service. SNAT needs none, but no check sees that. */
+function lacksGateway({ cluster, director, after, from }: Visit, { key, servers }: Service): boolean {
+  if (from.includes(director.name) || servers.every(({ method }) => method !== 'NAT')) return false
+  const hasSpareVip = (): boolean =>
+    new Set(cluster.services.flatMap(({ vip }) => vip ?? [])).size < cluster.vips.length
+  return !gatewaysOf(after.model).has(key) && !hasSpareVip()
+}
+
 /** The prediction of a reload judges the table of a director that loads another file. */
 function findOutcome(
   { director, after }: Visit,
@@ -150,7 +170,15 @@ function findOutcome(
 ): Outcome {
   if (after.model !== director.model) return 'served'
   const pool = poolsOf(after).get(key)
-  return course?.outcome ?? (pool === undefined ? 'missing' : serve(pool).outcome)
+  if (course !== undefined) return course.outcome
+  if (pool !== undefined) return serve(pool).outcome
+  // The kernel also serves a virtual server that the file lacks.
+  const row = after.table?.find(each => each.key === key)
+  return row === undefined
+    ? 'missing'
+    : row.servers.some(([, , , weight]) => weight > 0)
+      ? 'served'
+      : 'no server'
 }
 
 function refuse({ cluster, director: { name: host } }: Visit, why: string): Hop {

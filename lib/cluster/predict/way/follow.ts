@@ -5,7 +5,7 @@ import type { ServiceCourse } from '../../../simulation/ipvs/course.ts'
 import type { Event, Situation } from '../../../simulation/situation.ts'
 import { type Cluster, hasConfiguration } from '../../model/cluster.ts'
 import type { Service } from '../../model/parts.ts'
-import type { Problem } from '../../model/problem.ts'
+import type { Problem, Statement } from '../../model/problem.ts'
 import { judgeVips } from '../judge-vips.ts'
 import { findSimulated, hasMoved, type Move } from '../moves.ts'
 import { listHurting } from '../present.ts'
@@ -66,11 +66,10 @@ export function followClients(cluster: Cluster, aftermath?: Aftermath): Ways {
     const [move, seen] = [moveOf.get(vip), cluster.findVip(vip)]
     const isHurt: boolean = feelsHarm(cluster, service, vip)
     const isAnswered: boolean = !isHurt && service?.answers.or(undefined) !== undefined
-    if (aftermath === undefined && (isAnswered || (!service && seen.answersPing.or(false)))) return open
+    if (aftermath === undefined && (isAnswered || (service?.answers ?? seen.answersPing).or(false)))
+      return open
     const course = service && courseOf.get(service.key)
-    const isManaged: boolean = aftermath
-      ? move !== undefined
-      : cluster.vips.includes(seen) && seen.instances.size > 0
+    const isManaged: boolean = aftermath ? move !== undefined : seen.instances.size > 0
     const holders = move?.after ?? (course ? [course.director] : isManaged ? seen.holders : usual)
     const [director, after] = [cluster.findDirector(holders[0]), findSimulated(situation, holders[0] ?? '')]
     const objected = (hop: HopName): Hop | undefined => findObjection(hop, service, vip)
@@ -197,8 +196,15 @@ function vouch(hop: Hop, { isVouched }: Cluster, service: Service | undefined, v
   return hop.reason?.isUntestable && isVouched(service ?? vip) ? yes : hop
 }
 
+/** Each failure asks for them. `all` stands for a fault that names neither a service nor a VIP. */
+const knownHurt = new WeakMap<Cluster['problems'], ReadonlySet<Service | string | undefined>>()
+
 function feelsHarm(cluster: Cluster, service: Service | undefined, vip: string | undefined): boolean {
-  return listHurting(cluster).some(({ services, vips }) =>
-    services?.size && service ? services.has(service) : !vips?.size || vips.has(vip ?? ''),
+  const listTargets = ({ services, vips }: Statement): (Service | string)[] =>
+    services?.size ? [...services] : vips?.size ? [...vips] : ['all']
+  const hurt = knownHurt.getOrInsertComputed(
+    cluster.problems,
+    () => new Set(listHurting(cluster).flatMap(listTargets)),
   )
+  return hurt.has('all') || hurt.has(service) || hurt.has(vip)
 }

@@ -19,11 +19,12 @@ export function renderText({ cluster, predictions }: Forecast, style: Style): st
   const blocks = style.isTable
     ? renderAll(predictions, cluster, style)
     : predictions.flatMap(each => renderOne(each, cluster, style))
-  const text = joinBlocks([...blocks, renderGaps(predictions, style)])
-  const limit = describeLimit(cluster)
   // The first line is about all failures, or about the first question.
   const isGood = (style.isTable ? predictions : predictions.slice(0, 1)).every(isAllowed)
-  return limit !== undefined && isGood ? text.replace('\n', ` (${limit})\n`) : text
+  const limit = isGood ? describeLimit(cluster) : undefined
+  const [[first = '', ...more] = [], ...others] = blocks.filter(({ length }) => length > 0)
+  const head = limit === undefined ? first : `${first} (${limit})`
+  return joinBlocks([[head, ...more], ...others, renderGaps(predictions, style)])
 }
 
 export function renderRefusal({ message, hint }: Refusal, style: Pick<Style, 'colour'>): string {
