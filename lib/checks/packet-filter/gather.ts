@@ -2,6 +2,7 @@ import { fix } from '../../core/action.ts'
 import { formatCount, limits } from '../../core/limits.ts'
 import type { Deadline } from '../../probe/deadline.ts'
 import { type Noting, noteGap } from '../../probe/gaps.ts'
+import type { FirewallReading } from '../../probe/host/firewall.ts'
 import { failure, success } from '../../probe/outcome.ts'
 import type { Probes } from '../../probe/probes.ts'
 import type { FirewallFacts } from './facts.ts'
@@ -59,5 +60,15 @@ export async function trimPacketFilter(
     const hint = [fix('Replace long lists of rules with sets')]
     noteGap('a part of the packet filter', failure('malformed', text, hint), probes)
   }
-  return success({ ...firewall.value, ruleset })
+  return addDoubt({ ...firewall.value, ruleset }, journeys, probes)
+}
+
+/** A rule that the check does not understand must not end as a plain OK. */
+export async function addDoubt(
+  reading: FirewallReading,
+  journeys: readonly Journey[],
+  probes: Noting,
+): Promise<FirewallFacts> {
+  const doubt = (await import('./doubts.ts')).noteDoubt(reading.ruleset, journeys, probes)
+  return success(doubt === undefined ? reading : { ...reading, doubt })
 }

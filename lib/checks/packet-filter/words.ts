@@ -128,8 +128,8 @@ export function describePacketFilter(firewall: FirewallFacts): string {
   if (firewall === 'not asked')
     return 'the packet filter was not checked: use --firewall to read it with sudo'
   if (!firewall.ok) return `the packet filter was not checked: ${firewall.text}`
-  const { asked, ruleset, gap } = firewall.value
-  if (gap !== undefined) return `a part of the packet filter was not checked: ${gap.text}`
+  const { asked, ruleset, gap, doubt = gap?.text } = firewall.value
+  if (doubt !== undefined) return `a part of the packet filter was not checked: ${gap?.text ?? doubt}`
   if (asked.length === 0) return 'the kernel has no packet filter'
   const policies = ruleset.flatMap(({ table, name, base }) =>
     base?.drops === true ? [`${table} ${name} drops packets that no rule matches`] : [],

@@ -16,7 +16,9 @@ export class ChainIndex {
   readonly #byPort = new Map<number, Entry[]>()
 
   constructor({ rules }: Chain) {
-    const accepting = rules.findIndex(({ actions }) => actions.some(each => each.do === 'accept'))
+    const accepting = rules.findIndex(
+      ({ text, actions }) => text !== '' && actions.some(each => each.do === 'accept'),
+    )
     this.#all = rules.map((rule, at) => ({ at, rule, allows: accepting >= 0 && accepting <= at }))
     for (const entry of this.#all) {
       const address = addressOf(entry.rule)

@@ -9,6 +9,7 @@ const names: Readonly<Record<string, string>> = {
   out: 'oifname',
   state: 'ct state',
   length: 'length',
+  hops: 'ttl',
 }
 
 /** A rule of nft in a few words, because its JSON has no text: `tcp dport 80 drop`. */
@@ -24,6 +25,7 @@ function describeCondition(condition: Condition): string[] {
       return []
     case 'protocol':
       return [`${not}${condition.values.join(',')}`]
+    case 'hops':
     case 'length':
     case 'port':
     case 'source port': {
@@ -43,10 +45,11 @@ function describeCondition(condition: Condition): string[] {
     case 'bytes':
       return [`police rate ${condition.perSecond / 125}kbit`]
     case 'reverse path':
-      return ['fib saddr . iif oif missing']
+      return [`fib saddr . iif oif ${condition.not ? 'exists' : 'missing'}`]
     case 'chance':
       return ['random']
     case 'any':
+    case 'listed':
     case 'unknown':
       return ['…']
     default:

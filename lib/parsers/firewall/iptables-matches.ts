@@ -1,10 +1,10 @@
 import { moduleReaders, readRate } from './iptables-modules.ts'
 import { nameProtocol } from './protocols.ts'
-import type { Condition, Range, TextField } from './ruleset.ts'
+import { type Condition, never, type Range, type RangeField, type TextField, unknown } from './ruleset.ts'
 
-/** Modules whose options decide everything. Others, such as `socket`, match something without an option. */
+/** Modules in which each option is a condition of its own. Another module may use the same option for something else. */
 const modules =
-  /^(?:tcp|udp|udplite|sctp|multiport|conntrack|state|comment|mark|limit|icmp|icmp6|iprange|addrtype|length|pkttype)$/
+  /^(?:tcp|udp|udplite|sctp|multiport|conntrack|state|comment|mark|limit|icmp|icmp6|iprange|addrtype|length|pkttype|hl|ttl)$/
 
 const textFields = new Map<string, TextField>([
   ['-p', 'protocol'],
@@ -20,7 +20,9 @@ const textFields = new Map<string, TextField>([
   ['--icmp-type', 'type'],
   ['--icmpv6-type', 'type'],
 ])
-const rangeFields = new Map<string, 'port' | 'source port' | 'length'>([
+const rangeFields = new Map<string, RangeField>([
+  ['--hl-eq', 'hops'],
+  ['--ttl-eq', 'hops'],
   ['--length', 'length'],
   ['--dport', 'port'],
   ['--dports', 'port'],
@@ -35,11 +37,13 @@ export function readMatches(words: readonly string[]): Condition[] {
     const isNegated = words[at] === '!'
     if (isNegated) at += 1
     const name = words[at] ?? ''
-    const readModule = name === '-m' ? moduleReaders.get(words[at + 1] ?? '') : undefined
-    if (readModule !== undefined) {
+    const module = words[at + 1] ?? ''
+    if (name === '-m' && (!modules.test(module) || (module === 'addrtype' && words.some(isAboutLink)))) {
       const next = words.indexOf('-m', at + 1)
       const options = words.slice(at + 2, next < 0 ? undefined : next)
-      conditions.push(options.includes('!') ? { on: 'unknown' } : readModule(options, words))
+      conditions.push(
+        (options.includes('!') ? undefined : moduleReaders.get(module)?.(options, words)) ?? unknown,
+      )
       at += options.length + 1
       continue
     }
@@ -56,13 +60,19 @@ export function readMatches(words: readonly string[]): Condition[] {
   return conditions
 }
 
+function isAboutLink(word: string): boolean {
+  return word.startsWith('--limit-iface')
+}
+
 function isOption(word: string): boolean {
   return word.startsWith('-') || word === '!'
 }
 
 function readOption(name: string, value = '', second = ''): Condition | undefined {
-  if (name === '-m') return modules.test(value) ? undefined : { on: 'unknown' }
+  if (name === '-m' || (name === '--icmp-type' && value === 'any')) return undefined
   const field = textFields.get(name)
+  // iptables prints a mask as an address only if it has holes.
+  if ((name === '-s' || name === '-d') && /\/.*[.:]/.test(value)) return unknown
   if (field !== undefined) return { on: field, values: readValues(field, value) }
   const rangeField = rangeFields.get(name)
   if (rangeField !== undefined) return { on: rangeField, ranges: value.split(',').map(readRange) }
@@ -70,8 +80,17 @@ function readOption(name: string, value = '', second = ''): Condition | undefine
     case '--comment':
     case '--limit-burst':
       return undefined
-    case '--tcp-flags':
-      return { on: 'flags', among: readFlags(value), set: readFlags(second) }
+    // An ordinary packet is not a fragment.
+    case '-f':
+      return never
+    case '--ports': {
+      const ranges = value.split(',').map(readRange)
+      return { on: 'any', lists: [[{ on: 'port', ranges }], [{ on: 'source port', ranges }]] }
+    }
+    case '--tcp-flags': {
+      const [among, set] = [readFlags(value), readFlags(second)]
+      return set.every(flag => among.includes(flag)) ? { on: 'flags', among, set } : never
+    }
     case '--mark': {
       const [mark = 0, mask = 0xffff_ffff] = value.split('/').map(Number)
       return { on: 'mark', value: mark, mask }
@@ -81,7 +100,7 @@ function readOption(name: string, value = '', second = ''): Condition | undefine
     case '--limit':
       return { on: 'limit', perSecond: readRate(value) }
     default:
-      return { on: 'unknown' }
+      return unknown
   }
 }
 

@@ -1,9 +1,12 @@
 import type { Packet } from './packet.ts'
-import type { Condition, TextField } from './ruleset.ts'
+import type { Condition, Hook, TextField } from './ruleset.ts'
 import { contains, isWhole, type Span, spanOf } from './span.ts'
 
 /** Whether a condition matches a packet: a field that is unknown may have any value. */
 export type Match = 'yes' | 'no' | 'maybe'
+
+/** Decides a condition that the packet leaves open, without regard to its `not`. */
+export type Assume = (condition: Condition, packet: Traced) => Match
 
 /** A packet with its addresses as numbers: each rule needs them. */
 export interface Traced extends Packet {
@@ -12,11 +15,14 @@ export interface Traced extends Packet {
   readonly except: readonly Span[]
 }
 
+const noInterface = ['']
+
 /** All results have the same fields in the same order. With `...packet`, V8 would need several times longer for each rule. */
-export function trace(packet: Packet): Traced {
+export function trace(packet: Packet, hooks: readonly Hook[] = []): Traced {
   const { family, protocol, source, outside, address, place, sourcePort, port, out, states, flags, type } =
     packet
-  const { mark, rate, bytes, connections, isUnlucky, isUnpacked, length, skipsNat, notTo } = packet
+  const { mark, rate, bytes, connections, isUnlucky, isUnpacked, isRedirected, length, skipsNat, notTo } =
+    packet
   return {
     family,
     protocol,
@@ -27,8 +33,8 @@ export function trace(packet: Packet): Traced {
     place,
     sourcePort,
     port,
-    in: packet.in,
-    out,
+    in: hooks[0] === 'output' ? noInterface : packet.in,
+    out: hooks.at(-1) === 'input' ? noInterface : out,
     states,
     flags,
     type,
@@ -38,6 +44,7 @@ export function trace(packet: Packet): Traced {
     connections,
     isUnlucky,
     isUnpacked,
+    isRedirected,
     length,
     skipsNat,
     to: address === undefined ? undefined : spanOf(address),
@@ -47,23 +54,24 @@ export function trace(packet: Packet): Traced {
 }
 
 /** Whether all conditions match. */
-export function matchAll(conditions: readonly Condition[], packet: Traced): Match {
+export function matchAll(conditions: readonly Condition[], packet: Traced, assume?: Assume): Match {
   let result: Match = 'yes'
   for (const condition of conditions) {
-    const match = matchOne(condition, packet)
+    const match = matchOne(condition, packet, assume)
     if (match === 'no') return 'no'
     if (match === 'maybe') result = 'maybe'
   }
   return result
 }
 
-function matchOne(condition: Condition, packet: Traced): Match {
-  const match = matchValues(condition, packet)
+function matchOne(condition: Condition, packet: Traced, assume: Assume | undefined): Match {
+  const known = matchValues(condition, packet, assume)
+  const match = known === 'maybe' && assume !== undefined ? assume(condition, packet) : known
   if (condition.not !== true || match === 'maybe') return match
   return match === 'yes' ? 'no' : 'yes'
 }
 
-function matchValues(condition: Condition, packet: Traced): Match {
+function matchValues(condition: Condition, packet: Traced, assume: Assume | undefined): Match {
   switch (condition.on) {
     case 'port':
     case 'length':
@@ -72,6 +80,10 @@ function matchValues(condition: Condition, packet: Traced): Match {
       if (value === undefined) return 'maybe'
       return answer(condition.ranges.some(([from, to]) => from <= value && value <= to))
     }
+    case 'hops':
+      // Neighbour discovery and VRRP demand the highest value.
+      if (packet.protocol !== 'vrrp' && packet.type !== '135' && packet.type !== '136') return 'maybe'
+      return answer(condition.ranges.some(([from, to]) => from <= 255 && 255 <= to))
     case 'connections':
       return (packet.connections?.[condition.isShared ? 'all' : 'own'] ?? 0) > condition.above
         ? 'yes'
@@ -91,9 +103,10 @@ function matchValues(condition: Condition, packet: Traced): Match {
       return answer(condition.among.every(flag => flags.includes(flag) === condition.set.includes(flag)))
     }
     case 'any':
-      return anyOf(condition.lists.map(list => matchAll(list, packet)))
+      return anyOf(condition.lists.map(list => matchAll(list, packet, assume)))
     case 'limit':
       return packet.rate !== undefined && condition.perSecond <= packet.rate ? 'no' : 'maybe'
+    case 'listed':
     case 'unknown':
       return 'maybe'
     default:
@@ -125,6 +138,7 @@ function matchText(condition: TextCondition, packet: Traced): Match {
       return value === undefined ? 'maybe' : answer(values.includes(value))
     }
     case 'state':
+      if (packet.isRedirected && values.includes('dnat')) return 'yes'
       return matchEach(packet.states, state => values.includes(state))
     case 'in':
     case 'out':

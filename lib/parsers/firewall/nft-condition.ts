@@ -1,41 +1,68 @@
 import { type Fields, isObject, numberIn, textIn } from '../host/json.ts'
 import { nameProtocol } from './protocols.ts'
-import type { Condition, Range, TextField } from './ruleset.ts'
+import {
+  always,
+  type Condition,
+  never,
+  type Range,
+  type RangeField,
+  type TextField,
+  unknown,
+} from './ruleset.ts'
 
-type FindSet = (name: string) => unknown
+/** The elements of `@NAME`, or the fields of `limit NAME`. */
+export type FindNamed = (name: string) => unknown
 
-const unknown: readonly Condition[] = [{ on: 'unknown' }]
-
-/** Many rules may use the same large set. The key of the inner map is the field that they look up. */
-const ofSets = new WeakMap<object, Map<string, readonly Condition[]>>()
-
-/** The condition of a `match`, and those that it implies: `tcp dport` matches only TCP. */
-export function readCondition({ op, left, right }: Fields, findSet: FindSet): readonly Condition[] {
-  const elements = typeof right === 'string' && right.startsWith('@') ? findSet(right) : right
-  if (elements === undefined || !['==', 'in', '!='].includes(textIn(op) ?? '')) return unknown
-  const read =
-    elements !== right && Array.isArray(elements)
-      ? ofSets
-          .getOrInsertComputed(elements, () => new Map())
-          .getOrInsertComputed(JSON.stringify(left), () => readValues(left, elements))
-      : readValues(left, elements)
-  if (op !== '!=') return read
-  // Only the last condition is about the values.
-  return read.map((each, at) => (at === read.length - 1 ? { ...each, not: true } : each))
+/** What a rule compares. `tcp dport` implies that the packet is one of TCP, even with `!=`. */
+interface Field {
+  readonly implied: readonly Condition[]
+  /** The condition that the field has one of these values. */
+  readonly equals: (values: readonly unknown[]) => Condition
+  /** The condition that it has one of these bits. */
+  readonly has?: (bits: unknown) => Condition
 }
 
-function readValues(field: unknown, elements: unknown): readonly Condition[] {
-  const values = listOf(elements).map(readValue)
-  return isObject(field) && Array.isArray(field.concat)
-    ? readTuples(field.concat, values)
-    : readField(field, values)
+/** Many rules may use the same large set. The key of the inner map is the field that they look up. */
+const ofSets = new WeakMap<object, Map<string, Condition>>()
+
+/** The condition of a `match`, after those that it implies. Each form that is not listed here is unknown. */
+export function readCondition({ op, left, right }: Fields, findNamed: FindNamed): readonly Condition[] {
+  const field = readField(left)
+  return [...field.implied, compare(field, op, left, right, findNamed)]
+}
+
+function compare(field: Field, op: unknown, left: unknown, right: unknown, findNamed: FindNamed): Condition {
+  const isNamed = typeof right === 'string' && right.startsWith('@')
+  const isSet = isNamed || (isObject(right) && 'set' in right)
+  if (field.has !== undefined && !isSet && (op === 'in' || op === '!'))
+    return op === 'in' ? field.has(right) : negate(field.has(right))
+  const bound = numberIn(right)
+  if (bound !== undefined && (op === '<' || op === '<='))
+    return field.equals([{ range: [0, op === '<' ? bound - 1 : bound] }])
+  if (bound !== undefined && (op === '>' || op === '>='))
+    return field.equals([{ range: [op === '>' ? bound + 1 : bound, 65_535] }])
+  if (op !== '==' && op !== '!=' && op !== 'in') return unknown
+  const elements = isNamed ? findNamed(right) : isSet ? listOf(right) : [right]
+  if (!Array.isArray(elements)) return unknown
+  const read = () => {
+    const values = elements.map(readValue)
+    return values.includes('*') ? always : field.equals(values)
+  }
+  const condition = isNamed
+    ? ofSets.getOrInsertComputed(elements, () => new Map()).getOrInsertComputed(JSON.stringify(left), read)
+    : read()
+  return op === '!=' ? negate(condition) : condition
+}
+
+function negate({ not, ...condition }: Condition): Condition {
+  return not ? condition : { ...condition, not: true }
 }
 
 /** `{ 80, 443 }`, `{ "set": [80, 443] }` or a single value. */
 export function listOf(value: unknown): readonly unknown[] {
   if (value === undefined || value === null) return []
   if (Array.isArray(value)) return value
-  return isObject(value) && Array.isArray(value.set) ? value.set : [value]
+  return isObject(value) && 'set' in value ? listOf(value.set) : [value]
 }
 
 /** An element of a set may have a timeout, a counter or a comment. */
@@ -43,135 +70,200 @@ export function readValue(value: unknown): unknown {
   return isObject(value) && isObject(value.elem) ? value.elem.val : value
 }
 
+const unknownField: Field = { implied: [], equals: () => unknown }
+/** A rule about a header never matches a packet without it. */
+const absentField: Field = { implied: [never], equals: () => unknown }
+
+function readField(field: unknown): Field {
+  if (!isObject(field)) return unknownField
+  if (isObject(field.payload)) return readPayload(field.payload)
+  if (isObject(field.meta)) return metaFields.get(field.meta.key) ?? unknownField
+  if (isObject(field.ct)) return readTracking(field.ct.key)
+  if (isObject(field.fib)) return readRoute(field.fib)
+  if (isObject(field.exthdr) && field.exthdr.field !== undefined) return absentField
+  if (Array.isArray(field['&'])) return readMasked(field['&'])
+  return Array.isArray(field.concat) ? readTuple(field.concat.map(readField)) : unknownField
+}
+
 /** `ip daddr . tcp dport { 192.0.2.10 . 80 }` */
-function readTuples(fields: readonly unknown[], tuples: readonly unknown[]): readonly Condition[] {
-  const lists = tuples.map(tuple => {
+function readTuple(fields: readonly Field[]): Field {
+  const readParts = (tuple: unknown) => {
     const parts = isObject(tuple) && Array.isArray(tuple.concat) ? tuple.concat : []
-    return fields.flatMap((field, at) => readField(field, [parts[at]]))
-  })
-  return [{ on: 'any', lists }]
-}
-
-const metaFields: Readonly<Record<string, TextField>> = {
-  iifname: 'in',
-  iif: 'in',
-  oifname: 'out',
-  oif: 'out',
-  l4proto: 'protocol',
-}
-
-function readField(field: unknown, values: readonly unknown[]): readonly Condition[] {
-  if (!isObject(field)) return unknown
-  if (isObject(field.payload)) return readPayload(field.payload, values)
-  if (isObject(field.ct)) return readTracking(field.ct.key, values)
-  if (isObject(field.fib)) return readPlace(field.fib, values)
-  if (Array.isArray(field['&'])) return readMasked(field['&'], values)
-  const key = isObject(field.meta) ? (textIn(field.meta.key) ?? '') : ''
-  const known = metaFields[key]
-  if (known !== undefined) return [readTexts(known, values)]
-  if (key === 'pkttype')
-    return [
-      {
-        on: 'place',
-        values: values.flatMap(each =>
-          each === 'host' || each === 'unicast' ? ['local', 'unicast'] : String(each),
-        ),
-      },
-    ]
-  if (key === 'mark') return readMark(values, 0xffff_ffff)
-  if (key === 'nfproto') return [{ on: 'family', values: values.map(each => (each === 'ipv6' ? '6' : '4')) }]
-  if (key === 'protocol') return [{ on: 'family', values: values.map(each => (each === 'ip6' ? '6' : '4')) }]
-  return unknown
-}
-
-/** `ct state new`, `ct status dnat`: iptables shows both as states. */
-function readTracking(key: unknown, values: readonly unknown[]): readonly Condition[] {
-  const isKnown =
-    key === 'state' || (key === 'status' && values.every(each => each === 'dnat' || each === 'snat'))
-  return isKnown ? [readTexts('state', values)] : unknown
-}
-
-/** `fib daddr type local` */
-function readPlace({ result, flags }: Fields, values: readonly unknown[]): readonly Condition[] {
-  const isKnown = result === 'type' && listOf(flags).every(each => each === 'daddr')
-  return isKnown ? [readTexts('place', values)] : unknown
-}
-
-const families: Readonly<Record<string, string>> = { ip: '4', ip6: '6' }
-
-function readPayload({ protocol, field }: Fields, values: readonly unknown[]): readonly Condition[] {
-  const [name, about] = [textIn(protocol) ?? '', textIn(field) ?? '']
-  const family = families[name]
-  if (family !== undefined) {
-    const own: Condition = { on: 'family', values: [family] }
-    if (about === 'saddr') return [own, readTexts('source', values)]
-    if (about === 'daddr') return [own, readTexts('address', values)]
-    return about === 'protocol' || about === 'nexthdr' ? [own, readTexts('protocol', values)] : unknown
+    return fields.map(({ equals }, at) => equals([parts[at]]))
   }
-  const own: readonly Condition[] = name === 'th' ? [] : [{ on: 'protocol', values: [nameProtocol(name)] }]
-  if (about === 'dport') return [...own, readPorts('port', values)]
-  if (about === 'sport') return [...own, readPorts('source port', values)]
-  if (about === 'type') return [...own, readTexts('type', values)]
-  return [...own, ...unknown]
+  return {
+    implied: fields.flatMap(({ implied }) => implied),
+    equals: tuples => ({ on: 'any', lists: tuples.map(readParts) }),
+  }
 }
 
-/** Names that nft uses for numbers of ICMP and ICMPv6. The checks follow no packet whose number depends on the family. */
-const types: Readonly<Record<string, string>> = {
-  'destination-unreachable': '3',
-  'packet-too-big': '2',
-  'nd-neighbor-solicit': '135',
-  'nd-neighbor-advert': '136',
+/** @param read returns undefined for a value that it does not know */
+function texts(
+  on: TextField,
+  read: (value: unknown) => string | readonly string[] | undefined,
+  implied: readonly Condition[] = [],
+): Field {
+  const equals = (values: readonly unknown[]): Condition => {
+    const all = values.map(read)
+    return all.includes(undefined) ? unknown : { on, values: all.flatMap(each => each ?? []) }
+  }
+  return { implied, equals }
 }
 
-function readTexts(on: TextField, values: readonly unknown[]): Condition {
-  const texts = values.map(value => readText(value, on))
-  return texts.includes(undefined) ? { on: 'unknown' } : { on, values: texts.flatMap(each => each ?? []) }
+function numbers(on: RangeField, implied: readonly Condition[] = []): Field {
+  const equals = (values: readonly unknown[]): Condition => {
+    const ranges = values.flatMap((value): Range[] => {
+      const [from, to] = isObject(value) && Array.isArray(value.range) ? value.range : [value, value]
+      const [first, last] = [numberIn(from), numberIn(to)]
+      return first === undefined || last === undefined ? [] : [[first, last]]
+    })
+    return ranges.length < values.length ? unknown : { on, ranges }
+  }
+  return { implied, equals }
 }
 
-function readText(value: unknown, on: TextField): string | undefined {
-  if (on === 'protocol') return nameProtocol(String(value))
-  if (on === 'type') return types[String(value)] ?? String(value)
-  if (typeof value === 'string') return value.startsWith('@') ? undefined : value
-  if (!isObject(value)) return undefined
+function anyOf(conditions: readonly Condition[]): Condition {
+  const [first] = conditions
+  return first !== undefined && conditions.length === 1
+    ? first
+    : { on: 'any', lists: conditions.map(each => [each]) }
+}
+
+const readWord = (value: unknown) => (typeof value === 'number' ? String(value) : textIn(value))
+const readProtocol = (value: unknown) =>
+  readWord(value) === undefined ? undefined : nameProtocol(String(value))
+const readAmong = (known: Readonly<Record<string, readonly string[]>>) => (value: unknown) =>
+  typeof value === 'string' && Object.hasOwn(known, value) ? known[value] : undefined
+
+function readAddress(value: unknown): string | undefined {
+  if (!isObject(value)) return textIn(value)
   if (isObject(value.prefix)) return `${value.prefix.addr}/${value.prefix.len}`
   return Array.isArray(value.range) ? value.range.join('-') : undefined
 }
 
-function readPorts(on: 'port' | 'source port', values: readonly unknown[]): Condition {
-  const ranges = values.flatMap((value): Range[] => {
-    const [from, to] = isObject(value) && Array.isArray(value.range) ? value.range : [value, value]
-    const [first, last] = [numberIn(from), numberIn(to)]
-    return first === undefined || last === undefined ? [] : [[first, last]]
-  })
-  return ranges.length < values.length ? { on: 'unknown' } : { on, ranges }
+function marks(mask: number): Field {
+  const read = (value: unknown): Condition =>
+    typeof value === 'number' ? { on: 'mark', value, mask } : unknown
+  return { implied: [], equals: values => anyOf(values.map(read)) }
 }
 
-/** `tcp flags & (syn | ack) == syn`, `meta mark & 0xff == 1` */
-function readMasked([field, mask]: readonly unknown[], values: readonly unknown[]): readonly Condition[] {
-  if (!isObject(field)) return unknown
-  if (isObject(field.payload) && field.payload.field === 'flags') {
-    const set = values.flatMap(flagsIn)
-    return [
-      { on: 'protocol', values: ['tcp'] },
-      { on: 'flags', among: flagsIn(mask), set },
-    ]
+const single = ['local', 'unicast']
+const metaFields = new Map<unknown, Field>([
+  ['iifname', texts('in', textIn)],
+  ['iif', texts('in', textIn)],
+  ['oifname', texts('out', textIn)],
+  ['oif', texts('out', textIn)],
+  ['l4proto', texts('protocol', readProtocol)],
+  ['nfproto', texts('family', readAmong({ ipv4: ['4'], ipv6: ['6'] }))],
+  ['protocol', texts('family', readAmong({ ip: ['4'], ip6: ['6'], arp: [] }))],
+  [
+    'pkttype',
+    texts(
+      'place',
+      readAmong({
+        host: single,
+        unicast: single,
+        broadcast: ['broadcast'],
+        multicast: ['multicast'],
+        other: [],
+      }),
+    ),
+  ],
+  ['mark', marks(0xffff_ffff)],
+  ['length', numbers('length')],
+])
+
+/** `ct state new`, `ct status dnat`: iptables shows both as states. */
+function readTracking(key: unknown): Field {
+  if (key !== 'state' && key !== 'status') return unknownField
+  const { equals } = texts('state', key === 'state' ? textIn : readAmong({ dnat: ['dnat'], snat: ['snat'] }))
+  return { implied: [], equals, has: bits => equals(listOf(bits)) }
+}
+
+/** `fib daddr type local`, `fib saddr . iif oif missing` */
+function readRoute({ result, flags }: Fields): Field {
+  const keys = listOf(flags)
+    .filter(each => each !== 'mark')
+    .join()
+  if (result === 'type') return keys === 'daddr' ? texts('place', textIn) : unknownField
+  if ((result !== 'oif' && result !== 'check') || (keys !== 'saddr,iif' && keys !== 'saddr'))
+    return unknownField
+  // Other rules of the checks report a missing route to the clients.
+  const missing: Condition = keys === 'saddr' ? never : { on: 'reverse path' }
+  const read = (value: unknown) =>
+    value === false || value === 0 ? missing : value === true ? negate(missing) : unknown
+  return { implied: [], equals: values => anyOf(values.map(read)) }
+}
+
+const transports = /^(?:tcp|udp|udplite|sctp|dccp|icmp|icmpv6|igmp|ah|esp|comp|gre|th)$/
+
+/** Names that nft uses for numbers of ICMP and ICMPv6. The checks follow no packet whose number depends on the family. */
+const types = new Map<unknown, string>([
+  ['destination-unreachable', '3'],
+  ['packet-too-big', '2'],
+  ['nd-neighbor-solicit', '135'],
+  ['nd-neighbor-advert', '136'],
+])
+
+function readPayload({ protocol, field }: Fields): Field {
+  const name = textIn(protocol) ?? ''
+  if (name === 'ip' || name === 'ip6') {
+    const own: Condition[] = [{ on: 'family', values: [name === 'ip' ? '4' : '6'] }]
+    if (field === 'saddr' || field === 'daddr')
+      return texts(field === 'saddr' ? 'source' : 'address', readAddress, own)
+    if (field === 'protocol' || field === 'nexthdr') return texts('protocol', readProtocol, own)
+    return field === 'ttl' || field === 'hoplimit' ? numbers('hops', own) : { ...unknownField, implied: own }
   }
-  const bits = numberIn(mask)
-  const isMark = isObject(field.meta) && field.meta.key === 'mark'
-  return isMark && bits !== undefined ? readMark(values, bits) : unknown
+  if (name === 'arp') return absentField
+  if (!transports.test(name)) return unknownField
+  const own: Condition[] = name === 'th' ? [] : [{ on: 'protocol', values: [nameProtocol(name)] }]
+  if (field === 'dport' || field === 'sport') return numbers(field === 'dport' ? 'port' : 'source port', own)
+  if (name === 'tcp' && field === 'flags') return flagsAmong(allFlags)
+  return field === 'type'
+    ? texts('type', value => types.get(value) ?? readWord(value), own)
+    : { ...unknownField, implied: own }
 }
 
-/** `syn`, `["syn", "ack"]`, `{"|": ["syn", "ack"]}`; 0 means no flags. */
-function flagsIn(value: unknown): string[] {
-  if (typeof value === 'string') return [value]
-  if (isObject(value)) return flagsIn(value['|'])
-  return Array.isArray(value) ? value.flatMap(flagsIn) : []
+/** `tcp flags & (syn | ack) == syn`, `meta mark & 0xff == 1`, `ip frag-off & 0x1fff != 0` */
+function readMasked([field, mask]: readonly unknown[]): Field {
+  const { payload, meta } = isObject(field) ? field : ({} as Fields)
+  const name = isObject(payload) ? `${payload.protocol} ${payload.field}` : undefined
+  const [among, bits] = [readFlags(mask), numberIn(mask)]
+  if (name === 'tcp flags' && among !== undefined) return flagsAmong(among)
+  if (isObject(meta) && meta.key === 'mark' && bits !== undefined) return marks(bits)
+  const { implied } = readField(field)
+  if (name !== 'ip frag-off' || bits === undefined || bits > 0x3fff) return { ...unknownField, implied }
+  // An ordinary packet is not a fragment.
+  return {
+    implied,
+    equals: values =>
+      anyOf(values.map(each => (each === 0 ? always : typeof each === 'number' ? never : unknown))),
+  }
 }
 
-function readMark(values: readonly unknown[], mask: number): readonly Condition[] {
-  const lists = values.map((value): Condition[] => {
-    const number = numberIn(value)
-    return number === undefined ? [{ on: 'unknown' }] : [{ on: 'mark', value: number, mask }]
-  })
-  return lists.length === 1 ? (lists[0] ?? unknown) : [{ on: 'any', lists }]
+/** In the order of their bits. */
+const allFlags: readonly string[] = ['fin', 'syn', 'rst', 'psh', 'ack', 'urg', 'ecn', 'cwr']
+
+function flagsAmong(among: readonly string[]): Field {
+  const isExactly = (value: unknown): Condition => {
+    const set = readFlags(value)
+    if (set === undefined) return unknown
+    return set.every(flag => among.includes(flag)) ? { on: 'flags', among, set } : never
+  }
+  const isSet = (flag: string): Condition =>
+    among.includes(flag) ? { on: 'flags', among: [flag], set: [flag] } : never
+  return {
+    implied: [{ on: 'protocol', values: ['tcp'] }],
+    equals: values => anyOf(values.map(isExactly)),
+    has: bits => anyOf(readFlags(bits)?.map(isSet) ?? [unknown]),
+  }
+}
+
+/** `syn`, `["syn", "ack"]`, `{"|": ["syn", "ack"]}`, 18 */
+function readFlags(value: unknown): readonly string[] | undefined {
+  if (typeof value === 'number') return allFlags.filter((_, at) => (value >> at) & 1)
+  if (typeof value === 'string') return allFlags.includes(value) ? [value] : undefined
+  const parts = isObject(value) ? value['|'] : value
+  const read = Array.isArray(parts) ? parts.map(readFlags) : [undefined]
+  return read.includes(undefined) ? undefined : read.flatMap(each => each ?? [])
 }

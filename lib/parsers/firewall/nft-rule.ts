@@ -1,62 +1,113 @@
 import { type Fields, isObject, numberIn, textIn } from '../host/json.ts'
-import { listOf, readCondition, readValue } from './nft-condition.ts'
-import type { Action, Condition, Rule } from './ruleset.ts'
-
-export type FindSet = (name: string) => unknown
+import { type FindNamed, listOf, readCondition, readValue } from './nft-condition.ts'
+import { type Action, type Condition, type Rule, unknown } from './ruleset.ts'
 
 /** Statements that only count, log or copy. */
 const harmless = ['counter', 'log', 'last', 'comment', 'dup', 'flow', 'ct helper', 'secmark']
 
 /** A rule of nft. One with a verdict map becomes a rule for each verdict. */
-export function readRule({ expr, handle }: Fields, findSet: FindSet): Rule[] {
+export function readRule({ expr, handle, family }: Fields, findNamed: FindNamed): Rule[] {
   const text = `handle ${numberIn(handle) ?? 0}`
   const conditions: Condition[] = []
   const actions: Action[] = []
-  const rules: Rule[] = []
-  for (const statement of Array.isArray(expr) ? expr : []) {
+  const statements = Array.isArray(expr) ? expr : []
+  for (const statement of statements) {
     // nft prints a statement as text if it has no JSON for it.
     const [name = '', content] = (isObject(statement) ? Object.entries(statement)[0] : undefined) ?? []
-    if (name === 'match' && isObject(content) && isReversePath(content))
-      conditions.push({ on: 'reverse path' })
-    else if (name === 'match' && isObject(content) && isObject(content.left) && 'numgen' in content.left)
-      conditions.push({ on: 'chance' })
-    else if (name === 'match' && isObject(content)) {
-      // The new value of a field that a rule has just changed is unknown.
-      conditions.push(
-        ...(actions.length > 0 ? [{ on: 'unknown' } as const] : readCondition(content, findSet)),
+    if (harmless.includes(name)) continue
+    const tests = readTests(name, content, findNamed)
+    // A rule of the check has its conditions before its actions.
+    if (tests !== undefined && actions.length > 0) actions.push({ do: 'unknown' })
+    else if (tests !== undefined) conditions.push(...tests)
+    else if (name === 'vmap' && isObject(content) && actions.length === 0)
+      return readVerdicts(content, findNamed).map(each => ({
+        text,
+        ...each,
+        conditions: [...conditions, ...each.conditions],
+      }))
+    else {
+      const implied = findImplied(content, family)
+      const isStated = () => conditions.some(each => JSON.stringify(each) === JSON.stringify(implied))
+      if (implied !== undefined && !isStated()) conditions.push(implied)
+      // A map without an element for the packet ends the rule, so the rest of it is not certain.
+      if (
+        isObject(content) &&
+        isObject(content.value) &&
+        'map' in content.value &&
+        statement !== statements.at(-1)
       )
-    } else if (name === 'limit' && isObject(content)) conditions.push(readLimit(content))
-    else if (name === 'ct count' && isObject(content)) conditions.push(readCount(content))
-    // `add @flood { ip saddr limit rate over 100/second } drop` drops only some packets.
-    else if (name === 'set' || name === 'quota') conditions.push({ on: 'unknown' })
-    else if (name === 'vmap' && isObject(content)) {
-      const verdicts = readVerdicts(content, findSet)
-      rules.push(
-        ...verdicts.map(each => ({ text, ...each, conditions: [...conditions, ...each.conditions] })),
-      )
-    } else if (!harmless.includes(name)) actions.push(...readAction(name, content))
+        conditions.push(unknown)
+      actions.push(...readAction(name, content))
+    }
   }
   // An array that has grown has room for 17 items, but its copy has none to spare.
-  return rules.length > 0 && actions.length === 0
-    ? rules
-    : [...rules, { text, conditions: conditions.slice(), actions: actions.slice() }]
+  return [{ text, conditions: conditions.slice(), actions: actions.slice() }]
 }
 
-/** `fib saddr . iif oif missing`, as firewalld writes it for IPv6. */
-function isReversePath({ op, left, right }: Fields): boolean {
-  const { result, flags } = isObject(left) && isObject(left.fib) ? left.fib : ({} as Fields)
-  return (
-    op === '==' &&
-    right === false &&
-    result === 'oif' &&
-    ['saddr', 'iif'].every(each => listOf(flags).includes(each))
-  )
+/** The conditions of a statement that may end its rule; undefined for other statements. */
+function readTests(name: string, content: unknown, findNamed: FindNamed): readonly Condition[] | undefined {
+  const fields = isObject(content) ? content : {}
+  switch (name) {
+    case 'match':
+      return isObject(fields.left) && 'numgen' in fields.left
+        ? [{ on: 'chance' }]
+        : readCondition(fields, findNamed)
+    case 'limit':
+      return [readLimit(typeof content === 'string' ? findNamed(`limit ${content}`) : content)]
+    case 'ct count':
+      return [readCount(fields)]
+    case 'meter':
+    case 'set':
+      return readMeter(fields, findNamed)
+    case 'quota':
+      return [unknown]
+    default:
+      return undefined
+  }
 }
 
-const seconds: Readonly<Record<string, number>> = { second: 1, minute: 60, hour: 3600, day: 86_400 }
+/** `reject with icmp …` applies only to IPv4, and `reject with tcp reset` only to TCP. nft hides these conditions. */
+function findImplied(content: unknown, family: unknown): Condition | undefined {
+  const word = isObject(content) ? (content.type ?? content.family) : undefined
+  if (word === 'tcp reset') return { on: 'protocol', values: ['tcp'] }
+  if (family === 'ip' || family === 'ip6') return undefined
+  if (word === 'icmp' || word === 'ip') return { on: 'family', values: ['4'] }
+  return word === 'icmpv6' || word === 'ip6' ? { on: 'family', values: ['6'] } : undefined
+}
 
-function readLimit({ rate, rate_unit: unit = 'packets', per, inv }: Fields): Condition {
-  if (unit !== 'packets') return { on: 'unknown' }
+/** `add @flood { ip saddr limit rate over 100/second }`: a limit for each client. */
+function readMeter({ key, elem, stmt, set }: Fields, findNamed: FindNamed): readonly Condition[] {
+  const left = readValue(key ?? elem)
+  const isClient = isObject(left) && isObject(left.payload) && left.payload.field === 'saddr'
+  const [own, ...others] = listOf(stmt).filter(each => !(isObject(each) && 'counter' in each))
+  // The set itself may have a limit for each element.
+  if (!isClient || others.length > 0 || findNamed(`statements of ${set}`) !== undefined) return [unknown]
+  const family = readCondition({ left }, findNamed).slice(0, -1)
+  if (own === undefined) return family
+  const { limit, 'ct count': count } = isObject(own) ? own : ({} as Fields)
+  if (isObject(count))
+    return [
+      ...family,
+      { on: 'connections', above: numberIn(count.val) ?? 0, ...(count.inv !== true && { not: true }) },
+    ]
+  const rate = readLimit(limit)
+  if (rate.on !== 'limit' || !isObject(limit)) return [...family, unknown]
+  const above = Math.max(rate.perSecond, numberIn(limit.burst) ?? 5)
+  return [...family, { on: 'connections', above, ...(rate.not !== true && { not: true }) }]
+}
+
+const seconds: Readonly<Record<string, number>> = {
+  second: 1,
+  minute: 60,
+  hour: 3600,
+  day: 86_400,
+  week: 604_800,
+}
+
+function readLimit(limit: unknown): Condition {
+  if (!isObject(limit)) return unknown
+  const { rate, rate_unit: unit = 'packets', per, inv } = limit
+  if (unit !== 'packets') return unknown
   const time = seconds[textIn(per) ?? 'second'] ?? 1
   return { on: 'limit', perSecond: (numberIn(rate) ?? 1) / time, ...(inv === true && { not: true }) }
 }
@@ -67,17 +118,26 @@ function readCount({ val, inv }: Fields): Condition {
 }
 
 /** Values with the same verdict become one rule. */
-function readVerdicts({ key, data }: Fields, findSet: FindSet): Omit<Rule, 'text'>[] {
-  const elements = typeof data === 'string' ? findSet(data) : isObject(data) ? data.set : undefined
+function readVerdicts({ key, data }: Fields, findNamed: FindNamed): Omit<Rule, 'text'>[] {
+  const elements = typeof data === 'string' ? findNamed(data) : isObject(data) ? data.set : undefined
   if (!Array.isArray(elements)) return [{ conditions: [], actions: [{ do: 'unknown' }] }]
   const pairs = elements.filter(Array.isArray).map((pair: readonly unknown[]) => ({
     value: readValue(pair[0]),
     verdict: isObject(pair[1]) ? pair[1] : {},
   }))
-  return [...Map.groupBy(pairs, ({ verdict }) => JSON.stringify(verdict)).values()].map(same => {
+  return [...Map.groupBy(pairs, ({ verdict }) => JSON.stringify(verdict))].map(([text, same]) => {
     const [name = '', content] = Object.entries(same[0]?.verdict ?? {})[0] ?? []
-    const match = { op: '==', left: key, right: { set: same.map(({ value }) => value) } }
-    return { conditions: readCondition(match, findSet), actions: readAction(name, content) }
+    const values = same.map(({ value }) => value)
+    // The element * stands for all values that the map does not name.
+    const others = () =>
+      pairs.filter(({ verdict }) => JSON.stringify(verdict) !== text).map(({ value }) => value)
+    const match = values.includes('*')
+      ? { op: '!=', right: { set: others() } }
+      : { op: '==', right: { set: values } }
+    return {
+      conditions: readCondition({ ...match, left: key }, findNamed),
+      actions: readAction(name, content),
+    }
   })
 }
 
@@ -101,7 +161,7 @@ function readAction(name: string, content: unknown): Action[] {
         ? [{ do: 'unknown' }]
         : [{ do: 'queue', number: numberIn(fields.num) ?? 0 }]
     case 'mangle':
-      return readMark(fields)
+      return readChange(fields)
     case 'dnat':
       return [{ do: 'redirect', to: [fields.addr, fields.port].flatMap(each => listOf(each)).join(':') }]
     case 'redirect':
@@ -116,15 +176,25 @@ function readAction(name: string, content: unknown): Action[] {
   }
 }
 
-/** `meta mark set 1`, `meta mark set mark and 0xffffff00 or 1`; other fields do not matter. */
-function readMark({ key, value }: Fields): Action[] {
-  if (!isObject(key) || !isObject(key.meta) || key.meta.key !== 'mark') return []
+/** Changes of these fields have no effect on the way of a packet. */
+const unimportant =
+  /^(?:ct (?:mark|label|helper|event|secmark)|meta (?:nftrace|priority|secmark)|payload (?:dscp|ecn|ttl|hoplimit|flowlabel)|tcp option size)$/
+
+function nameField(field: unknown): string {
+  const [kind, content] = (isObject(field) ? Object.entries(field)[0] : undefined) ?? []
+  return isObject(content) ? `${kind} ${textIn(content.key ?? content.field)}` : ''
+}
+
+/** `meta mark set 1`, `meta mark set mark and 0xffffff00 or 1` */
+function readChange({ key, value }: Fields): Action[] {
+  if (nameField(key) !== 'meta mark') return unimportant.test(nameField(key)) ? [] : [{ do: 'unknown' }]
   const whole = numberIn(value)
   if (whole !== undefined) return [{ do: 'mark', value: whole, mask: 0xffff_ffff }]
-  const [kept, set] = isObject(value) && Array.isArray(value['|']) ? value['|'] : []
-  const [, keep] = isObject(kept) && Array.isArray(kept['&']) ? kept['&'] : []
-  const [bits, mask] = [numberIn(set), numberIn(keep)]
-  if (bits === undefined) return [{ do: 'restore mark' }]
+  const [kept, set] = isObject(value) && Array.isArray(value['|']) ? value['|'] : [value, 0]
   // `mark or 1` keeps all other bits.
-  return [{ do: 'mark', value: bits, mask: mask === undefined ? bits : (~mask | bits) >>> 0 }]
+  const [old, keep] = isObject(kept) && Array.isArray(kept['&']) ? kept['&'] : [kept, 0xffff_ffff]
+  const [bits, mask] = [numberIn(set), numberIn(keep)]
+  if (bits !== undefined && mask !== undefined && nameField(old) === 'meta mark')
+    return [{ do: 'mark', value: bits, mask: (~mask | bits) >>> 0 }]
+  return [{ do: 'restore mark' }]
 }

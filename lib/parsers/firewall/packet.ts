@@ -40,6 +40,8 @@ export interface Packet {
   readonly isUnlucky?: true
   /** It has come out of a tunnel, but the answer does not use one. */
   readonly isUnpacked?: boolean
+  /** A rule of NAT has changed its destination. */
+  readonly isRedirected?: true
   /** Bytes. */
   readonly length?: number
   /** The tables of NAT do not see it. */

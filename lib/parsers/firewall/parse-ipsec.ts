@@ -36,7 +36,7 @@ function readPolicy(text: string, hasKeys: boolean) {
   const rule: Rule = {
     text: `${selector.trim()} dir ${direction}`,
     conditions,
-    actions: [{ do: drops ? 'drop' : 'unknown' }],
+    actions: [{ do: drops ? 'drop' : text.includes('\ttmpl ') ? 'unknown' : 'return' }],
   }
   return { hook, priority: Number(priority), rule }
 }

@@ -1,8 +1,23 @@
 import { type Fields, isObject, numberIn, objectsIn, textIn } from '../host/json.ts'
+import { listOf } from './nft-condition.ts'
 import { readRule } from './nft-rule.ts'
-import type { Base, Chain, Hook, Rule, Ruleset } from './ruleset.ts'
+import {
+  type Base,
+  type Chain,
+  type Condition,
+  type Hook,
+  type Rule,
+  type Ruleset,
+  unknown,
+} from './ruleset.ts'
 
-const familiesOf: Readonly<Record<string, readonly (4 | 6)[]>> = { ip: [4], ip6: [6], inet: [4, 6] }
+const familiesOf: Readonly<Record<string, readonly (4 | 6)[]>> = {
+  ip: [4],
+  ip6: [6],
+  inet: [4, 6],
+  netdev: [4, 6],
+  bridge: [4, 6],
+}
 const hooks: readonly string[] = ['prerouting', 'input', 'forward', 'output', 'postrouting'] satisfies Hook[]
 
 export interface NftReading {
@@ -24,10 +39,15 @@ export function parseNftRuleset(text: string): NftReading | undefined {
   const sets = new Map<string, unknown>()
   const withMatches = new Set<string>()
   const arpRules: Fields[] = []
-  const isUnderstood = visitItems(text, ({ chain, rule, set, map }) => {
+  const isUnderstood = visitItems(text, ({ table, chain, rule, set, map, limit }) => {
     const named = set ?? map
     if (isObject(chain)) chains.push(chain)
     if (isObject(named)) sets.set(`${tableOf(named)} @${textIn(named.name)}`, named.elem ?? [])
+    if (isObject(named) && named.stmt !== undefined && !isCounting(named.stmt))
+      sets.set(`${tableOf(named)} statements of @${textIn(named.name)}`, named.stmt)
+    if (isObject(limit)) sets.set(`${tableOf(limit)} limit ${textIn(limit.name)}`, limit)
+    if (isObject(table) && 'flags' in table)
+      sets.set(`${tableOf({ ...table, table: table.name })} flags`, table.flags)
     if (isObject(rule) && isForeign(rule)) withMatches.add(tableOf(rule))
     if (isObject(rule) && rule.family === 'arp') arpRules.push(rule)
   })
@@ -56,18 +76,15 @@ function selectUnshown(chains: readonly Fields[], shown: ReadonlySet<string>): F
 
 function readChains(chains: readonly Fields[], text: string, sets: ReadonlyMap<string, unknown>): Chain[] {
   const read = new Map<string, Chain & { readonly rules: Rule[] }>()
+  const reaches = new Map<string, Condition | undefined>()
   for (const chain of chains) {
     const [table, name] = [tableOf(chain), textIn(chain.name) ?? '']
     const families = familiesOf[textIn(chain.family) ?? '']
+    const flags = sets.get(`${table} flags`)
+    if (families === undefined || listOf(flags).includes('dormant')) continue
     const base = readBase(chain)
-    if (families !== undefined)
-      read.set(`${table} ${name}`, {
-        table: `nft ${table}`,
-        name,
-        families,
-        rules: [],
-        ...(base && { base }),
-      })
+    if (base !== undefined) reaches.set(`${table} ${name}`, readReach(chain, flags))
+    read.set(`${table} ${name}`, { table: `nft ${table}`, name, families, rules: [], ...(base && { base }) })
   }
   if (read.size === 0) return []
   visitItems(text, ({ rule }) => {
@@ -75,9 +92,41 @@ function readChains(chains: readonly Fields[], text: string, sets: ReadonlyMap<s
     const table = tableOf(rule)
     const rules = read.get(`${table} ${textIn(rule.chain)}`)?.rules
     if (rules !== undefined)
-      for (const each of readRule(rule, set => sets.get(`${table} ${set}`))) rules.push(each)
+      for (const each of readRule(rule, set => sets.get(`${table} ${set}`)))
+        rules.push(rule.family === 'bridge' ? withoutLinks(each) : each)
   })
-  return [...read.values()]
+  return [...read].map(([key, chain]) => restrict(chain, reaches.get(key)))
+}
+
+function isCounting(statements: unknown): boolean {
+  return listOf(statements).every(each => isObject(each) && 'counter' in each)
+}
+
+/** The condition under which a packet enters a base chain. */
+function readReach({ family, table, hook, dev }: Fields, flags: unknown): Condition | undefined {
+  // nft 1.0.6 prints a random value in place of a single flag. It may be dormant, but firewalld only sets owner.
+  const isKnown = flags === undefined || flags === 'owner' || Array.isArray(flags) || table === 'firewalld'
+  if (!isKnown) return unknown
+  if (family === 'bridge') return unknown
+  if (hook !== 'ingress' && hook !== 'egress') return undefined
+  // nft 1.0.6 does not print the device. Another device may be below that of the packet, as in a bond.
+  const own: Condition = { on: hook === 'ingress' ? 'in' : 'out', values: listOf(dev).map(String) }
+  return { on: 'any', lists: [[own], [unknown]] }
+}
+
+/** Other packets skip the chain. */
+function restrict(chain: Chain, reach: Condition | undefined): Chain {
+  if (reach === undefined) return chain
+  const skip: Rule = { text: '', conditions: [{ ...reach, not: true }], actions: [{ do: 'accept' }] }
+  return { ...chain, rules: [skip, ...chain.rules] }
+}
+
+/** The rules of a bridge name its ports, but the check knows only the bridge of a packet. */
+function withoutLinks(rule: Rule): Rule {
+  return {
+    ...rule,
+    conditions: rule.conditions.map(each => (each.on === 'in' || each.on === 'out' ? unknown : each)),
+  }
 }
 
 /** No string of JSON can contain this, because its quotation marks would be escaped. */
@@ -138,12 +187,18 @@ function hasForeignName({ family, name, hook }: Fields): boolean {
   return isIp && textIn(hook) !== undefined && name === textIn(hook)?.toUpperCase()
 }
 
-function readBase({ hook, type, prio, policy }: Fields): Base | undefined {
+/** The hooks of devices and bridges come before and after all those of IP. */
+const outer = 1e10
+
+function readBase({ family, hook, type, prio, policy }: Fields): Base | undefined {
   const name = textIn(hook) ?? ''
-  if (!hooks.includes(name)) return undefined
+  const isBridge = family === 'bridge'
+  const isFirst = name === 'ingress' || (isBridge && (name === 'prerouting' || name === 'input'))
+  const isLast = name === 'egress' || (isBridge && (name === 'output' || name === 'postrouting'))
+  if (!isFirst && !isLast && (isBridge || !hooks.includes(name))) return undefined
   return {
-    hook: name as Hook,
-    priority: numberIn(prio) ?? 0,
+    hook: isFirst ? 'prerouting' : isLast ? 'postrouting' : (name as Hook),
+    priority: (numberIn(prio) ?? 0) + (isFirst ? -outer : isLast ? outer : 0),
     isNat: type === 'nat',
     drops: policy === 'drop',
   }

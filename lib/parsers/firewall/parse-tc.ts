@@ -1,8 +1,6 @@
 import { parseShaping } from '../host/traffic-control.ts'
 import { nameProtocol } from './protocols.ts'
-import type { Action, Chain, Condition, Rule } from './ruleset.ts'
-
-const unknown: Condition = { on: 'unknown' }
+import { type Action, type Chain, type Condition, type Rule, unknown } from './ruleset.ts'
 
 /** The output of `tc filter show dev DEVICE ingress` or `egress`. These filters are the first and the last that see a packet. */
 export function parseTcFilters(text: string, device: string, name: 'ingress' | 'egress'): Chain {
@@ -32,7 +30,9 @@ function readFilter(filter: string, link: Condition): Rule | undefined {
   const actions = filter.match(/action order .*/g) ?? []
   const drops = actions.length === 1 && (isRandom || /gact action drop\n\s*random type none/.test(filter))
   const { rate } = parseShaping(/ police .{0,200} action drop/.exec(filter)?.[0] ?? '')
-  const action: Action = { do: drops || rate !== undefined ? 'drop' : 'unknown' }
+  const passes =
+    isKnown && !filter.includes(' police ') && actions.every(each => each.endsWith('gact action pass'))
+  const action: Action = { do: drops || rate !== undefined ? 'drop' : passes ? 'return' : 'unknown' }
   const conditions: Condition[] = [
     link,
     { on: 'family', values: families },

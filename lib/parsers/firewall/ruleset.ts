@@ -26,7 +26,7 @@ export interface Base {
 }
 
 export interface Rule {
-  /** As its program shows it: `-p tcp --dport 80 -j DROP`, `handle 7`. */
+  /** As its program shows it: `-p tcp --dport 80 -j DROP`, `handle 7`. Empty: it stands for the packets that skip its chain. */
   readonly text: string
   /** All of them must match. */
   readonly conditions: readonly Condition[]
@@ -37,7 +37,7 @@ export interface Rule {
 /** A condition matches if the packet has one of the values; with `not`, if it has none of them. */
 export type Condition = { readonly not?: true } & (
   | { readonly on: TextField; readonly values: readonly string[] }
-  | { readonly on: 'port' | 'source port' | 'length'; readonly ranges: readonly Range[] }
+  | { readonly on: RangeField; readonly ranges: readonly Range[] }
   /** `not` and a missing mask as in `mark & mask == value`. */
   | { readonly on: 'mark'; readonly value: number; readonly mask: number }
   /** Of these TCP flags, only `set` are set. */
@@ -54,6 +54,8 @@ export type Condition = { readonly not?: true } & (
   | { readonly on: 'reverse path' }
   /** Some packets match by chance. */
   | { readonly on: 'chance' }
+  /** The sender is in a list that the check does not read, such as the bans in an ipset. */
+  | { readonly on: 'listed' }
   /** The parser does not know it. */
   | { readonly on: 'unknown' }
 )
@@ -73,6 +75,13 @@ export type TextField =
   | 'out'
   | 'state'
   | 'type'
+
+/** `hops` is the TTL, or the hop limit of IPv6. */
+export type RangeField = 'port' | 'source port' | 'length' | 'hops'
+
+export const unknown: Condition = { on: 'unknown' }
+export const never: Condition = { on: 'any', lists: [] }
+export const always: Condition = { on: 'any', lists: [[]] }
 
 export type Range = readonly [from: number, to: number]
 
@@ -102,6 +111,22 @@ export function listSources(
         if (each.on === 'source')
           for (const value of each.values) if (isSelected(value, each.not === true, rule)) found.add(value)
   return [...found]
+}
+
+const friends = new WeakMap<Ruleset, readonly string[]>()
+const fewFriends = 10
+
+/** The senders that rules name for another reason than a ban. None if they are many. */
+export function listFriends(ruleset: Ruleset): readonly string[] {
+  return friends.getOrInsertComputed(ruleset, () => {
+    const found = new Set<string>()
+    listSources(ruleset, (value, isNegated, { actions }) => {
+      if (found.size <= fewFriends && (isNegated || !actions.some(each => each.do === 'drop')))
+        found.add(value)
+      return false
+    })
+    return found.size > fewFriends ? [] : [...found]
+  })
 }
 
 /** The command that removes a rule. */

@@ -1,15 +1,15 @@
 import { mapReached } from './chain-index.ts'
 import { meetsNat, type Packet } from './packet.ts'
-import type { Chain, Condition, Rule, Ruleset } from './ruleset.ts'
+import { type Chain, type Condition, listFriends, type Rule, type Ruleset } from './ruleset.ts'
 import { isWhole, type Span, spanOf } from './span.ts'
 
-/** Longer lists of addresses, such as those of banned clients, are replaced. */
+/** Longer lists of addresses, such as those of banned clients, are shortened. */
 const limit = 50
 
 /** The chains that one of these packets may reach, with the rules that may match. Facts contain no others. */
 export function trimRuleset(ruleset: Ruleset, packets: readonly Packet[]): Ruleset {
   const trimFrom = (isNat: boolean, meeting: readonly Packet[]): ReadonlyMap<Chain, readonly Rule[]> => {
-    const selection = new Selection(packets, meeting)
+    const selection = new Selection(packets, meeting, listFriends(ruleset))
     const bases = ruleset.filter(({ base }) => base?.isNat === isNat)
     return mapReached(ruleset, bases, ({ rules }) => rules.flatMap(rule => selection.trim(rule) ?? []))
   }
@@ -29,12 +29,15 @@ class Selection {
   /** Many rules may use the same large set. */
   readonly #foreign = new Map<Condition, boolean>()
 
-  /** @param meeting those of the packets that meet these rules */
-  constructor(packets: readonly Packet[], meeting: readonly Packet[]) {
+  /**
+   * @param meeting those of the packets that meet these rules
+   * @param friends senders whose bans matter too
+   */
+  constructor(packets: readonly Packet[], meeting: readonly Packet[], friends: readonly string[]) {
     const bits = (text: string | undefined) => (text === undefined ? undefined : spanOf(text).first)
     this.#addresses = new Numbers([...new Set(meeting.map(({ address }) => address))].map(bits))
     this.#sources = new Numbers(
-      [...new Set(packets.map(({ source }) => source))].flatMap(each => bits(each) ?? []),
+      [...new Set(packets.map(({ source }) => source)), ...friends].flatMap(each => bits(each) ?? []),
     )
     const hasPort = ({ protocol }: Packet) => ['tcp', 'udp', 'sctp'].includes(protocol)
     this.#ports = new Numbers(meeting.filter(hasPort).map(({ port }) => port))
@@ -82,7 +85,10 @@ class Selection {
     if (condition.on === 'address' && condition.values.length > limit)
       return { ...condition, values: condition.values.filter(value => this.#isAddressed(value)) }
     const isList = condition.on === 'source' && condition.values.length > limit && this.#outside.length === 0
-    return isList && this.#isForeign(condition) ? { on: 'unknown' } : condition
+    // None of the packets comes from one of these addresses, so a few of them have the same effect.
+    return isList && this.#isForeign(condition)
+      ? { ...condition, values: condition.values.slice(0, 4) }
+      : condition
   }
 }
 

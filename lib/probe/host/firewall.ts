@@ -22,6 +22,8 @@ export interface FirewallReading {
   readonly arpAddresses: readonly string[]
   /** Why some rules are missing. The others can still show a fault. */
   readonly gap?: Failure
+  /** Why the check cannot tell whether one of its packets passes these rules. */
+  readonly doubt?: string
 }
 
 /** Whether this user can read the rules of packet filters: CAP_NET_ADMIN is bit 12 of CapEff. */

@@ -13,10 +13,15 @@ import { forecast, namePorts } from '../words.ts'
 import { listJourneys, placeOf, type ServerJourney } from './packets-to-follow.ts'
 import { report } from './rules.ts'
 
+type FilterFacts = Pick<
+  LocalFacts,
+  'firewall' | 'facing' | 'interfaces' | 'directors' | 'clients' | 'redirects'
+>
+
 /** All packets of the service must pass. A filter that cannot be read matters only with --firewall. */
 export function judgePacketFilter(
   targets: readonly Target[],
-  facts: LocalFacts,
+  facts: FilterFacts,
   options: Pick<RealServerOptions, 'firewall' | 'state'>,
 ): Finding[] {
   const { firewall } = facts
@@ -27,7 +32,7 @@ export function judgePacketFilter(
   return [...judgeRules(ruleset, targets, facts), ...unread]
 }
 
-function judgeRules(ruleset: Ruleset, targets: readonly Target[], facts: LocalFacts): Finding[] {
+function judgeRules(ruleset: Ruleset, targets: readonly Target[], facts: FilterFacts): Finding[] {
   const journeys = listJourneys(targets, facts)
   const blockades = findBlockades(ruleset, journeys, subjectOf)
   const found = blockades.flatMap(each => describeBlockade(each, facts) ?? [])
@@ -57,7 +62,7 @@ function namePlace(journeys: readonly ServerJourney[]): string {
 
 function describeBlockade(
   { stop, journeys }: Blockade<ServerJourney>,
-  facts: LocalFacts,
+  facts: FilterFacts,
 ): Finding | undefined {
   const clients = journeys.filter(({ kind }) => kind !== 'health check')
   const blocked = clients.length === 0 ? journeys : clients

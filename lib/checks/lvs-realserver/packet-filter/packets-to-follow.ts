@@ -1,6 +1,7 @@
 import { familyOf, parseAddress } from '../../../core/address.ts'
 import { formatEndpoint } from '../../../core/endpoint.ts'
 import { networkOf } from '../../../core/subnet.ts'
+import type { Stop } from '../../../parsers/firewall/follow.ts'
 import { contains, spanOf } from '../../../parsers/firewall/span.ts'
 import type { Interface } from '../../../parsers/host/interface.ts'
 import type { Journey } from '../../packet-filter/packet-to-follow.ts'
@@ -108,6 +109,16 @@ function listCheckers({ vip = '', rip = '' }: Target, clients: NonNullable<Local
 function listNetworks(interfaces: readonly Interface[], rip: string): string[] {
   const own = interfaces.flatMap(({ addresses }) => addresses.filter(({ address }) => address === rip))
   return own.flatMap(({ prefix }) => networkOf(rip, prefix) ?? [])
+}
+
+/** The rest of the way, after a rule has sent a packet to another port of this host. */
+export function followRedirect({ how, to = '' }: Stop, { packet }: Journey): Journey | undefined {
+  const [isLocal, port = packet.port] = /^(?:this host|port (\d+))$/.exec(to) ?? []
+  if (how !== 'redirected' || isLocal === undefined) return undefined
+  return {
+    hooks: ['input'],
+    packet: { ...packet, address: undefined, port: Number(port), isRedirected: true },
+  }
 }
 
 /** Where a rule sends clients: `192.0.2.30:8080`, `port 3128`. undefined if the check cannot connect to it. */

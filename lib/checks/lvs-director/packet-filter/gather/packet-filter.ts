@@ -14,7 +14,7 @@ import { readSysctl } from '../../../../probe/host/sysctl.ts'
 import { failure } from '../../../../probe/outcome.ts'
 import type { Probes } from '../../../../probe/probes.ts'
 import type { FirewallFacts } from '../../../packet-filter/facts.ts'
-import { fewClients, trimPacketFilter } from '../../../packet-filter/gather.ts'
+import { addDoubt, fewClients, trimPacketFilter } from '../../../packet-filter/gather.ts'
 import type { ExpectedFacts, LocalFacts } from '../../facts.ts'
 import { vipsOf } from '../../words.ts'
 import type { BalancedService, PacketFilterFacts } from '../facts.ts'
@@ -53,10 +53,8 @@ export async function selectPacketFilter(
 ): Promise<PacketFilterFacts> {
   if (read === 'not asked' || !read.ok) return { firewall: read, services: [], links: {} }
   const { ruleset } = read.value
-  if (
-    services.length > limits.followedServices &&
-    ruleset.some(({ base, rules }) => base?.drops || rules.length > 0)
-  ) {
+  const isEmpty = ruleset.every(({ base, rules }) => !base?.drops && rules.length === 0)
+  if (services.length > limits.followedServices && !isEmpty) {
     const text = `keepalived.conf has more than the limit of ${formatCount(limits.followedServices)} services`
     noteGap('the packet filter for some services', failure('malformed', text), probes)
   }
@@ -85,10 +83,7 @@ export async function selectPacketFilter(
   const marks = hasMarks
     ? await (await import('./marks.ts')).findMarks(services, instances, ruleset, probes, deadline)
     : undefined
-  if (ruleset.reduce((sum, { rules }) => sum + rules.length, 0) < 2 * services.length) {
-    // So few rules are smaller than the services in the facts, and faster to follow than to select.
-    return { ...facts, marks }
-  }
+  if (isEmpty) return { ...facts, marks }
   const { listCopies, listJourneys } = await import('../packets-to-follow.ts')
   const { listAdverts, listAdvertsFrom } = await import('../adverts-to-follow.ts')
   const journeys = [
@@ -100,7 +95,10 @@ export async function selectPacketFilter(
     ]),
     ...listCopies(syncDaemon),
   ]
-  return { ...facts, marks, firewall: await trimPacketFilter(read, journeys, probes) }
+  // So few rules are smaller than the services in the facts, and faster to follow than to select.
+  const isSmall = ruleset.reduce((sum, { rules }) => sum + rules.length, 0) < 2 * services.length
+  const firewall = isSmall ? addDoubt(read.value, journeys, probes) : trimPacketFilter(read, journeys, probes)
+  return { ...facts, marks, firewall: await firewall }
 }
 
 /** Only the rules that set a firewall mark show the VIP and the port of its service. */

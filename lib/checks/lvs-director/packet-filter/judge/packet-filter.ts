@@ -33,7 +33,7 @@ export function judgePacketFilter(view: DirectorView): Finding[] {
   const isOptional = firewall === 'not asked' || (!firewall.ok && !view.options.firewall)
   if (isOptional) return [state('OK', describePacketFilter(firewall))]
   if (!firewall.ok) return [reportUnreadable(firewall, view.options)]
-  const { ruleset, gap } = firewall.value
+  const { ruleset, gap, doubt } = firewall.value
   const journeys = listJourneys(packetFilter, view.expected?.instances ?? [])
   const blockades = findBlockades(ruleset, journeys, subjectOf)
   const blocked = new Set(blockades.flatMap(each => each.journeys.map(subjectOf)))
@@ -68,7 +68,7 @@ export function judgePacketFilter(view: DirectorView): Finding[] {
     ),
     ...(gap !== undefined && view.options.firewall ? [reportUnreadable(gap, view.options)] : []),
   ]
-  if (found.length === 0 && gap !== undefined) return [state('OK', describePacketFilter(firewall))]
+  if (found.length === 0 && (gap ?? doubt) !== undefined) return [state('OK', describePacketFilter(firewall))]
   const details = [describePacketFilter(firewall)]
   const passing =
     view.expected?.virtualServers === 0

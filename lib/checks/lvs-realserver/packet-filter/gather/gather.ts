@@ -18,7 +18,7 @@ export async function selectPacketFilter(
   deadline: Deadline,
 ): Promise<Pick<LocalFacts, 'firewall' | 'directors' | 'clients' | 'redirects'>> {
   if (read === 'not asked' || !read.ok) return { firewall: read }
-  const { listJourneys, placeOf } = await import('../packets-to-follow.ts')
+  const { followRedirect, listJourneys, placeOf } = await import('../packets-to-follow.ts')
   const { findBlockades } = await import('../../../packet-filter/packet-to-follow.ts')
   const all = interfacesOf(about)
   const { findBannedDirectors } = await import('./banned-directors.ts')
@@ -33,6 +33,16 @@ export async function selectPacketFilter(
   const places = found.flatMap(({ stop, journeys: own }) =>
     stop.how === 'redirected' ? own.flatMap(each => placeOf(stop.to, each) ?? []) : [],
   )
+  const redirected = found.flatMap(({ stop, journeys: own }) =>
+    own.flatMap(each => followRedirect(stop, each) ?? []),
+  )
+  // The connection of the check comes from this host, so it meets other rules than those of clients.
+  if (redirected.length > 0)
+    (await import('../../../packet-filter/doubts.ts')).noteAnyLoss(
+      ruleset,
+      redirected.slice(0, limit),
+      probes,
+    )
   return { firewall, directors, clients, redirects: await tryPorts(places, limit, probes, deadline) }
 }
 

@@ -1,0 +1,146 @@
+import { follow } from './follow.ts'
+import { type Assume, type Match, matchAll, type Traced } from './match.ts'
+import type { Packet } from './packet.ts'
+import {
+  type Chain,
+  type Condition,
+  type Hook,
+  listFriends,
+  type Range,
+  type Rule,
+  type Ruleset,
+} from './ruleset.ts'
+import { contains, spanOf } from './span.ts'
+import { type Assumptions, meetsRules, Walk, type Way } from './walk.ts'
+
+/** The rule, or the policy of a chain, at which the check cannot tell whether a packet passes. */
+export interface Doubt {
+  readonly chain: Chain
+  readonly rule?: Rule
+}
+
+/**
+ * Undefined if the packet of an ordinary client passes, whatever the unknown parts of the rules do. Rules may also let in only
+ * some addresses: that is intended.
+ */
+export function findDoubt(ruleset: Ruleset, hooks: readonly Hook[], packet: Packet): Doubt | undefined {
+  if (!meetsRules(ruleset, hooks, packet)) return undefined
+  const ordinary = new Walk(ruleset, hooks, packet, ofStranger)
+  if (ordinary.lost !== undefined) return ordinary.lost
+  if (ordinary.ends.length === 0) return undefined
+  const doubtful = ordinary.ends.findLast(({ way }) => way.doubt !== undefined)
+  if (listPassing(ordinary).length > 0) return doubtful && blame(doubtful.way, doubtful.stop)
+  const last = ordinary.ends.at(-1)?.stop
+  const ways = listClients(ruleset, packet).flatMap(each =>
+    listPassing(new Walk(ruleset, hooks, each, ofAnyClient)),
+  )
+  if (ways.some(({ doubt }) => doubt === undefined)) return undefined
+  return ways[0] === undefined ? last : blame(ways[0], last)
+}
+
+function blame({ doubt, marker, packet }: Way, stop: Doubt | undefined): Doubt | undefined {
+  // The check does not know whether the packet enters the chain. Its rule says more than that.
+  if (doubt?.rule.text === '') return stop
+  const asksForMark = doubt?.rule.conditions.some(({ on }) => on === 'mark')
+  return asksForMark && packet.mark === undefined ? (marker ?? doubt) : doubt
+}
+
+/** The packet for each sender that the rules let in, if these are few. One rule may allow a sender that another one bans. */
+function listClients(ruleset: Ruleset, packet: Packet): readonly Packet[] {
+  const outside = packet.outside?.map(spanOf) ?? []
+  const friends = listFriends(ruleset).filter(
+    each => each.includes(':') === (packet.family === 6) && !outside.some(one => contains(one, spanOf(each))),
+  )
+  // The whole network stands for the clients that no rule names.
+  const clients = [...friends, packet.family === 4 ? '0.0.0.0/0' : '::/0']
+  // Other destinations that the rules allow are the servers of this host, not its clients.
+  if (packet.address === undefined && packet.sourcePort !== undefined)
+    return clients.map(address => ({ ...packet, address }))
+  return packet.source === undefined && friends.length > 0
+    ? clients.map(source => ({ ...packet, source }))
+    : [packet]
+}
+
+/** Whether the check reports that the packet is dropped. Then it needs no doubt. */
+export function isDropped(ruleset: Ruleset, hooks: readonly Hook[], packet: Packet): boolean {
+  return follow(ruleset, hooks, packet)?.how === 'dropped'
+}
+
+/** Whether a rule may exempt the packet from connection tracking. */
+export function mayBeUntracked(ruleset: Ruleset, hooks: readonly Hook[], packet: Packet): boolean {
+  return new Walk(ruleset, hooks, packet, ofStranger).passed.some(
+    way => way.packet.states?.[0] === 'untracked',
+  )
+}
+
+function listPassing({ passed, ends }: Walk): Way[] {
+  return [...passed, ...ends.flatMap(({ way, stop }) => (stop.how === 'dropped' ? [] : way))]
+}
+
+/** The ports from which Linux connects. Most of those of other systems are among them. */
+const clientPorts: Range = [32_768, 60_999]
+
+/** What ordinary clients do. judgeLimits() reports the limits that are too low for them. */
+const assumeHabits: Assume = (condition, packet) => {
+  switch (condition.on) {
+    case 'limit':
+      return 'yes'
+    case 'connections':
+      return condition.above < 1 ? 'yes' : 'no'
+    case 'bytes':
+    case 'chance':
+    case 'listed':
+    case 'reverse path':
+      return 'no'
+    case 'in':
+      return packet.place === 'local' && condition.values.join() === 'lo' ? 'no' : 'maybe'
+    case 'port':
+    case 'source port':
+      return isClientPort(condition, packet) ? matchMost(condition.ranges, clientPorts) : 'maybe'
+    case 'length':
+      return matchMost(condition.ranges, packet.flags?.includes('syn') ? [44, 80] : [28, 1500], 0)
+    default:
+      return 'maybe'
+  }
+}
+
+function isClientPort({ on }: Condition, { port, sourcePort }: Traced): boolean {
+  return (on === 'port' ? sourcePort : port) !== undefined
+}
+
+/** @param few so many values of the range make no difference */
+function matchMost(ranges: readonly Range[], [from, to]: Range, few = 100): Match {
+  const count = ranges.reduce(
+    (sum, [low, high]) => sum + Math.max(0, Math.min(high, to) - Math.max(low, from) + 1),
+    0,
+  )
+  if (count <= few) return 'no'
+  return count > to - from - few ? 'yes' : 'maybe'
+}
+
+/** These fields differ from packet to packet, and the check understands each rule about them. */
+const varying: readonly Condition['on'][] = [
+  'source',
+  'address',
+  'place',
+  'in',
+  'out',
+  'state',
+  'type',
+  'flags',
+]
+
+function isUnknown(condition: Condition, packet: Traced): boolean {
+  if (varying.includes(condition.on) || matchAll([condition], packet, assumeHabits) !== 'maybe') return false
+  if (condition.on === 'any') return condition.lists.some(list => list.some(each => isUnknown(each, packet)))
+  return (condition.on !== 'port' && condition.on !== 'source port') || isClientPort(condition, packet)
+}
+
+const ofAnyClient: Assumptions = { assume: assumeHabits, isUnknown }
+
+/** No rule names the address of this client. */
+const ofStranger: Assumptions = {
+  assume: (condition, packet) =>
+    condition.on === 'source' || condition.on === 'address' ? 'no' : assumeHabits(condition, packet),
+  isUnknown,
+}
