@@ -120,6 +120,7 @@ describe('a mistake names the line, but repeats nothing of the file', () => {
   test.each<[string | Buffer, string]>([
     ['root:hunter2:19000:0:99999:7:::\n', "line 1: expected a section such as '[a]'"],
     ['["hunter2"]\n', "has no section '[a]'"],
+    ['[a]\n#string=hunter2\n[b]\nurl=/', 'has no option'],
     ['[a]\nhunter2', 'line 2: unknown option, see --help'],
     ['[a]\nhunter2==', 'line 2: unknown option, see --help'],
     ['[a]\n[hunter2', 'line 2: expected only the name of a section'],

@@ -21,11 +21,14 @@ export interface DnsResponse {
   readonly isTruncated: boolean
   /** Those of the name in the question, and of the names that it is an alias for. */
   readonly records: readonly DnsRecord[]
+  /** The server has followed each alias to its end. Without recursion, it may leave another zone to the client. */
+  readonly isFinal?: boolean
   /** So many further records are beyond the limits below. */
   readonly unread: number
 }
 
 const headerBytes: number = 12
+const soaType: number = 6
 /** The name of each record may lead through thousands of pointers, and its data may be a list of thousands of types. */
 const mostRecords: number = 100
 const mostBytes: number = 16_384
@@ -65,7 +68,12 @@ export function identifyResponse(message: Buffer, { name, type }: DnsQuestion): 
 /** Reads a message that identifyResponse() has accepted. undefined if it is damaged. */
 export function readResponse(message: Buffer, question: DnsQuestion): DnsResponse | undefined {
   try {
-    const { flags = 0, flag_aa: isAuthoritative, flag_tc: isTruncated } = decode(keepRecords(message, 0))
+    const {
+      flags = 0,
+      flag_aa: isAuthoritative,
+      flag_tc: isTruncated,
+      flag_ra,
+    } = decode(keepRecords(message, 0))
     const header = { rcode: rcodeOf(flags), isAuthoritative, isTruncated }
     if (isTruncated) return { ...header, records: [], unread: 0 }
     const [start = 0, ...ends] = findEnds(message)
@@ -75,7 +83,11 @@ export function readResponse(message: Buffer, question: DnsQuestion): DnsRespons
     const { answers = [] } = decode(keepRecords(message, read.length))
     // The library ignores the length of most records.
     if (decode.bytes !== (read.at(-1) ?? start)) return undefined
-    return { ...header, records: selectRecords(answers, question), unread: total - read.length }
+    const authorities: number[] = [start, ...ends].slice(total, total + message.readUInt16BE(8))
+    const types: number[] = authorities.map(at => message.readUInt16BE(skipName(message, at)))
+    // RFC 2308, 2.2: the SOA of a zone says that the last name has no such record.
+    const isFinal: boolean = types.includes(soaType) || flag_ra
+    return { ...header, isFinal, records: selectRecords(answers, question), unread: total - read.length }
   } catch {
     return undefined
   }

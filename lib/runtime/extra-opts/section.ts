@@ -49,8 +49,14 @@ export async function readSection(
   const expected = quote(`[${names[0]}]`)
   if (!ini.ok)
     return failure('malformed', `${quote(file)}, line ${ini.line}: expected a section such as ${expected}`)
-  const entries = names.map(name => ini.sections.get(name)).find(each => each !== undefined)
+  const [name, replaced] = names.filter(each => ini.sections.has(each))
+  const entries = name === undefined ? undefined : ini.sections.get(name)
   if (entries === undefined) return failure('missing', `${quote(file)} has no section ${expected}`)
+  // An empty section of the check has one use: it hides that of the plugin which the check replaces.
+  if (entries.length === 0 && replaced === undefined)
+    return failure('missing', `the section ${quote(`[${name}]`)} of ${quote(file)} has no option`, [
+      fix('Write its options without # or ;, or remove --extra-opts'),
+    ])
   return success(entries.map(entry => ({ ...entry, file })))
 }
 

@@ -21,6 +21,7 @@ export function compareRecords(
     ...response,
     shown: relevant.slice(0, mostShown).map(({ data }) => shorten(data, longestShown)),
     records: relevant.length,
+    ...(own.length === 0 && records.length > 0 && question.type !== 'ANY' && { isOnlyAlias: true }),
     found: expected.map(text => records.some(each => hasData(each, text))),
     unexpected: other && expected.length > 0 ? shorten(other.data, longestShown) : undefined,
   }

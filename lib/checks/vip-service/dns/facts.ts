@@ -8,6 +8,8 @@ export interface DnsAnswer extends Omit<DnsResponse, 'records'> {
   /** The data of the first records, shortened. */
   readonly shown: readonly string[]
   readonly records: number
+  /** All records are aliases, although the question is for another type. */
+  readonly isOnlyAlias?: true
   /** Which values of -a a record has, in their order. */
   readonly found: readonly boolean[]
   /** The first record of the asked type that has none of them. */

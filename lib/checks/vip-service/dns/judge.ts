@@ -33,12 +33,13 @@ export function judgeDns(attempt: DnsAttempt, expected: DnsExpectation, about: A
   return judgeReply(server, attempt, expected, answers, problem)
 }
 
-function describeAnswer({ rcode, isTruncated, shown, records, unread }: DnsAnswer): string {
+function describeAnswer({ rcode, isTruncated, shown, records, unread, isOnlyAlias }: DnsAnswer): string {
   if (rcode !== 'NOERROR') return rcode
   if (isTruncated) return 'a truncated response'
   const more: number = records + unread - shown.length
   if (shown.length === 0) return more === 0 ? 'no record' : 'very large records'
-  return joinWords([...shown.map(each => quote(each)), ...(more > 0 ? [`${more} more`] : [])])
+  const list: string = joinWords([...shown.map(each => quote(each)), ...(more > 0 ? [`${more} more`] : [])])
+  return isOnlyAlias ? `an alias for ${list}` : list
 }
 
 const adviceOnCodes: Readonly<Record<string, Action>> = {
@@ -89,7 +90,7 @@ function judgeRecords(
   { name, report }: Server,
   answers: string,
   answer: DnsAnswer,
-  expected: DnsGiven,
+  expected: DnsExpectation,
 ): Problem | undefined {
   const { found, unexpected, records, unread } = answer
   const complain = (reason: string, ending: string): Problem => ({
@@ -102,6 +103,8 @@ function judgeRecords(
   const { all } = expected
   if (all && unexpected !== undefined && found.every(Boolean))
     return complain(`unexpected record ${quote(unexpected)}`, `but ${quote(unexpected)} is not expected`)
+  if (found.length === 0 && answer.isOnlyAlias && answer.isFinal && unread === 0)
+    return complain('no record', `but without a record of the type ${expected.question?.type}`)
   const isFound: boolean = found.length === 0 ? records > 0 : all ? found.every(Boolean) : found.some(Boolean)
   if (unread > 0 && (!isFound || all)) {
     const reason: string = `the check does not read the last ${unread} of its records`

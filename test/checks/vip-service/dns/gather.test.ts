@@ -51,6 +51,28 @@ describe('the expected answer', () => {
   })
 })
 
+describe('an alias without an address', () => {
+  const answers: Answer[] = [{ name: www.name, type: 'CNAME', data: 'web.example.net' }]
+  const soa: Answer = {
+    name: 'example.net',
+    type: 'SOA',
+    data: { mname: 'ns.example.net', rname: 'a.example.net' },
+  }
+  const [authoritative, recursive] = [1 << 10, 1 << 7]
+
+  test.each([
+    ['the zone denies the address', { authorities: [soa], flags: authoritative }, '', 'CRITICAL dns-answer'],
+    ['a resolver has found none', { flags: recursive }, '', 'CRITICAL dns-answer'],
+    ['the target is in another zone', { flags: authoritative }, '', 'OK'],
+    ['the question is for the alias', { authorities: [soa] }, '-T CNAME', 'OK'],
+    ['the alias is expected', { authorities: [soa] }, '-a web.example.net', 'OK'],
+  ])('%s', async (_, more, words, expected) => {
+    expect((await ask(answering({ answers, ...more }), `-l ${www.name} ${words}`.trim())).verdict).toBe(
+      expected,
+    )
+  })
+})
+
 test.each([
   ['192.0.2.80', '80.2.0.192.in-addr.arpa PTR'],
   ['2001:db8::a1', `1.a.${'0.'.repeat(22)}8.b.d.0.1.0.0.2.ip6.arpa PTR`],
