@@ -137,6 +137,21 @@ describe('the last takeover', () => {
     expect(measure(undefined, { seconds: 60, isExact: true })).toEqual([[since, 'failover']])
   })
 
+  test('a MASTER that returns from its own fault has not taken over', () => {
+    const measureAfter = (seconds: number, isExact: boolean) =>
+      measure({ since, kind: 'failover' }, { seconds, isExact }, 'FAULT')
+    expect(measureAfter(3_600, true)).toEqual([[since, 'return']])
+    expect(measureAfter(65, false)).toEqual([[since, 'return']])
+    expect(measureAfter(100, true)).toEqual([[since, 'failover']])
+    expect(measureAfter(20, false)).toEqual([[since, 'failover']])
+  })
+
+  test('the end of a split brain is not a failover', () => {
+    expect(measure({ since, kind: 'before the log' }, { seconds: 10, isExact: true })).toEqual([
+      [since, 'before the log'],
+    ])
+  })
+
   test('it is unknown without a log, and with two MASTERs', () => {
     expect(measure(undefined)).toEqual([])
     expect(measure({ since, kind: 'failover' }, undefined, 'MASTER')).toEqual([])

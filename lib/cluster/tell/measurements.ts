@@ -21,9 +21,10 @@ export interface Takeover {
   readonly time: number
   /**
    * `failover`: it took over from another director. `start`: it became MASTER at its start, and no log shows an earlier one.
+   * `return`: it became MASTER later, but the other logs show no predecessor at that time.
    * `before the log`: it was already MASTER at this time, where its log begins.
    */
-  readonly kind: 'failover' | 'start' | 'before the log'
+  readonly kind: 'failover' | 'start' | 'return' | 'before the log'
   /** The time differs by some seconds from run to run. */
   readonly isEstimate?: true
 }
@@ -71,12 +72,14 @@ export interface MeasuredServer {
 const dayMs = 86_400_000
 /** Milliseconds between the ends of a failover on two directors. */
 const failoverMs = 15_000
+/** A database may need so long to choose its next leader. */
+const vacancyMs = 120_000
 
 export function measureCluster(cluster: Cluster): Measurements {
   return { takeovers: listTakeovers(cluster), services: measureServices(cluster) }
 }
 
-function listTakeovers({ directors, began, ended }: Cluster): Takeover[] {
+function listTakeovers({ directors, began, ended, isOneHost }: Cluster): Takeover[] {
   const all = directors.flatMap(director =>
     director.instances.or([]).map(instance => ({ director, ...instance })),
   )
@@ -89,11 +92,20 @@ function listTakeovers({ directors, began, ended }: Cluster): Takeover[] {
     const ends = own.flatMap(({ past }) => (past?.idle?.isExact ? middle - past.idle.seconds * 1000 : []))
     const handedOver = ends.length === 0 ? undefined : Math.max(...ends)
     const { since, kind = 'before the log' } = master.past?.master ?? {}
-    if (since !== undefined && (kind !== 'before the log' || handedOver === undefined)) {
-      const time = Math.round(since - clock.ahead)
-      const hasPredecessor = handedOver !== undefined && Math.abs(handedOver - time) < margin
-      return [{ instance, host, time, kind: hasPredecessor ? 'failover' : kind }]
+    const time = since && Math.round(since - clock.ahead)
+    if (time !== undefined && kind !== 'before the log') {
+      if (handedOver !== undefined && Math.abs(handedOver - time) < margin)
+        return [{ instance, host, time, kind: 'failover' }]
+      const idle = own.filter(
+        ({ past }) =>
+          past?.idle && middle - past.idle.seconds * 1000 <= time - (past.idle.isExact ? vacancyMs : 0),
+      )
+      const isAlone = !isOneHost && idle.length === directors.length - 1
+      return [{ instance, host, time, kind: isAlone && kind === 'failover' ? 'return' : kind }]
     }
+    // If the other director has left the role later, a split brain has ended then.
+    if (time !== undefined && (handedOver === undefined || handedOver > time))
+      return [{ instance, host, time, kind }]
     // Older agents only report when a director has lost the role.
     return handedOver === undefined
       ? []

@@ -42,6 +42,7 @@ function renderFailover({ measurements: { takeovers }, status }: Board): Markup 
   if (last === undefined) return renderFigure(title, undefined, 'unknown')
   const age = describeAge((status.cluster.ended - last.time) / 1000)
   if (last.kind === 'failover') return renderFigure(title, `${age} ago`, `to ${last.host}`)
+  if (last.kind === 'return') return renderFigure(title, undefined, `${last.host} has been MASTER for ${age}`)
   const note = last.kind === 'start' ? `since ${last.host} started` : `or longer: the log begins there`
   return renderFigure(title, `none in ${age}`, note)
 }
