@@ -1,5 +1,5 @@
-import { type Kind, type Single, single } from '../runtime/cli/option.ts'
-import { file } from '../runtime/cli/option-types.ts'
+import { type Kind, many, type Single, single } from '../runtime/cli/option.ts'
+import { file, text } from '../runtime/cli/option-types.ts'
 
 /** A keepalived.conf, as for keepalived -f. */
 export const configFile: Kind<string> = { ...file, example: '/etc/keepalived/keepalived.conf' }
@@ -46,3 +46,9 @@ export function checkConfigId(options: {
   if (options['config-id'] === undefined || options.config !== undefined) return undefined
   return '--config-id requires --config FILE'
 }
+
+export const leaderScriptOption = many(text('NAME', 'chk_leader'), {
+  help: 'Only the leader of a database passes this tracked script: it fails on each standby on purpose. Repeatable.',
+  section: 'On the director',
+  since: '0.11.0',
+})

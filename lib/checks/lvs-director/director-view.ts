@@ -53,6 +53,8 @@ export interface InstanceView {
   readonly log: InstanceLog | undefined
   /** Its tracked scripts that have failed and not succeeded since. */
   readonly failedScripts: readonly Trouble[]
+  /** Those of them that fail on purpose, because this host is not the leader of its database. */
+  readonly leaderScripts: readonly Trouble[]
   /** Its role according to the log, if its VIPs must show it by now. */
   readonly lastRole: LastRole | undefined
 }
@@ -77,6 +79,7 @@ export function viewDirector(facts: LocalFacts, options: DirectorOptions): Direc
       const locations = network === undefined ? [] : locateVips(instance, network.holdings)
       const logged = log?.instances.find(each => each.instance === instance.name)
       const members = membersOf(instance, expected)
+      const failedScripts = log === undefined ? [] : failedScriptsOf(instance, log)
       return {
         expected: instance,
         locations,
@@ -84,12 +87,18 @@ export function viewDirector(facts: LocalFacts, options: DirectorOptions): Direc
         downInterfaces: findDown(members, network),
         withoutIpv6: network?.withoutIpv6?.find(loss => listIpv6Interfaces(members).includes(loss.interface)),
         log: logged,
-        failedScripts: log === undefined ? [] : failedScriptsOf(instance, log),
+        failedScripts,
+        leaderScripts: failedScripts.filter(each => isOnPurpose(each, options)),
         lastRole: findLastRole(facts, logged),
       }
     }),
     log,
   }
+}
+
+/** A script that hangs says nothing about the role of its database. */
+function isOnPurpose({ subject = '', logged }: Trouble, options: DirectorOptions): boolean {
+  return options['leader-script'].includes(subject) && !/timed/.test(`${logged}`)
 }
 
 /** An instance, and those of its sync group: if one of them is in FAULT state, all are. */

@@ -3,7 +3,7 @@ import { families, type Given } from '../../runtime/cli/common.ts'
 import type { Idle } from '../../runtime/cli/idle.ts'
 import { flag, type Kind, many, single } from '../../runtime/cli/option.ts'
 import { duration, file, host, port, range } from '../../runtime/cli/option-types.ts'
-import { configDefault, configFile, configIdOption, pidFile } from '../config-options.ts'
+import { configDefault, configFile, configIdOption, leaderScriptOption, pidFile } from '../config-options.ts'
 import { conntrackLimits } from '../kernel/limits.ts'
 import { firewallOption } from '../packet-filter/option.ts'
 
@@ -62,6 +62,7 @@ export const directorOptions = {
     section: onDirector,
     main: true,
   }),
+  'leader-script': leaderScriptOption,
   firewall: { ...firewallOption(onDirector), since: '0.2.0' },
   'no-ping': flag({
     help: 'Do not ping real servers that work. These pings find loss, delay and a small MTU.',

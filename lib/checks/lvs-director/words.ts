@@ -77,3 +77,7 @@ function formatVip(address: string, prefix: number | undefined, device = 'INTERF
 function joinCommands(commands: readonly string[]): string {
   return `${commands.slice(0, 3).join('; ')}${commands.length > 3 ? '; …' : ''}`
 }
+
+export function describeLeaderHint(script: string): string {
+  return `If only a database leader passes ${script}, add it to leader-scripts: in the site file, or use --leader-script`
+}

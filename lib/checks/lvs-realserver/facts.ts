@@ -49,6 +49,8 @@ export interface Expected {
    * host: perhaps it has lost that address.
    */
   readonly likely?: readonly string[]
+  /** VIPs whose only real server is this host, with notify_down. If it is a director too, it only needs them as MASTER. */
+  readonly unshared?: readonly string[]
   /** Addresses of directors that use unicast adverts. */
   readonly directors?: readonly string[]
 }

@@ -21,7 +21,7 @@ import { summarize } from './summary.ts'
 import { adviseOnTunnels, judgeTunnels } from './tunnel/judge.ts'
 import { judgeScript } from './vip-script/judge.ts'
 import { judgeMissingVips, judgeNetmasks } from './vips/judge.ts'
-import { belongsHere, isInUse, listVips } from './vips/vip-state.ts'
+import { belongsHere, isInUse, listVips, type Vip } from './vips/vip-state.ts'
 
 /** The verdict on a real server, on itself or from the monitoring host. */
 export function judgeRealServer(facts: RealServerFacts, options: RealServerOptions): Finding {
@@ -32,7 +32,7 @@ export function judgeRealServer(facts: RealServerFacts, options: RealServerOptio
 function judgeLocal(facts: LocalFacts, options: RealServerOptions): Finding {
   const { expected, path } = facts
   if (!expected.ok) return reportUnreadable(expected, facts)
-  const { targets, gateways } = expected.value
+  const { targets, gateways, unshared = [] } = expected.value
   if (targets.length === 0) return reportLimits(facts, expected.value)[0] ?? reportNoEntry(facts)
   const sockets = facts.sockets?.ok === true ? facts.sockets.value : undefined
   const ports = sockets === undefined ? [] : findListening(targets, sockets)
@@ -49,9 +49,11 @@ function judgeLocal(facts: LocalFacts, options: RealServerOptions): Finding {
   const serving = [...way.serving, ...judgeBacklog(path?.rises)]
   const gateway = judgeGateways(targets, gateways, facts)
   const load = loadMetrics(facts, options)
+  const isNeeded = (vip: Vip): boolean =>
+    isInUse(vip) || !(unshared.includes(vip.address) && facts.director?.vips.includes(vip.address))
   const problems = [
     ...judgeInterfaces(targets, vips, facts),
-    ...judgeMissingVips(possible, ports, quietArpCommand(facts)),
+    ...judgeMissingVips(possible.filter(isNeeded), ports, quietArpCommand(facts)),
     ...way.arriving,
     ...(sockets === undefined ? [] : judgeClosedPorts(reachable, sockets)),
     ...serving,
@@ -76,7 +78,7 @@ function judgeLocal(facts: LocalFacts, options: RealServerOptions): Finding {
   return summarize({
     facts,
     targets,
-    vips: vips.filter(belongsHere),
+    vips: vips.filter(belongsHere).filter(isNeeded),
     ports,
     load,
     notes: { words: gateway.words, details: [...adviseOnTunnels(targets), ...gateway.details] },

@@ -68,6 +68,7 @@ export async function gatherOwnHost(options: ClusterOptions, context: Context): 
   const time = options.agent ? undefined : context.deadline.today()
   return {
     layout: { ...layout, isOneHost: true },
+    ...(options['leader-script'].length > 0 && { leaderScripts: options['leader-script'] }),
     reports: checked.map(({ report }) => ({ host, time, ...withoutUntested(report) })),
     views: [
       {

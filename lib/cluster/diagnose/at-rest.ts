@@ -82,18 +82,18 @@ function hasDescribedTrackers({ description, model }: Director): boolean {
   )
 }
 
-/** Each instance runs, no tracker fails, and each VIP has been on one director for the whole run. */
-function isSettled({ situation, directors }: Cluster): boolean {
+/** Each instance runs, no tracker fails by accident, and each VIP has been on one director for the whole run. */
+function isSettled({ situation, directors, leaderships }: Cluster): boolean {
   const instances = directors.flatMap(each => each.instances.or([]))
   const held = instances.flatMap(each => each.held)
   const distinct = new Set(held)
   return (
     situation.directors.every(
-      ({ keepalived, failing, instances: own }) =>
+      ({ keepalived, failing }) =>
         keepalived === 'running' &&
-        failing.length === 0 &&
-        Object.values(own).every(({ role }) => role !== 'FAULT'),
+        failing.every(({ name }) => leaderships.some(({ script }) => script === name)),
     ) &&
+    instances.every(({ role }) => role !== 'FAULT') &&
     distinct.size === held.length &&
     instances.every(({ isJustTaken, notHeld }) => !isJustTaken && notHeld.every(vip => distinct.has(vip)))
   )

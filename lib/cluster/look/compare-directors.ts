@@ -48,7 +48,8 @@ export function compareDirectors(
       ...directors.flatMap(each => (each === own || each === peer ? [] : each.model)),
       ...absent,
     ]
-    return compareModels(own.model, peer.model).filter(
+    const addresses = { own: own.description?.addresses, peer: peer.description?.addresses }
+    return compareModels(own.model, peer.model, addresses).filter(
       ({ rule, mark }) =>
         stateOf(rule) !== 'OK' && !(rule === 'pair-instance' && isCovered(findBlock(mark)?.instance, others)),
     )

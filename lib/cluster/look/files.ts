@@ -9,7 +9,7 @@ import { type Director, nameDirectors } from '../site/directors.ts'
 import { makePlan } from '../site/make-plan.ts'
 import type { ClusterOptions } from '../site/options.ts'
 import { describeCluster } from '../site/plan-layout.ts'
-import { refuseUnknownPreferences } from '../site/preferences.ts'
+import { refuseUnknownPreferences, refuseUnknownScripts } from '../site/preferences.ts'
 import { readCluster } from '../site/read-cluster.ts'
 import { Refusal } from '../site/refusal.ts'
 import type { Report, SentProblem } from '../wire/answer.ts'
@@ -30,6 +30,7 @@ export async function readFiles(
     nameDirectors(named, new Set()).map(each => readFor(version, each, context)),
   )
   refuseUnknownPreferences(directors, options.preference, '--preference')
+  refuseUnknownScripts(directors, options['leader-script'], '--leader-script')
   const layout = describeCluster(makePlan(directors, site), directors, site)
   const reports = await Promise.all(directors.map(each => checkFile(each, version, context)))
   const now = context.deadline.today()
@@ -44,6 +45,7 @@ export async function readFiles(
     sources,
     preferences: [...site.preferences, ...options.preference],
     failoverTested: site['failover-tested'],
+    leaderScripts: [...site['leader-scripts'], ...options['leader-script']],
   }
 }
 

@@ -11,7 +11,7 @@ import { makePlan } from '../site/make-plan.ts'
 import type { ClusterOptions } from '../site/options.ts'
 import type { Plan } from '../site/plan.ts'
 import { describeCluster } from '../site/plan-layout.ts'
-import { refuseUnknownPreferences } from '../site/preferences.ts'
+import { refuseUnknownPreferences, refuseUnknownScripts } from '../site/preferences.ts'
 import { readCluster } from '../site/read-cluster.ts'
 import { Refusal } from '../site/refusal.ts'
 import type { Site } from '../site/site.ts'
@@ -69,6 +69,8 @@ export async function surveyWhole(given: ClusterOptions, context: Context): Prom
     const found: Found = { directors, plan, asking }
     const compared = await checkConfiguration(found, silentPeers, gathered.reports)
     refuseUnknownPreferences(directors, given.preference, '--preference')
+    refuseUnknownScripts(directors, given['leader-script'], '--leader-script')
+    const leaderScripts = [...site['leader-scripts'], ...options['leader-script']]
     const failoverStates = [...listStates(site, 'check_lvs_failover')]
     const look = finish({
       ...gathered,
@@ -79,6 +81,7 @@ export async function surveyWhole(given: ClusterOptions, context: Context): Prom
       sources: directors.map(each => toSource(each, deadline.today())),
       preferences: [...site.preferences, ...options.preference],
       failoverTested: site['failover-tested'],
+      ...(leaderScripts.length > 0 && { leaderScripts }),
       accepted: failoverStates.flatMap(([rule, state]) => (state === 'OK' ? rule : [])),
       naming: nameCluster(options),
       isLate: secondsLeft(deadline) < forPredictions || undefined,

@@ -11,11 +11,13 @@ import { toSiteKey } from '../site/service-key.ts'
 import type { Report } from '../wire/answer.ts'
 import type { Look, Source } from '../wire/look.ts'
 import { listHosts } from './hosts.ts'
+import { followOwnServers } from './own-servers.ts'
 import type { Parts, Service } from './parts.ts'
 import type { Statement } from './problem.ts'
 import { findFilteredAdverts } from './problems/filtered-adverts.ts'
 import { joinFlapping } from './problems/flapping.ts'
 import { correctRoles } from './problems/floating-roles.ts'
+import { addStandbys, findLeaderships, followLeaders, type Leadership } from './problems/leaders.ts'
 import { addLocalServices } from './problems/local-services.ts'
 import { judgeMovedAddresses } from './problems/moved-addresses.ts'
 import { listStatements } from './problems/statements.ts'
@@ -39,6 +41,8 @@ export interface Cluster
   readonly gaps: readonly (Gap & { readonly host: string })[]
   /** The site file lists this service or its VIP under `failover-tested`. */
   readonly isVouched: (target: Service | string | undefined) => boolean
+  /** The scripts that only the leader of a database passes. */
+  readonly leaderships: readonly Leadership[]
   /** Where the simulation starts. */
   readonly situation: Situation
   /** No host was asked, so the situation is that to which the files lead. */
@@ -51,7 +55,9 @@ export interface Cluster
 
 /** @param states from --state */
 export function makeCluster(taken: Look, states: ReadonlyMap<string, State> = new Map()): Cluster {
-  const look = correctRoles(refuseTwins(taken))
+  const seen = followOwnServers(correctRoles(refuseTwins(taken)))
+  const leaderships = findLeaderships(seen)
+  const look = followLeaders(seen, leaderships)
   const { began, ended, skipped, isOnlyConfiguration, isLate, age, reports } = look
   const { planned = [], preferences = [], accepted = [], naming = [], notes = [] } = look
   const parts = makeParts(look)
@@ -71,7 +77,8 @@ export function makeCluster(taken: Look, states: ReadonlyMap<string, State> = ne
       (typeof target === 'object' ? [toSiteKey(target.key), target.vip] : [target]).some(each =>
         vouched.has(each),
       ),
-    situation: makeSituation(parts, problems),
+    leaderships,
+    situation: addStandbys(makeSituation(parts, problems), leaderships),
     isFilesOnly: false,
   }
 }
@@ -139,5 +146,9 @@ export function assumeHealthyHosts(cluster: Cluster): Cluster {
     model,
     addresses: [...new Set(model.instances.flatMap(({ unicastSource }) => unicastSource?.value ?? []))],
   }))
-  return { ...cluster, situation: settle(directors).after, isFilesOnly: true }
+  return {
+    ...cluster,
+    situation: addStandbys(settle(directors).after, cluster.leaderships),
+    isFilesOnly: true,
+  }
 }

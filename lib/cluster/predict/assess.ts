@@ -9,6 +9,7 @@ import type { Problem } from '../model/problem.ts'
 import { judgeCutConnections } from './cut-connections.ts'
 import { listGeneralDoubts } from './doubts.ts'
 import { listGeneralGaps } from './gaps.ts'
+import { judgeLeaders } from './leaders.ts'
 import {
   formatLongestGap,
   hasMoved,
@@ -41,6 +42,7 @@ export function assess(cluster: Cluster, question: Question, events: readonly Ev
     const services = moveServices(cluster.situation, { after, vips }, findLeaders(cluster))
     const concerns = [
       ...judgeWays(cluster, { events, after, vips, services, isPlanned }),
+      ...judgeLeaders(vips, after, cluster),
       ...judgePresent(vips, cluster),
     ]
     return { services, concerns, unseen: [...listScripts(vips, cluster)] }

@@ -9,6 +9,7 @@ import { nameService } from '../model/names.ts'
 import type { RealServer } from '../model/parts.ts'
 import type { Problem } from '../model/problem.ts'
 import { addDirectors, assess, combine } from './assess.ts'
+import { describePromotions, listPromotions } from './leaders.ts'
 import { findSimulated, makeIdleEvent } from './moves.ts'
 import { describeQuestion, type Prediction, sortConcerns, stateOf } from './prediction.ts'
 import { listPrograms } from './services/places.ts'
@@ -61,7 +62,11 @@ export function predictFailure(cluster: Cluster, failures: readonly [Failure, ..
     )
     return [{ kind: isUnnoticed ? 'recovers' : 'fails', director, tracker }]
   })
-  const { after, ...prediction } = assess(cluster, { kind: 'fail', ...failures[0] }, events)
+  const promotions = listPromotions(cluster, events)
+  const { after, ...prediction } = assess(cluster, { kind: 'fail', ...failures[0] }, [
+    ...events,
+    ...promotions,
+  ])
   const condition = joinWords(failures.map(each => describeQuestion({ kind: 'fail', ...each })))
   const dead = failures.flatMap(({ host, tracker }) => (tracker === undefined ? host : []))
   const concerns = sortConcerns([
@@ -71,7 +76,7 @@ export function predictFailure(cluster: Cluster, failures: readonly [Failure, ..
   ])
   const servers = dead.flatMap(each => findServerOn(each, cluster) ?? [])
   return combine(
-    { ...prediction, condition, concerns },
+    { ...prediction, condition, concerns, outcome: prediction.outcome + describePromotions(promotions) },
     servers.map(each => predictServerFailure({ ...cluster, situation: after }, each)),
   )
 }

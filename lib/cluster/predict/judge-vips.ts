@@ -8,6 +8,7 @@ import type { Obstacle } from '../../simulation/vrrp/course.ts'
 import type { Cluster } from '../model/cluster.ts'
 import type { Problem } from '../model/problem.ts'
 import { explainDoubt, type Reason } from './doubts.ts'
+import { explainStandby } from './leaders.ts'
 import { findGap, findSimulated, hasMoved, listNames, type Move } from './moves.ts'
 import { explainStay } from './stay.ts'
 import { findCause, formatPlace, formatSeconds } from './words.ts'
@@ -116,6 +117,7 @@ function explainMove(obstacle: Obstacle, move: Move, cluster: Cluster): Reason {
     because,
     actions: [elsewhere(action)],
     location: place && formatPlace(cluster, place.director, place.mark),
+    ...explainStandby(obstacle, [elsewhere(action)], cluster),
   }
 }
 

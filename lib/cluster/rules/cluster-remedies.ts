@@ -3,6 +3,11 @@ import type { Remedies } from '../../core/remedy.ts'
 import { writeFor } from '../../core/systems.ts'
 import type { clusterRules } from './cluster.ts'
 
+const showScripts = {
+  run: 'journalctl -u keepalived -g VRRP_Script -n 10',
+  text: 'Run it on each director: it shows the last results of the script.',
+}
+
 export const clusterRemedies = {
   'agent-silent': {
     means:
@@ -48,6 +53,41 @@ export const clusterRemedies = {
       {
         text: 'If all directors have the address on purpose, or none, write bound: all or bound: none in the site file.',
       },
+    ],
+  },
+  'no-leader': {
+    means:
+      'The VIP follows the leader of a database, but no director passes the script that tests this role. Clients cannot write.',
+    confirm: [showScripts],
+    fix: [
+      {
+        text: 'If the database has no leader, promote the standby with the newest data. Use the tools of the database.',
+      },
+      { text: 'If it has one, run the script there as its script_user, and read its errors.' },
+    ],
+    never: 'Do not add the VIP by hand, and do not make the script pass on a standby.',
+  },
+  'two-leaders': {
+    means:
+      'Several directors pass the script that only the leader of the database should pass. If both accept writes, their data will differ.',
+    confirm: [showScripts],
+    fix: [
+      {
+        text: 'If the database has two leaders, stop the writes on the one without the VIP. Then make it a standby.',
+      },
+      { text: 'If it has one, correct the script: it must fail on a standby.' },
+    ],
+    never: 'Do not move the VIP before you know which host has the right data.',
+  },
+  'vip-not-on-leader': {
+    means:
+      'The VIP should follow the leader of a database, but it is on a standby. Clients cannot write there.',
+    confirm: [showScripts],
+    fix: [
+      {
+        text: 'Give the script weight 0 on all directors. A small weight or nopreempt keeps the VIP on a former leader.',
+      },
+      { text: 'If keepalived does not run on the leader, start it.' },
     ],
   },
   'vip-not-routed': {

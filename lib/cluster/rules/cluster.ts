@@ -71,6 +71,24 @@ export const clusterRules = {
     when: 'a routed VIP or a floating address fails, although its director has no problem',
     breaks: ['VIP'],
   },
+  'no-leader': {
+    state: 'CRITICAL',
+    clients: 'all fail',
+    when: 'a declared leader script fails on each director',
+    breaks: ['holder', 'VIP'],
+  },
+  'two-leaders': {
+    state: 'CRITICAL',
+    clients: 'nothing yet',
+    when: 'several directors pass a declared leader script',
+    breaks: [],
+  },
+  'vip-not-on-leader': {
+    state: 'CRITICAL',
+    clients: 'some fail',
+    when: 'a director holds a VIP, although it fails the declared leader script',
+    breaks: ['VIP'],
+  },
   'cluster-unreadable': {
     state: 'UNKNOWN',
     when: 'the check cannot read the site file or a keepalived.conf, or it finds nothing to check on this host',

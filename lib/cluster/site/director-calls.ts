@@ -23,6 +23,26 @@ export function optionsOfFile(
   return { ...(config !== undefined && { config }), ...(id !== undefined && { 'config-id': id }) }
 }
 
+/**
+ * The options with which check_lvs_director accepts a standby. Agents before 0.11.0 refuse --leader-script. They can only
+ * ignore all failed scripts, which is the same if they track no other.
+ * @param isForRun the model of the cluster knows the scripts too, so a run needs no option
+ */
+export function optionsOfLeader(
+  { model, description }: Director,
+  site: Site,
+  isForRun: boolean,
+): Call['options'] {
+  const declared = site['leader-scripts']
+  if (declared.length === 0) return {}
+  const tracked = [...model.instances, ...model.syncGroups].flatMap(({ trackScripts }) => trackScripts)
+  // This key of the description came with the same version.
+  const isKnown = description?.model.global.dynamicInterfaces !== undefined
+  if (!isKnown && tracked.length > 0 && tracked.every(({ value }) => declared.includes(value)))
+    return excuse('check_lvs_director', 'script-failed', site)
+  return isKnown || (description === undefined && !isForRun) ? { 'leader-script': declared } : {}
+}
+
 /** The options of check_lvs_director that a description depends on. */
 const forDescription: readonly (keyof typeof directorOptions)[] = ['pid-file', 'log', 'no-log']
 
@@ -36,4 +56,10 @@ export function callOfDescription(given: SiteDirector, site: Site): string[] {
     ([name, value]) => (value === true ? `--${name}` : [`--${name}`, `${value}`]),
   )
   return words.length === 0 ? [] : [check, ...words]
+}
+
+/** The option that switches a rule off. The states of the site file stay. */
+export function excuse(check: string, rule: string, site: Site): Call['options'] {
+  const states: string[] = [dropSwitchedOff(site.options[check]).state ?? []].flat().map(String)
+  return { state: [`${rule}=ok`, ...states] }
 }

@@ -7,6 +7,7 @@ import { clusterOptions, namesCluster, transportIdle } from './options.ts'
 export const failoverOptions = {
   ...directorsOptions,
   preference: { ...clusterOptions.preference, since: undefined, main: true },
+  'leader-script': clusterOptions['leader-script'],
   planned: {
     ...clusterOptions.planned,
     help: 'This director or real server is in maintenance: what follows from its absence is shown, but does not alarm. Repeatable.',

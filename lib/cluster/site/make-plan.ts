@@ -1,9 +1,10 @@
 import { fix } from '../../core/action.ts'
 import type { DescribedModel } from '../../parsers/keepalived/configuration.ts'
+import { findOwnServers } from '../../parsers/keepalived/own-servers.ts'
 import { adviseJoins, adviseNames, adviseOptions, adviseServices } from './advice.ts'
 import { type Call, dropSwitchedOff } from './call.ts'
 import { planFailover, planQuestions } from './cluster-services.ts'
-import { optionsOfFile } from './director-calls.ts'
+import { excuse, optionsOfFile, optionsOfLeader } from './director-calls.ts'
 import {
   type Director,
   type DirectorSource,
@@ -59,8 +60,11 @@ export function makePlan(
   const modelsOf = indexModels(directors)
   const vipNames = new Map(vips.map(({ address, name }) => [address, name]))
   const vipSettings = indexVips(site)
+  const ownServers = new Set(findOwnServers(directors).map(({ address }) => address))
   const planServer = (server: RealServerHost) =>
-    servicesOfRealServer(server, modelsOf(server.addresses), vipNames, site)
+    servicesOfRealServer(server, modelsOf(server.addresses), vipNames, site).map(each =>
+      server.addresses.some(address => ownServers.has(address)) ? allowStandby(each, site) : each,
+    )
   // findOverridden() compares these options with each service.
   const mayWait: boolean = isForRun && site.options.check_lvs_realserver === undefined
   const later = new Map(realServers.flatMap(each => (mayWait && !each.isDirector ? [[each.name, each]] : [])))
@@ -70,7 +74,7 @@ export function makePlan(
   }
 
   const services = [
-    ...directors.flatMap(director => servicesOfDirector(director, balanced.length > 0, site)),
+    ...directors.flatMap(director => servicesOfDirector(director, balanced.length > 0, site, isForRun)),
     ...directors.flatMap((director, at) => compareCopies(director, directors.slice(at + 1), site)),
     ...realServers.filter(({ name }) => !later.has(name)).flatMap(planServer),
     ...vips.filter(({ address }) => vipSettings.get(address)?.ping !== false).map(pingVip),
@@ -181,18 +185,23 @@ const checkAgent = (host: string, groups: readonly string[] = []): PlanService =
 })
 
 /** What the agent of a director checks. Without virtual servers, keepalived only moves VIPs. */
-function servicesOfDirector(director: Director, hasVirtualServers: boolean, site: Site): PlanService[] {
+function servicesOfDirector(
+  director: Director,
+  hasVirtualServers: boolean,
+  site: Site,
+  isForRun: boolean,
+): PlanService[] {
   const { name: host } = director
-  const service = (name: string, check: string): PlanService => ({
+  const service = (name: string, check: string, more?: Call['options']): PlanService => ({
     host,
     name,
     groups: [],
-    call: { check, options: optionsOfFile(check, director, site) },
+    call: { check, options: { ...optionsOfFile(check, director, site), ...more } },
     command: check.replace(/^check_(?:lvs_)?/, 'lvs_'),
   })
   return [
     checkAgent(host),
-    service('Director', 'check_lvs_director'),
+    service('Director', 'check_lvs_director', optionsOfLeader(director, site, isForRun)),
     ...(hasVirtualServers ? [service('IPVS table', 'check_ipvs_drift')] : []),
     service('keepalived.conf', 'check_keepalived_config'),
     service('VIP holders', 'check_vip_conflict'),
@@ -242,6 +251,14 @@ function servicesOfRealServer(
       command: `lvs_realserver_${subject.replaceAll(' ', '_')}`,
     })),
   ]
+}
+
+/** A director that is its own only real server has the VIP only as MASTER. */
+function allowStandby({ call, ...service }: PlanService, site: Site): PlanService {
+  return {
+    ...service,
+    call: call && { ...call, options: { ...call.options, ...excuse(call.check, 'vip-not-bound', site) } },
+  }
 }
 
 function pingVip({ name: host, address }: PlanHost): PlanService {

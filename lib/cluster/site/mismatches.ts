@@ -4,7 +4,7 @@ import { type Director, serversOf, type VirtualService } from './directors.ts'
 import { adviseFloating, listMoving, refuseUnclearFloating } from './floating.ts'
 import { refuseUnknownServices } from './local-services.ts'
 import type { Mismatch, PlanHost, PlanService } from './plan.ts'
-import { refuseUnknownPreferences } from './preferences.ts'
+import { refuseUnknownPreferences, refuseUnknownScripts } from './preferences.ts'
 import { Refusal, refuseUnknown } from './refusal.ts'
 import { parseSiteKey } from './service-key.ts'
 import type { Site } from './site.ts'
@@ -47,6 +47,7 @@ export function findMismatches(
     ...attempt(() => refuseUnknown('vips', named, vips), { lost: lostVips }).map(advise),
     ...attempt(() => refuseUnclearFloating(directors, site)),
     ...attempt(() => refuseUnknownPreferences(directors, site.preferences)),
+    ...attempt(() => refuseUnknownScripts(directors, site['leader-scripts'], 'leader-scripts')),
     ...attempt(() => refuseUnknown('existing-hosts', site['existing-hosts'], hostNames), aboutNames),
   ]
 }

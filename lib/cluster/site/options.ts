@@ -1,3 +1,4 @@
+import { leaderScriptOption } from '../../checks/config-options.ts'
 import { commonOptions, families, type Given, idleOnMetrics } from '../../runtime/cli/common.ts'
 import type { Idle } from '../../runtime/cli/idle.ts'
 import { flag, type Kind, many, single, type Values, withDefault } from '../../runtime/cli/option.ts'
@@ -64,6 +65,7 @@ export const clusterOptions = {
     section: 'Alarms',
     since: '0.9.0',
   }),
+  'leader-script': { ...leaderScriptOption, section: 'Alarms' },
   configuration: flag({
     help: 'Only compare the directors: with each other, with their copies, with the site file and with --generated.',
     section: 'Alarms',
@@ -143,6 +145,7 @@ export const clusterIdle: readonly Idle<ClusterOptions>[] = [
       ...families,
       ...(['config', 'config-id', 'site', 'cluster', 'ssh', 'ssh-option', 'check-nrpe'] as const),
       ...(['planned', 'preference', 'generated', 'shared', 'max-hosts', 'call', 'since'] as const),
+      'leader-script',
     ],
     when: 'with --alarm, which checks nothing',
     applies: ({ alarm }) => alarm !== undefined,
@@ -213,6 +216,7 @@ export const statusOptions = {
   ...directorsOptions,
   planned: clusterOptions.planned,
   preference: clusterOptions.preference,
+  'leader-script': clusterOptions['leader-script'],
   'max-hosts': clusterOptions['max-hosts'],
   call: clusterOptions.call,
   since: clusterOptions.since,
@@ -267,6 +271,7 @@ export const askingOptions = [
   'call',
   'planned',
   'preference',
+  'leader-script',
   'since',
   'state',
   'use-ipv4',

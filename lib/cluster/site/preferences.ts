@@ -25,3 +25,20 @@ export function refuseUnknownPreferences(
     fix('Use the name that the tracker has in keepalived.conf, or remove this preference'),
   ])
 }
+
+/** Refuses a leader script that no director tracks. */
+export function refuseUnknownScripts(
+  directors: readonly DirectorSource[],
+  scripts: readonly string[],
+  setting: string,
+): void {
+  if (scripts.length === 0 || directors.some(each => !each.description && !each.copy)) return
+  const blocks = directors.flatMap(({ model }) => [...model.instances, ...model.syncGroups])
+  const tracked = [...new Set(blocks.flatMap(({ trackScripts }) => trackScripts.map(({ value }) => value)))]
+  const unknown = scripts.find(each => !tracked.includes(each))
+  if (unknown === undefined) return
+  const advice = tracked.length === 0 ? '' : `, ${advise(unknown, tracked)}`
+  throw new Refusal(`${setting}: no director tracks the script ${quote(unknown)}${advice}`, [
+    fix('Use the name of its vrrp_script in keepalived.conf'),
+  ])
+}

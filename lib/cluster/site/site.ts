@@ -168,6 +168,13 @@ export const siteSchema = z.strictObject({
     .describe(
       'Services, or VIPs with all their services, whose failover you have tested. Predictions then trust the steps that no check can see.',
     ),
+  'leader-scripts': z
+    .array(text.regex(/^[^\s,]+$/, 'expected the name of a vrrp_script, such as chk_leader'))
+    .max(100)
+    .default([])
+    .describe(
+      'Tracked scripts that only the leader of a database passes: they fail on each standby on purpose.',
+    ),
   options: z
     .record(z.string(), options)
     .default({})

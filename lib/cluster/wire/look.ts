@@ -88,6 +88,8 @@ export const lookSchema = z.object({
   preferences: names.optional(),
   /** The services and VIPs for which the user vouches, as the site file names them. */
   failoverTested: names.optional(),
+  /** Tracked scripts that only the leader of a database passes. */
+  leaderScripts: names.optional(),
   /** The rules that the site file has switched off for check_lvs_failover. */
   accepted: names.optional(),
   /** The words that name this cluster on a command line: `--site shop.yaml`. */

@@ -125,9 +125,9 @@ function validatePast(values: StatusOptions): string | undefined {
   if (values.at !== undefined && values.every !== undefined) return 'use only one of --at and --every'
   if (!values.history) return undefined
   if (values.output === 'prometheus') return '--history has no metrics: use --output text or json'
-  const other = (['at', 'from', 'every', 'html', 'save', 'call', 'planned', 'preference'] as const).find(
-    name => [values[name] ?? []].flat().length > 0,
-  )
+  const other = (
+    ['at', 'from', 'every', 'html', 'save', 'call', 'planned', 'preference', 'leader-script'] as const
+  ).find(name => [values[name] ?? []].flat().length > 0)
   return other && `use only one of --history and --${other}`
 }
 

@@ -83,13 +83,14 @@ export function mentionMoment(
   return { ...result, stdout: write(formatSpan(span) + source) + result.stdout }
 }
 
-function addOptions(look: Look, { planned, preference }: ClusterOptions): Look {
-  if (planned.length + preference.length === 0) return look
+function addOptions(look: Look, { planned, preference, 'leader-script': scripts }: ClusterOptions): Look {
+  if (planned.length + preference.length + scripts.length === 0) return look
   const found = findPlannedHosts(
     { planned: [], downtimes: [...(look.planned ?? []), ...planned] },
     look.layout,
   )
-  return { ...look, ...found, preferences: [...(look.preferences ?? []), ...preference] }
+  const leaderScripts = [...(look.leaderScripts ?? []), ...scripts]
+  return { ...look, ...found, leaderScripts, preferences: [...(look.preferences ?? []), ...preference] }
 }
 
 export function lacksHost({ problem, layout }: Look, host: string): boolean {

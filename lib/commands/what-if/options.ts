@@ -33,6 +33,7 @@ export const whatIfOptions = {
     since: '0.11.0',
   }),
   preference: { ...clusterOptions.preference, section, since: undefined },
+  'leader-script': { ...clusterOptions['leader-script'], section },
   planned: {
     ...clusterOptions.planned,
     help: 'This other host is in maintenance, so --stop, --reboot and --restart must not rely on it. Repeatable.',

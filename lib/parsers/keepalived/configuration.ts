@@ -209,6 +209,8 @@ const checker = z.object({
 const realServer = server.extend({
   weight: amount,
   checkers: list(checker, 1_000),
+  /** Absent before 0.11.0. */
+  notifiesDown: flag,
   ...balancing.realServer.shape,
 })
 

@@ -244,6 +244,8 @@ export interface RealServer {
    */
   readonly dynamicWeight: boolean
   readonly inhibitOnFailure: boolean
+  /** It has a script in notify_down. */
+  readonly notifiesDown?: true
   readonly upper: number
   readonly lower: number
   readonly checkers: readonly Checker[]

@@ -21,6 +21,7 @@ import {
   seen,
   troubled,
   withChanges,
+  withFailedScript,
   withGap,
   withSecond,
   withSetting,
@@ -38,6 +39,16 @@ const well = (
   facts,
   state: 'OK',
   names: [`VI_1 ${role}`],
+})
+
+test('--leader-script accepts its script on a standby, unless no host answers for the VIP', async () => {
+  const stateOf = async (name: string, answerer: 'another host' | 'nobody') => {
+    const facts = backup(loggedRole('FAULT', 720), withFailedScript(720, answerer))
+    return (await judge(check, { argv: ['--leader-script', name], facts })).state
+  }
+  expect(await stateOf('chk_haproxy', 'another host')).toBe('OK')
+  expect(await stateOf('chk_leader', 'another host')).toBe('WARNING')
+  expect(await stateOf('chk_haproxy', 'nobody')).toBe('CRITICAL')
 })
 
 /** A director that should be MASTER, some seconds after the start of keepalived and of the host. */

@@ -260,7 +260,14 @@ export const rolesRemedies = {
     means:
       'The service behind the VIPs does not work on this director. Another director serves the clients. If it fails too, nobody does.',
     confirm: [showResults, showScript],
-    fix: [startService, repairScript, allowFailure],
+    fix: [
+      startService,
+      repairScript,
+      allowFailure,
+      {
+        text: 'If only the leader of a database passes it, add it to leader-scripts: in the site file, or use --leader-script.',
+      },
+    ],
     never:
       'Do not make the script succeed without the service: the VIPs would move to a host that cannot serve.',
   },

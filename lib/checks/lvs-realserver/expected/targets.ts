@@ -38,6 +38,7 @@ export function targetsOfOptions({ vips, ports, method }: Named): Target[] {
 export function targetsOfModel(model: DescribedModel, own: ReadonlySet<string>, named: Named): Expected {
   const targets = new Map<string, Target>()
   const marks = new Set<number>()
+  const unshared = new Set<string>()
   let [excess, hasNamedMark] = [false, false]
   let seen = 0
   const add = (target: Target) => {
@@ -55,6 +56,8 @@ export function targetsOfModel(model: DescribedModel, own: ReadonlySet<string>, 
       const vips = isMark
         ? named.vips.filter(each => parseAddress(each)?.family === service.family)
         : [service.address]
+      if (block.realServers.length === 1 && block.realServers[0]?.notifiesDown)
+        for (const vip of vips) unshared.add(vip)
       hasNamedMark ||= isMark && vips.length > 0
       for (const { address: rip, method, ...server } of servers) {
         if (isMark && vips.length === 0 && method !== 'NAT') marks.add(service.mark)
@@ -81,6 +84,7 @@ export function targetsOfModel(model: DescribedModel, own: ReadonlySet<string>, 
     gateways,
     marks: [...marks],
     excess,
+    ...(unshared.size > 0 && { unshared: [...unshared] }),
     ...(directors.size > 0 && { directors: [...directors] }),
   }
 }

@@ -1,4 +1,4 @@
-import type { BlockDraft, Keywords, RootKeywords } from '../keyword.ts'
+import type { BlockDraft, Keywords, RootKeywords, Value } from '../keyword.ts'
 import { block } from '../reader.ts'
 import { flag, onOff, shortName, single, text, unsignedMax, whole } from '../value.ts'
 import { notify } from '../values/scripts.ts'
@@ -33,6 +33,13 @@ const script = {
   value: notify('unreadable-script'),
 } as const
 
+const takeNotifyDown: Value<RealServerDraft>['take'] = (draft, ...rest) => {
+  const { length } = draft.scripts
+  const result = script.value.take(draft, ...rest)
+  if (draft.scripts.length > length) draft.notifiesDown = true
+  return result
+}
+
 /** Settings that real servers inherit from their virtual server, and checkers from their real server. */
 const common: Keywords<TimingDraft> = {
   retry: { missing: 'exits', value: whole(1, unsignedMax, 'retry'), strict: true },
@@ -51,7 +58,7 @@ const realServer: Keywords<RealServerDraft> = {
   lthreshold: { missing: 'exits', value: whole(0, unsignedMax, 'lower') },
   inhibit_on_failure: { value: onOff('inhibit') },
   notify_up: script,
-  notify_down: script,
+  notify_down: { ...script, value: { ...script.value, take: takeNotifyDown } },
   alpha: { value: onOff('alpha') },
   ...checkerKeywords,
 }

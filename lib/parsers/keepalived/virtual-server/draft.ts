@@ -120,6 +120,7 @@ export interface SorryDraft extends ServerDraft {
 export interface RealServerDraft extends ServerDraft, TimingDraft {
   readonly world: CheckerWorld
   readonly scripts: Script[]
+  notifiesDown?: true
   weight?: Written<number>
   inhibit?: Written<boolean>
   alpha?: Written<boolean>

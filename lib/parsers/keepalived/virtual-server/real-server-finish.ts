@@ -43,6 +43,7 @@ export function finishRealServer(
     weight: weightOf(draft, outer),
     dynamicWeight: draft.checkers.some(checker => checker.dynamic),
     inhibitOnFailure: (draft.inhibit ?? outer.inhibit)?.value === true,
+    ...(draft.notifiesDown && { notifiesDown: true }),
     upper: draft.upper?.value ?? 0,
     lower: draft.lower?.value ?? 0,
     checkers: draft.checkers.map(checker => finishChecker(checker, draft, outer)),

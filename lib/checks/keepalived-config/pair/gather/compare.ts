@@ -5,13 +5,17 @@ import { contrast, type Difference, difference, missing } from './difference.ts'
 import { compareGroups } from './groups.ts'
 import { compareInstances } from './instances.ts'
 import { matchInstances } from './match.ts'
-import { compareServers } from './servers.ts'
+import { type Addresses, compareServers } from './servers.ts'
 
 type Global = DescribedModel['global']
 type SyncDaemon = NonNullable<Global['syncDaemon']>['value']
 
 /** Where the configurations of two directors do not fit together. Compares passwords, but never shows them. */
-export function compareModels(own: DescribedModel, peer: DescribedModel): Difference[] {
+export function compareModels(
+  own: DescribedModel,
+  peer: DescribedModel,
+  addresses: Addresses = {},
+): Difference[] {
   const { pairs, ownOnly, peerOnly } = matchInstances(own.instances, peer.instances)
   return [
     ...compareRouterIds(own.global, peer.global),
@@ -20,7 +24,7 @@ export function compareModels(own: DescribedModel, peer: DescribedModel): Differ
     ...peerOnly.map(each => reportMissing(each, 'peer')),
     ...pairs.flatMap(([here, there]) => compareInstances(here, there)),
     ...compareGroups(own, peer, pairs),
-    ...compareServers(own, peer),
+    ...compareServers(own, peer, addresses),
   ]
 }
 

@@ -5,7 +5,11 @@ import type {
   DescribedVirtualServer,
 } from '../../../../parsers/keepalived/configuration.ts'
 import type { Target } from '../../../../parsers/keepalived/model.ts'
+import { areOwnServers } from '../../../../parsers/keepalived/own-servers.ts'
 import { contrast, type Difference, difference, missing, pairUp } from './difference.ts'
+
+/** Those of two directors, as far as they are known. */
+export type Addresses = Readonly<Partial<Record<'own' | 'peer', readonly string[]>>>
 
 /** A service of a director: one target of a virtual server. */
 interface Service {
@@ -15,7 +19,11 @@ interface Service {
 }
 
 /** Compares virtual servers service by service: one director may have them in a group, the other one by one. */
-export function compareServers(own: DescribedModel, peer: DescribedModel): Difference[] {
+export function compareServers(
+  own: DescribedModel,
+  peer: DescribedModel,
+  addresses: Addresses,
+): Difference[] {
   const { both, surplus } = pairUp(listServices(own), listServices(peer), ({ name }) => name)
   // Each pair of virtual servers is compared once, however many services they share.
   const seen = new Map<DescribedVirtualServer, Set<DescribedVirtualServer>>()
@@ -27,7 +35,12 @@ export function compareServers(own: DescribedModel, peer: DescribedModel): Diffe
   return [
     ...pairs.flatMap(([a, b]) => [
       ...compareSettings(a.name, a.server, b.server),
-      ...compareRealServers(a.name, a.server, b.server),
+      ...(areOwnServers([
+        { block: a.server, model: own, addresses: addresses.own },
+        { block: b.server, model: peer, addresses: addresses.peer },
+      ])
+        ? []
+        : compareRealServers(a.name, a.server, b.server)),
     ]),
     ...surplus.map(({ item: { name, target }, has }) =>
       missing('pair-virtual-server', `virtual server ${name}`, { has, mark: target.mark }),

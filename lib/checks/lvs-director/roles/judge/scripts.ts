@@ -1,11 +1,11 @@
 import { fix, type Hint, look, runCommand } from '../../../../core/action.ts'
 import { describeAge } from '../../../../core/days.ts'
-import type { Finding } from '../../../../core/finding.ts'
+import { type Finding, state } from '../../../../core/finding.ts'
 import { say, spell } from '../../../../core/phrase.ts'
 import { joinWords, withVerb } from '../../../../core/text.ts'
 import type { Trouble } from '../../../../parsers/log/event.ts'
 import { aboutInstances, type DirectorView, type InstanceView, namesOf } from '../../director-view.ts'
-import { addressesOf, nameAddresses } from '../../words.ts'
+import { addressesOf, describeLeaderHint, nameAddresses } from '../../words.ts'
 import type { StoppedProgram } from '../facts.ts'
 import { report } from '../rules.ts'
 import { holdingsOf } from '../vip-locations.ts'
@@ -20,7 +20,10 @@ export function judgeScripts(view: DirectorView): Finding[] {
   const { log, absent, expected, instances } = view
   const failed = log?.lasting?.filter(({ id }) => id === 'script-failed') ?? []
   if (absent) return []
-  const alike = Map.groupBy(failed, script => namesOf(usersOf(script, instances)).join())
+  const alike = Map.groupBy(
+    failed,
+    script => `${isOfLeader(script, instances)} ${namesOf(usersOf(script, instances))}`,
+  )
   return [...alike.values()].flatMap(scripts => {
     const users = scripts.slice(0, 1).flatMap(script => usersOf(script, instances))
     // After a reload, the log also mentions scripts that no instance tracks any more.
@@ -39,6 +42,10 @@ export function describeScripts({ log, started, instances }: DirectorView): stri
   return [
     `the log begins after the start of keepalived: it may lack an earlier failure of ${joinWords(names)}`,
   ]
+}
+
+function isOfLeader(script: Trouble, instances: readonly InstanceView[]): boolean {
+  return instances.some(({ leaderScripts }) => leaderScripts.includes(script))
 }
 
 function usersOf(script: Trouble, instances: readonly InstanceView[]): readonly InstanceView[] {
@@ -115,9 +122,22 @@ function judgeFailed(
       values: { ...values, holder: 'this host' },
     })
   }
-  if (answered.length === 0) return report('script-failed', text, facts)
+  if (scripts.every(each => isOfLeader(each, users)))
+    return state(
+      'OK',
+      `this host is not the leader: ${withVerb(names, 'fails', 'fail')}, as on each standby`,
+      { details },
+    )
+  const mayBeMeant = names.length === 1 && stopped === undefined && held.length === 0 && silent.length === 0
+  const declare =
+    mayBeMeant && !view.options['leader-script'].includes(`${names}`)
+      ? [fix(describeLeaderHint(`${names}`))]
+      : []
+  const actions = [...(facts.actions ?? []), ...declare].slice(0, 2)
+  if (answered.length === 0) return report('script-failed', text, { ...facts, actions })
   return report('script-failed', say`${text}, but another host answers for ${joinWords(answered)}`, {
     ...facts,
+    actions,
     values: { ...values, holder: 'another host' },
   })
 }

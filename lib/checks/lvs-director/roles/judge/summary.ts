@@ -21,7 +21,9 @@ function summarizeInstance(instance: InstanceView): string {
   return `${expected.name} ${holdingsOf(locations).length} of ${locations.length} VIPs`
 }
 
-export function nameRole({ role, downInterfaces, log, failedScripts }: InstanceView): string {
+export function nameRole({ role, downInterfaces, log, failedScripts, leaderScripts }: InstanceView): string {
+  const isStandby = leaderScripts.length > 0 && leaderScripts.length === failedScripts.length
+  if (role === 'BACKUP' && isStandby && downInterfaces.length === 0) return 'standby'
   // If a script has failed since the start, the instance is in FAULT state, but the log does not mention it.
   if (role === 'unknown' || (role === 'BACKUP' && failedScripts.length > 0))
     return log?.last?.to ?? 'without VIPs'

@@ -1,0 +1,87 @@
+/** VIPs that follow the leader of a database. The database chooses a new one after a failure, but not if keepalived stops. */
+
+import { describeLeaderHint } from '../../checks/lvs-director/words.ts'
+import { type Action, elsewhere, fix } from '../../core/action.ts'
+import { joinWords } from '../../core/text.ts'
+import type { Director, Event, Situation } from '../../simulation/situation.ts'
+import type { Obstacle } from '../../simulation/vrrp/course.ts'
+import type { Cluster } from '../model/cluster.ts'
+import type { Problem } from '../model/problem.ts'
+import { listFollowers } from '../model/problems/leaders.ts'
+import { findSimulated, hasMoved, listNames, type Move } from './moves.ts'
+
+function fails({ failing }: Director, script: string): boolean {
+  return failing.some(({ kind, name }) => kind === 'script' && name === script)
+}
+
+/** The standbys that begin to pass a leader script, because these events end its only leader. */
+export function listPromotions({ leaderships, situation }: Cluster, events: readonly Event[]): Event[] {
+  return leaderships.flatMap(({ script }): Event | [] => {
+    const members = situation.directors.filter(
+      ({ keepalived, model }) => keepalived === 'running' && listFollowers(model, script).length > 0,
+    )
+    const isLost = ({ name, model }: Director): boolean =>
+      events.some(event => {
+        if (event.director !== name || event.kind !== 'fails')
+          return event.director === name && event.kind === 'dies'
+        const own = listFollowers(model, script).map(each => each.interface?.value)
+        return (event.tracker.kind === 'interface' ? own : [script]).includes(event.tracker.name)
+      })
+    const leaders = members.filter(each => !fails(each, script))
+    const next = members.find(each => !isLost(each))
+    if (next === undefined || leaders.length === 0 || !leaders.every(isLost)) return []
+    return { kind: 'recovers', director: next.name, tracker: { kind: 'script', name: script } }
+  })
+}
+
+/** Follows the outcome. The time that the database needs is unknown. */
+export function describePromotions(promotions: readonly Event[]): string {
+  const names = joinWords([...new Set(promotions.map(({ director }) => director))])
+  return names && ` after the database has made ${names} its leader`
+}
+
+function adviseSwitch(director: string): Action {
+  return elsewhere(fix(`Make ${director} the leader of the database first`))
+}
+
+/** If only scripts keep a standby from taking over: the reason for declared ones, and for others how to declare them. */
+export function explainStandby(
+  obstacle: Obstacle,
+  actions: readonly Action[],
+  { leaderships, situation }: Cluster,
+): Partial<Pick<Problem, 'because' | 'actions' | 'isByDesign'>> {
+  const [only, other] = obstacle.kind === 'FAULT' ? obstacle.failing : []
+  const standby = findSimulated(situation, obstacle.director)
+  if (only === undefined || other !== undefined || standby === undefined || !fails(standby, only.name))
+    return {}
+  if (!leaderships.some(({ script }) => script === only.name))
+    return { actions: [...actions, elsewhere(fix(describeLeaderHint(only.name)))] }
+  const because = `${standby.name} is not the leader: ${only.name} fails there`
+  return { because, actions: [adviseSwitch(standby.name)], isByDesign: true }
+}
+
+/** With a weight, a standby can become MASTER although it is not the leader. */
+export function judgeLeaders(moves: readonly Move[], after: Situation, { leaderships }: Cluster): Problem[] {
+  return leaderships.flatMap(({ script }) =>
+    after.directors.flatMap((director): Problem | [] => {
+      const { name: host, model } = director
+      const own = listFollowers(model, script).flatMap(each => [
+        each.name,
+        ...each.vips.map(vip => vip.address),
+      ])
+      const arrived = moves.filter(
+        each => hasMoved(each) && each.after.includes(host) && own.includes(each.vips[0] ?? each.instance),
+      )
+      if (arrived.length === 0 || !fails(director, script)) return []
+      return {
+        rule: 'service-would-fail',
+        state: 'CRITICAL',
+        text: `${host} takes over ${joinWords(arrived.flatMap(listNames), 3)}, although it is not the leader`,
+        because: `the leader script ${script} fails there`,
+        actions: [adviseSwitch(host)],
+        about: { host, vips: arrived.flatMap(({ vips }) => vips), trackers: [script] },
+        values: { reason: 'not the leader', director: host },
+      }
+    }),
+  )
+}
