@@ -62,9 +62,10 @@ test('in the lab, the time of the last failover moves with each failover, and on
 
 test('a failover that only the former MASTER reports has no exact time', () => {
   const past = { upsets: [], idle: { seconds: 60, isExact: true } }
-  const views = healthy.views.map(view =>
-    view.host === 'd2' ? { ...view, instances: view.instances?.map(each => ({ ...each, past })) } : view,
-  )
+  const views = healthy.views.map(view => ({
+    ...view,
+    instances: view.instances?.map(each => ({ ...each, past: view.host === 'd2' ? past : undefined })),
+  }))
   expect(measureCluster(makeCluster({ ...healthy, views })).takeovers).not.toEqual([])
   expect(renderMetrics({ ...healthy, views })).not.toMatch(/failover_timestamp|master_since/)
 })
