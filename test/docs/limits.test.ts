@@ -55,6 +55,7 @@ test.each<[row: string, ...values: (string | number)[]]>([
     'the boot',
     ...pick('probe/host/boot/files most', 0, 1),
     'probe/host/boot/units mostUnits',
+    'probe/host/boot/programs mostSteps',
     'probe/host/boot/network mostProfiles',
     'cluster/agent/boot/find/services mostPorts',
   ],

@@ -12,9 +12,13 @@ import { unpackOutline } from '../../lib/cluster/wire/description/outline.ts'
 import { pack, unpack } from '../../lib/cluster/wire/description/pack.ts'
 import { readDescription } from '../../lib/cluster/wire/description/read.ts'
 import { splitAnswers } from '../../lib/cluster/wire/envelope.ts'
+import { listChanges } from '../../lib/parsers/host/boot/commands.ts'
+import { listEntries, listLines } from '../../lib/parsers/host/boot/lines.ts'
 import { listStanzas } from '../../lib/parsers/host/boot/network-files.ts'
-import { listCommands, listLines, listReferences } from '../../lib/parsers/host/boot/script.ts'
+import { parseSavedIptables, parseSavedNft } from '../../lib/parsers/host/boot/saved-rules.ts'
 import { findTextFlaw } from '../../lib/parsers/host/boot/script-flaw.ts'
+import { expandWord, parseShell } from '../../lib/parsers/host/boot/shell.ts'
+import { parseUnitFile } from '../../lib/parsers/host/boot/unit-file.ts'
 import { summarizeConnections } from '../../lib/parsers/ipvs/connection-sample.ts'
 import { play } from '../../lib/simulation/vrrp/play.ts'
 import { describeConfig } from '../cluster/description/support.ts'
@@ -96,8 +100,11 @@ export const predictionTargets: readonly Target[] = [
       const lines = listLines(input, '/etc/rc.local')
       return [
         listStanzas(lines),
-        lines.map(listCommands),
-        lines.map(listReferences),
+        lines.map(({ text }) => [listChanges(text), expandWord(text, name => name)]),
+        parseShell(input, true),
+        parseUnitFile(listEntries(lines), 'vip.service'),
+        parseSavedNft(input),
+        parseSavedIptables([input], 4),
         findTextFlaw(input, 0o755, 'kernel'),
       ]
     },

@@ -47,7 +47,7 @@ export const directReaders: readonly string[] = [
   'probe/host/adverts.ts',
   'probe/host/arp.ts',
   'probe/host/boot/files.ts',
-  'probe/host/boot/network.ts',
+  'probe/host/boot/rules.ts',
   'probe/host/dmesg.ts',
   'probe/host/drop-ins.ts',
   'probe/host/filter-program.ts',

@@ -29,7 +29,7 @@ interface BootOptions {
  */
 export class Network<Name extends string> implements AsyncDisposable {
   private readonly addresses: Readonly<Record<Name, string>>
-  private readonly segment: Namespace = makeNamespace()
+  readonly segment: Namespace = makeNamespace()
   private readonly hosts: BootedHost[] = []
 
   /** All addresses are in the same /24. Each host finds them in its /etc/hosts. */

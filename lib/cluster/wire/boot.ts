@@ -2,7 +2,7 @@
 
 import * as z from 'zod'
 import { clean } from '../../core/text.ts'
-import { type Obstacle, reasons } from '../../probe/host/boot/source.ts'
+import { type Obstacle, reasons } from '../../probe/host/boot/effect.ts'
 import { type Outcome, success } from '../../probe/outcome.ts'
 import { readEnvelope } from './envelope.ts'
 import { flag, gap, type KeysOf, longText, type TypeOf } from './fields.ts'
@@ -27,8 +27,9 @@ const need = z.object({
     'interface',
     'gateway',
     'mark',
+    'filter',
   ]),
-  /** `keepalived`, `TCP 80`, `net.ipv4.ip_forward`, `ip_vs_ftp`, an address, an interface, the number of a mark. */
+  /** `keepalived`, `TCP 80`, `net.ipv4.ip_forward`, `ip_vs_ftp`, an address, an interface, the number of a mark, `TCP 80 to 192.0.2.10`. */
   name: word,
   /** Of a setting. */
   value: z
@@ -69,6 +70,8 @@ export type BootFact = TypeOf<typeof fact>
 
 const answer = z.object({
   facts: z.array(fact).max(mostFacts),
+  /** The facts of the kind `filter`. A monitoring host before 0.11.0 would report them as unknown. */
+  filter: z.array(fact).max(mostFacts).optional().catch(undefined),
   gaps: z.array(gap).max(100),
   hasSystemd: z.boolean(),
   /** With reload_check_config, every mistake in keepalived.conf prevents the start. `insecure`: it has scripts, but no enable_script_security. */
@@ -90,5 +93,6 @@ export function readBootAnswer(output: string): Outcome<HeardBoot> | undefined {
   const { data } = heard.safeParse(sent.value)
   if (data === undefined) return undefined
   const facts = data.facts.filter(each => each !== undefined)
-  return success({ ...data, facts, unknown: data.facts.length - facts.length })
+  const { filter = [], ...rest } = data
+  return success({ ...rest, facts: [...facts, ...filter], unknown: data.facts.length - facts.length })
 }

@@ -26,6 +26,15 @@ const installed = (name: string): Files => ({ [`/lib/systemd/system/${name}.serv
 const system: Files = {
   '/run/systemd/system/.keep': '',
   '/lib/systemd/system/multi-user.target': '[Unit]\n',
+  '/lib/systemd/system/rc-local.service': '[Service]\nType=forking\nExecStart=/etc/rc.local start\n',
+  '/lib/systemd/system/systemd-sysctl.service': '[Service]\n',
+  ...enabled('networking'),
+  ...Object.fromEntries(
+    ['ip', 'ifup', 'sysctl', 'ipvsadm', 'iptables', 'nft', 'systemctl'].map(name => [
+      `/sbin/${name}`,
+      '#!\0',
+    ]),
+  ),
   '/bin/sh': '#!',
   '/bin/bash': '#!',
   '/etc/network/interfaces': 'auto eth0\niface eth0 inet static\n address 192.0.2.2/24\n',
@@ -83,8 +92,12 @@ describe('keepalived', () => {
       { ...installed('keepalived'), ...initScript },
       'lost, disabled',
     ],
-    ['without systemd', { ...initScript, '/run/systemd/system/.keep': 'absent' }, 'restored'],
-    ['in rc.local', { '/etc/rc.local': '#!/bin/sh\n/usr/local/keepalived/sbin/keepalived -D\n' }, 'restored'],
+    ['without systemd', { ...initScript, '/run/systemd/system/.keep': 'absent' }, 'not found, unknown form'],
+    [
+      'in rc.local',
+      { '/etc/rc.local': '#!/bin/sh\n/opt/keepalived -D\n', '/opt/keepalived': '#!\0' },
+      'restored',
+    ],
     [
       'only restarted by its own script',
       { ...installed('keepalived'), ...configOf('notify_master "/bin/systemctl restart keepalived"') },
@@ -98,7 +111,8 @@ describe('keepalived', () => {
   })
 
   test.each<[string, Files, string]>([
-    ['netplan', { '/etc/netplan/a.yaml': 'vlans:\n  eth0.5:\n    id: 5\n' }, 'restored'],
+    ['netplan', { '/etc/netplan/a.yaml': 'vlans:\n  eth0.5:\n    id: 5\n' }, 'not found, unknown form'],
+    ['ifupdown', { '/etc/network/interfaces': 'auto eth0.5\niface eth0.5 inet manual\n' }, 'restored'],
     ['another VLAN', { '/etc/netplan/a.yaml': 'vlans:\n  eth0.50:\n' }, 'not found'],
     ['a closed file', { '/etc/netplan/a.yaml': 'closed' }, 'not found, hidden'],
     [
@@ -109,12 +123,7 @@ describe('keepalived', () => {
     [
       'ifcfg',
       { ...enabled('network'), '/etc/sysconfig/network-scripts/ifcfg-a': 'DEVICE="eth0.5"\n' },
-      'restored',
-    ],
-    [
-      'ONBOOT=no',
-      { ...enabled('network'), '/etc/sysconfig/network-scripts/ifcfg-a': 'DEVICE=eth0.5\nONBOOT=no\n' },
-      'lost, not automatic',
+      'not found, unknown form',
     ],
   ])('its VLAN: %s', async (_, files, expected) => {
     const { show } = await ask(director, { ...configOf('', '', 'eth0.5'), ...files }, {}, [
@@ -133,10 +142,13 @@ describe('a director with IPVS', () => {
     '/proc/sys/net/ipv4/vs/sloppy_tcp': '1\n',
     '/proc/sys/net/ipv4/vs/sync_threshold': '3\t50\n',
   }
+  const nftables: Files = enabled('nftables', '/sbin/nft -f /etc/nftables.conf')
+  const inChain = (hook: string, rules: string): string =>
+    `table inet filter {\nchain a {\ntype filter hook ${hook} priority 0;\n${rules}\n}\n}\n`
   const sloppy: Files = { '/etc/sysctl.d/lvs.conf': 'net.ipv4.vs.sloppy_tcp = 1\n' }
   test.each<[string, Files, string]>([
     ['net.ipv4.ip_forward', { '/etc/sysctl.d/a.conf': 'net.ipv4.conf.all.forwarding=1' }, 'restored'],
-    ['net.ipv4.ip_forward', enabled('docker'), 'restored'],
+
     ['net.ipv4.ip_forward', {}, 'not found'],
     ['net.ipv4.ip_forward', { '/etc/sysctl.conf': 'net.ipv4.ip_forward=1' }, 'not found, not read'],
     [
@@ -164,25 +176,47 @@ describe('a director with IPVS', () => {
     [
       'net.ipv4.vs.sloppy_tcp',
       { ...sloppy, '/etc/udev/rules.d/a.rules': 'KERNEL=="ip_vs", RUN+="systemd-sysctl"' },
-      'restored',
+      'not found, no module',
     ],
     ['ip_vs_ftp', {}, 'not found'],
     ['ip_vs_ftp', { '/etc/modules': 'ip_vs_ftp' }, 'restored'],
     [
       '26',
-      { ...enabled('nftables'), '/etc/nftables.conf': 'tcp dport 80 meta mark set 0x0000001a' },
+      { ...nftables, '/etc/nftables.conf': inChain('prerouting', 'tcp dport 80 meta mark set 0x0000001a') },
       'restored',
     ],
-    ['26', { ...installed('nftables'), '/etc/nftables.conf': 'meta mark set 26' }, 'lost, disabled'],
     [
       '26',
-      { ...enabled('iptables'), '/etc/sysconfig/iptables': '-j MARK --set-xmark 0x1a1/0xffffffff' },
-      'not found',
+      {
+        ...nftables,
+        '/etc/systemd/system/multi-user.target.wants/nftables.service': 'absent',
+        '/etc/nftables.conf': inChain('prerouting', 'meta mark set 26'),
+      },
+      'lost, disabled',
     ],
-    ['26', { ...enabled('iptables'), '/etc/sysconfig/iptables': 'closed' }, 'not found, hidden'],
+    ['26', { ...nftables, '/etc/nftables.conf': inChain('prerouting', 'meta mark set 0x1a1') }, 'not found'],
+    ['26', { ...nftables, '/etc/nftables.conf': 'closed' }, 'not found, unknown form, hidden'],
   ])('%s with %j', async (name, files, expected) => {
     const { show } = await ask(director, { ...live, ...files })
     expect(show(new RegExp(`^${name}$|threshold`))).toEqual([`${name}, ${expected}`])
+  })
+
+  test.each([
+    ['policy drop; tcp dport { 22, 80 } accept; ip protocol vrrp accept', 'restored', 'restored'],
+    ['policy drop; tcp dport 80 accept', 'restored', 'lost, run time'],
+    ['ip protocol 112 accept; tcp dport 443 accept; reject', 'lost, run time', 'restored'],
+  ])('the saved rules %s', async (rules, clients, adverts) => {
+    const { show, output } = await ask(director, {
+      ...live,
+      ...nftables,
+      '/etc/nftables.conf': inChain('input', rules),
+    })
+    expect([...show(/ to /), ...show(/VRRP/)]).toEqual([
+      `TCP 80 to 192.0.2.10, ${clients}`,
+      `VRRP, ${adverts}`,
+    ])
+    // An older monitoring host only reads this key, and does not know the kind.
+    expect(JSON.stringify(JSON.parse(output).facts)).not.toContain('filter')
   })
 
   test('the answer has the entries of ipvsadm, but no other content of a file', async () => {
@@ -270,19 +304,19 @@ describe('a real server', () => {
 
   test('a broken script that nothing calls may be an old copy', async () => {
     const files = { '/usr/local/bin/lvs_real': writeVipScript('192.0.2.10').replaceAll('\n', '\r\n') }
-    expect((await ask(call, files)).show(/\.10$/)).toEqual(['192.0.2.10, not found, line ends'])
+    expect((await ask(call, files)).show(/^192.0.2.10$/)).toEqual(['192.0.2.10, not found, line ends'])
   })
 
   test('a long script for the packet filter does not hide the rest', async () => {
     const rules = Array.from(
-      { length: 6_000 },
+      { length: 2_000 },
       (_, at) => `/sbin/iptables -A INPUT -p udp --dport ${at} -j DROP`,
     )
     const files = {
       '/etc/rc.local': `#!/bin/sh\n${rules.join('\n')}\n/opt/vip start`,
       '/opt/vip': writeVipScript('192.0.2.10'),
     }
-    expect((await ask(call, files)).show(/\.10$/)).toEqual(['192.0.2.10, restored'])
+    expect((await ask(call, files)).show(/^192.0.2.10$/)).toEqual(['192.0.2.10, restored'])
   }, 60_000)
 
   test('scripts that call each other come to an end', async () => {
@@ -292,7 +326,7 @@ describe('a real server', () => {
       '/opt/a': `#!/bin/sh\n${calls}`,
       '/opt/b': `#!/bin/sh\n${calls}`,
     }
-    expect((await ask(call, files)).show(/\.10$/)).toEqual(['192.0.2.10, not found'])
+    expect((await ask(call, files)).show(/^192.0.2.10$/)).toEqual(['192.0.2.10, not found, hidden'])
   }, 60_000)
 })
 

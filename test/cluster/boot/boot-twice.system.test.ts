@@ -77,7 +77,7 @@ need(...bootNeeds)('a host with systemd, and an agent without root', () => {
     await host.reboot()
     afterBoot = await listLive(host)
     await host.shell(byHand)
-    answer = await askAgent(host, ...calls)
+    answer = await askAgent(host, calls)
   }, 600_000)
   afterAll(() => stack.disposeAsync(), 120_000)
 
@@ -106,9 +106,9 @@ need(...bootNeeds)('a host with systemd, and an agent without root', () => {
 
   test('after the printed commands, the agent finds everything, and a second boot brings it', async () => {
     const open = answer.facts.filter(({ effect }) => effect !== 'restored')
-    const commands = open.map(fact => makePermanent([fact], true)[0]?.command ?? 'ln -s bash /bin/ksh93')
-    await host.shell([...new Set(commands)].map(clean).join('\n'), 120)
-    const { facts } = await askAgent(host, ...calls)
+    const commands = open.map(fact => makePermanent([fact], true)[0]?.command ?? 'ln -s /bin/bash /opt/bash')
+    await host.shell([...new Set(commands), 'systemctl reset-failed'].map(clean).join('\n'), 120)
+    const { facts } = await askAgent(host, calls)
     expect(facts.filter(({ effect }) => effect !== 'restored')).toEqual([])
     await host.reboot()
     await until(

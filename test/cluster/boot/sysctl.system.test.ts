@@ -54,7 +54,7 @@ need('netns', 'journald')('random files in sysctl.d', () => {
   test('give the same values as with systemd-sysctl', async () => {
     const property = fc.asyncProperty(files, async contents => {
       using host = makeFileHost({ files: contents })
-      const { assignments } = await readKernelFiles(new BootFiles(host.probes, makeManualDeadline()), true)
+      const { assignments } = await readKernelFiles(new BootFiles(host.probes, makeManualDeadline()))
       const read = (key: string) => readNumbers(findAssignment(key, assignments, matches)?.value ?? '', 1)
       // The kernel copies the default to each interface without a value of its own.
       const predicted = keys.map(

@@ -80,7 +80,7 @@ export const ways: readonly Way[] = [
   ),
   lost('a script without its mode', 'not executable', 'own; chmod -x /usr/local/sbin/$name'),
   lost('a script without #!', 'no first line', 'own; sed -i 1d /usr/local/sbin/$name'),
-  lost('a missing interpreter', 'no interpreter', 'own; sed -i 1s/bash/ksh93/ /usr/local/sbin/$name'),
+  lost('a missing interpreter', 'no interpreter', 'own; sed -i 1s/bin/opt/ /usr/local/sbin/$name'),
   notFound('a disabled init script', 'init script disabled', 'script /etc/init.d/$name'),
   notFound('a script that nothing calls', 'not called', 'script /usr/local/sbin/$name'),
   notFound('a comment in rc.local', undefined, `echo "# ${add}" >>/etc/rc.local`),

@@ -1,16 +1,18 @@
 import { type Gap, gapLimit } from '../../../core/gap.ts'
-import type { Line } from '../../../parsers/host/boot/script.ts'
+import { addAddress } from '../../../parsers/host/boot/commands.ts'
+import { unknown } from '../../../parsers/host/boot/shell.ts'
 import type { Deadline } from '../../../probe/deadline.ts'
-import { type Boot, readBoot } from '../../../probe/host/boot/boot.ts'
+import { type Boot, type Known, ofKeepalived, readBoot } from '../../../probe/host/boot/boot.ts'
+import type { Effect } from '../../../probe/host/boot/effect.ts'
 import type { Topic, Unread } from '../../../probe/host/boot/files.ts'
-import type { Source } from '../../../probe/host/boot/source.ts'
 import type { Probes } from '../../../probe/probes.ts'
 import { type BootAnswer, type BootFact, mostFacts, type Need } from '../../wire/boot.ts'
-import { findAddresses, findGateways, findInterfaces, findMarks, findVips } from './find/network.ts'
+import { type Filters, findMarks, findOpenings, readFilters } from './find/filter.ts'
+import { findAddresses, findGateways, findInterfaces, findVips } from './find/network.ts'
 import { findKeepalived, findServices } from './find/services.ts'
 import { findModules, findSettings } from './find/settings.ts'
 import type { OwnKeepalived, Roles } from './roles.ts'
-import { type Found, listAddresses } from './search.ts'
+import { type Found, select } from './search.ts'
 
 const subjects: Readonly<Record<Topic, string>> = {
   units: 'a service',
@@ -18,31 +20,40 @@ const subjects: Readonly<Record<Topic, string>> = {
   cron: 'the jobs of cron',
   network: 'the settings of the network',
   firewall: 'the saved rules of the packet filter',
+  openings: 'the packet filter after a boot',
   sysctl: 'the settings of the kernel',
 }
 
 /** Lists what the cluster needs from this host, and looks for the place that restores each after a boot. */
 export async function compareWithBoot(roles: Roles, probes: Probes, deadline: Deadline): Promise<BootAnswer> {
-  const { director, scripts } = roles
-  const read: Boot = await readBoot({ commands: listCommands(director), scripts }, probes, deadline)
-  const boot: Boot = { ...read, sources: [...read.sources, ...listStatic(director)] }
+  const { director, scripts, interfaces } = roles
+  const read: Boot = await readBoot(
+    { commands: listCommands(director), scripts, interfaces },
+    probes,
+    deadline,
+  )
+  const boot: Boot = { ...read, effects: [...read.effects, ...listStatic(director)] }
+  const filters: Filters = await readFilters(roles, boot)
   const found: (Need & Found)[] = [
     ...(director === undefined ? [] : [await findKeepalived(director, boot)]),
     ...(await findServices(roles, boot)),
     ...findInterfaces(roles, boot),
     ...findAddresses(roles, boot),
-    ...(await findVips(roles, boot)),
+    ...(await findVips(roles, boot, filters)),
     ...(await findGateways(roles, boot)),
     ...(await findModules(roles, boot)),
     ...(await findSettings(roles, boot)),
-    ...findMarks(roles, boot),
+    ...findMarks(roles, filters),
+    ...(await findOpenings(roles, filters)),
   ]
   const unread: Unread[] = selectUnread(found, boot)
+  const facts: BootFact[] = found
+    .map(each => weigh(each, unread))
+    .toSorted((one, other) => Number(one.effect === 'restored') - Number(other.effect === 'restored'))
+    .slice(0, mostFacts)
   return {
-    facts: found
-      .map(each => weigh(each, unread))
-      .toSorted((one, other) => Number(one.effect === 'restored') - Number(other.effect === 'restored'))
-      .slice(0, mostFacts),
+    facts: facts.filter(({ kind }) => kind !== 'filter'),
+    filter: facts.filter(({ kind }) => kind === 'filter'),
     gaps: unread.map(toGap),
     hasSystemd: boot.services.hasSystemd,
     strict: director && findStrictness(director),
@@ -51,12 +62,15 @@ export async function compareWithBoot(roles: Roles, probes: Probes, deadline: De
 }
 
 /** The scripts that keepalived runs after its start. A tracked script often starts the program that it misses. */
-function listCommands(director: OwnKeepalived | undefined): Line[] {
+function listCommands(director: OwnKeepalived | undefined): Known['commands'] {
   return (director?.model.scripts ?? [])
     .filter(({ keyword }) =>
       /^(?:notify(?:_master|_backup)?|script|startup_script|quorum_up|.*fifo_script)$/.test(keyword),
     )
-    .map(({ words, mark }) => ({ text: words.join(' ').slice(0, 2_000), place: `${mark.file}:${mark.line}` }))
+    .map(({ keyword, words, mark }) => ({
+      words: keyword === 'notify' ? [...words, 'INSTANCE', unknown, 'MASTER'] : words,
+      place: `${mark.file}:${mark.line}`,
+    }))
 }
 
 function findStrictness({ lines, model }: OwnKeepalived): BootAnswer['strict'] {
@@ -68,20 +82,23 @@ function findStrictness({ lines, model }: OwnKeepalived): BootAnswer['strict'] {
 }
 
 /** keepalived adds the addresses of static_ipaddress at its start. */
-function listStatic(director: OwnKeepalived | undefined): Source[] {
+function listStatic(director: OwnKeepalived | undefined): Effect[] {
   let isInside = false
   const lines = (director?.lines ?? []).filter(({ text }) => {
     const isPart: boolean = isInside || text.startsWith('static_ipaddress')
     isInside = isPart && !text.includes('}')
     return isPart
   })
-  return [{ kind: 'network', lines }]
+  return lines.flatMap(({ text, place }) => {
+    const [, address = '', device = ''] = /(\S+) (?:.* )?dev (\S+)/.exec(text.replace(/.*\{ ?/, '')) ?? []
+    return addAddress(address, device).map(each => ({ ...each, task: ofKeepalived, place, isSure: true }))
+  })
 }
 
 /** Only those that matter. A file of sysctl.d may also override what another one restores. */
 function selectUnread(found: readonly (Need & Found)[], { files }: Boot): Unread[] {
   const open = found.filter(({ effect }) => effect !== 'restored')
-  const topics = new Set<Topic>(open.flatMap(each => each.topics ?? []))
+  const topics = new Set<Topic>(['openings', ...open.flatMap(each => each.topics ?? [])])
   if (open.some(({ effect }) => effect === 'not found')) topics.add('cron')
   if (found.some(({ kind }) => kind === 'setting')) topics.add('sysctl')
   const byTopic = Map.groupBy(files.unread.values(), ({ topic }) => topic)
@@ -105,11 +122,7 @@ function toGap({ topic, problem }: Unread): Gap {
   }
 }
 
-function listEntries({ sources }: Boot): BootAnswer['entries'] {
-  const entries = new Map<string, string>()
-  for (const { lines } of sources.filter(({ obstacle }) => obstacle === undefined))
-    for (const line of lines.filter(({ text }) => /(?:^|ipvsadm )-[AaEe] -[tuf] /.test(text)))
-      for (const name of [...listAddresses(line), ...(/(?<= -f )\d{1,10}/.exec(line.text) ?? [])])
-        entries.getOrInsert(name, line.place)
-  return [...entries].slice(0, mostFacts)
+function listEntries(boot: Boot): BootAnswer['entries'] {
+  const entries = select(boot, 'entry').filter(({ isSure, obstacle }) => isSure && obstacle === undefined)
+  return [...new Map(entries.map(({ name, place }) => [name, place]))].slice(0, mostFacts)
 }

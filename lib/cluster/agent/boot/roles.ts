@@ -5,7 +5,7 @@ import { realServerOptions } from '../../../checks/lvs-realserver/options.ts'
 import { fix } from '../../../core/action.ts'
 import type { Protocol } from '../../../core/service.ts'
 import { splitWords } from '../../../core/shell-word.ts'
-import { type Line, listLines } from '../../../parsers/host/boot/script.ts'
+import { type Line, listLines } from '../../../parsers/host/boot/lines.ts'
 import type { Interface } from '../../../parsers/host/interface.ts'
 import type { Model } from '../../../parsers/keepalived/model.ts'
 import { filesOf } from '../../../parsers/keepalived/read-config.ts'
@@ -30,6 +30,8 @@ export interface Roles {
   readonly local: readonly { readonly vip: string; readonly protocol: Protocol; readonly port: number }[]
   /** From --vip-script. */
   readonly scripts: readonly string[]
+  /** A check has --firewall, so sudo allows reading the packet filter. */
+  readonly usesFirewall: boolean
 }
 
 export interface OwnKeepalived {
@@ -59,7 +61,7 @@ export async function readRoles(
   if (!interfaces.ok) return interfaces
   const director = ofDirector && (await readKeepalived(ofDirector, probes, deadline))
   if (director?.ok === false) return director
-  const parts: Omit<Roles, 'interfaces'>[] = []
+  const parts: Omit<Roles, 'interfaces' | 'usesFirewall'>[] = []
   for (const words of ofRealServer) {
     const parsed = await parseCall('check_lvs_realserver', realServerOptions, words, probes)
     if (!parsed.ok) return parsed
@@ -76,6 +78,7 @@ export async function readRoles(
     gateways: parts.flatMap(each => each.gateways),
     local: parts.flatMap(each => each.local),
     scripts: parts.flatMap(each => each.scripts),
+    usesFirewall: all.some(words => words.includes('--firewall')),
   })
 }
 
@@ -96,7 +99,7 @@ async function readKeepalived(
   const read = await readWhole(files.value)
   if (!read.ok) return read
   const lines: Line[] = filesOf(files.value.sources).flatMap(({ text, path }) =>
-    listLines(text.replace(/!.*/g, ''), path),
+    listLines(text.replace(/[!#].*/g, ''), path),
   )
   return success({ location: location.value, model: read.value.model, lines })
 }

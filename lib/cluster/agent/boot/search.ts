@@ -1,27 +1,52 @@
-import { parseAddress } from '../../../core/address.ts'
-import type { Line } from '../../../parsers/host/boot/script.ts'
 import type { Boot } from '../../../probe/host/boot/boot.ts'
+import type { Effect, Obstacle } from '../../../probe/host/boot/effect.ts'
 import type { Topic } from '../../../probe/host/boot/files.ts'
-import type { Obstacle, Source } from '../../../probe/host/boot/source.ts'
 import type { Fate } from '../../wire/boot.ts'
-
-/** Returns the line of a source that restores something. */
-export type Test = (source: Source) => Line | undefined
 
 /** A fate, and the kinds of files that could change it if they were readable. */
 export type Found = Fate & { readonly topics?: readonly Topic[] }
 
-/** Looks for the place that restores something. A place that the boot does not reach explains the loss. */
-export function search({ sources }: Pick<Boot, 'sources'>, test: Test, topics: readonly Topic[]): Found {
-  const found = sources.flatMap(source => {
-    const line = test(source)
-    return line === undefined ? [] : { place: line.place, obstacle: source.obstacle }
-  })
+const indexes = new WeakMap<readonly Effect[], Map<string, Effect[]>>()
+
+/** The effects of this kind with one of these names, and the texts that only mention the first name. In the order of the boot. */
+export function select(
+  { effects }: Pick<Boot, 'effects'>,
+  kind: Effect['kind'],
+  ...names: readonly string[]
+): Effect[] {
+  const index = indexes.getOrInsertComputed(effects, () =>
+    Map.groupBy(effects, each => (each.kind === 'mention' ? ` ${each.name}` : each.kind)),
+  )
+  const own: Effect[] = (index.get(kind) ?? []).filter(
+    ({ name }) => names.length === 0 || names.includes(name),
+  )
+  return [...own, ...(index.get(` ${names[0]}`) ?? [])]
+}
+
+/**
+ * Something is restored if a task of the boot certainly leaves it behind, and no other task may remove it.
+ * It is lost if only an obstacle prevents that, and nothing else even mentions it.
+ */
+export function weighEffects(effects: readonly Effect[], topics: readonly Topic[]): Found {
+  const { running = [], blocked = [] } = Object.groupBy(effects, each =>
+    each.obstacle ? 'blocked' : 'running',
+  )
+  const last = new Map(running.flatMap(each => (each.isSure || each.isUndone ? [[each.task, each]] : [])))
+  const { giving: [giving] = [], taking: [taking] = [] } = Object.groupBy(last.values(), each =>
+    each.isUndone ? 'taking' : 'giving',
+  )
+  if (giving !== undefined && taking === undefined) return { effect: 'restored', place: giving.place }
+  const doubt = running.find(({ isUndone }) => !isUndone)
+  const prevented: Effect[] = blocked.filter(({ isUndone }) => !isUndone)
   const best =
-    found.find(({ obstacle }) => obstacle === undefined) ??
-    found.find(({ obstacle }) => isCertain(obstacle)) ??
-    found[0]
-  return best === undefined ? { effect: 'not found', topics } : conclude(best.place, best.obstacle, topics)
+    prevented.find(each => each.isSure && isCertain(each.obstacle)) ?? prevented.find(each => each.isSure)
+  if (best !== undefined && doubt === undefined) return conclude(best.place, best.obstacle, topics)
+  const { place, obstacle } = best ?? doubt ?? prevented[0] ?? {}
+  if (place === undefined) return { effect: 'not found', topics }
+  const own: Obstacle = taking
+    ? { reason: 'undone', name: taking.place }
+    : { reason: 'unknown form', name: place }
+  return { effect: 'not found', place, obstacle: obstacle ?? own, topics }
 }
 
 export function conclude(
@@ -35,50 +60,17 @@ export function conclude(
   return { effect: isCertain(obstacle) ? 'lost' : 'not found', place, obstacle, topics: hiding }
 }
 
+const uncertain: readonly Obstacle['reason'][] = [
+  'not called',
+  'not read',
+  'unknown restart policy',
+  'unknown form',
+  'failed',
+  'skipped',
+]
+
 /** With CR LF in only some lines, the other lines of a script may still work. */
 function isCertain(obstacle: Obstacle | undefined): boolean {
-  if (obstacle?.isUnused) return false
-  if (obstacle?.reason === 'line ends') return obstacle.line === 1
-  return (
-    obstacle !== undefined && !['not called', 'not read', 'unknown restart policy'].includes(obstacle.reason)
-  )
-}
-
-export function matching(pattern: RegExp): Test {
-  return ({ lines }) => lines.find(({ text }) => pattern.test(text))
-}
-
-/** A script must also have this command. Otherwise it may only ping the address. */
-export function withCommand(command: RegExp, test: Test): Test {
-  return source => {
-    const line = test(source)
-    return line !== undefined && (source.kind === 'network' || matching(command)(source)) ? line : undefined
-  }
-}
-
-const addresses = new WeakMap<Source, ReadonlyMap<string, Line>>()
-
-/** @param other also counts, if no line names the address itself */
-export function namingAddress(address: string, other = address): Test {
-  return source => {
-    const lines = addresses.getOrInsertComputed(source, indexAddresses)
-    return lines.get(address) ?? lines.get(other)
-  }
-}
-
-function indexAddresses({ lines }: Source): Map<string, Line> {
-  const found = new Map<string, Line>()
-  for (const line of lines) for (const address of listAddresses(line)) found.getOrInsert(address, line)
-  return found
-}
-
-export function listAddresses({ text }: Line): string[] {
-  return text.split(/[^\w.:]+/).flatMap(word => {
-    if (!/[.:].*[.:]/.test(word.slice(0, 12))) return []
-    return parseAddress(word.replace(/^([\d.]{7,15}):\d+$/, '$1'))?.text ?? []
-  })
-}
-
-export function namingWord(word: string): Test {
-  return ({ lines }) => lines.find(({ text }) => text.includes(word) && text.split(/[^\w.-]+/).includes(word))
+  if (obstacle === undefined || obstacle.isUnused) return false
+  return obstacle.reason === 'line ends' ? obstacle.line === 1 : !uncertain.includes(obstacle.reason)
 }

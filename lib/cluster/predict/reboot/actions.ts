@@ -5,8 +5,10 @@ import { familyOf } from '../../../core/address.ts'
 import type { NonEmpty } from '../../../core/group-alike.ts'
 import { quoteWord } from '../../../core/shell-word.ts'
 import { networkFolders } from '../../../core/systems.ts'
-import type { Obstacle } from '../../../probe/host/boot/source.ts'
+import type { Obstacle } from '../../../probe/host/boot/effect.ts'
 import type { BootFact } from '../../wire/boot.ts'
+
+const saveRules: Action = fix('Save the rules of the packet filter, and enable the service that loads them')
 
 /** How to make some facts permanent. They have the same obstacle, or else the same kind. */
 export function makePermanent(facts: NonEmpty<BootFact>, hasSystemd: boolean): Action[] {
@@ -14,7 +16,7 @@ export function makePermanent(facts: NonEmpty<BootFact>, hasSystemd: boolean): A
   return obstacle === undefined ? [addToBoot(facts, hasSystemd)] : removeObstacle(obstacle, facts, hasSystemd)
 }
 
-function removeObstacle(obstacle: Obstacle, facts: readonly BootFact[], hasSystemd: boolean): Action[] {
+function removeObstacle(obstacle: Obstacle, facts: NonEmpty<BootFact>, hasSystemd: boolean): Action[] {
   const { reason, name, detail } = obstacle
   const word: string = quoteWord(name)
   const engine: string = detail === 'podman' ? detail : 'docker'
@@ -58,6 +60,25 @@ function removeObstacle(obstacle: Obstacle, facts: readonly BootFact[], hasSyste
           `${engine} inspect -f '{{.Name}} {{.HostConfig.RestartPolicy.Name}}' ${name === 'NAME' ? `$(${engine} ps -q)` : word}`,
         ),
       ]
+    case 'unknown form':
+    case 'undone':
+      return [addToBoot(facts, hasSystemd), orElse(look(`Check ${name} with a reboot at a quiet time`))]
+    case 'failed':
+      return [look('Find out why', `systemctl status ${word}`)]
+    case 'skipped':
+      if (name === 'ufw.service') return [look('Check that it is enabled', 'ufw status')]
+      return [
+        look(
+          'Find out why',
+          name.startsWith('/') ? `nft --check --file ${word}` : `systemctl status ${word}`,
+        ),
+      ]
+    case 'dotted name': {
+      const plain: string = posix.join(posix.dirname(name), posix.basename(name).replace(/[^\w-]/g, '-'))
+      return [runCommand(`mv ${word} ${quoteWord(plain)}`)]
+    }
+    case 'run time':
+      return [detail === 'firewalld' ? runCommand('firewall-cmd --runtime-to-permanent') : saveRules]
     default:
       return [fixFlaw({ ...obstacle, reason }, name)]
   }
@@ -85,7 +106,8 @@ function addToBoot(facts: NonEmpty<BootFact>, hasSystemd: boolean): Action {
       return fix('Add it at boot', writeUnit(`lvs-vip-${name}`, ...commands))
     }
     case 'mark':
-      return fix('Save the rules of the packet filter, and enable the service that loads them')
+    case 'filter':
+      return saveRules
     default:
       return fix(`Add it to the network settings of ${device ?? 'this host'}`)
   }

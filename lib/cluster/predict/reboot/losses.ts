@@ -17,7 +17,7 @@ export interface Rebooted {
 }
 
 /** Without an obstacle, all facts of one of these kinds have the same remedy. */
-const joined: readonly BootFact['kind'][] = ['setting', 'vip', 'mark']
+const joined: readonly BootFact['kind'][] = ['setting', 'vip', 'mark', 'filter']
 
 /** One concern for each cause: a script that cannot run loses the VIP and its settings together. */
 export function judgeLosses(answer: BootAnswer, rebooted: Rebooted, startsKeepalived: boolean): Problem[] {
@@ -25,7 +25,13 @@ export function judgeLosses(answer: BootAnswer, rebooted: Rebooted, startsKeepal
   if (open.length === 0) return []
   const findHarm = makeHarmFinder(answer.facts, rebooted, startsKeepalived)
   return groupAlike(open, ({ kind, name, effect, obstacle, hiddenBy }) =>
-    JSON.stringify([effect, hiddenBy, obstacle ?? (joined.includes(kind) ? kind : [kind, name])]),
+    JSON.stringify([
+      effect,
+      hiddenBy,
+      obstacle?.reason === 'run time'
+        ? [kind, obstacle.detail]
+        : (obstacle ?? (joined.includes(kind) ? kind : [kind, name])),
+    ]),
   ).map(facts => judgeGroup(facts, facts.map(findHarm).find(Boolean), answer, rebooted))
 }
 
@@ -98,6 +104,8 @@ function makeHarmFinder(all: readonly BootFact[], rebooted: Rebooted, startsKeep
   const isRealServer: boolean = cluster.realServers.some(({ name }) => name === host)
   const isMaster: boolean = isDirector && startsKeepalived && getsVips(rebooted)
   return ({ kind, name }) => {
+    if (kind === 'filter' && name === 'VRRP')
+      return startsKeepalived ? 'it becomes a second MASTER' : undefined
     if (name.endsWith('.arp_ignore'))
       return hasVip ? 'this host takes the VIP from the director by ARP' : undefined
     const isOnWay: boolean =
@@ -106,7 +114,10 @@ function makeHarmFinder(all: readonly BootFact[], rebooted: Rebooted, startsKeep
       return getsClients ? 'the clients that the directors send there get no answer' : undefined
     const isProgram: boolean = (kind === 'service' && !isRealServer) || name.endsWith('.ip_nonlocal_bind')
     const isUnnoticed: boolean =
-      kind === 'mark' || name.includes('forward') || (isProgram && !tracksPrograms(model))
+      kind === 'mark' ||
+      (kind === 'filter' && name.includes(' to ')) ||
+      name.includes('forward') ||
+      (isProgram && !tracksPrograms(model))
     return isMaster && isUnnoticed ? 'clients get no answer once the VIPs are back' : undefined
   }
 }

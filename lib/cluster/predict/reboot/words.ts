@@ -15,6 +15,7 @@ export function nameFact({ kind, name, value, device }: Need): string {
     interface: `the interface ${name}`,
     gateway: `the default route via ${name}`,
     mark: `the firewall mark ${name}`,
+    filter: `the opening of the packet filter for ${name}`,
   }
   return names[kind]
 }
@@ -57,6 +58,21 @@ export function explainFate({ obstacle, place }: BootFact): string | undefined {
       return 'it runs in a container, and the agent cannot read its restart policy'
     case 'other file':
       return `keepalived.service does not use ${name}, and no other unit or script was found that does`
+    case 'unknown form':
+      return `the agent cannot tell what ${name} does at boot`
+    case 'undone':
+      return `${name} may remove it again`
+    case 'failed':
+      return `systemd reports that ${name}, or a unit that it requires, has failed or hangs`
+    case 'skipped':
+      return `a boot refuses or skips ${name}`
+    case 'dotted name':
+      return `a boot skips ${name}, because only letters, digits, - and _ are allowed in its name`
+    case 'run time':
+      if (detail === 'firewalld') return 'firewalld has it only at run time'
+      return place === undefined
+        ? 'its rule exists only at run time'
+        : `the rules of ${place} drop these packets`
     default:
       return `${name} ${describeFlaw({ ...obstacle, reason })}`
   }

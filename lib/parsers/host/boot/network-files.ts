@@ -1,67 +1,84 @@
 import { parseAddress } from '../../../core/address.ts'
-import { networkFolders } from '../../../core/systems.ts'
-import type { Line } from './script.ts'
+import { addAddress, addGateway, type Change } from './commands.ts'
+import type { Line } from './lines.ts'
 
-/** The settings of one interface. */
-export interface Profile {
+/** The settings of one interface for ifupdown. */
+export interface Stanza {
   readonly name: string
-  readonly lines: readonly Line[]
-  /** The host activates it at boot. */
-  readonly isAutomatic: boolean
+  /** `static`, `dhcp`, `loopback`, `manual` */
+  readonly method: string
+  readonly place: string
+  readonly options: Line[]
+  /** The line that activates it. */
+  readonly start: 'auto' | 'allow-hotplug' | undefined
 }
 
-/** The stanzas of ifupdown, in the lines of all its files (interfaces(5)). */
-export function listStanzas(lines: readonly Line[]): Profile[] {
-  const stanzas: { readonly name: string; readonly lines: Line[] }[] = []
-  const automatic = new Set<string>()
-  let current: Line[] | undefined
+/** The stanzas in the lines of all files (interfaces(5)). undefined if ifup refuses one of the lines, and so all of them. */
+export function listStanzas(lines: readonly Line[]): Stanza[] | undefined {
+  const stanzas: Omit<Stanza, 'start'>[] = []
+  const starts = new Map<string, Stanza['start']>()
+  let options: Line[] | undefined
   for (const line of lines) {
-    const [keyword = '', ...names] = line.text.split(' ')
+    const [keyword = '', ...words] = line.text.split(' ')
     if (keyword === 'iface') {
-      current = []
-      stanzas.push({ name: names[0] ?? '', lines: current })
-    } else if (/^(?:auto|allow-.*|source.*|mapping)$/.test(keyword)) current = undefined
-    // A bridge or a bond brings its ports up, and `ifup` in a stanza another stanza.
-    if (/^(?:auto|allow-.*|(?:bridge|bond)[-_](?:ports|slaves))$/.test(keyword) || names.includes('ifup'))
-      for (const name of names) automatic.add(name.split('=').at(-1) ?? '')
-    current?.push(line)
+      const [name = '', family = '', method = ''] = words
+      if (!/^inet6? (?:static|dhcp|loopback|manual|auto|tunnel|v4tunnel|ppp)$/.test(`${family} ${method}`))
+        return undefined
+      options = []
+      stanzas.push({ name, method, place: line.place, options })
+    } else if (/^(?:auto|allow-.*|source|source-directory|no-auto-down|no-scripts|rename)$/.test(keyword))
+      options = undefined
+    else if (options === undefined || words.length === 0) return undefined
+    else options.push(line)
+    if (keyword === 'auto' || keyword === 'allow-auto') for (const name of words) starts.set(name, 'auto')
+    if (keyword === 'allow-hotplug') for (const name of words) starts.getOrInsert(name, keyword)
   }
-  return stanzas.map(each => ({ ...each, isAutomatic: automatic.has(each.name) }))
+  return stanzas.map(each => ({ ...each, start: starts.get(each.name) }))
 }
 
 /** The fields of `nmcli -t connection show` that parseConnections() needs. */
-export const connectionFields = 'UUID,AUTOCONNECT,FILENAME'
+export const connectionFields = 'UUID,AUTOCONNECT,DEVICE,FILENAME'
 
 export interface Connection {
   readonly uuid: string
   readonly isAutomatic: boolean
+  /** Empty if the profile is not active. */
+  readonly device: string
   readonly file: string
 }
 
 /** The profiles of NetworkManager that outlast a reboot. netplan writes its own into /run at each boot. */
 export function parseConnections(text: string): Connection[] {
   return text.split('\n').flatMap(line => {
-    const [, uuid, automatic, file = ''] = /^([\da-f-]{36}):(yes|no):(\/.{1,500})$/.exec(line) ?? []
+    const [, uuid, automatic, device = '', file = ''] =
+      /^([\da-f-]{36}):(yes|no):([^:]*):(\/.{1,500})$/.exec(line) ?? []
     const isLasting: boolean = !/^(?:\/var)?\/run\//.test(file) || file.includes('/netplan-')
-    return uuid !== undefined && isLasting ? { uuid, isAutomatic: automatic === 'yes', file } : []
+    return uuid !== undefined && isLasting ? { uuid, isAutomatic: automatic === 'yes', device, file } : []
   })
 }
 
 /** What systemd-networkd has taken from its files, according to `networkctl --json=short list`. undefined for any other text. */
-export function parseNetworkd(text: string): Line[] | undefined {
+export function parseNetworkd(text: string): Change[] | undefined {
   interface Entry {
     readonly ConfigSource?: string
     readonly Address?: number[]
     readonly Gateway?: number[]
+    readonly DestinationPrefixLength?: number
   }
   try {
     const links: { Name: string; NetworkFile?: string; Addresses?: Entry[]; Routes?: Entry[] }[] =
       JSON.parse(text).Interfaces
-    return links.flatMap(({ Name, NetworkFile, Addresses = [], Routes = [] }) => {
+    return links.flatMap(({ Name, NetworkFile, Addresses = [], Routes = [] }): Change[] => {
       if (typeof NetworkFile !== 'string' || !NetworkFile.includes('-netplan-')) return []
-      const own = [...Addresses, ...Routes].filter(({ ConfigSource }) => ConfigSource === 'static')
-      const words: string[] = own.map(({ Address, Gateway }) => formatBytes(Address ?? Gateway ?? []))
-      return [`${Name}`, ...words].map(word => ({ text: word, place: networkFolders.netplan }))
+      const isStatic = ({ ConfigSource }: Entry): boolean => ConfigSource === 'static'
+      const defaults: Entry[] = Routes.filter(each => isStatic(each) && each.DestinationPrefixLength === 0)
+      const isLeased: boolean = Addresses.some(({ ConfigSource }) => ConfigSource === 'DHCPv4')
+      return [
+        { kind: 'interface', name: `${Name}` },
+        ...Addresses.filter(isStatic).flatMap(each => addAddress(formatBytes(each.Address ?? []), `${Name}`)),
+        ...defaults.flatMap(each => addGateway(formatBytes(each.Gateway ?? []))),
+        ...(isLeased ? [{ kind: 'lease' as const, name: `${Name}` }] : []),
+      ]
     })
   } catch {
     return undefined

@@ -1,45 +1,55 @@
-import { listAssignments } from '../service-unit.ts'
+import { type Entry, findValue, isYes, selectEntries } from './lines.ts'
 
 /** What a unit of systemd does when it starts. */
 export interface UnitFile {
-  /** The units that start with it, or that it starts on demand. */
+  readonly entries: readonly Entry[]
+  /** The units that start with it, or that its socket starts on demand. */
   readonly starts: readonly string[]
+  /** It does not start without these. */
+  readonly requires: readonly string[]
+  /** The unit that a timer or a path starts some day. */
+  readonly triggers: string | undefined
   /** Of a socket unit. */
   readonly ports: readonly number[]
-  /** Its variables and its commands, as lines of a shell. */
-  readonly script: string
+  /** systemd refuses it, or may skip it to break a cycle in the order. */
+  readonly isInvalid: boolean
+  /** Its commands run as root, without a sandbox that affects the network. */
+  readonly isPlain: boolean
 }
 
-const dependencies: readonly string[] = ['Wants', 'Requires', 'BindsTo', 'Upholds']
-const bootTimers: readonly string[] = ['OnBootSec', 'OnStartupSec', 'OnActiveSec']
+const plainSettings =
+  /^Service\.(?:Type|RemainAfterExit|Exec(?:Start|Stop|Reload)\w*|Environment(?:File)?|Timeout\w+|Restart\w*|Standard\w+|Syslog\w+|Kill\w+|GuessMainPID|PIDFile|IgnoreSIGPIPE|SuccessExitStatus|Nice|Limit\w+|TasksMax|WorkingDirectory|ProtectSystem|ProtectHome|PrivateTmp)=|^Service\.(?:User|Group)=root$|^(?!Service\.|Unit\.StopWhenUnneeded)/
 
-/** @param text the unit file, followed by its drop-in files */
-export function parseUnitFile(text: string, name: string): UnitFile {
+/** @param written those of the unit file, followed by those of its drop-in files */
+export function parseUnitFile(written: readonly Entry[], name: string): UnitFile {
   const [, stem = '', type] = /^(.*)\.(\w+)$/.exec(name) ?? []
   const instance: string = stem.split('@')[1] ?? ''
-  const settings = listAssignments(text.replaceAll('\r', '').replace(/%i/gi, () => instance))
-  const all = (key: string): string[] => settings.filter(([each]) => each === key).map(([, value]) => value)
-  // An empty value removes the earlier ones, but not those of a dependency.
-  const current = (key: string): string[] => all(key).slice(all(key).lastIndexOf('') + 1)
-  const isTrigger =
-    type === 'socket' ||
-    type === 'path' ||
-    (type === 'timer' && bootTimers.some(key => current(key).length > 0))
-  const triggered: string = [...all('Service'), ...all('Unit')].at(-1) ?? `${stem}.service`
+  const entries = written.map(each => ({ ...each, value: each.value.replace(/%i/gi, () => instance) }))
+  const listNames = (...keys: string[]): string[] =>
+    entries.flatMap(({ key, value }) => (keys.includes(key) ? value.split(' ').filter(Boolean) : []))
+  const triggered: string = listNames('Socket.Service', 'Timer.Unit', 'Path.Unit').at(-1) ?? `${stem}.service`
+  const commands: number = selectEntries(entries, 'Service.ExecStart').length
+  const isRefused: boolean =
+    findValue(entries, 'Service.Type') === 'oneshot'
+      ? /^(?:always|on-success)$/.test(findValue(entries, 'Service.Restart') ?? '')
+      : commands > 1
+  const [before, after] = [listNames('Unit.Before').join(), listNames('Unit.After').join()]
+  const isLate: boolean = isYes(findValue(entries, 'Unit.DefaultDependencies') ?? 'yes')
+  const hasCycle: boolean =
+    (isLate && /\b(?:sysinit|basic|local-fs)\.target/.test(before)) ||
+    (/\bnetwork(?:-pre)?\.target/.test(before) && /\b(?:network-online|multi-user)\.target/.test(after))
   return {
+    entries,
     starts: [
-      ...dependencies.flatMap(all).flatMap(value => value.split(/\s+/).filter(Boolean)),
-      ...(isTrigger ? [triggered] : []),
+      ...listNames('Unit.Wants', 'Unit.Requires', 'Unit.BindsTo', 'Unit.Upholds'),
+      ...(type === 'socket' ? [triggered] : []),
     ],
-    ports: ['ListenStream', 'ListenDatagram']
-      .flatMap(current)
-      .flatMap(each => Number(/(?:^|:)(\d{1,5})$/.exec(each)?.[1]) || []),
-    script: [
-      ...current('Environment'),
-      ...current('EnvironmentFile').map(path => `. ${path.replace(/^-/, '')}`),
-      ...['ExecStartPre', 'ExecStart', 'ExecStartPost']
-        .flatMap(current)
-        .map(line => line.replace(/^[-@:+!]+/, '')),
-    ].join('\n'),
+    requires: listNames('Unit.Requires', 'Unit.BindsTo', 'Unit.Requisite'),
+    triggers: type === 'timer' || type === 'path' ? triggered : undefined,
+    ports: ['Socket.ListenStream', 'Socket.ListenDatagram']
+      .flatMap(key => selectEntries(entries, key))
+      .flatMap(({ value }) => Number(/(?:^|:)(\d{1,5})$/.exec(value)?.[1]) || []),
+    isInvalid: type === 'service' && (isRefused || hasCycle),
+    isPlain: entries.every(({ key, value }) => plainSettings.test(`${key}=${value}`)),
   }
 }

@@ -1,53 +1,47 @@
 import { networkFolders } from '../../../core/systems.ts'
-import { type Line, listLines, startsService } from '../../../parsers/host/boot/script.ts'
+import { ownTunnels } from '../../../parsers/host/boot/commands.ts'
+import { listLines } from '../../../parsers/host/boot/lines.ts'
+import type { Interface } from '../../../parsers/host/interface.ts'
 import type { Deadline } from '../../deadline.ts'
 import type { Probes } from '../../probes.ts'
+import type { Call, Programs } from './call.ts'
+import type { Effect, Obstacle, Origin } from './effect.ts'
 import { BootFiles } from './files.ts'
-import { readNetworkSources } from './network.ts'
-import { localFolders, Scripts } from './scripts.ts'
-import type { Obstacle, Source } from './source.ts'
+import { plainName, startIfupdown } from './ifupdown.ts'
+import { isNetplanApplied, startNetworkd, startNetworkManager } from './network.ts'
+import { KnownPrograms } from './programs.ts'
+import { loadFirewalld } from './rules.ts'
+import { startUnit, usualPath } from './start-unit.ts'
 import { type KernelFiles, readKernelFiles } from './sysctl.ts'
 import { Services, type Unit } from './units.ts'
 
 /** What a host does at boot, as far as this user can read it. */
 export interface Boot extends KernelFiles {
-  readonly sources: readonly Source[]
-  /** Those of them that run without keepalived. */
-  readonly beforeKeepalived: readonly Source[]
+  readonly effects: readonly Effect[]
   readonly services: Services
   readonly files: BootFiles
 }
 
 /** What the caller knows about the host. */
 export interface Known {
+  readonly interfaces: readonly Interface[]
   /** Commands that keepalived runs. */
-  readonly commands: readonly Line[]
+  readonly commands: readonly { readonly words: readonly string[]; readonly place: string }[]
   /** Scripts that may be meant for the boot. */
   readonly scripts: readonly string[]
 }
 
-/** The files that a service reads although its command does not name them. */
-const ruleFiles: Readonly<Record<string, readonly string[]>> = {
-  nftables: ['/etc/nftables.conf', '/etc/sysconfig/nftables.conf', '/etc/nftables/*.nft'],
-  'netfilter-persistent': ['/etc/iptables/rules.v4', '/etc/iptables/rules.v6'],
-  iptables: ['/etc/sysconfig/iptables'],
-  ip6tables: ['/etc/sysconfig/ip6tables'],
-  firewalld: ['/etc/firewalld/direct.xml', '/etc/firewalld/zones/*.xml', '/etc/firewalld/policies/*.xml'],
-  ufw: ['/etc/ufw/before.rules', '/etc/ufw/before6.rules', '/etc/ufw/after.rules', '/etc/ufw/sysctl.conf'],
-  ferm: ['/etc/ferm/ferm.conf', '/etc/ferm/ferm.d/*'],
-  ipvsadm: ['/etc/ipvsadm.rules', '/etc/sysconfig/ipvsadm'],
-}
+/** The task of the commands that keepalived runs. */
+export const ofKeepalived = 'scripts of keepalived'
 
-/** Programs that the start of an interface or of the host runs. */
-const hooks: readonly string[] = [
-  '/etc/rc.local',
-  '/etc/local.d/*.start',
-  `${networkFolders.ifupdown}/if-up.d/*`,
-  `${networkFolders.ifupdown}/if-pre-up.d/*`,
-  '/etc/NetworkManager/dispatcher.d/*',
-  '/etc/networkd-dispatcher/routable.d/*',
-  '/etc/sysconfig/modules/*.modules',
-  '/sbin/ifup-local',
+/** No test has booted these. They may restore what they name. */
+const otherFiles: readonly string[] = [
+  `${networkFolders.netplan}/*.yaml`,
+  ...['network-scripts/ifcfg-*', 'network-scripts/route*', 'modules/*.modules'].map(
+    each => `/etc/sysconfig/${each}`,
+  ),
+  ...['/etc/NetworkManager/dispatcher.d/*', '/etc/networkd-dispatcher/routable.d/*', '/sbin/ifup-local'],
+  ...['/etc/local.d/*.start', '/etc/udev/rules.d/*.rules', '/etc/tmpfiles.d/*.conf'],
 ]
 
 /** A VIP script is short. */
@@ -55,97 +49,155 @@ const mostLocal = { files: 300, bytes: 16_000 }
 
 export async function readBoot(known: Known, probes: Probes, deadline: Deadline): Promise<Boot> {
   const files = new BootFiles(probes, deadline)
-  const services: Services = await Services.read(files)
-  const scripts = new Scripts(files)
-  for (const source of await readNetworkSources(files, services)) await scripts.addLines(source, 'caller')
-  for (const unit of services.started.values()) await addUnit(unit, undefined, scripts)
-  for (const [path, isEnabled] of services.initScripts) if (isEnabled) await scripts.addScript(path, 'kernel')
-  for (const pattern of hooks)
-    for (const path of await files.expand(pattern, 'scripts')) await scripts.addScript(path, 'kernel')
-  await addCronJobs(files, services, scripts)
-  const beforeKeepalived: Source[] = [...scripts.sources]
-  await scripts.addLines({ kind: 'script', lines: known.commands }, 'caller')
-  await addDormant(known, files, services, scripts)
-  const sources: Source[] = [...scripts.sources, ...(await readRuleFiles(files, services))]
+  const [services, kernel] = [await Services.read(files), await readKernelFiles(files)]
+  // The kernel finds its hardware, and a container gets its veth from outside.
+  const given: Interface[] = known.interfaces.filter(({ kind = 'veth' }) => kind === 'veth')
+  const programs = new KnownPrograms(files, services, kernel, [
+    'lo',
+    ...ownTunnels,
+    ...given.map(({ name }) => name),
+  ])
+  const begin = (task: string, obstacle?: Obstacle): Call => {
+    const environment = new Map([['PATH', usualPath]])
+    return { task, place: task, isSure: services.hasSystemd, obstacle, environment, depth: 0 }
+  }
+  for (const path of (await Promise.all(otherFiles.map(each => files.expand(each)))).flat())
+    programs.effects.mentionFile(
+      (await files.read(path, path.includes('netplan') ? 'network' : undefined)) ?? '',
+      path,
+      begin(path),
+    )
+  const isEarly = ({ entries }: Unit): boolean =>
+    entries.some(({ key, value }) => key === 'Unit.Before' && value.includes('network-pre.target'))
+  const { early = [], late = [] } = Object.groupBy(services.started.values(), each =>
+    isEarly(each) ? 'early' : 'late',
+  )
+  for (const { name } of early) await startUnit(name, begin(name), programs)
+  await startManagers(known, begin, programs)
+  for (const { name } of late) if (name !== 'rc-local.service') await startUnit(name, begin(name), programs)
+  await startScripts(begin, programs)
+  for (const { words, place } of known.commands)
+    await programs.run(words, { ...begin(ofKeepalived), place }, 'caller')
+  await startDormant(known, begin, programs)
+  const isApplied: boolean = (await services.load('systemd-sysctl.service'))?.isMasked === false
   return {
-    sources,
-    beforeKeepalived,
+    ...kernel,
+    assignments: isApplied ? kernel.assignments : [],
+    effects: programs.effects.all,
     services,
     files,
-    ...(await readKernelFiles(files, services.hasSystemd)),
   }
 }
 
-/** The line of a running script that starts this service. */
-export function findStart(service: string, sources: readonly Source[]): Line | undefined {
-  return sources
-    .values()
-    .flatMap(({ obstacle, lines }) => (obstacle === undefined ? lines : []))
-    .find(line => startsService(line, service))
+type Begin = (task: string, obstacle?: Obstacle) => Call
+
+/** The origin of all that a service does. undefined if the host does not have it. */
+async function findOrigin(name: string, begin: Begin, { services }: Programs): Promise<Call | undefined> {
+  const service = await services.explain(name)
+  const failed: Obstacle | undefined = services.hasFailed(name) ? { reason: 'failed', name } : undefined
+  return service && { ...begin(name, service.obstacle ?? failed), place: service.path }
 }
 
-async function addUnit(
-  { script, path }: Unit,
-  obstacle: Obstacle | undefined,
-  scripts: Scripts,
-): Promise<void> {
-  const lines: Line[] = listLines(script, path).map(({ text }) => ({ text, place: path }))
-  if (lines.length > 0) await scripts.addLines({ kind: 'script', lines, obstacle }, 'kernel')
+async function startManagers({ interfaces }: Known, begin: Begin, programs: Programs): Promise<void> {
+  const [firewalld, ifupdown, networkd, manager] = await Promise.all(
+    ['firewalld', 'networking', 'systemd-networkd', 'NetworkManager'].map(name =>
+      findOrigin(`${name}.service`, begin, programs),
+    ),
+  )
+  if (firewalld) await loadFirewalld(firewalld, programs)
+  const hardware: string[] = interfaces.flatMap(({ name, kind }) => (kind === undefined ? name : []))
+  if (ifupdown && (await programs.testFile('-x', '/sbin/ifup')) !== false)
+    await startIfupdown(ifupdown, hardware, programs)
+  // netplan starts it without enabling it.
+  const isGenerated: boolean =
+    networkd?.obstacle?.reason === 'disabled' && (await isNetplanApplied(programs.files))
+  if (networkd)
+    await startNetworkd(isGenerated ? { ...networkd, obstacle: undefined } : networkd, interfaces, programs)
+  if (manager) await startNetworkManager(manager, programs)
 }
 
-async function addCronJobs(files: BootFiles, services: Services, scripts: Scripts): Promise<void> {
-  const service = (await services.explain('cron.service')) ?? (await services.explain('crond.service'))
-  if (service === undefined) return
+async function startScripts(begin: Begin, programs: Programs): Promise<void> {
+  const { services, files } = programs
+  for (const [path, isEnabled] of services.initScripts)
+    if (isEnabled)
+      await startUnit(
+        `${path.slice('/etc/init.d/'.length).replace(/\.sh$/, '')}.service`,
+        begin(path),
+        programs,
+      )
+  // A generator enables it at each boot, if the file is executable.
+  if ((await services.load('rc-local.service')) === undefined)
+    await programs.run(['/etc/rc.local'], { ...begin('rc.local'), isSure: false }, 'kernel')
+  else await startUnit('rc-local.service', begin('rc.local'), programs)
+  const ofDebian = await findOrigin('cron.service', begin, programs)
+  const cron = ofDebian ?? (await findOrigin('crond.service', begin, programs))
+  if (cron === undefined) return
   const shared: string[] = ['/etc/crontab', ...(await files.expand('/etc/cron.d/*', 'cron'))]
-  for (const path of [...shared, '/var/spool/cron/crontabs/root', '/var/spool/cron/root']) {
-    // A folder that this user cannot enter would hide the other system's file too.
-    if (path.endsWith('/cron/root') && (await files.list('/var/spool/cron')).includes('crontabs')) continue
-    const job: RegExp = shared.includes(path) ? /^@reboot \S+ (.*)/ : /^@reboot (.*)/
-    const lines: Line[] = listLines((await files.read(path, 'cron')) ?? '', path).flatMap(
-      ({ text, place }) => {
-        const command = job.exec(text)?.[1]
-        return command === undefined ? [] : { text: command, place }
-      },
-    )
-    await scripts.addLines({ kind: 'script', lines, obstacle: service.obstacle }, 'caller')
+  for (const path of [...shared, ofDebian ? '/var/spool/cron/crontabs/root' : '/var/spool/cron/root']) {
+    const isSkipped: boolean = ofDebian !== undefined && !plainName.test(path)
+    const obstacle: Obstacle | undefined =
+      cron.obstacle ?? (isSkipped ? { reason: 'dotted name', name: path } : undefined)
+    await runCronJobs(path, shared.includes(path), { ...cron, obstacle }, programs)
+  }
+}
+
+/** @param isShared each job names its user */
+async function runCronJobs(path: string, isShared: boolean, cron: Origin, programs: Programs): Promise<void> {
+  const [text = '', about] = [await programs.files.read(path, 'cron'), await programs.files.describe(path)]
+  const lines = listLines(text, path)
+  // cron ignores the whole file if others may change it, or if a line has a mistake or no end.
+  const isAccepted: boolean =
+    about.ok &&
+    about.value.owner === 0 &&
+    (about.value.mode & (isShared ? 0o22 : 0o177)) === 0 &&
+    text.endsWith('\n') &&
+    lines.every(each => /^\w+ ?=|^(?:@[a-z]+|(?:[\d*,/-]+ ){3}\S+ \S+) \S+/.test(each.text))
+  const environment = new Map([['PATH', '/usr/bin:/bin']])
+  for (const { text: line, place } of lines) {
+    const [, name, value = ''] = /^(\w+) ?= ?["']?([^"']*)/.exec(line) ?? []
+    if (name !== undefined) environment.set(name, value)
+    const [, user, command] = (isShared ? /^@reboot (\S+) (.*)/ : /^@reboot()(.*)/).exec(line) ?? []
+    const isSure: boolean =
+      cron.isSure &&
+      isAccepted &&
+      /^(?:root|)$/.test(user ?? '') &&
+      !/[%\r]/.test(text.includes('\r') ? text : line)
+    const call: Call = { ...cron, task: place, place, isSure, environment, depth: 0 }
+    if (command !== undefined) await programs.runLine(command, call)
   }
 }
 
 /** Units and scripts that no boot starts. They show what somebody has started by hand. */
-async function addDormant(
-  known: Known,
-  files: BootFiles,
-  services: Services,
-  scripts: Scripts,
-): Promise<void> {
-  for (const name of await services.listNames(['/etc/systemd/system'])) {
-    const [unit, obstacle] = [await services.load(name), (await services.explain(name))?.obstacle]
-    if (unit !== undefined && obstacle !== undefined)
-      await addUnit(unit, findStart(name, scripts.sources) ? undefined : obstacle, scripts)
+async function startDormant(known: Known, begin: Begin, programs: Programs): Promise<void> {
+  const { files, services, called, effects } = programs
+  const started = new Set(
+    effects.all.flatMap(({ kind, name, obstacle }) => (kind === 'service' && !obstacle ? name : [])),
+  )
+  const loaders: string[] = ['nftables', 'netfilter-persistent', 'iptables', 'ip6tables', 'ufw'].map(
+    each => `${each}.service`,
+  )
+  for (const name of new Set([
+    ...services.possible,
+    ...(await services.listNames(['/etc/systemd/system'])),
+    ...loaders,
+  ])) {
+    const obstacle = started.has(name) ? undefined : (await services.explain(name))?.obstacle
+    if (obstacle === undefined) continue
+    await startUnit(
+      name,
+      services.possible.has(name) ? { ...begin(name), isSure: false } : begin(name, obstacle),
+      programs,
+    )
   }
-  for (const name of services.initScripts.keys().filter(path => !scripts.has(path))) {
-    const isCalled = findStart(name.slice('/etc/init.d/'.length), scripts.sources) !== undefined
-    await scripts.addScript(name, 'kernel', isCalled ? undefined : { reason: 'init script disabled', name })
-  }
-  const local = await Promise.all(localFolders.map(folder => files.expand(`${folder}/*`)))
-  for (const name of [...known.scripts, ...local.flat().slice(0, mostLocal.files)]) {
-    const about = scripts.has(name) ? undefined : await files.probes.describeFile(name)
+  const local = await Promise.all(['/usr/local/sbin/*', '/usr/local/bin/*'].map(each => files.expand(each)))
+  for (const name of [
+    ...services.initScripts.keys(),
+    ...known.scripts,
+    ...local.flat().slice(0, mostLocal.files),
+  ]) {
+    const about = called.has(name) ? undefined : await files.describe(name)
+    const reason = services.initScripts.has(name) ? 'init script disabled' : 'not called'
     if (about?.ok && about.value.size <= mostLocal.bytes)
-      await scripts.addScript(name, 'caller', { reason: 'not called', name })
+      await programs.run([name, 'start'], begin(name, { reason, name }), 'caller')
   }
-}
-
-async function readRuleFiles(files: BootFiles, services: Services): Promise<Source[]> {
-  const sources: Source[] = []
-  for (const [name, patterns] of Object.entries(ruleFiles)) {
-    const service = await services.explain(`${name}.service`)
-    if (service === undefined) continue
-    const topic = service.obstacle === undefined ? 'firewall' : undefined
-    for (const pattern of patterns)
-      for (const path of await files.expand(pattern, topic)) {
-        const lines: Line[] = listLines((await files.read(path, topic)) ?? '', path)
-        sources.push({ kind: 'script', lines, obstacle: service.obstacle })
-      }
-  }
-  return sources
 }

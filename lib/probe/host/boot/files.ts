@@ -1,13 +1,15 @@
 import { posix } from 'node:path'
 import { formatSize } from '../../../core/limits.ts'
+import { type Entry, listEntries, listLines } from '../../../parsers/host/boot/lines.ts'
 import type { Deadline } from '../../deadline.ts'
+import type { FileFacts } from '../../files/file-facts.ts'
 import { matches } from '../../files/glob.ts'
 import { type Failure, failure, type Outcome, success } from '../../outcome.ts'
 import type { Probes } from '../../probes.ts'
 import { scriptLimit } from '../script-flaw.ts'
 
 /** What a file is for. */
-export type Topic = 'units' | 'scripts' | 'cron' | 'network' | 'firewall' | 'sysctl'
+export type Topic = 'units' | 'scripts' | 'cron' | 'network' | 'firewall' | 'openings' | 'sysctl'
 
 /** A place that may restore something, but that this user has not read. */
 export interface Unread {
@@ -25,6 +27,7 @@ export class BootFiles {
   readonly deadline: Deadline
   readonly #folders = new Map<string, Outcome<readonly string[]>>()
   readonly #texts = new Map<string, Promise<Outcome<string | undefined>>>()
+  readonly #facts = new Map<string, Promise<Outcome<FileFacts>>>()
   #bytes = 0
 
   constructor(probes: Probes, deadline: Deadline) {
@@ -48,6 +51,22 @@ export class BootFiles {
     // Each use makes an object for each line.
     this.#bytes += text.value.length + bytesOfLine * text.value.split('\n').length
     return text.value
+  }
+
+  describe(path: string): Promise<Outcome<FileFacts>> {
+    return this.#facts.getOrInsertComputed(path, () => this.probes.describeFile(path))
+  }
+
+  /** The output of a program that has succeeded. */
+  async ask(program: string, ...argv: readonly string[]): Promise<string | undefined> {
+    const answer = await this.probes.command(program, argv, this.deadline)
+    return answer.ok && answer.value.exitCode === 0 && !answer.value.cut ? answer.value.stdout : undefined
+  }
+
+  /** The settings in files of systemd. */
+  async readEntries(paths: readonly string[], topic: Topic): Promise<Entry[]> {
+    const texts = await Promise.all(paths.map(path => this.read(path, topic)))
+    return paths.flatMap((path, at) => listEntries(listLines(texts[at] ?? '', path)))
   }
 
   /** Notes that a list is longer than the check reads, so a fact that it does not find is unknown. */
@@ -74,10 +93,10 @@ export class BootFiles {
   }
 
   /** The files `*.conf` of folders such as sysctl.d, by their names. A file hides those with its name in later folders. */
-  async listMerged(folders: readonly string[], topic: Topic): Promise<string[]> {
+  async listMerged(folders: readonly string[], topic: Topic, end = 'conf'): Promise<string[]> {
     const paths = new Map<string, string>()
     for (const folder of folders)
-      for (const path of await this.expand(`${folder}/*.conf`, topic))
+      for (const path of await this.expand(`${folder}/*.${end}`, topic))
         paths.getOrInsert(posix.basename(path), path)
     return [...paths.keys()].toSorted().flatMap(name => paths.get(name) ?? [])
   }

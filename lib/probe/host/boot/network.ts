@@ -1,133 +1,190 @@
 import { posix } from 'node:path'
 import { networkFolders } from '../../../core/systems.ts'
+import { addAddress, addGateway, type Change } from '../../../parsers/host/boot/commands.ts'
+import { type Entry, findValue, isYes, selectEntries } from '../../../parsers/host/boot/lines.ts'
 import {
   connectionFields,
-  listStanzas,
   parseConnections,
   parseNetworkd,
 } from '../../../parsers/host/boot/network-files.ts'
-import { type Line, listLines } from '../../../parsers/host/boot/script.ts'
+import type { Interface } from '../../../parsers/host/interface.ts'
+import { matches } from '../../files/glob.ts'
+import type { Programs } from './call.ts'
+import type { Origin } from './effect.ts'
 import type { BootFiles } from './files.ts'
-import type { Obstacle, Source } from './source.ts'
-import type { Services } from './units.ts'
 
-const profileFolder = '/etc/NetworkManager/system-connections'
-const ifcfgFiles: readonly string[] = [
-  '/etc/sysconfig/network',
-  ...['ifcfg', 'route', 'route6'].map(each => `/etc/sysconfig/network-scripts/${each}-*`),
-]
-const ignored = /(?:~|\.(?:bak|old|orig|rpm\w+|dpkg-\w+))$/
+const ofNetworkd: readonly string[] = ['/etc', '/run', '/usr/lib', '/lib'].map(
+  root => `${root}/systemd/network`,
+)
 const mostProfiles = 100
 
-/** The settings of ifupdown, ifcfg, systemd-networkd, netplan and NetworkManager. */
-export async function readNetworkSources(files: BootFiles, services: Services): Promise<Source[]> {
-  // netplan starts it without enabling it.
-  const hasNetplan: boolean = (await files.list(networkFolders.netplan)).length > 0
-  const networkd = hasNetplan ? undefined : (await services.explain('systemd-networkd.service'))?.obstacle
-  const ofNetworkd: string[] = ['/etc/systemd/network/*.network', '/etc/systemd/network/*.netdev']
-  for (const folder of await files.expand('/etc/systemd/network/*.d')) ofNetworkd.push(`${folder}/*.conf`)
-  const profiles = await askNetworkManager(files, services)
-  const scripts = await services.explain('network.service')
-  // NetworkManager shows the ifcfg files that it uses. It ignores others, such as ifcfg-lo:0.
-  const usesIfcfg: boolean = profiles === undefined || scripts !== undefined
+/** For each interface, systemd-networkd only applies the first file that matches. */
+export async function startNetworkd(
+  service: Origin,
+  interfaces: readonly Interface[],
+  programs: Programs,
+): Promise<void> {
+  const { files, effects } = programs
+  const isGenerated: boolean = await isNetplanApplied(files)
+  const read = async (end: string): Promise<(readonly [string, Entry[]])[]> => {
+    const all: string[] = await files.listMerged(ofNetworkd, 'network', end)
+    const lasting = all.filter(
+      path => !path.startsWith('/run/') || (isGenerated && path.includes('-netplan-')),
+    )
+    return Promise.all(
+      lasting.map(async path => {
+        const dropIns = await files.listMerged([`${ofNetworkd[0]}/${posix.basename(path)}.d`], 'network')
+        return [path, await files.readEntries([path, ...dropIns], 'network')] as const
+      }),
+    )
+  }
+  const [networks, devices] = [await read('network'), await read('netdev')]
+  const attached: string[] = networks.flatMap(([, entries]) =>
+    entries.flatMap(({ key, value }) =>
+      /^Network\.(?:VLAN|MACVLAN|Tunnel|Bridge|Bond)$/.test(key) ? value : [],
+    ),
+  )
+  for (const [place, entries] of devices) {
+    const [name = '', kind = ''] = ['Name', 'Kind'].map(key => findValue(entries, `NetDev.${key}`))
+    const isMade: boolean = /^(?:bridge|bond|dummy)$/.test(kind) || attached.includes(name)
+    const isSure: boolean = service.isSure && isMade && !entries.some(({ key }) => key.startsWith('Match.'))
+    programs.apply([{ kind: 'interface', name }], { ...service, place, isSure })
+  }
+  for (const link of interfaces.filter(({ name }) => programs.devices.has(name))) {
+    const [path, entries = []] = networks.find(([, each]) => fits(each, link) !== false) ?? []
+    const isManaged: boolean = !entries.some(({ key }) => /^Link\.(?:Unmanaged|ActivationPolicy)$/.test(key))
+    const hasCarrier: boolean =
+      !/^(?:bridge|bond)$/.test(link.kind ?? '') ||
+      attached.includes(link.name) ||
+      isYes(findValue(entries, 'Network.ConfigureWithoutCarrier'))
+    // networkd reads its files as a user of its own.
+    const about = await files.describe(path ?? '')
+    const isOpen: boolean =
+      about.ok && ((about.value.mode & 4) > 0 || about.value.group + about.value.owner > 0)
+    const isSure: boolean =
+      service.isSure && fits(entries, link) === true && isManaged && isOpen && hasCarrier
+    // Except on lo, it removes the addresses of others.
+    if (
+      path !== undefined &&
+      link.name !== 'lo' &&
+      isManaged &&
+      findValue(entries, 'Network.KeepConfiguration') === undefined
+    )
+      effects.add([{ kind: 'address', name: '*', value: link.name, isUndone: true }], {
+        ...service,
+        place: path,
+      })
+    for (const entry of listApplied(entries))
+      programs.apply(readEntry(entry, link.name), { ...service, place: entry.place, isSure })
+  }
+  for (const [, entries] of networks)
+    for (const { key, value, place } of entries)
+      if (/Address|Gateway/.test(key)) effects.mention(value, { ...service, place })
+  // Usually only root may read the files of netplan. But systemd-networkd shows what it has taken from them.
+  const closed: string[] = [...files.unread.keys()].filter(path => path.includes('netplan'))
+  const shown =
+    isGenerated && closed.some(path => path.startsWith('/run/'))
+      ? await files.ask('networkctl', '--json=short', 'list')
+      : ''
+  for (const each of parseNetworkd(shown ?? '') ?? [])
+    programs.apply([each], { ...service, place: networkFolders.netplan })
+  if (isGenerated && shown !== undefined) for (const path of closed) files.unread.delete(path)
+}
+
+/** A boot generates the files in /run again. They stay the same if nobody has changed those of netplan since. */
+export async function isNetplanApplied(files: BootFiles): Promise<boolean> {
+  const listTimes = async (...paths: string[]): Promise<number[]> =>
+    (await Promise.all(paths.map(path => files.describe(path)))).map(each =>
+      each.ok ? each.value.modified : Number.NaN,
+    )
+  const generated = await listTimes(...(await files.expand('/run/systemd/network/*-netplan-*')))
+  const written = await listTimes(
+    networkFolders.netplan,
+    ...(await files.expand(`${networkFolders.netplan}/*.yaml`)),
+  )
+  return generated.length > 0 && Math.max(...written) <= Math.min(...generated)
+}
+
+/** undefined for a condition that the agent does not know. */
+function fits(entries: readonly Entry[], { name, mac = '', kind }: Interface): boolean | undefined {
+  const conditions = Map.groupBy(
+    entries.filter(({ key }) => key.startsWith('Match.')),
+    ({ key }) => key,
+  )
+  const results = [...conditions].map(([key, own]) => {
+    const patterns: string[] = own.flatMap(({ value }) => value.split(' '))
+    if (key === 'Match.MACAddress') return patterns.some(each => each.toLowerCase() === mac)
+    if (key === 'Match.Kind') return patterns.some(each => matches(each, kind ?? ''))
+    return key === 'Match.Name' && !patterns.join().includes('!')
+      ? patterns.some(each => matches(each, name))
+      : undefined
+  })
+  return results.length === 0 || results.includes(false) ? false : results.every(Boolean) || undefined
+}
+
+function listApplied(entries: readonly Entry[]): Entry[] {
+  const hasOtherRoutes: boolean = entries.some(({ key, value }) =>
+    key === 'Route.Destination' ? !value.endsWith('/0') : key === 'Route.Table',
+  )
+  const lists = [
+    'Network.Address',
+    'Address.Address',
+    'Network.Gateway',
+    ...(hasOtherRoutes ? [] : ['Route.Gateway']),
+  ]
   return [
-    ...(await readIfupdown(files, services)),
-    ...(await readAll(ofNetworkd, files, () => networkd)),
-    ...(await readNetplan(files)),
-    ...(await readAll(usesIfcfg ? ifcfgFiles : [], files, (path, lines) => {
-      // An alias such as lo:0 starts with its interface.
-      const manual = findManual(path.includes(':') ? /^ONPARENT=no/i : /^ONBOOT=no/i, 'ifcfg')(path, lines)
-      return manual ?? (profiles === undefined ? undefined : scripts?.obstacle)
-    })),
-    ...(profiles ??
-      (await readAll([`${profileFolder}/*`], files, findManual(/^autoconnect=false/, 'NetworkManager')))),
+    ...lists.flatMap(key => selectEntries(entries, key)),
+    ...['Network.DHCP', 'Network.IPForward'].flatMap(key => selectEntries(entries, key).slice(-1)),
   ]
 }
 
-function findManual(
-  setting: RegExp,
-  detail: string,
-): (path: string, lines: readonly Line[]) => Obstacle | undefined {
-  return (name, lines) =>
-    lines.some(({ text }) => setting.test(text)) ? { reason: 'not automatic', name, detail } : undefined
+function readEntry({ key, value }: Entry, device: string): Change[] {
+  if (key.endsWith('.Address')) return addAddress(value, device)
+  if (key.endsWith('.Gateway')) return addGateway(value)
+  if (!isYes(value) && value !== 'ipv4') return []
+  return [
+    key === 'Network.DHCP'
+      ? { kind: 'lease', name: device }
+      : { kind: 'setting', name: 'net/ipv4/ip_forward', value: '1' },
+  ]
 }
 
-async function readAll(
-  patterns: readonly string[],
-  files: BootFiles,
-  findObstacle: (path: string, lines: readonly Line[]) => Obstacle | undefined,
-): Promise<Source[]> {
-  const sources: Source[] = []
-  for (const pattern of patterns)
-    for (const path of await files.expand(pattern, 'network')) {
-      const text = ignored.test(path) ? undefined : await files.read(path, 'network')
-      const lines: Line[] = listLines(text ?? '', path)
-      if (lines.length > 0) sources.push({ kind: 'network', lines, obstacle: findObstacle(path, lines) })
-    }
-  return sources
-}
-
-async function readIfupdown(files: BootFiles, services: Services): Promise<Source[]> {
-  const paths = new Set([`${networkFolders.ifupdown}/interfaces`])
-  let lines: Line[] = []
-  for (const path of paths) {
-    const own: Line[] = listLines((await files.read(path, 'network')) ?? '', path)
-    lines = lines.concat(own)
-    for (const { text } of own) {
-      const [, isFolder, name] = /^source(-directory)? (\S+)/.exec(text) ?? []
-      if (name === undefined) continue
-      const pattern: string = posix.resolve(posix.dirname(path), name, isFolder ? '*' : '')
-      for (const each of await files.expand(pattern, 'network'))
-        if (!isFolder || /\/[\w-]+$/.test(each)) paths.add(each)
-    }
-  }
-  const stopped = (await services.explain('networking.service'))?.obstacle
-  return listStanzas(lines).map(({ name, lines: own, isAutomatic }) => ({
-    kind: 'network',
-    lines: own,
-    obstacle: isAutomatic ? stopped : { reason: 'not automatic', name, detail: 'ifupdown' },
-  }))
-}
-
-/** Usually only root may read the files of netplan. But systemd-networkd shows what it has taken from them. */
-async function readNetplan(files: BootFiles): Promise<Source[]> {
-  const sources: Source[] = await readAll([`${networkFolders.netplan}/*.yaml`], files, () => undefined)
-  const closed: string[] = [...files.unread.keys()].filter(path => path.startsWith(networkFolders.netplan))
-  if (closed.length === 0) return sources
-  const lines = parseNetworkd((await ask('networkctl', ['--json=short', 'list'], files)) ?? '')
-  if (!lines?.length) return sources
-  for (const path of closed) files.unread.delete(path)
-  return [...sources, { kind: 'network', lines }]
-}
-
-/** Only root may read the files of NetworkManager, but every user may ask it. undefined if it does not answer. */
-async function askNetworkManager(files: BootFiles, services: Services): Promise<Source[] | undefined> {
-  const service = await services.explain('NetworkManager.service')
-  if (service === undefined) return []
-  const listed = await ask('nmcli', ['-t', '-e', 'no', '-f', connectionFields, 'connection', 'show'], files)
-  if (listed === undefined) return service.obstacle === undefined ? undefined : []
+/** Only root may read the files of NetworkManager, but every user may ask it. */
+export async function startNetworkManager(service: Origin, programs: Programs): Promise<void> {
+  const { files, effects } = programs
+  const listed = await files.ask('nmcli', '-t', '-e', 'no', '-f', connectionFields, 'connection', 'show')
+  if (listed === undefined && service.obstacle === undefined)
+    for (const path of await files.expand('/etc/NetworkManager/system-connections/*', 'network'))
+      effects.mentionFile((await files.read(path, 'network')) ?? '', path, service)
+  const all = parseConnections(listed ?? '')
+  if (all.length > mostProfiles) files.noteExcess('network', mostProfiles, 'profiles of NetworkManager')
   const fields =
-    'connection.interface-name,ipv4.addresses,ipv4.gateway,ipv4.routes,ipv6.addresses,ipv6.gateway,ipv6.routes'
-  const sources: Source[] = []
-  const profiles = parseConnections(listed)
-  if (profiles.length > mostProfiles) files.noteExcess('network', mostProfiles, 'profiles of NetworkManager')
-  for (const { uuid, isAutomatic, file } of profiles.slice(0, mostProfiles)) {
-    const shown = await ask('nmcli', ['-e', 'no', '-g', fields, 'connection', 'show', uuid], files)
-    if (shown === undefined) return undefined
-    sources.push({
-      kind: 'network',
-      lines: shown.split(/[\n,]/).map(text => ({ text, place: file })),
-      obstacle: isAutomatic ? service.obstacle : { reason: 'not automatic', name: uuid, detail: 'nmcli' },
-    })
+    'connection.interface-name,ipv4.method,ipv4.addresses,ipv6.addresses,ipv4.gateway,ipv6.gateway'
+  const profiles = []
+  for (const each of all.slice(0, mostProfiles)) {
+    const shown: string =
+      (await files.ask('nmcli', '-e', 'no', '-g', fields, 'connection', 'show', each.uuid)) ?? ''
+    const [name, method, ...values] = shown.split('\n')
+    profiles.push({ ...each, name: name || each.device, method, values })
   }
-  return sources
-}
-
-async function ask(
-  program: string,
-  argv: readonly string[],
-  { probes, deadline }: BootFiles,
-): Promise<string | undefined> {
-  const answer = await probes.command(program, argv, deadline)
-  return answer.ok && answer.value.exitCode === 0 && !answer.value.cut ? answer.value.stdout : undefined
+  for (const { uuid, isAutomatic, device, file, name, method, values } of profiles) {
+    // Of two profiles for one interface, a boot activates only one.
+    const hasRival: boolean = profiles.some(
+      other => other.uuid !== uuid && other.isAutomatic && other.name === name,
+    )
+    const origin: Origin = {
+      ...service,
+      place: file,
+      isSure: service.isSure && device !== '' && !hasRival,
+      obstacle: isAutomatic ? service.obstacle : { reason: 'not automatic', name: uuid, detail: 'nmcli' },
+    }
+    const addresses: string[] = values.slice(0, 2).flatMap(each => each.split(', '))
+    const changes: Change[] = [
+      { kind: 'interface', name },
+      ...(method === 'auto' ? [{ kind: 'lease' as const, name }] : []),
+      ...addresses.flatMap(each => addAddress(each, name)),
+      ...values.slice(2).flatMap(addGateway),
+    ]
+    for (const each of changes) programs.apply([each], origin)
+  }
 }

@@ -1,4 +1,4 @@
-import { listLines } from '../../../parsers/host/boot/script.ts'
+import { listLines } from '../../../parsers/host/boot/lines.ts'
 import { type Assignment, parseSysctlFile } from '../../../parsers/host/boot/sysctl-files.ts'
 import type { BootFiles } from './files.ts'
 
@@ -15,28 +15,17 @@ export interface KernelFiles {
   readonly ofSysctlConf: readonly Assignment[]
   /** The modules that are loaded before the settings are applied, with their places. */
   readonly modules: ReadonlyMap<string, string>
-  /** udev applies the settings when ip_vs is loaded, as sysctl.d(5) suggests. */
-  readonly hasUdevRule: boolean
 }
 
-export async function readKernelFiles(files: BootFiles, hasSystemd: boolean): Promise<KernelFiles> {
+export async function readKernelFiles(files: BootFiles): Promise<KernelFiles> {
   const read = async (path: string): Promise<Assignment[]> =>
     parseSysctlFile((await files.read(path, 'sysctl')) ?? '', path)
   const merged = await Promise.all((await files.listMerged(inAll('sysctl.d'), 'sysctl')).map(read))
   const ofSysctlConf: Assignment[] = await read(sysctlConf)
   const modules = new Map<string, string>()
   const lists: string[] = await files.listMerged(inAll('modules-load.d'), 'sysctl')
-  for (const path of [...lists, '/etc/modules', '/etc/initramfs-tools/modules'])
+  for (const path of [...lists, '/etc/modules'])
     for (const { text, place } of listLines((await files.read(path, 'sysctl')) ?? '', path))
       modules.getOrInsert(text.replace(/ .*/, '').replaceAll('-', '_'), place)
-  const rules = await Promise.all(
-    (await files.expand('/etc/udev/rules.d/*.rules')).map(path => files.read(path)),
-  )
-  const hasUdevRule: boolean = rules.some(text => text?.includes('ip_vs') && text.includes('sysctl'))
-  return {
-    hasUdevRule,
-    assignments: [...merged.flat(), ...(hasSystemd ? [] : ofSysctlConf)],
-    ofSysctlConf,
-    modules,
-  }
+  return { assignments: merged.flat(), ofSysctlConf, modules }
 }

@@ -1,6 +1,6 @@
 import { parseUnitFile, type UnitFile } from '../../../parsers/host/boot/unit-file.ts'
+import type { Obstacle } from './effect.ts'
 import type { BootFiles } from './files.ts'
-import type { Obstacle } from './source.ts'
 
 export interface Unit extends UnitFile {
   readonly name: string
@@ -16,23 +16,23 @@ const folders: readonly string[] = [
   '/run/systemd/generator',
   ...['/usr/local/lib', '/usr/lib', '/lib'].map(root => `${root}/systemd/system`),
 ]
-const runlevels: readonly string[] = [
-  ...['2', '3', '4', '5'].map(level => `/etc/rc${level}.d`),
-  ...['boot', 'default'].map(level => `/etc/runlevels/${level}`),
-]
+const runlevels: readonly string[] = ['2', '3', '4', '5'].map(level => `/etc/rc${level}.d`)
 const mostUnits = 2_000
 
 /**
- * The services of a host, and which of them a boot starts. It reads files only: `systemctl is-enabled` ignores units that other
- * units need, and needs D-Bus for other users than root.
+ * The services of a host, and which of them a boot starts. It follows the files, because systemd only knows those that
+ * it has loaded, and counts links in /run. systemd adds how each unit has fared in this boot.
  */
 export class Services {
   /** The units that a boot starts, by their names. */
   readonly started = new Map<string, Unit>()
+  /** The units that a timer, a device or another target may start. */
+  readonly possible = new Set<string>()
   /** The init scripts that no unit replaces, and whether they are enabled. */
   readonly initScripts = new Map<string, boolean>()
   readonly hasSystemd: boolean
   readonly #files: BootFiles
+  #states = new Map<string, string>()
 
   private constructor(files: BootFiles, hasSystemd: boolean) {
     this.#files = files
@@ -41,9 +41,34 @@ export class Services {
 
   static async read(files: BootFiles): Promise<Services> {
     const services = new Services(files, (await files.probes.describeFile('/run/systemd/system')).ok)
-    if (services.hasSystemd) await services.#followTargets()
+    if (services.hasSystemd) {
+      await services.#followTargets()
+      const shown = await files.ask(
+        'systemctl',
+        'show',
+        '--property=Id,Result,ActiveState,LoadState,ConditionResult',
+        '*.service',
+      )
+      services.#states = new Map(shown?.split('\n\n').map(text => [/^Id=(.*)/m.exec(text)?.[1] ?? '', text]))
+    }
     await services.#readInitScripts()
     return services
+  }
+
+  /** A start that has not ended counts too. */
+  hasFailed(name: string): boolean {
+    return /^Result=(?!success)|^ActiveState=activating|^LoadState=(?:error|bad-setting)/m.test(
+      this.#states.get(name) ?? '',
+    )
+  }
+
+  hasMetConditions(name: string): boolean {
+    return this.#states.get(name)?.includes('ConditionResult=yes') === true
+  }
+
+  findInitScript(name: string): string | undefined {
+    const path = `/etc/init.d/${name.replace(/\.service$/, '')}`
+    return [path, `${path}.sh`].find(each => this.initScripts.has(each))
   }
 
   /** The file that starts a service at boot, or why it does not start. undefined if the host does not have this service. */
@@ -54,10 +79,7 @@ export class Services {
       const obstacle: Obstacle = { reason: unit.isMasked ? 'masked' : 'disabled', name }
       return isStarted ? { path: unit.path } : { path: unit.path, obstacle }
     }
-    const script: string = name.replace(/\.service$/, '')
-    const path: string | undefined = [script, `${script}.sh`]
-      .map(each => `/etc/init.d/${each}`)
-      .find(each => this.initScripts.has(each))
+    const path = this.findInitScript(name)
     if (path === undefined) return undefined
     return this.initScripts.get(path)
       ? { path }
@@ -77,17 +99,16 @@ export class Services {
     const files: BootFiles = this.#files
     const names: string[] = [...new Set([name, name.replace(/@.+\./, '@.')])]
     const [path] = await this.#locate(names)
-    const about = path === undefined ? undefined : await files.probes.describeFile(path)
+    const about = path === undefined ? undefined : await files.describe(path)
     if (path === undefined || !about?.ok) return undefined
     const { type, size, inode } = about.value
     if (type !== 'file' || size === 0)
-      return { name, path, identity: name, isMasked: true, starts: [], ports: [], script: '' }
+      return { name, path, identity: name, isMasked: true, ...parseUnitFile([], name) }
     const dropIns: string[] = await files.listMerged(
       await this.#locate(names.map(each => `${each}.d`)),
       'units',
     )
-    const texts = await Promise.all([path, ...dropIns].map(each => files.read(each, 'units')))
-    const { starts, ...rest } = parseUnitFile(texts.join('\n\n'), name)
+    const { starts, ...rest } = parseUnitFile(await files.readEntries([path, ...dropIns], 'units'), name)
     const linking = await this.#locate(
       names.flatMap(each => [`${each}.wants`, `${each}.requires`, `${each}.upholds`]),
     )
@@ -113,13 +134,15 @@ export class Services {
       if (unit === undefined || unit.isMasked) continue
       this.started.set(name, unit)
       for (const each of unit.starts) queue.add(each)
+      if (unit.triggers !== undefined) this.possible.add(unit.triggers)
     }
+    for (const folder of await this.#files.expand('/etc/systemd/system/*.*.*s', 'units'))
+      for (const name of await this.#files.list(folder)) this.possible.add(name)
     if (queue.size > mostUnits) this.#files.noteExcess('units', mostUnits, 'enabled units')
   }
 
   async #readInitScripts(): Promise<void> {
-    const levels: string[] = this.hasSystemd ? runlevels.slice(0, 4) : [...runlevels, '/etc/rcS.d']
-    const links = (await Promise.all(levels.map(folder => this.#files.list(folder, 'units')))).flat()
+    const links = (await Promise.all(runlevels.map(folder => this.#files.list(folder, 'units')))).flat()
     const enabled = new Set(links.map(name => name.replace(/^S\d\d/, '')))
     for (const name of await this.#files.list('/etc/init.d', 'units')) {
       const unit = `${name.replace(/\.sh$/, '')}.service`

@@ -8,17 +8,12 @@ import type { Boot } from '../../../../probe/host/boot/boot.ts'
 import { readDefaultRoutes } from '../../../../probe/host/iproute.ts'
 import type { Need } from '../../../wire/boot.ts'
 import type { Roles } from '../roles.ts'
-import { type Found, matching, namingAddress, namingWord, search, withCommand } from '../search.ts'
+import { type Found, select, weighEffects } from '../search.ts'
+import { type Filters, findRedirect } from './filter.ts'
 
 type Fact = Need & Found
 
 const topics = ['network', 'scripts', 'units'] as const
-const addsAddress = /\bip (?:-\w+ )*(?:a\w* (?:a|r|ch)|r\w* \w+ (?:\S+ ){0,4}local\b)|\bifconfig |\bnmcli /
-const addsInterface =
-  /\bip (?:-\w+ )*(?:l|tun)\w* |\b(?:ifconfig|ifup|vconfig|brctl|nmcli|ovs-vsctl|wg-quick) /
-const addsRoute = /\bip (?:-\w+ )*r\w* [ar]|\broute (?:\S+ ){0,2}add |\bnmcli /
-/** The packet filter may deliver a VIP that no interface has. */
-const redirects = /\b(?:REDIRECT|DNAT|redirect|dnat)\b/
 
 /** The VIPs that a real server needs as addresses of its own. keepalived restores those that it moves. */
 export function listOwnVips({ targets, director, interfaces }: Roles): string[] {
@@ -29,7 +24,7 @@ export function listOwnVips({ targets, director, interfaces }: Roles): string[] 
   )
 }
 
-export async function findVips(roles: Roles, boot: Boot): Promise<Fact[]> {
+export async function findVips(roles: Roles, boot: Boot, filters: Filters): Promise<Fact[]> {
   const vips: string[] = listOwnVips(roles)
   const routes = await readLocalRoutes(vips, boot.files.probes, boot.files.deadline)
   return vips.map(vip => {
@@ -38,13 +33,25 @@ export async function findVips(roles: Roles, boot: Boot): Promise<Fact[]> {
     const isTunnelled: boolean = roles.targets.some(each => each.vip === vip && each.method === 'TUN')
     const device: string = route?.device ?? (!isTunnelled ? 'lo' : familyOf(vip) === 4 ? 'tunl0' : 'ip6tnl0')
     const isRedirected: boolean = local?.ok === true && route === undefined
-    const adds = withCommand(addsAddress, namingAddress(vip, route?.address))
-    const delivers = withCommand(redirects, namingAddress(vip))
-    const found: Found = isRedirected
-      ? search(boot, source => adds(source) ?? delivers(source), [...topics, 'firewall'])
-      : search(boot, adds, topics)
-    return { kind: 'vip', name: vip, device, ...found }
+    const found: Found = findAddress([vip, route?.address ?? vip], route?.device, boot)
+    const redirect =
+      isRedirected && found.effect !== 'restored' ? findRedirect(vip, roles, filters) : undefined
+    const isBetter: boolean = redirect?.effect === 'restored' || redirect?.obstacle?.reason === 'run time'
+    return { kind: 'vip', name: vip, device, ...(redirect && isBetter ? redirect : found) }
   })
+}
+
+/** @param device the interface that has the address now. On another one, it is not the same. */
+function findAddress(names: readonly string[], device: string | undefined, boot: Boot): Found {
+  const effects = select(boot, 'address', ...names, '*')
+  const labels: string[] = effects.flatMap(({ isUndone, value }) => (isUndone ? [] : (value ?? [])))
+  const isOn = (label: string, name: string): boolean => label === name || label.startsWith(`${name}:`)
+  const own = effects
+    .filter(
+      ({ name, value }) => name !== '*' || value === undefined || labels.some(each => isOn(each, value)),
+    )
+    .map(each => (device === undefined || isOn(each.value ?? '', device) ? each : { ...each, isSure: false }))
+  return weighEffects(own, topics)
 }
 
 /** The interfaces that keepalived or the VIPs of a real server need, with those below them. */
@@ -77,7 +84,7 @@ export function findInterfaces(roles: Roles, boot: Boot): Fact[] {
     kind: 'interface',
     name,
     type,
-    ...search(boot, withCommand(addsInterface, namingWord(name)), topics),
+    ...weighEffects(select(boot, 'interface', name), topics),
   }))
 }
 
@@ -106,13 +113,19 @@ export function findAddresses(roles: Roles, boot: Boot): Fact[] {
     const [holding] = holdingsOf(name, interfaces)
     if (holding === undefined) return []
     const need: Need = { kind: 'address', name, device: holding.interface.name }
-    if (holding.address.dynamic) return { ...need, effect: 'restored', place: 'DHCP or a router' }
-    const found: Found = search(boot, withCommand(addsAddress, namingAddress(name)), topics)
+    if (holding.address.dynamic && familyOf(name) === 6)
+      return { ...need, effect: 'restored', place: 'a router' }
+    const found: Found = holding.address.dynamic
+      ? weighEffects(
+          select(boot, 'lease', holding.interface.name).filter(({ kind }) => kind === 'lease'),
+          topics,
+        )
+      : findAddress([name], holding.interface.name, boot)
     // The manager of a container usually sets its first address.
     const isGiven: boolean =
       holding.interface.kind === 'veth' &&
       own(holding.interface).find(each => familyOf(each) === familyOf(name)) === name
-    return isGiven && found.effect === 'not found' ? [] : { ...need, ...found }
+    return isGiven && found.effect === 'not found' && found.place === undefined ? [] : { ...need, ...found }
   })
 }
 
@@ -143,7 +156,12 @@ export async function findGateways(
     const routes = await readDefaultRoutes(family, boot.files.probes, boot.files.deadline)
     const shown: string = routes.ok ? JSON.stringify(routes.value) : ''
     for (const name of new Set(gateways.filter(each => shown.includes(`"${each}"`)))) {
-      const found: Found = search(boot, withCommand(addsRoute, namingAddress(name)), topics)
+      // Only one default route counts.
+      const rivals = select(boot, 'gateway').filter(
+        each => each.name === '*' || familyOf(each.name) === family,
+      )
+      const effects = rivals.map(each => (each.name === name ? each : { ...each, isUndone: true as const }))
+      const found: Found = weighEffects([...effects, ...select(boot, 'mention', name)], topics)
       const link = interfaces.find(each => isInNetwork(name, each))
       const mayBeLeased: boolean =
         link?.addresses.some(each => each.dynamic && each.family === family) === true
@@ -152,20 +170,4 @@ export async function findGateways(
     }
   }
   return facts
-}
-
-/** Without its mark, no packet reaches a virtual server. */
-export function findMarks({ director }: Roles, boot: Boot): Fact[] {
-  const marks = director?.model.virtualServers.flatMap(({ targets }) =>
-    targets.flatMap(each => (each.kind === 'fwmark' ? each.fwmark : [])),
-  )
-  return [...new Set(marks)].map(mark => {
-    const number = `(?:0x0*${mark.toString(16)}|${mark}|\\$\\S+)`
-    const sets = new RegExp(`(?:\\b(?:set-x?mark|or-mark|mark set)[ =]|<mark set=)${number}(?![\\w.])`, 'i')
-    return {
-      kind: 'mark',
-      name: `${mark}`,
-      ...search(boot, matching(sets), ['firewall', 'scripts', 'units']),
-    }
-  })
 }

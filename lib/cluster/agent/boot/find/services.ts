@@ -1,33 +1,27 @@
 import { runsScriptAsMaster } from '../../../../checks/lvs-realserver/on-director/notify.ts'
-import { startsService } from '../../../../parsers/host/boot/script.ts'
 import { parseContainerName, parseStarter } from '../../../../parsers/host/cgroup.ts'
-import { type Boot, findStart } from '../../../../probe/host/boot/boot.ts'
+import { type Boot, ofKeepalived } from '../../../../probe/host/boot/boot.ts'
 import { nameSettings, namesPort, readSettings } from '../../../../probe/host/idle-units.ts'
 import type { Manager } from '../../../../probe/host/keepalived-manager.ts'
 import { readTextFile } from '../../../../probe/host/text-file.ts'
 import type { Need } from '../../../wire/boot.ts'
 import type { OwnKeepalived, Roles } from '../roles.ts'
-import { conclude, type Found, search } from '../search.ts'
+import { conclude, type Found, select, weighEffects } from '../search.ts'
 
 const topics = ['units', 'scripts'] as const
-/** These lines name a port that another program opens. */
-const ofOthers = /tables|check|<|^-A |\b(?:nft|ipvsadm|curl|wget|grep|nc|ss|netstat|lsof|dport)\b/
 const mostPorts = 200
 /** They start programs of others, so their own start proves nothing. */
 const borrowed = /^(?:cron|crond|atd|ssh|sshd|rc-local|getty@.*|user@.*)\.service$/
 
 export async function findKeepalived({ location }: OwnKeepalived, whole: Boot): Promise<Need & Found> {
-  const boot: Boot = { ...whole, sources: whole.beforeKeepalived }
+  const boot: Boot = { ...whole, effects: whole.effects.filter(({ task }) => task !== ofKeepalived) }
   const { manager, isExtra, path } = location
   const need: Need = { kind: 'keepalived', name: 'keepalived' }
   if (manager?.unit !== undefined) return { ...need, ...(await findService(manager.unit, boot)) }
   if (manager?.isContainer) return { ...need, ...(await findContainer(manager, boot)) }
   if (!isExtra) return { ...need, ...(await findService('keepalived.service', boot)) }
-  const found = search(
-    boot,
-    ({ lines }) => lines.find(line => line.text.includes(path) && startsService(line, 'keepalived')),
-    topics,
-  )
+  const starts = select(boot, 'program', 'keepalived').filter(({ value }) => value?.includes(path))
+  const found: Found = weighEffects(starts, topics)
   const obstacle =
     found.effect === 'not found' ? ({ reason: 'other file', name: path } as const) : found.obstacle
   return { ...need, ...found, obstacle }
@@ -35,18 +29,31 @@ export async function findKeepalived({ location }: OwnKeepalived, whole: Boot): 
 
 /** A script of the boot, or of keepalived, may start a service that is not enabled. */
 async function findService(name: string, boot: Boot): Promise<Found> {
-  const service = await boot.services.explain(name)
-  if (
-    service !== undefined &&
-    service.obstacle?.reason !== 'disabled' &&
-    service.obstacle?.reason !== 'init script disabled'
-  ) {
-    const script = boot.sources.find(({ obstacle }) => obstacle?.name === service.path)
-    return conclude(service.path, service.obstacle ?? script?.obstacle, [])
+  const [service, unit] = [await boot.services.explain(name), await boot.services.load(name)]
+  const aliases = boot.services.started.values().filter(({ identity }) => identity === unit?.identity)
+  const bare: string = name.replace(/\.service$/, '')
+  // Only a daemon that leaves its script outlives it.
+  const launches = select(boot, 'program', bare)
+    .filter(({ task }) => task !== name && !task.endsWith('.service'))
+    .map(each => ({
+      ...each,
+      isSure: each.isSure && /^(?:keepalived|nginx)$/.test(bare) && /^(?:-D)?$/.test(each.value ?? ''),
+    }))
+  const starts = select(boot, 'service', name, ...aliases.map(each => each.name))
+  const found: Found = weighEffects([...starts, ...(service?.obstacle || !service ? launches : [])], topics)
+  // A script that cannot run explains more than the failure of its unit.
+  const flawed = boot.effects.find(
+    ({ obstacle }) => obstacle?.name === service?.path && obstacle?.line !== undefined,
+  )
+  if (found.effect === 'restored') return found
+  if (service?.obstacle !== undefined) {
+    const certain: Found = conclude(service.path, service.obstacle, topics)
+    return found.effect === 'not found' && found.place !== undefined
+      ? { ...certain, effect: 'not found' }
+      : certain
   }
-  const start = findStart(name, boot.sources)
-  if (start !== undefined) return { effect: 'restored', place: start.place }
-  if (service !== undefined) return conclude(service.path, service.obstacle, topics)
+  if (service !== undefined)
+    return flawed ? conclude(service.path, flawed.obstacle, []) : { ...found, topics: [] }
   const isTransient: boolean = (await boot.files.list('/run/systemd/transient')).includes(name)
   return isTransient
     ? conclude(undefined, { reason: 'transient', name }, topics)
@@ -145,7 +152,7 @@ async function findByPort(
 ): Promise<Found> {
   const { services, files } = boot
   const socket = services.started.values().find(({ ports }) => ports.includes(port))
-  if (socket !== undefined) return { effect: 'restored', place: socket.path }
+  if (socket !== undefined) return findService(socket.name, boot)
   const inEtc = await files.list('/etc')
   const scripts: string[] = [...services.initScripts.keys()].map(
     path => `${path.slice('/etc/init.d/'.length)}.service`,
@@ -159,15 +166,7 @@ async function findByPort(
     )
     if (namesPort('', settings, port)) found.push(await findService(name, boot))
   }
-  const isServer = (text: string): boolean => !ofOthers.test(text) && namesPort(text, [], port)
-  found.push(
-    search(
-      boot,
-      ({ kind, lines }) => (kind === 'script' ? lines.find(({ text }) => isServer(text)) : undefined),
-      topics,
-    ),
-  )
   const best = found.find(({ effect }) => effect === 'restored') ?? found[0]
   // A port in a file is only a clue to the program.
-  return best?.effect === 'restored' ? best : { ...best, effect: 'not found' }
+  return best?.effect === 'restored' ? best : { topics, ...best, effect: 'not found' }
 }

@@ -1,0 +1,51 @@
+/** A line of a file with settings, without comments and surplus blanks. */
+export interface Line {
+  readonly text: string
+  /** `/etc/network/interfaces:12` */
+  readonly place: string
+}
+
+const longestLine = 2_000
+
+/** A `#` only starts a comment at the beginning of a line, as for systemd, ifupdown and cron. */
+export function listLines(text: string, path: string): Line[] {
+  let begun = ''
+  return text.split('\n').flatMap((raw, at) => {
+    if (/^[#;]/.test(raw.trimStart())) return []
+    const joined: string = `${begun}${raw.trimEnd()}`.slice(0, longestLine)
+    begun = joined.endsWith('\\') ? `${joined.slice(0, -1)} ` : ''
+    const plain: string = joined.replace(/\s+/g, ' ').trim()
+    return begun === '' && plain !== '' ? { text: plain, place: `${path}:${at + 1}` } : []
+  })
+}
+
+/** A line in a file of systemd. */
+export interface Entry {
+  /** With its section: `Service.ExecStart`. */
+  readonly key: string
+  readonly value: string
+  readonly place: string
+}
+
+export function listEntries(lines: readonly Line[]): Entry[] {
+  let section = ''
+  return lines.flatMap(({ text, place }) => {
+    section = /^\[(.*)\]$/.exec(text)?.[1] ?? section
+    const [, key, value = ''] = /^([\w-]+) ?= ?(.*)$/.exec(text) ?? []
+    return key === undefined ? [] : { key: `${section}.${key}`, value, place }
+  })
+}
+
+/** An empty value removes the earlier ones. */
+export function selectEntries(entries: readonly Entry[], key: string): Entry[] {
+  const all: Entry[] = entries.filter(each => each.key === key)
+  return all.slice(all.findLastIndex(({ value }) => value === '') + 1)
+}
+
+export function findValue(entries: readonly Entry[], key: string): string | undefined {
+  return selectEntries(entries, key).at(-1)?.value
+}
+
+export function isYes(value: string | undefined): boolean {
+  return /^(?:yes|true|on|1)$/i.test(value ?? '')
+}

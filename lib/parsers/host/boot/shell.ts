@@ -1,0 +1,226 @@
+/** The part of the shell's language that start scripts use. Words keep their quotes and variables. */
+export type Statement =
+  | Command
+  /** `&&` and `||` make a statement depend on the one before. */
+  | { readonly is: 'list'; readonly items: readonly (readonly [operator: string, Statement])[] }
+  /** `other`: a loop with a condition, a subshell, a job in the background, or a negation. */
+  | { readonly is: 'pipe' | 'other'; readonly parts: readonly Statement[] }
+  | { readonly is: 'if'; readonly test: Statement; readonly yes: Statement; readonly no?: Statement }
+  | { readonly is: 'case'; readonly word: string; readonly arms: readonly (readonly [string[], Statement])[] }
+  | { readonly is: 'for'; readonly name: string; readonly words: readonly string[]; readonly body: Statement }
+  | { readonly is: 'function'; readonly name: string; readonly body: Statement }
+
+export interface Command {
+  readonly is: 'command'
+  readonly words: readonly string[]
+  readonly input?: string
+  readonly output?: string
+  readonly line: number
+}
+
+const operator = /;;|&&|\|\||[&\d]?(?:>>|>&|>)|<<-?|<|[;&|()\n]/y
+const word =
+  /(?:'[^']{0,2000}'|"(?:\\.|\$\([^()]{0,500}\)|[^"\\]){0,2000}"|\\.|\$\((?:[^()]|\([^()]{0,500}\)){0,500}\)|`[^`]{0,500}`|[^\s;&|()<>'"`\\]){1,2000}/y
+const blank = /(?:[ \t]|\\\n){0,2000}(?:#[^\n]*)?/y
+const endsList = /^(?:then|else|elif|fi|do|done|esac|\}|\)|;;|)$/
+const deepest = 40
+
+/** undefined if the text has a mistake, or syntax that this parser does not know. */
+export function parseShell(text: string, isBash: boolean): Statement | undefined {
+  try {
+    return new Parser(text, isBash).readUntil('')
+  } catch (error) {
+    if (error instanceof SyntaxError) return undefined
+    throw error
+  }
+}
+
+class Parser {
+  readonly #text: string
+  readonly #isBash: boolean
+  #at = 0
+  #line = 1
+  #depth = 0
+  /** Empty at the end. */
+  #token = ''
+  #isWord = false
+  #endOfDocument: string | undefined
+
+  constructor(text: string, isBash: boolean) {
+    this.#text = text
+    this.#isBash = isBash
+    this.#take()
+  }
+
+  readUntil(end: string): Statement {
+    const list: Statement = this.#readList()
+    this.#expect(end)
+    return list
+  }
+
+  #match(pattern: RegExp): string | undefined {
+    pattern.lastIndex = this.#at
+    const found = pattern.exec(this.#text)?.[0]
+    this.#at += found?.length ?? 0
+    if (found?.includes('\n')) this.#line += found.split('\n').length - 1
+    return found
+  }
+
+  #take(): string {
+    const taken: string = this.#token
+    while (taken === '\n' && this.#endOfDocument !== undefined) {
+      const line = this.#match(/[^\n]*\n|[^\n]+/y)
+      if (line === undefined || line.trim() === this.#endOfDocument) this.#endOfDocument = undefined
+    }
+    this.#match(blank)
+    const found = this.#match(operator)
+    this.#token = found ?? this.#match(word) ?? ''
+    this.#isWord = found === undefined && this.#token !== ''
+    if (this.#token === '' && this.#at < this.#text.length) throw new SyntaxError()
+    return taken
+  }
+
+  #skip(pattern: RegExp): boolean {
+    const isThere: boolean = pattern.test(this.#token)
+    if (isThere) this.#take()
+    return isThere
+  }
+
+  #skipLines(): void {
+    while (this.#token === '\n') this.#take()
+  }
+
+  #expect(token: string): void {
+    if (this.#take() !== token) throw new SyntaxError()
+  }
+
+  #takeWord(): string {
+    if (!this.#isWord) throw new SyntaxError()
+    return this.#take()
+  }
+
+  #readList(): Statement {
+    const items: [string, Statement][] = []
+    let before = ';'
+    for (this.#skipLines(); before !== ';' || !endsList.test(this.#token); this.#skipLines()) {
+      const parts: Statement[] = []
+      const isNegated: boolean = this.#skip(/^!$/)
+      do parts.push(this.#readStatement())
+      while (this.#skip(/^\|$/))
+      const after: string = /^(?:[;&\n]|&&|\|\|)$/.test(this.#token) ? this.#take() : ''
+      if (after === '' && !endsList.test(this.#token)) throw new SyntaxError()
+      items.push([before, { is: isNegated || after === '&' ? 'other' : 'pipe', parts }])
+      before = after.length === 2 ? after : ';'
+    }
+    return { is: 'list', items }
+  }
+
+  #readStatement(): Statement {
+    this.#skipLines()
+    if (++this.#depth > deepest || endsList.test(this.#token)) throw new SyntaxError()
+    const compound = this.#readCompound()
+    const statement: Statement = compound ?? this.#readCommand()
+    while (compound !== undefined && this.#skip(/^[&\d]?[<>]/)) this.#takeWord()
+    this.#depth--
+    return statement
+  }
+
+  #readCompound(): Statement | undefined {
+    if (this.#skip(/^if$/)) return this.#readIf()
+    if (this.#skip(/^case$/)) return this.#readCase()
+    if (this.#skip(/^\{$/)) return this.readUntil('}')
+    if (this.#skip(/^\($/)) return { is: 'other', parts: [this.readUntil(')')] }
+    if (this.#skip(/^(?:while|until)$/))
+      return { is: 'other', parts: [this.readUntil('do'), this.readUntil('done')] }
+    if (this.#isBash && this.#skip(/^function$/)) return this.#readFunction(this.#takeWord())
+    if (!this.#skip(/^for$/)) return undefined
+    const [name, words]: [string, string[]] = [this.#takeWord(), []]
+    this.#expect('in')
+    while (this.#isWord) words.push(this.#take())
+    this.#skip(/^;$/)
+    this.#skipLines()
+    this.#expect('do')
+    return { is: 'for', name, words, body: this.readUntil('done') }
+  }
+
+  #readFunction(name: string): Statement {
+    if (this.#skip(/^\($/)) this.#expect(')')
+    return { is: 'function', name, body: this.#readStatement() }
+  }
+
+  #readIf(): Statement {
+    const [test, yes] = [this.readUntil('then'), this.#readList()]
+    if (this.#token === 'elif') {
+      this.#token = 'if'
+      return { is: 'if', test, yes, no: this.#readStatement() }
+    }
+    if (this.#skip(/^else$/)) return { is: 'if', test, yes, no: this.readUntil('fi') }
+    this.#expect('fi')
+    return { is: 'if', test, yes }
+  }
+
+  #readCase(): Statement {
+    const [subject, arms]: [string, [string[], Statement][]] = [this.#takeWord(), []]
+    this.#skipLines()
+    this.#expect('in')
+    for (this.#skipLines(); !this.#skip(/^esac$/); this.#skipLines()) {
+      const patterns: string[] = []
+      this.#skip(/^\($/)
+      do patterns.push(this.#takeWord())
+      while (this.#skip(/^\|$/))
+      this.#expect(')')
+      arms.push([patterns, this.#readList()])
+      if (this.#token !== 'esac') this.#expect(';;')
+    }
+    return { is: 'case', word: subject, arms }
+  }
+
+  #readCommand(): Statement {
+    const words: string[] = []
+    const files: { input?: string; output?: string } = {}
+    const line: number = this.#line
+    while (this.#isWord || /^[&\d]?[<>]/.test(this.#token)) {
+      if (this.#isWord) {
+        words.push(this.#take())
+        continue
+      }
+      const sign: string = this.#take()
+      if (sign.startsWith('<<')) this.#endOfDocument = this.#token.replace(/["'\\]/g, '')
+      const file: string = this.#takeWord()
+      if (sign === '<') files.input = file
+      else if (/^[&1]?>>?$/.test(sign)) files.output = file
+    }
+    if (words.length === 1 && this.#token === '(') return this.#readFunction(words.join())
+    return { is: 'command', words, ...files, line }
+  }
+}
+
+/** Replaces a part of a word whose value only the running script knows. */
+export const unknown = '\0'
+
+const part = /'([^']*)'|"|\\(.)|\$\{(\w+)\}|\$([a-z_]\w*|[\d@*#?$!])|\$\{[^}]{0,500}\}|\$\(.*\)|`[^`]*`|./gis
+
+/** The words that a program gets for one word of a script. */
+export function expandWord(raw: string, lookUp: (name: string) => string): string[] {
+  const words: string[] = []
+  let current: string | undefined
+  let isQuoted = false
+  for (const [whole, literal, escaped, braced, bare] of raw.matchAll(part)) {
+    const name = braced ?? bare
+    if (whole === '"') [isQuoted, current] = [!isQuoted, current ?? '']
+    else if (name === undefined) {
+      const isPlain: boolean = whole.length === 1 || (isQuoted && literal?.includes('$') === false)
+      current = `${current ?? ''}${isPlain ? whole : ((isQuoted ? undefined : literal) ?? escaped ?? unknown)}`
+    } else
+      for (const [at, piece] of (isQuoted && name !== '@'
+        ? [lookUp(name)]
+        : lookUp(name).split(/\s+/)
+      ).entries()) {
+        if (at > 0 && current !== undefined) words.push(current)
+        if (at > 0) current = undefined
+        if (piece !== '') current = `${current ?? ''}${piece}`
+      }
+    if ((current?.length ?? 0) > 10_000 || words.length > 2_000) return [unknown]
+  }
+  return current === undefined ? words : [...words, current]
+}

@@ -1,0 +1,33 @@
+import type { Change } from '../../../parsers/host/boot/commands.ts'
+import type { Runner } from '../../../parsers/host/boot/script-flaw.ts'
+import type { Assignment } from '../../../parsers/host/boot/sysctl-files.ts'
+import type { Effects, Origin } from './effect.ts'
+import type { BootFiles } from './files.ts'
+import type { Services } from './units.ts'
+
+/** Whether a command succeeds. undefined if only a boot can show that. */
+export type Status = boolean | undefined
+
+export interface Call extends Origin {
+  readonly environment: ReadonlyMap<string, string>
+  /** The number of scripts and functions that have led here. */
+  readonly depth: number
+  readonly input?: string | undefined
+  readonly output?: string | undefined
+}
+
+/** Scripts, units and programs call each other through this. programs.ts implements it. */
+export interface Programs {
+  readonly effects: Effects
+  readonly called: ReadonlySet<string>
+  readonly devices: ReadonlySet<string>
+  readonly files: BootFiles
+  readonly services: Services
+  takeStep(): boolean
+  run(words: readonly string[], call: Call, runner: Runner): Promise<Status>
+  runLine(text: string, call: Call): Promise<Status>
+  apply(changes: readonly Change[], origin: Origin): Status
+  assign(assignments: readonly Assignment[], origin: Origin): Status
+  readLasting(path: string, origin: Origin): Promise<string | undefined>
+  testFile(test: string, path: string): Promise<Status>
+}
