@@ -92,6 +92,10 @@ const assumeHabits: Assume = (condition, packet) => {
     case 'listed':
     case 'reverse path':
       return 'no'
+    case 'place':
+      // An answer goes to another host. The packets of health checks name their own port.
+      if (packet.sourcePort === undefined || packet.port !== undefined) return 'maybe'
+      return condition.values.includes('unicast') ? 'yes' : 'no'
     case 'in':
       return packet.place === 'local' && condition.values.join() === 'lo' ? 'no' : 'maybe'
     case 'port':

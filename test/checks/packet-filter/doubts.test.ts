@@ -108,3 +108,9 @@ test.each(['firewalld-1.3.3', 'firewalld-1.3.3-with-vrrp', 'ufw-0.36.2-ipv4', 'u
       expect(noteDoubt(ruleset, [...journeys(conntrack), ...adverts], {})).toBeUndefined()
   },
 )
+
+test('an answer does not go to this host', () => {
+  const text = '*filter\n:OUTPUT ACCEPT [0:0]\n-A OUTPUT -m addrtype ! --dst-type LOCAL -j DROP\nCOMMIT\n'
+  const answer: Journey = { hooks: ['output'], packet: { family: 4, protocol: 'tcp', sourcePort: 80 } }
+  expect(noteDoubt(parseIptablesSave(text, 4) ?? [], [answer], {})).toContain('--dst-type LOCAL -j DROP')
+})
