@@ -47,7 +47,7 @@ test.each(examples)('a file can contain the whole call: $title', async ({ varian
   )
   const others = (read.ok ? read.given : []).filter(each => !entries.includes(each))
   const lines = entries.map(({ name, value = '' }) => `${name}=${value}`)
-  const file = folder.write('example.ini', [`[${variant.check.name}]`, ...lines].join('\n'))
+  const file = folder.write('example.ini', [`[${variant.check.name}]`, 'verbose=0', ...lines].join('\n'))
   const words = [`--extra-opts=@${file}`, ...others.map(({ name, value }) => `--${name}=${value}`)]
   const loaded = (await loadCall(variant.check, words, world)) as Call
   expect(Object(loaded).stdout).toBeUndefined()

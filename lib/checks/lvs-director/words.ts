@@ -79,5 +79,5 @@ function joinCommands(commands: readonly string[]): string {
 }
 
 export function describeLeaderHint(script: string): string {
-  return `If only a database leader passes ${script}, add it to leader-scripts: in the site file, or use --leader-script`
+  return `If only a database leader passes ${quoteWord(script)}, add it to leader-scripts: in the site file, or use --leader-script`
 }
