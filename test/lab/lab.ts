@@ -21,6 +21,7 @@ import { renderFaultsPage } from './page.ts'
 import { measurePairs } from './pairs/report.ts'
 import { firstLine, type Played, play } from './play.ts'
 import { type Done, lanes, makePool } from './pool.ts'
+import { proveSchedulers } from './predictions/schedulers.ts'
 import { provePredictions } from './predictions.ts'
 import { underLoad } from './quiet/under-load.ts'
 import { dayNames, faultNames, loadDay, loadFault } from './registry.ts'
@@ -42,6 +43,7 @@ Starts two directors with keepalived and IPVS, five real servers and a monitorin
   operations [--write]
                    adds and removes a real server and a service; --write updates both operations.md
   predictions      compares what-if with real clients: broken connections, and the real servers that remain
+  schedulers       compares what-if with real clients of each scheduler, with weight 0 and with UDP
   unlisted [--write] [FILE or WORD...]
                    plays the faults outside the matrix, and counts how many are named; --write updates test/lab/unlisted.md
   pairs [--write | --keep PAGE] [NAME...]
@@ -84,6 +86,8 @@ async function main(words: readonly string[]): Promise<number> {
     if (word === 'status') return await proveStatus(rest, say)
     if (word === 'operations') return await operate(rest)
     if (word === 'predictions') return await predict()
+    if (word === 'schedulers')
+      return await predict(async cluster => ({ problems: await proveSchedulers(cluster, say) }))
     if (word === 'soak') return await soak(rest)
     if (word === 'unlisted') return await measureUnlisted(rest, say)
     return await playAll(words)
@@ -128,9 +132,9 @@ async function operate(words: readonly string[]): Promise<number> {
   return 0
 }
 
-async function predict(): Promise<number> {
+async function predict(prove = provePredictions): Promise<number> {
   await using guest = await bootGuest()
-  const { problems } = await provePredictions(await startCluster(guest), say)
+  const { problems } = await prove(await startCluster(guest), say)
   say(problems.length === 0 ? '\nas predicted' : problems.map(problem => `PROBLEM: ${problem}`).join('\n'))
   return problems.length === 0 ? 0 : 2
 }

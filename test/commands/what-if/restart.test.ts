@@ -16,7 +16,7 @@ test.for([
     'lvs1',
     /^safe: if you restart lvs1, .* moves to lvs2.*; after the start, .* moves to lvs1/,
   ],
-  ['the standby', healthy, 'lvs2', /^safe: if you restart lvs2, no VIP moves\n/],
+  ['the standby', healthy, 'lvs2', /^safe: if you restart lvs2, no VIP moves [(]/],
   [
     'the only director',
     { 'lvs1.conf': healthy['lvs1.conf'] },

@@ -1,0 +1,127 @@
+/** Random pairs that serve their VIPs themselves, each with one event. */
+import type { Random } from '../random.ts'
+
+export const directors = ['d1', 'd2'] as const
+export type Name = (typeof directors)[number]
+export const addresses: Readonly<Record<Name, string>> = { d1: '192.0.2.2', d2: '192.0.2.3' }
+
+/** It has a web server of its own on each director, and tracks that. */
+export interface Instance {
+  readonly number: number
+  readonly vips: readonly string[]
+  readonly favourite: Name
+  readonly weight: number
+  readonly lines: readonly string[]
+}
+
+const faults = [
+  'stopped',
+  'tracker fails',
+  'server dead',
+  'strict mode',
+  'port filtered',
+  'no instance',
+] as const
+const blindSpots = ['no login', 'no log', 'no file'] as const
+const edits = ['priority', 'router id', 'no instance'] as const
+const events = ['dies', 'link', 'tracker', 'tracker', 'stop', 'restart', 'reload'] as const
+
+/** It concerns the first instance, unless it concerns the whole director. */
+interface Local<Kind> {
+  readonly kind: Kind
+  readonly on: Name
+}
+
+export interface Design {
+  readonly instances: readonly Instance[]
+  readonly prefix: 24 | 32
+  /** These directors have promote_secondaries 1. */
+  readonly promoting: readonly Name[]
+  /** What is broken before the event. */
+  readonly fault?: Local<(typeof faults)[number]>
+  /** What the monitoring host or the agent cannot read. */
+  readonly blindSpot?: Local<(typeof blindSpots)[number]>
+  readonly event: Local<(typeof events)[number]>
+  /** Of a reload. */
+  readonly edit: (typeof edits)[number]
+}
+
+export function makeDesign(random: Random): Design {
+  // The directors have no address in the second network.
+  const network = random.pick(['192.0.2', '198.51.100', '198.51.100'])
+  const instances = Array.from({ length: random.pick([1, 2, 2, 3]) }, (_, number): Instance => {
+    const vips = [0, 1].slice(0, random.pick([1, 1, 2])).map(at => `${network}.${10 + 2 * number + at}`)
+    return {
+      number,
+      vips,
+      favourite: number === 0 || random.chance(0.75) ? 'd1' : 'd2',
+      weight: random.pick([0, 0, 0, -60, -60, -20]),
+      lines: ['nopreempt', 'promote_secondaries'].filter(() => random.chance(0.1)),
+    }
+  })
+  const place = <Kind>(kinds: readonly Kind[], ofFirst: number): Local<Kind> => ({
+    kind: random.pick(kinds),
+    on: random.chance(ofFirst) ? 'd1' : 'd2',
+  })
+  const fault = random.chance(0.35) ? place(faults, 0.25) : undefined
+  const event = place(events, 0.85)
+  return {
+    instances,
+    prefix: random.chance(0.85) ? 24 : 32,
+    promoting: directors.filter(() => random.chance(0.25)),
+    fault,
+    blindSpot: random.chance(0.2) ? place(blindSpots, 0.3) : undefined,
+    // These faults leave nothing that could fail or reload.
+    event:
+      fault?.on === event.on && ['stopped', 'no instance'].includes(fault.kind)
+        ? { ...event, kind: 'dies' }
+        : event,
+    edit: random.pick(instances.length > 1 ? edits : edits.slice(0, 2)),
+  }
+}
+
+export const portOf = ({ number }: Pick<Instance, 'number'>): number => 8080 + number
+
+export function listTargets({ instances }: Design): string[] {
+  return instances.flatMap(each => each.vips.map(vip => `${vip}:${portOf(each)}`))
+}
+
+export function renderSite(design: Design): string {
+  const hosts = directors.map(name => `  - { name: ${name}, address: ${addresses[name]} }\n`)
+  const services = listTargets(design).map(target => `  "${target}": { check: http }\n`)
+  return `cluster: shop\ntransport: ssh\nssh: { user: root }\ndirectors:\n${hosts.join('')}services:\n${services.join('')}`
+}
+
+export function renderConfig(
+  { instances, prefix, fault }: Design,
+  name: Name,
+  edit?: Design['edit'],
+): string {
+  const own = fault?.on === name ? fault.kind : undefined
+  const blocks = instances.map(({ number, vips, favourite, weight, lines }) => {
+    const change = number === 0 ? edit : undefined
+    const isGone = number === 0 && (own === 'no instance' || edit === 'no instance')
+    // A keepalived without instances would end, so another one takes its place.
+    if (isGone && instances.length > 1) return ''
+    const priority = change === 'priority' ? (favourite === name ? 70 : 180) : favourite === name ? 150 : 100
+    return `vrrp_script web${number} {
+  script "/usr/bin/test -e /run/web${number}/up"
+  timeout 30
+  weight ${weight}
+}
+vrrp_instance VI_${isGone ? 'OTHER' : number} {
+  state BACKUP
+  interface eth0
+  virtual_router_id ${isGone || change === 'router id' ? 99 : number + 1}
+  priority ${priority}
+  virtual_ipaddress {
+${(isGone ? ['192.0.2.99'] : vips).map(vip => `    ${vip}/${prefix}\n`).join('')}  }
+  track_script {
+    web${number}
+  }
+${lines.map(line => `  ${line}\n`).join('')}}
+`
+  })
+  const strict = own === 'strict mode' ? '  vrrp_strict\n' : ''
+  return `global_defs {\n  script_user root\n  enable_script_security\n${strict}}\n${blocks.join('')}`
+}

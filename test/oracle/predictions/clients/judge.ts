@@ -1,0 +1,88 @@
+/** Lets real clients judge the verdict that the user reads. */
+import { setTimeout as sleep } from 'node:timers/promises'
+import { until } from '../../../support/host.ts'
+import { makeRandom } from '../random.ts'
+import { type Design, makeDesign } from './design.ts'
+import { makePair, type Pair } from './pair.ts'
+
+export interface Result {
+  readonly design: Design
+  readonly verdict: string
+  /** Clients lack an answer in the end, or two directors have a VIP. */
+  readonly isHurt: boolean
+  readonly judgement: 'right' | 'false all-clear' | 'false alarm' | 'cannot tell'
+  readonly report: string
+}
+
+/** In milliseconds: until all timers of an event have run, and until `safe` is wrong for certain. */
+const times = { settled: 9_000, longest: 33_000 }
+/** More than are open at once, because a stall of the client can fail all of those. */
+const requests = 6
+
+export async function playDesign(design: Design): Promise<Result> {
+  await using pair = await makePair(design)
+  const before = await listHarm(pair)
+  const { stdout, stderr } = await pair.predict()
+  const verdict = /^(?:safe|degraded|not safe|cannot tell)(?=:)/.exec(stdout)?.[0]
+  if (verdict === undefined) throw new Error(`what-if has no verdict: ${stdout}${stderr}`)
+  const began = Date.now()
+  await pair.happen()
+  await sleep(times.settled)
+  let harm = await listHarm(pair)
+  const contradicts = () => verdict !== 'cannot tell' && (verdict === 'not safe') !== harm.length > 0
+  // A busy machine may delay a failover or a page, so a contradiction must last.
+  for (let round = 0; contradicts() && (round < 5 || Date.now() < began + times.longest); round++)
+    harm = await listHarm(pair)
+  const isHurt = harm.length > 0
+  const wrong = isHurt ? 'false all-clear' : 'false alarm'
+  const report = [
+    JSON.stringify(design),
+    `before: ${before.join(', ') || 'all are served'}`,
+    `during: the longest wait for a page was ${findLongestWait(pair, began).toFixed(1)} s`,
+    `after: ${harm.join(', ') || 'all are served'}`,
+    stdout,
+  ].join('\n')
+  const judgement = verdict === 'cannot tell' ? verdict : contradicts() ? wrong : 'right'
+  return { design, verdict, isHurt, judgement, report }
+}
+
+/** It counts requests, not seconds, so a slow machine hurts no client. */
+async function listHarm({ answers, listShared }: Pair): Promise<string[]> {
+  const marks = [...answers].map(([target, all]) => ({ target, all, first: all.length }))
+  const haveEnded = () => marks.every(({ all, first }) => all.length >= first + requests) || undefined
+  await until('the requests of the client', haveEnded, 300)
+  const silent = marks.filter(({ all }) => !all.slice(-requests).some(({ isServed }) => isServed))
+  const shared = await listShared()
+  return [
+    ...silent.map(({ target }) => `${target} does not answer`),
+    ...shared.map(vip => `both have ${vip}`),
+  ]
+}
+
+function findLongestWait({ answers }: Pair, began: number): number {
+  const waits = [...answers.values()].flatMap(pages => {
+    const moments = [
+      began,
+      ...pages.flatMap(({ isServed, time }) => (isServed && time > began ? time : [])),
+      Date.now(),
+    ]
+    return moments.slice(1).map((time, at) => time - (moments[at] as number))
+  })
+  return Math.max(...waits) / 1000
+}
+
+export function listDesigns(seed: number, count: number): Design[] {
+  const random = makeRandom(seed)
+  return Array.from({ length: count }, () => makeDesign(random))
+}
+
+export function describeResults(results: readonly Result[]): string {
+  const count = (judgement: Result['judgement'], among = results) =>
+    among.filter(each => each.judgement === judgement).length
+  const healthy = results.filter(({ design }) => !design.fault && !design.blindSpot)
+  return [
+    `${results.length} events, of which ${results.filter(({ isHurt }) => isHurt).length} have hurt clients`,
+    `${count('right')} right, ${count('false all-clear')} false all-clears, ${count('false alarm')} false alarms, ${count('cannot tell')} cannot tell`,
+    `cannot tell in healthy clusters: ${count('cannot tell', healthy)} of ${healthy.length}`,
+  ].join('\n')
+}

@@ -1,0 +1,45 @@
+import { expect, test } from 'vitest'
+import { need } from '../../../support/need.ts'
+import type { Design, Instance } from './design.ts'
+import { listDesigns, playDesign } from './judge.ts'
+
+const timeout = 600_000
+
+const instance = (number: number): Instance => ({
+  number,
+  vips: [`198.51.100.${10 + number}`],
+  favourite: 'd1',
+  weight: 0,
+  lines: [],
+})
+
+need(
+  'netns',
+  'keepalived',
+  'busybox',
+  'nft',
+  'binaries',
+)('real clients and the verdict of what-if', () => {
+  const seed = Number(process.env.TEST_SEED ?? 1)
+
+  test.concurrent.for(listDesigns(seed, 2))('agree in random event %#', { timeout }, async design => {
+    const { judgement, report } = await playDesign(design)
+    expect(judgement, `TEST_SEED=${seed}\n${report}`).not.toMatch(/^false/)
+  })
+
+  test.concurrent('agree that the kernel removes a VIP with the first one of its subnet', {
+    timeout,
+  }, async () => {
+    const design: Design = {
+      // With its longer timer, the second instance adds its VIP later.
+      instances: [instance(0), { ...instance(1), lines: ['advert_int 2'] }],
+      prefix: 24,
+      promoting: [],
+      event: { kind: 'tracker', on: 'd1' },
+      edit: 'priority',
+    }
+    const result = await playDesign(design)
+    expect(result, result.report).toMatchObject({ verdict: 'not safe', isHurt: true })
+    expect(result.report).toContain('together with the first one, 198.51.100.10')
+  })
+})
